@@ -103,7 +103,7 @@ for (const name of SCENARIOS.filter((_, place) => place % EVERY === 0)) {
   });
 }
 
-test("the lecture view fills the window, stops at a question, and leads back to the plan", async () => {
+test("the lecture view fills the window, stops at a question, and leads back to the script", async () => {
   const page = await synod.openPage({ hash: "lecture=on", size: { width: 1920, height: 1080 } });
   await api(page).openPaused(recorded("leader-crash.toml").text);
   await api(page).seek(0);
@@ -130,7 +130,7 @@ test("the lecture view fills the window, stops at a question, and leads back to 
   await page.locator(".question").waitFor();
   const left = (await api(page).state()).at_us;
   await api(page).inject("cut s2 s5");
-  await page.getByRole("button", { name: "Back to the plan" }).click();
+  await page.getByRole("button", { name: "Back to the script" }).click();
   const state = await api(page).state();
   assert.equal(state.at_us, left);
   assert.deepEqual(state.frame.faults, []);

@@ -87,7 +87,7 @@ test("the run plays visibly to a pause point, and a second press jumps there", a
   await page.done();
 });
 
-test("the Plan tab shows the current pause point; if the next is never reached, a notice says so and the run plays on", async () => {
+test("the Script tab shows the current pause point; if the next is never reached, a notice says so and the run plays on", async () => {
   const page = await synod.openPage();
   const never = LESSON.replaceAll(/^beat = true\n/gm, "") + '\n[[action]]\nwhen = "term 99"\nsay = "Much later."\nbeat = true\n';
   const open = async (text) => {

@@ -12,8 +12,8 @@ mod glossary;
 mod help;
 mod menu;
 mod model_check;
-mod new_pause;
 mod overview;
+mod pause_point_form;
 mod playback_options;
 mod qr;
 mod settings;
@@ -41,8 +41,8 @@ use self::glossary::Glossary;
 use self::help::Help;
 use self::menu::Menu;
 use self::model_check::ModelCheckState;
-use self::new_pause::PauseForm;
 use self::overview::Overview;
+use self::pause_point_form::PauseForm;
 use self::playback_options::PlaybackOptions;
 pub(crate) use self::settings::Settings;
 pub(crate) use self::share::CopyResult;
@@ -75,7 +75,7 @@ pub(crate) enum Dialog {
     },
     ModelCheck,
     /// "Add a pause here", with the suggested time from a question to its answer.
-    NewPause {
+    NewPausePoint {
         answer_after: String,
     },
     Overview,
@@ -170,11 +170,13 @@ impl Dialogs {
         self.switch_to(Dialog::Qr { url: workspace.url(&fragment) }, fx);
     }
 
-    pub(crate) fn open_new_pause(&mut self, session: &mut Session, fx: &mut Effects) {
+    pub(crate) fn open_pause_point_form(&mut self, session: &mut Session, fx: &mut Effects) {
         session.pause(fx);
         // The first run of a comparison has the captions.
         session.activate(Slot::First, fx);
-        self.open = Some(Dialog::NewPause { answer_after: new_pause::suggested_delay(session) });
+        self.open = Some(Dialog::NewPausePoint {
+            answer_after: pause_point_form::suggested_delay(session),
+        });
     }
 
     pub(crate) fn report_copy(&mut self, result: CopyResult, fx: &mut Effects) {
@@ -197,9 +199,9 @@ impl Dialogs {
             return fx.push(export::toml("draft", self.editor.draft.text.to_string()));
         }
         let (first, second) = if self.open == Some(Dialog::Share) {
-            self.share.runs(OpensAt::Moment, workspace)
+            self.share.runs(OpensAt::Playhead, workspace)
         } else {
-            workspace.session.save(OpensAt::Moment)
+            workspace.session.save(OpensAt::Playhead)
         };
         let text = pair::write_optional(&first, second.as_ref());
         fx.push(export::toml(&self.export_title(workspace), text));
@@ -251,7 +253,7 @@ impl Dialogs {
             Dialog::ModelCheck => {
                 ("Model check", "", self.model_check.view(system, &data.frame, &intent))
             }
-            Dialog::NewPause { answer_after } => {
+            Dialog::NewPausePoint { answer_after } => {
                 let answer_after = answer_after.clone();
                 ("Add a pause here", "", html! { <PauseForm {answer_after} {notice} {intent} /> })
             }

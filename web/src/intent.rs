@@ -6,8 +6,8 @@ mod table;
 
 use catalog::experiment::ExperimentRequest;
 use catalog::model_check::ModelCheckRequest;
-pub(crate) use deck::{DeckIntent, Edit, Field, NewPause};
-use playback::Goal;
+pub(crate) use deck::{DeckIntent, Edit, Field, NewPausePoint};
+use playback::Target;
 use render::Folding;
 use run_format::Arrangement;
 use scene::ActorId;
@@ -41,7 +41,7 @@ pub(crate) enum Intent {
     /// Seeks to just after a step, and explains it.
     Explain(u64),
     /// Plays until an event happens.
-    PlayUntil(Goal),
+    PlayUntil(TargetEvent),
     /// Limits the event log to the selected node, or removes that limit.
     ToggleNodeFilter,
     /// Switches to another branch of the run.
@@ -230,7 +230,7 @@ pub(crate) enum Tab {
     State,
     /// Charts and totals.
     Metrics,
-    /// The scenario's timed faults, commands and captions. The tab is labelled "Plan".
+    /// The scenario's timed faults, commands and captions.
     Script,
     Settings,
     /// The meaning of shapes and marks.

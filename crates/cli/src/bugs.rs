@@ -29,8 +29,8 @@ struct Finding {
     link: String,
 }
 
-/// The remark on runs whose shrinking also tried other seeds, times and settings.
-const VARIATION_REMARK: &str = "shrinking also tries parts of the run with other seeds, at other times and \
+/// The footnote on runs whose shrinking also tried other seeds, times and settings.
+const VARIATION_FOOTNOTE: &str = "shrinking also tries parts of the run with other seeds, at other times and \
                       with other settings.\n\
                       The link may then have another seed than the table.\n";
 const INFALLIBLE: &str = "writing to a String cannot fail";
@@ -90,8 +90,8 @@ fn find_violation(
     Some(Finding { seed: outcome.seed, violation, interventions, link })
 }
 
-/// The remark [`VARIATION_REMARK`], for all runs or for those that violate certain invariants.
-fn variation_remark(fuzzer: &Fuzzer, results: &[BugResult]) -> String {
+/// The footnote [`VARIATION_FOOTNOTE`], for all runs or for those that violate certain invariants.
+fn variation_footnote(fuzzer: &Fuzzer, results: &[BugResult]) -> String {
     let invariants =
         results.iter().filter_map(|result| Some(result.finding.as_ref()?.violation.invariant));
     let (mut varied, others): (Vec<&str>, Vec<&str>) =
@@ -100,8 +100,8 @@ fn variation_remark(fuzzer: &Fuzzer, results: &[BugResult]) -> String {
     varied.dedup();
     match (varied.as_slice(), others.as_slice()) {
         ([], _) => String::new(),
-        (_, []) => format!("For every bug, {VARIATION_REMARK}"),
-        (some, _) => format!("For violations of {}, {VARIATION_REMARK}", some.join(" or ")),
+        (_, []) => format!("For every bug, {VARIATION_FOOTNOTE}"),
+        (some, _) => format!("For violations of {}, {VARIATION_FOOTNOTE}", some.join(" or ")),
     }
 }
 
@@ -109,7 +109,7 @@ fn report(options: &Options, fuzzer: &Fuzzer, results: &[BugResult]) -> String {
     let (name, title) = (options.system.name, options.system.title);
     let seeds = options.seeds();
     let path = options.write.as_deref().map_or("FILE".into(), |path| path.to_string_lossy());
-    let remark = variation_remark(fuzzer, results);
+    let footnote = variation_footnote(fuzzer, results);
     let mut text = format!(
         "# Injected bugs in {title}\n\n\
          Each bug disables one rule of the protocol. Inject it on the page with “Inject a bug”, or \
@@ -117,7 +117,7 @@ fn report(options: &Options, fuzzer: &Fuzzer, results: &[BugResult]) -> String {
          For each bug, the table shows the first seed, counted from {}, whose fuzz run violates an \
          invariant that the rule protects.\n\
          The run is shrunk: interventions that the violation does not need are removed.\n\
-         {remark}\
+         {footnote}\
          The fault profiles target known classes of bugs. Without a bug, the fuzzer finds no unexpected violation \
          (`docs/reference/fuzzing.md`).\n\n\
          `synod fuzz {name} --bugs --seeds {}..{} --write {path}` writes this file.\n\

@@ -1,4 +1,4 @@
-//! `synod draw`: draws the cluster at one moment, or a time range as a sequence diagram.
+//! `synod draw`: draws the cluster at one point in time, or a time range as a sequence diagram.
 
 use std::ffi::OsString;
 use std::path::Path;
@@ -126,11 +126,11 @@ fn render(saved: &SavedRun, options: &Options) -> Result<String, String> {
     Ok(paint(&frame.scene, &layout, &options.theme))
 }
 
-/// The seek target for the drawn moment, and its time.
+/// The seek target for the drawn position, and its time.
 fn destination(saved: &SavedRun, at_us: Option<u64>) -> (Seek, u64) {
-    let end_us = match (at_us, saved.moment) {
+    let end_us = match (at_us, saved.position) {
         (Some(us), _) => us,
-        (None, Some(moment)) => return (Seek::SharedMoment, moment.at_us),
+        (None, Some(position)) => return (Seek::SavedPosition, position.at_us),
         (None, None) if saved.until_us == 0 => play::UNTIL_US,
         (None, None) => saved.until_us,
     };

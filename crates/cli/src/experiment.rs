@@ -113,7 +113,7 @@ fn write_results(
         let spreads = row.spreads.iter().zip(experiment.measures).map(|(spread, measure)| {
             spread.map_or("–".to_owned(), |spread| spread.format(measure.unit))
         });
-        lines.push(values.chain(spreads).chain([row.remarks()]).collect());
+        lines.push(values.chain(spreads).chain([row.annotations()]).collect());
     }
     write_columns(&lines, out)?;
     let runs = results.rows.first().map_or(0, |row| row.runs);

@@ -73,7 +73,8 @@ pub(crate) fn fuzz(options: &Options, out: &mut dyn Write) -> Result<bool, Failu
     }
     let bug = bug.as_deref().map(|name| model_check::find_bug(entry, name)).transpose();
     let bug = bug.map_err(Failure::Input)?.map(|bug| bug.name);
-    let (mut report, mut violations) = (Report::new(fuzzer.goals, fuzzer.stalls), Vec::new());
+    let (mut report, mut violations) =
+        (Report::new(fuzzer.coverage_goals, fuzzer.stall_causes), Vec::new());
     let mut excused = ExcusedRuns::default();
     let seeds = options.seeds().end - options.seeds().start;
     let mut progress = Progress::new(Some(seeds));
@@ -143,7 +144,7 @@ fn report_json(
         "excused_runs": excused.json(),
         "checked_histories": report.histories,
         "faults": counts(&report.faults),
-        "coverage": counts(&report.goals),
+        "coverage": counts(&report.coverage_goals),
         "expected_stalls": counts(&report.stalls),
     })
 }
@@ -164,7 +165,7 @@ fn write_report(report: &Report, fuzzer: &Fuzzer, out: &mut dyn Write) -> io::Re
     let seconds = duration_us / 1_000_000;
     writeln!(out, "{runs} runs, {steps} steps, {seconds} s of simulated time; {failed} failed")?;
     write_counts("Faults injected", &report.faults, *runs, out)?;
-    write_counts("Coverage goals reached", &report.goals, *runs, out)?;
+    write_counts("Coverage goals reached", &report.coverage_goals, *runs, out)?;
     let title = "Expected stalls with a healthy majority";
     write_counts(title, &report.stalls, *runs, out)?;
     if !report.expected.is_empty() {

@@ -105,7 +105,7 @@ pub(crate) struct RunResult {
     pub(crate) saved: SavedRun,
     /// With `--seeds`, the number of seeds and the percentiles of the metrics.
     pub(crate) spreads: Option<(usize, Vec<MetricSpread>)>,
-    /// The link to the final moment, unless the run is too long for a link.
+    /// The link to the end of the run, unless the run is too long for a link.
     pub(crate) link: Option<String>,
     /// The memory limit, if the run stopped there before its end.
     pub(crate) stopped_at: Option<MemoryLimit>,
@@ -199,17 +199,17 @@ fn play_one(mut saved: SavedRun, options: &Run) -> Result<RunResult, Failure> {
     let history = options.history.as_deref().map(create).transpose()?;
     let metrics = options.metrics.as_deref().map(create).transpose()?.zip(format);
     let mut sim = catalog::open(&saved).map_err(Failure::Input)?;
-    // The digest recorded at the shared moment reveals whether this version diverges.
-    let shared = saved.moment.filter(|it| matches!(end, RunEnd::Time(us) if it.at_us <= us));
-    let mut stages = shared.map(RunEnd::Moment).into_iter().chain([end]);
+    // The digest recorded at the saved position reveals whether this version diverges.
+    let shared = saved.position.filter(|it| matches!(end, RunEnd::Time(us) if it.at_us <= us));
+    let mut stages = shared.map(RunEnd::SavedPosition).into_iter().chain([end]);
     let guard = MemoryGuard::start();
     let stopped_at = stages.find_map(|end| play_to(&mut sim, end, &guard));
     drop(guard);
     // The other seeds would exceed the limit too.
     let seeds = options.seeds.filter(|_| stopped_at.is_none());
-    let final_run = sim.save(OpensAt::Moment);
+    let final_run = sim.save(OpensAt::Playhead);
     let until_us = sim.position().at_us;
-    let end = stopped_at.and(final_run.moment).map_or(end, RunEnd::Moment);
+    let end = stopped_at.and(final_run.position).map_or(end, RunEnd::SavedPosition);
     let result = RunResult {
         title: saved.title.clone(),
         system: entry.title,
@@ -249,20 +249,20 @@ fn spreads(saved: &SavedRun, until_us: u64, seeds: usize) -> Vec<MetricSpread> {
 }
 
 /// Applies `--until` and `--seed` to the run, and returns its end. With another seed,
-/// recorded digests and the saved moment no longer apply.
+/// recorded digests and the saved position no longer apply.
 fn apply_overrides(saved: &mut SavedRun, options: &CommonOptions) -> RunEnd {
     saved.until_us = options.until_us.unwrap_or(saved.until_us);
-    let end = match (saved.until_us, saved.moment) {
-        (0, Some(moment)) if options.until_us.is_none() => RunEnd::Moment(moment),
+    let end = match (saved.until_us, saved.position) {
+        (0, Some(position)) if options.until_us.is_none() => RunEnd::SavedPosition(position),
         (0, None) if options.until_us.is_none() => RunEnd::Time(UNTIL_US),
         (us, _) => RunEnd::Time(us),
     };
     let Some(seed) = options.seed.filter(|seed| *seed != saved.seed) else { return end };
     saved.seed = seed;
     saved.digests.clear();
-    saved.moment = None;
+    saved.position = None;
     match end {
-        RunEnd::Moment(moment) => RunEnd::Time(moment.at_us),
+        RunEnd::SavedPosition(position) => RunEnd::Time(position.at_us),
         RunEnd::Time(_) => end,
     }
 }
@@ -272,7 +272,7 @@ fn play_to(sim: &mut Simulation, end: RunEnd, guard: &MemoryGuard) -> Option<Mem
     loop {
         let progress = match end {
             RunEnd::Time(us) => sim.advance(us, STEPS),
-            RunEnd::Moment(_) => sim.seek(Seek::SharedMoment, STEPS),
+            RunEnd::SavedPosition(_) => sim.seek(Seek::SavedPosition, STEPS),
         };
         match progress.stop {
             StopReason::Reached | StopReason::Idle | StopReason::TimedOut => return None,

@@ -78,15 +78,15 @@ fn digest_is_independent_of_playback() {
 }
 
 #[test]
-fn summary_link_opens_same_moment() {
+fn summary_link_opens_same_position() {
     for run in runs() {
         for until in ["1.5s", "777ms"] {
             let summary = trace_summary(&run, &["--until", until]);
             let replay = link::decode(summary["link"].as_str().unwrap()).unwrap();
-            assert!(replay.moment.is_some());
+            assert!(replay.position.is_some());
             assert_eq!(trace_summary(&replay, &[]), summary, "{}", run.title);
-            let to_moment = SavedRun { until_us: 0, ..replay };
-            let replay = trace_summary(&to_moment, &[]);
+            let to_saved_position = SavedRun { until_us: 0, ..replay };
+            let replay = trace_summary(&to_saved_position, &[]);
             assert_eq!(replay["digest"], summary["digest"], "{}, to its moment", run.title);
         }
     }

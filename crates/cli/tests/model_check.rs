@@ -114,10 +114,10 @@ fn shrinks_stalled_run() {
 
 #[test]
 fn warns_about_model_limits() {
-    let remark = "Fuzzing finds it: synod fuzz raft --bug";
-    model_check("raft", &["--bug", "fixed-timeout"]).assert_status(0).assert_prints(remark);
+    let hint = "Fuzzing finds it: synod fuzz raft --bug";
+    model_check("raft", &["--bug", "fixed-timeout"]).assert_status(0).assert_prints(hint);
     let correct = model_check("raft", &["--max-states", "100"]);
-    assert!(!correct.stdout.contains(remark), "{}", correct.stdout);
+    assert!(!correct.stdout.contains(hint), "{}", correct.stdout);
     let scripted = "system = \"raft\"\n[[action]]\nat = \"1s\"\ndo = \"crash s1\"\n";
     let from = synod(&["model-check", "raft", "--from", "-", "--max-states", "100"], scripted);
     assert!(from.stdout.contains("is ignored") && !correct.stdout.contains("is ignored"));

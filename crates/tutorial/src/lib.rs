@@ -13,7 +13,7 @@ use crate::system::{BUGS, FUZZ, SPEC, TwoPhaseCommit};
 pub const ENTRY: SystemEntry = SystemEntry {
     scenarios: scenarios!["Two-phase commit": "blocked-participants" at 300_000;],
     bugs: BUGS,
-    fuzz: Some(Fuzzer::of::<TwoPhaseCommit>(FUZZ.goals, FUZZ.stalls)),
+    fuzz: Some(Fuzzer::of::<TwoPhaseCommit>(FUZZ.coverage_goals, FUZZ.stall_causes)),
     ..SystemEntry::new(&TwoPhaseCommit, &SPEC, || SavedRun::new(SPEC.name))
 };
 

@@ -49,7 +49,7 @@ impl NamedSystem for TwoPhaseCommit {
 impl Protocol for TwoPhaseCommit {
     type Node = Node;
     type Config = (NodeSet, bool);
-    const TIMERS: &'static [TimerSpec<()>] = &[TimerSpec::dial("retry", ())];
+    const TIMERS: &'static [TimerSpec<()>] = &[TimerSpec::countdown("retry", ())];
 
     fn build(settings: &mut Settings) -> Result<(Roster, Self::Config), String> {
         let count =
@@ -155,8 +155,8 @@ impl Presentation for TwoPhaseCommit {
 
 pub(crate) const FUZZ: FuzzSpec = FuzzSpec {
     settings: &[("participants", &["2", "3", "5"])],
-    goals: &["committed", "aborted"],
-    stalls: &[StallCause { name: "blocked", description: "nothing commits", source: SOURCE }],
+    coverage_goals: &["committed", "aborted"],
+    stall_causes: &[StallCause { name: "blocked", description: "nothing commits", source: SOURCE }],
     ..FuzzSpec::DEFAULT
 };
 

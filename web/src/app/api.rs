@@ -91,7 +91,7 @@ impl App {
             Request::Back => session.seek_and_reply(Seek::Back, Some(reply), fx),
             Request::Seek(at_us) => session.seek_and_reply(Seek::To(at_us), Some(reply), fx),
             Request::Inject(command) => resolve(&reply, session.intervene(&command, fx)),
-            Request::Link(true) => reply.answer(&workspace.fragment(OpensAt::Moment)),
+            Request::Link(true) => reply.answer(&workspace.fragment(OpensAt::Playhead)),
             Request::Link(false) => reply.answer(&workspace.fragment(OpensAt::Start)),
             Request::StressScene { servers, packets, at_us } => {
                 reply.answer(&stress_scene::measure_paint(session, servers, packets, at_us));
@@ -104,7 +104,7 @@ impl App {
     }
 }
 
-/// Opens a link or file, and replies once the run has reached its moment.
+/// Opens a link or file, and replies once the run has reached its saved position.
 fn open(workspace: &mut Workspace, text: &str, reply: Reply, fx: &mut Effects) {
     let result = workspace.open_text(text, fx);
     let origin = workspace.pane().run.origin;

@@ -36,7 +36,7 @@ use crate::stage::{LASSO, PointerInput, Slot};
 pub(super) const FILE_FIELD: &str = "file-field";
 /// If the focused element disappears, the first visible one of these ids gets the focus.
 const FOCUS_FALLBACKS: [&str; 2] = ["do-continue", "do-play"];
-/// How long an author's note is shown. The Plan tab shows it permanently.
+/// How long an author's note is shown. The Script tab shows it permanently.
 const NOTICE_MS: u32 = 15_000;
 const LONG_PRESS_MS: u32 = 500;
 /// The size of the timeline until it is measured.

@@ -139,12 +139,12 @@ impl OpenDeck {
         let mut by_distance = after.iter().chain(before.iter().rev()).map(Runs::of);
         let nearest = by_distance.find_map(Result::transpose).transpose()?;
         let Some(Runs { first, second, view: shows }) = nearest else { return Ok(()) };
-        let run = Run::open(SavedRun { moment: None, ..first }, Origin::Scenario)?;
+        let run = Run::open(SavedRun { position: None, ..first }, Origin::Scenario)?;
         view.adapt_to(&run);
         session.load(run, fx);
         session.runs.suggest_table(Some(shows.into()));
         if let Some(second) = second {
-            session.compare_with(SavedRun { moment: None, ..second }, fx)?;
+            session.compare_with(SavedRun { position: None, ..second }, fx)?;
         }
         session.player.mode = Mode::Paused;
         (session.player.stops_at_pause_points, session.runs.mirrors_interventions) = (true, true);

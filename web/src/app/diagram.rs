@@ -157,7 +157,7 @@ impl DiagramState {
         Some(Selection::Packet(self.diagram.arrows[index].message.id.clone()))
     }
 
-    /// The moment of the selected event. For an arrow, its message is then in flight.
+    /// The position of the selected event. For an arrow, its message is then in flight.
     pub(super) fn seek_target(&self) -> Option<Seek> {
         let arrow = match self.target()? {
             Target::Mark(index) => return Some(Seek::AfterStep(self.diagram.marks[index].step)),

@@ -23,8 +23,8 @@ impl App {
             return;
         }
         // Escape closes one thing at a time.
-        let closed_something = closed_menu || closed_notice && self.dialogs.open.is_none();
-        if !(closed_something && intent == Intent::Do(Action::Escape)) {
+        let has_closed = closed_menu || closed_notice && self.dialogs.open.is_none();
+        if !(has_closed && intent == Intent::Do(Action::Escape)) {
             self.route_intent(intent, fx);
         }
     }
@@ -57,7 +57,7 @@ impl App {
             Intent::Seek(at_us) => session.seek(Seek::To(at_us), fx),
             Intent::AfterStep(step) => session.seek(Seek::AfterStep(step), fx),
             Intent::Explain(step) => workspace.view.explanation.explain(step, session, fx),
-            Intent::PlayUntil(goal) => session.seek_until(goal, fx),
+            Intent::PlayUntil(target) => session.seek_until(target, fx),
             Intent::ToggleNodeFilter => {
                 pane.data.filters_by_node ^= true;
                 fx.invalidate(Derived::Panels);
@@ -177,7 +177,7 @@ impl App {
             Action::Editor => dialogs.open_editor(session, fx),
             Action::Share => dialogs.open_share(workspace, fx),
             Action::QrCode => dialogs.open_qr_code(workspace, fx),
-            Action::AddPause => dialogs.open_new_pause(session, fx),
+            Action::AddPause => dialogs.open_pause_point_form(session, fx),
             Action::Menu => self.open_menu_at_selection(fx),
             Action::StopModelCheck => dialogs.model_check.stop(),
             Action::OpenCounterexample => dialogs.model_check.open_counterexample(workspace, fx),

@@ -61,7 +61,7 @@ pub(crate) enum Derived {
     /// Everything that is shown around the stages.
     Panels,
     /// The summary of the events since the previous pause.
-    Recap,
+    PauseSummary,
     /// The text alternatives of the stages.
     AltText,
     /// The title of the document.

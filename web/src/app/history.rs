@@ -3,7 +3,7 @@
 //!
 //! The address alone is not enough: browsers limit how often it is written, a long run does not fit
 //! into it, and a reload reads it before the page learns that it is being unloaded. So each entry
-//! has an id in its history state, and its latest [`Visit`] is in the tab's storage under that id.
+//! has an id in its history state, and its latest [`HistoryEntry`] is in the tab's storage under that id.
 
 use std::hash::{DefaultHasher, Hash, Hasher};
 
@@ -11,7 +11,7 @@ use yew::Callback;
 
 use super::Workspace;
 use super::effect::Effects;
-use super::workspace::{Launch, RUN_IN_STORAGE, Visit};
+use super::workspace::{HistoryEntry, Launch, RUN_IN_STORAGE};
 use crate::ports::address::{self, AddressBar};
 use crate::ports::delayed::Delayed;
 use crate::ports::shell;
@@ -23,8 +23,8 @@ const KEY_PREFIX: &str = "synod.visit.";
 const CURRENT_KEY: &str = "synod.entry";
 /// The key under which releases without history ids kept the tab's only run, as a fragment.
 const LEGACY_KEY: &str = "synod.run";
-/// The most visits that a tab keeps. Browsers keep 50 to 100 history entries.
-const VISITS_MAX: usize = 100;
+/// The most history entries that a tab stores. Browsers keep 50 to 100.
+const ENTRIES_MAX: usize = 100;
 /// The delay from a change to writing the address, so that rapid changes write it once.
 const DEBOUNCE_MS: u32 = 400;
 
@@ -44,13 +44,14 @@ impl History {
         let history = Self::new(address::entry_id().or_else(id_before_reload), on_timer);
         let reopen_at_us = shell::reopen_at_us();
         // After a crash, the shell's link and time take precedence.
-        let visit = history.visit().or_else(legacy_visit).filter(|_| reopen_at_us.is_none());
+        let history_entry =
+            history.history_entry().or_else(legacy_entry).filter(|_| reopen_at_us.is_none());
         let launch = Launch {
-            fragment: address::shared_run().filter(|_| visit.is_none()).unwrap_or_default(),
-            visit,
+            fragment: address::shared_run().filter(|_| history_entry.is_none()).unwrap_or_default(),
+            history_entry,
             reopen_at_us,
             is_lecture: address::has("lecture=on"),
-            needs_visit: address::has(RUN_IN_STORAGE),
+            needs_stored_entry: address::has(RUN_IN_STORAGE),
         };
         (history, launch)
     }
@@ -58,7 +59,7 @@ impl History {
     fn new(id: Option<String>, on_timer: Callback<()>) -> Self {
         let id = id.unwrap_or_else(|| {
             let keys = StorageArea::Session.keys(KEY_PREFIX);
-            keys.iter().rev().skip(VISITS_MAX).for_each(|key| StorageArea::Session.remove(key));
+            keys.iter().rev().skip(ENTRIES_MAX).for_each(|key| StorageArea::Session.remove(key));
             address::new_entry_id()
         });
         let address = AddressBar::claim(&id);
@@ -68,7 +69,7 @@ impl History {
     }
 
     fn mark_current(&self) {
-        // If storage is unavailable, there is no visit to find either.
+        // If storage is unavailable, there is no entry to find either.
         let _is_stored =
             address::is_embedded() || StorageArea::Session.write(CURRENT_KEY, &self.id);
     }
@@ -77,7 +78,7 @@ impl History {
         format!("{KEY_PREFIX}{}", self.id)
     }
 
-    fn visit(&self) -> Option<Visit> {
+    fn history_entry(&self) -> Option<HistoryEntry> {
         StorageArea::Session.read_json(&self.key())
     }
 
@@ -127,8 +128,8 @@ impl History {
         }
         // The page may have been restored from the back/forward cache.
         self.mark_current();
-        if !StorageArea::Session.write_json(&self.key(), &workspace.visit()) {
-            // The address is then the best record, and an older visit must not hide it.
+        if !StorageArea::Session.write_json(&self.key(), &workspace.history_entry()) {
+            // The address is then the best record, and an older entry must not hide it.
             StorageArea::Session.remove(&self.key());
         }
     }
@@ -146,8 +147,8 @@ impl History {
         }
         self.save(workspace);
         *self = Self::new(id, self.on_timer.clone());
-        if let Some(visit) = self.visit() {
-            workspace.restore(&visit, fx);
+        if let Some(history_entry) = self.history_entry() {
+            workspace.restore(&history_entry, fx);
         } else if link.is_some_and(|link| workspace.open_text(&link, fx).is_err()) {
             workspace.session.pause(fx);
         }
@@ -167,12 +168,12 @@ fn id_before_reload() -> Option<String> {
 }
 
 /// Takes the run that an earlier release kept in this tab, if it is newer than the address.
-fn legacy_visit() -> Option<Visit> {
+fn legacy_entry() -> Option<HistoryEntry> {
     let fragment = StorageArea::Session.read(LEGACY_KEY)?;
     StorageArea::Session.remove(LEGACY_KEY);
     let deck_of = |link: &str| link.split_once("&slide=").map(|(deck, _)| deck.to_owned());
     let is_newer = address::shared_run().map_or(!address::can_hold_run(), |address| {
         deck_of(&fragment).is_some() && deck_of(&fragment) == deck_of(&address)
     });
-    is_newer.then(|| Visit::of_fragment(fragment))
+    is_newer.then(|| HistoryEntry::of_fragment(fragment))
 }

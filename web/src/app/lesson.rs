@@ -7,15 +7,15 @@ use yew::AttrValue;
 use super::run::Run;
 
 /// A built-in scenario.
-pub(crate) struct Lesson {
+pub(crate) struct ScenarioInfo {
     /// The index among the scenarios of its system.
     pub(super) index: usize,
     /// Whether its captions refer to the logs or to the tree.
-    pub(super) shows: ThumbnailView,
+    pub(super) view: ThumbnailView,
     pub(super) next_title: Option<AttrValue>,
 }
 
-impl Lesson {
+impl ScenarioInfo {
     /// Finds the scenario that has the title of this run.
     pub(super) fn find(run: &Run) -> Option<Self> {
         let (scenarios, title) = (run.system.scenarios, run.title());
@@ -25,6 +25,6 @@ impl Lesson {
             |it: &Scenario| it.toml.contains(title) && title_of(it).as_deref() == Some(title);
         let index = scenarios.iter().position(has_title)?;
         let next_title = scenarios.get(index + 1).and_then(title_of).map(AttrValue::from);
-        Some(Self { index, shows: scenarios[index].thumbnail, next_title })
+        Some(Self { index, view: scenarios[index].thumbnail, next_title })
     }
 }

@@ -9,7 +9,7 @@ use view_model::{ActionStatus, Narration, Position, Selection};
 use super::diagram::DiagramState;
 use super::paint::Surface;
 use super::pane_data::{PaneData, Size};
-use super::recap::Recap;
+use super::pause_summary::PauseSummary;
 use super::run::Run;
 use crate::intent::{Direction, KeyTableView};
 use crate::panels::{TreeOptions, layout_size, layout_tree};
@@ -24,8 +24,8 @@ const LINK_HIT_RADIUS: f64 = 8.0;
 pub(crate) struct Pane {
     pub(super) slot: Slot,
     pub(crate) run: Run,
-    /// Whether this is the second run of a link, which has yet to reach the link's moment.
-    pub(super) seeks_moment: bool,
+    /// Whether this is the second run of a link, which has yet to reach its saved position.
+    pub(super) seeks_saved_position: bool,
     pub(crate) data: PaneData,
     pub(super) selection: Option<Selection>,
     /// Why the last typed client command was rejected.
@@ -38,7 +38,7 @@ pub(crate) struct Pane {
     pub(super) window: Window,
     /// The step of the violation whose report the user has closed.
     pub(super) dismissed_violation: Option<u64>,
-    pub(super) recap: Recap,
+    pub(super) pause_summary: PauseSummary,
     pub(super) surface: Surface,
 }
 
@@ -66,14 +66,14 @@ impl Pane {
             data: PaneData::new(&mut run.simulation, size, &table.tree_options(size)),
             diagram: DiagramState::new(&run.saved, size),
             run,
-            seeks_moment: false,
+            seeks_saved_position: false,
             selection: None,
             command_error: None,
             table,
             diagnosis: None,
             window: Window::default(),
             dismissed_violation: None,
-            recap: Recap::default(),
+            pause_summary: PauseSummary::default(),
             surface: Surface::new(size, size),
         }
     }
@@ -82,7 +82,7 @@ impl Pane {
     pub(super) fn load(&mut self, mut run: Run) {
         self.select(None);
         self.diagram.reset(&run.saved);
-        (self.window, self.dismissed_violation, self.recap) = Default::default();
+        (self.window, self.dismissed_violation, self.pause_summary) = Default::default();
         let tree = self.table.tree_options(self.surface.table.size);
         self.data = PaneData::new(&mut run.simulation, self.surface.stage.size, &tree);
         self.run = run;

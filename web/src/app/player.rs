@@ -1,6 +1,6 @@
 //! The playback clock: how far each frame advances a simulation, within a time budget.
 
-use playback::{AtPausePoints, Companion, Pace, Seek, Simulation, StopReason};
+use playback::{AtPausePoints, Pace, PairedRun, Seek, Simulation, StopReason};
 use view_model::Narration;
 
 use super::run::{Origin, Run};
@@ -122,7 +122,8 @@ impl Player {
 
     /// Whether a run without questions stops at its pause points.
     pub(super) fn stops_for_origin(&self, origin: Origin) -> bool {
-        self.pause_preference.unwrap_or(matches!(origin, Origin::Scenario | Origin::PausingLink))
+        self.pause_preference
+            .unwrap_or(matches!(origin, Origin::Scenario | Origin::LinkWithPausePoints))
     }
 
     /// Returns the new setting, which also applies to later runs.
@@ -226,9 +227,9 @@ impl Player {
         let pauses = self.stops_at_pause_points || self.mode == Mode::ToPausePoint;
         let (now_ms, lookahead) = (frame.started_ms, lookahead(other.as_deref()));
         let pace = self.pace.get_or_insert_with(|| Pace::new(active, now_ms, lookahead));
-        let companion = other.map(|other| {
+        let paired = other.map(|other| {
             let pace = self.other_pace.get_or_insert_with(|| Pace::new(other, now_ms, lookahead));
-            Companion { pace, simulation: other }
+            PairedRun { pace, simulation: other }
         });
         if self.motion == Motion::Reduced {
             if self.elapsed_ms < EVENT_INTERVAL_MS || !pace.is_read(now_ms) {
@@ -236,7 +237,7 @@ impl Player {
             }
             self.elapsed_ms = 0.0;
             let stop = pace.step(active, now_ms);
-            if let Some(Companion { pace, simulation: other }) = companion {
+            if let Some(PairedRun { pace, simulation: other }) = paired {
                 pace.catch_up(other, to_f64(active.position().at_us), now_ms);
             }
             return stop.filter(|stop| *stop != StopReason::PausePoint || pauses);
@@ -244,7 +245,7 @@ impl Player {
         let mut has_time = || has_budget(frame, self.clock);
         let at_pause_points = if pauses { AtPausePoints::Pause } else { AtPausePoints::Continue };
         let times = (now_ms, frame.elapsed_ms);
-        let stop = pace.advance(active, companion, times, at_pause_points, &mut has_time);
+        let stop = pace.advance(active, paired, times, at_pause_points, &mut has_time);
         self.anchor(active.position().at_us);
         stop
     }

@@ -36,7 +36,7 @@ pub(crate) enum Origin {
     Scenario,
     Link,
     /// A link that asks to stop at pause points.
-    PausingLink,
+    LinkWithPausePoints,
     File,
 }
 
@@ -76,7 +76,7 @@ impl Run {
     /// The same script from the start, without the user's interventions.
     pub(crate) fn without_interventions(&self) -> SavedRun {
         let saved = SavedRun::clone(&self.saved);
-        SavedRun { interventions: Vec::new(), digests: Vec::new(), moment: None, ..saved }
+        SavedRun { interventions: Vec::new(), digests: Vec::new(), position: None, ..saved }
     }
 
     pub(crate) fn title(&self) -> &str {
@@ -118,7 +118,8 @@ pub(super) fn parse(text: &str) -> Result<(SavedRun, Origin), LoadError> {
             .map(|saved| (saved, Origin::File))
             .map_err(|cause| LoadError { cause, kind: InputKind::File });
     }
-    let origin = if LinkOptions::parse(text).pauses { Origin::PausingLink } else { Origin::Link };
+    let origin =
+        if LinkOptions::parse(text).pauses { Origin::LinkWithPausePoints } else { Origin::Link };
     link::decode(text)
         .map(|saved| (normalize::run(&saved), origin))
         .map_err(|error| LoadError { cause: error.to_string(), kind: InputKind::Link })

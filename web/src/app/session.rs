@@ -13,7 +13,7 @@ use run_format::SavedRun;
 
 use super::Notice;
 use super::effect::{Derived, Effect, Effects};
-use super::lesson::Lesson;
+use super::lesson::ScenarioInfo;
 use super::open_runs::OpenRuns;
 use super::pane::Pane;
 use super::player::{Mode, Player};
@@ -29,7 +29,7 @@ pub(crate) struct Session {
     pub(crate) runs: OpenRuns,
     pub(super) player: Player,
     /// The built-in scenario that is open.
-    pub(super) lesson: Option<Lesson>,
+    pub(super) lesson: Option<ScenarioInfo>,
     /// The replaced runs, newest last.
     pub(super) previous_runs: Vec<SavedRun>,
     /// How many pause points had passed when the user first changed the run.
@@ -42,7 +42,7 @@ impl Session {
     pub(super) fn new(pane: Pane, mut player: Player) -> Self {
         player.load(&pane.run);
         Self {
-            lesson: Lesson::find(&pane.run),
+            lesson: ScenarioInfo::find(&pane.run),
             runs: OpenRuns::new(pane),
             player,
             previous_runs: Vec::new(),
@@ -61,7 +61,7 @@ impl Session {
         if self.previous_runs.len() == PREVIOUS_RUNS_MAX {
             self.previous_runs.remove(0);
         }
-        self.previous_runs.push(self.runs.active.run.simulation.save(OpensAt::Moment));
+        self.previous_runs.push(self.runs.active.run.simulation.save(OpensAt::Playhead));
     }
 
     /// Replaces all open runs by this one.
@@ -71,23 +71,24 @@ impl Session {
         self.replace_active(run, fx);
     }
 
-    /// Replaces the active run. It opens paused at its saved moment, or else plays from its start.
+    /// Replaces the active run. It opens paused at its saved position, or else plays from its start.
     pub(super) fn replace_active(&mut self, run: Run, fx: &mut Effects) {
-        let is_external = matches!(run.origin, Origin::Link | Origin::PausingLink | Origin::File);
+        let is_external =
+            matches!(run.origin, Origin::Link | Origin::LinkWithPausePoints | Origin::File);
         fx.push(Effect::Notify(Notice::author_note(&run).filter(|_| is_external)));
         fx.push(Effect::ScrollDrawerToTop);
         fx.push(Effect::ResetEventLogScroll);
         fx.invalidate(Derived::Title);
         fx.invalidate(Derived::SavedRun);
-        let (has_moment, is_manual) = (run.saved.moment.is_some(), run.is_manual());
-        self.lesson = Lesson::find(&run);
+        let (has_saved_position, is_manual) = (run.saved.position.is_some(), run.is_manual());
+        self.lesson = ScenarioInfo::find(&run);
         self.player.load(&run);
         self.runs.active.load(run);
         if let Some(comparison) = &mut self.runs.comparison {
             comparison.divergence = None;
         }
-        if has_moment {
-            self.seek(Seek::SharedMoment, fx);
+        if has_saved_position {
+            self.seek(Seek::SavedPosition, fx);
         } else if is_manual {
             // Only the nodes start by themselves. The user schedules every later event.
             self.player.mode = Mode::Paused;
@@ -101,12 +102,12 @@ impl Session {
     pub(crate) fn save(&mut self, opens_at: OpensAt) -> (SavedRun, Option<SavedRun>) {
         let is_first_active = self.runs.active.slot == Slot::First;
         let seek = self.player.pending_seek.as_ref();
-        let is_opening = seek.is_some_and(|seek| seek.target == Seek::SharedMoment);
+        let is_opening = seek.is_some_and(|seek| seek.target == Seek::SavedPosition);
         let mut saved = self.runs.iter_mut().map(|pane| {
             let mut saved = pane.run.simulation.save(opens_at);
-            // A run keeps the moment of its link until it has reached it.
-            if opens_at == OpensAt::Moment && (is_opening || pane.seeks_moment) {
-                saved.moment = pane.run.saved.moment;
+            // A run keeps its saved position until it has reached it.
+            if opens_at == OpensAt::Playhead && (is_opening || pane.seeks_saved_position) {
+                saved.position = pane.run.saved.position;
             }
             saved
         });
@@ -119,7 +120,7 @@ impl Session {
 
     /// The key table of a system with a tree, unless the user chooses another.
     pub(super) fn default_table(&self) -> KeyTableView {
-        self.lesson.as_ref().map_or(KeyTableView::Tree, |lesson| lesson.shows.into())
+        self.lesson.as_ref().map_or(KeyTableView::Tree, |lesson| lesson.view.into())
     }
 
     /// The key table that a pane shows. `None` if its system has no tree.
@@ -148,11 +149,11 @@ impl Session {
         self.invalidate_panels(fx);
     }
 
-    /// Invalidates the panels. A paused run gets a recap even if it resumes in the same message.
+    /// Invalidates the panels. A paused run gets a summary even if it resumes in the same message.
     fn invalidate_panels(&self, fx: &mut Effects) {
         fx.invalidate(Derived::Panels);
         if !self.player.is_playing() {
-            fx.invalidate(Derived::Recap);
+            fx.invalidate(Derived::PauseSummary);
         }
     }
 }

@@ -3,22 +3,22 @@
 //! This file has the operations that involve both the runs and the view. The submodules open and
 //! save whole workspaces.
 
+mod add_pause_point;
 mod caption;
+mod history_entry;
 mod links;
-mod new_pause;
 mod open;
 mod slides;
 mod start;
 #[cfg(test)]
 mod tests;
-mod visit;
 
 use catalog::links::Links;
 use run_format::Arrangement;
 use view_model::Selection;
 
+pub(crate) use self::history_entry::{HistoryEntry, RUN_IN_STORAGE};
 pub(crate) use self::start::Launch;
-pub(crate) use self::visit::{RUN_IN_STORAGE, Visit};
 use super::announcer::Announcer;
 use super::deck::OpenDeck;
 use super::effect::{Derived, Effect, Effects};
@@ -167,7 +167,7 @@ impl Workspace {
 
     /// Recomputes the stale data that the components show.
     pub(super) fn refresh(&mut self, fx: &mut Effects) {
-        let is_paused = fx.take_stale(Derived::Recap) || !self.session.player.is_playing();
+        let is_paused = fx.take_stale(Derived::PauseSummary) || !self.session.player.is_playing();
         if fx.take_stale(Derived::Panels) {
             self.refresh_panels();
             // The announcement of a pause includes the events that led to it.
@@ -179,9 +179,9 @@ impl Workspace {
             if is_paused || self.announcer.is_due(now_ms) {
                 let mut text = self.caption().announcement();
                 if is_paused {
-                    let Pane { recap, data, .. } = &mut self.session.runs.active;
-                    recap.record_pause(&data.frame, &data.event_log);
-                    text = format!("{text} {}", recap.text);
+                    let Pane { pause_summary, data, .. } = &mut self.session.runs.active;
+                    pause_summary.record_pause(&data.frame, &data.event_log);
+                    text = format!("{text} {}", pause_summary.text);
                 }
                 if self.announcer.announce(&text, now_ms) {
                     fx.invalidate(Derived::AltText);

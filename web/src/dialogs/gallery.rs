@@ -85,7 +85,7 @@ pub(crate) fn Gallery(props: &GalleryProps) -> Html {
                 Some(matches) if matches.is_empty() => html! {
                     <p class="gallery-empty">{ format!("No scenario matches “{query}”. Try fewer words, or a term such as partition or quorum.") }</p>
                 },
-                Some(matches) => props.grid(matches.into_iter(), Eyebrow::System),
+                Some(matches) => props.grid(matches.into_iter(), Overline::System),
             } }
         </div>
     }
@@ -93,7 +93,7 @@ pub(crate) fn Gallery(props: &GalleryProps) -> Html {
 
 /// The small line above the title of a card.
 #[derive(Clone, Copy)]
-enum Eyebrow {
+enum Overline {
     None,
     /// The position in its lesson.
     Step,
@@ -114,7 +114,7 @@ impl GalleryProps {
                 <h3 class="gallery-heading">{ "Lessons" }</h3>
                 <Lessons intent={self.intent.clone()} />
                 <h3 class="gallery-heading">{ current.first().heading() }</h3>
-                { self.grid(current.indices(), Eyebrow::Step) }
+                { self.grid(current.indices(), Overline::Step) }
                 <h3 class="gallery-heading">{ "More scenarios" }</h3>
                 <div>{ for others.iter().map(|section| self.collapsed(section)) }</div>
                 <h3 class="gallery-heading">{ "Your own scenarios and decks" }</h3>
@@ -138,25 +138,25 @@ impl GalleryProps {
         html! {
             <details class="gallery-section">
                 <summary>{ section.first().heading() }{ " " }<span class="hint">{ count_label(section.cards.len()) }</span></summary>
-                { self.grid(section.indices(), Eyebrow::None) }
+                { self.grid(section.indices(), Overline::None) }
             </details>
         }
     }
 
-    fn grid(&self, indices: impl Iterator<Item = usize>, eyebrow: Eyebrow) -> Html {
+    fn grid(&self, indices: impl Iterator<Item = usize>, overline: Overline) -> Html {
         let card = |(position, index): (usize, usize)| {
-            let eyebrow = match (eyebrow, position) {
-                (Eyebrow::None, _) => None,
-                (Eyebrow::Step, 0) => Some("1 · Introduction".to_owned()),
-                (Eyebrow::Step, _) => Some((position + 1).to_string()),
-                (Eyebrow::System, _) => Some(self.cards[index].scenario.heading()),
+            let overline = match (overline, position) {
+                (Overline::None, _) => None,
+                (Overline::Step, 0) => Some("1 · Introduction".to_owned()),
+                (Overline::Step, _) => Some((position + 1).to_string()),
+                (Overline::System, _) => Some(self.cards[index].scenario.heading()),
             };
-            self.card(index, eyebrow)
+            self.card(index, overline)
         };
         html! { <ul class="cards">{ for indices.enumerate().map(card) }</ul> }
     }
 
-    fn card(&self, index: usize, eyebrow: Option<String>) -> Html {
+    fn card(&self, index: usize, overline: Option<String>) -> Html {
         let card = &self.cards[index].scenario;
         let warning = match (card.bug, &card.violates) {
             (Some(bug), _) => Some(format!("Injected bug: {}", bug.label)),
@@ -168,7 +168,7 @@ impl GalleryProps {
                 <button type="button" class="gallery-card" onclick={self.on_open(index)}>
                     <Thumbnail cards={self.cards.clone()} {index} />
                     <span class="card-text">
-                        if let Some(eyebrow) = eyebrow { <span class="card-eyebrow">{ eyebrow }</span> }
+                        if let Some(overline) = overline { <span class="card-eyebrow">{ overline }</span> }
                         <b>{ card.title.clone() }</b>
                         <span class="card-about" title={card.about.clone()}>{ card.about.clone() }</span>
                         if let Some(warning) = warning { <span class="card-warning">{ warning }</span> }

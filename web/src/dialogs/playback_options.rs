@@ -1,16 +1,16 @@
 //! The Playback dialog: playing until an event, and manual scheduling.
 
-use playback::Goal;
+use playback::TargetEvent;
 use yew::{Callback, Html, Properties, function_component, html};
 
 use crate::intent::{Action, Intent, action_info};
 use crate::widgets::button;
 
-const GOALS: [(Goal, &str); 4] = [
-    (Goal::Leader, "A leader is elected"),
-    (Goal::Commit, "An operation is committed"),
-    (Goal::Response, "A client gets a response"),
-    (Goal::Violation, "An invariant is violated"),
+const TARGETS: [(TargetEvent, &str); 4] = [
+    (TargetEvent::Leader, "A leader is elected"),
+    (TargetEvent::Commit, "An operation is committed"),
+    (TargetEvent::Response, "A client gets a response"),
+    (TargetEvent::Violation, "An invariant is violated"),
 ];
 
 #[derive(Properties, PartialEq)]
@@ -24,7 +24,7 @@ pub(crate) struct PlaybackOptionsProps {
 
 #[function_component]
 pub(crate) fn PlaybackOptions(props: &PlaybackOptionsProps) -> Html {
-    let goal = |&(goal, label): &(Goal, &'static str)| {
+    let target = |&(target, label): &(TargetEvent, &'static str)| {
         let onclick = props.intent.reform(move |_| Intent::PlayUntil(goal));
         html! { <button type="button" class="button" {onclick}>{ label }</button> }
     };
@@ -34,7 +34,7 @@ pub(crate) fn PlaybackOptions(props: &PlaybackOptionsProps) -> Html {
                 <p>{ "The clock is stopped: you choose every event." }</p>
             } else {
                 <h3 class="panel-title">{ "Play until" }</h3>
-                <p class="button-row">{ for GOALS.iter().filter(|(goal, _)| props.has_leader || *goal != Goal::Leader).map(goal) }</p>
+                <p class="button-row">{ for TARGETS.iter().filter(|(target, _)| props.has_leader || *target != TargetEvent::Leader).map(target) }</p>
                 <p class="hint">{ "The run also stops at an invariant violation, after 10 minutes of simulated time, or when you press Esc." }</p>
             }
             <h3 class="panel-title">{ action_info(Action::ManualScheduling).label }</h3>

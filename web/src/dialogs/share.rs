@@ -63,7 +63,7 @@ impl ShareState {
     }
 
     fn refresh_link(&mut self, workspace: &mut Workspace) {
-        let opens_at = if self.opens_at_playhead { OpensAt::Moment } else { OpensAt::Start };
+        let opens_at = if self.opens_at_playhead { OpensAt::Playhead } else { OpensAt::Start };
         let runs = self.runs(opens_at, workspace);
         (self.link, self.copy_result) = (workspace.url(&workspace.fragment_of(&runs)), None);
     }

@@ -16,7 +16,7 @@ pub(crate) enum DeckIntent {
     /// Opens the run of a slide of the user's deck.
     OpenRun(usize),
     /// Adds a pause point at the playhead.
-    AddPause(NewPause),
+    AddPause(NewPausePoint),
 }
 
 /// A change to the user's deck.
@@ -66,7 +66,7 @@ impl Field {
 
 /// The form "Add a pause here", as typed.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct NewPause {
+pub(crate) struct NewPausePoint {
     pub(crate) caption: String,
     pub(crate) question: String,
     pub(crate) answer: String,

@@ -30,7 +30,7 @@ const TABS: [TabInfo; 9] = [
     (Tab::Faults, "tab-faults", "Faults"),
     (Tab::State, "tab-state", "State"),
     (Tab::Metrics, "tab-metrics", "Metrics"),
-    (Tab::Script, "tab-plan", "Plan"),
+    (Tab::Script, "tab-plan", "Script"),
     (Tab::Settings, "tab-settings", "Settings"),
     (Tab::Legend, "tab-legend", "Legend"),
 ];

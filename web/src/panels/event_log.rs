@@ -36,7 +36,7 @@ fn item(nth: usize, line: &EventLogLine, intent: &Callback<Intent>) -> Html {
     let class = classes!(
         "story-line",
         line.is_current.then_some("is-now"),
-        (!line.meaningful).then_some("is-routine"),
+        (!line.is_key_event).then_some("is-routine"),
     );
     html! {
         <li key={format!("{step}.{nth}")}>

@@ -21,7 +21,7 @@ pub(super) fn grid(panel: &GridPanel, label: String) -> Html {
                     { for (0..missing).map(|_| html! { <tr aria-hidden="true"><td></td></tr> }) }
                 </tbody>
             </table>
-            if let Some(remark) = &panel.footnote { <p class="grid-remark">{ remark.clone() }</p> }
+            if let Some(footnote) = &panel.footnote { <p class="grid-remark">{ footnote.clone() }</p> }
         </section>
     }
 }

@@ -1,6 +1,6 @@
 //! The tab for a scenario's script: its timed actions with their state, and skipped interventions.
 
-use playback::Goal;
+use playback::TargetEvent;
 use run_format::SavedRun;
 use view_model::{ActionStatus, Frame, ScriptAction, Skipped};
 use yew::{Callback, Html, html};
@@ -69,7 +69,7 @@ fn item(index: usize, frame: &Frame, intent: &Callback<Intent>) -> Html {
     let jump = match action.state {
         ActionStatus::Done(at_us) => Some(Intent::Seek(at_us)),
         ActionStatus::Pending | ActionStatus::Waiting(_) => {
-            Some(Intent::PlayUntil(Goal::Action(index)))
+            Some(Intent::PlayUntil(TargetEvent::Action(index)))
         }
         ActionStatus::Refused(_) => None,
     };

@@ -125,7 +125,7 @@ const REQUESTS: [(&str, ParseArgs); 11] = [
     ("back", |_, _, _| Request::Back),
     ("seek", |at, _, _| Request::Seek(to_u64(at))),
     ("inject", |command, _, _| Request::Inject(command.as_string().unwrap_or_default())),
-    ("link", |moment, _, _| Request::Link(moment.is_truthy())),
+    ("link", |at_playhead, _, _| Request::Link(at_playhead.is_truthy())),
     ("crowd", |servers, packets, at| Request::StressScene {
         servers: u8::try_from(to_u64(servers)).unwrap_or(u8::MAX).clamp(2, 127),
         packets: u32::try_from(to_u64(packets)).unwrap_or(u32::MAX).min(100_000),

@@ -27,10 +27,10 @@ pub fn begin(request: JsValue) -> Result<(), JsValue> {
 /// Runs the next slice of the job. Returns a [`catalog::job::JobProgress`], or `undefined` once the
 /// job has finished.
 #[wasm_bindgen]
-pub fn advance(effort: u32) -> Result<JsValue, JsValue> {
+pub fn advance(budget: u32) -> Result<JsValue, JsValue> {
     let progress = JOB.with_borrow_mut(|job| {
         let (job, started_ms) = job.as_mut()?;
-        job.advance(effort, || round_to_u64(Date::now() - *started_ms))
+        job.advance(budget, || round_to_u64(Date::now() - *started_ms))
     });
     Ok(serde_wasm_bindgen::to_value(&progress)?)
 }

@@ -23,22 +23,22 @@ pub enum Seek {
     To(u64),
     /// Right after this many steps.
     AfterStep(u64),
-    /// Right after the step that next reaches this goal, at most to this time, in microseconds.
-    Until(Goal, u64),
-    /// To the moment at which the run was shared.
-    SharedMoment,
+    /// Right after the next such event, but no later than this time, in microseconds.
+    Until(TargetEvent, u64),
+    /// To the position that the link or file has saved.
+    SavedPosition,
 }
 
 /// An event at which [`Seek::Until`] stops.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Goal {
+pub enum TargetEvent {
     /// A leader is elected.
     Leader,
     /// Something is committed.
     Commit,
     /// A client receives a response.
     Response,
-    /// An invariant is violated for the first time. A run stops there whatever its goal is.
+    /// An invariant is violated for the first time. A run stops there whatever its target is.
     Violation,
     /// The script action with this index has run. A run also stops at a question before it.
     Action(usize),
@@ -56,7 +56,7 @@ pub struct SeekResult {
 /// Why a call stopped.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum StopReason {
-    /// It reached its destination or goal.
+    /// It reached its target.
     Reached,
     /// It used up its steps; call again.
     StepLimit,
@@ -67,7 +67,7 @@ pub enum StopReason {
     PausePoint,
     /// No event is scheduled.
     Idle,
-    /// The goal of [`Seek::Until`] was not reached by its time limit.
+    /// The event of [`Seek::Until`] did not occur by its time limit.
     TimedOut,
 }
 
@@ -141,8 +141,8 @@ pub enum RunEdit {
 pub enum OpensAt {
     /// At its start.
     Start,
-    /// At the moment at which it was saved.
-    Moment,
+    /// At the current position of the playhead.
+    Playhead,
 }
 
 /// A run converted to a scenario.

@@ -2,10 +2,10 @@
 //!
 //! A [`Simulation`] owns a run of any system, with its history. It moves a playhead forwards and
 //! backwards through that history, adds the user's interventions, and builds the values of the crate
-//! `view-model` for the moment at the playhead. It reaches the system only through the traits of
+//! `view-model` for the state at the playhead. It reaches the system only through the traits of
 //! `system-api`.
 //!
-//! The *playhead* is the moment that is shown, and the *tip* the furthest one played so far. The
+//! The *playhead* is the position that is shown, and the *tip* the furthest one played so far. The
 //! *script* lists the actions of a scenario; a *pause point* is one at which playback pauses. An
 //! *intervention* is a command of the user. One made before the tip starts a new *branch*.
 //!
@@ -27,10 +27,10 @@ mod split;
 pub mod trace;
 
 pub use control::{
-    Goal, NarratedAdvance, NextNarration, NextPausePoint, Novelty, OpensAt, RecordedScenario,
-    RunEdit, Seek, SeekResult, StopReason,
+    NarratedAdvance, NextNarration, NextPausePoint, Novelty, OpensAt, RecordedScenario, RunEdit,
+    Seek, SeekResult, StopReason, TargetEvent,
 };
 pub use difference::{Difference, first_difference};
 pub use error::{OpenError, Refused};
-pub use pace::{AtPausePoints, Companion, Pace};
+pub use pace::{AtPausePoints, Pace, PairedRun};
 pub use simulation::Simulation;

@@ -37,7 +37,7 @@ pub enum AtPausePoints {
 }
 
 /// The second run of a comparison, which plays on the same clock.
-pub struct Companion<'a> {
+pub struct PairedRun<'a> {
     /// Its pace.
     pub pace: &'a mut Pace,
     /// The run.
@@ -136,12 +136,11 @@ impl Pace {
     }
 
     /// Plays for `passed_ms`, or until `has_time` returns false. Returns why the run stopped, if
-    /// that matters. With a companion, the
-    /// slower of the two sets the pace, so that the narrations of both can be read.
+    /// that matters. In a comparison the slower run sets the pace, so that both can be read.
     pub fn advance(
         &mut self,
         simulation: &mut Simulation,
-        mut companion: Option<Companion<'_>>,
+        mut paired: Option<PairedRun<'_>>,
         (now_ms, passed_ms): (f64, f64),
         at_pause_points: AtPausePoints,
         has_time: &mut dyn FnMut() -> bool,
@@ -149,15 +148,15 @@ impl Pace {
         let mut left_ms = passed_ms;
         while SHORTEST_MS < left_ms {
             let mut speed = self.speed(now_ms - left_ms);
-            if let Some(companion) = &companion {
-                speed = speed.min(companion.pace.speed(now_ms - left_ms));
+            if let Some(paired) = &paired {
+                speed = speed.min(paired.pace.speed(now_ms - left_ms));
             }
             if speed <= 0.0 {
                 return None;
             }
             let mut target_us = self.clamp_to_speed_change(self.at_us + speed * left_ms);
-            if let Some(companion) = &companion {
-                target_us = companion.pace.clamp_to_speed_change(target_us);
+            if let Some(paired) = &paired {
+                target_us = paired.pace.clamp_to_speed_change(target_us);
             }
             left_ms -= (target_us - self.at_us) / speed;
             let advanced = simulation.advance_narrated(to_integer(target_us), STEPS_PER_SLICE);
@@ -168,7 +167,7 @@ impl Pace {
                     to_float(advanced.at_us)
                 };
             self.on_narration(simulation, advanced.novelty, now_ms - left_ms.max(0.0));
-            if let Some(Companion { pace, simulation }) = &mut companion
+            if let Some(PairedRun { pace, simulation }) = &mut paired
                 && let Some(stop) = pace.catch_up(simulation, self.at_us, now_ms - left_ms.max(0.0))
             {
                 return Some(stop);

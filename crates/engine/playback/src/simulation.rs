@@ -5,7 +5,7 @@
 
 use protocol::Micros;
 use run_format::check::RunField;
-use run_format::{Expect, Moment, RecordedDigest, SavedRun};
+use run_format::{Expect, RecordedDigest, SavedPosition, SavedRun};
 use sim::{Checkpoints, Setup, Step, StepLog, StepSummary, World};
 use system_api::{Cluster, Config, Node, SystemRef};
 use verify::{Advance, Run, Script, SystemUnderTest};
@@ -14,7 +14,7 @@ use view_model::{MarkKind, Position, Transcript};
 use crate::faults::FaultContext;
 use crate::metrics::{Counts, Recorder};
 use crate::split::split_actions;
-use crate::{Goal, OpenError, OpensAt, Seek, SeekResult, StopReason};
+use crate::{OpenError, OpensAt, Seek, SeekResult, StopReason, TargetEvent};
 
 mod captions;
 mod console_log;
@@ -22,7 +22,6 @@ mod edit;
 mod event_buffer;
 mod event_log;
 mod frame;
-mod goal;
 mod ignored;
 mod inbox;
 mod inspect;
@@ -31,6 +30,7 @@ mod narration;
 mod pause_points;
 mod replay;
 mod series;
+mod target;
 mod to_captioned_scenario;
 mod to_scenario;
 mod traffic;
@@ -40,11 +40,11 @@ mod warnings;
 use self::captions::Caption;
 use self::console_log::ConsoleLog;
 use self::event_buffer::{EventBuffer, StepExtras};
-use self::goal::StopCondition;
 use self::marks::{action_mark, encode, more_important};
 use self::narration::Narrator;
 use self::pause_points::PausePoint;
 use self::replay::Replay;
+use self::target::StopCondition;
 
 /// A run of one system, with its history.
 pub struct Simulation {
@@ -104,8 +104,8 @@ impl Simulation {
     const CHECKPOINT_EVERY: u64 = 512;
     const CHECKPOINTS_MAX: usize = 1_024;
 
-    /// Opens a saved run of this system at its start. If the run has a shared moment,
-    /// [`Seek::SharedMoment`] seeks to it.
+    /// Opens a saved run of this system at its start. If the run has a saved position,
+    /// [`Seek::SavedPosition`] seeks to it.
     pub fn open(system: SystemRef, saved: &SavedRun) -> Result<Self, OpenError> {
         // The run opens as it was written first, so that an error names the author's action.
         let simulation = Self::new(system, saved)?;
@@ -123,11 +123,11 @@ impl Simulation {
 
     /// The run in its saved form, with all interventions.
     pub fn save(&self, opens_at: OpensAt) -> SavedRun {
-        let moment = (opens_at == OpensAt::Moment).then(|| self.moment());
+        let position = (opens_at == OpensAt::Playhead).then(|| self.saved());
         SavedRun {
             interventions: self.script.interventions.clone(),
             digests: self.recorded_digests(),
-            moment,
+            position,
             ..self.saved.clone()
         }
     }
@@ -418,18 +418,20 @@ impl Simulation {
                 StopCondition::PausePoint if pause_points < self.run.pause_points().len() => {
                     return self.result(StopReason::PausePoint);
                 }
-                StopCondition::Goal(goal @ Goal::Action(_)) if self.reaches(goal) => {
+                StopCondition::Target(target @ TargetEvent::Action(_)) if self.reaches(target) => {
                     return self.result(StopReason::Reached);
                 }
-                StopCondition::Goal(Goal::Action(_)) if self.has_asked_question(pause_points) => {
+                StopCondition::Target(TargetEvent::Action(_))
+                    if self.has_asked_question(pause_points) =>
+                {
                     return self.result(StopReason::PausePoint);
                 }
-                StopCondition::Goal(goal)
-                    if matches!(advance, Advance::Step(_)) && self.reaches(goal) =>
+                StopCondition::Target(target)
+                    if matches!(advance, Advance::Step(_)) && self.reaches(target) =>
                 {
                     return self.result(StopReason::Reached);
                 }
-                StopCondition::Time | StopCondition::PausePoint | StopCondition::Goal(_) => {}
+                StopCondition::Time | StopCondition::PausePoint | StopCondition::Target(_) => {}
             }
         }
         self.result(StopReason::StepLimit)
@@ -451,7 +453,7 @@ impl Simulation {
             return None;
         }
         self.violation_reported = self.step_count();
-        // The script's caption about the violation belongs to this moment.
+        // The script's caption about the violation belongs to this step.
         self.run_captions();
         Some(self.result(StopReason::Violation))
     }
@@ -513,20 +515,20 @@ impl Simulation {
         self.result(StopReason::StepLimit)
     }
 
-    fn seek_shared_moment(&mut self, steps_max: u32) -> SeekResult {
-        let Some(moment) = self.saved.moment else { return self.result(StopReason::Reached) };
-        let to = Micros(moment.at_us);
+    fn seek_saved_position(&mut self, steps_max: u32) -> SeekResult {
+        let Some(saved) = self.saved.position else { return self.result(StopReason::Reached) };
+        let to = Micros(saved.at_us);
         let has_arrived =
-            |run: &Run<Cluster>| run.world().now() == to && run.world().nth() >= moment.nth;
-        let until = if moment.nth == 0 { Micros(to.0.saturating_sub(1)) } else { to };
+            |run: &Run<Cluster>| run.world().now() == to && run.world().nth() >= saved.nth;
+        let until = if saved.nth == 0 { Micros(to.0.saturating_sub(1)) } else { to };
         for _ in 0..steps_max {
             if has_arrived(&self.run) || self.step(until).is_none() {
                 self.move_playhead(self.at.max(to));
                 if self.step_count() == self.history.len() {
                     self.recorder.sample_until(self.at, &self.counts);
                 }
-                self.compare_moment(moment);
-                // A question that was open at the shared moment is asked again.
+                self.compare_saved_position(saved);
+                // A question that was open at the saved position is asked again.
                 self.run_captions();
                 return self.result(StopReason::Reached);
             }
@@ -535,9 +537,9 @@ impl Simulation {
         self.result(StopReason::StepLimit)
     }
 
-    fn compare_moment(&mut self, moment: Moment) {
+    fn compare_saved_position(&mut self, saved: SavedPosition) {
         self.violation_reported = self.violation_reported.max(self.step_count());
-        if self.divergence.is_none() && self.world().digest().short() != moment.digest {
+        if self.divergence.is_none() && self.world().digest().short() != saved.digest {
             let range = match self.script.interventions.len() {
                 0 => "before the shared moment".to_owned(),
                 _ => "between the last intervention and the shared moment".to_owned(),
@@ -546,10 +548,10 @@ impl Simulation {
         }
     }
 
-    fn moment(&self) -> Moment {
+    fn saved(&self) -> SavedPosition {
         let world = self.world();
         let nth = if world.now() == self.at { world.nth() } else { 0 };
-        Moment { at_us: self.at.0, nth, digest: world.digest().short() }
+        SavedPosition { at_us: self.at.0, nth, digest: world.digest().short() }
     }
 
     /// At most eight of the known digests, evenly spread.
@@ -589,8 +591,10 @@ impl Simulation {
             Seek::PreviousPausePoint => self.seek_previous_pause_point(),
             Seek::To(us) => self.seek_time(Micros(us), steps_max),
             Seek::AfterStep(step) => self.seek_step(step, steps_max),
-            Seek::Until(goal, us) => self.play(Micros(us), steps_max, StopCondition::Goal(goal)),
-            Seek::SharedMoment => self.seek_shared_moment(steps_max),
+            Seek::Until(target, us) => {
+                self.play(Micros(us), steps_max, StopCondition::Target(target))
+            }
+            Seek::SavedPosition => self.seek_saved_position(steps_max),
         }
     }
 }

@@ -10,7 +10,7 @@ use std::io::{self, Write};
 
 use protocol::{Micros, NodeId};
 use run_format::alias::stored_invariant;
-use run_format::{ClockMode, Moment, SavedRun};
+use run_format::{ClockMode, SavedPosition, SavedRun};
 use serde::Serialize;
 use sim::{Choice, Event, Fault, PacketId, Setup, Step, World, fault_syntax};
 use system_api::{Cluster, Json, Node, SystemEntry, SystemRef, Tracer, command_text, note_text};
@@ -40,8 +40,8 @@ pub struct TraceOptions<'a> {
 pub enum RunEnd {
     /// After everything due at or before this time, in microseconds.
     Time(u64),
-    /// At the moment that the run was shared at.
-    Moment(Moment),
+    /// At the position that its link or file has saved.
+    SavedPosition(SavedPosition),
 }
 
 /// Why a trace is missing or incomplete.
@@ -243,7 +243,7 @@ impl TraceWriter<'_> {
         let violations = self.run.violations().iter().map(line).collect();
         let at_us = match options.end {
             RunEnd::Time(us) => us,
-            RunEnd::Moment(moment) => moment.at_us,
+            RunEnd::SavedPosition(end) => end.at_us,
         };
         let (steps, digest) = (self.run.world().steps(), self.digest());
         self.write_line(&Footer {
@@ -285,18 +285,20 @@ fn header<'a>(saved: &'a SavedRun, world: &World<Cluster>, build: &'a str) -> He
 }
 
 impl RunEnd {
-    /// Whether the run has reached its shared moment.
+    /// Whether the run has reached its saved position.
     pub(crate) fn is_reached(self, world: &World<Cluster>) -> bool {
-        let Self::Moment(moment) = self else { return false };
-        world.now() == Micros(moment.at_us) && moment.nth <= world.nth()
+        let Self::SavedPosition(end) = self else { return false };
+        world.now() == Micros(end.at_us) && end.nth <= world.nth()
     }
 
     /// The time of the last step that can belong to the run.
     pub(crate) const fn until(self) -> Micros {
         match self {
             Self::Time(us) => Micros(us),
-            Self::Moment(Moment { at_us, nth: 0, .. }) => Micros(at_us.saturating_sub(1)),
-            Self::Moment(moment) => Micros(moment.at_us),
+            Self::SavedPosition(SavedPosition { at_us, nth: 0, .. }) => {
+                Micros(at_us.saturating_sub(1))
+            }
+            Self::SavedPosition(end) => Micros(end.at_us),
         }
     }
 }

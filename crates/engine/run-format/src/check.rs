@@ -88,8 +88,8 @@ pub enum RunField {
     RecordedDigests,
     /// A digest.
     RecordedDigest(usize),
-    /// The shared moment.
-    Moment,
+    /// The saved position.
+    SavedPosition,
 }
 
 /// What is wrong with a field.
@@ -136,7 +136,7 @@ pub fn validate(run: &SavedRun) -> Result<(), ValidationError> {
     check_name(RunField::System, &run.system)?;
     check_text(RunField::Title, &run.title, TITLE_MAX)?;
     check_text(RunField::About, &run.about, TEXT_MAX)?;
-    check_lesson(run)?;
+    check_teaching_fields(run)?;
     check_settings(&run.config)?;
     check_delay(RunField::NetworkDelay, run.network.delay)?;
     RunField::Loss.require(run.network.loss_permille <= 1_000, Problem::TooHigh)?;
@@ -148,7 +148,7 @@ pub fn validate(run: &SavedRun) -> Result<(), ValidationError> {
     }
     check_interventions(&run.interventions)?;
     check_digests(&run.digests, run.interventions.len())?;
-    run.moment.map_or(Ok(()), |moment| check_time(RunField::Moment, moment.at_us))
+    run.position.map_or(Ok(()), |position| check_time(RunField::SavedPosition, position.at_us))
 }
 
 /// Checks the command of an intervention before it is added to a run.
@@ -187,7 +187,7 @@ impl RunField {
     }
 }
 
-fn check_lesson(run: &SavedRun) -> Result<(), ValidationError> {
+fn check_teaching_fields(run: &SavedRun) -> Result<(), ValidationError> {
     check_count(RunField::Questions, run.questions.len(), QUESTIONS_MAX)?;
     for (index, question) in run.questions.iter().enumerate() {
         let field = RunField::Question(index);
@@ -352,7 +352,7 @@ impl fmt::Display for RunField {
             Self::Intervention(index) => write!(f, "intervention {}", index + 1),
             Self::RecordedDigests => f.write_str("landmarks"),
             Self::RecordedDigest(index) => write!(f, "landmark {}", index + 1),
-            Self::Moment => f.write_str("moment"),
+            Self::SavedPosition => f.write_str("moment"),
         }
     }
 }

@@ -58,7 +58,7 @@ pub struct SavedRun {
     /// Short digests at some interventions: at most 8, in ascending order of `before`.
     pub digests: Vec<RecordedDigest>,
     /// The point at which the run was shared, if any.
-    pub moment: Option<Moment>,
+    pub position: Option<SavedPosition>,
 }
 
 impl SavedRun {
@@ -82,7 +82,7 @@ impl SavedRun {
             script: Vec::new(),
             interventions: Vec::new(),
             digests: Vec::new(),
-            moment: None,
+            position: None,
         }
     }
 }
@@ -264,7 +264,7 @@ pub struct RecordedDigest {
 
 /// A point in a run, with its digest.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Moment {
+pub struct SavedPosition {
     /// The simulated time, in microseconds.
     pub at_us: u64,
     /// The number of steps at that time which precede it.

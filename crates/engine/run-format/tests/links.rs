@@ -5,7 +5,7 @@ use std::path::Path;
 
 use synod_run_format::{Action, LinkError, SavedRun, Trigger, file, link};
 
-use crate::runs::{Rng, lesson, scenario};
+use crate::runs::{Rng, scenario, teaching_fields};
 
 /// The full URL, with an origin of 30 characters.
 fn address(run: &SavedRun) -> String {
@@ -54,7 +54,7 @@ fn varied_actions_stay_short() {
 
 #[test]
 fn detects_every_truncation() {
-    for run in [SavedRun::new("raft"), scenario(10), scenario(50), lesson(10)] {
+    for run in [SavedRun::new("raft"), scenario(10), scenario(50), teaching_fields(10)] {
         let link = format!("#{}", link::encode(&run));
         for end in 0..link.len() {
             match link::decode(&link[..end]) {
@@ -70,7 +70,7 @@ fn detects_every_truncation() {
 
 #[test]
 fn rejects_every_changed_character() {
-    for link in [scenario(10), lesson(3)].map(|run| link::encode(&run)) {
+    for link in [scenario(10), teaching_fields(3)].map(|run| link::encode(&run)) {
         for index in 0..link.len() {
             for c in "Aa0_-.=&#?/~ é\u{0}25".chars() {
                 let changed = format!("{}{c}{}", &link[..index], &link[index + 1..]);

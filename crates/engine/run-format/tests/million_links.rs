@@ -5,7 +5,7 @@ use data_encoding::BASE64URL_NOPAD;
 use synod_run_format::check::validate;
 use synod_run_format::{LinkError, SavedRun, link};
 
-use crate::runs::{Rng, lesson, scenario};
+use crate::runs::{Rng, scenario, teaching_fields};
 
 const HEAP_MAX: u64 = 4 << 20;
 
@@ -75,7 +75,7 @@ fn flag_and_body(link: &str) -> (u8, Vec<u8>) {
 
 /// Decodes corrupted links. Any that is accepted must be the original run.
 fn decode_corrupted(decoder: &mut Decoder) {
-    let runs = [SavedRun::new("raft"), scenario(10), scenario(50), lesson(10)];
+    let runs = [SavedRun::new("raft"), scenario(10), scenario(50), teaching_fields(10)];
     let links = runs.each_ref().map(|run| format!("#{}", link::encode(run)));
     let mut rng = Rng(7);
     for _ in 0..link_count() / 2 {
@@ -89,7 +89,7 @@ fn decode_corrupted(decoder: &mut Decoder) {
 
 /// Decodes corrupted bodies with a correct length and checksum. Any that is accepted must be valid.
 fn decode_forged(decoder: &mut Decoder) {
-    let runs = [scenario(0), scenario(10), scenario(50), lesson(2), lesson(10)];
+    let runs = [scenario(0), scenario(10), scenario(50), teaching_fields(2), teaching_fields(10)];
     let links = runs.map(|run| flag_and_body(&link::encode(&run)));
     let mut rng = Rng(11);
     let mut accepted = 0;

@@ -8,8 +8,8 @@ use proptest::test_runner::RngSeed;
 use sim::delay::Delay;
 use synod_run_format::check::{TIME_US_MAX, clean_text, validate};
 use synod_run_format::{
-    Action, ClockMode, Expect, Intervention, Moment, Network, RecordedDigest, SavedRun, Setting,
-    Trigger, file, link,
+    Action, ClockMode, Expect, Intervention, Network, RecordedDigest, SavedPosition, SavedRun,
+    Setting, Trigger, file, link,
 };
 
 const KNOWN: &[&str] =
@@ -101,7 +101,7 @@ prop_compose! {
         (seed, stopped, until_us) in (any::<u64>(), any::<bool>(), time_us()),
         (script, interventions) in (vec(action(), 0..20), interventions()),
         digests in vec(any::<u16>(), 0..8),
-        moment in option::of((time_us(), any::<u32>(), any::<u16>())),
+        position in option::of((time_us(), any::<u32>(), any::<u16>())),
     ) -> SavedRun {
         let recorded_digests = (0_u16..).zip(digests).take(interventions.len());
         SavedRun {
@@ -109,7 +109,7 @@ prop_compose! {
             network: Network { delay: network_delay, loss_permille },
             clock: if stopped { ClockMode::Stopped } else { ClockMode::Running },
             digests: recorded_digests.map(|(before, digest)| RecordedDigest { before, digest }).collect(),
-            moment: moment.map(|(at_us, nth, digest)| Moment { at_us, nth, digest }),
+            position: position.map(|(at_us, nth, digest)| SavedPosition { at_us, nth, digest }),
             interventions,
         }
     }

@@ -239,7 +239,7 @@ mod tests {
     }
 
     #[test]
-    fn ring_gives_distinct_majorities() {
+    fn ring_partition_gives_distinct_majorities() {
         for (count, reachable) in [(4, 3), (5, 3), (6, 5), (7, 5), (8, 5), (9, 5)] {
             let ring: Vec<NodeId> = (0..count).map(NodeId).collect();
             let active_faults = ActiveFaults { ring: ring.clone(), ..ActiveFaults::default() };

@@ -125,7 +125,7 @@ impl<S: System> World<S> {
         host.clocks.skew_us = skew_us;
         let timers = host.timers.iter_mut().filter(|armed| armed.clock == Clock::Wall);
         for armed in timers.filter(|armed| now <= armed.due) {
-            armed.armed = Micros(armed.armed.0.saturating_add_signed(later_us));
+            armed.set_at = Micros(armed.set_at.0.saturating_add_signed(later_us));
             armed.due = Micros(armed.due.0.saturating_add_signed(later_us)).max(now);
             self.queue.push(armed.due, Due::Expire(node, armed.generation));
         }
@@ -139,8 +139,8 @@ impl<S: System> World<S> {
         host.clocks.set_drift(now, ppm);
         let timers = host.timers.iter_mut().filter(|armed| armed.clock == Clock::Monotonic);
         for armed in timers.filter(|armed| now < armed.due) {
-            let (elapsed, remaining) = (now.0.saturating_sub(armed.armed.0), armed.due.0 - now.0);
-            armed.armed = Micros(now.0.saturating_sub(new.convert_from(old, elapsed)));
+            let (elapsed, remaining) = (now.0.saturating_sub(armed.set_at.0), armed.due.0 - now.0);
+            armed.set_at = Micros(now.0.saturating_sub(new.convert_from(old, elapsed)));
             armed.due = Micros(now.0 + new.convert_from(old, remaining));
             self.queue.push(armed.due, Due::Expire(node, armed.generation));
         }

@@ -193,7 +193,7 @@ mod tests {
     }
 
     #[test]
-    fn heavy_checkpoints_are_sparser() {
+    fn large_checkpoints_are_less_frequent() {
         let mut checkpoints = Checkpoints::new(10, 40);
         (0..=100).for_each(|steps| checkpoints.push_if_due(steps, 5, || ()));
         assert_eq!((checkpoints.len(), checkpoints.before(99).unwrap().0), (3, 50));

@@ -83,7 +83,7 @@ pub struct ArmedTimer<T> {
     /// The name.
     pub timer: T,
     /// When the timer was set, adjusted for later changes of its clock.
-    pub armed: Micros,
+    pub set_at: Micros,
     /// When the timer expires.
     pub due: Micros,
     pub(crate) generation: u32,

@@ -115,6 +115,6 @@ pub use shared_queue::SharedQueue;
 pub use step_error::StepError;
 pub use system::{
     Choice, CommandOf, DiskOf, Event, Link, LossReason, MessageOf, NoteOf, OutputOf, Step, System,
-    TimerOf, acting_node,
+    TimerOf, executing_node,
 };
 pub use world::{Network, Setup, World};

@@ -189,7 +189,7 @@ pub enum Event<P: Process> {
 }
 
 /// The node that ran in the step with these events. At most one does.
-pub fn acting_node<P: Process>(events: &[Event<P>]) -> Option<NodeId> {
+pub fn executing_node<P: Process>(events: &[Event<P>]) -> Option<NodeId> {
     for event in events {
         match event {
             Event::Sent(packet) => return Some(packet.from()),

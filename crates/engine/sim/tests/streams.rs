@@ -259,13 +259,13 @@ fn only_first_message_is_deliverable() {
 #[test]
 fn message_faults_break_stream() {
     type MakeFault = fn(PacketId, PacketId) -> Fault;
-    let makers: [MakeFault; 4] = [
+    let constructors: [MakeFault; 4] = [
         |one, _| Fault::Drop(one),
         |one, _| Fault::Duplicate(one),
         |one, _| Fault::Replay(one, Micros(1_000)),
         Fault::Swap,
     ];
-    for make_fault in makers {
+    for make_fault in constructors {
         let (mut world, mut observed) = (world(9, 0), Observed::default());
         let due = |world: &World<Counters>, id| world.packet(id).map(|packet| packet.due);
         let (at_ms, one, other) = (1_000..)

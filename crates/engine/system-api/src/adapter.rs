@@ -46,14 +46,14 @@ pub struct TimerSpec<T> {
 }
 
 impl<T: Copy> TimerSpec<T> {
-    /// A timeout that is drawn as a dial: a shrinking arc around its node.
-    pub const fn dial(name: &'static str, timer: T) -> Self {
-        Self { timer, label: TimerLabel { name, code: &[], is_dial: true } }
+    /// A timeout that is drawn as a countdown: a shrinking arc around its node.
+    pub const fn countdown(name: &'static str, timer: T) -> Self {
+        Self { timer, label: TimerLabel { name, code: &[], shows_countdown: true } }
     }
 
     /// A routine timer that is not drawn.
     pub const fn hidden(name: &'static str, timer: T) -> Self {
-        Self { timer, label: TimerLabel { name, code: &[], is_dial: false } }
+        Self { timer, label: TimerLabel { name, code: &[], shows_countdown: false } }
     }
 
     /// Puts this code into digests in place of the timer's index, to keep published digests.

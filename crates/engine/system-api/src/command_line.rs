@@ -61,7 +61,7 @@ pub trait CommandLine {
     }
     /// Validates a command that the user has just typed. It can reject obsolete syntax, which
     /// [`Self::parse`] must still accept from older saved runs.
-    fn check_typed(&self, _text: &str) -> Result<(), String> {
+    fn validate_user_input(&self, _text: &str) -> Result<(), String> {
         Ok(())
     }
 }

@@ -20,10 +20,10 @@ pub struct FuzzSpec {
     pub settings: &'static [(&'static str, &'static [&'static str])],
     /// The coverage goals: situations that some run should reach. Each is the code of a note
     /// ([`NoteData`](crate::NoteData)), unless the system overrides [`Fuzzing::cover_step`].
-    pub goals: &'static [&'static str],
+    pub coverage_goals: &'static [&'static str],
     /// The known causes of a stall, in which clients get no responses although a quorum is healthy.
     /// There must be at least one.
-    pub stalls: &'static [StallCause],
+    pub stall_causes: &'static [StallCause],
     /// The commands from which client requests are drawn.
     pub requests: &'static [&'static str],
     /// The names of the faults that only this system has: see [`Fuzzing::fault`].
@@ -40,8 +40,8 @@ impl FuzzSpec {
     /// The defaults, for struct update syntax.
     pub const DEFAULT: Self = Self {
         settings: &[],
-        goals: &[],
-        stalls: &[],
+        coverage_goals: &[],
+        stall_causes: &[],
         requests: &[],
         faults: &[],
         faults_max: 400,
@@ -114,12 +114,12 @@ pub trait Fuzzing {
     fn fault(&self, _: &World<Cluster>, _: &mut Rng, _index: usize) -> Option<FaultWithRepair> {
         None
     }
-    /// Whether a note marks a good moment for a fault, as an election or a commit does.
-    fn is_decisive(&self, note: &Note) -> bool {
+    /// Whether the fuzzer should aim faults right after this note, such as an election or a commit.
+    fn is_fault_trigger(&self, note: &Note) -> bool {
         note.system.mark(note).is_some()
     }
 
-    /// Calls `on_goal` with the index of each of [`FuzzSpec::goals`] that the last step reached.
+    /// Calls `on_goal` with the index of each of [`FuzzSpec::coverage_goals`] that the last step reached.
     fn cover_step(
         &self,
         _tracker: &mut AnyState,
@@ -130,7 +130,9 @@ pub trait Fuzzing {
         for event in events {
             let Event::Note { note, .. } = event else { continue };
             let code = note.system.note(world.config(), note).code;
-            if let Some(goal) = self.fuzz_spec().goals.iter().position(|goal| *goal == code) {
+            if let Some(goal) =
+                self.fuzz_spec().coverage_goals.iter().position(|goal| *goal == code)
+            {
                 on_goal(goal);
             }
         }
@@ -140,7 +142,7 @@ pub trait Fuzzing {
 
     /// Whether this step shows progress: it completed work that started after `_work` was created.
     /// By default any response to a client counts.
-    fn completes_work(
+    fn makes_progress(
         &self,
         _work: &mut AnyState,
         _: &World<Cluster>,
@@ -151,7 +153,7 @@ pub trait Fuzzing {
     }
     /// Records a step for [`Self::diagnose`], while the given majority is healthy.
     fn track_stall(&self, _: &mut AnyState, _: &World<Cluster>, _: NodeSet, _: &[Event<Node>]) {}
-    /// Explains why the healthy majority completed no work in time: one of [`FuzzSpec::stalls`], and
+    /// Explains why the healthy majority completed no work in time: one of [`FuzzSpec::stall_causes`], and
     /// whether it is excused as a known limit of the protocol. By default every stall fails the run.
     fn diagnose(&self, _: &AnyState, _: &World<Cluster>, _: NodeSet) -> Diagnosis {
         Diagnosis { stall: 0, excuse: StallExcuse::Never }
@@ -193,8 +195,8 @@ impl Fuzzable for Cluster {
         let hooks = hooks(config.system);
         let spec = hooks.fuzz_spec();
         FuzzParams {
-            goals: spec.goals,
-            stalls: spec.stalls,
+            coverage_goals: spec.coverage_goals,
+            stall_causes: spec.stall_causes,
             custom_faults: spec.faults,
             message_kinds: hooks.fuzzed_kinds(config),
             faults_max: spec.faults_max,
@@ -247,8 +249,8 @@ impl Fuzzable for Cluster {
         hooks(world.config().system).fuzz_request(world, rng, server)
     }
 
-    fn is_decisive(event: &Event<Node>) -> bool {
-        matches!(event, Event::Note { note, .. } if hooks(note.system).is_decisive(note))
+    fn is_fault_trigger(event: &Event<Node>) -> bool {
+        matches!(event, Event::Note { note, .. } if hooks(note.system).is_fault_trigger(note))
     }
 
     fn cover_step(
@@ -271,7 +273,7 @@ impl Fuzzable for Cluster {
         events: &[Event<Node>],
     ) -> bool {
         hooks(world.config().system).track_stall(&mut tracker.stall, world, majority, events);
-        hooks(world.config().system).completes_work(&mut tracker.work, world, events)
+        hooks(world.config().system).makes_progress(&mut tracker.work, world, events)
     }
 
     fn diagnose(tracker: &Tracker, world: &World<Self>, majority: NodeSet) -> Diagnosis {

@@ -100,7 +100,7 @@ pub use templates::{
     Fields, MessageText, NoteData, Sentences, data_facts, facts, fields_to_data, fill,
 };
 pub use terms::InspectorTerm;
-pub use trace::{FactTracer, Json, Tracer, json, tracer};
+pub use trace::{InspectorTracer, Json, Tracer, json, tracer};
 pub use unknown_nodes::{action_warning, condition_warning};
 pub use value::{Disk, Message, Node, Note, Timer, Value, notes, outputs};
 pub use waits::{Exchange, Requirement, Wait};

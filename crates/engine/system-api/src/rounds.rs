@@ -135,12 +135,13 @@ impl Rounds {
     pub fn quorums(&self, about: &str, phases: [(&str, u64); 2], nodes: NodeSet) -> QuorumPanel {
         let round = self.numbers().last().copied().unwrap_or_default();
         let part = |((name, need), agrees): ((&str, u64), RoundEventKind)| {
-            let did = |node, kind| self.event_of(round, kind, node).is_some();
-            let mark = |node| match (did(node, agrees), did(node, RoundEventKind::Refuses)) {
-                (true, _) => VoteMark::Granted,
-                (false, true) => VoteMark::Refused,
-                (false, false) => VoteMark::Pending,
-            };
+            let has_event = |node, kind| self.event_of(round, kind, node).is_some();
+            let mark =
+                |node| match (has_event(node, agrees), has_event(node, RoundEventKind::Refuses)) {
+                    (true, _) => VoteMark::Granted,
+                    (false, true) => VoteMark::Refused,
+                    (false, false) => VoteMark::Pending,
+                };
             let members: Vec<_> = nodes.iter().map(|node| (node.0, mark(node))).collect();
             let have = members.iter().filter(|(_, mark)| *mark == VoteMark::Granted).count() as u64;
             QuorumPart { name: name.to_owned(), need, have, members }

@@ -63,9 +63,9 @@ struct MessageLine {
 /// Traces the state of a node as the facts of its inspector, before any [`crate::InspectorTerm`]
 /// rewords them. `docs/reference/trace/paxos.md` is an example.
 #[derive(Default)]
-pub struct FactTracer(BTreeMap<NodeId, Groups>);
+pub struct InspectorTracer(BTreeMap<NodeId, Groups>);
 
-impl Tracer for FactTracer {
+impl Tracer for InspectorTracer {
     fn state(&mut self, world: &World<Cluster>, node: NodeId) -> Option<Json> {
         let (_, groups) = world.config().system.facts(world, &Observed::default(), node);
         self.0.entry(node).or_default().diff(&groups)

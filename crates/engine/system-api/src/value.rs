@@ -43,7 +43,7 @@ pub(super) struct TimerLabel {
     pub(super) name: &'static str,
     /// Its encoding in the digest of a run. If this is empty, its index is used.
     pub(super) code: &'static [u64],
-    pub(super) is_dial: bool,
+    pub(super) shows_countdown: bool,
 }
 
 impl PartialEq for Timer {
@@ -83,9 +83,9 @@ impl Timer {
         self.label.name
     }
 
-    /// Whether it is drawn as a dial: see [`TimerSpec::dial`](crate::TimerSpec::dial).
-    pub const fn is_dial(self) -> bool {
-        self.label.is_dial
+    /// Whether it is drawn as a [countdown](crate::TimerSpec::countdown).
+    pub const fn shows_countdown(self) -> bool {
+        self.label.shows_countdown
     }
 }
 

@@ -34,7 +34,7 @@ pub struct Requirement {
     /// Obstacles that only the system knows, as the rest of a sentence about a node.
     pub obstacles: Vec<(NodeId, String)>,
     /// A sentence to add while the requirement is not met.
-    pub remark: Option<String>,
+    pub hint: Option<String>,
 }
 
 /// A request and its reply: the name of each in a sentence, and its kinds.
@@ -62,7 +62,7 @@ impl Requirement {
         exchange: Exchange,
     ) -> Self {
         let (from, need) = quorum;
-        Self { label, from, have, need, exchange, obstacles: Vec::new(), remark: None }
+        Self { label, from, have, need, exchange, obstacles: Vec::new(), hint: None }
     }
 
     /// One reply from any of these nodes.
@@ -120,7 +120,7 @@ impl Wait {
             return None;
         }
         let requirement = Requirement {
-            remark: leaders.is_empty().then(|| "No running server is the leader.".to_owned()),
+            hint: leaders.is_empty().then(|| "No running server is the leader.".to_owned()),
             ..Requirement::any("A message from a leader", leaders.iter().chain(followed), exchange)
         };
         let is_deposed = |it| (!leaders.contains(it)).then(|| "no longer leads".to_owned());

@@ -39,7 +39,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn step_flag_is_distinct_from_parts() {
+    fn step_bit_is_distinct_from_other_bits() {
         let [first, last] = [0, 6].map(ChangeSet::flag);
         assert!(first.intersects(first.union(last)) && !first.intersects(last));
         assert!(ChangeSet::ALL.intersects(last) && !ChangeSet::NONE.intersects(ChangeSet::ALL));

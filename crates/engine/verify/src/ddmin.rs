@@ -68,12 +68,12 @@ mod tests {
     /// Accepts lists that contain 3 and 90, and either all of 40 to 42 or none of them.
     fn still_fails(list: &[u32]) -> Option<Vec<u32>> {
         let has = |number| list.contains(&number);
-        let together = [40, 41, 42].iter().filter(|number| has(**number)).count();
-        (has(3) && has(90) && (together == 0 || together == 3)).then(|| list.to_vec())
+        let group_count = [40, 41, 42].iter().filter(|number| has(**number)).count();
+        (has(3) && has(90) && (group_count == 0 || group_count == 3)).then(|| list.to_vec())
     }
 
     #[test]
-    fn removes_singles_and_dependent_groups() {
+    fn minimizes_to_required_elements() {
         let all: Vec<u32> = (0..100).collect();
         assert_eq!(ddmin_combinations(ddmin(all, &mut still_fails), &mut still_fails), [3, 90]);
         let apart = vec![3, 40, 7, 41, 90, 42];

@@ -62,8 +62,8 @@ pub trait Fuzzable: SystemUnderTest + HasHistory {
     fn leaders(world: &World<Self>) -> NodeSet;
     /// A predicate that tests whether a set of servers is a quorum in every active configuration.
     fn quorum_test(world: &World<Self>) -> Box<dyn Fn(NodeSet) -> bool>;
-    /// Whether an event is a good moment for a fault, as an election or a commit is.
-    fn is_decisive(event: &Event<Self::Node>) -> bool;
+    /// Whether to aim faults right after this event, such as an election or a commit.
+    fn is_fault_trigger(event: &Event<Self::Node>) -> bool;
 
     /// The command that makes this server start an election.
     fn campaign(world: &World<Self>, server: NodeId) -> String;
@@ -109,9 +109,9 @@ pub trait Fuzzable: SystemUnderTest + HasHistory {
 #[derive(Clone, Copy, Debug)]
 pub struct FuzzParams {
     /// The coverage goals: rare states that some run must reach ("sometimes" assertions).
-    pub goals: &'static [&'static str],
+    pub coverage_goals: &'static [&'static str],
     /// The known causes of a stall while a majority is healthy.
-    pub stalls: &'static [StallCause],
+    pub stall_causes: &'static [StallCause],
     /// The names of the faults that only this system has.
     pub custom_faults: &'static [&'static str],
     /// The message kinds that a fault can drop by name.
@@ -127,7 +127,7 @@ pub struct FuzzParams {
 /// The cause of a stall, and whether the settings of the run excuse it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Diagnosis {
-    /// The index of the cause in [`FuzzParams::stalls`].
+    /// The index of the cause in [`FuzzParams::stall_causes`].
     pub stall: usize,
     /// When the stall is excused.
     pub excuse: StallExcuse,
@@ -140,9 +140,9 @@ pub enum StallExcuse {
     Never,
     /// While a faulty server outside the healthy majority interferes. One of its messages must have
     /// arrived during the stall, and the stall must end once all outside servers are isolated.
-    WhileDisturbed,
-    /// While something outside the healthy majority is broken.
-    WhileBroken,
+    DisruptiveServer,
+    /// While a fault outside the healthy majority lasts.
+    UnhealedFault,
     /// Even when everything is healthy.
     Always,
 }
@@ -209,7 +209,7 @@ pub struct FuzzFailure {
     pub at: Micros,
     /// The number of steps up to then.
     pub step: u64,
-    /// For a stall, the index of its cause in [`FuzzParams::stalls`].
+    /// For a stall, the index of its cause in [`FuzzParams::stall_causes`].
     pub stall: Option<usize>,
 }
 
@@ -239,10 +239,10 @@ pub struct Fuzzer {
     pub shrink: fn(run: &SavedRun, invariant: &str) -> (SavedRun, Option<FuzzFailure>),
     /// See [`Fuzzable::shrinks_timing`].
     pub shrinks_timing: fn(invariant: &str) -> bool,
-    /// See [`FuzzParams::goals`].
-    pub goals: &'static [&'static str],
-    /// See [`FuzzParams::stalls`].
-    pub stalls: &'static [StallCause],
+    /// See [`FuzzParams::coverage_goals`].
+    pub coverage_goals: &'static [&'static str],
+    /// See [`FuzzParams::stall_causes`].
+    pub stall_causes: &'static [StallCause],
     /// Whether the system has administrative commands. If not, a report does not list them as
     /// missing.
     pub has_admin_commands: bool,
@@ -251,15 +251,15 @@ pub struct Fuzzer {
 impl Fuzzer {
     /// The fuzzing functions of this system, which has these coverage goals and stall causes.
     pub const fn of<N: NamedSystem<Runtime: Fuzzable>>(
-        goals: &'static [&'static str],
-        stalls: &'static [StallCause],
+        coverage_goals: &'static [&'static str],
+        stall_causes: &'static [StallCause],
     ) -> Self {
         Self {
             run: |seed, bug| run::<N::Runtime>(N::SYSTEM, seed, bug),
             shrink: |run, invariant| shrink::<N::Runtime>(N::SYSTEM, run, invariant),
             shrinks_timing: |invariant| N::Runtime::shrinks_timing(N::SYSTEM, invariant),
-            goals,
-            stalls,
+            coverage_goals,
+            stall_causes,
             has_admin_commands: false,
         }
     }

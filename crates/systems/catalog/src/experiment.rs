@@ -94,7 +94,7 @@ pub struct Measure {
     pub unit: Unit,
 }
 
-/// A remark on a combination of settings that does not depend on its results.
+/// A comment on a combination of settings that does not depend on its results.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Annotation {
     /// These are the default settings of etcd.
@@ -110,7 +110,7 @@ pub struct Row {
     pub values: Vec<u64>,
     /// How many servers may fail at once.
     pub tolerated: u64,
-    /// A remark on the settings.
+    /// A comment on the settings.
     pub annotation: Option<Annotation>,
     /// The number of finished runs.
     pub runs: usize,
@@ -237,13 +237,14 @@ impl Batch for Experiment {
 
 impl Row {
     /// The recommendation and the annotation as text: `recommended; etcd's defaults`.
-    pub fn remarks(&self) -> String {
+    pub fn annotations(&self) -> String {
         let annotation = self.annotation.map(|annotation| match annotation {
             Annotation::EtcdDefaults => "etcd's defaults",
             Annotation::Violates(rule) => rule,
         });
-        let remarks = self.is_recommended.then_some("recommended").into_iter().chain(annotation);
-        remarks.collect::<Vec<_>>().join("; ")
+        let annotations =
+            self.is_recommended.then_some("recommended").into_iter().chain(annotation);
+        annotations.collect::<Vec<_>>().join("; ")
     }
 }
 

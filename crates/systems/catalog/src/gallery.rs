@@ -133,7 +133,7 @@ pub fn search<'a>(cards: impl IntoIterator<Item = &'a Card>, query: &str) -> Vec
     in_title.into_iter().chain(elsewhere).map(|(index, _)| index).collect()
 }
 
-/// Runs a scenario to the moment of its thumbnail.
+/// Runs a scenario to the time of its thumbnail.
 pub fn thumbnail(card: &Card) -> Frame {
     let mut sim = crate::open_valid(&card.run);
     seek_time(&mut sim, card.thumbnail_us);

@@ -10,8 +10,8 @@ use crate::experiment::{Experiment, ExperimentRequest};
 use crate::model_check::{ModelCheck, ModelCheckProgress, ModelCheckRequest};
 use crate::seeds::{Seeds, SeedsRequest};
 
-/// The effort of one run of a batch, relative to one state of a model check.
-const RUN_EFFORT: u32 = 500;
+/// The cost of one run of a batch, relative to one state of a model check.
+const RUN_COST: u32 = 500;
 
 /// A message from the page to a worker.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -56,20 +56,20 @@ impl Job {
         }))
     }
 
-    /// Visits about `effort` states, or plays a corresponding number of runs. `elapsed_ms` reads
+    /// Visits about `budget` states, or plays a corresponding number of runs. `elapsed_ms` reads
     /// the real time since the job started. Returns `None` once the job has finished.
     pub fn advance(
         &mut self,
-        effort: u32,
+        budget: u32,
         elapsed_ms: impl FnOnce() -> u64,
     ) -> Option<JobProgress> {
         let (is_finished, progress) = match &mut self.0 {
             State::ModelCheck(check) => {
-                let progress = check.advance(effort, elapsed_ms);
+                let progress = check.advance(budget, elapsed_ms);
                 (progress.verdict.is_some(), JobProgress::ModelCheck(progress))
             }
             State::Batch { batch, next } => {
-                let count = usize::try_from(effort / RUN_EFFORT).unwrap_or(1).max(1);
+                let count = usize::try_from(budget / RUN_COST).unwrap_or(1).max(1);
                 let slice = *next..batch.runs().min(*next + count);
                 *next = slice.end;
                 let outcomes = slice.map(|index| (index, batch.play(index))).collect();

@@ -93,19 +93,19 @@ pub fn require_scenario(name: &str) -> Result<&'static Scenario, String> {
 }
 
 /// The runs of a link that names a built-in scenario: `#scenario=duel`. An optional `&then=`
-/// parameter adds interventions and a shared moment.
+/// parameter adds interventions and a saved position.
 pub fn linked_scenario(text: &str) -> Option<Result<decks::Runs, String>> {
     let is_one_line = !text.trim().contains(['\n', '\r']);
     let name = run_format::deck::link::parameter(text, "scenario").filter(|_| is_one_line)?;
     Some(require_scenario(name).and_then(|scenario| {
         let mut runs = decks::Runs::of_scenario(scenario);
         if let Some(then) = run_format::deck::link::parameter(text, "then") {
-            let SavedRun { interventions, digests, moment, .. } =
+            let SavedRun { interventions, digests, position, .. } =
                 run_format::read(&format!("#s={then}"))?;
             if let Some(second) = &mut runs.second {
                 second.interventions.clone_from(&interventions);
             }
-            runs.first = SavedRun { interventions, digests, moment, ..runs.first };
+            runs.first = SavedRun { interventions, digests, position, ..runs.first };
         }
         Ok(runs)
     }))

@@ -1,7 +1,7 @@
 //! Links that carry the digests of their runs, so that a later version can detect that a run has
 //! changed.
 //!
-//! A link to a moment has the digest at that moment in its body. A further parameter, such as
+//! A link with a saved position has the digest there in its body. A further parameter, such as
 //! `&digest=1a2b`, covers the rest: the last four hexadecimal digits of each run's final digest.
 //! Versions that do not know the parameter ignore it.
 //!
@@ -38,10 +38,14 @@ impl Links {
         pair::encode_optional(first, second) + &self.digest_part(first, second)
     }
 
-    /// The `&digest=` parameter for these runs. Empty if their shared moments cover them already.
+    /// The `&digest=` parameter for these runs. Empty if their saved positions cover them already.
     pub fn digest_part(&self, first: &SavedRun, second: Option<&SavedRun>) -> String {
         let runs = || std::iter::once(first).chain(second);
-        if runs().all(ends_at_moment) { String::new() } else { self.digest_parameter(runs()) }
+        if runs().all(ends_at_saved_position) {
+            String::new()
+        } else {
+            self.digest_parameter(runs())
+        }
     }
 
     /// The fragment of a link to a deck, without its `#`; `None` if the deck is too long for a link.
@@ -79,7 +83,7 @@ impl Links {
     /// The last digits of a run's final digest; `None` if the run does not open.
     fn digest(&self, run: &SavedRun) -> Option<String> {
         let (title, about, digests) = Default::default();
-        let run = SavedRun { title, about, digests, moment: None, ..normalize::run(run) };
+        let run = SavedRun { title, about, digests, position: None, ..normalize::run(run) };
         let mut cache = self.cache.borrow_mut();
         if let Some((_, digest)) = cache.iter().find(|(cached, _)| *cached == run) {
             return Some(digest.clone());
@@ -134,13 +138,13 @@ fn end_us(run: &SavedRun) -> u64 {
     if run.until_us != 0 && last_us <= run.until_us { run.until_us } else { last_us + TAIL_US }
 }
 
-/// Whether the script ends before the shared moment of the run.
-fn ends_at_moment(run: &SavedRun) -> bool {
+/// Whether the script ends before the saved position of the run.
+fn ends_at_saved_position(run: &SavedRun) -> bool {
     let has_open_condition =
         run.until_us == 0 && run.script.iter().any(|it| matches!(it.trigger, Trigger::When(_)));
     let script_end_us =
         if has_open_condition { end_us(run) } else { last_action_us(run).max(run.until_us) };
-    run.moment.is_some_and(|moment| 0 < moment.at_us && script_end_us <= moment.at_us)
+    run.position.is_some_and(|saved| 0 < saved.at_us && script_end_us <= saved.at_us)
 }
 
 /// The runs of a link, each with its label for messages.

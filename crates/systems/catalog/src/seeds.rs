@@ -38,7 +38,7 @@ impl Seeds {
     /// Repeats these runs, which must be valid, with this many seeds.
     pub fn new(first: &SavedRun, second: Option<&SavedRun>, seeds: usize) -> Self {
         let without_digests =
-            |run: &SavedRun| SavedRun { digests: Vec::new(), moment: None, ..run.clone() };
+            |run: &SavedRun| SavedRun { digests: Vec::new(), position: None, ..run.clone() };
         Self { runs: [first].into_iter().chain(second).map(without_digests).collect(), seeds }
     }
 

@@ -23,7 +23,7 @@ fn executed_actions(saved: &SavedRun, until_us: u64) -> Vec<(u64, String)> {
 }
 
 #[test]
-fn counterpart_keeps_fault_times() {
+fn translation_keeps_fault_times() {
     let raft = scenario("leader-crash");
     let Counterpart { run, omitted } = counterpart(&raft, find("multipaxos").unwrap()).unwrap();
     assert_eq!(omitted, Vec::<String>::new());
@@ -33,7 +33,7 @@ fn counterpart_keeps_fault_times() {
 }
 
 #[test]
-fn counterpart_lists_unsupported_actions() {
+fn translation_lists_unsupported_actions() {
     let raft = scenario("transfer");
     let Counterpart { run, omitted } = counterpart(&raft, find("pbft").unwrap()).unwrap();
     assert!(omitted.iter().any(|command| command.contains("transfer")), "{omitted:?}");
@@ -172,7 +172,7 @@ fn faults_are_translated_or_listed() {
 }
 
 #[test]
-fn counterpart_drops_only_message_faults() {
+fn translation_drops_only_message_faults() {
     let late = "system = 'raft'\nconfig = { servers = 3, think = 'off' }\n\
                 action = [{ at = '2min', do = 'cut s1 > s2' }]";
     let (other, lines) = translate(late, "multipaxos");

@@ -5,7 +5,7 @@ use std::fmt;
 use std::path::{Path, PathBuf};
 
 use playback::trace::{RunEnd, TraceOptions};
-use playback::{Goal, Seek, Simulation, StopReason};
+use playback::{Seek, Simulation, StopReason, Target};
 use run_format::{Action, SavedRun, Setting, Trigger, file};
 use scene::{Actor, Group, Window};
 use serde_json::Value;
@@ -127,7 +127,7 @@ impl Deployment {
         let mut sim = self.open();
         sim.run_for(MS);
         if sim.frame().metrics.leader.is_some() && sim.leader().is_none() {
-            sim.seek(Seek::Until(Goal::Leader, 60 * SECOND));
+            sim.seek(Seek::Until(TargetEvent::Leader, 60 * SECOND));
         }
         let settle_us = if sim.leader().is_some() { 500 * MS } else { MS };
         sim.run_for(settle_us);

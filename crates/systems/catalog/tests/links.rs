@@ -4,7 +4,7 @@
 //! different one.
 
 use run_format::deck::Content;
-use run_format::{Action, Moment, SavedRun, Trigger, link};
+use run_format::{Action, SavedPosition, SavedRun, Trigger, link};
 use synod_catalog::decks::{self, Runs};
 use synod_catalog::links::Links;
 use synod_catalog::{COMPARISONS, SYSTEMS};
@@ -34,15 +34,15 @@ fn detects_changed_run() {
 }
 
 #[test]
-fn detects_change_after_shared_moment() {
+fn detects_change_after_saved_position() {
     let mut run = SavedRun::new("raft");
     run.script = vec![Action::new(Trigger::At(2_000_000), "crash s1", "")];
-    run.moment = Some(Moment { at_us: 1_000_000, nth: 0, digest: 0 });
+    run.position = Some(SavedPosition { at_us: 1_000_000, nth: 0, digest: 0 });
     let link = Links::default().to_runs(&run, None);
     "crash s2".clone_into(&mut run.script[0].statement);
     assert!(Links::default().divergence(&(link::encode(&run) + digest_part(&link))).is_some());
 
-    run.moment = Some(Moment { at_us: 3_000_000, nth: 0, digest: 0 });
+    run.position = Some(SavedPosition { at_us: 3_000_000, nth: 0, digest: 0 });
     assert_eq!(Links::default().to_runs(&run, None), link::encode(&run), "the moment covers it");
 }
 

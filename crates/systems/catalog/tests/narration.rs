@@ -42,7 +42,7 @@ fn write_events(sim: &mut Sim, until_us: u64, out: &mut String) -> fmt::Result {
         for event in events_after(sim, step) {
             let sentence = format!("{} {}", event.node, event.text);
             let line = format!("{} {sentence} [{}]\n", show_us(event.at_us), event.rule);
-            if event.meaningful {
+            if event.is_key_event {
                 out.push_str(&line);
                 (last_event, last_rule) = (sentence.trim().to_owned(), event.rule);
             } else {

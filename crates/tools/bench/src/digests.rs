@@ -58,7 +58,7 @@ fn final_digest(run: &SavedRun) -> String {
 
 fn digest_via_link(run: &SavedRun) -> String {
     let mut sim = open(&link::decode(&link::encode(run)).expect("a link round-trips"));
-    sim.seek(Seek::SharedMoment, u32::MAX);
+    sim.seek(Seek::SavedPosition, u32::MAX);
     sim.position().digest
 }
 

@@ -56,7 +56,7 @@ impl FullStack {
 
     /// The run so far, to be saved or replayed.
     pub fn saved(&mut self) -> SavedRun {
-        self.sim.save(OpensAt::Moment)
+        self.sim.save(OpensAt::Playhead)
     }
 
     fn play_to(&mut self, until_us: u64) {

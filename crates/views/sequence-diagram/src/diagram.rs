@@ -273,13 +273,13 @@ impl Diagram {
     fn push_marks(&mut self, record: &StepRecord) {
         let (step, at_us) = (record.step, record.at_us);
         let mut marks = Vec::new();
-        let meaningful = record.notes.iter().filter(|(note, _)| note.weight == Weight::KeyEvent);
+        let key_events = record.notes.iter().filter(|(note, _)| note.weight == Weight::KeyEvent);
         let commit = record.notes.iter().find(|(_, mark)| *mark == Some(MarkKind::Commit));
         if let StepInput::Fault { command, sentence, heals } = &record.input {
             let shape = if *heals { MarkShape::Healed } else { MarkShape::Fault };
             marks.push((None, shape, command.clone(), sentence.to_string()));
         } else if let Some(((note, _), node)) =
-            commit.or(meaningful.into_iter().next()).zip(record.node)
+            commit.or(key_events.into_iter().next()).zip(record.node)
         {
             let (shape, label) = if commit.is_some() {
                 (MarkShape::Commit, String::new())

@@ -97,8 +97,8 @@ impl Lanes<'_> {
 /// The first meaningful note of a step, or else its first with a mark, or else its last.
 fn main_note(record: &StepRecord) -> Option<&NoteText> {
     let notes = || record.notes.iter();
-    let meaningful = notes().find(|(note, _)| note.weight == Weight::KeyEvent);
-    let main = meaningful.or_else(|| notes().find(|(_, mark)| mark.is_some()));
+    let key_event = notes().find(|(note, _)| note.weight == Weight::KeyEvent);
+    let main = key_event.or_else(|| notes().find(|(_, mark)| mark.is_some()));
     main.or(record.notes.last()).map(|(note, _)| note)
 }
 
@@ -112,7 +112,7 @@ fn reason(diagram: &Diagram, record: &StepRecord) -> Option<Reason> {
         return Some(Reason { rule: note.rule.clone(), ..plain(text) });
     }
     let lost = record.losses.first().map(|(message, loss)| {
-        let (label, fate) = (&message.view.label, loss_text(*loss));
+        let (label, outcome) = (&message.view.label, loss_text(*loss));
         let [from, to] = [message.from, message.to].map(NodeId);
         sentence!(Lanes(diagram), "“{label}” from {} to {} is {fate}.", from, to)
     });

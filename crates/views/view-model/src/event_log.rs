@@ -21,7 +21,7 @@ pub struct EventLogLine {
     /// Why it is allowed, and the source: `A majority of five. Raft 5.2`
     pub rule: String,
     /// Whether it is more than routine.
-    pub meaningful: bool,
+    pub is_key_event: bool,
     /// Whether it happened in the step at the playhead.
     pub is_current: bool,
 }

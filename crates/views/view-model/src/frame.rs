@@ -57,8 +57,9 @@ pub struct Frame {
     /// The first unexpected violation up to here, or else the first expected one.
     #[serde(rename = "breach")]
     pub violation: Option<ViolationReport>,
-    /// The violation to announce: the first unexpected one, or else the latest expected one.
-    pub announced: Option<ViolationReport>,
+    /// The violation that the page reports: the first unexpected one, or else the latest expected.
+    #[serde(rename = "announced")]
+    pub reported_violation: Option<ViolationReport>,
     /// The first difference, if this build plays the run differently from the one that saved it.
     #[serde(rename = "drift")]
     pub divergence: Option<String>,

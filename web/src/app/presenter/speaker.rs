@@ -22,7 +22,7 @@ const SECTIONS: [Section; 6] = [
 const BUTTONS: [(Action, &str); 5] = [
     (Action::PreviousPausePoint, "Back"),
     (Action::NextPausePoint, "Next"),
-    (Action::BackToScript, "Back to the plan"),
+    (Action::BackToScript, "Back to the script"),
     (Action::Blank, "Blank"),
     (Action::QrCode, "QR code"),
 ];

@@ -1,6 +1,6 @@
 //! Play, pause, seek, and the work of each animation frame.
 
-use playback::{Goal, Seek, StopReason};
+use playback::{Seek, StopReason, TargetEvent};
 use view_model::Selection;
 
 use super::Session;
@@ -85,9 +85,9 @@ impl Session {
         self.continue_seek(fx);
     }
 
-    pub(crate) fn seek_until(&mut self, goal: Goal, fx: &mut Effects) {
+    pub(crate) fn seek_until(&mut self, target: TargetEvent, fx: &mut Effects) {
         fx.push(Effect::CloseDialog);
-        self.seek(Seek::Until(goal, self.at_us() + UNTIL_US_MAX), fx);
+        self.seek(Seek::Until(target, self.at_us() + UNTIL_US_MAX), fx);
     }
 
     /// Abandons the pending seek, and returns whether there was one.

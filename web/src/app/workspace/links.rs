@@ -65,7 +65,7 @@ impl Workspace {
         Some((label, self.url(&fragment)))
     }
 
-    /// The shortest fragment that opens the current moment. A shorter link gives a coarser QR code,
+    /// The shortest fragment that opens the current position. A shorter link gives a coarser QR code,
     /// which scans from further away.
     pub(crate) fn shortest_fragment(&mut self) -> String {
         let mut candidates = Vec::new();
@@ -81,14 +81,14 @@ impl Workspace {
         }
         // The audience uses phones, so the lecture view is left out.
         let options = LinkOptions { lecture: false, ..self.link_options() }.encode();
-        let (first, second) = self.session.save(OpensAt::Moment);
+        let (first, second) = self.session.save(OpensAt::Playhead);
         let suffix = self.links.digest_part(&first, second.as_ref()) + &options;
         if second.as_ref().is_none_or(|second| second.interventions == first.interventions)
             && let Some(name) = self.session.runs.scenario_name()
         {
-            let SavedRun { interventions, digests, moment, .. } = first.clone();
+            let SavedRun { interventions, digests, position, .. } = first.clone();
             let changes =
-                SavedRun { interventions, digests, moment, ..SavedRun::new(&first.system) };
+                SavedRun { interventions, digests, position, ..SavedRun::new(&first.system) };
             let changes = link::encode(&changes).replacen('s', "then", 1);
             candidates.push(format!("#scenario={name}&{changes}{suffix}"));
         }

@@ -6,7 +6,7 @@ use playback::Seek;
 use run_format::deck::link::parameter;
 use scene::Window;
 
-use super::{Environment, Visit, Workspace};
+use super::{Environment, HistoryEntry, Workspace};
 use crate::app::Notice;
 use crate::app::announcer::Announcer;
 use crate::app::effect::{Derived, Effect, Effects};
@@ -28,14 +28,14 @@ const SKIPPED_STEPS_MAX: u32 = 100;
 #[derive(Default)]
 pub(crate) struct Launch {
     /// What the tab showed before a reload.
-    pub(crate) visit: Option<Visit>,
-    /// The run or deck in the address. It is empty if there is a visit.
+    pub(crate) history_entry: Option<HistoryEntry>,
+    /// The run or deck in the address. It is empty if there is a stored history entry.
     pub(crate) fragment: String,
     /// The time at which to pause the run after a crash.
     pub(crate) reopen_at_us: Option<u64>,
     pub(crate) is_lecture: bool,
     /// Whether the address refers to a run in the tab's storage.
-    pub(crate) needs_visit: bool,
+    pub(crate) needs_stored_entry: bool,
 }
 
 impl Workspace {
@@ -47,11 +47,11 @@ impl Workspace {
     ) -> Self {
         let (fragment, options) = (&launch.fragment, LinkOptions::parse(&launch.fragment));
         let linked = linked_run(fragment, fx);
-        let moment = linked.as_ref().and_then(|run| {
-            launch.reopen_at_us.map(Seek::To).or(run.saved.moment.map(|_| Seek::SharedMoment))
+        let position = linked.as_ref().and_then(|run| {
+            launch.reopen_at_us.map(Seek::To).or(run.saved.position.map(|_| Seek::SavedPosition))
         });
         let run = linked.unwrap_or_else(default_run);
-        let target = moment.or(run.is_manual().then_some(Seek::To(0)));
+        let target = position.or(run.is_manual().then_some(Seek::To(0)));
 
         let mut view = ViewState::default();
         view.adapt_to(&run);
@@ -68,14 +68,14 @@ impl Workspace {
 
         let (announcer, links) = (Announcer::default(), Links::default());
         let mut workspace = Self { session, deck: None, view, announcer, environment, links };
-        if let Some(visit) = &launch.visit {
-            workspace.restore(visit, fx);
+        if let Some(history_entry) = &launch.history_entry {
+            workspace.restore(history_entry, fx);
         } else if !fragment.is_empty() {
             if workspace.open_deck_or_named(fragment, fx).is_none() {
                 workspace.session.open_second_run(fragment, fx);
             }
             workspace.report_divergence(fragment, fx);
-        } else if launch.needs_visit {
+        } else if launch.needs_stored_entry {
             fx.notify("This run is too long for a link. Open its file instead");
         }
         fx.invalidate(Derived::Title);

@@ -59,7 +59,7 @@ impl Tables<'_> {
                 { for spreads.map(|((spread, measure), max)| html! {
                     <td>{ spread.map(|spread| self.cell(&spread, measure, *max)) }</td>
                 }) }
-                <td class="trial-remarks">{ row.remarks() }</td>
+                <td class="trial-remarks">{ row.annotations() }</td>
             </tr>
         }
     }
@@ -125,7 +125,7 @@ impl Tables<'_> {
         let breaks_rule = matches!(row.annotation, Some(Annotation::Violates(_)));
         let title = row
             .annotation
-            .map_or(OPEN_HINT.to_owned(), |_| format!("{OPEN_HINT} ({})", row.remarks()));
+            .map_or(OPEN_HINT.to_owned(), |_| format!("{OPEN_HINT} ({})", row.annotations()));
         html! {
             <td class={classes!(row.is_recommended.then_some("is-advised"), breaks_rule.then_some("breaks-rule"))}>
                 <button type="button" class="trial-cell" {title} onclick={self.on_open(&spread)}>

@@ -64,7 +64,7 @@ impl Simulation {
         let Config { roster, system, .. } = world.config();
         let (name, arguments) = command.split_once(' ').unwrap_or((command, ""));
         if let Some(command_line) = system.command_line().filter(|_| roster.node(name).is_some()) {
-            command_line.check_typed(arguments)?;
+            command_line.validate_user_input(arguments)?;
         }
         world.check_at(self.at, &choice).map_err(|refused| refused.to_string())?;
         validate_intervention(&command_text(self.config(), &choice))
@@ -76,7 +76,7 @@ impl Simulation {
         let (done, pause_points) = (self.run.interventions_done(), self.run.pause_points().len());
         self.undo_captions();
         self.fork(done, &command);
-        let here = self.moment();
+        let here = self.saved();
         self.script.interventions.push(Intervention { at_us: here.at_us, nth: here.nth, command });
         self.recorded_digests.push(Some(here.digest));
         self.redo.clear();

@@ -82,7 +82,7 @@ impl Simulation {
             node: node_name,
             text,
             rule,
-            meaningful: weight == Weight::KeyEvent,
+            is_key_event: weight == Weight::KeyEvent,
             is_current: logged.step == self.step_count(),
         })
     }

@@ -38,7 +38,11 @@ impl Simulation {
             skipped: skipped_lines(self.run.skipped(), &self.script.interventions),
             metrics: self.metrics(),
             violation: violation.map(violation_report),
-            announced: self.run.unexpected().or(self.run.violations().last()).map(violation_report),
+            reported_violation: self
+                .run
+                .unexpected()
+                .or(self.run.violations().last())
+                .map(violation_report),
             divergence: self.divergence.clone(),
             can_undo: !self.script.interventions.is_empty(),
             can_redo: !self.redo.is_empty(),
@@ -87,8 +91,8 @@ impl Simulation {
         let view = self.system.node_view(world, self.run.observed(), node);
         let timers = host.timers.iter().filter_map(|armed| {
             let name = armed.timer.name().to_owned();
-            let arc = TimerArc { name, armed_us: armed.armed.0, due_us: armed.due.0 };
-            armed.timer.is_dial().then_some(arc)
+            let arc = TimerArc { name, armed_us: armed.set_at.0, due_us: armed.due.0 };
+            armed.timer.shows_countdown().then_some(arc)
         });
         let status = self.system.status(world, node);
         let epoch = status.epoch.map(|epoch| epoch.to_string());

@@ -7,7 +7,7 @@ use std::rc::Rc;
 
 use protocol::{NodeId, WriteId};
 use scene::{ActorId, Lifecycle, PacketKind, Tone};
-use sim::{Choice, Event, Fault, PacketId, Step, World, acting_node};
+use sim::{Choice, Event, Fault, PacketId, Step, World, executing_node};
 use system_api::{Cluster, Node, Role, command_text, note_text};
 use verify::Run;
 use view_model::{
@@ -201,7 +201,7 @@ impl Replay {
                 (StepInput::Command(command_text(simulation.config(), choice)), None)
             }
             Choice::Expire(node, timer) => {
-                let (name, is_timeout) = (timer.name(), timer.is_dial());
+                let (name, is_timeout) = (timer.name(), timer.shows_countdown());
                 (StepInput::Timer { name, is_timeout }, self.pending(*node).timers.remove(name))
             }
             Choice::Sync(node) => {
@@ -340,7 +340,7 @@ fn actor<P: protocol::Process>(choice: &Choice<P>, events: &[Event<P>]) -> Optio
         | Choice::Close(node, _)
         | Choice::Command(node, _) => Some(*node),
         Choice::Fault(fault) if matches!(**fault, Fault::Duplicate(_) | Fault::Replay(..)) => None,
-        Choice::Deliver(_) | Choice::Fault(_) => acting_node(events),
+        Choice::Deliver(_) | Choice::Fault(_) => executing_node(events),
     }
 }
 

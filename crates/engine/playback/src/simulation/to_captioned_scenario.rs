@@ -20,7 +20,7 @@ impl Simulation {
         let scripted = SavedRun {
             interventions: self.script.interventions.clone(),
             digests: Vec::new(),
-            moment: None,
+            position: None,
             ..self.saved.clone()
         };
         let mut replayed =

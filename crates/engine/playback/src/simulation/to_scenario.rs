@@ -120,7 +120,7 @@ impl Outcome<'_> {
             script: script.into_iter().map(|(_, action)| action).collect(),
             interventions: Vec::new(),
             digests: Vec::new(),
-            moment: None,
+            position: None,
             ..saved.clone()
         })
     }
@@ -156,11 +156,11 @@ impl Outcome<'_> {
     fn last_before(&self, saved: &SavedRun, at_us: u64, preceding: Option<usize>) -> Option<usize> {
         let done_now = ActionState::Done(Micros(at_us));
         let states = self.actions.iter().zip(&saved.script).enumerate();
-        let of_moment = states.filter(|(_, (state, _))| **state == done_now);
-        let came_first = |number, action: &Action| {
+        let simultaneous = states.filter(|(_, (state, _))| **state == done_now);
+        let precedes = |number, action: &Action| {
             action.statement.is_empty() || preceding.is_some_and(|preceding| number <= preceding)
         };
-        let before = of_moment.take_while(|(number, (_, action))| came_first(*number, action));
+        let before = simultaneous.take_while(|(number, (_, action))| precedes(*number, action));
         before.last().map(|(number, _)| number)
     }
 }

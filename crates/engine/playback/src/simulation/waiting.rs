@@ -96,7 +96,7 @@ fn need(
     requirement: &Requirement,
     steps: &mut BTreeSet<u64>,
 ) -> Need {
-    let Requirement { label, from, have, need, exchange, obstacles, remark } = requirement;
+    let Requirement { label, from, have, need, exchange, obstacles, hint } = requirement;
     let count = have.intersection(*from).count().min(*need);
     let is_met = count == *need;
     let mut groups: Vec<(Obstacle, NodeSet)> = Vec::new();
@@ -124,7 +124,7 @@ fn need(
     Need {
         is_met,
         text: if is_counted { format!("{label}: {count} of {need}") } else { label.clone() },
-        details: sentences.chain(remark.clone().filter(|_| !is_met)).collect(),
+        details: sentences.chain(hint.clone().filter(|_| !is_met)).collect(),
     }
 }
 

@@ -2,7 +2,7 @@
 
 use super::Problem::{Empty, OutOfOrder, Spaces, TooLate, Unprintable};
 use super::*;
-use crate::Moment;
+use crate::SavedPosition;
 
 fn run() -> SavedRun {
     let at = |at_us| Intervention { at_us, nth: 0, command: "crash s1".to_owned() };
@@ -18,7 +18,7 @@ fn run() -> SavedRun {
             RecordedDigest { before: 0, digest: 7 },
             RecordedDigest { before: 1, digest: 8 },
         ],
-        moment: Some(Moment { at_us: 3, nth: 0, digest: 9 }),
+        position: Some(SavedPosition { at_us: 3, nth: 0, digest: 9 }),
         ..SavedRun::new("raft")
     }
 }
@@ -121,8 +121,8 @@ fn validates_interventions_and_digests() {
     rejects(RunField::RecordedDigest(1), OutOfOrder, |run| run.digests[1].before = 0);
     rejects(RunField::RecordedDigest(1), Problem::NoIntervention, |run| run.digests[1].before = 2);
     rejects(RunField::RecordedDigests, too_many(8), |run| run.digests = vec![run.digests[0]; 9]);
-    let late = Moment { at_us: u64::MAX, nth: 0, digest: 0 };
-    rejects(RunField::Moment, TooLate, |run| run.moment = Some(late));
+    let late = SavedPosition { at_us: u64::MAX, nth: 0, digest: 0 };
+    rejects(RunField::SavedPosition, TooLate, |run| run.position = Some(late));
 }
 
 #[test]

@@ -15,7 +15,8 @@ use crate::alias::{standard_invariant, stored_condition, stored_key};
 use crate::check::{ACTIONS_MAX, RunField, clean_text, collapse_spaces, validate};
 use crate::file::repair::repair;
 use crate::{
-    Action, ClockMode, Expect, Intervention, Moment, RecordedDigest, SavedRun, Setting, Trigger,
+    Action, ClockMode, Expect, Intervention, RecordedDigest, SavedPosition, SavedRun, Setting,
+    Trigger,
 };
 
 /// The maximum size of a file, in bytes.
@@ -137,7 +138,7 @@ fn read_run(root: &Fields<'_>, names: &[&'static str]) -> Result<SavedRun, FileE
     let interventions = root.tables("intervention")?;
     run.interventions = interventions.iter().map(read_intervention).collect::<Result<_, _>>()?;
     run.digests = root.tables("landmark")?.iter().map(read_digest).collect::<Result<_, _>>()?;
-    run.moment = root.table("moment")?.as_ref().map(read_moment).transpose()?;
+    run.position = root.table("moment")?.as_ref().map(read_position).transpose()?;
     Ok(run)
 }
 
@@ -258,12 +259,12 @@ fn read_digest(table: &Fields<'_>) -> Result<RecordedDigest, FileError> {
     })
 }
 
-fn read_moment(moment: &Fields<'_>) -> Result<Moment, FileError> {
-    moment.deny_unknown(&["at", "nth", "digest"])?;
-    Ok(Moment {
-        at_us: moment.duration("at")?.ok_or_else(|| moment.missing("at"))?,
-        nth: moment.narrow_integer("nth")?.unwrap_or(0),
-        digest: moment.digest("digest")?,
+fn read_position(position: &Fields<'_>) -> Result<SavedPosition, FileError> {
+    position.deny_unknown(&["at", "nth", "digest"])?;
+    Ok(SavedPosition {
+        at_us: position.duration("at")?.ok_or_else(|| position.missing("at"))?,
+        nth: position.narrow_integer("nth")?.unwrap_or(0),
+        digest: position.digest("digest")?,
     })
 }
 
@@ -296,7 +297,7 @@ impl Fields<'_> {
             RunField::Intervention(index) => self.line_within("intervention", index, "do"),
             RunField::RecordedDigests => self.line("landmark"),
             RunField::RecordedDigest(index) => self.line_within("landmark", index, "before"),
-            RunField::Moment => self.line("moment"),
+            RunField::SavedPosition => self.line("moment"),
         }
     }
 }

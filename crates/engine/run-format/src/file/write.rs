@@ -48,9 +48,9 @@ fn write_run(run: &SavedRun, text: &mut String) -> fmt::Result {
         writeln!(text, "\n[[landmark]]\nbefore = {}", recorded.before)?;
         writeln!(text, "digest = \"{:04x}\"", recorded.digest)?;
     }
-    if let Some(moment) = run.moment {
-        writeln!(text, "\n[moment]\nat = \"{}\"", show_us(moment.at_us))?;
-        writeln!(text, "nth = {}\ndigest = \"{:04x}\"", moment.nth, moment.digest)?;
+    if let Some(position) = run.position {
+        writeln!(text, "\n[moment]\nat = \"{}\"", show_us(position.at_us))?;
+        writeln!(text, "nth = {}\ndigest = \"{:04x}\"", position.nth, position.digest)?;
     }
     Ok(())
 }
@@ -59,7 +59,7 @@ fn write_head(run: &SavedRun, text: &mut String) -> fmt::Result {
     // Earlier releases read only `lab`, so the writer keeps that stored form of `system`.
     writeln!(text, "format = 1\nlab = {}\ntitle = {}", Quoted(&run.system), Quoted(&run.title))?;
     write_optional("about", &run.about, text)?;
-    write_lesson(run, text)?;
+    write_teaching_fields(run, text)?;
     let clock = match run.clock {
         ClockMode::Running => "runs",
         ClockMode::Stopped => "stopped",
@@ -73,7 +73,7 @@ fn write_head(run: &SavedRun, text: &mut String) -> fmt::Result {
     writeln!(text, "loss = {}", run.network.loss_permille)
 }
 
-fn write_lesson(run: &SavedRun, text: &mut String) -> fmt::Result {
+fn write_teaching_fields(run: &SavedRun, text: &mut String) -> fmt::Result {
     write_list("questions", &run.questions, text)?;
     write_optional("source", &run.source, text)?;
     let expect = match &run.expect {

@@ -12,7 +12,7 @@ use serde::ser::Serializer;
 use serde::{Deserialize, Serialize};
 use sim::delay::Delay;
 
-use super::lesson::Lesson;
+use super::teaching_fields::TeachingFields;
 use super::{LinkError, Version};
 use crate::check::{
     ACTIONS_MAX, RECORDED_DIGESTS_MAX, SETTINGS_MAX, clean_text, collapse_spaces, validate,
@@ -20,16 +20,17 @@ use crate::check::{
 use crate::dictionary::{UnpackError, pack, unpack};
 use crate::varint::{compress_us, expand_us};
 use crate::{
-    Action, ClockMode, Intervention, Moment, Network, RecordedDigest, SavedRun, Setting, Trigger,
+    Action, ClockMode, Intervention, Network, RecordedDigest, SavedPosition, SavedRun, Setting,
+    Trigger,
 };
 
 /// Serialises a run, and returns the format version that it needs.
 pub(super) fn to_bytes(run: &SavedRun) -> (Version, Vec<u8>) {
     const INFALLIBLE: &str = "writing to a Vec cannot fail, and every sequence has a length";
     let mut bytes = postcard::to_allocvec(&Body::of(run)).expect(INFALLIBLE);
-    let Some(lesson) = Lesson::of(run) else { return (Version::Plain, bytes) };
-    bytes.extend(postcard::to_allocvec(&lesson).expect(INFALLIBLE));
-    (Version::Lesson, bytes)
+    let Some(teaching_fields) = TeachingFields::of(run) else { return (Version::Plain, bytes) };
+    bytes.extend(postcard::to_allocvec(&teaching_fields).expect(INFALLIBLE));
+    (Version::WithTeachingFields, bytes)
 }
 
 /// Deserialises, cleans and validates a run.
@@ -37,10 +38,10 @@ pub(super) fn from_bytes(version: Version, bytes: &[u8]) -> Result<SavedRun, Lin
     let parsed = postcard::take_from_bytes::<Body<'_>>(bytes);
     let (body, mut rest) = parsed.map_err(|_| LinkError::Malformed)?;
     let mut run = body.into_run()?;
-    if version == Version::Lesson {
-        let parsed = postcard::take_from_bytes::<Lesson<'_>>(rest);
-        let (lesson, after) = parsed.map_err(|_| LinkError::Malformed)?;
-        lesson.add_to(&mut run)?;
+    if version == Version::WithTeachingFields {
+        let parsed = postcard::take_from_bytes::<TeachingFields<'_>>(rest);
+        let (teaching_fields, after) = parsed.map_err(|_| LinkError::Malformed)?;
+        teaching_fields.add_to(&mut run)?;
         rest = after;
     }
     if !rest.is_empty() {
@@ -73,7 +74,7 @@ struct Body<'a> {
     #[serde(borrow)]
     interventions: BoundedVec<(u64, u32, PackedText<'a>), ACTIONS_MAX>,
     digests: BoundedVec<(u16, u16), RECORDED_DIGESTS_MAX>,
-    moment: Option<(u64, u32, u16)>,
+    position: Option<(u64, u32, u16)>,
 }
 
 #[derive(Serialize, Deserialize)]
@@ -112,7 +113,9 @@ impl<'a> Body<'a> {
             captions: encode_captions(&run.script),
             interventions: encode_interventions(&run.interventions),
             digests: BoundedVec(run.digests.iter().map(recorded).collect()),
-            moment: run.moment.map(|moment| (compress_us(moment.at_us), moment.nth, moment.digest)),
+            position: run
+                .position
+                .map(|position| (compress_us(position.at_us), position.nth, position.digest)),
         }
     }
 
@@ -120,8 +123,9 @@ impl<'a> Body<'a> {
         let setting = |(key, value): (PackedText<'_>, PackedText<'_>)| {
             Ok(Setting { key: key.unpack()?, value: value.unpack()? })
         };
-        let moment =
-            |(at, nth, digest)| Ok::<_, LinkError>(Moment { at_us: decode_us(at)?, nth, digest });
+        let position = |(at, nth, digest)| {
+            Ok::<_, LinkError>(SavedPosition { at_us: decode_us(at)?, nth, digest })
+        };
         let recorded = |(before, digest)| RecordedDigest { before, digest };
         let mut script = decode_script(self.script.0)?;
         apply_captions(&mut script, self.captions.0)?;
@@ -142,7 +146,7 @@ impl<'a> Body<'a> {
             script,
             interventions: decode_interventions(self.interventions.0)?,
             digests: self.digests.0.into_iter().map(recorded).collect(),
-            moment: self.moment.map(moment).transpose()?,
+            position: self.position.map(position).transpose()?,
             ..defaults
         })
     }

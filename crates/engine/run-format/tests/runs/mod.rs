@@ -54,7 +54,7 @@ pub(super) fn scenario(count: usize) -> SavedRun {
 }
 
 /// A [`scenario`] with questions, pause points and an expectation.
-pub(super) fn lesson(count: usize) -> SavedRun {
+pub(super) fn teaching_fields(count: usize) -> SavedRun {
     let mut run = scenario(count);
     run.questions = vec!["Who leads?".to_owned(), "Since when?".to_owned()];
     "Raft 5.4.2, figure 8".clone_into(&mut run.source);

@@ -107,7 +107,7 @@ fn run_clocks(faults: &[(u64, Fault)]) -> ClockLog {
         let host = world.host(A).expect("the host exists");
         if matches!(step.choice, Choice::Fault(_)) {
             let tick = host.timers.iter().find(|armed| armed.timer == Timer::Tick);
-            log.tick_spans.extend(tick.map(|armed| (armed.armed.0, armed.due.0)));
+            log.tick_spans.extend(tick.map(|armed| (armed.set_at.0, armed.due.0)));
         }
         for event in &events {
             match event {

@@ -95,7 +95,7 @@ mod tests {
     }
 
     #[test]
-    fn removes_the_program() {
+    fn strips_program_name() {
         let text = |line| without_program(line, &["etcdctl"]);
         assert_eq!(text("sudo A=1 ./bin/etcdctl put 'a # b' 1 # c").unwrap(), "A=1 put 'a # b' 1");
         assert_eq!(text("put etcdctl 1"), None);

@@ -134,7 +134,7 @@ mod tests {
     }
 
     #[test]
-    fn keeps_data() {
+    fn preserves_characters_in_quoted_data() {
         for text in [r#"put "“a” –b" '– ‘c'"#, r#"put "a\" –b""#, "put it’s 3–5 dogs’ --a=–b"]
         {
             assert_eq!(straighten(text, |_, _, _| false).as_deref(), Ok(text));
@@ -142,7 +142,7 @@ mod tests {
     }
 
     #[test]
-    fn refuses_stray_marks() {
+    fn rejects_unmatched_typographic_marks() {
         for text in ["put a “b c", "put a \"b c”", "put a ‘b c", "put – a", r#"put “'a' "b"”"#]
         {
             assert!(straighten(text, |_, _, _| false).is_err(), "{text}");

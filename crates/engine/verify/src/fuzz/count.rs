@@ -11,7 +11,7 @@ use super::{FuzzParams, Fuzzer, Outcome, StallCause};
 pub struct Counts {
     pub(super) faults: Vec<u64>,
     pub(super) custom_faults: Vec<(&'static str, u64)>,
-    pub(super) goals: Vec<u64>,
+    pub(super) coverage_goals: Vec<u64>,
     pub(super) stalls: Vec<u64>,
 }
 
@@ -20,8 +20,8 @@ impl Counts {
         Self {
             faults: vec![0; FaultKind::ALL.len()],
             custom_faults: params.custom_faults.iter().map(|name| (*name, 0)).collect(),
-            goals: vec![0; params.goals.len()],
-            stalls: vec![0; params.stalls.len()],
+            coverage_goals: vec![0; params.coverage_goals.len()],
+            stalls: vec![0; params.stall_causes.len()],
         }
     }
 }
@@ -57,18 +57,18 @@ pub struct Report {
     /// The injected faults: the common ones, then the system's custom ones.
     pub faults: Vec<Count>,
     /// The coverage goals.
-    pub goals: Vec<Count>,
+    pub coverage_goals: Vec<Count>,
     /// The excused stalls, by cause.
     pub stalls: Vec<Count>,
 }
 
 impl Report {
     /// An empty report for these coverage goals and stall causes.
-    pub fn new(goals: &[&'static str], stalls: &[StallCause]) -> Self {
+    pub fn new(coverage_goals: &[&'static str], stalls: &[StallCause]) -> Self {
         let count = |name| Count { name, ..Count::default() };
         Self {
             faults: FaultKind::ALL.iter().map(|kind| count(kind.name())).collect(),
-            goals: goals.iter().copied().map(count).collect(),
+            coverage_goals: coverage_goals.iter().copied().map(count).collect(),
             stalls: stalls.iter().map(|stall| count(stall.name)).collect(),
             ..Self::default()
         }
@@ -85,13 +85,13 @@ impl Report {
         for excuse in outcome.excuses.iter().filter(|excuse| excuse.stall.is_none()) {
             *self.expected.entry(excuse.invariant).or_default() += 1;
         }
-        let Counts { faults, custom_faults, goals, stalls } = &outcome.counts;
+        let Counts { faults, custom_faults, coverage_goals, stalls } = &outcome.counts;
         if self.faults.len() == faults.len() {
             self.faults
                 .extend(custom_faults.iter().map(|(name, _)| Count { name, ..Count::default() }));
         }
         add(&mut self.faults, faults.iter().chain(custom_faults.iter().map(|(_, times)| times)));
-        add(&mut self.goals, goals);
+        add(&mut self.coverage_goals, coverage_goals);
         add(&mut self.stalls, stalls);
     }
 
@@ -105,7 +105,7 @@ impl Report {
         let faults =
             FaultKind::ALL.iter().zip(&self.faults).filter(|(kind, _)| !is_unsupported(kind));
         let custom = &self.faults[FaultKind::ALL.len()..];
-        let all = faults.map(|(_, count)| count).chain(custom).chain(&self.goals);
+        let all = faults.map(|(_, count)| count).chain(custom).chain(&self.coverage_goals);
         all.filter(|count| count.times == 0).map(|count| count.name).collect()
     }
 }

@@ -168,7 +168,7 @@ impl<S: Fuzzable> Driver<S> {
 
     fn observe(&mut self) {
         self.recorder.observe(self.run.world(), &self.events);
-        let goals = &mut self.counts.goals;
+        let goals = &mut self.counts.coverage_goals;
         S::cover_step(&mut self.tracker, self.run.world(), &self.events, &mut |goal| {
             goals[goal] += 1;
         });
@@ -234,7 +234,7 @@ impl<S: Fuzzable> Driver<S> {
         let Some(choice) = choice::<S>(world, command).filter(|_| !self.has_failed()) else {
             return false;
         };
-        let goals = &mut self.counts.goals;
+        let goals = &mut self.counts.coverage_goals;
         S::cover_choice(world, &choice, &mut |goal| goals[goal] += 1);
         let nth = if world.now() == at { world.nth() } else { 0 };
         let command = command.to_owned();
@@ -340,12 +340,12 @@ impl<S: Fuzzable> Driver<S> {
             self.saved.until_us = check.deadline.0;
             return Some(check.failure(self.run.world()));
         };
-        if excuse == StallExcuse::WhileDisturbed
+        if excuse == StallExcuse::DisruptiveServer
             && let Some(failure) = self.test_in_isolation(check)
         {
             return Some(failure);
         }
-        let StallCause { name, description, source } = self.params.stalls[stall];
+        let StallCause { name, description, source } = self.params.stall_causes[stall];
         let reason = format!("A healthy majority made no progress: {description} ({source}).");
         let at = check.deadline;
         self.stalls.push(Excuse { invariant: PROGRESS, stall: Some(name), reason, at });
@@ -403,7 +403,11 @@ fn target_of<S: Fuzzable>(
         (TriggerEvent::SentToLeader, Event::Sent(id)) if S::leaders(world).contains(id.to()) => {
             message(id)
         }
-        (TriggerEvent::Decisive, Event::Note { node: id, .. }) if S::is_decisive(event) => node(id),
+        (TriggerEvent::ProtocolEvent, Event::Note { node: id, .. })
+            if S::is_fault_trigger(event) =>
+        {
+            node(id)
+        }
         _ => None,
     }
 }

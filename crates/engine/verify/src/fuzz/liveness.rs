@@ -36,7 +36,7 @@ pub(super) struct LivenessCheck<S: Fuzzable> {
     pub(super) deadline: Micros,
     pub(super) has_progressed: bool,
     /// Whether a message from a server outside the majority has reached the majority or a client.
-    is_disturbed: bool,
+    is_disrupted: bool,
     tracker: S::Tracker,
 }
 
@@ -56,7 +56,7 @@ impl<S: Fuzzable> LivenessCheck<S> {
             majority,
             deadline,
             has_progressed: false,
-            is_disturbed: false,
+            is_disrupted: false,
             tracker: S::Tracker::default(),
         })
     }
@@ -73,7 +73,7 @@ impl<S: Fuzzable> LivenessCheck<S> {
         self.has_progressed |= S::track_progress(&mut self.tracker, world, self.majority, events);
         if let Some(id) = world.arrived() {
             let outside = self.outside(world);
-            self.is_disturbed |= outside.contains(id.from()) && !outside.contains(id.to());
+            self.is_disrupted |= outside.contains(id.from()) && !outside.contains(id.to());
         }
     }
 
@@ -86,17 +86,17 @@ impl<S: Fuzzable> LivenessCheck<S> {
     pub(super) fn excuse(&self, world: &World<S>) -> Option<Diagnosis> {
         Some(self.diagnose(world)).filter(|diagnosis| match diagnosis.excuse {
             StallExcuse::Never => false,
-            StallExcuse::WhileDisturbed => {
-                self.requirement == Requirement::Majority && self.is_disturbed
+            StallExcuse::DisruptiveServer => {
+                self.requirement == Requirement::Majority && self.is_disrupted
             }
-            StallExcuse::WhileBroken => self.requirement == Requirement::Majority,
+            StallExcuse::UnhealedFault => self.requirement == Requirement::Majority,
             StallExcuse::Always => true,
         })
     }
 
     pub(super) fn failure(&self, world: &World<S>) -> FuzzFailure {
         let stall = self.diagnose(world).stall;
-        let StallCause { description, source, .. } = S::params(world.config()).stalls[stall];
+        let StallCause { description, source, .. } = S::params(world.config()).stall_causes[stall];
         let state = match self.requirement {
             Requirement::Majority => "A majority is healthy",
             Requirement::All => "All faults are healed",

@@ -24,7 +24,7 @@ pub fn stall_at_end<S: Fuzzable>(system: S::SystemRef, saved: &SavedRun) -> Opti
     let (run, checks) = replay::<S>(system, saved, PROGRESS, u64::MAX)?;
     let world = run.world();
     let stalls = checks.liveness.iter().filter(|check| !check.has_progressed).map(|check| Stall {
-        cause: S::params(world.config()).stalls[check.diagnose(world).stall].name,
+        cause: S::params(world.config()).stall_causes[check.diagnose(world).stall].name,
         is_expected: check.excuse(world).is_some(),
     });
     stalls.min_by_key(|stall| stall.is_expected)

@@ -30,10 +30,10 @@ pub struct HistoryShape {
 
 struct Worker {
     process: Process,
-    task: Option<Task>,
+    call: Option<PendingCall>,
 }
 
-struct Task {
+struct PendingCall {
     key: u64,
     operation: Operation,
     /// The result, once it took effect.
@@ -51,7 +51,7 @@ struct Generator<'a> {
 
 /// Generates a history.
 pub fn generate(rng: &mut Rng, shape: HistoryShape) -> History {
-    let worker = |number| Worker { process: Process(number), task: None };
+    let worker = |number| Worker { process: Process(number), call: None };
     let workers = (0..shape.concurrency).map(worker).collect();
     let history = History::new(shape.model);
     let mut generator =
@@ -69,31 +69,31 @@ impl Generator<'_> {
         let nth = self.rng.below(self.shape.concurrency);
         let mut worker =
             self.workers.remove(usize::try_from(nth).expect("the concurrency is small"));
-        match worker.task.take() {
+        match worker.call.take() {
             None if self.invoked < self.shape.calls => {
-                worker.task = Some(self.invoke(worker.process));
+                worker.call = Some(self.invoke(worker.process));
             }
             None => {}
-            Some(task) => self.work(&mut worker, task),
+            Some(call) => self.work(&mut worker, call),
         }
         self.workers.push(worker);
     }
 
-    fn invoke(&mut self, process: Process) -> Task {
+    fn invoke(&mut self, process: Process) -> PendingCall {
         self.invoked += 1;
         let key = self.rng.below(self.shape.keys);
         let operation = self.operation();
         let name = Key(Value::Text(format!("k{key}")));
         self.history.invoke(process, name, operation.clone()).expect("the process is idle");
-        Task { key, operation, result: None }
+        PendingCall { key, operation, result: None }
     }
 
-    fn work(&mut self, worker: &mut Worker, mut task: Task) {
+    fn work(&mut self, worker: &mut Worker, mut call: PendingCall) {
         let is_lost = self.rng.permille(self.shape.info_permille);
-        let result = if is_lost { Some(Completion::Info) } else { task.result.take() };
+        let result = if is_lost { Some(Completion::Info) } else { call.result.take() };
         let Some(completion) = result else {
-            task.result = self.take_effect(&task);
-            worker.task = Some(task);
+            call.result = self.take_effect(&call);
+            worker.call = Some(call);
             return;
         };
         self.history
@@ -105,11 +105,11 @@ impl Generator<'_> {
     }
 
     /// Lets an operation take effect. Returns `None` if it waits for a lock.
-    fn take_effect(&mut self, task: &Task) -> Option<Completion> {
+    fn take_effect(&mut self, call: &PendingCall) -> Option<Completion> {
         let is_wrong = self.rng.permille(self.shape.wrong_permille);
         let any = self.value();
-        let value = self.store.entry(task.key).or_insert(Value::Null);
-        match &task.operation {
+        let value = self.store.entry(call.key).or_insert(Value::Null);
+        match &call.operation {
             Operation::Read if is_wrong => return Some(Completion::Ok(Some(any))),
             Operation::Read => return Some(Completion::Ok(Some(value.clone()))),
             Operation::CompareAndSet { from, .. } if from != value && !is_wrong => {

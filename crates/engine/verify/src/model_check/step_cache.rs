@@ -99,7 +99,7 @@ mod tests {
     }
 
     #[test]
-    fn hits_when_dependencies_are_equal() {
+    fn cache_hits_on_equal_dependencies() {
         let (mut cache, mut computed) = (DependencyCache::default(), 0);
         for digits in 0..=u8::MAX {
             let hosts = [0, 2, 4, 6].map(|shift| digits >> shift & 3);

@@ -186,7 +186,7 @@ pub(super) fn to_saved_run<S: ModelCheckable>(
         script: Vec::new(),
         interventions,
         digests: Vec::new(),
-        moment: None,
+        position: None,
         ..base.clone()
     }
 }

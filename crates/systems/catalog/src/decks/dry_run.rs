@@ -1,7 +1,7 @@
 //! A dry run plays a slide without a browser, from pause point to pause point at automatic speed.
 //! A pause point is a scripted action at which playback waits for the presenter.
 
-use playback::{AtPausePoints, Companion, NextPausePoint, Pace, Seek, Simulation, StopReason};
+use playback::{AtPausePoints, NextPausePoint, Pace, PairedRun, Seek, Simulation, StopReason};
 use run_format::duration::show_us;
 use run_format::{Action, Expect, SavedRun, Trigger};
 use scene::Window;
@@ -97,9 +97,9 @@ pub fn dry_run(runs: &Runs, start_us: u64) -> Result<DryRun, String> {
         let stopped = (FRAME_MS..STEP_MS_MAX).step_by(FRAME_MS as usize).find_map(|elapsed_ms| {
             now_ms += f64::from(FRAME_MS);
             let both = second_pace.as_mut().zip(second.as_mut());
-            let companion = both.map(|(pace, simulation)| Companion { pace, simulation });
+            let paired = both.map(|(pace, simulation)| PairedRun { pace, simulation });
             let (times, pause) = ((now_ms, f64::from(FRAME_MS)), AtPausePoints::Pause);
-            let stop = pace.advance(&mut sim, companion, times, pause, &mut || true)?;
+            let stop = pace.advance(&mut sim, paired, times, pause, &mut || true)?;
             Some((elapsed_ms, stop))
         });
         let (elapsed_ms, stop) =

@@ -24,13 +24,14 @@ impl Experiment {
         };
         let measures = self.measures.iter().zip(&row.spreads).map(spread);
         let recommended = if row.is_recommended { "yes" } else { "no" }.to_owned();
-        let fixed = [row.runs.to_string(), recommended, row.tolerated.to_string(), row.remarks()];
+        let fixed =
+            [row.runs.to_string(), recommended, row.tolerated.to_string(), row.annotations()];
         self.line(factors.collect(), measures.collect(), fixed)
     }
 
     fn line(&self, factors: Vec<String>, mut measures: Vec<String>, fixed: [String; 4]) -> String {
-        let [runs, recommended, tolerated, remarks] = fixed;
+        let [runs, recommended, tolerated, annotations] = fixed;
         measures.insert(self.csv_measures, recommended);
-        [factors, vec![runs], measures, vec![tolerated, remarks]].concat().join(",") + "\n"
+        [factors, vec![runs], measures, vec![tolerated, annotations]].concat().join(",") + "\n"
     }
 }

@@ -5,7 +5,7 @@ use run_format::{Action, SavedRun, Trigger, normalize};
 use scene::Group;
 use view_model::ActionStatus;
 
-use super::faults::{menu_items, representatives};
+use super::faults::{menu_items, sample_nodes};
 use crate::harness::{Deployment, MS, SECOND, Sim, assert_all_deployments, scripted};
 
 /// The fallback reason, used when neither the system nor the node gives one.
@@ -52,7 +52,7 @@ fn check_menu_actions(deployment: &Deployment) -> Vec<String> {
 fn check_commands(deployment: &Deployment) -> Vec<String> {
     let mut sim = deployment.warm_up();
     let mut commands = Vec::new();
-    for node in representatives(&mut sim) {
+    for node in sample_nodes(&mut sim) {
         commands.extend(sim.commands(&node));
         commands.extend(node.timers.iter().map(|it| format!("timeout {} {}", node.name, it.name)));
     }
@@ -70,7 +70,7 @@ fn check_commands(deployment: &Deployment) -> Vec<String> {
 fn check_time_zero(deployment: &Deployment) -> Vec<String> {
     let mut sim = deployment.open();
     let mut commands = Vec::new();
-    for node in representatives(&mut sim) {
+    for node in sample_nodes(&mut sim) {
         commands.extend(["crash", "pause"].map(|verb| format!("{verb} {}", node.name)));
         commands.extend(sim.commands(&node).into_iter().take(1));
     }

@@ -163,7 +163,7 @@ fn sentences_match_node_state() {
 }
 
 #[test]
-fn detects_false_claims() {
+fn detects_caption_contradicting_state() {
     let with_caption = |caption: &str| {
         let mut run =
             scripted("system = 'raft'\nuntil = '200ms'", &[(10, "timeout s1 election"), (150, "")]);

@@ -112,7 +112,8 @@ fn false_excuse(run: &SavedRun, excuse: &Excuse) -> Option<String> {
 fn expected_violations_are_rare_and_causal() {
     assert_all_systems(|entry| {
         let fuzzer = entry.fuzz.expect("every system is fuzzed");
-        let (mut report, mut problems) = (Report::new(fuzzer.goals, fuzzer.stalls), Vec::new());
+        let (mut report, mut problems) =
+            (Report::new(fuzzer.coverage_goals, fuzzer.stall_causes), Vec::new());
         let mut stalled = 0;
         for outcome in (0..pick(200, 3_000)).map(|seed| (fuzzer.run)(seed, None)) {
             report.add(&outcome);

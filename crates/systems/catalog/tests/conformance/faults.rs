@@ -18,7 +18,7 @@ pub(super) struct MenuItem {
 pub(super) const OUTAGES: [&str; 4] = ["crash", "pause", "cut", "clog"];
 
 /// The leader, and the last other node of each group.
-pub(super) fn representatives(sim: &mut Sim) -> Vec<Actor> {
+pub(super) fn sample_nodes(sim: &mut Sim) -> Vec<Actor> {
     let mut roles = BTreeSet::new();
     let mut actors = sim.frame().scene.actors;
     actors.reverse();
@@ -30,8 +30,7 @@ pub(super) fn representatives(sim: &mut Sim) -> Vec<Actor> {
 /// The menu items for each representative, for a link and for the cluster.
 pub(super) fn menu_items(sim: &mut Sim) -> Vec<MenuItem> {
     let link = sim.frame().scene.wires.first().map(|(a, b)| (Some(Selection::Link(*a, *b)), None));
-    let nodes =
-        representatives(sim).into_iter().map(|it| (Some(Selection::Actor(it.id)), Some(it)));
+    let nodes = sample_nodes(sim).into_iter().map(|it| (Some(Selection::Actor(it.id)), Some(it)));
     let mut all = Vec::new();
     for (selection, node) in nodes.chain(link).chain([(None, None)]) {
         let actions =

@@ -8,7 +8,7 @@ use system_api::SystemEntry;
 use test_tier::pick;
 use view_model::ActionStatus;
 
-use super::faults::representatives;
+use super::faults::sample_nodes;
 use crate::harness::{Deployment, MS, SECOND, Sim, assert_all_systems, trace};
 
 /// How text gets into a run.
@@ -153,7 +153,7 @@ fn cases(system: &str, node: &str, command: &str, next: &str) -> Vec<Case> {
 
 fn all_cases(system: &str, sim: &mut Sim) -> Vec<Case> {
     let mut all = Vec::new();
-    for node in representatives(sim) {
+    for node in sample_nodes(sim) {
         let commands = sim.commands(&node);
         let texts: Vec<&str> = commands.iter().map(|it| &it[node.name.len() + 1..]).collect();
         for (index, text) in texts.iter().filter(|it| !it.starts_with("redis-cli")).enumerate() {

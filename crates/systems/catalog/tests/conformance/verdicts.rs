@@ -9,7 +9,7 @@ use scene::Group;
 use verify::linearizability::{Model, StateLimit, Verdict, check};
 use view_model::{Frame, InvariantState};
 
-use super::faults::{faults, representatives};
+use super::faults::{faults, sample_nodes};
 use crate::harness::{
     Deployment, MS, SECOND, Sim, assert_all_deployments, assert_all_systems, scenario, scripted,
 };
@@ -54,7 +54,7 @@ fn correct_runs_have_no_false_alarms() {
     assert_all_deployments(|deployment| {
         let mut sim = deployment.warm_up();
         let short = faults(&mut sim).into_iter().map(|it| (it.action.command, 1_000));
-        let followers = representatives(&mut sim).into_iter().filter(|it| !it.is_leader);
+        let followers = sample_nodes(&mut sim).into_iter().filter(|it| !it.is_leader);
         let long_steps = test_tier::pick(15_000, 200_000);
         let runs = short.chain(followers.map(|it| (format!("isolate {}", it.name), long_steps)));
         runs.filter_map(|(command, steps)| check_fault(deployment, &command, steps)).collect()

@@ -9,7 +9,7 @@ use synod_catalog::{SYSTEMS, open, scenarios};
 use system_api::SystemEntry;
 use view_model::{ActionStatus, Metrics, SettingForm, SettingKind, Warning, WarningKind};
 
-use super::faults::{menu_items, representatives};
+use super::faults::{menu_items, sample_nodes};
 use crate::harness::{
     Deployment, MS, SECOND, Sim, assert_all_deployments, assert_all_systems, group_of, scripted,
 };
@@ -40,7 +40,7 @@ fn check_node_names(deployment: &Deployment) -> Vec<String> {
     let actors = sim.frame().scene.actors;
     let mut actions: Vec<String> =
         menu_items(&mut sim).into_iter().map(|it| it.action.command).collect();
-    for node in representatives(&mut sim) {
+    for node in sample_nodes(&mut sim) {
         actions.extend(sim.commands(&node).into_iter().take(1));
         actions.extend(["leader", "crashed"].map(|role| format!("cut {role} {}", node.name)));
     }
@@ -130,7 +130,7 @@ fn candidates(setting: &SettingForm) -> Vec<String> {
 /// The digest and the metrics after each kind of node has crashed and restarted.
 fn outcome(deployment: &Deployment) -> (String, Metrics) {
     let mut sim = deployment.warm_up();
-    for node in representatives(&mut sim) {
+    for node in sample_nodes(&mut sim) {
         for verb in ["crash", "restart"] {
             sim.intervene(&format!("{verb} {}", node.name));
             sim.play(sim.steps() + test_tier::pick(1_500, 20_000), sim.now() + 150 * SECOND);

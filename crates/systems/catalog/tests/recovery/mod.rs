@@ -30,7 +30,7 @@ fn fuzz(
     mut check: impl FnMut(FuzzRun),
 ) -> Report {
     let fuzzer = synod_catalog::find(name).and_then(|it| it.fuzz).expect("the system has a fuzzer");
-    let mut report = Report::new(fuzzer.goals, fuzzer.stalls);
+    let mut report = Report::new(fuzzer.coverage_goals, fuzzer.stall_causes);
     for seed in seeds {
         let outcome = (fuzzer.run)(seed, None);
         assert_eq!(outcome.failure, None, "seed {seed}");
@@ -49,7 +49,7 @@ fn fuzz(
 
 /// The coverage goals that no run of the report has reached.
 fn missed_goals(report: &Report) -> Vec<&'static str> {
-    report.goals.iter().filter(|goal| goal.runs == 0).map(|goal| goal.name).collect()
+    report.coverage_goals.iter().filter(|goal| goal.runs == 0).map(|goal| goal.name).collect()
 }
 
 impl FuzzRun {

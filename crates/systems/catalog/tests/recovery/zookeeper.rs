@@ -27,7 +27,7 @@ fn has_winners(run: &FuzzRun) -> bool {
     let contenders = clients(run).filter_map(|client| client.recipe()?.contender());
     let contenders: Vec<_> = contenders.filter(|it| it.state != ContenderState::Released).collect();
     let is_won =
-        |root| contenders.iter().any(|it| &it.root == root && it.state == ContenderState::Acting);
+        |root| contenders.iter().any(|it| &it.root == root && it.state == ContenderState::Holding);
     contenders.iter().all(|contender| is_won(&contender.root))
 }
 

@@ -253,7 +253,7 @@ impl App {
             Action::Discover(prefix) => {
                 self.discovery.take().into_iter().for_each(|it| it.stop(cx));
                 self.discovery =
-                    Some(Cache::start(CacheKind::Directory, KeyRange::prefix(prefix), cx));
+                    Some(Cache::start(CacheKind::ServiceDiscovery, KeyRange::prefix(prefix), cx));
             }
             Action::Connect(member) => cx.command(ClientCommand::Connect(member)),
             Action::Interrupt => self.interrupt(cx),

@@ -15,7 +15,7 @@ use verify::fuzz::{Diagnosis, FaultProfile, FaultWithRepair, Fuzzer};
 use crate::nodes::{self, Nodes};
 use crate::system::Etcd;
 
-pub(crate) const FUZZER: Fuzzer = Fuzzer::of::<Etcd>(FUZZ.goals, FUZZ.stalls);
+pub(crate) const FUZZER: Fuzzer = Fuzzer::of::<Etcd>(FUZZ.coverage_goals, FUZZ.stall_causes);
 
 type Choices = &'static [(&'static str, &'static [&'static str])];
 
@@ -50,7 +50,7 @@ const FUZZ: FuzzSpec = FuzzSpec {
         ("session-ttl", &["1", "1", "2"]),
         ("require-leader", &["on", "off"]),
     ],
-    goals: &[
+    coverage_goals: &[
         "forwarded_proposal",
         "dropped_proposal",
         "forwarded_request",
@@ -68,7 +68,7 @@ const FUZZ: FuzzSpec = FuzzSpec {
         "observed",
         "forgotten",
     ],
-    stalls: liveness::STALLS,
+    stall_causes: liveness::STALLS,
     requests: &[
         "put x 1",
         "get x",
@@ -179,10 +179,10 @@ impl Fuzzing for Etcd {
     }
 
     #[expect(clippy::wildcard_enum_match_arm, reason = "few events are good moments for a fault")]
-    fn is_decisive(&self, note: &system_api::Note) -> bool {
+    fn is_fault_trigger(&self, note: &system_api::Note) -> bool {
         use etcd::{AppNote, MemberNote, Note};
         match note.get() {
-            Note::Member(MemberNote::Raft(note)) => raft_view::is_decisive(note),
+            Note::Member(MemberNote::Raft(note)) => raft_view::is_fault_trigger(note),
             note => matches!(
                 note,
                 Note::Member(MemberNote::Expired(_))
@@ -191,7 +191,7 @@ impl Fuzzing for Etcd {
         }
     }
 
-    fn completes_work(&self, work: &mut AnyState, world: &World<Cluster>, events: &Events) -> bool {
+    fn makes_progress(&self, work: &mut AnyState, world: &World<Cluster>, events: &Events) -> bool {
         let liveness = work.get_mut::<LivenessCheck>();
         liveness.observe(world, events);
         liveness.has_passed(world)

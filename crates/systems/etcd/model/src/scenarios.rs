@@ -1,7 +1,7 @@
 //! The catalog entry and the scenario files of etcd.
 
 use run_format::{Action, SavedRun, Trigger};
-use system_api::{FactTracer, Scenario, SystemEntry, ThumbnailView};
+use system_api::{InspectorTracer, Scenario, SystemEntry, ThumbnailView};
 use verify::model_check::ModelChecker;
 
 use crate::bugs::BUGS;
@@ -16,7 +16,7 @@ pub const ENTRY: SystemEntry = SystemEntry {
     has_leader: true,
     fuzz: Some(FUZZER),
     model_check: Some(ModelChecker::of::<Etcd>()),
-    tracer: Some(system_api::tracer::<FactTracer>),
+    tracer: Some(system_api::tracer::<InspectorTracer>),
     has_history: true,
     replay: Some(system_api::recording::replay_in_terminal::<crate::replay::Etcdctl>),
     config_file: Some(crate::config_file::recognise),

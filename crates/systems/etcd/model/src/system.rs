@@ -67,23 +67,23 @@ impl Protocol for Etcd {
     type Config = etcd::Config;
 
     const TIMERS: &'static [TimerSpec<Timer>] = &[
-        TimerSpec::dial("election", raft_timer(raft::Timer::Election)),
+        TimerSpec::countdown("election", raft_timer(raft::Timer::Election)),
         TimerSpec::hidden("heartbeat", raft_timer(raft::Timer::Heartbeat)),
         TimerSpec::hidden("quorum", raft_timer(raft::Timer::Quorum)),
-        TimerSpec::dial("transfer", raft_timer(raft::Timer::Transfer)),
+        TimerSpec::countdown("transfer", raft_timer(raft::Timer::Transfer)),
         TimerSpec::hidden("first-tick", Timer::Member(MemberTimer::FirstTick)),
         TimerSpec::hidden("lease", Timer::Member(MemberTimer::Lease)),
         TimerSpec::hidden("checkpoint", Timer::Member(MemberTimer::Checkpoint)),
         TimerSpec::hidden("request", Timer::Member(MemberTimer::Request)),
-        TimerSpec::dial("no-leader", Timer::Member(MemberTimer::NoLeader)),
+        TimerSpec::countdown("no-leader", Timer::Member(MemberTimer::NoLeader)),
         TimerSpec::hidden("progress", Timer::Member(MemberTimer::Progress)),
         TimerSpec::hidden("connect", Timer::Client(ClientTimer::Connect)),
-        TimerSpec::dial("call", Timer::Client(ClientTimer::Call)),
+        TimerSpec::countdown("call", Timer::Client(ClientTimer::Call)),
         TimerSpec::hidden("keep-alive", Timer::Client(ClientTimer::KeepAlive)),
         TimerSpec::hidden("session", Timer::Client(ClientTimer::Session)),
         TimerSpec::hidden("think", Timer::Client(ClientTimer::Think)),
         TimerSpec::hidden("recipe", Timer::App(AppTimer::Start)),
-        TimerSpec::dial("work", Timer::App(AppTimer::Work)),
+        TimerSpec::countdown("work", Timer::App(AppTimer::Work)),
         TimerSpec::hidden("write", Timer::App(AppTimer::Write)),
         TimerSpec::hidden("report", Timer::App(AppTimer::Report)),
     ];

@@ -36,7 +36,7 @@ fn contender_wait(world: &World<Cluster>, id: NodeId, endpoint: NodeId) -> Optio
     let owner = world.contenders().find(|(_, it)| it.key() == Some(key));
     let owner = owner.map_or("its owner".to_owned(), |(owner, _)| world.name(owner));
     let requirement = Requirement {
-        remark: Some(format!("The key is deleted when {owner} releases it or its lease expires.")),
+        hint: Some(format!("The key is deleted when {owner} releases it or its lease expires.")),
         ..Requirement::any("The deletion of the key before its own", [endpoint], DELETION)
     };
     Some(Wait::new(format!("Why is it not the turn of {}?", world.name(id)), requirement))

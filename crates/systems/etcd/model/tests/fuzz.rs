@@ -9,7 +9,7 @@ use verify::fuzz::Report;
 #[test]
 fn fuzzing_finds_no_unexpected_violation() {
     let fuzzer = ENTRY.fuzz.unwrap();
-    let mut report = Report::new(fuzzer.goals, fuzzer.stalls);
+    let mut report = Report::new(fuzzer.coverage_goals, fuzzer.stall_causes);
     for seed in 0..test_tier::pick(200, 20_000) {
         let outcome = (fuzzer.run)(seed, None);
         assert_eq!(outcome.failure, None, "seed {seed}");

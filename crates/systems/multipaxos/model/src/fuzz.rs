@@ -28,7 +28,7 @@ pub(crate) const FUZZ: FuzzSpec = FuzzSpec {
         ("sessions", &["off", "on"]),
     ],
     // Coverage goals, named by the stored trace codes of notes.
-    goals: &[
+    coverage_goals: &[
         "restarted",
         "prepared",
         "prepared-late",
@@ -46,7 +46,7 @@ pub(crate) const FUZZ: FuzzSpec = FuzzSpec {
         "helped-checkpoint",
         "installed-checkpoint",
     ],
-    stalls: stall::CAUSES,
+    stall_causes: stall::CAUSES,
     requests: &["put x 1", "get x", "append x 2", "cas x 1 2", "delete x"],
     ..FuzzSpec::DEFAULT
 };

@@ -11,7 +11,7 @@ use paxos::Ballot;
 use paxos_model::quorums::{INTERSECTION, disjoint};
 use protocol::{Log, NodeId, NodeSet, SortedMap};
 use rpds::RedBlackTreeMap;
-use sim::{Event, Reference, Sentence, World, acting_node, sentence};
+use sim::{Event, Reference, Sentence, World, executing_node, sentence};
 use system_api::{Cluster, Events, ExcessDrift, Finding, Invariant, invariant};
 
 use crate::notes::short;
@@ -167,7 +167,7 @@ impl History {
     /// Compares clocks only when a drifting node acts, so that other steps read only one host.
     fn check_drift(&mut self, world: &World<Cluster>, events: &Events) {
         if let Some(lease) = core_config(world.config()).lease
-            && let Some(host) = acting_node(events).and_then(|node| world.host(node))
+            && let Some(host) = executing_node(events).and_then(|node| world.host(node))
             && host.clocks.drift_ppm != 0
         {
             let source = "Paxos Made Moderately Complex §4.4";

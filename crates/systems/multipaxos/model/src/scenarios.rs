@@ -1,7 +1,7 @@
 //! The entry of this system in the catalog, and its scenario files.
 
 use run_format::SavedRun;
-use system_api::{FactTracer, Scenario, SystemEntry};
+use system_api::{InspectorTracer, Scenario, SystemEntry};
 use verify::fuzz::Fuzzer;
 use verify::model_check::ModelChecker;
 
@@ -16,10 +16,10 @@ pub const ENTRY: SystemEntry = SystemEntry {
     has_leader: true,
     fuzz: Some(Fuzzer {
         has_admin_commands: true,
-        ..Fuzzer::of::<MultiPaxos>(FUZZ.goals, FUZZ.stalls)
+        ..Fuzzer::of::<MultiPaxos>(FUZZ.coverage_goals, FUZZ.stall_causes)
     }),
     model_check: Some(ModelChecker::of::<MultiPaxos>()),
-    tracer: Some(system_api::tracer::<FactTracer>),
+    tracer: Some(system_api::tracer::<InspectorTracer>),
     has_history: true,
     ..SystemEntry::new(&MultiPaxos, &SPEC, default_run)
 };

@@ -109,13 +109,13 @@ impl Observations {
         };
         let is_ready = !within(1, self.leaderless) && !within(5, self.ignored);
         let (stall, excuse) = if has_missed_change(world, majority) {
-            (Stall::MissedChange, StallExcuse::WhileBroken)
+            (Stall::MissedChange, StallExcuse::UnhealedFault)
         } else if within(5, self.followed) && self.promised <= self.followed {
-            (Stall::OutsideLeader, StallExcuse::WhileDisturbed)
+            (Stall::OutsideLeader, StallExcuse::DisruptiveServer)
         } else if within(5, self.promised) {
-            (Stall::CompetingBallots, StallExcuse::WhileDisturbed)
+            (Stall::CompetingBallots, StallExcuse::DisruptiveServer)
         } else if is_ready && has_pending_request(world) {
-            (Stall::NoRequests, StallExcuse::WhileBroken)
+            (Stall::NoRequests, StallExcuse::UnhealedFault)
         } else {
             (Stall::NoProgress, StallExcuse::Never)
         };

@@ -86,11 +86,11 @@ impl Protocol for MultiPaxos {
     type Config = Rc<multipaxos::Config>;
 
     const TIMERS: &'static [TimerSpec<Timer>] = &[
-        TimerSpec::dial("election", Timer::Election),
-        TimerSpec::dial("heartbeat", Timer::Heartbeat),
-        TimerSpec::dial("think", Timer::Client(ClientTimer::Think)),
-        TimerSpec::dial("answer", Timer::Client(ClientTimer::Timeout)),
-        TimerSpec::dial("retry", Timer::Client(ClientTimer::Backoff)),
+        TimerSpec::countdown("election", Timer::Election),
+        TimerSpec::countdown("heartbeat", Timer::Heartbeat),
+        TimerSpec::countdown("think", Timer::Client(ClientTimer::Think)),
+        TimerSpec::countdown("answer", Timer::Client(ClientTimer::Timeout)),
+        TimerSpec::countdown("retry", Timer::Client(ClientTimer::Backoff)),
     ];
 
     fn build(settings: &mut Settings) -> Result<(Roster, Rc<multipaxos::Config>), String> {

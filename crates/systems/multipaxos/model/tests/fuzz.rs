@@ -5,9 +5,9 @@ use synod_multipaxos_model::ENTRY;
 use verify::fuzz::Report;
 
 #[test]
-fn fuzzing_is_safe_and_covers_goals() {
+fn fuzzing_passes_and_meets_coverage() {
     let fuzzer = ENTRY.fuzz.expect("Multi-Paxos is fuzzed");
-    let mut report = Report::new(fuzzer.goals, fuzzer.stalls);
+    let mut report = Report::new(fuzzer.coverage_goals, fuzzer.stall_causes);
     for seed in 0..test_tier::pick(200, 3_000) {
         let outcome = (fuzzer.run)(seed, None);
         assert_eq!(outcome.failure, None, "seed {seed}");
@@ -30,7 +30,7 @@ fn event_log_sentences_are_complete() {
         for line in sim.event_log(100_000).lines {
             assert!(!line.text.contains(['{', '}']), "{}", line.text);
             let is_by_a_node = line.node.starts_with(['s', 'c']);
-            assert!(!line.meaningful || !is_by_a_node || !line.rule.is_empty(), "{}", line.text);
+            assert!(!line.is_key_event || !is_by_a_node || !line.rule.is_empty(), "{}", line.text);
         }
     }
 }

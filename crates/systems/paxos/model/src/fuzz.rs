@@ -18,7 +18,7 @@ pub(crate) const FUZZ: FuzzSpec = FuzzSpec {
         ("timeout", &["100ms", "300ms"]),
     ],
     // Coverage goals, named by the stored trace codes of notes.
-    goals: &[
+    coverage_goals: &[
         "restarted",
         "prepared-again",
         "prepared-late",
@@ -34,7 +34,7 @@ pub(crate) const FUZZ: FuzzSpec = FuzzSpec {
         "asked-next-proposer",
         "heard-other",
     ],
-    stalls: &[StallCause {
+    stall_causes: &[StallCause {
         name: "no value",
         description: "no client learns which value is chosen",
         source: "Paxos Made Simple §2.4",

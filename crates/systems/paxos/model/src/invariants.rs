@@ -6,7 +6,7 @@
 use paxos::{Ballot, Config, Disk, Message, Note, Output, Proposal, Value};
 use protocol::{NodeId, NodeSet, SortedMap, SortedSet};
 use rpds::{RedBlackTreeMap, RedBlackTreeSet};
-use sim::{Event, Reference, Sentence, World, acting_node, sentence};
+use sim::{Event, Reference, Sentence, World, executing_node, sentence};
 use system_api::{Cluster, Events, Finding, Invariant, Node, invariant};
 
 use crate::quorums;
@@ -115,7 +115,7 @@ fn promised(world: &World<Cluster>, event: &Event<Node>) -> Option<(NodeId, Ball
 impl History {
     /// Records the events of a step.
     pub(crate) fn observe(&mut self, world: &World<Cluster>, events: &Events) {
-        let Some(node) = acting_node(events) else { return };
+        let Some(node) = executing_node(events) else { return };
         let on_disk = world.host(node).and_then(|host| host.disk.get::<Disk>().acceptor.accepted());
         let sent = events.iter().filter_map(|event| accepted(world, event));
         for (acceptor, proposal) in on_disk.map(|proposal| (node, proposal)).into_iter().chain(sent)

@@ -1,7 +1,7 @@
 //! The entry of this system in the catalog, and its scenario files.
 
 use run_format::{SavedRun, Setting};
-use system_api::{FactTracer, Scenario, SystemEntry};
+use system_api::{InspectorTracer, Scenario, SystemEntry};
 use verify::fuzz::Fuzzer;
 use verify::model_check::ModelChecker;
 
@@ -13,9 +13,9 @@ use crate::system::{Paxos, SPEC};
 pub const ENTRY: SystemEntry = SystemEntry {
     scenarios: SCENARIOS,
     bugs: BUGS,
-    fuzz: Some(Fuzzer::of::<Paxos>(FUZZ.goals, FUZZ.stalls)),
+    fuzz: Some(Fuzzer::of::<Paxos>(FUZZ.coverage_goals, FUZZ.stall_causes)),
     model_check: Some(ModelChecker::of::<Paxos>()),
-    tracer: Some(system_api::tracer::<FactTracer>),
+    tracer: Some(system_api::tracer::<InspectorTracer>),
     ..SystemEntry::new(&Paxos, &SPEC, default_run)
 };
 

@@ -73,10 +73,10 @@ impl Protocol for Paxos {
     type Config = Rc<paxos::Config>;
 
     const TIMERS: &'static [TimerSpec<Timer>] = &[
-        TimerSpec::dial("ballot", Timer::Ballot),
-        TimerSpec::dial("ask", Timer::Ask),
-        TimerSpec::dial("think", Timer::Think),
-        TimerSpec::dial("answer", Timer::Timeout),
+        TimerSpec::countdown("ballot", Timer::Ballot),
+        TimerSpec::countdown("ask", Timer::Ask),
+        TimerSpec::countdown("think", Timer::Think),
+        TimerSpec::countdown("answer", Timer::Timeout),
     ];
 
     fn build(settings: &mut Settings) -> Result<(Roster, Rc<paxos::Config>), String> {

@@ -230,11 +230,11 @@ impl<S: Service> Adversary<S> {
                 }
                 self.delayed.push((to, message));
             }
-            Some(Behaviour::Equivocate(accomplices)) => {
+            Some(Behaviour::Equivocate(colluders)) => {
                 if let Message::PrePrepare(correct) = &message
                     && correct.pre_prepare.signer() == self.key.owner()
                 {
-                    self.withhold_proposal(correct, accomplices, out);
+                    self.withhold_proposal(correct, colluders, out);
                 } else {
                     self.transmit(to, message, out);
                 }
@@ -334,8 +334,8 @@ impl<S: Service> Adversary<S> {
 
     /// Sends the delayed or withheld messages.
     fn on_timer(&mut self, out: &mut impl Effects<Node<S>>) {
-        if let Some(Behaviour::Equivocate(accomplices)) = self.behaviour {
-            self.equivocate(accomplices, out);
+        if let Some(Behaviour::Equivocate(colluders)) = self.behaviour {
+            self.equivocate(colluders, out);
         } else {
             self.flush(out);
         }

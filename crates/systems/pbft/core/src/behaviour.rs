@@ -28,7 +28,7 @@ pub enum Behaviour {
     /// Delays its messages by less than the view-change timeout.
     Delay,
     /// As the primary, assigns one sequence number to two requests, sends each to half of the
-    /// backups, and votes for both. So do these accomplices, which need the same behaviour.
+    /// backups, and votes for both. So do these colluders, which need the same behaviour.
     Equivocate(NodeSet),
     /// Runs as two copies with the same key, each connected to half of the other nodes.
     Twins,
@@ -201,7 +201,7 @@ impl Encode for Behaviour {
             Self::Silent => (1, None),
             Self::Omit(nodes) => (2, Some(nodes)),
             Self::Delay => (3, None),
-            Self::Equivocate(accomplices) => (4, Some(accomplices)),
+            Self::Equivocate(colluders) => (4, Some(colluders)),
             Self::WrongDigest => (5, None),
             Self::WrongSequence => (6, None),
             Self::WrongView => (7, None),

@@ -18,7 +18,7 @@ impl<S: Service> Adversary<S> {
     pub(crate) fn withhold_proposal(
         &mut self,
         correct: &SignedProposal<S::Operation>,
-        accomplices: NodeSet,
+        colluders: NodeSet,
         out: &mut impl Effects<Node<S>>,
     ) {
         let position =
@@ -33,16 +33,16 @@ impl<S: Service> Adversary<S> {
         }
         self.withheld.push(correct.clone());
         if self.withheld.len() == 2 {
-            self.equivocate(accomplices, out);
+            self.equivocate(colluders, out);
         }
     }
 
     /// Sends the correct proposals to half of the backups, and the requests swapped to the other
     /// half. If only one request has arrived, the other half gets the previous one.
-    pub(crate) fn equivocate(&mut self, accomplices: NodeSet, out: &mut impl Effects<Node<S>>) {
+    pub(crate) fn equivocate(&mut self, colluders: NodeSet, out: &mut impl Effects<Node<S>>) {
         let proposals = mem::take(&mut self.withheld);
         let previous = self.last_equivocation.take().or_else(|| proposals.first().cloned());
-        let victims = self.other_replicas().without(accomplices);
+        let victims = self.other_replicas().without(colluders);
         let half = usize::try_from(victims.count() / 2).expect("the node count fits");
         let deceived: NodeSet = victims.iter().skip(half).collect();
         for (index, correct) in proposals.iter().enumerate() {
@@ -53,7 +53,7 @@ impl<S: Service> Adversary<S> {
                 if !deceived.contains(to) {
                     self.send_proposal(to, correct, correct.entry.as_ref(), out);
                 }
-                if deceived.contains(to) || accomplices.contains(to) {
+                if deceived.contains(to) || colluders.contains(to) {
                     self.send_proposal(to, correct, other, out);
                 }
             }

@@ -41,9 +41,9 @@ pub enum Timer {
     Think,
     /// A client's request has timed out.
     Request,
-    /// [`Self::View`] of the twin of a Byzantine replica.
+    /// [`Self::View`] of the second copy of a replica that runs the Twins attack (see `twins.rs`).
     TwinView,
-    /// [`Self::Status`] of that twin.
+    /// [`Self::Status`] of that copy.
     TwinStatus,
 }
 

@@ -30,7 +30,7 @@ pub(crate) const FUZZ: FuzzSpec = FuzzSpec {
         ("think", &["50ms", "500ms"]),
         ("timeout", &["200ms", "600ms", "2s"]),
     ],
-    goals: &[
+    coverage_goals: &[
         "restarted",
         "refused-digest",
         "refused-number",
@@ -46,7 +46,7 @@ pub(crate) const FUZZ: FuzzSpec = FuzzSpec {
         "entered-view",
         "asked-all",
     ],
-    stalls: &[StallCause {
+    stall_causes: &[StallCause {
         name: "no answer",
         description: "no request completes, although at most f replicas are Byzantine or down",
         source: "Castro and Liskov §3, §4.5.2",
@@ -82,8 +82,8 @@ impl Fuzzing for Pbft {
         let name = |node| world.name(node);
         let replica = name(rng.pick(&byzantine)?);
         let (command, ..) = rng.pick(behaviours::COMMANDS)?;
-        let accomplices: Vec<String> = byzantine.iter().copied().map(name).collect();
-        let command = command.replace("together", &format!("with {}", accomplices.join(" ")));
+        let colluders: Vec<String> = byzantine.iter().copied().map(name).collect();
+        let command = command.replace("together", &format!("with {}", colluders.join(" ")));
         Some(format!("{replica} {command}"))
     }
 }

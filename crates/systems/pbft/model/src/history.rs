@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use pbft::{Behaviour, Digest, Prepare, Proposal, SeqNo, Signed, Timestamp};
 use protocol::{NodeId, NodeSet};
 use rpds::RedBlackTreeMap;
-use sim::{Event, Reference, Sentence, World, acting_node, sentence};
+use sim::{Event, Reference, Sentence, World, executing_node, sentence};
 use system_api::{Cluster, Config, Node};
 
 use crate::labels::{letter, request_name};
@@ -88,7 +88,8 @@ impl History {
             }
         }
         if self.property == Property::Logs
-            && let Some(node) = acting_node(events).filter(|node| !self.byzantine.contains(*node))
+            && let Some(node) =
+                executing_node(events).filter(|node| !self.byzantine.contains(*node))
             && let Some(message) = overfull_log(world, node)
         {
             self.violate(Property::Logs, message);

@@ -13,7 +13,7 @@ use crate::system::{Pbft, SPEC};
 pub const ENTRY: SystemEntry = SystemEntry {
     scenarios: SCENARIOS,
     bugs: BUGS,
-    fuzz: Some(Fuzzer::of::<Pbft>(FUZZ.goals, FUZZ.stalls)),
+    fuzz: Some(Fuzzer::of::<Pbft>(FUZZ.coverage_goals, FUZZ.stall_causes)),
     model_check: Some(ModelChecker::of::<Pbft>()),
     tracer: Some(system_api::tracer::<crate::trace::StateTracer>),
     has_history: true,

@@ -8,7 +8,7 @@ use system_api::{Cluster, Epoch, Fields, Role, Status, Value};
 use crate::service::stored_result;
 use crate::system::{Node, Replica, core_config};
 
-/// The epoch of a replica is its view. If one of two twins is the primary, that one counts.
+/// The epoch of a replica is its view. If it runs as two copies, a primary among them counts.
 pub(crate) fn node_status(world: &World<Cluster>, node: NodeId) -> Status {
     let Some(Node::Replica(replica, adversary)) = world.process(node).map(Value::get) else {
         let is_client = world.config().roster.is_client(node);

@@ -104,13 +104,13 @@ impl Protocol for Pbft {
     type Config = Rc<pbft::Config>;
 
     const TIMERS: &'static [TimerSpec<Timer>] = &[
-        TimerSpec::dial("view", Timer::View),
-        TimerSpec::dial("status", Timer::Status),
-        TimerSpec::dial("lie", Timer::Byzantine),
-        TimerSpec::dial("think", Timer::Think),
-        TimerSpec::dial("answer", Timer::Request),
-        TimerSpec::dial("copy-view", Timer::TwinView),
-        TimerSpec::dial("copy-status", Timer::TwinStatus),
+        TimerSpec::countdown("view", Timer::View),
+        TimerSpec::countdown("status", Timer::Status),
+        TimerSpec::countdown("lie", Timer::Byzantine),
+        TimerSpec::countdown("think", Timer::Think),
+        TimerSpec::countdown("answer", Timer::Request),
+        TimerSpec::countdown("copy-view", Timer::TwinView),
+        TimerSpec::countdown("copy-status", Timer::TwinStatus),
     ];
 
     fn build(settings: &mut Settings) -> Result<(Roster, Rc<pbft::Config>), String> {

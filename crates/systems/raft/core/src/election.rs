@@ -13,7 +13,7 @@ use crate::tally::{Tally, Vote, VoteResult};
 
 /// Why a server does not campaign when its election timer expires.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Abstention {
+pub enum NoCampaignReason {
     /// The server may have granted a lease before it restarted (thesis §6.4.1).
     RecentRestart,
     /// The server is not a voter, and no election needs it.
@@ -102,13 +102,13 @@ impl<O: Payload> Raft<O> {
     }
 
     /// Why this server would not campaign if its election timer expired now.
-    pub fn abstention(&self, now: Now) -> Option<Abstention> {
+    pub fn no_campaign_reason(&self, now: Now) -> Option<NoCampaignReason> {
         if self.is_in_restart_grace(now) {
-            Some(Abstention::RecentRestart)
+            Some(NoCampaignReason::RecentRestart)
         } else if self.campaign_reason() == CampaignReason::Needed && !self.needed_for_election {
-            Some(Abstention::NonVoter)
+            Some(NoCampaignReason::NonVoter)
         } else {
-            (self.uses_leases() && self.has_active_leader(now)).then_some(Abstention::Lease)
+            (self.uses_leases() && self.has_active_leader(now)).then_some(NoCampaignReason::Lease)
         }
     }
 
@@ -122,21 +122,21 @@ impl<O: Payload> Raft<O> {
         }
     }
 
-    /// Starts an election or a pre-vote, unless the server must abstain.
+    /// Starts an election or a pre-vote, unless the server must not campaign.
     pub(crate) fn on_election_timeout(&mut self, now: Now, out: &mut impl Effects<Self>) {
-        let (abstention, reason) = (self.abstention(now), self.campaign_reason());
+        let (no_campaign_reason, reason) = (self.no_campaign_reason(now), self.campaign_reason());
         self.needed_for_election = false;
         // Non-voters time out forever, so a note would be noise.
-        if let Some(reason) = abstention.filter(|it| *it != Abstention::NonVoter) {
-            out.note(Note::Abstained { reason });
+        if let Some(reason) = no_campaign_reason.filter(|it| *it != NoCampaignReason::NonVoter) {
+            out.note(Note::SkippedCampaign { reason });
         }
-        match abstention {
-            Some(Abstention::RecentRestart | Abstention::NonVoter) => {
+        match no_campaign_reason {
+            Some(NoCampaignReason::RecentRestart | NoCampaignReason::NonVoter) => {
                 // Otherwise it would send clients to a leader that is long gone (thesis §6.2).
                 self.leader = None;
                 self.reset_election_timer(out);
             }
-            Some(Abstention::Lease) => self.reset_election_timer(out),
+            Some(NoCampaignReason::Lease) => self.reset_election_timer(out),
             None if self.config.pre_vote => self.pre_campaign(reason, out),
             None => self.campaign(reason, out),
         }

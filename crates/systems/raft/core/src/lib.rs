@@ -140,7 +140,7 @@ mod transfer;
 pub use bug::Bug;
 pub use config::Config;
 pub use configuration::{Change, ChangeError, Configuration, QuorumRule};
-pub use election::Abstention;
+pub use election::NoCampaignReason;
 pub use membership::{Activation, Membership};
 pub use message::{
     Append, AppendReply, AppendResult, Confirm, InstallSnapshot, Message, ReadIndexReply,

@@ -3,7 +3,7 @@
 use protocol::{NodeId, NodeSet};
 
 use crate::configuration::Change;
-use crate::election::Abstention;
+use crate::election::NoCampaignReason;
 use crate::numbers::{Index, Position, Term};
 use crate::reconfigure::ChangeRefusal;
 use crate::transfer::TransferRefusal;
@@ -23,7 +23,7 @@ pub enum Note {
     /// Started a pre-vote for this term (thesis §9.6).
     PreCampaigned { term: Term, last: Position, reason: CampaignReason },
     /// Timed out, but did not campaign because of a lease (thesis §6.4.1).
-    Abstained { reason: Abstention },
+    SkippedCampaign { reason: NoCampaignReason },
     /// Granted a pre-vote for this term (thesis §9.6).
     GrantedPreVote { candidate: NodeId, term: Term },
     /// Received a pre-vote (thesis §9.6).

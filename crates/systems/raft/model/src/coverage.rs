@@ -113,7 +113,7 @@ pub fn observe_before(
     }
 }
 
-/// The goal that a note of the store or of a client shows.
+/// The coverage goal that a note of the store or of a client shows.
 const fn store_goal(note: &Note) -> Option<CoverageGoal> {
     Some(match note {
         Note::Client(ClientNote::Redirected { .. }) => CoverageGoal::Redirected,
@@ -251,7 +251,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn goal_names_are_unique() {
+    fn coverage_goal_names_are_unique() {
         assert_eq!(CoverageGoal::Elected.name(), NAMES[0]);
         assert_eq!(CoverageGoal::LostAtDownNode.name(), NAMES[NAMES.len() - 1]);
         for (index, name) in NAMES.iter().enumerate() {

@@ -20,16 +20,18 @@ use crate::stall::{self, ProgressTracker};
 use crate::system::RaftKv;
 
 const FUZZ: FuzzSpec = FuzzSpec {
-    goals: coverage::NAMES,
-    stalls: stall::CAUSES,
+    coverage_goals: coverage::NAMES,
+    stall_causes: stall::CAUSES,
     // Leases expire by the clock, and a stall is defined by its length. Nothing else needs time.
     shrinks_timing: |invariant| invariant == fuzz::PROGRESS || invariant == "Fresh reads",
     ..FuzzSpec::DEFAULT
 };
 
 /// The fuzzer for this system.
-pub const FUZZER: Fuzzer =
-    Fuzzer { has_admin_commands: true, ..Fuzzer::of::<RaftKv>(FUZZ.goals, FUZZ.stalls) };
+pub const FUZZER: Fuzzer = Fuzzer {
+    has_admin_commands: true,
+    ..Fuzzer::of::<RaftKv>(FUZZ.coverage_goals, FUZZ.stall_causes)
+};
 
 /// The first entry of each term, other than a no-op, that was appended since tracking began.
 #[derive(Clone, Debug, Default)]
@@ -159,8 +161,8 @@ impl Fuzzing for RaftKv {
         Some(format!("{name} {operation}{to}"))
     }
 
-    fn is_decisive(&self, note: &Note) -> bool {
-        Self::raft_note(note.get()).is_some_and(raft_view::is_decisive)
+    fn is_fault_trigger(&self, note: &Note) -> bool {
+        Self::raft_note(note.get()).is_some_and(raft_view::is_fault_trigger)
     }
 
     fn cover_step(
@@ -184,7 +186,7 @@ impl Fuzzing for RaftKv {
         coverage::observe_before(world, choice, &mut |goal| report(goal as usize));
     }
 
-    fn completes_work(
+    fn makes_progress(
         &self,
         work: &mut AnyState,
         _: &World<Cluster>,

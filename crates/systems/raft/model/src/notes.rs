@@ -61,8 +61,7 @@ fn answer_data(answer: Answer) -> Datum {
 
 fn server_note(note: &ServerNote) -> Parts {
     let operation_text = |request: &Request| request.operation.to_string();
-    let result_text =
-        |request: &Request, answer: Answer| data! { about: answer.describe(request.operation) };
+    let result_text = |request: &Request, answer: Answer| data! { result_text: answer.describe(request.operation) };
     let (code, fields) = match note {
         ServerNote::Accepted { request, index } => {
             let (client, operation) = (request.client, operation_text(request));
@@ -73,7 +72,7 @@ fn server_note(note: &ServerNote) -> Parts {
         }
         ServerNote::Transferring { client } => {
             let fields = data! { client: *client, leader: None::<NodeId> };
-            return ("redirected", fields, data! { hands_over: true });
+            return ("redirected", fields, data! { is_transferring: true });
         }
         ServerNote::Applied { index, request } => {
             ("applied", data! { index: index.0, operation: request.as_ref().map(operation_text) })
@@ -95,7 +94,7 @@ fn server_note(note: &ServerNote) -> Parts {
             let fields = data! {
                 client: *client, op: serial.0, key: key.to_string(), how: mode_name(*mode), index: index.0,
             };
-            return ("read", fields, data! { way: mode.describe() });
+            return ("read", fields, data! { mode_text: mode.describe() });
         }
         ServerNote::GaveUp { client, index } => {
             ("gave_up", data! { client: *client, index: index.0 })
@@ -114,13 +113,13 @@ fn client_note(config: &ClusterConfig, note: &ClientNote) -> Parts {
         }
         ClientNote::ReceivedReply { request, answer } => {
             let reads = request.operation.is_read_only();
-            let context = data! { about: answer.describe(request.operation), reads: reads };
+            let context = data! { result_text: answer.describe(request.operation), reads: reads };
             return ("heard", with(request, data! { answer: answer_data(*answer) }), context);
         }
         ClientNote::ReceivedRead { request, value, mode } => {
             let answer = Answer::Value(*value);
             let fields = data! { answer: answer_data(answer), how: mode_name(*mode) };
-            let context = data! { about: answer.describe(request.operation), way: mode.describe() };
+            let context = data! { result_text: answer.describe(request.operation), mode_text: mode.describe() };
             return ("heard_read", with(request, fields), context);
         }
         ClientNote::Redirected { by, to } => ("sent_on", data! { by: *by, to: *to }),

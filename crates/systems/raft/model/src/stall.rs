@@ -95,9 +95,9 @@ impl StallCause {
         } else if self.persists_after_healing(config) {
             StallExcuse::Always
         } else if self.is_interference() {
-            StallExcuse::WhileDisturbed
+            StallExcuse::DisruptiveServer
         } else {
-            StallExcuse::WhileBroken
+            StallExcuse::UnhealedFault
         }
     }
 
@@ -107,7 +107,7 @@ impl StallCause {
         let expected = self.expected(ClusterConfig::of(world.config()));
         let persists = self == Self::OverwrittenConfig
             && world.hosts().any(|(_, host)| host.lost_disk.is_some());
-        if persists && expected == StallExcuse::WhileBroken {
+        if persists && expected == StallExcuse::UnhealedFault {
             StallExcuse::Always
         } else {
             expected
@@ -233,13 +233,13 @@ mod tests {
         };
         for (config, expected) in [
             (ClusterConfig::new(3, 1), StallExcuse::Never),
-            (reconfigurable(Activation::OnAppend, false), StallExcuse::WhileBroken),
+            (reconfigurable(Activation::OnAppend, false), StallExcuse::UnhealedFault),
             (reconfigurable(Activation::OnAppend, true), StallExcuse::Never),
             (reconfigurable(Activation::OnApply, false), StallExcuse::Never),
         ] {
             assert_eq!(StallCause::OverwrittenConfig.expected(&config), expected);
             let changes = if config.has_spare_servers() {
-                StallExcuse::WhileBroken
+                StallExcuse::UnhealedFault
             } else {
                 StallExcuse::Never
             };
@@ -249,8 +249,8 @@ mod tests {
         }
         for (sessions, reads, expected) in [
             (false, ReadMode::Lease, StallExcuse::Always),
-            (false, ReadMode::Log, StallExcuse::WhileBroken),
-            (true, ReadMode::Lease, StallExcuse::WhileBroken),
+            (false, ReadMode::Log, StallExcuse::UnhealedFault),
+            (true, ReadMode::Lease, StallExcuse::UnhealedFault),
         ] {
             let config = ClusterConfig::new(3, 1).with_workload(|workload| {
                 (workload.sessions, workload.reads) = (sessions, reads);
@@ -275,12 +275,12 @@ mod tests {
         let SavedRun { network, fsync, seed, .. } = SavedRun::new("raft");
         let config = ClusterConfig::new(4, 0).with_spare(1).to_run();
         let mut world = World::<Cluster>::new(config, Setup { network, fsync, seed });
-        assert_eq!(StallCause::OverwrittenConfig.expected_in(&world), StallExcuse::WhileBroken);
+        assert_eq!(StallCause::OverwrittenConfig.expected_in(&world), StallExcuse::UnhealedFault);
         for command in ["start s1", "wipe s1"] {
             let choice = Cluster::choice(&world, command).unwrap();
             world.apply(&Step { at: Micros(0), choice }, &mut Vec::new()).unwrap();
         }
         assert_eq!(StallCause::OverwrittenConfig.expected_in(&world), StallExcuse::Always);
-        assert_eq!(StallCause::Disrupted.expected_in(&world), StallExcuse::WhileDisturbed);
+        assert_eq!(StallCause::Disrupted.expected_in(&world), StallExcuse::DisruptiveServer);
     }
 }

@@ -60,13 +60,16 @@ impl Protocol for RaftKv {
     type Config = ClusterConfig;
 
     const TIMERS: &'static [TimerSpec<Timer>] = &[
-        TimerSpec::dial("election", Timer::Raft(raft::Timer::Election)).with_digest_code(&[1, 1]),
+        TimerSpec::countdown("election", Timer::Raft(raft::Timer::Election))
+            .with_digest_code(&[1, 1]),
         TimerSpec::hidden("heartbeat", Timer::Raft(raft::Timer::Heartbeat))
             .with_digest_code(&[1, 2]),
-        TimerSpec::dial("quorum", Timer::Raft(raft::Timer::Quorum)).with_digest_code(&[1, 3]),
-        TimerSpec::dial("transfer", Timer::Raft(raft::Timer::Transfer)).with_digest_code(&[1, 4]),
+        TimerSpec::countdown("quorum", Timer::Raft(raft::Timer::Quorum)).with_digest_code(&[1, 3]),
+        TimerSpec::countdown("transfer", Timer::Raft(raft::Timer::Transfer))
+            .with_digest_code(&[1, 4]),
         TimerSpec::hidden("think", Timer::Client(ClientTimer::Think)).with_digest_code(&[2, 1]),
-        TimerSpec::dial("answer", Timer::Client(ClientTimer::Timeout)).with_digest_code(&[2, 2]),
+        TimerSpec::countdown("answer", Timer::Client(ClientTimer::Timeout))
+            .with_digest_code(&[2, 2]),
         TimerSpec::hidden("retry", Timer::Client(ClientTimer::Backoff)).with_digest_code(&[2, 3]),
     ];
 

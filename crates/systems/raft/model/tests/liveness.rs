@@ -53,7 +53,7 @@ fn correct_runs_report_no_stall() {
 #[test]
 fn stalls_are_reproducible() {
     let fuzz = || {
-        let mut report = Report::new(FUZZER.goals, stall::CAUSES);
+        let mut report = Report::new(FUZZER.coverage_goals, stall::CAUSES);
         let mut digests = Vec::new();
         for seed in 0..400 {
             let outcome = (FUZZER.run)(seed, None);
@@ -102,7 +102,7 @@ fn isolating_disruptive_server_restores_progress() {
 /// The causes of its stalls.
 fn stall_causes(outcome: &Outcome) -> Vec<&'static str> {
     assert_eq!(outcome.failure, None, "seed {}", outcome.seed);
-    let mut report = Report::new(FUZZER.goals, stall::CAUSES);
+    let mut report = Report::new(FUZZER.coverage_goals, stall::CAUSES);
     report.add(outcome);
     let counts = report.stalls.iter().zip(stall::CAUSES);
     counts.filter(|(count, _)| count.times > 0).map(|(_, description)| description.name).collect()

@@ -1,6 +1,6 @@
 //! Manual scheduling: the clock is stopped, and the user picks every event from an inbox.
 
-use playback::{Goal, Seek, Simulation, StopReason};
+use playback::{Seek, Simulation, StopReason, TargetEvent};
 use run_format::{ClockMode, SavedRun};
 use view_model::MenuGroup;
 
@@ -52,8 +52,8 @@ fn inbox_actions_apply_and_replay() {
         let all: Vec<&view_model::MenuAction> =
             inbox.iter().flat_map(|group| &group.actions).collect();
         for action in &all {
-            let mut copy = open(&sim.save(playback::OpensAt::Moment));
-            copy.seek(Seek::SharedMoment, 100_000);
+            let mut copy = open(&sim.save(playback::OpensAt::Playhead));
+            copy.seek(Seek::SavedPosition, 100_000);
             assert_eq!(copy.intervene(&action.command), Ok(()), "{action:?}");
             if nth > 8 {
                 break;
@@ -62,20 +62,20 @@ fn inbox_actions_apply_and_replay() {
         let command = all[nth * 7 % all.len()].command.clone();
         sim.intervene(&command).unwrap();
     }
-    let mut replayed = open(&sim.save(playback::OpensAt::Moment));
-    replayed.seek(Seek::SharedMoment, 100_000);
+    let mut replayed = open(&sim.save(playback::OpensAt::Playhead));
+    replayed.seek(Seek::SavedPosition, 100_000);
     assert_eq!(replayed.position().digest, sim.position().digest);
     assert_eq!(replayed.position().step, sim.position().step);
 }
 
 #[test]
-fn seeks_to_successive_goals() {
+fn seeks_to_successive_target_events() {
     let mut sim = start(ClockMode::Running);
-    let until = |sim: &mut Simulation, goal| {
-        let result = sim.seek(Seek::Until(goal, 60_000_000), u32::MAX);
+    let until = |sim: &mut Simulation, target| {
+        let result = sim.seek(Seek::Until(target, 60_000_000), u32::MAX);
         (result.stop, sim.position().step)
     };
-    let (stop, elected) = until(&mut sim, Goal::Leader);
+    let (stop, elected) = until(&mut sim, TargetEvent::Leader);
     assert_eq!(stop, StopReason::Reached);
     let leaders = |sim: &mut Simulation| {
         let actors = frame_of(sim).scene.actors;
@@ -84,19 +84,19 @@ fn seeks_to_successive_goals() {
     assert_eq!(leaders(&mut sim), 1);
     sim.seek(Seek::Back, 1);
     assert_eq!(leaders(&mut sim), 0, "it stopped right after the election");
-    let (_, replayed) = until(&mut sim, Goal::Leader);
+    let (_, replayed) = until(&mut sim, TargetEvent::Leader);
     assert_eq!(replayed, elected);
-    let (stop, committed) = until(&mut sim, Goal::Commit);
+    let (stop, committed) = until(&mut sim, TargetEvent::Commit);
     assert!(stop == StopReason::Reached && elected < committed);
-    let (stop, next) = until(&mut sim, Goal::Commit);
+    let (stop, next) = until(&mut sim, TargetEvent::Commit);
     assert!(stop == StopReason::Reached && committed < next, "a later commit");
-    let (stop, answered) = until(&mut sim, Goal::Response);
+    let (stop, answered) = until(&mut sim, TargetEvent::Response);
     assert!(stop == StopReason::Reached && next < answered);
 }
 
 #[test]
-fn unreachable_goal_times_out() {
+fn seek_to_unreachable_event_times_out() {
     let mut sim = start(ClockMode::Running);
-    let result = sim.seek(Seek::Until(Goal::Violation, 3_000_000), u32::MAX);
+    let result = sim.seek(Seek::Until(TargetEvent::Violation, 3_000_000), u32::MAX);
     assert_eq!((result.stop, result.at_us), (StopReason::TimedOut, 3_000_000));
 }

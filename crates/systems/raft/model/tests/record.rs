@@ -15,7 +15,7 @@ fn seeded_run(seed: u64) -> SavedRun {
 fn digest_of(run: &SavedRun) -> String {
     assert_eq!(link::decode(&link::encode(run)).as_ref(), Ok(run));
     assert_eq!(file::read(&file::write(run)).as_ref(), Ok(run));
-    assert!(run.interventions.is_empty() && run.moment.is_none() && run.digests.is_empty());
+    assert!(run.interventions.is_empty() && run.position.is_none() && run.digests.is_empty());
     let mut sim = open(run);
     seek(&mut sim, run.until_us);
     let script = frame_of(&mut sim).script;

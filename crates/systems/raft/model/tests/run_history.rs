@@ -1,7 +1,7 @@
 //! The history of a run: speed does not matter, past states can be visited, a branch keeps the old
 //! future, and undo takes back exactly one intervention.
 
-use playback::{Goal, OpensAt, RunEdit, Seek, Simulation, StopReason};
+use playback::{OpensAt, RunEdit, Seek, Simulation, StopReason, TargetEvent};
 use run_format::link;
 use synod_raft_model::default_run;
 
@@ -87,7 +87,7 @@ fn undo_and_redo_one_intervention() {
 }
 
 #[test]
-fn link_restores_moment_and_digest() {
+fn link_restores_position_and_digest() {
     let mut sim = open(&default_run());
     digest_at(&mut sim, SECOND);
     sim.intervene("crash leader").unwrap();
@@ -95,12 +95,12 @@ fn link_restores_moment_and_digest() {
     sim.seek(Seek::Step, 1);
     sim.seek(Seek::Step, 1);
     sim.intervene("isolate s5").unwrap();
-    let (original, saved) = (sim.position(), sim.save(OpensAt::Moment));
+    let (original, saved) = (sim.position(), sim.save(OpensAt::Playhead));
     digest_at(&mut sim, 4 * SECOND);
     let opened = link::decode(&link::encode(&saved)).unwrap();
     assert_eq!(opened, saved);
     let mut reopened = open(&opened);
-    while reopened.seek(Seek::SharedMoment, 50).stop == StopReason::StepLimit {}
+    while reopened.seek(Seek::SavedPosition, 50).stop == StopReason::StepLimit {}
     let restored = reopened.position();
     assert_eq!((restored.at_us, restored.step), (original.at_us, original.step));
     assert_eq!(restored.digest, original.digest);
@@ -115,10 +115,10 @@ fn digest_mismatch_is_located() {
         digest_at(&mut sim, second * SECOND);
         sim.intervene("c1 get x").unwrap();
     }
-    let mut saved = sim.save(OpensAt::Moment);
+    let mut saved = sim.save(OpensAt::Playhead);
     saved.digests[2].digest ^= 1;
     let mut reopened = open(&saved);
-    while reopened.seek(Seek::SharedMoment, 1_000).stop == StopReason::StepLimit {}
+    while reopened.seek(Seek::SavedPosition, 1_000).stop == StopReason::StepLimit {}
     let divergence = frame_of(&mut reopened).divergence.unwrap();
     assert!(divergence.contains("between interventions 2 and 3"), "{divergence}");
 }
@@ -195,9 +195,9 @@ fn stopped_clock_runs_only_interventions() {
     sim.intervene("sync s1").unwrap();
     sim.intervene("deliver s1>s2#1").unwrap();
     assert_eq!(sim.position().step, 10);
-    let saved = sim.save(OpensAt::Moment);
+    let saved = sim.save(OpensAt::Playhead);
     let mut reopened = open(&saved);
-    while reopened.seek(Seek::SharedMoment, 10).stop == StopReason::StepLimit {}
+    while reopened.seek(Seek::SavedPosition, 10).stop == StopReason::StepLimit {}
     assert_eq!(reopened.position().digest, sim.position().digest);
 }
 
@@ -221,7 +221,7 @@ fn seek_to_action_stops_at_question() {
     let mut sim = open(&run_format::file::read(text).unwrap());
     let end = 60 * SECOND;
     let mut seek = |number| {
-        let progress = sim.seek(Seek::Until(Goal::Action(number), end), 100_000);
+        let progress = sim.seek(Seek::Until(TargetEvent::Action(number), end), 100_000);
         (progress.stop, sim.position().at_us)
     };
     let (stop, crashed) = seek(0);

@@ -11,7 +11,7 @@ use verify::Rng;
 use crate::has_raft::{HasRaft, has_spare_servers, last_disk, server, servers};
 
 /// Whether a fault right after this note is likely to matter.
-pub const fn is_decisive(note: &Note) -> bool {
+pub const fn is_fault_trigger(note: &Note) -> bool {
     matches!(
         note,
         Note::WonElection { .. }

@@ -27,7 +27,7 @@ pub use assumptions::{ASSUMPTIONS, LOST_DISK, broken_assumption};
 pub use conditions::condition;
 pub use facts::{facts, message_facts};
 pub use fuzzing::{
-    conflicting_admin_commands, is_decisive, is_quorum_in_all, possible_configurations,
+    conflicting_admin_commands, is_fault_trigger, is_quorum_in_all, possible_configurations,
     quorum_test, random_admin_command,
 };
 pub use has_raft::{HasRaft, disk, has_spare_servers, leader, log_of, server, servers};

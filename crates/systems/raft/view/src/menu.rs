@@ -1,7 +1,7 @@
 //! The admin commands in a server's menu, and why a timeout may have no effect.
 
 use protocol::NodeId;
-use raft::{Abstention, Change};
+use raft::{Change, NoCampaignReason};
 use sim::{Choice, Step, World};
 use system_api::{Cluster, Node, menu_action};
 use view_model::{MenuAction, MenuGroup};
@@ -26,12 +26,12 @@ pub fn admin_actions<T: HasRaft>(world: &World<Cluster>, node: NodeId) -> MenuGr
 pub fn ignores_timeout<T: HasRaft>(world: &World<Cluster>, step: &Step<Node>) -> Option<String> {
     let Choice::Expire(node, timer) = step.choice else { return None };
     let raft = server::<T>(world, node).filter(|_| timer.name() == "election")?;
-    let reason = match raft.abstention(world.host(node)?.clocks.at(step.at))? {
-        Abstention::RecentRestart => {
+    let reason = match raft.no_campaign_reason(world.host(node)?.clocks.at(step.at))? {
+        NoCampaignReason::RecentRestart => {
             "it has just started, and a leader may still hold a lease (Raft thesis §6.4.1)"
         }
-        Abstention::NonVoter => "it is not a voter (Raft thesis §4.2.1)",
-        Abstention::Lease => "the lease of its leader has not expired (Raft thesis §6.4.1)",
+        NoCampaignReason::NonVoter => "it is not a voter (Raft thesis §4.2.1)",
+        NoCampaignReason::Lease => "the lease of its leader has not expired (Raft thesis §6.4.1)",
     };
     Some(format!("{} starts no election: {reason}", world.name(node)))
 }

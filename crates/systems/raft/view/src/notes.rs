@@ -2,8 +2,8 @@
 //! sentences in `notes.txt`. Codes and field names are stored in traces, and cannot change.
 
 use raft::{
-    Abstention, Activation, AppendRefusal, CampaignReason, ChangeError, ChangeRefusal,
-    IgnoreReason, Index, Note, Position, TransferRefusal, VoteRefusal,
+    Activation, AppendRefusal, CampaignReason, ChangeError, ChangeRefusal, IgnoreReason, Index,
+    NoCampaignReason, Note, Position, TransferRefusal, VoteRefusal,
 };
 use system_api::{Config, Data, Datum, NoteData, data};
 use view_model::MarkKind;
@@ -78,8 +78,8 @@ fn parts(config: &Config, raft: &raft::Config, note: &Note) -> Parts {
         Note::CountedPreVote { voter, term, have, need } => {
             ("counted_pre_vote", data! { voter: voter, term: term.0, have: have, need: need })
         }
-        Note::Abstained { reason } => {
-            ("abstained", data! { just_started: reason == Abstention::RecentRestart })
+        Note::SkippedCampaign { reason } => {
+            ("abstained", data! { just_started: reason == NoCampaignReason::RecentRestart })
         }
         Note::IgnoredCandidate { candidate, leader } => {
             ("ignored_candidate", data! { candidate: candidate, leader: leader })
@@ -103,7 +103,7 @@ fn parts(config: &Config, raft: &raft::Config, note: &Note) -> Parts {
         }
         Note::Appended { at, noop } => ("appended", data! { at: position(at), noop: noop }),
         Note::Sent { to, after, entries } => {
-            let context = data! { these: entry_range(after, entries) };
+            let context = data! { entry_range: entry_range(after, entries) };
             return ("sent_entries", data! { to: to, after: after.0, entries: entries }, context);
         }
         Note::Heartbeat { term } => ("spoke_to_all", data! { term: term.0 }),
@@ -112,7 +112,7 @@ fn parts(config: &Config, raft: &raft::Config, note: &Note) -> Parts {
             let fields = data! {
                 leader: leader, kept: kept.0, added: added, dropped_from: dropped_from,
             };
-            return ("stored", fields, data! { these: entry_range(kept, added) });
+            return ("stored", fields, data! { entry_range: entry_range(kept, added) });
         }
         Note::AlreadyStored { leader, matched } => {
             ("had_all", data! { leader: leader, matched: matched.0 })
@@ -171,7 +171,7 @@ fn parts(config: &Config, raft: &raft::Config, note: &Note) -> Parts {
                 format!(" and learners {learner_names}")
             };
             let at_once = raft.activation == Activation::OnAppend;
-            let context = data! { learning: learners_text, at_once: at_once };
+            let context = data! { learners_text: learners_text, at_once: at_once };
             return ("configuration_in_force", data! { joint: joint, voters: voters }, context);
         }
         Note::RefusedChange { change, reason } => {
@@ -259,7 +259,7 @@ fn refused_change(reason: ChangeRefusal) -> (&'static str, Data) {
                 ChangeError::NotMember => "no_member",
                 ChangeError::NoVoters => "no_voters",
             };
-            return (name, data! { bad: change_error(reason) });
+            return (name, data! { reason_text: change_error(reason) });
         }
     };
     (name, Data::new())

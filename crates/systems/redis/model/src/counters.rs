@@ -7,7 +7,7 @@ use system_api::{Cluster, Node};
 use view_model::{Counter, RequestEvent};
 
 use crate::invariants::{MUTUAL_EXCLUSION, NO_STALE_WRITE};
-use crate::ledger::Ledger;
+use crate::lock_history::LockHistory;
 use crate::nodes::Nodes;
 use crate::system::Redis;
 
@@ -45,11 +45,16 @@ pub(crate) const COUNTERS: &[Counter] = &[
     ),
 ];
 
-pub(crate) fn count(ledger: Option<&Ledger>, events: &[Event<Node>], totals: &mut [u64]) {
+pub(crate) fn count(
+    lock_history: Option<&LockHistory>,
+    events: &[Event<Node>],
+    totals: &mut [u64],
+) {
     let [attempts, acquisitions, overlaps, stale_writes, fenced, lost, timed_out] = totals else {
         unreachable!("there is one total for each counter");
     };
-    let violations = |invariant| u64::from(ledger.and_then(|it| it.finding(invariant)).is_some());
+    let violations =
+        |invariant| u64::from(lock_history.and_then(|it| it.finding(invariant)).is_some());
     for (_, note) in system_api::notes(events) {
         match note {
             Note::Client(ClientNote::Attempting(..)) => *attempts += 1,
@@ -91,7 +96,7 @@ fn is_in_use(world: &World<Cluster>) -> bool {
     let has_just_released = |id| {
         let mut timers = world.host_of(id).timers.iter();
         let idle_since =
-            timers.find(|it| it.timer.get::<Redis>() == Timer::Think).map(|it| it.armed);
+            timers.find(|it| it.timer.get::<Redis>() == Timer::Think).map(|it| it.set_at);
         world.client(id).is_some_and(|client| client.end_reason() == Some(EndReason::Released))
             && idle_since.is_some_and(|since| world.now().0 < since.0 + world.redis().timeout.0)
     };

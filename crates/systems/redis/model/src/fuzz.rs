@@ -43,7 +43,7 @@ pub(crate) const FUZZ: FuzzSpec = FuzzSpec {
         ("restart-delay", &["off", "off", "450ms"]),
         ("expiry-clock", &["wall", "wall", "monotonic"]),
     ],
-    goals: &[
+    coverage_goals: &[
         "expired",
         "token-mismatch",
         "extended",
@@ -58,7 +58,7 @@ pub(crate) const FUZZ: FuzzSpec = FuzzSpec {
         "following",
         "redirected",
     ],
-    stalls: stall::CAUSES,
+    stall_causes: stall::CAUSES,
     requests: &["acquire", "acquire", "try-acquire", "extend", "write", "release", "PTTL lock"],
     faults: &[
         "client pause",

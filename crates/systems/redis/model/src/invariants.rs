@@ -1,11 +1,11 @@
-//! The invariants of a lock, each with its assumptions. The [`Ledger`] finds their violations.
+//! The invariants of a lock, each with its assumptions. The [`LockHistory`] finds their violations.
 
 use fenced_storage::Fencing;
 use redis::{Config, Deployment};
 use sim::World;
 use system_api::{Cluster, Events, Finding, Invariant, invariant};
 
-use crate::ledger::Ledger;
+use crate::lock_history::LockHistory;
 
 pub(crate) const OWNERSHIP: &str = "Ownership";
 pub(crate) const MUTUAL_EXCLUSION: &str = "Mutual Exclusion";
@@ -24,25 +24,25 @@ pub(crate) fn all(config: &Config) -> Vec<Invariant> {
         Fencing::Off => "Mutual exclusion holds, and each write arrives while its lock is held",
     };
     vec![
-        from_ledger(
+        from_lock_history(
             OWNERSHIP,
             "Only the holder deletes or extends the lock",
             "Distributed Locks with Redis",
             "No console command bypasses the token check",
         ),
-        from_ledger(
+        from_lock_history(
             MUTUAL_EXCLUSION,
             "At most one client acts as the lock holder",
             "Distributed Locks with Redis",
             exclusion,
         ),
-        from_ledger(
+        from_lock_history(
             NO_STALE_WRITE,
             "No earlier holder overwrites a later holder's write",
             "Kleppmann, How to do distributed locking",
             order,
         ),
-        from_ledger(
+        from_lock_history(
             NO_ORPHANED_LOCK,
             "An abandoned lock has a TTL, and is not renewed beyond one TTL",
             "Distributed Locks with Redis, deadlock freedom",
@@ -51,16 +51,16 @@ pub(crate) fn all(config: &Config) -> Vec<Invariant> {
     ]
 }
 
-fn from_ledger(
+fn from_lock_history(
     name: &'static str,
     statement: &'static str,
     source: &'static str,
     assumption: &'static str,
 ) -> Invariant {
-    let check = move |ledger: &mut Ledger, world: &World<Cluster>, events: &Events| {
-        ledger.observe(world, events);
-        let finding = ledger.finding(name)?;
+    let check = move |lock_history: &mut LockHistory, world: &World<Cluster>, events: &Events| {
+        lock_history.observe(world, events);
+        let finding = lock_history.finding(name)?;
         Some(Finding::new(finding.text.clone()).because(finding.cause.map(|it| it.explain(world))))
     };
-    invariant(name, statement, source).assuming(assumption).stateful(Ledger::default(), check)
+    invariant(name, statement, source).assuming(assumption).stateful(LockHistory::default(), check)
 }

@@ -1,5 +1,5 @@
 //! The model of Redis locks: settings, console, captions, node views, invariants and scenarios.
-//! Start at `system.rs`; `ledger.rs` distinguishes a bug from a broken assumption.
+//! Start at `system.rs`; `lock_history.rs` distinguishes a bug from a broken assumption.
 
 mod bugs;
 mod commands;
@@ -9,7 +9,7 @@ mod counters;
 mod facts;
 mod fuzz;
 mod invariants;
-mod ledger;
+mod lock_history;
 mod messages;
 mod model_check;
 mod node_view;

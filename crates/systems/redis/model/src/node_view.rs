@@ -11,18 +11,22 @@ use sim::{World, sentence};
 use system_api::Cluster;
 use view_model::{Narration, NodeView};
 
-use crate::ledger::Ledger;
+use crate::lock_history::LockHistory;
 use crate::nodes::Nodes;
 use crate::notes::{duration, end_reason_texts};
 use crate::status;
 
-pub(crate) fn node_view(world: &World<Cluster>, ledger: &Ledger, id: NodeId) -> NodeView {
+pub(crate) fn node_view(
+    world: &World<Cluster>,
+    lock_history: &LockHistory,
+    id: NodeId,
+) -> NodeView {
     let config = world.redis();
     let view = match world.node(id) {
-        Some(Node::Server(server)) => server_view(world, ledger, id, server),
+        Some(Node::Server(server)) => server_view(world, lock_history, id, server),
         Some(Node::Sentinel(sentinel)) => sentinel_view(world, sentinel),
         Some(Node::Client(client)) => client_view(world, id, client),
-        Some(Node::Storage(fencing, _)) => storage_view(world, ledger, *fencing),
+        Some(Node::Storage(fencing, _)) => storage_view(world, lock_history, *fencing),
         None => NodeView::plain(if world.host_of(id).boots == 0 { "Starting" } else { "Down" }),
     };
     let tone = view.tone.or(Some(Tone::Plain));
@@ -43,7 +47,12 @@ fn joined(parts: impl IntoIterator<Item = Option<String>>) -> String {
     parts.into_iter().flatten().collect::<Vec<_>>().join(" · ")
 }
 
-fn server_view(world: &World<Cluster>, ledger: &Ledger, id: NodeId, server: &Server) -> NodeView {
+fn server_view(
+    world: &World<Cluster>,
+    lock_history: &LockHistory,
+    id: NodeId,
+    server: &Server,
+) -> NodeView {
     let role =
         server.master().map_or("Master".to_owned(), |it| format!("Replica of {}", world.name(it)));
     if let Some((due, delay)) = world.due(id, Timer::RestartDelay).zip(world.redis().restart_delay)
@@ -63,14 +72,14 @@ fn server_view(world: &World<Cluster>, ledger: &Ledger, id: NodeId, server: &Ser
     });
     let skew_us = world.host_of(id).clocks.skew_us;
     let sign = if skew_us < 0 { '−' } else { '+' };
-    let replication = match (server.upstream(), ledger.discarded.get(id)) {
+    let replication = match (server.upstream(), lock_history.discarded.get(id)) {
         (None, _) => server.write_error(world.clocks(id)).map(|_| "rejects writes".to_owned()),
         (Some((_, Upstream::Down | Upstream::Syncing)), _) => Some("link down".to_owned()),
         (_, None | Some(0)) => None,
         (_, Some(1)) => Some("lost 1 write".to_owned()),
         (_, Some(writes)) => Some(format!("lost {writes} writes")),
     };
-    let offender = ledger.tampered.get(id);
+    let offender = lock_history.tampered.get(id);
     NodeView {
         headline: lock
             .map_or("lock is free".to_owned(), |it| format!("lock = {}", world.name(it.writer))),
@@ -181,9 +190,9 @@ fn is_lost(world: &World<Cluster>, attempt: &Attempt) -> bool {
     }
 }
 
-fn storage_view(world: &World<Cluster>, ledger: &Ledger, fencing: Fencing) -> NodeView {
+fn storage_view(world: &World<Cluster>, lock_history: &LockHistory, fencing: Fencing) -> NodeView {
     let last = world.storage().last();
-    let rejected = ledger.writes.rejected.and_then(|write| write.fence);
+    let rejected = lock_history.writes.rejected.and_then(|write| write.fence);
     let caption = match (fencing, last.and_then(|write| write.fence), rejected) {
         (Fencing::Off, None, _) => "fencing off".to_owned(),
         (Fencing::Off, Some(fence), _) => format!("token {fence}, unchecked"),
@@ -196,7 +205,7 @@ fn storage_view(world: &World<Cluster>, ledger: &Ledger, fencing: Fencing) -> No
             format!("last write: {}", world.name(it.client))
         }),
         tone: last.map(|write| colour(world, write.client)),
-        alert: if ledger.writes.is_stale() { "stale write" } else { "" }.to_owned(),
+        alert: if lock_history.writes.is_stale() { "stale write" } else { "" }.to_owned(),
         caption,
         ..NodeView::plain("Storage")
     }

@@ -1,7 +1,7 @@
 //! This system's entry in the catalog, and its scenario files.
 
 use run_format::{Action, SavedRun, Setting, Trigger};
-use system_api::{FactTracer, Scenario, SystemEntry};
+use system_api::{InspectorTracer, Scenario, SystemEntry};
 use verify::fuzz::Fuzzer;
 use verify::model_check::ModelChecker;
 
@@ -14,9 +14,9 @@ use crate::system::{Redis, SPEC};
 pub const ENTRY: SystemEntry = SystemEntry {
     scenarios: SCENARIOS,
     bugs: BUGS,
-    fuzz: Some(Fuzzer::of::<Redis>(FUZZ.goals, FUZZ.stalls)),
+    fuzz: Some(Fuzzer::of::<Redis>(FUZZ.coverage_goals, FUZZ.stall_causes)),
     model_check: Some(ModelChecker::of::<Redis>()),
-    tracer: Some(system_api::tracer::<FactTracer>),
+    tracer: Some(system_api::tracer::<InspectorTracer>),
     replay: Some(system_api::recording::replay_in_terminal::<RedisCli>),
     config_file: Some(crate::config_file::recognise),
     ..SystemEntry::new(&Redis, &SPEC, default_run)

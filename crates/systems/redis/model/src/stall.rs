@@ -69,9 +69,9 @@ impl Obstacles {
         let (stall, excuse) = if is_recent(self.overdue_keys) {
             (Stall::ClockSetBack, StallExcuse::Always)
         } else if is_recent(self.unhealthy_master) {
-            (Stall::MasterUnusable, StallExcuse::WhileDisturbed)
+            (Stall::MasterUnusable, StallExcuse::DisruptiveServer)
         } else if is_recent(self.split) {
-            (Stall::SplitMajority, StallExcuse::WhileBroken)
+            (Stall::SplitMajority, StallExcuse::UnhealedFault)
         } else {
             (Stall::NoAcquisition, StallExcuse::Never)
         };

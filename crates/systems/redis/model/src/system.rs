@@ -14,7 +14,7 @@ use system_api::{
 use verify::{Monitor, NamedSystem};
 use view_model::{FactGroup, MarkKind, MessageView, Narration, NodeView, RequestEvent};
 
-use crate::ledger::Ledger;
+use crate::lock_history::LockHistory;
 use crate::nodes::{self, Nodes};
 use crate::{
     bugs, commands, counters, facts, invariants, messages, node_view, notes, settings, status,
@@ -67,13 +67,13 @@ impl Protocol for Redis {
         TimerSpec::hidden("wait", Timer::Wait),
         TimerSpec::hidden("restart-delay", Timer::RestartDelay),
         TimerSpec::hidden("ping", Timer::Ping),
-        TimerSpec::dial("down", Timer::Down),
-        TimerSpec::dial("failover", Timer::Failover),
+        TimerSpec::countdown("down", Timer::Down),
+        TimerSpec::countdown("failover", Timer::Failover),
         TimerSpec::hidden("think", Timer::Think),
-        TimerSpec::dial("retry", Timer::Retry),
+        TimerSpec::countdown("retry", Timer::Retry),
         TimerSpec::hidden("acquire", Timer::Acquire),
         TimerSpec::hidden("reply", Timer::Reply),
-        TimerSpec::dial("work", Timer::Work),
+        TimerSpec::countdown("work", Timer::Work),
         TimerSpec::hidden("write", Timer::Write),
         TimerSpec::hidden("validity", Timer::Validity),
         TimerSpec::hidden("watchdog", Timer::Watchdog),
@@ -214,11 +214,11 @@ impl Presentation for Redis {
     }
 
     fn observe(&self, state: &mut AnyState, world: &World<Cluster>, events: &Events) {
-        state.get_mut::<Ledger>().observe(world, events);
+        state.get_mut::<LockHistory>().observe(world, events);
     }
 
     fn node_view(&self, world: &World<Cluster>, observed: &Observed, node: NodeId) -> NodeView {
-        node_view::node_view(world, observed.custom.get().unwrap_or(&Ledger::default()), node)
+        node_view::node_view(world, observed.custom.get().unwrap_or(&LockHistory::default()), node)
     }
 
     fn facts(

@@ -35,7 +35,7 @@ pub(crate) fn node_wait(world: &World<Cluster>, id: NodeId) -> Option<Wait> {
 
 fn client_wait(world: &World<Cluster>, id: NodeId, client: &Client) -> Option<Wait> {
     let config = world.redis();
-    let remark = match client.phase() {
+    let hint = match client.phase() {
         Phase::Acquiring => None,
         Phase::Waiting => Some("Its last attempt failed, and it waits to retry.".to_owned()),
         Phase::Writing { .. } => return Some(Wait::reply(world, id, config.storage_id(), WRITE)),
@@ -55,7 +55,7 @@ fn client_wait(world: &World<Cluster>, id: NodeId, client: &Client) -> Option<Wa
         Some(format!("has granted the lock to {}", world.name(holder)))
     };
     let question = format!("Why does {} not hold the lock?", world.name(id));
-    Some(Wait::new(question, Requirement { remark, ..requirement.with_obstacles(&obstacle) }))
+    Some(Wait::new(question, Requirement { hint, ..requirement.with_obstacles(&obstacle) }))
 }
 
 fn sentinel_wait(world: &World<Cluster>, id: NodeId, sentinel: &Sentinel) -> Option<Wait> {

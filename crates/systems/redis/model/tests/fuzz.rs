@@ -10,7 +10,7 @@ use crate::harness::TestRun;
 #[test]
 fn fuzz_passes_and_meets_coverage() {
     let fuzzer = ENTRY.fuzz.unwrap();
-    let mut report = Report::new(fuzzer.goals, fuzzer.stalls);
+    let mut report = Report::new(fuzzer.coverage_goals, fuzzer.stall_causes);
     for seed in 0..test_tier::pick(300, 20_000) {
         let outcome = (fuzzer.run)(seed, None);
         assert_eq!(outcome.failure, None, "seed {seed}");

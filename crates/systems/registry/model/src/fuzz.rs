@@ -63,7 +63,7 @@ pub(crate) const FUZZ: FuzzSpec = FuzzSpec {
         ("eject-after", &["off", "2"]),
         ("ejection-time", &["500ms"]),
     ],
-    goals: &[
+    coverage_goals: &[
         "health",
         "removed",
         "rejected",
@@ -82,7 +82,7 @@ pub(crate) const FUZZ: FuzzSpec = FuzzSpec {
         "no-instance",
         "ejected",
     ],
-    stalls: &[
+    stall_causes: &[
         StallCause {
             name: "stale lists",
             description: "callers receive no list, or their lists do not converge on the running instances",
@@ -178,7 +178,7 @@ impl Fuzzing for Registry {
     }
 
     /// The liveness check: every caller receives a new list, and without faults the lists converge.
-    fn completes_work(&self, work: &mut AnyState, world: &World<Cluster>, events: &Events) -> bool {
+    fn makes_progress(&self, work: &mut AnyState, world: &World<Cluster>, events: &Events) -> bool {
         let served = work.get_mut::<NodeSet>();
         for (caller, note) in system_api::notes(events) {
             if matches!(note, Note::Caller(CallerNote::ListReceived { .. })) {
@@ -193,7 +193,7 @@ impl Fuzzing for Registry {
         let mut members = majority.iter().filter_map(|id| world.member(id));
         let is_slow =
             members.any(|it| it.etcd().raft().leader().is_some_and(|id| !majority.contains(id)));
-        let excuse = if is_slow { StallExcuse::WhileDisturbed } else { StallExcuse::Never };
+        let excuse = if is_slow { StallExcuse::DisruptiveServer } else { StallExcuse::Never };
         Diagnosis { stall: usize::from(is_slow), excuse }
     }
 }

@@ -54,7 +54,7 @@ pub(crate) trait Nodes {
     /// When this timer of a node was set.
     fn timer_set_at(&self, id: NodeId, timer: Timer) -> Option<Micros> {
         let mut timers = self.host_of(id).timers.iter();
-        timers.find(|it| it.timer.get::<Registry>() == timer).map(|it| it.armed)
+        timers.find(|it| it.timer.get::<Registry>() == timer).map(|it| it.set_at)
     }
 }
 

@@ -1,7 +1,7 @@
 //! The catalog entry and the scenario files of the service registry.
 
 use run_format::{SavedRun, Setting};
-use system_api::{FactTracer, Scenario, SystemEntry};
+use system_api::{InspectorTracer, Scenario, SystemEntry};
 use verify::fuzz::Fuzzer;
 use verify::model_check::ModelChecker;
 
@@ -13,9 +13,9 @@ use crate::system::{Registry, SPEC};
 pub const ENTRY: SystemEntry = SystemEntry {
     scenarios: SCENARIOS,
     bugs: BUGS,
-    fuzz: Some(Fuzzer::of::<Registry>(FUZZ.goals, FUZZ.stalls)),
+    fuzz: Some(Fuzzer::of::<Registry>(FUZZ.coverage_goals, FUZZ.stall_causes)),
     model_check: Some(ModelChecker::of::<Registry>()),
-    tracer: Some(system_api::tracer::<FactTracer>),
+    tracer: Some(system_api::tracer::<InspectorTracer>),
     config_file: Some(crate::config_file::recognise),
     ..SystemEntry::new(&Registry, &SPEC, default_run)
 };

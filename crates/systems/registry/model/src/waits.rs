@@ -28,9 +28,9 @@ pub(crate) fn wait(world: &World<Cluster>, id: NodeId) -> Option<Wait> {
         }
         Node::Server(server) => (!server.is_ready()).then(|| {
             let peers = world.registry().server_ids().iter().filter(|peer| *peer != id);
-            let remark =
+            let hint =
                 Some("After a restart, it waits one TTL for instances to register.".to_owned());
-            let table = Requirement { remark, ..Requirement::any("A complete table", peers, SYNC) };
+            let table = Requirement { hint, ..Requirement::any("A complete table", peers, SYNC) };
             Wait::new(format!("Why is {name} not serving?"), table)
         }),
         Node::Member(_) => {
@@ -55,7 +55,7 @@ fn caller_wait(world: &World<Cluster>, id: NodeId, caller: &Caller) -> Option<Wa
     let question = format!("Why has {} no instance to call?", world.name(id));
     caller.targets().is_empty().then(|| {
         let mut wait = Wait::on(world, question, caller.server(), DISCOVER);
-        wait.requirements[0].remark =
+        wait.requirements[0].hint =
             caller.cached().map(|_| "Its last list has no passing instance.".to_owned());
         wait
     })

@@ -42,7 +42,7 @@ fn health_checks_respect_thresholds() {
 }
 
 #[test]
-fn only_available_backend_registers_in_minority() {
+fn only_ap_backend_registers_in_minority() {
     for (backend, targets) in [("consistent", "i1 i2 i3"), ("available", "i1 i2 i3 i4")] {
         let mut run = Deployment::new(&format!("backend={backend} spares=1 response-cache=1s"));
         run.act("partition r1 c1 i4; i4 register").wait(10_000);

@@ -21,7 +21,7 @@ fn balancing_spreads_load_evenly() {
 }
 
 #[test]
-fn two_choices_avoids_slow_instance() {
+fn power_of_two_choices_avoids_slow_instance() {
     let mut run =
         Deployment::new("balancing=two-choices callers=1 request-interval=50ms request-timeout=2s");
     let [slow, fast, _] = load(run.act("i1 slow").wait(30_000));

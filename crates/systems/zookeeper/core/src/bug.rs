@@ -14,7 +14,7 @@ pub enum Bug {
     IgnoreOwner,
     /// A client that has lost its connection keeps leading, or keeps its lock (Curator,
     /// `LeaderSelector`, error handling).
-    ActWhileSuspended,
+    HoldWhileSuspended,
     /// A server serves a client that has seen newer transactions than the server has
     /// (`ZooKeeperServer`: "client must try another server").
     ServeAheadClient,

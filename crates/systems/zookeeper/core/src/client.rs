@@ -232,8 +232,8 @@ impl Client {
 
     /// Sets the ping timer: the client sends something at least every third of its timeout.
     fn set_ping(&self, out: &mut impl Effects<Node>) {
-        let third = Micros(self.timeout() * 1_000 / 3);
-        out.set_timer(Timer::Client(ClientTimer::Ping), Span::exactly(third));
+        let interval = Micros(self.timeout() * 1_000 / 3);
+        out.set_timer(Timer::Client(ClientTimer::Ping), Span::exactly(interval));
     }
 
     /// Sends a request, or queues it until the client connects. No request is accepted after a
@@ -539,8 +539,8 @@ impl Client {
         for note in reaction.notes {
             out.note(Note::Client(note));
         }
-        if let Some(is_acting) = reaction.is_acting {
-            out.output(Output::Acting(is_acting));
+        if let Some(is_holder) = reaction.is_holder {
+            out.output(Output::IsHolder(is_holder));
         }
         let (is_releasing, name) = (recipe.is_releasing(), Rc::clone(&recipe.name));
         for op in reaction.requests {

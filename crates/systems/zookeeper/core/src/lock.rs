@@ -1,4 +1,4 @@
-//! Leader election and locks. The client with the lowest sequential znode *acts*: it leads or holds
+//! Leader election and locks. The client with the lowest sequential znode is the *holder*: it leads or has
 //! the lock. Every other client watches its predecessor (recipes "Leader Election", "Locks" and
 //! "Shared Locks").
 
@@ -45,7 +45,7 @@ pub enum ContenderState {
     /// Checking that its current session owns its znode.
     Verifying,
     /// Leading, or holding the lock.
-    Acting,
+    Holding,
     /// Deleting its znode, or waiting to learn whether it has one.
     Releasing,
     /// No longer contending.
@@ -121,14 +121,14 @@ impl Contender {
             }
             RecipeEvent::Resumed(session) => {
                 self.session = Some(*session);
-                if self.state != ContenderState::Acting {
+                if self.state != ContenderState::Holding {
                     self.resume(reaction);
                 }
             }
-            RecipeEvent::Suspended if bug == Some(Bug::ActWhileSuspended) => {}
-            RecipeEvent::Suspended => self.stop_acting(Code::ConnectionLoss, reaction),
+            RecipeEvent::Suspended if bug == Some(Bug::HoldWhileSuspended) => {}
+            RecipeEvent::Suspended => self.stop_holding(Code::ConnectionLoss, reaction),
             RecipeEvent::Lost => {
-                self.stop_acting(Code::SessionExpired, reaction);
+                self.stop_holding(Code::SessionExpired, reaction);
                 self.session = None;
                 // A znode that was being released is deleted with the session. Otherwise the GUID
                 // is kept, so that a remaining znode of the old session is found and checked.
@@ -185,7 +185,7 @@ impl Contender {
             | ContenderState::Watching(_)
             | ContenderState::Waiting(_)
             | ContenderState::Verifying
-            | ContenderState::Acting => {
+            | ContenderState::Holding => {
                 self.state = ContenderState::Listing;
                 self.find_own_znode(reaction);
             }
@@ -205,10 +205,10 @@ impl Contender {
         reaction.requests.push(Op::Children { path: self.root.clone(), watch: Watch::No });
     }
 
-    fn stop_acting(&mut self, reason: Code, reaction: &mut Reaction) {
-        if self.state == ContenderState::Acting {
-            reaction.notes.push(ClientNote::StoppedActing { reason });
-            reaction.is_acting = Some(false);
+    fn stop_holding(&mut self, reason: Code, reaction: &mut Reaction) {
+        if self.state == ContenderState::Holding {
+            reaction.notes.push(ClientNote::StoppedHolding { reason });
+            reaction.is_holder = Some(false);
             self.state = ContenderState::Listing;
         }
     }
@@ -271,7 +271,7 @@ impl Contender {
         }
     }
 
-    /// Acts if this client's znode is first, and otherwise watches its predecessor.
+    /// Becomes the holder if this client's znode is first, and otherwise watches its predecessor.
     fn act_or_watch(&mut self, names: &[Rc<str>], bug: Option<Bug>, reaction: &mut Reaction) {
         match (self.own_name(names), &self.own_path) {
             (Some(name), None) => {
@@ -326,7 +326,7 @@ impl Contender {
         self.state = ContenderState::Watching(watched);
     }
 
-    /// Acts only if the current session owns the znode. One of the previous session may still
+    /// The current session must own the znode. One of the previous session may still
     /// exist, but is about to expire (CURATOR-696).
     fn on_owner_checked(&mut self, result: &Outcome, reaction: &mut Reaction) {
         let Some(own_path) = self.own_path.clone() else { return };
@@ -344,16 +344,16 @@ impl Contender {
 
     fn act(&mut self, path: Path, reaction: &mut Reaction) {
         let Some(session) = self.session else { return };
-        reaction.notes.push(ClientNote::StartedActing { path, session });
-        reaction.is_acting = Some(true);
-        self.state = ContenderState::Acting;
+        reaction.notes.push(ClientNote::BecameHolder { path, session });
+        reaction.is_holder = Some(true);
+        self.state = ContenderState::Holding;
     }
 
     /// Deletes this client's znode. If a create may be unconfirmed, waits for that reply first: an
     /// orphaned znode would block all later contenders for as long as the session is open.
     fn release(&mut self, reaction: &mut Reaction) {
-        if self.state == ContenderState::Acting {
-            reaction.is_acting = Some(false);
+        if self.state == ContenderState::Holding {
+            reaction.is_holder = Some(false);
         }
         let may_have_znode =
             matches!(self.state, ContenderState::Creating | ContenderState::Listing);

@@ -58,8 +58,8 @@ pub enum Output {
     Notified { watcher: Watcher, event: WatchEvent },
     /// A client's session state changed.
     StateChanged(SessionState),
-    /// A client started (`true`) or stopped acting as leader or lock holder.
-    Acting(bool),
+    /// A client became (`true`) or stopped being the leader or lock holder.
+    IsHolder(bool),
 }
 
 impl Node {
@@ -217,7 +217,7 @@ impl Canonical for Output {
                     SessionState::Closed => 4,
                 });
             }
-            Self::Acting(is_acting) => digest.variant(8, &u64::from(*is_acting)),
+            Self::IsHolder(is_holder) => digest.variant(8, &u64::from(*is_holder)),
         }
     }
 }

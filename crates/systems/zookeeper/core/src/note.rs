@@ -96,9 +96,9 @@ pub enum ClientNote {
     /// The client's znode belongs to another session, so it does not count.
     WrongOwner { path: Path },
     /// The client leads or holds the lock, because no earlier znode blocks it.
-    StartedActing { path: Path, session: SessionId },
+    BecameHolder { path: Path, session: SessionId },
     /// The client stopped leading or using the lock.
-    StoppedActing { reason: Code },
+    StoppedHolding { reason: Code },
     /// The client left the election or the lock.
     Released { path: Path },
     /// The client took an element out of a queue.

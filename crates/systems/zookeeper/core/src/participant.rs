@@ -150,7 +150,7 @@ impl Participant {
                 Err(Code::NoNode) => {
                     self.done = true;
                     reaction.notes.push(ClientNote::PassedBarrier { path: self.root.clone() });
-                    reaction.is_acting = Some(true);
+                    reaction.is_holder = Some(true);
                 }
                 Err(_) => self.participation = Participation::Left,
             },

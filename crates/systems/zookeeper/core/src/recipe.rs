@@ -71,8 +71,8 @@ pub struct Reaction {
     pub requests: Vec<Op>,
     /// The notes to emit.
     pub notes: Vec<ClientNote>,
-    /// Whether the client now acts as leader or lock holder, if that has changed.
-    pub is_acting: Option<bool>,
+    /// Whether the client is now the leader or lock holder, if that has changed.
+    pub is_holder: Option<bool>,
 }
 
 impl Recipe {

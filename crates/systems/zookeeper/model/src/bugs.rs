@@ -133,7 +133,7 @@ pub(crate) const CORE_BUGS: &[CoreBug] = &[
     CoreBug::ZooKeeper(zookeeper::Bug::GlobalSequence),
     CoreBug::ZooKeeper(zookeeper::Bug::ListThenWatch),
     CoreBug::ZooKeeper(zookeeper::Bug::IgnoreOwner),
-    CoreBug::ZooKeeper(zookeeper::Bug::ActWhileSuspended),
+    CoreBug::ZooKeeper(zookeeper::Bug::HoldWhileSuspended),
     CoreBug::ZooKeeper(zookeeper::Bug::ServeAheadClient),
     CoreBug::ZooKeeper(zookeeper::Bug::FollowerExpiry),
 ];

@@ -71,7 +71,7 @@ impl CommandLine for ZooKeeper {
         command::show(command.get(), &|node| config.roster.name(node))
     }
 
-    fn check_typed(&self, text: &str) -> Result<(), String> {
+    fn validate_user_input(&self, text: &str) -> Result<(), String> {
         command::check_interactive(text).map_err(|error| error.to_string())
     }
 }

@@ -95,7 +95,7 @@ pub(crate) fn parse(config: &Config, condition: &str) -> Result<Predicate, Strin
         [name, "connected"] => session_is(node(name)?, SessionState::Connected),
         [name, "suspended"] => session_is(node(name)?, SessionState::Suspended),
         [name, "lost"] => session_is(node(name)?, SessionState::Lost),
-        [name, "acts"] => contender_is(node(name)?, |it| *it == ContenderState::Acting),
+        [name, "acts"] => contender_is(node(name)?, |it| *it == ContenderState::Holding),
         [name, "waits"] => contender_is(node(name)?, |it| matches!(it, ContenderState::Waiting(_))),
         [name, "answered"] => emits(node(name)?, |it| matches!(it, Output::Completed { .. })),
         [name, "done"] => {

@@ -191,7 +191,7 @@ fn recipe_facts(state: &RecipeState) -> Vec<Fact> {
                     format!("waiting for the deletion of {}", path.name())
                 }
                 ContenderState::Verifying => "checking the owner of its znode".to_owned(),
-                ContenderState::Acting => "leader or lock holder".to_owned(),
+                ContenderState::Holding => "leader or lock holder".to_owned(),
                 ContenderState::Releasing => "releasing".to_owned(),
                 ContenderState::Released => "released".to_owned(),
             };

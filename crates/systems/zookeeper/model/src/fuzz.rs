@@ -24,8 +24,8 @@ use crate::system::{ZooKeeper, client, config, core_config, server};
 const SESSION_OPEN_MS: u64 = 60;
 
 pub(crate) const FUZZ: FuzzSpec = FuzzSpec {
-    goals: coverage::NAMES,
-    stalls: stall::CAUSES,
+    coverage_goals: coverage::NAMES,
+    stall_causes: stall::CAUSES,
     // Below the default, because ZooKeeper's commands are longer and the run must fit into a link.
     faults_max: 360,
     // Most bugs need a session or a heartbeat to time out, and therefore a running clock.
@@ -178,7 +178,7 @@ impl Fuzzing for ZooKeeper {
         Some(format!("{name} {command}"))
     }
 
-    fn is_decisive(&self, note: &system_api::Note) -> bool {
+    fn is_fault_trigger(&self, note: &system_api::Note) -> bool {
         match note.get() {
             Note::Zab(note) => matches!(
                 note,
@@ -223,7 +223,7 @@ impl Fuzzing for ZooKeeper {
 
     /// Whether a new client write was applied. `writes` holds the zxids that leaders assigned to
     /// them.
-    fn completes_work(
+    fn makes_progress(
         &self,
         writes: &mut AnyState,
         _: &World<Cluster>,

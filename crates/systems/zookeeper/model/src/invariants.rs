@@ -21,7 +21,7 @@ mod trees;
 mod watches;
 
 use protocol::{Log, NodeId};
-use sim::{World, acting_node};
+use sim::{World, executing_node};
 use system_api::{Cluster, Events, Invariant, invariant};
 use verify::ChangeSet;
 use zab::Entry;
@@ -196,7 +196,7 @@ fn session_and_order_invariants() -> Vec<Invariant> {
 
 /// The server that a step ran, if there is one and it still runs.
 fn stepped_server<'a>(world: &'a World<Cluster>, events: &Events) -> Option<(NodeId, &'a Server)> {
-    let node = acting_node(events)?;
+    let node = executing_node(events)?;
     Some((node, server(world, node)?))
 }
 

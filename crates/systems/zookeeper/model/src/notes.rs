@@ -27,8 +27,8 @@ pub(crate) const fn mark(note: &Note) -> Option<MarkKind> {
         )
         | Note::Server(ServerNote::Expired { .. } | ServerNote::ExpiredLocally { .. })
         | Note::Client(
-            ClientNote::StartedActing { .. }
-            | ClientNote::StoppedActing { .. }
+            ClientNote::BecameHolder { .. }
+            | ClientNote::StoppedHolding { .. }
             | ClientNote::SessionExpired { .. }
             | ClientNote::AbandonedSession { .. },
         ) => Some(MarkKind::Role),
@@ -62,7 +62,7 @@ pub(crate) fn add_context(world: &World<Cluster>, node: NodeId, note: &Note, con
             let found = server(world, node).and_then(|it| crate::log_lookup::txn_at(it, *zxid));
             let summary =
                 found.map_or(String::new(), |it| format!(" ({})", format::body(&it.body)));
-            context.push(("what", summary.into()));
+            context.push(("operation", summary.into()));
         }
         Note::Client(ClientNote::WatchesPredecessor { lock_kind, .. }) => {
             let name = match lock_kind {
@@ -222,7 +222,7 @@ fn server_data(note: &ServerNote) -> NoteParts {
                 transaction.body,
                 TxnBody::Single(Change::Create { sequential: Sequential::Yes, .. })
             );
-            let context = data! { what: format::body(&transaction.body), numbered: numbered };
+            let context = data! { operation: format::body(&transaction.body), numbered: numbered };
             return ("prepared", data! { zxid: hex(*zxid), txn: txn(transaction) }, context);
         }
         ServerNote::Expired { session: id } => ("expired", data! { session: session(*id) }),
@@ -232,7 +232,7 @@ fn server_data(note: &ServerNote) -> NoteParts {
         ServerNote::Applied { zxid, txn: transaction, outcome: result } => {
             let fields =
                 data! { zxid: hex(*zxid), txn: txn(transaction), outcome: outcome(result) };
-            return ("applied", fields, data! { what: format::body(&transaction.body) });
+            return ("applied", fields, data! { operation: format::body(&transaction.body) });
         }
         ServerNote::Notified { client, event: notification } => {
             let fields = data! { client: *client, event: event(notification) };
@@ -300,12 +300,12 @@ fn client_data(note: &ClientNote) -> NoteParts {
         ClientNote::WrongOwner { path } => {
             return ("not_its_own", data! { path: path.as_str() }, data! { name: znode(path) });
         }
-        ClientNote::StartedActing { path, session: id } => {
+        ClientNote::BecameHolder { path, session: id } => {
             let fields = data! { path: path.as_str(), session: session(*id) };
             let context = data! { name: znode(path), acts: acquisition_phrase(path.name()) };
             return ("acts", fields, context);
         }
-        ClientNote::StoppedActing { reason } => ("stops_acting", data! { why: reason.name() }),
+        ClientNote::StoppedHolding { reason } => ("stops_acting", data! { why: reason.name() }),
         ClientNote::Released { path } => {
             return ("released", data! { path: path.as_str() }, data! { name: znode(path) });
         }

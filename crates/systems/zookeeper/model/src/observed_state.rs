@@ -68,7 +68,7 @@ impl ObservedState {
             | Output::StoppedServing
             | Output::Applied { .. }
             | Output::StateChanged(_)
-            | Output::Acting(_) => return,
+            | Output::IsHolder(_) => return,
         };
         let consoles = Rc::make_mut(&mut self.consoles);
         let mut console = consoles.remove(client).unwrap_or_default();

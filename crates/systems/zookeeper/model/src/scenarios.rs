@@ -11,7 +11,7 @@ use crate::replay::REPLAY;
 use crate::system::{SPEC, ZooKeeper};
 
 /// The fuzzer of this system.
-pub const FUZZER: Fuzzer = Fuzzer::of::<ZooKeeper>(FUZZ.goals, FUZZ.stalls);
+pub const FUZZER: Fuzzer = Fuzzer::of::<ZooKeeper>(FUZZ.coverage_goals, FUZZ.stall_causes);
 /// The model checker of this system.
 pub const MODEL_CHECKER: ModelChecker = ModelChecker::of::<ZooKeeper>();
 

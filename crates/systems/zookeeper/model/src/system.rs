@@ -107,18 +107,20 @@ impl Protocol for ZooKeeper {
     type Config = zookeeper::Config;
 
     const TIMERS: &'static [TimerSpec<Timer>] = &[
-        TimerSpec::dial("notify", Timer::Zab(zab::Timer::ResendVote)).with_digest_code(&[1, 1]),
-        TimerSpec::dial("finalize", Timer::Zab(zab::Timer::Finalize)).with_digest_code(&[1, 2]),
-        TimerSpec::dial("init", Timer::Zab(zab::Timer::Init)).with_digest_code(&[1, 3]),
+        TimerSpec::countdown("notify", Timer::Zab(zab::Timer::ResendVote))
+            .with_digest_code(&[1, 1]),
+        TimerSpec::countdown("finalize", Timer::Zab(zab::Timer::Finalize))
+            .with_digest_code(&[1, 2]),
+        TimerSpec::countdown("init", Timer::Zab(zab::Timer::Init)).with_digest_code(&[1, 3]),
         TimerSpec::hidden("tick", Timer::Zab(zab::Timer::Tick)).with_digest_code(&[1, 4]),
-        TimerSpec::dial("leader-silence", Timer::Zab(zab::Timer::LeaderTimeout))
+        TimerSpec::countdown("leader-silence", Timer::Zab(zab::Timer::LeaderTimeout))
             .with_digest_code(&[1, 5]),
         TimerSpec::hidden("connect", Timer::Zab(zab::Timer::Connect)).with_digest_code(&[1, 6]),
         TimerSpec::hidden("expire", Timer::Server(ServerTimer::Expire)).with_digest_code(&[2, 1]),
         TimerSpec::hidden("touch", Timer::Server(ServerTimer::Touch)).with_digest_code(&[2, 2]),
         TimerSpec::hidden("overdue", Timer::Server(ServerTimer::Reap)).with_digest_code(&[2, 3]),
         TimerSpec::hidden("ping", Timer::Client(ClientTimer::Ping)).with_digest_code(&[3, 1]),
-        TimerSpec::dial("silence", Timer::Client(ClientTimer::ReadTimeout))
+        TimerSpec::countdown("silence", Timer::Client(ClientTimer::ReadTimeout))
             .with_digest_code(&[3, 2]),
         TimerSpec::hidden("reconnect", Timer::Client(ClientTimer::Reconnect))
             .with_digest_code(&[3, 3]),
@@ -213,7 +215,7 @@ impl Description for ZooKeeper {
             | Output::Applied { .. }
             | Output::Notified { .. }
             | Output::StateChanged(_)
-            | Output::Acting(_) => return None,
+            | Output::IsHolder(_) => return None,
         };
         Some((cxid.0.into(), event))
     }

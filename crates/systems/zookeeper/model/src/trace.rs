@@ -61,7 +61,9 @@ impl Tracer for StateTracer {
             Output::Notified { watcher, event: notification } => {
                 data! { phase: "watch", watcher: &**watcher, event: event(notification) }
             }
-            Output::Acting(is_acting) => data! { phase: if *is_acting { "acts" } else { "stops" } },
+            Output::IsHolder(is_holder) => {
+                data! { phase: if *is_holder { "acts" } else { "stops" } }
+            }
             Output::StateChanged(_)
             | Output::StartedServing(_)
             | Output::StoppedServing

@@ -62,7 +62,7 @@ fn lock_wait(
     let RecipeState::Contender(contender) = &client.recipe()?.state else { return None };
     let ContenderState::Waiting(path) = &contender.state else { return None };
     let requirement = Requirement {
-        remark: Some(
+        hint: Some(
             "A contender's znode lasts until it is released or its session ends.".to_owned(),
         ),
         ..Requirement::any(&format!("The deletion of {path}"), [server], DELETION)
@@ -89,7 +89,7 @@ fn server_wait(world: &World<Cluster>, node: NodeId, server: &Server) -> Option<
                 requirement.need <= requirement.have.intersection(requirement.from).count();
             let mut wait = Wait::new(format!("Why has {name} no leader?"), requirement);
             wait.requirements.extend(has_quorum.then(|| Requirement {
-                remark: Some("It waits briefly in case a better vote arrives.".to_owned()),
+                hint: Some("It waits briefly in case a better vote arrives.".to_owned()),
                 ..Requirement::any("The end of the election", [], VOTE)
             }));
             wait

@@ -79,9 +79,9 @@ fn shrinking_ignores_runs_without_stall() {
 fn vote_suppression_is_not_a_violation() {
     let outcome = (FUZZER.run)(1_191_902, None);
     assert_eq!(outcome.failure, None);
-    let mut report = Report::new(FUZZER.goals, FUZZER.stalls);
+    let mut report = Report::new(FUZZER.coverage_goals, FUZZER.stall_causes);
     report.add(&outcome);
-    let counts = report.stalls.iter().zip(FUZZER.stalls);
+    let counts = report.stalls.iter().zip(FUZZER.stall_causes);
     let causes: Vec<_> =
         counts.filter(|(count, _)| count.times > 0).map(|(_, it)| it.name).collect();
     assert_eq!(causes, ["vote resend suppressed"]);

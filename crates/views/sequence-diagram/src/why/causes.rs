@@ -117,7 +117,7 @@ impl<'a> History<'a> {
         let since = || self.before(record.step).take_while(|it| record.parent < Some(it.step));
         let mut found = Vec::new();
         if record.parent.is_some() {
-            let paused = since().find(|it| life(it, node) == Lifecycle::Paused);
+            let paused = since().find(|it| lifecycle(it, node) == Lifecycle::Paused);
             found.extend(paused.and_then(|it| self.stop(it, node)));
         }
         if let StepInput::Closed(peer) = record.input {
@@ -147,8 +147,8 @@ impl<'a> History<'a> {
 
     /// The fault that stopped a node, if it is not running after this step.
     fn stop(self, record: &StepRecord, node: ActorId) -> Option<&'a StepRecord> {
-        let now = life(record, node);
-        self.onset(record, &|it| now != Lifecycle::Up && life(it, node) == now)
+        let now = lifecycle(record, node);
+        self.onset(record, &|it| now != Lifecycle::Up && lifecycle(it, node) == now)
     }
 
     /// The fault that blocked a link, if it is blocked after this step.
@@ -230,7 +230,7 @@ fn shared_subjects<'a>(
     subjects.filter(|subject| evidence.subjects().any(|it| it == *subject))
 }
 
-fn life(record: &StepRecord, node: ActorId) -> Lifecycle {
+fn lifecycle(record: &StepRecord, node: ActorId) -> Lifecycle {
     record.lanes[usize::from(node)].lifecycle
 }
 

@@ -90,7 +90,7 @@ fn scenario() -> SavedRun {
         ],
         interventions: vec![Intervention { at_us: 2_500_000, nth: 0, command: "crash s1".into() }],
         digests: vec![RecordedDigest { before: 0, digest: 0xff }],
-        moment: Some(Moment { at_us: 3_000_000, nth: 4, digest: 0xbeef }),
+        position: Some(SavedPosition { at_us: 3_000_000, nth: 4, digest: 0xbeef }),
         ..SavedRun::new("raft")
     }
 }

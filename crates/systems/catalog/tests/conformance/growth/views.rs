@@ -11,7 +11,7 @@ use sequence_diagram::{Diagram, Export, Filter, Format, View};
 use view_model::Selection;
 
 use super::{SHORT_US, baseline, with_faults};
-use crate::conformance::faults::{faults, representatives};
+use crate::conformance::faults::{faults, sample_nodes};
 use crate::harness::{Deployment, MS, SECOND, Sim, assert_all_systems};
 
 const SHORT_STEPS: u64 = 4_000;
@@ -139,7 +139,7 @@ fn confirmed_growth(start: &dyn Fn() -> Sim, operations: &[Operation]) -> Vec<St
 /// Faults of these kinds for each role. The long tier adds all faults of the menu.
 fn lasting_faults(deployment: &Deployment, kinds: &[&str]) -> Vec<String> {
     let mut sim = deployment.warm_up();
-    let nodes = representatives(&mut sim);
+    let nodes = sample_nodes(&mut sim);
     let mut all: Vec<String> =
         nodes.iter().flat_map(|node| kinds.iter().map(|it| it.replace('_', &node.name))).collect();
     if test_tier::is_long() {
@@ -149,7 +149,7 @@ fn lasting_faults(deployment: &Deployment, kinds: &[&str]) -> Vec<String> {
 }
 
 #[test]
-fn views_do_not_grow() {
+fn frame_size_stays_bounded() {
     assert_all_systems(|entry| {
         let mut failures = Vec::new();
         for (index, deployment) in Deployment::all(entry).iter().enumerate() {

@@ -14,7 +14,7 @@ use crate::client::{CallId, ClientCommand, ClientOutput};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) enum CacheKind {
-    Directory,
+    ServiceDiscovery,
     Election,
 }
 
@@ -69,7 +69,7 @@ impl Cache {
     }
 
     fn is_serializable(&self, cx: &Context<'_>) -> bool {
-        self.kind == CacheKind::Directory && cx.app().serializable_list
+        self.kind == CacheKind::ServiceDiscovery && cx.app().serializable_list
     }
 
     fn list(&mut self, cx: &mut Context<'_>) {
@@ -130,7 +130,7 @@ impl Cache {
             None => drop(self.entries.remove_mut(key)),
         }
         let (key, after) = (key.clone(), new.map(|kv| kv.value.clone()));
-        if self.kind == CacheKind::Directory && before != after {
+        if self.kind == CacheKind::ServiceDiscovery && before != after {
             cx.note(match after {
                 Some(value) if value == self.client_name => AppNote::PodStarted { key },
                 _ if before.as_ref() == Some(&self.client_name) => AppNote::PodStopped { key },

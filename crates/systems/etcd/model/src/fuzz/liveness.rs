@@ -151,9 +151,9 @@ impl LivenessCheck {
                 (Stall::NoQuorum, StallExcuse::Always)
             }
             Some(stall) if stall != Stall::NoWrite => (stall, StallExcuse::Never),
-            _ if is_outside(self.leaders) => (Stall::OutsideLeader, StallExcuse::WhileDisturbed),
+            _ if is_outside(self.leaders) => (Stall::OutsideLeader, StallExcuse::DisruptiveServer),
             _ if is_outside(self.candidates) && !world.etcd().member.raft.pre_vote => {
-                (Stall::Disrupted, StallExcuse::WhileDisturbed)
+                (Stall::Disrupted, StallExcuse::DisruptiveServer)
             }
             Some(_) | None => (Stall::NoWrite, StallExcuse::Never),
         };

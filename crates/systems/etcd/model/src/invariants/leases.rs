@@ -75,7 +75,7 @@ impl LeaseDuration {
     pub(super) fn check(&mut self, world: &World<Cluster>, events: &Events) -> Vec<Finding> {
         let mut findings = Vec::new();
         // A node's step can change only its own clock. A fault may have changed any clock.
-        let members = sim::acting_node(events)
+        let members = sim::executing_node(events)
             .map_or_else(|| world.config().roster.servers().collect(), |node| vec![node]);
         for member in members {
             if world.host(member).is_some_and(|host| 0 < host.clocks.drift_ppm) {

@@ -18,7 +18,7 @@ fn fencing_protects_storage_from_paused_holder() {
 }
 
 #[test]
-fn no_recheck_bug_admits_second_holder() {
+fn skipped_key_check_admits_second_holder() {
     for (settings, expected) in [
         ("", &[][..]),
         ("flaw=no-recheck", &[("Lock Ownership", false), ("Mutual Exclusion", false)]),

@@ -7,12 +7,12 @@ use crate::net::{Command, Message, Net, Node, Note};
 use crate::properties::violation;
 use crate::register::Operation::{Add, Swap};
 
-pub(crate) fn behaviours(accomplices: NodeSet) -> [Behaviour; 15] {
+pub(crate) fn behaviours(colluders: NodeSet) -> [Behaviour; 15] {
     [
         Behaviour::Silent,
         Behaviour::Omit([NodeId(0), NodeId(2)].into_iter().collect()),
         Behaviour::Delay,
-        Behaviour::Equivocate(accomplices),
+        Behaviour::Equivocate(colluders),
         Behaviour::Twins,
         Behaviour::WrongDigest,
         Behaviour::WrongSequence,
@@ -74,8 +74,8 @@ fn honest_command_flushes_delayed_messages() {
 /// Makes these replicas equivocate while two clients send requests.
 fn collude(config: Config, byzantine: &[u8]) -> Net {
     let mut net = Net::new(config);
-    let accomplices = byzantine.iter().copied().map(NodeId).collect();
-    byzantine.iter().for_each(|id| net.make_byzantine(*id, Behaviour::Equivocate(accomplices)));
+    let colluders = byzantine.iter().copied().map(NodeId).collect();
+    byzantine.iter().for_each(|id| net.make_byzantine(*id, Behaviour::Equivocate(colluders)));
     net.race_clients(100);
     net
 }

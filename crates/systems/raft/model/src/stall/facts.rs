@@ -124,7 +124,7 @@ mod tests {
     };
 
     #[test]
-    fn facts_determine_stall_cause() {
+    fn classifies_stall_causes() {
         let refusals = |already_voted, log_behind, leader_active| StallFacts {
             already_voted,
             log_behind,

@@ -13,7 +13,7 @@ fn both(servers: u8, log: &[u64], bug: Bug) -> [TestServer; 2] {
 }
 
 #[test]
-fn vote_not_durable_sends_before_fsync() {
+fn buggy_voter_replies_before_fsync() {
     let [correct, buggy] = both(3, &[], Bug::VoteNotDurable).map(|mut server| {
         let effects = server.receive(1, request_vote(2, at(0, 0)));
         let waits = sends(&effects)[0].2.is_some();
@@ -24,7 +24,7 @@ fn vote_not_durable_sends_before_fsync() {
 }
 
 #[test]
-fn old_term_commit_counts_replicas() {
+fn buggy_leader_commits_old_term_entry() {
     let commit = [None, Some(Bug::OldTermCommit)].map(|bug| {
         let mut leader =
             TestServer::with(3, 1, &[1], |config| (config.noop, config.bug) = (false, bug));
@@ -36,7 +36,7 @@ fn old_term_commit_counts_replicas() {
 }
 
 #[test]
-fn commit_past_match_commits_unverified() {
+fn unbounded_commit_index_commits_unmatched_entries() {
     let commit = both(3, &[1, 1, 1], Bug::CommitPastMatch).map(|mut server| {
         server.receive(1, append(2, at(1, 1), &[], 3));
         server.commit()
@@ -45,7 +45,7 @@ fn commit_past_match_commits_unverified() {
 }
 
 #[test]
-fn longer_log_only_ignores_terms() {
+fn log_length_comparison_ignores_terms() {
     let granted = both(3, &[1, 2], Bug::LongerLogOnly).map(|mut server| {
         let effects = server.receive(1, request_vote(3, at(1, 5)));
         sends(&effects)[0].1 == vote_granted(3)
@@ -54,7 +54,7 @@ fn longer_log_only_ignores_terms() {
 }
 
 #[test]
-fn truncate_always_drops_valid_suffix() {
+fn unconditional_truncation_drops_valid_suffix() {
     let terms = both(3, &[1, 1, 1], Bug::TruncateAlways).map(|mut server| {
         server.receive(1, append(1, at(1, 1), &[1], 0));
         server.terms().len()
@@ -74,7 +74,7 @@ fn half_quorum_elects_without_majority() {
 }
 
 #[test]
-fn vote_cleared_votes_twice() {
+fn cleared_vote_allows_double_vote() {
     let votes = both(3, &[], Bug::VoteCleared).map(|mut server| {
         server.time_out();
         server.receive(1, append(2, at(0, 0), &[], 0));
@@ -85,7 +85,7 @@ fn vote_cleared_votes_twice() {
 }
 
 #[test]
-fn votes_counted_twice_elects_early() {
+fn duplicate_votes_elect_without_majority() {
     let leads = both(5, &[], Bug::VotesCountedTwice).map(|mut server| {
         server.time_out();
         server.sync();

@@ -3,7 +3,7 @@
 
 use protocol::NodeId;
 use raft::{Index, Term};
-use sim::{Event, World, acting_node};
+use sim::{Event, World, executing_node};
 use system_api::{Cluster, Events};
 use verify::ChangeSet;
 
@@ -37,7 +37,7 @@ impl<T: HasRaft> Changes<T> {
     /// The parts of the state that this step changed; all parts if it started or stopped a node.
     /// See [`Description::changes`](system_api::Description::changes).
     pub fn observe(&mut self, world: &World<Cluster>, events: &Events) -> ChangeSet {
-        let Some(node) = acting_node(events) else { return ChangeSet::NONE };
+        let Some(node) = executing_node(events) else { return ChangeSet::NONE };
         let mut changed = self.diff(world, node);
         for event in events {
             match event {

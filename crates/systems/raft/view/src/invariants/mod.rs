@@ -20,7 +20,7 @@ mod vote;
 
 use protocol::{Log, NodeId};
 use raft::{Entry, Raft};
-use sim::{World, acting_node};
+use sim::{World, executing_node};
 use system_api::{Cluster, Events, Invariant, invariant};
 use verify::ChangeSet;
 
@@ -104,7 +104,7 @@ pub fn touched_server<'a, T: HasRaft>(
     world: &'a World<Cluster>,
     events: &Events,
 ) -> Option<(NodeId, &'a Raft<T::Op>)> {
-    let node = acting_node(events)?;
+    let node = executing_node(events)?;
     Some((node, server::<T>(world, node)?))
 }
 

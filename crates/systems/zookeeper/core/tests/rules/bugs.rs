@@ -39,7 +39,7 @@ fn acquires_after_early_release(bug: Option<Bug>) -> bool {
     net.release(servers + 1, server.0);
     net.run_ms(60_000);
     assert!(from < net.outputs.len());
-    net.is_acting(1)
+    net.is_holder(1)
 }
 
 #[test]
@@ -55,12 +55,12 @@ fn leaders_after_renew(bug: Option<Bug>) -> ([bool; 2], [bool; 2]) {
     for client in 0..2 {
         net.submit_and_run(client, "elect /election", 200);
     }
-    assert!(net.is_acting(0));
+    assert!(net.is_holder(0));
     net.submit_and_run(0, "renew", 1_500);
-    let acting = |net: &Net| [0, 1].map(|client| net.is_acting(client));
-    let immediately = acting(&net);
+    let holders = |net: &Net| [0, 1].map(|client| net.is_holder(client));
+    let immediately = holders(&net);
     net.run_ms(10_000);
-    (immediately, acting(&net))
+    (immediately, holders(&net))
 }
 
 #[test]

@@ -53,10 +53,10 @@ impl Net {
         });
     }
 
-    /// Whether this client acts as leader or lock holder.
-    pub(crate) fn is_acting(&self, index: u8) -> bool {
+    /// Whether this client is the leader or lock holder.
+    pub(crate) fn is_holder(&self, index: u8) -> bool {
         let recipe = self.client(index).recipe().and_then(|recipe| recipe.contender());
-        recipe.is_some_and(|contender| contender.state == synod_zookeeper::ContenderState::Acting)
+        recipe.is_some_and(|contender| contender.state == synod_zookeeper::ContenderState::Holding)
     }
 
     /// Gives a client a command, without waiting for the result.

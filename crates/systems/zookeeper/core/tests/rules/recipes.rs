@@ -7,7 +7,7 @@ use super::{config, connected_ensemble};
 
 /// The clients that lead or hold the lock.
 fn holders(net: &Net, clients: u8) -> Vec<u8> {
-    (0..clients).filter(|index| net.is_acting(*index)).collect()
+    (0..clients).filter(|index| net.is_holder(*index)).collect()
 }
 
 fn wakeups(net: &Net, index: u8) -> u64 {
@@ -31,7 +31,7 @@ fn watching_predecessor_avoids_herd_effect() {
         let from = net.outputs.len();
         net.crash("c1");
         net.run_ms(10_000);
-        assert!(net.is_acting(1), "{recipe}: the successor leads");
+        assert!(net.is_holder(1), "{recipe}: the successor leads");
         let events = [1, 2, 3, 4].map(|index| net.events_since(index, from).len());
         assert_eq!(events, expected, "{recipe}");
     }
@@ -42,11 +42,11 @@ fn waiter_crash_promotes_nobody() {
     let mut net = with_contenders("elect /election", 4);
     net.crash("c2");
     net.run_ms(10_000);
-    assert_eq!([0, 2, 3].map(|index| net.is_acting(index)), [true, false, false], "same leader");
+    assert_eq!([0, 2, 3].map(|index| net.is_holder(index)), [true, false, false], "same leader");
     assert_eq!(wakeups(&net, 2), 1, "the successor lists the znodes again");
     net.crash("c1");
     net.run_ms(10_000);
-    assert_eq!([2, 3].map(|index| net.is_acting(index)), [true, false]);
+    assert_eq!([2, 3].map(|index| net.is_holder(index)), [true, false]);
 }
 
 #[test]
@@ -100,7 +100,7 @@ fn expired_client_rejoins_at_end() {
     assert_eq!(holders(&net, 3), [1], "the old leader does not lead again");
     net.crash(client + 1);
     net.run_ms(10_000);
-    assert!(net.is_acting(2), "the old leader queues behind the waiters");
+    assert!(net.is_holder(2), "the old leader queues behind the waiters");
 }
 
 #[test]

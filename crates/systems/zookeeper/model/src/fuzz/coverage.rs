@@ -52,14 +52,14 @@ goals! {
     RestoredWatches: "watches restored",
     FoundByGuid: "own znode found by its GUID",
     WrongOwner: "znode of an old session",
-    StartedActing: "client leads or holds a lock",
-    StoppedActing: "client stops leading",
+    BecameHolder: "client leads or holds a lock",
+    StoppedHolding: "client stops leading",
     Reaped: "empty container found",
     LostInStream: "message lost with its stream",
     AllDown: "all servers down",
 }
 
-/// The goal that an event reaches, if any.
+/// The coverage goal that an event reaches, if any.
 pub(super) fn reached_by(event: &Event<Node>) -> Option<CoverageGoal> {
     let note = match event {
         Event::Note { note, .. } => note.get(),
@@ -81,8 +81,8 @@ pub(super) fn reached_by(event: &Event<Node>) -> Option<CoverageGoal> {
             ClientNote::RestoredWatches { .. } => Some(CoverageGoal::RestoredWatches),
             ClientNote::FoundByGuid { .. } => Some(CoverageGoal::FoundByGuid),
             ClientNote::WrongOwner { .. } => Some(CoverageGoal::WrongOwner),
-            ClientNote::StartedActing { .. } => Some(CoverageGoal::StartedActing),
-            ClientNote::StoppedActing { .. } => Some(CoverageGoal::StoppedActing),
+            ClientNote::BecameHolder { .. } => Some(CoverageGoal::BecameHolder),
+            ClientNote::StoppedHolding { .. } => Some(CoverageGoal::StoppedHolding),
             _ => None,
         },
     }
@@ -119,7 +119,7 @@ fn zab_goal(note: &Zab) -> Option<CoverageGoal> {
     })
 }
 
-/// The goal that the current state reaches, if any.
+/// The coverage goal that the current state reaches, if any.
 pub(super) fn reached_in(world: &World<Cluster>) -> Option<CoverageGoal> {
     let mut leading = servers(world).filter(|(_, server)| server.zab().leads());
     if leading.next().is_some() && leading.next().is_some() {

@@ -65,7 +65,7 @@ impl StallCause {
             | Self::ElectedOutside
             | Self::VoteSuppressed
             | Self::LeaderOutside
-            | Self::CannotRejoin => StallExcuse::WhileDisturbed,
+            | Self::CannotRejoin => StallExcuse::DisruptiveServer,
             Self::NoVote | Self::NotEstablished | Self::NoWrites | Self::NotCommitted => {
                 StallExcuse::Never
             }
@@ -299,12 +299,12 @@ mod tests {
     fn internal_stalls_are_violations() {
         let all = [
             (StallCause::NoVote, StallExcuse::Never),
-            (StallCause::VotesOutside, StallExcuse::WhileDisturbed),
-            (StallCause::ElectedOutside, StallExcuse::WhileDisturbed),
-            (StallCause::VoteSuppressed, StallExcuse::WhileDisturbed),
+            (StallCause::VotesOutside, StallExcuse::DisruptiveServer),
+            (StallCause::ElectedOutside, StallExcuse::DisruptiveServer),
+            (StallCause::VoteSuppressed, StallExcuse::DisruptiveServer),
             (StallCause::NotEstablished, StallExcuse::Never),
-            (StallCause::LeaderOutside, StallExcuse::WhileDisturbed),
-            (StallCause::CannotRejoin, StallExcuse::WhileDisturbed),
+            (StallCause::LeaderOutside, StallExcuse::DisruptiveServer),
+            (StallCause::CannotRejoin, StallExcuse::DisruptiveServer),
             (StallCause::NoWrites, StallExcuse::Never),
             (StallCause::NotCommitted, StallExcuse::Never),
         ];

@@ -58,7 +58,7 @@ mod tests {
     use crate::system::ZooKeeper;
 
     #[test]
-    fn wiped_disk_still_counts() {
+    fn durability_check_counts_wiped_disks() {
         let run = SavedRun::new("zookeeper");
         let setup = Setup { network: run.network, fsync: run.fsync, seed: 1 };
         let config = Cluster::read(&ZooKeeper, &run).expect("the default settings are valid");

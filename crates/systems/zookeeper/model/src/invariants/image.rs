@@ -1,7 +1,7 @@
 //! Single system image: within one session, a client never sees an older state than before.
 
 use protocol::NodeId;
-use sim::{Sentence, World, acting_node, sentence};
+use sim::{Sentence, World, executing_node, sentence};
 use system_api::{Cluster, Events};
 use zookeeper::{ConnectionState, Link};
 
@@ -20,7 +20,7 @@ fn lagging_server(world: &World<Cluster>, client: NodeId) -> Option<NodeId> {
 
 /// A server that serves a client has applied at least everything that the client has seen.
 pub(super) fn single_system_image(world: &World<Cluster>, events: &Events) -> Option<Sentence> {
-    let node = acting_node(events)?;
+    let node = executing_node(events)?;
     let stepped_server = servers(world).find(|(id, _)| *id == node).map(|(_, server)| server);
     let attached = stepped_server.into_iter().flat_map(|server| server.clients().map(|(id, _)| id));
     let stepped_client = (!config(world).zab.servers().contains(node)).then_some(node);

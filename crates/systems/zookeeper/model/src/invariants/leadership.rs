@@ -4,7 +4,7 @@
 use std::rc::Rc;
 
 use protocol::{NodeId, SortedMap};
-use sim::{Reference, Sentence, World, acting_node, sentence};
+use sim::{Reference, Sentence, World, executing_node, sentence};
 use system_api::{Cluster, Events, Unhashed};
 use zab::Epoch;
 
@@ -47,7 +47,7 @@ pub(super) struct MonotonicEpochs {
 
 impl MonotonicEpochs {
     pub(super) fn check(&mut self, world: &World<Cluster>, events: &Events) -> Option<Sentence> {
-        let node = acting_node(events)?;
+        let node = executing_node(events)?;
         // A server without its original disk has lost its epochs.
         let host = world.host(node).filter(|host| host.lost_disk.is_none() && !host.rejoined)?;
         let disk: Disk = host.disk.get();

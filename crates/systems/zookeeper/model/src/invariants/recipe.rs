@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use protocol::{NodeId, SortedMap};
-use sim::{Reference, Sentence, World, acting_node, sentence};
+use sim::{Reference, Sentence, World, executing_node, sentence};
 use system_api::{Cluster, Events, outputs};
 use zab::Zxid;
 use zookeeper::{
@@ -26,9 +26,9 @@ fn contender(world: &World<Cluster>, node: NodeId) -> Option<(&Client, &Contende
 /// A client becomes the leader or lock holder only with a znode of its own session.
 pub(super) fn session_ownership(world: &World<Cluster>, events: &Events) -> Option<Sentence> {
     let (node, _) =
-        outputs::<Output>(events).find(|(_, output)| **output == Output::Acting(true))?;
+        outputs::<Output>(events).find(|(_, output)| **output == Output::IsHolder(true))?;
     let (client, contender) =
-        contender(world, node).filter(|(_, it)| it.state == ContenderState::Acting)?;
+        contender(world, node).filter(|(_, it)| it.state == ContenderState::Holding)?;
     let znode = contender.own_path.as_ref()?;
     let newest = servers(world).max_by_key(|(_, server)| server.applied())?.1;
     let owner = newest.tree().get(znode)?.owner();
@@ -40,11 +40,11 @@ pub(super) fn session_ownership(world: &World<Cluster>, events: &Events) -> Opti
 
 /// A client without a connection steps down, because its session may have expired.
 pub(super) fn step_down_on_disconnect(world: &World<Cluster>, events: &Events) -> Option<Sentence> {
-    let node = acting_node(events)?;
+    let node = executing_node(events)?;
     let (client, contender) = contender(world, node)?;
     let is_disconnected = client.state() != SessionState::Connected;
-    let is_acting = contender.state == ContenderState::Acting;
-    (is_acting && is_disconnected)
+    let is_holder = contender.state == ContenderState::Holding;
+    (is_holder && is_disconnected)
         .then(|| sentence!(world, "{} acts as leader or lock holder while disconnected", node))
 }
 
@@ -62,14 +62,14 @@ impl MutualExclusion {
         for (node, output) in outputs(events) {
             let Some((client, contender)) = contender(world, node) else { continue };
             let is_first =
-                matches!(contender.state, ContenderState::Verifying | ContenderState::Acting);
+                matches!(contender.state, ContenderState::Verifying | ContenderState::Holding);
             match output {
                 // With this reply, the client has seen everything up to `client.last_zxid()`.
                 Output::Completed { outcome: Ok(Response::Children { .. }), .. } if is_first => {
                     self.on_list(node, client.last_zxid());
                 }
                 // Readers share a lock.
-                Output::Acting(true) if is_first && contender.lock_kind != LockKind::ReadLock => {
+                Output::IsHolder(true) if is_first && contender.lock_kind != LockKind::ReadLock => {
                     if let Some((first, zxid)) = self.on_acquire(node, &contender.root) {
                         let (root, zxid) =
                             (Reference::key(&contender.root), Reference::entry(zxid));
@@ -84,7 +84,7 @@ impl MutualExclusion {
                     }
                 }
                 Output::Completed { .. }
-                | Output::Acting(_)
+                | Output::IsHolder(_)
                 | Output::Invoked { .. }
                 | Output::Notified { .. }
                 | Output::StateChanged(_)

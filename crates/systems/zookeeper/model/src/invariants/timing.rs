@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use protocol::{Micros, NodeId, NodeSet, SortedMap};
-use sim::{Reference, Sentence, World, acting_node, sentence};
+use sim::{Reference, Sentence, World, executing_node, sentence};
 use system_api::{Cluster, Events, outputs};
 use zab::{FromLearner, Leading, LearnerState, Role};
 use zookeeper::{Cxid, Message, Output, PeerPacket, Server, SessionId, ToServer, TxnBody};
@@ -47,7 +47,7 @@ impl LiveQuorum {
         if let Some((id, message)) = &arrived {
             self.on_message(world, (id.to(), id.from()), message);
         }
-        let node = arrived.map(|(id, _)| id.to()).or_else(|| acting_node(events))?;
+        let node = arrived.map(|(id, _)| id.to()).or_else(|| executing_node(events))?;
         let zab = server(world, node)?.zab();
         let Role::Leading(leading) = zab.role() else {
             self.forget(node);
@@ -152,7 +152,7 @@ pub(super) struct NoEarlyExpiry {
 impl NoEarlyExpiry {
     pub(super) fn check(&mut self, world: &World<Cluster>, events: &Events) -> Option<Sentence> {
         let arrived = self.arrivals.step(world, events, is_contact);
-        let node = arrived.as_ref().map(|(id, _)| id.to()).or_else(|| acting_node(events))?;
+        let node = arrived.as_ref().map(|(id, _)| id.to()).or_else(|| executing_node(events))?;
         let server = server(world, node)?;
         let log = server.zab().log();
         let before = self.log_lengths.get(node).copied();

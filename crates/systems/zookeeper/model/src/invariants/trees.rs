@@ -146,14 +146,14 @@ mod tests {
         let both = [create("/a", ephemeral), create("/b", Lifetime::Persistent)];
         let created = TxnBody::Multi(Rc::from(both));
         let deleted = TxnBody::Single(Change::Delete { path: Path::new("/a") });
-        let [all, gone, closed] = [
+        let [all, deleted, closed] = [
             [open.clone(), created.clone(), TxnBody::Failed(zookeeper::Code::NoNode)],
             [open.clone(), created.clone(), deleted],
             [open, created, TxnBody::CloseSession],
         ];
         assert_eq!(missing(&all, 3), None);
         assert_eq!(missing(&all, 1).as_deref(), Some("/a"), "the tree lacks the create");
-        assert_eq!(missing(&gone, 3), None);
+        assert_eq!(missing(&deleted, 3), None);
         assert_eq!(missing(&closed, 3), None, "it ended with its session");
     }
 

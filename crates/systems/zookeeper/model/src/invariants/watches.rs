@@ -104,7 +104,7 @@ impl PendingRequests {
             | Output::Applied { .. }
             | Output::Notified { .. }
             | Output::StateChanged(_)
-            | Output::Acting(_) => None,
+            | Output::IsHolder(_) => None,
         }
     }
 

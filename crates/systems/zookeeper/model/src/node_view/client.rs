@@ -65,8 +65,8 @@ fn recipe_step(recipe: &RecipeState) -> Option<StateLine> {
         return Some(line(format!("watches {}", tags::znode(path))));
     }
     let owns = line(format!("owns {}", tags::znode(contender.own_path.as_ref()?)));
-    let is_acting = contender.state == ContenderState::Acting;
-    Some(if is_acting { StateLine::strong(owns.text, Tone::Good) } else { owns })
+    let is_holder = contender.state == ContenderState::Holding;
+    Some(if is_holder { StateLine::strong(owns.text, Tone::Good) } else { owns })
 }
 
 /// The last reply or watch notification that a client has received.
@@ -154,10 +154,11 @@ pub(crate) fn role(client: &Client) -> (&'static str, Tone) {
     let Some(recipe) = client.recipe() else { return offline };
     match &recipe.state {
         RecipeState::Contender(contender) => match (&contender.state, contender.lock_kind) {
-            (ContenderState::Acting, LockKind::Leader | LockKind::Herd) => ("Leading", Tone::Good),
-            (ContenderState::Acting, LockKind::Lock | LockKind::ReadLock | LockKind::WriteLock) => {
-                ("Lock holder", Tone::Good)
-            }
+            (ContenderState::Holding, LockKind::Leader | LockKind::Herd) => ("Leading", Tone::Good),
+            (
+                ContenderState::Holding,
+                LockKind::Lock | LockKind::ReadLock | LockKind::WriteLock,
+            ) => ("Lock holder", Tone::Good),
             (ContenderState::Waiting(_) | ContenderState::Watching(_), _) if connected => {
                 ("Waiting", Tone::Plain)
             }

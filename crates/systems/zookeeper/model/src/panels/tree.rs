@@ -173,7 +173,7 @@ impl TreeBuilder<'_> {
             TreeChange::None
         };
         let owner = znode.owner().and_then(|session| self.clients.owner(session));
-        let is_acting = self.clients.holds_znode(path);
+        let is_holder = self.clients.holds_znode(path);
         TreeNode {
             id: id(znode.czxid, path),
             path: path.as_str().to_owned(),
@@ -182,8 +182,8 @@ impl TreeBuilder<'_> {
             shape: shape(znode.lifetime),
             sequential: is_sequential(self.shown, path, znode.czxid),
             description: self.describe(path, znode, owner),
-            tone: if is_acting { Tone::Good } else { Tone::Plain },
-            highlighted: is_acting || self.clients.is_recipe_root(path),
+            tone: if is_holder { Tone::Good } else { Tone::Plain },
+            highlighted: is_holder || self.clients.is_recipe_root(path),
             owner,
             change,
             differs: self.differences(path, znode),

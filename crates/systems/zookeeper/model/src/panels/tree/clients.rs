@@ -63,8 +63,9 @@ impl Clients {
 
     /// Whether a client leads or holds a lock with this znode.
     pub(super) fn holds_znode(&self, path: &Path) -> bool {
-        self.contenders()
-            .any(|(_, it)| it.state == ContenderState::Acting && it.own_path.as_ref() == Some(path))
+        self.contenders().any(|(_, it)| {
+            it.state == ContenderState::Holding && it.own_path.as_ref() == Some(path)
+        })
     }
 
     /// Whether an election or a lock uses this znode as its parent.
@@ -79,11 +80,11 @@ impl Clients {
             roots.entry(&it.root).or_default().push((info, it));
         }
         let sentences = roots.iter().filter_map(|(root, contenders)| {
-            let acting = contenders.iter().filter(|(_, it)| it.state == ContenderState::Acting);
-            let acting: Vec<&str> = acting.map(|(info, _)| info.name.as_str()).collect();
+            let holders = contenders.iter().filter(|(_, it)| it.state == ContenderState::Holding);
+            let holders: Vec<&str> = holders.map(|(info, _)| info.name.as_str()).collect();
             let is_leadership =
                 matches!(contenders.first()?.1.lock_kind, LockKind::Leader | LockKind::Herd);
-            let holders = match (&acting[..], is_leadership) {
+            let holders = match (&holders[..], is_leadership) {
                 ([], true) => format!("No client leads {root}"),
                 ([], false) => format!("No client holds {root}"),
                 ([name], true) => format!("{name} acts as leader of {root}"),

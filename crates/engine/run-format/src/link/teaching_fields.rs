@@ -1,6 +1,6 @@
 //! The fields for teaching, which follow the body in a version 2 link.
 //!
-//! Invariant: the order and meaning of the fields of [`Lesson`] never change. A new field needs a
+//! Invariant: the order and meaning of the fields of [`TeachingFields`] never change. A new field needs a
 //! new format version.
 
 use serde::{Deserialize, Serialize};
@@ -12,7 +12,7 @@ use crate::check::{ACTIONS_MAX, QUESTIONS_MAX, clean_text, collapse_spaces};
 use crate::{Action, Expect, SavedRun};
 
 #[derive(Serialize, Deserialize)]
-pub(super) struct Lesson<'a> {
+pub(super) struct TeachingFields<'a> {
     #[serde(borrow)]
     questions: BoundedVec<&'a str, QUESTIONS_MAX>,
     source: &'a str,
@@ -31,7 +31,7 @@ enum Expected<'a> {
     Violates(&'a str),
 }
 
-impl<'a> Lesson<'a> {
+impl<'a> TeachingFields<'a> {
     /// Returns `None` if the run has no such fields. The link then uses version 1, which every
     /// release reads.
     ///
@@ -41,7 +41,7 @@ impl<'a> Lesson<'a> {
         let pause_points =
             actions().filter(|(_, action)| action.pause_point).map(|(index, _)| index);
         let action_questions = actions().filter(|(_, action)| !action.question.is_empty());
-        let lesson = Self {
+        let fields = Self {
             questions: BoundedVec(run.questions.iter().map(String::as_str).collect()),
             source: &run.source,
             expect: match &run.expect {
@@ -56,12 +56,12 @@ impl<'a> Lesson<'a> {
                 action_questions.map(|(index, action)| (index, action.question.as_str())).collect(),
             ),
         };
-        let is_empty = lesson.questions.0.is_empty()
-            && lesson.source.is_empty()
-            && matches!(lesson.expect, Expected::Unspecified)
-            && lesson.pause_points.0.is_empty()
-            && lesson.action_questions.0.is_empty();
-        (!is_empty).then_some(lesson)
+        let is_empty = fields.questions.0.is_empty()
+            && fields.source.is_empty()
+            && matches!(fields.expect, Expected::Unspecified)
+            && fields.pause_points.0.is_empty()
+            && fields.action_questions.0.is_empty();
+        (!is_empty).then_some(fields)
     }
 
     /// Adds these fields to the run that was decoded from the body.

@@ -4,7 +4,7 @@ use verify::ActionState;
 use view_model::MarkKind;
 
 use super::Simulation;
-use crate::{Goal, StopReason};
+use crate::{StopReason, TargetEvent};
 
 /// A condition that ends playback before its time limit.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -13,33 +13,33 @@ pub(super) enum StopCondition {
     Time,
     /// The next pause point.
     PausePoint,
-    /// The next step that reaches this goal. The step at the playhead does not count, so that
+    /// The next step with this event. The step at the playhead does not count, so that
     /// asking again finds the next one.
-    Goal(Goal),
+    Target(TargetEvent),
 }
 
 impl StopCondition {
     /// The result when playback reaches its time limit.
     pub(super) const fn at_time_limit(self) -> StopReason {
         match self {
-            Self::Goal(_) => StopReason::TimedOut,
+            Self::Target(_) => StopReason::TimedOut,
             Self::Time | Self::PausePoint => StopReason::Reached,
         }
     }
 }
 
 impl Simulation {
-    /// Whether the last step reached this goal.
-    pub(super) fn reaches(&self, goal: Goal) -> bool {
+    /// Whether the last step had this event.
+    pub(super) fn reaches(&self, target: TargetEvent) -> bool {
         let step = self.step_count();
         let notes = || self.events.notes_of(step).map(|(_, note)| note);
         let marked = |kind| notes().any(|note| self.system.mark(note) == Some(kind));
-        match goal {
-            Goal::Leader => notes().any(|note| self.config().elects_leader(note)),
-            Goal::Commit => marked(MarkKind::Commit),
-            Goal::Response => marked(MarkKind::Response),
-            Goal::Violation => self.run.violations().iter().any(|it| it.step == step),
-            Goal::Action(number) => matches!(
+        match target {
+            TargetEvent::Leader => notes().any(|note| self.config().elects_leader(note)),
+            TargetEvent::Commit => marked(MarkKind::Commit),
+            TargetEvent::Response => marked(MarkKind::Response),
+            TargetEvent::Violation => self.run.violations().iter().any(|it| it.step == step),
+            TargetEvent::Action(number) => matches!(
                 self.run.actions().get(number),
                 Some(ActionState::Done(_) | ActionState::Refused(_))
             ),

@@ -6,7 +6,7 @@ use run_format::duration::show_us;
 use yew::{AttrValue, Callback, Html, Properties, SubmitEvent, function_component, html};
 
 use crate::app::Session;
-use crate::intent::{DeckIntent, Intent, NewPause};
+use crate::intent::{DeckIntent, Intent, NewPausePoint};
 use crate::ports::events::value_of;
 
 /// The suggested delay is a positive multiple of this, so that the audience sees the answer develop.
@@ -34,7 +34,7 @@ pub(crate) fn PauseForm(props: &PauseFormProps) -> Html {
     let onsubmit = move |event: SubmitEvent| {
         event.prevent_default();
         let delay = value_of("pause-after");
-        intent.emit(Intent::Deck(DeckIntent::AddPause(NewPause {
+        intent.emit(Intent::Deck(DeckIntent::AddPause(NewPausePoint {
             caption: value_of("pause-caption"),
             question: value_of("pause-question"),
             answer: value_of("pause-answer"),

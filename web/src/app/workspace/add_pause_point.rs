@@ -10,13 +10,13 @@ use view_model::ActionStatus;
 use super::Workspace;
 use crate::app::effect::{Effect, Effects};
 use crate::app::player::Mode;
-use crate::intent::NewPause;
+use crate::intent::NewPausePoint;
 
 /// The most steps from a question to its answer.
 const STEPS_MAX: u32 = 100_000;
 
 impl Workspace {
-    pub(crate) fn add_pause(&mut self, pause: &NewPause, fx: &mut Effects) {
+    pub(crate) fn add_pause(&mut self, pause: &NewPausePoint, fx: &mut Effects) {
         // One microsecond later, every event of the current instant has happened.
         let at_us = self.session.at_us() + 1;
         let simulation = &mut self.session.runs.active.run.simulation;
@@ -39,7 +39,7 @@ impl Workspace {
 }
 
 /// The pause points of the form with their times, earliest first.
-fn pause_points(pause: &NewPause, at_us: u64) -> Result<Vec<(u64, Action)>, String> {
+fn pause_points(pause: &NewPausePoint, at_us: u64) -> Result<Vec<(u64, Action)>, String> {
     let [caption, question, answer] =
         [&pause.caption, &pause.question, &pause.answer].map(|it| clean_text(it));
     let captioned = |at_us, text: &str| {

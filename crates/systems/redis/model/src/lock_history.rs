@@ -3,7 +3,7 @@
 //! A violation is expected only if an assumption failed for one of the two acquisitions involved.
 //! An unrelated fault does not count, so the fuzzer still finds bugs in runs with faults.
 //!
-//! Invariant: the ledger keeps only each client's latest attempt, and those with a write in flight.
+//! Invariant: it keeps only each client's latest attempt, and those with a write in flight.
 
 mod cause;
 mod grant;
@@ -33,7 +33,7 @@ pub(crate) struct Finding {
 }
 
 #[derive(Clone, Default, Hash)]
-pub(crate) struct Ledger {
+pub(crate) struct LockHistory {
     /// Sorted by client and attempt.
     leases: Vec<Lease>,
     /// The last rank assigned: see [`Lease::rank`].
@@ -49,7 +49,7 @@ pub(crate) struct Ledger {
     findings: Vec<Finding>,
 }
 
-impl Ledger {
+impl LockHistory {
     /// Records the events of a step.
     pub(crate) fn observe(&mut self, world: &World<Cluster>, events: &[Event<system_api::Node>]) {
         self.findings.clear();

@@ -1,4 +1,4 @@
-//! Saves a workspace as a [`Visit`], the state of one browser history entry, and restores it.
+//! Saves a workspace as a [`HistoryEntry`] for the browser's Back button, and restores it.
 
 use catalog::decks;
 use playback::OpensAt;
@@ -16,7 +16,7 @@ pub(crate) const RUN_IN_STORAGE: &str = "run=file";
 
 /// What a history entry shows. It is stored as JSON under these field names.
 #[derive(Default, Serialize, Deserialize)]
-pub(crate) struct Visit {
+pub(crate) struct HistoryEntry {
     /// The runs or the position in a deck, with the view options.
     fragment: String,
     /// The file of the deck, if it is too long for a link.
@@ -26,7 +26,7 @@ pub(crate) struct Visit {
     is_playing: bool,
 }
 
-impl Visit {
+impl HistoryEntry {
     pub(crate) fn of_fragment(fragment: String) -> Self {
         Self { fragment, ..Self::default() }
     }
@@ -43,7 +43,7 @@ impl Workspace {
     /// The fragment for the address bar.
     pub(crate) fn address_fragment(&mut self) -> String {
         self.deck_fragment().unwrap_or_else(|| {
-            let fragment = self.fragment(OpensAt::Moment);
+            let fragment = self.fragment(OpensAt::Playhead);
             let options = self.link_options().encode();
             if fits_in_link(&fragment) { fragment } else { format!("#{RUN_IN_STORAGE}{options}") }
         })
@@ -54,8 +54,8 @@ impl Workspace {
         Some(self.deck.as_ref()?.fragment(&self.session) + &options.encode())
     }
 
-    pub(crate) fn visit(&mut self) -> Visit {
-        let (first, second) = self.session.save(OpensAt::Moment);
+    pub(crate) fn history_entry(&mut self) -> HistoryEntry {
+        let (first, second) = self.session.save(OpensAt::Playhead);
         let file = || pair::write_optional(&first, second.as_ref());
         let (fragment, runs) = if let Some(fragment) = self.deck_fragment() {
             (fragment, self.is_off_script().then(file))
@@ -70,11 +70,11 @@ impl Workspace {
         };
         let deck =
             self.deck.as_ref().filter(|it| it.link.is_none()).map(|it| deck::write(&it.deck));
-        Visit { fragment, deck, runs, is_playing: self.session.player.will_play() }
+        HistoryEntry { fragment, deck, runs, is_playing: self.session.player.will_play() }
     }
 
-    pub(crate) fn restore(&mut self, visit: &Visit, fx: &mut Effects) {
-        let Visit { fragment, deck, runs, is_playing } = visit;
+    pub(crate) fn restore(&mut self, history_entry: &HistoryEntry, fx: &mut Effects) {
+        let HistoryEntry { fragment, deck, runs, is_playing } = history_entry;
         let result = match deck.as_deref().map_or_else(|| self.parse_deck(fragment), decks::read) {
             Some(deck) => deck.and_then(|deck| {
                 self.open_deck_link(deck, fragment, fx);
