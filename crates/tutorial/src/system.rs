@@ -5,7 +5,7 @@ use scene::{PacketKind, Tone};
 use sim::{Sentence, World, sentence};
 use system_api::{
     Cluster, Config, Description, Events, FuzzSpec, Fuzzing, Invariant, Message, NodeGroup, Note,
-    NoteData, Observed, Presentation, Protocol, Role, Roster, Sentences, SettingSpec,
+    NoteData, Observed, Presentation, Protocol, Role, Roster, Sentences, SettingError, SettingSpec,
     SettingValues, Settings, Spec, Status, SystemRef, TimerSpec, data, invariant,
 };
 use verify::NamedSystem;
@@ -51,7 +51,7 @@ impl Protocol for TwoPhaseCommit {
     type Config = (NodeSet, bool);
     const TIMERS: &'static [TimerSpec<()>] = &[TimerSpec::countdown("retry", ())];
 
-    fn build(settings: &mut Settings) -> Result<(Roster, Self::Config), String> {
+    fn build(settings: &mut Settings) -> Result<(Roster, Self::Config), SettingError> {
         let count =
             u8::try_from(settings.number("participants")).expect("the setting is at most 8");
         let coordinator = NodeGroup { prefix: "tm", ..NodeGroup::servers(1) };

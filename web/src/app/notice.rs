@@ -40,7 +40,7 @@ impl Notice {
     pub(super) fn dialog_text(&self) -> Option<AttrValue> {
         match self {
             Self::Text(text) => Some(text.clone()),
-            Self::LoadFailed(error) => Some(error.cause.clone().into()),
+            Self::LoadFailed(error) => Some(error.cause.to_string().into()),
             Self::AuthorNote(_) | Self::Diverged(_) | Self::InvalidSetting(..) => None,
         }
     }

@@ -1,5 +1,6 @@
 //! A simulation with its origin, and the parsing of links and files.
 
+use catalog::ReadError;
 use playback::Simulation;
 use run_format::{ClockMode, SavedRun, Setting, is_link, link, normalize};
 use system_api::SystemEntry;
@@ -43,8 +44,7 @@ pub(crate) enum Origin {
 /// Why a link or file failed to open.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct LoadError {
-    /// A message for the user.
-    pub(crate) cause: String,
+    pub(crate) cause: ReadError,
     pub(crate) kind: InputKind,
 }
 
@@ -122,13 +122,13 @@ pub(super) fn parse(text: &str) -> Result<(SavedRun, Origin), LoadError> {
         if LinkOptions::parse(text).pauses { Origin::LinkWithPausePoints } else { Origin::Link };
     link::decode(text)
         .map(|saved| (normalize::run(&saved), origin))
-        .map_err(|error| LoadError { cause: error.to_string(), kind: InputKind::Link })
+        .map_err(|error| LoadError { cause: error.to_string().into(), kind: InputKind::Link })
 }
 
-/// Parses the text of a file, which may hold a link. The error is a message for the user.
-pub(crate) fn parse_file(text: &str) -> Result<SavedRun, String> {
+/// Parses the text of a file, which may hold a link.
+pub(crate) fn parse_file(text: &str) -> Result<SavedRun, ReadError> {
     let saved = catalog::read_run(text)?;
-    if link::is_too_large(&saved) { Err(TOO_LARGE.to_owned()) } else { Ok(saved) }
+    if link::is_too_large(&saved) { Err(TOO_LARGE.to_owned().into()) } else { Ok(saved) }
 }
 
 /// Changes one setting of a run. The error is a message for the user.

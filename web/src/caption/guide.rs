@@ -93,7 +93,7 @@ pub(crate) fn question(frame: &Frame) -> Option<&str> {
 pub(crate) fn open_task(frame: &Frame) -> Option<&str> {
     let last =
         frame.script.iter().filter(|it| it.pause_point).take_while(|it| is_done(it)).last()?;
-    last.question.starts_with(run_format::Action::TASK).then_some(&last.question)
+    last.is_task.then_some(&last.question)
 }
 
 const fn is_done(action: &ScriptAction) -> bool {

@@ -96,7 +96,8 @@ fn open_run(
     workspace: &mut Workspace,
     fx: &mut Effects,
 ) -> Result<(), (usize, String)> {
-    let saved = parse_file(text).map_err(|error| locate(file::read(text).err(), error))?;
+    let saved =
+        parse_file(text).map_err(|error| locate(file::read(text).err(), error.to_string()))?;
     workspace.open(saved.clone(), Origin::Page, fx).map_err(|message| {
         let system = catalog::require_system(&saved.system).ok();
         let location =

@@ -83,7 +83,7 @@ const PAUSE_ID: &str = "try-pause";
 fn Experiments(props: &ExperimentsProps) -> Html {
     let system = props.system;
     let questions = use_memo(system.name, |_| {
-        let supported = QUESTIONS.into_iter().filter(|it| it.unsupported_reason(system).is_none());
+        let supported = QUESTIONS.into_iter().filter(|it| it.missing_feature(system).is_none());
         supported.collect::<Vec<_>>()
     });
     let (is_custom, selected, is_blocked) =
@@ -148,9 +148,9 @@ fn Experiments(props: &ExperimentsProps) -> Html {
 
 /// Explains why this system has no experiment, and lists the systems that have one.
 fn unavailable(system: System) -> Html {
-    let reason =
-        QUESTIONS[0].unsupported_reason(system).unwrap_or_default().replacen("This", "An", 1);
-    let others = SYSTEMS.iter().filter(|other| QUESTIONS[0].unsupported_reason(other).is_none());
+    let feature = QUESTIONS[0].missing_feature(system).unwrap_or_default();
+    let reason = format!("An experiment needs {feature}, which {} does not have", system.title);
+    let others = SYSTEMS.iter().filter(|other| QUESTIONS[0].missing_feature(other).is_none());
     let others: Vec<&str> = others.map(|other| other.title).collect();
     html! { <p class="about" id="try-unavailable">{ format!("{reason}. Switch to one of these systems: {}.", others.join(", ")) }</p> }
 }

@@ -138,12 +138,12 @@ fn on_one_line(pasted: &str) -> Option<String> {
 fn transcript(console: &ConsolePanel) -> Html {
     let prompt =
         html! { <span class="prompt">{ format!("{} ", console.prompt.trim_end()) }</span> };
-    let exchange = |(command, output): &(String, Option<String>)| {
+    let exchange = |(index, (command, output)): (usize, &(String, Option<String>))| {
         html! {
             <>
                 <p>{ prompt.clone() }<b>{ command.clone() }</b></p>
                 if let Some(output) = output {
-                    <p><samp class={output.starts_with("+-").then_some("tabular")}>{ output.clone() }</samp></p>
+                    <p><samp class={console.tables.contains(&index).then_some("tabular")}>{ output.clone() }</samp></p>
                 } else {
                     <p class="pending">{ "No reply yet. Messages are delivered only while the run plays." }</p>
                 }
@@ -154,7 +154,7 @@ fn transcript(console: &ConsolePanel) -> Html {
     html! {
         <div class="transcript" role="log" aria-label="Console" tabindex="0">
             <div>
-                <>{ for console.exchanges.iter().map(exchange) }</>
+                <>{ for console.exchanges.iter().enumerate().map(exchange) }</>
                 if is_ready { <p>{ prompt.clone() }</p> }
             </div>
         </div>

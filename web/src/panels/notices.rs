@@ -103,14 +103,14 @@ fn open_error(error: &LoadError, intent: &Callback<Intent>) -> Html {
         InputKind::Link => "This link could not be opened",
         InputKind::File => "This file could not be opened",
     };
-    let (cause, scenario) = error.cause.split_once("\n\n").unwrap_or((&error.cause, ""));
-    if !scenario.is_empty() {
+    let cause = &error.cause.message;
+    if let Some(scenario) = &error.cause.suggestion {
         let file = format!("{scenario}\n");
         let onclick = intent.reform(move |_| Intent::Open(file.clone()));
         return html! {
             <div class="notice is-bad bad-link" role="alert">
-                <p>{ cause.to_owned() }</p>
-                <pre class="suggested-scenario">{ scenario.to_owned() }</pre>
+                <p>{ cause.clone() }</p>
+                <pre class="suggested-scenario">{ scenario.clone() }</pre>
                 <button type="button" class="button small primary" {onclick}>{ "Open this scenario" }</button>
                 { dismiss(intent) }
             </div>
@@ -118,7 +118,7 @@ fn open_error(error: &LoadError, intent: &Callback<Intent>) -> Html {
     }
     html! {
         <div class="notice is-bad bad-link" role="alert">
-            <p><b>{ heading }{ ". " }</b>{ cause.to_owned() }</p>
+            <p><b>{ heading }{ ". " }</b>{ cause.clone() }</p>
             <form class="bad-link-form" onsubmit={open_link_on_submit(LINK_FIELD, intent)}>
                 <label for={LINK_FIELD}>{ "Paste the complete link" }</label>
                 <input type="text" class="field" id={LINK_FIELD} autocomplete="off" spellcheck="false" />

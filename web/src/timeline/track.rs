@@ -67,21 +67,17 @@ fn pause_point(x: f64) -> Html {
 fn band(band: &Band, x: &impl Fn(u64) -> f64) -> Html {
     let (left, right) = (x(band.from_us), x(band.to_us));
     let width = (right - left - 1.5).max(1.0);
+    // One more character leaves a gap before the next label.
+    let fits = |name: &&String| to_f64(name.chars().count() as u64 + 1) * CHAR_WIDTH <= width;
     html! {
         <g class={classes!("band", tone_class(band.tone))}>
             <rect x={number(left)} y={number(BAND_TOP)} width={number(width)}
                 height={number(BAND_HEIGHT)} rx="3"><title>{ band.label.clone() }</title></rect>
-            if let Some(name) = label_that_fits(&band.label, width) {
-                <text x={number(left + 2.0)} y="11">{ name.to_owned() }</text>
+            if let Some(name) = [&band.label, &band.short_label].into_iter().find(fits) {
+                <text x={number(left + 2.0)} y="11">{ name.clone() }</text>
             }
         </g>
     }
-}
-
-/// The label or its last word, if that fits with a gap before the next label.
-fn label_that_fits(label: &str, width: f64) -> Option<&str> {
-    let fits = |name: &&str| to_f64(name.chars().count() as u64 + 1) * CHAR_WIDTH <= width;
-    [label, label.rsplit(' ').next()?].into_iter().find(fits)
 }
 
 fn alert(alert: &Alert, x: &impl Fn(u64) -> f64) -> Html {

@@ -21,6 +21,8 @@ pub struct OpenError {
     pub message: String,
     /// The part of the run that is wrong. None if it is the run as a whole.
     pub location: Option<RunField>,
+    /// The parts of the message, if a setting is wrong.
+    pub setting: Option<system_api::SettingError>,
 }
 
 impl fmt::Display for OpenError {

@@ -87,6 +87,7 @@ struct Epoch {
     step: u64,
     at: Micros,
     number: u64,
+    /// Its number or ballot as text. Empty before the first epoch.
     label: String,
 }
 
@@ -143,10 +144,11 @@ impl Simulation {
     }
 
     fn new(system: SystemRef, saved: &SavedRun) -> Result<Self, OpenError> {
-        let error_at = |message: String, field| OpenError { message, location: Some(field) };
+        let error_at = |message, field| OpenError { message, location: Some(field), setting: None };
         run_format::validate(saved).map_err(|error| error_at(error.to_string(), error.field))?;
-        let config = Cluster::read(system, saved).map_err(|message| OpenError {
-            message,
+        let config = Config::read(system, saved).map_err(|error| OpenError {
+            message: error.to_string(),
+            setting: Some(error),
             location: Self::invalid_setting(system, saved),
         })?;
         let parsed = Script::read(saved, &config)
@@ -210,7 +212,7 @@ impl Simulation {
         let mut run = SavedRun { config: Vec::new(), ..saved.clone() };
         let is_bad = |setting: &run_format::Setting| {
             run.config.push(setting.clone());
-            Cluster::read(system, &run).is_err()
+            Config::read(system, &run).is_err()
         };
         saved.config.iter().position(is_bad).map(RunField::SettingValue)
     }
@@ -330,9 +332,7 @@ impl Simulation {
     }
 
     fn record_epoch(&mut self, step: u64, at: Micros) {
-        let name = self.system.spec().texts.epoch_name;
-        let epoch =
-            self.system.epoch(self.world()).map(|epoch| (epoch.number, format!("{name} {epoch}")));
+        let epoch = self.system.epoch(self.world()).map(|epoch| (epoch.number, epoch.to_string()));
         let (number, label) = epoch.unwrap_or_default();
         if self.epochs.last().is_none_or(|epoch| epoch.number != number) {
             self.epochs.push(Epoch { step, at, number, label });

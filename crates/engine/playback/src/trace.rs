@@ -82,7 +82,8 @@ pub(crate) fn open(
     system: SystemRef,
     saved: &SavedRun,
 ) -> Result<(Run<Cluster>, Script<Cluster>), TraceError> {
-    let open = |message: String| TraceError::Open(OpenError { message, location: None });
+    let open =
+        |message: String| TraceError::Open(OpenError { message, location: None, setting: None });
     run_format::validate(saved).map_err(|error| open(error.to_string()))?;
     let config = Cluster::read(system, saved).map_err(open)?;
     let setup = Setup { network: saved.network, fsync: saved.fsync, seed: saved.seed };

@@ -6,7 +6,8 @@ use sim::{Event, World};
 use system_api::{
     Cluster, CommandLine, Config, Data, Description, Events, Finding, FuzzSpec, Fuzzing, Message,
     NodeGroup, Note, NoteData, Observed, Presentation, Protocol, Role, RoleAlias, Roster,
-    Sentences, Settings, Spec, Status, SystemRef, Texts, TimerSpec, invariant, outputs,
+    Sentences, SettingError, Settings, Spec, Status, SystemRef, Texts, TimerSpec, invariant,
+    outputs,
 };
 use verify::fuzz::FaultWithRepair;
 use verify::{ActionError, Monitor, NamedSystem, Rng};
@@ -75,7 +76,7 @@ impl Protocol for Echo {
     type Config = ();
     const TIMERS: &'static [TimerSpec<()>] = &[TimerSpec::hidden("done", ())];
 
-    fn build(_: &mut Settings) -> Result<(Roster, ()), String> {
+    fn build(_: &mut Settings) -> Result<(Roster, ()), SettingError> {
         let server = NodeGroup::servers(1);
         let cache = NodeGroup { prefix: "cache", has_disk: false, is_voter: false, ..server };
         Ok((Roster::new(vec![server, cache, NodeGroup::clients(1)]), ()))

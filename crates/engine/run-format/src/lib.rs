@@ -193,10 +193,6 @@ impl Arrangement {
 }
 
 impl Action {
-    /// The prefix of a question that is a task: the reader acts, and the next pause point confirms
-    /// completion.
-    pub const TASK: &str = "Task: ";
-
     /// An action that is not a pause point.
     pub fn new(trigger: Trigger, statement: &str, caption: &str) -> Self {
         let (statement, caption) = (statement.to_owned(), caption.to_owned());
@@ -220,9 +216,10 @@ impl Action {
         self.pause_point || !self.question.is_empty()
     }
 
-    /// Whether the action is a task for the reader.
+    /// Whether the action is an exercise: the reader acts, and the next pause point confirms it.
+    /// The file format marks that with a prefix of the question.
     pub fn is_task(&self) -> bool {
-        self.question.starts_with(Self::TASK)
+        self.question.starts_with("Task: ")
     }
 }
 

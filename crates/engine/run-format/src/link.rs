@@ -279,6 +279,13 @@ fn inflate(body: &[u8]) -> Result<Vec<u8>, LinkError> {
 
 impl fmt::Display for LinkError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.write(f, "run")
+    }
+}
+
+impl LinkError {
+    /// `content` is what the link holds: a run or a deck.
+    pub(crate) fn write(&self, f: &mut fmt::Formatter<'_>, content: &str) -> fmt::Result {
         match self {
             Self::Empty => f.write_str("The link is empty. Paste the whole link."),
             Self::NotALink(received) => write!(
@@ -299,7 +306,7 @@ impl fmt::Display for LinkError {
             Self::Corrupted(received) => write!(
                 f,
                 "The link is corrupted: some of its {received} characters were changed. Ask for \
-                 the whole link, or for the run as a file."
+                 the whole link, or for the {content} as a file."
             ),
             Self::NewerVersion(version) => write!(
                 f,
@@ -312,7 +319,7 @@ impl fmt::Display for LinkError {
             ),
             Self::TooLong(received) => write!(
                 f,
-                "The link has {received} characters; the maximum is {LINK_MAX}. Ask for the run \
+                "The link has {received} characters; the maximum is {LINK_MAX}. Ask for the {content} \
                  as a file."
             ),
             Self::TooLarge => write!(

@@ -8,7 +8,7 @@ use std::rc::Rc;
 use protocol::{Clock, Effects, Input, NodeId, Now, Process, Span, WriteId};
 
 use super::value::TimerLabel;
-use crate::{Config, Disk, Message, Node, Roster, Settings, SystemRef, Timer, Value};
+use crate::{Config, Disk, Message, Node, Roster, SettingError, Settings, SystemRef, Timer, Value};
 
 /// Builds the nodes of a system from its settings. This is the only trait of a system that names
 /// the types of its protocol core; the others receive them as [`Value`]s.
@@ -23,7 +23,7 @@ pub trait Protocol: 'static {
     /// Lists the nodes of a run, and builds their configuration. Each setting is already valid on
     /// its own; the error names settings that conflict. It may fill in settings that follow from
     /// others.
-    fn build(settings: &mut Settings) -> Result<(Roster, Self::Config), String>;
+    fn build(settings: &mut Settings) -> Result<(Roster, Self::Config), SettingError>;
     /// Creates a node from its disk, at each start and restart. `incarnation` counts them from 0.
     fn boot(
         config: &Self::Config,
@@ -68,7 +68,7 @@ pub trait Adapter {
     /// All timers.
     fn timers(&self) -> Vec<Timer>;
     /// See [`Protocol::build`].
-    fn build_nodes(&self, settings: &mut Settings) -> Result<(Roster, Rc<dyn Any>), String>;
+    fn build_nodes(&self, settings: &mut Settings) -> Result<(Roster, Rc<dyn Any>), SettingError>;
     /// See [`Protocol::boot`].
     fn boot_node(&self, config: &Config, node: NodeId, disk: &Disk, incarnation: u32) -> Node;
     /// See [`Protocol::fingerprint`].
@@ -90,7 +90,7 @@ impl<T: Protocol> Adapter for T {
         (0..T::TIMERS.len()).map(timer::<T>).collect()
     }
 
-    fn build_nodes(&self, settings: &mut Settings) -> Result<(Roster, Rc<dyn Any>), String> {
+    fn build_nodes(&self, settings: &mut Settings) -> Result<(Roster, Rc<dyn Any>), SettingError> {
         let (roster, nodes) = T::build(settings)?;
         Ok((roster, Rc::new(nodes)))
     }

@@ -14,7 +14,7 @@ use super::script;
 use super::value::Encoded;
 use crate::{
     AnyState, Condition, Disk, LeaderElection, Message, Node, Note, Roster, RoundEvent, Rounds,
-    Settings, SystemRef, condition_warning,
+    SettingError, Settings, SystemRef, condition_warning,
 };
 
 /// A cluster of any system.
@@ -48,6 +48,13 @@ impl Config {
         let settings = Settings::read(system.spec().settings, &[]);
         let settings = settings.expect("the default settings are valid");
         Self { settings, roster, nodes: Rc::new(nodes), system }
+    }
+
+    /// The configuration of a saved run.
+    pub fn read(system: SystemRef, run: &SavedRun) -> Result<Self, SettingError> {
+        let mut settings = system.read_settings(&run.config)?;
+        let (roster, nodes) = system.build_nodes(&mut settings)?;
+        Ok(Self { settings, roster, nodes, system })
     }
 
     /// Erases the type of a command.
@@ -117,9 +124,7 @@ impl SystemUnderTest for Cluster {
     type ObservedState = Observed;
 
     fn read(system: SystemRef, run: &SavedRun) -> Result<Config, String> {
-        let mut settings = system.read_settings(&run.config)?;
-        let (roster, nodes) = system.build_nodes(&mut settings)?;
-        Ok(Config { settings, roster, nodes, system })
+        Config::read(system, run).map_err(|error| error.to_string())
     }
 
     fn servers(config: &Config) -> u8 {

@@ -15,7 +15,7 @@ use view_model::{Counter, RequestEvent};
 use super::adapter::Adapter;
 use crate::{
     AnyState, Cluster, CommandLine, Config, Fields, Fuzzing, Message, ModelChecking, Node, Note,
-    Observed, Predicate, Presentation, Settings, Spec, Status, Texts,
+    Observed, Predicate, Presentation, SettingError, Settings, Spec, Status, Texts,
 };
 
 /// A system, with its type erased.
@@ -30,7 +30,7 @@ pub trait Description: Adapter + Presentation + Debug + Sync {
     /// The system's name, settings, message kinds and texts.
     fn spec(&self) -> &'static Spec;
     /// Validates the settings of a saved run, by default against [`Spec::settings`].
-    fn read_settings(&self, saved: &[Setting]) -> Result<Settings, String> {
+    fn read_settings(&self, saved: &[Setting]) -> Result<Settings, SettingError> {
         Settings::read(self.spec().settings, saved)
     }
     /// The invariants to check after each step, in display order. See [`invariant`](super::invariant).

@@ -93,7 +93,7 @@ pub use roster::{NodeGroup, Roster, Zone};
 pub use rounds::{RoundEvent, RoundEventKind, Rounds};
 pub use scenario::{Scenario, ThumbnailView};
 pub use script::{Condition, Predicate, buttons, command_text, menu_action, unknown_command};
-pub use settings::{SettingSpec, SettingValues, Settings};
+pub use settings::{SettingError, SettingSpec, SettingValues, Settings};
 pub use spec::{Spec, Texts};
 pub use status::{Epoch, Role, Status};
 pub use templates::{

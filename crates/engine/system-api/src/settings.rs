@@ -1,9 +1,36 @@
 //! The settings of a system. Files, links, the form and its help all read one table.
 
+use std::fmt;
+
 use run_format::Setting;
 use run_format::alias::standard_key;
 use run_format::duration::{DurationError, parse_us, show_us};
 use view_model::{Bug, SettingForm, SettingKind, format_duration};
+
+/// Why the settings of a run are rejected.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct SettingError {
+    /// The standard key of the setting. `None` if the reason itself names several.
+    pub key: Option<String>,
+    /// What is wrong, and what to enter.
+    pub reason: String,
+}
+
+impl SettingError {
+    /// An error in one setting.
+    pub fn new(key: &str, reason: impl Into<String>) -> Self {
+        Self { key: Some(key.to_owned()), reason: reason.into() }
+    }
+}
+
+impl fmt::Display for SettingError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.key.iter().try_for_each(|key| write!(f, "Setting “{key}”: "))?;
+        f.write_str(&self.reason)
+    }
+}
+
+impl std::error::Error for SettingError {}
 
 /// One setting.
 #[derive(Clone, Copy, Debug)]
@@ -110,8 +137,8 @@ impl SettingSpec {
 }
 
 impl Settings {
-    /// Reads the settings of a saved run. An error names the setting and what is wrong with it.
-    pub fn read(specs: &'static [SettingSpec], saved: &[Setting]) -> Result<Self, String> {
+    /// Reads the settings of a saved run.
+    pub fn read(specs: &'static [SettingSpec], saved: &[Setting]) -> Result<Self, SettingError> {
         let mut values: Vec<String> = specs.iter().map(|spec| spec.default.to_owned()).collect();
         let mut is_set = vec![false; specs.len()];
         for Setting { key, value } in saved {
@@ -121,13 +148,12 @@ impl Settings {
                 let keys: Vec<&str> = specs.iter().map(|spec| standard_key(spec.key)).collect();
                 let nearest =
                     run_format::closest_match(key, keys.iter().copied()).unwrap_or_default();
-                return Err(format!(
-                    "Setting “{key}”: unknown key (choose from {}). Did you mean “{nearest}”?",
-                    keys.join(", ")
-                ));
+                let keys = keys.join(", ");
+                let reason = format!("unknown key (choose from {keys}). Did you mean “{nearest}”?");
+                return Err(SettingError::new(key, reason));
             };
             let read = specs[index].values.read(value);
-            let error = || format!("Setting “{key}”: {}", specs[index].refusal(value));
+            let error = || SettingError::new(key, specs[index].refusal(value));
             values[index] = read.ok_or_else(error)?;
             is_set[index] = true;
         }
@@ -324,7 +350,7 @@ mod tests {
         spec("flaw", "none", SettingValues::Bug(&[])),
     ];
 
-    fn read(key: &str, value: &str) -> Result<Settings, String> {
+    fn read(key: &str, value: &str) -> Result<Settings, SettingError> {
         Settings::read(SPECS, &[Setting { key: key.into(), value: value.into() }])
     }
 
@@ -348,7 +374,7 @@ mod tests {
                 "unknown key (choose from servers, count, learning, wait, think, bug)",
             ),
         ] {
-            let error = read(key, value).unwrap_err();
+            let error = read(key, value).unwrap_err().to_string();
             assert!(error.starts_with(&format!("Setting “{key}”: ")), "{error}");
             assert!(error.contains(reason), "{error}");
         }
@@ -356,7 +382,7 @@ mod tests {
 
     #[test]
     fn error_names_standard_key() {
-        let error = read("flaw", "all").unwrap_err();
+        let error = read("flaw", "all").unwrap_err().to_string();
         assert!(error.starts_with("Setting “bug”: enter none"), "{error}");
     }
 

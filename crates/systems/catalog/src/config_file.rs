@@ -1,6 +1,6 @@
 //! Reads a run, and explains a configuration file that was opened in place of one.
 
-use std::fmt::Write;
+use std::fmt::{self, Write};
 
 use run_format::{SavedRun, Setting};
 use system_api::SystemEntry;
@@ -10,34 +10,53 @@ use crate::SYSTEMS;
 
 /// Reads a run like [`run_format::read`]. If the text is a configuration file of a real server, the
 /// error names its format and, after an empty line, suggests a scenario with the same settings.
-pub fn read_run(text: &str) -> Result<SavedRun, String> {
-    run_format::read(text).map_err(|error| explain(text).unwrap_or(error))
+pub fn read_run(text: &str) -> Result<SavedRun, ReadError> {
+    run_format::read(text).map_err(|error| explain(text).unwrap_or_else(|| error.into()))
 }
 
-fn explain(text: &str) -> Option<String> {
+/// Why a text is not a run.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ReadError {
+    /// The message for the user.
+    pub message: String,
+    /// A scenario file to start from, if the text is the configuration of a real server.
+    pub suggestion: Option<String>,
+}
+
+impl From<String> for ReadError {
+    fn from(message: String) -> Self {
+        Self { message, suggestion: None }
+    }
+}
+
+impl fmt::Display for ReadError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&self.message)?;
+        self.suggestion.iter().try_for_each(|scenario| write!(f, "\n\n{scenario}"))
+    }
+}
+
+fn explain(text: &str) -> Option<ReadError> {
     if run_format::has_system_field(text) || text.contains("[config]") {
         return None;
     }
     let file = ConfigFile::new(text);
     let found = SYSTEMS.iter().find_map(|entry| Some((entry, (entry.config_file?)(&file)?)));
     let Some((entry, Recognised { description, settings })) = found else {
-        return file.is_compose().then(|| {
-            format!(
-                "This is a Compose file, not a scenario, and Synod simulates none of its images. \
-                 A scenario begins like this:\n\n{}",
-                scenario(&SYSTEMS[0], &[])
-            )
-        });
+        let message = "This is a Compose file, not a scenario, and Synod simulates none of its \
+                       images. A scenario begins like this:";
+        let suggestion = Some(scenario(&SYSTEMS[0], &[]));
+        return file.is_compose().then(|| ReadError { message: message.to_owned(), suggestion });
     };
     let description = if file.is_compose() { "a Compose file" } else { description };
     let settings = settings
         .into_iter()
         .filter_map(|(key, value)| Some(Setting { key: key.to_owned(), value: value? }));
-    Some(format!(
+    let message = format!(
         "This is {description}, not a scenario. Start from this scenario, which has the matching \
-         settings:\n\n{}",
-        scenario(entry, &settings.collect::<Vec<_>>())
-    ))
+         settings:"
+    );
+    Some(ReadError { message, suggestion: Some(scenario(entry, &settings.collect::<Vec<_>>())) })
 }
 
 /// A scenario file with these settings. Rejected settings become comments.

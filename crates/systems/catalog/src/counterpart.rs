@@ -111,12 +111,15 @@ fn timed_script(original: &mut Simulation, saved: &SavedRun) -> Vec<Action> {
     final_script(original, saved).into_iter().zip(&saved.script).filter_map(action).collect()
 }
 
-/// Removes the actions that name a message, such as `drop s1>s2#3`: the same id denotes a different
-/// message in another system.
+/// Whether a line of a command has a message id as its argument, as in `drop s1>s2#3`. In another
+/// run the same id denotes an unrelated message.
+pub fn names_message(command: &str) -> bool {
+    let lines = command.split(['\n', system_api::LINE_BREAK]);
+    let is_id = |text| sim::fault_syntax::packet(text, &|_| Some(Default::default())).is_ok();
+    lines.filter_map(|line| line.split_whitespace().nth(1)).any(is_id)
+}
+
 fn take_message_faults(run: &mut SavedRun) -> Vec<String> {
-    let names_message = |command: &str| {
-        command.split(' ').nth(1).is_some_and(|it| it.contains('>') && it.contains('#'))
-    };
     let scripted =
         run.script.extract_if(.., |it| names_message(&it.statement)).map(|it| it.statement);
     let manual = run.interventions.extract_if(.., |it| names_message(&it.command));

@@ -25,7 +25,8 @@ pub struct Question {
     pub title: &'static str,
     /// Whether the experiment takes a pause length.
     pub has_pause: bool,
-    build: fn(&Setup) -> Result<Experiment, String>,
+    /// The error is the feature that the system lacks.
+    build: fn(&Setup) -> Result<Experiment, &'static str>,
 }
 
 /// All questions.
@@ -134,8 +135,8 @@ const PAUSE_US: u64 = 500_000;
 const PAUSES_US: std::ops::RangeInclusive<u64> = 1_000..=5_000_000;
 
 impl Question {
-    /// Why the experiment cannot run on this system; `None` if it can.
-    pub fn unsupported_reason(&self, entry: &'static SystemEntry) -> Option<String> {
+    /// What the experiment needs and this system lacks, if anything.
+    pub fn missing_feature(&self, entry: &'static SystemEntry) -> Option<&'static str> {
         let [topology, ..] = TOPOLOGIES;
         (self.build)(&Setup { entry, topology, pause_us: PAUSE_US }).err()
     }
@@ -178,7 +179,11 @@ impl Experiment {
             _ => (parse_us(pause).ok().filter(|us| PAUSES_US.contains(us)))
                 .ok_or("Enter a pause length from 1 ms to 5 s")?,
         };
-        Ok(Self { seeds, ..(question.build)(&Setup { entry, topology, pause_us })? })
+        let unsupported = |feature| {
+            format!("This experiment needs {feature}, which {} does not have", entry.title)
+        };
+        let experiment = (question.build)(&Setup { entry, topology, pause_us });
+        Ok(Self { seeds, ..experiment.map_err(unsupported)? })
     }
 
     /// The run with this index. Every combination of settings uses the same seeds.
@@ -258,27 +263,22 @@ impl Variant {
 }
 
 impl Setup {
-    /// A run with two busy clients and this many servers, or why the system does not support that.
-    fn cluster(&self, servers: u8) -> Result<SavedRun, String> {
+    /// A run with two busy clients and this many servers, or the feature that the system lacks.
+    fn cluster(&self, servers: u8) -> Result<SavedRun, &'static str> {
         let forms = defaults(self.entry);
         let mut run = SavedRun::new(self.entry.name);
         let mut sim = open_valid(&run);
         let has_leader = metrics_at(&mut sim, 0).leader.is_some();
         let size = forms.iter().find(|form| is_size(form));
         let size = size.filter(|_| has_leader && sim.failures_tolerated().is_some());
-        let size =
-            size.ok_or_else(|| self.missing_feature("a cluster whose leader needs a quorum"))?;
+        let size = size.ok_or("a cluster whose leader needs a quorum")?;
         let think = forms.iter().find(|form| form.key == "think");
-        think.ok_or_else(|| self.missing_feature("clients that send requests continuously"))?;
+        think.ok_or("clients that send requests continuously")?;
         set(&mut run, &size.key, &servers.to_string());
         set(&mut run, "clients", "2");
         set(&mut run, "think", "200ms");
         self.topology.apply(&mut run, servers);
         Ok(run)
-    }
-
-    fn missing_feature(&self, feature: &str) -> String {
-        format!("This experiment needs {feature}, which {} does not have", self.entry.title)
     }
 
     /// The assumptions of every experiment.

@@ -18,8 +18,8 @@ pub mod model_check;
 mod seeds;
 mod settings;
 
-pub use config_file::read_run;
-pub use counterpart::{Counterpart, counterpart, without_target};
+pub use config_file::{ReadError, read_run};
+pub use counterpart::{Counterpart, counterpart, names_message, without_target};
 pub use differences::differences;
 pub use gallery::{COMPARISONS, Card, comparisons, gallery, search, slide_card, thumbnail};
 use playback::Simulation;

@@ -146,11 +146,11 @@ const FILES: &[(&str, &str, &str, &str)] = &[
 /// The first sentence of the error, and the suggested run, which opens without a warning.
 fn suggestion(text: &str) -> (String, run_format::SavedRun) {
     let error = read_run(text).expect_err("not a scenario");
-    let (sentence, scenario) = error.split_once("\n\n").unwrap_or_else(|| panic!("{error}"));
+    let scenario = error.suggestion.as_ref().unwrap_or_else(|| panic!("{error}"));
     let run = read_run(scenario).unwrap_or_else(|reason| panic!("{reason}: {scenario}"));
     let opened = synod_catalog::open(&run);
     assert_eq!(opened.unwrap_or_else(|reason| panic!("{reason}: {scenario}")).warnings(), []);
-    (sentence.to_owned(), run)
+    (error.message, run)
 }
 
 #[test]
@@ -173,7 +173,7 @@ fn suggestion_opens_with_any_numbers() {
         for number in text.split(|it| !is_digit(it)).filter(|it| !it.is_empty()) {
             for other in ["0", "7", "99999999", "18446744073709551615"] {
                 let changed = text.replace(number, other);
-                if read_run(&changed).is_err_and(|error| error.starts_with("This is")) {
+                if read_run(&changed).is_err_and(|error| error.suggestion.is_some()) {
                     suggestion(&changed);
                 }
             }
@@ -186,7 +186,7 @@ fn rejected_value_becomes_comment() {
     let error = read_run("tickTime=2000\nsyncLimit=500\n").expect_err("not a scenario");
     let comment =
         "# sync-limit = 500 is left out. Setting “sync-limit”: enter a whole number from 1 to 100";
-    assert!(error.ends_with(comment), "{error}");
+    assert!(error.to_string().ends_with(comment), "{error}");
 }
 
 #[test]
@@ -197,6 +197,6 @@ fn broken_scenarios_keep_their_errors() {
         "title = \"Eureka and Sentinel\"\n",
         "Dear all,\nplease restart the server.\n",
     ] {
-        assert_eq!(read_run(text), run_format::read(text));
+        assert_eq!(read_run(text), run_format::read(text).map_err(Into::into));
     }
 }

@@ -68,7 +68,7 @@ fn pbft_needs_byzantine_quorum() {
 #[test]
 fn timeouts_trade_stability_for_failover() {
     let timeouts = QUESTIONS.iter().find(|question| question.name == "timeouts").unwrap();
-    for entry in SYSTEMS.iter().filter(|entry| timeouts.unsupported_reason(entry).is_none()) {
+    for entry in SYSTEMS.iter().filter(|entry| timeouts.missing_feature(entry).is_none()) {
         let Results { rows, conclusion } =
             results(&format!("timeouts\t{}\tzones\t\t\t1", entry.name));
         let (spurious, failover) = (medians(&rows, 0), medians(&rows, 1));
@@ -106,7 +106,9 @@ fn supported_experiments_run() {
         let mut supported = Vec::new();
         for entry in SYSTEMS {
             let result = experiment_of(&format!("{}\t{}\tzones\t\t\t1", question.name, entry.name));
-            assert_eq!(result.as_ref().err(), question.unsupported_reason(entry).as_ref());
+            let reason =
+                |it| format!("This experiment needs {it}, which {} does not have", entry.title);
+            assert_eq!(result.as_ref().err(), question.missing_feature(entry).map(reason).as_ref());
             let Ok(experiment) = result else { continue };
             assert!(experiment.play(0).iter().all(Option::is_some), "{}", entry.name);
             supported.push(entry.name);

@@ -416,6 +416,9 @@ pub struct ConsolePanel {
     pub prompt: String,
     /// Each command with its output, oldest first. The output is `None` until the reply arrives.
     pub exchanges: Vec<(String, Option<String>)>,
+    /// The indices of the exchanges whose output is a table, which must not wrap.
+    #[serde(skip)]
+    pub tables: Vec<usize>,
 }
 
 /// Selects the visible part of panels that cannot show all their data at once.

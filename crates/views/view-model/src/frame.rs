@@ -155,6 +155,9 @@ pub struct ScriptAction {
     /// The question that the run asks at this point. Empty if there is none.
     #[serde(rename = "ask")]
     pub question: String,
+    /// Whether the question is an exercise, which the reader solves by acting.
+    #[serde(skip)]
+    pub is_task: bool,
     /// The subjects of its caption and its question.
     #[serde(skip)]
     pub subjects: Vec<Reference>,

@@ -28,6 +28,8 @@ pub struct Band {
     pub tone: Tone,
     /// Its name: `term 3`.
     pub label: String,
+    /// Its name where space is short: `3`.
+    pub short_label: String,
 }
 
 /// An event on the timeline.

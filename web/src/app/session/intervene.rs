@@ -53,8 +53,7 @@ impl Session {
         self.player.pending_seek = None;
         self.runs.active.run.simulation.intervene(command).map_err(|error| error.to_string())?;
         if self.runs.mirrors_interventions {
-            // In the other run, the same message id names an unrelated message.
-            let is_mirrored = !self.names_message(command);
+            let is_mirrored = !catalog::names_message(command);
             self.sync_fully(fx);
             if let Some(comparison) = self.runs.comparison.as_mut().filter(|_| is_mirrored) {
                 fx.report(comparison.mirror_command(mirrored, command));
@@ -62,14 +61,6 @@ impl Session {
         }
         self.after_change(fx);
         Ok(())
-    }
-
-    /// Whether a command names a message of the frame on screen. A frame lists only part of a
-    /// backlog, so any id on the same link counts.
-    fn names_message(&self, command: &str) -> bool {
-        let link = |id: &str| id.split_once('#').map(|(link, _)| link.to_ascii_lowercase());
-        let packets = &self.runs.active.data.frame.scene.packets;
-        command.split_whitespace().any(|word| packets.iter().any(|it| link(&it.id) == link(word)))
     }
 
     /// Undoes, redoes, heals all faults, or switches to another branch.

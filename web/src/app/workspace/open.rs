@@ -2,7 +2,7 @@
 
 use catalog::decks::Runs;
 use playback::{OpenError, Simulation};
-use run_format::check::RunField;
+use run_format::check::RunField::SettingValue;
 use run_format::{ClockMode, SavedRun, alias, file};
 use system_api::ThumbnailView;
 use view_model::Bug;
@@ -15,8 +15,8 @@ use crate::app::pane::Pane;
 use crate::app::run::{self, InputKind, LoadError, Origin, Run};
 use crate::intent::{KeyTableView, Tab};
 
-/// A setting that was rejected.
-struct SettingError {
+/// An error to show at a field of the settings form.
+struct FieldError {
     key: String,
     message: String,
 }
@@ -125,7 +125,7 @@ impl Workspace {
     /// Restarts with the values of the settings form. An error is shown beside its field.
     pub(crate) fn apply_settings(&mut self, values: &[(String, String)], fx: &mut Effects) {
         let values = values.iter().map(|(key, value)| (key.as_str(), value.as_str()));
-        if let Err(SettingError { key, message }) = self.restart_with(values.collect(), fx) {
+        if let Err(FieldError { key, message }) = self.restart_with(values.collect(), fx) {
             fx.push(Effect::Focus(format!("setting-{key}")));
             fx.show(Notice::InvalidSetting(key.into(), message.into()));
         }
@@ -135,7 +135,7 @@ impl Workspace {
     pub(crate) fn inject_bug(&mut self, bug: Option<&'static Bug>, fx: &mut Effects) {
         let mut values = bug.map(|bug| bug.needs.to_vec()).unwrap_or_default();
         values.push(("flaw", bug.map_or("none", |bug| bug.name)));
-        if let Err(SettingError { key, message }) = self.restart_with(values, fx) {
+        if let Err(FieldError { key, message }) = self.restart_with(values, fx) {
             let form = self.pane().data.settings.iter().find(|form| form.key == key);
             fx.notify(format!("{}: {message}", form.map_or(&key, |form| &form.label)));
         }
@@ -146,21 +146,23 @@ impl Workspace {
         &mut self,
         values: Vec<(&str, &str)>,
         fx: &mut Effects,
-    ) -> Result<(), SettingError> {
+    ) -> Result<(), FieldError> {
         let mut saved = self.pane().run.without_interventions();
         for (key, value) in values {
             run::set(&mut saved, key, value)
-                .map_err(|message| SettingError { key: key.to_owned(), message })?;
+                .map_err(|message| FieldError { key: key.to_owned(), message })?;
         }
         if self.reopen(saved.clone(), fx) {
             fx.push(Effect::CloseDialog);
-        } else if let Err(OpenError { message, location: Some(RunField::SettingValue(index)) }) =
+        } else if let Err(OpenError { message, location: Some(SettingValue(index)), setting }) =
             Simulation::open(self.pane().run.system.system, &saved)
         {
             let key = saved.config[index].key.clone();
-            let prefix = format!("Setting “{}”: ", alias::standard_key(&key));
-            let message = message.strip_prefix(&prefix).unwrap_or(&message).to_owned();
-            return Err(SettingError { key, message });
+            // The field's label names the setting, unless the error is about another one.
+            let at_field =
+                setting.filter(|it| it.key.as_deref() == Some(alias::standard_key(&key)));
+            let message = at_field.map_or(message, |it| it.reason);
+            return Err(FieldError { key, message });
         }
         Ok(())
     }
@@ -224,13 +226,13 @@ impl Workspace {
                 self.view.is_lecture |= options.lecture;
             }),
         };
-        Some(result.map_err(|cause| report(LoadError { cause, kind }, fx)))
+        Some(result.map_err(|cause| report(LoadError { cause: cause.into(), kind }, fx)))
     }
 }
 
 /// Shows the error as a notice, and returns its message.
 fn report(error: LoadError, fx: &mut Effects) -> String {
-    let message = error.cause.clone();
+    let message = error.cause.to_string();
     fx.show(Notice::LoadFailed(error));
     message
 }

@@ -71,7 +71,8 @@ impl FaultContext<'_> {
             faults.push((format!("A partition separates {sides}"), Some(Fault::EndPartition)));
         }
         if let Some(bridge) = active_faults.bridge {
-            let sides = fault_syntax::show_groups(&bridge.sides, &name).replace('|', "and");
+            let sides =
+                bridge.sides.map(|side| fault_syntax::show_groups(&[side], &name)).join(" and ");
             let text = format!("{sides} are connected only through {}", name(bridge.over));
             faults.push((text, Some(Fault::EndBridge)));
         }

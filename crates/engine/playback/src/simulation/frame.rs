@@ -195,7 +195,9 @@ impl Simulation {
         let epochs: Vec<&Epoch> = epochs.filter_map(<[Epoch]>::last).collect();
         Timeline {
             tip_us: self.tip.0,
-            bands: bands(&epochs, self.tip, |epoch| self.epoch_tone(epoch)),
+            bands: bands(&epochs, self.tip, self.system.spec().texts.epoch_name, |it| {
+                self.epoch_tone(it)
+            }),
             marks,
             branches: self.branches.iter().map(branch).collect(),
         }
@@ -314,6 +316,7 @@ fn script_actions(
         caption: action.caption.clone(),
         pause_point: action.is_pause_point(),
         question: action.question.clone(),
+        is_task: action.is_task(),
         subjects: caption.subjects.clone(),
         state: match state {
             ActionState::Pending => ActionStatus::Pending,
@@ -334,7 +337,7 @@ fn skipped_lines(skipped: &[SkippedIntervention], interventions: &[Intervention]
     skipped.iter().map(line).collect()
 }
 
-fn bands(epochs: &[&Epoch], tip: Micros, tone: impl Fn(u64) -> Tone) -> Vec<Band> {
+fn bands(epochs: &[&Epoch], tip: Micros, name: &str, tone: impl Fn(u64) -> Tone) -> Vec<Band> {
     let ends = epochs.iter().skip(1).map(|epoch| epoch.at.0);
     let ends = ends.chain(std::iter::once(tip.0));
     let band = |(epoch, to_us): (&Epoch, u64)| Band {
@@ -342,7 +345,12 @@ fn bands(epochs: &[&Epoch], tip: Micros, tone: impl Fn(u64) -> Tone) -> Vec<Band
         to_us,
         epoch: epoch.number,
         tone: tone(epoch.number),
-        label: epoch.label.clone(),
+        label: if epoch.label.is_empty() {
+            String::new()
+        } else {
+            format!("{name} {}", epoch.label)
+        },
+        short_label: epoch.label.clone(),
     };
     epochs.iter().copied().zip(ends).map(band).collect()
 }

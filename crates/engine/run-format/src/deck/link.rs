@@ -22,7 +22,7 @@ pub fn decode(text: &str) -> Option<Result<Deck, String>> {
             )));
         }
     };
-    let file = file.map_err(|error| error.to_string().replace("the run", "the deck"));
+    let file = file.map_err(|error| std::fmt::from_fn(|f| error.write(f, "deck")).to_string());
     Some(file.and_then(|file| super::read(&file).map_err(|error| error.to_string())))
 }
 

@@ -39,7 +39,7 @@ const MEASURES: [Measure; 6] = [
 const MESSAGES: usize = 4;
 const ZONE: usize = 5;
 
-pub(super) fn build(setup: &Setup) -> Result<Experiment, String> {
+pub(super) fn build(setup: &Setup) -> Result<Experiment, &'static str> {
     let sizes: &[u8] = if size_key(setup.entry) == "replicas" { &BYZANTINE_SIZES } else { &SIZES };
     let has_zones = 1 < setup.topology.sites;
     let mut variants = Vec::new();

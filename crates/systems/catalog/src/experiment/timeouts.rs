@@ -41,13 +41,13 @@ const MEASURES: [Measure; 3] = [
 const VIEW_MEASURES: [Measure; 3] =
     [Measure { label: "Spurious view changes", ..MEASURES[0] }, MEASURES[1], MEASURES[2]];
 
-pub(super) fn build(setup: &Setup) -> Result<Experiment, String> {
+pub(super) fn build(setup: &Setup) -> Result<Experiment, &'static str> {
     let forms = defaults(setup.entry);
     let has_heartbeat = forms.iter().any(|form| form.key == HEARTBEAT);
     let servers = if has_heartbeat { SERVERS } else { REPLICAS };
     let run = with_faults(setup.cluster(servers)?, servers, setup.pause_us);
     let timeout = forms.iter().find(|form| is_leader_timeout(form));
-    let timeout = timeout.ok_or_else(|| setup.missing_feature("an election timeout"))?;
+    let timeout = timeout.ok_or("an election timeout")?;
     let variants = if has_heartbeat {
         heartbeat_variants(setup, &run, timeout)
     } else {

@@ -22,37 +22,42 @@ pub struct CommandOutput {
     pub stdout: String,
     /// Standard error.
     pub stderr: String,
+    /// The line of standard error that says why the command failed, if it did.
+    pub error: Option<String>,
+    /// Whether standard output has a table.
+    pub is_table: bool,
 }
 
 impl CommandOutput {
     /// One line of standard output.
     pub fn line(text: impl Display) -> Self {
-        Self { stdout: format!("{text}\n"), stderr: String::new() }
+        Self { stdout: format!("{text}\n"), ..Self::default() }
     }
 
     /// One line of standard error.
     pub fn warning(text: impl Display) -> Self {
-        Self { stdout: String::new(), stderr: format!("{text}\n") }
+        Self { stderr: format!("{text}\n"), ..Self::default() }
     }
 
     /// The error line of a failed command.
     pub fn error(text: impl Display) -> Self {
-        Self::warning(format_args!("Error: {text}"))
+        let line = format!("Error: {text}");
+        Self { error: Some(line.clone()), ..Self::warning(line) }
     }
 
     /// Appends `other` to this output.
     #[must_use]
     pub fn concat(self, other: &Self) -> Self {
-        Self { stdout: self.stdout + &other.stdout, stderr: self.stderr + &other.stderr }
-    }
-
-    /// The error line, if the command failed.
-    pub fn error_line(&self) -> Option<&str> {
-        self.stderr.lines().rfind(|line| line.starts_with("Error: "))
+        Self {
+            stdout: self.stdout + &other.stdout,
+            stderr: self.stderr + &other.stderr,
+            error: other.error.clone().or(self.error),
+            is_table: self.is_table || other.is_table,
+        }
     }
 
     fn lines(lines: impl IntoIterator<Item = String>) -> Self {
-        Self { stdout: lines.into_iter().map(|line| line + "\n").collect(), stderr: String::new() }
+        Self { stdout: lines.into_iter().map(|line| line + "\n").collect(), ..Self::default() }
     }
 }
 
@@ -69,10 +74,12 @@ impl Invocation {
             Format::Json => CommandOutput::line(json::print(header, reply)),
             Format::Fields => fields::print(&self.command, header, reply)
                 .map_or_else(|| unsupported_format("fields"), CommandOutput::lines),
-            Format::Table => table::print(&self.command, reply)
-                .map_or_else(|| unsupported_format("table"), CommandOutput::lines),
+            Format::Table => match table::print(&self.command, reply) {
+                Some(lines) => CommandOutput { is_table: true, ..CommandOutput::lines(lines) },
+                None => unsupported_format("table"),
+            },
         };
-        if body.error_line().is_some() {
+        if body.error.is_some() {
             body
         } else if interactive {
             CommandOutput::lines(TXN_PROMPTS.map(str::to_owned)).concat(&body)

@@ -215,9 +215,11 @@ pub(crate) fn console(world: &World<Cluster>, id: NodeId) -> ConsolePanel {
         let is_pending = text.is_empty() && job.awaits_reply();
         (job.line().to_string(), (!is_pending).then_some(output))
     };
+    let jobs = || world.app(id).into_iter().flat_map(etcd::App::console);
     ConsolePanel {
         actor: id.0,
         prompt: "$ etcdctl".to_owned(),
-        exchanges: world.app(id).into_iter().flat_map(etcd::App::console).map(job).collect(),
+        exchanges: jobs().map(job).collect(),
+        tables: jobs().enumerate().filter(|(_, it)| it.output().is_table).map(|it| it.0).collect(),
     }
 }

@@ -78,15 +78,21 @@ pub(crate) fn store_request(request: &mvcc::Request) -> String {
 
 /// A request abbreviated for a log cell.
 pub(crate) fn log_cell(request: &mvcc::Request) -> String {
-    let text = if let mvcc::Request::Put(put) = request {
-        key_value(&put.key, &put.value).replacen(" = ", "=", 1)
-    } else if let mvcc::Request::LeaseGrant { ttl, .. } = request {
-        format!("grant {ttl} s")
-    } else {
-        let full = store_request(request);
-        full.trim_start_matches("lease ").replacen("txn: put", "txn", 1).replacen("txn:", "txn", 1)
+    use mvcc::Request::{Compact, DeleteRange, LeaseCheckpoint, LeaseGrant, LeaseRevoke, Range};
+    let cell = match request {
+        mvcc::Request::Put(put) if put.value.is_empty() => text(&put.key),
+        mvcc::Request::Put(put) => format!("{}={}", text(&put.key), text(&put.value)),
+        mvcc::Request::Txn(txn) => match txn.success.first() {
+            None => "txn".to_owned(),
+            Some(Op::Put(put)) => format!("txn {}", text(&put.key)),
+            Some(op) => format!("txn {}", store_request(&op.clone().into())),
+        },
+        LeaseGrant { ttl, .. } => format!("grant {ttl} s"),
+        LeaseRevoke(lease) => format!("revoke {lease}"),
+        LeaseCheckpoint(_) => "checkpoint".to_owned(),
+        Range(_) | DeleteRange(_) | Compact(_) => store_request(request),
     };
-    clip(text, CELL_MAX)
+    clip(cell, CELL_MAX)
 }
 
 pub(crate) fn request(request: &Request, names: Names<'_>) -> String {
@@ -137,14 +143,9 @@ pub(crate) fn response(response: &Response) -> String {
     }
 }
 
-/// An error message without the Go package prefix.
-pub(crate) fn error(error: mvcc::Error) -> &'static str {
-    error.message().trim_start_matches("etcdserver: ").trim_start_matches("mvcc: ")
-}
-
 pub(crate) fn call_error(failure: CallError) -> &'static str {
     match failure {
-        CallError::Etcd(it) => error(it),
+        CallError::Etcd(it) => it.summary(),
         CallError::DeadlineExceeded => "deadline exceeded",
         CallError::Unavailable => "connection lost",
     }

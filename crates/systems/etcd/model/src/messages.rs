@@ -74,7 +74,7 @@ fn request_text(request: &Request) -> String {
 fn result_text(result: Result<&Response, &Error>) -> (PacketKind, String) {
     match result {
         Ok(response) => (Granted, display::response(response)),
-        Err(error) => (Refused, display::error(*error).to_owned()),
+        Err(error) => (Refused, error.summary().to_owned()),
     }
 }
 
@@ -84,7 +84,7 @@ fn watch_text(response: &WatchResponse) -> (PacketKind, String) {
         WatchResponse::Events(events) => (PacketKind::Request, display::events(events)),
         WatchResponse::Progress(revision) => (Granted, format!("progress, rev {revision}")),
         WatchResponse::Compacted(revision) => (Refused, format!("compacted at rev {revision}")),
-        WatchResponse::Cancelled(it) => (Refused, format!("cancelled: {}", display::error(*it))),
+        WatchResponse::Cancelled(it) => (Refused, format!("cancelled: {}", it.summary())),
     }
 }
 

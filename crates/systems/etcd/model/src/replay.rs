@@ -46,14 +46,14 @@ impl Terminal for Etcdctl {
             Ok(invocation) => self.execute(invocation.clone())?,
             // These two already display with the prefix of an error line.
             Err(error @ (ParseError::Usage(_) | ParseError::UnknownCommand(_))) => {
-                CommandOutput::warning(error)
+                CommandOutput { error: Some(error.to_string()), ..CommandOutput::warning(error) }
             }
             Err(error) => CommandOutput::error(error),
         };
         let format = invocation.as_ref().map_or(Format::Simple, |it| it.style.format);
         let (Ok(expected) | Err(expected)) = recorded.output;
         let expected = without_ids(&self.substitute_leases(expected, format));
-        let actual = without_ids(printed.error_line().unwrap_or(&printed.stdout));
+        let actual = without_ids(printed.error.as_ref().unwrap_or(&printed.stdout));
         let lost_delete = |it| self.without_compacted_deletes(&it).as_ref() == Some(&expected);
         Ok(if actual == expected {
             Comparison::Same
@@ -107,7 +107,7 @@ impl Etcdctl {
         }
         self.session.play_until(|it| app(it).client().calls().next().is_none().then_some(()));
         let printed = last_job(&self.session).output().clone();
-        if is_grant && printed.error_line().is_none() {
+        if is_grant && printed.error.is_none() {
             self.leases.extend(self.store().leases().map(|(id, _)| id).max());
         }
         Ok(printed)

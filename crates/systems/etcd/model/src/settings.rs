@@ -6,7 +6,7 @@ use std::rc::Rc;
 use etcd::{AppConfig, ClientConfig, Config, LockAlgorithm, MemberConfig, Mix, Recipe, Workload};
 use fenced_storage::Fencing;
 use protocol::Micros;
-use system_api::{NodeGroup, Roster, SettingSpec, SettingValues, Settings, Zone};
+use system_api::{NodeGroup, Roster, SettingError, SettingSpec, SettingValues, Settings, Zone};
 
 use crate::bugs;
 
@@ -213,7 +213,7 @@ pub(crate) const SETTINGS: &[SettingSpec] = &[
     ),
 ];
 
-pub(crate) fn read(settings: &Settings) -> Result<Config, String> {
+pub(crate) fn read(settings: &Settings) -> Result<Config, SettingError> {
     let member = member_config(settings)?;
     let mix = match settings.text("workload") {
         "writes" => Mix::Writes,
@@ -249,20 +249,21 @@ fn duration(settings: &Settings, key: &str) -> Micros {
     Micros(settings.duration_us(key).expect("the setting cannot be off"))
 }
 
-fn member_config(settings: &Settings) -> Result<MemberConfig, String> {
+fn member_config(settings: &Settings) -> Result<MemberConfig, SettingError> {
     let (members, spare) = (count(settings, "servers"), count(settings, "spare"));
     if MEMBERS_MAX < u64::from(members + spare) {
-        return Err(format!(
-            "Settings “servers” and “spare”: enter at most {MEMBERS_MAX} servers in all"
-        ));
+        let reason =
+            format!("Settings “servers” and “spare”: enter at most {MEMBERS_MAX} servers in all");
+        return Err(SettingError { key: None, reason });
     }
     let heartbeat = duration(settings, "heartbeat-interval");
     let election = duration(settings, "election-timeout");
     if election.0 < 5 * heartbeat.0 {
-        return Err(format!(
-            "Setting “election-timeout”: enter at least {}, which is five times “heartbeat-interval”, as etcd requires",
+        let reason = format!(
+            "enter at least {}, which is five times “heartbeat-interval”, as etcd requires",
             view_model::format_duration(5 * heartbeat.0)
-        ));
+        );
+        return Err(SettingError::new("election-timeout", reason));
     }
     let raft = raft::Config {
         pre_vote: settings.is_on("pre-vote"),

@@ -10,7 +10,8 @@ use sim::{Link, Step, World};
 use system_api::{
     AnyState, Cluster, CommandLine, Config, Data, Description, Epoch, Events, Fields, Fuzzing,
     LeaderElection, ModelChecking, NoteData, Observed, Predicate, Presentation, Protocol,
-    ReplicatedLog, Role, Roster, Sentences, Settings, Spec, Status, SystemRef, Texts, TimerSpec,
+    ReplicatedLog, Role, Roster, Sentences, SettingError, Settings, Spec, Status, SystemRef, Texts,
+    TimerSpec,
 };
 use verify::linearizability::HistoryEvent;
 use verify::{Monitor, NamedSystem};
@@ -88,7 +89,7 @@ impl Protocol for Etcd {
         TimerSpec::hidden("report", Timer::App(AppTimer::Report)),
     ];
 
-    fn build(settings: &mut Settings) -> Result<(Roster, Self::Config), String> {
+    fn build(settings: &mut Settings) -> Result<(Roster, Self::Config), SettingError> {
         let config = settings::read(settings)?;
         Ok((settings::roster(&config), config))
     }

@@ -58,7 +58,12 @@ pub enum Error {
 }
 
 impl Error {
-    /// The error message that a client receives.
+    /// The message without its Go package names.
+    pub fn summary(self) -> &'static str {
+        self.message().trim_start_matches("etcdserver: ").trim_start_matches("mvcc: ")
+    }
+
+    /// The error message that a client receives: etcd's wire format.
     pub fn message(self) -> &'static str {
         match self {
             Self::EmptyKey => "etcdserver: key is not provided",

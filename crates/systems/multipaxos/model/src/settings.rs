@@ -6,7 +6,7 @@ use kv_store::{ReadMode, Workload};
 use multipaxos::{Config, LeaseConfig};
 use paxos_model::quorums;
 use protocol::{Micros, NodeId, NodeSet, Span};
-use system_api::{NodeGroup, Roster, SettingSpec, SettingValues, Settings};
+use system_api::{NodeGroup, Roster, SettingError, SettingSpec, SettingValues, Settings};
 
 use crate::bugs::{BUGS, core_bug};
 
@@ -119,7 +119,7 @@ pub(crate) const SETTINGS: &[SettingSpec] = &[
 ];
 
 /// The nodes of a run and their configuration.
-pub(crate) fn build(settings: &Settings) -> Result<(Roster, Rc<Config>), String> {
+pub(crate) fn build(settings: &Settings) -> Result<(Roster, Rc<Config>), SettingError> {
     let number =
         |key| u8::try_from(settings.number(key)).expect("the setting's limit fits in a byte");
     let duration = |key| settings.duration_us(key).map(Micros);

@@ -11,8 +11,8 @@ use sim::{Step, World};
 use system_api::{
     Cluster, CommandLine, Config, Data, Description, Fields, Fuzzing, InspectorTerm,
     LeaderElection, ModelChecking, NoteData, Observed, Presentation, Protocol, ReplicatedLog,
-    RoleAlias, Roster, RoundEvent, Sentences, Settings, Spec, Status, SystemRef, Texts, TimerSpec,
-    Value, fields_to_data,
+    RoleAlias, Roster, RoundEvent, Sentences, SettingError, Settings, Spec, Status, SystemRef,
+    Texts, TimerSpec, Value, fields_to_data,
 };
 use verify::linearizability::HistoryEvent;
 use verify::{Monitor, NamedSystem};
@@ -93,7 +93,7 @@ impl Protocol for MultiPaxos {
         TimerSpec::countdown("retry", Timer::Client(ClientTimer::Backoff)),
     ];
 
-    fn build(settings: &mut Settings) -> Result<(Roster, Rc<multipaxos::Config>), String> {
+    fn build(settings: &mut Settings) -> Result<(Roster, Rc<multipaxos::Config>), SettingError> {
         settings::build(settings)
     }
 

@@ -2,7 +2,7 @@
 
 use paxos::Quorums;
 use protocol::NodeSet;
-use system_api::{Roster, SettingSpec, SettingValues, Settings};
+use system_api::{Roster, SettingError, SettingSpec, SettingValues, Settings};
 
 const SIZES: SettingValues = SettingValues::Choice(&[
     ("majority", "Majority"),
@@ -37,12 +37,13 @@ pub const PHASE_2: SettingSpec = SettingSpec::new(
 pub const INTERSECTION: &str = "Every phase 1 quorum intersects every phase 2 quorum";
 
 /// The sizes in these settings.
-pub fn read(settings: &Settings) -> Result<Quorums, String> {
+pub fn read(settings: &Settings) -> Result<Quorums, SettingError> {
     let acceptors = settings.number("servers");
     let size = |key| match settings.text(key).parse::<u64>() {
-        Ok(size) if acceptors < size => Err(format!(
-            "Setting “{key}”: {size} exceeds the number of acceptors. Enter “majority”, or a number from 1 to {acceptors}"
-        )),
+        Ok(size) if acceptors < size => {
+            let remedy = format!("Enter “majority”, or a number from 1 to {acceptors}");
+            Err(SettingError::new(key, format!("{size} exceeds the number of acceptors. {remedy}")))
+        }
         size => Ok(size.ok()),
     };
     Ok(Quorums { phase_1: size("phase1-quorum")?, phase_2: size("phase2-quorum")? })

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use paxos::{Config, Learning};
 use protocol::{Micros, NodeId, NodeSet, Span};
-use system_api::{NodeGroup, Roster, SettingSpec, SettingValues, Settings, Zone};
+use system_api::{NodeGroup, Roster, SettingError, SettingSpec, SettingValues, Settings, Zone};
 
 use crate::bugs::{BUGS, core_bug};
 use crate::quorums;
@@ -93,7 +93,7 @@ pub(crate) const SETTINGS: &[SettingSpec] = &[
 ];
 
 /// The nodes of a run and their configuration.
-pub(crate) fn build(settings: &Settings) -> Result<(Roster, Rc<Config>), String> {
+pub(crate) fn build(settings: &Settings) -> Result<(Roster, Rc<Config>), SettingError> {
     let number =
         |key| u8::try_from(settings.number(key)).expect("the setting's limit fits in a byte");
     let acceptors = number("servers");

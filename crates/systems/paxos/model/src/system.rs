@@ -10,7 +10,7 @@ use sim::{Event, Step, World};
 use system_api::{
     AnyState, Cluster, CommandLine, Config, Data, Description, Fields, Fuzzing, InspectorTerm,
     ModelChecking, NoteData, Observed, Presentation, Protocol, RoleAlias, Roster, RoundEvent,
-    Sentences, Settings, Spec, Status, SystemRef, Texts, TimerSpec, fields_to_data,
+    Sentences, SettingError, Settings, Spec, Status, SystemRef, Texts, TimerSpec, fields_to_data,
 };
 use verify::{Monitor, NamedSystem};
 use view_model::{FactGroup, MarkKind, MessageView, Narration, NodeView, RequestEvent};
@@ -79,7 +79,7 @@ impl Protocol for Paxos {
         TimerSpec::countdown("answer", Timer::Timeout),
     ];
 
-    fn build(settings: &mut Settings) -> Result<(Roster, Rc<paxos::Config>), String> {
+    fn build(settings: &mut Settings) -> Result<(Roster, Rc<paxos::Config>), SettingError> {
         settings::build(settings)
     }
 

@@ -11,7 +11,7 @@ use sim::{Step, World};
 use system_api::{
     Cluster, CommandLine, Config, Data, Description, Fields, Fuzzing, LeaderElection,
     ModelChecking, NoteData, Observed, Presentation, Protocol, ReplicatedLog, RoleAlias, Roster,
-    Sentences, Settings, Spec, Status, SystemRef, Texts, TimerSpec, fields_to_data,
+    Sentences, SettingError, Settings, Spec, Status, SystemRef, Texts, TimerSpec, fields_to_data,
 };
 use verify::linearizability::HistoryEvent;
 use verify::{Monitor, NamedSystem};
@@ -113,7 +113,7 @@ impl Protocol for Pbft {
         TimerSpec::countdown("copy-status", Timer::TwinStatus),
     ];
 
-    fn build(settings: &mut Settings) -> Result<(Roster, Rc<pbft::Config>), String> {
+    fn build(settings: &mut Settings) -> Result<(Roster, Rc<pbft::Config>), SettingError> {
         Ok(settings::build(settings))
     }
 

@@ -6,7 +6,7 @@ use kv_server::ReadMode;
 use protocol::{Micros, NodeId, Span};
 use run_format::Setting;
 use run_format::duration::show_us;
-use system_api::{Config, NodeGroup, Roster, Settings};
+use system_api::{Config, NodeGroup, Roster, SettingError, Settings};
 use verify::NamedSystem;
 
 use crate::bugs::{BUGS, CORE_BUGS};
@@ -25,7 +25,7 @@ pub struct ClusterConfig {
 }
 
 /// Reads the settings of a saved run, in which `check-quorum` sets two of them.
-pub(crate) fn read_settings(saved: &[Setting]) -> Result<Settings, String> {
+pub(crate) fn read_settings(saved: &[Setting]) -> Result<Settings, SettingError> {
     // `check-quorum` is an alias for both settings, and either of them overrides it.
     let (aliases, others): (Vec<_>, Vec<_>) =
         saved.iter().cloned().partition(|setting| setting.key == "check-quorum");
@@ -36,7 +36,7 @@ pub(crate) fn read_settings(saved: &[Setting]) -> Result<Settings, String> {
     let mut all: Vec<Setting> = expanded.collect();
     // An error must name the setting that the user wrote.
     Settings::read(SETTINGS, &all)
-        .map_err(|error| error.replace("ignore-candidates", "check-quorum"))?;
+        .map_err(|error| SettingError::new("check-quorum", error.reason))?;
     all.extend(others);
     Settings::read(SETTINGS, &all)
 }
@@ -50,7 +50,7 @@ impl ClusterConfig {
     }
 
     /// Reads the settings of a saved run.
-    pub fn read(saved: &[Setting]) -> Result<Self, String> {
+    pub fn read(saved: &[Setting]) -> Result<Self, SettingError> {
         Self::from_settings(&mut read_settings(saved)?)
     }
 
@@ -69,33 +69,32 @@ impl ClusterConfig {
     }
 
     /// Builds the configuration, and rejects conflicting settings.
-    pub(crate) fn from_settings(settings: &mut Settings) -> Result<Self, String> {
+    pub(crate) fn from_settings(settings: &mut Settings) -> Result<Self, SettingError> {
         let [servers, spare, clients] =
             ["servers", "spare", "clients"].map(|key| settings.number(key));
         if servers + spare > SERVERS_MAX {
-            return Err(format!("Setting “spare”: at most {SERVERS_MAX} servers in total"));
+            return Err(SettingError::new(
+                "spare",
+                format!("at most {SERVERS_MAX} servers in total"),
+            ));
         }
         let (election, heartbeat) = timers(settings);
         if election.min <= heartbeat {
-            return Err(format!(
-                "Setting “election-timeout”: {} is not longer than the heartbeat interval, {}. Enter a \
-                 longer timeout, or no leader can last (Raft §5.6)",
-                show_us(election.min.0),
-                show_us(heartbeat.0)
-            ));
+            let [election, heartbeat] = [election.min.0, heartbeat.0].map(show_us);
+            let reason = format!(
+                "{election} is not longer than the heartbeat interval, {heartbeat}. Enter a longer \
+                 timeout, or no leader can last (Raft §5.6)"
+            );
+            return Err(SettingError::new("election-timeout", reason));
         }
         let reads = settings.text("reads");
         if matches!(reads, "read-index" | "lease") && !settings.is_on("noop") {
-            return Err(
-                "Setting “reads”: ReadIndex and leases need “noop” to be on (Raft thesis §6.4)"
-                    .to_owned(),
-            );
+            let reason = "ReadIndex and leases need “noop” to be on (Raft thesis §6.4)";
+            return Err(SettingError::new("reads", reason));
         }
         if reads == "lease" && !settings.is_on("ignore-candidates") {
-            return Err(
-                "Setting “reads”: leases need “ignore-candidates” to be on (Raft thesis §6.4.1)"
-                    .to_owned(),
-            );
+            let reason = "leases need “ignore-candidates” to be on (Raft thesis §6.4.1)";
+            return Err(SettingError::new("reads", reason));
         }
         let byte = |number: u64| u8::try_from(number).expect("node numbers fit in a byte");
         Ok(Self::build(settings, (byte(servers), byte(spare), byte(clients))))
@@ -229,12 +228,12 @@ mod tests {
             ("think", "1us", "from 1 ms"),
             ("colour", "red", "unknown key"),
         ] {
-            let error = ClusterConfig::read(&[setting(key, value)]).unwrap_err();
+            let error = ClusterConfig::read(&[setting(key, value)]).unwrap_err().to_string();
             let key = run_format::alias::standard_key(key);
             assert!(error.contains(part) && error.contains(key), "{error}");
         }
         // `flaw` is the stored key of the setting `bug`.
-        let error = ClusterConfig::read(&[setting("flaw", "all")]).unwrap_err();
+        let error = ClusterConfig::read(&[setting("flaw", "all")]).unwrap_err().to_string();
         assert!(error.contains("“bug”") && error.contains("old-term-commit"), "{error}");
     }
 

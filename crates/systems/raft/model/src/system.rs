@@ -12,8 +12,8 @@ use run_format::Setting;
 use sim::{Choice, Event, Step, World};
 use system_api::{
     AnyState, Cluster, CommandLine, Config, Data, Description, Fuzzing, LeaderElection,
-    ModelChecking, Observed, Predicate, Protocol, ReplicatedLog, Role, Roster, Sentences, Settings,
-    Spec, Status, SystemRef, Texts, TimerSpec,
+    ModelChecking, Observed, Predicate, Protocol, ReplicatedLog, Role, Roster, Sentences,
+    SettingError, Settings, Spec, Status, SystemRef, Texts, TimerSpec,
 };
 use verify::linearizability::{Completion, HistoryEvent};
 use verify::{ChangeSet, Monitor, NamedSystem};
@@ -73,7 +73,7 @@ impl Protocol for RaftKv {
         TimerSpec::hidden("retry", Timer::Client(ClientTimer::Backoff)).with_digest_code(&[2, 3]),
     ];
 
-    fn build(settings: &mut Settings) -> Result<(Roster, ClusterConfig), String> {
+    fn build(settings: &mut Settings) -> Result<(Roster, ClusterConfig), SettingError> {
         let config = ClusterConfig::from_settings(settings)?;
         Ok((config.roster(), config))
     }
@@ -141,7 +141,7 @@ impl Description for RaftKv {
         &SPEC
     }
 
-    fn read_settings(&self, saved: &[Setting]) -> Result<Settings, String> {
+    fn read_settings(&self, saved: &[Setting]) -> Result<Settings, SettingError> {
         config::read_settings(saved)
     }
 

@@ -192,5 +192,6 @@ pub(crate) fn console(world: &World<Cluster>, id: NodeId) -> ConsolePanel {
         prompt: master
             .map_or("not connected>".to_owned(), |it| format!("{}:6379>", world.name(it))),
         exchanges: client.into_iter().flat_map(Client::console).map(exchange).collect(),
+        tables: Vec::new(),
     }
 }

@@ -3,7 +3,7 @@
 use fenced_storage::Fencing;
 use protocol::{Clock, Micros};
 use redis::{Config, Deployment, Persistence};
-use system_api::{NodeGroup, Roster, SettingSpec, SettingValues, Settings, Zone};
+use system_api::{NodeGroup, Roster, SettingError, SettingSpec, SettingValues, Settings, Zone};
 
 use crate::bugs;
 
@@ -204,7 +204,7 @@ pub(crate) const SETTINGS: &[SettingSpec] = &[
 ];
 
 /// The configuration of the nodes. An error names a setting that conflicts with the others.
-pub(crate) fn read(settings: &Settings) -> Result<Config, String> {
+pub(crate) fn read(settings: &Settings) -> Result<Config, SettingError> {
     let (deployment, servers) = match settings.text("deployment") {
         "sentinel" => (Deployment::Sentinel, 3),
         "redlock" => (Deployment::Redlock, 5),
@@ -246,7 +246,7 @@ pub(crate) fn read(settings: &Settings) -> Result<Config, String> {
         fencing: if settings.is_on("fencing") { Fencing::On } else { Fencing::Off },
         bug: settings.bug().map(bugs::core_bug),
     };
-    conflict(&config).map_or(Ok(config), |(key, reason)| Err(format!("Setting “{key}”: {reason}")))
+    conflict(&config).map_or(Ok(config), |(key, reason)| Err(SettingError::new(key, reason)))
 }
 
 fn conflict(config: &Config) -> Option<(&'static str, &'static str)> {

@@ -9,7 +9,7 @@ use sim::{Event, Link, World};
 use system_api::{
     AnyState, Cluster, CommandLine, Config, Data, Description, Events, Fields, Fuzzing,
     LeaderElection, ModelChecking, NoteData, Observed, Presentation, Protocol, Roster, Sentences,
-    Settings, Spec, Status, SystemRef, Texts, TimerSpec,
+    SettingError, Settings, Spec, Status, SystemRef, Texts, TimerSpec,
 };
 use verify::{Monitor, NamedSystem};
 use view_model::{FactGroup, MarkKind, MessageView, Narration, NodeView, RequestEvent};
@@ -79,7 +79,7 @@ impl Protocol for Redis {
         TimerSpec::hidden("watchdog", Timer::Watchdog),
     ];
 
-    fn build(settings: &mut Settings) -> Result<(Roster, Self::Config), String> {
+    fn build(settings: &mut Settings) -> Result<(Roster, Self::Config), SettingError> {
         let config = settings::read(settings)?;
         Ok((settings::roster(&config), Rc::new(config)))
     }

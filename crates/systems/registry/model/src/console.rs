@@ -79,7 +79,8 @@ impl Consoles {
         };
         let entries = self.entries.get(node).into_iter().flat_map(|it| it.iter());
         let prompt = format!("{}>", world.name(node));
-        ConsolePanel { actor: node.0, prompt, exchanges: entries.map(entry).collect() }
+        let exchanges = entries.map(entry).collect();
+        ConsolePanel { actor: node.0, prompt, exchanges, tables: Vec::new() }
     }
 }
 

@@ -50,7 +50,7 @@ impl raft_view::HasRaft for Registry {
     }
 
     fn op_cell(op: &Op) -> String {
-        Self::op_text(op).trim_start_matches("Lease").to_lowercase()
+        classify_store_request(&op.request).2.to_owned()
     }
 
     fn op_data(op: &Op) -> Data {
@@ -58,22 +58,24 @@ impl raft_view::HasRaft for Registry {
     }
 }
 
-/// The name of a request in etcd's API, and the corresponding kind of registry message.
-const fn classify_store_request(request: &mvcc::Request) -> (&'static str, &'static str) {
+/// The name of a request in etcd's API, the kind of registry message, and the text of a log cell.
+type RequestNames = (&'static str, &'static str, &'static str);
+
+const fn classify_store_request(request: &mvcc::Request) -> RequestNames {
     match request {
-        mvcc::Request::LeaseGrant { .. } => ("LeaseGrant", "register"),
-        mvcc::Request::Txn(_) | mvcc::Request::Put(_) => ("Put", "register"),
-        mvcc::Request::LeaseRevoke(_) => ("LeaseRevoke", "deregister"),
-        mvcc::Request::DeleteRange(_) => ("DeleteRange", "deregister"),
-        mvcc::Request::Range(_) => ("Range", "discover"),
-        mvcc::Request::Compact(_) => ("Compact", "replicate"),
-        mvcc::Request::LeaseCheckpoint(_) => ("LeaseCheckpoint", "replicate"),
+        mvcc::Request::LeaseGrant { .. } => ("LeaseGrant", "register", "grant"),
+        mvcc::Request::Txn(_) | mvcc::Request::Put(_) => ("Put", "register", "put"),
+        mvcc::Request::LeaseRevoke(_) => ("LeaseRevoke", "deregister", "revoke"),
+        mvcc::Request::DeleteRange(_) => ("DeleteRange", "deregister", "deleterange"),
+        mvcc::Request::Range(_) => ("Range", "discover", "range"),
+        mvcc::Request::Compact(_) => ("Compact", "replicate", "compact"),
+        mvcc::Request::LeaseCheckpoint(_) => ("LeaseCheckpoint", "replicate", "checkpoint"),
     }
 }
 
 /// Instances and callers send only store requests and lease renewals.
-const fn classify_request(request: &Request) -> (&'static str, &'static str) {
-    let Request::Store(request) = request else { return ("LeaseKeepAlive", "heartbeat") };
+const fn classify_request(request: &Request) -> RequestNames {
+    let Request::Store(request) = request else { return ("LeaseKeepAlive", "heartbeat", "") };
     classify_store_request(request)
 }
 
@@ -98,6 +100,7 @@ pub(crate) fn kind(message: &Message) -> &'static str {
 }
 
 /// Connections, renewals and progress notifications are routine, so they are drawn without text.
+#[expect(clippy::wildcard_enum_match_arm, reason = "few messages are routine")]
 pub(crate) fn view(message: &Message) -> MessageView {
     let request = |label: &str| (label.to_owned(), PacketKind::Request);
     let (label, kind) = match message {
@@ -109,7 +112,7 @@ pub(crate) fn view(message: &Message) -> MessageView {
         Message::ForwardReply(_, Err(error))
         | Message::Reply(_, Err(error))
         | Message::WatchReply(_, WatchResponse::Cancelled(error)) => {
-            (error.message().trim_start_matches("etcdserver: ").to_owned(), Refused)
+            (error.summary().to_owned(), Refused)
         }
         Message::Heartbeat { .. } => request("Heartbeat"),
         Message::Connect => request("Connect"),
@@ -124,8 +127,14 @@ pub(crate) fn view(message: &Message) -> MessageView {
         }
         Message::Write(_) | Message::WriteReply(..) => request("Write"),
     };
-    let is_routine =
-        ["Connect", "Connected", "LeaseKeepAlive", "Renewed", "Progress"].contains(&&*label);
+    let is_renewal = |response: &Response| matches!(response, Response::LeaseKeepAlive(1..));
+    let is_routine = match message {
+        Message::Forward(_, it) | Message::Request(_, it) => !matches!(it, Request::Store(_)),
+        Message::ForwardReply(_, Ok(response)) => is_renewal(response),
+        Message::Reply(_, Ok(reply)) => is_renewal(&reply.response),
+        Message::WatchReply(_, it) => matches!(it, WatchResponse::Progress(_)),
+        other => matches!(other, Message::Connect | Message::Connected),
+    };
     MessageView {
         letter: label.chars().next().unwrap_or('?'),
         kind,

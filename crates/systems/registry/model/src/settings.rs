@@ -6,7 +6,7 @@ use std::rc::Rc;
 
 use protocol::Micros;
 use registry::{Backend, Balancing, Config, Discovery, Ejection, HealthChecks};
-use system_api::{NodeGroup, Roster, Settings, Zone};
+use system_api::{NodeGroup, Roster, SettingError, Settings, Zone};
 pub(crate) use table::SETTINGS;
 
 use crate::bugs;
@@ -19,7 +19,7 @@ const SERVICES_MAX: usize = 4;
 const NAME_MAX: usize = 24;
 
 /// The configuration of the nodes. An error names a setting that conflicts with the others.
-pub(crate) fn read(settings: &Settings) -> Result<Config, String> {
+pub(crate) fn read(settings: &Settings) -> Result<Config, SettingError> {
     let backend = match settings.text("backend") {
         "consistent" => Backend::Consistent,
         "available" => Backend::Available,
@@ -81,7 +81,7 @@ pub(crate) fn read(settings: &Settings) -> Result<Config, String> {
         bug: settings.bug().map(bugs::to_core),
     };
     let conflict = node_conflict(&config).or_else(|| backend_conflict(&config));
-    conflict.map_or(Ok(config), |(key, reason)| Err(format!("Setting “{key}”: {reason}")))
+    conflict.map_or(Ok(config), |(key, reason)| Err(SettingError::new(key, reason)))
 }
 
 fn node_conflict(config: &Config) -> Option<(&'static str, String)> {

@@ -11,7 +11,7 @@ use sim::{Link, World};
 use system_api::{
     AnyState, Cluster, CommandLine, Config, Data, Description, Events, Fields, Fuzzing,
     LeaderElection, ModelChecking, NoteData, Observed, Presentation, Protocol, ReplicatedLog,
-    Roster, Sentences, Settings, Spec, Status, SystemRef, Texts, TimerSpec,
+    Roster, Sentences, SettingError, Settings, Spec, Status, SystemRef, Texts, TimerSpec,
 };
 use verify::{Monitor, NamedSystem};
 use view_model::{
@@ -104,7 +104,7 @@ impl Protocol for Registry {
         TimerSpec::hidden("session", Timer::Client(ClientTimer::Session)),
     ];
 
-    fn build(settings: &mut Settings) -> Result<(Roster, Self::Config), String> {
+    fn build(settings: &mut Settings) -> Result<(Roster, Self::Config), SettingError> {
         let config = settings::read(settings)?;
         Ok((settings::roster(&config), Rc::new(config)))
     }

@@ -6,7 +6,7 @@
 
 use protocol::{Micros, NodeId};
 use run_format::duration::show_us;
-use system_api::{NodeGroup, Roster, SettingSpec, SettingValues, Settings};
+use system_api::{NodeGroup, Roster, SettingError, SettingSpec, SettingValues, Settings};
 use zookeeper::{ClientConfig, Config, ConnectPolicy, ServerConfig};
 
 use crate::bugs::{BUGS, CORE_BUGS, CoreBug};
@@ -147,12 +147,11 @@ pub(crate) fn resolve_presets(settings: &mut Settings) {
 }
 
 /// Builds the nodes of a run and their configuration.
-pub(crate) fn build(settings: &Settings) -> Result<(Roster, Config), String> {
+pub(crate) fn build(settings: &Settings) -> Result<(Roster, Config), SettingError> {
     let (voters, observers) = (settings.number("servers"), settings.number("observers"));
     if SERVERS_MAX < voters + observers {
-        return Err(format!(
-            "Setting “observers”: at most {SERVERS_MAX} servers are allowed, including observers"
-        ));
+        let reason = format!("at most {SERVERS_MAX} servers are allowed, including observers");
+        return Err(SettingError::new("observers", reason));
     }
     let byte = |number: u64| u8::try_from(number).expect("node numbers fit in a byte");
     let ticks = |key| u32::try_from(settings.number(key)).expect("limits are small");
@@ -221,7 +220,7 @@ mod tests {
 
     use super::*;
 
-    fn read(settings: &[(&str, &str)]) -> Result<Config, String> {
+    fn read(settings: &[(&str, &str)]) -> Result<Config, SettingError> {
         let setting =
             |&(key, value): &(&str, &str)| Setting { key: key.into(), value: value.into() };
         let saved: Vec<Setting> = settings.iter().map(setting).collect();
@@ -239,6 +238,6 @@ mod tests {
         assert_eq!(finalize_wait(&[("tick", "2s")]), Micros(200_000));
         assert_eq!(finalize_wait(&[("finalize-wait", "1ms")]), Micros(1_000));
         let too_many = read(&[("servers", "6"), ("observers", "4")]);
-        assert!(too_many.unwrap_err().contains("at most 9"));
+        assert!(too_many.unwrap_err().reason.contains("at most 9"));
     }
 }

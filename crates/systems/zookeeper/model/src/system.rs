@@ -7,7 +7,8 @@ use sim::{Choice, Event, Host, Link, Reference, Sentence, Step, World, sentence}
 use system_api::{
     AnyState, Cluster, CommandLine, Config, Data, Description, Epoch, Fields, Fuzzing,
     LeaderElection, ModelChecking, Node, NoteData, Observed, Predicate, Presentation, Protocol,
-    ReplicatedLog, Roster, Sentences, Settings, Spec, Status, SystemRef, Texts, TimerSpec, Value,
+    ReplicatedLog, Roster, Sentences, SettingError, Settings, Spec, Status, SystemRef, Texts,
+    TimerSpec, Value,
 };
 use verify::{Monitor, NamedSystem};
 use view_model::{FactGroup, MarkKind, MenuGroup, MessageView, Narration, NodeView, RequestEvent};
@@ -126,7 +127,7 @@ impl Protocol for ZooKeeper {
             .with_digest_code(&[3, 3]),
     ];
 
-    fn build(settings: &mut Settings) -> Result<(Roster, zookeeper::Config), String> {
+    fn build(settings: &mut Settings) -> Result<(Roster, zookeeper::Config), SettingError> {
         settings::resolve_presets(settings);
         settings::build(settings)
     }

@@ -35,7 +35,7 @@ pub(super) fn data(config: &Config, note: &MemberNote) -> NoteData {
             let fields = data! {
                 client: *client, request: text(request), read: read_mode(request),
                 response: result.as_ref().ok().map(display::response),
-                error: result.as_ref().err().map(|error| display::error(*error)),
+                error: result.as_ref().err().map(|error| error.summary()),
                 revision: *revision,
             };
             ("replied", fields)
@@ -77,7 +77,7 @@ fn read_mode(request: &Request) -> Option<&'static str> {
 fn result_fields(op: &Op, result: &Result<Response, Error>) -> Data {
     let response = match result {
         Ok(response) => response,
-        Err(error) => return data! { error: display::error(*error) },
+        Err(error) => return data! { error: error.summary() },
     };
     let fields = match (&op.request, response) {
         (_, Response::Txn(txn)) => data! { succeeded: txn.succeeded },

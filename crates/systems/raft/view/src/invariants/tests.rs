@@ -4,7 +4,9 @@ use std::rc::Rc;
 
 use protocol::{NodeId, NodeSet};
 use raft::{Disk, Entry, Index, Message, Note, Output, Raft, Term};
-use system_api::{Config, Data, NodeGroup, Protocol, Roster, Settings, TimerSpec, data};
+use system_api::{
+    Config, Data, NodeGroup, Protocol, Roster, SettingError, Settings, TimerSpec, data,
+};
 
 use super::{ServerLog, invariants};
 use crate::has_raft::HasRaft;
@@ -18,7 +20,7 @@ impl Protocol for BareRaft {
     type Config = Rc<raft::Config>;
     const TIMERS: &'static [TimerSpec<raft::Timer>] = &[];
 
-    fn build(_: &mut Settings) -> Result<(Roster, Self::Config), String> {
+    fn build(_: &mut Settings) -> Result<(Roster, Self::Config), SettingError> {
         let config = raft::Config::paper((0..3).map(NodeId).collect());
         Ok((Roster::new(vec![NodeGroup::servers(3)]), Rc::new(config)))
     }

@@ -99,7 +99,7 @@ impl ConsoleJob {
             buffer.stdout.drain(..start);
         }
         *buffer = std::mem::take(buffer).concat(&output);
-        if output.error_line().is_some() {
+        if output.error.is_some() {
             self.stop(cx);
         }
         cx.note(AppNote::Printed { line: Rc::clone(&self.line), output });
