@@ -8,7 +8,7 @@ use run_format::check::RunField;
 use run_format::{Expect, RecordedDigest, SavedPosition, SavedRun};
 use sim::{Checkpoints, Setup, Step, StepLog, StepSummary, World};
 use system_api::{Cluster, Config, Node, SystemRef};
-use verify::{Advance, Run, Script, SystemUnderTest};
+use verify::{Advance, Run, Script};
 use view_model::{MarkKind, Position, Transcript};
 
 use crate::faults::FaultContext;

@@ -114,9 +114,9 @@ fn timed_script(original: &mut Simulation, saved: &SavedRun) -> Vec<Action> {
 /// Whether a line of a command has a message id as its argument, as in `drop s1>s2#3`. In another
 /// run the same id denotes an unrelated message.
 pub fn names_message(command: &str) -> bool {
-    let lines = command.split(['\n', system_api::LINE_BREAK]);
-    let is_id = |text| sim::fault_syntax::packet(text, &|_| Some(Default::default())).is_ok();
-    lines.filter_map(|line| line.split_whitespace().nth(1)).any(is_id)
+    let lines = command.split(['\n', run_format::normalize::LINE_BREAK]);
+    let mut arguments = lines.filter_map(|line| line.split_whitespace().nth(1));
+    arguments.any(|it| it.contains('>') && it.contains('#'))
 }
 
 fn take_message_faults(run: &mut SavedRun) -> Vec<String> {

@@ -8,7 +8,7 @@ use protocol::{NodeId, NodeSet};
 use sim::{Reference, Sentence, sentence};
 use view_model::{NoteText, StepInput, StepRecord, Weight, loss_text};
 
-use self::causes::History;
+use self::causes::{History, note_about_key};
 use crate::diagram::Diagram;
 
 /// The most reasons in an explanation.
@@ -58,11 +58,12 @@ pub fn why(diagram: &Diagram, step: u64) -> Explanation {
     // In order of importance, since only the first few are kept.
     let (major, minor): (Vec<_>, Vec<_>) = chain.iter().copied().partition(|it| is_notable(it));
     let causes = [conflicts, obstacles, vec![root], major, minor].concat();
-    let last = reason(diagram, event).unwrap_or_default();
+    let last = reason(diagram, event, None).unwrap_or_default();
+    let evidence = event.violations.first().map(|(_, evidence)| evidence);
     let mut reasons = Vec::from_iter(tally(diagram, event, &quorum));
     let mut listed = BTreeSet::from([event.step]);
     let unlisted = causes.into_iter().filter(|it| listed.insert(it.step));
-    reasons.extend(unlisted.filter_map(|it| reason(diagram, it)));
+    reasons.extend(unlisted.filter_map(|it| reason(diagram, it, evidence)));
     reasons.truncate(REASONS_MAX - 1);
     reasons.sort_by_key(|it| it.step);
     let title = violation(diagram, event).unwrap_or_else(|| last.text.clone());
@@ -94,7 +95,7 @@ impl Lanes<'_> {
     }
 }
 
-/// The first meaningful note of a step, or else its first with a mark, or else its last.
+/// The first key event of a step, or else its first with a mark, or else its last.
 fn main_note(record: &StepRecord) -> Option<&NoteText> {
     let notes = || record.notes.iter();
     let key_event = notes().find(|(note, _)| note.weight == Weight::KeyEvent);
@@ -102,19 +103,21 @@ fn main_note(record: &StepRecord) -> Option<&NoteText> {
     main.or(record.notes.last()).map(|(note, _)| note)
 }
 
-fn reason(diagram: &Diagram, record: &StepRecord) -> Option<Reason> {
+/// A step in a sentence. Of several notes, one about the key in the `evidence` is preferred.
+fn reason(diagram: &Diagram, record: &StepRecord, evidence: Option<&Sentence>) -> Option<Reason> {
     let plain = |text| Reason { step: record.step, text, rule: String::new() };
     if let StepInput::Fault { sentence, .. } = &record.input {
         return Some(plain(sentence.clone()));
     }
-    if let Some((note, node)) = main_note(record).zip(record.node) {
+    let note = evidence.and_then(|it| note_about_key(record, it)).or_else(|| main_note(record));
+    if let Some((note, node)) = note.zip(record.node) {
         let text = sentence!(Lanes(diagram), "{} {}", NodeId(node), note.text);
         return Some(Reason { rule: note.rule.clone(), ..plain(text) });
     }
     let lost = record.losses.first().map(|(message, loss)| {
         let (label, outcome) = (&message.view.label, loss_text(*loss));
         let [from, to] = [message.from, message.to].map(NodeId);
-        sentence!(Lanes(diagram), "“{label}” from {} to {} is {fate}.", from, to)
+        sentence!(Lanes(diagram), "“{label}” from {} to {} is {outcome}.", from, to)
     });
     violation(diagram, record).or(lost).map(plain)
 }

@@ -169,15 +169,24 @@ fn explains_election_by_crash() {
 }
 
 #[test]
-fn explains_violation_by_conflicting_votes() {
-    let mut sim = Sim::played(&scenario("double-vote"));
-    let diagram = diagram(&mut sim);
-    let mark = diagram.marks.iter().find(|it| it.shape == MarkShape::Violation).unwrap();
-    let explanation = why(&diagram, mark.step);
-
-    assert_eq!(explanation.title.as_str(), mark.text);
-    let votes = explanation.reasons.iter().filter(|it| it.text.starts_with("s2 votes for"));
-    assert_eq!(votes.count(), 2, "{explanation:#?}");
+fn explains_violations_by_conflicting_steps() {
+    let fuzzer = paxos_model::ENTRY.fuzz.unwrap();
+    let mut outcomes = (0..).map(|seed| (fuzzer.run)(seed, Some("acceptor-forgets")));
+    let forgets = outcomes.find(|it| it.failure.is_some()).unwrap().run;
+    for (run, cause, count) in [
+        (scenario("double-vote"), "s2 votes for", 2),
+        (scenario("lost-delete"), "s1 applies “del jobs/a” as revision 3", 1),
+        (scenario("resume-from-now"), "s1 applies “put mode safe” as revision 3", 1),
+        (scenario("broken-lease"), "c1 receives the reply: put x 1 succeeded", 1),
+        (forgets, "reports that it accepted “z” in ballot 3.1", 1),
+    ] {
+        let diagram = diagram(&mut Sim::played(&run));
+        let mark = diagram.marks.iter().find(|it| it.shape == MarkShape::Violation).unwrap();
+        let explanation = why(&diagram, mark.step);
+        assert_eq!(explanation.title.as_str(), mark.text);
+        let causes = explanation.reasons.iter().filter(|it| it.text.contains(cause));
+        assert_eq!(causes.count(), count, "{cause}: {explanation:#?}");
+    }
 }
 
 #[test]

@@ -3,6 +3,7 @@
 
 use paxos::{Ballot, BallotReason, Disk, Note, Proposal, Value, ValueSource};
 use protocol::{NodeId, NodeSet};
+use sim::{Reference, Sentence};
 use system_api::{Data, Datum, Roster};
 use view_model::MarkKind;
 
@@ -40,8 +41,9 @@ fn count(have: u64, need: u64) -> Field {
 pub(crate) fn fields(roster: &Roster, note: &Note) -> (&'static str, Data) {
     let node = |it: NodeId| ("node", it.into());
     let quorum = |it: NodeSet| ("quorum", roster.list(it.iter()).into());
-    let accepted =
-        |it: Option<Proposal>| ("accepted", it.map_or("nothing".to_owned(), proposal).into());
+    let report =
+        |it: Proposal| Sentence::from(proposal(it)).referring_to(Reference::epoch(it.ballot));
+    let accepted = |it: Option<Proposal>| ("accepted", it.map_or("nothing".into(), report).into());
     match *note {
         Note::Started { disk, .. } if disk == Disk::default() => ("started", vec![]),
         Note::Started { disk: Disk { round, acceptor }, is_acceptor } => {

@@ -129,7 +129,7 @@ pub(crate) fn view(message: &Message) -> MessageView {
     };
     let is_renewal = |response: &Response| matches!(response, Response::LeaseKeepAlive(1..));
     let is_routine = match message {
-        Message::Forward(_, it) | Message::Request(_, it) => !matches!(it, Request::Store(_)),
+        Message::Forward(_, it) | Message::Request(_, it) => !matches!(**it, Request::Store(_)),
         Message::ForwardReply(_, Ok(response)) => is_renewal(response),
         Message::Reply(_, Ok(reply)) => is_renewal(&reply.response),
         Message::WatchReply(_, it) => matches!(it, WatchResponse::Progress(_)),

@@ -8,7 +8,7 @@ use std::collections::BTreeSet;
 use protocol::NodeId;
 use scene::{ActorId, Lifecycle, PacketKind};
 use sim::{LossReason, Reference, Sentence};
-use view_model::{MarkKind, RequestEvent, StepInput, StepRecord, Transmission, Weight};
+use view_model::{MarkKind, NoteText, RequestEvent, StepInput, StepRecord, Transmission, Weight};
 
 use super::{is_decision, main_note};
 use crate::diagram::Diagram;
@@ -167,8 +167,8 @@ impl<'a> History<'a> {
         (is_in_range && matches!(first.input, StepInput::Fault { .. })).then_some(first)
     }
 
-    /// For a violation, the earlier decisions of the nodes that its evidence names, the latest
-    /// decision of another node about its key, and the latest fault of those nodes.
+    /// For a violation, the earlier decisions or replies of the nodes that its evidence names, the
+    /// closest decision of another node about its key, and the latest fault of those nodes.
     pub(super) fn conflicts(self, record: &StepRecord) -> Vec<&'a StepRecord> {
         let Some((_, evidence)) = record.violations.first() else { return Vec::new() };
         let named = evidence.nodes();
@@ -179,12 +179,20 @@ impl<'a> History<'a> {
             decision.is_some_and(|decision| it.step < decision.step)
                 && main_note(it).zip(note).is_some_and(|(one, other)| one.pattern == other.pattern)
         };
-        let relevance = |it: &&StepRecord| Reverse(shared_subjects(it, evidence).count());
+        let relevance =
+            |it: &&StepRecord| Reverse(shared_subjects(main_note(it), evidence).count());
         if named.is_empty() {
             let differs =
                 |it: &&StepRecord| main_note(it).map(|it| &it.values) != note.map(|it| &it.values);
+            // The evidence may name two ballots or entries, of which this step has only one.
+            let is_other =
+                |subject| note.is_none_or(|it| it.text.subjects().all(|it| it != subject));
+            let other_side = self.before(record.step).find(|it| {
+                (is_rival(it) || it.node == record.node && is_decision(it))
+                    && shared_subjects(main_note(it), evidence).any(is_other)
+            });
             let rivals = self.before(record.step).filter(is_rival).filter(differs);
-            return Vec::from_iter(rivals.min_by_key(relevance));
+            return Vec::from_iter(other_side.or_else(|| rivals.min_by_key(relevance)));
         }
         let marks: Vec<MarkKind> = record.notes.iter().filter_map(|(_, mark)| *mark).collect();
         let has_same_mark = |it: &&StepRecord| {
@@ -195,7 +203,9 @@ impl<'a> History<'a> {
             let steps = || self.before(record.step).filter(|it| it.node == Some(lane.node));
             let rival = steps().filter(is_rival).min_by_key(relevance);
             if Some(lane.node) == record.node {
-                return rival;
+                let has_reply =
+                    |it: &&StepRecord| it.requests.iter().any(|it| it.1 == RequestEvent::Succeeded);
+                return rival.or_else(|| steps().find(has_reply));
             }
             rival
                 .or_else(|| steps().find(has_same_mark))
@@ -205,11 +215,13 @@ impl<'a> History<'a> {
             matches!(&it.input, StepInput::Fault { sentence, heals: false, .. }
                 if !sentence.nodes().intersection(named).is_empty())
         });
-        let about_key = self.before(record.step).find(|it| {
-            is_decision(it)
-                && it.node.is_some_and(|node| !named.contains(NodeId(node)))
-                && shared_subjects(it, evidence).any(|it| matches!(it, Reference::Key(_)))
-        });
+        let about_key = self
+            .before(record.step)
+            .filter(|it| it.node.is_some_and(|node| !named.contains(NodeId(node))))
+            .filter(|it| note_about_key(it, evidence).is_some())
+            .min_by_key(|it| {
+                Reverse(shared_subjects(note_about_key(it, evidence), evidence).count())
+            });
         decisions.take(2).chain(about_key).chain(fault).collect()
     }
 }
@@ -221,12 +233,24 @@ fn is_equal(one: &Transmission, other: &Transmission) -> bool {
         && !one.view.tag.is_empty()
 }
 
-/// The subjects that a step's note shares with the evidence of a violation.
-fn shared_subjects<'a>(
+/// The decision of a step that names a key of the evidence, and shares the most subjects with it.
+pub(super) fn note_about_key<'a>(
     record: &'a StepRecord,
     evidence: &Sentence,
+) -> Option<&'a NoteText> {
+    let shared = |note| shared_subjects(Some(note), evidence);
+    let decisions =
+        record.notes.iter().map(|(it, _)| it).filter(|it| it.weight == Weight::KeyEvent);
+    let about_key = decisions.filter(|it| shared(*it).any(|it| matches!(it, Reference::Key(_))));
+    about_key.min_by_key(|it| Reverse(shared(*it).count()))
+}
+
+/// The subjects that a note shares with the evidence of a violation.
+fn shared_subjects<'a>(
+    note: Option<&'a NoteText>,
+    evidence: &Sentence,
 ) -> impl Iterator<Item = &'a Reference> {
-    let subjects = main_note(record).into_iter().flat_map(|note| note.text.subjects());
+    let subjects = note.into_iter().flat_map(|note| note.text.subjects());
     subjects.filter(|subject| evidence.subjects().any(|it| it == *subject))
 }
 

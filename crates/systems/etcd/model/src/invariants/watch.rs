@@ -16,9 +16,9 @@ use crate::nodes::Nodes;
 #[derive(Clone, Debug, Default, Hash)]
 pub(super) struct WatchGuarantees {
     committed: Committed,
-    /// The events of all revisions, compacted or not. They follow from the applied entries, which
+    /// The log index and events of all revisions, compacted or not. They follow from the entries, which
     /// State Machine Safety hashes.
-    history: Unhashed<RedBlackTreeMap<Revision, Vec<Event>>>,
+    history: Unhashed<RedBlackTreeMap<Revision, (u64, Vec<Event>)>>,
     /// The last watch with each id. Its start is the next revision that it must receive.
     watches: SortedMap<(NodeId, CallId), TrackedWatch>,
 }
@@ -30,12 +30,19 @@ struct TrackedWatch {
     is_resumed: bool,
 }
 
-fn describe(event: &Event) -> String {
-    let kind = if event.kind == EventKind::Put { "put" } else { "delete" };
-    format!("the {kind} of {} at revision {}", event.kv.key, event.revision())
-}
-
 impl WatchGuarantees {
+    /// A phrase about an event. It refers to the key and to the log entry that changed it.
+    fn describe(&self, before: &str, event: &Event, after: &str) -> Sentence {
+        let kind = if event.kind == EventKind::Put { "put" } else { "delete" };
+        let (key, revision) = (&event.kv.key, event.revision());
+        let mut change = Sentence::from(format!("the {kind} of "));
+        change.append(&Sentence::from(key.to_string()).referring_to(Reference::key(key)));
+        change.push_str(&format!(" at revision {revision}"));
+        let entry = self.history.get(&revision).map(|(index, _)| Reference::entry(index));
+        let change = entry.into_iter().fold(change, Sentence::referring_to);
+        Sentence::join([before.into(), change, after.into()], "")
+    }
+
     pub(super) fn check(&mut self, world: &World<Cluster>, events: &Events) -> Vec<Sentence> {
         let mut violations = Vec::new();
         for (client, note) in system_api::notes(events) {
@@ -59,7 +66,7 @@ impl WatchGuarantees {
             } else if let Output::Client(ClientOutput::WatchReply { id, response }) = output
                 && let Some((key, violation)) = self.receive((client, *id), response)
             {
-                violations.push(sentence!(world, "{}'s watch of {} {violation}", client, key));
+                violations.push(sentence!(world, "{}'s watch of {} {}", client, key, violation));
             }
         }
         violations
@@ -68,7 +75,7 @@ impl WatchGuarantees {
     /// The events that a watch must receive next, up to a revision.
     fn expected<'a>(&'a self, watch: &'a Watch, last: Revision) -> impl Iterator<Item = &'a Event> {
         let revisions = self.history.range(watch.start..).take_while(move |(at, _)| **at <= last);
-        revisions.flat_map(|(_, events)| events).filter(|event| watch.keys.contains(&event.kv.key))
+        revisions.flat_map(|(_, it)| &it.1).filter(|event| watch.keys.contains(&event.kv.key))
     }
 
     /// The previous state is lost only at a compacted revision.
@@ -78,15 +85,18 @@ impl WatchGuarantees {
             || (may_lack && actual.prev_kv.is_none())
     }
 
-    fn check_events(&self, tracked: &TrackedWatch, events: &[Event]) -> Option<String> {
+    fn check_events(&self, tracked: &TrackedWatch, events: &[Event]) -> Option<Sentence> {
         let TrackedWatch { watch, is_resumed } = tracked;
         let last = events.iter().map(Event::revision).max()?;
-        if let Some(old) = events.iter().find(|event| event.revision() < watch.start).map(describe)
-        {
-            return Some(format!("is not unique: it received {old}, which it had passed"));
+        if let Some(old) = events.iter().find(|event| event.revision() < watch.start) {
+            return Some(self.describe(
+                "is not unique: it received ",
+                old,
+                ", which it had passed",
+            ));
         }
         if !events.is_sorted_by_key(Event::revision) {
-            return Some("is not ordered: it received a later revision first".to_owned());
+            return Some("is not ordered: it received a later revision first".into());
         }
         let is_same = |a: &Event, b: &Event| (a.kind, &a.kv) == (b.kind, &b.kv);
         // A compacted revision keeps only the last event of each key, and may order them by key.
@@ -94,11 +104,14 @@ impl WatchGuarantees {
         for actual in events {
             let Some(index) = unmatched.iter().position(|expected| is_same(actual, expected))
             else {
-                let actual = describe(actual);
-                return Some(format!("received {actual}, which is not one of its events"));
+                return Some(self.describe(
+                    "received ",
+                    actual,
+                    ", which is not one of its events",
+                ));
             };
             if !self.has_correct_prev_kv(watch, actual, unmatched.remove(index)) {
-                return Some(format!("received a wrong previous value with {}", describe(actual)));
+                return Some(self.describe("received a wrong previous value with ", actual, ""));
             }
         }
         let is_covered = |expected: &Event| {
@@ -115,22 +128,20 @@ impl WatchGuarantees {
         } else {
             "reliable"
         };
-        Some(format!("is not {guarantee}: it missed {}", describe(missed)))
+        Some(self.describe(&format!("is not {guarantee}: it missed "), missed, ""))
     }
 
-    fn check_response(&self, tracked: &TrackedWatch, response: &WatchResponse) -> Option<String> {
+    fn check_response(&self, tracked: &TrackedWatch, response: &WatchResponse) -> Option<Sentence> {
         match *response {
             WatchResponse::Events(ref events) => self.check_events(tracked, events),
             WatchResponse::Progress(revision) => {
-                let missed = describe(self.expected(&tracked.watch, revision).next()?);
-                Some(format!(
-                    "is not bookmarkable: it reached revision {revision} without {missed}"
-                ))
+                let text = format!("is not bookmarkable: it reached revision {revision} without ");
+                Some(self.describe(&text, self.expected(&tracked.watch, revision).next()?, ""))
             }
             WatchResponse::Compacted(_) => {
                 let start = tracked.watch.start;
                 (self.committed.store.compacted() <= start)
-                    .then(|| format!("was cancelled, but revision {start} is not compacted"))
+                    .then(|| format!("was cancelled, but revision {start} is not compacted").into())
             }
             WatchResponse::Created(_) | WatchResponse::Cancelled(_) => None,
         }
@@ -141,7 +152,7 @@ impl WatchGuarantees {
         &mut self,
         id: (NodeId, CallId),
         response: &WatchResponse,
-    ) -> Option<(Reference, String)> {
+    ) -> Option<(Reference, Sentence)> {
         let violation = self.check_response(self.watches.get(id)?, response);
         let TrackedWatch { watch, is_resumed } = self.watches.get_mut(id)?;
         match response {
@@ -159,7 +170,7 @@ impl WatchGuarantees {
 
     fn apply(&mut self, applied: &etcd::Applied) {
         if let Some(events @ [first, ..]) = self.committed.apply(applied) {
-            self.history.insert_mut(first.revision(), events.to_vec());
+            self.history.insert_mut(first.revision(), (applied.index.0, events.to_vec()));
         }
     }
 }
@@ -177,9 +188,9 @@ mod tests {
         let (mut store, mut checker) = (Store::default(), WatchGuarantees::default());
         for request in [Request::Put(put("a")), Request::Put(put("b")), Request::Txn(both)] {
             let revision = store.apply(&request).unwrap().revision();
-            checker.history.insert_mut(revision, store.events_at(revision).to_vec());
+            checker.history.insert_mut(revision, (1, store.events_at(revision).to_vec()));
         }
-        let all: Vec<Event> = checker.history.values().flatten().cloned().collect();
+        let all: Vec<Event> = checker.history.values().flat_map(|it| &it.1).cloned().collect();
         let events = |indices: &[usize]| {
             WatchResponse::Events(indices.iter().map(|index| all[*index].clone()).collect())
         };

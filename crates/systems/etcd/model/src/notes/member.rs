@@ -3,6 +3,7 @@
 use etcd::{MemberNote, Op, Request};
 use mvcc::{Error, Response};
 use raft_view::HasRaft;
+use sim::{Reference, Sentence};
 use system_api::{Config, Data, Datum, NoteData, data};
 use view_model::format_duration;
 
@@ -29,7 +30,12 @@ pub(super) fn data(config: &Config, note: &MemberNote) -> NoteData {
         }
         MemberNote::Applied { index, op, result, is_leader } => {
             let fields = data! { index: index.0, leads: *is_leader };
-            ("applied", with_op(op, [fields, result_fields(op, result)].concat()))
+            let fields = with_op(op, [fields, result_fields(op, result)].concat());
+            let write = Sentence::from(Etcd::op_text(op)).referring_to(Reference::entry(index.0));
+            let write = written_key(&op.request)
+                .into_iter()
+                .fold(write, |write, key| write.referring_to(Reference::key(key)));
+            return NoteData { code: "applied", fields, context: data! { write: write } };
         }
         MemberNote::Replied { client, request, result, revision } => {
             let fields = data! {
@@ -74,6 +80,13 @@ fn read_mode(request: &Request) -> Option<&'static str> {
 }
 
 /// The fields that describe the result of applying an entry.
+fn written_key(request: &mvcc::Request) -> Option<&mvcc::Bytes> {
+    if let mvcc::Request::Put(put) = request {
+        return Some(&put.key);
+    }
+    if let mvcc::Request::DeleteRange(it) = request { Some(&it.keys.key) } else { None }
+}
+
 fn result_fields(op: &Op, result: &Result<Response, Error>) -> Data {
     let response = match result {
         Ok(response) => response,
