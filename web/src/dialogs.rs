@@ -174,9 +174,8 @@ impl Dialogs {
         session.pause(fx);
         // The first run of a comparison has the captions.
         session.activate(Slot::First, fx);
-        self.open = Some(Dialog::NewPausePoint {
-            answer_after: pause_point_form::suggested_delay(session),
-        });
+        let answer_after = pause_point_form::suggested_delay(session);
+        self.open = Some(Dialog::NewPausePoint { answer_after });
     }
 
     pub(crate) fn report_copy(&mut self, result: CopyResult, fx: &mut Effects) {

@@ -7,7 +7,7 @@ mod table;
 use catalog::experiment::ExperimentRequest;
 use catalog::model_check::ModelCheckRequest;
 pub(crate) use deck::{DeckIntent, Edit, Field, NewPausePoint};
-use playback::Target;
+use playback::TargetEvent;
 use render::Folding;
 use run_format::Arrangement;
 use scene::ActorId;

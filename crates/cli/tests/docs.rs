@@ -8,7 +8,7 @@ use protocol::Micros;
 use raft_model::ClusterConfig;
 use run_format::{SavedRun, alias, file, normalize};
 use serde_json::{Value, json};
-use sim::{Setup, World};
+use sim::World;
 use system_api::Cluster;
 use verify::{ActionError, SystemUnderTest};
 
@@ -57,8 +57,7 @@ fn explains(document: &str, word: &str) -> bool {
 
 fn world() -> World<Cluster> {
     let run = SavedRun::new("raft");
-    let setup = Setup { network: run.network, fsync: run.fsync, seed: run.seed };
-    let mut world = World::new(ClusterConfig::new(5, 4).to_run(), setup);
+    let mut world = World::new(ClusterConfig::new(5, 4).to_run(), run.setup());
     let mut events = Vec::new();
     while let Some(step) = world.next_due().filter(|step| step.at < Micros::from_millis(500)) {
         world.apply(&step, &mut events).unwrap();

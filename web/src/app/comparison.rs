@@ -46,13 +46,12 @@ impl Comparison {
     /// Moves the other run towards a time for one frame, and returns whether it arrived.
     pub(super) fn sync(&mut self, at_us: u64, clock: Clock) -> bool {
         let (other, deadline_ms) = (&mut self.other, clock() + SEEK_BUDGET_MS);
-        while other.seeks_saved_position || other.position().at_us != at_us {
+        while other.is_restoring || other.position().at_us != at_us {
             // Unlike a time, a saved position includes the steps taken within that instant.
-            let target =
-                if other.seeks_saved_position { Seek::SavedPosition } else { Seek::To(at_us) };
+            let target = if other.is_restoring { Seek::SavedPosition } else { Seek::To(at_us) };
             let is_unfinished =
                 other.run.simulation.seek(target, STEPS_PER_SLICE).stop == StopReason::StepLimit;
-            other.seeks_saved_position &= is_unfinished;
+            other.is_restoring &= is_unfinished;
             if is_unfinished && deadline_ms <= clock() {
                 return false;
             }

@@ -3,7 +3,7 @@
 //!
 //! The address alone is not enough: browsers limit how often it is written, a long run does not fit
 //! into it, and a reload reads it before the page learns that it is being unloaded. So each entry
-//! has an id in its history state, and its latest [`HistoryEntry`] is in the tab's storage under that id.
+//! has an id in its history state, and its latest [`HistoryEntry`] is stored under that id.
 
 use std::hash::{DefaultHasher, Hash, Hasher};
 

@@ -66,7 +66,7 @@ impl OpenRuns {
     /// Whether the other run is at a different time than the active one.
     pub(super) fn is_out_of_sync(&self) -> bool {
         self.other().is_some_and(|other| {
-            other.seeks_saved_position || other.position().at_us != self.active.position().at_us
+            other.is_restoring || other.position().at_us != self.active.position().at_us
         })
     }
 
@@ -84,8 +84,7 @@ impl OpenRuns {
 
     pub(super) fn dismiss_violations(&mut self) {
         for pane in self.iter_mut() {
-            pane.dismissed_violation =
-                pane.data.frame.reported_violation.as_ref().map(|it| it.step);
+            pane.dismissed_violation = pane.data.frame.reported.as_ref().map(|it| it.step);
         }
     }
 

@@ -25,7 +25,7 @@ pub(crate) struct Pane {
     pub(super) slot: Slot,
     pub(crate) run: Run,
     /// Whether this is the second run of a link, which has yet to reach its saved position.
-    pub(super) seeks_saved_position: bool,
+    pub(super) is_restoring: bool,
     pub(crate) data: PaneData,
     pub(super) selection: Option<Selection>,
     /// Why the last typed client command was rejected.
@@ -66,7 +66,7 @@ impl Pane {
             data: PaneData::new(&mut run.simulation, size, &table.tree_options(size)),
             diagram: DiagramState::new(&run.saved, size),
             run,
-            seeks_saved_position: false,
+            is_restoring: false,
             selection: None,
             command_error: None,
             table,

@@ -71,7 +71,7 @@ impl Session {
         self.replace_active(run, fx);
     }
 
-    /// Replaces the active run. It opens paused at its saved position, or else plays from its start.
+    /// Replaces the active run. It opens paused at its saved position, or plays from its start.
     pub(super) fn replace_active(&mut self, run: Run, fx: &mut Effects) {
         let is_external =
             matches!(run.origin, Origin::Link | Origin::LinkWithPausePoints | Origin::File);
@@ -106,7 +106,7 @@ impl Session {
         let mut saved = self.runs.iter_mut().map(|pane| {
             let mut saved = pane.run.simulation.save(opens_at);
             // A run keeps its saved position until it has reached it.
-            if opens_at == OpensAt::Playhead && (is_opening || pane.seeks_saved_position) {
+            if opens_at == OpensAt::Playhead && (is_opening || pane.is_restoring) {
                 saved.position = pane.run.saved.position;
             }
             saved

@@ -136,10 +136,8 @@ impl App {
     /// The violation of a run, unless the user has closed its report.
     fn violation(&self, pane: &Pane) -> Option<Violation> {
         let (runs, frame) = (&self.workspace.session.runs, &pane.data.frame);
-        let report = frame
-            .reported_violation
-            .as_ref()
-            .filter(|it| pane.dismissed_violation != Some(it.step))?;
+        let report =
+            frame.reported.as_ref().filter(|it| pane.dismissed_violation != Some(it.step))?;
         Some(Violation {
             report: report.clone(),
             run: runs.comparison.is_some().then(|| runs.label(pane).into()),

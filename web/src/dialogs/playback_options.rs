@@ -25,7 +25,7 @@ pub(crate) struct PlaybackOptionsProps {
 #[function_component]
 pub(crate) fn PlaybackOptions(props: &PlaybackOptionsProps) -> Html {
     let target = |&(target, label): &(TargetEvent, &'static str)| {
-        let onclick = props.intent.reform(move |_| Intent::PlayUntil(goal));
+        let onclick = props.intent.reform(move |_| Intent::PlayUntil(target));
         html! { <button type="button" class="button" {onclick}>{ label }</button> }
     };
     html! {

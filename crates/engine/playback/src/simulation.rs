@@ -6,7 +6,7 @@
 use protocol::Micros;
 use run_format::check::RunField;
 use run_format::{Expect, RecordedDigest, SavedPosition, SavedRun};
-use sim::{Checkpoints, Setup, Step, StepLog, StepSummary, World};
+use sim::{Checkpoints, Step, StepLog, StepSummary, World};
 use system_api::{Cluster, Config, Node, SystemRef};
 use verify::{Advance, Run, Script};
 use view_model::{MarkKind, Position, Transcript};
@@ -153,8 +153,7 @@ impl Simulation {
         })?;
         let parsed = Script::read(saved, &config)
             .map_err(|error| error_at(error.to_string(), RunField::Condition(error.action)))?;
-        let setup = Setup { network: saved.network, fsync: saved.fsync, seed: saved.seed };
-        let world = World::<Cluster>::new(config, setup);
+        let world = World::<Cluster>::new(config, saved.setup());
         let script = saved.script.iter().map(run_format::Action::command);
         if let Some((at, reason)) = Script::find_invalid(&world, script) {
             return Err(error_at(format!("Action {}: {reason}", at + 1), RunField::Action(at)));
@@ -591,9 +590,7 @@ impl Simulation {
             Seek::PreviousPausePoint => self.seek_previous_pause_point(),
             Seek::To(us) => self.seek_time(Micros(us), steps_max),
             Seek::AfterStep(step) => self.seek_step(step, steps_max),
-            Seek::Until(target, us) => {
-                self.play(Micros(us), steps_max, StopCondition::Target(target))
-            }
+            Seek::Until(it, us) => self.play(Micros(us), steps_max, StopCondition::Target(it)),
             Seek::SavedPosition => self.seek_saved_position(steps_max),
         }
     }

@@ -12,7 +12,7 @@ use protocol::{Micros, NodeId};
 use run_format::alias::stored_invariant;
 use run_format::{ClockMode, SavedPosition, SavedRun};
 use serde::Serialize;
-use sim::{Choice, Event, Fault, PacketId, Setup, Step, World, fault_syntax};
+use sim::{Choice, Event, Fault, PacketId, Step, World, fault_syntax};
 use system_api::{Cluster, Json, Node, SystemEntry, SystemRef, Tracer, command_text, note_text};
 use verify::{Run, Script, SystemUnderTest};
 
@@ -86,8 +86,7 @@ pub(crate) fn open(
         |message: String| TraceError::Open(OpenError { message, location: None, setting: None });
     run_format::validate(saved).map_err(|error| open(error.to_string()))?;
     let config = Cluster::read(system, saved).map_err(open)?;
-    let setup = Setup { network: saved.network, fsync: saved.fsync, seed: saved.seed };
-    let world = World::new(config, setup);
+    let world = World::new(config, saved.setup());
     let split = crate::split::split_actions(&world, saved);
     let script = Script::<Cluster>::read(split.as_ref().unwrap_or(saved), world.config());
     let script = script.map_err(|error| open(error.to_string()))?;
@@ -296,9 +295,7 @@ impl RunEnd {
     pub(crate) const fn until(self) -> Micros {
         match self {
             Self::Time(us) => Micros(us),
-            Self::SavedPosition(SavedPosition { at_us, nth: 0, .. }) => {
-                Micros(at_us.saturating_sub(1))
-            }
+            Self::SavedPosition(end) if end.nth == 0 => Micros(end.at_us.saturating_sub(1)),
             Self::SavedPosition(end) => Micros(end.at_us),
         }
     }

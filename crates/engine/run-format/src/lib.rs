@@ -62,6 +62,11 @@ pub struct SavedRun {
 }
 
 impl SavedRun {
+    /// The network, disk latency and seed of its world.
+    pub const fn setup(&self) -> sim::Setup {
+        sim::Setup { network: self.network, fsync: self.fsync, seed: self.seed }
+    }
+
     /// A run of this system with the default network, disk, clock and seed.
     pub fn new(system: &str) -> Self {
         let network =

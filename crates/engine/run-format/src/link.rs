@@ -2,7 +2,7 @@
 //!
 //! The bytes are a flag (0 stored, 1 deflated), the length of the body as a varint, the body
 //! (postcard, `body.rs`) and a CRC-32 over flag and body. A run with questions, a source, pause
-//! points or an expectation uses version 2, `#s=2.`: its body ends with these (`TeachingFields`), and
+//! points or an expectation uses version 2, `#s=2.`: its body ends with these fields, and
 //! its flags are 2 and 3, so that the checksum covers the version too. Other runs use the first version.
 //! The length distinguishes a truncated link from a corrupted one, and the number before the dot
 //! identifies a newer version. Nothing is silently replaced, and every limit is checked before
@@ -147,7 +147,7 @@ const HEADER_CHARACTERS: usize = 4;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Version {
     Plain,
-    WithTeachingFields,
+    Extended,
 }
 
 impl Version {
@@ -155,7 +155,7 @@ impl Version {
     const fn number(self) -> u32 {
         match self {
             Self::Plain => 1,
-            Self::WithTeachingFields => VERSION,
+            Self::Extended => VERSION,
         }
     }
 
@@ -163,7 +163,7 @@ impl Version {
     const fn flags(self) -> u8 {
         match self {
             Self::Plain => 0,
-            Self::WithTeachingFields => 2,
+            Self::Extended => 2,
         }
     }
 }
@@ -214,7 +214,7 @@ fn split_version(value: &str) -> Result<(Version, &str), LinkError> {
     }
     match version.parse() {
         Ok(1) => Ok((Version::Plain, payload)),
-        Ok(VERSION) => Ok((Version::WithTeachingFields, payload)),
+        Ok(VERSION) => Ok((Version::Extended, payload)),
         Ok(newer) => Err(LinkError::NewerVersion(newer)),
         Err(_) => Err(LinkError::Corrupted(received)),
     }

@@ -119,7 +119,7 @@ pub trait Fuzzing {
         note.system.mark(note).is_some()
     }
 
-    /// Calls `on_goal` with the index of each of [`FuzzSpec::coverage_goals`] that the last step reached.
+    /// Calls `on_goal` with the index of each coverage goal that the last step reached.
     fn cover_step(
         &self,
         _tracker: &mut AnyState,
@@ -130,9 +130,7 @@ pub trait Fuzzing {
         for event in events {
             let Event::Note { note, .. } = event else { continue };
             let code = note.system.note(world.config(), note).code;
-            if let Some(goal) =
-                self.fuzz_spec().coverage_goals.iter().position(|goal| *goal == code)
-            {
+            if let Some(goal) = self.fuzz_spec().coverage_goals.iter().position(|it| *it == code) {
                 on_goal(goal);
             }
         }
@@ -153,7 +151,7 @@ pub trait Fuzzing {
     }
     /// Records a step for [`Self::diagnose`], while the given majority is healthy.
     fn track_stall(&self, _: &mut AnyState, _: &World<Cluster>, _: NodeSet, _: &[Event<Node>]) {}
-    /// Explains why the healthy majority completed no work in time: one of [`FuzzSpec::stall_causes`], and
+    /// Explains why the healthy majority completed no work in time: the cause of the stall, and
     /// whether it is excused as a known limit of the protocol. By default every stall fails the run.
     fn diagnose(&self, _: &AnyState, _: &World<Cluster>, _: NodeSet) -> Diagnosis {
         Diagnosis { stall: 0, excuse: StallExcuse::Never }

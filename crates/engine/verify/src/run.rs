@@ -8,7 +8,7 @@
 mod control;
 
 use protocol::Micros;
-use run_format::ClockMode;
+use run_format::{ClockMode, SavedRun};
 use sim::{Choice, Event, Sentence, Step, World};
 
 use self::control::Control;
@@ -119,6 +119,13 @@ impl<S: SystemUnderTest> Next<S> {
 }
 
 impl<S: SystemUnderTest> Run<S> {
+    /// Starts a saved run, and returns it with its script.
+    pub fn open(system: S::SystemRef, saved: &SavedRun) -> Result<(Self, Script<S>), String> {
+        let config = S::read(system, saved)?;
+        let script = Script::read(saved, &config).map_err(|error| error.to_string())?;
+        Ok((Self::new(World::new(config, saved.setup()), &script), script))
+    }
+
     /// Starts a run in this world.
     pub fn new(world: World<S>, script: &Script<S>) -> Self {
         let monitors = S::monitors(world.config()).into_iter();

@@ -41,11 +41,7 @@ impl Links {
     /// The `&digest=` parameter for these runs. Empty if their saved positions cover them already.
     pub fn digest_part(&self, first: &SavedRun, second: Option<&SavedRun>) -> String {
         let runs = || std::iter::once(first).chain(second);
-        if runs().all(ends_at_saved_position) {
-            String::new()
-        } else {
-            self.digest_parameter(runs())
-        }
+        if runs().all(is_saved_at_end) { String::new() } else { self.digest_parameter(runs()) }
     }
 
     /// The fragment of a link to a deck, without its `#`; `None` if the deck is too long for a link.
@@ -139,7 +135,7 @@ fn end_us(run: &SavedRun) -> u64 {
 }
 
 /// Whether the script ends before the saved position of the run.
-fn ends_at_saved_position(run: &SavedRun) -> bool {
+fn is_saved_at_end(run: &SavedRun) -> bool {
     let has_open_condition =
         run.until_us == 0 && run.script.iter().any(|it| matches!(it.trigger, Trigger::When(_)));
     let script_end_us =

@@ -5,7 +5,7 @@ use std::fmt;
 use std::path::{Path, PathBuf};
 
 use playback::trace::{RunEnd, TraceOptions};
-use playback::{Seek, Simulation, StopReason, Target};
+use playback::{Seek, Simulation, StopReason, TargetEvent};
 use run_format::{Action, SavedRun, Setting, Trigger, file};
 use scene::{Actor, Group, Window};
 use serde_json::Value;

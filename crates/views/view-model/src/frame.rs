@@ -59,7 +59,7 @@ pub struct Frame {
     pub violation: Option<ViolationReport>,
     /// The violation that the page reports: the first unexpected one, or else the latest expected.
     #[serde(rename = "announced")]
-    pub reported_violation: Option<ViolationReport>,
+    pub reported: Option<ViolationReport>,
     /// The first difference, if this build plays the run differently from the one that saved it.
     #[serde(rename = "drift")]
     pub divergence: Option<String>,

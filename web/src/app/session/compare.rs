@@ -65,16 +65,14 @@ impl Session {
 
     /// Opens a run beside the active one. The error is a message for the user.
     pub(crate) fn compare_with(&mut self, saved: SavedRun, fx: &mut Effects) -> Result<(), String> {
-        let seeks_saved_position = saved.position.is_some();
+        let is_restoring = saved.position.is_some();
         let (run, active) = (Run::open(saved, Origin::Page)?, &self.runs.active);
         let slot = if active.slot == Slot::First { Slot::Second } else { Slot::First };
         let (width, height) = active.surface.stage.size;
-        let pane = Pane {
-            seeks_saved_position,
-            ..Pane::new(slot, run, active.table.view, (width / 2.0, height))
-        };
+        let pane =
+            Pane { is_restoring, ..Pane::new(slot, run, active.table.view, (width / 2.0, height)) };
         self.runs.comparison = Some(Comparison::new(pane, self.runs.comparison.take()));
-        if seeks_saved_position && self.player.pending_seek.is_none() {
+        if is_restoring && self.player.pending_seek.is_none() {
             self.sync(fx);
             self.runs.comparison.iter_mut().for_each(|it| it.divergence = None);
         }

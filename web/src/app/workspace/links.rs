@@ -65,7 +65,7 @@ impl Workspace {
         Some((label, self.url(&fragment)))
     }
 
-    /// The shortest fragment that opens the current position. A shorter link gives a coarser QR code,
+    /// The shortest fragment for the current position. A shorter link gives a coarser QR code,
     /// which scans from further away.
     pub(crate) fn shortest_fragment(&mut self) -> String {
         let mut candidates = Vec::new();

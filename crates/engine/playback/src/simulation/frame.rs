@@ -38,11 +38,7 @@ impl Simulation {
             skipped: skipped_lines(self.run.skipped(), &self.script.interventions),
             metrics: self.metrics(),
             violation: violation.map(violation_report),
-            reported_violation: self
-                .run
-                .unexpected()
-                .or(self.run.violations().last())
-                .map(violation_report),
+            reported: self.run.unexpected().or(self.run.violations().last()).map(violation_report),
             divergence: self.divergence.clone(),
             can_undo: !self.script.interventions.is_empty(),
             can_redo: !self.redo.is_empty(),
@@ -195,12 +191,24 @@ impl Simulation {
         let epochs: Vec<&Epoch> = epochs.filter_map(<[Epoch]>::last).collect();
         Timeline {
             tip_us: self.tip.0,
-            bands: bands(&epochs, self.tip, self.system.spec().texts.epoch_name, |it| {
-                self.epoch_tone(it)
-            }),
+            bands: self.bands(&epochs),
             marks,
             branches: self.branches.iter().map(branch).collect(),
         }
+    }
+
+    fn bands(&self, epochs: &[&Epoch]) -> Vec<Band> {
+        let ends = epochs.iter().skip(1).map(|epoch| epoch.at.0).chain([self.tip.0]);
+        let name = self.system.spec().texts.epoch_name;
+        let band = |(Epoch { at, number, label, .. }, to_us): (&Epoch, u64)| Band {
+            from_us: at.0,
+            to_us,
+            epoch: *number,
+            tone: self.epoch_tone(*number),
+            label: if label.is_empty() { String::new() } else { format!("{name} {label}") },
+            short_label: label.clone(),
+        };
+        epochs.iter().copied().zip(ends).map(band).collect()
     }
 }
 
@@ -335,24 +343,6 @@ fn skipped_lines(skipped: &[SkippedIntervention], interventions: &[Intervention]
         Skipped { at_us: intervention.at_us, command, reason }
     };
     skipped.iter().map(line).collect()
-}
-
-fn bands(epochs: &[&Epoch], tip: Micros, name: &str, tone: impl Fn(u64) -> Tone) -> Vec<Band> {
-    let ends = epochs.iter().skip(1).map(|epoch| epoch.at.0);
-    let ends = ends.chain(std::iter::once(tip.0));
-    let band = |(epoch, to_us): (&Epoch, u64)| Band {
-        from_us: epoch.at.0,
-        to_us,
-        epoch: epoch.number,
-        tone: tone(epoch.number),
-        label: if epoch.label.is_empty() {
-            String::new()
-        } else {
-            format!("{name} {}", epoch.label)
-        },
-        short_label: epoch.label.clone(),
-    };
-    epochs.iter().copied().zip(ends).map(band).collect()
 }
 
 fn branch(saved: &SavedBranch) -> Branch {

@@ -30,7 +30,7 @@ pub(super) fn to_bytes(run: &SavedRun) -> (Version, Vec<u8>) {
     let mut bytes = postcard::to_allocvec(&Body::of(run)).expect(INFALLIBLE);
     let Some(teaching_fields) = TeachingFields::of(run) else { return (Version::Plain, bytes) };
     bytes.extend(postcard::to_allocvec(&teaching_fields).expect(INFALLIBLE));
-    (Version::WithTeachingFields, bytes)
+    (Version::Extended, bytes)
 }
 
 /// Deserialises, cleans and validates a run.
@@ -38,7 +38,7 @@ pub(super) fn from_bytes(version: Version, bytes: &[u8]) -> Result<SavedRun, Lin
     let parsed = postcard::take_from_bytes::<Body<'_>>(bytes);
     let (body, mut rest) = parsed.map_err(|_| LinkError::Malformed)?;
     let mut run = body.into_run()?;
-    if version == Version::WithTeachingFields {
+    if version == Version::Extended {
         let parsed = postcard::take_from_bytes::<TeachingFields<'_>>(rest);
         let (teaching_fields, after) = parsed.map_err(|_| LinkError::Malformed)?;
         teaching_fields.add_to(&mut run)?;
@@ -113,9 +113,7 @@ impl<'a> Body<'a> {
             captions: encode_captions(&run.script),
             interventions: encode_interventions(&run.interventions),
             digests: BoundedVec(run.digests.iter().map(recorded).collect()),
-            position: run
-                .position
-                .map(|position| (compress_us(position.at_us), position.nth, position.digest)),
+            position: run.position.map(|it| (compress_us(it.at_us), it.nth, it.digest)),
         }
     }
 

@@ -1,6 +1,6 @@
 //! The fields for teaching, which follow the body in a version 2 link.
 //!
-//! Invariant: the order and meaning of the fields of [`TeachingFields`] never change. A new field needs a
+//! Invariant: the order and meaning of these fields never change. A new field needs a
 //! new format version.
 
 use serde::{Deserialize, Serialize};

@@ -152,7 +152,7 @@ fn rejects_malformed_body() {
     assert_eq!(decode(&link_with(STORED, &unknown_keyword)), Err(LinkError::UnknownKeyword));
 }
 
-fn teaching_fields() -> SavedRun {
+fn lecture() -> SavedRun {
     let question =
         Action { question: "Who wins?".to_owned(), ..Action::new(Trigger::At(5), "", "") };
     let crash =
@@ -169,28 +169,14 @@ fn teaching_fields() -> SavedRun {
 #[test]
 fn only_teaching_fields_need_version_2() {
     assert!(link().starts_with("s=1."));
-    let plain = SavedRun {
-        questions: Vec::new(),
-        source: String::new(),
-        expect: None,
-        ..teaching_fields()
-    };
+    let plain =
+        SavedRun { questions: Vec::new(), source: String::new(), expect: None, ..lecture() };
     for (run, version) in [
-        (teaching_fields(), "s=2."),
+        (lecture(), "s=2."),
         (SavedRun { script: plain.script[1..].to_vec(), ..plain.clone() }, "s=2."),
         (SavedRun { script: plain.script[..1].to_vec(), ..plain.clone() }, "s=2."),
-        (
-            SavedRun {
-                script: Vec::new(),
-                questions: teaching_fields().questions,
-                ..plain.clone()
-            },
-            "s=2.",
-        ),
-        (
-            SavedRun { script: Vec::new(), source: teaching_fields().source, ..plain.clone() },
-            "s=2.",
-        ),
+        (SavedRun { script: Vec::new(), questions: lecture().questions, ..plain.clone() }, "s=2."),
+        (SavedRun { script: Vec::new(), source: lecture().source, ..plain.clone() }, "s=2."),
         (SavedRun { script: Vec::new(), expect: Some(Expect::Holds), ..plain.clone() }, "s=2."),
         (SavedRun { script: vec![Action::new(Trigger::At(5), "heal", "")], ..plain }, "s=1."),
     ] {
@@ -202,8 +188,7 @@ fn only_teaching_fields_need_version_2() {
 
 #[test]
 fn checksum_covers_version() {
-    for (link, from, to) in [(link(), "s=1.", "s=2."), (encode(&teaching_fields()), "s=2.", "s=1.")]
-    {
+    for (link, from, to) in [(link(), "s=1.", "s=2."), (encode(&lecture()), "s=2.", "s=1.")] {
         let changed = link.replacen(from, to, 1);
         assert_eq!(decode(&changed), Err(LinkError::Corrupted(link.len() - from.len())));
     }
@@ -211,28 +196,22 @@ fn checksum_covers_version() {
 
 #[test]
 fn rejects_invalid_action_references() {
-    let (version, full) = body::to_bytes(&teaching_fields());
-    assert_eq!(
-        (version, body::from_bytes(version, &full)),
-        (Version::WithTeachingFields, Ok(teaching_fields()))
-    );
-    let (_, bare) = body::to_bytes(&SavedRun { script: Vec::new(), ..teaching_fields() });
+    let (version, full) = body::to_bytes(&lecture());
+    assert_eq!((version, body::from_bytes(version, &full)), (Version::Extended, Ok(lecture())));
+    let (_, bare) = body::to_bytes(&SavedRun { script: Vec::new(), ..lecture() });
     let (_, plain) = body::to_bytes(&SavedRun::new("raft"));
-    let with =
-        |bytes: &[u8]| body::from_bytes(Version::WithTeachingFields, &[&plain[..], bytes].concat());
+    let with = |bytes: &[u8]| body::from_bytes(Version::Extended, &[&plain[..], bytes].concat());
     assert_eq!(with(&[0, 0, 0, 0, 0]), Ok(SavedRun::new("raft")));
-    for teaching_fields in
-        [&[0, 0, 0, 1, 0, 0][..], &[0, 0, 0, 0, 1, 0, 1, b'a'], &[0, 0, 3, 0, 0], &[0; 4]]
-    {
-        assert_eq!(with(teaching_fields), Err(LinkError::Malformed), "{teaching_fields:?}");
+    for tail in [&[0, 0, 0, 1, 0, 0][..], &[0, 0, 0, 0, 1, 0, 1, b'a'], &[0, 0, 3, 0, 0], &[0; 4]] {
+        assert_eq!(with(tail), Err(LinkError::Malformed), "{tail:?}");
     }
     assert_eq!(with(&[6, 0, 0, 0, 0]), Err(LinkError::Malformed), "six questions");
-    assert!(body::from_bytes(Version::WithTeachingFields, &bare).is_ok());
+    assert!(body::from_bytes(Version::Extended, &bare).is_ok());
     let twice = |tail: &[u8]| {
         let prefix = full
             .strip_suffix(b"\x01\x01\x01\0\x09Who wins?")
             .expect("one pause point, one question");
-        body::from_bytes(Version::WithTeachingFields, &[prefix, tail].concat())
+        body::from_bytes(Version::Extended, &[prefix, tail].concat())
     };
     assert_eq!(twice(&[2, 1, 1, 0]), Err(LinkError::Malformed), "a duplicate pause point");
     assert_eq!(twice(&[0, 2, 0, 1, b'a', 0, 1, b'b']), Err(LinkError::Malformed), "two questions");

@@ -403,9 +403,7 @@ fn target_of<S: Fuzzable>(
         (TriggerEvent::SentToLeader, Event::Sent(id)) if S::leaders(world).contains(id.to()) => {
             message(id)
         }
-        (TriggerEvent::ProtocolEvent, Event::Note { node: id, .. })
-            if S::is_fault_trigger(event) =>
-        {
+        (TriggerEvent::Note, Event::Note { node: id, .. }) if S::is_fault_trigger(event) => {
             node(id)
         }
         _ => None,

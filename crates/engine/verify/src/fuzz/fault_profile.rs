@@ -49,7 +49,7 @@ pub(super) enum TriggerEvent {
     /// A message was sent to a node that considers itself leader.
     SentToLeader,
     /// See [`Fuzzable::is_fault_trigger`].
-    ProtocolEvent,
+    Note,
 }
 
 /// Draws the initial run of a seed, and its fault rates.
@@ -187,7 +187,7 @@ fn triggered(rng: &mut Rng) -> TriggeredFault {
         TriggerEvent::Synced,
         TriggerEvent::Sent,
         TriggerEvent::SentToLeader,
-        TriggerEvent::ProtocolEvent,
+        TriggerEvent::Note,
     ]);
     let node_faults = [
         FaultKind::PowerLoss,
@@ -207,7 +207,7 @@ fn triggered(rng: &mut Rng) -> TriggeredFault {
         TriggerEvent::Wrote | TriggerEvent::Synced => (&node_faults[..2], rng.log_uniform(8, 5)),
         TriggerEvent::Sent => (&message_faults[..], rng.log_uniform(4, 5)),
         TriggerEvent::SentToLeader => (&message_faults[..3], rng.log_uniform(16, 5)),
-        TriggerEvent::ProtocolEvent => (&node_faults[..], rng.log_uniform(32, 5)),
+        TriggerEvent::Note => (&node_faults[..], rng.log_uniform(32, 5)),
     };
     TriggeredFault { event, kind: rng.pick(kinds).expect("the list is not empty"), permille }
 }

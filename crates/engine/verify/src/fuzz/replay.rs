@@ -2,7 +2,7 @@
 
 use protocol::Micros;
 use run_format::SavedRun;
-use sim::{Choice, Event, Setup, World};
+use sim::{Choice, Event, World};
 
 use super::liveness::{LivenessCheck, Requirement, time_limit};
 use super::{FuzzFailure, Fuzzable, PROGRESS, history_check};
@@ -48,11 +48,8 @@ fn replay<S: Fuzzable>(
     invariant: &str,
     steps_max: u64,
 ) -> Option<(Run<S>, Checks<S>)> {
-    let config = S::read(system, saved).ok()?;
-    let script = Script::<S>::read(saved, &config).ok()?;
-    let params = S::params(&config);
-    let setup = Setup { network: saved.network, fsync: saved.fsync, seed: saved.seed };
-    let mut run = Run::new(World::new(config, setup), &script);
+    let (mut run, script) = Run::<S>::open(system, saved).ok()?;
+    let params = S::params(run.world().config());
     let recorder = HistoryRecorder::new::<S>(run.world().config());
     let mut checks = Checks::<S> { recorder, liveness: Vec::new(), events: Vec::new(), steps_max };
     // Start the liveness checks whose deadline is the end of the run, the longer one first.

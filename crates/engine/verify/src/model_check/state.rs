@@ -4,7 +4,7 @@ use std::hash::Hasher;
 
 use protocol::{Micros, NodeId};
 use run_format::{ClockMode, SavedRun};
-use sim::{Choice, Event, Fault, FixedHasher, Reads, Setup, Step, World};
+use sim::{Choice, Event, Fault, FixedHasher, Reads, Step, World};
 
 use super::ModelCheckable;
 use super::bounds::{Bounds, BoundsError, Timeouts};
@@ -99,8 +99,7 @@ impl<S: ModelCheckable> State<S> {
             }
         }
         let nodes = S::nodes(&config);
-        let setup = Setup { network: run.network, fsync: run.fsync, seed: run.seed };
-        let world = World::new(config, setup);
+        let world = World::new(config, run.setup());
         let mut initial = Self { world, monitors, used: BoundUsage::default() };
         let mut events = Vec::new();
         for node in (0..nodes).map(NodeId) {

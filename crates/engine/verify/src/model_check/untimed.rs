@@ -3,13 +3,12 @@
 
 use protocol::{Micros, Process, SortedMap};
 use run_format::SavedRun;
-use sim::{Choice, Event, Fault, MessageOf, PacketId, Setup, World};
+use sim::{Choice, Event, Fault, MessageOf, PacketId, World};
 
 use super::ModelCheckable;
 use super::state::Failure;
 use super::steps::{RecordedStep, packet};
 use crate::run::Run;
-use crate::script::Script;
 
 /// A run with more steps before its violation is not shrunk.
 const STEPS_MAX: usize = 200_000;
@@ -19,10 +18,7 @@ pub(super) fn trace<S: ModelCheckable>(
     system: S::SystemRef,
     saved: &SavedRun,
 ) -> Option<(Vec<RecordedStep<S>>, Failure)> {
-    let config = S::read(system, saved).ok()?;
-    let script = Script::<S>::read(saved, &config).ok()?;
-    let setup = Setup { network: saved.network, fsync: saved.fsync, seed: saved.seed };
-    let mut run = Run::new(World::new(config, setup), &script);
+    let (mut run, script) = Run::<S>::open(system, saved).ok()?;
     let until = if saved.until_us == 0 { World::<S>::TIME_MAX } else { Micros(saved.until_us) };
     let mut events = Vec::new();
     let mut recorder = TraceRecorder::<S> { trace: Vec::new(), sent: SortedMap::default() };

@@ -11,6 +11,7 @@ mod diagrams;
 mod excuses;
 mod explanations;
 mod faults;
+mod fuzz;
 mod growth;
 mod metrics;
 mod outages;

@@ -7,10 +7,10 @@ mod raft;
 mod zookeeper;
 
 use protocol::{Micros, NodeId};
-use sim::{Choice, Event, Fault, Setup, Step, World};
+use sim::{Choice, Event, Fault, Step, World};
 use system_api::{Cluster, Node, SystemRef};
 use verify::fuzz::Report;
-use verify::{Run, Script, SystemUnderTest};
+use verify::{Run, Script};
 
 /// A fuzz run without a violation, which can be continued past its end.
 struct FuzzRun {
@@ -36,10 +36,7 @@ fn fuzz(
         assert_eq!(outcome.failure, None, "seed {seed}");
         report.add(&outcome);
         let saved = outcome.run;
-        let config = Cluster::read(system, &saved).expect("the fuzzer generates valid settings");
-        let script = Script::read(&saved, &config).expect("a fuzz run has no script");
-        let setup = Setup { network: saved.network, fsync: saved.fsync, seed };
-        let run = Run::new(World::new(config, setup), &script);
+        let (run, script) = Run::open(system, &saved).expect("a fuzz run is valid");
         let mut fuzz_run = FuzzRun { seed, run, script, now: Micros(0), events: Vec::new() };
         fuzz_run.run_for(Micros(saved.until_us));
         check(fuzz_run);

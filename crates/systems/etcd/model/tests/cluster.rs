@@ -13,7 +13,7 @@ use etcd::{CallError, ClientOutput, Member, Node, Output, Response, WatchRespons
 use protocol::{Micros, NodeId};
 use run_format::{SavedRun, Setting};
 use sim::delay::Delay;
-use sim::{Setup, Step, World};
+use sim::{Step, World};
 use synod_etcd_model::Etcd;
 use system_api::Cluster;
 use verify::{NamedSystem, Run, Script, SystemUnderTest};
@@ -32,7 +32,7 @@ fn saved_run(settings: &str) -> SavedRun {
 
 fn world(run: &SavedRun) -> World<Cluster> {
     let config = Cluster::read(Etcd::SYSTEM, run).expect("the settings are valid");
-    World::new(config, Setup { network: run.network, fsync: run.fsync, seed: run.seed })
+    World::new(config, run.setup())
 }
 
 struct TestCluster {

@@ -2,7 +2,6 @@
 
 mod cluster;
 mod console;
-mod fuzz;
 mod harness;
 mod model_check;
 mod recipes;

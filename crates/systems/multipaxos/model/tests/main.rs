@@ -1,4 +1,3 @@
 //! The integration tests of this crate, linked as one binary.
 
-mod fuzz;
 mod picture;

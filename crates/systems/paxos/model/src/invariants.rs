@@ -244,7 +244,6 @@ fn kept_promises(world: &World<Cluster>, history: &History) -> Option<Sentence> 
 #[cfg(test)]
 mod tests {
     use run_format::SavedRun;
-    use sim::Setup;
     use verify::SystemUnderTest;
 
     use super::*;
@@ -269,8 +268,7 @@ mod tests {
     #[test]
     fn detects_unproposed_chosen_value() {
         let run = SavedRun::new("paxos");
-        let setup = Setup { network: run.network, fsync: run.fsync, seed: run.seed };
-        let world = World::new(Cluster::read(&Paxos, &run).unwrap(), setup);
+        let world = World::new(Cluster::read(&Paxos, &run).unwrap(), run.setup());
         let mut history = History::default();
         let ballot = Ballot { round: 1, proposer: NodeId(0) };
         let proposal = Proposal { ballot, value: "x".parse().unwrap() };

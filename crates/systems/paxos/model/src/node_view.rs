@@ -99,16 +99,14 @@ fn acceptor_lines(acceptor: &Acceptor) -> Vec<StateLine> {
 
 fn proposer_lines(proposer: &Proposer, learned: Option<Value>) -> Vec<StateLine> {
     let ballot = |ballot| StateLine::plain(format!("ballot {ballot}"));
-    let value_line = proposer.value().map(|value| StateLine::plain(format!("wants {value}")));
+    let wanted = proposer.value().map(|value| StateLine::plain(format!("wants {value}")));
     match proposer.phase() {
-        Phase::Preparing { ballot: it, .. } => {
-            std::iter::once(ballot(it)).chain(value_line).collect()
-        }
+        Phase::Preparing { ballot: it, .. } => std::iter::once(ballot(it)).chain(wanted).collect(),
         Phase::Proposing(Proposal { ballot: it, value }) => {
             vec![ballot(it), StateLine::strong(format!("proposes {value}"), tone(value))]
         }
         Phase::Idle if learned.is_some() => vec![learner_line(learned)],
-        Phase::Idle | Phase::BackingOff => value_line.into_iter().collect(),
+        Phase::Idle | Phase::BackingOff => wanted.into_iter().collect(),
     }
 }
 

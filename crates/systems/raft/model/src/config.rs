@@ -73,10 +73,8 @@ impl ClusterConfig {
         let [servers, spare, clients] =
             ["servers", "spare", "clients"].map(|key| settings.number(key));
         if servers + spare > SERVERS_MAX {
-            return Err(SettingError::new(
-                "spare",
-                format!("at most {SERVERS_MAX} servers in total"),
-            ));
+            let reason = format!("at most {SERVERS_MAX} servers in total");
+            return Err(SettingError::new("spare", reason));
         }
         let (election, heartbeat) = timers(settings);
         if election.min <= heartbeat {

@@ -190,7 +190,7 @@ pub(crate) fn client_retry_time(config: &ClusterConfig) -> Micros {
 #[cfg(test)]
 mod tests {
     use run_format::SavedRun;
-    use sim::{Setup, Step};
+    use sim::Step;
     use verify::SystemUnderTest;
 
     use super::*;
@@ -272,9 +272,8 @@ mod tests {
 
     #[test]
     fn overwritten_configuration_persists_after_disk_loss() {
-        let SavedRun { network, fsync, seed, .. } = SavedRun::new("raft");
         let config = ClusterConfig::new(4, 0).with_spare(1).to_run();
-        let mut world = World::<Cluster>::new(config, Setup { network, fsync, seed });
+        let mut world = World::<Cluster>::new(config, SavedRun::new("raft").setup());
         assert_eq!(StallCause::OverwrittenConfig.expected_in(&world), StallExcuse::UnhealedFault);
         for command in ["start s1", "wipe s1"] {
             let choice = Cluster::choice(&world, command).unwrap();

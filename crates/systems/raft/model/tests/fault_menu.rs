@@ -4,7 +4,7 @@
 use playback::{OpensAt, RunEdit, Seek, Simulation, StopReason};
 use protocol::Micros;
 use run_format::SavedRun;
-use sim::{Event, Setup, System};
+use sim::{Event, System};
 use synod_raft_model::{ClusterConfig, ENTRY};
 use system_api::Cluster;
 use verify::{ActionError, SystemUnderTest};
@@ -289,8 +289,7 @@ fn arrived_message_cannot_be_held() {
 
 #[test]
 fn candidate_alias_requires_a_candidate() {
-    let SavedRun { network, fsync, seed, .. } = SavedRun::new("raft");
-    let mut cluster = TestCluster::new(&ClusterConfig::new(3, 0), Setup { network, fsync, seed });
+    let mut cluster = TestCluster::new(&ClusterConfig::new(3, 0), SavedRun::new("raft").setup());
     while cluster.step(Micros(0)) {}
     let crash = |cluster: &TestCluster| Cluster::choice(cluster.world(), "crash candidate");
     assert!(matches!(crash(&cluster), Err(ActionError::NotYet(_))));

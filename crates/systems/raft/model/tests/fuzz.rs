@@ -33,13 +33,6 @@ fn fuzz_runs_replay_from_links() {
     }
 }
 
-#[test]
-fn seed_determines_run() {
-    let [one, replayed, other] = [3, 3, 4].map(|seed| (FUZZER.run)(seed, None));
-    assert_eq!(one, replayed);
-    assert_ne!(one.digest, other.digest);
-}
-
 /// The majority that phase 2 heals is no longer a quorum when the liveness check starts.
 #[test]
 fn tolerates_healed_majority_losing_quorum() {

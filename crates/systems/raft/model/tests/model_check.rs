@@ -8,7 +8,7 @@ use std::hash::Hasher;
 use playback::{Seek, Simulation, StopReason};
 use protocol::{Micros, NodeId};
 use run_format::{Action, Network, SavedRun, Trigger, link};
-use sim::{Choice, Event, Fault, FixedHasher, PacketId, Setup, Step, World};
+use sim::{Choice, Event, Fault, FixedHasher, PacketId, Step, World};
 use synod_raft_model::{ENTRY, MODEL_CHECKER, RaftKv};
 use system_api::{Cluster, Node};
 use verify::model_check::{
@@ -260,8 +260,7 @@ impl MonitoredWorld {
         let (run, _) = with_bug("vote-not-durable");
         let config = Cluster::read(RaftKv::SYSTEM, &run).unwrap();
         let monitors = Cluster::monitors(&config);
-        let setup = Setup { network: run.network, fsync: run.fsync, seed: run.seed };
-        let mut monitored = Self { world: World::new(config, setup), monitors };
+        let mut monitored = Self { world: World::new(config, run.setup()), monitors };
         (0..4).for_each(|node| monitored.apply(Choice::Start(NodeId(node))));
         monitored
     }

@@ -45,16 +45,11 @@ pub(crate) const COUNTERS: &[Counter] = &[
     ),
 ];
 
-pub(crate) fn count(
-    lock_history: Option<&LockHistory>,
-    events: &[Event<Node>],
-    totals: &mut [u64],
-) {
+pub(crate) fn count(locks: Option<&LockHistory>, events: &[Event<Node>], totals: &mut [u64]) {
     let [attempts, acquisitions, overlaps, stale_writes, fenced, lost, timed_out] = totals else {
         unreachable!("there is one total for each counter");
     };
-    let violations =
-        |invariant| u64::from(lock_history.and_then(|it| it.finding(invariant)).is_some());
+    let violations = |invariant| u64::from(locks.and_then(|it| it.finding(invariant)).is_some());
     for (_, note) in system_api::notes(events) {
         match note {
             Note::Client(ClientNote::Attempting(..)) => *attempts += 1,

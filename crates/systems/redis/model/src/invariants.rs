@@ -57,9 +57,9 @@ fn from_lock_history(
     source: &'static str,
     assumption: &'static str,
 ) -> Invariant {
-    let check = move |lock_history: &mut LockHistory, world: &World<Cluster>, events: &Events| {
-        lock_history.observe(world, events);
-        let finding = lock_history.finding(name)?;
+    let check = move |locks: &mut LockHistory, world: &World<Cluster>, events: &Events| {
+        locks.observe(world, events);
+        let finding = locks.finding(name)?;
         Some(Finding::new(finding.text.clone()).because(finding.cause.map(|it| it.explain(world))))
     };
     invariant(name, statement, source).assuming(assumption).stateful(LockHistory::default(), check)

@@ -16,17 +16,13 @@ use crate::nodes::Nodes;
 use crate::notes::{duration, end_reason_texts};
 use crate::status;
 
-pub(crate) fn node_view(
-    world: &World<Cluster>,
-    lock_history: &LockHistory,
-    id: NodeId,
-) -> NodeView {
+pub(crate) fn node_view(world: &World<Cluster>, locks: &LockHistory, id: NodeId) -> NodeView {
     let config = world.redis();
     let view = match world.node(id) {
-        Some(Node::Server(server)) => server_view(world, lock_history, id, server),
+        Some(Node::Server(server)) => server_view(world, locks, id, server),
         Some(Node::Sentinel(sentinel)) => sentinel_view(world, sentinel),
         Some(Node::Client(client)) => client_view(world, id, client),
-        Some(Node::Storage(fencing, _)) => storage_view(world, lock_history, *fencing),
+        Some(Node::Storage(fencing, _)) => storage_view(world, locks, *fencing),
         None => NodeView::plain(if world.host_of(id).boots == 0 { "Starting" } else { "Down" }),
     };
     let tone = view.tone.or(Some(Tone::Plain));
@@ -49,7 +45,7 @@ fn joined(parts: impl IntoIterator<Item = Option<String>>) -> String {
 
 fn server_view(
     world: &World<Cluster>,
-    lock_history: &LockHistory,
+    locks: &LockHistory,
     id: NodeId,
     server: &Server,
 ) -> NodeView {
@@ -72,14 +68,14 @@ fn server_view(
     });
     let skew_us = world.host_of(id).clocks.skew_us;
     let sign = if skew_us < 0 { '−' } else { '+' };
-    let replication = match (server.upstream(), lock_history.discarded.get(id)) {
+    let replication = match (server.upstream(), locks.discarded.get(id)) {
         (None, _) => server.write_error(world.clocks(id)).map(|_| "rejects writes".to_owned()),
         (Some((_, Upstream::Down | Upstream::Syncing)), _) => Some("link down".to_owned()),
         (_, None | Some(0)) => None,
         (_, Some(1)) => Some("lost 1 write".to_owned()),
         (_, Some(writes)) => Some(format!("lost {writes} writes")),
     };
-    let offender = lock_history.tampered.get(id);
+    let offender = locks.tampered.get(id);
     NodeView {
         headline: lock
             .map_or("lock is free".to_owned(), |it| format!("lock = {}", world.name(it.writer))),
@@ -190,9 +186,9 @@ fn is_lost(world: &World<Cluster>, attempt: &Attempt) -> bool {
     }
 }
 
-fn storage_view(world: &World<Cluster>, lock_history: &LockHistory, fencing: Fencing) -> NodeView {
+fn storage_view(world: &World<Cluster>, locks: &LockHistory, fencing: Fencing) -> NodeView {
     let last = world.storage().last();
-    let rejected = lock_history.writes.rejected.and_then(|write| write.fence);
+    let rejected = locks.writes.rejected.and_then(|write| write.fence);
     let caption = match (fencing, last.and_then(|write| write.fence), rejected) {
         (Fencing::Off, None, _) => "fencing off".to_owned(),
         (Fencing::Off, Some(fence), _) => format!("token {fence}, unchecked"),
@@ -205,7 +201,7 @@ fn storage_view(world: &World<Cluster>, lock_history: &LockHistory, fencing: Fen
             format!("last write: {}", world.name(it.client))
         }),
         tone: last.map(|write| colour(world, write.client)),
-        alert: if lock_history.writes.is_stale() { "stale write" } else { "" }.to_owned(),
+        alert: if locks.writes.is_stale() { "stale write" } else { "" }.to_owned(),
         caption,
         ..NodeView::plain("Storage")
     }

@@ -1,7 +1,6 @@
 //! Tests of Redis locks, through the interface that the page uses.
 
 mod console;
-mod fuzz;
 mod growth;
 mod harness;
 mod locking;

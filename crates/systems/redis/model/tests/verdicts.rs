@@ -77,7 +77,7 @@ fn scene_shows_lock_violations() {
     assert_eq!(TestRun::scenario("paused-holder").actor("db1").alert, "stale write");
     let frame = TestRun::scenario("paused-holder").frame();
     assert_eq!(
-        [frame.violation, frame.reported_violation].map(|it| it.unwrap().invariant),
+        [frame.violation, frame.reported].map(|it| it.unwrap().invariant),
         ["Mutual Exclusion", "No Stale Write"]
     );
     let fenced = TestRun::scenario("fencing-token").actor("db1");

@@ -4,7 +4,7 @@ use protocol::{Micros, NodeId, NodeSet};
 use registry::{CallerNote, Config, Health, Node, Note, Output};
 use run_format::{SavedRun, Setting};
 use sim::delay::Delay;
-use sim::{Event, Setup, Step, World};
+use sim::{Event, Step, World};
 use synod_registry_model::Registry;
 use system_api::Cluster;
 use verify::{NamedSystem, Run, Script, SystemUnderTest};
@@ -57,10 +57,8 @@ impl Deployment {
 
     pub(crate) fn seeded(settings: &str, seed: u64) -> Self {
         let saved = saved_run(settings, seed);
-        let config = Cluster::read(Registry::SYSTEM, &saved).expect("the settings are valid");
-        let script = Script::read(&saved, &config).expect("the script is empty");
-        let world = World::new(config, Setup { network: saved.network, fsync: saved.fsync, seed });
-        Self { run: Run::new(world, &script), script, now: Micros(0), notes: Vec::new(), failed: 0 }
+        let (run, script) = Run::open(Registry::SYSTEM, &saved).expect("the run is valid");
+        Self { run, script, now: Micros(0), notes: Vec::new(), failed: 0 }
     }
 
     pub(crate) const fn world(&self) -> &World<Cluster> {

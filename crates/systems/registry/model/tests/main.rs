@@ -5,7 +5,6 @@ mod bound;
 mod callers;
 mod console;
 mod deployment;
-mod fuzz;
 mod instances;
 mod invariants;
 mod metrics;

@@ -1,6 +1,5 @@
-//! Leader election and locks. The client with the lowest sequential znode is the *holder*: it leads or has
-//! the lock. Every other client watches its predecessor (recipes "Leader Election", "Locks" and
-//! "Shared Locks").
+//! Leader election and locks. The client with the lowest sequential znode leads or holds the lock.
+//! Every other one watches its predecessor (recipes "Leader Election", "Locks" and "Shared Locks").
 
 use std::rc::Rc;
 

@@ -61,9 +61,7 @@ impl Tracer for StateTracer {
             Output::Notified { watcher, event: notification } => {
                 data! { phase: "watch", watcher: &**watcher, event: event(notification) }
             }
-            Output::IsHolder(is_holder) => {
-                data! { phase: if *is_holder { "acts" } else { "stops" } }
-            }
+            Output::IsHolder(holds) => data! { phase: if *holds { "acts" } else { "stops" } },
             Output::StateChanged(_)
             | Output::StartedServing(_)
             | Output::StoppedServing

@@ -2,11 +2,10 @@
 
 use protocol::Micros;
 use run_format::{SavedRun, link};
-use sim::{Setup, World};
 use synod_zookeeper_model::{FUZZER, ZooKeeper};
 use system_api::Cluster;
+use verify::Run;
 use verify::fuzz::{Outcome, PROGRESS, Report};
-use verify::{Run, Script, SystemUnderTest};
 
 const SEEDS: u64 = 60;
 
@@ -15,10 +14,8 @@ fn replay(saved: &SavedRun, steps: u64) -> Run<Cluster> {
     let text = link::encode(saved);
     assert!(text.len() < link::LINK_MAX, "{} characters", text.len());
     let saved = link::decode(&format!("#{text}")).expect("the fuzzer's link is valid");
-    let config = Cluster::read(&ZooKeeper, &saved).expect("the settings are valid");
-    let script = Script::read(&saved, &config).expect("the script is empty");
-    let setup = Setup { network: saved.network, fsync: saved.fsync, seed: saved.seed };
-    let mut run = Run::new(World::new(config, setup), &script);
+    let (mut run, script) =
+        Run::<Cluster>::open(&ZooKeeper, &saved).expect("the settings are valid");
     let mut events = Vec::new();
     while run.world().steps() < steps
         && run.step(&script, Micros(saved.until_us), &mut events).is_some()
@@ -39,13 +36,6 @@ fn fuzz_runs_replay_from_links() {
         assert_eq!(replayed.world().digest(), outcome.digest, "seed {seed}");
         assert_eq!(replayed.world().steps(), outcome.steps, "seed {seed}");
     }
-}
-
-#[test]
-fn seed_determines_run() {
-    let [one, repeated, other] = [3, 3, 4].map(|seed| (FUZZER.run)(seed, None));
-    assert_eq!(one, repeated);
-    assert_ne!(one.digest, other.digest);
 }
 
 #[test]

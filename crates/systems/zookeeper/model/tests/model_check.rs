@@ -9,7 +9,7 @@ use std::hash::Hasher;
 use playback::{Seek, Simulation, StopReason};
 use protocol::NodeId;
 use run_format::{ClockMode, Intervention, SavedRun, Setting, link};
-use sim::{Choice, Fault, FixedHasher, Setup, Step, World};
+use sim::{Choice, Fault, FixedHasher, Step, World};
 use synod_zookeeper_model::{ENTRY, MODEL_CHECKER, ZooKeeper};
 use system_api::{Cluster, Node};
 use verify::model_check::{Bounds, CheckOutcome, CheckProgress, Counterexample, Timeouts};
@@ -247,9 +247,8 @@ impl State {
     fn new(run: &SavedRun) -> Self {
         let config = Cluster::read(&ZooKeeper, run).unwrap();
         let monitors = Cluster::monitors(&config);
-        let setup = Setup { network: run.network, fsync: run.fsync, seed: run.seed };
         let mut state =
-            Self { world: World::new(config, setup), monitors, used: UsedBounds::default() };
+            Self { world: World::new(config, run.setup()), monitors, used: UsedBounds::default() };
         (0..4).for_each(|node| state.apply(Choice::Start(NodeId(node))));
         for step in &run.interventions {
             state.apply(Cluster::choice(&state.world, &step.command).unwrap());

@@ -16,7 +16,7 @@ use crate::nodes::Nodes;
 #[derive(Clone, Debug, Default, Hash)]
 pub(super) struct WatchGuarantees {
     committed: Committed,
-    /// The log index and events of all revisions, compacted or not. They follow from the entries, which
+    /// The log index and events of all revisions. They follow from the applied entries, which
     /// State Machine Safety hashes.
     history: Unhashed<RedBlackTreeMap<Revision, (u64, Vec<Event>)>>,
     /// The last watch with each id. Its start is the next revision that it must receive.

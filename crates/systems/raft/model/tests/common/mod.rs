@@ -30,10 +30,7 @@ pub(crate) fn frame_of(sim: &mut Simulation) -> Frame {
 
 /// A saved run before its first step, and its script.
 pub(crate) fn start(saved: &SavedRun) -> (Run<Cluster>, Script<Cluster>) {
-    let config = Cluster::read(RaftKv::SYSTEM, saved).expect("the settings are valid");
-    let script = Script::read(saved, &config).expect("the script is valid");
-    let setup = Setup { network: saved.network, fsync: saved.fsync, seed: saved.seed };
-    (Run::new(World::new(config, setup), &script), script)
+    Run::open(RaftKv::SYSTEM, saved).expect("the run is valid")
 }
 
 /// Converts key-value pairs to settings.

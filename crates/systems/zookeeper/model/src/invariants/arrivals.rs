@@ -47,7 +47,7 @@ impl Arrivals {
 mod tests {
     use protocol::NodeId;
     use run_format::SavedRun;
-    use sim::{Choice, Fault, Setup, Step};
+    use sim::{Choice, Fault, Step};
     use verify::SystemUnderTest;
 
     use super::*;
@@ -56,9 +56,8 @@ mod tests {
     #[test]
     fn reports_only_delivered_messages() {
         let run = SavedRun::new("zookeeper");
-        let setup = Setup { network: run.network, fsync: run.fsync, seed: 1 };
         let config = Cluster::read(&ZooKeeper, &run).expect("the default settings are valid");
-        let mut world = World::<Cluster>::new(config, setup);
+        let mut world = World::<Cluster>::new(config, run.setup());
         let mut arrivals = Arrivals::default();
         let mut apply = |choice: Choice<_>| {
             let mut events = Vec::new();

@@ -51,7 +51,7 @@ pub(super) fn durable_on_quorum(
 mod tests {
     use protocol::Micros;
     use run_format::SavedRun;
-    use sim::{Choice, Fault, Setup, Step};
+    use sim::{Choice, Fault, Step};
     use verify::SystemUnderTest;
 
     use super::*;
@@ -60,9 +60,8 @@ mod tests {
     #[test]
     fn durability_check_counts_wiped_disks() {
         let run = SavedRun::new("zookeeper");
-        let setup = Setup { network: run.network, fsync: run.fsync, seed: 1 };
         let config = Cluster::read(&ZooKeeper, &run).expect("the default settings are valid");
-        let mut world = World::<Cluster>::new(config, setup);
+        let mut world = World::<Cluster>::new(config, run.setup());
         while let Some(step) = world.next_due().filter(|step| step.at < Micros::from_millis(3_000))
         {
             world.apply_due(&step, &mut Vec::new());

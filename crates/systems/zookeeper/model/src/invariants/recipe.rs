@@ -114,8 +114,7 @@ impl MutualExclusion {
 mod tests {
     use protocol::Micros;
     use run_format::file;
-    use sim::Setup;
-    use verify::{Run, Script, SystemUnderTest};
+    use verify::Run;
 
     use super::*;
     use crate::system::ZooKeeper;
@@ -125,10 +124,8 @@ mod tests {
     fn election_records_each_winner() {
         let scenario = crate::SCENARIOS.iter().find(|known| known.slug == "election");
         let saved = file::read(scenario.expect("the scenario exists").toml).expect("it is valid");
-        let config = Cluster::read(&ZooKeeper, &saved).expect("its settings are valid");
-        let script = Script::<Cluster>::read(&saved, &config).expect("its script is valid");
-        let setup = Setup { network: saved.network, fsync: saved.fsync, seed: saved.seed };
-        let mut run = Run::new(World::new(config, setup), &script);
+        let (mut run, script) =
+            Run::<Cluster>::open(&ZooKeeper, &saved).expect("its settings are valid");
         let (mut state, mut events) = (MutualExclusion::default(), Vec::new());
         while run.step(&script, Micros(saved.until_us), &mut events).is_some() {
             assert_eq!(state.check(run.world(), &events), None);
