@@ -46,7 +46,7 @@ async function openFromGallery(title, options) {
 function entryTwo(page) {
   return page.evaluate(() =>
     [...document.querySelectorAll(".logs .log-row:not(.log-head)")].map((row) => {
-      const cell = row.querySelectorAll(".cell")[1];
+      const cell = row.querySelectorAll(".cell:not(.is-discarded)")[1];
       const term = cell.querySelector("sup")?.textContent ?? "";
       return `${row.querySelector("b").textContent} ${term}${cell.classList.contains("is-committed") ? " committed" : ""}`.trim();
     }),

@@ -13,7 +13,7 @@ before(async () => {
 });
 after(() => synod.stop());
 
-/** The text of each quorum, as `Old voters: 3 of 3, quorum 2 ✓ | s1 yes, s2 yes, s3 yes`. */
+/** The text of each quorum, as `Old voters: 3 of 3, needs 2 ✓ | s1 yes, s2 yes, s3 yes`. */
 function sets(page) {
   return page.evaluate(() =>
     [...document.querySelectorAll(".quorum")].map((part) => {
@@ -53,12 +53,12 @@ test("joint consensus shows both quorums, and one alone commits nothing", async 
     const parts = frame.scene.actors.slice(0, 5).map((actor) => actor.caption.split(" · ")[1] ?? "voter");
     explanations.push([await page.textContent(".quorum-about"), ...parts]);
   }
-  assert.deepEqual(seen[0], ["Voters: 3 of 3, quorum 2 ✓ | s1 yes, s2 yes, s3 yes"]);
+  assert.deepEqual(seen[0], ["Voters: 3 of 3, needs 2 ✓ | s1 yes, s2 yes, s3 yes"]);
   assert.deepEqual(
     seen[2],
     [
-      "Old voters: 3 of 3, quorum 2 ✓ | s1 yes, s2 yes, s3 yes",
-      "New voters: 1 of 3, quorum 2 | s1 yes, s4 no reply, s5 no reply",
+      "Old voters: 3 of 3, needs 2 ✓ | s1 yes, s2 yes, s3 yes",
+      "New voters: 1 of 3, needs 2 | s1 yes, s4 no reply, s5 no reply",
     ],
     "one of the two majorities is not enough",
   );
@@ -88,7 +88,7 @@ test("the Faults tab makes a spare server a learner and then a voter, and the li
   await api(page).seek(1_200_000);
   assert.doesNotMatch((await api(page).state()).frame.scene.actors[3].caption, / · /);
   await openTab(page, "state");
-  await eventually.match(async () => (await sets(page))[0], /^Voters: \d of \d, quorum 3/);
+  await eventually.match(async () => (await sets(page))[0], /^Voters: \d of \d, needs 3/);
   const [link, digest] = [await api(page).link(true), await api(page).digest()];
   await page.done();
   const reader = await synod.openPage({ hash: link });

@@ -15,7 +15,7 @@ after(() => synod.stop());
 const slots = (page) =>
   page.evaluate(() =>
     [...document.querySelectorAll(".logs .log-row:not(.log-head)")].map((row) =>
-      [...row.querySelectorAll(".cell")].map((cell) => {
+      [...row.querySelectorAll(".cell:not(.is-discarded)")].map((cell) => {
         const text = cell.querySelector(".cell-text")?.textContent;
         return text === undefined ? "-" : cell.classList.contains("is-committed") ? text : `(${text})`;
       }),

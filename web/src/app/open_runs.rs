@@ -115,7 +115,7 @@ impl OpenRuns {
             |command: &str| other.run.saved.script.iter().any(|it| it.statement == command);
         let mut commands = pane.run.saved.script.iter().map(|action| &action.statement);
         let unique = commands.find(|command| !command.is_empty() && !is_shared(command));
-        unique.map_or(system, |command| format!("Action: {command}"))
+        unique.map_or(system, |command| pane.run.simulation.describe_command(command))
     }
 
     /// The metrics of both runs of a comparison.

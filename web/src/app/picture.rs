@@ -137,7 +137,7 @@ fn key_metrics(metrics: &Metrics) -> Html {
     let rows = [
         ("Completed", metrics.requests.succeeded.to_string()),
         ("p99 latency", time(metrics.requests.p99_us.map(u64::from))),
-        ("Downtime", time(metrics.leader.map(|leader| leader.downtime_us))),
+        ("Last outage", time(metrics.leader.map(|leader| leader.last_outage_us))),
         ("Messages", metrics.messages().to_string()),
         ("fsyncs", metrics.disk_writes.to_string()),
     ];

@@ -6,11 +6,16 @@ use yew::{Html, classes, html};
 
 use crate::widgets::tone_class;
 
+/// More columns than this are as wide as their texts, instead of equally wide.
+const EQUAL_COLUMNS_MAX: usize = 4;
+
 /// Renders the table, with space reserved for future rows.
 pub(super) fn grid(panel: &GridPanel, label: String) -> Html {
     let missing = panel.rows_max.saturating_sub(panel.rows.len());
+    let is_dense = EQUAL_COLUMNS_MAX < panel.columns.len();
+    let shape = if panel.has_bands { Some("has-bands") } else { is_dense.then_some("is-dense") };
     html! {
-        <section class="logs grid" aria-label={label} tabindex="0">
+        <section class={classes!("logs", "grid", shape)} aria-label={label} tabindex="0">
             <table>
                 <thead><tr class="log-head">
                     <th scope="col" class="log-title">{ panel.title.clone() }</th>
@@ -21,7 +26,7 @@ pub(super) fn grid(panel: &GridPanel, label: String) -> Html {
                     { for (0..missing).map(|_| html! { <tr aria-hidden="true"><td></td></tr> }) }
                 </tbody>
             </table>
-            if let Some(footnote) = &panel.footnote { <p class="grid-remark">{ footnote.clone() }</p> }
+            if let Some(footnote) = &panel.footnote { <p class="grid-remark" title={remark.clone()}>{ footnote.clone() }</p> }
         </section>
     }
 }
@@ -40,6 +45,14 @@ fn cell(cell: &GridCell) -> Html {
         return Html::default();
     }
     let state = if cell.is_solid { "is-committed" } else { "is-open" };
-    let text = cell.text.clone();
-    html! { <span class={classes!("cell", state, tone_class(cell.tone))} title={text.clone()}>{ text }</span> }
+    let GridCell { text, detail, discarded, .. } = cell.clone();
+    html! {
+        <span class={classes!("cell", state, tone_class(cell.tone))} title={(!detail.is_empty()).then(|| detail.clone())}>
+            <span>
+                if !discarded.is_empty() { <del>{ discarded }</del>{ " " } }
+                { text }
+                if !detail.is_empty() { <span class="cell-detail">{ format!(" ({detail})") }</span> }
+            </span>
+        </span>
+    }
 }

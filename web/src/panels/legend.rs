@@ -135,6 +135,7 @@ fn logs(epoch_name: &str) -> Html {
         <>
             { cell("is-committed", format!("Committed; number and colour show the {epoch_name}")) }
             { cell("is-open", "Not known by this node to be committed".to_owned()) }
+            { cell("is-discarded", "Just overwritten or truncated".to_owned()) }
             { text_row("|", "Applied up to here") }
             { text_row("●", "Acknowledged to the leader up to here") }
             { text_row("▴", "The next entry that the leader sends") }

@@ -1,5 +1,5 @@
 //! Logs side by side. An entry shows its term as a colour and a number, and is dashed until
-//! committed. Marks show the leader's replication progress.
+//! committed. A discarded one is struck out. Marks show the leader's replication progress.
 
 mod columns;
 
@@ -56,13 +56,15 @@ fn log(panel: &LogPanel, scene: &Scene, logs: &LogsProps) -> Html {
     let columns = Columns::new(panel, logs.first.or(referenced), logs.width - NON_COLUMN_WIDTH);
     html! {
         <section class="logs" aria-label={logs.slot.label(&panel.title)} tabindex="0">
-            <div class="log-row log-head">
-                <span class="log-title">{ "Log" }</span>
-                <span class="log-cells" aria-hidden="true">
-                    { for columns.shown.iter().map(|(index, width)| html! { <span class={classes!("log-index", *width)}>{ panel.header(*index) }</span> }) }
-                </span>
+            <div class="log-table">
+                <div class="log-row log-head">
+                    <span class="log-title">{ "Log" }</span>
+                    <span class="log-cells" aria-hidden="true">
+                        { for columns.shown.iter().map(|(index, _)| html! { <span class="log-index">{ panel.header(*index) }</span> }) }
+                    </span>
+                </div>
+                { for panel.rows.iter().map(|it| row(it, panel, &columns, scene)) }
             </div>
-            { for panel.rows.iter().map(|it| row(it, panel, &columns, scene)) }
             { scroll(&columns, logs) }
         </section>
     }
@@ -94,7 +96,7 @@ fn row(row: &LogRow, panel: &LogPanel, columns: &Columns, scene: &Scene) -> Html
                 <b>{ actor.map(|actor| actor.name.clone()) }</b>
             </span>
             <span class="log-cells">
-                { for columns.shown.iter().map(|(index, width)| html! { <span class={*width}>{ cell(*index, row, panel, scene.epoch_name) }</span> }) }
+                { for columns.shown.iter().map(|(index, _)| html! { <span><span class="log-slot">{ cell(*index, row, panel, scene.epoch_name) }</span></span> }) }
             </span>
         </div>
     }
@@ -123,14 +125,32 @@ fn role_icon(actor: &Actor) -> Html {
 }
 
 fn cell(index: u64, row: &LogRow, panel: &LogPanel, epoch_name: &str) -> Html {
-    match row.cells.iter().find(|cell| cell.index == index) {
+    let discarded = row.discarded_cell(index).map(|cell| discarded_cell(cell, panel, epoch_name));
+    let current = match row.cell(index) {
+        None if discarded.is_some() => marks(index, row),
         None if index <= row.compacted => {
             let title = format!("Entries up to {} are compacted into a snapshot", row.compacted);
             html! { <span class="cell is-compacted" {title}>{ if index == row.compacted { "snap." } else { "" } }{ marks(index, row) }</span> }
         }
         None => html! { <span class="cell is-none">{ marks(index, row) }</span> },
         Some(cell) => entry_cell(cell, panel, row, epoch_name),
+    };
+    html! { <>{ discarded }{ current }</> }
+}
+
+fn discarded_cell(cell: &LogCell, panel: &LogPanel, epoch_name: &str) -> Html {
+    let title =
+        format!("{}: {} in {epoch_name} {}: discarded", cell.name, cell.text, cell.term_name);
+    html! {
+        <del class={classes!("cell", "is-discarded", term_class(cell.term))} {title}>
+            <span class="unseen">{ "discarded: " }</span>{ term(cell, panel) }<span class="cell-text">{ panel.text(cell) }</span>
+        </del>
     }
+}
+
+fn term(cell: &LogCell, panel: &LogPanel) -> Option<Html> {
+    let label = panel.term_label(cell);
+    (!label.is_empty()).then(|| html! { <sup>{ label.to_owned() }</sup> })
 }
 
 fn entry_cell(cell: &LogCell, panel: &LogPanel, row: &LogRow, epoch_name: &str) -> Html {
@@ -156,7 +176,7 @@ fn entry_cell(cell: &LogCell, panel: &LogPanel, row: &LogRow, epoch_name: &str) 
     html! {
         <span {class} {title}>
             if announces_name { <span class="unseen">{ format!("{}: ", cell.name) }</span> }
-            <sup>{ cell.term_name.clone() }</sup><span class="cell-text">{ text }</span>{ marks(cell.index, row) }
+            { term(cell, panel) }<span class="cell-text">{ text }</span>{ marks(cell.index, row) }
         </span>
     }
 }
@@ -171,8 +191,8 @@ fn marks(index: u64, row: &LogRow) -> Html {
     };
     html! {
         <>
-            if progress.matched == index { <span class="match-mark" title={matched}>{ "●" }</span> }
-            if progress.next == Some(index) { <span class="next-mark" title="nextIndex: the leader sends this entry next">{ "▴" }</span> }
+            if progress.matched == index { <span class="match-mark" title={matched}></span> }
+            if progress.next == Some(index) { <span class="next-mark" title="nextIndex: the leader sends this entry next"></span> }
         </>
     }
 }

@@ -1,23 +1,25 @@
 //! A chart below the stage: successes and failures over time.
 
 use scene::{ChartPanel, Rect};
-use yew::{Html, html};
+use yew::{Html, classes, html};
+
+/// The classes of the parts of a bar, from the bottom.
+const CLASSES: [&str; 3] = ["is-succeeded", "is-slow", "is-failed"];
 
 /// Renders the chart. Its bars stretch to any size, so its text is outside the SVG.
 pub(super) fn outcomes(chart: &ChartPanel, label: String) -> Html {
-    let [succeeded, failed] = chart.paths(Rect::new(0.0, 0.0, 1000.0, 100.0));
-    let [successes, failures] = chart.legend();
+    let paths = CLASSES.into_iter().zip(chart.paths(Rect::new(0.0, 0.0, 1000.0, 100.0)));
+    let keys =
+        CLASSES.into_iter().zip(chart.legend()).filter_map(|(class, text)| Some((class, text?)));
     html! {
         <section class="outcomes" aria-label={label}>
             <div class="outcomes-head">
-                <span>{ chart.title() }</span>
-                <span class="outcomes-key is-succeeded">{ successes }</span>
-                <span class="outcomes-key is-failed">{ failures }</span>
+                <span class="outcomes-title">{ chart.title() }</span>
+                { for keys.map(|(class, text)| html! { <span class={classes!("outcomes-key", class)}>{ text }</span> }) }
             </div>
             <span class="outcomes-peak" aria-hidden="true">{ chart.peak() }</span>
             <svg viewBox="0 0 1000 100" preserveAspectRatio="none" role="img" aria-label={chart.describe()}>
-                <path class="is-succeeded" d={succeeded} />
-                <path class="is-failed" d={failed} />
+                { for paths.map(|(class, d)| html! { <path {class} {d} /> }) }
             </svg>
             <div class="outcomes-ticks" aria-hidden="true">
                 { for chart.ticks().map(|tick| html! { <span>{ tick }</span> }) }

@@ -16,8 +16,10 @@ use crate::metrics::{Counts, Recorder};
 use crate::split::split_actions;
 use crate::{OpenError, OpensAt, Seek, SeekResult, StopReason, TargetEvent};
 
+mod bottleneck;
 mod captions;
 mod console_log;
+mod discards;
 mod edit;
 mod event_buffer;
 mod event_log;
@@ -30,6 +32,7 @@ mod narration;
 mod pause_points;
 mod replay;
 mod series;
+mod tables;
 mod target;
 mod to_captioned_scenario;
 mod to_scenario;
@@ -39,6 +42,7 @@ mod warnings;
 
 use self::captions::Caption;
 use self::console_log::ConsoleLog;
+use self::discards::Discards;
 use self::event_buffer::{EventBuffer, StepExtras};
 use self::marks::{action_mark, encode, more_important};
 use self::narration::Narrator;
@@ -68,6 +72,9 @@ pub struct Simulation {
     pause_points: Vec<PausePoint>,
     events: EventBuffer,
     console_log: ConsoleLog,
+    discards: Discards,
+    /// The rows that the table of rounds needs, if [`Self::plan_tables`] has found that out.
+    planned_rows: Option<usize>,
     log_start: u64,
     replay: Option<Replay>,
     narrator: Narrator,
@@ -138,6 +145,16 @@ impl Simulation {
         self.history.until(Micros(at_us))
     }
 
+    /// A command of the script as a heading: `i5 crashes`. Any but a fault of named nodes is quoted.
+    pub fn describe_command(&self, command: &str) -> String {
+        match sim::fault_syntax::parse(command, &|name| self.config().roster.node(name)) {
+            Ok(fault) => {
+                self.faults().fault_sentence(&fault).to_string().trim_end_matches('.').to_owned()
+            }
+            Err(_) => format!("With “{command}”"),
+        }
+    }
+
     /// What the consoles printed up to the playhead.
     pub fn transcript(&self) -> Transcript {
         self.console_log.until(self.step_count())
@@ -193,6 +210,8 @@ impl Simulation {
             pause_points: Vec::new(),
             events: EventBuffer::default(),
             console_log: ConsoleLog::default(),
+            discards: Discards::default(),
+            planned_rows: None,
             log_start: 0,
             replay: None,
             narrator: Narrator::default(),
@@ -284,6 +303,7 @@ impl Simulation {
         self.counts.observe(&self.run, step.choice.node(), self.events.latest_events(), mark);
         if is_new {
             self.console_log.record(&self.run, self.events.latest_events());
+            self.discards.record(&self.run, self.events.latest_events());
             self.history.push(StepSummary::of(step.at, mark.map_or(0, encode)));
             if matches!(mark, Some(MarkKind::Role | MarkKind::Fault | MarkKind::Healed)) {
                 self.record_epoch(number, step.at);
@@ -355,6 +375,7 @@ impl Simulation {
     fn truncate(&mut self, steps: u64, at: Micros) {
         self.history.truncate(steps);
         self.console_log.truncate(steps);
+        self.discards.truncate(steps);
         self.replay = None;
         self.checkpoints.truncate(steps);
         self.pause_points.truncate(self.run.pause_points().len());

@@ -31,6 +31,11 @@ impl Clocks {
         Now { monotonic: Micros(self.reading.0 + elapsed), wall: Micros(wall) }
     }
 
+    /// The simulated time in which the monotonic clock counts this many microseconds.
+    pub const fn simulated_us(self, local_us: u64) -> u64 {
+        Rate::of(self.drift_ppm).world_us(local_us)
+    }
+
     pub(crate) const fn drift_and_skew(self) -> (i32, i64) {
         (self.drift_ppm, self.skew_us)
     }

@@ -221,4 +221,9 @@ pub trait ReplicatedLog {
     fn committed(&self, node: &Node) -> Option<u64>;
     /// Whether a node, as the leader, has proposed entries that are not committed.
     fn has_uncommitted(&self, node: &Node) -> bool;
+    /// The entries on a node's disk that its pending writes overwrite or truncate, at most
+    /// [`scene::LogPanel::COLUMNS_MAX`]. Playback asks after each write, and strikes them out.
+    fn discarded(&self, _: &World<Cluster>, _: NodeId) -> Vec<scene::LogCell> {
+        Vec::new()
+    }
 }

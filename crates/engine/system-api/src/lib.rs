@@ -87,7 +87,7 @@ pub use model_checking::{CheckPreset, ModelChecking};
 pub use paste::{Layout, PastedLine, QUEUED, Syntax, is_dash, read_commands};
 #[cfg(debug_assertions)]
 pub use precompile::precompile;
-pub use presentation::{Presentation, node_facts, note_text};
+pub use presentation::{Presentation, lease_gauge, node_facts, note_text};
 pub use roles::RoleAlias;
 pub use roster::{NodeGroup, Roster, Zone};
 pub use rounds::{RoundEvent, RoundEventKind, Rounds};

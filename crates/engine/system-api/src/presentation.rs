@@ -3,8 +3,8 @@
 //! A *note* is a node's report of a decision; the event log shows each as a sentence. The *stage*
 //! is the picture of the cluster, and the *inspector* lists the *facts* of a selection.
 
-use protocol::NodeId;
-use scene::{Panel, Window};
+use protocol::{Micros, NodeId};
+use scene::{Gauge, Panel, Tone, Window};
 use sim::{Event, World};
 use view_model::{
     ConsoleOutput, Fact, FactGroup, MarkKind, MenuGroup, MessageView, Narration, NodeView, NoteText,
@@ -47,6 +47,10 @@ pub trait Presentation {
     /// The mark of a note on the timeline, if any. A change of role or epoch needs
     /// [`MarkKind::Role`], so that the timeline and the metrics read the status again.
     fn mark(&self, _: &Note) -> Option<MarkKind> {
+        None
+    }
+    /// The phase that a note reports as reached, which the sequence diagram writes at its lane.
+    fn milestone(&self, _: &Note) -> Option<String> {
         None
     }
     /// What a note adds to [`Observed::rounds`], the table of the latest ballots or views.
@@ -112,6 +116,24 @@ pub trait Presentation {
     fn node_actions(&self, world: &World<Cluster>, node: NodeId) -> Vec<MenuGroup> {
         vec![script::buttons(world, node)]
     }
+}
+
+/// A gauge for a lease of this length that ends when the monotonic clock of a node reads `until`.
+/// None once it has ended.
+pub fn lease_gauge(
+    world: &World<Cluster>,
+    node: NodeId,
+    length: Micros,
+    until: Micros,
+) -> Option<Gauge> {
+    let (clocks, now) = (world.host(node)?.clocks, world.now());
+    let left_us = until.0.checked_sub(clocks.at(now).monotonic.0).filter(|us| 0 < *us)?;
+    Some(Gauge {
+        label: "expires in",
+        full_us: clocks.simulated_us(length.0),
+        due_us: now.0 + clocks.simulated_us(left_us),
+        tone: Tone::Plain,
+    })
 }
 
 /// The sentence of a note, with the rule behind it.

@@ -110,7 +110,7 @@ impl Rounds {
         let proposals: Vec<&RoundEvent> = self.events(round, RoundEventKind::Proposes).collect();
         let tone = proposals.first().or(begins.first()).map_or(Tone::Plain, |event| event.tone);
         let values: Vec<&str> = proposals.iter().map(|event| event.text.as_str()).collect();
-        let value = GridCell { text: values.join(" and "), tone, is_solid: false };
+        let value = GridCell { text: values.join(" and "), tone, ..GridCell::default() };
         let answers = nodes.iter().map(|node| self.cell(round, node));
         GridRow {
             name: format!("{number} by {proposers}"),
@@ -127,6 +127,7 @@ impl Rounds {
             text: event.map(|it| it.text.clone()).unwrap_or_default(),
             tone: event.map_or(Tone::Plain, |it| it.tone),
             is_solid: event.is_some_and(|it| it.kind == RoundEventKind::Accepts),
+            ..GridCell::default()
         }
     }
 

@@ -26,4 +26,5 @@ mod roles;
 mod scenarios;
 mod sentences;
 mod status;
+mod tables;
 mod tasks;

@@ -7,6 +7,7 @@
 
 mod drawing;
 pub mod layout;
+pub mod log_columns;
 pub mod measure;
 pub mod shapes;
 pub mod svg;

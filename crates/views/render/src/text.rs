@@ -6,9 +6,9 @@
 mod tree;
 
 use scene::{
-    Actor, ActorId, ConsolePanel, Delivery, GridPanel, Lifecycle, Link, LinkState, LogCell,
-    LogPanel, LogRow, Packet, PacketKind, Panel, QuorumPanel, QuorumPart, Scene, TablePanel,
-    TreePanel, VoteMark,
+    Actor, ActorId, ConsolePanel, Delivery, GridCell, GridPanel, Lifecycle, Link, LinkState,
+    LogCell, LogPanel, LogRow, Packet, PacketKind, Panel, QuorumPanel, QuorumPart, Scene,
+    TablePanel, TreePanel, VoteMark,
 };
 
 /// The maximum number of message groups listed in one line. The rest are counted.
@@ -144,7 +144,7 @@ fn delivery_text(delivery: Delivery) -> &'static str {
     }
 }
 
-/// `Voters: 1 of 3, quorum 2: s1 yes, s2 pending, s3 no`.
+/// `Voters: 1 of 3, needs 2: s1 yes, s2 pending, s3 no`.
 fn quorum_lines(scene: &Scene, quorum: &QuorumPanel, lines: &mut Vec<String>) {
     lines.push(format!("{}: {}", quorum.title, quorum.summary));
     let mark = |(id, mark): &(ActorId, VoteMark)| {
@@ -202,6 +202,7 @@ fn log_line(scene: &Scene, log: &LogPanel, row: &LogRow) -> String {
     if row.durable < row.length {
         facts.push(format!("on disk up to {}", at(row.durable)));
     }
+    facts.extend(row.discarded.iter().map(|cell| format!("discarded {}", cell_text(cell))));
     if let Some(progress) = row.progress {
         facts.push(match progress.next {
             Some(next) => format!("match {}, next {next}", progress.matched),
@@ -230,10 +231,19 @@ fn grid_lines(grid: &GridPanel, lines: &mut Vec<String>) {
     for row in &grid.rows {
         let cells = grid.columns.iter().zip(&row.cells).filter(|(_, cell)| !cell.text.is_empty());
         let cells: Vec<String> =
-            cells.map(|(name, cell)| format!("{} {}", phase(name), cell.text)).collect();
+            cells.map(|(name, cell)| format!("{} {}", phase(name), grid_text(cell))).collect();
         lines.push(format!("{}: {}", row.name, cells.join(", ")));
     }
     lines.extend(grid.footnote.clone().filter(|footnote| !footnote.is_empty()));
+}
+
+/// All the text of a cell: `B instead of A`, `A ✓ (from s2,s3)`.
+fn grid_text(GridCell { text, detail, discarded, .. }: &GridCell) -> String {
+    match (detail.as_str(), discarded.as_str()) {
+        ("", "") => text.clone(),
+        (_, "") => format!("{text} ({detail})"),
+        _ => format!("{text} instead of {discarded}"),
+    }
 }
 
 /// The name of a column without its count: `prepared` of `prepared: 3 of 4`.
@@ -319,7 +329,7 @@ pub(crate) mod tests {
         let quorum = QuorumPanel { title, summary, parts: vec![part], others: Vec::new() };
         let scene = Scene { panels: vec![Panel::Quorum(quorum)], ..three_servers() };
         let text = paint(&scene);
-        assert!(text.contains("Voters: 3 of 3, quorum 2: s1 yes, s2 yes, s3 yes"), "{text}");
+        assert!(text.contains("Voters: 3 of 3, needs 2: s1 yes, s2 yes, s3 yes"), "{text}");
     }
 
     fn packet(from: u8, to: u8, label: &str, delivery: Delivery) -> Packet {
@@ -345,7 +355,7 @@ pub(crate) mod tests {
         scene.actors[1].lifecycle = Lifecycle::Paused;
         scene.actors[2].role = "Candidate".into();
         scene.actors[2].votes = vec![VoteMark::Refused, VoteMark::Pending, VoteMark::Granted];
-        scene.actors[2].tally = Some(Tally { label: "votes", have: 1, need: 2 });
+        scene.actors[2].tally = Some(Tally { label: "votes", have: 1, of: 3, need: 2 });
         scene.links = vec![
             Link { from: 1, to: 3, state: LinkState::Cut },
             Link { from: 3, to: 2, state: LinkState::Cut },
@@ -356,7 +366,7 @@ pub(crate) mod tests {
             paint(&scene),
             "s1, leader, term 4, commit 3, applied 2, crashed, disk intact\n\
              s2, follower, term 4, commit 3, paused\n\
-             s3, candidate, term 4, commit 1, 1 of 2 votes, refused by 1, isolated\n\
+             s3, candidate, term 4, commit 1, votes: 1 of 3, needs 2, refused by 1, isolated\n\
              cut: s1 and s3, s3 and s2\n\
              cut one way: s2 to s1\n\
              slow: s1 and s2"
@@ -422,6 +432,7 @@ pub(crate) mod tests {
             applied_name: "1".into(),
             durable: length,
             progress: None,
+            discarded: Vec::new(),
         }
     }
 

@@ -33,16 +33,22 @@ pub struct Outcomes {
     pub succeeded: u32,
     /// The failures.
     pub failed: u32,
+    /// Those of the successes that took [`ChartPanel::SLOW_S`] or longer.
+    pub slow: u32,
 }
 
 impl std::ops::AddAssign for Outcomes {
     fn add_assign(&mut self, other: Self) {
         self.succeeded += other.succeeded;
         self.failed += other.failed;
+        self.slow += other.slow;
     }
 }
 
 impl ChartPanel {
+    /// The latency from which a success is slow, in seconds.
+    pub const SLOW_S: u64 = 1;
+
     /// The heading: `Requests per 2 s`.
     pub fn title(&self) -> String {
         match self.interval_s {
@@ -51,9 +57,11 @@ impl ChartPanel {
         }
     }
 
-    /// The labels of the two colours: `58 succeeded`, `2 failed`.
-    pub fn legend(&self) -> [String; 2] {
-        [format!("{} succeeded", self.total.succeeded), format!("{} failed", self.total.failed)]
+    /// The labels of the colours: `58 succeeded`, `4 took ≥ 1 s` if any did, and `2 failed`.
+    pub fn legend(&self) -> [Option<String>; 3] {
+        let Outcomes { succeeded, failed, slow } = self.total;
+        let slow = (0 < slow).then(|| format!("{slow} took ≥ {} s", Self::SLOW_S));
+        [Some(format!("{succeeded} succeeded")), slow, Some(format!("{failed} failed"))]
     }
 
     /// The count at the top of the chart.
@@ -66,15 +74,15 @@ impl ChartPanel {
         [0, self.slots / 2, self.slots].map(|slot| format!("{} s", self.start_s(slot)))
     }
 
-    /// The SVG paths of the successes, and of the failures stacked on them.
-    pub fn paths(&self, area: Rect) -> [String; 2] {
+    /// The SVG paths of the fast successes, the slow ones and the failures, stacked in this order.
+    pub fn paths(&self, area: Rect) -> [String; 3] {
         let (slot_width, unit) =
             (area.width / to_f64(self.slots), area.height / f64::from(self.peak()));
         let width = number(slot_width * BAR_WIDTH);
-        let mut paths = [String::new(), String::new()];
+        let mut paths = <[String; 3]>::default();
         for (slot, bar) in self.bars.iter().enumerate() {
             let (x, mut y) = (number(area.x + to_f64(slot) * slot_width), area.bottom());
-            let parts = paths.iter_mut().zip([bar.succeeded, bar.failed]);
+            let parts = paths.iter_mut().zip([bar.succeeded - bar.slow, bar.slow, bar.failed]);
             for (path, count) in parts.filter(|(_, count)| 0 < *count) {
                 let [base, top] = [y, y - f64::from(count) * unit].map(number);
                 write!(path, "M{x} {base}V{top}h{width}V{base}z").expect("a String takes any text");
@@ -91,7 +99,8 @@ impl ChartPanel {
         let span = first.zip(self.bars.iter().rposition(has_failures)).map(|(first, last)| {
             format!("; failures between {} s and {} s", self.start_s(first), self.start_s(last + 1))
         });
-        format!("{}: {}{}", self.subject, self.legend().join(", "), span.unwrap_or_default())
+        let totals: Vec<String> = self.legend().into_iter().flatten().collect();
+        format!("{}: {}{}", self.subject, totals.join(", "), span.unwrap_or_default())
     }
 
     const fn start_s(&self, slot: usize) -> u64 {
@@ -105,24 +114,27 @@ mod tests {
 
     #[test]
     fn stacks_and_describes_failures() {
-        let bars =
-            [(4, 0), (1, 3), (0, 0)].map(|(succeeded, failed)| Outcomes { succeeded, failed });
+        let bars = [(4, 0, 1), (1, 3, 0), (0, 0, 0)].map(|(succeeded, failed, slow)| Outcomes {
+            succeeded,
+            failed,
+            slow,
+        });
         let chart = ChartPanel {
             subject: "Requests",
             from_s: 10,
             interval_s: 2,
             slots: 4,
             bars: bars.to_vec(),
-            total: Outcomes { succeeded: 5, failed: 3 },
+            total: Outcomes { succeeded: 5, failed: 3, slow: 1 },
         };
         assert_eq!(
             chart.paths(Rect::new(0.0, 0.0, 40.0, 8.0)),
-            ["M0 8V0h8V8zM10 8V6h8V8z", "M10 6V0h8V6z"]
+            ["M0 8V2h8V8zM10 8V6h8V8z", "M0 2V0h8V2z", "M10 6V0h8V6z"]
         );
         assert_eq!(chart.ticks(), ["10 s", "14 s", "18 s"]);
         assert_eq!(
             chart.describe(),
-            "Requests: 5 succeeded, 3 failed; failures between 12 s and 14 s"
+            "Requests: 5 succeeded, 1 took ≥ 1 s, 3 failed; failures between 12 s and 14 s"
         );
     }
 }

@@ -20,7 +20,7 @@ impl Gauge {
         let ms = self.due_us.saturating_sub(at_us).div_ceil(1_000);
         let time = match ms.div_ceil(100) {
             0 => "0 s".to_owned(),
-            1 if ms < 100 => format!("{ms} ms"),
+            1..10 if ms < 100 || self.full_us < 1_000_000 => format!("{ms} ms"),
             tenths @ 1..1_000 => format!("{}.{} s", tenths / 10, tenths % 10),
             1_000..100_000 => format!("{} s", ms.div_ceil(1_000)),
             _ => format!("{} h", ms.div_ceil(3_600_000)),
@@ -46,5 +46,11 @@ mod tests {
             assert!((gauge.fraction(at_us) - fraction).abs() < 1e-6, "{at_us}");
             assert_eq!(gauge.reading(at_us), reading);
         }
+    }
+
+    #[test]
+    fn short_gauge_counts_milliseconds() {
+        let gauge = Gauge { label: "for", full_us: 150_000, due_us: 150_000, tone: Tone::Plain };
+        assert_eq!(gauge.reading(8_000), "for 142 ms");
     }
 }

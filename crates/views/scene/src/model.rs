@@ -144,26 +144,34 @@ impl StateLine {
     }
 }
 
-/// Progress toward a quorum: `2 of 3 votes`.
+/// Progress toward a quorum: `votes: 2 of 5, needs 3`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Tally {
     /// What is counted, in the plural: `votes`.
     pub label: &'static str,
     /// The count so far.
     pub have: usize,
+    /// The number of nodes that can be counted.
+    pub of: usize,
     /// The size of a quorum.
     pub need: usize,
 }
 
 impl Tally {
-    /// Describes the count: `2 of 3 votes`, or `4 votes, 3 needed` once it exceeds the quorum.
+    /// A tally of `have` of `of` nodes, with a quorum of `need`.
+    pub fn new(label: &'static str, have: u64, of: u64, need: u64) -> Self {
+        let [have, of, need] = [have, of, need].map(|it| usize::try_from(it).unwrap_or(usize::MAX));
+        Self { label, have, of, need }
+    }
+
+    /// The numbers alone: `2 of 5, needs 3`.
+    pub fn count(&self) -> String {
+        format!("{} of {}, needs {}", self.have, self.of, self.need)
+    }
+
+    /// What is counted, and the numbers: `votes: 2 of 5, needs 3`.
     pub fn describe(&self) -> String {
-        let Self { label, have, need } = self;
-        if have <= need {
-            format!("{have} of {need} {label}")
-        } else {
-            format!("{have} {label}, {need} needed")
-        }
+        format!("{}: {}", self.label, self.count())
     }
 }
 
@@ -460,6 +468,17 @@ impl LogPanel {
         wanted.unwrap_or(newest).clamp(1, last.max(1))
     }
 
+    /// The highest index with an entry to draw, which may be a discarded one.
+    pub fn end(&self) -> u64 {
+        let discarded = self.rows.iter().flat_map(|row| &row.discarded);
+        discarded.map(|cell| cell.index).fold(self.last, u64::max)
+    }
+
+    /// The term to write in a cell. It is empty if the names of entries contain their terms.
+    pub fn term_label<'a>(&self, cell: &'a LogCell) -> &'a str {
+        if self.headers.is_empty() { &cell.term_name } else { "" }
+    }
+
     /// The heading of the column at this log index.
     pub fn header(&self, index: u64) -> String {
         if self.headers.is_empty() {
@@ -500,6 +519,21 @@ pub struct LogRow {
     pub durable: u64,
     /// The leader's replication progress for this log, if it tracks any.
     pub progress: Option<FollowerProgress>,
+    /// Entries that were just overwritten or truncated. They are drawn struck out.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub discarded: Vec<LogCell>,
+}
+
+impl LogRow {
+    /// The entry at an index, if it is in the window.
+    pub fn cell(&self, index: u64) -> Option<&LogCell> {
+        self.cells.iter().find(|cell| cell.index == index)
+    }
+
+    /// The entry that was just discarded at an index.
+    pub fn discarded_cell(&self, index: u64) -> Option<&LogCell> {
+        self.discarded.iter().find(|cell| cell.index == index)
+    }
 }
 
 /// A leader's replication progress for one follower.
@@ -570,7 +604,7 @@ pub struct GridRow {
 }
 
 /// A cell of a table.
-#[derive(Clone, Debug, PartialEq, Serialize)]
+#[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct GridCell {
     /// The text; empty for an empty cell.
     pub text: String,
@@ -578,6 +612,12 @@ pub struct GridCell {
     pub tone: Tone,
     /// Whether the cell is solid (decided) rather than dashed (tentative).
     pub is_solid: bool,
+    /// An addition to the text, which a narrow table omits: `from s2,s3`.
+    #[serde(skip_serializing_if = "String::is_empty")]
+    pub detail: String,
+    /// The text that this one has replaced. It is drawn struck out.
+    #[serde(skip_serializing_if = "String::is_empty")]
+    pub discarded: String,
 }
 
 /// The nodes that must agree on a decision, and those that do.
@@ -608,9 +648,9 @@ pub struct QuorumPart {
 }
 
 impl QuorumPart {
-    /// Describes the count: `Voters: 1 of 5, quorum 3`.
+    /// Describes the count: `Voters: 1 of 5, needs 3`.
     pub fn describe(&self) -> String {
         let Self { name, need, have, members } = self;
-        format!("{name}: {have} of {}, quorum {need}", members.len())
+        format!("{name}: {}", Tally::new("", *have, members.len() as u64, *need).count())
     }
 }

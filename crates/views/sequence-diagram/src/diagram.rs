@@ -274,6 +274,7 @@ impl Diagram {
         let (step, at_us) = (record.step, record.at_us);
         let mut marks = Vec::new();
         let key_events = record.notes.iter().filter(|(note, _)| note.weight == Weight::KeyEvent);
+        let meaningful = meaningful.chain(record.milestone.as_ref().and(record.notes.last()));
         let commit = record.notes.iter().find(|(_, mark)| *mark == Some(MarkKind::Commit));
         if let StepInput::Fault { command, sentence, heals } = &record.input {
             let shape = if *heals { MarkShape::Healed } else { MarkShape::Fault };
@@ -288,6 +289,7 @@ impl Diagram {
             } else {
                 (MarkShape::Decision, String::new())
             };
+            let label = record.milestone.clone().unwrap_or(label);
             marks.push((Some(node), shape, label, format!("{} {}", self.name(node), note.text)));
         }
         for (name, evidence) in &record.violations {

@@ -30,6 +30,8 @@ pub struct NodeView {
     pub in_quorum: bool,
     /// See [`scene::Actor::state`].
     pub state: Vec<StateLine>,
+    /// Whether the protocol itself has stopped the node until an fsync completes.
+    pub is_blocked: bool,
     /// See [`scene::Actor::tally`].
     pub tally: Option<Tally>,
     /// See [`scene::Actor::list`].

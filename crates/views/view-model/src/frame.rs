@@ -57,7 +57,8 @@ pub struct Frame {
     /// The first unexpected violation up to here, or else the first expected one.
     #[serde(rename = "breach")]
     pub violation: Option<ViolationReport>,
-    /// The violation that the page reports: the first unexpected one, or else the latest expected.
+    /// The violation to report. Of unexpected ones, that is the one that the scenario names, or
+    /// else the first. Of expected ones, it is the latest.
     #[serde(rename = "announced")]
     pub reported: Option<ViolationReport>,
     /// The first difference, if this build plays the run differently from the one that saved it.

@@ -107,6 +107,9 @@ pub struct Leadership {
     pub leaderless_us: u64,
     /// The part of that time after the first leader was elected.
     pub downtime_us: u64,
+    /// The length of the current outage, or else of the last one after the first election.
+    #[serde(skip)]
+    pub last_outage_us: u64,
 }
 
 /// What a client reports about one of its requests.

@@ -29,7 +29,9 @@ pub struct StepRecord {
     pub notes: Vec<(NoteText, Option<MarkKind>)>,
     /// What a client reported, by the number of its request.
     pub requests: Vec<(u64, RequestEvent)>,
-    /// The quorum that the node is collecting after this step.
+    /// The phase that the node has reached in this step: `prepared`.
+    pub milestone: Option<String>,
+    /// The quorum that the node is collecting after this step. Its count ends at the quorum.
     pub tally: Option<Tally>,
     /// The invariants that this step violated: name and evidence.
     pub violations: Vec<(&'static str, Sentence)>,

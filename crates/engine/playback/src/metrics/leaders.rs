@@ -32,6 +32,8 @@ pub(super) struct Leaders {
     /// The time without a leader before `since`.
     leaderless_us: u64,
     first_elected: Option<Micros>,
+    /// The length of the last finished outage after the first election.
+    last_outage_us: u64,
     /// How many finished outages were long enough for an alert.
     long_outages: u32,
     /// When contact may next change by the passage of time alone.
@@ -211,6 +213,7 @@ impl Leaders {
         if leads != self.is_available {
             self.long_outages += u32::from(NO_LEADER_US_MAX < self.outage_us(now));
             self.leaderless_us += self.outage_us(now);
+            self.last_outage_us = self.latest_outage_us(now);
             (self.is_available, self.since) = (leads, now);
         }
     }
@@ -235,6 +238,12 @@ impl Leaders {
         if self.is_available { 0 } else { now.0.saturating_sub(self.since.0) }
     }
 
+    /// The length of the current outage or else the last, but not of the wait for the first leader.
+    fn latest_outage_us(&self, now: Micros) -> u64 {
+        let is_down = !self.is_available && self.first_elected.is_some_and(|at| at <= self.since);
+        if is_down { self.outage_us(now) } else { self.last_outage_us }
+    }
+
     /// How many finished outages were long enough for an alert.
     pub(super) const fn long_outages(&self) -> u32 {
         self.long_outages
@@ -247,6 +256,7 @@ impl Leaders {
             changes: self.changes(),
             elections: self.elections,
             leaderless_us,
+            last_outage_us: self.latest_outage_us(now),
             downtime_us: self.first_elected.map_or(0, |first| leaderless_us - first.0),
         }
     }

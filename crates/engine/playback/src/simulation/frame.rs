@@ -2,7 +2,7 @@
 
 use protocol::{Micros, NodeId};
 use run_format::duration::show_us;
-use run_format::{Action, Intervention, Trigger};
+use run_format::{Action, Expect, Intervention, Trigger};
 use scene::{Actor, Group, Lifecycle, Link, LinkState, Scene, TimerArc, Tone, Window};
 use sim::{ActiveFaults, PacketId, Sentence, sentence};
 use system_api::{Role, note_text};
@@ -38,11 +38,19 @@ impl Simulation {
             skipped: skipped_lines(self.run.skipped(), &self.script.interventions),
             metrics: self.metrics(),
             violation: violation.map(violation_report),
-            reported: self.run.unexpected().or(self.run.violations().last()).map(violation_report),
+            reported: self.announced_violation().map(violation_report),
             divergence: self.divergence.clone(),
             can_undo: !self.script.interventions.is_empty(),
             can_redo: !self.redo.is_empty(),
         }
+    }
+
+    /// See [`Frame::announced`].
+    fn announced_violation(&self) -> Option<&Violation> {
+        let is_named = |it: &&Violation| matches!(&self.saved.expect, Some(Expect::Violates(name)) if name == it.invariant.name);
+        let violations = self.run.violations();
+        let named = violations.iter().filter(|it| !it.is_expected()).find(is_named);
+        named.or(self.run.unexpected()).or(violations.last())
     }
 
     /// In leaderless protocols colours identify proposed values, so an epoch has none.
@@ -75,7 +83,7 @@ impl Simulation {
             epoch_name: self.system.spec().texts.epoch_name,
             roles: self.system.spec().texts.roles,
             notice: bug.map_or(String::new(), |bug| format!("Injected bug: {}", bug.label)),
-            panels: self.system.panels(world, self.run.observed(), window),
+            panels: self.panels(window),
             tiers: world.config().roster.tiers(),
             wires: self.wires().map(|(a, b)| (a.0, b.0)).collect(),
         }
@@ -84,7 +92,8 @@ impl Simulation {
     fn actor(&self, node: NodeId) -> Actor {
         let world = self.world();
         let host = world.host(node).expect("every node has a host");
-        let view = self.system.node_view(world, self.run.observed(), node);
+        let mut view = self.system.node_view(world, self.run.observed(), node);
+        super::bottleneck::show(&mut view, world, node);
         let timers = host.timers.iter().filter_map(|armed| {
             let name = armed.timer.name().to_owned();
             let arc = TimerArc { name, armed_us: armed.set_at.0, due_us: armed.due.0 };

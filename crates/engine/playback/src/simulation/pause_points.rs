@@ -65,7 +65,7 @@ impl Simulation {
         self.play(end, steps_max, StopCondition::PausePoint)
     }
 
-    fn has_pause_point_left(&self) -> bool {
+    pub(super) fn has_pause_point_left(&self) -> bool {
         let open =
             |state: &ActionState| matches!(state, ActionState::Pending | ActionState::Waiting(_));
         let mut rest = self.run.actions().iter().zip(&self.saved.script);
@@ -115,7 +115,7 @@ impl Simulation {
         self.result(StopReason::PausePoint)
     }
 
-    fn look_ahead_end(&self) -> Micros {
+    pub(super) fn look_ahead_end(&self) -> Micros {
         let times = self.saved.script.iter().filter_map(|action| match action.trigger {
             run_format::Trigger::At(us) => Some(us),
             run_format::Trigger::When(_) => None,

@@ -157,6 +157,7 @@ impl Replay {
             losses: Vec::new(),
             notes: Vec::new(),
             requests: Vec::new(),
+            milestone: None,
             tally: None,
             violations: violations.map(|it| (it.invariant.name, it.message.clone())).collect(),
             lanes: Rc::clone(&self.lanes),
@@ -269,6 +270,7 @@ impl Replay {
             }
             Event::Note { node, note } => {
                 let text = note_text(self.run.world(), *node, note);
+                record.milestone = simulation.system.milestone(note).or(record.milestone.take());
                 record.notes.extend(
                     (text.weight != Weight::Silent).then(|| (text, simulation.system.mark(note))),
                 );
@@ -309,7 +311,7 @@ impl Replay {
         if self.lanes[at] != lane {
             Rc::make_mut(&mut self.lanes)[at] = lane;
         }
-        record.tally = view.tally;
+        record.tally = view.tally.map(|it| scene::Tally { have: it.have.min(it.need), ..it });
     }
 
     fn pending(&mut self, node: NodeId) -> &mut Pending {

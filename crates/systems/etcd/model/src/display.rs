@@ -1,14 +1,14 @@
 //! Short descriptions of requests, replies and events, in `etcdctl`'s terms.
 
 use etcd::{CallError, EndReason, Request, Response};
-use mvcc::{Bytes, Event, EventKind, KeyRange, KeyValue, Op, Put, RangeResponse, Txn};
+use mvcc::{
+    Bytes, Event, EventKind, KeyRange, KeyValue, Op, Put, RangeResponse, Relation, Target, Txn,
+};
 use scene::clip;
 use sim::Names;
 
 /// The maximum length of a key or value in a sentence, in characters.
 const TEXT_MAX: usize = 28;
-/// The maximum length of the text in a log cell.
-const CELL_MAX: usize = 20;
 
 /// `1 key`, `2 keys`.
 pub(crate) fn plural(count: impl TryInto<u64>, noun: &str) -> String {
@@ -78,21 +78,43 @@ pub(crate) fn store_request(request: &mvcc::Request) -> String {
 
 /// A request abbreviated for a log cell.
 pub(crate) fn log_cell(request: &mvcc::Request) -> String {
-    use mvcc::Request::{Compact, DeleteRange, LeaseCheckpoint, LeaseGrant, LeaseRevoke, Range};
-    let cell = match request {
+    match request {
         mvcc::Request::Put(put) if put.value.is_empty() => text(&put.key),
         mvcc::Request::Put(put) => format!("{}={}", text(&put.key), text(&put.value)),
-        mvcc::Request::Txn(txn) => match txn.success.first() {
-            None => "txn".to_owned(),
-            Some(Op::Put(put)) => format!("txn {}", text(&put.key)),
-            Some(op) => format!("txn {}", store_request(&op.clone().into())),
-        },
-        LeaseGrant { ttl, .. } => format!("grant {ttl} s"),
-        LeaseRevoke(lease) => format!("revoke {lease}"),
-        LeaseCheckpoint(_) => "checkpoint".to_owned(),
-        Range(_) | DeleteRange(_) | Compact(_) => store_request(request),
+        mvcc::Request::Txn(txn) => txn_cell(txn),
+        mvcc::Request::LeaseGrant { ttl, .. } => format!("grant {ttl} s"),
+        mvcc::Request::LeaseRevoke(lease) => format!("revoke {lease}"),
+        mvcc::Request::LeaseCheckpoint(_) => "checkpoint".to_owned(),
+        mvcc::Request::Range(_) | mvcc::Request::DeleteRange(_) | mvcc::Request::Compact(_) => {
+            store_request(request)
+        }
+    }
+}
+
+/// The first operation of a transaction, and its first comparison: `stock=0 if mod=2`.
+fn txn_cell(txn: &Txn) -> String {
+    let first = txn.success.first();
+    let action = first.map_or("txn".to_owned(), |op| log_cell(&op.clone().into()));
+    let Some(compare) = txn.compare.first() else { return action };
+    let is_same_key = matches!(first, Some(Op::Put(put)) if put.key == compare.keys.key);
+    let key = if is_same_key { String::new() } else { format!("({})", keys(&compare.keys)) };
+    let (field, operand) = match &compare.target {
+        Target::Create(0) if is_same_key && compare.relation == Relation::Equal => {
+            return format!("{action} if absent");
+        }
+        Target::Version(number) => ("version", number.to_string()),
+        Target::Create(number) => ("create", number.to_string()),
+        Target::Mod(number) => ("mod", number.to_string()),
+        Target::Lease(number) => ("lease", number.to_string()),
+        Target::Value(value) => ("value", text(value)),
     };
-    clip(cell, CELL_MAX)
+    let relation = match compare.relation {
+        Relation::Equal => "=",
+        Relation::Greater => ">",
+        Relation::Less => "<",
+        Relation::NotEqual => "≠",
+    };
+    format!("{action} if {field}{key}{relation}{operand}")
 }
 
 pub(crate) fn request(request: &Request, names: Names<'_>) -> String {

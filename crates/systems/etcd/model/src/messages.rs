@@ -118,6 +118,9 @@ pub(crate) fn view(message: &Message) -> MessageView {
             ('D', (Refused, "stale token".to_owned()))
         }
     };
+    let is_long_proposal =
+        matches!(message, Message::Propose(_)) && TAG_MAX < label.chars().count();
+    let tag = if is_long_proposal { "Propose" } else { &label };
     let is_background =
         matches!(message, Message::Connect | Message::Connected | Message::CancelWatch(_));
     let is_event = matches!(message, Message::WatchReply(_, WatchResponse::Events(_)));
@@ -125,7 +128,7 @@ pub(crate) fn view(message: &Message) -> MessageView {
         letter,
         kind,
         tone: if is_event { Tone::Warning } else { Tone::Plain },
-        tag: if is_background { String::new() } else { clip(label.clone(), TAG_MAX) },
+        tag: if is_background { String::new() } else { clip(tag.to_owned(), TAG_MAX) },
         label,
     }
 }

@@ -40,9 +40,8 @@ fn member_view(member: &Member, mut view: NodeView) -> NodeView {
     if !member.raft().log().is_empty() {
         view.state.remove(0);
     }
-    if member.is_blocked() {
-        view.state = vec![StateLine::strong("waits for its disk", Tone::Warning)];
-    } else if member.is_joining() {
+    view.is_blocked = member.is_blocked();
+    if member.is_joining() {
         view.state.push(StateLine::strong("serves no clients", Tone::Warning));
     }
     let revision = format!("revision {}", member.store().revision());

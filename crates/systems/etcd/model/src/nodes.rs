@@ -120,6 +120,11 @@ impl HasRaft for Etcd {
         display::log_cell(&op.request)
     }
 
+    fn op_author(op: &Op) -> Option<NodeId> {
+        let etcd::Origin::Client(caller) = op.origin else { return None };
+        matches!(op.request, mvcc::Request::Txn(_)).then_some(caller.client)
+    }
+
     fn op_data(op: &Op) -> Data {
         let (etcd::Origin::Client(etcd::Caller { client: origin, .. })
         | etcd::Origin::Leader(origin)) = op.origin;

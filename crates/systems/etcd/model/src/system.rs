@@ -224,6 +224,10 @@ impl LeaderElection for Etcd {
 }
 
 impl ReplicatedLog for Etcd {
+    fn discarded(&self, world: &World<Cluster>, node: NodeId) -> Vec<scene::LogCell> {
+        raft_view::discarded::<Self>(world, node)
+    }
+
     fn committed(&self, node: &system_api::Node) -> Option<u64> {
         Self::raft(node.get()).map(|raft| raft.commit().0)
     }

@@ -3,9 +3,9 @@
 use kv_store::{Answer, Client, Outcome, Phase, ReadMode};
 use multipaxos::{Acceptor, Config, Node, Role, Server, Slot};
 use protocol::{NodeId, NodeSet};
-use scene::{StateLine, Tally, Tone, VoteMark};
+use scene::{Gauge, StateLine, Tally, Tone, VoteMark};
 use sim::{Reference, World, sentence};
-use system_api::{Cluster, Value};
+use system_api::{Cluster, Value, lease_gauge};
 use view_model::{Narration, NodeView};
 
 use crate::notes::tone;
@@ -48,11 +48,10 @@ fn server_view(world: &World<Cluster>, node: NodeId, server: &Server) -> NodeVie
         Role::Leading(_) | Role::Following { .. } => Vec::new(),
     };
     let executed = server.replica().executed();
-    let has_lease = server.lease_until().is_some_and(|until| world.now() < until);
-    let lease = if has_lease { " · lease" } else { "" };
+    let (lease, gauge) = lease(world, node, server).unzip();
     let ballot = server.role().ballot().map_or_else(
         || promised_line(server.acceptor()),
-        |ballot| StateLine::plain(format!("ballot {ballot}{lease}")),
+        |ballot| StateLine::plain(format!("ballot {ballot}")),
     );
     let progress = accepted_line(server.acceptor(), executed).unwrap_or_else(|| {
         StateLine::plain(match executed {
@@ -61,12 +60,26 @@ fn server_view(world: &World<Cluster>, node: NodeId, server: &Server) -> NodeVie
         })
     });
     NodeView {
-        caption: format!("executed {}{lease}", executed.0),
+        caption: format!("executed {}", executed.0),
         votes,
-        state: vec![ballot, progress],
+        gauge,
+        state: vec![lease.unwrap_or(ballot), progress],
         tally: tally(core_config(world.config()), server),
         ..NodeView::plain(role)
     }
+}
+
+/// The lease that a server holds or has granted to another, while it lasts.
+fn lease(world: &World<Cluster>, node: NodeId, server: &Server) -> Option<(StateLine, Gauge)> {
+    let config = core_config(world.config()).lease?;
+    if let Some(until) = server.lease_until() {
+        let gauge = lease_gauge(world, node, config.usable(), until)?;
+        return Some((StateLine::strong("holds a lease", Tone::Good), gauge));
+    }
+    let grant = server.grant()?;
+    let holder = world.name(grant.holder.filter(|holder| *holder != node)?);
+    let gauge = lease_gauge(world, node, config.length, grant.until)?;
+    Some((StateLine::plain(format!("lease for {holder}")), gauge))
 }
 
 fn promised_line(acceptor: &Acceptor) -> StateLine {
@@ -83,11 +96,8 @@ fn accepted_line(acceptor: &Acceptor, executed: Slot) -> Option<StateLine> {
 
 /// The promises for a server's ballot, or the acceptances of a leader's first slot in flight.
 fn tally(config: &Config, server: &Server) -> Option<Tally> {
-    let size = |count: u64| usize::try_from(count).expect("there are at most 128 nodes");
-    let tally = |label, agreed: NodeSet, members: NodeSet, need| Tally {
-        label,
-        have: size(agreed.intersection(members).count()),
-        need: size(need),
+    let tally = |label, agreed: NodeSet, members: NodeSet, need| {
+        Tally::new(label, agreed.intersection(members).count(), members.count(), need)
     };
     match server.role() {
         Role::Following { .. } => None,

@@ -1,7 +1,7 @@
 //! The panels: the log of each server, the quorum, the ballots, and the key-value stores.
 
 use kv_store::Word;
-use multipaxos::{Replica, Role, Server, Slot, Value};
+use multipaxos::{Disk, Replica, Role, Server, Slot, Value};
 use paxos::Ballot;
 use protocol::{NodeId, NodeSet, SortedSet};
 use scene::{
@@ -67,25 +67,50 @@ impl<'a> SlotState<'a> {
     }
 }
 
+/// See [`ReplicatedLog::discarded`](system_api::ReplicatedLog::discarded). A value that is accepted
+/// again in a higher ballot is not discarded.
+pub(crate) fn discarded(world: &World<Cluster>, node: NodeId) -> Vec<LogCell> {
+    let stored = world.host(node).and_then(|host| host.disk.content::<Disk>());
+    let Some((server, stored)) = server(world, node).zip(stored) else { return Vec::new() };
+    let (before, after) = (stored.acceptor.accepted(), server.acceptor().accepted());
+    let window = before.last().unwrap_or_default().0.saturating_sub(LogPanel::COLUMNS_MAX);
+    let open = before.after(Slot(window).max(server.replica().executed()));
+    let replaced =
+        open.filter(|(slot, old)| after.get(*slot).is_some_and(|it| it.value != old.value));
+    replaced.map(|(slot, old)| open_cell(slot, &old.value, Some(old.ballot))).collect()
+}
+
+/// The cell of a value that is not known to be chosen.
+fn open_cell(slot: Slot, value: &Value, ballot: Option<Ballot>) -> LogCell {
+    LogCell {
+        index: slot.0,
+        term: ballot.map_or(0, Ballot::rank),
+        term_name: ballot.map_or("?".to_owned(), |it| it.to_string()),
+        name: slot.0.to_string(),
+        text: if let Value::Members(it) = value { servers(*it) } else { short(value) },
+        committed: false,
+    }
+}
+
 fn row(world: &World<Cluster>, node: NodeId, first: Slot) -> LogRow {
     let state = SlotState::new(world, node);
+    let slots = || (0..LogPanel::COLUMNS_MAX).map(|offset| first.after(offset));
     let cell = |slot: Slot| {
         let (value, ballot, committed) = state.value(slot)?;
         let ballot = ballot.or_else(|| ballot_of(world, slot, value));
-        Some(LogCell {
-            index: slot.0,
-            term: ballot.map_or(0, Ballot::rank),
-            term_name: ballot.map_or("?".to_owned(), |it| it.to_string()),
-            name: slot.0.to_string(),
-            text: if let Value::Members(it) = value { servers(*it) } else { short(value) },
-            committed,
-        })
+        Some(LogCell { committed, ..open_cell(slot, value, ballot) })
+    };
+    // An acceptor keeps its value when it learns that another one was chosen.
+    let superseded = |slot: Slot| {
+        let (accepted, (shown, ..)) = (state.acceptor.accepted().get(slot)?, state.value(slot)?);
+        (accepted.value != *shown).then(|| open_cell(slot, &accepted.value, Some(accepted.ballot)))
     };
     let executed = state.replica.map_or(Slot(0), Replica::executed).0;
     let last = state.last();
     LogRow {
         actor: node.0,
-        cells: (0..LogPanel::COLUMNS_MAX).filter_map(|offset| cell(first.after(offset))).collect(),
+        cells: slots().filter_map(cell).collect(),
+        discarded: slots().filter_map(superseded).collect(),
         compacted: state.acceptor.compacted().0,
         length: last.0,
         commit: executed,

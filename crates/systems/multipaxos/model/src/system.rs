@@ -203,6 +203,10 @@ impl LeaderElection for MultiPaxos {
 }
 
 impl ReplicatedLog for MultiPaxos {
+    fn discarded(&self, world: &World<Cluster>, node: NodeId) -> Vec<scene::LogCell> {
+        panels::discarded(world, node)
+    }
+
     fn committed(&self, node: &system_api::Node) -> Option<u64> {
         node.get::<Node>().server().map(|server| server.replica().executed().0)
     }

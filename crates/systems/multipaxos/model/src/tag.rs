@@ -8,7 +8,7 @@ use crate::notes::{servers, short};
 /// The maximum length of [`view_model::MessageView::tag`], in characters.
 const TAG_MAX: usize = 24;
 
-/// The label of a message. Heartbeats and their replies have none.
+/// The label of a message. Heartbeats have none.
 pub(crate) fn tag(message: &Message) -> String {
     let tag = match message {
         Message::Client(kv_store::Message::Request(request)) => request.operation.to_string(),
@@ -27,7 +27,8 @@ pub(crate) fn tag(message: &Message) -> String {
             [(slot, value)] => format!("Chosen({})", entry(*slot, value)),
             all => format!("Chosen({} slots)", all.len()),
         },
-        Message::Heartbeat { .. } | Message::Extended { .. } => String::new(),
+        Message::Heartbeat { .. } => String::new(),
+        Message::Extended { .. } => "Lease granted".to_owned(),
         Message::Ask { executed } => format!("Ask(from #{})", executed.next().0),
         Message::Checkpoint(state) => format!("Checkpoint(#{})", state.executed().0),
     };

@@ -30,7 +30,7 @@ fn leader_shows_acceptance_tally() {
     assert!(has_tag(&scene, "Accept(1.1, #1 x=1)"));
     assert_eq!(state(&scene, 0), ["ballot 1.1", "accepted slot 1"]);
     assert_eq!(state(&scene, 1), ["promised 1.1", "executed nothing"]);
-    assert_eq!(scene.actors[0].tally, Some(Tally { label: "accepted", have: 1, need: 2 }));
+    assert_eq!(scene.actors[0].tally, Some(Tally::new("accepted", 1, 3, 2)));
 }
 
 #[test]
@@ -38,7 +38,21 @@ fn takeover_shows_reported_slot() {
     let scene = scenario("adopted-slot", 70_000);
     assert!(has_tag(&scene, "Promise(2.3, #1 x=1)"));
     assert_eq!(state(&scene, 0), ["promised 1.1", "accepted slot 1"]);
-    assert_eq!(scene.actors[2].tally, Some(Tally { label: "promises", have: 1, need: 2 }));
+    assert_eq!(scene.actors[2].tally, Some(Tally::new("promises", 1, 3, 2)));
+}
+
+#[test]
+fn lease_counts_down() {
+    let reading =
+        |scene: &Scene, server: usize| scene.actors[server].gauge.unwrap().reading(scene.at_us);
+    let granted = scenario("lease-read", 188_000);
+    assert!(has_tag(&granted, "Lease granted"));
+    assert_eq!((state(&granted, 1)[0], granted.actors[0].gauge), ("lease for s1", None));
+    assert_eq!(reading(&granted, 1), "expires in 145 ms");
+    let [earlier, later] = [200_000, 219_000].map(|at_us| scenario("lease-read", at_us));
+    assert_eq!(state(&later, 0)[0], "holds a lease");
+    let left = |scene: &Scene| scene.actors[0].gauge.unwrap().due_us - scene.at_us;
+    assert_eq!(left(&earlier) - left(&later), 19_000);
 }
 
 #[test]

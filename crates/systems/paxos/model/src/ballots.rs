@@ -79,5 +79,5 @@ fn chosen_cell(chosen: impl Iterator<Item = Proposal>) -> Option<GridCell> {
             (format!("{} are chosen", names.join(" and ")), Tone::Bad)
         }
     };
-    Some(GridCell { text, tone, is_solid: true })
+    Some(GridCell { text, tone, is_solid: true, ..GridCell::default() })
 }

@@ -127,9 +127,7 @@ fn client_line(client: &Client) -> StateLine {
 
 /// The Promise or Accepted messages that a server has counted toward a quorum.
 fn tally(config: &Config, server: &Server) -> Option<Tally> {
-    let size = |count: u64| usize::try_from(count).expect("there are at most 128 nodes");
-    let tally =
-        |label, have: u64, need| Tally { label, have: size(have.min(need)), need: size(need) };
+    let tally = |label, have, need| Tally::new(label, have, config.acceptors.count(), need);
     let acceptances = |have| tally("accepted", have, config.acceptances_needed());
     let accepted = server.learner()?.accepted();
     let best = accepted.values().map(|acceptors| acceptors.count()).max();

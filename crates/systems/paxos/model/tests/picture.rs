@@ -59,7 +59,7 @@ fn phase_1_shows_reported_value() {
     assert_eq!(state(&scene, "a1"), ["promised 1.2", "accepted x in 1.1"]);
     assert_eq!(state(&scene, "a2"), ["promised 1.2", "accepted nothing"]);
     assert_eq!(state(&scene, "p2"), ["ballot 1.2", "wants y"]);
-    assert_eq!(actor(&scene, "p2").tally, Some(Tally { label: "promises", have: 0, need: 2 }));
+    assert_eq!(actor(&scene, "p2").tally, Some(Tally::new("promises", 0, 3, 2)));
     assert_eq!(actor(&scene, "a2").tone, Tone::Plain, "a promise has no value");
 }
 

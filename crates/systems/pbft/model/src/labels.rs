@@ -41,6 +41,11 @@ pub(crate) fn request_label(digest: Digest, number: SeqNo) -> String {
     if number == SeqNo(1) { name } else { format!("{name} #{}", number.0) }
 }
 
+/// The requests of these proposals: `B, A`.
+pub(crate) fn request_names(proposals: impl IntoIterator<Item = Proposal>) -> String {
+    proposals.into_iter().map(|it| request_name(it.digest)).collect::<Vec<_>>().join(", ")
+}
+
 /// Formats proposals as `A at #1, B at #2`, or `none`.
 pub(crate) fn format_proposals(proposals: impl Iterator<Item = Proposal>) -> String {
     let names: Vec<String> =

@@ -15,6 +15,7 @@ mod node_view;
 mod note_context;
 mod notes;
 mod panels;
+mod replaced;
 mod scenarios;
 mod service;
 mod settings;

@@ -5,7 +5,9 @@ use scene::PacketKind::{Granted, Request};
 use scene::{Tone, clip};
 use view_model::MessageView;
 
-use crate::labels::{digest_tone, format_proposals, letter, request_label, request_name, tone};
+use crate::labels::{
+    digest_tone, format_proposals, letter, request_label, request_name, request_names, tone,
+};
 use crate::service::result_text;
 use crate::system::Message;
 
@@ -75,11 +77,37 @@ fn tag(message: &Message) -> String {
         Message::Commit(it) => ordering(it.0),
         Message::Reply(it) => format!("{name} {}: {}", letter(it.id), result_text(it.result)),
         Message::Checkpoint(it) => format!("{name} #{}", it.number.0),
-        Message::ViewChange(it) => format!("{name} v{}", it.view.0),
-        Message::NewView(it) => format!("{name} v{}", it.view.0),
+        Message::ViewChange(it) => {
+            let requests = request_names(carried(message));
+            let tags = [format!("{name}: {requests} prepared"), format!("{name}: {requests}")];
+            first_that_fits(message, tags).unwrap_or_else(|| format!("{name} v{}", it.view.0))
+        }
+        Message::NewView(it) => {
+            let name = format!("{name} v{}", it.view.0);
+            let tags =
+                [format_proposals(carried(message).into_iter()), request_names(carried(message))];
+            first_that_fits(message, tags.map(|it| format!("{name}: {it}"))).unwrap_or(name)
+        }
         Message::Status(_) => name,
         Message::State(stable, _) => format!("{name} #{}", stable.number.0),
     }
+}
+
+/// The proposals that a message of a view change carries into the new view.
+fn carried(message: &Message) -> Vec<Proposal> {
+    if let Message::ViewChange(it) = message {
+        it.prepared.iter().map(|it| it.proposed.proposal()).collect()
+    } else if let Message::NewView(it) = message {
+        it.proposals.iter().map(SignedProposal::proposal).collect()
+    } else {
+        Vec::new()
+    }
+}
+
+/// The first of these tags that is short enough. None if the message carries no proposal to name.
+fn first_that_fits(message: &Message, tags: [String; 2]) -> Option<String> {
+    let fitting = tags.into_iter().find(|tag| tag.chars().count() <= TAG_MAX);
+    fitting.filter(|_| !carried(message).is_empty())
 }
 
 /// A message in one line: `PREPARE A (#1, view 0)`.
@@ -94,11 +122,11 @@ pub(crate) fn label(message: &Message) -> String {
         Message::Prepare(it) => ordering(it.0),
         Message::Commit(it) => ordering(it.0),
         Message::ViewChange(it) => {
-            let prepared = format_proposals(it.prepared.iter().map(|it| it.proposed.proposal()));
+            let prepared = format_proposals(carried(message).into_iter());
             format!("{name} (view {}, prepared: {prepared})", it.view.0)
         }
         Message::NewView(it) => {
-            let proposals = format_proposals(it.proposals.iter().map(SignedProposal::proposal));
+            let proposals = format_proposals(carried(message).into_iter());
             format!("{name} (view {}, carried over: {proposals})", it.view.0)
         }
         Message::Status(it) => format!("{name} (view {}, executed {})", it.view.0, it.executed.0),

@@ -10,7 +10,7 @@ use view_model::{Narration, NodeView};
 use crate::behaviours;
 use crate::deviations::{Equivocation, format_nodes};
 use crate::labels::{digest_tone, letter, request_label, tone};
-use crate::panels::{current_number, phase, phase_name, request_at};
+use crate::panels::{current_number, executed_from, phase, phase_name, request_at};
 use crate::service::{Operation, Store, result_text};
 use crate::system::{Node, Replica, byzantine, core_config, replicas};
 
@@ -23,7 +23,7 @@ pub(crate) fn node_view(world: &World<Cluster>, node: NodeId) -> NodeView {
     let mut view = match world.process(node).map(Value::get) {
         Some(Node::Replica(replica, adversary)) => match adversary.behaviour() {
             Some(behaviour) => byzantine_view(world, replica, adversary, behaviour),
-            None => replica_view(world, replica),
+            None => replica_view(world, node, replica),
         },
         Some(Node::Client(client)) => client_view(config, client),
         None if core_config(config).is_replica(node) => stopped_view(world, node),
@@ -38,7 +38,7 @@ pub(crate) fn node_view(world: &World<Cluster>, node: NodeId) -> NodeView {
     view
 }
 
-fn replica_view(world: &World<Cluster>, replica: &Replica) -> NodeView {
+fn replica_view(world: &World<Cluster>, node: NodeId, replica: &Replica) -> NodeView {
     let role = match (replica.is_active(), replica.is_primary()) {
         (false, _) => "View change",
         (true, true) => "Primary",
@@ -47,7 +47,16 @@ fn replica_view(world: &World<Cluster>, replica: &Replica) -> NodeView {
     let line = phase_line(world, replica);
     // A colour identifies a request, never a view.
     let (tone, tally) = (Some(line.tone), quorum_tally(world, replica));
-    NodeView { tone, state: vec![line], tally, ..NodeView::plain(role) }
+    let state = [line].into_iter().chain(proof_line(node, replica)).collect();
+    NodeView { tone, state, tally, ..NodeView::plain(role) }
+}
+
+/// The last request that the VIEW-CHANGE of a replica proves to be prepared.
+fn proof_line(node: NodeId, replica: &Replica) -> Option<StateLine> {
+    let own = replica.view_changes().find(|it| it.signer() == node);
+    let proposal = own.filter(|_| !replica.is_active())?.prepared.last()?.proposed.proposal();
+    let text = format!("proof: {} prepared", request_label(proposal.digest, proposal.number));
+    Some(StateLine::strong(text, digest_tone(proposal.digest)))
 }
 
 /// The phase of the current sequence number at a replica.
@@ -56,6 +65,10 @@ fn phase_line(world: &World<Cluster>, replica: &Replica) -> StateLine {
         return StateLine::plain(format!("moving to view {}", replica.view().0));
     }
     let number = current_number(world);
+    if let [_, .., (last_number, last)] = executed_from(replica, number)[..] {
+        let text = format!("{} executed", request_label(last, last_number));
+        return StateLine::strong(text, digest_tone(last));
+    }
     if let Some(digest) = request_at(replica, number) {
         let phase = phase_name(phase(world, replica, number));
         let text = format!("{} {phase}", request_label(digest, number));
@@ -71,23 +84,21 @@ fn phase_line(world: &World<Cluster>, replica: &Replica) -> StateLine {
 /// The messages that a replica needs for its next step.
 fn quorum_tally(world: &World<Cluster>, replica: &Replica) -> Option<Tally> {
     let config = core_config(world.config());
+    let all = u64::from(config.replicas);
     if !replica.is_active() {
         let votes = replica.view_changes().filter(|it| it.view == replica.view());
-        return Some(tally("votes", votes.count() as u64, config.quorum()));
+        return Some(Tally::new("votes", votes.count() as u64, all, config.quorum()));
     }
     let status = replica.slot_status(current_number(world))?;
     match status.phase {
         Phase::PrePrepared => {
-            Some(tally("PREPAREs", status.prepares.count(), config.prepares_needed()))
+            Some(Tally::new("prepares", status.prepares.count(), all - 1, config.prepares_needed()))
         }
-        Phase::Prepared => Some(tally("COMMITs", status.commits.count(), config.quorum())),
+        Phase::Prepared => {
+            Some(Tally::new("commits", status.commits.count(), all, config.quorum()))
+        }
         Phase::Empty | Phase::Committed | Phase::Executed => None,
     }
-}
-
-fn tally(label: &'static str, have: u64, need: u64) -> Tally {
-    let to_usize = |count: u64| usize::try_from(count).expect("the replica count fits");
-    Tally { label, have: to_usize(have.min(need)), need: to_usize(need) }
 }
 
 /// Shows the behaviour, and below it the recipients if the replica treats them differently.
@@ -143,8 +154,10 @@ fn client_view(config: &Config, client: &Client<Store>) -> NodeView {
             let replies = || client.replies().values();
             let matching = replies().map(|reply| replies().filter(|other| reply == *other).count());
             let have = matching.max().unwrap_or(0) as u64;
-            let tally = tally("replies", have, core_config(config).replies_needed());
-            (vec![request(pending), StateLine::plain("waiting")], Some(tally), Tone::Warning)
+            let config = core_config(config);
+            let tally =
+                Tally::new("replies", have, config.replicas.into(), config.replies_needed());
+            (vec![request(pending)], Some(tally), Tone::Warning)
         }
         (None, Some((last, result))) => {
             let result = StateLine::plain(format!("result: {}", result_text(*result)));

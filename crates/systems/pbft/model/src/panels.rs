@@ -2,14 +2,19 @@
 
 use pbft::{Bug, Digest, Phase, SeqNo, SlotStatus};
 use protocol::{NodeId, NodeSet, nth_highest};
-use scene::{GridCell, GridPanel, GridRow, Panel, QuorumPanel, QuorumPart, Tone, VoteMark};
+use scene::{GridCell, GridPanel, GridRow, Panel, QuorumPanel, QuorumPart, Tally, Tone, VoteMark};
 use sim::World;
 use system_api::Cluster;
 
-use crate::deviations::{self, Equivocation};
+use crate::deviations::{self, Equivocation, format_nodes};
 use crate::labels::{digest_tone, request_name};
+use crate::replaced::Replaced;
 use crate::system::{Replica, adversary, byzantine, core_config, replica, replicas};
 
+/// The number of executed requests that a cell lists.
+const EXECUTED_MAX: u64 = 2;
+/// The number of replicas that a cell names.
+const NAMES_MAX: u64 = 4;
 /// The phases with a column of their own.
 const PHASES: [Phase; 4] = [Phase::PrePrepared, Phase::Prepared, Phase::Committed, Phase::Executed];
 
@@ -32,6 +37,13 @@ pub(crate) fn current_number(world: &World<Cluster>) -> SeqNo {
 pub(crate) fn request_at(replica: &Replica, number: SeqNo) -> Option<Digest> {
     let status = replica.slot_status(number)?;
     status.committed.or(status.proposal.map(|it| it.digest))
+}
+
+/// The requests that a replica has executed from this sequence number on, as far as they are shown.
+pub(crate) fn executed_from(replica: &Replica, number: SeqNo) -> Vec<(SeqNo, Digest)> {
+    let last = replica.state().executed.0;
+    let first = number.0.max((last + 1).saturating_sub(EXECUTED_MAX));
+    (first..=last).map(SeqNo).filter_map(|it| Some((it, request_at(replica, it)?))).collect()
 }
 
 /// The phase of a sequence number at a replica. No request has number 0.
@@ -57,9 +69,9 @@ pub(crate) const fn phase_name(phase: Phase) -> &'static str {
 }
 
 /// The panels of the picture.
-pub(crate) fn panels(world: &World<Cluster>) -> Vec<Panel> {
+pub(crate) fn panels(world: &World<Cluster>, replaced: &Replaced) -> Vec<Panel> {
     let number = current_number(world);
-    vec![Panel::Grid(table(world, number)), Panel::Quorum(quorums(world, number))]
+    vec![Panel::Grid(table(world, replaced, number)), Panel::Quorum(quorums(world, number))]
 }
 
 /// The running replicas that have reached a phase.
@@ -68,8 +80,8 @@ fn reached(world: &World<Cluster>, number: SeqNo, target: Phase) -> NodeSet {
     matching.map(|(node, _)| node).collect()
 }
 
-/// A row for each replica, a column for each phase, and a mark for each vote.
-fn table(world: &World<Cluster>, number: SeqNo) -> GridPanel {
+/// A row for each replica, and a column for each phase.
+fn table(world: &World<Cluster>, replaced: &Replaced, number: SeqNo) -> GridPanel {
     let config = core_config(world.config());
     let column = |phase| {
         let count = reached(world, number, phase).count();
@@ -81,25 +93,36 @@ fn table(world: &World<Cluster>, number: SeqNo) -> GridPanel {
             number => format!("Sequence number {number}"),
         },
         columns: PHASES.map(column).into(),
-        rows: config.replicas().iter().map(|node| row(world, node, number)).collect(),
+        rows: config.replicas().iter().map(|node| row(world, replaced, node, number)).collect(),
         rows_max: usize::from(config.replicas),
         has_bands: true,
         footnote: Some(deviations::footnote(world, number)),
     }
 }
 
-fn row(world: &World<Cluster>, node: NodeId, number: SeqNo) -> GridRow {
+fn row(world: &World<Cluster>, replaced: &Replaced, node: NodeId, number: SeqNo) -> GridRow {
     let name = world.name(node);
     let Some(replica) = replica(world, node) else {
         return GridRow { name: format!("{name} down"), tone: Tone::Plain, cells: Vec::new() };
     };
     let mut cells = cells(world, replica, number);
+    let accepted = replaced.first_accepted(node, number);
+    if let Some((first, now)) = accepted.zip(request_at(replica, number))
+        && first != now
+    {
+        cells[0].discarded = request_name(first);
+    }
     let Some(adversary) = adversary(world, node) else {
         let role = if replica.is_primary() && replica.is_active() { " primary" } else { "" };
         return GridRow { name: name + role, tone: Tone::Plain, cells };
     };
     if let Some(found) = Equivocation::find(adversary, number).filter(|it| it.number == number) {
-        cells[0] = GridCell { text: found.requests(), tone: Tone::Bad, is_solid: true };
+        cells[0] = GridCell {
+            text: found.requests(),
+            tone: Tone::Bad,
+            is_solid: true,
+            ..GridCell::default()
+        };
     }
     GridRow { name: format!("{name} Byzantine"), tone: Tone::Bad, cells }
 }
@@ -108,7 +131,8 @@ fn cells(world: &World<Cluster>, replica: &Replica, number: SeqNo) -> Vec<GridCe
     let config = core_config(world.config());
     let (reached, request) = (phase(world, replica, number), request_at(replica, number));
     let tone = request.map_or(Tone::Plain, digest_tone);
-    let cell = |text, phase| GridCell { text, tone, is_solid: phase <= reached };
+    let cell =
+        |text, phase| GridCell { text, tone, is_solid: phase <= reached, ..GridCell::default() };
     let (Some(request), Some(SlotStatus { prepares, commits, contradictions, .. })) =
         (request, replica.slot_status(number))
     else {
@@ -116,25 +140,32 @@ fn cells(world: &World<Cluster>, replica: &Replica, number: SeqNo) -> Vec<GridCe
         return [text; 4].map(|text| cell(text.to_owned(), Phase::Executed)).into();
     };
     let name = request_name(request);
-    let votes = |votes: NodeSet, need: u64, phase: Phase| {
-        let mark = |node| match (votes.contains(node), contradictions.contains(node)) {
-            (true, _) => '●',
-            (false, true) => '✕',
-            (false, false) => '·',
-        };
-        let marks: String = config.replicas().iter().map(mark).collect();
-        let text = if phase <= reached {
-            format!("{name} ✓ {marks}")
-        } else {
-            format!("{} of {need} {marks}", votes.count().min(need))
-        };
-        cell(text, phase)
+    let names = |nodes: NodeSet| {
+        let is_short = (1..=NAMES_MAX).contains(&nodes.count());
+        is_short.then(|| format_nodes(&world.config().roster, nodes))
     };
-    let executed = if reached == Phase::Executed { format!("{name} ✓") } else { String::new() };
+    let votes = |votes: NodeSet, of: u64, need: u64, phase: Phase| {
+        let voters = names(votes).map(|it| format!("from {it}"));
+        let (text, detail) = if phase <= reached {
+            (format!("{name} ✓"), voters)
+        } else {
+            let dissent = names(contradictions.without(votes)).map(|it| format!("{it} against"));
+            (Tally::new("", votes.count(), of, need).count(), dissent.or(voters))
+        };
+        GridCell { detail: detail.unwrap_or_default(), ..cell(text, phase) }
+    };
+    let order = executed_from(replica, number).into_iter();
+    let order: Vec<_> = order.map(|(at, it)| format!("{} #{}", request_name(it), at.0)).collect();
+    let executed = match reached {
+        Phase::Executed if 1 < order.len() => order.join(", "),
+        Phase::Executed => format!("{name} ✓"),
+        Phase::Empty | Phase::PrePrepared | Phase::Prepared | Phase::Committed => String::new(),
+    };
+    let all = u64::from(config.replicas);
     vec![
         cell(name.clone(), Phase::PrePrepared),
-        votes(prepares, config.prepares_needed(), Phase::Prepared),
-        votes(commits, config.quorum(), Phase::Committed),
+        votes(prepares, all - 1, config.prepares_needed(), Phase::Prepared),
+        votes(commits, all, config.quorum(), Phase::Committed),
         cell(executed, Phase::Executed),
     ]
 }

@@ -9,14 +9,17 @@ use protocol::{Micros, NodeId, NodeSet};
 use scene::{Panel, Shape, Window};
 use sim::{Step, World};
 use system_api::{
-    Cluster, CommandLine, Config, Data, Description, Fields, Fuzzing, LeaderElection,
-    ModelChecking, NoteData, Observed, Presentation, Protocol, ReplicatedLog, RoleAlias, Roster,
-    Sentences, SettingError, Settings, Spec, Status, SystemRef, Texts, TimerSpec, fields_to_data,
+    AnyState, Cluster, CommandLine, Config, Data, Description, Events, Fields, Fuzzing,
+    LeaderElection, ModelChecking, NoteData, Observed, Presentation, Protocol, ReplicatedLog,
+    RoleAlias, Roster, Sentences, SettingError, Settings, Spec, Status, SystemRef, Texts,
+    TimerSpec, fields_to_data,
 };
 use verify::linearizability::HistoryEvent;
 use verify::{Monitor, NamedSystem};
 use view_model::{FactGroup, MarkKind, MessageView, Narration, NodeView, RequestEvent};
 
+use crate::labels::request_label;
+use crate::replaced::Replaced;
 use crate::service::Store;
 use crate::{
     bugs, commands, facts, fuzz, invariants, messages, node_view, note_context, notes, panels,
@@ -271,8 +274,22 @@ impl Presentation for Pbft {
         facts::node_facts(world, node)
     }
 
-    fn panels(&self, world: &World<Cluster>, _: &Observed, _: Window) -> Vec<Panel> {
-        panels::panels(world)
+    #[expect(clippy::wildcard_enum_match_arm, reason = "few notes end a phase")]
+    fn milestone(&self, note: &system_api::Note) -> Option<String> {
+        let (proposal, phase) = match note.get() {
+            Note::Prepared { proposal, .. } => (proposal, "prepared"),
+            Note::Committed { proposal, .. } => (proposal, "committed"),
+            _ => return None,
+        };
+        Some(format!("{} {phase}", request_label(proposal.digest, proposal.number)))
+    }
+
+    fn observe(&self, state: &mut AnyState, _: &World<Cluster>, events: &Events) {
+        Replaced::observe(state, events);
+    }
+
+    fn panels(&self, world: &World<Cluster>, observed: &Observed, _: Window) -> Vec<Panel> {
+        panels::panels(world, observed.custom.get().unwrap_or(&Replaced::default()))
     }
 
     fn wait(&self, world: &World<Cluster>, node: NodeId) -> Option<system_api::Wait> {

@@ -21,8 +21,8 @@ fn lines(actor: &Actor) -> Vec<&str> {
 fn phases_show_messages_and_tallies() {
     for (at_us, tag, line, tally) in [
         (27_000, "PRE-PREPARE A", "nothing executed", None),
-        (38_000, "PREPARE A", "A pre-prepared", Some(("PREPAREs", 1, 2))),
-        (49_000, "COMMIT A", "A prepared", Some(("COMMITs", 1, 3))),
+        (38_000, "PREPARE A", "A pre-prepared", Some(Tally::new("prepares", 1, 3, 2))),
+        (49_000, "COMMIT A", "A prepared", Some(Tally::new("commits", 1, 4, 3))),
         (59_000, "REPLY A: done", "A executed", None),
     ] {
         let scene = scene_at("normal-case", at_us);
@@ -32,8 +32,8 @@ fn phases_show_messages_and_tallies() {
         }
         let (backup, client) = (&scene.actors[1], &scene.actors[4]);
         assert_eq!(lines(backup), [line]);
-        assert_eq!(backup.tally, tally.map(|(label, have, need)| Tally { label, have, need }));
-        assert_eq!(client.tally, Some(Tally { label: "replies", have: 0, need: 2 }));
+        assert_eq!(backup.tally, tally);
+        assert_eq!(client.tally, Some(Tally::new("replies", 0, 4, 2)));
     }
 }
 
@@ -56,6 +56,36 @@ fn equivocation_shows_recipients() {
     assert_eq!(accepted, ["A and B", "A", "B", "B"]);
     let footnote = "s1 equivocated on #1: it sent A to s2, and B to s3 and s4.";
     assert_eq!(table.footnote.as_deref(), Some(footnote));
+}
+
+#[test]
+fn table_names_voters_and_order() {
+    let scene = scene_at("two-stories", 61_000);
+    let Panel::Grid(table) = &scene.panels[0] else { panic!("the table comes first") };
+    let cell = |row: usize, column: usize| {
+        let cell = &table.rows[row].cells[column];
+        (cell.text.as_str(), cell.detail.as_str())
+    };
+    assert_eq!(cell(1, 1), ("1 of 3, needs 2", "s3,s4 against"));
+    assert_eq!(cell(2, 1), ("B ✓", "from s3,s4"));
+    assert_eq!(cell(2, 3), ("B #1, A #2", ""));
+}
+
+#[test]
+fn view_change_strikes_out_replaced_request() {
+    let scene = scene_at("two-stories", 272_000);
+    let Panel::Grid(table) = &scene.panels[0] else { panic!("the table comes first") };
+    let discarded: Vec<&str> = table.rows.iter().map(|row| &*row.cells[0].discarded).collect();
+    assert_eq!(discarded, ["", "A", "", ""]);
+}
+
+#[test]
+fn view_change_labels_carry_request() {
+    let has_tag = |scene: &Scene, tag: &str| scene.packets.iter().any(|it| it.tag == tag);
+    assert!(has_tag(&scene_at("prepared-request", 106_000), "VIEW-CHANGE: A prepared"));
+    let scene = scene_at("prepared-request", 117_000);
+    assert!(has_tag(&scene, "NEW-VIEW v1: A at #1"));
+    assert_eq!(lines(&scene.actors[0]), ["moving to view 1", "proof: A prepared"]);
 }
 
 #[test]

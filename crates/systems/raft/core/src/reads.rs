@@ -62,17 +62,19 @@ impl<O: Payload> Raft<O> {
     /// Whether this leader may serve a read locally, because by its clock no other leader can exist
     /// yet (thesis §6.4.1). Sending `TimeoutNow` forfeits the lease.
     pub fn has_lease(&self, now: Now) -> bool {
-        let Role::Leader { reads, sent_timeout_now, .. } = &self.role else { return false };
-        let lease_us = self.lease_us();
-        let is_valid = |from: Micros| now.monotonic.0 < from.0 + lease_us;
-        !*sent_timeout_now
-            && !self.is_transferring()
-            && self.has_committed_in_term()
-            && reads.lease_start.is_some_and(is_valid)
+        self.lease_until().is_some_and(|until| now.monotonic < until)
+    }
+
+    /// The end of this leader's latest lease, by its own clock. None if it may not rely on one.
+    pub fn lease_until(&self) -> Option<Micros> {
+        let Role::Leader { reads, sent_timeout_now, .. } = &self.role else { return None };
+        let start = reads.lease_start?;
+        (!*sent_timeout_now && !self.is_transferring() && self.has_committed_in_term())
+            .then(|| Micros(start.0 + self.lease_us()))
     }
 
     /// The lease duration: the minimum election timeout, shortened by the maximum clock drift.
-    fn lease_us(&self) -> u64 {
+    pub fn lease_us(&self) -> u64 {
         let drift = self.config.lease_drift_permille.unwrap_or(0);
         let drift = if self.has_bug(Bug::LeaseWithoutDrift) { 0 } else { drift };
         self.config.election.min.0 * 1_000 / (1_000 + drift)

@@ -1,6 +1,6 @@
 //! Appearance of clients and their operations.
 
-use kv_server::{Answer, Operation, Outcome, Phase, ReadMode};
+use kv_server::{Answer, Outcome, Phase, ReadMode};
 use scene::{StateLine, Tone, clip};
 use sim::World;
 use system_api::Cluster;
@@ -62,16 +62,4 @@ pub(crate) fn value_text(value: Option<kv_server::Word>) -> String {
 
 fn line(text: String) -> StateLine {
     StateLine::plain(clip(text, STATE_MAX))
-}
-
-/// An operation in a cell of the log. Those of the built-in workload take at most five characters.
-pub(crate) fn cell(operation: Operation) -> String {
-    match operation {
-        Operation::CompareAndSet { key, .. } => format!("cas {key}"),
-        Operation::Register => "reg".to_owned(),
-        Operation::Put { .. }
-        | Operation::Get { .. }
-        | Operation::Delete { .. }
-        | Operation::Append { .. } => operation.short(),
-    }
 }

@@ -20,7 +20,7 @@ use verify::{ChangeSet, Monitor, NamedSystem};
 use view_model::RequestEvent;
 
 use crate::config::{self, ClusterConfig};
-use crate::{bugs, invariants, kinds, messages, node_view, script, settings};
+use crate::{bugs, invariants, kinds, messages, script, settings};
 
 /// Raft servers with a key-value store on top, and clients.
 #[derive(Clone, Debug, Default, Hash)]
@@ -128,7 +128,7 @@ impl HasRaft for RaftKv {
     }
 
     fn op_cell(request: &Request) -> String {
-        node_view::cell(request.operation)
+        request.operation.short()
     }
 
     fn op_data(request: &Request) -> Data {
@@ -274,6 +274,10 @@ impl LeaderElection for RaftKv {
 }
 
 impl ReplicatedLog for RaftKv {
+    fn discarded(&self, world: &World<Cluster>, node: NodeId) -> Vec<scene::LogCell> {
+        raft_view::discarded::<Self>(world, node)
+    }
+
     fn committed(&self, node: &system_api::Node) -> Option<u64> {
         Some(Self::raft(node.get())?.commit().0)
     }

@@ -26,7 +26,7 @@ fn state(actor: &Actor) -> Vec<&str> {
 }
 
 fn tally(actor: &Actor) -> Option<String> {
-    actor.tally.map(|it| format!("{} of {} {}", it.have, it.need, it.label))
+    actor.tally.map(|it| it.describe())
 }
 
 #[test]
@@ -34,7 +34,7 @@ fn scene_shows_election_and_commit() {
     let mut sim = open(&scenario("first-election"));
     let scene = scene_at(&mut sim, 166);
     assert_eq!(tags(&scene), ["RequestVote t1"; 4]);
-    assert_eq!(tally(&scene.actors[2]).as_deref(), Some("1 of 3 votes"));
+    assert_eq!(tally(&scene.actors[2]).as_deref(), Some("votes: 1 of 5, needs 3"));
 
     let scene = scene_at(&mut sim, 179);
     assert_eq!(tags(&scene), ["Vote granted"; 4]);
@@ -43,7 +43,7 @@ fn scene_shows_election_and_commit() {
     let scene = scene_at(&mut sim, 190);
     assert_eq!(tags(&scene), ["AppendEntries(no-op)"; 4]);
     assert_eq!(state(&scene.actors[2]), ["commit 0", "entry 1 pending"]);
-    assert_eq!(tally(&scene.actors[2]).as_deref(), Some("1 of 3 replicas"));
+    assert_eq!(tally(&scene.actors[2]).as_deref(), Some("acks: 1 of 5, needs 3"));
     assert_eq!(tags(&scene_at(&mut sim, 203)), ["Ack entry 1"; 4]);
 
     for heartbeats_then_replies in [240, 252] {
@@ -56,8 +56,15 @@ fn scene_shows_election_and_commit() {
 #[test]
 fn scene_explains_uncommitted_old_entry() {
     let scene = scene_at(&mut open(&scenario("old-term-entry")), 330);
-    assert_eq!(tally(&scene.actors[0]).as_deref(), Some("3 of 3 replicas"));
+    assert_eq!(tally(&scene.actors[0]).as_deref(), Some("acks: 3 of 5, needs 3"));
     assert_eq!(state(&scene.actors[0]), ["commit 0", "no entry in term 4"]);
+}
+
+#[test]
+fn new_leader_counts_entry_of_own_term() {
+    let leader = &scene_at(&mut open(&scenario("leader-crash")), 590).actors[4];
+    assert_eq!(state(leader), ["commit 2", "entry 4 pending"]);
+    assert_eq!(tally(leader).as_deref(), Some("acks: 1 of 5, needs 3"));
 }
 
 #[test]

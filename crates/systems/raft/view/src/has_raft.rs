@@ -40,8 +40,12 @@ pub trait HasRaft: Protocol + Clone + Debug + Default + Hash {
 
     /// An operation in a sentence: `put x 1`.
     fn op_text(op: &Self::Op) -> String;
-    /// An operation in a cell of the log, which fits about five characters: `x=1`.
+    /// An operation with its value in a few characters, for a cell of the log: `x=1`.
     fn op_cell(op: &Self::Op) -> String;
+    /// The client to name in that cell, if equal operations of several clients compete.
+    fn op_author(_: &Self::Op) -> Option<NodeId> {
+        None
+    }
     /// An operation in a trace.
     fn op_data(op: &Self::Op) -> Data;
 }

@@ -33,7 +33,7 @@ pub use fuzzing::{
 pub use has_raft::{HasRaft, disk, has_spare_servers, leader, log_of, server, servers};
 pub use invariants::{Changes, LEADERSHIP, LOG, OUTPUT, ServerLog, invariants, touched_server};
 pub use kinds::{KINDS, kind, sends};
-pub use log_panel::log_panel;
+pub use log_panel::{discarded, log_panel};
 pub use menu::{admin_actions, ignores_timeout};
 pub use message_view::message_view;
 pub use messages::{entry_data, message_data, message_name};

@@ -6,7 +6,7 @@ use scene::{FollowerProgress, LogCell, LogPanel, LogRow};
 use sim::World;
 use system_api::Cluster;
 
-use crate::has_raft::{HasRaft, leader, log_of, server};
+use crate::has_raft::{HasRaft, disk, leader, log_of, server};
 use crate::node_view::entry_cell;
 
 /// The log panel. `first` is its first column; none for the newest columns.
@@ -18,25 +18,40 @@ pub fn log_panel<T: HasRaft>(world: &World<Cluster>, first: Option<u64>) -> LogP
     LogPanel { title: "Logs".to_owned(), first, last, wide: false, headers: Vec::new(), rows }
 }
 
+/// See [`ReplicatedLog::discarded`](system_api::ReplicatedLog::discarded).
+pub fn discarded<T: HasRaft>(world: &World<Cluster>, node: NodeId) -> Vec<LogCell> {
+    let Some(raft) = server::<T>(world, node) else { return Vec::new() };
+    let stored = &disk::<T>(world, node).log;
+    let start = stored.common_prefix_len(raft.log()).max(stored.start()) + 1;
+    let entries = (start..).zip(stored.range(start, start + LogPanel::COLUMNS_MAX - 1));
+    entries.map(|(index, entry)| cell::<T>(world, index, &entry, Index(0))).collect()
+}
+
+fn cell<T: HasRaft>(
+    world: &World<Cluster>,
+    index: u64,
+    entry: &Entry<T::Op>,
+    commit: Index,
+) -> LogCell {
+    let text = match entry.op.as_ref().and_then(T::op_author) {
+        Some(client) => format!("{}: {}", world.name(client), entry_cell::<T>(entry)),
+        None => entry_cell::<T>(entry),
+    };
+    let (term, committed) = (entry.term.0, index <= commit.0);
+    LogCell { index, term, term_name: term.to_string(), name: index.to_string(), text, committed }
+}
+
 fn row<T: HasRaft>(world: &World<Cluster>, node: NodeId, first: u64) -> LogRow {
     let log = log_of::<T>(world, node);
     let server = server::<T>(world, node);
     let commit = server.map_or(Index(0), Raft::commit);
     let start = first.max(log.start() + 1);
     let cells = (start..).zip(log.range(start, first + LogPanel::COLUMNS_MAX - 1));
-    let cell = |(index, entry): (u64, Entry<T::Op>)| LogCell {
-        index,
-        term: entry.term.0,
-        term_name: entry.term.0.to_string(),
-        name: index.to_string(),
-        text: entry_cell::<T>(&entry),
-        committed: index <= commit.0,
-    };
     // A server applies an entry in the step in which it learns of its commitment.
     let applied = commit.0;
     LogRow {
         actor: node.0,
-        cells: cells.map(cell).collect(),
+        cells: cells.map(|(index, entry)| cell::<T>(world, index, &entry, commit)).collect(),
         compacted: log.start(),
         length: log.len(),
         commit: commit.0,
@@ -44,6 +59,7 @@ fn row<T: HasRaft>(world: &World<Cluster>, node: NodeId, first: u64) -> LogRow {
         applied_name: applied.to_string(),
         durable: server.map_or(log.len(), |raft| raft.durable().0),
         progress: progress::<T>(world, node),
+        discarded: Vec::new(),
     }
 }
 

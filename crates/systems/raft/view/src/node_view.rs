@@ -1,8 +1,8 @@
 //! Appearance of servers and log entries.
 
-use protocol::NodeId;
+use protocol::{Micros, NodeId};
 use raft::{Entry, Raft, Role};
-use scene::{StateLine, VoteMark, clip};
+use scene::{StateLine, Tone, VoteMark, clip};
 use sim::World;
 use system_api::Cluster;
 use view_model::NodeView;
@@ -32,15 +32,20 @@ fn server_view<T: HasRaft>(world: &World<Cluster>, raft: &Raft<T::Op>) -> NodeVi
     // Voters get no label, except in a joint configuration.
     let membership = quorum::membership::<T>(world, raft.id()).filter(|it| *it != "voter");
     let caption = membership.map_or_else(|| commit.clone(), |it| format!("{commit} · {it}"));
-    let lines = [
-        (!raft.log().is_empty()).then_some(commit),
-        membership.map(str::to_owned).or_else(|| pending_decision::<T>(world, raft)),
-    ];
+    let gauge = raft.lease_until().and_then(|until| {
+        system_api::lease_gauge(world, raft.id(), Micros(raft.lease_us()), until)
+    });
+    let activity = membership.map(str::to_owned).or_else(|| pending_decision::<T>(world, raft));
+    let progress = match gauge {
+        Some(_) => Some(StateLine::strong("holds a lease", Tone::Good)),
+        None => (!raft.log().is_empty()).then(|| line(commit)),
+    };
     NodeView {
         mark: Some(format!("t{}", raft.term().0)),
         caption,
         votes,
-        state: lines.into_iter().flatten().map(line).collect(),
+        gauge,
+        state: progress.into_iter().chain(activity.map(line)).collect(),
         tally: quorum::tally::<T>(raft),
         ..NodeView::plain(role)
     }
@@ -51,12 +56,12 @@ fn pending_decision<T: HasRaft>(world: &World<Cluster>, raft: &Raft<T::Op>) -> O
     match raft.role() {
         Role::Leader { .. } => {
             let last = raft::log::last(raft.log());
-            (raft.commit() < last.index).then(|| {
+            quorum::pending_index::<T>(raft).map(|index| {
                 // Counting replicas commits only entries of the current term (Raft §5.4.2).
                 if last.term < raft.term() {
                     format!("no entry in term {}", raft.term().0)
                 } else {
-                    format!("entry {} pending", raft.commit().next().0)
+                    format!("entry {index} pending")
                 }
             })
         }

@@ -57,22 +57,41 @@ pub(crate) fn missing_quorum<T: HasRaft>(world: &World<Cluster>) -> Option<Strin
     Some(format!("No quorum: {up} of {all} {prefix}servers {is} up, and {quorum} is {need}."))
 }
 
-/// The quorum that a server is collecting: a candidate's votes, or the replicas of a leader's
-/// oldest uncommitted entry. In a joint configuration, it is for the voter set that is further from
-/// its majority.
+/// The entry whose replicas a leader counts: the first uncommitted one of its own term, because
+/// that commits the earlier ones too (Raft §5.4.2). Without one, the first uncommitted entry.
+pub(crate) fn pending_index<T: HasRaft>(raft: &Raft<T::Op>) -> Option<u64> {
+    let (log, first) = (raft.log(), raft.commit().next().0);
+    let (mut low, mut high) = (first, log.len() + 1);
+    while low < high {
+        let middle = low.midpoint(high);
+        if log.with(middle, |entry| entry.term) == Some(raft.term()) {
+            high = middle;
+        } else {
+            low = middle + 1;
+        }
+    }
+    [low, first].into_iter().find(|index| *index <= log.len())
+}
+
+/// The quorum that a server is collecting: a candidate's votes, or the acknowledgements of a
+/// leader's [`pending_index`]. In a joint configuration, it is for the voter set that is further
+/// from its majority.
 pub(crate) fn tally<T: HasRaft>(raft: &Raft<T::Op>) -> Option<Tally> {
     let (configuration, rule) = (raft.configuration(), raft.quorum_rule());
-    let (label, (have, need)) = match raft.role() {
-        Role::Candidate { tally, .. } => ("votes", tally.vote_count(configuration, rule)),
-        Role::PreCandidate { tally } => ("pre-votes", tally.vote_count(configuration, rule)),
-        Role::Leader { .. } if raft.commit().0 < raft.log().len() => (
-            "replicas",
-            configuration.vote_count(rule, replicas::<T>(raft, raft.commit().next().0)),
-        ),
-        Role::Leader { .. } | Role::Follower => return None,
+    let votes = |label, it: raft::Tally| (label, it.granted(), it.vote_count(configuration, rule));
+    let (label, agreed, (have, need)) = match raft.role() {
+        Role::Candidate { tally, .. } => votes("votes", *tally),
+        Role::PreCandidate { tally } => votes("pre-votes", *tally),
+        Role::Leader { .. } => {
+            let replicas = replicas::<T>(raft, pending_index::<T>(raft)?);
+            ("acks", replicas, configuration.vote_count(rule, replicas))
+        }
+        Role::Follower => return None,
     };
-    let (have, need) = (usize::try_from(have.min(need)).ok()?, usize::try_from(need).ok()?);
-    Some(Tally { label, have, need })
+    let missing =
+        |(voters, need): &(NodeSet, u64)| need.saturating_sub(voters.intersection(agreed).count());
+    let (voters, _) = configuration.majorities(rule).max_by_key(missing)?;
+    Some(Tally::new(label, have, voters.count(), need))
 }
 
 /// The voters that a leader knows to have this entry on disk.
@@ -99,7 +118,7 @@ pub fn quorum_panel<T: HasRaft>(world: &World<Cluster>) -> QuorumPanel {
     let (summary, granted, refused) = match raft.role() {
         Role::Leader { .. } => {
             let (commit, last) = (raft.commit().0, raft.log().len());
-            let index = (commit + 1).min(last);
+            let index = pending_index::<T>(raft).unwrap_or(last);
             let summary = match index {
                 0 => format!("{name} is leader and has no entry to commit."),
                 _ if commit < last => commit_rule::<T>(world, index, raft.term()),

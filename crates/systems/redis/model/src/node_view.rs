@@ -104,13 +104,10 @@ fn gauge_us(ms: u64) -> u64 {
     ms.min(1 << 42) * 1_000
 }
 
-fn tally(label: &'static str, have: u64, need: u64) -> Option<Tally> {
-    Some(Tally { label, have: have.min(need).try_into().ok()?, need: need.try_into().ok()? })
-}
-
 fn sentinel_view(world: &World<Cluster>, sentinel: &Sentinel) -> NodeView {
     let (config, state) = (world.redis(), sentinel.state());
     let master = world.name(state.master);
+    let tally = |label, have, need| Some(Tally::new(label, have, config.sentinels.into(), need));
     let reports = tally("agree", sentinel.down_reports(), config.quorum.into());
     let (role, tally) = match sentinel.failover() {
         Failover::Electing(_, votes) => {
@@ -142,7 +139,7 @@ fn client_view(world: &World<Cluster>, id: NodeId, client: &Client) -> NodeView 
         let caption = client.end_reason().map_or("", |it| end_reason_texts(it).1).to_owned();
         return NodeView { caption, ..NodeView::plain(role) };
     };
-    let is_redlock = config.deployment == Deployment::Redlock;
+    let (is_redlock, masters) = (config.deployment == Deployment::Redlock, config.servers.into());
     let vote = |server| match server {
         _ if attempt.granted.contains(server) => VoteMark::Granted,
         _ if attempt.denied.union(attempt.failed).contains(server) => VoteMark::Refused,
@@ -158,8 +155,8 @@ fn client_view(world: &World<Cluster>, id: NodeId, client: &Client) -> NodeView 
     };
     NodeView {
         caption: attempt.fence.map_or(String::new(), |fence| format!("token {fence}")),
-        tally: tally("masters", attempt.granted.count(), majority(config.servers.into()))
-            .filter(|_| is_redlock),
+        tally: is_redlock
+            .then(|| Tally::new("locks", attempt.granted.count(), masters, majority(masters))),
         votes: config.server_ids().iter().filter(|_| is_redlock).map(vote).collect(),
         gauge: attempt.valid_until.map(|_| Gauge {
             label: "valid for",

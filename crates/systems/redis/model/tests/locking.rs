@@ -25,7 +25,7 @@ fn validity_subtracts_elapsed_time_and_drift() {
     let mut sim = TestRun::new("deployment=redlock");
     let sent_us = sim.inject("crash s1; crash s2; slow s3 100").0.position().at_us;
     let client = sim.inject("c1 acquire").wait(300).actor("c1");
-    assert_eq!(client.tally, Some(scene::Tally { label: "masters", have: 3, need: 3 }));
+    assert_eq!(client.tally, Some(scene::Tally::new("locks", 3, 5, 3)));
     assert_eq!(client.gauge.unwrap().due_us, sent_us + 10_000_000 - 100_000 - 2_000);
 }
 

@@ -25,5 +25,5 @@ fn command_labels_are_abbreviated() {
 fn lone_sentinel_lacks_odown_quorum() {
     let mut sim = TestRun::new("deployment=sentinel");
     sim.inject("crash sen2; crash sen3; crash s1").wait(10_000);
-    assert_eq!(sim.actor("sen1").tally, Some(Tally { label: "agree", have: 1, need: 2 }));
+    assert_eq!(sim.actor("sen1").tally, Some(Tally::new("agree", 1, 3, 2)));
 }

@@ -22,8 +22,8 @@ const INTERVAL_S_MAX: u64 = 4;
 pub(crate) struct History {
     /// The outcomes of the requests that started in each second, within the chart's range.
     seconds: BTreeMap<u64, Outcomes>,
-    /// The second in which each pending request started, by caller and request number.
-    pending: BTreeMap<(NodeId, u64), u64>,
+    /// When each pending request started, by caller and request number.
+    pending: BTreeMap<(NodeId, u64), Micros>,
     total: Outcomes,
     pub(crate) outages: Outages,
     pub(crate) staleness: Staleness,
@@ -50,12 +50,13 @@ impl History {
     fn record(&mut self, now: Micros, caller: NodeId, output: &Output) {
         let second = now.0 / 1_000_000;
         if let Output::Requested(request) = output {
-            self.pending.insert((caller, *request), second);
+            self.pending.insert((caller, *request), now);
         } else if let Output::Succeeded(request) | Output::Failed(request) = output {
             let failed = u32::from(matches!(output, Output::Failed(_)));
-            let outcome = Outcomes { succeeded: 1 - failed, failed };
-            let start_second = self.pending.remove(&(caller, *request)).unwrap_or(second);
-            *self.seconds.entry(start_second).or_default() += outcome;
+            let start = self.pending.remove(&(caller, *request)).unwrap_or(now);
+            let is_slow = failed == 0 && ChartPanel::SLOW_S * 1_000_000 <= now.0 - start.0;
+            let outcome = Outcomes { succeeded: 1 - failed, failed, slow: is_slow.into() };
+            *self.seconds.entry(start.0 / 1_000_000).or_default() += outcome;
             self.total += outcome;
         }
         while let Some(oldest) = self.seconds.first_entry()

@@ -5,6 +5,7 @@ mod quorum;
 mod tree;
 mod votes;
 
+pub(crate) use proposals::discarded;
 use scene::{Panel, Window};
 use sim::World;
 use system_api::Cluster;

@@ -257,6 +257,10 @@ impl LeaderElection for ZooKeeper {
 }
 
 impl ReplicatedLog for ZooKeeper {
+    fn discarded(&self, world: &World<Cluster>, node: NodeId) -> Vec<scene::LogCell> {
+        panels::discarded(world, node)
+    }
+
     fn committed(&self, node: &system_api::Node) -> Option<u64> {
         node.get::<zookeeper::Node>().server().map(|server| server.zab().delivered())
     }

@@ -86,7 +86,7 @@ fn leader_tallies_pending_acks() {
     let mut simulation = run_until(&script, 560);
     let leader = actor(&mut simulation, "s3");
     assert_eq!(state(&leader), ["committed 1:1", "pending 1:2"]);
-    assert_eq!(leader.tally, Some(Tally { label: "ACKs", have: 1, need: 2 }));
+    assert_eq!(leader.tally, Some(Tally::new("ACKs", 1, 3, 2)));
     let packets = simulation.frame(Window::default()).scene.packets;
     let tags: Vec<&str> = packets.iter().map(|it| &*it.tag).filter(|tag| !tag.is_empty()).collect();
     assert_eq!(tags, ["PROPOSAL 1:2"; 2], "pings have no tag");

@@ -213,7 +213,7 @@ impl Label {
             (measure::width(&text, Face::Text), to_f64(tally.need) * PIP_PITCH + 3.0);
         if row.area.width < (text_width + pips) * SCALE_MIN {
             let fits = text_width * SCALE_MIN <= row.area.width;
-            let text = if fits { text } else { format!("{} of {}", tally.have, tally.need) };
+            let text = if fits { text } else { tally.count() };
             return self.add_line(text, Face::Text, Emphasis::Normal, row);
         }
         let scale = row.scale.min(row.area.width / (text_width + pips));

@@ -33,7 +33,7 @@ fn scene(servers: u8, clients: u8) -> Scene {
             StateLine::plain("promised 12.2"),
             StateLine::strong("accepted x=7 in 11.1", Tone::Value(0)),
         ],
-        tally: Some(Tally { label: "promises", have: 2, need: 3 }),
+        tally: Some(Tally { label: "promises", have: 2, of: 5, need: 3 }),
         ..Actor::default()
     };
     Scene { actors: (0..servers + clients).map(actor).collect(), ..Scene::default() }

@@ -1,7 +1,7 @@
 //! A chart of successes and failures below the stage.
 
-use scene::ChartPanel;
 use scene::geometry::{Point, Rect};
+use scene::{ChartPanel, Tone};
 
 use super::{TextStyle, Theme, push, write_line, write_text};
 use crate::layout::Anchor;
@@ -15,16 +15,19 @@ pub(super) fn paint(chart: &ChartPanel, top: f64, width: f64, theme: &Theme) -> 
     let border = format!("stroke=\"{}\"", theme.line);
     write_line(&mut out, Point::new(0.0, top), Point::new(width, top), &border);
     let area = Rect::new(42.0, top + 30.0, width - 60.0, HEIGHT - 52.0);
-    let [succeeded, failed] = chart.paths(area);
+    let [succeeded, slow, failed] = chart.paths(area);
     let Theme { good, bad, .. } = theme;
+    let amber = theme.fill(Tone::Term(2));
     push(&mut out, format_args!("<path d=\"{succeeded}\" fill=\"{good}\" opacity=\"0.4\"/>"));
+    push(&mut out, format_args!("<path d=\"{slow}\" fill=\"{amber}\"/>"));
     push(&mut out, format_args!("<path d=\"{failed}\" fill=\"{bad}\"/>"));
+    let totals: Vec<String> = chart.legend().into_iter().flatten().collect();
     let mut label = |x, y, anchor, text: &str| {
         let style = TextStyle::new(Face::Note, anchor, theme.soft);
         write_text(&mut out, Point::new(x, y), style, text);
     };
     label(18.0, top + 20.0, Anchor::Start, &chart.title());
-    label(area.right(), top + 20.0, Anchor::End, &chart.legend().join(", "));
+    label(area.right(), top + 20.0, Anchor::End, &totals.join(", "));
     label(area.x - 6.0, area.y + 9.0, Anchor::End, &chart.peak().to_string());
     let ticks =
         [(area.x, Anchor::Start), (area.centre().x, Anchor::Middle), (area.right(), Anchor::End)];

@@ -10,9 +10,9 @@ use crate::shapes::number;
 
 const MARGIN: f64 = 18.0;
 const CELLS_X: f64 = 150.0;
-const COLUMN_MIN: f64 = 84.0;
-const TEXT_SIZE: f64 = 11.0;
-const LINE: f64 = 14.0;
+const COLUMN_MIN: f64 = 90.0;
+const TEXT_SIZE: f64 = 12.0;
+const LINE: f64 = 15.0;
 /// The padding around the text of a cell, and the gap between cells.
 const GAP: f64 = 4.0;
 
@@ -63,7 +63,22 @@ fn cell(out: &mut String, cell: &GridCell, at: Point, width: f64, theme: &Theme)
         (format!("fill=\"none\" stroke=\"{edge}\" stroke-dasharray=\"3 2\""), theme.ink)
     };
     let mut label = String::new();
-    let height = text(&mut label, &cell.text, at, width, ink);
+    let mut indent = 0.0;
+    if !cell.discarded.is_empty() {
+        let length = to_f64(cell.discarded.chars().count()) * MONO_ADVANCE * TEXT_SIZE;
+        let (start, pen) = (
+            at.offset(GAP - 2.0, GAP + LINE / 2.0),
+            format!("stroke=\"{ink}\" stroke-width=\"2\""),
+        );
+        text(&mut label, &cell.discarded, at, width, ink);
+        write_line(&mut label, start, start.offset(length + 4.0, 0.0), &pen);
+        indent = length + 2.0 * GAP;
+    }
+    let content = match cell.detail.as_str() {
+        "" => cell.text.clone(),
+        detail => format!("{} ({detail})", cell.text),
+    };
+    let height = text(&mut label, &content, at.offset(indent, 0.0), width - indent, ink);
     let [x, y, w, h] = [at.x, at.y, width, height].map(number);
     let geometry = format!("x=\"{x}\" y=\"{y}\" width=\"{w}\" height=\"{h}\"");
     push(out, format_args!("<rect {geometry} rx=\"5\" {style}/>{label}"));

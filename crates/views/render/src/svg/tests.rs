@@ -231,12 +231,23 @@ fn long_log_shows_last_entries() {
 }
 
 #[test]
-fn wide_log_has_fewer_columns() {
-    let (scene, corner) = (Scene::default(), scene::geometry::Point::new(0.0, 0.0));
-    let columns = |wide| {
-        let log = LogPanel { wide, last: 40, ..logs(3) };
-        let svg = super::logs::paint(&scene, &log, corner, 900.0, &Theme::LIGHT);
-        svg.matches("<rect ").count()
+fn discarded_entry_is_struck_out() {
+    let paint = |log: &LogPanel| {
+        super::logs::paint(&Scene::default(), log, scene::Point::default(), 900.0, &Theme::LIGHT)
     };
-    assert!(columns(true) * 4 < columns(false) * 3, "{} and {}", columns(true), columns(false));
+    let mut log = logs(3);
+    let lines = paint(&log).matches("<line ").count();
+    log.rows[0].discarded = vec![log_cell(3, 1, "y=9"), log_cell(4, 1, "z=9")];
+    let svg = paint(&log);
+    assert!(svg.contains(">y=9</text>") && svg.contains(">z=9</text>"));
+    assert_eq!(svg.matches("<line ").count(), lines + 2);
+}
+
+#[test]
+fn long_entry_is_not_clipped() {
+    let (mut log, text) = (logs(3), "c1: stock=0 if mod=2");
+    log.rows[1].cells[2].text = text.to_owned();
+    let svg =
+        super::logs::paint(&Scene::default(), &log, scene::Point::default(), 400.0, &Theme::LIGHT);
+    assert!(svg.contains(&format!(">{text}</text>")));
 }

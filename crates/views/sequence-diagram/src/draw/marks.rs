@@ -30,6 +30,9 @@ impl Painter<'_> {
     fn mark(&mut self, mark: &Mark, ends: (Point, Point)) {
         let (at, theme, opacity) = (ends.0, self.theme, self.opacity(Some(mark.step)));
         let ink = Pen { opacity, ..Pen::new(theme.ink, 1.3) };
+        if matches!(mark.shape, MarkShape::Decision | MarkShape::Commit) && !mark.label.is_empty() {
+            self.milestone(&mark.label, at);
+        }
         match mark.shape {
             MarkShape::Decision => self.block(Rect::square(at, 2.8), 2.8, ink, None),
             MarkShape::Commit => {
@@ -52,6 +55,13 @@ impl Painter<'_> {
             MarkShape::Healed => self.vertical(mark, ends, Pen::new(theme.good, 1.0).dashed()),
             MarkShape::Violation => self.vertical(mark, ends, Pen::new(theme.bad, 2.5)),
         }
+    }
+
+    /// Names the phase that a node has reached, at whichever corner of its mark is free.
+    fn milestone(&mut self, text: &str, at: Point) {
+        let (before, colour) = (-width(text, Face::Role) - 8.0, self.theme.good);
+        let corners = [(before, -9.0), (before, 19.0), (8.0, -9.0), (8.0, 19.0)];
+        _ = corners.into_iter().any(|(x, y)| self.label(at.offset(x, y), Face::Role, colour, text));
     }
 
     /// A line across all lanes, with its label on whichever side is free.

@@ -105,9 +105,8 @@ fn tally(server: &Server) -> Option<Tally> {
             }
         },
     };
-    let need = usize::try_from(zab.config().quorum()).ok()?;
-    let have = servers.intersection(zab.config().voters).iter().count();
-    Some(Tally { label, have: have.min(need), need })
+    let (voters, need) = (zab.config().voters, zab.config().quorum());
+    Some(Tally::new(label, servers.intersection(voters).count(), voters.count(), need))
 }
 
 /// The servers that have the same vote as this one in its election round, itself included.

@@ -1,15 +1,18 @@
 //! Logs of all servers by zxid. A proposal is committed once its server knows that a quorum has it.
 
 use protocol::{Log, NodeId};
-use scene::{FollowerProgress, LogCell, LogPanel, LogRow};
+use scene::{FollowerProgress, LogCell, LogPanel, LogRow, clip};
 use sim::World;
 use system_api::Cluster;
 use zab::{Entry, Epoch, LearnerState, Role, Zxid};
 use zookeeper::{Change, Transaction, TxnBody};
 
-use crate::format::short_name;
 use crate::node_view;
 use crate::system::{all_servers, disk, leader, server};
+use crate::tags::znode;
+
+/// The maximum length of a znode's data in a cell, in characters.
+const DATA_MAX: usize = 24;
 
 /// The logs from column `first` on; without it, the newest columns.
 pub(super) fn panel(world: &World<Cluster>, first: Option<u64>) -> LogPanel {
@@ -41,24 +44,37 @@ fn log_of(world: &World<Cluster>, node: NodeId) -> Log<Entry<Transaction>> {
     }
 }
 
-fn row(world: &World<Cluster>, node: NodeId, first: u64) -> LogRow {
-    let log = log_of(world, node);
-    let committed = server(world, node).map_or(0, |server| server.zab().delivered());
-    let start = first.max(log.start() + 1);
-    let cells = (start..).zip(log.range(start, first + LogPanel::COLUMNS_MAX - 1));
-    let cell = |(index, entry): (u64, Entry<Transaction>)| LogCell {
+/// See [`ReplicatedLog::discarded`](system_api::ReplicatedLog::discarded).
+pub(crate) fn discarded(world: &World<Cluster>, node: NodeId) -> Vec<LogCell> {
+    let Some(server) = server(world, node) else { return Vec::new() };
+    let stored = disk(world, node).log;
+    let start = stored.common_prefix_len(server.zab().log()).max(stored.start()) + 1;
+    let entries = (start..).zip(stored.range(start, start + LogPanel::COLUMNS_MAX - 1));
+    entries.map(|(index, entry)| cell(index, &entry, 0)).collect()
+}
+
+/// An entry of a log whose first `committed` entries are committed.
+fn cell(index: u64, entry: &Entry<Transaction>, committed: u64) -> LogCell {
+    LogCell {
         index,
         term: u64::from(entry.zxid.epoch().0),
         term_name: entry.zxid.epoch().0.to_string(),
         name: node_view::short_zxid(entry.zxid),
         text: txn_label(&entry.txn.body),
         committed: index <= committed,
-    };
+    }
+}
+
+fn row(world: &World<Cluster>, node: NodeId, first: u64) -> LogRow {
+    let log = log_of(world, node);
+    let committed = server(world, node).map_or(0, |server| server.zab().delivered());
+    let start = first.max(log.start() + 1);
+    let cells = (start..).zip(log.range(start, first + LogPanel::COLUMNS_MAX - 1));
     let applied = server(world, node).map(zookeeper::Server::loaded_zxid);
     let durable = disk(world, node).log.len();
     LogRow {
         actor: node.0,
-        cells: cells.map(cell).collect(),
+        cells: cells.map(|(index, entry)| cell(index, &entry, committed)).collect(),
         compacted: log.start(),
         length: log.len(),
         commit: committed,
@@ -66,6 +82,7 @@ fn row(world: &World<Cluster>, node: NodeId, first: u64) -> LogRow {
         applied_name: applied.map_or("—".to_owned(), node_view::short_zxid),
         durable: durable.min(log.len()),
         progress: progress(world, node),
+        discarded: Vec::new(),
     }
 }
 
@@ -85,19 +102,26 @@ fn progress(world: &World<Cluster>, node: NodeId) -> Option<FollowerProgress> {
     Some(FollowerProgress { matched, next: None })
 }
 
-/// A transaction in a few characters.
+/// A transaction with its data, in a few characters.
 fn txn_label(body: &TxnBody) -> String {
     let change_label = |change: &Change| match change {
-        Change::Create { path, .. } => format!("+{}", short_name(path.name())),
-        Change::Delete { path } => format!("−{}", short_name(path.name())),
-        Change::Set { path, .. } => format!("={}", short_name(path.name())),
+        Change::Create { path, data, .. } if data.is_empty() => format!("create {}", znode(path)),
+        Change::Create { path, data, .. } | Change::Set { path, data, .. } => {
+            format!("{}={}", znode(path), clip(data.to_string(), DATA_MAX))
+        }
+        Change::Delete { path } => format!("delete {}", znode(path)),
         Change::Check => "check".to_owned(),
     };
     match body {
-        TxnBody::CreateSession { .. } => "+session".to_owned(),
-        TxnBody::CloseSession => "−session".to_owned(),
+        TxnBody::CreateSession { .. } => "session".to_owned(),
+        TxnBody::CloseSession => "end session".to_owned(),
         TxnBody::Single(change) => change_label(change),
-        TxnBody::Multi(changes) => format!("multi {}", changes.len()),
+        TxnBody::Multi(changes) => match &changes[..] {
+            [first, second] => format!("{}, {}", change_label(first), change_label(second)),
+            [first, _, ..] => format!("{} and {} more", change_label(first), changes.len() - 1),
+            [only] => change_label(only),
+            [] => "multi".to_owned(),
+        },
         TxnBody::Failed(_) | TxnBody::FailedMulti(_) => "error".to_owned(),
     }
 }

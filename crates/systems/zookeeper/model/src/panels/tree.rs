@@ -217,8 +217,8 @@ impl TreeBuilder<'_> {
         }
         match znode.data.chars().count() {
             0 => {}
-            1..=DATA_MAX => parts.push(format!("v{}: {}", znode.version, znode.data)),
-            _ => parts.push(format!("v{} · {} bytes", znode.version, znode.data.len())),
+            1..=DATA_MAX => parts.push(format!("“{}” · version {}", znode.data, znode.version)),
+            _ => parts.push(format!("{} bytes · version {}", znode.data.len(), znode.version)),
         }
         if parts.is_empty() { "persistent · empty".to_owned() } else { parts.join(" · ") }
     }

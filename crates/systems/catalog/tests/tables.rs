@@ -1,0 +1,107 @@
+//! The tables and the state lines show what the captions talk about: values, discarded entries,
+//! leases and blocked nodes.
+
+use playback::Seek;
+use scene::{LogCell, LogPanel, LogRow, Panel, Scene};
+
+use crate::harness::{Sim, scenario};
+
+/// A scenario at this pause point, counted from 1.
+fn at_pause_point(slug: &str, number: usize) -> Sim {
+    let mut sim = Sim::open(&scenario(slug));
+    (0..number).for_each(|_| sim.seek(Seek::NextPausePoint));
+    sim
+}
+
+fn logs(scene: Scene) -> LogPanel {
+    let log = |panel| if let Panel::Log(log) = panel { Some(log) } else { None };
+    scene.panels.into_iter().find_map(log).unwrap()
+}
+
+fn texts(cells: &[LogCell]) -> Vec<String> {
+    cells.iter().map(|cell| cell.text.clone()).collect()
+}
+
+fn discarded(sim: &mut Sim) -> Vec<Vec<String>> {
+    logs(sim.frame().scene).rows.iter().map(|row: &LogRow| texts(&row.discarded)).collect()
+}
+
+#[test]
+fn overwritten_entry_is_struck_out_for_a_while() {
+    let mut sim = at_pause_point("log-repair", 6);
+    let (at_us, expected) = (sim.now(), [vec!["y=2"], vec![], vec![], vec![], vec!["y=2"]]);
+    assert_eq!(discarded(&mut sim), expected);
+    for outside_us in [at_us + 1_000_000, 760_000] {
+        sim.seek(Seek::To(outside_us));
+        assert!(discarded(&mut sim).concat().is_empty(), "at {outside_us} µs");
+        sim.seek(Seek::To(at_us));
+        assert_eq!(discarded(&mut sim), expected, "from {outside_us} µs");
+    }
+}
+
+#[test]
+fn intervention_forgets_later_discards() {
+    let mut sim = at_pause_point("log-repair", 6);
+    let at_us = sim.now();
+    sim.seek(Seek::To(760_000));
+    ["crash s1", "crash s5"].into_iter().for_each(|command| sim.intervene(command));
+    sim.seek(Seek::To(at_us));
+    assert!(discarded(&mut sim).concat().is_empty());
+}
+
+#[test]
+fn zab_strikes_out_truncated_proposal() {
+    let mut sim = Sim::open(&scenario("trunc"));
+    let is_struck = (0..2_000).any(|_| {
+        sim.seek(Seek::Step);
+        !discarded(&mut sim).concat().is_empty()
+    });
+    assert!(is_struck);
+}
+
+#[test]
+fn logs_show_values() {
+    for (slug, pause_point, server, expected) in [
+        ("compare-and-swap-txn", 3, 0, ["c1: stock=0 if mod=2", "c2: stock=0 if mod=2"]),
+        ("stale-read", 1, 2, ["/x=old", "/x=new"]),
+    ] {
+        let log = logs(at_pause_point(slug, pause_point).frame().scene);
+        assert_eq!(texts(&log.rows[server].cells[2..]), expected);
+    }
+}
+
+#[test]
+fn stalled_leader_says_it_is_blocked() {
+    let scene = at_pause_point("stalled-leader", 2).frame().scene;
+    let is_blocked = |lines: &[scene::StateLine]| lines[0].text == "blocked on fsync";
+    let blocked = scene.actors.iter().filter(|actor| is_blocked(&actor.state));
+    assert_eq!(blocked.map(|actor| &*actor.name).collect::<Vec<_>>(), ["s1"]);
+}
+
+#[test]
+fn chart_counts_retried_requests_as_slow() {
+    let Panel::Chart(chart) = at_pause_point("retry-elsewhere", 5).frame().scene.panels.remove(0)
+    else {
+        panic!("the chart comes first")
+    };
+    assert!(chart.total.failed == 0 && 0 < chart.total.slow, "{:?}", chart.total);
+}
+
+#[test]
+fn announces_violation_that_scenario_names() {
+    let frame = at_pause_point("forgetful-acceptor", 8).frame();
+    let names = [frame.violation, frame.announced].map(|it| it.unwrap().invariant);
+    assert_eq!(names, ["Safe proposals", "Agreement"]);
+}
+
+#[test]
+fn last_outage_excludes_earlier_ones() {
+    let mut sim = Sim::played(&scenario("leader-crash"));
+    let first = sim.leadership();
+    assert_eq!(first.last_outage_us, first.downtime_us);
+    sim.intervene("crash leader");
+    sim.run_for(2_000_000);
+    let second = sim.leadership();
+    assert!(0 < second.last_outage_us);
+    assert_eq!(second.last_outage_us, second.downtime_us - first.downtime_us);
+}

@@ -1,0 +1,37 @@
+//! The widths of the columns of a log table. Each fits its longest entry, so no value is cut off.
+
+use scene::{LogCell, LogPanel};
+
+use crate::measure::{Face, width};
+
+/// The width of a column without entries.
+const WIDTH_MIN: f64 = 44.0;
+/// The border and the padding of an entry, on both sides together.
+const PADDING: f64 = 12.0;
+/// The gap between two entries.
+pub const GAP: f64 = 3.0;
+/// The space between the term of an entry and its text.
+const TERM_GAP: f64 = 4.0;
+
+/// The width of the column at a log index, in CSS pixels. A discarded entry stands beside the one
+/// that has replaced it.
+pub fn column_width(panel: &LogPanel, index: u64) -> f64 {
+    let rows = panel.rows.iter().map(|row| {
+        let entries = row.discarded_cell(index).into_iter().chain(row.cell(index));
+        entries.map(|cell| entry_width(panel, cell) + GAP).sum::<f64>() - GAP
+    });
+    rows.fold(WIDTH_MIN, f64::max)
+}
+
+/// The width that one entry needs.
+pub(crate) fn entry_width(panel: &LogPanel, cell: &LogCell) -> f64 {
+    (term_width(panel, cell) + width(&panel.text(cell), Face::Text) + PADDING).ceil()
+}
+
+/// The width of an entry's term, with the space after it.
+pub(crate) fn term_width(panel: &LogPanel, cell: &LogCell) -> f64 {
+    match panel.term_label(cell) {
+        "" => 0.0,
+        term => width(term, Face::Role) + TERM_GAP,
+    }
+}
