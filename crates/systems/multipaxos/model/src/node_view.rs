@@ -69,14 +69,14 @@ fn server_view(world: &World<Cluster>, node: NodeId, server: &Server) -> NodeVie
     }
 }
 
-/// The lease that a server holds or has granted to another, while it lasts.
+/// The lease that a leader holds or a follower has granted, while it lasts.
 fn lease(world: &World<Cluster>, node: NodeId, server: &Server) -> Option<(StateLine, Gauge)> {
     let config = core_config(world.config()).lease?;
     if let Some(until) = server.lease_until() {
         let gauge = lease_gauge(world, node, config.usable(), until)?;
         return Some((StateLine::strong("holds a lease", Tone::Good), gauge));
     }
-    let grant = server.grant()?;
+    let grant = server.grant().filter(|_| server.role().ballot().is_none())?;
     let holder = world.name(grant.holder.filter(|holder| *holder != node)?);
     let gauge = lease_gauge(world, node, config.length, grant.until)?;
     Some((StateLine::plain(format!("lease for {holder}")), gauge))

@@ -47,8 +47,17 @@ fn replica_view(world: &World<Cluster>, node: NodeId, replica: &Replica) -> Node
     let line = phase_line(world, replica);
     // A colour identifies a request, never a view.
     let (tone, tally) = (Some(line.tone), quorum_tally(world, replica));
-    let state = [line].into_iter().chain(proof_line(node, replica)).collect();
+    let second = proof_line(node, replica).or_else(|| later_line(world, replica));
+    let state = [line].into_iter().chain(second).collect();
     NodeView { tone, state, tally, ..NodeView::plain(role) }
+}
+
+/// The last request that a replica has executed, if that follows the current sequence number.
+fn later_line(world: &World<Cluster>, replica: &Replica) -> Option<StateLine> {
+    let current = current_number(world);
+    let (number, digest) = executed_from(replica, current).pop().filter(|it| current < it.0)?;
+    let text = format!("{} executed", request_label(digest, number));
+    Some(StateLine::strong(text, digest_tone(digest)))
 }
 
 /// The last request that the VIEW-CHANGE of a replica proves to be prepared.
@@ -65,10 +74,6 @@ fn phase_line(world: &World<Cluster>, replica: &Replica) -> StateLine {
         return StateLine::plain(format!("moving to view {}", replica.view().0));
     }
     let number = current_number(world);
-    if let [_, .., (last_number, last)] = executed_from(replica, number)[..] {
-        let text = format!("{} executed", request_label(last, last_number));
-        return StateLine::strong(text, digest_tone(last));
-    }
     if let Some(digest) = request_at(replica, number) {
         let phase = phase_name(phase(world, replica, number));
         let text = format!("{} {phase}", request_label(digest, number));

@@ -147,7 +147,7 @@ fn cells(world: &World<Cluster>, replica: &Replica, number: SeqNo) -> Vec<GridCe
     let votes = |votes: NodeSet, of: u64, need: u64, phase: Phase| {
         let voters = names(votes).map(|it| format!("from {it}"));
         let (text, detail) = if phase <= reached {
-            (format!("{name} ✓"), voters)
+            (format!("{name} ✓"), voters.filter(|_| need <= votes.count()))
         } else {
             let dissent = names(contradictions.without(votes)).map(|it| format!("{it} against"));
             (Tally::new("", votes.count(), of, need).count(), dissent.or(voters))

@@ -20,7 +20,7 @@ const CHIP_PADDING: f64 = 6.0;
 /// The spacing of the pips (dots) of a tally.
 const PIP_PITCH: f64 = 12.0;
 /// The widest remaining time for which a gauge reserves space.
-const WIDEST_TIME: &str = "00.0 s";
+const WIDEST_TIME: &str = "000 ms";
 /// The length of a gauge below a node.
 const GAUGE_WIDTH: f64 = 130.0;
 

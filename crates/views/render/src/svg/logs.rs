@@ -77,9 +77,9 @@ fn slot(out: &mut String, log: &LogPanel, row: &LogRow, index: u64, area: Rect, 
         let (struck, pen) =
             (Rect { width, ..area }, format!("stroke=\"{}\" stroke-width=\"1.5\"", theme.bad));
         write_box(out, struck, 5.0, &format!("fill=\"none\" {pen}"));
-        text(out, log, old, struck, theme.bad);
-        let start = Point::new(area.x + 3.0, area.centre().y);
-        write_line(out, start, start.offset(width - 6.0, 0.0), &pen);
+        text(out, log, old, struck, theme.ink);
+        let start = Point::new(area.x + 2.0, area.bottom() - 2.0);
+        write_line(out, start, start.offset(width - 4.0, 4.0 - area.height), &pen);
         rest = Rect { x: area.x + width + GAP, width: area.width - width - GAP, ..area };
     } else if current.is_none() {
         let fill = if index <= row.compacted { theme.hair } else { "none" };
