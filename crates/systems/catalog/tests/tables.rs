@@ -4,7 +4,7 @@
 use playback::Seek;
 use scene::{LogCell, LogPanel, LogRow, Panel, Scene};
 
-use crate::harness::{Sim, scenario};
+use crate::harness::{Sim, scenario, scripted};
 
 /// A scenario at this pause point, counted from 1.
 fn at_pause_point(slug: &str, number: usize) -> Sim {
@@ -68,6 +68,20 @@ fn logs_show_values() {
         let log = logs(at_pause_point(slug, pause_point).frame().scene);
         assert_eq!(texts(&log.rows[server].cells[2..]), expected);
     }
+}
+
+#[test]
+fn raft_lease_counts_down_and_ends() {
+    let mut sim = Sim::open(&scripted(
+        "system = \"raft\"\n[config]\nreads = \"lease\"\nignore-candidates = \"on\"",
+        &[],
+    ));
+    sim.run_for(2_000_000);
+    let leader = sim.leader().unwrap();
+    assert!(sim.now() < leader.gauge.unwrap().due_us);
+    sim.intervene(&format!("isolate {}", leader.name));
+    sim.run_for(1_000_000);
+    assert_eq!(sim.frame().scene.actor(leader.id).unwrap().gauge, None);
 }
 
 #[test]
