@@ -213,7 +213,7 @@ test("narrow logs scroll to the entry that the caption names", async () => {
   await page.done();
 });
 
-test("a phone shows the picture and a one-row player without scrolling, and a sheet when a node is tapped", async () => {
+test("a phone shows the picture and a one-row player without scrolling, and an action bar when a node is tapped", async () => {
   const page = await open("leader-crash.toml", { size: SIZES.phone, touch: true });
   await eventually.match(() => page.textContent(".is-note q"), /leader/i, "the author's note");
   await jumpToPausePoint(page);
@@ -224,12 +224,19 @@ test("a phone shows the picture and a one-row player without scrolling, and a sh
     assert.ok(y >= 0 && y + height <= SIZES.phone.height, selector);
   }
   assert.deepEqual((await measure(page)).cut, []);
+  const picture = await page.locator(".picture").boundingBox();
   await page.tap("#actor-1");
+  await page.tap("#bar-crash");
+  await eventually.equal(() => page.textContent("#bar-crash"), "Restart s2");
+  await screenshot(page, "phone-action-bar");
+  assert.equal(await page.locator(".drawer").count(), 0);
+  assert.deepEqual(await page.locator(".picture").boundingBox(), picture);
+  assert.ok((await page.locator(".node-bar").boundingBox()).y >= picture.y + picture.height);
+  assert.deepEqual(await axe(page), []);
+  await page.tap("#bar-inspect");
   await eventually.equal(() => page.textContent(".inspect-title"), "s2");
-  await screenshot(page, "phone-sheet");
-  await page.tap("#sheet-crash");
-  await eventually.equal(() => page.textContent("#sheet-crash"), "Restart s2");
   await page.tap("#close-details");
-  await eventually.equal(() => page.locator(".drawer").count(), 0);
+  await page.tap("#bar-close");
+  await eventually.equal(() => page.locator(".drawer, .node-bar").count(), 0);
   await page.done();
 });

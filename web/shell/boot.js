@@ -86,7 +86,7 @@ async function start() {
   }
   const slow = setTimeout(() => say("Still loading. Once loaded, the page works offline."), SLOW_AFTER_MS);
   try {
-    const [glue, compiled] = await Promise.all([import(address(own.glue)), compile()]);
+    const [glue, compiled] = await Promise.all([import(address(own.glue)), compile(), loadFont()]);
     program = compiled;
     say("Starting the cluster…");
     await glue.default({ module_or_path: program });
@@ -124,6 +124,19 @@ async function compile() {
     return await (WebAssembly.compileStreaming?.(typed) ?? WebAssembly.compile(await typed.arrayBuffer()));
   } catch (error) {
     throw received === bytes ? error : new TypeError(`${response.url}: received ${received} of ${bytes} bytes`);
+  }
+}
+
+/**
+ * Adds the page's font. The page starts only afterwards, so no text is ever laid out or painted in another one.
+ * @returns {Promise<void>}
+ */
+async function loadFont() {
+  try {
+    const bytes = await (await arrive(address(own.font))).arrayBuffer();
+    document.fonts.add(await new FontFace("Inter", bytes, { weight: "100 900" }).load());
+  } catch {
+    // Some browsers block downloaded fonts. The page then uses one of the system.
   }
 }
 

@@ -33,6 +33,7 @@ mod history;
 mod keys;
 mod lesson;
 mod link_options;
+mod log_room;
 mod notice;
 mod open_runs;
 mod paint;

@@ -1,6 +1,7 @@
 //! The caption row: one sentence, the report of a violation, and the Continue button.
 //!
-//! Invariant: its height is fixed, so the picture keeps its size whatever the row shows.
+//! Invariant: its height and its font size are fixed within a run, so the picture keeps its size
+//! whatever the row shows. A sentence that does not fit scrolls.
 
 mod guide;
 
@@ -10,7 +11,15 @@ use view_model::{Narration, ViolationReport};
 use yew::{AttrValue, Callback, Html, Properties, classes, function_component, html};
 
 use crate::intent::{Action, Intent, action_info};
-use crate::widgets::{citation, seconds, violation_heading};
+use crate::widgets::{citation, on_action, seconds, violation_heading};
+
+/// The most characters that the row has room for in every window. No built-in caption is longer.
+const LENGTH_MAX: usize = 130;
+
+/// Whether a sentence may not fit a row of the usual height.
+pub(crate) fn is_long(sentence: &str) -> bool {
+    sentence.chars().nth(LENGTH_MAX).is_some()
+}
 
 #[derive(Clone, PartialEq)]
 pub(crate) enum CaptionText {
@@ -58,8 +67,14 @@ pub(crate) struct CaptionProps {
     pub(crate) content: CaptionText,
     /// A violation whose report the user has not closed.
     pub(crate) violation: Option<Violation>,
-    pub(crate) guide: Guide,
-    pub(crate) arrangement: Arrangement,
+    /// Why the cluster is stalled, if it is.
+    pub(crate) diagnosis: Option<String>,
+    /// Whether the user is solving a task.
+    pub(crate) has_task: bool,
+    /// Whether the script has a long sentence, for which the row is higher throughout the run.
+    pub(crate) is_tall: bool,
+    /// The [`Controls`], unless they are in the footer.
+    pub(crate) children: Html,
     pub(crate) intent: Callback<Intent>,
 }
 
@@ -68,14 +83,46 @@ pub(crate) fn Caption(props: &CaptionProps) -> Html {
     let is_question = matches!(props.content, CaptionText::Question(_));
     let is_scripted = is_question || matches!(props.content, CaptionText::Scripted(..));
     html! {
-        <div class={classes!("caption-row", is_question.then_some("question"), is_scripted.then_some("is-planned"), props.violation.is_some().then_some("has-violation"))}>
-            <div class="narration">{ content(&props.content, &props.intent) }</div>
-            if let Some(report) = &props.violation { { violation(report, &props.intent) } }
-            <div class="caption-side">
-                { crate::sequence_view::switch(props.arrangement, &props.intent) }
-                { props.guide.buttons(&props.intent) }
+        <div class={classes!("caption-row", is_question.then_some("question"), is_scripted.then_some("is-planned"), props.is_tall.then_some("is-tall"), props.violation.is_some().then_some("has-violation"))}>
+            <div class="narration">
+                { content(&props.content, &props.intent) }
+                if let Some(text) = &props.diagnosis {
+                    { diagnosis(text, &props.intent) }
+                } else if props.has_task {
+                    <p class="task-hint"><span class="wide-only">{ "Click" }</span><span class="narrow-only">{ "Tap" }</span>{ " a node to act on it." }</p>
+                }
             </div>
+            if let Some(report) = &props.violation { { violation(report, &props.intent) } }
+            { props.children.clone() }
         </div>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+pub(crate) struct ControlsProps {
+    pub(crate) guide: Guide,
+    pub(crate) arrangement: Arrangement,
+    pub(crate) intent: Callback<Intent>,
+}
+
+/// The view switch and the buttons of the guide. A phone also has "Why?" here.
+#[function_component]
+pub(crate) fn Controls(ControlsProps { guide, arrangement, intent }: &ControlsProps) -> Html {
+    html! {
+        <div class="caption-side">
+            <button type="button" id="narrow-why" class="why-link narrow-only" onclick={on_action(Action::Why, intent)}>{ "Why?" }</button>
+            { crate::sequence_view::switch(*arrangement, intent) }
+            { guide.buttons(intent) }
+        </div>
+    }
+}
+
+/// Says why the cluster is stalled, and opens the explanation. It stands in a row of text, never
+/// over the picture.
+pub(crate) fn diagnosis(text: &str, intent: &Callback<Intent>) -> Html {
+    html! {
+        <button type="button" class="diagnosis" title={action_info(Action::Why).title()}
+            onclick={on_action(Action::Why, intent)}>{ text.to_owned() }</button>
     }
 }
 
@@ -92,21 +139,18 @@ fn content(content: &CaptionText, intent: &Callback<Intent>) -> Html {
         },
         CaptionText::Question(text) => headline(text),
         CaptionText::Pair(both) => html! {
-            { for both.iter().map(|(name, text)| html! {
-                <p class="headline is-one-of-two" title={text.clone()}><b>{ name.clone() }{ ": " }</b>{ text.clone() }</p>
-            }) }
+            <div class="headlines" tabindex="0">
+                { for both.iter().map(|(name, text)| html! {
+                    <p class="headline is-one-of-two" title={text.clone()}><b>{ name.clone() }{ ": " }</b>{ text.clone() }</p>
+                }) }
+            </div>
         },
     }
 }
 
-/// The main sentence. A longer one gets a smaller font.
+/// The main sentence. A long one can be scrolled by keyboard.
 fn headline(text: &str) -> Html {
-    let size = match text.chars().count() {
-        0..=75 => None,
-        76..=150 => Some("is-long"),
-        _ => Some("is-very-long"),
-    };
-    html! { <p class={classes!("headline", size)} title={size.map(|_| text.to_owned())}>{ text.to_owned() }</p> }
+    html! { <p class="headline" tabindex={is_long(text).then_some("0")}>{ text.to_owned() }</p> }
 }
 
 fn detail(reason: &str, source: &str, intent: &Callback<Intent>) -> Html {
@@ -132,7 +176,7 @@ fn violation(violation: &Violation, intent: &Callback<Intent>) -> Html {
     html! {
         <div class={classes!("violation", is_now.then_some("is-now"))} role="alert">
             <p tabindex="0">
-                <b>{ format!("{}{run} at {}: {}. ", violation_heading(report), seconds(report.at_us), report.invariant) }</b>
+                <b>{ violation_heading(report) }<span class="violation-place">{ format!("{run} at {}", seconds(report.at_us)) }</span>{ format!(": {}. ", report.invariant) }</b>
                 <span class="evidence">{ report.evidence.trim_end_matches('.').to_owned() }{ "." }</span>
                 if let Some(assumption) = &report.broken_assumption { { " " }<span class="broken-assumption">{ assumption }</span> }
                 { " " }<button type="button" id="why-violation" class="why-link" onclick={why}>{ "Why?" }</button>

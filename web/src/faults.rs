@@ -16,9 +16,14 @@ pub(crate) fn section(title: &str, actions: &[MenuAction], intent: &Callback<Int
     html! {
         <section class="offers">
             <h3 class="panel-title">{ title.to_owned() }</h3>
-            <ul>{ for actions.iter().map(|it| action(it, intent)) }</ul>
+            { list(actions, intent) }
         </section>
     }
+}
+
+/// A list of actions, each with its variants and its help.
+pub(crate) fn list(actions: &[MenuAction], intent: &Callback<Intent>) -> Html {
+    html! { <ul>{ for actions.iter().map(|it| action(it, intent)) }</ul> }
 }
 
 fn action(action: &MenuAction, intent: &Callback<Intent>) -> Html {

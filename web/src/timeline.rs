@@ -2,10 +2,11 @@
 
 mod fault_buttons;
 mod more;
+mod node_bar;
 mod scale;
 mod track;
 
-pub(crate) use fault_buttons::fault_buttons;
+use fault_buttons::fault_buttons;
 pub(crate) use scale::Scale;
 use view_model::{Frame, MenuAction, Series, Timeline};
 use yew::{AttrValue, Callback, Event, Html, NodeRef, Properties, function_component, html};
@@ -44,7 +45,11 @@ pub(crate) struct FooterProps {
     pub(crate) series: ByAddress<Series>,
     /// The common faults for the selection, or for the leader.
     pub(crate) actions: ByAddress<Vec<MenuAction>>,
+    /// The name of the selected node.
+    pub(crate) node: Option<AttrValue>,
     pub(crate) playback: Playback,
+    /// What the lecture view moves here from the caption row.
+    pub(crate) children: Html,
     /// In the lecture view, which has no header: the title of the run.
     pub(crate) lecture: Option<AttrValue>,
     /// In a deck, the number of the slide: `3 of 7`.
@@ -67,6 +72,7 @@ pub(crate) fn Footer(props: &FooterProps) -> Html {
                 { play_button(props) }
                 { button(Action::StepForward, "M9.4 6.4l-1.4 1.4l4.2 4.2l-4.2 4.2l1.4 1.4l5.6 -5.6z") }
             </div>
+            if let Some(name) = &props.node { { node_bar::node_bar(name, &props.actions, intent) } }
             <div class="track-room" ref={props.track.clone()}>{ track::track(props) }</div>
             <div class="clock"><span id={CLOCK_ID}></span></div>
             if let Some(slide) = &props.slide {
@@ -76,6 +82,7 @@ pub(crate) fn Footer(props: &FooterProps) -> Html {
             if let Some(title) = &props.lecture {
                 <h1 class="crumb-title">{ title.clone() }</h1>
                 { bug_badge(props.frame.bug) }
+                { props.children.clone() }
                 <div class="lecture-buttons" role="group" aria-label="Lecture view">
                     { icon_button(Action::Theme, action_info(Action::Theme).label, "small", html! { "☾" }, intent) }
                     { icon_button(Action::Lecture, "Leave the lecture view", "small", html! { "✕" }, intent) }

@@ -31,7 +31,7 @@ pub(crate) struct OpenDeck {
     /// The fragment of the deck's link. `None` if the deck is too long for a link.
     pub(super) link: Option<String>,
     /// How many pause points the run has already passed at the start of the slide.
-    skipped_pause_points: usize,
+    pub(super) skipped_pause_points: usize,
 }
 
 /// A position in a deck.

@@ -1,20 +1,21 @@
 //! One run with its selection and its view settings. A comparison shows two panes side by side.
 
-use catalog::decks::pause_points_reached;
-use render::Folding;
+use catalog::decks::{pause_points_reached};
+use render::{Folding};
 use run_format::{Arrangement, Trigger};
 use scene::{ActorId, Group, Point, Window};
 use view_model::{ActionStatus, Narration, Position, Selection};
 
-use super::diagram::DiagramState;
-use super::paint::Surface;
-use super::pane_data::{PaneData, Size};
-use super::pause_summary::PauseSummary;
-use super::run::Run;
 use crate::intent::{Direction, KeyTableView};
 use crate::panels::{TreeOptions, layout_size, layout_tree};
-use crate::stage::Slot;
-use crate::widgets::ByAddress;
+use crate::stage::{Slot};
+use crate::widgets::{ByAddress};
+use super::diagram::{DiagramState};
+use super::log_room::{log_room};
+use super::paint::{Surface};
+use super::pane_data::{PaneData, Size};
+use super::pause_summary::{PauseSummary};
+use super::run::{Run};
 
 /// How far a pointer may be from a message or a link and still hit it, in layout units.
 const MESSAGE_HIT_RADIUS: f64 = 16.0;
@@ -34,6 +35,8 @@ pub(crate) struct Pane {
     pub(super) diagram: DiagramState,
     /// Why the cluster is stalled, if it is.
     pub(super) diagnosis: Option<String>,
+    /// The width of the logs throughout the run, if they fit beside the cluster.
+    pub(super) log_room: Option<u16>,
     /// The visible log columns, and the server whose tree is shown.
     pub(super) window: Window,
     /// The step of the violation whose report the user has closed.
@@ -65,6 +68,7 @@ impl Pane {
             slot,
             data: PaneData::new(&mut run.simulation, size, &table.tree_options(size)),
             diagram: DiagramState::new(&run.saved, size),
+            log_room: log_room(&mut run),
             run,
             is_restoring: false,
             selection: None,
@@ -82,7 +86,7 @@ impl Pane {
     pub(super) fn load(&mut self, mut run: Run) {
         self.select(None);
         self.diagram.reset(&run.saved);
-        (self.window, self.dismissed_violation, self.pause_summary) = Default::default();
+        self.log_room = log_room(&mut run);        (self.window, self.dismissed_violation, self.pause_summary) = Default::default();
         let tree = self.table.tree_options(self.surface.table.size);
         self.data = PaneData::new(&mut run.simulation, self.surface.stage.size, &tree);
         self.run = run;

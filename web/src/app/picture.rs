@@ -12,6 +12,7 @@ use super::open_runs::OpenRuns;
 use super::pane::Pane;
 use super::player::Player;
 use super::view::Callbacks;
+use crate::caption::diagnosis;
 use crate::dialogs::Dialog;
 use crate::intent::{Action, ComparisonIntent, Intent, KeyTableView, action_info};
 use crate::panels::{Logs, Tree, TreeProps, Why};
@@ -32,10 +33,18 @@ pub(super) fn view(workspace: &Workspace, dialog: Option<&Dialog>, callbacks: &C
         <div class={classes!("picture", runs.comparison.is_some().then_some("is-pair"))} id="stage" tabindex="-1" {ontouchend}>
             // Keys apply only in a list of their own. They let a pane keep its observed elements.
             <>{ for runs.in_order().into_iter().map(|it| pane(it, workspace, callbacks)) }</>
-            if let Some(content) = workspace.view.explanation.content.clone() {
-                <Why {content} has_diagram={workspace.arrangement() != Arrangement::Cluster} intent={callbacks.intent.clone()} />
-            }
+            if runs.comparison.is_some() { { explanation(workspace, callbacks) } }
         </div>
+    }
+}
+
+/// The "Why?" card, if it is open. It shares a column with the table of a single run, and in a
+/// comparison takes the place of the other run.
+fn explanation(workspace: &Workspace, callbacks: &Callbacks) -> Html {
+    html! {
+        if let Some(content) = workspace.view.explanation.content.clone() {
+            <Why {content} has_diagram={workspace.arrangement() != Arrangement::Cluster} intent={callbacks.intent.clone()} />
+        }
     }
 }
 
@@ -71,15 +80,11 @@ fn pane(pane: &Pane, workspace: &Workspace, callbacks: &Callbacks) -> Html {
         html! { <Logs slot={*slot} frame={data.panel_frame.clone()} width={surface.table.size.0} first={pane.window.log_first} intent={intent.clone()} /> }
     };
     html! {
-        <div key={slot.id("pane")} class={classes!("pane", has_tree.then_some("has-tree"), format!("shows-{}", arrangement.name()))}>
-            if is_comparison { { title(pane, &session.runs, &callbacks.intent) } }
+        <div key={slot.id("pane")} class={classes!("pane", has_tree.then_some("has-tree"), format!("shows-{}", arrangement.name()))} data-log-room={pane.log_room.map(|it| it.to_string())}>
+            if is_comparison { { title(pane, &session.runs, callbacks) } }
             <div class="stage-room" ref={surface.stage.node.clone()}>
                 <Stage {picture} description={data.alt_text.clone()} canvas={surface.canvas_node.clone()} on_pointer={on_pointer} intent={intent.clone()} />
             </div>
-            if let Some(diagnosis) = pane.diagnosis.clone() {
-                <button type="button" class="diagnosis" title={action_info(Action::Why).title()}
-                    onclick={intent.reform(|_| Intent::Do(Action::Why))}>{ diagnosis }</button>
-            }
             <div class="key-table" ref={surface.table.node.clone()}>
                 if let Some(table) = table { { table_switch(table, &intent) } }
                 if let Some(tree) = tree.filter(|_| has_tree) { <Tree ..tree /> } else if !has_tree { { logs() } }
@@ -87,13 +92,14 @@ fn pane(pane: &Pane, workspace: &Workspace, callbacks: &Callbacks) -> Html {
             if has_log_strip { <div class="log-strip">{ logs() }</div> }
             if is_comparison && !has_chart() { { key_metrics(&data.panel_frame.metrics) } }
             if arrangement != Arrangement::Cluster { { sequence(pane, &session.player, &intent) } }
+            if !is_comparison { { explanation(workspace, callbacks) } }
         </div>
     }
 }
 
 /// The label of a compared run, as a button that makes it active.
-fn title(pane: &Pane, runs: &OpenRuns, intent: &Callback<Intent>) -> Html {
-    let slot = pane.slot;
+fn title(pane: &Pane, runs: &OpenRuns, callbacks: &Callbacks) -> Html {
+    let (slot, intent) = (pane.slot, &callbacks.intent);
     html! {
         <div class="pane-title">
             <h2>
@@ -103,6 +109,7 @@ fn title(pane: &Pane, runs: &OpenRuns, intent: &Callback<Intent>) -> Html {
                 </button>
             </h2>
             if let Some(violation) = &pane.data.frame.violation { <span class="pane-verdict">{ violation_heading(violation) }</span> }
+            if let Some(text) = &pane.diagnosis { { diagnosis(text, &callbacks.of(pane).0) } }
             if slot == Slot::Second {
                 { icon_button(Action::EndComparison, action_info(Action::EndComparison).label, "quiet small", html! { "✕" }, intent) }
             }

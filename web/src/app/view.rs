@@ -8,7 +8,7 @@ use super::deck::OpenDeck;
 use super::pane::Pane;
 use super::run::Origin;
 use super::{App, Msg, Notice, picture};
-use crate::caption::{Caption, Guide, Violation};
+use crate::caption::{Caption, Controls, Guide, Violation, diagnosis, is_long, open_task};
 use crate::dialogs::{DialogContext, frame};
 use crate::header::Header;
 use crate::intent::{Action, Intent, Tab};
@@ -102,6 +102,31 @@ impl App {
     }
 
     fn caption(&self) -> Html {
+        let (workspace, frame) = (&self.workspace, &self.workspace.pane().data.frame);
+        let panes = workspace.session.runs.in_order();
+        let violation = panes.iter().find_map(|pane| self.violation(pane));
+        let is_tall = frame.script.iter().any(|it| is_long(&it.caption) || is_long(&it.question));
+        let is_alone = self.has_controls_in_footer();
+        html! {
+            <Caption content={workspace.caption()} {violation} diagnosis={self.diagnosis().filter(|_| !is_alone)}
+                has_task={open_task(frame).is_some()} {is_tall} intent={self.callbacks.intent.clone()}>
+                if !is_alone { { self.controls() } }
+            </Caption>
+        }
+    }
+
+    /// The lecture view gives the caption its whole row, except on a phone.
+    fn has_controls_in_footer(&self) -> bool {
+        self.workspace.view.is_lecture && !(self.workspace.environment.is_narrow)()
+    }
+
+    /// Why the only run is stalled. Each run of a comparison says so beside its name.
+    fn diagnosis(&self) -> Option<String> {
+        let runs = &self.workspace.session.runs;
+        runs.active.diagnosis.clone().filter(|_| runs.comparison.is_none())
+    }
+
+    fn controls(&self) -> Html {
         let workspace = &self.workspace;
         let (session, deck, pane) = (&workspace.session, workspace.deck.as_ref(), workspace.pane());
         let is_free_run =
@@ -112,6 +137,7 @@ impl App {
         let guide = Guide {
             frame: pane.data.panel_frame.clone(),
             playing: session.player.is_playing(),
+            skipped: deck.map_or(0, |deck| deck.skipped_pause_points),
             off_script: workspace.is_off_script(),
             next: session
                 .lesson
@@ -127,10 +153,7 @@ impl App {
                 .filter(|_| suggests_inspector)
                 .map(|it| it.title.clone().into()),
         };
-        let violation = session.runs.in_order().into_iter().find_map(|pane| self.violation(pane));
-        html! {
-            <Caption content={workspace.caption()} {violation} {guide} arrangement={workspace.arrangement()} intent={self.callbacks.intent.clone()} />
-        }
+        html! { <Controls {guide} arrangement={workspace.arrangement()} intent={self.callbacks.intent.clone()} /> }
     }
 
     /// The violation of a run, unless the user has closed its report.
@@ -160,7 +183,7 @@ impl App {
         };
         html! {
             <Drawer tab={view.drawer.tab} frame={data.panel_frame.clone()} series={data.series.clone()} timeline={data.timeline.clone()} {compared}
-                settings={data.settings.clone()} {setting_error} actions={data.actions.clone()}
+                settings={data.settings.clone()} {setting_error}
                 event_log={data.node_event_log.as_ref().unwrap_or(&data.event_log).clone()} is_log_filtered={data.filters_by_node}
                 inspection={data.inspection.clone()} fault_menu={data.fault_menu.clone()} inbox={data.inbox.clone()} run={run.saved.clone()}
                 selected={selection.clone()} command_error={command_error.clone().map(AttrValue::from)} intent={self.callbacks.intent.clone()} />
@@ -176,12 +199,20 @@ impl App {
             pauses: player.stops_at_pause_points,
             can_return: !workspace.session.previous_runs.is_empty(),
         };
+        let node = workspace.pane().selected_actor().and_then(|id| data.frame.scene.actor(id));
+        let is_card = workspace.deck.as_ref().and_then(OpenDeck::card).is_some();
+        let has_controls = self.has_controls_in_footer() && !is_card;
+        let stall = self.diagnosis().filter(|_| has_controls);
         html! {
-            <Footer frame={data.panel_frame.clone()} timeline={data.timeline.clone()} pause_points_us={data.pause_points_us.clone()}
+            <Footer node={node.filter(|_| !is_card).map(|it| AttrValue::from(it.name.clone()))}
+                frame={data.panel_frame.clone()} timeline={data.timeline.clone()} pause_points_us={data.pause_points_us.clone()}
                 series={data.series.clone()} actions={data.actions.clone()} {playback}
                 lecture={workspace.view.is_lecture.then(|| AttrValue::from(workspace.title().to_owned()))}
                 slide={workspace.deck.as_ref().map(|deck| AttrValue::from(deck.counter()))}
-                width={timeline.size.0} track={timeline.node.clone()} intent={self.callbacks.intent.clone()} />
+                width={timeline.size.0} track={timeline.node.clone()} intent={self.callbacks.intent.clone()}>
+                if let Some(text) = stall { { diagnosis(&text, &self.callbacks.intent) } }
+                if has_controls { { self.controls() } }
+            </Footer>
         }
     }
 

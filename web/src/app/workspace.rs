@@ -80,7 +80,7 @@ impl Workspace {
 
     pub(super) fn select(&mut self, selection: Option<Selection>, fx: &mut Effects) {
         if let Some(selection) = &selection {
-            self.reveal_selection(fx);
+            self.view.show_inspector(fx);
             // The picture shows the state of a node, but not that of a link or a message.
             self.view.drawer.is_open |=
                 !self.view.is_lecture && !matches!(selection, Selection::Actor(_));

@@ -13,6 +13,8 @@ use crate::widgets::{ByAddress, button, icon_button};
 pub(crate) struct Guide {
     pub(crate) frame: ByAddress<Frame>,
     pub(crate) playing: bool,
+    /// How many pause points lie before the start of the slide. The counter leaves them out.
+    pub(crate) skipped: usize,
     /// Whether the user has left the script by changing the run.
     pub(crate) off_script: bool,
     /// The title of the next scenario in the gallery.
@@ -28,6 +30,7 @@ pub(crate) struct Guide {
 impl Guide {
     pub(super) fn buttons(&self, intent: &Callback<Intent>) -> Html {
         let (reached, count) = pause_points_reached(&self.frame);
+        let [reached, count] = [reached, count].map(|it| it.saturating_sub(self.skipped));
         html! {
             <div class="guide">
                 if let Some(name) = &self.selected {

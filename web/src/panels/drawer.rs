@@ -2,7 +2,7 @@
 
 use run_format::SavedRun;
 use view_model::{
-    EventLog, Frame, Inspection, MenuAction, MenuGroup, Selection, Series, SettingForm, Timeline,
+    EventLog, Frame, Inspection, MenuGroup, Selection, Series, SettingForm, Timeline,
 };
 use yew::{AttrValue, Callback, Html, KeyboardEvent, Properties, function_component, html};
 
@@ -17,7 +17,6 @@ use crate::dialogs::Settings;
 use crate::faults;
 use crate::intent::{Action, Intent, Tab};
 use crate::ports::document;
-use crate::timeline::fault_buttons;
 use crate::widgets::ByAddress;
 
 /// A tab with its element id and its label.
@@ -51,8 +50,6 @@ pub(crate) struct DrawerProps {
     pub(crate) settings: ByAddress<Vec<SettingForm>>,
     /// The key of a rejected setting, and the error message.
     pub(crate) setting_error: Option<(AttrValue, AttrValue)>,
-    /// The common faults for the selection.
-    pub(crate) actions: ByAddress<Vec<MenuAction>>,
     pub(crate) event_log: ByAddress<EventLog>,
     /// Whether the event log shows only the selected node's events.
     pub(crate) is_log_filtered: bool,
@@ -75,14 +72,7 @@ pub(crate) fn Drawer(props: &DrawerProps) -> Html {
     let DrawerProps { frame, intent, .. } = props;
     let panel = match props.tab {
         Tab::Events => html! { <>{ node_filter(props) }{ event_log(&props.event_log, intent) }</> },
-        Tab::Inspect => html! {
-            <>
-                if matches!(props.selected, Some(Selection::Actor(_))) {
-                    <div class="narrow-only">{ fault_buttons(&props.actions, "sheet", intent) }</div>
-                }
-                { inspect(props) }
-            </>
-        },
+        Tab::Inspect => inspect(props),
         Tab::Inbox => inbox(props),
         Tab::Faults => console(props),
         Tab::State => state(&frame.scene),

@@ -45,6 +45,11 @@ pub(crate) fn Logs(props: &LogsProps) -> Html {
     }
 }
 
+/// The width in which the logs show all their entries, in CSS pixels.
+pub(crate) fn full_log_width(panel: &LogPanel) -> f64 {
+    NON_COLUMN_WIDTH + columns::total_width(panel)
+}
+
 /// Whether the scene has logs. They displace a table of rounds to the State tab.
 pub(super) fn has_logs(scene: &Scene) -> bool {
     scene.panels.iter().any(|panel| matches!(panel, Panel::Log(_)))

@@ -1,7 +1,6 @@
 //! Small operations on the document: focus, theme, title, full screen, scrolling and dialogs.
 
 use js_sys::Array;
-use scene::clamp;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{
     Element, HtmlDialogElement, HtmlElement, HtmlSelectElement, HtmlTextAreaElement, SvgElement,
@@ -138,19 +137,25 @@ impl OpenDialog {
     }
 }
 
-/// Moves the open dialog to a position, keeping it inside the window.
+/// Moves the open dialog beside a position: towards the nearer edge of the window if it fits there,
+/// so that it covers little of the picture. The style sheet keeps it within `--room-x` and `--room-y`
+/// when its size changes.
 pub(crate) fn position_dialog((x, y): (f64, f64)) {
     let Ok(Some(element)) = page().query_selector("dialog[open]") else { return };
     let Some(dialog) = element.dyn_ref::<HtmlElement>() else { return };
     let (bounds, zoom) = (bounds::in_window(&element), bounds::zoom(&element));
-    let set_offset = |name: &str, at: f64, viewport: Result<JsValue, JsValue>, size: f64| {
-        let viewport = viewport.ok().and_then(|viewport| viewport.as_f64()).unwrap_or(0.0);
-        let at = clamp(at + 4.0, 8.0, (viewport - size - 8.0).max(8.0)) / zoom;
-        dialog.style().set_property(name, &format!("{}px", render::shapes::number(at)))
-    };
-    let result = set_offset("left", x, window().inner_width(), bounds.width)
-        .and_then(|()| set_offset("top", y, window().inner_height(), bounds.height));
-    result.expect("a pixel length is a valid style");
+    let [width, height] = [window().inner_width(), window().inner_height()]
+        .map(|side| side.ok().and_then(|side| side.as_f64()).unwrap_or(0.0));
+    let (gap, margin) = (4.0, 8.0);
+    let before = x - gap - bounds.width;
+    let left = if x < width / 2.0 && margin <= before { before } else { x + gap };
+    let top = (y + gap).max(margin);
+    let (room_x, room_y) = (width - margin - left, height - margin - top);
+    for (name, length) in [("--x", left), ("--y", top), ("--room-x", room_x), ("--room-y", room_y)]
+    {
+        let length = format!("{}px", render::shapes::number(length / zoom));
+        dialog.style().set_property(name, &length).expect("a pixel length is a valid style");
+    }
 }
 
 /// The centre of the element with this id, in window coordinates.

@@ -16,7 +16,7 @@ pub(super) const VERBS: [(&str, Action); 5] = [
 
 /// The row of buttons, with ids that begin with `prefix`. For a system that reads the wall clock,
 /// the faults that break leases replace Slow.
-pub(crate) fn fault_buttons(
+pub(super) fn fault_buttons(
     actions: &[MenuAction],
     prefix: &str,
     intent: &Callback<Intent>,

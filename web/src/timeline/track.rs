@@ -21,7 +21,7 @@ const MARK_GAP: f64 = 9.0;
 /// Routine marks are kept farther apart, because a row of them would obscure the others.
 const ROUTINE_MARK_GAP: f64 = 30.0;
 /// The width of a character in the label of a band.
-const CHAR_WIDTH: f64 = 10.0 * MONO_ADVANCE;
+const CHAR_WIDTH: f64 = 11.0 * MONO_ADVANCE;
 
 /// The timeline, as a slider over everything played so far.
 pub(super) fn track(footer: &FooterProps) -> Html {

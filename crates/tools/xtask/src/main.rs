@@ -7,6 +7,7 @@
 mod archive;
 mod bench;
 mod check;
+mod font;
 mod progress;
 mod serve;
 mod shell;

@@ -11,6 +11,7 @@ use std::{env, fs};
 
 use data_encoding::BASE64;
 
+use crate::font;
 use crate::progress::run_with_progress;
 use crate::shell::{
     Background, Failure, TaskResult, capture, cargo, clear, command, read, read_bytes, root,
@@ -40,6 +41,8 @@ const TARGET: &str = "wasm32-unknown-unknown";
 /// The Wasm module and its bindings, as `index.html` names them.
 const WASM: &str = "synod-web_bg.wasm";
 const GLUE: &str = "synod-web.js";
+/// The font, as `index.html` names it.
+const FONT: &str = "inter.woff";
 /// The page as a single file, which works without a server.
 pub(crate) const SINGLE_FILE: &str = "synod.html";
 
@@ -130,6 +133,8 @@ fn finish(page: &str, bindings: &Bindings, folder: &Path) -> TaskResult {
         let mime_type = match name.rsplit_once('.') {
             Some((_, "js")) => "text/javascript",
             Some((_, "css")) => "text/css",
+            Some((_, "woff")) => "font/woff",
+            Some((_, "txt")) => "text/plain",
             _ => "application/wasm",
         };
         Ok(format!("data:{mime_type};base64,{}", BASE64.encode(content)))
@@ -146,10 +151,12 @@ fn assemble(
 ) -> TaskResult<String> {
     let glue = emit(GLUE, bindings.glue.as_bytes())?;
     let wasm = emit(WASM, &bindings.wasm)?;
+    let font = emit(FONT, &font::woff())?;
     let bytes = format!("data-wasm-bytes=\"{}\"", bindings.wasm.len());
     let mut page = bundle_styles(page, &mut emit)?
         .replace(&format!("\"{GLUE}\""), &format!("\"{glue}\""))
         .replace(&format!("\"{WASM}\""), &format!("\"{wasm}\""))
+        .replace(&format!("\"{FONT}\""), &format!("\"{font}\""))
         .replace("data-wasm-bytes=\"\"", &bytes);
     while let Some((_, rest)) = page.split_once("\"web/") {
         let path = rest.split('"').next().unwrap_or_default();

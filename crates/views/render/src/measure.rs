@@ -1,10 +1,14 @@
-//! Estimates text widths without a browser, erring on the wide side.
+//! Measures text without a browser.
 //!
-//! The page's style sheet must use these font sizes. The table of character widths follows bold
-//! `DejaVu Sans`, the page's widest fallback font, rounded up by about 5 %.
+//! Widths are exact for the page's font, Inter. Other characters come from a font of the system, and
+//! are estimated on the wide side. The page's style sheet must use these font sizes and weights.
+
+mod advances;
 
 use scene::geometry::to_f64;
 use serde::Serialize;
+
+use self::advances::ADVANCES;
 
 /// The role line of a label and the title of a card: sans, weight 650, in CSS pixels.
 pub const ROLE_SIZE: f64 = 13.0;
@@ -18,10 +22,12 @@ pub const SMALL_SIZE: f64 = 11.0;
 pub const TAG_SIZE: f64 = 10.5;
 /// The headline of a box: sans, weight 700, in CSS pixels.
 pub const HEADLINE_SIZE: f64 = 16.0;
-/// The exact ratio of the regular weight's width to the table's width.
-const REGULAR: f64 = 0.85;
-/// The same ratio with a safety margin, for small text.
-const PLAIN: f64 = 0.9;
+/// The unit of [`ADVANCES`].
+const UNITS_PER_EM: f64 = 2816.0;
+/// The width of a character that the font lacks, as a fraction of the font size. It fits an emoji.
+const WIDE_ADVANCE: f64 = 1.25;
+/// The same for Latin, Greek and Cyrillic letters, which are narrower.
+const LETTER_ADVANCE: f64 = 0.9;
 /// The width of one monospaced character, as a fraction of the font size: 7.25 px at 12 px.
 pub const MONO_ADVANCE: f64 = 7.25 / 12.0;
 
@@ -58,18 +64,34 @@ impl Face {
             Self::Headline => HEADLINE_SIZE,
         }
     }
+
+    /// The font weight, as in CSS.
+    pub const fn weight(self) -> u16 {
+        match self {
+            Self::Caption | Self::Small | Self::Text | Self::Note => 400,
+            Self::Name => 600,
+            Self::Role | Self::Tag => 650,
+            Self::Headline => 700,
+        }
+    }
+
+    /// Whether all characters have the same width.
+    pub const fn is_mono(self) -> bool {
+        matches!(self, Self::Caption | Self::Name)
+    }
 }
 
 /// The width of a line of text, in CSS pixels.
 pub fn width(text: &str, face: Face) -> f64 {
-    let size = face.size();
-    let sans = |size| text.chars().map(advance).sum::<f64>() * size;
-    match face {
-        Face::Caption | Face::Name => text.chars().map(|_| MONO_ADVANCE).sum::<f64>() * size,
-        Face::Role | Face::Tag | Face::Headline => sans(size),
-        Face::Small => sans(size * PLAIN),
-        Face::Text | Face::Note => sans(size * REGULAR),
-    }
+    let em = |character: char| {
+        let is_letter = character < '\u{530}';
+        match advance(character, face.weight()) {
+            None if !is_letter => WIDE_ADVANCE,
+            _ if face.is_mono() => MONO_ADVANCE,
+            known => known.unwrap_or(LETTER_ADVANCE),
+        }
+    };
+    text.chars().map(em).sum::<f64>() * face.size()
 }
 
 /// Truncates a text with `…` to fit `max_width`. Empty if not even one character fits.
@@ -135,40 +157,46 @@ pub fn fit_middle(name: &str, max_width: f64) -> String {
     chars[..first].iter().chain(&['…']).chain(&chars[last..]).collect()
 }
 
-fn advance(character: char) -> f64 {
-    match character {
-        'i' | 'j' | 'l' | 'I' | 'J' | ' ' | ',' | '.' | ':' | ';' | '|' | '!' | '\'' | '·' => 0.40,
-        'f' | 't' | 'r' | '(' | ')' | '-' | '/' => 0.51,
-        's' | 'c' | 'z' => 0.62,
-        'k' | 'x' | 'v' | 'y' | 'a' | 'e' | 'L' => 0.70,
-        'a'..='l' | 'n'..='u' | '0'..='9' => 0.74,
-        'E' | 'F' | 'T' | 'P' | 'Y' | 'Z' | 'S' | 'C' | 'X' => 0.77,
-        '+' | '=' => 0.88,
-        'w' => 0.96,
-        'A' | 'B' | 'D' | 'G' | 'H' | 'K' | 'N' | 'O' | 'Q' | 'R' | 'U' | 'V' => 0.87,
-        _ => 1.12,
-    }
+/// The width of a text in the page's font, in CSS pixels, at a weight from 400 to 900. `None` if
+/// the font lacks one of its characters.
+pub fn exact_width(text: &str, size: f64, weight: u16) -> Option<f64> {
+    text.chars().map(|it| advance(it, weight)).sum::<Option<f64>>().map(|em| em * size)
+}
+
+/// The advance of a character of the page's font, as a fraction of the font size.
+fn advance(character: char, weight: u16) -> Option<f64> {
+    let index = match u8::try_from(character) {
+        Ok(ascii @ b' '..=b'~') => usize::from(ascii - b' '),
+        _ => ADVANCES.binary_search_by_key(&character, |(it, ..)| *it).ok()?,
+    };
+    let [regular, black] = [ADVANCES[index].1, ADVANCES[index].2].map(f64::from);
+    Some((regular + (black - regular) * (f64::from(weight) - 400.0) / 500.0) / UNITS_PER_EM)
 }
 
 #[cfg(test)]
 mod tests {
-    use super::{Face, fit, fit_middle, fit_parts, width};
+    use super::{Face, exact_width, fit, fit_middle, fit_parts, width};
 
-    /// Measured in Chromium with the style sheet's font list on a machine that has `DejaVu` only.
+    /// Measured in Chromium with the page's font.
     #[test]
-    fn estimate_bounds_measured_width() {
+    fn width_equals_measured_width() {
         for (text, face, measured) in [
-            ("Leader", Face::Role, 50.4),
-            ("Candidate", Face::Role, 74.4),
-            ("Follower, cut off", Face::Role, 117.1),
-            ("Crashed, disk kept", Face::Role, 136.6),
-            ("commit 1 · heartbeat in 31 ms", Face::Caption, 209.5),
-            ("ephemeral · sequential · c2", Face::Small, 151.0),
+            ("Leader", Face::Role, 43.81),
+            ("Crashed, disk kept", Face::Role, 118.59),
+            ("2 of 5, needs 3", Face::Text, 92.38),
+            ("ephemeral · sequential → c2", Face::Small, 147.11),
         ] {
-            let estimate = width(text, face);
-            assert!(measured <= estimate, "{text}: {estimate}");
-            assert!(estimate < measured * 1.12, "{text}: {estimate} is too wide");
+            let width = width(text, face);
+            assert!((width - measured).abs() < 0.1, "{text}: {width}");
         }
+    }
+
+    #[test]
+    fn unknown_characters_count_as_wide() {
+        for face in [Face::Text, Face::Caption] {
+            assert!(2.0 * face.size() < width("漢🎉", face), "{face:?}");
+        }
+        assert_eq!(exact_width("s1 漢", 12.0, 400), None);
     }
 
     #[test]

@@ -19,7 +19,7 @@ use scene::geometry::{Point, Rect, to_f64};
 use scene::{Panel, Scene, Tone};
 
 use crate::layout::{Anchor, Layout};
-use crate::measure::Face;
+use crate::measure::{Face, exact_width};
 use crate::shapes::number;
 
 /// The colours of a picture, named like the tokens of the page's style sheet.
@@ -293,7 +293,7 @@ pub fn document((width, height): (f64, f64), theme: &Theme, title: &str, body: &
     )
 }
 
-const SANS: &str = "Inter, Segoe UI, system-ui, -apple-system, Helvetica Neue, Arial, sans-serif";
+const SANS: &str = "Inter, Helvetica Neue, Arial, Liberation Sans, sans-serif";
 const MONO: &str = "ui-monospace, SF Mono, JetBrains Mono, Menlo, Consolas, DejaVu Sans Mono, \
                     monospace";
 
@@ -309,14 +309,7 @@ struct TextStyle {
 
 impl TextStyle {
     fn new(face: Face, anchor: Anchor, colour: &'static str) -> Self {
-        let (weight, mono) = match face {
-            Face::Role | Face::Tag => (650, false),
-            Face::Caption => (400, true),
-            Face::Name => (600, true),
-            Face::Small | Face::Text | Face::Note => (400, false),
-            Face::Headline => (700, false),
-        };
-        Self { size: face.size(), weight, mono, anchor, colour }
+        Self { size: face.size(), weight: face.weight(), mono: face.is_mono(), anchor, colour }
     }
 }
 
@@ -346,7 +339,18 @@ fn write_text(out: &mut String, at: Point, style: TextStyle, text: &str) {
     let (weight, anchor, colour) = (style.weight, style.anchor.svg_value(), style.colour);
     let font = format!("font-size=\"{size}\" font-weight=\"{weight}\" text-anchor=\"{anchor}\"");
     let attributes = format!("x=\"{x}\" y=\"{y}\" {font} fill=\"{colour}\"{family}");
-    push(out, format_args!("<text {attributes}>{}</text>", escape(text)));
+    push(
+        out,
+        format_args!("<text {attributes}{}>{}</text>", fixed_length(text, style), escape(text)),
+    );
+}
+
+/// The attributes that fit a text to its width in the page's font, which a viewer may not have.
+fn fixed_length(text: &str, style: TextStyle) -> String {
+    let width = exact_width(text.trim(), style.size, style.weight);
+    width.filter(|width| !style.mono && 0.0 < *width).map_or_else(String::new, |width| {
+        format!(" textLength=\"{}\" lengthAdjust=\"spacingAndGlyphs\"", number(width))
+    })
 }
 
 fn write_line(out: &mut String, from: Point, to: Point, style: &str) {

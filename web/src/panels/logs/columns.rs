@@ -36,6 +36,11 @@ pub(super) fn first_referenced(panel: &LogPanel, subjects: &[Reference]) -> Opti
     (panel.first..=panel.last.min(panel.first + LogPanel::COLUMNS_MAX)).find(is_referenced)
 }
 
+/// The width of all columns that the panel holds.
+pub(super) fn total_width(panel: &LogPanel) -> f64 {
+    (panel.first..=panel.last).map(|index| column(panel, index).1 + GAP).sum::<f64>() - GAP
+}
+
 /// As many of these columns as fit, but at least one.
 fn columns_that_fit(
     panel: &LogPanel,

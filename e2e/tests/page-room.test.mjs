@@ -1,0 +1,105 @@
+// The page's font, and how the caption, the tables, the explanation and the menus share the window with the picture.
+
+import assert from "node:assert/strict";
+import { after, before, test } from "node:test";
+import { SIZES, api, axe, start } from "../lib/synod.mjs";
+import { eventually } from "../lib/wait.mjs";
+
+const HALL = { width: 1920, height: 1080 };
+
+let synod;
+before(async () => {
+  synod = await start();
+});
+after(() => synod.stop());
+
+const box = (page, selector) => page.locator(selector).boundingBox();
+const overlap = (a, b) => a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
+const scrolls = (page, selector) => page.locator(selector).evaluate((it) => it.scrollHeight > it.clientHeight + 1);
+
+test("text has the widths that the layout measures, and figures can be tabular", async () => {
+  const page = await synod.openPage();
+  const width = (text, numeric = "normal") => page.evaluate(([text, numeric]) => {
+    const span = document.body.appendChild(document.createElement("span"));
+    Object.assign(span.style, { fontSize: "13px", fontWeight: "650", fontVariantNumeric: numeric });
+    span.textContent = text;
+    return span.getBoundingClientRect().width;
+  }, [text, numeric]);
+  // The same number is in the tests of `render::measure`.
+  assert.ok(Math.abs((await width("Crashed, disk kept")) - 118.59) < 0.1);
+  assert.ok((await width("111")) < (await width("444")));
+  assert.equal(await width("111", "tabular-nums"), await width("444", "tabular-nums"));
+  await page.done();
+});
+
+test("the page starts without its font if that fails to load", async () => {
+  const page = await synod.openPage({ prepare: (page) => page.route("**/*.woff", (route) => route.abort()) });
+  assert.ok(await page.isVisible("#actor-0"));
+  await page.abandon();
+});
+
+test("a script with a very long caption has a higher row throughout, and the same font size", async () => {
+  const long = "This sentence goes on for much longer than a caption should. ".repeat(4).trim();
+  const action = (at, say) => `[[action]]\nat = "${at}"\nsay = "${say}"\nbeat = true\n`;
+  const page = await synod.openPage({ hash: "lecture=on", size: HALL });
+  await api(page).openPaused(`format = 1\nsystem = "raft"\n${action("10ms", "Short.")}${action("20ms", long)}`);
+  const looks = [];
+  for (const [atUs, text] of [[10_000, "Short."], [20_000, long]]) {
+    await api(page).seek(atUs);
+    await eventually.equal(() => page.textContent(".headline"), text);
+    assert.equal(await scrolls(page, ".headline"), false);
+    looks.push([await box(page, ".stage-room"), await page.locator(".headline").evaluate((it) => getComputedStyle(it).fontSize)]);
+  }
+  assert.deepEqual(looks[0], looks[1]);
+  await page.done();
+});
+
+test("short logs, the explanation and the diagnosis leave the cluster its room", async () => {
+  const page = await synod.openPage({ hash: "deck=raft&slide=3&pause=9&lecture=on", size: HALL });
+  assert.ok((await box(page, ".stage-room")).width > 0.7 * HALL.width);
+  for (const server of ["s1", "s2", "s3"]) {
+    await api(page).inject(`crash ${server}`);
+  }
+  assert.equal(overlap(await box(page, ".diagnosis"), await box(page, ".picture")), false);
+  await page.click(".diagnosis");
+  await page.waitForSelector(".why");
+  assert.ok((await box(page, ".stage-room")).width > 0.6 * HALL.width);
+  assert.ok(await page.isVisible(".logs"));
+  await page.done();
+});
+
+test("a slide that starts in the middle of its scenario counts its own pause points", async () => {
+  const page = await synod.openPage({ hash: "deck=zookeeper&slide=4" });
+  assert.match(await page.textContent(".pause-number"), / 0\/[1-9]$/);
+  await page.done();
+});
+
+test("no level of the context menu scrolls or leaves the window", async () => {
+  const page = await synod.openPage({ hash: "deck=pbft&slide=3&pause=2&lecture=on", size: HALL });
+  await page.click("#actor-2", { button: "right" });
+  const first = await box(page, "dialog.menu");
+  assert.ok(first.width * first.height < 0.18 * HALL.width * HALL.height, JSON.stringify(first));
+  assert.deepEqual(await axe(page), []);
+  const groups = await page.locator(".menu-further").allTextContents();
+  assert.ok(groups.length > 3);
+  for (const group of groups) {
+    await page.click(`.menu-further:text-is("${group}")`);
+    await eventually.equal(() => page.evaluate(() => document.activeElement.textContent), group);
+    const { x, y, width, height } = await box(page, "dialog.menu");
+    assert.ok(x >= 0 && y >= 0 && x + width <= HALL.width && y + height <= HALL.height, group);
+    assert.equal(await scrolls(page, ".dialog-body"), false, group);
+    await page.keyboard.press("Enter");
+  }
+  await page.done();
+});
+
+test("on a phone, a task says to tap a node, and the explanation and the views are one tap away", async () => {
+  const page = await synod.openPage({ hash: "deck=raft&slide=8&pause=1", size: SIZES.phone, touch: true });
+  assert.match(await page.innerText(".task-hint"), /^Tap a node/);
+  await page.tap("#narrow-why");
+  await page.waitForSelector(".why");
+  await page.tap("#show-sequence");
+  await page.waitForSelector(".sequence");
+  assert.deepEqual(await axe(page), []);
+  await page.done();
+});
