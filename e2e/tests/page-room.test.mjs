@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
+import { jumpToPausePoint } from "../lib/playback.mjs";
 import { SIZES, api, axe, start } from "../lib/synod.mjs";
 import { eventually } from "../lib/wait.mjs";
 
@@ -44,8 +45,8 @@ test("a script with a very long caption has a higher row throughout, and the sam
   const page = await synod.openPage({ hash: "lecture=on", size: HALL });
   await api(page).openPaused(`format = 1\nsystem = "raft"\n${action("10ms", "Short.")}${action("20ms", long)}`);
   const looks = [];
-  for (const [atUs, text] of [[10_000, "Short."], [20_000, long]]) {
-    await api(page).seek(atUs);
+  for (const text of ["Short.", long]) {
+    await jumpToPausePoint(page);
     await eventually.equal(() => page.textContent(".headline"), text);
     assert.equal(await scrolls(page, ".headline"), false);
     looks.push([await box(page, ".stage-room"), await page.locator(".headline").evaluate((it) => getComputedStyle(it).fontSize)]);
@@ -76,6 +77,7 @@ test("a slide that starts in the middle of its scenario counts its own pause poi
 
 test("no level of the context menu scrolls or leaves the window", async () => {
   const page = await synod.openPage({ hash: "deck=pbft&slide=3&pause=2&lecture=on", size: HALL });
+  await page.click("#show-cluster");
   await page.click("#actor-2", { button: "right" });
   const first = await box(page, "dialog.menu");
   assert.ok(first.width * first.height < 0.18 * HALL.width * HALL.height, JSON.stringify(first));
