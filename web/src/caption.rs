@@ -7,11 +7,13 @@ mod guide;
 
 pub(crate) use guide::{Guide, open_task, question};
 use run_format::Arrangement;
-use view_model::{Narration, ViolationReport};
+use scene::Scene;
+use view_model::{Frame, Narration, ViolationReport};
 use yew::{AttrValue, Callback, Html, Properties, classes, function_component, html};
 
 use crate::intent::{Action, Intent, action_info};
-use crate::widgets::{citation, on_action, seconds, violation_heading};
+use crate::spotlight;
+use crate::widgets::{ByAddress, citation, on_action, seconds, violation_heading};
 
 /// The most characters that the row has room for in every window. No built-in caption is longer.
 const LENGTH_MAX: usize = 130;
@@ -54,6 +56,8 @@ impl CaptionText {
 pub(crate) struct Violation {
     /// The invariant and the evidence.
     pub(crate) report: ViolationReport,
+    /// The frame of its run, in which the evidence names things.
+    pub(crate) frame: ByAddress<Frame>,
     /// In a comparison, the name of its run.
     pub(crate) run: Option<AttrValue>,
     /// Whether the playhead is at the violating step.
@@ -65,6 +69,8 @@ pub(crate) struct Violation {
 #[derive(Properties, PartialEq)]
 pub(crate) struct CaptionProps {
     pub(crate) content: CaptionText,
+    /// The frame of each run, in which the caption names things.
+    pub(crate) frames: Vec<ByAddress<Frame>>,
     /// A violation whose report the user has not closed.
     pub(crate) violation: Option<Violation>,
     /// Why the cluster is stalled, if it is.
@@ -82,15 +88,13 @@ pub(crate) struct CaptionProps {
 pub(crate) fn Caption(props: &CaptionProps) -> Html {
     let is_question = matches!(props.content, CaptionText::Question(_));
     let is_scripted = is_question || matches!(props.content, CaptionText::Scripted(..));
+    let scenes: Vec<&Scene> = props.frames.iter().map(|frame| &frame.scene).collect();
     html! {
         <div class={classes!("caption-row", is_question.then_some("question"), is_scripted.then_some("is-planned"), props.is_tall.then_some("is-tall"), props.violation.is_some().then_some("has-violation"))}>
-            <div class="narration">
-                { content(&props.content, &props.intent) }
-                if let Some(text) = &props.diagnosis {
-                    { diagnosis(text, &props.intent) }
-                } else if props.has_task {
-                    <p class="task-hint"><span class="wide-only">{ "Click" }</span><span class="narrow-only">{ "Tap" }</span>{ " a node to act on it." }</p>
-                }
+            <div class="narration">{ content(&props.content, &scenes, &props.intent) }
+            if let Some(text) = &props.diagnosis { { diagnosis(text, &props.intent) } } else if props.has_task {
+            <p class="task-hint"><span class="wide-only">
+                { "Click" }</span><span class="narrow-only">{ "Tap" }</span>{ " a node to act on it." }</p> }
             </div>
             if let Some(report) = &props.violation { { violation(report, &props.intent) } }
             { props.children.clone() }
@@ -125,19 +129,18 @@ pub(crate) fn diagnosis(text: &str, intent: &Callback<Intent>) -> Html {
             onclick={on_action(Action::Why, intent)}>{ text.to_owned() }</button>
     }
 }
-
-fn content(content: &CaptionText, intent: &Callback<Intent>) -> Html {
+fn content(content: &CaptionText, scenes: &[&Scene], intent: &Callback<Intent>) -> Html {
     match content {
         CaptionText::Event(Narration { headline: text, detail: reason, rule, .. }) => {
-            html! { <>{ headline(text) }{ detail(reason, rule, intent) }</> }
+            html! { <>{ headline(text, spotlight::sentence(text, scenes[0])) }{ detail(reason, rule, intent) }</> }
         }
         CaptionText::Scripted(text, source) => {
-            html! { <>{ headline(text) }{ detail("", source, intent) }</> }
+            html! { <>{ headline(text, spotlight::caption(text, scenes)) }{ detail("", source, intent) }</> }
         }
         CaptionText::SlideIntro(title, description) => html! {
             <div class="opening"><h2>{ title.clone() }</h2><p title={description.clone()}>{ description.clone() }</p></div>
         },
-        CaptionText::Question(text) => headline(text),
+        CaptionText::Question(text) => headline(text, spotlight::caption(text, scenes)),
         CaptionText::Pair(both) => html! {
             <div class="headlines" tabindex="0">
                 { for both.iter().map(|(name, text)| html! {
@@ -149,8 +152,8 @@ fn content(content: &CaptionText, intent: &Callback<Intent>) -> Html {
 }
 
 /// The main sentence. A long one can be scrolled by keyboard.
-fn headline(text: &str) -> Html {
-    html! { <p class="headline" tabindex={is_long(text).then_some("0")}>{ text.to_owned() }</p> }
+fn headline(text: &str, tinted: Html) -> Html {
+    html! { <p class="headline" tabindex={is_long(text).then_some("0")}>{ tinted }</p> }
 }
 
 fn detail(reason: &str, source: &str, intent: &Callback<Intent>) -> Html {
@@ -169,6 +172,7 @@ fn detail(reason: &str, source: &str, intent: &Callback<Intent>) -> Html {
 fn violation(violation: &Violation, intent: &Callback<Intent>) -> Html {
     let Violation { report, run, is_now, .. } = violation;
     let step = report.step;
+    let evidence = spotlight::sentence(&report.evidence, &violation.frame.scene);
     let jump = violation.intent.reform(move |_| Intent::AfterStep(step));
     let why = violation.intent.reform(move |_| Intent::Explain(step));
     let close = intent.reform(|_| Intent::CloseViolation);
@@ -176,8 +180,8 @@ fn violation(violation: &Violation, intent: &Callback<Intent>) -> Html {
     html! {
         <div class={classes!("violation", is_now.then_some("is-now"))} role="alert">
             <p tabindex="0">
-                <b>{ violation_heading(report) }<span class="violation-place">{ format!("{run} at {}", seconds(report.at_us)) }</span>{ format!(": {}. ", report.invariant) }</b>
-                <span class="evidence">{ report.evidence.trim_end_matches('.').to_owned() }{ "." }</span>
+                <b>{ violation_heading(report) }<span class="violation-place">{ format!("{run} at {} ", seconds(report.at_us)) }</span>{ format!(": {}. ", report.invariant) }</b>
+                <span class="evidence">{ evidence }if ! report.evidence.ends_with('.') {{ "." } }</span>
                 if let Some(assumption) = &report.broken_assumption { { " " }<span class="broken-assumption">{ assumption }</span> }
                 { " " }<button type="button" id="why-violation" class="why-link" onclick={why}>{ "Why?" }</button>
             </p>

@@ -21,6 +21,7 @@ mod ports;
 mod sequence_view;
 mod shared_draft;
 mod slide;
+mod spotlight;
 mod stage;
 mod timeline;
 mod widgets;

@@ -37,6 +37,8 @@ pub(crate) struct SequenceProps {
     /// The element that determines the size of the drawing.
     pub(crate) container: NodeRef,
     pub(crate) canvas: NodeRef,
+    /// The halos of the subjects, above the canvas.
+    pub(crate) halos: Html,
     /// The latest events as text.
     pub(crate) events: Vec<String>,
     /// The selected event as text, and whether it is a message.
@@ -89,6 +91,7 @@ pub(crate) fn Sequence(props: &SequenceProps) -> Html {
             <div class="sequence-room" ref={props.container.clone()}>
                 <canvas id={props.slot.id("sequence")} ref={props.canvas.clone()} tabindex="0" role="application" aria-label={HELP}
                     {onpointerdown} {onpointermove} {onclick} {oncontextmenu} {onwheel} {onkeydown} />
+                <svg class="sequence-halos" aria-hidden="true">{ props.halos.clone() }</svg>
             </div>
             <div class="sequence-tools">
                 <p class="sequence-picked" role="status">{ props.selected.as_ref().map(|(text, _)| text.clone()).unwrap_or_default() }</p>

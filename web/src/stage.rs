@@ -196,6 +196,7 @@ fn drawing(stage: &StageProps, layout: &Layout) -> Html {
             aria-label="Servers and clients; up and down arrows move among them">
             <g transform={zoom(layout)}>
                 { cluster(&stage.picture, &stage.intent) }
+                { crate::spotlight::Layer::Stage.view(stage.picture.slot, &stage.picture.frame.scene) }
                 <polygon id={stage.picture.slot.id(LASSO)} class="lasso" />
             </g>
         </svg>

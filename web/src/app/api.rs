@@ -29,6 +29,8 @@ struct State {
     /// Always `there`. It is kept for scripts that wait for this value before they start.
     #[serde(rename = "annex")]
     ready_marker: &'static str,
+    /// The subjects in the spotlight of the active run, as in the attribute `data-subject`.
+    spotlight: Vec<String>,
     frame: Frame,
     /// The frame of the other run of a comparison.
     #[serde(rename = "beside", skip_serializing_if = "Option::is_none")]
@@ -48,6 +50,14 @@ impl State {
             digest: position.digest,
             frame_ms: app.browser.frames.last_duration_ms,
             ready_marker: "there",
+            spotlight: session
+                .runs
+                .active
+                .spotlight
+                .subjects
+                .iter()
+                .map(ToString::to_string)
+                .collect(),
             frame: Frame::clone(&session.runs.active.data.frame),
             // During playback the position of a frame lags slightly.
             other_frame: (session.runs.other())

@@ -28,6 +28,7 @@ use crate::ports::focus::{self, FocusKeeper};
 use crate::ports::job::Job;
 use crate::ports::listener::Listener;
 use crate::ports::media::{self, Theme};
+use crate::ports::pointing::Pointing;
 use crate::ports::storage::{self, StorageArea, Store};
 use crate::ports::{address, clipboard, frames, gauges, keyboard};
 use crate::stage::{LASSO, PointerInput, Slot};
@@ -60,6 +61,7 @@ pub(crate) struct Browser {
     pub(super) timeline: Measured,
     pub(super) dialog_node: NodeRef,
     pub(super) modal: Option<OpenDialog>,
+    pointing: Pointing,
     jobs: Vec<(JobKind, Job)>,
     notice_timer: Option<Delayed>,
     long_press_timer: Option<Delayed>,
@@ -78,6 +80,7 @@ impl Browser {
             timeline: Measured::new(TIMELINE_SIZE),
             dialog_node: NodeRef::default(),
             modal: None,
+            pointing: Pointing::new(),
             jobs: Vec::new(),
             notice_timer: None,
             long_press_timer: None,
@@ -155,6 +158,7 @@ impl Browser {
     ) {
         self.observe_sizes(workspace);
         self.focus.restore(&FOCUS_FALLBACKS);
+        self.pointing.refresh();
         if !notice.is_some_and(Notice::expires) {
             self.notice_timer = None;
         } else if self.notice_timer.is_none() {

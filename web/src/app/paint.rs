@@ -4,7 +4,7 @@ use render::layout::Traffic;
 use render::shapes;
 use render::svg::Theme;
 use run_format::Arrangement;
-use scene::{Delivery, Point};
+use scene::{Delivery, Point, Subject};
 use view_model::Selection;
 use yew::{Callback, NodeRef};
 
@@ -16,6 +16,7 @@ use crate::panels::{card_gauge_ids, notification_id};
 use crate::ports::canvas::{Canvas, CanvasFrame};
 use crate::ports::gauges;
 use crate::ports::size::SizeObserver;
+use crate::spotlight::Layer;
 use crate::stage::{bar_id, gauge_ids, timer_arc_id};
 use crate::timeline::{CLOCK_ID, PLAYHEAD_ID, Scale};
 use crate::widgets::seconds;
@@ -93,6 +94,10 @@ pub(super) fn paint(workspace: &mut Workspace, theme: &Theme, timeline_width: f6
         if arrangement != Arrangement::Cluster {
             pane.sync_diagram();
             pane.diagram.paint(at_us, theme);
+            for (subject, id) in Layer::Sequence.halos(pane.slot, &pane.data.frame.scene) {
+                let spot = pane.diagram.drawing.spots.iter().find(|(it, _)| it == subject);
+                gauges::area(&id, spot.map(|(_, area)| *area).unwrap_or_default());
+            }
         }
     }
     let pane = workspace.pane();
@@ -113,6 +118,13 @@ pub(super) fn paint_messages(pane: &mut Pane, at_us: u64, motion: Motion) {
         Motion::Reduced if packet.delivery.is_moving() => packet.due_us,
         Motion::Reduced | Motion::Smooth => at_us,
     });
+    for (subject, id) in Layer::Stage.halos(pane.slot, scene) {
+        let is_subject =
+            |it: &scene::Packet| matches!(subject, Subject::Packet(id) if *id == it.id);
+        let index = scene.packets.iter().position(is_subject);
+        let halo = index.and_then(|index| render::spotlight::message_halo(traffic, index));
+        gauges::area(&id, halo.unwrap_or_default());
+    }
     let selected = match &pane.selection {
         Some(Selection::Packet(id)) => scene.packets.iter().position(|it| it.id == *id),
         Some(Selection::Actor(_) | Selection::Link(..)) | None => None,
@@ -122,6 +134,7 @@ pub(super) fn paint_messages(pane: &mut Pane, at_us: u64, motion: Motion) {
         canvas.paint(&CanvasFrame {
             layout,
             packets: &scene.packets,
+            spotlight: &scene.spotlight,
             traffic,
             selected,
             has_trails,

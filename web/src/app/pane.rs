@@ -1,21 +1,21 @@
 //! One run with its selection and its view settings. A comparison shows two panes side by side.
 
-use catalog::decks::{pause_points_reached};
-use render::{Folding};
+use catalog::decks::pause_points_reached;
+use render::Folding;
 use run_format::{Arrangement, Trigger};
-use scene::{ActorId, Group, Point, Window};
-use view_model::{ActionStatus, Narration, Position, Selection};
+use scene::{ActorId, Group, Point, Scene, Spotlight, Window};
+use view_model::{ActionStatus, Frame, Narration, Position, Selection};
 
+use super::diagram::DiagramState;
+use super::log_room::log_room;
+use super::paint::Surface;
+use super::pane_data::{PaneData, Size};
+use super::pause_summary::PauseSummary;
+use super::run::Run;
 use crate::intent::{Direction, KeyTableView};
 use crate::panels::{TreeOptions, layout_size, layout_tree};
-use crate::stage::{Slot};
-use crate::widgets::{ByAddress};
-use super::diagram::{DiagramState};
-use super::log_room::{log_room};
-use super::paint::{Surface};
-use super::pane_data::{PaneData, Size};
-use super::pause_summary::{PauseSummary};
-use super::run::{Run};
+use crate::stage::Slot;
+use crate::widgets::ByAddress;
 
 /// How far a pointer may be from a message or a link and still hit it, in layout units.
 const MESSAGE_HIT_RADIUS: f64 = 16.0;
@@ -42,6 +42,8 @@ pub(crate) struct Pane {
     /// The step of the violation whose report the user has closed.
     pub(super) dismissed_violation: Option<u64>,
     pub(super) pause_summary: PauseSummary,
+    /// Replaces the spotlight of each frame, which knows nothing of playback or "Why?".
+    pub(super) spotlight: Spotlight,
     pub(super) surface: Surface,
 }
 
@@ -78,6 +80,7 @@ impl Pane {
             window: Window::default(),
             dismissed_violation: None,
             pause_summary: PauseSummary::default(),
+            spotlight: Spotlight::default(),
             surface: Surface::new(size, size),
         }
     }
@@ -86,7 +89,8 @@ impl Pane {
     pub(super) fn load(&mut self, mut run: Run) {
         self.select(None);
         self.diagram.reset(&run.saved);
-        self.log_room = log_room(&mut run);        (self.window, self.dismissed_violation, self.pause_summary) = Default::default();
+        self.log_room = log_room(&mut run);
+        (self.window, self.dismissed_violation, self.pause_summary) = Default::default();
         let tree = self.table.tree_options(self.surface.table.size);
         self.data = PaneData::new(&mut run.simulation, self.surface.stage.size, &tree);
         self.run = run;
@@ -112,15 +116,27 @@ impl Pane {
 
     /// Reads the frame at the playhead. A given caption replaces that of the frame.
     pub(super) fn refresh_frame(&mut self, caption: Option<&Narration>) {
-        let frame = self.run.simulation.frame(self.window);
+        let mut frame = self.run.simulation.frame(self.window);
+        frame.scene.spotlight.clone_from(&self.spotlight);
         self.data.set_frame(frame, self.surface.stage.size, caption);
+    }
+
+    pub(super) fn set_spotlight(&mut self, spotlight: Spotlight) {
+        if self.data.frame.scene.spotlight != spotlight {
+            let mut frame = Frame::clone(&self.data.frame);
+            frame.scene.spotlight.clone_from(&spotlight);
+            self.data.set_frame(frame, self.surface.stage.size, None);
+        }
+        self.diagram.view.spotlight.clone_from(&spotlight);
+        self.spotlight = spotlight;
     }
 
     pub(super) fn refresh_table(&mut self) {
         let options = self.table.tree_options(self.surface.table.size);
         self.data.panel_frame = self.data.frame.clone();
-        self.data.tree =
-            layout_tree(&self.run.simulation.scene(self.window), &options).map(ByAddress::new);
+        let spotlight = self.spotlight.clone();
+        let scene = Scene { spotlight, ..self.run.simulation.scene(self.window) };
+        self.data.tree = layout_tree(&scene, &options).map(ByAddress::new);
     }
 
     /// Refreshes the timeline and the drawer, which show only the active pane.

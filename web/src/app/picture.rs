@@ -43,7 +43,7 @@ pub(super) fn view(workspace: &Workspace, dialog: Option<&Dialog>, callbacks: &C
 fn explanation(workspace: &Workspace, callbacks: &Callbacks) -> Html {
     html! {
         if let Some(content) = workspace.view.explanation.content.clone() {
-            <Why {content} has_diagram={workspace.arrangement() != Arrangement::Cluster} intent={callbacks.intent.clone()} />
+            <Why {content} frame={workspace.pane().data.panel_frame.clone()} has_diagram={workspace.arrangement() != Arrangement::Cluster} intent={callbacks.intent.clone()} />
         }
     }
 }
@@ -117,14 +117,18 @@ fn title(pane: &Pane, runs: &OpenRuns, callbacks: &Callbacks) -> Html {
     }
 }
 
-fn sequence(Pane { slot, diagram, .. }: &Pane, player: &Player, intent: &Callback<Intent>) -> Html {
+fn sequence(
+    Pane { slot, diagram, data, .. }: &Pane,
+    player: &Player,
+    intent: &Callback<Intent>,
+) -> Html {
     // A screen reader cannot follow a list that changes in every frame.
     let events = if player.is_playing() { Vec::new() } else { diagram.recent_events() };
     let selected =
         diagram.target().map(|it| (diagram.describe(it), matches!(it, Target::Arrow(_))));
     html! {
         <Sequence slot={*slot} container={diagram.container.node.clone()} canvas={diagram.canvas_node.clone()}
-            {events} selected={selected} options={diagram.options.clone()} intent={intent.clone()} />
+            halos={crate::spotlight::Layer::Sequence.view(*slot, &data.frame.scene)} {events} selected={selected} options={diagram.options.clone()} intent={intent.clone()} />
     }
 }
 

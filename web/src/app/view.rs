@@ -107,8 +107,9 @@ impl App {
         let violation = panes.iter().find_map(|pane| self.violation(pane));
         let is_tall = frame.script.iter().any(|it| is_long(&it.caption) || is_long(&it.question));
         let is_alone = self.has_controls_in_footer();
+        let frames: Vec<_> = panes.iter().map(|it| it.data.panel_frame.clone()).collect();
         html! {
-            <Caption content={workspace.caption()} {violation} diagnosis={self.diagnosis().filter(|_| !is_alone)}
+            <Caption content={workspace.caption()} {frames} {violation} diagnosis={self.diagnosis().filter(|_| !is_alone)}
                 has_task={open_task(frame).is_some()} {is_tall} intent={self.callbacks.intent.clone()}>
                 if !is_alone { { self.controls() } }
             </Caption>
@@ -163,6 +164,7 @@ impl App {
             frame.reported.as_ref().filter(|it| pane.dismissed_violation != Some(it.step))?;
         Some(Violation {
             report: report.clone(),
+            frame: pane.data.panel_frame.clone(),
             run: runs.comparison.is_some().then(|| runs.label(pane).into()),
             is_now: report.step == frame.position.step,
             intent: self.callbacks.of(pane).0,

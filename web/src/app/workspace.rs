@@ -9,6 +9,7 @@ mod history_entry;
 mod links;
 mod open;
 mod slides;
+mod spotlight;
 mod start;
 #[cfg(test)]
 mod tests;
@@ -168,7 +169,7 @@ impl Workspace {
     /// Recomputes the stale data that the components show.
     pub(super) fn refresh(&mut self, fx: &mut Effects) {
         let is_paused = fx.take_stale(Derived::PauseSummary) || !self.session.player.is_playing();
-        if fx.take_stale(Derived::Panels) {
+        if fx.take_stale(Derived::Panels) || self.has_stale_spotlight() {
             self.refresh_panels();
             // The announcement of a pause includes the events that led to it.
             if is_paused || self.view.shows(Tab::Events) {
@@ -194,13 +195,14 @@ impl Workspace {
     }
 
     fn refresh_panels(&mut self) {
+        self.view.explanation.refresh(&mut self.session);
+        self.refresh_spotlights();
         for pane in self.session.runs.iter_mut() {
             pane.refresh_table();
             pane.diagnosis = pane.run.simulation.diagnosis();
         }
         self.session.runs.active.refresh_panels();
         self.refresh_diagrams();
-        self.view.explanation.refresh(&mut self.session);
         if self.view.shows(Tab::Metrics) {
             self.session.analyse_comparison();
         }

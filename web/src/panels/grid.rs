@@ -1,16 +1,17 @@
 //! A table below the stage whose rows are not nodes. Decided cells are solid, and tentative ones
 //! dashed.
 
-use scene::{GridCell, GridPanel, GridRow};
+use scene::{GridCell, GridPanel, GridRow, Spotlight};
 use yew::{Html, classes, html};
 
+use crate::spotlight::prominence_class;
 use crate::widgets::tone_class;
 
 /// More columns than this are as wide as their texts, instead of equally wide.
 const EQUAL_COLUMNS_MAX: usize = 4;
 
 /// Renders the table, with space reserved for future rows.
-pub(super) fn grid(panel: &GridPanel, label: String) -> Html {
+pub(super) fn grid(panel: &GridPanel, label: String, spotlight: &Spotlight) -> Html {
     let missing = panel.rows_max.saturating_sub(panel.rows.len());
     let is_dense = EQUAL_COLUMNS_MAX < panel.columns.len();
     let shape = if panel.has_bands { Some("has-bands") } else { is_dense.then_some("is-dense") };
@@ -22,7 +23,7 @@ pub(super) fn grid(panel: &GridPanel, label: String) -> Html {
                     { for panel.columns.iter().map(|name| html! { <th scope="col">{ name.clone() }</th> }) }
                 </tr></thead>
                 <tbody>
-                    { for panel.rows.iter().map(row) }
+                    { for panel.rows.iter().map(|it| row(it, spotlight)) }
                     { for (0..missing).map(|_| html! { <tr aria-hidden="true"><td></td></tr> }) }
                 </tbody>
             </table>
@@ -31,9 +32,9 @@ pub(super) fn grid(panel: &GridPanel, label: String) -> Html {
     }
 }
 
-fn row(row: &GridRow) -> Html {
+fn row(row: &GridRow, spotlight: &Spotlight) -> Html {
     html! {
-        <tr>
+        <tr class={prominence_class(spotlight.of_row(row))} data-subject={row.subject.to_string()}>
             <th scope="row"><span class={classes!("grid-sign", tone_class(row.tone))}></span>{ row.name.clone() }</th>
             { for row.cells.iter().map(|it| html! { <td>{ cell(it) }</td> }) }
         </tr>

@@ -4,7 +4,7 @@
 mod columns;
 
 use columns::{Columns, first_referenced};
-use scene::{Actor, LogCell, LogPanel, LogRow, Panel, Scene, Shape};
+use scene::{Actor, LogCell, LogPanel, LogRow, Panel, Scene, Shape, Subject};
 use view_model::Frame;
 use yew::{Callback, Html, InputEvent, Properties, classes, function_component, html};
 
@@ -12,6 +12,7 @@ use super::grid::grid;
 use super::outcomes::outcomes;
 use crate::intent::Intent;
 use crate::ports::events;
+use crate::spotlight::prominence_class;
 use crate::stage::Slot;
 use crate::widgets::{ByAddress, forward, term_class};
 
@@ -38,7 +39,7 @@ pub(crate) fn Logs(props: &LogsProps) -> Html {
     html! {
         { for scene.panels.iter().filter_map(|panel| match panel {
             Panel::Log(panel) => Some(log(panel, scene, props)),
-            Panel::Grid(panel) => (!has_logs).then(|| grid(panel, props.slot.label(&panel.title))),
+            Panel::Grid(panel) => (!has_logs).then(|| grid(panel, props.slot.label(&panel.title), &scene.spotlight)),
             Panel::Chart(chart) => Some(outcomes(chart, props.slot.label(chart.subject))),
             Panel::Table(_) | Panel::Quorum(_) | Panel::Tree(_) | Panel::Console(_) => None,
         }) }
@@ -56,8 +57,7 @@ pub(super) fn has_logs(scene: &Scene) -> bool {
 }
 
 fn log(panel: &LogPanel, scene: &Scene, logs: &LogsProps) -> Html {
-    let pause_point = logs.frame.pause_point.map(|at| &logs.frame.script[at]);
-    let referenced = pause_point.and_then(|it| first_referenced(panel, &it.subjects));
+    let referenced = first_referenced(panel, &scene.spotlight.subjects);
     let columns = Columns::new(panel, logs.first.or(referenced), logs.width - NON_COLUMN_WIDTH);
     html! {
         <section class="logs" aria-label={logs.slot.label(&panel.title)} tabindex="0">
@@ -96,12 +96,12 @@ fn row(row: &LogRow, panel: &LogPanel, columns: &Columns, scene: &Scene) -> Html
     let actor = scene.actor(row.actor);
     html! {
         <div class="log-row">
-            <span class="log-who" title={row_tooltip(row)}>
+            <span class={classes!("log-who", prominence_class(scene.spotlight.of_actor(row.actor)))} data-subject={Subject::Actor(row.actor).to_string()} title={row_tooltip(row)}>
                 { actor.map(role_icon) }
                 <b>{ actor.map(|actor| actor.name.clone()) }</b>
             </span>
             <span class="log-cells">
-                { for columns.shown.iter().map(|(index, _)| html! { <span><span class="log-slot">{ cell(*index, row, panel, scene.epoch_name) }</span></span> }) }
+                { for columns.shown.iter().map(|(index, _)| html! { <span><span class="log-slot">{ cell(*index, row, panel, scene) }</span></span> }) }
             </span>
         </div>
     }
@@ -129,7 +129,7 @@ fn role_icon(actor: &Actor) -> Html {
     }
 }
 
-fn cell(index: u64, row: &LogRow, panel: &LogPanel, epoch_name: &str) -> Html {
+fn cell(index: u64, row: &LogRow, panel: &LogPanel, scene: &Scene) -> Html {
     let discarded = row.discarded_cell(index).map(|cell| discarded_cell(cell, panel, epoch_name));
     let current = match row.cell(index) {
         None if discarded.is_some() => marks(index, row),
@@ -138,7 +138,7 @@ fn cell(index: u64, row: &LogRow, panel: &LogPanel, epoch_name: &str) -> Html {
             html! { <span class="cell is-compacted" {title}>{ if index == row.compacted { "snap." } else { "" } }{ marks(index, row) }</span> }
         }
         None => html! { <span class="cell is-none">{ marks(index, row) }</span> },
-        Some(cell) => entry_cell(cell, panel, row, epoch_name),
+        Some(cell) => entry_cell(cell, panel, row, scene),
     };
     html! { <>{ discarded }{ current }</> }
 }
@@ -157,9 +157,8 @@ fn term(cell: &LogCell, panel: &LogPanel) -> Option<Html> {
     let label = panel.term_label(cell);
     (!label.is_empty()).then(|| html! { <sup>{ label.to_owned() }</sup> })
 }
-
-fn entry_cell(cell: &LogCell, panel: &LogPanel, row: &LogRow, epoch_name: &str) -> Html {
-    let text = panel.text(cell);
+fn entry_cell(cell: &LogCell, panel: &LogPanel, row: &LogRow, scene: &Scene) -> Html {
+    let (text, epoch_name) = (panel.text(cell), scene.epoch_name);
     // The heading already shows the entry's name, so only screen readers get it in the cell.
     let announces_name = !panel.headers.is_empty() && panel.header(cell.index) == cell.name;
     let durable = cell.index <= row.durable;
@@ -169,6 +168,7 @@ fn entry_cell(cell: &LogCell, panel: &LogPanel, row: &LogRow, epoch_name: &str) 
         if cell.committed { "is-committed" } else { "is-open" },
         (cell.index == row.applied).then_some("is-applied"),
         (!durable).then_some("is-volatile"),
+        prominence_class(scene.spotlight.of_cell(row.actor, cell)),
     );
     let title = format!(
         "{}: {} in {epoch_name} {}: {}, {}",
@@ -179,7 +179,7 @@ fn entry_cell(cell: &LogCell, panel: &LogPanel, row: &LogRow, epoch_name: &str) 
         if durable { "on disk" } else { "not yet on disk" },
     );
     html! {
-        <span {class} {title}>
+        <span {class} {title} data-subject={Subject::Entry(cell.name.clone()).to_string()}>
             if announces_name { <span class="unseen">{ format!("{}: ", cell.name) }</span> }
             { term(cell, panel) }<span class="cell-text">{ text }</span>{ marks(cell.index, row) }
         </span>

@@ -14,7 +14,7 @@ pub(super) fn state(scene: &Scene) -> Html {
             { for scene.panels.iter().map(|panel| match panel {
                 Panel::Table(panel) => table(panel, scene),
                 Panel::Quorum(panel) => quorum(panel, scene),
-                Panel::Grid(panel) if has_logs(scene) => grid(panel, panel.title.clone()),
+                Panel::Grid(panel) if has_logs(scene) => grid(panel, panel.title.clone(), &scene.spotlight),
                 Panel::Grid(_) | Panel::Log(_) | Panel::Tree(_) | Panel::Console(_) | Panel::Chart(_) => Html::default(),
             }) }
             <p class="empty when-alone">{ "The picture shows the state of this system. Select a node for its details." }</p>

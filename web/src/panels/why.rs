@@ -1,12 +1,13 @@
 //! The Why card: the causes of the last event, and what a waiting node still needs.
 
 use run_format::Arrangement;
-use scene::ActorId;
+use scene::{ActorId, Scene};
 use sequence_diagram::{Explanation, Reason};
-use view_model::{Need, Selection, Waiting};
+use view_model::{Frame, Need, Selection, Waiting};
 use yew::{Callback, Html, Properties, classes, function_component, html};
 
 use crate::intent::{Action, Intent};
+use crate::spotlight::sentence;
 use crate::widgets::{ByAddress, citation};
 
 #[derive(Default)]
@@ -22,6 +23,8 @@ pub(crate) struct WhyContent {
 #[derive(Properties, PartialEq)]
 pub(crate) struct WhyProps {
     pub(crate) content: ByAddress<WhyContent>,
+    /// The frame in which the sentences name things.
+    pub(crate) frame: ByAddress<Frame>,
     /// Whether the sequence diagram is shown.
     pub(crate) has_diagram: bool,
     pub(crate) intent: Callback<Intent>,
@@ -37,6 +40,7 @@ pub(crate) fn Why(props: &WhyProps) -> Html {
             intent.reform(move |_| Intent::Select((!is_shown).then_some(Selection::Actor(id))));
         html! { <button type="button" class="button small" aria-pressed={is_shown.to_string()} {onclick}>{ name.clone() }</button> }
     };
+    let scene = &props.frame.scene;
     let body = match (selected.map(|at| &waiting[at].2), why) {
         (Some(it), _) => {
             html! { <><h2>{ it.question.clone() }</h2><ul class="needs">{ for it.needs.iter().map(need) }</ul></> }
@@ -46,7 +50,7 @@ pub(crate) fn Why(props: &WhyProps) -> Html {
             html! { <h2>{ "Nothing has happened yet." }</h2> }
         }
         (None, Some(it)) => html! {
-            <><h2>{ it.title.to_string() }</h2><ol class="reasons">{ for it.reasons.iter().map(|it| reason(it, intent)) }</ol></>
+            <><h2>{ sentence(&it.title, scene) }</h2><ol class="reasons">{ for it.reasons.iter().map(|it| reason(it, scene, intent)) }</ol></>
         },
     };
     html! {
@@ -66,11 +70,11 @@ pub(crate) fn Why(props: &WhyProps) -> Html {
     }
 }
 
-fn reason(reason: &Reason, intent: &Callback<Intent>) -> Html {
+fn reason(reason: &Reason, scene: &Scene, intent: &Callback<Intent>) -> Html {
     let step = reason.step;
     html! {
         <li>
-            <button type="button" class="reason" title="Go to this step" onclick={intent.reform(move |_| Intent::AfterStep(step))}>{ reason.text.to_string() }</button>
+            <button type="button" class="reason" title="Go to this step" onclick={intent.reform(move |_| Intent::AfterStep(step))}>{ sentence(&reason.text, scene) }</button>
             if !reason.rule.is_empty() { <p class="hint" title={citation(&reason.rule)}>{ reason.rule.clone() }</p> }
         </li>
     }

@@ -4,7 +4,8 @@ use std::f64::consts::{FRAC_PI_2, TAU};
 
 use render::layout::{Layout, Marker, Pill, Traffic};
 use render::shapes::{FAINT_OPACITY, number};
-use scene::{Packet, PacketKind, Point, Rect, Tone, clamp};
+use render::spotlight::RECEDED_OPACITY;
+use scene::{Packet, PacketKind, Point, Prominence, Rect, Spotlight, Tone, clamp};
 use wasm_bindgen::{JsCast, intern};
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement, HtmlElement};
 
@@ -13,6 +14,7 @@ use super::{bounds, page, window};
 pub(crate) struct CanvasFrame<'a> {
     pub(crate) layout: &'a Layout,
     pub(crate) packets: &'a [Packet],
+    pub(crate) spotlight: &'a Spotlight,
     /// The positions and labels of the messages.
     pub(crate) traffic: &'a Traffic,
     /// The index of the selected message.
@@ -120,6 +122,8 @@ impl Canvas {
     fn dot(&self, marker: &Marker, frame: &CanvasFrame<'_>) {
         let (Marker { pose, radius, .. }, packet) = (*marker, &frame.packets[marker.packet]);
         let opacity = pose.opacity * if packet.tag.is_empty() { FAINT_OPACITY } else { 1.0 };
+        let is_receded = frame.spotlight.of_packet(packet) == Prominence::Receded;
+        let opacity = opacity * if is_receded { RECEDED_OPACITY } else { 1.0 };
         if packet.delivery.is_moving() {
             let colour = self.palette.tone(packet.tone);
             self.context.set_global_alpha(0.5 * opacity);
@@ -143,8 +147,18 @@ impl Canvas {
         let (context, palette) = (&self.context, &self.palette);
         let packet = &frame.packets[pill.marker.packet];
         context.set_global_alpha(pill.marker.pose.opacity);
-        self.body(pill.area, &pill.marker, frame);
+        let is_receded = frame.spotlight.of_packet(packet) == Prominence::Receded
+            && frame.selected != Some(pill.marker.packet);
+        if is_receded {
+            self.capsule(pill.area);
+            context.set_fill_style_str(&palette.panel);
+            context.fill();
+            self.stroke(&palette.soft, 0.3);
+        } else {
+            self.body(pill.area, &pill.marker, frame);
+        }
         context.set_fill_style_str(match (packet.kind, packet.tone) {
+            _ if is_receded => &palette.soft,
             (PacketKind::Granted, _) => &palette.ink,
             (PacketKind::Refused, _) => palette.bad(),
             (PacketKind::Request, Tone::Term(_) | Tone::Value(_)) => &palette.on_tone,

@@ -2,7 +2,7 @@
 //! playhead, and watch notifications. Each sets one attribute or text, bypassing the virtual DOM,
 //! which leaves it empty or sets only a notification's initial position.
 
-use scene::{Point, clamp};
+use scene::{Point, Rect, clamp};
 
 use super::page;
 
@@ -19,6 +19,13 @@ pub(crate) fn arc_dashes(remaining: f64) -> String {
 /// Sets the length of a bar.
 pub(crate) fn width(id: &str, width: f64) {
     set(id, "width", &render::shapes::number(width));
+}
+
+/// Sets the position and the size of a rectangle.
+pub(crate) fn area(id: &str, Rect { x, y, width, height }: Rect) {
+    for (name, value) in [("x", x), ("y", y), ("width", width), ("height", height)] {
+        set(id, name, &render::shapes::number(value));
+    }
 }
 
 /// Moves an SVG element to this position.

@@ -3,7 +3,7 @@
 use render::layout::{Body, Placement};
 use render::shapes;
 use render::shapes::{Outline, number};
-use scene::{Actor, ActorId, Lifecycle, Point, Scene, Shape};
+use scene::{Actor, ActorId, Lifecycle, Point, Prominence, Scene, Shape, Subject};
 use view_model::Selection;
 use yew::{AttrValue, Callback, Html, MouseEvent, classes, html};
 
@@ -11,6 +11,7 @@ use super::label::NodeLabel;
 use super::{Picture, actor_id, tile, timer_arc_id};
 use crate::intent::Intent;
 use crate::ports::gauges::arc_dashes;
+use crate::spotlight::prominence_class;
 use crate::widgets::tone_class;
 
 /// Draws every placed actor, in reading order.
@@ -31,12 +32,14 @@ pub(super) fn actors(props: &Picture, intent: &Callback<Intent>) -> Vec<Html> {
             let key = actor.id.to_string();
             let alert = (!actor.alert.is_empty()).then_some("has-alert");
             let (lifecycle, shape) = (lifecycle_class(actor.lifecycle), shape_class(actor.shape));
-            let class = classes!("actor", tone_class(actor.tone), lifecycle, shape, alert);
+            let (subject, prominence) = (Subject::Actor(actor.id), props.frame.scene.spotlight.of_actor(actor.id));
+            let class = classes!("actor", tone_class(actor.tone), lifecycle, shape, alert, prominence_class(prominence));
             // A click on the text of a tile selects its node.
             let glossary = (!props.is_thumbnail && !props.frame.scene.has_tiers()).then(|| intent.clone());
             let thumbnail_us = props.is_thumbnail.then_some(props.frame.scene.at_us);
             html! {
-                <g {key} {class}>
+                <g {key} {class} data-subject={(!props.is_thumbnail).then(|| subject.to_string())}>
+                    if prominence == Prominence::Highlighted { { halo(&props.frame.scene, placement) } }
                     if props.is_thumbnail { { body } } else { { actor_button(props, actor, tab_stop, intent, body) } }
                     <g class="words" aria-hidden="true">
                         if let Body::Node { radius } = placement.body { { name(actor, placement, radius) } }
@@ -47,6 +50,12 @@ pub(super) fn actors(props: &Picture, intent: &Callback<Intent>) -> Vec<Html> {
             }
         })
         .collect()
+}
+
+fn halo(scene: &Scene, placement: &Placement) -> Html {
+    let (area, rounding) = render::spotlight::node_halo(placement);
+    let tone = scene.tone_of(&Subject::Actor(placement.id)).map(tone_class);
+    tile::rounded(classes!("halo", tone), area, rounding, None)
 }
 
 fn body(props: &Picture, actor: &Actor, placement: &Placement) -> Html {

@@ -4,7 +4,7 @@
 
 use render::layout::Route;
 use render::shapes::{decimal, number};
-use scene::{Connection, LinkState, Point, Usage};
+use scene::{Connection, LinkState, Point, Prominence, Subject, Usage};
 use view_model::Selection;
 use yew::{AttrValue, Html, Properties, classes, function_component, html};
 
@@ -22,7 +22,8 @@ fn draw(line: Connection, props: &Picture) -> Html {
         if (*a, *b) == (line.from, line.to) || (*b, *a) == (line.from, line.to));
     let fault = line.fault.filter(|_| !line.is_bundled);
     let fault_icon = fault.map(|fault| fault_icon(fault, &route)).unwrap_or_default();
-    html! { <Link {line} points={route.outline()} {fault_icon} {is_selected} /> }
+    let prominence = props.frame.scene.spotlight.of_link(line.from, line.to);
+    html! { <Link {line} points={route.outline()} {fault_icon} {is_selected} {prominence} /> }
 }
 
 #[derive(Properties, PartialEq)]
@@ -31,12 +32,13 @@ struct LinkProps {
     points: AttrValue,
     fault_icon: Html,
     is_selected: bool,
+    prominence: Prominence,
 }
 
 /// A separate component, so that unchanged links are not rendered again.
 #[function_component]
 fn Link(props: &LinkProps) -> Html {
-    let LinkProps { line, points, fault_icon, is_selected } = props;
+    let LinkProps { line, points, fault_icon, is_selected, prominence } = props;
     let class = match line.fault {
         None => "link",
         Some(LinkState::Cut) => "link cut",
@@ -49,7 +51,7 @@ fn Link(props: &LinkProps) -> Html {
         Usage::Failures => "is-failures",
     });
     html! {
-        <g class={classes!("link-group", is_selected.then_some("is-chosen"))}>
+        <g class={classes!("link-group", is_selected.then_some("is-chosen"), crate::spotlight::prominence_class(*prominence))} data-subject={Subject::link(line.from, line.to).to_string()}>
             <polyline class="link-touch" points={points.clone()} />
             <polyline class={classes!(class, usage)} points={points.clone()} />
             { fault_icon.clone() }

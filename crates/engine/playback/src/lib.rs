@@ -10,6 +10,7 @@
 //! *intervention* is a command of the user. One made before the tip starts a new *branch*.
 //!
 //! - [`Pace`] chooses the playback speed for an audience.
+//! - [`spotlight`] finds the parts of a scene that a sentence is about.
 //! - [`trace`] and [`history`] write a run for external tools.
 //! - [`first_difference`] finds where two runs diverge.
 //!
@@ -24,6 +25,7 @@ mod metrics;
 mod pace;
 mod simulation;
 mod split;
+pub mod spotlight;
 pub mod trace;
 
 pub use control::{

@@ -24,6 +24,8 @@ mod edit;
 mod event_buffer;
 mod event_log;
 mod frame;
+
+mod hide;
 mod ignored;
 mod inbox;
 mod inspect;
@@ -40,7 +42,6 @@ mod traffic;
 mod waiting;
 mod warnings;
 
-use self::captions::Caption;
 use self::console_log::ConsoleLog;
 use self::discards::Discards;
 use self::event_buffer::{EventBuffer, StepExtras};
@@ -54,8 +55,6 @@ use self::target::StopCondition;
 pub struct Simulation {
     system: SystemRef,
     saved: SavedRun,
-    /// The caption of each action of the script.
-    captions: Vec<Caption>,
     script: Script<Cluster>,
     run: Run<Cluster>,
     at: Micros,
@@ -196,7 +195,6 @@ impl Simulation {
             system,
             recorded_digests: (0..saved.interventions.len()).map(recorded_digest).collect(),
             saved: saved.clone(),
-            captions: captions::resolve(&saved.script, &run.world().config().roster),
             script: parsed,
             run,
             at: Micros(0),

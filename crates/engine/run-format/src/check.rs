@@ -221,7 +221,8 @@ fn check_action(index: usize, action: &Action) -> Result<(), ValidationError> {
         }
     }
     let (has_command, has_question) = (!action.statement.is_empty(), !action.question.is_empty());
-    let has_content = has_command || has_question || !action.caption.is_empty();
+    let is_shown = !action.caption.is_empty() || action.presentation.hide.is_some();
+    let has_content = has_command || has_question || is_shown;
     RunField::Action(index).require(has_content, Problem::Empty)?;
     check_length(RunField::Action(index), &action.statement, ACTION_MAX)?;
     check_characters(RunField::Action(index), &action.statement)?;

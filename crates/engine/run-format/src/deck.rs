@@ -6,7 +6,7 @@ mod write;
 
 pub use self::read::{DeckError, is_deck, line_of_slide, read};
 pub use self::write::write;
-use crate::{Arrangement, SavedRun};
+use crate::{Arrangement, Presentation, SavedRun};
 
 /// The version of the format, which a file states as `deck = 1`.
 pub const FORMAT: u64 = 1;
@@ -41,13 +41,16 @@ pub struct Slide {
     pub table: Option<Table>,
     /// The simulated time at which the run opens, in microseconds.
     pub start_us: u64,
+    /// Overrides the `focus` and the `hide` of the run.
+    pub presentation: Presentation,
     /// The speaker notes, with their line breaks.
     pub notes: String,
 }
 
 impl From<Content> for Slide {
     fn from(content: Content) -> Self {
-        Self { content, view: None, table: None, start_us: 0, notes: String::new() }
+        let (presentation, notes) = Default::default();
+        Self { content, view: None, table: None, start_us: 0, presentation, notes }
     }
 }
 

@@ -14,6 +14,7 @@ pub mod file;
 pub mod link;
 pub mod normalize;
 pub mod pair;
+pub mod presentation;
 pub mod text;
 mod varint;
 
@@ -23,6 +24,7 @@ pub use sim::{Network, duration};
 pub use self::check::{ValidationError, validate};
 pub use self::file::FileError;
 pub use self::link::LinkError;
+pub use self::presentation::{Detail, Focus, Presentation};
 
 /// Everything that is needed to reproduce a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -39,6 +41,8 @@ pub struct SavedRun {
     pub source: String,
     /// The expected verdict on the invariants, if the run states one.
     pub expect: Option<Expect>,
+    /// The `focus` of every pause point that has none, and the `hide` at the start.
+    pub presentation: Presentation,
     /// The settings that differ from the system's defaults, in the system's order.
     pub config: Vec<Setting>,
     /// The network between all nodes.
@@ -78,6 +82,7 @@ impl SavedRun {
             questions: Vec::new(),
             source: String::new(),
             expect: None,
+            presentation: Presentation::default(),
             config: Vec::new(),
             network,
             fsync: Delay::Uniform { min_us: 1_000, max_us: 2_000 },
@@ -170,6 +175,8 @@ pub struct Action {
     /// A question about what comes next, at most 200 characters; may be empty. An action with a
     /// question has no command, so that the run pauses before the answer.
     pub question: String,
+    /// The `focus` of this pause point, and the `hide` from this action on.
+    pub presentation: Presentation,
 }
 
 /// What the page shows of a run.
@@ -201,7 +208,8 @@ impl Action {
     /// An action that is not a pause point.
     pub fn new(trigger: Trigger, statement: &str, caption: &str) -> Self {
         let (statement, caption) = (statement.to_owned(), caption.to_owned());
-        Self { trigger, statement, caption, pause_point: false, question: String::new() }
+        let (question, presentation) = Default::default();
+        Self { trigger, statement, caption, pause_point: false, question, presentation }
     }
 
     /// The view that the action selects, if any. Such an action does not affect the run.

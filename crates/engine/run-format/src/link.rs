@@ -3,7 +3,9 @@
 //! The bytes are a flag (0 stored, 1 deflated), the length of the body as a varint, the body
 //! (postcard, `body.rs`) and a CRC-32 over flag and body. A run with questions, a source, pause
 //! points or an expectation uses version 2, `#s=2.`: its body ends with these fields, and
-//! its flags are 2 and 3, so that the checksum covers the version too. Other runs use the first version.
+//! its flags are 2 and 3, so that the checksum covers the version too. A run with `focus` or `hide`
+//! uses version 3, which appends those (`presentation.rs`), with the flags 6 and 7. Every run uses
+//! the first version that can hold it.
 //! The length distinguishes a truncated link from a corrupted one, and the number before the dot
 //! identifies a newer version. Nothing is silently replaced, and every limit is checked before
 //! memory is allocated.
@@ -12,6 +14,7 @@
 
 mod body;
 mod extract;
+mod presentation;
 mod teaching_fields;
 
 use std::fmt;
@@ -134,7 +137,7 @@ const KEY: &str = "s";
 /// URL.
 const END: &str = "&end";
 /// The newest supported format version.
-const VERSION: u32 = 2;
+const VERSION: u32 = Version::Presentation.number();
 const STORED: u8 = 0;
 const DEFLATED: u8 = 1;
 /// The flag of a deflated text, which is the file of a deck.
@@ -148,14 +151,18 @@ const HEADER_CHARACTERS: usize = 4;
 enum Version {
     Plain,
     Extended,
+    Presentation,
 }
 
 impl Version {
+    const ALL: [Self; 3] = [Self::Plain, Self::Extended, Self::Presentation];
+
     /// The number before the dot.
     const fn number(self) -> u32 {
         match self {
             Self::Plain => 1,
-            Self::Extended => VERSION,
+            Self::Extended => 2,
+            Self::Presentation => 3,
         }
     }
 
@@ -164,6 +171,7 @@ impl Version {
         match self {
             Self::Plain => 0,
             Self::Extended => 2,
+            Self::Presentation => 6,
         }
     }
 }
@@ -176,7 +184,10 @@ fn decode_exact(text: &str) -> Result<SavedRun, LinkError> {
         STORED if BODY_MAX < body.len() => Err(LinkError::TooLarge),
         STORED => body::from_bytes(version, &body),
         DEFLATED => body::from_bytes(version, &inflate(&body)?),
-        2 | 3 => Err(LinkError::Corrupted(payload.chars().count())),
+        // The number before the dot was changed.
+        _ if Version::ALL.iter().any(|other| other.flags() == flag & !DEFLATED) => {
+            Err(LinkError::Corrupted(payload.chars().count()))
+        }
         _ => Err(LinkError::Malformed),
     }
 }
@@ -212,12 +223,9 @@ fn split_version(value: &str) -> Result<(Version, &str), LinkError> {
     if payload.is_empty() {
         return Err(LinkError::Truncated { received, expected: None });
     }
-    match version.parse() {
-        Ok(1) => Ok((Version::Plain, payload)),
-        Ok(VERSION) => Ok((Version::Extended, payload)),
-        Ok(newer) => Err(LinkError::NewerVersion(newer)),
-        Err(_) => Err(LinkError::Corrupted(received)),
-    }
+    let number: u32 = version.parse().map_err(|_| LinkError::Corrupted(received))?;
+    let known = Version::ALL.into_iter().find(|it| it.number() == number);
+    Ok((known.ok_or(LinkError::NewerVersion(number))?, payload))
 }
 
 /// The flag and the body, if the payload is complete and its checksum matches.

@@ -71,7 +71,7 @@ fn action() -> impl Strategy<Value = Action> {
         let has_no_text = caption.is_empty() && question.is_empty();
         let question = if statement.is_some() { String::new() } else { question };
         let statement = statement.unwrap_or(if has_no_text { "heal all" } else { "" }.to_owned());
-        Action { trigger, statement, caption, pause_point, question }
+        Action { pause_point, question, ..Action::new(trigger, &statement, &caption) }
     })
 }
 
@@ -111,6 +111,7 @@ prop_compose! {
             digests: recorded_digests.map(|(before, digest)| RecordedDigest { before, digest }).collect(),
             position: position.map(|(at_us, nth, digest)| SavedPosition { at_us, nth, digest }),
             interventions,
+            presentation: synod_run_format::Presentation::default(),
         }
     }
 }

@@ -114,6 +114,7 @@ impl Rounds {
         let answers = nodes.iter().map(|node| self.cell(round, node));
         GridRow {
             name: format!("{number} by {proposers}"),
+            subject: scene::Subject::Round(number.to_owned()),
             tone,
             cells: std::iter::once(value).chain(answers).collect(),
         }

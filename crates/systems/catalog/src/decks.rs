@@ -129,6 +129,9 @@ impl Runs {
             Some(Table::Logs) => ThumbnailView::Cluster,
             None => runs.view,
         };
+        for run in std::iter::once(&mut runs.first).chain(&mut runs.second) {
+            slide.presentation.impose_on(run);
+        }
         Ok(Some(runs))
     }
 

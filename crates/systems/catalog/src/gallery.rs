@@ -137,5 +137,8 @@ pub fn search<'a>(cards: impl IntoIterator<Item = &'a Card>, query: &str) -> Vec
 pub fn thumbnail(card: &Card) -> Frame {
     let mut sim = crate::open_valid(&card.run);
     seek_time(&mut sim, card.thumbnail_us);
-    sim.frame(Window::default())
+    let mut frame = sim.frame(Window::default());
+    // A thumbnail has no caption that would explain a spotlight.
+    frame.scene.spotlight = scene::Spotlight::default();
+    frame
 }

@@ -25,6 +25,7 @@ mod recovery;
 mod roles;
 mod scenarios;
 mod sentences;
+mod spotlight;
 mod status;
 mod tables;
 mod tasks;

@@ -10,6 +10,7 @@ pub mod layout;
 pub mod log_columns;
 pub mod measure;
 pub mod shapes;
+pub mod spotlight;
 pub mod svg;
 pub mod text;
 pub mod tree;

@@ -8,6 +8,7 @@ mod grid;
 mod logs;
 mod messages;
 mod node;
+mod spotlight;
 mod stage;
 #[cfg(test)]
 mod tests;
@@ -49,11 +50,17 @@ pub struct Theme {
     pub on_term: &'static str,
     /// The colours that terms cycle through.
     pub terms: [&'static str; 6],
+    /// The same colours outside the spotlight.
+    pub pale_terms: [&'static str; 6],
+    /// The halo of a subject that has no colour of its own.
+    pub spot: &'static str,
     /// The scale of the picture, relative to its layout.
     pub scale: u8,
 }
 
 const TERMS: [&str; 6] = ["#56B4E9", "#E69F00", "#009E73", "#CC79A7", "#F0E442", "#D55E00"];
+const PALE_TERMS: [&str; 6] = ["#d7ebf3", "#f6e6c0", "#c4e6d9", "#f1dee5", "#f9f5ce", "#f3d8c0"];
+const SPOT: &str = "#f0b429";
 
 impl Theme {
     /// Dark on light.
@@ -70,6 +77,8 @@ impl Theme {
         bad: "#b3261e",
         on_term: "#15181d",
         terms: TERMS,
+        pale_terms: PALE_TERMS,
+        spot: SPOT,
         scale: 1,
     };
 
@@ -87,6 +96,8 @@ impl Theme {
         bad: "#ff8a80",
         on_term: "#15181d",
         terms: TERMS,
+        pale_terms: ["#1f3647", "#3f3214", "#0c322d", "#392938", "#414122", "#3b2414"],
+        spot: SPOT,
         scale: 1,
     };
 
@@ -104,6 +115,8 @@ impl Theme {
         bad: "#a1130d",
         on_term: "#000001",
         terms: TERMS,
+        pale_terms: PALE_TERMS,
+        spot: SPOT,
         scale: 3,
     };
 
@@ -236,7 +249,8 @@ fn stage_and_logs(scene: &Scene, layout: &Layout, theme: &Theme) -> (String, f64
                 height += tree.height();
             }
             Panel::Grid(panel) => {
-                let (table, end) = grid::paint(panel, height, layout.width, theme);
+                let (table, end) =
+                    grid::paint(panel, &scene.spotlight, height, layout.width, theme);
                 body += &table;
                 height = end;
             }

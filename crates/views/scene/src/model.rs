@@ -10,7 +10,7 @@ pub use tree::{TreeChange, TreeNode, TreePanel, TreeShape, TreeStyle, TreeWatch,
 
 use crate::chart::ChartPanel;
 use crate::directory::{DirectoryEntry, Usage};
-use crate::spotlight::Spotlight;
+use crate::spotlight::{Spotlight, Subject};
 
 /// The id of a node, the same in every part of a scene.
 pub type ActorId = u8;
@@ -107,6 +107,9 @@ pub struct Actor {
     /// The links that the node currently uses. A directory draws no other idle links.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub uses: Vec<(ActorId, Usage)>,
+    /// Whether a lesson has yet to introduce the node. It keeps its place, but is not drawn.
+    #[serde(skip)]
+    pub is_hidden: bool,
 }
 
 impl Actor {
@@ -130,17 +133,25 @@ pub struct StateLine {
     pub tone: Tone,
     /// Whether the line is drawn on a filled chip, as an accepted value is.
     pub is_strong: bool,
+    /// Whether the line tells how far the node has committed, which a lesson can hide.
+    #[serde(skip)]
+    pub is_commit_index: bool,
 }
 
 impl StateLine {
     /// A line without emphasis.
     pub fn plain(text: impl Into<String>) -> Self {
-        Self { text: text.into(), tone: Tone::Plain, is_strong: false }
+        Self { text: text.into(), tone: Tone::Plain, is_strong: false, is_commit_index: false }
     }
 
     /// A line filled with a colour.
     pub fn strong(text: impl Into<String>, tone: Tone) -> Self {
-        Self { text: text.into(), tone, is_strong: true }
+        Self { tone, is_strong: true, ..Self::plain(text) }
+    }
+
+    /// A line that tells how far the node has committed: `commit 3`.
+    pub fn commit_index(text: impl Into<String>) -> Self {
+        Self { is_commit_index: true, ..Self::plain(text) }
     }
 }
 
@@ -597,6 +608,9 @@ pub struct GridPanel {
 pub struct GridRow {
     /// The name: `1.2 by s2`.
     pub name: String,
+    /// The round or the node that the row describes.
+    #[serde(skip)]
+    pub subject: Subject,
     /// The semantic colour.
     pub tone: Tone,
     /// As many cells as there are columns.

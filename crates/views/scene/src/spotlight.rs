@@ -1,8 +1,10 @@
 //! The spotlight: the parts of a scene that the current sentence is about.
 
-use crate::model::ActorId;
+use std::fmt;
 
-/// A part of a scene that a sentence can be about.
+use crate::model::{ActorId, GridRow, LogCell, Packet, Panel, Scene, Shape, Tone};
+
+/// A part of a scene that a sentence can be about. It displays as the page's `data-subject`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Subject {
     /// A node.
@@ -15,6 +17,28 @@ pub enum Subject {
     Entry(String),
     /// A key or a znode, by its [`crate::TreeNode::path`].
     Key(String),
+    /// A row in a table of rounds, by its ballot.
+    Round(String),
+}
+
+impl Subject {
+    /// The link between two nodes, in either order.
+    pub fn link(a: ActorId, b: ActorId) -> Self {
+        Self::Link(a.min(b), a.max(b))
+    }
+}
+
+impl fmt::Display for Subject {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Actor(id) => write!(f, "node:{id}"),
+            Self::Link(a, b) => write!(f, "link:{a}-{b}"),
+            Self::Packet(id) => write!(f, "message:{id}"),
+            Self::Entry(name) => write!(f, "entry:{name}"),
+            Self::Key(path) => write!(f, "key:{path}"),
+            Self::Round(name) => write!(f, "round:{name}"),
+        }
+    }
 }
 
 /// The subjects that stand out while the rest of the picture recedes. Without any, nothing recedes.
@@ -22,12 +46,14 @@ pub enum Subject {
 pub struct Spotlight {
     /// The subjects, in the order of the sentence.
     pub subjects: Vec<Subject>,
+    /// The parts that neither stand out nor recede, such as the receivers of a subject message.
+    pub context: Vec<Subject>,
 }
 
 /// How prominently a part of the picture is drawn.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Prominence {
-    /// There is no spotlight.
+    /// There is no spotlight, or the part is its context.
     #[default]
     Normal,
     /// The part is in the spotlight.
@@ -37,14 +63,103 @@ pub enum Prominence {
 }
 
 impl Spotlight {
+    /// Whether nothing stands out.
+    pub const fn is_empty(&self) -> bool {
+        self.subjects.is_empty()
+    }
+
     /// The prominence of one part of the picture.
     pub fn prominence(&self, part: &Subject) -> Prominence {
-        if self.subjects.is_empty() {
-            Prominence::Normal
-        } else if self.subjects.contains(part) {
+        if self.subjects.contains(part) {
             Prominence::Highlighted
+        } else if self.is_empty() || self.context.contains(part) {
+            Prominence::Normal
         } else {
             Prominence::Receded
         }
+    }
+
+    /// The prominence of a node.
+    pub fn of_actor(&self, id: ActorId) -> Prominence {
+        self.prominence(&Subject::Actor(id))
+    }
+
+    /// The prominence of a message.
+    pub fn of_packet(&self, packet: &Packet) -> Prominence {
+        // Every frame asks for every message, so playback must not pay for a copy of the id.
+        if self.is_empty() {
+            return Prominence::Normal;
+        }
+        self.prominence(&Subject::Packet(packet.id.clone()))
+    }
+
+    /// The prominence of a link. It recedes only if one of its ends does.
+    pub fn of_link(&self, a: ActorId, b: ActorId) -> Prominence {
+        let has_receded_end = [a, b].iter().any(|end| self.of_actor(*end) == Prominence::Receded);
+        match self.prominence(&Subject::link(a, b)) {
+            Prominence::Receded if !has_receded_end => Prominence::Normal,
+            prominence @ (Prominence::Normal | Prominence::Highlighted | Prominence::Receded) => {
+                prominence
+            }
+        }
+    }
+
+    /// The prominence of an entry in the log of `actor`. Unless the spotlight is on an entry, it
+    /// recedes only with its node.
+    pub fn of_cell(&self, actor: ActorId, cell: &LogCell) -> Prominence {
+        if self.subjects.iter().any(|it| matches!(it, Subject::Entry(_))) {
+            self.prominence(&Subject::Entry(cell.name.clone()))
+        } else if self.of_actor(actor) == Prominence::Receded {
+            Prominence::Receded
+        } else {
+            Prominence::Normal
+        }
+    }
+
+    /// The prominence of a row of a table. A round recedes only if the spotlight is on another.
+    pub fn of_row(&self, row: &GridRow) -> Prominence {
+        let is_round = |subject: &Subject| matches!(subject, Subject::Round(_));
+        if is_round(&row.subject) && !self.subjects.iter().any(is_round) {
+            return Prominence::Normal;
+        }
+        self.prominence(&row.subject)
+    }
+}
+
+impl Scene {
+    /// The colour in which a subject is drawn, or `None` if the scene does not have it.
+    pub fn tone_of(&self, subject: &Subject) -> Option<Tone> {
+        match subject {
+            Subject::Actor(id) => {
+                let actor = self.actor(*id).filter(|actor| !actor.is_hidden)?;
+                Some(match actor.shape {
+                    _ if actor.lifecycle.is_down() => Tone::Bad,
+                    Shape::Spiked => Tone::Bad,
+                    Shape::Card | Shape::Box => Tone::Plain,
+                    Shape::Hexagon | Shape::Circle | Shape::Diamond => actor.tone,
+                })
+            }
+            Subject::Link(a, b) => self.wires.contains(&(*a, *b)).then_some(Tone::Plain),
+            Subject::Packet(id) => self.packets.iter().find(|it| it.id == *id).map(|it| it.tone),
+            Subject::Entry(name) => {
+                let terms = self.log_cells().filter(|it| it.name == *name).map(|it| it.term);
+                terms.max().map(Tone::Term)
+            }
+            Subject::Key(path) => self.panels.iter().find_map(|panel| {
+                let Panel::Tree(tree) = panel else { return None };
+                tree.nodes.iter().find(|node| node.path == *path).map(|node| node.tone)
+            }),
+            Subject::Round(_) => self.panels.iter().find_map(|panel| {
+                let Panel::Grid(grid) = panel else { return None };
+                grid.rows.iter().find(|row| row.subject == *subject).map(|row| row.tone)
+            }),
+        }
+    }
+
+    /// The entries of all logs.
+    pub fn log_cells(&self) -> impl Iterator<Item = &LogCell> {
+        let logs = self.panels.iter();
+        let logs = logs.filter_map(|it| if let Panel::Log(log) = it { Some(log) } else { None });
+        logs.flat_map(|log| &log.rows).flat_map(|row| &row.cells)
     }
 }

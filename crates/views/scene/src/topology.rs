@@ -53,7 +53,7 @@ impl Scene {
     pub fn connections(&self) -> Vec<Connection> {
         let (mut connections, is_directory) = (Vec::new(), self.is_directory());
         for (index, a) in self.actors.iter().enumerate() {
-            for b in &self.actors[index + 1..] {
+            for b in self.actors[index + 1..].iter().filter(|b| !a.is_hidden && !b.is_hidden) {
                 let mut in_flight = self.packets.iter().map(|packet| (packet.from, packet.to));
                 let usage = a.usage(b.id).max(b.usage(a.id));
                 let is_drawn = usage.is_some() || !is_directory && self.is_wired(a, b);

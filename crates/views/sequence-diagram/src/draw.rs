@@ -6,6 +6,7 @@ mod arrows;
 mod marks;
 mod phases;
 mod spans;
+mod spotlight;
 
 use std::collections::BTreeSet;
 
@@ -14,7 +15,7 @@ use render::measure::{Face, width};
 use render::svg::Theme;
 use run_format::SavedRun;
 use run_format::duration::show_us;
-use scene::{ActorId, Point, Rect, clamp};
+use scene::{ActorId, Point, Rect, Spotlight, clamp};
 
 use crate::axis::{Axis, Scale, ratio};
 use crate::diagram::{Diagram, SpanKind};
@@ -51,6 +52,8 @@ pub struct View {
     pub highlight: Option<BTreeSet<u64>>,
     /// The selected arrow or mark.
     pub selected: Option<Target>,
+    /// The nodes and messages that stand out.
+    pub spotlight: Spotlight,
 }
 
 impl View {
@@ -68,6 +71,7 @@ impl View {
             filter,
             highlight: None,
             selected: None,
+            spotlight: Spotlight::default(),
         }
     }
 
@@ -144,6 +148,7 @@ pub fn draw(diagram: &Diagram, view: &View, theme: &Theme) -> Drawing {
     let phases = painter.phases(&arrows);
     painter.lines();
     painter.spans();
+    painter.arrow_halos(&arrows);
     painter.arrows(&arrows);
     painter.marks();
     painter.arrow_labels(&arrows, &phases);
@@ -224,9 +229,11 @@ impl Painter<'_> {
         let (theme, area) = (self.theme, self.area);
         let margin = Rect::new(0.0, 0.0, area.x - 6.0, self.view.size.1);
         self.block(margin, 0.0, Pen::fill(theme.paper, 1.0), None);
+        self.name_halos();
         for node in self.lanes.clone() {
             let at = Point::new(area.x - 12.0, self.y(node) + 4.5);
-            self.text(at, Anchor::End, Face::Role, theme.ink, self.diagram.name(node));
+            let ink = theme.at(self.view.spotlight.of_actor(node)).ink;
+            self.text(at, Anchor::End, Face::Role, ink, self.diagram.name(node));
         }
         let mut free = area.x - 1.0;
         for (at_us, position) in self.axis.points().to_vec() {

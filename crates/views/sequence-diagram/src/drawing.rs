@@ -6,7 +6,7 @@ use render::layout::Anchor;
 use render::measure::Face;
 use render::shapes::{number, points};
 use render::svg::{Theme, document, text};
-use scene::{Point, Rect};
+use scene::{Point, Rect, Subject};
 
 /// The result of [`draw`](crate::draw()).
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -17,6 +17,8 @@ pub struct Drawing {
     pub items: Vec<Item>,
     /// The arrows and marks that are visible, in order of time.
     pub hits: Vec<Hit>,
+    /// Where the names of the lanes are, and the arrows in the spotlight.
+    pub spots: Vec<(Subject, Rect)>,
     /// How far the diagram reaches beyond the left edge, in CSS pixels.
     pub hidden_left: f64,
     /// The time of its first visible event, in microseconds.

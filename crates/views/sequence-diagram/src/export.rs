@@ -104,7 +104,11 @@ impl Export {
         Ok(match self.format {
             Format::Mermaid => text::mermaid(&diagram, &self.filter),
             Format::ShiViz => text::shiviz(&diagram),
-            Format::Svg => self.picture(&diagram, saved),
+            Format::Svg => {
+                let scene = simulation.frame(Window::default()).scene;
+                let spotlight = (scene.at_us == to_us).then_some(scene.spotlight);
+                self.picture(&diagram, saved, spotlight.unwrap_or_default())
+            }
         })
     }
 
@@ -118,9 +122,10 @@ impl Export {
         Ok(())
     }
 
-    fn picture(&self, diagram: &Diagram, saved: &SavedRun) -> String {
+    fn picture(&self, diagram: &Diagram, saved: &SavedRun, spotlight: scene::Spotlight) -> String {
         let mut view = View::new((0.0, 0.0), *self.range.end(), saved);
         view.filter = self.filter.clone();
+        view.spotlight = spotlight;
         let natural = natural_size(diagram, &view);
         view.size = self.size.map_or((natural.0.max(960.0), natural.1), |(width, height)| {
             (width.max(natural.0), height)

@@ -4,7 +4,7 @@
 use run_format::alias::stored_invariant;
 use scene::Scene;
 use serde::{Serialize, Serializer};
-use sim::{Reference, Sentence};
+use sim::Sentence;
 
 use crate::{Bug, Metrics};
 
@@ -159,9 +159,6 @@ pub struct ScriptAction {
     /// Whether the question is an exercise, which the reader solves by acting.
     #[serde(skip)]
     pub is_task: bool,
-    /// The subjects of its caption and its question.
-    #[serde(skip)]
-    pub subjects: Vec<Reference>,
     /// Its status.
     pub state: ActionStatus,
 }

@@ -2,8 +2,7 @@
 //! is cut off.
 
 use render::log_columns::{GAP, column_width};
-use scene::LogPanel;
-use view_model::Reference;
+use scene::{LogPanel, Subject};
 
 pub(super) struct Columns {
     /// The log index and the width of each.
@@ -26,14 +25,11 @@ impl Columns {
 }
 
 /// The first column that a caption refers to, which must then be in view.
-pub(super) fn first_referenced(panel: &LogPanel, subjects: &[Reference]) -> Option<u64> {
-    let is_referenced = |index: &u64| {
-        let cells = panel.rows.iter().flat_map(|row| &row.cells).filter(|it| it.index == *index);
-        let header = panel.header(*index);
-        let mut names = cells.map(|cell| &cell.name).chain([&header]);
-        names.any(|name| subjects.contains(&Reference::entry(name)))
-    };
-    (panel.first..=panel.last.min(panel.first + LogPanel::COLUMNS_MAX)).find(is_referenced)
+pub(super) fn first_referenced(panel: &LogPanel, subjects: &[Subject]) -> Option<u64> {
+    let is_subject =
+        |name| subjects.iter().any(|it| matches!(it, Subject::Entry(it) if it == name));
+    let cells = panel.rows.iter().flat_map(|row| &row.cells);
+    cells.filter(|cell| is_subject(&cell.name)).map(|cell| cell.index).min()
 }
 
 /// The width of all columns that the panel holds.

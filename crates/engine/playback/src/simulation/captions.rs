@@ -1,71 +1,40 @@
-//! Finds the nodes and log entries that a script's captions mention, which the page highlights.
-//! Authors write plain text, so these *subjects* are resolved here, once, when the run is opened.
+//! Chooses the sentence at the playhead that directs the spotlight: a caption or question of the
+//! script, the event at which a pause point stops, or the evidence of a violation.
 
-use run_format::Action;
-use sim::{Reference, Sentence};
-use system_api::Roster;
+use scene::{Scene, Spotlight};
 
-/// The nouns that precede the label of a log entry.
-const ENTRY_NOUNS: [&str; 4] = ["entry", "entries", "slot", "slots"];
+use super::Simulation;
+use crate::spotlight::{self, Cue};
 
-/// The caption of an action.
-pub(super) struct Caption {
-    pub(super) text: Sentence,
-    /// The subjects of the caption and of the action's question.
-    pub(super) subjects: Vec<Reference>,
-}
-
-/// The caption of each action of a script.
-pub(super) fn resolve(script: &[Action], roster: &Roster) -> Vec<Caption> {
-    let caption = |action: &Action| {
-        let [text, question] = [&action.caption, &action.question].map(|text| parse(text, roster));
-        Caption { subjects: text.subjects().chain(question.subjects()).cloned().collect(), text }
-    };
-    script.iter().map(caption).collect()
-}
-
-/// Finds nodes by their names, and log entries by a noun (`entry 3`) or as a zxid (`1:5`).
-fn parse(text: &str, roster: &Roster) -> Sentence {
-    let (mut sentence, mut previous) = (Sentence::default(), "");
-    let is_separator = |letter: char| !letter.is_alphanumeric() && letter != ':';
-    for piece in text.split_inclusive(is_separator) {
-        let word = piece.trim_end_matches(|letter: char| !letter.is_alphanumeric());
-        let is_entry = word.starts_with(|letter: char| letter.is_ascii_digit())
-            && (word.contains(':')
-                || ENTRY_NOUNS.iter().any(|it| previous.eq_ignore_ascii_case(it)));
-        let entry = || is_entry.then(|| Reference::entry(word));
-        match roster.node(word).map(Reference::Node).or_else(entry) {
-            Some(reference) => sentence.append(&Sentence::from(word).referring_to(reference)),
-            None => sentence.push_str(word),
-        }
-        sentence.push_str(&piece[word.len()..]);
-        previous = word;
+impl Simulation {
+    /// The cue of the pause point at the playhead, if there is one.
+    pub fn cue(&self) -> Option<Cue> {
+        let action = &self.saved.script[self.pause_point_here()?];
+        let focus = action.presentation.focus.as_ref().or(self.saved.presentation.focus.as_ref());
+        Some(match focus {
+            Some(focus) => Cue::Focus(focus.clone()),
+            None if action.question.is_empty() => Cue::Caption(action.caption.clone()),
+            None => Cue::Question(action.question.clone()),
+        })
     }
-    sentence
-}
 
-#[cfg(test)]
-mod tests {
-    use protocol::NodeId;
-    use system_api::NodeGroup;
-
-    use super::*;
-
-    #[test]
-    fn resolves_nodes_and_entries() {
-        let roster = Roster::new(vec![NodeGroup::servers(3)]);
-        let (node, entry) = (|id| Reference::Node(NodeId(id)), Reference::entry);
-        for (text, subjects) in [
-            ("Entry 3, of term 2, replaces slots 1 to 5.", vec![entry("3"), entry("1")]),
-            (
-                "s1 reports its zxid, 1:2, to s3: it is behind.",
-                vec![node(0), entry("1:2"), node(2)],
-            ),
-            ("“s2's” entry is not on s4 or xs1", vec![node(1)]),
-        ] {
-            let sentence = parse(text, &roster);
-            assert_eq!(sentence, text);
-            assert!(sentence.subjects().eq(&subjects), "{sentence:?}");
+    /// The spotlight in the scene at the playhead. `cue` is that of this run, or of a compared one.
+    pub fn spotlight(&self, cue: Option<&Cue>, scene: &Scene) -> Spotlight {
+        let mut cued = cue.map(|cue| cue.spotlight(scene)).unwrap_or_default();
+        if matches!(cue, Some(Cue::Question(_) | Cue::Focus(_))) {
+            return cued;
         }
+        let violations = self.run.violations().iter().filter(|it| it.step == self.step_count());
+        let evidence = violations.flat_map(|it| spotlight::subjects(&it.message, scene));
+        cued.subjects.extend(evidence);
+        if cued.is_empty()
+            && let Some(since) = self.previous_pause_time()
+            && let Some((_, event)) = self.latest_event().filter(|(at, _)| since <= *at)
+        {
+            cued.subjects = spotlight::subjects(&event.headline, scene);
+        }
+        let mut all = spotlight::of_subjects(cued.subjects, scene);
+        all.context.extend(cued.context);
+        all
     }
 }

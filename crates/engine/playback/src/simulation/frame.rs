@@ -12,7 +12,6 @@ use view_model::{
     ScriptAction, Skipped, Timeline, ViolationReport, Weight,
 };
 
-use super::captions::Caption;
 use super::event_buffer::EventKind;
 use super::marks::decode;
 use super::{Epoch, SavedBranch, Simulation};
@@ -24,9 +23,11 @@ impl Simulation {
     /// The picture at the playhead.
     pub fn frame(&mut self, window: Window) -> Frame {
         let violation = self.run.unexpected().or(self.run.violations().first());
-        let script = script_actions(&self.saved.script, &self.captions, self.run.actions());
+        let script = script_actions(&self.saved.script, self.run.actions());
+        let mut scene = self.scene(window);
+        scene.spotlight = self.spotlight(self.cue().as_ref(), &scene);
         Frame {
-            scene: self.scene(window),
+            scene,
             position: self.position(),
             narration: self.narration(),
             invariants: self.invariants(),
@@ -68,12 +69,12 @@ impl Simulation {
         statuses.collect()
     }
 
-    /// The scene at the playhead, without the texts of a frame.
+    /// The scene at the playhead, without the texts and the spotlight of a frame.
     pub fn scene(&self, window: Window) -> Scene {
         let world = self.world();
         let (packets, backlogs) = self.traffic();
         let bug = world.config().settings.bug();
-        Scene {
+        let mut scene = Scene {
             at_us: self.at.0,
             spotlight: scene::Spotlight::default(),
             actors: world.hosts().map(|(node, _)| self.actor(node)).collect(),
@@ -86,7 +87,9 @@ impl Simulation {
             panels: self.panels(window),
             tiers: world.config().roster.tiers(),
             wires: self.wires().map(|(a, b)| (a.0, b.0)).collect(),
-        }
+        };
+        self.hide_details(&mut scene);
+        scene
     }
 
     fn actor(&self, node: NodeId) -> Actor {
@@ -124,6 +127,7 @@ impl Simulation {
             gauge: view.gauge,
             list: view.list,
             uses: view.uses,
+            is_hidden: false,
         }
     }
 
@@ -149,9 +153,14 @@ impl Simulation {
     /// The narration of the most important event or state at the playhead.
     /// That is the last key event, or a caption of the script if that is newer.
     pub fn narration(&self) -> Narration {
-        let caption = caption(self.at, &self.captions, self.run.actions());
+        let caption = caption(self.at, &self.saved.script, self.run.actions());
+        combine(caption, self.latest_event(), self.system.narrate(self.world()))
+    }
+
+    /// The last key event, action or violation, with its time.
+    pub(super) fn latest_event(&self) -> Option<(Micros, Narration)> {
         let recent = self.events.newest_first().filter(|logged| logged.at <= self.at);
-        let event = recent.take(400).find_map(|logged| match &logged.kind {
+        recent.take(400).find_map(|logged| match &logged.kind {
             EventKind::Note(node, note) => {
                 let event = note_text(self.world(), *node, note);
                 (event.weight == Weight::KeyEvent).then(|| {
@@ -170,8 +179,7 @@ impl Simulation {
                 Some((logged.at, Narration { headline, detail, ..Narration::default() }))
             }
             EventKind::Lost(..) => None,
-        });
-        combine(caption, event, self.system.narrate(self.world()))
+        })
     }
 
     /// The timeline of the whole run, with at most `marks_max` marks.
@@ -264,21 +272,17 @@ fn combine(
 }
 
 /// The last caption, until `CAPTION_US` have passed.
-fn caption(
-    now: Micros,
-    captions: &[Caption],
-    states: &[ActionState],
-) -> Option<(Micros, Sentence)> {
-    let done = states.iter().zip(captions);
-    let shown = done.filter_map(|(state, caption)| match state {
-        ActionState::Done(at) if !caption.text.is_empty() => Some((*at, caption.text.clone())),
+fn caption(now: Micros, script: &[Action], states: &[ActionState]) -> Option<(Micros, Sentence)> {
+    let done = states.iter().zip(script);
+    let shown = done.filter_map(|(state, action)| match state {
+        ActionState::Done(at) if !action.caption.is_empty() => Some((*at, &action.caption)),
         ActionState::Done(_)
         | ActionState::Pending
         | ActionState::Waiting(_)
         | ActionState::Refused(_) => None,
     });
-    let last = shown.max_by_key(|(at, _)| *at)?;
-    (now.0 <= last.0.0 + CAPTION_US).then_some(last)
+    let (at, text) = shown.max_by_key(|(at, _)| *at)?;
+    (now.0 <= at.0 + CAPTION_US).then(|| (at, text.as_str().into()))
 }
 
 fn invariant(
@@ -322,19 +326,14 @@ fn trigger_text(trigger: &Trigger) -> String {
     }
 }
 
-fn script_actions(
-    script: &[Action],
-    captions: &[Caption],
-    states: &[ActionState],
-) -> Vec<ScriptAction> {
-    let line = |((action, caption), state): ((&Action, &Caption), &ActionState)| ScriptAction {
+fn script_actions(script: &[Action], states: &[ActionState]) -> Vec<ScriptAction> {
+    let line = |(action, state): (&Action, &ActionState)| ScriptAction {
         trigger: trigger_text(&action.trigger),
         command: action.statement.clone(),
         caption: action.caption.clone(),
         pause_point: action.is_pause_point(),
         question: action.question.clone(),
         is_task: action.is_task(),
-        subjects: caption.subjects.clone(),
         state: match state {
             ActionState::Pending => ActionStatus::Pending,
             ActionState::Waiting(reason) => ActionStatus::Waiting(reason.clone()),
@@ -342,7 +341,7 @@ fn script_actions(
             ActionState::Refused(reason) => ActionStatus::Refused(reason.clone()),
         },
     };
-    script.iter().zip(captions).zip(states).map(line).collect()
+    script.iter().zip(states).map(line).collect()
 }
 
 fn skipped_lines(skipped: &[SkippedIntervention], interventions: &[Intervention]) -> Vec<Skipped> {

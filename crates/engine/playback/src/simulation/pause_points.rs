@@ -47,6 +47,13 @@ impl Simulation {
         (pause_point.step == self.step_count() && pause_point.at == self.at).then_some(*number)
     }
 
+    /// At a pause point, the time of the one before it, or of the start.
+    pub(super) fn previous_pause_time(&self) -> Option<Micros> {
+        self.pause_point_here()?;
+        let previous = self.run.pause_points().len().checked_sub(2);
+        Some(previous.map_or(Micros(0), |number| self.pause_points[number].at))
+    }
+
     /// Whether one of the pause points after the first `pause_points` has asked a question.
     pub(super) fn has_asked_question(&self, pause_points: usize) -> bool {
         let new = self.run.pause_points().iter().skip(pause_points);

@@ -40,9 +40,8 @@ impl Simulation {
                 .step_caption()
                 .unwrap_or_else(|| replayed.sentence(&step.choice).to_string());
             let statement = scripted.interventions[now - 1].command.clone();
-            let caption = caption.chars().take(Self::CAPTION_MAX).collect();
-            let question = String::new();
-            script.push(Action { trigger, statement, caption, pause_point: true, question });
+            let caption: String = caption.chars().take(Self::CAPTION_MAX).collect();
+            script.push(Action { pause_point: true, ..Action::new(trigger, &statement, &caption) });
         }
         if ACTIONS_MAX < script.len() {
             return Err(Refused("This run has too many steps for a scenario".to_owned()));

@@ -9,7 +9,9 @@ use super::{
     Slide, Table,
 };
 use crate::check::{TEXT_MAX, TITLE_MAX, clean_text};
-use crate::file::{FILE_MAX, Fields, FileError, read_pair, repair, syntax_error};
+use crate::file::{
+    FILE_MAX, Fields, FileError, read_pair, read_presentation, repair, syntax_error,
+};
 use crate::{Arrangement, normalize};
 
 /// Why a deck cannot be read.
@@ -87,7 +89,8 @@ pub fn read(text: &str) -> Result<Deck, DeckError> {
 
 fn read_slide(slide: &Fields<'_>) -> Result<Slide, FileError> {
     slide.deny_unknown(&[
-        "title", "subtitle", "points", "scenario", "run", "view", "table", "start", "notes",
+        "title", "subtitle", "points", "scenario", "run", "view", "table", "start", "focus",
+        "hide", "notes",
     ])?;
     let has_text = ["title", "subtitle", "points"].iter().any(|name| slide.has(name));
     let content = match (has_text, slide.has("scenario"), slide.table("run")?) {
@@ -117,6 +120,7 @@ fn read_slide(slide: &Fields<'_>) -> Result<Slide, FileError> {
     Ok(Slide {
         start_us,
         content,
+        presentation: read_presentation(slide)?,
         view: read_choice(slide, "view", &views, "\"cluster\", \"sequence\" or \"both\"")?,
         table: read_choice(slide, "table", &tables, "\"tree\" or \"logs\"")?,
         notes: notes.lines().map(clean_text).collect::<Vec<_>>().join("\n"),

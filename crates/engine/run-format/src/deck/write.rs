@@ -4,7 +4,7 @@ use std::fmt::{self, Write};
 
 use super::{Card, Content, Deck, FORMAT, Slide};
 use crate::duration::show_us;
-use crate::file::{Quoted, nested, write_list, write_optional};
+use crate::file::{Quoted, nested, write_list, write_optional, write_presentation};
 use crate::pair;
 
 /// Writes a deck as a file.
@@ -36,6 +36,7 @@ fn write_slide(slide: &Slide, text: &mut String) -> fmt::Result {
     if slide.start_us != 0 {
         write_optional("start", &show_us(slide.start_us), text)?;
     }
+    write_presentation(&slide.presentation, text)?;
     write_optional("notes", &slide.notes, text)?;
     if let Content::Run(runs) = &slide.content {
         let file = pair::write_optional(&runs.0, runs.1.as_ref());

@@ -7,6 +7,7 @@
 mod fields;
 
 use std::fmt;
+use std::str::FromStr;
 
 use toml::de::{DeTable, DeValue};
 
@@ -14,6 +15,7 @@ pub(crate) use self::fields::Fields;
 use crate::alias::{standard_invariant, stored_condition, stored_key};
 use crate::check::{ACTIONS_MAX, RunField, clean_text, collapse_spaces, validate};
 use crate::file::repair::repair;
+use crate::presentation::{NAMES_MAX, Presentation};
 use crate::{
     Action, ClockMode, Expect, Intervention, RecordedDigest, SavedPosition, SavedRun, Setting,
     Trigger,
@@ -98,6 +100,8 @@ const ROOT: &[&str] = &[
     "questions",
     "source",
     "expect",
+    "focus",
+    "hide",
     "seed",
     "clock",
     "until",
@@ -123,6 +127,7 @@ fn read_run(root: &Fields<'_>, names: &[&'static str]) -> Result<SavedRun, FileE
     run.questions = root.strings("questions")?.into_iter().map(clean_text).collect();
     run.source = root.string("source")?.map(clean_text).unwrap_or_default();
     run.expect = read_expect(root)?;
+    run.presentation = read_presentation(root)?;
     run.seed = root.integer("seed")?.unwrap_or(run.seed);
     run.clock = read_clock(root)?.unwrap_or(run.clock);
     run.until_us = read_until(root)?.unwrap_or(run.until_us);
@@ -215,7 +220,7 @@ fn setting_text(value: &DeValue<'_>) -> Option<String> {
 }
 
 fn read_action(action: &Fields<'_>) -> Result<Action, FileError> {
-    action.deny_unknown(&["at", "when", "do", "say", "pause", "beat", "ask"])?;
+    action.deny_unknown(&["at", "when", "do", "say", "pause", "beat", "ask", "focus", "hide"])?;
     let trigger = match (action.duration("at")?, action.string("when")?) {
         (Some(us), None) => Trigger::At(us),
         (None, Some(condition)) => {
@@ -231,7 +236,28 @@ fn read_action(action: &Fields<'_>) -> Result<Action, FileError> {
         caption: action.string("say")?.map(clean_text).unwrap_or_default(),
         pause_point: read_pause(action)?,
         question: action.string("ask")?.map(clean_text).unwrap_or_default(),
+        presentation: read_presentation(action)?,
     })
+}
+
+/// Reads `focus` and `hide`.
+pub(crate) fn read_presentation(table: &Fields<'_>) -> Result<Presentation, FileError> {
+    Ok(Presentation { focus: read_names(table, "focus")?, hide: read_names(table, "hide")? })
+}
+
+fn read_names<T: FromStr<Err = String>>(
+    table: &Fields<'_>,
+    key: &str,
+) -> Result<Option<Vec<T>>, FileError> {
+    let names = table.strings(key)?;
+    if NAMES_MAX < names.len() {
+        let message = format!("`{key}` has {} names; the maximum is {NAMES_MAX}", names.len());
+        return Err(table.error(key, message));
+    }
+    let parsed = names.into_iter().enumerate().map(|(index, name)| {
+        name.parse::<T>().map_err(|message| invalid(table.line_of_item(key, index), message))
+    });
+    table.has(key).then(|| parsed.collect()).transpose()
 }
 
 fn read_pause(action: &Fields<'_>) -> Result<bool, FileError> {

@@ -6,7 +6,7 @@ use std::fmt::{self, Write};
 
 use crate::alias::stored_invariant;
 use crate::duration::show_us;
-use crate::{Action, ClockMode, Expect, SavedRun, Trigger};
+use crate::{Action, ClockMode, Expect, Presentation, SavedRun, Trigger};
 
 /// Writes a run as a file.
 pub fn write(run: &SavedRun) -> String {
@@ -60,6 +60,7 @@ fn write_head(run: &SavedRun, text: &mut String) -> fmt::Result {
     writeln!(text, "format = 1\nlab = {}\ntitle = {}", Quoted(&run.system), Quoted(&run.title))?;
     write_optional("about", &run.about, text)?;
     write_teaching_fields(run, text)?;
+    write_presentation(&run.presentation, text)?;
     let clock = match run.clock {
         ClockMode::Running => "runs",
         ClockMode::Stopped => "stopped",
@@ -96,7 +97,19 @@ fn write_action(action: &Action, text: &mut String) -> fmt::Result {
     if action.pause_point {
         writeln!(text, "beat = true")?;
     }
-    Ok(())
+    write_presentation(&action.presentation, text)
+}
+
+/// Writes `focus` and `hide`. An empty array differs from an absent field.
+pub(crate) fn write_presentation(presentation: &Presentation, text: &mut String) -> fmt::Result {
+    write_names("focus", presentation.focus.as_deref(), text)?;
+    write_names("hide", presentation.hide.as_deref(), text)
+}
+
+fn write_names<T: ToString>(key: &str, names: Option<&[T]>, text: &mut String) -> fmt::Result {
+    let Some(names) = names else { return Ok(()) };
+    let quoted: Vec<String> = names.iter().map(|it| Quoted(&it.to_string()).to_string()).collect();
+    writeln!(text, "{key} = [{}]", quoted.join(", "))
 }
 
 /// Writes a string field, unless it is empty.

@@ -12,6 +12,7 @@ use serde::ser::Serializer;
 use serde::{Deserialize, Serialize};
 use sim::delay::Delay;
 
+use super::presentation::Presentations;
 use super::teaching_fields::TeachingFields;
 use super::{LinkError, Version};
 use crate::check::{
@@ -28,9 +29,14 @@ use crate::{
 pub(super) fn to_bytes(run: &SavedRun) -> (Version, Vec<u8>) {
     const INFALLIBLE: &str = "writing to a Vec cannot fail, and every sequence has a length";
     let mut bytes = postcard::to_allocvec(&Body::of(run)).expect(INFALLIBLE);
-    let Some(teaching_fields) = TeachingFields::of(run) else { return (Version::Plain, bytes) };
+    let (teaching_fields, presentations) = (TeachingFields::of(run), Presentations::of(run));
+    if teaching_fields.is_empty() && presentations.is_none() {
+        return (Version::Plain, bytes);
+    }
     bytes.extend(postcard::to_allocvec(&teaching_fields).expect(INFALLIBLE));
-    (Version::Extended, bytes)
+    let Some(presentations) = presentations else { return (Version::Extended, bytes) };
+    bytes.extend(postcard::to_allocvec(&presentations).expect(INFALLIBLE));
+    (Version::Presentation, bytes)
 }
 
 /// Deserialises, cleans and validates a run.
@@ -38,10 +44,16 @@ pub(super) fn from_bytes(version: Version, bytes: &[u8]) -> Result<SavedRun, Lin
     let parsed = postcard::take_from_bytes::<Body<'_>>(bytes);
     let (body, mut rest) = parsed.map_err(|_| LinkError::Malformed)?;
     let mut run = body.into_run()?;
-    if version == Version::Extended {
+    if version != Version::Plain {
         let parsed = postcard::take_from_bytes::<TeachingFields<'_>>(rest);
         let (teaching_fields, after) = parsed.map_err(|_| LinkError::Malformed)?;
         teaching_fields.add_to(&mut run)?;
+        rest = after;
+    }
+    if version == Version::Presentation {
+        let parsed = postcard::take_from_bytes::<Presentations>(rest);
+        let (presentations, after) = parsed.map_err(|_| LinkError::Malformed)?;
+        presentations.add_to(&mut run)?;
         rest = after;
     }
     if !rest.is_empty() {

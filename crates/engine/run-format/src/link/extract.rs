@@ -40,8 +40,9 @@ pub(super) fn occurrences(text: &str) -> impl Iterator<Item = (&str, &str)> {
         let starts_parameter = !before.ends_with(char::is_alphanumeric)
             || ["%23", "%3F", "%3f", "%26"].iter().any(|escape| before.ends_with(escape));
         let (version, rest) = text[index + key.len()..].split_at_checked(1)?;
-        let rest =
-            rest.strip_prefix('.').filter(|_| starts_parameter && matches!(version, "1" | "2"))?;
+        let rest = rest
+            .strip_prefix('.')
+            .filter(|_| starts_parameter && matches!(version, "1" | "2" | "3"))?;
         Some((version, rest))
     })
 }

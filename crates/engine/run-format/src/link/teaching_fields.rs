@@ -1,4 +1,4 @@
-//! The fields for teaching, which follow the body in a version 2 link.
+//! The fields for teaching, which follow the body in a link of version 2 or later.
 //!
 //! Invariant: the order and meaning of these fields never change. A new field needs a
 //! new format version.
@@ -32,16 +32,13 @@ enum Expected<'a> {
 }
 
 impl<'a> TeachingFields<'a> {
-    /// Returns `None` if the run has no such fields. The link then uses version 1, which every
-    /// release reads.
-    ///
     /// Excess questions are kept, so that decoding rejects the link.
-    pub(super) fn of(run: &'a SavedRun) -> Option<Self> {
+    pub(super) fn of(run: &'a SavedRun) -> Self {
         let actions = || (0..=u16::MAX).zip(&run.script);
         let pause_points =
             actions().filter(|(_, action)| action.pause_point).map(|(index, _)| index);
         let action_questions = actions().filter(|(_, action)| !action.question.is_empty());
-        let fields = Self {
+        Self {
             questions: BoundedVec(run.questions.iter().map(String::as_str).collect()),
             source: &run.source,
             expect: match &run.expect {
@@ -55,13 +52,16 @@ impl<'a> TeachingFields<'a> {
             action_questions: BoundedVec(
                 action_questions.map(|(index, action)| (index, action.question.as_str())).collect(),
             ),
-        };
-        let is_empty = fields.questions.0.is_empty()
-            && fields.source.is_empty()
-            && matches!(fields.expect, Expected::Unspecified)
-            && fields.pause_points.0.is_empty()
-            && fields.action_questions.0.is_empty();
-        (!is_empty).then_some(fields)
+        }
+    }
+
+    /// Whether the run has no such fields, and so fits version 1, which every release reads.
+    pub(super) fn is_empty(&self) -> bool {
+        self.questions.0.is_empty()
+            && self.source.is_empty()
+            && matches!(self.expect, Expected::Unspecified)
+            && self.pause_points.0.is_empty()
+            && self.action_questions.0.is_empty()
     }
 
     /// Adds these fields to the run that was decoded from the body.

@@ -127,7 +127,7 @@ fn classifies_invalid_links() {
         ("#s=1.A__A", LinkError::Corrupted(4)),
         (&bad_char, LinkError::Corrupted(payload)),
         ("#s=2.A__A", LinkError::Corrupted(4)),
-        ("#s=3.AAAA", LinkError::NewerVersion(3)),
+        ("#s=4.AAAA", LinkError::NewerVersion(4)),
         ("#s=117.whatever it is", LinkError::NewerVersion(117)),
         (&long, LinkError::TooLong(8_001)),
         (&"é".repeat(8_001), LinkError::TooLong(8_001)),
@@ -188,7 +188,14 @@ fn only_teaching_fields_need_version_2() {
 
 #[test]
 fn checksum_covers_version() {
-    for (link, from, to) in [(link(), "s=1.", "s=2."), (encode(&lecture()), "s=2.", "s=1.")] {
+    let mut hiding = lesson();
+    hiding.presentation.hide = Some(vec![crate::Detail::Logs]);
+    for (link, from, to) in [
+        (link(), "s=1.", "s=2."),
+        (encode(&lecture()), "s=2.", "s=1."),
+        (encode(&lesson()), "s=2.", "s=3."),
+        (encode(&hiding), "s=3.", "s=2."),
+    ] {
         let changed = link.replacen(from, to, 1);
         assert_eq!(decode(&changed), Err(LinkError::Corrupted(link.len() - from.len())));
     }
@@ -285,8 +292,8 @@ fn error_messages_are_actionable() {
         ),
         (LinkError::Corrupted(77), "its 77 characters were changed"),
         (
-            LinkError::NewerVersion(3),
-            "version 3, but this build supports only versions up to 2. Open it with",
+            LinkError::NewerVersion(4),
+            "version 4, but this build supports only versions up to 3. Open it with",
         ),
         (LinkError::TooLong(9_000), "9000 characters; the maximum is 8000"),
         (LinkError::TooLarge, "64 KiB"),

@@ -3,7 +3,7 @@
 
 use playback::{AtPausePoints, NextPausePoint, Pace, PairedRun, Seek, Simulation, StopReason};
 use run_format::duration::show_us;
-use run_format::{Action, Expect, SavedRun, Trigger};
+use run_format::{Action, Expect, Focus, SavedRun, Trigger};
 use scene::Window;
 use view_model::{ActionStatus, Frame, InvariantState, Warning};
 
@@ -92,6 +92,7 @@ pub fn dry_run(runs: &Runs, start_us: u64) -> Result<DryRun, String> {
     let mut pace = Pace::new(&mut sim, 0.0, lookahead);
     let mut second_pace = second.as_mut().map(|sim| Pace::new(sim, 0.0, lookahead));
     let (mut steps, mut now_ms, mut playback_ms) = (Vec::new(), 0.0, 0);
+    let mut problems = Vec::new();
     while has_next(&mut sim) {
         now_ms += f64::from(PAUSE_MS);
         let stopped = (FRAME_MS..STEP_MS_MAX).step_by(FRAME_MS as usize).find_map(|elapsed_ms| {
@@ -110,17 +111,27 @@ pub fn dry_run(runs: &Runs, start_us: u64) -> Result<DryRun, String> {
         if let Some(status) = frame.pause_point.filter(|_| is_new).map(|at| &frame.script[at]) {
             let text =
                 if status.question.is_empty() { &status.caption } else { &status.question }.clone();
+            problems.extend(check_focus(&sim, second.as_ref()));
             let playback_ms = std::mem::take(&mut playback_ms);
             steps.push(SlideStep { text, at_us: frame.position.at_us, playback_ms });
         } else if !matches!(stop, StopReason::Violation | StopReason::PausePoint) {
             break;
         }
     }
-    let mut problems = check_to_end(&mut sim, &runs.first);
+    problems.extend(check_to_end(&mut sim, &runs.first));
     if let Some((sim, run)) = second.as_mut().zip(runs.second.as_ref()) {
         problems.extend(check_to_end(sim, run).iter().map(|it| format!("Second run: {it}")));
     }
     Ok(DryRun { steps, problems, digest: sim.position().digest })
+}
+
+/// Reports a name in the `focus` at the playhead that neither picture has.
+fn check_focus(sim: &Simulation, second: Option<&Simulation>) -> Option<String> {
+    let cue = sim.cue()?;
+    let unmatched = |sim: &Simulation| cue.unmatched(&sim.scene(Window::default()));
+    let is_missing = |name: &&Focus| second.is_none_or(|it| unmatched(it).contains(name));
+    let (name, at) = (unmatched(sim).into_iter().find(is_missing)?, show_us(sim.position().at_us));
+    Some(format!("The pause point at {at} has `{name}` in `focus`, but its picture does not"))
 }
 
 /// Plays a run to its end, and lists the deviations from its script and its `expect`.

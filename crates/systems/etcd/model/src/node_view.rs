@@ -78,5 +78,9 @@ fn storage_view(world: &World<Cluster>, observed: &Observations, id: NodeId) -> 
 }
 
 fn state_line(text: String, tone: Tone) -> StateLine {
-    StateLine { text: clip(text, STATE_LINE_MAX), tone, is_strong: tone != Tone::Plain }
+    StateLine {
+        tone,
+        is_strong: tone != Tone::Plain,
+        ..StateLine::plain(clip(text, STATE_LINE_MAX))
+    }
 }

@@ -101,9 +101,14 @@ fn table(world: &World<Cluster>, replaced: &Replaced, number: SeqNo) -> GridPane
 }
 
 fn row(world: &World<Cluster>, replaced: &Replaced, node: NodeId, number: SeqNo) -> GridRow {
-    let name = world.name(node);
+    let (name, subject) = (world.name(node), scene::Subject::Actor(node.0));
     let Some(replica) = replica(world, node) else {
-        return GridRow { name: format!("{name} down"), tone: Tone::Plain, cells: Vec::new() };
+        return GridRow {
+            name: format!("{name} down"),
+            subject,
+            tone: Tone::Plain,
+            cells: Vec::new(),
+        };
     };
     let mut cells = cells(world, replica, number);
     let accepted = replaced.first_accepted(node, number);
@@ -114,7 +119,7 @@ fn row(world: &World<Cluster>, replaced: &Replaced, node: NodeId, number: SeqNo)
     }
     let Some(adversary) = adversary(world, node) else {
         let role = if replica.is_primary() && replica.is_active() { " primary" } else { "" };
-        return GridRow { name: name + role, tone: Tone::Plain, cells };
+        return GridRow { name: name + role, subject, tone: Tone::Plain, cells };
     };
     if let Some(found) = Equivocation::find(adversary, number).filter(|it| it.number == number) {
         cells[0] = GridCell {
@@ -124,7 +129,7 @@ fn row(world: &World<Cluster>, replaced: &Replaced, node: NodeId, number: SeqNo)
             ..GridCell::default()
         };
     }
-    GridRow { name: format!("{name} Byzantine"), tone: Tone::Bad, cells }
+    GridRow { name: format!("{name} Byzantine"), subject, tone: Tone::Bad, cells }
 }
 
 fn cells(world: &World<Cluster>, replica: &Replica, number: SeqNo) -> Vec<GridCell> {

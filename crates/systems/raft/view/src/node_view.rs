@@ -38,7 +38,7 @@ fn server_view<T: HasRaft>(world: &World<Cluster>, raft: &Raft<T::Op>) -> NodeVi
     let activity = membership.map(str::to_owned).or_else(|| pending_decision::<T>(world, raft));
     let progress = match gauge {
         Some(_) => Some(StateLine::strong("holds a lease", Tone::Good)),
-        None => (!raft.log().is_empty()).then(|| line(commit)),
+        None => (!raft.log().is_empty()).then(|| StateLine::commit_index(commit)),
     };
     NodeView {
         mark: Some(format!("t{}", raft.term().0)),

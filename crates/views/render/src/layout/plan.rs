@@ -66,6 +66,7 @@ impl LayoutPlan {
         let lettered = if scene.is_directory() && sides.len() == 2 { &[] } else { &sides[..] };
         let placement = |cell: &Cell| {
             let Cell { id, centre, body, frame, is_framed, .. } = *cell;
+            scene.actor(id).filter(|actor| !actor.is_hidden)?;
             let side = lettered.iter().zip('A'..='Z').find(|(side, _)| side.contains(&id));
             let label =
                 label::lay_out(scene, scene.actor(id)?, cell, side.map(|(_, letter)| letter));

@@ -148,6 +148,7 @@ impl Traffic {
             Some(Marker { packet: index, pose, radius, label_count })
         }));
         self.label_only_heads_of_backlogs(scene);
+        crate::spotlight::label_subjects(&mut self.markers, scene);
         let key_of = |marker: &Marker| key(&scene.packets[marker.packet]);
         for burst in self.markers.chunk_by_mut(|a, b| key_of(a) == key_of(b)) {
             let mut count = burst.iter().map(|marker| marker.label_count).sum();

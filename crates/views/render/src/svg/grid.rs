@@ -1,7 +1,7 @@
 //! Renders a table below the stage. Decided cells are solid, and tentative ones dashed.
 
-use scene::geometry::{Point, to_f64};
-use scene::{GridCell, GridPanel};
+use scene::geometry::{Point, Rect, to_f64};
+use scene::{GridCell, GridPanel, Prominence, Spotlight, Tone};
 
 use super::{TextStyle, Theme, push, wrap, write_line, write_text};
 use crate::layout::Anchor;
@@ -18,15 +18,21 @@ const GAP: f64 = 4.0;
 
 /// Renders the table at `top`, and returns it with its bottom edge. A table that is too wide is
 /// scaled down.
-pub(super) fn paint(grid: &GridPanel, top: f64, width: f64, theme: &Theme) -> (String, f64) {
+pub(super) fn paint(
+    grid: &GridPanel,
+    spotlight: &Spotlight,
+    top: f64,
+    width: f64,
+    theme: &Theme,
+) -> (String, f64) {
     let needed = width.max(CELLS_X + to_f64(grid.columns.len()) * COLUMN_MIN + MARGIN);
-    let ((table, height), scale) = (table(grid, needed, theme), width / needed);
+    let ((table, height), scale) = (table(grid, spotlight, needed, theme), width / needed);
     let transform = format!("translate(0 {}) scale({scale:.3})", number(top));
     (format!("<g transform=\"{transform}\">{table}</g>"), top + (scale * height).ceil())
 }
 
 /// Renders the table, and returns it with its height. Rows grow to fit their text.
-fn table(grid: &GridPanel, width: f64, theme: &Theme) -> (String, f64) {
+fn table(grid: &GridPanel, spotlight: &Spotlight, width: f64, theme: &Theme) -> (String, f64) {
     let mut out = String::new();
     let border = format!("stroke=\"{}\"", theme.line);
     write_line(&mut out, Point::default(), Point::new(width, 0.0), &border);
@@ -40,6 +46,12 @@ fn table(grid: &GridPanel, width: f64, theme: &Theme) -> (String, f64) {
         .map(|(nth, name)| text(&mut out, name, corner(nth, y), column, theme.soft))
         .fold(title, f64::max);
     for row in &grid.rows {
+        let prominence = spotlight.of_row(row);
+        let theme = &theme.at(prominence);
+        if prominence == Prominence::Highlighted {
+            let name = Rect::new(MARGIN - GAP, y, CELLS_X - MARGIN, LINE + 2.0 * GAP);
+            super::spotlight::halo(&mut out, (name, 5.0), Tone::Plain, theme);
+        }
         let style = TextStyle::new(Face::Role, Anchor::Start, theme.ink);
         write_text(&mut out, Point::new(MARGIN, y + 15.0), style, &row.name);
         let cells = row.cells.iter().enumerate().filter(|(_, it)| !it.text.is_empty());

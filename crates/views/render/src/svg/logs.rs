@@ -2,7 +2,7 @@
 //! colour. Committed entries are solid, and the others dashed. Discarded ones are struck out.
 
 use scene::geometry::{Point, Rect, to_f64};
-use scene::{LogCell, LogPanel, LogRow, Scene, Tone};
+use scene::{LogCell, LogPanel, LogRow, Prominence, Scene, Spotlight, Tone};
 
 use super::{TextStyle, Theme, push, write_box, write_line, write_text};
 use crate::layout::Anchor;
@@ -44,11 +44,15 @@ pub(super) fn paint(scene: &Scene, log: &LogPanel, at: Point, width: f64, theme:
     }
     for (index, row) in log.rows.iter().enumerate() {
         let top = at.offset(0.0, HEADER_HEIGHT + to_f64(index) * ROW);
-        let style = TextStyle::new(Face::Role, Anchor::Start, theme.ink);
+        let style = TextStyle::new(
+            Face::Role,
+            Anchor::Start,
+            theme.at(scene.spotlight.of_actor(row.actor)).ink,
+        );
         write_text(&mut out, top.offset(NAMES_X, 16.0), style, scene.actor_name(row.actor));
         for column in &columns {
             let area = Rect::new(top.x + column.x, top.y + 1.0, column.width, CELL_HEIGHT);
-            slot(&mut out, log, row, column.index, area, theme);
+            slot(&mut out, log, row, column.index, area, &scene.spotlight, theme);
         }
     }
     out
@@ -70,7 +74,15 @@ fn newest(log: &LogPanel, room: f64) -> Vec<Column> {
 }
 
 /// Paints what a log has at one index.
-fn slot(out: &mut String, log: &LogPanel, row: &LogRow, index: u64, area: Rect, theme: &Theme) {
+fn slot(
+    out: &mut String,
+    log: &LogPanel,
+    row: &LogRow,
+    index: u64,
+    area: Rect,
+    spotlight: &Spotlight,
+    theme: &Theme,
+) {
     let (current, mut rest) = (row.cell(index), area);
     if let Some(old) = row.discarded_cell(index) {
         let width = if current.is_some() { entry_width(log, old) } else { area.width };
@@ -86,7 +98,11 @@ fn slot(out: &mut String, log: &LogPanel, row: &LogRow, index: u64, area: Rect, 
         write_box(out, area, 5.0, &format!("fill=\"{fill}\" stroke=\"{}\"", theme.hair));
     }
     if let Some(cell) = current {
-        entry(out, log, cell, rest, theme);
+        let prominence = spotlight.of_cell(row.actor, cell);
+        entry(out, log, cell, rest, &theme.at(prominence));
+        if prominence == Prominence::Highlighted {
+            super::spotlight::ring(out, rest, theme);
+        }
     }
 }
 

@@ -1,6 +1,6 @@
 //! Messages in flight. Requests are filled, replies hollow, and refusals red with a cross.
 
-use scene::{Packet, PacketKind, Scene};
+use scene::{Packet, PacketKind, Prominence, Scene};
 
 use super::{
     TextStyle, Theme, escape, push, style, write_box, write_circle, write_cross, write_line,
@@ -8,6 +8,7 @@ use super::{
 };
 use crate::layout::{Anchor, Counter, Layout, Marker, Pill, Traffic};
 use crate::shapes::{self, FAINT_OPACITY, decimal};
+use crate::spotlight::{RECEDED_OPACITY, message_halo};
 
 pub(super) fn paint(out: &mut String, scene: &Scene, layout: &Layout, theme: &Theme) {
     let traffic = Traffic::from_scene(scene, layout);
@@ -15,10 +16,24 @@ pub(super) fn paint(out: &mut String, scene: &Scene, layout: &Layout, theme: &Th
         write_line(out, from, to, &style("none", theme.soft, 1.0, "none"));
     }
     for marker in traffic.markers() {
-        dot(out, marker, &scene.packets[marker.packet], theme);
+        let (packet, mut marker) = (&scene.packets[marker.packet], *marker);
+        match (scene.spotlight.of_packet(packet), message_halo(&traffic, marker.packet)) {
+            (Prominence::Highlighted, Some(area)) => {
+                super::spotlight::halo(out, (area, area.height), packet.tone, theme);
+            }
+            (Prominence::Receded, _) => marker.pose.opacity *= RECEDED_OPACITY,
+            (Prominence::Highlighted | Prominence::Normal, _) => {}
+        }
+        dot(out, &marker, packet, theme);
     }
     for label in traffic.pills() {
-        pill(out, label, &scene.packets[label.marker.packet], theme);
+        let packet = &scene.packets[label.marker.packet];
+        let colours = if scene.spotlight.of_packet(packet) == Prominence::Receded {
+            (style(theme.paper, theme.line, 1.0, "none"), theme.soft)
+        } else {
+            colours(packet, theme)
+        };
+        pill(out, label, packet, colours, theme);
     }
     for counter in &layout.counters {
         write_box(out, counter.area, Counter::CORNER, &style(theme.panel, theme.soft, 1.2, "3 3"));
@@ -59,13 +74,19 @@ fn dot(out: &mut String, marker: &Marker, packet: &Packet, theme: &Theme) {
     push(out, format_args!("</g>"));
 }
 
-fn pill(out: &mut String, pill: &Pill, packet: &Packet, theme: &Theme) {
+fn pill(
+    out: &mut String,
+    pill: &Pill,
+    packet: &Packet,
+    colours: (String, &'static str),
+    theme: &Theme,
+) {
     push(out, format_args!("<g opacity=\"{}\">", decimal(pill.marker.pose.opacity, 2)));
     if !packet.delivery.is_moving() {
         let ring = pill.area.inflated(3.0);
         write_box(out, ring, ring.height, &style("none", theme.soft, 1.2, "3 3"));
     }
-    let (style, ink) = colours(packet, theme);
+    let (style, ink) = colours;
     write_box(out, pill.area, pill.area.height, &style);
     write_text(out, pill.baseline(), TextStyle::new(Pill::FACE, Anchor::Middle, ink), &pill.text);
     let arrow = shapes::points(&pill.arrow());

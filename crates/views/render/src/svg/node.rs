@@ -1,7 +1,7 @@
 //! Renders a node: its frame, its body with its timer, and its label.
 
 use scene::geometry::{Point, Rect};
-use scene::{Actor, Lifecycle, Scene, Shape, Tone};
+use scene::{Actor, Lifecycle, Prominence, Scene, Shape, Subject, Tone};
 
 use super::{
     TextStyle, Theme, escape, push, style, write_box, write_circle, write_line, write_text,
@@ -19,6 +19,12 @@ pub(super) fn title(actor: &Actor) -> String {
 pub(super) fn paint(out: &mut String, scene: &Scene, placement: &Placement, theme: &Theme) {
     let Some(actor) = scene.actor(placement.id) else { return };
     push(out, format_args!("<g><title>{}</title>", escape(&title(actor))));
+    let prominence = scene.spotlight.of_actor(actor.id);
+    if prominence == Prominence::Highlighted {
+        let tone = scene.tone_of(&Subject::Actor(actor.id)).unwrap_or_default();
+        super::spotlight::halo(out, crate::spotlight::node_halo(placement), tone, theme);
+    }
+    let theme = &theme.at(prominence);
     if let Some(style) = frame_style(actor, placement, theme).filter(|_| scene.has_tiers()) {
         write_box(out, placement.frame, 10.0, &style);
     }

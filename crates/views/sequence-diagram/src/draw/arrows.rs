@@ -2,7 +2,7 @@
 
 use render::layout::Anchor;
 use render::measure::{Face, width};
-use scene::{PacketKind, Point, Rect, Tone};
+use scene::{PacketKind, Point, Prominence, Rect, Tone};
 
 use super::Painter;
 use super::phases::{Phase, split_tag};
@@ -58,6 +58,8 @@ impl<'a> Painter<'a> {
             let is_heartbeat = arrow.message.view.tag.is_empty();
             let opacity =
                 self.opacity(arrow.end.map(|it| it.step)) * if is_heartbeat { 0.5 } else { 1.0 };
+            let opacity =
+                opacity * if self.prominence(arrow) == Prominence::Receded { 0.4 } else { 1.0 };
             let colour = self.theme.stroke(Self::arrow_tone(arrow));
             let pen = Pen { opacity, ..Pen::new(colour, if is_heartbeat { 1.0 } else { 1.8 }) };
             if self.view.selected == Some(target) {
@@ -84,7 +86,12 @@ impl<'a> Painter<'a> {
     /// label leaves out the name of the message. The latest arrows are labelled first.
     pub(super) fn arrow_labels(&mut self, arrows: &[PlacedArrow<'_>], phases: &[Phase]) {
         let mut labelled: Vec<&PlacedArrow<'_>> = Vec::new();
-        for placed in arrows.iter().rev() {
+        for placed in arrows
+            .iter()
+            .rev()
+            .filter(|it| self.keeps_label(it.arrow, arrows.len()))
+            .collect::<Vec<_>>()
+        {
             let (message, tag) = (&placed.arrow.message, &placed.arrow.message.view.tag);
             let is_similar = |other: &&PlacedArrow<'_>| {
                 let it = &other.arrow.message;
@@ -118,10 +125,11 @@ impl<'a> Painter<'a> {
         else {
             return false;
         };
-        let edge = Some(Pen::new(self.theme.stroke(Self::arrow_tone(placed.arrow)), 1.5));
+        let theme = self.theme.at(self.prominence(placed.arrow));
+        let edge = Some(Pen::new(theme.stroke(Self::arrow_tone(placed.arrow)), 1.5));
         let fill = Pen::fill(self.theme.panel, 1.0);
         self.labels.push(Item::Box { area, radius: 8.5, fill, edge });
-        let (at, colour, text) = (area.centre().offset(0.0, 3.7), self.theme.ink, text.to_owned());
+        let (at, colour, text) = (area.centre().offset(0.0, 3.7), theme.ink, text.to_owned());
         self.labels.push(Item::Text { at, anchor: Anchor::Middle, face: Face::Tag, colour, text });
         true
     }

@@ -1,0 +1,61 @@
+//! Leaves out of a scene the details that a lesson has not introduced yet.
+
+use run_format::Detail;
+use scene::{Actor, Group, Panel, Scene};
+use verify::ActionState;
+
+use super::Simulation;
+
+impl Simulation {
+    /// Applies the `hide` of the last action that has set one, or else that of the run.
+    pub(super) fn hide_details(&self, scene: &mut Scene) {
+        let actions = self.saved.script.iter().zip(self.run.actions());
+        let set = actions.filter_map(|(action, state)| {
+            let ActionState::Done(at) = state else { return None };
+            Some((*at, action.presentation.hide.as_ref()?))
+        });
+        let last = set.max_by_key(|(at, _)| *at).map(|(_, details)| details);
+        for detail in last.or(self.saved.presentation.hide.as_ref()).into_iter().flatten() {
+            scene.actors.iter_mut().for_each(|actor| hide_on_node(*detail, actor));
+            hide_elsewhere(*detail, scene);
+        }
+    }
+}
+
+fn hide_on_node(detail: Detail, actor: &mut Actor) {
+    let is_server = actor.group == Group::Server;
+    match detail {
+        Detail::Terms if is_server => (actor.mark, actor.epoch) = Default::default(),
+        Detail::Timers => (actor.timers, actor.gauge) = Default::default(),
+        Detail::Commits if is_server => {
+            actor.state.retain(|line| !line.is_commit_index);
+            // The caption summarises the lines, and would be shown in their place.
+            actor.caption.clear();
+        }
+        Detail::State if is_server => (actor.state, actor.caption) = Default::default(),
+        Detail::Tallies => (actor.tally, actor.votes) = Default::default(),
+        Detail::Clients => actor.is_hidden = !is_server,
+        Detail::Terms | Detail::Commits | Detail::State | Detail::Logs | Detail::Heartbeats => {}
+    }
+}
+
+fn hide_elsewhere(detail: Detail, scene: &mut Scene) {
+    match detail {
+        Detail::Terms => {
+            for panel in &mut scene.panels {
+                if let Panel::Log(log) = panel {
+                    let cells = log.rows.iter_mut().flat_map(|row| &mut row.cells);
+                    cells.for_each(|cell| cell.term_name.clear());
+                }
+            }
+        }
+        Detail::Logs => scene.panels.retain(|it| !matches!(it, Panel::Log(_) | Panel::Grid(_))),
+        Detail::Clients => {
+            let is_hidden = |id| scene.actors.iter().any(|it| it.id == id && it.is_hidden);
+            scene.packets.retain(|it| !is_hidden(it.from) && !is_hidden(it.to));
+            scene.backlogs.retain(|it| !is_hidden(it.from) && !is_hidden(it.to));
+        }
+        Detail::Heartbeats => scene.packets.retain(|packet| !packet.tag.is_empty()),
+        Detail::Timers | Detail::Commits | Detail::State | Detail::Tallies => {}
+    }
+}

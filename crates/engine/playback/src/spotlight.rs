@@ -1,0 +1,147 @@
+//! Finds the parts of a scene that a sentence is about.
+//!
+//! A generated [`Sentence`] has typed references, which [`references`] looks up in the scene. An
+//! author writes plain text, so [`names`] compares its words with what the picture shows. Both
+//! give [`Mention`]s, from which the page tints names, and from which the [`Spotlight`] follows.
+//!
+//! Invariant: every subject is in the scene, and a question has only the subjects that it names.
+
+mod lookup;
+mod messages;
+mod names;
+#[cfg(test)]
+mod tests;
+mod words;
+
+use std::ops::Range;
+
+use run_format::Focus;
+use scene::{Scene, Spotlight, Subject, Tone};
+use sim::Sentence;
+
+pub use self::names::names;
+
+/// A phrase that names parts of a scene.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Mention {
+    /// Its bytes in the sentence.
+    pub range: Range<usize>,
+    /// What it names; never empty.
+    pub subjects: Vec<Subject>,
+}
+
+impl Mention {
+    /// The colour of its subjects, if they share one.
+    pub fn tone(&self, scene: &Scene) -> Tone {
+        let mut tones = self.subjects.iter().filter_map(|subject| scene.tone_of(subject));
+        let first = tones.next().unwrap_or_default();
+        if tones.all(|tone| tone == first) { first } else { Tone::Plain }
+    }
+}
+
+/// What a pause point asks the audience to look at. It applies to both runs of a comparison.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Cue {
+    /// What a caption names or implies.
+    Caption(String),
+    /// What a question names. Anything that it only implies could be the answer.
+    Question(String),
+    /// The author's choice.
+    Focus(Vec<Focus>),
+}
+
+impl Cue {
+    /// The spotlight in this scene.
+    pub fn spotlight(&self, scene: &Scene) -> Spotlight {
+        match self {
+            Self::Question(text) => with_context(named(text, scene), scene),
+            Self::Caption(text) => {
+                let mut spotlight = named(text, scene);
+                if !spotlight.subjects.iter().any(|it| matches!(it, Subject::Packet(_))) {
+                    let implied = messages::implied(text, &spotlight, scene);
+                    spotlight.subjects.extend(implied);
+                }
+                with_context(spotlight, scene)
+            }
+            Self::Focus(focus) => {
+                of_subjects(focus.iter().flat_map(|it| lookup::focus(it, scene)), scene)
+            }
+        }
+    }
+
+    /// The names in a `focus` that stand for nothing in this scene.
+    pub fn unmatched(&self, scene: &Scene) -> Vec<&Focus> {
+        let Self::Focus(focus) = self else { return Vec::new() };
+        focus.iter().filter(|it| lookup::focus(it, scene).is_empty()).collect()
+    }
+}
+
+/// The references of a sentence that are in the scene. Of nested ones, only the inner are listed.
+pub fn references(sentence: &Sentence, scene: &Scene) -> Vec<Mention> {
+    let mut mentions: Vec<Mention> = Vec::new();
+    for (range, reference) in sentence.references() {
+        let subjects = lookup::reference(reference, scene);
+        let is_free = mentions.last().is_none_or(|last| last.range.end <= range.start);
+        if is_free && !subjects.is_empty() {
+            mentions.push(Mention { range: range.clone(), subjects });
+        }
+    }
+    mentions
+}
+
+/// The parts of the scene that a generated sentence refers to.
+pub fn subjects(sentence: &Sentence, scene: &Scene) -> Vec<Subject> {
+    sentence.subjects().flat_map(|reference| lookup::reference(reference, scene)).collect()
+}
+
+/// The spotlight on these subjects.
+pub fn of_subjects(subjects: impl IntoIterator<Item = Subject>, scene: &Scene) -> Spotlight {
+    let mut spotlight = Spotlight::default();
+    add_new(&mut spotlight.subjects, subjects);
+    with_context(spotlight, scene)
+}
+
+/// The spotlight on the names in a text. A group of nodes stands out only if the sentence begins
+/// with it: in “the leader writes to its followers”, the followers are context.
+fn named(text: &str, scene: &Scene) -> Spotlight {
+    let (mut spotlight, mut has_node) = (Spotlight::default(), false);
+    for Mention { subjects, .. } in names(text, scene) {
+        let is_node = matches!(subjects[0], Subject::Actor(_));
+        let is_context = is_node && has_node && 1 < subjects.len();
+        add_new(
+            if is_context { &mut spotlight.context } else { &mut spotlight.subjects },
+            subjects,
+        );
+        has_node |= is_node;
+    }
+    spotlight
+}
+
+/// Adds to the context the messages between the nodes that are named, and the ends of the links
+/// and messages that stand out.
+fn with_context(mut spotlight: Spotlight, scene: &Scene) -> Spotlight {
+    let mut context = Vec::new();
+    for subject in &spotlight.subjects {
+        let ends = match subject {
+            Subject::Link(a, b) => Some([*a, *b]),
+            Subject::Packet(id) => {
+                scene.packets.iter().find(|it| it.id == *id).map(|it| [it.from, it.to])
+            }
+            Subject::Actor(_) | Subject::Entry(_) | Subject::Key(_) | Subject::Round(_) => None,
+        };
+        context.extend(ends.into_iter().flatten().map(Subject::Actor));
+    }
+    let between = messages::visible(scene).filter(|it| messages::named_ends(it, &spotlight) == 2);
+    context.extend(between.filter(|it| !it.tag.is_empty()).map(messages::subject));
+    add_new(&mut spotlight.context, context);
+    spotlight.context.retain(|it| !spotlight.subjects.contains(it));
+    spotlight
+}
+
+fn add_new(list: &mut Vec<Subject>, subjects: impl IntoIterator<Item = Subject>) {
+    for subject in subjects {
+        if !list.contains(&subject) {
+            list.push(subject);
+        }
+    }
+}

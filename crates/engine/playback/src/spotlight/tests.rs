@@ -1,0 +1,121 @@
+//! Captions, questions and `focus` against one small scene.
+
+use scene::{
+    Actor, Delivery, Group, LogCell, LogPanel, LogRow, Packet, PacketKind, Panel, Prominence,
+};
+
+use super::*;
+
+fn packet(from: u8, to: u8, tag: &str) -> Packet {
+    Packet {
+        id: format!("{from}{to} {tag}"),
+        from,
+        to,
+        sent_us: 0,
+        due_us: 10,
+        letter: 'A',
+        kind: PacketKind::Request,
+        tone: Tone::Plain,
+        label: String::new(),
+        tag: tag.to_owned(),
+        delivery: Delivery::InFlight,
+    }
+}
+
+fn log() -> Panel {
+    let cell = |(text, index): (&str, u64)| LogCell {
+        index,
+        term: 1,
+        term_name: "1".to_owned(),
+        name: index.to_string(),
+        text: text.to_owned(),
+        committed: true,
+    };
+    let row = LogRow {
+        actor: 0,
+        cells: ["no-op", "y=2", "x=1"].into_iter().zip(1..).map(cell).collect(),
+        compacted: 0,
+        length: 3,
+        commit: 3,
+        applied: 3,
+        applied_name: String::new(),
+        durable: 3,
+        progress: None,
+    };
+    let (title, headers) = Default::default();
+    Panel::Log(LogPanel { title, first: 1, last: 3, wide: false, headers, rows: vec![row] })
+}
+
+fn scene() -> Scene {
+    let roles = [("s1", "Leader"), ("s2", "Follower"), ("s3", "Follower"), ("c1", "Client")];
+    let actor = |((name, role), id): ((&str, &str), u8)| Actor {
+        id,
+        name: name.to_owned(),
+        role: role.to_owned(),
+        group: if role == "Client" { Group::Client } else { Group::Server },
+        ..Actor::default()
+    };
+    let packets = [(0, 1, "COMMIT A"), (0, 2, "COMMIT A"), (0, 1, "COMMIT A #2"), (0, 3, "OK")];
+    Scene {
+        actors: roles.into_iter().zip(0..).map(actor).collect(),
+        packets: packets.map(|(from, to, tag)| packet(from, to, tag)).into(),
+        wires: vec![(0, 1)],
+        panels: vec![log()],
+        ..Scene::default()
+    }
+}
+
+fn subjects_of(cue: &Cue) -> String {
+    let subjects = cue.spotlight(&scene()).subjects;
+    subjects.iter().map(Subject::to_string).collect::<Vec<_>>().join(", ")
+}
+
+#[test]
+fn captions_name_their_subjects() {
+    for (caption, subjects) in [
+        ("“s2's” log is not on s4 or xs1", "node:1"),
+        ("Entry 3, of term 2, follows y=2.", "entry:3, entry:2"),
+        ("Slots 1 to 3 but not entry 9", "entry:1, entry:2, entry:3"),
+        ("The leader has two followers.", "node:0"),
+        ("Each follower waits for a leader.", "node:1, node:2"),
+        ("s2 does not become leader.", "node:1"),
+        ("The COMMIT A is late.", "message:01 COMMIT A, message:02 COMMIT A"),
+        ("The COMMITs of s1 reach s3.", "message:02 COMMIT A, node:0, node:2"),
+        ("s1 replies to c1.", "node:0, node:3, message:03 OK"),
+        ("s1 outlives c1.", "node:0, node:3"),
+        ("Nothing is named.", ""),
+    ] {
+        assert_eq!(subjects_of(&Cue::Caption(caption.to_owned())), subjects, "{caption}");
+    }
+}
+
+#[test]
+fn mentions_cover_whole_names() {
+    let text = "“s1's” COMMIT(A) has entries 1 and 2.";
+    let mentions = names(text, &scene());
+    let phrases = mentions.iter().map(|mention| &text[mention.range.clone()]);
+    assert_eq!(phrases.collect::<Vec<_>>(), ["s1", "COMMIT(A)", "entries 1 and 2"]);
+}
+
+#[test]
+fn question_implies_nothing() {
+    let question = |text: &str| subjects_of(&Cue::Question(text.to_owned()));
+    assert_eq!(question("What will s1 reply?"), "node:0");
+    assert_eq!(question("Who will become leader?"), "");
+}
+
+#[test]
+fn later_group_is_context() {
+    let spotlight = Cue::Caption("s1 outranks its followers.".to_owned()).spotlight(&scene());
+    let expected = [Prominence::Highlighted, Prominence::Normal, Prominence::Receded];
+    assert_eq!([0, 1, 3].map(|id| spotlight.of_actor(id)), expected);
+}
+
+#[test]
+fn focus_finds_each_kind_of_name() {
+    let names = ["s2-s1", "s1>c1", "role clients", "message COMMIT A #2", "entry y=2", "key /x"];
+    let cue = Cue::Focus(names.iter().map(|name| name.parse().unwrap()).collect());
+    let expected = "link:0-1, message:03 OK, node:3, message:01 COMMIT A #2, entry:2";
+    assert_eq!(subjects_of(&cue), expected);
+    assert_eq!(cue.unmatched(&scene()), [&Focus::Key("/x".to_owned())]);
+}

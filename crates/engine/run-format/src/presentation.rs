@@ -1,0 +1,251 @@
+//! What the picture of a run emphasises, and what it leaves out. Neither affects the run.
+//!
+//! Files and links store the names that [`Focus`] and [`Detail`] display as, which never change.
+
+use std::fmt;
+use std::str::FromStr;
+
+use crate::check::{TITLE_MAX, clean_text};
+
+/// The maximum number of names in `focus`, and in `hide`.
+pub const NAMES_MAX: usize = 32;
+
+/// The fields `focus` and `hide` of a run, an action or a slide. `None` stands for an absent field.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Presentation {
+    /// The subjects of a pause point, instead of those that its caption names.
+    pub focus: Option<Vec<Focus>>,
+    /// The details that the picture leaves out.
+    pub hide: Option<Vec<Detail>>,
+}
+
+impl Presentation {
+    /// Whether both fields are absent.
+    pub const fn is_empty(&self) -> bool {
+        self.focus.is_none() && self.hide.is_none()
+    }
+
+    /// Makes each field that is present apply to the whole run, instead of the run's own.
+    pub fn impose_on(&self, run: &mut crate::SavedRun) {
+        if self.focus.is_some() {
+            run.presentation.focus.clone_from(&self.focus);
+            run.script.iter_mut().for_each(|action| action.presentation.focus = None);
+        }
+        if self.hide.is_some() {
+            run.presentation.hide.clone_from(&self.hide);
+            run.script.iter_mut().for_each(|action| action.presentation.hide = None);
+        }
+    }
+}
+
+/// One name in `focus`.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Focus {
+    /// A node: `s1`.
+    Node(String),
+    /// The link between two nodes: `s1-s2`.
+    Link(String, String),
+    /// The messages from one node to another: `s1>s2`.
+    Traffic(String, String),
+    /// The nodes that have a role: `role leader`.
+    Role(String),
+    /// The messages of a type: `message COMMIT`.
+    Message(String),
+    /// A log entry, by its name or its content: `entry 3`, `entry y=2`.
+    Entry(String),
+    /// A key or a znode: `key /election/n-0`.
+    Key(String),
+}
+
+impl Focus {
+    /// The names of the nodes in it.
+    pub fn nodes(&self) -> Vec<&str> {
+        match self {
+            Self::Node(node) => vec![node],
+            Self::Link(from, to) | Self::Traffic(from, to) => vec![from, to],
+            Self::Role(_) | Self::Message(_) | Self::Entry(_) | Self::Key(_) => Vec::new(),
+        }
+    }
+
+    fn parse(text: &str) -> Option<Self> {
+        if let Some((noun, name)) = text.split_once(' ') {
+            let variant = match noun.to_ascii_lowercase().as_str() {
+                "role" => Self::Role,
+                "message" => Self::Message,
+                "entry" => Self::Entry,
+                "key" => Self::Key,
+                _ => return None,
+            };
+            return Some(variant(name.to_owned()));
+        }
+        match (text.split_once('-'), text.split_once('>')) {
+            (Some((a, b)), _) => Some(Self::Link(node_name(a)?, node_name(b)?)),
+            (None, Some((from, to))) => Some(Self::Traffic(node_name(from)?, node_name(to)?)),
+            (None, None) => node_name(text).map(Self::Node),
+        }
+    }
+}
+
+/// The text in lower case, if it is letters followed by digits.
+fn node_name(text: &str) -> Option<String> {
+    let prefix = text.trim_end_matches(|letter: char| letter.is_ascii_digit());
+    let is_name = (1..text.len()).contains(&prefix.len())
+        && prefix.chars().all(|letter| letter.is_ascii_alphabetic());
+    is_name.then(|| text.to_ascii_lowercase())
+}
+
+impl FromStr for Focus {
+    type Err = String;
+
+    fn from_str(text: &str) -> Result<Self, String> {
+        let text = clean_text(text);
+        if TITLE_MAX < text.chars().count() {
+            return Err(format!("a name in `focus` has more than {TITLE_MAX} characters"));
+        }
+        Self::parse(&text).ok_or_else(|| {
+            format!(
+                "unknown name `{text}` in `focus`; enter a node (s1), a link (s1-s2), its messages \
+                 (s1>s2), or `role`, `message`, `entry` or `key` followed by a name"
+            )
+        })
+    }
+}
+
+impl fmt::Display for Focus {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Node(node) => f.write_str(node),
+            Self::Link(a, b) => write!(f, "{a}-{b}"),
+            Self::Traffic(from, to) => write!(f, "{from}>{to}"),
+            Self::Role(name) => write!(f, "role {name}"),
+            Self::Message(name) => write!(f, "message {name}"),
+            Self::Entry(name) => write!(f, "entry {name}"),
+            Self::Key(name) => write!(f, "key {name}"),
+        }
+    }
+}
+
+/// One name in `hide`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Detail {
+    /// The term, epoch, ballot or view on each node and log entry.
+    Terms,
+    /// The rings and bars that count down on a node.
+    Timers,
+    /// The commit index beside each node.
+    Commits,
+    /// All lines of state beside each node.
+    State,
+    /// The counts towards a quorum.
+    Tallies,
+    /// The logs, or the table of rounds.
+    Logs,
+    /// The clients, with their links and messages.
+    Clients,
+    /// Heartbeats and other background messages.
+    Heartbeats,
+}
+
+impl Detail {
+    /// Every variant.
+    pub const ALL: [Self; 8] = [
+        Self::Terms,
+        Self::Timers,
+        Self::Commits,
+        Self::State,
+        Self::Tallies,
+        Self::Logs,
+        Self::Clients,
+        Self::Heartbeats,
+    ];
+
+    /// The name in a file.
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::Terms => "terms",
+            Self::Timers => "timers",
+            Self::Commits => "commits",
+            Self::State => "state",
+            Self::Tallies => "tallies",
+            Self::Logs => "logs",
+            Self::Clients => "clients",
+            Self::Heartbeats => "heartbeats",
+        }
+    }
+}
+
+impl FromStr for Detail {
+    type Err = String;
+
+    fn from_str(text: &str) -> Result<Self, String> {
+        let found = Self::ALL.into_iter().find(|it| it.name().eq_ignore_ascii_case(text.trim()));
+        found.ok_or_else(|| {
+            let text: String = clean_text(text).chars().take(TITLE_MAX).collect();
+            let names = Self::ALL.map(Self::name).join(", ");
+            format!("unknown name `{text}` in `hide`; choose from {names}")
+        })
+    }
+}
+
+impl fmt::Display for Detail {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(self.name())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::{deck, file, link};
+
+    const RUN: &str = r#"system = "raft"
+hide = ["Logs", "terms"]
+
+[[action]]
+at = "1s"
+say = "Look."
+focus = ["S1", "s1-s2", "c1>s2", "role leader", "message COMMIT", "entry y=2", "key /a b"]
+
+[[action]]
+at = "2s"
+hide = []
+"#;
+
+    #[test]
+    fn survives_files_and_links() {
+        let run = file::read(RUN).unwrap();
+        assert_eq!(run.presentation.hide, Some(vec![Detail::Logs, Detail::Terms]));
+        let focus = run.script[0].presentation.focus.as_deref().unwrap();
+        assert_eq!(focus[..2], [Focus::Node("s1".into()), Focus::Link("s1".into(), "s2".into())]);
+        assert_eq!(run.script[1].presentation.hide, Some(Vec::new()));
+        assert_eq!(file::read(&file::write(&run)).as_ref(), Ok(&run));
+        let link = link::encode(&run);
+        assert!(link.starts_with("s=3."), "{link}");
+        assert_eq!(link::decode(&format!("See ({link}).")), Ok(run));
+    }
+
+    #[test]
+    fn unknown_names_are_reported_with_their_line() {
+        for (from, to, message) in [
+            ("terms", "tems", "Line 2: unknown name `tems` in `hide`; choose from terms, timers"),
+            ("role leader", "leader", "Line 7: unknown name `leader` in `focus`; enter a node"),
+            ("s1-s2", "s1-", "Line 7: unknown name `s1-` in `focus`"),
+            ("[]", "\"logs\"", "Line 11: `hide` must be an array of quoted strings"),
+        ] {
+            let error = file::read(&RUN.replace(from, to)).unwrap_err().to_string();
+            assert!(error.starts_with(message), "{error}");
+        }
+    }
+
+    #[test]
+    fn slide_replaces_only_its_own_fields() {
+        let text = "deck = 1\n[[slide]]\nscenario = \"duel\"\nhide = [\"timers\"]\n";
+        let deck = deck::read(text).unwrap();
+        assert_eq!(deck::read(&deck::write(&deck)).as_ref(), Ok(&deck));
+        let mut run = file::read(RUN).unwrap();
+        deck.slides[0].presentation.impose_on(&mut run);
+        assert_eq!(run.presentation.hide, Some(vec![Detail::Timers]));
+        assert!(run.script[0].presentation.focus.is_some());
+        assert!(run.script[1].presentation.is_empty());
+    }
+}

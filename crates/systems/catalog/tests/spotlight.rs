@@ -1,0 +1,125 @@
+//! The spotlight at the pause points of the built-in decks, and the fields `focus` and `hide`.
+
+use playback::Simulation;
+use playback::spotlight::Cue;
+use run_format::{Detail, Presentation, SavedRun, file};
+use scene::{Scene, Subject, Window};
+use synod_catalog::decks::{self, COURSE, Runs, pause_points_reached, seek_pause_point, seek_time};
+
+/// Calls `visit` at each pause point of the course, with its place and the scene of each run.
+fn each_pause_point(mut visit: impl FnMut(&str, &Cue, &[Scene])) {
+    for built_in in COURSE {
+        for (slide, number) in built_in.deck().slides.iter().zip(1..) {
+            let Some(runs) = Runs::of(slide).unwrap() else { continue };
+            let (mut first, mut second) = runs.open().unwrap();
+            for pause_point in 1.. {
+                seek_pause_point(&mut first, pause_point);
+                let frame = first.frame(Window::default());
+                let is_reached = pause_point <= pause_points_reached(&frame).0;
+                let Some(cue) = first.cue().filter(|_| is_reached) else { break };
+                let mut scenes = vec![frame.scene];
+                if let Some(second) = &mut second {
+                    seek_time(second, frame.position.at_us);
+                    let scene = second.scene(Window::default());
+                    scenes.push(Scene { spotlight: second.spotlight(Some(&cue), &scene), ..scene });
+                }
+                visit(&format!("{} {number}/{pause_point}", built_in.name), &cue, &scenes);
+            }
+        }
+    }
+}
+
+/// The nodes, numbered entries and paths in a text, found without the spotlight's help.
+fn plain_names(text: &str) -> Vec<&str> {
+    let words = text.split([' ', ',', '(', ')', '\'', '“', '”']);
+    let words: Vec<&str> = words.map(|word| word.trim_end_matches(['.', ':', ';', '?'])).collect();
+    let is_name = |index: &usize| {
+        let (word, before) = (words[*index], words[index.saturating_sub(1)].to_lowercase());
+        let prefix = word.trim_end_matches(|letter: char| letter.is_ascii_digit());
+        let is_numbered = ["s", "c", "p", "a", "l", "r", "i", "db", "sen", "n-"].contains(&prefix)
+            || prefix.is_empty() && before == "entry";
+        is_numbered && prefix != word || word.starts_with('/')
+    };
+    (0..words.len()).filter(is_name).map(|index| words[index]).collect()
+}
+
+#[test]
+fn captions_name_only_what_is_drawn() {
+    let mut missing = Vec::new();
+    each_pause_point(|place, cue, scenes| {
+        for scene in scenes {
+            let absent = scene.spotlight.subjects.iter().filter(|it| scene.tone_of(it).is_none());
+            missing.extend(absent.map(|subject| format!("{place}: {subject}")));
+        }
+        let (Cue::Caption(text) | Cue::Question(text)) = cue else { return };
+        let phrases = scenes.iter().flat_map(|scene| playback::spotlight::names(text, scene));
+        let phrases: Vec<&str> = phrases.map(|mention| &text[mention.range]).collect();
+        let is_absent = |name: &&str| !phrases.iter().any(|phrase| phrase.contains(name));
+        let absent = plain_names(text).into_iter().filter(is_absent);
+        missing.extend(absent.map(|name| format!("{place}: {name}")));
+    });
+    assert!(missing.is_empty(), "{missing:#?}");
+}
+
+#[test]
+fn every_caption_has_spotlight() {
+    let (mut count, mut unlit) = (0, Vec::new());
+    each_pause_point(|place, cue, scenes| {
+        count += 1;
+        if matches!(cue, Cue::Caption(_)) && scenes.iter().all(|it| it.spotlight.is_empty()) {
+            unlit.push(place.to_owned());
+        }
+    });
+    assert!(250 < count && unlit.is_empty(), "of {count}: {unlit:#?}");
+}
+
+/// A Raft run whose only action has these fields.
+fn run_with(fields: &str) -> SavedRun {
+    let action = format!("[[action]]\nat = \"400ms\"\npause = true\n{fields}\n");
+    file::read(&format!("system = \"raft\"\nuntil = \"1s\"\n{action}")).unwrap()
+}
+
+fn at_pause_point(run: &SavedRun) -> Simulation {
+    let mut simulation = synod_catalog::open(run).unwrap();
+    seek_pause_point(&mut simulation, 1);
+    simulation
+}
+
+#[test]
+fn caption_without_names_falls_back_on_event() {
+    let subjects = |fields: &str| {
+        at_pause_point(&run_with(fields)).frame(Window::default()).scene.spotlight.subjects
+    };
+    assert_eq!(subjects("do = \"crash s2\"\nsay = \"Oh dear.\""), [Subject::Actor(1)]);
+    assert_eq!(subjects("ask = \"What has happened?\""), []);
+    assert_eq!(subjects("say = \"Not s1.\"\nfocus = [\"s3\"]"), [Subject::Actor(2)]);
+    assert_eq!(subjects("say = \"Not s1.\"\nfocus = []"), []);
+}
+
+#[test]
+fn hide_changes_only_the_picture() {
+    let plain = run_with("say = \"Look.\"");
+    for detail in Detail::ALL {
+        let presentation = Presentation { focus: None, hide: Some(vec![detail]) };
+        let runs = [&plain, &SavedRun { presentation, ..plain.clone() }];
+        let mut both = runs.map(|run| synod_catalog::open(run).unwrap());
+        let mut differs = false;
+        for at_us in (0..1_000_000).step_by(5_000) {
+            both.iter_mut().for_each(|simulation| seek_time(simulation, at_us));
+            assert_eq!(both[0].position().digest, both[1].position().digest, "{detail}");
+            differs |= both[0].scene(Window::default()) != both[1].scene(Window::default());
+        }
+        assert!(differs, "{detail} hides nothing");
+    }
+}
+
+#[test]
+fn unknown_focus_is_reported() {
+    let first = run_with("say = \"Look.\"\nfocus = [\"s9\"]");
+    let warnings = at_pause_point(&first).warnings();
+    assert!(warnings[0].message.starts_with("Action 1: Unknown node “s9” in `focus`"));
+    let first = run_with("say = \"Look.\"\nfocus = [\"message COMMIT\"]");
+    let runs = Runs { first, second: None, view: system_api::ThumbnailView::Cluster };
+    let problems = decks::dry_run(&runs, 0).unwrap().problems;
+    assert!(problems[0].contains("has `message COMMIT` in `focus`"), "{problems:?}");
+}

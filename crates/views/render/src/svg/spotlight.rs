@@ -1,0 +1,35 @@
+//! The colours of the spotlight: halos behind its subjects, and a pale theme for what recedes.
+
+use scene::geometry::Rect;
+use scene::{Prominence, Tone};
+
+use super::{Theme, style, write_box};
+use crate::spotlight::HALO_OPACITY;
+
+impl Theme {
+    /// The theme for a part of this prominence. Receded text keeps its contrast.
+    #[must_use]
+    pub const fn at(&self, prominence: Prominence) -> Self {
+        match prominence {
+            Prominence::Normal | Prominence::Highlighted => *self,
+            Prominence::Receded => {
+                Self { ink: self.soft, on_term: self.ink, terms: self.pale_terms, ..*self }
+            }
+        }
+    }
+
+    /// The colour of the halo around a subject of this tone.
+    pub fn halo(&self, tone: Tone) -> &'static str {
+        if self.fill(tone) == self.panel { self.spot } else { self.fill(tone) }
+    }
+}
+
+pub(super) fn halo(out: &mut String, (area, rounding): (Rect, f64), tone: Tone, theme: &Theme) {
+    let style = format!("fill=\"{}\" fill-opacity=\"{HALO_OPACITY}\"", theme.halo(tone));
+    write_box(out, area, rounding, &style);
+}
+
+/// The outline of a subject in a table, which has no room for a halo.
+pub(super) fn ring(out: &mut String, area: Rect, theme: &Theme) {
+    write_box(out, area.inflated(1.0), 6.0, &style("none", theme.ink, 2.5, "none"));
+}

@@ -1,0 +1,69 @@
+// The spotlight: subjects stand out at a pause point, and their names are linked to them.
+
+import assert from "node:assert/strict";
+import { after, before, test } from "node:test";
+import { api, axe, start } from "../lib/synod.mjs";
+import { eventually } from "../lib/wait.mjs";
+
+let synod;
+before(async () => {
+  synod = await start();
+});
+after(() => synod.stop());
+
+const spotlight = (page) => page.evaluate(() => window.synod.state().spotlight);
+/** The subjects of the elements that match, each once. */
+const subjects = (page, selector) =>
+  page.locator(selector).evaluateAll((all) => [...new Set(all.map((it) => it.dataset.subject))].sort());
+const pointedNames = (page) => page.locator(".mention[data-pointed]").allTextContents();
+
+test("subjects stand out until the run plays", async () => {
+  const page = await synod.openPage({ hash: "deck=raft&slide=7&pause=2" });
+  const lit = await spotlight(page);
+  assert.deepEqual(lit.slice(0, 3), ["node:4", "entry:4", "node:6"]);
+  assert.deepEqual(await subjects(page, ".is-subject"), lit.toSorted());
+  assert.deepEqual(await subjects(page, ".actor.is-receded"), ["node:1", "node:2", "node:3", "node:5"]);
+  assert.deepEqual(await axe(page), []);
+  const whilePlaying = await page.evaluate(async () => {
+    await window.synod.play();
+    return [window.synod.state().spotlight, document.querySelectorAll(".is-subject, .is-receded, .mention").length];
+  });
+  assert.deepEqual(whilePlaying, [[], 0]);
+  await page.done();
+});
+
+test("a name and its object point at each other", async () => {
+  const page = await synod.openPage({ hash: "deck=raft&slide=7&pause=2" });
+  await page.hover(".mention >> text=y=2");
+  await eventually.deepEqual(() => subjects(page, "[data-subject][data-pointed]"), ["entry:4"]);
+  await page.hover("#actor-4");
+  await eventually.deepEqual(() => pointedNames(page), ["s5"]);
+  assert.equal(await page.locator('.mention[tabindex="0"]').count(), 1);
+  await page.focus('.mention[tabindex="0"]');
+  await page.keyboard.press("ArrowDown");
+  await eventually.deepEqual(() => pointedNames(page), ["y=2"]);
+  await page.focus("#actor-0");
+  await eventually.deepEqual(() => pointedNames(page), ["s1"]);
+  await page.done();
+});
+
+test("Why? moves the spotlight to its event", async () => {
+  const page = await synod.openPage({ hash: "deck=raft&slide=3&pause=1" });
+  await api(page).seek(215_000);
+  assert.deepEqual(await spotlight(page), []);
+  await page.click("#do-why");
+  await eventually.equal(async () => (await spotlight(page))[0], "node:0");
+  assert.equal(await page.locator(".why h2 .mention").first().textContent(), "s1");
+  await page.click("#close-why");
+  await eventually.deepEqual(() => spotlight(page), []);
+  await page.done();
+});
+
+test("the introduction adds details one at a time", async () => {
+  const page = await synod.openPage({ hash: "deck=raft&slide=3&pause=1" });
+  const shown = () => page.evaluate(() => [".dial", ".actor.is-client", ".logs"].map((it) => document.querySelector(it) !== null));
+  assert.deepEqual(await shown(), [false, false, false]);
+  await api(page).open("#deck=raft&slide=3&pause=9");
+  await eventually.deepEqual(shown, [true, true, true]);
+  await page.done();
+});

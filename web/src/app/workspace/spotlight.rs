@@ -1,0 +1,44 @@
+//! Chooses the spotlight of each pane: that of "Why?" while it is open, or else that of the pause
+//! point or violation at the playhead. There is none while the run plays.
+
+use playback::spotlight::{of_subjects, subjects};
+use scene::{Scene, Spotlight, Subject};
+
+use super::Workspace;
+use crate::panels::WhyContent;
+
+impl Workspace {
+    /// Whether playback has started since the spotlight was chosen.
+    pub(super) fn has_stale_spotlight(&self) -> bool {
+        self.session.player.is_playing()
+            && self.session.runs.in_order().iter().any(|pane| !pane.spotlight.is_empty())
+    }
+
+    pub(super) fn refresh_spotlights(&mut self) {
+        let (is_playing, runs) = (self.session.player.is_busy(), &mut self.session.runs);
+        // Both runs of a comparison share one caption.
+        let cue = runs.in_order().iter().find_map(|pane| pane.run.simulation.cue());
+        let (active, explanation) = (runs.active.slot, self.view.explanation.content.as_deref());
+        for pane in runs.iter_mut() {
+            let scene = &pane.data.frame.scene;
+            let spotlight = match explanation {
+                _ if is_playing => Spotlight::default(),
+                Some(content) if pane.slot == active => explained(content, scene),
+                Some(_) => Spotlight::default(),
+                None => pane.run.simulation.spotlight(cue.as_ref(), scene),
+            };
+            pane.set_spotlight(spotlight);
+        }
+    }
+}
+
+/// The spotlight on the waiting node, or else on the event. Its causes are the context.
+fn explained(content: &WhyContent, scene: &Scene) -> Spotlight {
+    if let Some(index) = content.selected {
+        return of_subjects([Subject::Actor(content.waiting[index].0)], scene);
+    }
+    let Some(why) = &content.why else { return Spotlight::default() };
+    let mut spotlight = of_subjects(subjects(&why.title, scene), scene);
+    spotlight.context.extend(why.reasons.iter().flat_map(|it| subjects(&it.text, scene)));
+    spotlight
+}
