@@ -94,9 +94,10 @@ fn scroll(columns: &Columns, logs: &LogsProps) -> Html {
 
 fn row(row: &LogRow, panel: &LogPanel, columns: &Columns, scene: &Scene) -> Html {
     let actor = scene.actor(row.actor);
+    let tone = scene.tone_of(&Subject::Actor(row.actor)).map(crate::widgets::tone_class);
     html! {
         <div class="log-row">
-            <span class={classes!("log-who", prominence_class(scene.spotlight.of_actor(row.actor)))} data-subject={Subject::Actor(row.actor).to_string()} title={row_tooltip(row)}>
+            <span class={classes!("log-who", tone, prominence_class(scene.spotlight.of_actor(row.actor)))} data-subject={Subject::Actor(row.actor).to_string()} title={row_tooltip(row)}>
                 { actor.map(role_icon) }
                 <b>{ actor.map(|actor| actor.name.clone()) }</b>
             </span>

@@ -76,7 +76,11 @@ impl Canvas {
             for ends in frame.traffic.pills().iter().filter_map(Pill::leader_line) {
                 self.line(&<[Point; 2]>::from(ends), &self.palette.soft, 1.0);
             }
-            markers.iter().for_each(|marker| self.dot(marker, frame));
+            let is_subject = |marker: &&Marker| {
+                frame.spotlight.of_packet(&frame.packets[marker.packet]) == Prominence::Highlighted
+            };
+            let others = markers.iter().filter(|it| !is_subject(it));
+            others.chain(markers.iter().filter(is_subject)).for_each(|it| self.dot(it, frame));
             frame.traffic.pills().iter().for_each(|pill| self.pill(pill, frame));
         } else {
             self.paint_simplified(frame);

@@ -94,6 +94,12 @@ pub(super) fn role(noun: &str, scene: &Scene) -> Vec<Subject> {
     }
 }
 
+/// The boxes whose main line begins with this noun: the servers that store `lock = c1`.
+pub(super) fn holders(noun: &str, scene: &Scene) -> Vec<Subject> {
+    let holds = |actor: &&Actor| words(&actor.headline).first().is_some_and(|it| it.text == noun);
+    shown(scene).filter(holds).map(|actor| Subject::Actor(actor.id)).collect()
+}
+
 /// The nodes whose logs are shown.
 pub(super) fn log_owners(scene: &Scene) -> Vec<Subject> {
     let logs = scene.panels.iter();

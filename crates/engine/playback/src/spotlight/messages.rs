@@ -21,7 +21,7 @@ const VERBS: [&str; 14] = [
     "report",
     "return",
     "send",
-    "tell",
+    "reject",
 ];
 /// A message that the network drops has faded after this share of its way.
 const FADED_AT: f64 = 0.5;
@@ -64,9 +64,11 @@ pub(super) fn labelled<'a>(phrase: &[Word<'_>], scene: &'a Scene) -> (usize, Vec
 }
 
 /// The messages that a caption describes: those at its nodes that share the most words with it.
-/// Without a shared word, the caption must at least say that something is sent.
+/// The caption must have the first word of their label, or say that something is sent.
 pub(super) fn implied(text: &str, spotlight: &Spotlight, scene: &Scene) -> Vec<Subject> {
-    let caption = words(text);
+    let mut caption = words(text);
+    // “Acceptors” and “proposers” are nodes, and say nothing about messages.
+    caption.retain(|word| lookup::role(word.text, scene).is_empty());
     let is_verb = |word: &Word<'_>| VERBS.iter().any(|stem| word.text.starts_with(stem));
     let has_verb = caption.iter().any(is_verb);
     let has_node = spotlight.subjects.iter().any(|it| matches!(it, Subject::Actor(_)));
@@ -77,11 +79,13 @@ pub(super) fn implied(text: &str, spotlight: &Spotlight, scene: &Scene) -> Vec<S
             && caption.iter().any(|it| share_stem(it.text, word.text))
     };
     let rank = |packet: &Packet| {
-        let shared = words(&packet.tag).iter().filter(is_shared).count();
+        let label = words(&packet.tag);
+        let shared = label.iter().filter(is_shared).count();
+        let has_type = label.first().is_some_and(|word| is_shared(&word));
         let ends = named_ends(packet, spotlight);
         let is_from_subject = spotlight.of_actor(packet.from) == Prominence::Highlighted;
-        let is_described = if has_node { 0 < ends && (0 < shared || has_verb) } else { 0 < shared };
-        is_described.then_some((shared, ends, is_from_subject))
+        let is_described = if has_node { 0 < ends && (has_type || has_verb) } else { has_type };
+        is_described.then_some((shared, ends, is_from_subject, packet.kind != PacketKind::Refused))
     };
     best(visible(scene).filter(|it| !it.tag.is_empty()), rank).into_iter().map(subject).collect()
 }

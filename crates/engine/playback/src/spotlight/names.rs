@@ -13,6 +13,7 @@ const ENTRY_NOUNS: [&str; 5] = ["entry", "entries", "slot", "slots", "index"];
 const DEFINITE: [&str; 7] = ["the", "its", "their", "this", "that", "each", "every"];
 /// After one of these a noun means nothing in particular.
 const INDEFINITE: [&str; 7] = ["a", "an", "no", "as", "any", "one", "for"];
+const NUMBERS: [&str; 8] = ["two", "three", "four", "five", "six", "seven", "eight", "nine"];
 
 /// The phrases of a text that name parts of the scene, in order and without overlap.
 pub fn names(text: &str, scene: &Scene) -> Vec<Mention> {
@@ -125,14 +126,28 @@ impl Reader<'_> {
         (names_none && is_clear && self.is_definite(index)).then_some((1, keys))
     }
 
-    /// `the leader`, `each follower`, `acceptors`, `all logs`.
+    /// `the leader`, `each follower`, `acceptors`, `all logs`, or `the lock` for its server.
     fn role(&self, index: usize) -> Option<Name> {
         let word = &self.words[index];
         let nodes = if word.is_any(&["logs"]) {
             lookup::log_owners(self.scene)
         } else {
-            lookup::role(word.text, self.scene)
+            [lookup::role(word.text, self.scene), lookup::holders(word.text, self.scene)].concat()
         };
+        // The next word is more exact in “servers s1 and s2” and “each waiting client”.
+        let is_exact = |next: &Word<'_>| {
+            lookup::node(next.text, self.scene).is_some()
+                || next.range.start == word.range.end + 1
+                    && !lookup::role(next.text, self.scene).is_empty()
+        };
+        // “Two masters” does not say which of five.
+        let mut counts = NUMBERS.iter().zip(2..).filter(|(it, _)| self.follows(index, 1, &[it]));
+        let is_part = counts.any(|(_, count)| count != nodes.len());
+        if self.words.get(index + 1).is_some_and(is_exact)
+            || is_part && !self.follows(index, 2, &["other"])
+        {
+            return None;
+        }
         // In “s1 is the primary” and “the leader s1”, the name says which node is meant.
         let is_named = |node: &ActorId| nodes.contains(&Subject::Actor(*node));
         let is_group = word.text.ends_with('s') || self.follows(index, 2, &["each", "every"]);

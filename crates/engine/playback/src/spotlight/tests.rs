@@ -83,6 +83,8 @@ fn captions_name_their_subjects() {
         ("The COMMITs of s1 reach s3.", "message:02 COMMIT A, node:0, node:2"),
         ("s1 replies to c1.", "node:0, node:3, message:03 OK"),
         ("s1 outlives c1.", "node:0, node:3"),
+        ("Of the servers, s2 is first.", "node:1"),
+        ("Two servers are a majority.", ""),
         ("Nothing is named.", ""),
     ] {
         assert_eq!(subjects_of(&Cue::Caption(caption.to_owned())), subjects, "{caption}");
