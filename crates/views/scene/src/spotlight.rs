@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use crate::model::{ActorId, GridRow, LogCell, Packet, Panel, Scene, Shape, Tone};
+use crate::model::{ActorId, GridRow, LogCell, LogRow, Packet, Panel, Scene, Shape, Tone};
 
 /// A part of a scene that a sentence can be about. It displays as the page's `data-subject`.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -142,8 +142,12 @@ impl Scene {
             Subject::Link(a, b) => self.wires.contains(&(*a, *b)).then_some(Tone::Plain),
             Subject::Packet(id) => self.packets.iter().find(|it| it.id == *id).map(|it| it.tone),
             Subject::Entry(name) => {
-                let terms = self.log_cells().filter(|it| it.name == *name).map(|it| it.term);
-                terms.max().map(Tone::Term)
+                // Where the logs conflict, the entry of a node in the spotlight is meant.
+                let copies = self.log_rows().filter_map(|row| {
+                    let cell = row.cells.iter().find(|cell| cell.name == *name)?;
+                    Some((self.spotlight.of_actor(row.actor) == Prominence::Highlighted, cell.term))
+                });
+                copies.max().map(|(_, term)| Tone::Term(term))
             }
             Subject::Key(path) => self.panels.iter().find_map(|panel| {
                 let Panel::Tree(tree) = panel else { return None };
@@ -158,8 +162,13 @@ impl Scene {
 
     /// The entries of all logs.
     pub fn log_cells(&self) -> impl Iterator<Item = &LogCell> {
+        self.log_rows().flat_map(|row| &row.cells)
+    }
+
+    /// The log of each node that has one.
+    pub fn log_rows(&self) -> impl Iterator<Item = &LogRow> {
         let logs = self.panels.iter();
         let logs = logs.filter_map(|it| if let Panel::Log(log) = it { Some(log) } else { None });
-        logs.flat_map(|log| &log.rows).flat_map(|row| &row.cells)
+        logs.flat_map(|log| &log.rows)
     }
 }

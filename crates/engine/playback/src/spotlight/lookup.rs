@@ -102,9 +102,7 @@ pub(super) fn holders(noun: &str, scene: &Scene) -> Vec<Subject> {
 
 /// The nodes whose logs are shown.
 pub(super) fn log_owners(scene: &Scene) -> Vec<Subject> {
-    let logs = scene.panels.iter();
-    let logs = logs.filter_map(|it| if let Panel::Log(log) = it { Some(log) } else { None });
-    logs.flat_map(|log| &log.rows).map(|row| Subject::Actor(row.actor)).collect()
+    scene.log_rows().map(|row| Subject::Actor(row.actor)).collect()
 }
 
 /// The entry of this name: `3`, `1:5`.

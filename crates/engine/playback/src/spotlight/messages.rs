@@ -85,7 +85,9 @@ pub(super) fn implied(text: &str, spotlight: &Spotlight, scene: &Scene) -> Vec<S
         let ends = named_ends(packet, spotlight);
         let is_from_subject = spotlight.of_actor(packet.from) == Prominence::Highlighted;
         let is_described = if has_node { 0 < ends && (has_type || has_verb) } else { has_type };
-        is_described.then_some((shared, ends, is_from_subject, packet.kind != PacketKind::Refused))
+        // A caption that means a refusal says so.
+        let is_likely = has_type || packet.kind != PacketKind::Refused;
+        is_described.then_some((shared, ends, is_from_subject, is_likely))
     };
     best(visible(scene).filter(|it| !it.tag.is_empty()), rank).into_iter().map(subject).collect()
 }
