@@ -6,6 +6,8 @@ use scene::geometry::{Point, Rect, clamp, elapsed, to_f64, unit_vector};
 pub use scene::geometry::{decimal, number};
 use scene::{Shape, TimerArc};
 
+/// The smallest font size on the stage, before the layout's zoom.
+pub const SIZE_MIN: f64 = 12.0;
 /// The radius of a message that has a tag.
 pub const DOT_RADIUS: f64 = 6.0;
 /// The radius of a message without a tag, such as a heartbeat.
@@ -64,16 +66,14 @@ pub fn outer_radius(radius: f64) -> f64 {
 
 /// The baselines and the sizes of a node's name and of the mark below it.
 pub fn name_and_mark(centre: Point, radius: f64) -> [(Point, f64); 2] {
-    let (name, mark) = (radius * 0.58, (radius * 0.41).max(10.0));
-    [
-        (centre.offset(0.0, radius * 0.03), name),
-        (centre.offset(0.0, radius * 0.03 + mark * 1.15), mark),
-    ]
+    let (name, mark) = ((radius * 0.58).max(SIZE_MIN + 1.0), (radius * 0.43).max(SIZE_MIN));
+    let baseline = centre.offset(0.0, (name * 0.72 - mark * 1.12) / 2.0 + 1.0);
+    [(baseline, name), (baseline.offset(0.0, mark * 1.12), mark)]
 }
 
 /// The baseline and the size of a name that has no mark below it.
 pub fn centred_name(name: &str, centre: Point, radius: f64) -> (Point, f64) {
-    let size = clamp(radius * 0.62, 12.0, 22.0).min(radius * 2.7 / to_f64(name.len()));
+    let size = clamp((radius * 0.62).min(radius * 2.7 / to_f64(name.len())), SIZE_MIN, 22.0);
     (centre.offset(0.0, size * 0.33), size)
 }
 

@@ -31,7 +31,8 @@ fn log() -> Panel {
         text: text.to_owned(),
         committed: true,
     };
-    let row = LogRow { discarded: Vec::new(),
+    let row = LogRow {
+        discarded: Vec::new(),
         actor: 0,
         cells: ["no-op", "y=2", "x=1"].into_iter().zip(1..).map(cell).collect(),
         compacted: 0,

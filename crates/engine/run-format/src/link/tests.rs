@@ -188,12 +188,12 @@ fn only_teaching_fields_need_version_2() {
 
 #[test]
 fn checksum_covers_version() {
-    let mut hiding = lesson();
+    let mut hiding = lecture();
     hiding.presentation.hide = Some(vec![crate::Detail::Logs]);
     for (link, from, to) in [
         (link(), "s=1.", "s=2."),
         (encode(&lecture()), "s=2.", "s=1."),
-        (encode(&lesson()), "s=2.", "s=3."),
+        (encode(&lecture()), "s=2.", "s=3."),
         (encode(&hiding), "s=3.", "s=2."),
     ] {
         let changed = link.replacen(from, to, 1);

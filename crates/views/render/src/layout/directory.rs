@@ -13,18 +13,15 @@ use scene::{ActorId, Scene, Tier};
 use super::cell::{self, Align, Axis, Cell, MARGIN, radius_within};
 use super::label::list;
 use super::plan::Arrangement;
-use super::tiers::{TITLE, Title, ZOOM_STEP};
+use super::tiers::{self, TITLE, Title};
 use super::{Anchor, Body};
 use crate::shapes::outer_radius;
 
 /// The space below the row, for the links between its nodes.
 const LANE: f64 = 26.0;
-/// The minimum distance between the row and a column beside it.
-const GUTTER: f64 = 44.0;
-/// The minimum distance between the columns.
-const SPAN_MIN: f64 = 110.0;
-/// The padding between a box and its text.
+/// The padding between a box and its text: at the sides, and above and below a table.
 const INSET: f64 = 7.0;
+const PADDING: f64 = 4.0;
 /// The distance between two cards.
 const GAP: f64 = 3.0;
 /// The minimum height of a cell with a round node. A smaller cell is a card.
@@ -51,34 +48,55 @@ struct Column<'a> {
     pitch_min: f64,
 }
 
-/// Lays out a directory at the largest zoom that fits.
+/// The distances that shrink before the text does.
+#[derive(Clone, Copy)]
+struct Spacing {
+    /// The height of a line of a list.
+    line: f64,
+    /// The minimum distance between the row and a column beside it.
+    gutter: f64,
+    /// The minimum distance between the columns.
+    span: f64,
+    /// The minimum width of a label in a column.
+    text: f64,
+}
+
+const ROOMY: Spacing = Spacing { line: list::LINE_HEIGHT, gutter: 44.0, span: 110.0, text: 104.0 };
+const TIGHT: Spacing =
+    Spacing { line: list::LINE_HEIGHT_MIN, gutter: 18.0, span: 80.0, text: 78.0 };
+
+/// Lays out a directory at the largest zoom that fits. Without one of its three tiers, as on one
+/// side of a partition, it is laid out like any other tiers.
 pub(super) fn arrange(scene: &Scene, stage: Point) -> Arrangement {
-    let mut zoom = cell::zoom_max(stage);
-    loop {
-        match at_zoom(scene, zoom, Point::new(stage.x / zoom, stage.y / zoom)) {
-            Some(arrangement) => return arrangement,
-            None => zoom *= ZOOM_STEP,
-        }
+    if scene.tiers.iter().any(|tier| tier.actors.is_empty()) {
+        return tiers::arrange(scene, stage);
     }
+    let arrangement = tiers::zooms(cell::zoom_max(stage)).find_map(|zoom| {
+        let at =
+            |spacing| at_zoom(scene, zoom, spacing, Point::new(stage.x / zoom, stage.y / zoom));
+        at(ROOMY).or_else(|| if zoom <= 1.0 { at(TIGHT) } else { None })
+    });
+    arrangement.expect("a small enough zoom fits")
 }
 
 /// The layout at this zoom, if it fits. The row spans the whole width if the columns have ample
 /// space below it. Otherwise it goes between them, or as a last resort above compressed columns.
-fn at_zoom(scene: &Scene, zoom: f64, stage: Point) -> Option<Arrangement> {
+fn at_zoom(scene: &Scene, zoom: f64, spacing: Spacing, stage: Point) -> Option<Arrangement> {
     let registries = &scene.tiers[1];
     let columns = [(0, Side::Left), (2, Side::Right)]
-        .map(|(tier, side)| Column::new(scene, &scene.tiers[tier], side, stage.x));
+        .map(|(tier, side)| Column::new(scene, &scene.tiers[tier], side, spacing, stage.x));
     let bottom = stage.y - MARGIN;
     let row_bottom = |row: &[Cell]| row[0].frame.bottom() + LANE;
-    let full_width = || row(scene, registries, MARGIN, stage.x - MARGIN);
+    let full_width = || row(scene, registries, spacing, MARGIN, stage.x - MARGIN);
     let above = |pitch: f64| {
         let row = full_width()?;
         let top = row_bottom(&row) + TITLE - 6.0;
         columns.iter().all(|it| top + it.height(pitch) <= bottom).then_some((row, top))
     };
     let between = || {
-        let [left, right] = columns.each_ref().map(|it| it.width(stage, bottom - TITLE) + GUTTER);
-        let row = row(scene, registries, MARGIN + left, stage.x - MARGIN - right)?;
+        let [left, right] =
+            columns.each_ref().map(|it| it.width(stage, bottom - TITLE) + spacing.gutter);
+        let row = row(scene, registries, spacing, MARGIN + left, stage.x - MARGIN - right)?;
         let fits = columns.iter().all(|it| TITLE + it.height(0.0) <= bottom);
         (fits && row_bottom(&row) + PREFERRED_HEIGHT <= bottom).then_some((row, TITLE))
     };
@@ -88,7 +106,7 @@ fn at_zoom(scene: &Scene, zoom: f64, stage: Point) -> Option<Arrangement> {
             clamp(bottom - column.height(PREFERRED_HEIGHT + 10.0), top, top.max(row_bottom(&row)));
         column.cells(stage, top, bottom)
     });
-    if right[0].frame.x - left[0].frame.right() < SPAN_MIN {
+    if right[0].frame.x - left[0].frame.right() < spacing.span {
         return None;
     }
     let title = |tier, area: Rect| {
@@ -110,16 +128,18 @@ fn slots(scene: &Scene, tier: &Tier) -> usize {
 }
 
 /// The boxes of the row, centred between two edges, if their tables fit.
-fn row(scene: &Scene, tier: &Tier, left: f64, right: f64) -> Option<Vec<Cell>> {
+fn row(scene: &Scene, tier: &Tier, spacing: Spacing, left: f64, right: f64) -> Option<Vec<Cell>> {
     let (count, slots, available) = (to_f64(tier.actors.len()), slots(scene, tier), right - left);
     let gap = clamp(available * 0.12 - 50.0, 6.0, 80.0);
     let share = (available - (count - 1.0) * gap) / count - 2.0 * INSET;
-    let table = list::table(slots, share)?;
-    let size = Point::new(table.x + 2.0 * INSET, table.y + 2.0 * list::LINE_HEIGHT + 2.0 * INSET);
+    let table = list::table(slots, share, spacing.line)?;
+    let size = Point::new(table.x + 2.0 * INSET, table.y + 2.0 * (spacing.line + 1.0 + PADDING));
     let first = left + (available - (count * (size.x + gap) - gap)) / 2.0;
     let cell = |(index, id): (usize, &ActorId)| {
         let frame = Rect::new(first + to_f64(index) * (size.x + gap), TITLE, size.x, size.y);
-        Cell { text: frame.inflated(-INSET), align: Align::Top, ..card(*id, frame) }
+        let card = card(*id, frame);
+        let text = Rect { y: frame.y + PADDING, height: frame.height - 2.0 * PADDING, ..card.text };
+        Cell { text, align: Align::Top, ..card }
     };
     Some(tier.actors.iter().enumerate().map(cell).collect())
 }
@@ -139,15 +159,16 @@ fn card(id: ActorId, frame: Rect) -> Cell {
 }
 
 impl<'a> Column<'a> {
-    fn new(scene: &Scene, tier: &'a Tier, side: Side, width: f64) -> Self {
+    fn new(scene: &Scene, tier: &'a Tier, side: Side, spacing: Spacing, width: f64) -> Self {
         let slots = slots(scene, tier);
-        let text = clamp(width * 0.17, 116.0, 176.0).max(list::names_width(slots));
+        let text = clamp(width * 0.17, spacing.text, 176.0).max(list::names_width(slots));
         // A list has a heading above it and a state line below it.
         let lines = match slots {
             0 => 1,
             slots => 2 + slots.div_ceil(list::names_per_line(text)),
         };
-        Self { tier, side, text, pitch_min: to_f64(lines) * list::LINE_HEIGHT * 0.9 + 2.0 * GAP }
+        let line = spacing.line.midpoint(list::LINE_HEIGHT_MIN);
+        Self { tier, side, text, pitch_min: to_f64(lines) * line + 2.0 * GAP }
     }
 
     /// The height of the column if its cells are at least `pitch` high.

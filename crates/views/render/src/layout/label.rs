@@ -1,28 +1,34 @@
-//! Fits the label of a node into its area. Text that is too large is scaled down a little. If that
-//! is not enough, the least important lines are omitted; the node's tooltip has them all.
+//! Fits the label of a node into its area. Lines move closer together and wrap, but no text is
+//! smaller than [`SIZE_MIN`]. If that is not enough, the least important lines are omitted; the
+//! node's tooltip has them all.
 
 pub(super) mod list;
 mod rows;
+#[cfg(test)]
+mod tests;
 
 use list::EntryBar;
-use rows::{Content, Row};
-use scene::geometry::{Point, Rect, to_f64};
+use rows::{Content, Density, Row};
+use scene::geometry::{Point, Rect, clamp, to_f64};
 use scene::{Actor, Gauge, Scene, Tally, Tone};
 
 use super::Anchor;
 use super::cell::{Align, Cell};
 use crate::measure::{self, Face};
+use crate::shapes::SIZE_MIN;
 
-/// The minimum scale of a text.
-const SCALE_MIN: f64 = 0.76;
+/// The part of its size that a text loses in a tight label.
+const SHRINK_MAX: f64 = 0.12;
 /// The padding between a chip's edge and its text.
-const CHIP_PADDING: f64 = 6.0;
+const CHIP_PADDING: f64 = 5.0;
 /// The spacing of the pips (dots) of a tally.
 const PIP_PITCH: f64 = 12.0;
 /// The widest remaining time for which a gauge reserves space.
 const WIDEST_TIME: &str = "000 ms";
-/// The length of a gauge below a node.
-const GAUGE_WIDTH: f64 = 130.0;
+/// The maximum length of a gauge.
+const GAUGE_WIDTH: f64 = 140.0;
+/// The minimum length of a bar beside the label of its gauge.
+const TRACK_MIN: f64 = 32.0;
 
 /// The role and the state of a node, beside it or on its card.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -131,18 +137,17 @@ impl GaugeBar {
 /// Lays out the label of an actor. `side` is the letter of its side of a partition.
 pub(super) fn lay_out(scene: &Scene, actor: &Actor, cell: &Cell, side: Option<char>) -> Label {
     let space = cell.text;
-    let height = |rows: &[Row]| rows.iter().map(|row| row.content.height()).sum::<f64>();
-    let mut rows = rows::build(scene, actor, cell, side, rows::Density::Full);
-    if space.height < height(&rows) {
-        rows = rows::build(scene, actor, cell, side, rows::Density::Compact);
+    let mut rows = rows::build(scene, actor, cell, side, Density::Full);
+    if space.height < height(&rows, 0.0) {
+        rows = rows::build(scene, actor, cell, side, Density::Compact);
     }
-    while 1 < rows.len() && space.height < height(&rows) * SCALE_MIN {
-        let lowest_rank = rows.iter().map(|row| row.rank).max();
-        let last = rows.iter().rposition(|row| Some(row.rank) == lowest_rank);
-        rows.remove(last.unwrap_or(0));
+    if !shorten(&mut rows, space.height) {
+        rows = rows::build(scene, actor, cell, side, Density::Minimal);
+        shorten(&mut rows, space.height);
     }
-    let scale = (space.height / height(&rows)).min(1.0);
-    let spare = space.height - height(&rows) * scale;
+    let (full, tight) = (height(&rows, 0.0), height(&rows, 1.0));
+    let tightness = clamp((full - space.height) / (full - tight).max(1.0), 0.0, 1.0);
+    let spare = space.height - height(&rows, tightness);
     let mut y = match cell.align {
         Align::Top => space.y,
         Align::Middle => space.y + spare / 2.0,
@@ -151,11 +156,13 @@ pub(super) fn lay_out(scene: &Scene, actor: &Actor, cell: &Cell, side: Option<ch
     let mut label = Label::default();
     let mut bounds: Option<Rect> = None;
     for row in rows {
-        let area = Rect::new(space.x, y, space.width, row.content.height() * scale);
+        let area = Rect::new(space.x, y, space.width, row.content.height(tightness));
         y = area.bottom();
-        let row_layout = RowLayout { area, anchor: cell.anchor, scale };
+        let row_layout = RowLayout { area, anchor: cell.anchor, tightness };
         let used = match row.content {
-            Content::Text(text, face, emphasis) => label.add_line(text, face, emphasis, row_layout),
+            Content::Text(lines, face, emphasis) => {
+                label.add_lines(&lines, face, emphasis, row_layout)
+            }
             Content::Entries(slots) => label.add_entries(slots, row_layout),
             Content::Names(entries) => label.add_names(&entries, row_layout),
             Content::Tally(tally) => label.add_tally(tally, row_layout),
@@ -167,12 +174,33 @@ pub(super) fn lay_out(scene: &Scene, actor: &Actor, cell: &Cell, side: Option<ch
     Label { bounds: bounds.unwrap_or_default(), ..label }
 }
 
-/// The area, alignment and scale of one row.
+fn height(rows: &[Row], tightness: f64) -> f64 {
+    rows.iter().map(|row| row.content.height(tightness)).sum()
+}
+
+/// Omits the least important rows until the others fit, and returns whether they do.
+fn shorten(rows: &mut Vec<Row>, height_max: f64) -> bool {
+    let fits = |rows: &[Row]| height(rows, 1.0) <= height_max + 0.01;
+    while 1 < rows.len() && !fits(rows) {
+        let lowest_rank = rows.iter().map(|row| row.rank).max();
+        let last = rows.iter().rposition(|row| Some(row.rank) == lowest_rank);
+        rows.remove(last.unwrap_or(0));
+    }
+    fits(rows)
+}
+
+/// The width of a text at the smallest font size.
+fn width_min(text: &str, face: Face) -> f64 {
+    measure::width(text, face) * SIZE_MIN / face.size()
+}
+
+/// The area and the alignment of one row.
 #[derive(Clone, Copy)]
 struct RowLayout {
     area: Rect,
     anchor: Anchor,
-    scale: f64,
+    /// From 0 for the full size and line spacing to 1 for the smallest.
+    tightness: f64,
 }
 
 impl RowLayout {
@@ -194,38 +222,51 @@ fn x_of(area: Rect, anchor: Anchor) -> f64 {
 
 /// Each of these methods returns the area that it used.
 impl Label {
-    fn add_line(&mut self, text: String, face: Face, emphasis: Emphasis, row: RowLayout) -> Rect {
-        let width = measure::width(&text, face) + emphasis.padding();
-        let scale = row.scale.min(row.area.width / width);
-        let aligned_area = row.aligned_area(width * scale);
+    fn add_lines(
+        &mut self,
+        lines: &[String],
+        face: Face,
+        emphasis: Emphasis,
+        row: RowLayout,
+    ) -> Rect {
+        let height = row.area.height / to_f64(lines.len());
+        // The lines of one text have the same size.
+        let tightness = if lines.len() == 1 { row.tightness } else { 1.0 };
+        let areas = lines.iter().enumerate().map(|(index, line)| {
+            let area = Rect { y: row.area.y + to_f64(index) * height, height, ..row.area };
+            self.add_line(line, face, emphasis, RowLayout { area, tightness, ..row })
+        });
+        areas.reduce(|all, area| all.union(&area)).unwrap_or(row.area)
+    }
+
+    /// Adds a line, which is truncated if it is too wide even at the smallest size.
+    fn add_line(&mut self, text: &str, face: Face, emphasis: Emphasis, row: RowLayout) -> Rect {
+        let room = row.area.width - emphasis.padding();
+        let text = measure::fit(text, face, room * face.size() / SIZE_MIN + 0.01);
+        let width_per_size = measure::width(&text, face) / face.size();
+        let preferred = face.size() * (1.0 - SHRINK_MAX * row.tightness);
+        let size = preferred.min(room / width_per_size).max(SIZE_MIN);
+        let aligned_area = row.aligned_area(width_per_size * size + emphasis.padding());
         let area =
             Rect { y: aligned_area.y + 0.75, height: aligned_area.height - 1.5, ..aligned_area };
         let anchor = if emphasis.is_chip() { Anchor::Middle } else { row.anchor };
-        let size = face.size() * scale;
         let at = Point::new(x_of(area, anchor), area.centre().y + size * 0.35);
         self.lines.push(LabelLine { text, at, anchor, face, size, emphasis, area });
         area
     }
 
+    /// Adds the pips of a tally, and its text beside them.
     fn add_tally(&mut self, tally: Tally, row: RowLayout) -> Rect {
-        let text = tally.describe();
-        let (text_width, pips) =
-            (measure::width(&text, Face::Text), to_f64(tally.need) * PIP_PITCH + 3.0);
-        if row.area.width < (text_width + pips) * SCALE_MIN {
-            let fits = text_width * SCALE_MIN <= row.area.width;
-            let text = if fits { text } else { tally.count() };
-            return self.add_line(text, Face::Text, Emphasis::Normal, row);
-        }
-        let scale = row.scale.min(row.area.width / (text_width + pips));
-        let used = row.aligned_area((text_width + pips) * scale);
+        let (text, pips) = (tally.describe(), pips_width(tally));
+        let used = row.aligned_area(pips + measure::width(&text, Face::Text));
         self.pips.extend((0..tally.need).map(|index| Pip {
-            centre: Point::new(used.x + (to_f64(index) + 0.5) * PIP_PITCH * scale, used.centre().y),
-            radius: 4.5 * scale,
+            centre: Point::new(used.x + (to_f64(index) + 0.5) * PIP_PITCH, used.centre().y),
+            radius: 4.5,
             is_filled: index < tally.have,
         }));
-        let area = Rect { x: used.x + pips * scale, width: text_width * scale, ..used };
-        let rest = RowLayout { area, anchor: Anchor::Start, scale };
-        self.add_line(text, Face::Text, Emphasis::Normal, rest);
+        let area = Rect { x: used.x + pips, width: used.width - pips, ..used };
+        let rest = RowLayout { area, anchor: Anchor::Start, ..row };
+        self.add_line(&text, Face::Text, Emphasis::Normal, rest);
         used
     }
 
@@ -234,7 +275,7 @@ impl Label {
         let width = measure::width(&format!("{} {WIDEST_TIME}", gauge.label), Face::Note);
         let gauge =
             Gauge { label: if width <= row.area.width { gauge.label } else { "" }, ..gauge };
-        let area = gauge_area(row);
+        let area = row.aligned_area(GAUGE_WIDTH);
         self.gauge = Some(GaugeBar {
             gauge,
             track: Rect { y: area.y + 3.0, height: 8.0, ..area },
@@ -244,14 +285,21 @@ impl Label {
         area
     }
 
-    /// Adds a bar with the remaining time beside it.
+    /// Adds a bar with the remaining time beside it, or only the time if a bar would be too short.
     fn add_inline_gauge(&mut self, gauge: Gauge, row: RowLayout) -> Rect {
-        let area = gauge_area(row);
-        self.gauge = Some(GaugeBar::inline(gauge, area));
+        let area = row.aligned_area(GAUGE_WIDTH);
+        let mut bar = GaugeBar::inline(gauge, area);
+        let label_width = measure::width(&format!("{} ", gauge.label), Face::Note);
+        if TRACK_MIN <= bar.track.width - label_width {
+            (bar.gauge, bar.track.width) = (gauge, bar.track.width - label_width);
+        } else if bar.track.width < TRACK_MIN / 2.0 {
+            (bar.track.width, bar.anchor, bar.at.x) = (0.0, row.anchor, x_of(area, row.anchor));
+        }
+        self.gauge = Some(bar);
         area
     }
 }
 
-fn gauge_area(row: RowLayout) -> Rect {
-    if row.anchor == Anchor::Middle { row.aligned_area(GAUGE_WIDTH) } else { row.area }
+fn pips_width(tally: Tally) -> f64 {
+    to_f64(tally.need) * PIP_PITCH + 3.0
 }

@@ -1,6 +1,6 @@
 //! The tiered layout: a titled band for each tier, divided into a cell for each node. The bands are
-//! columns, or rows in portrait orientation, and links run between them. If the smallest cells do
-//! not fit, the drawing is scaled down, so nothing overlaps.
+//! columns, or rows in portrait orientation, and links run between them. On a small stage the cells
+//! and gutters are squeezed, then round nodes become boxes, and only then is the text scaled down.
 
 mod cell_style;
 #[cfg(test)]
@@ -23,7 +23,9 @@ pub(super) const TITLE: f64 = 22.0;
 /// The minimum and the maximum distance between two cells of a band.
 const GAP: (f64, f64) = (6.0, 60.0);
 /// The factor by which the zoom shrinks after each failed attempt.
-pub(super) const ZOOM_STEP: f64 = 0.97;
+const ZOOM_STEP: f64 = 0.97;
+/// The zoom to which a few nodes grow even on a small stage, so that they fill it.
+const ZOOM_SPARSE: f64 = 1.3;
 
 /// The heading of a tier.
 #[derive(Clone, Debug, PartialEq)]
@@ -42,7 +44,7 @@ impl Title {
     /// The title of a band centred at `middle`, on a stage of this width.
     pub(super) fn new(tier: &Tier, middle: f64, width: f64, axis: Axis) -> Self {
         let text = tier.title.to_uppercase();
-        let half = Point::new(measure::width(&text, Face::Tag) * 0.57, 7.0);
+        let half = Point::new(measure::width(&text, Face::Role) * 0.49, 7.0);
         let middle = clamp(middle, half.x + 1.0, width - half.x - 1.0);
         Self {
             text,
@@ -68,7 +70,7 @@ impl Title {
 /// The cells of all tiers that have nodes.
 struct Grid {
     axis: Axis,
-    zoom: f64,
+    fit: Fit,
     titles: Vec<Title>,
     bands: Vec<Vec<Cell>>,
 }
@@ -86,21 +88,66 @@ struct TierNeeds<'a> {
     gutter: f64,
 }
 
-/// Lays out tiers as columns, unless rows can be drawn clearly larger.
+/// How far a grid gives way to a small stage. The text shrinks last.
+#[derive(Clone, Copy)]
+struct Fit {
+    zoom: f64,
+    /// From 0 for comfortable cells and gutters to 1 for the smallest.
+    squeeze: f64,
+    bodies: Bodies,
+}
+
+/// How the round nodes of a grid are drawn.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Bodies {
+    Round,
+    /// As boxes with the name in the label, which need less space.
+    Boxes,
+}
+
+impl Fit {
+    /// An endless sequence from the most generous fit to ever smaller ones.
+    fn all(stage: Point) -> impl Iterator<Item = Self> {
+        let round = |zoom, squeeze| Self { zoom, squeeze, bodies: Bodies::Round };
+        let enlarged = zooms(cell::zoom_max(stage).max(ZOOM_SPARSE)).take_while(|zoom| 1.0 < *zoom);
+        let squeezed = (0..10).map(move |step| round(1.0, to_f64(step) / 10.0));
+        let reduced = zooms(1.0).flat_map(|zoom| {
+            [Bodies::Round, Bodies::Boxes].map(|bodies| Self { zoom, squeeze: 1.0, bodies })
+        });
+        enlarged.map(move |zoom| round(zoom, 0.0)).chain(squeezed).chain(reduced)
+    }
+
+    /// The legibility, which is 1 for a comfortable grid.
+    fn score(self) -> f64 {
+        let bodies = if self.bodies == Bodies::Round { 1.0 } else { 0.9 };
+        self.zoom.min(1.0).powi(3) * (1.0 - 0.25 * self.squeeze) * bodies
+    }
+
+    /// The minimum distance between two bands, which the labels of messages need.
+    fn gutter(self, axis: Axis) -> f64 {
+        let (comfortable, squeezed) =
+            if axis == Axis::Columns { (150.0, 56.0) } else { (56.0, 27.0) };
+        comfortable + (squeezed - comfortable) * self.squeeze
+    }
+}
+
+/// An endless, falling sequence of zooms. If it starts above 1, it includes 1.
+pub(super) fn zooms(first: f64) -> impl Iterator<Item = f64> {
+    let next = |zoom: f64| if 1.0 < zoom { (zoom * ZOOM_STEP).max(1.0) } else { zoom * ZOOM_STEP };
+    std::iter::successors(Some(first), move |zoom| Some(next(*zoom)))
+}
+
+/// Lays out tiers as columns, unless rows are clearly more legible.
 pub(super) fn arrange(scene: &Scene, stage: Point) -> Arrangement {
     let tier_needs = tier_needs(scene);
     let [columns, rows] = [Axis::Columns, Axis::Rows].map(|axis| {
-        let mut zoom = cell::zoom_max(stage);
-        loop {
-            match Grid::at_zoom(zoom, axis, &tier_needs, stage) {
-                Some(grid) => break grid,
-                None => zoom *= ZOOM_STEP,
-            }
-        }
+        let grid = Fit::all(stage).find_map(|fit| Grid::new(fit, axis, &tier_needs, stage));
+        grid.expect("a small enough zoom fits")
     });
-    let grid = if columns.zoom * 1.15 < rows.zoom.min(1.0) { rows } else { columns };
+    let bias = if stage.y < stage.x { 1.15 } else { 1.0 };
+    let grid = if columns.fit.score() * bias < rows.fit.score() { rows } else { columns };
     let routes = Rc::new(wiring::routes(&grid));
-    Arrangement { zoom: grid.zoom, titles: grid.titles, cells: grid.bands.concat(), routes }
+    Arrangement { zoom: grid.fit.zoom, titles: grid.titles, cells: grid.bands.concat(), routes }
 }
 
 fn tier_needs(scene: &Scene) -> Vec<TierNeeds<'_>> {
@@ -126,24 +173,16 @@ fn tier_needs(scene: &Scene) -> Vec<TierNeeds<'_>> {
     (0..tiers.len()).map(needs).collect()
 }
 
-/// The minimum distance between two bands. Space for message labels takes priority over zoom.
-fn gutter(axis: Axis, zoom: f64) -> f64 {
-    match axis {
-        Axis::Columns => clamp(60.0 + (zoom - 0.8) * 450.0, 60.0, 165.0),
-        Axis::Rows => clamp(36.0 + (zoom - 0.85) * 150.0, 36.0, 64.0),
-    }
-}
-
 impl Grid {
-    /// The grid at this zoom, if it fits.
-    fn at_zoom(zoom: f64, axis: Axis, tier_needs: &[TierNeeds<'_>], stage: Point) -> Option<Self> {
-        let stage = axis.point(Point::new(stage.x / zoom, stage.y / zoom));
+    /// The grid, if it fits the stage.
+    fn new(fit: Fit, axis: Axis, tier_needs: &[TierNeeds<'_>], stage: Point) -> Option<Self> {
+        let stage = axis.point(Point::new(stage.x / fit.zoom, stage.y / fit.zoom));
         let length = stage.y - TITLE - MARGIN;
-        let style = |it: &TierNeeds<'_>| CellStyle::best_fit(it.kind, axis, it.pitch(length), zoom);
+        let style = |it: &TierNeeds<'_>| CellStyle::best_fit(it.kind, axis, it.pitch(length), fit);
         let styles: Vec<CellStyle> = tier_needs.iter().map(style).collect::<Option<_>>()?;
         let gutters = tier_needs.iter().map(|it| it.gutter).sum::<f64>();
         let widths = tier_needs.iter().zip(&styles).map(|(it, style)| it.lead + style.min_size.x);
-        let spare = stage.x - widths.sum::<f64>() - gutters * gutter(axis, zoom) - 2.0 * MARGIN;
+        let spare = stage.x - widths.sum::<f64>() - gutters * fit.gutter(axis) - 2.0 * MARGIN;
         if spare < 0.0 {
             return None;
         }
@@ -154,11 +193,11 @@ impl Grid {
         let spare = spare - growth * wanted;
         let widening = spare / (gutters + 0.3);
         let mut left = MARGIN + (spare - widening * gutters) / 2.0;
-        let mut grid = Self { axis, zoom, titles: Vec::new(), bands: Vec::new() };
+        let mut grid = Self { axis, fit, titles: Vec::new(), bands: Vec::new() };
         for (needs, style) in tier_needs.iter().zip(&styles) {
             let width = style.min_size.lerp(style.max_size, growth).x;
             let area = Rect::new(left + needs.lead, TITLE, width, length);
-            left = area.right() + needs.gutter * (gutter(axis, zoom) + widening);
+            left = area.right() + needs.gutter * (fit.gutter(axis) + widening);
             grid.titles.push(Title::new(needs.tier, area.centre().x, stage.x, axis));
             grid.bands.push(needs.cells(style, area, axis));
         }

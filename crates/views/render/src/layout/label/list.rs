@@ -6,14 +6,15 @@ use scene::{DirectoryEntry, Gauge, Tone};
 
 use super::{Emphasis, Label, RowLayout};
 use crate::layout::Anchor;
-use crate::measure::{self, Face};
+use crate::measure::Face;
 
 pub(in crate::layout) const LINE_HEIGHT: f64 = 19.0;
-const NAME_WIDTH: f64 = 29.0;
+pub(in crate::layout) const LINE_HEIGHT_MIN: f64 = 16.0;
+const NAME_WIDTH: f64 = 26.0;
 /// The width of a status beside a bar.
 const STATUS_WIDTH: f64 = 56.0;
 /// The width of a column: the minimum, the minimum for both status and bar, and the maximum.
-const COLUMN: (f64, f64, f64) = (62.0, 124.0, 220.0);
+const COLUMN: (f64, f64, f64) = (76.0, 124.0, 220.0);
 /// The distance between two columns.
 const GAP: f64 = 6.0;
 /// The preferred and the absolute maximum of lines in a table.
@@ -55,12 +56,12 @@ pub(super) fn columns(slots: usize, width: f64) -> usize {
     count_that_fits(COLUMN.1, width, slots.div_ceil(LINES.0)).max(slots.div_ceil(LINES.1))
 }
 
-/// The size of a table within this width, if it fits.
-pub(in crate::layout) fn table(slots: usize, width: f64) -> Option<Point> {
+/// The size of a table within this width, if it fits. `line` is the height of a line.
+pub(in crate::layout) fn table(slots: usize, width: f64, line: f64) -> Option<Point> {
     let columns = columns(slots, width);
-    let height = to_f64(slots.div_ceil(columns)) * LINE_HEIGHT;
+    let height = to_f64(slots.div_ceil(columns)) * line;
     let size = Point::new(width.min(to_f64(columns) * COLUMN.2), height);
-    ((to_f64(columns) * COLUMN.0).max(100.0) <= width).then_some(size)
+    ((to_f64(columns) * COLUMN.0).max(88.0) <= width).then_some(size)
 }
 
 /// Each of these methods returns the area that it used.
@@ -84,7 +85,7 @@ impl Label {
                 let area = Rect { width: rest.width.min(STATUS_WIDTH - 3.0), ..rest };
                 let emphasis = Emphasis::Muted(entry.tone);
                 let layout = RowLayout { area, ..row };
-                self.add_line(entry.status.to_owned(), Face::Note, emphasis, layout);
+                self.add_line(entry.status, Face::Note, emphasis, layout);
                 if !has_both {
                     continue;
                 }
@@ -114,9 +115,8 @@ impl Label {
             (false, Tone::Warning) => Emphasis::Outlined(Tone::Warning),
             (false, _) => Emphasis::Normal,
         };
-        let scale = row.scale.min((row.area.width - 3.0) / measure::width(&entry.name, Face::Role));
-        let row_layout = RowLayout { anchor: Anchor::Middle, scale, ..row };
-        let area = self.add_line(entry.name.clone(), Face::Role, Emphasis::Normal, row_layout);
+        let row_layout = RowLayout { anchor: Anchor::Middle, ..row };
+        let area = self.add_line(&entry.name, Face::Role, Emphasis::Normal, row_layout);
         if let Some(line) = self.lines.last_mut() {
             (line.emphasis, line.area) =
                 (emphasis, Rect { x: row.area.x, width: row.area.width, ..area });

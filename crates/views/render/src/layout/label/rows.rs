@@ -1,11 +1,13 @@
 //! The content of a label from top to bottom: role, list, state, tally, gauge and alert.
 
+use scene::geometry::to_f64;
 use scene::{Actor, DirectoryEntry, Gauge, Group, Lifecycle, Scene, Shape, StateLine, Tally, Tone};
 
-use super::{Emphasis, SCALE_MIN, list};
+use super::{Emphasis, list, pips_width, width_min};
 use crate::layout::Body;
 use crate::layout::cell::{Align, Cell};
 use crate::measure::{self, Face};
+use crate::shapes::SIZE_MIN;
 
 pub(super) struct Row {
     pub(super) content: Content,
@@ -13,7 +15,8 @@ pub(super) struct Row {
 }
 
 pub(super) enum Content {
-    Text(String, Face, Emphasis),
+    /// The lines of one text, which are kept or omitted together.
+    Text(Vec<String>, Face, Emphasis),
     Entries(Vec<Option<DirectoryEntry>>),
     Names(Vec<DirectoryEntry>),
     Tally(Tally),
@@ -39,17 +42,23 @@ pub(super) enum Density {
     Full,
     /// Uses a one-line gauge, and omits a role that the tier's title already states.
     Compact,
+    /// Like `Compact`, but wraps no text.
+    Minimal,
 }
 
 impl Content {
-    pub(super) const fn height(&self) -> f64 {
-        match self {
-            Self::Text(_, Face::Headline, _) => 21.0,
-            Self::Text(_, Face::Note, _) | Self::InlineGauge(_) => 16.0,
-            Self::Text(..) | Self::Tally(_) => 19.0,
-            Self::Entries(_) | Self::Names(_) => list::LINE_HEIGHT,
-            Self::Gauge(_) => 28.0,
-        }
+    /// The height at a tightness from 0, the full line spacing, to 1, the smallest.
+    pub(super) fn height(&self, tightness: f64) -> f64 {
+        let (full, tight) = match self {
+            Self::Text(_, Face::Headline, _) => (21.0, 17.0),
+            Self::Text(_, _, emphasis) if emphasis.is_chip() => (19.0, 17.0),
+            Self::Text(_, Face::Note, _) | Self::InlineGauge(_) => (16.0, 15.0),
+            Self::Text(..) | Self::Tally(_) => (19.0, 15.0),
+            Self::Entries(_) | Self::Names(_) => (list::LINE_HEIGHT, list::LINE_HEIGHT_MIN),
+            Self::Gauge(_) => (28.0, 28.0),
+        };
+        let count = if let Self::Text(lines, ..) = self { lines.len() } else { 1 };
+        to_f64(count) * (full + (tight - full) * tightness)
     }
 }
 
@@ -60,10 +69,11 @@ pub(super) fn build(
     side: Option<char>,
     density: Density,
 ) -> Vec<Row> {
-    let mut rows = Rows { all: Vec::with_capacity(4), width: cell.text.width };
+    let lines_max = if density == Density::Minimal { 1 } else { 3 };
+    let mut rows = Rows { all: Vec::with_capacity(4), width: cell.text.width, lines_max };
     match cell.body {
         Body::Node { .. } => rows.role(scene, actor, cell, density),
-        Body::Card(_) if scene.is_directory() => rows.title(scene, actor),
+        Body::Card(_) if scene.is_directory() || is_round(actor) => rows.title(scene, actor),
         Body::Card(_) => rows.heading(scene, actor, density),
     }
     let heading_rows = rows.all.len();
@@ -76,14 +86,14 @@ pub(super) fn build(
     if actor.state.is_empty() && actor.tally.is_none() {
         rows.caption(actor);
     }
-    rows.all.extend(actor.tally.map(|it| Row { content: Content::Tally(it), rank: Rank::Tally }));
+    actor.tally.into_iter().for_each(|tally| rows.tally(tally));
     if let Some(letter) = side {
-        rows.text(format!("side {letter}"), Face::Note, Emphasis::Muted(Tone::Plain), Rank::Note);
+        rows.text(&format!("side {letter}"), Face::Note, Emphasis::Muted(Tone::Plain), Rank::Note);
     }
     if !actor.alert.is_empty() {
         let with_cross = format!("✕ {}", actor.alert);
         let fits = rows.fits(&with_cross, Face::Role, Emphasis::Alert);
-        let text = if fits { with_cross } else { actor.alert.clone() };
+        let text = if fits { &with_cross } else { &actor.alert };
         rows.text(text, Face::Role, Emphasis::Alert, Rank::Alert);
     }
     if cell.align == Align::Bottom {
@@ -95,6 +105,8 @@ pub(super) fn build(
 struct Rows {
     all: Vec<Row>,
     width: f64,
+    /// The maximum number of lines of one text.
+    lines_max: usize,
 }
 
 impl Rows {
@@ -114,7 +126,7 @@ impl Rows {
             if cell.body.is_small() && !actor.lifecycle.is_down() { &*actor.mark } else { "" };
         let is_plain = emphasis == Emphasis::Normal && fault.is_empty() && mark.is_empty();
         if is_plain
-            && (density == Density::Compact || scene.is_directory())
+            && (density != Density::Full || scene.is_directory())
             && is_in_title(scene, role)
         {
             return;
@@ -122,7 +134,7 @@ impl Rows {
         let text = if actor.lifecycle.is_down() { fault.to_owned() } else { joined([role, fault]) };
         let longer = joined([&text, mark, if actor.in_quorum { "quorum" } else { "" }]);
         let fits = self.fits(&longer, Face::Role, emphasis);
-        self.text(if fits { longer } else { text }, Face::Role, emphasis, Rank::Role);
+        self.text(if fits { &longer } else { &text }, Face::Role, emphasis, Rank::Role);
     }
 
     /// Adds the first lines of a box or a card: its name, role and headline.
@@ -130,19 +142,19 @@ impl Rows {
         let Actor { name, role, headline, .. } = actor;
         let (fault, muted) = (fault(scene, actor), Emphasis::Muted(Tone::Plain));
         if actor.lifecycle.is_down() {
-            self.text(joined([name, fault]), Face::Role, muted, Rank::Role);
+            self.text(&joined([name, fault]), Face::Role, muted, Rank::Role);
         } else if headline.is_empty() || actor.group == Group::Client {
             let text = joined([&format!("{role} {name}"), fault]);
-            self.text(text, Face::Role, Emphasis::Normal, Rank::Role);
+            self.text(&text, Face::Role, Emphasis::Normal, Rank::Role);
         } else {
             let emphasis = if actor.is_leader { Emphasis::Leader } else { muted };
-            self.text(joined([name, role, fault]), Face::Note, emphasis, Rank::Role);
+            self.text(&joined([name, role, fault]), Face::Note, emphasis, Rank::Role);
             let face = if density == Density::Full { Face::Headline } else { Face::Role };
-            self.text(headline.clone(), face, Emphasis::Normal, Rank::Role);
+            self.text(headline, face, Emphasis::Normal, Rank::Role);
         }
     }
 
-    /// Adds the heading of a card in a directory: its name, then its fault or else its role.
+    /// Adds the heading of a node that is drawn as a card: its name, then its fault or else its role.
     fn title(&mut self, scene: &Scene, actor: &Actor) {
         let role = if is_in_title(scene, &actor.role) { "" } else { &actor.role };
         let detail = Some(fault(scene, actor)).filter(|fault| !fault.is_empty()).unwrap_or(role);
@@ -151,8 +163,7 @@ impl Rows {
             Lifecycle::Up | Lifecycle::Paused if actor.is_leader => Emphasis::Leader,
             Lifecycle::Up | Lifecycle::Paused => Emphasis::Normal,
         };
-        let content = Content::Text(joined([&actor.name, detail]), Face::Role, emphasis);
-        self.all.push(Row { content, rank: Rank::Role });
+        self.text(&joined([&actor.name, detail]), Face::Role, emphasis, Rank::Role);
     }
 
     /// Adds a server's table, in which every entry has a fixed slot, or a client's list of names.
@@ -178,37 +189,48 @@ impl Rows {
             (false, Tone::Plain) => (Emphasis::Normal, Rank::State),
             (false, tone) => (Emphasis::Outlined(tone), Rank::State),
         };
-        self.text(line.text.clone(), Face::Text, emphasis, rank);
+        self.text(&line.text, Face::Text, emphasis, rank);
     }
 
     /// Adds the first two parts of the caption, for a node without state lines.
     fn caption(&mut self, actor: &Actor) {
         let tone = if actor.group == Group::Client { actor.tone } else { Tone::Plain };
         for part in actor.caption.split(" · ").take(2) {
-            self.text(part.to_owned(), Face::Text, Emphasis::Muted(tone), Rank::Note);
+            self.text(part, Face::Text, Emphasis::Muted(tone), Rank::Note);
+        }
+    }
+
+    /// Adds a tally, without its pips if they do not fit.
+    fn tally(&mut self, tally: Tally) {
+        let text = tally.describe();
+        if pips_width(tally) + width_min(&text, Face::Text) <= self.width {
+            self.all.push(Row { content: Content::Tally(tally), rank: Rank::Tally });
+        } else {
+            self.text(&text, Face::Text, Emphasis::Normal, Rank::Tally);
         }
     }
 
     fn fits(&self, text: &str, face: Face, emphasis: Emphasis) -> bool {
-        (measure::width(text, face) + emphasis.padding()) * SCALE_MIN <= self.width
+        width_min(text, face) + emphasis.padding() <= self.width
     }
 
-    /// Adds a text, wrapped if it would be too small on one line. A role is truncated if necessary;
-    /// any other text is shown in full or omitted.
-    fn text(&mut self, text: String, face: Face, emphasis: Emphasis, rank: Rank) {
+    /// Adds a text, wrapped if it is too wide for one line. A role is truncated if necessary; any
+    /// other text is shown in full or omitted.
+    fn text(&mut self, text: &str, face: Face, emphasis: Emphasis, rank: Rank) {
         // Regular type is narrower than bold type.
         let face =
-            if face == Face::Note || self.fits(&text, face, emphasis) { face } else { Face::Text };
-        let row = |text| Row { content: Content::Text(text, face, emphasis), rank };
-        if self.fits(&text, face, emphasis) {
-            self.all.extend((!text.is_empty()).then(|| row(text)));
-            return;
-        }
-        let lines = measure::wrap(&text, face, self.width / SCALE_MIN - emphasis.padding(), 3);
-        if rank == Rank::Role || !lines.iter().any(|line| line.ends_with('…')) {
-            self.all.extend(lines.into_iter().map(row));
+            if face == Face::Note || self.fits(text, face, emphasis) { face } else { Face::Text };
+        let width = (self.width - emphasis.padding()) * face.size() / SIZE_MIN + 0.01;
+        let lines = measure::wrap(text, face, width, self.lines_max);
+        let is_whole = lines.last().is_some_and(|last| text.ends_with(last));
+        if is_whole || (rank == Rank::Role && !lines.is_empty()) {
+            self.all.push(Row { content: Content::Text(lines, face, emphasis), rank });
         }
     }
+}
+
+const fn is_round(actor: &Actor) -> bool {
+    !matches!(actor.shape, Shape::Box | Shape::Card)
 }
 
 fn is_in_title(scene: &Scene, role: &str) -> bool {

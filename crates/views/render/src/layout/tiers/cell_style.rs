@@ -3,9 +3,15 @@
 use scene::ActorId;
 use scene::geometry::{Point, Rect, clamp};
 
-use crate::layout::cell::{Align, Axis, Cell, CellKind, LABEL_HEIGHT, LABEL_WIDTH, radius_within};
+use super::{Bodies, Fit};
+use crate::layout::cell::{Align, Axis, Cell, CellKind, radius_within};
 use crate::layout::{Anchor, Body};
 use crate::shapes::outer_radius;
+
+/// The radius of the smallest node, which holds a name of four characters.
+const RADIUS_MIN: f64 = 15.0;
+/// The width that a label beside a node keeps before the node grows.
+const TEXT_WIDTH: f64 = 126.0;
 
 /// A label position with the size range that it needs, in column coordinates.
 #[derive(Clone, Copy)]
@@ -24,42 +30,60 @@ enum LabelPosition {
     Beside,
 }
 
+/// A label position with three sizes on the stage: squeezed, comfortable and largest.
+type Sizes = (LabelPosition, [[f64; 2]; 3]);
+
+/// The styles of a kind of cell, the preferred one first.
+const fn styles(kind: CellKind, axis: Axis) -> &'static [Sizes] {
+    use LabelPosition::{Below, Beside, Inside};
+    match (axis, kind) {
+        (Axis::Columns, CellKind::Box) => {
+            &[(Inside, [[108.0, 52.0], [150.0, 72.0], [190.0, 116.0]])]
+        }
+        (Axis::Columns, CellKind::Card) => {
+            &[(Inside, [[76.0, 38.0], [112.0, 44.0], [156.0, 68.0]])]
+        }
+        (Axis::Columns, CellKind::RoundServer) => &[
+            (Below(76.0), [[112.0, 122.0], [140.0, 138.0], [170.0, 164.0]]),
+            (Beside, [[160.0, 52.0], [206.0, 72.0], [250.0, 96.0]]),
+        ],
+        (Axis::Columns, CellKind::RoundClient) => &[
+            (Below(92.0), [[116.0, 140.0], [160.0, 150.0], [190.0, 190.0]]),
+            (Beside, [[170.0, 54.0], [226.0, 72.0], [260.0, 108.0]]),
+        ],
+        (Axis::Rows, CellKind::Box) => &[
+            (Inside, [[96.0, 56.0], [120.0, 72.0], [190.0, 110.0]]),
+            (Inside, [[60.0, 88.0], [96.0, 88.0], [96.0, 120.0]]),
+        ],
+        (Axis::Rows, CellKind::Card) => &[(Inside, [[60.0, 38.0], [100.0, 52.0], [156.0, 64.0]])],
+        (Axis::Rows, CellKind::RoundServer | CellKind::RoundClient) => &[
+            (Beside, [[156.0, 56.0], [196.0, 72.0], [250.0, 96.0]]),
+            (Below(60.0), [[100.0, 80.0], [124.0, 104.0], [170.0, 140.0]]),
+        ],
+    }
+}
+
 impl CellStyle {
-    /// The best style whose length along the band is at most `length`. An enlarged drawing must not
-    /// omit lines, so its cells are taller.
-    pub(super) fn best_fit(kind: CellKind, axis: Axis, length: f64, zoom: f64) -> Option<Self> {
-        use LabelPosition::{Below, Beside, Inside};
-        let min_height = if 1.0 < zoom { LABEL_HEIGHT } else { 54.0 };
-        let styles: &[(LabelPosition, [f64; 2], [f64; 2])] = match (axis, kind) {
-            (Axis::Columns, CellKind::Box) => &[(Inside, [150.0, min_height], [190.0, 116.0])],
-            (Axis::Columns, CellKind::Card) => &[(Inside, [112.0, 44.0], [156.0, 68.0])],
-            (Axis::Columns, CellKind::RoundServer) => &[
-                (Below(LABEL_HEIGHT), [LABEL_WIDTH - 10.0, 138.0], [170.0, 164.0]),
-                (Beside, [206.0, min_height], [240.0, 90.0]),
-            ],
-            (Axis::Columns, CellKind::RoundClient) => &[
-                (Below(92.0), [LABEL_WIDTH, 150.0], [190.0, 190.0]),
-                (Beside, [216.0, min_height], [260.0, 108.0]),
-            ],
-            (Axis::Rows, CellKind::Box) => &[(Inside, [84.0, 66.0], [190.0, 110.0])],
-            (Axis::Rows, CellKind::Card) => &[(Inside, [84.0, 52.0], [156.0, 64.0])],
-            (Axis::Rows, CellKind::RoundServer | CellKind::RoundClient) => &[
-                (Beside, [196.0, 68.0], [250.0, 96.0]),
-                (Below(60.0), [124.0, 94.0], [170.0, 140.0]),
-                (Below(76.0), [84.0, 116.0], [170.0, 150.0]),
-            ],
+    /// The best style whose length along the band is at most `length`. A fully squeezed node
+    /// becomes a box if its round body does not fit.
+    pub(super) fn best_fit(kind: CellKind, axis: Axis, length: f64, fit: Fit) -> Option<Self> {
+        let kind = if fit.bodies == Bodies::Boxes && kind != CellKind::Card {
+            CellKind::Box
+        } else {
+            kind
         };
-        let mut styles = styles.iter().map(|&(label, min_size, max_size)| {
-            let [min_size, max_size] =
-                [min_size, max_size].map(|[x, y]| axis.point(Point::new(x, y)));
-            Self { label, min_size, max_size }
+        let fallback = if fit.squeeze < 1.0 { &[] } else { styles(CellKind::Box, axis) };
+        let mut styles = styles(kind, axis).iter().chain(fallback).map(|&(label, sizes)| {
+            let [squeezed, comfortable, max_size] =
+                sizes.map(|[x, y]| axis.point(Point::new(x, y)));
+            Self { label, min_size: comfortable.lerp(squeezed, fit.squeeze), max_size }
         });
         styles.find(|style| style.min_size.y <= length)
     }
 
     pub(super) fn cell(&self, id: ActorId, frame: Rect, axis: Axis) -> Cell {
         let middle = frame.centre();
-        let inset = clamp((frame.width - 60.0) / 10.0, 4.0, 12.0);
+        let inset = clamp((frame.width - 70.0) / 10.0, 3.0, 12.0);
         let width = frame.width - 2.0 * inset;
         let inside = Cell {
             id,
@@ -74,7 +98,7 @@ impl CellStyle {
         match self.label {
             LabelPosition::Inside => inside,
             LabelPosition::Below(height) => {
-                let radius = radius_within(frame.height - height - 5.0).max(14.0);
+                let radius = radius_within(frame.height - height - 5.0).max(RADIUS_MIN);
                 let centre = Point::new(middle.x, frame.y + outer_radius(radius) + 2.0);
                 let top = centre.y + outer_radius(radius) + 1.0;
                 let text =
@@ -91,7 +115,8 @@ impl CellStyle {
                 }
             }
             LabelPosition::Beside => {
-                let radius = radius_within((frame.height - 4.0).min(frame.width * 0.33));
+                let side = (frame.height - 4.0).min(frame.width * 0.33);
+                let radius = radius_within(side.min(frame.width - TEXT_WIDTH)).max(RADIUS_MIN);
                 let centre = Point::new(frame.x + outer_radius(radius) + 3.0, middle.y);
                 let x = centre.x + outer_radius(radius) + 3.0;
                 let text = Rect { x, width: frame.right() - x - 5.0, ..inside.text };
