@@ -20,6 +20,10 @@ pub struct PacketPose {
     pub tail: Point,
     /// The opacity, from 0 to 1.
     pub opacity: f64,
+    /// The distance from the start of the link.
+    pub travelled: f64,
+    /// The fraction of the link that is behind the message.
+    pub progress: f64,
 }
 
 /// The fractions of its route at which a lost message disappears, and at which it starts to fade.
@@ -29,8 +33,8 @@ const FADES_AT: f64 = 0.4;
 const TAIL: f64 = 20.0;
 /// The offset of messages from a straight link. They keep to the right.
 const LANE: f64 = 4.0;
-/// The spacing of queued messages.
-const QUEUE_PITCH: f64 = 2.3 * DOT_RADIUS;
+/// The spacing of messages that follow each other closely.
+pub(super) const QUEUE_PITCH: f64 = 2.3 * DOT_RADIUS;
 
 /// The ids of the stationary messages on each link, each flagged as held (true) or queued.
 pub(super) type Queues = BTreeMap<(ActorId, ActorId), Vec<(bool, String)>>;
@@ -48,16 +52,27 @@ impl Layout {
     /// The pose of a message. `None` before it is sent, after it is lost, or if an endpoint is not
     /// on the stage.
     pub fn packet(&self, packet: &Packet, at_us: u64) -> Option<PacketPose> {
+        self.lagging_packet(packet, at_us, 0.0)
+    }
+
+    /// Like [`Self::packet`], but up to `lag` nearer to the sender.
+    pub(super) fn lagging_packet(
+        &self,
+        packet: &Packet,
+        at_us: u64,
+        lag: f64,
+    ) -> Option<PacketPose> {
         if at_us < packet.sent_us {
             return None;
         }
         if let Some(route) = self.routes.get(&(packet.from, packet.to)) {
-            return self.pose(packet, at_us, route.length(), |distance| route.point_at(distance));
+            return self
+                .pose(packet, at_us, lag, route.length(), |distance| route.point_at(distance));
         }
         let (start, end) = self.line(packet.from, packet.to)?;
         let direction = start.direction_to(end);
         let start = start.advanced(direction.perpendicular(), LANE);
-        self.pose(packet, at_us, start.distance(end), |distance| {
+        self.pose(packet, at_us, lag, start.distance(end), |distance| {
             start.advanced(direction, distance)
         })
     }
@@ -67,6 +82,7 @@ impl Layout {
         &self,
         packet: &Packet,
         at_us: u64,
+        lag: f64,
         length: f64,
         point_at: impl Fn(f64) -> Point,
     ) -> Option<PacketPose> {
@@ -78,17 +94,25 @@ impl Layout {
             Delivery::Lost => (progress, TAIL, fading(progress)?),
             Delivery::Held => {
                 let (index, count) = self.queue(packet);
-                ((index + 1.0) / (count + 1.0), 0.0, 1.0)
+                ((count - index) / (count + 1.0), 0.0, 1.0)
             }
             Delivery::Queued => {
                 let (index, count) = self.queue(packet);
                 (1.0 - index * (QUEUE_PITCH / usable_length).min(0.7 / count), 0.0, 1.0)
             }
         };
-        let distance = first + usable_length * fraction;
+        let distance = first + (usable_length * fraction - lag).max(0.0);
         let point = point_at(distance);
         let direction = point.direction_to(point_at(distance + 1.0));
-        Some(PacketPose { point, direction, tail: point_at((distance - tail).max(0.0)), opacity })
+        let tail = point_at((distance - tail).max(0.0));
+        Some(PacketPose {
+            point,
+            direction,
+            tail,
+            opacity,
+            travelled: distance,
+            progress: fraction,
+        })
     }
 
     /// The distance from the end of a link at which a message clears the node and its timer.

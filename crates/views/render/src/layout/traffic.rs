@@ -1,17 +1,30 @@
 //! The messages of one frame: a dot for each, and a pill-shaped label for each broadcast.
 //!
 //! Invariant: a pill stays on the stage and covers no node, label or other pill. It is centred on
-//! its message where possible, and otherwise stays near it. It moves smoothly between frames.
+//! its message where possible, and otherwise stays near it. It moves smoothly between frames. The
+//! pills of a link are in the order of their messages.
 
-use scene::geometry::{Point, Rect, clamp};
-use scene::{ActorId, Delivery, Packet, PacketKind, Scene};
+#[cfg(test)]
+mod tests;
 
+use scene::geometry::{Point, Rect, clamp, to_f64};
+use scene::{ActorId, Delivery, LinkState, Packet, PacketKind, Scene};
+
+use super::motion::QUEUE_PITCH;
 use super::{Layout, PacketPose};
 use crate::measure::{self, Face};
 use crate::shapes::{DOT_RADIUS, FAINT_RADIUS};
 
 /// The maximum number of pills at once; more would be unreadable.
 const PILLS_MAX: usize = 16;
+/// The area of the stage for each pill beyond which the pills would crowd it.
+const AREA_PER_PILL: f64 = 50_000.0;
+/// This many pills never count as crowded.
+const PILLS_FEW: usize = 3;
+/// How far a dot may lag behind its true position, so that it does not cover the one before it.
+const LAG_MAX: f64 = 3.0 * QUEUE_PITCH;
+/// The minimum lead of a pill over that of the next message on its link.
+const LEAD_MIN: f64 = 14.0;
 /// After this many broadcasts fail to get a pill, the stage is considered full.
 const FAILURES_MAX: usize = 3;
 /// The maximum number of copies of a broadcast that are tried as the anchor of its pill.
@@ -59,6 +72,16 @@ pub struct Marker {
 }
 
 impl Marker {
+    /// Whether the message is fading, because the network drops it.
+    fn is_vanishing(&self) -> bool {
+        self.pose.opacity < 1.0
+    }
+
+    /// Whether the message is nearer to its receiver than another one on its link.
+    fn is_ahead_of(&self, other: &Self) -> bool {
+        (other.pose.travelled, self.packet) < (self.pose.travelled, other.packet)
+    }
+
     /// Whether one pill labels both: they are copies of a broadcast, or the head of one burst.
     pub fn shares_pill(&self, other: &Self, scene: &Scene) -> bool {
         let are_single = (self.label_count, other.label_count) == (1, 1);
@@ -72,7 +95,7 @@ impl Marker {
 pub struct Pill {
     /// The marker of the labelled copy.
     pub marker: Marker,
-    /// The tag, prefixed with a cross for a refusal, and followed by the size of a burst.
+    /// The tag, prefixed with a cross for a refusal, and followed by the size of a burst or a loss.
     pub text: String,
     /// The bounding box.
     pub area: Rect,
@@ -147,6 +170,7 @@ impl Traffic {
             let pose = layout.packet(packet, time_of(packet))?;
             Some(Marker { packet: index, pose, radius, label_count })
         }));
+        self.separate(scene, layout, &time_of);
         self.label_only_heads_of_backlogs(scene);
         crate::spotlight::label_subjects(&mut self.markers, scene);
         let key_of = |marker: &Marker| key(&scene.packets[marker.packet]);
@@ -164,6 +188,25 @@ impl Traffic {
         self.obstacles.extend(layout.obstacles());
         self.follow(scene, layout.stage());
         self.add(scene, layout.stage());
+    }
+
+    /// Moves each tagged message behind the one before it on its link, unless it has overtaken it.
+    fn separate(&mut self, scene: &Scene, layout: &Layout, time_of: &impl Fn(&Packet) -> u64) {
+        // The link of the last message, and how far it has travelled in truth and as it is drawn.
+        let mut last = None;
+        for marker in self.markers.iter_mut().filter(|marker| 0 < marker.label_count) {
+            let (packet, travelled) = (&scene.packets[marker.packet], marker.pose.travelled);
+            if let Some((last_link, actual, drawn)) = last
+                && last_link == link(packet)
+                && (drawn - QUEUE_PITCH..=actual).contains(&travelled)
+                && packet.delivery.is_moving()
+            {
+                let lag = LAG_MAX.min(travelled - drawn + QUEUE_PITCH);
+                let pose = layout.lagging_packet(packet, time_of(packet), lag);
+                marker.pose = pose.unwrap_or(marker.pose);
+            }
+            last = Some((link(packet), travelled, marker.pose.travelled));
+        }
     }
 
     /// In a queue that has a counter, only the first tagged message gets a pill.
@@ -203,7 +246,9 @@ impl Traffic {
         })?;
         let (from, to) = (pill.area.centre(), marker.pose.point);
         let (travelled, behind) = (pill.marker.pose.point.distance(to), from.distance(to));
-        if JUMP < travelled || DISTANCE_MAX < behind {
+        let is_outdated = marker.is_vanishing() != pill.marker.is_vanishing()
+            || self.copies(&marker, scene).all(|copy| copy.packet != marker.packet);
+        if JUMP < travelled || DISTANCE_MAX < behind || is_outdated {
             return None;
         }
         let speed = if 0.0 < travelled { travelled + CATCH_UP } else { 0.0 };
@@ -212,45 +257,80 @@ impl Traffic {
         let steps = [(step.x, step.y), (step.x, 0.0), (0.0, step.y), (0.0, 0.0)];
         let areas =
             steps.map(|(x, y)| Rect { x: pill.area.x + x, y: pill.area.y + y, ..pill.area });
-        let area = areas.into_iter().find(|area| self.is_free(area, to, stage, Some(index)))?;
+        let area = areas.into_iter().find(|area| {
+            self.is_in_order(area, &marker, scene, Some(index))
+                && self.is_free(area, to, stage, Some(index))
+        })?;
         Some((marker, area))
     }
 
-    /// Gives a pill to each broadcast that has none.
-    fn add(&mut self, scene: &Scene, stage: Rect) {
-        let mut failed: Vec<Marker> = Vec::new();
-        for (index, marker) in self.markers.iter().enumerate().filter(|(_, it)| 0 < it.label_count)
-        {
-            if PILLS_MAX <= self.pills.len() || FAILURES_MAX <= failed.len() {
+    /// One marker of each broadcast, in the order in which they get their pills. On each link, the
+    /// message that is nearest to a node comes first, since its pill has the least choice.
+    fn broadcasts(&self, scene: &Scene) -> Vec<Marker> {
+        let mut all: Vec<Marker> = Vec::new();
+        for marker in self.markers.iter().filter(|it| 0 < it.label_count) {
+            if all.len() == 2 * PILLS_MAX {
                 break;
             }
-            let mut done = self.pills.iter().map(|pill| &pill.marker).chain(&failed);
-            if done.any(|other| other.shares_pill(marker, scene)) {
-                continue;
+            if !all.iter().any(|other| other.shares_pill(marker, scene)) {
+                all.push(*marker);
+            }
+        }
+        let link_of = |marker: &Marker| link(&scene.packets[marker.packet]);
+        for on_link in all.chunk_by_mut(|a, b| link_of(a) == link_of(b)) {
+            if on_link[0].pose.progress < 0.5 {
+                on_link.reverse();
+            }
+        }
+        all
+    }
+
+    /// Gives a pill to each broadcast that has none. If they would crowd the stage, their number is
+    /// limited, and no two have the same tag.
+    fn add(&mut self, scene: &Scene, stage: Rect) {
+        let has_room = |count: &usize| to_f64(*count) * AREA_PER_PILL <= stage.width * stage.height;
+        let limit = (PILLS_FEW..=PILLS_MAX).rfind(has_room).unwrap_or(PILLS_FEW);
+        let broadcasts = self.broadcasts(scene);
+        let (is_crowded, mut failures) = (limit < broadcasts.len(), 0);
+        for marker in &broadcasts {
+            if limit <= self.pills.len() || FAILURES_MAX <= failures {
+                break;
             }
             let packet = &scene.packets[marker.packet];
+            let labels = |pill: &Pill| {
+                pill.marker.shares_pill(marker, scene) || (is_crowded && pill.tag == packet.tag)
+            };
+            if self.pills.iter().any(labels) {
+                continue;
+            }
+            let copies: Vec<&Marker> = self.copies(marker, scene).take(COPIES_MAX).collect();
             let prefix = if packet.kind == PacketKind::Refused { "✕ " } else { "" };
-            let (short, others) = (format!("{prefix}{}", packet.tag), marker.label_count - 1);
-            let long = (0 < others).then(|| format!("{short} and {others} more"));
+            let short = format!("{prefix}{}", packet.tag);
+            let long = match marker.label_count - 1 {
+                0 => copies.iter().all(|it| it.is_vanishing()).then(|| format!("{short} · lost")),
+                others => Some(format!("{short} and {others} more")),
+            };
             let mut texts = long.into_iter().chain([short]);
-            match texts.find_map(|text| self.pill(text, &self.markers[index..], scene, stage)) {
+            match texts.find_map(|text| self.pill(text, &copies, scene, stage)) {
                 Some(pill) => self.pills.push(pill),
-                None => failed.push(*marker),
+                None => failures += 1,
             }
         }
     }
 
-    /// Finds the best position for the pill of the first of `markers`, on it or on one of its
-    /// copies.
-    fn pill(&self, text: String, markers: &[Marker], scene: &Scene, stage: Rect) -> Option<Pill> {
+    /// The copies of a broadcast that can carry its pill: those that will arrive, if any will.
+    fn copies<'a>(&'a self, of: &'a Marker, scene: &'a Scene) -> impl Iterator<Item = &'a Marker> {
+        let all = self.markers.iter().filter(|it| it.shares_pill(of, scene));
+        let arrives = |marker: &Marker| will_arrive(&scene.packets[marker.packet], scene);
+        let any_arrives = all.clone().any(arrives);
+        all.filter(move |marker| !any_arrives || arrives(marker))
+    }
+
+    /// Finds the best position for a pill on one of these copies.
+    fn pill(&self, text: String, copies: &[&Marker], scene: &Scene, stage: Rect) -> Option<Pill> {
         let width = measure::width(&text, Pill::FACE) + ENDS.0 + ENDS.1;
         let half = Point::new(width / 2.0, HEIGHT / 2.0);
         let packet_of = |marker: &Marker| &scene.packets[marker.packet];
-        let is_copy = |it: &&Marker| it.shares_pill(&markers[0], scene);
-        let mut copies: Vec<&Marker> = markers.iter().filter(is_copy).take(COPIES_MAX).collect();
-        if copies.iter().any(|it| packet_of(it).delivery != Delivery::Lost) {
-            copies.retain(|it| packet_of(it).delivery != Delivery::Lost);
-        }
         let hides_dot = |area: &Rect, exempt: &Marker| {
             let mut dots = self.markers.iter().filter(|it| FAINT_RADIUS < it.radius);
             dots.any(|it| {
@@ -268,6 +348,7 @@ impl Traffic {
             })
         });
         let mut free = candidates
+            .filter(|(it, area)| self.is_in_order(area, it, scene, None))
             .filter(|(it, area)| self.is_free(area, it.pose.point, stage, None))
             .peekable();
         let first = *free.peek()?;
@@ -276,6 +357,25 @@ impl Traffic {
         let (marker, area) = open.unwrap_or(first);
         let packet = packet_of(&marker);
         Some(Pill { marker, text, area, key: key(packet), tag: packet.tag.clone() })
+    }
+
+    /// Whether a pill of this marker at `area` is ahead of the pills of later messages on its link,
+    /// and behind those of earlier ones. The pill at index `exempt` is its own.
+    fn is_in_order(
+        &self,
+        area: &Rect,
+        marker: &Marker,
+        scene: &Scene,
+        exempt: Option<usize>,
+    ) -> bool {
+        let (from, to) = link(&scene.packets[marker.packet]);
+        let (at, direction) = (area.centre(), marker.pose.direction);
+        let others = self.pills.iter().enumerate().filter(|(index, _)| Some(*index) != exempt);
+        others.filter(|(_, pill)| (pill.key.0, pill.key.1) == (from, to)).all(|(_, pill)| {
+            let other = pill.area.centre();
+            let lead = (at.x - other.x) * direction.x + (at.y - other.y) * direction.y;
+            LEAD_MIN <= if marker.is_ahead_of(&pill.marker) { lead } else { -lead }
+        })
     }
 
     /// Whether `area` is on the stage and overlaps nothing but the pill at index `exempt`, with no
@@ -294,6 +394,21 @@ impl Traffic {
 /// The point of a pill's axis that is nearest to its message.
 fn leader_line_end(area: &Rect, at: Point) -> Point {
     Point::new(clamp(at.x, area.x + HEIGHT / 2.0, area.right() - HEIGHT / 2.0), area.centre().y)
+}
+
+/// Whether the message reaches a running receiver, unless a later fault prevents it.
+fn will_arrive(packet: &Packet, scene: &Scene) -> bool {
+    let is_blocked = scene.links.iter().any(|it| match it.state {
+        LinkState::Cut => [(it.from, it.to), (it.to, it.from)].contains(&link(packet)),
+        LinkState::CutOneWay => (it.from, it.to) == link(packet),
+        LinkState::Slow => false,
+    });
+    let is_down = scene.actor(packet.to).is_some_and(|it| it.lifecycle.is_down());
+    packet.delivery != Delivery::Lost && !is_blocked && !is_down
+}
+
+const fn link(packet: &Packet) -> (ActorId, ActorId) {
+    (packet.from, packet.to)
 }
 
 const fn key(packet: &Packet) -> (ActorId, ActorId, u64) {
