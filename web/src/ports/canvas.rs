@@ -4,7 +4,7 @@ use std::f64::consts::{FRAC_PI_2, TAU};
 
 use render::layout::{Layout, Marker, Pill, Traffic};
 use render::shapes::{FAINT_OPACITY, number};
-use render::spotlight::{RECEDED_OPACITY};
+use render::spotlight::RECEDED_OPACITY;
 use scene::{Packet, PacketKind, Point, Prominence, Rect, Spotlight, Tone, clamp};
 use wasm_bindgen::{JsCast, intern};
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement, HtmlElement};
@@ -159,7 +159,7 @@ impl Canvas {
             context.fill();
             self.stroke(&palette.soft, 0.3);
         } else {
-        self.body(pill.area, &pill.marker, frame);
+            self.body(pill.area, &pill.marker, frame);
         }
         context.set_fill_style_str(match (packet.kind, packet.tone) {
             _ if is_receded => &palette.soft,

@@ -20,6 +20,8 @@ const MARKS: f64 = 38.0;
 const MARK_GAP: f64 = 9.0;
 /// Routine marks are kept farther apart, because a row of them would obscure the others.
 const ROUTINE_MARK_GAP: f64 = 30.0;
+/// A shorter stretch has no room for the sign of a break.
+const BREAK_WIDTH_MIN: f64 = 28.0;
 /// The width of a character in the label of a band.
 const CHAR_WIDTH: f64 = 11.0 * MONO_ADVANCE;
 
@@ -42,6 +44,7 @@ pub(super) fn track(footer: &FooterProps) -> Html {
             <rect class="track-past" x="0" y={number(BAND_TOP)} width={number(x(tip_us).max(1.0))}
                 height={number(BAND_HEIGHT)} rx="4" />
             { for timeline.bands.iter().map(|it| band(it, &x)) }
+            { for scale.breaks().filter_map(|(from, to)| axis_break(from * width, (to * width).min(x(tip_us)))) }
             { for footer.series.alerts.iter().map(|it| alert(it, &x)) }
             { for timeline.branches.iter().map(|it| branch(it, &x, &footer.intent)) }
             { for thin_out(&timeline.marks, &x).into_iter().map(|(at, it)| mark(at, it)) }
@@ -57,6 +60,19 @@ pub(super) fn track(footer: &FooterProps) -> Html {
 fn seek_handler(intent: &Callback<Intent>, scale: Scale, tip_us: u64) -> Callback<PointerEvent> {
     forward(intent, move |event: PointerEvent| {
         Some(Intent::Seek(scale.time_us(events::timeline_fraction(&event)?).min(tip_us)))
+    })
+}
+
+/// Two slashes in the middle of a stretch in which time is compressed.
+fn axis_break(left: f64, right: f64) -> Option<Html> {
+    let (x, y, height) =
+        (number(left.midpoint(right)), number(BAND_TOP - 2.0), number(BAND_HEIGHT + 4.0));
+    (BREAK_WIDTH_MIN <= right - left).then(|| html! {
+        <g class="timeline-break">
+            <title>{ "Time is compressed here" }</title>
+            <path d={format!("M{x} {y}l-4 {height}h4l4 -{height}z")} />
+            <path class="timeline-break-edges" d={format!("M{x} {y}l-4 {height}m4 0l4 -{height}")} />
+        </g>
     })
 }
 

@@ -19,7 +19,7 @@ pub const NAME_SIZE: f64 = 13.0;
 /// The description of a node of a tree: sans, in CSS pixels.
 pub const SMALL_SIZE: f64 = 11.0;
 /// The change of a node of a tree, as in `+ new`: sans, weight 650, in CSS pixels.
-pub const TAG_SIZE: f64 = 10.5;
+pub const TAG_SIZE: f64 = 12.0;
 /// The headline of a box: sans, weight 700, in CSS pixels.
 pub const HEADLINE_SIZE: f64 = 16.0;
 /// The unit of [`ADVANCES`].

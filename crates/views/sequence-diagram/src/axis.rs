@@ -1,5 +1,8 @@
 //! The time axis. Its unit is one network latency.
 
+/// A compressed gap of more units than this is visibly shorter than its time.
+const BREAK_FROM: f64 = 1.6;
+
 /// How time maps to width.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Scale {
@@ -15,6 +18,7 @@ pub enum Scale {
 /// Invariant: there is at least one point, and both coordinates rise.
 pub(crate) struct Axis {
     points: Vec<(u64, f64)>,
+    breaks: Vec<(f64, f64)>,
 }
 
 impl Axis {
@@ -22,14 +26,17 @@ impl Axis {
     pub(crate) fn new(mut times: Vec<u64>, latency_us: u64, scale: Scale) -> Self {
         times.sort_unstable();
         times.dedup();
-        let mut last = (times[0], 0.0);
+        let (mut last, mut breaks) = ((times[0], 0.0), Vec::new());
         let point = |at_us: u64| {
             let gap = ratio(at_us - last.0, latency_us.max(1));
             let is_compressed = scale == Scale::Compressed && 1.0 < gap;
-            last = (at_us, last.1 + if is_compressed { 1.0 + gap.ln() / 4.0 } else { gap });
+            let end = last.1 + if is_compressed { 1.0 + gap.ln() / 4.0 } else { gap };
+            breaks.extend((is_compressed && BREAK_FROM < gap).then_some((last.1, end)));
+            last = (at_us, end);
             last
         };
-        Self { points: times.into_iter().map(point).collect() }
+        let points = times.into_iter().map(point).collect();
+        Self { points, breaks }
     }
 
     /// The position of a time. Times outside the axis are at its ends.
@@ -47,6 +54,11 @@ impl Axis {
     /// The events, as time and position.
     pub(crate) fn points(&self) -> &[(u64, f64)] {
         &self.points
+    }
+
+    /// The start and the end of each gap from which time is left out.
+    pub(crate) fn breaks(&self) -> &[(f64, f64)] {
+        &self.breaks
     }
 
     /// Its length, in units.
@@ -74,5 +86,7 @@ mod tests {
         );
         assert!(compressed.length() < 6.0 && 100_000.0 < exact.length());
         assert!(compressed.at(500) < compressed.at(501));
+        assert_eq!(compressed.breaks(), [(compressed.at(15), compressed.length())]);
+        assert!(exact.breaks().is_empty());
     }
 }

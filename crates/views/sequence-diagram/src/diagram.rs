@@ -309,6 +309,11 @@ impl Arrow {
         if view.tag.is_empty() { &view.label } else { &view.tag }
     }
 
+    /// Whether the message was lost.
+    pub fn is_lost(&self) -> bool {
+        self.end.is_some_and(|end| end.loss.is_some())
+    }
+
     /// The message and its outcome in a sentence.
     pub fn text(&self, diagram: &Diagram) -> String {
         let outcome = match self.end.map(|end| end.loss) {

@@ -2,20 +2,25 @@
 //!
 //! A short run fills the width. As it grows it zooms out, down to [`UNIT_MIN`], and then scrolls.
 
+mod arrow_labels;
 mod arrows;
 mod marks;
 mod phases;
 mod spans;
 mod spotlight;
+#[cfg(test)]
+mod tests;
+mod time;
 
 use std::collections::BTreeSet;
 
+use protocol::NodeId;
 use render::layout::Anchor;
 use render::measure::{Face, width};
 use render::svg::Theme;
-use run_format::SavedRun;
-use run_format::duration::show_us;
+use run_format::{SavedRun, Trigger};
 use scene::{ActorId, Point, Rect, Spotlight, clamp};
+use sim::{Fault, fault_syntax};
 
 use crate::axis::{Axis, Scale, ratio};
 use crate::diagram::{Diagram, SpanKind};
@@ -25,11 +30,13 @@ use crate::filter::Filter;
 /// The width of one network latency, in CSS pixels, before the user zooms.
 const UNIT_MIN: f64 = 72.0;
 const UNIT_MAX: f64 = 200.0;
+/// The same minimum for the slowest link of a run about latency.
+const SLOW_UNIT_MIN: f64 = 60.0;
 /// The margins around the lanes: names, headings, the playhead, times.
 const LEFT: f64 = 52.0;
 const TOP: f64 = 26.0;
 const RIGHT: f64 = 22.0;
-const BOTTOM: f64 = 20.0;
+const BOTTOM: f64 = 23.0;
 
 /// How a diagram is shown.
 #[derive(Clone, Debug, PartialEq)]
@@ -40,6 +47,8 @@ pub struct View {
     pub now_us: u64,
     /// A typical network latency, which is the unit of the time axis.
     pub latency_us: u64,
+    /// Whether the run begins by making some links slow. Their latency is then the unit.
+    pub is_about_latency: bool,
     /// The time scale.
     pub scale: Scale,
     /// The user's zoom, as a factor.
@@ -57,18 +66,21 @@ pub struct View {
 }
 
 impl View {
-    /// The default view of this run.
+    /// The default view of this run. Its time axis is linear if the run is about latency.
     pub fn new(size: (f64, f64), now_us: u64, saved: &SavedRun) -> Self {
-        let latency_us = saved.network.delay.draw(u64::MAX / 2);
-        let (scale, filter) = Default::default();
+        let usual_us = saved.network.delay.draw(u64::MAX / 2);
+        let latency_us = initial_link_delays_us(saved).fold(usual_us, u64::max);
+        let is_about_latency = usual_us < latency_us;
+        let scale = if is_about_latency { Scale::Linear } else { Scale::Compressed };
         Self {
             size,
             now_us,
             latency_us,
+            is_about_latency,
             scale,
             zoom: 1.0,
             pan: 0.0,
-            filter,
+            filter: Filter::default(),
             highlight: None,
             selected: None,
             spotlight: Spotlight::default(),
@@ -87,6 +99,17 @@ impl View {
         let times = times.filter(|at_us| from_us < *at_us).chain([from_us, self.now_us]);
         Axis::new(times.collect(), self.latency_us, self.scale)
     }
+}
+
+/// The typical delays that the script gives to single links at its start.
+fn initial_link_delays_us(saved: &SavedRun) -> impl Iterator<Item = u64> {
+    let initial = saved.script.iter().filter(|action| action.trigger == Trigger::At(0));
+    // Which nodes a link joins does not matter here.
+    let faults =
+        initial.filter_map(|it| fault_syntax::parse(it.command(), &|_| Some(NodeId(0))).ok());
+    faults.filter_map(|fault| {
+        if let Fault::Delay(Some(_), delay) = fault { Some(delay.draw(u64::MAX / 2)) } else { None }
+    })
 }
 
 /// Few messages at a time need less space for their labels.
@@ -116,6 +139,8 @@ struct Painter<'a> {
     lanes: Vec<ActorId>,
     /// The areas that labels occupy.
     occupied: Vec<Rect>,
+    /// The areas of the labels of arrows.
+    pills: Vec<Rect>,
     /// Labels are painted last.
     labels: Vec<Item>,
     drawing: Drawing,
@@ -126,7 +151,11 @@ pub fn draw(diagram: &Diagram, view: &View, theme: &Theme) -> Drawing {
     let (full_width, full_height) = (view.size.0 - LEFT - RIGHT, view.size.1 - TOP - BOTTOM);
     let area = Rect::new(LEFT, TOP, full_width.max(1.0), full_height.max(1.0));
     let axis = view.axis(diagram);
-    let unit_floor = if view.scale == Scale::Linear { 0.0 } else { unit_min(diagram) };
+    let unit_floor = match view.scale {
+        Scale::Compressed => unit_min(diagram),
+        Scale::Linear if view.is_about_latency => SLOW_UNIT_MIN,
+        Scale::Linear => 0.0,
+    };
     let unit = clamp(area.width / axis.length().max(1e-9), unit_floor, UNIT_MAX) * view.zoom;
     let overflow = (axis.length() * unit - area.width).max(0.0);
     let hidden_left = (overflow - view.pan).max(0.0);
@@ -141,11 +170,13 @@ pub fn draw(diagram: &Diagram, view: &View, theme: &Theme) -> Drawing {
         area,
         lanes: lanes.collect(),
         occupied: Vec::new(),
+        pills: Vec::new(),
         labels: Vec::new(),
         drawing: Drawing { size: view.size, hidden_left, ..Drawing::default() },
     };
     let arrows = painter.visible_arrows();
     let phases = painter.phases(&arrows);
+    painter.brackets();
     painter.lines();
     painter.spans();
     painter.arrow_halos(&arrows);
@@ -198,17 +229,22 @@ impl Painter<'_> {
         self.drawing.items.push(Item::Text { at, anchor, face, colour, text: text.to_owned() });
     }
 
+    /// Whether the area is visible and has no label.
+    fn is_free(&self, area: Rect) -> bool {
+        let is_inside = self.area.x <= area.x && area.right() <= self.view.size.0;
+        is_inside && !self.occupied.iter().any(|it| it.overlaps(&area))
+    }
+
     /// Reserves the area for a label, if it is free.
     fn reserve(&mut self, area: Rect) -> bool {
-        let is_inside = self.area.x <= area.x && area.right() <= self.view.size.0;
-        let is_free = is_inside && !self.occupied.iter().any(|it| it.overlaps(&area));
+        let is_free = self.is_free(area);
         self.occupied.extend(is_free.then_some(area));
         is_free
     }
 
     /// Writes a text whose baseline begins here, if the space is free.
     fn label(&mut self, at: Point, face: Face, colour: &'static str, text: &str) -> bool {
-        let area = Rect::new(at.x, at.y - face.size(), width(text, face) + 4.0, face.size() + 2.0);
+        let area = Rect::new(at.x, at.y - face.size(), width(text, face) + 4.0, face.size() + 3.0);
         let is_free = self.reserve(area);
         if is_free {
             let text = text.to_owned();
@@ -235,17 +271,7 @@ impl Painter<'_> {
             let ink = theme.at(self.view.spotlight.of_actor(node)).ink;
             self.text(at, Anchor::End, Face::Role, ink, self.diagram.name(node));
         }
-        let mut free = area.x - 1.0;
-        for (at_us, position) in self.axis.points().to_vec() {
-            let x = self.origin + position * self.unit;
-            if free <= x && x < area.right() - 40.0 {
-                let tick = Point::new(x, area.bottom());
-                self.line(tick, tick.offset(0.0, 14.0), Pen::new(theme.faint, 1.0));
-                let time = show_us(at_us - if 10_000 <= at_us { at_us % 1_000 } else { 0 });
-                self.text(tick.offset(4.0, 14.0), Anchor::Start, Face::Small, theme.soft, &time);
-                free = x + 110.0;
-            }
-        }
+        self.time_axis();
         let x = self.x(self.view.now_us);
         self.line(Point::new(x, area.y), Point::new(x, area.bottom()), Pen::new(theme.ink, 1.5));
     }

@@ -10,6 +10,7 @@ use run_format::SavedRun;
 use run_format::duration::show_us;
 use scene::Window;
 
+use crate::axis::Scale;
 use crate::diagram::Diagram;
 use crate::draw::{View, draw, natural_size};
 use crate::drawing::svg;
@@ -20,6 +21,8 @@ const STEPS_MAX: usize = 100_000;
 /// The most arrows in a picture.
 const ARROWS_MAX: usize = 1_000;
 
+/// The width beyond which a picture compresses its time axis even in a run about latency.
+const LINEAR_WIDTH_MAX: f64 = 8_000.0;
 /// The number of steps that are played or recorded at a time.
 const SLICE: u32 = 1_024;
 
@@ -126,6 +129,9 @@ impl Export {
         let mut view = View::new((0.0, 0.0), *self.range.end(), saved);
         view.filter = self.filter.clone();
         view.spotlight = spotlight;
+        if LINEAR_WIDTH_MAX < natural_size(diagram, &view).0 {
+            view.scale = Scale::Compressed;
+        }
         let natural = natural_size(diagram, &view);
         view.size = self.size.map_or((natural.0.max(960.0), natural.1), |(width, height)| {
             (width.max(natural.0), height)

@@ -2,10 +2,13 @@
 
 use scene::{Packet, PacketKind, Prominence, Scene};
 
+use super::{
+    TextStyle, Theme, escape, push, style, write_box, write_circle, write_cross, write_line,
+    write_text,
+};
 use crate::layout::{Anchor, Counter, Layout, Marker, Pill, Traffic};
-use crate::shapes::{FAINT_OPACITY, decimal, self};
+use crate::shapes::{self, FAINT_OPACITY, decimal};
 use crate::spotlight::{RECEDED_OPACITY, message_halo};
-use super::{TextStyle, Theme, escape, push, style, write_box, write_circle, write_cross, write_line, write_text};
 
 pub(super) fn paint(out: &mut String, scene: &Scene, layout: &Layout, theme: &Theme) {
     let traffic = Traffic::from_scene(scene, layout);
@@ -71,8 +74,13 @@ fn dot(out: &mut String, marker: &Marker, packet: &Packet, theme: &Theme) {
     push(out, format_args!("</g>"));
 }
 
-fn pill(out: &mut String, pill: &Pill, packet: &Packet,
-    colours: (String, &'static str), theme: &Theme) {
+fn pill(
+    out: &mut String,
+    pill: &Pill,
+    packet: &Packet,
+    colours: (String, &'static str),
+    theme: &Theme,
+) {
     push(out, format_args!("<g>"));
     if !packet.delivery.is_moving() {
         let ring = pill.area.inflated(3.0);

@@ -1,17 +1,12 @@
-//! The arrows of messages, and their labels.
+//! The arrows of messages.
 
-use render::layout::Anchor;
-use render::measure::{Face, width};
-use scene::{PacketKind, Point, Prominence, Rect, Tone};
+use scene::{PacketKind, Point, Prominence, Tone};
 
 use super::Painter;
-use super::phases::{Phase, split_tag};
 use crate::axis::ratio;
 use crate::diagram::Arrow;
 use crate::drawing::{Hit, Item, Pen, Target};
 
-/// More labels than this would cover the arrows.
-const LABELS_MAX: usize = 80;
 /// A lost message ends at this share of the way to its receiver's lane.
 const LOST_AT: f64 = 0.8;
 
@@ -47,7 +42,7 @@ impl<'a> Painter<'a> {
         shown.filter_map(lay_out).collect()
     }
 
-    fn arrow_tone(arrow: &Arrow) -> Tone {
+    pub(super) fn arrow_tone(arrow: &Arrow) -> Tone {
         let view = &arrow.message.view;
         if view.kind == PacketKind::Refused { Tone::Bad } else { view.tone }
     }
@@ -66,7 +61,7 @@ impl<'a> Painter<'a> {
                 self.line(from, to, Pen { opacity: 0.3, ..Pen::new(self.theme.ink, 8.0) });
             }
             self.drawing.hits.push(Hit { target, ends: (from, to) });
-            if arrow.end.is_some_and(|it| it.loss.is_some()) {
+            if arrow.is_lost() {
                 self.line(from, to, pen.dashed());
                 for down in [4.5, -4.5] {
                     let pen = Pen { opacity, ..Pen::new(self.theme.bad, 2.0) };
@@ -80,57 +75,5 @@ impl<'a> Painter<'a> {
                 self.drawing.items.push(Item::Polygon(head, pen));
             }
         }
-    }
-
-    /// A broadcast has one label, and so do equal replies. Under the heading of its phase, a
-    /// label leaves out the name of the message. The latest arrows are labelled first.
-    pub(super) fn arrow_labels(&mut self, arrows: &[PlacedArrow<'_>], phases: &[Phase]) {
-        let mut labelled: Vec<&PlacedArrow<'_>> = Vec::new();
-        for placed in arrows
-            .iter()
-            .rev()
-            .filter(|it| self.keeps_label(it.arrow, arrows.len()))
-            .collect::<Vec<_>>()
-        {
-            let (message, tag) = (&placed.arrow.message, &placed.arrow.message.view.tag);
-            let is_similar = |other: &&PlacedArrow<'_>| {
-                let it = &other.arrow.message;
-                it.view.tag == *tag
-                    && (it.from == message.from || it.to == message.to)
-                    && (other.from.x - placed.from.x).abs() < self.unit / 2.0
-            };
-            let has_heading = phases.iter().any(|phase| phase.covers(placed));
-            let text = if has_heading { split_tag(tag).1 } else { tag };
-            let is_faint = self.opacity(placed.arrow.end.map(|it| it.step)) < 1.0;
-            if text.is_empty() || is_faint || labelled.iter().any(is_similar) {
-                continue;
-            }
-            if self.pill(placed, text) {
-                labelled.push(placed);
-            }
-            if LABELS_MAX <= labelled.len() {
-                return;
-            }
-        }
-    }
-
-    fn pill(&mut self, placed: &PlacedArrow<'_>, text: &str) -> bool {
-        let half_size = Point::new((width(text, Face::Tag) / 2.0 + 6.0).max(8.5), 8.5);
-        let length = (placed.to.y - placed.from.y).abs();
-        let between_lanes = [0.5, 1.5, 2.5].map(|lanes| lanes * self.pitch() / length.max(1.0));
-        let shares = between_lanes.into_iter().filter(|it| *it < 0.9).chain([0.3, 0.65]);
-        let mut areas =
-            shares.map(|share| Rect::around(placed.from.lerp(placed.to, share), half_size));
-        let Some(area) = areas.find(|area| 20.0 < length && self.reserve(area.inflated(1.0)))
-        else {
-            return false;
-        };
-        let theme = self.theme.at(self.prominence(placed.arrow));
-        let edge = Some(Pen::new(theme.stroke(Self::arrow_tone(placed.arrow)), 1.5));
-        let fill = Pen::fill(self.theme.panel, 1.0);
-        self.labels.push(Item::Box { area, radius: 8.5, fill, edge });
-        let (at, colour, text) = (area.centre().offset(0.0, 3.7), theme.ink, text.to_owned());
-        self.labels.push(Item::Text { at, anchor: Anchor::Middle, face: Face::Tag, colour, text });
-        true
     }
 }

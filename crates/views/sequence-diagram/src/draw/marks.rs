@@ -9,6 +9,7 @@ use crate::drawing::{Hit, Item, Pen, Target};
 
 impl Painter<'_> {
     pub(super) fn marks(&mut self) {
+        let mut timeouts = Vec::new();
         for (index, mark) in self.diagram.marks.iter().enumerate() {
             let (x, target) = (self.x(mark.at_us), Target::Mark(index));
             if !self.is_visible(x, x) || !self.view.filter.has_lane(mark.node) {
@@ -24,6 +25,23 @@ impl Painter<'_> {
             }
             self.drawing.hits.push(Hit { target, ends });
             self.mark(mark, ends);
+            timeouts.extend((mark.shape == MarkShape::Timeout).then_some((mark, ends.0)));
+        }
+        if 34.0 < self.pitch() {
+            self.name_timers(&timeouts);
+        }
+    }
+
+    /// Names each timer of a node once, at the first timeout that has room for it.
+    fn name_timers(&mut self, timeouts: &[(&Mark, Point)]) {
+        let mut named = Vec::new();
+        for (Mark { node, label, .. }, at) in timeouts {
+            let at = || at.offset(-width(label, Face::Note) - 2.0, 20.0);
+            if !named.contains(&(node, label))
+                && self.label(at(), Face::Note, self.theme.soft, label)
+            {
+                named.push((node, label));
+            }
         }
     }
 
@@ -46,10 +64,6 @@ impl Painter<'_> {
                 self.block(Rect::square(at, 6.0), 6.0, Pen::fill(theme.panel, 1.0), Some(ink));
                 self.line(at, at.offset(0.0, -4.0), ink);
                 self.line(at, at.offset(3.0, 0.0), ink);
-                if 34.0 < self.pitch() {
-                    let left = -width(&mark.label, Face::Small) - 2.0;
-                    self.label(at.offset(left, 17.0), Face::Small, theme.soft, &mark.label);
-                }
             }
             MarkShape::Fault => self.vertical(mark, ends, Pen::new(theme.warn, 1.0).dashed()),
             MarkShape::Healed => self.vertical(mark, ends, Pen::new(theme.good, 1.0).dashed()),
@@ -72,8 +86,8 @@ impl Painter<'_> {
         let positions = [
             top.offset(4.0, 8.0),
             top.offset(before, 8.0),
-            bottom.offset(4.0, -3.0),
-            bottom.offset(before, -3.0),
+            bottom.offset(4.0, -5.0),
+            bottom.offset(before, -5.0),
         ];
         _ = positions.into_iter().any(|at| self.label(at, Face::Tag, pen.colour, &text));
     }

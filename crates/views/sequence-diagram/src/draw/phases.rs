@@ -48,7 +48,7 @@ impl Painter<'_> {
             }
         }
         let face = Face::Tag;
-        all.retain(|it| width(&it.name, face) + 10.0 <= it.right - it.left.max(self.area.x));
+        all.retain(|it| width(&it.name, face) + 6.0 <= it.right - it.left.max(self.area.x));
         // Headings for only some of the messages would mislead.
         let ended = arrows.iter().filter(|it| it.arrow.end.is_some() && self.area.x <= it.from.x);
         if ended

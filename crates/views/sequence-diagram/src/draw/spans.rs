@@ -62,8 +62,8 @@ impl Painter<'_> {
     /// Writes a text above a box, if it fits whole.
     fn caption(&mut self, area: Rect, text: &str) {
         let left = area.x.max(self.area.x) + 3.0;
-        if fit(text, Face::Small, area.right() - left) == text {
-            self.label(Point::new(left, area.y - 4.0), Face::Small, self.theme.soft, text);
+        if fit(text, Face::Note, area.right() - left) == text {
+            self.label(Point::new(left, area.y - 4.0), Face::Note, self.theme.soft, text);
         }
     }
 

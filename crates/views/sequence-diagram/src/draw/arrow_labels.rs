@@ -1,0 +1,151 @@
+//! The labels of arrows. A broadcast has one, and so do equal replies. If they would still crowd
+//! the arrows, each kind of message is labelled only once.
+
+use render::layout::Anchor;
+use render::measure::{Face, width};
+use scene::{Point, Rect, Tone};
+
+use super::Painter;
+use super::arrows::PlacedArrow;
+use super::phases::{Phase, split_tag};
+use crate::drawing::{Item, Pen};
+
+const FACE: Face = Face::Tag;
+const HEIGHT: f64 = 18.0;
+/// Only the latest broadcasts are candidates for a label.
+const BROADCASTS_MAX: usize = 80;
+/// The number of arrows of a broadcast on which its label is tried.
+const COPIES_MAX: usize = 4;
+/// The part of the lanes' area beyond which labels crowd it.
+const COVER_MAX: f64 = 0.07;
+/// The horizontal distance that the labels of a crowded diagram keep from each other.
+const SPREAD: f64 = 24.0;
+
+/// The arrows that share a label.
+struct Broadcast<'a> {
+    text: &'a str,
+    /// The latest first. A lost copy is among them only if all are lost.
+    copies: Vec<&'a PlacedArrow<'a>>,
+}
+
+impl Broadcast<'_> {
+    fn half_size(&self) -> Point {
+        Point::new((width(self.text, FACE) / 2.0 + 6.0).max(HEIGHT / 2.0), HEIGHT / 2.0)
+    }
+
+    fn is_lost(&self) -> bool {
+        self.copies[0].arrow.is_lost()
+    }
+
+    /// The name and the colour of its message, and whether it is lost.
+    fn kind(&self) -> (&str, Tone, bool) {
+        let arrow = self.copies[0].arrow;
+        (split_tag(&arrow.message.view.tag).0, Painter::arrow_tone(arrow), self.is_lost())
+    }
+}
+
+impl Painter<'_> {
+    /// Labels the lost messages first, and then the latest.
+    pub(super) fn arrow_labels(&mut self, arrows: &[PlacedArrow<'_>], phases: &[Phase]) {
+        let mut broadcasts = self.broadcasts(arrows, phases);
+        broadcasts.sort_by_key(|it| !it.is_lost());
+        let cover: f64 = broadcasts.iter().map(|it| 2.0 * it.half_size().x * HEIGHT).sum();
+        let is_crowded = COVER_MAX * self.area.width * self.area.height < cover;
+        let mut labelled = Vec::new();
+        for broadcast in &broadcasts {
+            let area = if !is_crowded {
+                self.positions(broadcast).find(|area| self.is_free(area.inflated(1.0)))
+            } else if labelled.contains(&broadcast.kind()) {
+                None
+            } else {
+                self.clearest_position(broadcast, arrows)
+            };
+            if let Some(area) = area {
+                self.pill(broadcast, area);
+                labelled.push(broadcast.kind());
+            }
+        }
+    }
+
+    /// The latest broadcasts first. Under the heading of its phase, a label leaves out the name of
+    /// the message.
+    fn broadcasts<'a>(
+        &self,
+        arrows: &'a [PlacedArrow<'a>],
+        phases: &[Phase],
+    ) -> Vec<Broadcast<'a>> {
+        let mut all: Vec<Broadcast<'a>> = Vec::new();
+        for placed in arrows.iter().rev() {
+            let (message, tag) = (&placed.arrow.message, &placed.arrow.message.view.tag);
+            let is_similar = |other: &PlacedArrow<'_>| {
+                let it = &other.arrow.message;
+                (other.from.x - placed.from.x).abs() < self.unit / 2.0
+                    && (it.from == message.from || it.to == message.to)
+                    && it.view.tag == *tag
+            };
+            let has_heading = phases.iter().any(|phase| phase.covers(placed));
+            let text = if has_heading { split_tag(tag).1 } else { tag };
+            let is_faint = self.opacity(placed.arrow.end.map(|it| it.step)) < 1.0;
+            if text.is_empty() || is_faint {
+                continue;
+            }
+            match all.iter().position(|it| is_similar(it.copies[0])) {
+                Some(index) => all[index].copies.push(placed),
+                None if all.len() == BROADCASTS_MAX => break,
+                None => all.push(Broadcast { text, copies: vec![placed] }),
+            }
+        }
+        for Broadcast { copies, .. } in &mut all {
+            if !copies.iter().all(|it| it.arrow.is_lost()) {
+                copies.retain(|it| !it.arrow.is_lost());
+            }
+        }
+        all
+    }
+
+    /// The candidate areas of a label: on each copy, preferably between two lanes.
+    fn positions<'a>(&self, broadcast: &'a Broadcast<'_>) -> impl Iterator<Item = Rect> + use<'a> {
+        let (half_size, pitch) = (broadcast.half_size(), self.pitch());
+        let right_max = self.view.size.0 - half_size.x - 2.0;
+        let copies = broadcast.copies.iter().take(COPIES_MAX);
+        let ends: Vec<(Point, Point)> = copies.map(|it| (it.from, it.to)).collect();
+        ends.into_iter().filter(|(from, to)| 12.0 < (to.y - from.y).abs()).flat_map(
+            move |(from, to)| {
+                let between_lanes =
+                    [0.5, 1.5, 2.5].map(|lanes| lanes * pitch / (to.y - from.y).abs());
+                let shares = between_lanes.into_iter().filter(|it| *it < 0.9).chain([0.3, 0.65]);
+                shares.map(move |share| {
+                    let at = from.lerp(to, share);
+                    Rect::around(Point::new(at.x.min(right_max), at.y), half_size)
+                })
+            },
+        )
+    }
+
+    /// The free position, apart from other labels, that covers the fewest arrows.
+    fn clearest_position(
+        &self,
+        broadcast: &Broadcast<'_>,
+        arrows: &[PlacedArrow<'_>],
+    ) -> Option<Rect> {
+        let is_apart = |area: &Rect| {
+            let around = Rect::around(area.centre(), Point::new(area.width / 2.0 + SPREAD, HEIGHT));
+            !self.pills.iter().any(|pill| pill.overlaps(&around))
+        };
+        let free = self.positions(broadcast).filter(|it| self.is_free(it.inflated(1.0)));
+        let covered = |area: &Rect| arrows.iter().filter(|it| area.crosses(it.from, it.to)).count();
+        free.filter(|area| broadcast.is_lost() || is_apart(area)).min_by_key(covered)
+    }
+
+    fn pill(&mut self, broadcast: &Broadcast<'_>, area: Rect) {
+        self.occupied.push(area.inflated(1.0));
+        self.pills.push(area);
+        let edge = Pen::new(self.theme.stroke(Self::arrow_tone(broadcast.copies[0].arrow)), 1.5);
+        let edge = Some(if broadcast.is_lost() { edge.dashed() } else { edge });
+        let fill = Pen::fill(self.theme.panel, 1.0);
+        self.labels.push(Item::Box { area, radius: HEIGHT / 2.0, fill, edge });
+        let (at, colour) = (area.centre().offset(0.0, FACE.size() * 0.35), self.theme.ink);
+        let text = broadcast.text.to_owned();
+        self.labels.push(Item::Text { at, anchor: Anchor::Middle, face: FACE, colour, text });
+    }
+}

@@ -1,0 +1,92 @@
+//! Tests of the time axis and of the labels of arrows.
+
+use std::rc::Rc;
+
+use render::svg::Theme;
+use run_format::{Action, SavedRun, Trigger};
+use scene::{Actor, PacketKind, Scene, Tone};
+use sim::LossReason;
+use view_model::{MessageView, Transmission};
+
+use super::{View, draw};
+use crate::axis::Scale;
+use crate::diagram::{Arrow, Diagram, End, Span, SpanKind};
+use crate::drawing::Item;
+
+const MS: u64 = 1_000;
+
+fn diagram(arrows: impl IntoIterator<Item = Arrow>) -> Diagram {
+    let actors = (0..3).map(|id| Actor { id, name: format!("n{id}"), ..Actor::default() });
+    let mut diagram = Diagram::new(&Scene { actors: actors.collect(), ..Scene::default() });
+    diagram.arrows.extend(arrows);
+    diagram
+}
+
+/// A message from the first node that takes 10 ms.
+fn arrow(to: u8, sent_us: u64, tag: &str, loss: Option<LossReason>) -> Arrow {
+    let (label, tag, due_us) = (String::new(), tag.to_owned(), sent_us + 10 * MS);
+    let view =
+        MessageView { letter: 'A', kind: PacketKind::Request, tone: Tone::Plain, label, tag };
+    let (id, sent_in, produced_in) = Default::default();
+    let message =
+        Transmission { id, from: 0, to, sent_us, due_us, sent_in, produced_in, kind: "a", view };
+    Arrow {
+        message: Rc::new(message),
+        end: Some(End { step: 1, at_us: due_us, loss }),
+        is_repeat: false,
+    }
+}
+
+fn run(at_us: u64, command: &str) -> SavedRun {
+    SavedRun { script: vec![Action::new(Trigger::At(at_us), command, "")], ..SavedRun::new("any") }
+}
+
+fn texts(diagram: &Diagram, now_us: u64, run: &SavedRun) -> Vec<String> {
+    let drawing = draw(diagram, &View::new((800.0, 200.0), now_us, run), &Theme::LIGHT);
+    let text = |item| {
+        let Item::Text { text, face, .. } = item else { return None };
+        assert!(12.0 <= face.size(), "{text}");
+        Some(text)
+    };
+    drawing.items.into_iter().filter_map(text).collect()
+}
+
+#[test]
+fn slow_links_make_axis_linear() {
+    for (at_us, command, scale) in [
+        (0, "delay s1 s3 constant 50ms", Scale::Linear),
+        (MS, "delay s1 s3 constant 50ms", Scale::Compressed),
+        (0, "delay s1 s3 constant 1ms", Scale::Compressed),
+        (0, "crash s1", Scale::Compressed),
+    ] {
+        assert_eq!(View::new((800.0, 200.0), 0, &run(at_us, command)).scale, scale, "{command}");
+    }
+}
+
+#[test]
+fn linear_axis_has_round_ticks_and_brackets() {
+    let mut diagram = diagram([arrow(1, 150 * MS, "put", None)]);
+    let (from_us, to_us, kind) = (150 * MS, Some(192 * MS), SpanKind::Request(1));
+    diagram.spans.push(Span { node: Some(0), step: 1, from_us, to_us, kind });
+    let texts = texts(&diagram, 200 * MS, &run(0, "delay s1 s3 constant 50ms"));
+    let times: Vec<&String> = texts.iter().filter(|it| it.ends_with('s')).collect();
+    assert_eq!(times, ["42 ms", "0s", "50ms", "100ms", "150ms"]);
+}
+
+#[test]
+fn compressed_axis_warns_of_breaks() {
+    for (sent_us, has_break) in [(10 * MS, false), (900 * MS, true)] {
+        let diagram = diagram([arrow(1, 0, "A", None), arrow(1, sent_us, "B", None)]);
+        let texts = texts(&diagram, sent_us + 10 * MS, &SavedRun::new("any"));
+        assert_eq!(texts.contains(&"not to scale".to_owned()), has_break);
+    }
+}
+
+#[test]
+fn crowded_diagram_labels_each_kind_once() {
+    let prepares = (0..30).map(|n| arrow(2, n * 10 * MS, &format!("Prepare({n}.1)"), None));
+    let lost = arrow(1, 150 * MS, "Prepare(lost)", Some(LossReason::Random));
+    let texts = texts(&diagram(prepares.chain([lost])), 300 * MS, &SavedRun::new("any"));
+    let labels: Vec<&String> = texts.iter().filter(|it| it.starts_with("Prepare")).collect();
+    assert_eq!(labels, ["Prepare(lost)", "Prepare(29.1)"]);
+}
