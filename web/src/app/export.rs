@@ -3,7 +3,6 @@
 use render::layout::arrange;
 use render::svg::{BelowStage, Theme, paint_with_caption};
 use run_format::deck::{self, Deck};
-use scene::Window;
 use sequence_diagram::{Export, Format};
 
 use super::Workspace;
@@ -61,7 +60,7 @@ pub(super) fn copy_metrics(runs: &OpenRuns, fx: &mut Effects) {
 /// The active run's picture and caption as an SVG document.
 pub(crate) fn picture(workspace: &mut Workspace, theme: &Theme, footer: BelowStage) -> String {
     let pane = &mut workspace.session.runs.active;
-    let mut frame = pane.run.simulation.frame(Window::default());
+    let mut frame = pane.run.simulation.frame(pane.window);
     frame.scene.spotlight.clone_from(&pane.spotlight);
     let layout = arrange(&frame.scene, PICTURE_SIZE.0, PICTURE_SIZE.1);
     let (caption, time) = (&pane.data.frame.narration.headline, seconds(frame.position.at_us));

@@ -1,7 +1,8 @@
 //! The runs on screen: the active one, and in a comparison a second one.
 
 use playback::Simulation;
-use view_model::MetricTable;
+use run_format::SavedRun;
+use view_model::{MetricTable, SettingForm};
 
 use super::comparison::Comparison;
 use super::pane::Pane;
@@ -98,24 +99,8 @@ impl OpenRuns {
     /// first scripted command that the other run lacks.
     pub(super) fn label(&self, pane: &Pane) -> String {
         let other = self.other().filter(|it| it.slot != pane.slot).unwrap_or(&self.active);
-        let system = pane.run.system.title.to_owned();
-        if other.run.system.name != pane.run.system.name {
-            return system;
-        }
-        let settings = pane.data.settings.iter().zip(other.data.settings.iter());
-        let differing = settings.filter(|(a, b)| a.value != b.value).map(|(form, _)| {
-            let has_no_bug = form.key == "flaw" && form.value == "none";
-            if has_no_bug { "No injected bug".to_owned() } else { format_setting(form) }
-        });
-        let differing: Vec<String> = differing.collect();
-        if !differing.is_empty() {
-            return differing.join(", ");
-        }
-        let is_shared =
-            |command: &str| other.run.saved.script.iter().any(|it| it.statement == command);
-        let mut commands = pane.run.saved.script.iter().map(|action| &action.statement);
-        let unique = commands.find(|command| !command.is_empty() && !is_shared(command));
-        unique.map_or(system, |command| pane.run.simulation.describe_command(command))
+        let [this, other] = [pane, other].map(|it| (&*it.run.saved, &it.data.settings[..]));
+        run_label(this, other)
     }
 
     /// The metrics of both runs of a comparison.
@@ -129,4 +114,29 @@ impl OpenRuns {
     pub(super) fn comparison_results(&self) -> Option<ComparisonResults> {
         Some(self.comparison.as_ref()?.results(self.metric_table()?))
     }
+}
+
+/// A run with its settings.
+type Configured<'a> = (&'a SavedRun, &'a [SettingForm]);
+
+/// What sets a run apart from the one that it is compared with.
+pub(super) fn run_label((saved, settings): Configured<'_>, other: Configured<'_>) -> String {
+    let [system, other_system] =
+        [saved, other.0].map(|run| catalog::find(&run.system).map_or("", |it| it.title));
+    if system != other_system {
+        return system.to_owned();
+    }
+    let differing =
+        settings.iter().zip(other.1).filter(|(a, b)| a.value != b.value).map(|(form, _)| {
+            let has_no_bug = form.key == "flaw" && form.value == "none";
+            if has_no_bug { "No injected bug".to_owned() } else { format_setting(form) }
+        });
+    let differing: Vec<String> = differing.collect();
+    if !differing.is_empty() {
+        return differing.join(", ");
+    }
+    let is_shared = |command: &str| other.0.script.iter().any(|it| it.statement == command);
+    let mut commands = saved.script.iter().map(|action| &action.statement);
+    let unique = commands.find(|command| !command.is_empty() && !is_shared(command));
+    unique.map_or_else(|| system.to_owned(), |command| format!("Action: {command}"))
 }

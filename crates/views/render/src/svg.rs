@@ -4,6 +4,7 @@
 //! The page has its own, interactive renderer.
 
 mod chart;
+mod figure;
 mod grid;
 mod logs;
 mod messages;
@@ -16,6 +17,7 @@ mod tree;
 
 use std::fmt::Write as _;
 
+pub use figure::{paint_figure, paint_stage_figure};
 use scene::geometry::{Point, Rect, to_f64};
 use scene::{Panel, Scene, Tone};
 

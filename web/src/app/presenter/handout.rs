@@ -1,37 +1,115 @@
-//! The printed form of a deck: the picture and the caption of each pause point.
+//! The printed form of a deck: its questions, and then the picture and the caption of every other
+//! pause point. So no question stands beside its answer.
+
+mod picture;
 
 use catalog::decks::{self, Runs, pause_points_reached, seek_pause_point, seek_time};
-use playback::Simulation;
-use render::layout::arrange;
-use render::svg::{Theme, paint_with_logs};
+use run_format::Action;
 use run_format::deck::{Content, Deck, Slide};
-use run_format::{Arrangement, SavedRun};
 use scene::Window;
-use sequence_diagram::{Export, Filter, Format};
-use view_model::ActionStatus;
-use yew::{Html, html};
+use yew::{Html, classes, html};
 
-use crate::ports::files::image_url;
+use crate::app::open_runs::run_label;
 use crate::slide::card_text;
 
-/// The size of the cluster in a picture, in CSS pixels.
-const SIZE: (f64, f64) = (600.0, 380.0);
+/// The most figures on a printed page.
+const FIGURES_PER_PAGE: usize = 4;
+
+/// One pause point.
+struct Figure {
+    /// The numbers of its slide and of the pause point: `7.3`.
+    number: String,
+    text: String,
+    kind: Kind,
+    pictures: Html,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Kind {
+    Caption,
+    Question,
+    Task,
+}
 
 pub(super) fn render(deck: &Deck) -> Html {
+    let slides: Vec<_> =
+        deck.slides.iter().zip(1..).map(|(it, number)| (it, number, figures(it, number))).collect();
+    let all = || slides.iter().flat_map(|(.., figures)| figures);
+    let questions: Vec<Html> = slides
+        .iter()
+        .flat_map(|(slide, _, figures)| {
+            figures.iter().filter(|it| it.kind != Kind::Caption).map(|it| question(it, slide))
+        })
+        .collect();
+    let kinds: Vec<Kind> = all().map(|it| it.kind).collect();
     html! {
         <article class="handout">
             if !deck.title.is_empty() { <h1>{ deck.title.clone() }</h1> }
-            { for deck.slides.iter().map(|slide| html! { <section>{ section(slide) }</section> }) }
+            if !questions.is_empty() {
+                <section class={classes!("handout-questions", needs_page_break(&kinds).then_some("ends-page"))}>
+                    <h2>{ "Questions" }</h2>
+                    <p>{ "Each is answered under its number in the slides that follow." }</p>
+                    { for questions }
+                </section>
+            }
+            { for slides.iter().map(|(slide, number, figures)| section(slide, *number, figures)) }
         </article>
     }
 }
 
-fn section(slide: &Slide) -> Html {
-    if let Content::Card(card) = &slide.content {
-        return card_text(card);
+/// Whether a question and its answer could share a page, unless the questions end theirs.
+fn needs_page_break(kinds: &[Kind]) -> bool {
+    let count = |kinds: &[Kind]| kinds.iter().filter(|it| **it == Kind::Caption).count();
+    (0..kinds.len()).filter(|index| kinds[*index] != Kind::Caption).any(|index| {
+        let (before, after) = (&kinds[..index], &kinds[index + 1..]);
+        count(before) + (after.len() - count(after)) + 2 <= FIGURES_PER_PAGE
+    })
+}
+
+fn question(figure: &Figure, slide: &Slide) -> Html {
+    let kind = if figure.kind == Kind::Task { "Task" } else { "Question" };
+    html! {
+        <figure class="handout-question">
+            <figcaption>
+                <span class="handout-source"><b>{ format!("{kind} {}", figure.number) }</b>{ decks::title(slide) }</span>
+                { figure.text.clone() }
+            </figcaption>
+            { figure.pictures.clone() }
+        </figure>
     }
-    let Ok(Some(runs)) = Runs::of(slide) else { return Html::default() };
-    let Ok((mut first, mut second)) = runs.open() else { return Html::default() };
+}
+
+fn section(slide: &Slide, number: usize, figures: &[Figure]) -> Html {
+    let number = html! { <span class="handout-number">{ format!("Slide {number}") }</span> };
+    if let Content::Card(card) = &slide.content {
+        return html! { <section class="handout-card">{ number }{ card_text(card) }</section> };
+    }
+    let figure = |(index, figure): (usize, &Figure)| {
+        let before = index.checked_sub(1).map(|before| &figures[before]);
+        let asked = before.filter(|it| it.kind != Kind::Caption);
+        html! {
+            <figure>
+                <figcaption>
+                    <b>{ figure.number.clone() }</b>
+                    if let Some(asked) = asked { <i>{ format!("The answer to {} begins here.", asked.number) }</i> }
+                    { figure.text.clone() }
+                </figcaption>
+                { figure.pictures.clone() }
+            </figure>
+        }
+    };
+    html! {
+        <section>
+            <header>{ number }<h2>{ decks::title(slide) }</h2><p>{ decks::subtitle(slide) }</p></header>
+            { for figures.iter().enumerate().filter(|(_, it)| it.kind == Kind::Caption).map(figure) }
+        </section>
+    }
+}
+
+/// Plays a slide from pause point to pause point.
+fn figures(slide: &Slide, slide_number: usize) -> Vec<Figure> {
+    let Ok(Some(runs)) = Runs::of(slide) else { return Vec::new() };
+    let Ok((mut first, mut second)) = runs.open() else { return Vec::new() };
     let mut figures = Vec::new();
     for number in 1.. {
         seek_pause_point(&mut first, number);
@@ -41,45 +119,46 @@ fn section(slide: &Slide) -> Html {
         else {
             break;
         };
-        let second_picture = second.as_mut().zip(runs.second.as_ref()).map(|(simulation, run)| {
-            seek_time(&mut *simulation, frame.position.at_us);
-            picture(&mut *simulation, run, slide.view)
-        });
-        figures.push(html! {
-            <figure>
-                <div class="handout-pictures">{ picture(&mut first, &runs.first, slide.view) }{ second_picture }</div>
-                <figcaption>{ if action.question.is_empty() { &action.caption } else { &action.question }.clone() }</figcaption>
-            </figure>
-        });
+        let view = slide.view.unwrap_or_else(|| picture::scripted_view(&runs.first, &frame));
+        let pictures = if let Some((simulation, run)) = second.as_mut().zip(runs.second.as_ref()) {
+            seek_time(simulation, frame.position.at_us);
+            let settings = [first.settings(), simulation.settings()];
+            let (one, other) = ((&runs.first, &settings[0][..]), (run, &settings[1][..]));
+            html! {
+                <div class="handout-pair">
+                    <div><h3>{ run_label(one, other) }</h3>{ picture::half(&mut first, &runs.first, view) }</div>
+                    <div><h3>{ run_label(other, one) }</h3>{ picture::half(simulation, run, view) }</div>
+                </div>
+            }
+        } else {
+            picture::whole(&mut first, &runs.first, view)
+        };
+        let (kind, text) = match action.question.strip_prefix(Action::TASK) {
+            Some(task) => (Kind::Task, task),
+            None if action.question.is_empty() => (Kind::Caption, &*action.caption),
+            None => (Kind::Question, &*action.question),
+        };
+        let number = format!("{slide_number}.{number}");
+        figures.push(Figure { number, text: text.to_owned(), kind, pictures });
     }
-    html! {
-        <>
-            <h2>{ decks::title(slide) }</h2>
-            <p>{ decks::subtitle(slide) }</p>
-            <div class="handout-figures">{ for figures }</div>
-        </>
-    }
+    figures
 }
 
-/// The cluster or the sequence diagram at the playhead.
-fn picture(simulation: &mut Simulation, run: &SavedRun, view: Option<Arrangement>) -> Html {
-    let frame = simulation.frame(Window::default());
-    let done = run
-        .script
-        .iter()
-        .zip(&frame.script)
-        .filter(|it| matches!(it.1.state, ActionStatus::Done(_)));
-    let view = view.or_else(|| done.filter_map(|(action, _)| action.view()).next_back());
-    let export = Export {
-        range: 0..=frame.position.at_us,
-        format: Format::Svg,
-        filter: Filter::default(),
-        theme: Theme::LIGHT,
-        size: Some(SIZE),
-    };
-    let diagram = (view == Some(Arrangement::Sequence)).then(|| export.write(simulation, run).ok());
-    let svg = diagram.flatten().unwrap_or_else(|| {
-        paint_with_logs(&frame.scene, &arrange(&frame.scene, SIZE.0, SIZE.1), &Theme::LIGHT)
-    });
-    html! { <img src={image_url(&svg)} alt="" /> }
+#[cfg(test)]
+mod tests {
+    use super::Kind::{Caption, Question};
+    use super::needs_page_break;
+
+    #[test]
+    fn page_break_separates_near_answer() {
+        for (kinds, expected) in [
+            (&[Caption, Caption][..], false),
+            (&[Question, Caption], true),
+            (&[Caption, Caption, Question, Caption], true),
+            (&[Caption, Caption, Caption, Question, Caption], false),
+            (&[Caption, Caption, Question, Caption, Question, Caption], false),
+        ] {
+            assert_eq!(needs_page_break(kinds), expected, "{} figures", kinds.len());
+        }
+    }
 }

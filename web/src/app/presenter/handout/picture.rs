@@ -1,0 +1,63 @@
+//! The pictures of a handout. They are laid out for the width of a page, on which their smallest
+//! text has 8 points.
+
+use playback::Simulation;
+use render::svg::{Theme, paint_figure, paint_stage_figure};
+use run_format::{Arrangement, SavedRun, Trigger};
+use scene::geometry::to_f64;
+use scene::{Scene, Window};
+use sequence_diagram::{Diagram, View};
+use view_model::{ActionStatus, Frame};
+use yew::{Html, html};
+
+use crate::ports::files::image_url;
+
+/// The width of a picture, in CSS pixels.
+const WIDTH: f64 = 780.0;
+/// The height of a lane of a sequence diagram, and of its headings and times.
+const LANE_HEIGHT: f64 = 36.0;
+const MARGINS_HEIGHT: f64 = 50.0;
+/// How many steps before the playhead a sequence diagram covers.
+const STEPS: u64 = 1_024;
+const THEME: Theme = Theme { paper: Theme::LIGHT.panel, ..Theme::LIGHT };
+
+/// The view that the script has chosen so far.
+pub(super) fn scripted_view(run: &SavedRun, frame: &Frame) -> Arrangement {
+    let done = run.script.iter().zip(&frame.script).filter(|(action, status)| {
+        matches!(status.state, ActionStatus::Done(_)) || action.trigger == Trigger::At(0)
+    });
+    done.filter_map(|(action, _)| action.view()).next_back().unwrap_or(Arrangement::Cluster)
+}
+
+/// The run at its playhead, across the page.
+pub(super) fn whole(simulation: &mut Simulation, run: &SavedRun, view: Arrangement) -> Html {
+    images(simulation, run, view, WIDTH)
+}
+
+/// One run of a comparison.
+pub(super) fn half(simulation: &mut Simulation, run: &SavedRun, view: Arrangement) -> Html {
+    images(simulation, run, view, WIDTH / 2.0 - 6.0)
+}
+
+fn images(simulation: &mut Simulation, run: &SavedRun, view: Arrangement, width: f64) -> Html {
+    let scene = simulation.frame(Window::default()).scene;
+    let cluster = match view {
+        Arrangement::Cluster => Some(paint_figure(&scene, width, &THEME)),
+        Arrangement::Both => Some(paint_stage_figure(&scene, width, &THEME)),
+        Arrangement::Sequence => None,
+    };
+    let diagram = (view != Arrangement::Cluster).then(|| diagram(simulation, run, &scene, width));
+    let images = cluster.into_iter().chain(diagram);
+    images.map(|svg| html! { <img src={image_url(&svg)} alt="" /> }).collect()
+}
+
+/// The end of the sequence diagram, as the page shows it.
+fn diagram(simulation: &mut Simulation, run: &SavedRun, scene: &Scene, width: f64) -> String {
+    let (mut diagram, last) = (Diagram::new(scene), simulation.position().step);
+    for record in simulation.step_records(last.saturating_sub(STEPS) + 1..=last) {
+        diagram.push(record);
+    }
+    let height = to_f64(diagram.lanes.len()) * LANE_HEIGHT + MARGINS_HEIGHT;
+    let view = View::new((width, height), scene.at_us, run);
+    sequence_diagram::svg(&sequence_diagram::draw(&diagram, &view, &THEME), &THEME, &run.title)
+}
