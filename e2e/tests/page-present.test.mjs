@@ -156,7 +156,7 @@ test("an independent decoder reads the QR code, and its link opens the same mome
   await page.done();
 });
 
-test("printing gives the picture and caption of each pause point, and text stays text", async () => {
+test("printing gives each pause point, with the questions apart, and text stays text", async () => {
   const page = await openDeck();
   assert.equal(await page.textContent(".slide-title"), MARKUP);
   const counts = [];
@@ -173,7 +173,12 @@ test("printing gives the picture and caption of each pause point, and text stays
   assert.equal(await page.locator(".page").isVisible(), false);
   assert.equal(await page.textContent(".handout .slide-title"), MARKUP);
   const drawn = (images) => new Set(images.filter((it) => it.naturalWidth > 0).map((it) => it.src)).size;
-  await eventually.equal(() => page.locator(".handout img").evaluateAll(drawn), counts[0] + counts[1]);
+  const images = await page.locator(".handout img").count();
+  await eventually.equal(() => page.locator(".handout img").evaluateAll(drawn), images);
+  assert.deepEqual(await page.locator(".handout-number").allTextContents(), ["Slide 1", "Slide 2", "Slide 3"]);
+  const questions = await page.locator(".handout-questions .handout-source b").allTextContents();
+  assert.match(questions[0], /^Question 2\.\d+$/);
+  assert.equal(await page.locator(".handout-questions ~ section figcaption", { hasText: "?" }).count(), 0);
   await screenshot(page, "handout");
   await page.done();
 });

@@ -183,6 +183,7 @@ pub fn draw(diagram: &Diagram, view: &View, theme: &Theme) -> Drawing {
     painter.arrows(&arrows);
     painter.marks();
     painter.arrow_labels(&arrows, &phases);
+    painter.playhead();
     painter.drawing.items.append(&mut painter.labels);
     painter.frame();
     let mut times = painter.axis.points().iter().map(|(at_us, _)| *at_us);
@@ -260,7 +261,7 @@ impl Painter<'_> {
         }
     }
 
-    /// The names of the lanes, which cover what has scrolled out, the times, and the playhead.
+    /// The names of the lanes, which cover what has scrolled out, and the times.
     fn frame(&mut self) {
         let (theme, area) = (self.theme, self.area);
         let margin = Rect::new(0.0, 0.0, area.x - 6.0, self.view.size.1);
@@ -272,7 +273,10 @@ impl Painter<'_> {
             self.text(at, Anchor::End, Face::Role, ink, self.diagram.name(node));
         }
         self.time_axis();
-        let x = self.x(self.view.now_us);
+    }
+
+    fn playhead(&mut self) {
+        let (theme, area, x) = (self.theme, self.area, self.x(self.view.now_us));
         self.line(Point::new(x, area.y), Point::new(x, area.bottom()), Pen::new(theme.ink, 1.5));
     }
 }

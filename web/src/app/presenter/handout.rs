@@ -48,7 +48,7 @@ pub(super) fn render(deck: &Deck) -> Html {
             if !questions.is_empty() {
                 <section class={classes!("handout-questions", needs_page_break(&kinds).then_some("ends-page"))}>
                     <h2>{ "Questions" }</h2>
-                    <p>{ "Each is answered under its number in the slides that follow." }</p>
+                    <p>{ "Each number gives the slide and the step. The answers are in the slides that follow." }</p>
                     { for questions }
                 </section>
             }

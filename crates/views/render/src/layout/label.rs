@@ -8,7 +8,7 @@ mod rows;
 mod tests;
 
 use list::EntryBar;
-use rows::{Content, Density, Row};
+use rows::{Content, Density, Rank, Row};
 use scene::geometry::{Point, Rect, clamp, to_f64};
 use scene::{Actor, Gauge, Scene, Tally, Tone};
 
@@ -20,7 +20,7 @@ use crate::shapes::SIZE_MIN;
 /// The part of its size that a text loses in a tight label.
 const SHRINK_MAX: f64 = 0.12;
 /// The padding between a chip's edge and its text.
-const CHIP_PADDING: f64 = 5.0;
+const CHIP_PADDING: f64 = 4.5;
 /// The spacing of the pips (dots) of a tally.
 const PIP_PITCH: f64 = 12.0;
 /// The widest remaining time for which a gauge reserves space.
@@ -141,9 +141,9 @@ pub(super) fn lay_out(scene: &Scene, actor: &Actor, cell: &Cell, side: Option<ch
     if space.height < height(&rows, 0.0) {
         rows = rows::build(scene, actor, cell, side, Density::Compact);
     }
-    if !shorten(&mut rows, space.height) {
+    if !shorten(&mut rows, space.height, Rank::Chip) {
         rows = rows::build(scene, actor, cell, side, Density::Minimal);
-        shorten(&mut rows, space.height);
+        shorten(&mut rows, space.height, Rank::Role);
     }
     let (full, tight) = (height(&rows, 0.0), height(&rows, 1.0));
     let tightness = clamp((full - space.height) / (full - tight).max(1.0), 0.0, 1.0);
@@ -178,15 +178,17 @@ fn height(rows: &[Row], tightness: f64) -> f64 {
     rows.iter().map(|row| row.content.height(tightness)).sum()
 }
 
-/// Omits the least important rows until the others fit, and returns whether they do.
-fn shorten(rows: &mut Vec<Row>, height_max: f64) -> bool {
-    let fits = |rows: &[Row]| height(rows, 1.0) <= height_max + 0.01;
-    while 1 < rows.len() && !fits(rows) {
-        let lowest_rank = rows.iter().map(|row| row.rank).max();
-        let last = rows.iter().rposition(|row| Some(row.rank) == lowest_rank);
-        rows.remove(last.unwrap_or(0));
+/// Omits the least important rows, up to those of rank `highest`, until the others fit. Returns
+/// whether they do.
+fn shorten(rows: &mut Vec<Row>, height_max: f64, highest: Rank) -> bool {
+    while height_max + 0.01 < height(rows, 1.0) {
+        let lowest = rows.iter().enumerate().max_by_key(|(_, row)| row.rank);
+        match lowest.filter(|(_, row)| highest <= row.rank && 1 < rows.len()) {
+            Some((index, _)) => _ = rows.remove(index),
+            None => return false,
+        }
     }
-    fits(rows)
+    true
 }
 
 /// The width of a text at the smallest font size.

@@ -21,7 +21,7 @@ use crate::shapes::number;
 /// The height reserved for the titles.
 pub(super) const TITLE: f64 = 22.0;
 /// The minimum and the maximum distance between two cells of a band.
-const GAP: (f64, f64) = (6.0, 60.0);
+const GAP: (f64, f64) = (4.0, 60.0);
 /// The factor by which the zoom shrinks after each failed attempt.
 const ZOOM_STEP: f64 = 0.97;
 /// The zoom to which a few nodes grow even on a small stage, so that they fill it.
@@ -92,8 +92,10 @@ struct TierNeeds<'a> {
 #[derive(Clone, Copy)]
 struct Fit {
     zoom: f64,
-    /// From 0 for comfortable cells and gutters to 1 for the smallest.
+    /// From 0 for comfortable cells to 1 for the smallest.
     squeeze: f64,
+    /// From 0 for gutters that hold the label of a message to 1 for the narrowest.
+    narrowing: f64,
     bodies: Bodies,
 }
 
@@ -108,26 +110,30 @@ enum Bodies {
 impl Fit {
     /// An endless sequence from the most generous fit to ever smaller ones.
     fn all(stage: Point) -> impl Iterator<Item = Self> {
-        let round = |zoom, squeeze| Self { zoom, squeeze, bodies: Bodies::Round };
+        let round =
+            |zoom, squeeze, narrowing| Self { zoom, squeeze, narrowing, bodies: Bodies::Round };
+        let steps = || (0..10).map(|step| to_f64(step) / 10.0);
         let enlarged = zooms(cell::zoom_max(stage).max(ZOOM_SPARSE)).take_while(|zoom| 1.0 < *zoom);
-        let squeezed = (0..10).map(move |step| round(1.0, to_f64(step) / 10.0));
-        let reduced = zooms(1.0).flat_map(|zoom| {
-            [Bodies::Round, Bodies::Boxes].map(|bodies| Self { zoom, squeeze: 1.0, bodies })
-        });
-        enlarged.map(move |zoom| round(zoom, 0.0)).chain(squeezed).chain(reduced)
+        let reduced = zooms(1.0).map(move |zoom| round(zoom, 1.0, 1.0));
+        (enlarged.map(move |zoom| round(zoom, 0.0, 0.0)))
+            .chain(steps().map(move |step| round(1.0, step, 0.0)))
+            .chain(steps().map(move |step| round(1.0, 1.0, step)))
+            .chain(reduced.flat_map(|fit| [fit, Self { bodies: Bodies::Boxes, ..fit }]))
     }
 
     /// The legibility, which is 1 for a comfortable grid.
     fn score(self) -> f64 {
         let bodies = if self.bodies == Bodies::Round { 1.0 } else { 0.9 };
-        self.zoom.min(1.0).powi(3) * (1.0 - 0.25 * self.squeeze) * bodies
+        self.zoom.min(1.0).powi(3) * (1.0 - 0.12 * (self.squeeze + self.narrowing)) * bodies
     }
 
-    /// The minimum distance between two bands, which the labels of messages need.
+    /// The minimum distance between two bands.
     fn gutter(self, axis: Axis) -> f64 {
-        let (comfortable, squeezed) =
-            if axis == Axis::Columns { (150.0, 56.0) } else { (56.0, 27.0) };
-        comfortable + (squeezed - comfortable) * self.squeeze
+        let [comfortable, squeezed, narrowest] =
+            if axis == Axis::Columns { [150.0, 124.0, 56.0] } else { [56.0, 30.0, 27.0] };
+        comfortable
+            + (squeezed - comfortable) * self.squeeze
+            + (narrowest - squeezed) * self.narrowing
     }
 }
 
@@ -139,8 +145,8 @@ pub(super) fn zooms(first: f64) -> impl Iterator<Item = f64> {
 
 /// Lays out tiers as columns, unless rows are clearly more legible.
 pub(super) fn arrange(scene: &Scene, stage: Point) -> Arrangement {
-    let tier_needs = tier_needs(scene);
     let [columns, rows] = [Axis::Columns, Axis::Rows].map(|axis| {
+        let tier_needs = tier_needs(scene, axis);
         let grid = Fit::all(stage).find_map(|fit| Grid::new(fit, axis, &tier_needs, stage));
         grid.expect("a small enough zoom fits")
     });
@@ -150,7 +156,7 @@ pub(super) fn arrange(scene: &Scene, stage: Point) -> Arrangement {
     Arrangement { zoom: grid.fit.zoom, titles: grid.titles, cells: grid.bands.concat(), routes }
 }
 
-fn tier_needs(scene: &Scene) -> Vec<TierNeeds<'_>> {
+fn tier_needs(scene: &Scene, axis: Axis) -> Vec<TierNeeds<'_>> {
     let tiers: Vec<&Tier> = scene.tiers.iter().filter(|tier| !tier.actors.is_empty()).collect();
     let tier_of = |id| tiers.iter().position(|tier| tier.actors.contains(id));
     let spans: Vec<(usize, usize)> =
@@ -165,8 +171,8 @@ fn tier_needs(scene: &Scene) -> Vec<TierNeeds<'_>> {
         let lead = if needs_lead { wiring::LANE + wiring::BULGE - MARGIN } else { 0.0 };
         let gutter = match kind {
             _ if index + 1 == tiers.len() => 0.0,
-            CellKind::Card => 0.55,
-            CellKind::Box | CellKind::RoundServer | CellKind::RoundClient => 1.0,
+            CellKind::Card if axis == Axis::Columns => 0.55,
+            CellKind::Card | CellKind::Box | CellKind::RoundServer | CellKind::RoundClient => 1.0,
         };
         TierNeeds { tier, kind, lane, lead, gutter }
     };

@@ -6,8 +6,11 @@ use scene::{Panel, Scene};
 use super::{Theme, describe_actors, document, logs, paint, paint_with_logs, stage, stage_height};
 use crate::layout::{Layout, arrange};
 
-/// The heights that are tried for the stage.
-const HEIGHTS: [f64; 5] = [220.0, 260.0, 300.0, 360.0, 440.0];
+/// The heights that are tried for a stage beside the logs, and for one above something else.
+const HEIGHTS_BESIDE: [f64; 4] = [262.0, 310.0, 360.0, 440.0];
+const HEIGHTS_ABOVE: [f64; 4] = [200.0, 240.0, 290.0, 360.0];
+/// A stage is too low if its text is scaled down further than this.
+const ZOOM_MIN: f64 = 0.95;
 /// The width of the logs beside a stage, and the least that they leave to it.
 const LOGS_WIDTH: f64 = 370.0;
 const STAGE_WIDTH_MIN: f64 = 400.0;
@@ -18,9 +21,9 @@ pub fn paint_figure(scene: &Scene, width: f64, theme: &Theme) -> String {
     let log =
         scene.panels.iter().find_map(|it| if let Panel::Log(log) = it { Some(log) } else { None });
     let Some(log) = log.filter(|_| !has_tree && STAGE_WIDTH_MIN + LOGS_WIDTH <= width) else {
-        return paint_with_logs(scene, &lowest_layout(scene, width), theme);
+        return paint_with_logs(scene, &lowest_layout(scene, width, HEIGHTS_ABOVE), theme);
     };
-    let layout = lowest_layout(scene, width - LOGS_WIDTH);
+    let layout = lowest_layout(scene, width - LOGS_WIDTH, HEIGHTS_BESIDE);
     let height = stage_height(scene, &layout).max(logs::height(log));
     let corner = Point::new(layout.width, (height - logs::height(log)) / 2.0);
     let body = stage(scene, &layout, theme) + &logs::paint(scene, log, corner, LOGS_WIDTH, theme);
@@ -29,21 +32,11 @@ pub fn paint_figure(scene: &Scene, width: f64, theme: &Theme) -> String {
 
 /// Like [`paint_figure`], without the panels.
 pub fn paint_stage_figure(scene: &Scene, width: f64, theme: &Theme) -> String {
-    paint(scene, &lowest_layout(scene, width), theme)
+    paint(scene, &lowest_layout(scene, width, HEIGHTS_ABOVE), theme)
 }
 
-/// The lowest layout whose text is not scaled down and whose labels omit nothing more than on the
-/// highest stage.
-fn lowest_layout(scene: &Scene, width: f64) -> Layout {
-    let lines =
-        |layout: &Layout| layout.placements.iter().map(|it| it.label.lines.len()).sum::<usize>();
-    let [lower @ .., highest] = HEIGHTS;
-    let highest = arrange(scene, width, highest);
-    // A role that the title of a tier repeats is no loss.
-    let spare_lines = if scene.has_tiers() { scene.actors.len() } else { 0 };
-    let is_legible = |layout: &Layout| {
-        highest.zoom.min(1.0) <= layout.zoom && lines(&highest) <= lines(layout) + spare_lines
-    };
-    let found = lower.into_iter().map(|height| arrange(scene, width, height)).find(is_legible);
-    found.unwrap_or(highest)
+/// The layout on the lowest of these stages on which the text is legible, or else on the highest.
+fn lowest_layout(scene: &Scene, width: f64, [lower @ .., highest]: [f64; 4]) -> Layout {
+    let mut layouts = lower.into_iter().map(|height| arrange(scene, width, height));
+    layouts.find(|it| ZOOM_MIN <= it.zoom).unwrap_or_else(|| arrange(scene, width, highest))
 }

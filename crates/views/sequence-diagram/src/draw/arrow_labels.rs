@@ -1,5 +1,5 @@
 //! The labels of arrows. A broadcast has one, and so do equal replies. If they would still crowd
-//! the arrows, each kind of message is labelled only once.
+//! the arrows, only the latest kinds of messages are labelled, each once.
 
 use render::layout::Anchor;
 use render::measure::{Face, width};
@@ -17,7 +17,7 @@ const BROADCASTS_MAX: usize = 80;
 /// The number of arrows of a broadcast on which its label is tried.
 const COPIES_MAX: usize = 4;
 /// The part of the lanes' area beyond which labels crowd it.
-const COVER_MAX: f64 = 0.07;
+const COVER_MAX: f64 = 0.06;
 /// The horizontal distance that the labels of a crowded diagram keep from each other.
 const SPREAD: f64 = 24.0;
 
@@ -50,18 +50,20 @@ impl Painter<'_> {
         let mut broadcasts = self.broadcasts(arrows, phases);
         broadcasts.sort_by_key(|it| !it.is_lost());
         let cover: f64 = broadcasts.iter().map(|it| 2.0 * it.half_size().x * HEIGHT).sum();
-        let is_crowded = COVER_MAX * self.area.width * self.area.height < cover;
+        let mut room = COVER_MAX * self.area.width * self.area.height;
+        let is_crowded = room < cover;
         let mut labelled = Vec::new();
         for broadcast in &broadcasts {
             let area = if !is_crowded {
                 self.positions(broadcast).find(|area| self.is_free(area.inflated(1.0)))
-            } else if labelled.contains(&broadcast.kind()) {
+            } else if room < 0.0 || labelled.contains(&broadcast.kind()) {
                 None
             } else {
                 self.clearest_position(broadcast, arrows)
             };
             if let Some(area) = area {
                 self.pill(broadcast, area);
+                room -= area.width * area.height;
                 labelled.push(broadcast.kind());
             }
         }
@@ -113,7 +115,8 @@ impl Painter<'_> {
             move |(from, to)| {
                 let between_lanes =
                     [0.5, 1.5, 2.5].map(|lanes| lanes * pitch / (to.y - from.y).abs());
-                let shares = between_lanes.into_iter().filter(|it| *it < 0.9).chain([0.3, 0.65]);
+                let shares =
+                    between_lanes.into_iter().filter(|it| *it < 0.9).chain([0.3, 0.65, 0.85]);
                 shares.map(move |share| {
                     let at = from.lerp(to, share);
                     Rect::around(Point::new(at.x.min(right_max), at.y), half_size)
@@ -129,7 +132,8 @@ impl Painter<'_> {
         arrows: &[PlacedArrow<'_>],
     ) -> Option<Rect> {
         let is_apart = |area: &Rect| {
-            let around = Rect::around(area.centre(), Point::new(area.width / 2.0 + SPREAD, HEIGHT));
+            let around =
+                Rect::around(area.centre(), Point::new(area.width / 2.0 + SPREAD, self.pitch()));
             !self.pills.iter().any(|pill| pill.overlaps(&around))
         };
         let free = self.positions(broadcast).filter(|it| self.is_free(it.inflated(1.0)));

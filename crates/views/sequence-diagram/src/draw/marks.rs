@@ -86,8 +86,8 @@ impl Painter<'_> {
         let positions = [
             top.offset(4.0, 8.0),
             top.offset(before, 8.0),
-            bottom.offset(4.0, -5.0),
             bottom.offset(before, -5.0),
+            bottom.offset(4.0, -5.0),
         ];
         _ = positions.into_iter().any(|at| self.label(at, Face::Tag, pen.colour, &text));
     }

@@ -84,9 +84,12 @@ fn compressed_axis_warns_of_breaks() {
 
 #[test]
 fn crowded_diagram_labels_each_kind_once() {
-    let prepares = (0..30).map(|n| arrow(2, n * 10 * MS, &format!("Prepare({n}.1)"), None));
-    let lost = arrow(1, 150 * MS, "Prepare(lost)", Some(LossReason::Random));
-    let texts = texts(&diagram(prepares.chain([lost])), 300 * MS, &SavedRun::new("any"));
-    let labels: Vec<&String> = texts.iter().filter(|it| it.starts_with("Prepare")).collect();
-    assert_eq!(labels, ["Prepare(lost)", "Prepare(29.1)"]);
+    let ballots = (0..30).flat_map(|n| {
+        [(0, "Prepare"), (5, "Accept")]
+            .map(|(ms, name)| arrow(2, (n * 10 + ms) * MS, &format!("{name}({n}.1)"), None))
+    });
+    let lost = arrow(1, 230 * MS, "Prepare(lost)", Some(LossReason::Random));
+    let texts = texts(&diagram(ballots.chain([lost])), 305 * MS, &SavedRun::new("any"));
+    let count = |start| texts.iter().filter(|it| it.starts_with(start)).count();
+    assert_eq!(["Prepare(lost)", "Prepare(2", "Accept("].map(count), [1, 1, 1], "{texts:?}");
 }

@@ -1,5 +1,5 @@
 //! The pictures of a handout. They are laid out for the width of a page, on which their smallest
-//! text has 8 points.
+//! text has 7.5 points.
 
 use playback::Simulation;
 use render::svg::{Theme, paint_figure, paint_stage_figure};
@@ -13,9 +13,9 @@ use yew::{Html, html};
 use crate::ports::files::image_url;
 
 /// The width of a picture, in CSS pixels.
-const WIDTH: f64 = 780.0;
+const WIDTH: f64 = 840.0;
 /// The height of a lane of a sequence diagram, and of its headings and times.
-const LANE_HEIGHT: f64 = 36.0;
+const LANE_HEIGHT: f64 = 30.0;
 const MARGINS_HEIGHT: f64 = 50.0;
 /// How many steps before the playhead a sequence diagram covers.
 const STEPS: u64 = 1_024;

@@ -14,7 +14,7 @@ const NAME_WIDTH: f64 = 26.0;
 /// The width of a status beside a bar.
 const STATUS_WIDTH: f64 = 56.0;
 /// The width of a column: the minimum, the minimum for both status and bar, and the maximum.
-const COLUMN: (f64, f64, f64) = (76.0, 124.0, 220.0);
+const COLUMN: (f64, f64, f64) = (72.0, 124.0, 220.0);
 /// The distance between two columns.
 const GAP: f64 = 6.0;
 /// The preferred and the absolute maximum of lines in a table.

@@ -9,6 +9,9 @@ use crate::layout::cell::{Align, Cell};
 use crate::measure::{self, Face};
 use crate::shapes::SIZE_MIN;
 
+/// The maximum number of lines of one text.
+const LINES_MAX: usize = 3;
+
 pub(super) struct Row {
     pub(super) content: Content,
     pub(super) rank: Rank,
@@ -42,7 +45,7 @@ pub(super) enum Density {
     Full,
     /// Uses a one-line gauge, and omits a role that the tier's title already states.
     Compact,
-    /// Like `Compact`, but wraps no text.
+    /// Like `Compact`, but truncates a role instead of wrapping it.
     Minimal,
 }
 
@@ -69,8 +72,8 @@ pub(super) fn build(
     side: Option<char>,
     density: Density,
 ) -> Vec<Row> {
-    let lines_max = if density == Density::Minimal { 1 } else { 3 };
-    let mut rows = Rows { all: Vec::with_capacity(4), width: cell.text.width, lines_max };
+    let role_lines_max = if density == Density::Minimal { 1 } else { LINES_MAX };
+    let mut rows = Rows { all: Vec::with_capacity(4), width: cell.text.width, role_lines_max };
     match cell.body {
         Body::Node { .. } => rows.role(scene, actor, cell, density),
         Body::Card(_) if scene.is_directory() || is_round(actor) => rows.title(scene, actor),
@@ -105,8 +108,7 @@ pub(super) fn build(
 struct Rows {
     all: Vec<Row>,
     width: f64,
-    /// The maximum number of lines of one text.
-    lines_max: usize,
+    role_lines_max: usize,
 }
 
 impl Rows {
@@ -221,7 +223,8 @@ impl Rows {
         let face =
             if face == Face::Note || self.fits(text, face, emphasis) { face } else { Face::Text };
         let width = (self.width - emphasis.padding()) * face.size() / SIZE_MIN + 0.01;
-        let lines = measure::wrap(text, face, width, self.lines_max);
+        let lines_max = if rank == Rank::Role { self.role_lines_max } else { LINES_MAX };
+        let lines = measure::wrap(text, face, width, lines_max);
         let is_whole = lines.last().is_some_and(|last| text.ends_with(last));
         if is_whole || (rank == Rank::Role && !lines.is_empty()) {
             self.all.push(Row { content: Content::Text(lines, face, emphasis), rank });

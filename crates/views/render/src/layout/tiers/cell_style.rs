@@ -9,7 +9,7 @@ use crate::layout::{Anchor, Body};
 use crate::shapes::outer_radius;
 
 /// The radius of the smallest node, which holds a name of four characters.
-const RADIUS_MIN: f64 = 15.0;
+const RADIUS_MIN: f64 = 16.0;
 /// The width that a label beside a node keeps before the node grows.
 const TEXT_WIDTH: f64 = 126.0;
 
@@ -44,20 +44,24 @@ const fn styles(kind: CellKind, axis: Axis) -> &'static [Sizes] {
             &[(Inside, [[76.0, 38.0], [112.0, 44.0], [156.0, 68.0]])]
         }
         (Axis::Columns, CellKind::RoundServer) => &[
-            (Below(76.0), [[112.0, 122.0], [140.0, 138.0], [170.0, 164.0]]),
+            (Below(64.0), [[112.0, 122.0], [140.0, 138.0], [170.0, 164.0]]),
             (Beside, [[160.0, 52.0], [206.0, 72.0], [250.0, 96.0]]),
         ],
         (Axis::Columns, CellKind::RoundClient) => &[
             (Below(92.0), [[116.0, 140.0], [160.0, 150.0], [190.0, 190.0]]),
-            (Beside, [[170.0, 54.0], [226.0, 72.0], [260.0, 108.0]]),
+            (Beside, [[190.0, 54.0], [226.0, 72.0], [260.0, 108.0]]),
         ],
         (Axis::Rows, CellKind::Box) => &[
             (Inside, [[96.0, 56.0], [120.0, 72.0], [190.0, 110.0]]),
-            (Inside, [[60.0, 88.0], [96.0, 88.0], [96.0, 120.0]]),
+            (Inside, [[60.0, 92.0], [96.0, 92.0], [96.0, 120.0]]),
         ],
         (Axis::Rows, CellKind::Card) => &[(Inside, [[60.0, 38.0], [100.0, 52.0], [156.0, 64.0]])],
-        (Axis::Rows, CellKind::RoundServer | CellKind::RoundClient) => &[
-            (Beside, [[156.0, 56.0], [196.0, 72.0], [250.0, 96.0]]),
+        (Axis::Rows, CellKind::RoundClient) => &[
+            (Beside, [[150.0, 68.0], [164.0, 76.0], [250.0, 96.0]]),
+            (Below(76.0), [[100.0, 112.0], [124.0, 124.0], [170.0, 150.0]]),
+        ],
+        (Axis::Rows, CellKind::RoundServer) => &[
+            (Beside, [[150.0, 62.0], [164.0, 76.0], [250.0, 96.0]]),
             (Below(60.0), [[100.0, 80.0], [124.0, 104.0], [170.0, 140.0]]),
         ],
     }
@@ -101,8 +105,9 @@ impl CellStyle {
                 let radius = radius_within(frame.height - height - 5.0).max(RADIUS_MIN);
                 let centre = Point::new(middle.x, frame.y + outer_radius(radius) + 2.0);
                 let top = centre.y + outer_radius(radius) + 1.0;
+                let inset = clamp((frame.width - 96.0) / 8.0, 1.5, 7.0);
                 let text =
-                    Rect::new(frame.x + 3.0, top, frame.width - 6.0, frame.bottom() - top - 2.0);
+                    Rect { y: top, height: frame.bottom() - top - 2.0, ..frame.inflated(-inset) };
                 Cell {
                     // In a row, links would cross the label on their way to the body.
                     is_framed: axis == Axis::Rows,
@@ -119,7 +124,7 @@ impl CellStyle {
                 let radius = radius_within(side.min(frame.width - TEXT_WIDTH)).max(RADIUS_MIN);
                 let centre = Point::new(frame.x + outer_radius(radius) + 3.0, middle.y);
                 let x = centre.x + outer_radius(radius) + 3.0;
-                let text = Rect { x, width: frame.right() - x - 5.0, ..inside.text };
+                let text = Rect { x, width: frame.right() - x - inset / 2.0, ..inside.text };
                 Cell { centre, body: Body::Node { radius }, text, ..inside }
             }
         }

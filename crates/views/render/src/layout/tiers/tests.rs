@@ -98,8 +98,8 @@ fn essential_text_survives_scaling() {
     each_case(|scene, layout, _, case| {
         for (actor, node) in scene.actors.iter().zip(&layout.placements) {
             assert_eq!(node.label.gauge.is_some(), actor.gauge.is_some(), "{case}");
-            let alert = node.label.lines.iter().find(|line| line.emphasis == Emphasis::Alert);
-            let alert = alert.map_or("", |line| &line.text);
+            let alert = node.label.lines.iter().filter(|line| line.emphasis == Emphasis::Alert);
+            let alert = alert.map(|line| &*line.text).collect::<Vec<_>>().join(" ");
             assert!(alert.ends_with(&actor.alert), "{case}: {alert}");
             let mut lines = node.label.lines.iter();
             assert!(lines.any(|line| line.text.contains(&actor.headline)), "{case}");
@@ -133,6 +133,16 @@ fn desktop_uses_columns_phone_rows() {
             [DESKTOP, PHONE].map(|(width, height)| arrange(&scene, width, height));
         assert!(desktop.titles.is_sorted_by(|a, b| a.at.x < b.at.x) && 0.95 <= desktop.zoom);
         assert!(phone.titles.is_sorted_by(|a, b| a.at.y < b.at.y) && 0.75 <= phone.zoom);
+    }
+}
+
+#[test]
+fn lesson_sizes_are_not_scaled_down() {
+    for (width, height) in [PHONE, (960.0, 404.0), (640.0, 404.0)] {
+        for (monitors, servers, clients) in [(0, 1, 2), (3, 3, 2), (0, 5, 2)] {
+            let layout = arrange(&scene(monitors, servers, clients), width, height);
+            assert!(1.0 <= layout.zoom, "{monitors}+{servers}+{clients} on {width}x{height}");
+        }
     }
 }
 

@@ -87,7 +87,8 @@ impl Grid {
         let start = self.port(from, LEFT, 0.3 * nearness);
         let end = self.port(to, LEFT, -0.3 * nearness);
         // A cubic curve reaches three quarters of the distance to its control points.
-        let pull = -BULGE * (1.0 - 0.6 * nearness) / 0.75;
+        let bulge = BULGE.min(self.fit.gutter(self.axis) - 2.0 * CLEARANCE);
+        let pull = -bulge * (1.0 - 0.6 * nearness) / 0.75;
         let (first, last) = (start.in_gutter, end.in_gutter);
         let outside = first.x + pull;
         let (first, last) = (first.lerp(start.on_outline, slack), last.lerp(end.on_outline, slack));
