@@ -139,8 +139,6 @@ struct Painter<'a> {
     lanes: Vec<ActorId>,
     /// The areas that labels occupy.
     occupied: Vec<Rect>,
-    /// The areas of the labels of arrows.
-    pills: Vec<Rect>,
     /// Labels are painted last.
     labels: Vec<Item>,
     drawing: Drawing,
@@ -170,7 +168,6 @@ pub fn draw(diagram: &Diagram, view: &View, theme: &Theme) -> Drawing {
         area,
         lanes: lanes.collect(),
         occupied: Vec::new(),
-        pills: Vec::new(),
         labels: Vec::new(),
         drawing: Drawing { size: view.size, hidden_left, ..Drawing::default() },
     };

@@ -7,8 +7,8 @@ use super::{Theme, describe_actors, document, logs, paint, paint_with_logs, stag
 use crate::layout::{Layout, arrange};
 
 /// The heights that are tried for a stage beside the logs, and for one above something else.
-const HEIGHTS_BESIDE: [f64; 4] = [262.0, 310.0, 360.0, 440.0];
-const HEIGHTS_ABOVE: [f64; 4] = [200.0, 240.0, 290.0, 360.0];
+const HEIGHTS_BESIDE: [f64; 3] = [262.0, 310.0, 356.0];
+const HEIGHTS_ABOVE: [f64; 3] = [200.0, 240.0, 290.0];
 /// A stage is too low if its text is scaled down further than this.
 const ZOOM_MIN: f64 = 0.95;
 /// The width of the logs beside a stage, and the least that they leave to it.
@@ -36,7 +36,7 @@ pub fn paint_stage_figure(scene: &Scene, width: f64, theme: &Theme) -> String {
 }
 
 /// The layout on the lowest of these stages on which the text is legible, or else on the highest.
-fn lowest_layout(scene: &Scene, width: f64, [lower @ .., highest]: [f64; 4]) -> Layout {
+fn lowest_layout(scene: &Scene, width: f64, [lower @ .., highest]: [f64; 3]) -> Layout {
     let mut layouts = lower.into_iter().map(|height| arrange(scene, width, height));
     layouts.find(|it| ZOOM_MIN <= it.zoom).unwrap_or_else(|| arrange(scene, width, highest))
 }

@@ -28,6 +28,9 @@ struct Broadcast<'a> {
     copies: Vec<&'a PlacedArrow<'a>>,
 }
 
+/// A label with its area.
+type Pill<'a> = (&'a Broadcast<'a>, Rect);
+
 impl Broadcast<'_> {
     fn half_size(&self) -> Point {
         Point::new((width(self.text, FACE) / 2.0 + 6.0).max(HEIGHT / 2.0), HEIGHT / 2.0)
@@ -49,24 +52,57 @@ impl Painter<'_> {
     pub(super) fn arrow_labels(&mut self, arrows: &[PlacedArrow<'_>], phases: &[Phase]) {
         let mut broadcasts = self.broadcasts(arrows, phases);
         broadcasts.sort_by_key(|it| !it.is_lost());
-        let cover: f64 = broadcasts.iter().map(|it| 2.0 * it.half_size().x * HEIGHT).sum();
-        let mut room = COVER_MAX * self.area.width * self.area.height;
-        let is_crowded = room < cover;
-        let mut labelled = Vec::new();
-        for broadcast in &broadcasts {
-            let area = if !is_crowded {
-                self.positions(broadcast).find(|area| self.is_free(area.inflated(1.0)))
-            } else if room < 0.0 || labelled.contains(&broadcast.kind()) {
-                None
-            } else {
-                self.clearest_position(broadcast, arrows)
-            };
-            if let Some(area) = area {
-                self.pill(broadcast, area);
-                room -= area.width * area.height;
-                labelled.push(broadcast.kind());
-            }
+        let mut pills = self.all_pills(&broadcasts);
+        if self.is_crowded(&pills) {
+            pills = self.few_pills(&broadcasts, arrows);
         }
+        for (broadcast, area) in pills {
+            self.pill(broadcast, area);
+        }
+    }
+
+    fn is_crowded(&self, pills: &[Pill<'_>]) -> bool {
+        let cover: f64 = pills.iter().map(|(_, area)| area.width * area.height).sum();
+        COVER_MAX * self.area.width * self.area.height < cover
+    }
+
+    /// A label for every broadcast that has room for one.
+    fn all_pills<'a>(&self, broadcasts: &'a [Broadcast<'a>]) -> Vec<Pill<'a>> {
+        let mut pills: Vec<Pill<'a>> = Vec::new();
+        for broadcast in broadcasts {
+            let is_apart =
+                |area: &Rect| !pills.iter().any(|(_, it)| it.overlaps(&area.inflated(2.0)));
+            let area =
+                self.positions(broadcast).find(|it| self.is_free(it.inflated(1.0)) && is_apart(it));
+            pills.extend(area.map(|area| (broadcast, area)));
+        }
+        pills
+    }
+
+    /// One label for each kind of message, well apart, and where it covers the fewest arrows.
+    fn few_pills<'a>(
+        &self,
+        broadcasts: &'a [Broadcast<'a>],
+        arrows: &[PlacedArrow<'_>],
+    ) -> Vec<Pill<'a>> {
+        let covered = |area: &Rect| arrows.iter().filter(|it| area.crosses(it.from, it.to)).count();
+        let mut pills: Vec<Pill<'a>> = Vec::new();
+        for broadcast in broadcasts {
+            if self.is_crowded(&pills) || pills.iter().any(|(it, _)| it.kind() == broadcast.kind())
+            {
+                continue;
+            }
+            let (x, y) = if broadcast.is_lost() { (2.0, HEIGHT) } else { (SPREAD, self.pitch()) };
+            let is_apart = |area: &Rect| {
+                let around =
+                    Rect::around(area.centre(), Point::new(area.width / 2.0 + x, y.max(HEIGHT)));
+                !pills.iter().any(|(_, it)| it.overlaps(&around))
+            };
+            let free = self.positions(broadcast).filter(|it| self.is_free(it.inflated(1.0)));
+            let area = free.filter(is_apart).min_by_key(covered);
+            pills.extend(area.map(|area| (broadcast, area)));
+        }
+        pills
     }
 
     /// The latest broadcasts first. Under the heading of its phase, a label leaves out the name of
@@ -125,25 +161,7 @@ impl Painter<'_> {
         )
     }
 
-    /// The free position, apart from other labels, that covers the fewest arrows.
-    fn clearest_position(
-        &self,
-        broadcast: &Broadcast<'_>,
-        arrows: &[PlacedArrow<'_>],
-    ) -> Option<Rect> {
-        let is_apart = |area: &Rect| {
-            let around =
-                Rect::around(area.centre(), Point::new(area.width / 2.0 + SPREAD, self.pitch()));
-            !self.pills.iter().any(|pill| pill.overlaps(&around))
-        };
-        let free = self.positions(broadcast).filter(|it| self.is_free(it.inflated(1.0)));
-        let covered = |area: &Rect| arrows.iter().filter(|it| area.crosses(it.from, it.to)).count();
-        free.filter(|area| broadcast.is_lost() || is_apart(area)).min_by_key(covered)
-    }
-
     fn pill(&mut self, broadcast: &Broadcast<'_>, area: Rect) {
-        self.occupied.push(area.inflated(1.0));
-        self.pills.push(area);
         let edge = Pen::new(self.theme.stroke(Self::arrow_tone(broadcast.copies[0].arrow)), 1.5);
         let edge = Some(if broadcast.is_lost() { edge.dashed() } else { edge });
         let fill = Pen::fill(self.theme.panel, 1.0);

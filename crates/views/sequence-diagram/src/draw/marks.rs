@@ -3,13 +3,13 @@
 use render::measure::{Face, width};
 use scene::{Point, Rect, clip};
 
-use super::Painter;
 use crate::diagram::{Mark, MarkShape};
 use crate::drawing::{Hit, Item, Pen, Target};
+use super::{Painter};
 
 impl Painter<'_> {
     pub(super) fn marks(&mut self) {
-        let mut timeouts = Vec::new();
+        let (mut timeouts, mut verticals) = (Vec::new(), Vec::new());
         for (index, mark) in self.diagram.marks.iter().enumerate() {
             let (x, target) = (self.x(mark.at_us), Target::Mark(index));
             if !self.is_visible(x, x) || !self.view.filter.has_lane(mark.node) {
@@ -26,6 +26,11 @@ impl Painter<'_> {
             self.drawing.hits.push(Hit { target, ends });
             self.mark(mark, ends);
             timeouts.extend((mark.shape == MarkShape::Timeout).then_some((mark, ends.0)));
+            verticals.extend(self.vertical_pen(mark.shape).map(|pen| (mark, ends, pen)));
+        }
+        verticals.sort_by_key(|(mark, ..)| mark.shape != MarkShape::Violation);
+        for (mark, ends, pen) in verticals {
+            self.name_vertical(mark, ends, pen);
         }
         if 34.0 < self.pitch() {
             self.name_timers(&timeouts);
@@ -65,9 +70,10 @@ impl Painter<'_> {
                 self.line(at, at.offset(0.0, -4.0), ink);
                 self.line(at, at.offset(3.0, 0.0), ink);
             }
-            MarkShape::Fault => self.vertical(mark, ends, Pen::new(theme.warn, 1.0).dashed()),
-            MarkShape::Healed => self.vertical(mark, ends, Pen::new(theme.good, 1.0).dashed()),
-            MarkShape::Violation => self.vertical(mark, ends, Pen::new(theme.bad, 2.5)),
+            MarkShape::Fault | MarkShape::Healed | MarkShape::Violation => {
+                let line = self.vertical_pen(mark.shape).map(|pen| Item::Line(ends.0, ends.1, pen));
+                self.drawing.items.extend(line);
+            }
         }
     }
 
@@ -76,19 +82,28 @@ impl Painter<'_> {
         let (before, colour) = (-width(text, Face::Role) - 8.0, self.theme.good);
         let corners = [(before, -9.0), (before, 19.0), (8.0, -9.0), (8.0, 19.0)];
         _ = corners.into_iter().any(|(x, y)| self.label(at.offset(x, y), Face::Role, colour, text));
-    }
-
-    /// A line across all lanes, with its label on whichever side is free.
-    fn vertical(&mut self, mark: &Mark, (top, bottom): (Point, Point), pen: Pen) {
-        self.line(top, bottom, pen);
+    }    /// Labels a line across all lanes: above the lanes if there is room, or else between them.
+    fn name_vertical(&mut self, mark: &Mark, (top, bottom): (Point, Point), pen: Pen) {
         let text = clip(mark.label.clone(), 40);
         let before = -width(&text, Face::Tag) - 6.0;
-        let positions = [
-            top.offset(4.0, 8.0),
-            top.offset(before, 8.0),
-            bottom.offset(before, -5.0),
-            bottom.offset(4.0, -5.0),
-        ];
-        _ = positions.into_iter().any(|at| self.label(at, Face::Tag, pen.colour, &text));
+        let sides = if mark.shape == MarkShape::Violation { [before, 4.0] } else { [4.0, before] };
+        let mut label = |y| {
+            sides.iter().any(|x| self.label(Point::new(top.x + x, y), Face::Tag, pen.colour, &text))
+        };
+        if label(top.y - 9.0) {
+            self.line(top.offset(0.0, -20.0), top, pen);
+        } else {
+            _ = label(top.y + 8.0) || label(bottom.y - 6.0);
+        }
+    }
+
+    /// The pen of a mark that is a line across all lanes.
+    const fn vertical_pen(&self, shape: MarkShape) -> Option<Pen> {
+        match shape {
+            MarkShape::Fault => Some(Pen::new(self.theme.warn, 1.0).dashed()),
+            MarkShape::Healed => Some(Pen::new(self.theme.good, 1.0).dashed()),
+            MarkShape::Violation => Some(Pen::new(self.theme.bad, 2.5)),
+            MarkShape::Timeout | MarkShape::Commit | MarkShape::Decision => None,
+        }
     }
 }

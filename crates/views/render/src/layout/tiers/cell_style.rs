@@ -38,10 +38,10 @@ const fn styles(kind: CellKind, axis: Axis) -> &'static [Sizes] {
     use LabelPosition::{Below, Beside, Inside};
     match (axis, kind) {
         (Axis::Columns, CellKind::Box) => {
-            &[(Inside, [[108.0, 52.0], [150.0, 72.0], [190.0, 116.0]])]
+            &[(Inside, [[112.0, 54.0], [150.0, 72.0], [190.0, 116.0]])]
         }
         (Axis::Columns, CellKind::Card) => {
-            &[(Inside, [[76.0, 38.0], [112.0, 44.0], [156.0, 68.0]])]
+            &[(Inside, [[82.0, 38.0], [112.0, 44.0], [156.0, 68.0]])]
         }
         (Axis::Columns, CellKind::RoundServer) => &[
             (Below(64.0), [[112.0, 122.0], [140.0, 138.0], [170.0, 164.0]]),
@@ -87,7 +87,8 @@ impl CellStyle {
 
     pub(super) fn cell(&self, id: ActorId, frame: Rect, axis: Axis) -> Cell {
         let middle = frame.centre();
-        let inset = clamp((frame.width - 70.0) / 10.0, 3.0, 12.0);
+        let inset_min = if axis == Axis::Columns { 7.0 } else { 3.0 };
+        let inset = clamp((frame.width - 70.0) / 10.0, inset_min, 12.0);
         let width = frame.width - 2.0 * inset;
         let inside = Cell {
             id,
