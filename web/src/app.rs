@@ -272,7 +272,8 @@ impl App {
 fn tick(workspace: &mut Workspace, frame: AnimationFrame, fx: &mut Effects) -> bool {
     let session = &mut workspace.session;
     shell::position(session.at_us());
-    session.enforce_memory_limit(memory_used_mb(), fx) || session.tick(frame, fx)
+    let has_moved = session.move_nodes(frame.elapsed_ms);
+    session.enforce_memory_limit(memory_used_mb(), fx) || session.tick(frame, fx) || has_moved
 }
 
 fn is_job_running(kind: JobKind, workspace: &Workspace, dialogs: &Dialogs) -> bool {

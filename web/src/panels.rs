@@ -20,6 +20,7 @@ mod tree;
 mod tree_view;
 mod why;
 
+pub(crate) use console::PARTITION_FIELD;
 pub(crate) use drawer::{Drawer, DrawerProps, PANEL_ID, tab_id};
 pub(crate) use event_log::EVENT_LOG_ID;
 pub(crate) use logs::{Logs, full_log_width};

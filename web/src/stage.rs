@@ -2,6 +2,7 @@
 //! node: a server or a client.
 
 mod actor;
+mod division;
 mod label;
 mod link;
 mod message;
@@ -13,7 +14,7 @@ pub(crate) use actor::shape_class;
 pub(crate) use label::gauge;
 pub(crate) use message::messages;
 use render::layout::Layout;
-use render::shapes::{decimal, number};
+use render::shapes::number;
 use scene::{ActorId, Point};
 pub(crate) use tile::rounded;
 use view_model::{Frame, Selection};
@@ -74,7 +75,7 @@ pub(crate) fn bar_id(slot: Slot, id: ActorId, index: usize) -> String {
     slot.id(format_args!("bar-{id}-{index}"))
 }
 
-/// The name, for [`Slot::id`], of the line that the user draws around nodes.
+/// The name, for [`Slot::id`], of the line that the user draws on the stage.
 pub(crate) const LASSO: &str = "lasso";
 
 /// A pointer event on the stage, with its position on the stage, and in the window where needed.
@@ -138,7 +139,7 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
     }
 }
 
-/// Titles, links, nodes and counters of messages, to be drawn at the scale of [`zoom`].
+/// Titles, links, nodes and counters of messages, to be drawn with the layout's camera.
 pub(crate) fn cluster(props: &Picture, intent: &Callback<Intent>) -> Html {
     let titles = props.layout.titles.iter().map(|title| {
         html! { <text class="tier-title" transform={title.transform()}>{ title.text.clone() }</text> }
@@ -146,25 +147,23 @@ pub(crate) fn cluster(props: &Picture, intent: &Callback<Intent>) -> Html {
     let scene = &props.frame.scene;
     html! {
         <g class={classes!(scene.has_tiers().then_some("tiers"), scene.is_directory().then_some("directory"))}>
-            if let Some(region) = &props.layout.minority { { tile::shade("minority", region) } }
+            { division::division(&props.layout.division) }
             if let Some(region) = &props.layout.quorum { { tile::shade("quorum-shade", region) } }
             <g>{ for titles }</g>
             <g>{ link::links(props) }</g>
+            <g>{ for props.layout.link_notes.iter().map(link::note) }</g>
             <g>{ for actor::actors(props, intent) }</g>
             <g>{ for props.layout.counters.iter().map(message::counter) }</g>
         </g>
     }
 }
 
-/// The transform from layout coordinates to pixels of the stage.
-pub(crate) fn zoom(layout: &Layout) -> String {
-    format!("scale({})", decimal(layout.zoom, 4))
-}
-
 fn drawing(stage: &StageProps, layout: &Layout) -> Html {
-    let scale = layout.zoom;
+    let camera = layout.camera();
     let position = move |event: &MouseEvent| {
-        events::stage_position(event).map(|(x, y)| (x / scale, y / scale))
+        let (x, y) = events::stage_position(event)?;
+        let at = camera.to_layout(Point::new(x, y));
+        Some((at.x, at.y))
     };
     let on = |convert: fn(&PointerEvent, (f64, f64)) -> Option<PointerInput>| {
         forward(&stage.on_pointer, move |event: PointerEvent| convert(&event, position(&event)?))
@@ -194,10 +193,9 @@ fn drawing(stage: &StageProps, layout: &Layout) -> Html {
         <svg class="cluster" {width} {height} role="group"
             {onclick} {oncontextmenu} {onpointerdown} {onpointermove} {onpointerup} {onpointercancel}
             aria-label="Servers and clients; up and down arrows move among them">
-            <g transform={zoom(layout)}>
+            <g transform={camera.transform()}>
                 { cluster(&stage.picture, &stage.intent) }
-                { crate::spotlight::Layer::Stage.view(stage.picture.slot, &stage.picture.frame.scene) }
-                <polygon id={stage.picture.slot.id(LASSO)} class="lasso" />
+                { crate::spotlight::Layer::Stage.view(stage.picture.slot, &stage.picture.frame.scene) }                <polyline id={stage.picture.slot.id(LASSO)} class="lasso" />
             </g>
         </svg>
     }

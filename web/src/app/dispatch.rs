@@ -132,6 +132,7 @@ impl App {
             Action::PausePoints => preferences.toggle_pause_points(&mut session.player),
             Action::Crash => session.inject_fault("crash", fx),
             Action::Isolate => session.inject_fault("cut", fx),
+            Action::MoveNode => session.move_selection(fx),
             Action::Slow => session.inject_fault("slow", fx),
             Action::PauseNode => session.inject_fault("pause", fx),
             Action::JumpClock => session.inject_fault("jump", fx),
@@ -151,6 +152,7 @@ impl App {
             Action::Legend => view.focus_tab(Tab::Legend, fx),
             Action::Why => view.explanation.toggle(session, fx),
 
+            Action::Partition => workspace.open_partition_form(fx),
             Action::Arrange => workspace.cycle_arrangement(),
             Action::Lecture => workspace.toggle_lecture(fx),
             Action::NextScenario | Action::NextSlide => workspace.open_next_lesson(fx),
@@ -268,6 +270,8 @@ impl App {
             None => return has_switched,
             Some(Gesture::Select(selection)) => self.workspace.select(selection, fx),
             Some(Gesture::Partition(names)) => self.workspace.session.partition(&names, fx),
+            Some(Gesture::Cut(nodes)) => self.workspace.session.cut(&nodes, fx),
+            Some(Gesture::Move(id, side)) => self.workspace.session.move_to_side(id, side, fx),
             Some(Gesture::Menu(..)) if self.dialogs.open.is_some() => {}
             Some(Gesture::Menu(selection, position)) => self.open_menu(selection, position, fx),
         }

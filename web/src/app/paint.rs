@@ -87,6 +87,7 @@ pub(super) fn paint(workspace: &mut Workspace, theme: &Theme, timeline_width: f6
     let (motion, arrangement) = (workspace.session.player.motion, workspace.arrangement());
     for pane in workspace.session.runs.iter_mut() {
         let at_us = pane.position().at_us;
+        pane.data.motion = motion;
         if arrangement != Arrangement::Sequence {
             paint_messages(pane, at_us, motion);
             paint_gauges(pane, at_us, motion);

@@ -211,7 +211,7 @@ impl Pane {
     }
 
     pub(super) fn link_at(&self, point: Point) -> Option<Selection> {
-        let links = self.data.frame.scene.connections().into_iter();
+        let links = self.data.layout.connections(&self.data.frame.scene).into_iter();
         links
             .filter_map(|it| Some((self.data.layout.route(it.from, it.to)?.distance(point), it)))
             .filter(|(distance, _)| *distance <= LINK_HIT_RADIUS)

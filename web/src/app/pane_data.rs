@@ -1,13 +1,14 @@
 //! The data that components show of one run. Each part is refreshed at its own rate.
 
 use playback::Simulation;
-use render::layout::{Layout, LayoutPlan};
+use render::layout::{AnimatedPlan, Layout, LayoutPlan};
 use scene::{ActorId, Window};
 use view_model::{
     ActionStatus, EventLog, Frame, Inspection, MenuAction, MenuGroup, Narration, Selection, Series,
     SettingForm, Timeline,
 };
 
+use super::player::Motion;
 use crate::panels::{TreeOptions, TreeView, layout_tree};
 use crate::widgets::ByAddress;
 
@@ -51,7 +52,9 @@ pub(crate) struct PaneData {
     /// The stage as text, for screen readers.
     pub(super) alt_text: ByAddress<String>,
     /// The node positions, and the stage size for which they were computed.
-    layout_plan: (LayoutPlan, Size),
+    layout_plan: (AnimatedPlan, Size),
+    /// How nodes get to new positions. They are there at once until the run has been painted.
+    pub(super) motion: Motion,
 }
 
 impl PaneData {
@@ -77,7 +80,8 @@ impl PaneData {
             alt_text: ByAddress::default(),
             panel_frame: frame.clone(),
             frame,
-            layout_plan: (plan, size),
+            layout_plan: (AnimatedPlan::new(plan), size),
+            motion: Motion::Reduced,
         };
         data.refresh_alt_text();
         data
@@ -88,11 +92,33 @@ impl PaneData {
         if let Some(caption) = caption {
             frame.narration = caption.clone();
         }
-        if self.layout_plan.1 != size || !self.layout_plan.0.matches(&frame.scene) {
-            self.layout_plan = (LayoutPlan::new(&frame.scene, size.0, size.1), size);
+        let (plan, planned_size) = &mut self.layout_plan;
+        let has_changed = !plan.target().matches(&frame.scene);
+        if std::mem::replace(planned_size, size) != size || has_changed {
+            let next = LayoutPlan::new(&frame.scene, size.0, size.1);
+            if has_changed && self.motion == Motion::Smooth {
+                plan.move_to(next, &self.layout);
+            } else {
+                plan.retarget(next);
+            }
         }
-        self.layout = ByAddress::new(self.layout_plan.0.lay_out(&frame.scene));
+        self.layout = ByAddress::new(plan.lay_out(&frame.scene));
         self.frame = ByAddress::new(frame);
+    }
+
+    /// Whether the nodes are on their way to new positions.
+    pub(super) const fn is_moving(&self) -> bool {
+        self.layout_plan.0.is_moving()
+    }
+
+    /// Moves the nodes on by one animation frame. Returns whether they were moving.
+    pub(super) fn move_nodes(&mut self, elapsed_ms: f64) -> bool {
+        let was_moving = self.is_moving();
+        if was_moving {
+            self.layout_plan.0.advance(elapsed_ms);
+            self.layout = ByAddress::new(self.layout_plan.0.lay_out(&self.frame.scene));
+        }
+        was_moving
     }
 
     /// Refreshes the data of the timeline and the drawer, except the event log.

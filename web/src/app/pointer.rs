@@ -1,7 +1,14 @@
-//! Recognizes gestures on the stage: a click, a long press, and a lasso around nodes.
+//! Recognizes gestures on the stage: a click, a long press, a cut across the stage, a lasso around
+//! nodes, and a node dragged to another side of a partition.
 
-use render::shapes::number;
-use scene::Point;
+mod stroke;
+
+use std::f64::consts::TAU;
+
+use render::shapes;
+use scene::geometry::{to_f64, unit_vector};
+use scene::{Actor, ActorId, Point};
+use stroke::{Stroke, contains};
 use view_model::Selection;
 
 use super::effect::{Effect, Effects};
@@ -10,6 +17,8 @@ use crate::stage::PointerInput;
 
 /// A pointer that moves less than this many pixels counts as stationary.
 const DRAG_THRESHOLD: f64 = 8.0;
+/// The radius of the ring that stands for a dragged node.
+const GHOST_RADIUS: f64 = 24.0;
 
 /// A completed gesture.
 #[derive(Debug, PartialEq)]
@@ -19,15 +28,20 @@ pub(crate) enum Gesture {
     Menu(Option<Selection>, (f64, f64)),
     /// Asks to partition these nodes from the rest.
     Partition(Vec<String>),
+    /// Asks for a further wall, with these nodes on one side of it.
+    Cut(Vec<ActorId>),
+    /// Asks to move a node to the side of the partition that has this index.
+    Move(ActorId, usize),
 }
 
 /// The gesture in progress.
 #[derive(Default)]
 pub(crate) struct Pointer {
-    pressed_at: Option<Point>,
-    /// Empty unless the press was on the background.
-    lasso: Vec<Point>,
-    /// Whether the next click only ends a lasso or a long press.
+    /// The positions since the press. There is more than one once the pointer is dragged.
+    path: Vec<Point>,
+    /// The node that was pressed, if any.
+    actor: Option<ActorId>,
+    /// Whether the next click only ends a drag or a long press.
     ignores_click: bool,
 }
 
@@ -53,9 +67,9 @@ impl Pointer {
             PointerInput::Menu((x, y), position) => return menu(Point::new(x, y), position),
             PointerInput::Down((x, y), position, is_touch) => {
                 let point = Point::new(x, y);
-                let lasso =
-                    if pane.message_or_actor_at(point).is_none() { vec![point] } else { vec![] };
-                *self = Self { pressed_at: Some(point), lasso, ignores_click: false };
+                let actor = pane.data.layout.placements.iter().find(|node| node.contains(point));
+                *self =
+                    Self { path: vec![point], actor: actor.map(|it| it.id), ignores_click: false };
                 let long_press = Effect::StartLongPress(pane.slot, point, position);
                 fx.push(if is_touch { long_press } else { Effect::CancelLongPress });
             }
@@ -65,44 +79,63 @@ impl Pointer {
             }
             PointerInput::Move((x, y)) => self.drag(Point::new(x, y), pane, fx),
             PointerInput::Up | PointerInput::Cancel => {
-                let lasso = std::mem::take(self).lasso;
+                let Self { path, actor, .. } = std::mem::take(self);
                 fx.push(Effect::CancelLongPress);
                 fx.push(Effect::DrawLasso(pane.slot, String::new()));
-                self.ignores_click = matches!(event, PointerInput::Up) && 3 <= lasso.len();
-                return self.ignores_click.then(|| Gesture::Partition(nodes_inside(&lasso, pane)));
+                self.ignores_click = matches!(event, PointerInput::Up) && 1 < path.len();
+                return self.ignores_click.then(|| dragged(path, actor, pane)).flatten();
             }
         }
         None
     }
 
     fn drag(&mut self, point: Point, pane: &Pane, fx: &mut Effects) {
-        let Some(start) = self.pressed_at else { return };
-        if start.distance(point) < DRAG_THRESHOLD && self.lasso.len() < 2 {
+        let step_min = if self.path.len() < 2 { DRAG_THRESHOLD } else { 2.0 };
+        if self.path.last().is_none_or(|last| last.distance(point) < step_min) {
             return;
         }
+        self.path.push(point);
         fx.push(Effect::CancelLongPress);
-        if self.lasso.last().is_some_and(|last| 2.0 < last.distance(point)) {
-            self.lasso.push(point);
-            let points = self.lasso.iter().map(|it| format!("{},{} ", number(it.x), number(it.y)));
-            fx.push(Effect::DrawLasso(pane.slot, points.collect()));
-        }
+        let points = match self.actor {
+            None => shapes::points(&self.path),
+            Some(_) if pane.data.layout.division.is_divided() => ghost(self.path[0], point),
+            Some(_) => return,
+        };
+        fx.push(Effect::DrawLasso(pane.slot, points));
     }
 }
 
-fn nodes_inside(polygon: &[Point], pane: &Pane) -> Vec<String> {
-    let inside = pane.data.frame.scene.actors.iter().filter(|actor| {
-        pane.data.layout.placement(actor.id).is_some_and(|node| contains(polygon, node.centre))
-    });
-    inside.map(|actor| actor.name.clone()).collect()
+/// The gesture of a completed drag, which began on a node or on the background.
+fn dragged(path: Vec<Point>, actor: Option<ActorId>, pane: &Pane) -> Option<Gesture> {
+    if let Some(id) = actor {
+        let home = pane.data.frame.scene.partition.side_of(id);
+        let side = pane.data.layout.division.side_at(*path.last()?).filter(|it| Some(*it) != home);
+        let select = Gesture::Select(Some(Selection::Actor(id)));
+        return Some(side.map_or(select, |side| Gesture::Move(id, side)));
+    }
+    Some(match Stroke::new(path)? {
+        Stroke::Lasso(it) => {
+            Gesture::Partition(inside(&it, pane).map(|it| it.name.clone()).collect())
+        }
+        Stroke::Cut(it) => Gesture::Cut(inside(&it, pane).map(|actor| actor.id).collect()),
+    })
 }
 
-/// The even-odd rule: a point is inside if the ray to its right crosses an odd number of edges.
-fn contains(polygon: &[Point], p: Point) -> bool {
-    let edges = polygon.iter().zip(polygon.iter().cycle().skip(1));
-    let crossings = edges.filter(|(a, b)| {
-        (a.y <= p.y) != (b.y <= p.y) && p.x < a.x + (p.y - a.y) / (b.y - a.y) * (b.x - a.x)
+fn inside<'a>(polygon: &[Point], pane: &'a Pane) -> impl Iterator<Item = &'a Actor> {
+    pane.data.frame.scene.actors.iter().filter(move |actor| {
+        pane.data.layout.placement(actor.id).is_some_and(|node| contains(polygon, node.centre))
+    })
+}
+
+/// The SVG points of a line from a dragged node to a ring around the pointer.
+fn ghost(from: Point, at: Point) -> String {
+    let back = at.direction_to(from);
+    let ring = (0..=16).map(|step| {
+        let turn = unit_vector(TAU * to_f64(step) / 16.0);
+        at.advanced(back, GHOST_RADIUS * turn.x)
+            .advanced(back.perpendicular(), GHOST_RADIUS * turn.y)
     });
-    crossings.count() % 2 == 1
+    shapes::points(&std::iter::once(from).chain(ring).collect::<Vec<_>>())
 }
 
 #[cfg(test)]
@@ -110,17 +143,41 @@ mod tests {
     use super::*;
     use crate::app::test_support::workspace;
 
+    fn drag(pointer: &mut Pointer, pane: &Pane, path: &[(f64, f64)]) -> Option<Gesture> {
+        let mut send = |event| pointer.update(&event, pane, &mut Effects::default());
+        send(PointerInput::Down(path[0], (0.0, 0.0), false));
+        for at in &path[1..] {
+            send(PointerInput::Move(*at));
+        }
+        send(PointerInput::Up)
+    }
+
     #[test]
     fn lasso_partitions_enclosed_nodes() {
-        let (workspace, mut pointer, fx) =
-            (workspace(""), Pointer::default(), &mut Effects::default());
-        let mut send = |event| pointer.update(&event, workspace.pane(), fx);
-        let Point { x, y } = workspace.pane().data.layout.placements[0].centre;
-        send(PointerInput::Down((-500.0, -500.0), (0.0, 0.0), false));
-        send(PointerInput::Move((x + 9.0, y - 1.0)));
-        send(PointerInput::Move((x - 1.0, y + 9.0)));
-        assert_eq!(send(PointerInput::Up), Some(Gesture::Partition(vec!["s1".to_owned()])));
-        assert_eq!(send(PointerInput::Click((-9.0, -9.0))), None, "the release also sends a click");
-        assert_eq!(send(PointerInput::Click((-9.0, -9.0))), Some(Gesture::Select(None)));
+        let (workspace, mut pointer) = (workspace(""), Pointer::default());
+        let pane = workspace.pane();
+        let Point { x, y } = pane.data.layout.placements[0].centre;
+        let path = [(x - 45.0, y - 45.0), (x + 45.0, y), (x, y + 45.0), (x - 45.0, y - 30.0)];
+        assert_eq!(
+            drag(&mut pointer, pane, &path),
+            Some(Gesture::Partition(vec!["s1".to_owned()]))
+        );
+        let mut click =
+            || pointer.update(&PointerInput::Click((-9.0, -9.0)), pane, &mut Effects::default());
+        assert_eq!(click(), None, "the release also sends a click");
+        assert_eq!(click(), Some(Gesture::Select(None)));
+    }
+
+    #[test]
+    fn open_stroke_cuts_in_either_direction() {
+        let (workspace, mut pointer) = (workspace(""), Pointer::default());
+        let pane = workspace.pane();
+        let nodes = &pane.data.layout.placements;
+        let x = nodes[0].centre.x + 5.0;
+        let left: Vec<_> = nodes.iter().filter(|it| it.centre.x < x).map(|it| it.id).collect();
+        for path in [[(x, -90.0), (x, -10.0)], [(x, -10.0), (x, -90.0)]] {
+            assert_eq!(drag(&mut pointer, pane, &path), Some(Gesture::Cut(left.clone())));
+        }
+        assert_eq!(drag(&mut pointer, pane, &[(x, -30.0), (x, -10.0)]), None, "a slip");
     }
 }

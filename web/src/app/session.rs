@@ -3,6 +3,7 @@
 
 mod compare;
 mod intervene;
+mod partition;
 mod pause_points;
 mod play;
 #[cfg(test)]

@@ -120,6 +120,13 @@ impl Workspace {
         self.view.drawer.is_open |= !self.view.is_lecture && (self.environment.is_narrow)();
     }
 
+    /// Opens the form that partitions the network, which the Faults tab has without a selection.
+    pub(super) fn open_partition_form(&mut self, fx: &mut Effects) {
+        self.select(None, fx);
+        self.view.open_tab(Tab::Faults, fx);
+        fx.push(Effect::FocusAfterRender(crate::panels::PARTITION_FIELD));
+    }
+
     pub(super) fn toggle_lecture(&mut self, fx: &mut Effects) {
         (self.view.is_lecture, self.view.is_remote_controlled) = (!self.view.is_lecture, false);
         if self.view.is_lecture {

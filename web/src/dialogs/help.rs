@@ -32,6 +32,8 @@ pub(crate) fn Help(props: &HelpProps) -> Html {
                 <div><dt><kbd>{ "Tab" }</kbd></dt><dd>{ "Move the focus into the picture" }</dd></div>
                 <div><dt><kbd>{ "↑" }</kbd>{ " " }<kbd>{ "↓" }</kbd></dt><dd>{ "Select the previous or next node" }</dd></div>
                 <div><dt><kbd>{ "1" }</kbd>{ " to " }<kbd>{ "9" }</kbd></dt><dd>{ "Select a server" }</dd></div>
+                <div><dt>{ "Drag across" }</dt><dd>{ "Cut the network along the line, or around a loop (Shift+X)" }</dd></div>
+                <div><dt>{ "Drag a node" }</dt><dd>{ "Move it to another side of the partition (Shift+M)" }</dd></div>
             </dl>
         </>
     }

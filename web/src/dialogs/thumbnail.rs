@@ -11,7 +11,7 @@ use super::Card;
 use crate::panels;
 use crate::ports::delayed::Delayed;
 use crate::ports::visibility::VisibilityObserver;
-use crate::stage::{Picture, Slot, cluster, messages, zoom};
+use crate::stage::{Picture, Slot, cluster, messages};
 use crate::widgets::ByAddress;
 
 /// The size of the layout. The card scales it down.
@@ -74,7 +74,7 @@ fn stage(frame: &ByAddress<view_model::Frame>) -> Html {
         is_thumbnail: true,
     };
     html! {
-        <g transform={zoom(&layout)}>
+        <g transform={layout.camera().transform()}>
             { cluster(&picture, &Callback::noop()) }
             { messages(&frame.scene, &layout) }
         </g>

@@ -22,6 +22,8 @@ pub(crate) enum Action {
     ManualScheduling,
     Crash,
     Isolate,
+    Partition,
+    MoveNode,
     Slow,
     PauseNode,
     JumpClock,
@@ -152,7 +154,7 @@ impl ActionInfo {
 
 /// All actions, in the order of the help.
 #[rustfmt::skip]
-pub(crate) static ACTIONS: [ActionInfo; 80] = [
+pub(crate) static ACTIONS: [ActionInfo; 82] = [
     row(Action::PlayPause, "play", "Play", "Play or pause", &[key(" ")]).in_section(HelpSection::Playback),
     row(Action::StepForward, "forward", "Step forward", "Step one event forward", &[key("ArrowRight")]).in_section(HelpSection::Playback).repeating(),
     row(Action::StepBack, "back", "Step back", "Step one event back", &[key("ArrowLeft")]).in_section(HelpSection::Playback).repeating(),
@@ -170,6 +172,8 @@ pub(crate) static ACTIONS: [ActionInfo; 80] = [
     row(Action::ManualScheduling, "network", "Schedule manually", "Restart with the clock stopped and choose each event, or start the clock again", &[key("y")]).in_section(HelpSection::Playback),
     row(Action::Crash, "crash", "Crash", "Crash or restart the selected node, or the leader", &[key("x")]).in_section(HelpSection::Faults),
     row(Action::Isolate, "cut", "Isolate", "Isolate the selected node, or reconnect it", &[key("p")]).in_section(HelpSection::Faults),
+    row(Action::Partition, "partition", "Partition…", "Choose the nodes to cut off from the rest", &[shift("x")]).in_section(HelpSection::Faults),
+    row(Action::MoveNode, "move-node", "Move to the next side", "Move the selected node to the next side of the partition, or start one with it", &[shift("m")]).in_section(HelpSection::Faults),
     row(Action::Slow, "slow", "Slow", "Multiply the selected node's network latency by ten, or restore it", &[key("s")]).in_section(HelpSection::Faults),
     row(Action::PauseNode, "pause-node", "Pause node", "Pause or resume the selected node's process", &[key("z")]).in_section(HelpSection::Faults),
     row(Action::JumpClock, "jump-clock", "Jump clock", "Move the selected node's wall clock forward, in a system that reads it", &[key("k")]).in_section(HelpSection::Faults),

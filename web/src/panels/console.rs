@@ -1,5 +1,5 @@
 //! The fault console: every fault for the selection or for the whole cluster. Its partition form
-//! is the keyboard alternative to drawing a line around nodes.
+//! is the keyboard alternative to drawing a line across the stage.
 
 use scene::Scene;
 use view_model::Selection;
@@ -10,6 +10,9 @@ use crate::faults::groups;
 use crate::intent::{Action, Intent};
 use crate::ports::events;
 use crate::widgets::{Enabled, button_without_id};
+
+/// The id of the first checkbox of the partition form.
+pub(crate) const PARTITION_FIELD: &str = "partition-field";
 
 pub(super) fn console(drawer: &DrawerProps) -> Html {
     let DrawerProps { frame, intent, selected, .. } = drawer;
@@ -57,12 +60,12 @@ fn partition(scene: &Scene, intent: &Callback<Intent>) -> Html {
         <form class="partition" {onsubmit}>
             <fieldset>
                 <legend class="panel-title">{ "Partition these nodes from the rest" }</legend>
-                { for scene.actors.iter().map(|it| html! {
-                    <label class="tick"><input type="checkbox" value={it.name.clone()} />{ it.name.clone() }</label>
+                { for scene.actors.iter().enumerate().map(|(index, it)| html! {
+                    <label class="tick"><input type="checkbox" id={(index == 0).then_some(PARTITION_FIELD)} value={it.name.clone()} />{ it.name.clone() }</label>
                 }) }
             </fieldset>
             <button type="submit" class="button small">{ "Partition" }</button>
-            <p class="offer-help">{ "You can also draw a line around them in the picture." }</p>
+            <p class="offer-help">{ "You can also drag a line across the picture, and then drag nodes from side to side." }</p>
         </form>
     }
 }

@@ -122,7 +122,9 @@ fn messages() -> Html {
             { row("packet is-request", dot("6"), "A message without a label, such as another copy of a broadcast") }
             { row("packet is-request is-faint", dot("3.5"), "Heartbeat or other background traffic") }
             { row("", link("link cut"), "Cut link") }
-            { row("", link("link slow"), "Slow link") }
+            { row("", html! { <>{ link("link cut one-way") }<path class="link-sign" d="M12 7L20 12L12 17M24 5V19" /></> }, "Link cut in the direction of the arrow") }
+            { row("", link("link slow"), "Slow link, with its one-way delay") }
+            { row("", html! { <path class="wall" d="M15 2L21 9L15 15L21 22" /> }, "Partition: no message passes the wall") }
         </>
     }
 }

@@ -65,12 +65,13 @@ impl Canvas {
 
     /// Clears the canvas and paints the messages: first the dots, then the labels.
     pub(crate) fn paint(&mut self, frame: &CanvasFrame<'_>) {
-        let Layout { width, height, zoom, .. } = *frame.layout;
+        let Layout { width, height, .. } = *frame.layout;
         self.resize((width, height));
         let context = &self.context;
         context.set_transform(self.ratio, 0.0, 0.0, self.ratio, 0.0, 0.0).expect("a valid matrix");
         context.clear_rect(0.0, 0.0, width, height);
-        context.scale(zoom, zoom).expect("a valid scale");
+        let [xx, xy, yx, yy, x, y] = frame.layout.camera().matrix();
+        context.transform(xx, xy, yx, yy, x, y).expect("a valid matrix");
         let markers = frame.traffic.markers();
         if markers.len() < SIMPLIFY_FROM {
             for ends in frame.traffic.pills().iter().filter_map(Pill::leader_line) {

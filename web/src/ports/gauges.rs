@@ -38,7 +38,7 @@ pub(crate) fn translation(at: Point) -> String {
     format!("translate({} {})", render::shapes::number(at.x), render::shapes::number(at.y))
 }
 
-/// Sets the points of a polygon. An empty string hides it.
+/// Sets the points of a polyline. An empty string hides it.
 pub(crate) fn outline(id: &str, points: &str) {
     set(id, "points", points);
 }

@@ -2,17 +2,19 @@
 //!
 //! The stage handles clicks, because a message on a link takes priority over the link.
 
-use render::layout::Route;
-use render::shapes::{decimal, number};
-use scene::{Connection, LinkState, Point, Prominence, Subject, Usage};
+use render::layout::{LinkNote, fault_sign};
+use render::shapes::number;
+use scene::{Connection, LinkState, Prominence, Subject, Usage};
 use view_model::Selection;
 use yew::{AttrValue, Html, Properties, classes, function_component, html};
 
 use super::Picture;
+use super::tile::rounded;
+use crate::widgets::tone_class;
 
 /// All links: those between neighbours always, others while a message is in flight on them.
 pub(super) fn links(props: &Picture) -> Html {
-    let lines = props.frame.scene.connections();
+    let lines = props.layout.connections(&props.frame.scene);
     html! { <>{ for lines.into_iter().map(|line| draw(line, props)) }</> }
 }
 
@@ -20,8 +22,8 @@ fn draw(line: Connection, props: &Picture) -> Html {
     let Some(route) = props.layout.route(line.from, line.to) else { return Html::default() };
     let is_selected = matches!(&props.selection, Some(Selection::Link(a, b))
         if (*a, *b) == (line.from, line.to) || (*b, *a) == (line.from, line.to));
-    let fault = line.fault.filter(|_| !line.is_bundled);
-    let fault_icon = fault.map(|fault| fault_icon(fault, &route)).unwrap_or_default();
+    let sign = fault_sign(&line, &route).map(|d| html! { <path class="link-sign" {d} /> });
+    let fault_icon = sign.unwrap_or_default();
     let prominence = props.frame.scene.spotlight.of_link(line.from, line.to);
     html! { <Link {line} points={route.outline()} {fault_icon} {is_selected} {prominence} /> }
 }
@@ -59,14 +61,13 @@ fn Link(props: &LinkProps) -> Html {
     }
 }
 
-fn fault_icon(fault: LinkState, route: &Route) -> Html {
-    let upright = (route.pose(0.5).0, Point::new(1.0, 0.0));
-    let (symbol, class, (at, direction)) = match fault {
-        LinkState::Cut => ("✕", "link-sign", upright),
-        LinkState::CutOneWay => ("⊣", "link-sign", route.pose(0.7)),
-        LinkState::Slow => ("◔", "link-sign is-slow", upright),
-    };
-    let [cos, sin, back] = [direction.x, direction.y, -direction.y].map(|it| decimal(it, 3));
-    let transform = format!("matrix({cos} {sin} {back} {cos} {} {})", number(at.x), number(at.y));
-    html! { <text {class} {transform}>{ symbol }</text> }
+/// The text on a link, such as its delay.
+pub(super) fn note(note: &LinkNote) -> Html {
+    let at = note.baseline();
+    html! {
+        <g class={classes!("link-note", tone_class(note.tone))}>
+            { rounded(classes!(), note.area, 4.0, None) }
+            <text x={number(at.x)} y={number(at.y)}>{ note.text.clone() }</text>
+        </g>
+    }
 }

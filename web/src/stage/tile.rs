@@ -1,4 +1,4 @@
-//! Boxes behind nodes: the frame of a node in a tier, and the shading of a partition or a quorum.
+//! Boxes behind nodes: the frame of a node in a tier, and the shading of a quorum.
 
 use render::layout::{Body, Placement, Region};
 use render::shapes::number;

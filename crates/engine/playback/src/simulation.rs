@@ -31,6 +31,7 @@ mod inbox;
 mod inspect;
 mod marks;
 mod narration;
+mod network;
 mod pause_points;
 mod replay;
 mod series;

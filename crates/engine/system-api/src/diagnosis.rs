@@ -126,7 +126,7 @@ fn is_up(world: &World<Cluster>, node: NodeId) -> bool {
     world.host(node).is_some_and(|host| host.is_up() || host.boots == 0)
 }
 
-fn is_running(world: &World<Cluster>, node: NodeId) -> bool {
+pub(super) fn is_running(world: &World<Cluster>, node: NodeId) -> bool {
     is_up(world, node) && world.host(node).is_some_and(|host| !host.paused)
 }
 

@@ -3,7 +3,7 @@
 //! A *note* is a node's report of a decision; the event log shows each as a sentence. The *stage*
 //! is the picture of the cluster, and the *inspector* lists the *facts* of a selection.
 
-use protocol::{Micros, NodeId};
+use protocol::{Micros, NodeId, NodeSet};
 use scene::{Gauge, Panel, Tone, Window};
 use sim::{Event, World};
 use view_model::{
@@ -12,8 +12,8 @@ use view_model::{
 
 use super::script;
 use crate::{
-    AnyState, Cluster, Config, Data, Epoch, Fields, InspectorTerm, Message, Node, Note, NoteData,
-    Observed, Role, RoundEvent, Wait, data_facts, diagnose_election,
+    AnyState, Cluster, Config, Data, Electorate, Epoch, Fields, InspectorTerm, Message, Node, Note,
+    NoteData, Observed, Role, RoundEvent, Wait, data_facts, diagnose_election,
 };
 
 /// How a system is shown. Only three methods have no default.
@@ -95,6 +95,11 @@ pub trait Presentation {
     /// elected. None in a healthy run and during an ordinary election.
     fn diagnosis(&self, world: &World<Cluster>) -> Option<String> {
         diagnose_election(world, "election timeout")
+    }
+    /// The quorum rule for one side of a partition: by default that of the leader election. None if
+    /// the system has no quorums.
+    fn electorate(&self, world: &World<Cluster>, side: NodeSet) -> Option<Electorate> {
+        Electorate::of_election(world, side)
     }
 
     /// The epoch on the timeline: by default the highest of any server.

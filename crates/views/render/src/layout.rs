@@ -1,31 +1,44 @@
 //! Computes the positions of nodes, labels, links and messages on the stage.
 //!
-//! Peers and their clients form a ring. Tiers form columns, or rows in portrait orientation. A
+//! Peers form a polygon with their clients outside. Tiers form columns, or rows in portrait orientation. A
 //! directory is a row between two columns. Panels are laid out elsewhere.
 //!
-//! Invariant: node positions and label areas depend only on the cluster's nodes and the size of the
-//! stage, so nothing moves during a run. No link crosses a label or a third node.
+//! Invariant: node positions and label areas depend only on the cluster's nodes, the sides of a
+//! partition and the size of the stage. When the sides change, an [`AnimatedPlan`] moves the nodes.
+//! At rest, no link crosses a label or a third node.
 
+mod camera;
 mod cell;
 mod counter;
+mod detour;
 mod directory;
+mod division;
 mod label;
+mod links;
 mod motion;
+#[cfg(test)]
+mod network_tests;
 mod plan;
 mod region;
 mod ring;
 mod route;
+mod sides;
 #[cfg(test)]
 pub(crate) mod tests;
 mod tiers;
+mod tiling;
 mod traffic;
+mod transition;
 
 use std::borrow::Cow;
 use std::rc::Rc;
 
+pub use camera::Camera;
 pub use counter::Counter;
+pub use division::{Division, HeadingLine, SideRegion};
 pub use label::list::EntryBar;
 pub use label::{Emphasis, GaugeBar, Label, LabelLine, Pip};
+pub use links::{LinkNote, fault_sign};
 pub use motion::PacketPose;
 pub use plan::LayoutPlan;
 pub use region::Region;
@@ -35,6 +48,7 @@ use scene::{Actor, ActorId, Scene};
 use serde::Serialize;
 pub use tiers::Title;
 pub use traffic::{Marker, Pill, Traffic};
+pub use transition::AnimatedPlan;
 
 use crate::measure::Face;
 use crate::shapes;
@@ -52,12 +66,16 @@ pub struct Layout {
     pub titles: Vec<Title>,
     /// The placement of each actor, in reading order.
     pub placements: Vec<Placement>,
-    /// The smallest side of a partition between tiers.
-    pub minority: Option<Region>,
+    /// The regions and walls of a partition.
+    pub division: Division,
+    /// The delays and one-way cuts of the links.
+    pub link_notes: Vec<LinkNote>,
     /// The nodes of a quorum that has chosen a value.
     pub quorum: Option<Region>,
     /// The counts of the messages that are not drawn.
     pub counters: Vec<Counter>,
+    /// Whether the nodes are in the regions of a partition, or on their way there.
+    has_walls: bool,
     routes: Rc<route::Routes>,
     queues: motion::Queues,
 }
@@ -103,6 +121,14 @@ impl Body {
             Self::Card(card) => card,
         }
     }
+
+    /// The point at which the ray from the centre towards `target` leaves the body.
+    fn edge_toward(&self, centre: Point, target: Point) -> Point {
+        match *self {
+            Self::Node { radius } => centre.advanced(centre.direction_to(target), radius),
+            Self::Card(card) => card.edge_toward(target),
+        }
+    }
 }
 
 /// One line of text on a card of a tree.
@@ -145,6 +171,11 @@ pub fn arrange(scene: &Scene, width: f64, height: f64) -> Layout {
 }
 
 impl Layout {
+    /// The transform to pixels of the stage.
+    pub const fn camera(&self) -> Camera {
+        Camera { zoom: self.zoom }
+    }
+
     /// The bounds of the stage, in layout coordinates.
     pub fn stage(&self) -> Rect {
         Rect::new(0.0, 0.0, self.width / self.zoom, self.height / self.zoom)
@@ -170,13 +201,18 @@ impl Layout {
             false => [Some(placement.bounds()), Some(placement.label.bounds)],
         });
         let titles = self.titles.iter().map(|title| title.bounds);
+        let titles = titles.chain(self.division.headings().map(|line| line.area));
+        let titles = titles.chain(self.link_notes.iter().map(|note| note.area));
         titles.chain(placements.flatten()).chain(self.counters.iter().map(|counter| counter.area))
     }
 
     /// The straight line between two actors, from the edge of one to the edge of the other.
     fn line(&self, from: ActorId, to: ActorId) -> Option<(Point, Point)> {
         let (from, to) = (self.placement(from)?, self.placement(to)?);
-        Some((from.edge_toward(to.centre), to.edge_toward(from.centre)))
+        Some((
+            from.body.edge_toward(from.centre, to.centre),
+            to.body.edge_toward(to.centre, from.centre),
+        ))
     }
 }
 
@@ -208,14 +244,6 @@ impl Placement {
                 (self.centre.offset(radius * 0.8, -radius * 0.8), (radius * 0.34).max(7.0))
             }
             Body::Card(card) => (Point::new(card.right() - 5.0, card.y + 5.0), 9.0),
-        }
-    }
-
-    /// The point at which the ray from the centre towards `target` leaves the body.
-    fn edge_toward(&self, target: Point) -> Point {
-        match self.body {
-            Body::Node { radius } => self.centre.advanced(self.centre.direction_to(target), radius),
-            Body::Card(card) => card.edge_toward(target),
         }
     }
 }

@@ -8,6 +8,7 @@ mod figure;
 mod grid;
 mod logs;
 mod messages;
+mod network;
 mod node;
 mod spotlight;
 mod stage;

@@ -28,6 +28,7 @@ fn paint_with(scene: &Scene, tree_lines: fn(&Scene, &TreePanel, &mut Vec<String>
     let mut lines: Vec<String> = Vec::new();
     lines.extend((!scene.notice.is_empty()).then(|| scene.notice.clone()));
     lines.extend(scene.actors.iter().map(|actor| actor_line(scene, actor)));
+    lines.extend(scene.partition.sides.iter().map(|side| side_line(scene, side)));
     for state in [LinkState::Cut, LinkState::CutOneWay, LinkState::Slow] {
         lines.extend(links_line(scene, state));
     }
@@ -81,6 +82,13 @@ fn actor_line(scene: &Scene, actor: &Actor) -> String {
     parts.extend((!actor.alert.is_empty()).then(|| format!("violation: {}", actor.alert)));
     parts.retain(|part| !part.is_empty());
     parts.join(", ")
+}
+
+/// `side: s1, s2 (2 of 5: no quorum)`.
+fn side_line(scene: &Scene, side: &scene::Side) -> String {
+    let names: Vec<String> = side.actors.iter().map(|id| name(scene, *id)).collect();
+    let quorum = side.quorum.as_ref().map(|quorum| format!(" ({})", quorum.describe()));
+    format!("side: {}{}", names.join(", "), quorum.unwrap_or_default())
 }
 
 fn links_line(scene: &Scene, state: LinkState) -> Option<String> {

@@ -111,6 +111,12 @@ impl Rect {
         Point::new(self.x + self.width / 2.0, self.y + self.height / 2.0)
     }
 
+    /// The rectangle translated by a vector.
+    #[must_use]
+    pub fn moved(&self, by: Point) -> Self {
+        Self { x: self.x + by.x, y: self.y + by.y, ..*self }
+    }
+
     /// The rectangle grown on all four sides.
     #[must_use]
     pub fn inflated(&self, by: f64) -> Self {

@@ -11,6 +11,7 @@ mod directory;
 mod gauge;
 pub mod geometry;
 mod model;
+mod partition;
 mod spotlight;
 mod topology;
 
@@ -24,8 +25,9 @@ pub use model::{
     Tone, TreeChange, TreeNode, TreePanel, TreeShape, TreeStyle, TreeWatch, TreeWatcher, VoteMark,
     Window,
 };
+pub use partition::{Partition, QuorumVerdict, Side, SideQuorum};
 pub use spotlight::{Prominence, Spotlight, Subject};
-pub use topology::Connection;
+pub use topology::{Connection, Latency};
 
 /// The text, shortened with an ellipsis to at most `max` characters.
 pub fn clip(text: String, max: usize) -> String {

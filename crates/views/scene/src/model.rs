@@ -10,7 +10,9 @@ pub use tree::{TreeChange, TreeNode, TreePanel, TreeShape, TreeStyle, TreeWatch,
 
 use crate::chart::ChartPanel;
 use crate::directory::{DirectoryEntry, Usage};
+use crate::partition::Partition;
 use crate::spotlight::{Spotlight, Subject};
+use crate::topology::Latency;
 
 /// The id of a node, the same in every part of a scene.
 pub type ActorId = u8;
@@ -34,6 +36,10 @@ pub struct Scene {
     pub backlogs: Vec<Backlog>,
     /// The links that have a fault.
     pub links: Vec<Link>,
+    /// The sides into which the faults divide the network.
+    pub partition: Partition,
+    /// The latency of every link if any has its own, and otherwise only of those that are clogged.
+    pub latencies: Vec<Latency>,
     /// The system's name for the epochs that [`Tone::Term`] colours: `term`, `epoch`.
     #[serde(rename = "reign")]
     pub epoch_name: &'static str,

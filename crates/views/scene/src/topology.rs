@@ -1,5 +1,7 @@
 //! Which nodes of a scene are connected, and the lines to draw between them.
 
+use serde::Serialize;
+
 use crate::directory::Usage;
 use crate::model::{Actor, ActorId, Group, Link, LinkState, Scene};
 
@@ -17,6 +19,17 @@ pub struct Connection {
     pub is_bundled: bool,
     /// What one of the endpoints uses the link for.
     pub usage: Option<Usage>,
+}
+
+/// How long messages take on a link.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+pub struct Latency {
+    /// The end with the lower id.
+    pub from: ActorId,
+    /// The other end.
+    pub to: ActorId,
+    /// The mean one-way delay, or `None` while the link is clogged.
+    pub delay_us: Option<u64>,
 }
 
 impl Scene {
@@ -48,8 +61,9 @@ impl Scene {
             && neighbours.all(|other| self.is_cut(actor.id, other.id))
     }
 
-    /// The lines to draw: those in use, those between neighbours except in a directory, and wherever
-    /// a message is in flight. Faulty ones are last, so that no other line hides them.
+    /// The lines to draw: those in use, those between neighbours except in a directory, those with a
+    /// fault, and wherever a message is in flight. Faulty ones are last, so that no other line hides
+    /// them.
     pub fn connections(&self) -> Vec<Connection> {
         let (mut connections, is_directory) = (Vec::new(), self.is_directory());
         for (index, a) in self.actors.iter().enumerate() {
@@ -57,8 +71,8 @@ impl Scene {
                 let mut in_flight = self.packets.iter().map(|packet| (packet.from, packet.to));
                 let usage = a.usage(b.id).max(b.usage(a.id));
                 let is_drawn = usage.is_some() || !is_directory && self.is_wired(a, b);
-                if is_drawn || in_flight.any(|ends| connects(ends, a.id, b.id)) {
-                    let link = self.link(a.id, b.id);
+                let link = self.link(a.id, b.id);
+                if is_drawn || link.is_some() || in_flight.any(|ends| connects(ends, a.id, b.id)) {
                     let (from, to) = link.map_or((a.id, b.id), |link| (link.from, link.to));
                     connections.push(Connection {
                         from,
@@ -72,27 +86,6 @@ impl Scene {
         }
         connections.sort_by_key(|connection| (connection.fault.is_some(), connection.usage));
         connections
-    }
-
-    /// The sides of a partition between tiers, smallest first: the connected components with two or
-    /// more actors. Empty unless there are at least two.
-    pub fn sides(&self) -> Vec<Vec<ActorId>> {
-        if self.links.is_empty() {
-            return Vec::new();
-        }
-        let mut sides: Vec<Vec<ActorId>> = self.actors.iter().map(|actor| vec![actor.id]).collect();
-        for &(a, b) in self.wires.iter().filter(|(a, b)| !self.is_cut(*a, *b)) {
-            let side_of = |id| sides.iter().position(|side| side.contains(&id));
-            if let Some((one, other)) =
-                side_of(a).zip(side_of(b)).filter(|(one, other)| one != other)
-            {
-                let merged = sides.remove(one.max(other));
-                sides[one.min(other)].extend(merged);
-            }
-        }
-        sides.retain(|side| 1 < side.len());
-        sides.sort_by_key(Vec::len);
-        if sides.len() < 2 { Vec::new() } else { sides }
     }
 
     /// Whether the link between two actors is cut in both directions.

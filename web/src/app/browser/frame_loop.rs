@@ -26,7 +26,7 @@ impl FrameLoop {
     }
 
     pub(crate) fn schedule(&mut self, session: &Session) {
-        if session.is_busy() && !self.is_hidden {
+        if (session.is_busy() || session.has_moving_nodes()) && !self.is_hidden {
             self.source.request_frame();
         } else {
             self.source.reset();

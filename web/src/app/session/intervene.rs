@@ -34,15 +34,6 @@ impl Session {
         fx.report(result);
     }
 
-    /// Partitions these nodes from the rest.
-    pub(crate) fn partition(&mut self, names: &[String], fx: &mut Effects) {
-        if names.is_empty() || names.len() == self.runs.active.data.frame.scene.actors.len() {
-            fx.notify("A partition needs two sides: select at least one node, but not all");
-        } else {
-            self.inject(&format!("partition {}", names.join(" ")), fx);
-        }
-    }
-
     /// Applies `command` to the active run, and `mirrored` to the other run of a comparison.
     fn intervene_in_both(
         &mut self,

@@ -23,6 +23,16 @@ impl Session {
         self.player.is_busy() || self.runs.is_out_of_sync()
     }
 
+    /// Whether the nodes of a run are on their way to new positions, which also needs frames.
+    pub(crate) fn has_moving_nodes(&self) -> bool {
+        self.runs.in_order().iter().any(|pane| pane.data.is_moving())
+    }
+
+    /// Moves those nodes on, and returns whether there were any.
+    pub(crate) fn move_nodes(&mut self, elapsed_ms: f64) -> bool {
+        self.runs.iter_mut().fold(false, |any, pane| pane.data.move_nodes(elapsed_ms) | any)
+    }
+
     pub(crate) fn play(&mut self) {
         self.runs.iter_mut().for_each(|pane| pane.diagram.reset_pan());
         self.player.anchor(self.at_us());

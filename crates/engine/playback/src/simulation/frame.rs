@@ -74,9 +74,8 @@ impl Simulation {
         let world = self.world();
         let (packets, backlogs) = self.traffic();
         let bug = world.config().settings.bug();
-        let mut scene = Scene {
+        let mut scene = self.with_network(Scene {
             at_us: self.at.0,
-            spotlight: scene::Spotlight::default(),
             actors: world.hosts().map(|(node, _)| self.actor(node)).collect(),
             packets,
             backlogs,
@@ -87,7 +86,8 @@ impl Simulation {
             panels: self.panels(window),
             tiers: world.config().roster.tiers(),
             wires: self.wires().map(|(a, b)| (a.0, b.0)).collect(),
-        };
+            ..Scene::default()
+        });
         self.hide_details(&mut scene);
         scene
     }

@@ -9,7 +9,7 @@ use protocol::{Micros, NodeId, NodeSet};
 use scene::{Panel, Shape, Window};
 use sim::{Step, World};
 use system_api::{
-    Cluster, CommandLine, Config, Data, Description, Fields, Fuzzing, InspectorTerm,
+    Cluster, CommandLine, Config, Data, Description, Electorate, Fields, Fuzzing, InspectorTerm,
     LeaderElection, ModelChecking, NoteData, Observed, Presentation, Protocol, ReplicatedLog,
     RoleAlias, Roster, RoundEvent, Sentences, SettingError, Settings, Spec, Status, SystemRef,
     Texts, TimerSpec, Value, fields_to_data,
@@ -266,6 +266,13 @@ impl Presentation for MultiPaxos {
 
     fn wait(&self, world: &World<Cluster>, node: NodeId) -> Option<system_api::Wait> {
         waits::wait(world, node)
+    }
+
+    fn electorate(&self, world: &World<Cluster>, side: NodeSet) -> Option<Electorate> {
+        let voters = Electorate::of_election(world, side)?.voters;
+        let quorums = core_config(world.config()).quorums;
+        let sizes = [quorums.promises(voters), quorums.acceptances(voters)];
+        Some(Electorate { noun: "members", voters, sizes, old_voters: NodeSet::default() })
     }
 
     fn narrate(&self, world: &World<Cluster>) -> Narration {

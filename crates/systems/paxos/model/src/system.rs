@@ -8,9 +8,10 @@ use protocol::{Micros, NodeId, NodeSet};
 use scene::{Panel, Shape, Window};
 use sim::{Event, Step, World};
 use system_api::{
-    AnyState, Cluster, CommandLine, Config, Data, Description, Fields, Fuzzing, InspectorTerm,
-    ModelChecking, NoteData, Observed, Presentation, Protocol, RoleAlias, Roster, RoundEvent,
-    Sentences, SettingError, Settings, Spec, Status, SystemRef, Texts, TimerSpec, fields_to_data,
+    AnyState, Cluster, CommandLine, Config, Data, Description, Electorate, Fields, Fuzzing,
+    InspectorTerm, ModelChecking, NoteData, Observed, Presentation, Protocol, RoleAlias, Roster,
+    RoundEvent, Sentences, SettingError, Settings, Spec, Status, SystemRef, Texts, TimerSpec,
+    fields_to_data,
 };
 use verify::{Monitor, NamedSystem};
 use view_model::{FactGroup, MarkKind, MessageView, Narration, NodeView, RequestEvent};
@@ -230,6 +231,17 @@ impl Presentation for Paxos {
 
     fn diagnosis(&self, world: &World<Cluster>) -> Option<String> {
         waits::diagnosis(world)
+    }
+
+    fn electorate(&self, world: &World<Cluster>, _: NodeSet) -> Option<Electorate> {
+        let paxos::Config { acceptors, quorums, .. } = *core_config(world.config());
+        let sizes = [quorums.promises(acceptors), quorums.acceptances(acceptors)];
+        Some(Electorate {
+            noun: "acceptors",
+            voters: acceptors,
+            sizes,
+            old_voters: NodeSet::default(),
+        })
     }
 
     fn narrate(&self, world: &World<Cluster>) -> Narration {

@@ -9,7 +9,7 @@ use protocol::{Micros, NodeId, NodeSet};
 use scene::{Panel, Shape, Window};
 use sim::{Step, World};
 use system_api::{
-    AnyState, Cluster, CommandLine, Config, Data, Description, Events, Fields, Fuzzing,
+    AnyState, Cluster, CommandLine, Config, Data, Description, Electorate, Events, Fields, Fuzzing,
     LeaderElection, ModelChecking, NoteData, Observed, Presentation, Protocol, ReplicatedLog,
     RoleAlias, Roster, Sentences, SettingError, Settings, Spec, Status, SystemRef, Texts,
     TimerSpec, fields_to_data,
@@ -298,6 +298,11 @@ impl Presentation for Pbft {
 
     fn diagnosis(&self, world: &World<Cluster>) -> Option<String> {
         waits::diagnosis(world)
+    }
+
+    fn electorate(&self, world: &World<Cluster>, _: NodeSet) -> Option<Electorate> {
+        let config = core_config(world.config());
+        Some(Electorate::new("replicas", (config.replicas(), config.quorum())))
     }
 
     fn narrate(&self, world: &World<Cluster>) -> Narration {

@@ -7,7 +7,7 @@ use redis::{Deployment, Disk, Node, Note, Output, ServerNote, Timer};
 use scene::{Panel, Shape, Window};
 use sim::{Event, Link, World};
 use system_api::{
-    AnyState, Cluster, CommandLine, Config, Data, Description, Events, Fields, Fuzzing,
+    AnyState, Cluster, CommandLine, Config, Data, Description, Electorate, Events, Fields, Fuzzing,
     LeaderElection, ModelChecking, NoteData, Observed, Presentation, Protocol, Roster, Sentences,
     SettingError, Settings, Spec, Status, SystemRef, Texts, TimerSpec,
 };
@@ -250,6 +250,20 @@ impl Presentation for Redis {
 
     fn diagnosis(&self, world: &World<Cluster>) -> Option<String> {
         waits::diagnosis(world)
+    }
+
+    fn electorate(&self, world: &World<Cluster>, _: NodeSet) -> Option<Electorate> {
+        let config = world.redis();
+        let (servers, sentinels) = (config.server_ids(), config.sentinel_ids());
+        match config.deployment {
+            Deployment::Single => None,
+            Deployment::Sentinel => {
+                Some(Electorate::new("Sentinels", (sentinels, config.votes_needed())))
+            }
+            Deployment::Redlock => {
+                Some(Electorate::new("masters", (servers, majority(servers.count()))))
+            }
+        }
     }
 
     fn narrate(&self, world: &World<Cluster>) -> Narration {

@@ -30,6 +30,18 @@ pub(super) struct Cell {
     pub(super) align: Align,
 }
 
+impl Cell {
+    /// This cell translated by a vector.
+    pub(super) fn moved(&self, by: Point) -> Self {
+        let body = match self.body {
+            Body::Card(card) => Body::Card(card.moved(by)),
+            round @ Body::Node { .. } => round,
+        };
+        let (frame, text) = (self.frame.moved(by), self.text.moved(by));
+        Self { frame, text, body, centre: self.centre.offset(by.x, by.y), ..self.clone() }
+    }
+}
+
 /// The vertical alignment of a label in its area.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Align {

@@ -1,4 +1,4 @@
-//! The part of a layout that is constant during a run: the cell of each node, and the link routes.
+//! The part of a layout that changes only with a partition: the cell of each node, and the routes.
 
 use std::rc::Rc;
 
@@ -6,8 +6,10 @@ use scene::geometry::Point;
 use scene::{ActorId, Scene, Tier};
 
 use super::cell::{Cell, CellKind};
+use super::division::Division;
 use super::route::Routes;
-use super::{Layout, Placement, Title, counter, directory, label, motion, region, ring, tiers};
+use super::tiling::Part;
+use super::{Layout, Placement, Title, counter, label, links, motion, region, ring, sides};
 
 /// The positions of the nodes of a cluster on a stage of a given size.
 #[derive(Clone, Debug, PartialEq)]
@@ -17,7 +19,9 @@ pub struct LayoutPlan {
     actors: Vec<(ActorId, CellKind, usize)>,
     tiers: Vec<Tier>,
     wires: Vec<(ActorId, ActorId)>,
-    arrangement: Arrangement,
+    parts: Vec<Part>,
+    pub(super) arrangement: Arrangement,
+    pub(super) division: Division,
 }
 
 /// A ring, tiers or a service directory, fitted to a stage.
@@ -36,40 +40,49 @@ impl LayoutPlan {
     pub fn new(scene: &Scene, width: f64, height: f64) -> Self {
         let usable = |side: f64| if side.is_finite() { side.max(1.0) } else { 1.0 };
         let size = Point::new(usable(width), usable(height));
-        let arrange = match scene.has_tiers() {
-            true if scene.is_directory() => directory::arrange,
-            true => tiers::arrange,
-            false => ring::arrange,
+        let (arrangement, division) = if !scene.has_tiers() {
+            ring::arrange(scene, size)
+        } else if scene.partition.sides.is_empty() {
+            (sides::arrange_undivided(scene, size), Division::default())
+        } else {
+            sides::arrange(scene, size)
         };
         Self {
             size,
             actors: kinds(scene).collect(),
             tiers: scene.tiers.clone(),
             wires: scene.wires.clone(),
-            arrangement: arrange(scene, size),
+            parts: Part::all(scene),
+            arrangement,
+            division,
         }
     }
 
-    /// Whether the plan was made for the nodes and links of this scene.
+    /// Whether the plan was made for the nodes, links and partition of this scene.
     pub fn matches(&self, scene: &Scene) -> bool {
         self.tiers == scene.tiers
             && self.wires == scene.wires
+            && self.parts == Part::all(scene)
             && kinds(scene).eq(self.actors.iter().copied())
     }
 
     /// Lays out a scene with this plan.
     pub fn lay_out(&self, scene: &Scene) -> Layout {
-        let Arrangement { zoom, titles, cells, routes } = &self.arrangement;
-        let sides = if scene.has_tiers() { scene.sides() } else { Vec::new() };
-        // A service directory has no space for the labels of a partition's sides, and with two
-        // sides the shading is enough.
-        let lettered = if scene.is_directory() && sides.len() == 2 { &[] } else { &sides[..] };
+        self.lay_out_as(scene, &self.arrangement, self.division.described(scene))
+    }
+
+    /// Lays out a scene whose nodes may still be on their way to this plan.
+    pub(super) fn lay_out_as(
+        &self,
+        scene: &Scene,
+        now: &Arrangement,
+        division: Division,
+    ) -> Layout {
+        let Arrangement { zoom, titles, cells, routes } = now;
         let placement = |cell: &Cell| {
             let Cell { id, centre, body, frame, is_framed, .. } = *cell;
             scene.actor(id).filter(|actor| !actor.is_hidden)?;
-            let side = lettered.iter().zip('A'..='Z').find(|(side, _)| side.contains(&id));
-            let label =
-                label::lay_out(scene, scene.actor(id)?, cell, side.map(|(_, letter)| letter));
+            let label = label::lay_out(scene, scene.actor(id)?, cell, None);
             Some(Placement { id, centre, body, label, frame, is_framed })
         };
         let mut layout = Layout {
@@ -78,13 +91,15 @@ impl LayoutPlan {
             zoom: *zoom,
             titles: titles.clone(),
             placements: cells.iter().filter_map(placement).collect(),
-            minority: None,
+            division,
+            link_notes: Vec::new(),
+            has_walls: self.division.is_divided(),
             quorum: None,
             counters: Vec::new(),
             routes: Rc::clone(routes),
             queues: motion::queues(&scene.packets),
         };
-        layout.minority = sides.first().map(|side| region::side(scene, &layout, side));
+        layout.link_notes = links::notes(scene, &layout);
         layout.quorum = region::quorum(scene, &layout);
         layout.counters = counter::lay_out(scene, &layout);
         layout

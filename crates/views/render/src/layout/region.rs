@@ -1,4 +1,4 @@
-//! Shaded areas that group nodes: a side of a partition, and a quorum.
+//! The shaded area that groups the nodes of a quorum.
 
 use std::rc::Rc;
 
@@ -17,19 +17,6 @@ pub struct Region {
     pub areas: Vec<Rect>,
     /// The [`super::Route::outline`] of each link, to be drawn as a wide line.
     pub wires: Vec<Rc<str>>,
-}
-
-/// Shades one side of a partition and the working links within it. A directory's links are not
-/// shaded, because they are already coloured.
-pub(super) fn side(scene: &Scene, layout: &Layout, side: &[ActorId]) -> Region {
-    let placements = layout.placements.iter().filter(|node| side.contains(&node.id));
-    let is_directory = scene.is_directory();
-    let is_shaded = |a, b| !is_directory && side.contains(&a) && !scene.is_cut(a, b);
-    let wires = scene.wires.iter().filter(|&&(a, b)| is_shaded(a, b));
-    Region {
-        areas: placements.map(|node| node.frame.inflated(PADDING)).collect(),
-        wires: wires.filter_map(|(a, b)| Some(layout.route(*a, *b)?.outline())).collect(),
-    }
 }
 
 /// Shades the members of a quorum. Neighbours in a tier share one area; links join all others.

@@ -40,6 +40,10 @@ impl Route {
         Self::new(self.points.iter().rev().copied().collect())
     }
 
+    pub(super) fn mapped(&self, map: impl Fn(Point) -> Point) -> Self {
+        Self::new(self.points.iter().copied().map(map).collect())
+    }
+
     /// The points from the sender to the receiver.
     pub fn points(&self) -> &[Point] {
         &self.points
@@ -76,12 +80,7 @@ impl Route {
 
     /// The distance from a point to the nearest point of the path.
     pub fn distance(&self, at: Point) -> f64 {
-        let to_segment = |(start, end): (Point, Point)| {
-            let direction = start.direction_to(end);
-            let along = (at.x - start.x) * direction.x + (at.y - start.y) * direction.y;
-            let along = clamp(along, 0.0, start.distance(end));
-            at.distance(start.offset(direction.x * along, direction.y * along))
-        };
+        let to_segment = |(start, end)| distance_to_segment(at, start, end);
         self.segments().map(to_segment).fold(f64::MAX, f64::min)
     }
 
@@ -93,6 +92,13 @@ impl Route {
     fn segments(&self) -> impl Iterator<Item = (Point, Point)> {
         self.points.windows(2).map(|ends| (ends[0], ends[1]))
     }
+}
+
+/// The distance from a point to the nearest point of a segment.
+pub(super) fn distance_to_segment(at: Point, start: Point, end: Point) -> f64 {
+    let direction = start.direction_to(end);
+    let along = (at.x - start.x) * direction.x + (at.y - start.y) * direction.y;
+    at.distance(start.advanced(direction, clamp(along, 0.0, start.distance(end))))
 }
 
 /// Points of a cubic Bézier curve, both ends included.

@@ -60,6 +60,11 @@ impl Title {
         Self { bounds, at: self.at.offset(0.0, by), ..self }
     }
 
+    /// This title translated by a vector.
+    pub(super) fn moved(self, by: Point) -> Self {
+        Self { bounds: self.bounds.moved(by), at: self.at.offset(by.x, by.y), ..self }
+    }
+
     /// The SVG transform that moves a centred text from the origin to its position.
     pub fn transform(&self) -> String {
         let rotation = if self.is_rotated { " rotate(-90)" } else { "" };

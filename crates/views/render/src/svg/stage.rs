@@ -3,17 +3,15 @@
 use scene::geometry::Point;
 use scene::{Connection, LinkState, Scene, Usage};
 
-use super::{TextStyle, Theme, messages, node, push, style, write_box, write_cross, write_text};
-use crate::layout::{Anchor, Layout, Region};
+use super::{TextStyle, Theme, messages, network, node, push, style, write_box, write_text};
+use crate::layout::{Anchor, Layout, Region, fault_sign};
 use crate::measure::Face;
-use crate::shapes::decimal;
 
 pub(super) fn paint(scene: &Scene, layout: &Layout, theme: &Theme) -> String {
-    let mut out = format!("<g transform=\"scale({})\">\n", decimal(layout.zoom, 4));
-    for (region, colour) in [(&layout.minority, theme.warn), (&layout.quorum, theme.good)] {
-        if let Some(region) = region {
-            shade(&mut out, region, colour);
-        }
+    let mut out = format!("<g transform=\"{}\">\n", layout.camera().transform());
+    network::division(&mut out, &layout.division, theme);
+    if let Some(region) = &layout.quorum {
+        shade(&mut out, region, theme.good);
     }
     for title in &layout.titles {
         push(&mut out, format_args!("<g transform=\"{}\">", title.transform()));
@@ -22,8 +20,11 @@ pub(super) fn paint(scene: &Scene, layout: &Layout, theme: &Theme) -> String {
         write_text(&mut out, Point::default(), style, &title.text);
         push(&mut out, format_args!("</g>"));
     }
-    for connection in scene.connections() {
+    for connection in layout.connections(scene) {
         link(&mut out, connection, layout, theme);
+    }
+    for note in &layout.link_notes {
+        network::note(&mut out, note, theme);
     }
     for placement in &layout.placements {
         node::paint(&mut out, scene, placement, theme);
@@ -46,15 +47,13 @@ fn shade(out: &mut String, region: &Region, colour: &str) {
 
 fn link(out: &mut String, connection: Connection, layout: &Layout, theme: &Theme) {
     let Some(route) = layout.route(connection.from, connection.to) else { return };
-    // In a partition the cut links recede, so that those within each side stand out.
-    let is_split = layout.minority.is_some();
-    let (colour, dashes, cut_at) = match connection.fault {
-        None => (if is_split { theme.soft } else { theme.line }, "none", None),
-        Some(LinkState::Cut) => (theme.bad, "2 6", Some(0.5)),
-        Some(LinkState::CutOneWay) => (theme.bad, "6 3", Some(0.8)),
-        Some(LinkState::Slow) => (theme.warn, "9 6", None),
+    let (colour, width, dashes) = match connection.fault {
+        None if layout.division.is_divided() => (theme.faint, 0.6, "none"),
+        None => (theme.line, 1.2, "none"),
+        Some(LinkState::Cut) => (theme.bad, 1.8, "2 6"),
+        Some(LinkState::CutOneWay) => (theme.bad, 1.4, "12 4"),
+        Some(LinkState::Slow) => (theme.warn, 1.4, "9 5"),
     };
-    let width = if is_split && connection.fault == Some(LinkState::Cut) { 0.6 } else { 1.4 };
     let attrs = match connection.usage.filter(|_| connection.fault.is_none()) {
         None => style("none", colour, width, dashes),
         Some(Usage::Control) => style("none", theme.faint, 1.0, "4 4"),
@@ -62,7 +61,8 @@ fn link(out: &mut String, connection: Connection, layout: &Layout, theme: &Theme
         Some(Usage::Failures) => style("none", theme.bad, 3.2, "none"),
     };
     push(out, format_args!("<polyline points=\"{}\" {attrs}/>", route.outline()));
-    if let Some(fraction) = cut_at.filter(|_| !connection.is_bundled) {
-        write_cross(out, route.pose(fraction).0, 4.0, colour);
+    if let Some(path) = fault_sign(&connection, &route) {
+        let style = style("none", colour, 2.6, "none");
+        push(out, format_args!("<path d=\"{path}\" {style} stroke-linecap=\"round\"/>"));
     }
 }

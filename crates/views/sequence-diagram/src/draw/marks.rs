@@ -3,9 +3,9 @@
 use render::measure::{Face, width};
 use scene::{Point, Rect, clip};
 
+use super::Painter;
 use crate::diagram::{Mark, MarkShape};
 use crate::drawing::{Hit, Item, Pen, Target};
-use super::{Painter};
 
 impl Painter<'_> {
     pub(super) fn marks(&mut self) {
@@ -82,7 +82,8 @@ impl Painter<'_> {
         let (before, colour) = (-width(text, Face::Role) - 8.0, self.theme.good);
         let corners = [(before, -9.0), (before, 19.0), (8.0, -9.0), (8.0, 19.0)];
         _ = corners.into_iter().any(|(x, y)| self.label(at.offset(x, y), Face::Role, colour, text));
-    }    /// Labels a line across all lanes: above the lanes if there is room, or else between them.
+    }
+    /// Labels a line across all lanes: above the lanes if there is room, or else between them.
     fn name_vertical(&mut self, mark: &Mark, (top, bottom): (Point, Point), pen: Pen) {
         let text = clip(mark.label.clone(), 40);
         let before = -width(&text, Face::Tag) - 6.0;

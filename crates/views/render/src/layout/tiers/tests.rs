@@ -163,7 +163,7 @@ fn crash_keeps_positions() {
 #[test]
 fn connections_follow_wires_and_messages() {
     let mut scene = scene(0, 2, 1);
-    scene.links = [1, 2].map(|to| Link { from: 0, to, state: LinkState::Cut }).into();
+    scene.links = vec![Link { from: 0, to: 2, state: LinkState::Cut }];
     let lines: Vec<_> = scene.connections().iter().map(|it| (it.from, it.to, it.fault)).collect();
     assert_eq!(lines, [(1, 2, None), (2, 3, None), (0, 2, Some(LinkState::Cut))]);
     let layout = arrange(&scene, DESKTOP.0, DESKTOP.1);
@@ -192,20 +192,23 @@ fn degenerate_sizes_give_finite_positions() {
 }
 
 #[test]
-fn partition_labels_sides_and_shades_minority() {
-    let mut scene = scene(3, 3, 2);
-    let is_inside = |id: &u8| [0, 3, 6].contains(id);
-    let cut = scene.wires.iter().filter(|(a, b)| is_inside(a) != is_inside(b));
-    scene.links = cut.map(|&(from, to)| Link { from, to, state: LinkState::Cut }).collect();
-    scene.actors.iter_mut().for_each(|actor| actor.caption.clear());
-    let layout = arrange(&scene, DESKTOP.0, DESKTOP.1);
-    for node in &layout.placements {
-        let side = if is_inside(&node.id) { "side A" } else { "side B" };
-        assert!(node.label.lines.iter().any(|line| line.text == side), "{node:?}");
+fn partition_gives_each_side_its_tiers() {
+    for (width, height) in [DESKTOP, (590.0, 420.0), (360.0, 400.0)] {
+        for inside in [&[0, 3, 6][..], &[4], &[6, 7]] {
+            let mut scene = scene(3, 3, 2);
+            scene.partition =
+                scene::Partition::find(&scene, |a, b| inside.contains(&a) != inside.contains(&b));
+            let layout = arrange(&scene, width, height);
+            assert_eq!(
+                (layout.division.regions.len(), layout.placements.len()),
+                (2, scene.actors.len())
+            );
+            for node in &layout.placements {
+                let region = &layout.division.regions[scene.partition.side_of(node.id).unwrap()];
+                assert!(region.area.encloses(&node.frame), "{inside:?}: {node:?}");
+            }
+        }
     }
-    assert_eq!(layout.minority.map(|it| (it.areas.len(), it.wires.len())), Some((3, 3)));
-    scene.links.pop();
-    assert_eq!(arrange(&scene, DESKTOP.0, DESKTOP.1).minority, None, "one open wire joins them");
 }
 
 #[test]

@@ -1,0 +1,206 @@
+//! The picture of a partition: a tinted region with a heading for each side, and walls between them.
+
+use scene::geometry::{Point, Rect, to_f64};
+use scene::{ActorId, QuorumVerdict, Scene, Side, Tone};
+
+use super::Route;
+use super::cell::Cell;
+use super::tiling::{GAP, HEADING_LINE, Part, Tiling, has_only_clients};
+use crate::measure::{self, Face};
+
+/// The length and the half-width of a tooth of a wall.
+const TOOTH: (f64, f64) = (18.0, 5.0);
+/// The font sizes of a heading, the preferred one first.
+const HEADING_SIZES: [f64; 3] = [16.0, 14.0, 13.0];
+
+/// The regions and the walls of a partition. Empty while the network is in one piece.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Division {
+    /// A region for each side, in the order of [`scene::Partition::sides`].
+    pub regions: Vec<SideRegion>,
+    /// The zigzag lines between the regions.
+    pub walls: Vec<Route>,
+    /// From 0 to 1. Less than 1 while the nodes move.
+    pub opacity: f64,
+}
+
+/// The area of one side of a partition.
+#[derive(Clone, Debug, PartialEq)]
+pub struct SideRegion {
+    /// The tinted area.
+    pub area: Rect,
+    /// Good with a quorum, a warning without one, and plain where that does not apply.
+    pub tone: Tone,
+    /// At most two lines.
+    pub heading: Vec<HeadingLine>,
+    heading_lines_max: usize,
+}
+
+/// A line of a region's heading, in [`Face::Headline`].
+#[derive(Clone, Debug, PartialEq)]
+pub struct HeadingLine {
+    /// The text.
+    pub text: String,
+    /// The font size.
+    pub size: f64,
+    /// The bounding box.
+    pub area: Rect,
+}
+
+impl HeadingLine {
+    /// The midpoint of the baseline.
+    pub fn baseline(&self) -> Point {
+        self.area.centre().offset(0.0, self.size * 0.35)
+    }
+}
+
+impl SideRegion {
+    /// The corner radius.
+    pub const CORNER: f64 = 16.0;
+
+    /// Sets the tone, and the most complete heading that fits.
+    fn describe(&mut self, scene: &Scene, side: &Side) {
+        let Some(quorum) = &side.quorum else {
+            let heading = has_only_clients(scene, &side.actors).then(|| vec!["Cut off".to_owned()]);
+            self.heading = heading.and_then(|lines| self.fit(&lines)).unwrap_or_default();
+            return;
+        };
+        self.tone = match quorum.verdict {
+            QuorumVerdict::Quorum => Tone::Good,
+            QuorumVerdict::OnlyPhase(_) | QuorumVerdict::NoQuorum => Tone::Warning,
+        };
+        let brief = scene::SideQuorum { noun: None, ..quorum.clone() };
+        let headings = [
+            vec![quorum.describe()],
+            vec![quorum.describe_count(), quorum.describe_verdict()],
+            vec![brief.describe()],
+            vec![brief.describe_count(), brief.describe_verdict()],
+            vec![quorum.describe_verdict()],
+        ];
+        self.heading = headings.iter().find_map(|lines| self.fit(lines)).unwrap_or_default();
+    }
+
+    fn fit(&self, lines: &[String]) -> Option<Vec<HeadingLine>> {
+        let width = |text: &str, size: f64| {
+            measure::width(text, Face::Headline) * size / Face::Headline.size()
+        };
+        let fits = |size: &f64| lines.iter().all(|it| width(it, *size) <= self.area.width - 10.0);
+        let size = HEADING_SIZES.into_iter().skip(lines.len() - 1).find(fits)?;
+        let line = |(index, text): (usize, &String)| {
+            let y = self.area.y + 6.0 + (to_f64(index) + 0.5) * HEADING_LINE;
+            let half = Point::new(width(text, size) / 2.0, HEADING_LINE / 2.0);
+            let area = Rect::around(Point::new(self.area.centre().x, y), half);
+            HeadingLine { text: text.clone(), size, area }
+        };
+        (lines.len() <= self.heading_lines_max)
+            .then(|| lines.iter().enumerate().map(line).collect())
+    }
+}
+
+impl Division {
+    /// The regions and walls of tiled parts, without headings. A wall leaves gaps for the `cells`
+    /// that stand in it.
+    pub(super) fn new(parts: &[Part], tiling: Tiling, areas: &[Rect], cells: &[Cell]) -> Self {
+        let sides = parts.iter().zip(areas).filter(|(part, _)| part.side.is_some());
+        let regions = sides.map(|(part, area)| SideRegion {
+            area: *area,
+            tone: Tone::Plain,
+            heading: Vec::new(),
+            heading_lines_max: part.heading_lines(area.width),
+        });
+        let lines = wall_lines(parts, tiling, areas);
+        let walls = lines.into_iter().flat_map(|(start, end)| zigzags(start, end, cells));
+        Self { regions: regions.collect(), walls: walls.collect(), opacity: 1.0 }
+    }
+
+    /// This division with the tones and headings for a scene that has the same sides.
+    pub(super) fn described(&self, scene: &Scene) -> Self {
+        let mut division = self.clone();
+        for (region, side) in division.regions.iter_mut().zip(&scene.partition.sides) {
+            region.describe(scene, side);
+        }
+        division
+    }
+
+    /// This division enlarged about the origin.
+    pub(super) fn scaled(mut self, by: f64) -> Self {
+        let scaled = |it: Rect| Rect::new(it.x * by, it.y * by, it.width * by, it.height * by);
+        for region in &mut self.regions {
+            region.area = scaled(region.area);
+            for line in &mut region.heading {
+                (line.area, line.size) = (scaled(line.area), line.size * by);
+            }
+        }
+        let walls =
+            self.walls.iter().map(|wall| wall.mapped(|at| Point::new(at.x * by, at.y * by)));
+        Self { walls: walls.collect(), ..self }
+    }
+
+    /// Whether the nodes are drawn in regions.
+    pub fn is_divided(&self) -> bool {
+        !self.regions.is_empty()
+    }
+
+    /// The index of the side whose region contains a point.
+    pub fn side_at(&self, at: Point) -> Option<usize> {
+        self.regions.iter().position(|region| region.area.contains(at))
+    }
+
+    /// The lines of all headings.
+    pub fn headings(&self) -> impl Iterator<Item = &HeadingLine> {
+        self.regions.iter().flat_map(|region| &region.heading)
+    }
+
+    /// Where a message to another side meets the wall. `None` if no wall separates the nodes.
+    pub(super) fn impact(&self, scene: &Scene, from: &Cell, to: &Cell) -> Option<Point> {
+        let side_of = |id: ActorId| scene.partition.side_of(id);
+        let side = side_of(from.id).filter(|_| scene.partition.separates(from.id, to.id))?;
+        let area = self.regions.get(side)?.area.inflated(GAP / 2.0);
+        let (start, direction) = (from.centre, from.centre.direction_to(to.centre));
+        let to_edge = |at: f64, step: f64, low: f64, high: f64| {
+            if step.abs() < 1e-9 {
+                f64::MAX
+            } else {
+                (if step < 0.0 { low } else { high } - at) / step
+            }
+        };
+        let across = to_edge(start.x, direction.x, area.x, area.right());
+        let down = to_edge(start.y, direction.y, area.y, area.bottom());
+        Some(start.advanced(direction, across.min(down)))
+    }
+}
+
+/// The ends of the walls: between neighbouring sides, through the nodes between the sides, and
+/// between the lines of the tiling.
+fn wall_lines(parts: &[Part], tiling: Tiling, areas: &[Rect]) -> Vec<(Point, Point)> {
+    let axis = tiling.axis;
+    let areas: Vec<Rect> = areas.iter().map(|area| axis.rect(*area)).collect();
+    let right = areas.iter().map(Rect::right).fold(0.0, f64::max);
+    let mut lines = Vec::new();
+    for (index, area) in areas.iter().enumerate().skip(1) {
+        let upright = |x| (Point::new(x, area.y), Point::new(x, area.bottom()));
+        if index.is_multiple_of(tiling.per_line) {
+            let y = area.y - GAP / 2.0;
+            lines.push((Point::new(area.x, y), Point::new(right, y)));
+        } else if parts[index].side.is_none() {
+            lines.push(upright(area.centre().x));
+        } else if parts[index - 1].side.is_some() {
+            lines.push(upright(area.x - GAP / 2.0));
+        }
+    }
+    lines.into_iter().map(|(start, end)| (axis.point(start), axis.point(end))).collect()
+}
+
+/// A zigzag between two points, in pieces that avoid the cells.
+fn zigzags(start: Point, end: Point, cells: &[Cell]) -> Vec<Route> {
+    let (direction, length) = (start.direction_to(end), start.distance(end));
+    let teeth = (1..1_000).find(|count| length <= to_f64(*count) * TOOTH.0).unwrap_or(1_000);
+    let corner = |index: usize| {
+        let aside = if index.is_multiple_of(2) { TOOTH.1 } else { -TOOTH.1 };
+        start.lerp(end, to_f64(index) / to_f64(teeth)).advanced(direction.perpendicular(), aside)
+    };
+    let corners: Vec<Point> = (0..=teeth).map(corner).collect();
+    let is_covered = |at: &Point| cells.iter().any(|cell| cell.frame.inflated(3.0).contains(*at));
+    let pieces = corners.split(is_covered).filter(|piece| 1 < piece.len());
+    pieces.map(|piece| Route::new(piece.to_vec())).collect()
+}

@@ -1,0 +1,144 @@
+//! Tests of polygons, partitions, the move between plans, and the notes on links.
+
+use scene::{ActorId, Latency, Link, LinkState, Partition, QuorumVerdict, Scene, SideQuorum};
+
+use super::tests::{packet, scene};
+use super::{AnimatedPlan, Layout, LayoutPlan, arrange};
+
+/// The stages of the lecture view, the desktop and a phone, each with its minimum zoom.
+const STAGES: [(f64, f64, f64); 5] = [
+    (590.0, 420.0, 1.0),
+    (960.0, 420.0, 1.0),
+    (1280.0, 450.0, 1.0),
+    (360.0, 400.0, 0.85),
+    (480.0, 260.0, 0.7),
+];
+
+/// A ring whose nodes are cut off from those in other groups. The rest form one more group.
+fn divided(servers: u8, clients: u8, groups: &[&[ActorId]]) -> Scene {
+    let mut scene = scene(servers, clients);
+    scene.wires =
+        (0..servers).flat_map(|a| (a + 1..servers + clients).map(move |b| (a, b))).collect();
+    let group_of = |id| groups.iter().position(|group| group.contains(&id));
+    scene.partition = Partition::find(&scene, |a, b| group_of(a) != group_of(b));
+    for side in &mut scene.partition.sides {
+        let have = side.actors.iter().filter(|id| **id < servers).map(|_| 1).sum();
+        let has_quorum = u64::from(servers) < 2 * have;
+        side.quorum = (0 < have).then_some(SideQuorum {
+            voters: (have, servers.into()),
+            old_voters: None,
+            noun: None,
+            has_stopped_voter: false,
+            verdict: if has_quorum { QuorumVerdict::Quorum } else { QuorumVerdict::NoQuorum },
+        });
+    }
+    scene
+}
+
+#[test]
+fn peers_form_regular_polygon() {
+    for (width, height, zoom_min) in STAGES {
+        for (servers, clients) in [(3, 1), (3, 3), (4, 1), (5, 0), (5, 2)] {
+            let layout = arrange(&scene(servers, clients), width, height);
+            let case = format!("{servers}+{clients} on {width}x{height} at {}", layout.zoom);
+            assert!(zoom_min <= layout.zoom, "{case}");
+            let (peers, clients) = layout.placements.split_at(servers.into());
+            let sum =
+                peers.iter().fold((0.0, 0.0), |(x, y), it| (x + it.centre.x, y + it.centre.y));
+            let centre = scene::Point::new(sum.0 / f64::from(servers), sum.1 / f64::from(servers));
+            let (radius, edge) =
+                (centre.distance(peers[0].centre), peers[0].centre.distance(peers[1].centre));
+            for pair in peers.windows(2) {
+                assert!((centre.distance(pair[1].centre) - radius).abs() < 0.01, "{case}");
+                assert!((pair[0].centre.distance(pair[1].centre) - edge).abs() < 0.01, "{case}");
+            }
+            assert!(clients.iter().all(|it| radius < centre.distance(it.centre)), "{case}");
+        }
+    }
+}
+
+#[test]
+fn regions_enclose_their_sides() {
+    let cases: [&[&[ActorId]]; 5] =
+        [&[&[0, 4, 5]], &[&[2]], &[&[6]], &[&[0, 1, 5], &[2, 3]], &[&[0], &[1], &[2], &[3], &[4]]];
+    for (width, height, _) in STAGES {
+        for groups in cases {
+            let (scene, case) = (divided(5, 2, groups), format!("{groups:?} on {width}x{height}"));
+            let layout = arrange(&scene, width, height);
+            let regions = &layout.division.regions;
+            assert_eq!(
+                (regions.len(), layout.division.walls.len()),
+                (groups.len() + 1, groups.len()),
+                "{case}"
+            );
+            assert!(
+                regions
+                    .iter()
+                    .all(|it| layout.stage().encloses(&it.area) && !it.heading.is_empty())
+            );
+            for node in &layout.placements {
+                assert!(
+                    regions[scene.partition.side_of(node.id).unwrap()].area.encloses(&node.frame),
+                    "{case}"
+                );
+                assert!(
+                    !layout.division.headings().any(|it| it.area.overlaps(&node.frame)),
+                    "{case}"
+                );
+            }
+        }
+    }
+}
+
+#[test]
+fn wall_replaces_links_and_stops_messages() {
+    let scene = divided(5, 2, &[&[0, 4, 5]]);
+    let layout = arrange(&scene, 960.0, 420.0);
+    let headings: Vec<&str> = layout.division.headings().map(|line| &*line.text).collect();
+    assert_eq!(headings, ["2 of 5: no quorum", "3 of 5: quorum"]);
+    let links: Vec<_> = layout.connections(&scene).iter().map(|it| (it.from, it.to)).collect();
+    assert_eq!(links, [(0, 4), (1, 2), (1, 3), (2, 3)]);
+    let end = layout.packet(&packet(0, 2, "A"), 2_000).unwrap().point;
+    assert!(layout.division.walls[0].distance(end) < 25.0, "{end:?}");
+}
+
+#[test]
+fn nodes_links_and_messages_move_smoothly() {
+    let (whole, split) = (divided(5, 2, &[]), divided(5, 2, &[&[0, 4, 5]]));
+    let plan = |scene| LayoutPlan::new(scene, 1280.0, 450.0);
+    let pixels = |layout: &Layout| -> Vec<scene::Point> {
+        let messages =
+            [(0, 2), (5, 4)].map(|(a, b)| layout.packet(&packet(a, b, ""), 1_500).unwrap().point);
+        let points = layout.placements.iter().map(|it| it.centre).chain(messages);
+        points.map(|at| scene::Point::new(at.x * layout.zoom, at.y * layout.zoom)).collect()
+    };
+    let mut animated = AnimatedPlan::new(plan(&whole));
+    let mut shown = animated.lay_out(&whole);
+    // The second move interrupts the first.
+    for (scene, frames) in [(&split, 25), (&whole, 60), (&split, 60)] {
+        assert!(!animated.target().matches(scene));
+        animated.move_to(plan(scene), &shown);
+        for _ in 0..frames {
+            animated.advance(10.0);
+            let next = animated.lay_out(scene);
+            assert!(pixels(&shown).iter().zip(pixels(&next)).all(|(a, b)| a.distance(b) < 35.0));
+            shown = next;
+        }
+    }
+    assert!(!animated.is_moving());
+    assert_eq!(shown, plan(&split).lay_out(&split));
+}
+
+#[test]
+fn links_show_delay_and_direction() {
+    let mut scene = scene(3, 0);
+    let latency = |(from, to, delay_us)| Latency { from, to, delay_us };
+    scene.latencies = [(0, 1, Some(500)), (0, 2, Some(42_500)), (1, 2, None)].map(latency).into();
+    scene.links = [0, 1].map(|from| Link { from, to: 2, state: LinkState::Slow }).into();
+    let texts = |scene: &Scene| -> Vec<String> {
+        arrange(scene, 590.0, 420.0).link_notes.into_iter().map(|note| note.text).collect()
+    };
+    assert_eq!(texts(&scene), ["43 ms", "clogged", "0.5 ms"]);
+    scene.links[0].state = LinkState::CutOneWay;
+    assert_eq!(texts(&scene)[0], "one way");
+}

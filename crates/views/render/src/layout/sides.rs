@@ -1,0 +1,190 @@
+//! Tiers or a directory during a partition: each side is arranged on its own part of the stage.
+
+use std::rc::Rc;
+
+use scene::geometry::{Point, Rect, clamp, to_f64};
+use scene::{ActorId, Scene, Tier};
+
+use super::cell::{self, Axis, Cell, MARGIN};
+use super::detour::Router;
+use super::division::Division;
+use super::plan::Arrangement;
+use super::route::Routes;
+use super::tiling::{Part, Tiling};
+use super::{directory, tiers};
+
+/// How often space is moved to the side that is drawn smallest.
+const ROUNDS: usize = 4;
+/// The gap between the cells of a side that has no tiers of its own.
+const CELL_GAP: f64 = 14.0;
+
+/// Tiers or a directory on a whole stage.
+pub(super) fn arrange_undivided(scene: &Scene, stage: Point) -> Arrangement {
+    if scene.is_directory() {
+        directory::arrange(scene, stage)
+    } else {
+        tiers::arrange(scene, stage)
+    }
+}
+
+/// The nodes of one side.
+enum Content {
+    /// A smaller cluster of the same kind.
+    Cluster(Box<Scene>),
+    /// Too few tiers for that: cells that keep the size that they have in the undivided cluster.
+    Cells(Vec<Cell>),
+}
+
+/// The sides on a stage, each in its own coordinates.
+struct Candidate {
+    score: f64,
+    zoom: f64,
+    tiling: Tiling,
+    areas: Vec<Rect>,
+    sides: Vec<Arrangement>,
+}
+
+pub(super) fn arrange(scene: &Scene, stage: Point) -> (Arrangement, Division) {
+    let (parts, whole) = (Part::all(scene), arrange_undivided(scene, stage));
+    let contents: Vec<Content> = parts.iter().map(|it| Content::new(scene, it, &whole)).collect();
+    let mut best: Option<Candidate> = None;
+    for tiling in Tiling::all(parts.len()) {
+        let mut weights: Vec<f64> = parts.iter().map(|it| to_f64(it.actors.len()) + 1.5).collect();
+        let mut zoom = whole.zoom.min(1.0);
+        for _ in 0..ROUNDS {
+            let Some(next) = Candidate::new(&parts, &contents, tiling, &weights, stage, zoom)
+            else {
+                break;
+            };
+            for (weight, side) in weights.iter_mut().zip(&next.sides) {
+                *weight /= clamp(side.zoom / next.zoom, 1.0, 1.5);
+            }
+            zoom = next.zoom;
+            best = Some(best.filter(|best| next.score <= best.score).unwrap_or(next));
+        }
+    }
+    // A stage that is too small for the walls shows the cuts instead.
+    best.map_or((whole, Division::default()), |best| best.arrangement(scene, &parts))
+}
+
+impl Content {
+    fn new(scene: &Scene, part: &Part, whole: &Arrangement) -> Self {
+        let is_here = |id: &ActorId| part.actors.contains(id);
+        let tier = |tier: &Tier| Tier {
+            actors: tier.actors.iter().copied().filter(is_here).collect(),
+            ..tier.clone()
+        };
+        let tiers: Vec<Tier> = scene.tiers.iter().map(tier).collect();
+        let filled = tiers.iter().filter(|tier| !tier.actors.is_empty()).count();
+        if filled < if scene.is_directory() { tiers.len() } else { 2 } {
+            return Self::Cells(whole.cells.iter().filter(|it| is_here(&it.id)).cloned().collect());
+        }
+        Self::Cluster(Box::new(Scene {
+            actors: scene.actors.iter().filter(|actor| is_here(&actor.id)).cloned().collect(),
+            wires: scene.wires.iter().copied().filter(|(a, b)| is_here(a) && is_here(b)).collect(),
+            tiers,
+            ..Scene::default()
+        }))
+    }
+
+    fn arrange(&self, stage: Point) -> Arrangement {
+        match self {
+            Self::Cluster(scene) => arrange_undivided(scene, stage),
+            Self::Cells(cells) => {
+                let [column, row] = [Axis::Columns, Axis::Rows].map(|it| line_up(cells, it, stage));
+                if column.zoom < row.zoom { row } else { column }
+            }
+        }
+    }
+}
+
+/// Cells in one centred column or row.
+fn line_up(cells: &[Cell], axis: Axis, stage: Point) -> Arrangement {
+    let frames = || cells.iter().map(|cell| axis.rect(cell.frame));
+    let width = frames().map(|frame| frame.width).fold(0.0, f64::max);
+    let length = frames().map(|frame| frame.height + CELL_GAP).sum::<f64>() - CELL_GAP;
+    let space = axis.point(stage);
+    let zoom = (space.x / (width + 2.0 * MARGIN)).min(space.y / (length + 2.0 * MARGIN));
+    let mut y = (space.y / zoom - length) / 2.0;
+    let place = |(cell, frame): (&Cell, Rect)| {
+        let shift = Point::new(space.x / zoom / 2.0 - frame.centre().x, y - frame.y);
+        y += frame.height + CELL_GAP;
+        cell.moved(axis.point(shift))
+    };
+    let cells = cells.iter().zip(frames()).map(place).collect();
+    Arrangement { zoom, titles: Vec::new(), cells, routes: Rc::default() }
+}
+
+impl Candidate {
+    /// Arranges the sides in areas that are tiled at the zoom `guess`. The result has the largest
+    /// zoom at which every side fits.
+    fn new(
+        parts: &[Part],
+        contents: &[Content],
+        tiling: Tiling,
+        weights: &[f64],
+        stage: Point,
+        guess: f64,
+    ) -> Option<Self> {
+        let needs: Vec<(f64, f64)> = weights.iter().map(|weight| (0.0, *weight)).collect();
+        let areas_at = |zoom: f64| tiling.areas(Point::new(stage.x / zoom, stage.y / zoom), &needs);
+        // An arrangement has its own margin.
+        let space = |part: &Part, area: &Rect| part.content(*area).inflated(MARGIN - 2.0);
+        let (mut sides, mut sizes) = (Vec::new(), Vec::new());
+        for ((part, content), area) in parts.iter().zip(contents).zip(&areas_at(guess)?) {
+            let space = Some(space(part, area)).filter(|it| 1.0 < it.width.min(it.height))?;
+            let side = content.arrange(Point::new(space.width * guess, space.height * guess));
+            sizes.push(Point::new(
+                space.width * guess / side.zoom,
+                space.height * guess / side.zoom,
+            ));
+            sides.push(side);
+        }
+        let fits = |areas: &Vec<Rect>| {
+            let spaces = parts.iter().zip(areas).map(|(part, area)| space(part, area));
+            spaces
+                .zip(&sizes)
+                .all(|(it, size)| size.x <= it.width + 0.1 && size.y <= it.height + 0.1)
+        };
+        let mut zoom = sides.iter().map(|side| side.zoom).fold(cell::zoom_max(stage), f64::min);
+        let areas = loop {
+            match areas_at(zoom).filter(fits) {
+                Some(areas) => break areas,
+                None => zoom *= 0.99,
+            }
+        };
+        let cells = || sides.iter().flat_map(|side| &side.cells);
+        let texts: f64 = cells().map(|it| (it.text.width * it.text.height).min(12_000.0)).sum();
+        let legibility = zoom * zoom.min(1.0) * zoom.min(1.0);
+        let score = legibility * texts.sqrt() * tiling.appeal(stage);
+        let origins = parts.iter().zip(&areas).zip(&sizes).map(|((part, area), size)| {
+            space(part, area).centre().offset(-size.x / 2.0, -size.y / 2.0)
+        });
+        let sides = sides.iter().zip(origins).map(|(side, origin)| moved(side, origin)).collect();
+        Some(Self { score, zoom, tiling, areas, sides })
+    }
+
+    fn arrangement(self, scene: &Scene, parts: &[Part]) -> (Arrangement, Division) {
+        let (mut titles, mut cells, mut routes) = (Vec::new(), Vec::new(), Routes::new());
+        for side in self.sides {
+            titles.extend(side.titles);
+            cells.extend(side.cells);
+            routes.extend(Rc::unwrap_or_clone(side.routes));
+        }
+        let division = Division::new(parts, self.tiling, &self.areas, &cells);
+        let bounds = self.areas.iter().fold(self.areas[0], |all, area| all.union(area));
+        Router::new(&cells, bounds).complete(&mut routes, scene, &division);
+        (Arrangement { zoom: self.zoom, titles, cells, routes: Rc::new(routes) }, division)
+    }
+}
+
+fn moved(side: &Arrangement, by: Point) -> Arrangement {
+    let routes =
+        side.routes.iter().map(|(ends, it)| (*ends, it.mapped(|at| at.offset(by.x, by.y))));
+    Arrangement {
+        zoom: side.zoom,
+        titles: side.titles.iter().map(|title| title.clone().moved(by)).collect(),
+        cells: side.cells.iter().map(|cell| cell.moved(by)).collect(),
+        routes: Rc::new(routes.collect()),
+    }
+}

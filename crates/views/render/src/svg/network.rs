@@ -1,0 +1,39 @@
+//! The state of the network: the regions and walls of a partition, and the notes on links.
+
+use scene::Tone;
+
+use super::{TextStyle, Theme, push, style, write_box, write_text};
+use crate::layout::{Anchor, Division, LinkNote, SideRegion};
+use crate::measure::Face;
+
+pub(super) fn division(out: &mut String, division: &Division, theme: &Theme) {
+    for region in &division.regions {
+        let colour = theme.text(region.tone);
+        write_box(
+            out,
+            region.area,
+            SideRegion::CORNER,
+            &format!("fill=\"{colour}\" opacity=\"0.11\""),
+        );
+        for line in &region.heading {
+            let style = TextStyle::new(Face::Headline, Anchor::Middle, colour);
+            write_text(out, line.baseline(), TextStyle { size: line.size, ..style }, &line.text);
+        }
+    }
+    let style = style("none", theme.bad, 3.0, "none") + " stroke-linejoin=\"round\"";
+    for wall in &division.walls {
+        push(out, format_args!("<polyline points=\"{}\" {style}/>", wall.outline()));
+    }
+}
+
+pub(super) fn note(out: &mut String, note: &LinkNote, theme: &Theme) {
+    let colour = theme.text(note.tone);
+    let edge = if note.tone == Tone::Plain { theme.line } else { colour };
+    write_box(out, note.area, 4.0, &style(theme.paper, edge, 1.0, "none"));
+    write_text(
+        out,
+        note.baseline(),
+        TextStyle::new(LinkNote::FACE, Anchor::Middle, colour),
+        &note.text,
+    );
+}

@@ -1,0 +1,33 @@
+//! Draws a partition: a tinted region with a heading for each side, and the walls between them.
+
+use render::layout::{Division, HeadingLine, SideRegion};
+use render::shapes::{decimal, number};
+use yew::{Html, classes, html};
+
+use super::tile::rounded;
+use crate::widgets::tone_class;
+
+pub(super) fn division(division: &Division) -> Html {
+    if !division.is_divided() {
+        return Html::default();
+    }
+    html! {
+        <g class="division" opacity={decimal(division.opacity, 2)}>
+            { for division.regions.iter().map(region) }
+            { for division.walls.iter().map(|wall| html! { <polyline class="wall" points={wall.outline()} /> }) }
+        </g>
+    }
+}
+
+fn region(region: &SideRegion) -> Html {
+    let line = |line: &HeadingLine| {
+        let at = line.baseline();
+        html! { <text x={number(at.x)} y={number(at.y)} font-size={number(line.size)}>{ line.text.clone() }</text> }
+    };
+    html! {
+        <g class={classes!("side-region", tone_class(region.tone))}>
+            { rounded(classes!("side-area"), region.area, SideRegion::CORNER, None) }
+            { for region.heading.iter().map(line) }
+        </g>
+    }
+}
