@@ -1,7 +1,7 @@
 //! The data that components show of one run. Each part is refreshed at its own rate.
 
 use playback::Simulation;
-use render::layout::{AnimatedPlan, Layout, LayoutPlan};
+use render::layout::{Layout, LayoutPlan, Transition};
 use scene::{ActorId, Window};
 use view_model::{
     ActionStatus, EventLog, Frame, Inspection, MenuAction, MenuGroup, Narration, Selection, Series,
@@ -52,7 +52,9 @@ pub(crate) struct PaneData {
     /// The stage as text, for screen readers.
     pub(super) alt_text: ByAddress<String>,
     /// The node positions, and the stage size for which they were computed.
-    layout_plan: (AnimatedPlan, Size),
+    layout_plan: (LayoutPlan, Size),
+    /// The move of the nodes to new positions, while it lasts.
+    transition: Option<Transition>,
     /// How nodes get to new positions. They are there at once until the run has been painted.
     pub(super) motion: Motion,
 }
@@ -80,7 +82,8 @@ impl PaneData {
             alt_text: ByAddress::default(),
             panel_frame: frame.clone(),
             frame,
-            layout_plan: (AnimatedPlan::new(plan), size),
+            layout_plan: (plan, size),
+            transition: None,
             motion: Motion::Reduced,
         };
         data.refresh_alt_text();
@@ -92,33 +95,45 @@ impl PaneData {
         if let Some(caption) = caption {
             frame.narration = caption.clone();
         }
-        let (plan, planned_size) = &mut self.layout_plan;
-        let has_changed = !plan.target().matches(&frame.scene);
-        if std::mem::replace(planned_size, size) != size || has_changed {
-            let next = LayoutPlan::new(&frame.scene, size.0, size.1);
-            if has_changed && self.motion == Motion::Smooth {
-                plan.move_to(next, &self.layout);
-            } else {
-                plan.retarget(next);
-            }
+        if !self.layout_plan.0.matches(&frame.scene) {
+            self.layout_plan = (LayoutPlan::new(&frame.scene, size.0, size.1), size);
+            self.start_moving();
+        } else if self.layout_plan.1 != size {
+            self.layout_plan = (LayoutPlan::new(&frame.scene, size.0, size.1), size);
         }
-        self.layout = ByAddress::new(plan.lay_out(&frame.scene));
+        self.set_layout(self.layout_plan.0.lay_out(&frame.scene));
         self.frame = ByAddress::new(frame);
+    }
+
+    /// Makes the nodes move to the next layout, rather than jump.
+    fn start_moving(&mut self) {
+        let shown = || Layout::clone(&self.layout);
+        self.transition =
+            (self.motion == Motion::Smooth).then(|| Transition::new(shown(), shown()));
+    }
+
+    fn set_layout(&mut self, layout: Layout) {
+        self.layout = ByAddress::new(match &mut self.transition {
+            Some(transition) => {
+                transition.retarget(layout);
+                transition.layout()
+            }
+            None => layout,
+        });
     }
 
     /// Whether the nodes are on their way to new positions.
     pub(super) const fn is_moving(&self) -> bool {
-        self.layout_plan.0.is_moving()
+        self.transition.is_some()
     }
 
     /// Moves the nodes on by one animation frame. Returns whether they were moving.
     pub(super) fn move_nodes(&mut self, elapsed_ms: f64) -> bool {
-        let was_moving = self.is_moving();
-        if was_moving {
-            self.layout_plan.0.advance(elapsed_ms);
-            self.layout = ByAddress::new(self.layout_plan.0.lay_out(&self.frame.scene));
-        }
-        was_moving
+        let Some(transition) = &mut self.transition else { return false };
+        transition.advance(elapsed_ms);
+        self.layout = ByAddress::new(transition.layout());
+        self.transition.take_if(|transition| transition.is_over());
+        true
     }
 
     /// Refreshes the data of the timeline and the drawer, except the event log.

@@ -1,5 +1,6 @@
 //! At every pause point of every scenario and for several canvas sizes, no label is covered, clipped
-//! or missing, and no link crosses a node. A pill is the label of a message in flight.
+//! or missing, no link crosses a node, and nodes move only for a partition or its healing. A pill is
+//! the label of a message in flight.
 
 use playback::Seek;
 use render::layout::{Body, Layout, LayoutPlan, Marker, Placement, Traffic};
@@ -7,7 +8,7 @@ use run_format::SavedRun;
 use scene::{Rect, Scene, StateLine};
 use synod_catalog::{SYSTEMS, comparisons, gallery};
 
-use crate::harness::Sim;
+use crate::harness::{Sim, scenario};
 
 const DESKTOP: (f64, f64) = (1280.0, 450.0);
 const STAGES: [(f64, f64); 7] = [
@@ -37,6 +38,8 @@ fn collisions(scene: &Scene, layout: &Layout) -> Vec<String> {
     let mut failures = Vec::new();
     let mut boxes: Vec<(&str, Rect)> = Vec::new();
     boxes.extend(layout.titles.iter().map(|title| (&*title.text, title.bounds)));
+    boxes.extend(layout.division.headings().map(|line| (&*line.text, line.area)));
+    boxes.extend(layout.link_notes.iter().map(|note| (&*note.text, note.area)));
     for node in &layout.placements {
         if let Body::Node { .. } = node.body {
             boxes.push(("a node", node.bounds()));
@@ -66,7 +69,7 @@ fn collisions(scene: &Scene, layout: &Layout) -> Vec<String> {
 /// Links that run through a label or a third node.
 fn crossings(scene: &Scene, layout: &Layout) -> Vec<String> {
     let mut failures = Vec::new();
-    for link in scene.connections() {
+    for link in layout.connections(scene) {
         let route = layout.route(link.from, link.to).expect("both ends are laid out");
         let is_crossed = |node: &&Placement| {
             let is_on_body = match node.body {
@@ -118,9 +121,17 @@ fn pause_points_are_legible() {
     for (run, is_lesson) in runs {
         let scenes = pause_points(&run);
         for (width, height) in STAGES {
-            let plan = LayoutPlan::new(&scenes[0], width, height);
+            let mut plan = LayoutPlan::new(&scenes[0], width, height);
             for (index, scene) in scenes.iter().enumerate() {
-                assert!(plan.matches(scene), "{}: the nodes move during the run", run.title);
+                if !plan.matches(scene) {
+                    let before = &scenes[index - 1].partition;
+                    assert_ne!(
+                        *before, scene.partition,
+                        "{}: nodes move without a partition",
+                        run.title
+                    );
+                    plan = LayoutPlan::new(scene, width, height);
+                }
                 let layout = plan.lay_out(scene);
                 let mut defects = [collisions(scene, &layout), crossings(scene, &layout)].concat();
                 if is_lesson && (width, height) == DESKTOP {
@@ -134,6 +145,25 @@ fn pause_points_are_legible() {
     }
     assert!(failures.is_empty(), "{}", failures.join("\n"));
     assert!(100 < pills, "the lessons pause at {pills} labelled messages only");
+}
+
+#[test]
+fn sides_follow_each_systems_quorum_rule() {
+    let cases: [(&str, &[&str]); 7] = [
+        ("minority-leader", &["2 of 5: no quorum", "3 of 5: quorum"]),
+        ("minority-client", &["2 of 5: no quorum", "3 of 5: quorum"]),
+        ("serializable-get", &["1 of 3: no quorum", "2 of 3: quorum"]),
+        ("forgetful-acceptor", &["2 of 3 acceptors: quorum", "1 of 3 acceptors: no quorum"]),
+        ("flexible-quorums", &["2 of 4 acceptors: phase 2 only"; 2]),
+        ("split-brain", &["1 of 3 Sentinels: no quorum", "2 of 3 Sentinels: quorum"]),
+        ("redlock-restart", &[]),
+    ];
+    for (slug, expected) in cases {
+        let mut sides = pause_points(&scenario(slug)).into_iter().map(|it| it.partition.sides);
+        let sides = sides.find(|sides| !sides.is_empty()).unwrap_or_default();
+        let quorums = sides.iter().filter_map(|side| Some(side.quorum.as_ref()?.describe()));
+        assert_eq!(quorums.collect::<Vec<_>>(), expected, "{slug}");
+    }
 }
 
 #[test]

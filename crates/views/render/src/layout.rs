@@ -4,7 +4,7 @@
 //! directory is a row between two columns. Panels are laid out elsewhere.
 //!
 //! Invariant: node positions and label areas depend only on the cluster's nodes, the sides of a
-//! partition and the size of the stage. When the sides change, an [`AnimatedPlan`] moves the nodes.
+//! partition and the size of the stage. When the sides change, a [`Transition`] moves the nodes.
 //! At rest, no link crosses a label or a third node.
 
 mod camera;
@@ -48,7 +48,7 @@ use scene::{Actor, ActorId, Scene};
 use serde::Serialize;
 pub use tiers::Title;
 pub use traffic::{Marker, Pill, Traffic};
-pub use transition::AnimatedPlan;
+pub use transition::Transition;
 
 use crate::measure::Face;
 use crate::shapes;
@@ -122,11 +122,10 @@ impl Body {
         }
     }
 
-    /// The point at which the ray from the centre towards `target` leaves the body.
-    fn edge_toward(&self, centre: Point, target: Point) -> Point {
-        match *self {
-            Self::Node { radius } => centre.advanced(centre.direction_to(target), radius),
-            Self::Card(card) => card.edge_toward(target),
+    fn moved(self, by: Point) -> Self {
+        match self {
+            Self::Node { .. } => self,
+            Self::Card(card) => Self::Card(card.moved(by)),
         }
     }
 }
@@ -202,6 +201,7 @@ impl Layout {
         });
         let titles = self.titles.iter().map(|title| title.bounds);
         let titles = titles.chain(self.division.headings().map(|line| line.area));
+        let titles = titles.chain(self.division.wall_bounds());
         let titles = titles.chain(self.link_notes.iter().map(|note| note.area));
         titles.chain(placements.flatten()).chain(self.counters.iter().map(|counter| counter.area))
     }
@@ -209,10 +209,7 @@ impl Layout {
     /// The straight line between two actors, from the edge of one to the edge of the other.
     fn line(&self, from: ActorId, to: ActorId) -> Option<(Point, Point)> {
         let (from, to) = (self.placement(from)?, self.placement(to)?);
-        Some((
-            from.body.edge_toward(from.centre, to.centre),
-            to.body.edge_toward(to.centre, from.centre),
-        ))
+        Some((from.edge_toward(to.centre), to.edge_toward(from.centre)))
     }
 }
 
@@ -244,6 +241,14 @@ impl Placement {
                 (self.centre.offset(radius * 0.8, -radius * 0.8), (radius * 0.34).max(7.0))
             }
             Body::Card(card) => (Point::new(card.right() - 5.0, card.y + 5.0), 9.0),
+        }
+    }
+
+    /// The point at which the ray from the centre towards `target` leaves the body.
+    fn edge_toward(&self, target: Point) -> Point {
+        match self.body {
+            Body::Node { radius } => self.centre.advanced(self.centre.direction_to(target), radius),
+            Body::Card(card) => card.edge_toward(target),
         }
     }
 }

@@ -33,10 +33,7 @@ pub(super) struct Cell {
 impl Cell {
     /// This cell translated by a vector.
     pub(super) fn moved(&self, by: Point) -> Self {
-        let body = match self.body {
-            Body::Card(card) => Body::Card(card.moved(by)),
-            round @ Body::Node { .. } => round,
-        };
+        let body = self.body.moved(by);
         let (frame, text) = (self.frame.moved(by), self.text.moved(by));
         Self { frame, text, body, centre: self.centre.offset(by.x, by.y), ..self.clone() }
     }

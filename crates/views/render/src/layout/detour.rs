@@ -1,5 +1,5 @@
 //! Routes the links that no arrangement has routed: straight where possible, and otherwise along
-//! the shortest path around nodes and labels, with rounded corners.
+//! the shortest path around nodes, labels, headings and walls, with rounded corners.
 
 use std::cell::OnceCell;
 use std::f64::consts::TAU;
@@ -10,7 +10,7 @@ use scene::geometry::{Point, Rect, to_f64, unit_vector};
 use super::cell::Cell;
 use super::division::Division;
 use super::route::{Routes, distance_to_segment};
-use super::{Body, Route};
+use super::{Body, Route, Title};
 use crate::shapes::outer_radius;
 
 /// The minimum distance that a link keeps from labels and from third nodes.
@@ -25,6 +25,9 @@ const FILLETS: [f64; 4] = [160.0, 70.0, 30.0, 10.0];
 /// Finds paths among the cells of a stage.
 pub(super) struct Router<'a> {
     cells: &'a [Cell],
+    division: &'a Division,
+    /// The boxes of the walls, headings and titles.
+    barriers: Vec<Rect>,
     bounds: Rect,
     /// Built when the first link needs a detour.
     graph: OnceCell<Graph>,
@@ -45,17 +48,24 @@ type Paths = Vec<(f64, Option<usize>)>;
 type Ends<'a> = [&'a Cell; 2];
 
 impl<'a> Router<'a> {
-    /// A router whose paths stay within `bounds`.
-    pub(super) const fn new(cells: &'a [Cell], bounds: Rect) -> Self {
-        Self { cells, bounds, graph: OnceCell::new() }
+    /// A router whose paths stay within the tiled `areas`.
+    pub(super) fn new(
+        cells: &'a [Cell],
+        titles: &[Title],
+        division: &'a Division,
+        areas: &[Rect],
+    ) -> Self {
+        let bounds = areas.iter().fold(areas[0], |all, area| all.union(area));
+        let barriers = titles.iter().map(|title| title.bounds).chain(division.barriers()).collect();
+        Self { cells, division, barriers, bounds, graph: OnceCell::new() }
     }
 
     /// Adds the missing routes that cannot be straight, and ends those to other sides at the wall.
-    pub(super) fn complete(&self, routes: &mut Routes, scene: &Scene, division: &Division) {
+    pub(super) fn complete(&self, routes: &mut Routes, scene: &Scene) {
         for from in self.cells {
             let paths = OnceCell::new();
             for to in self.cells.iter().filter(|to| to.id != from.id) {
-                if let Some(impact) = division.impact(scene, from, to) {
+                if let Some(impact) = self.division.impact(scene, from, to) {
                     let corners = self.detour([from, from], impact, &paths).unwrap_or_default();
                     routes.insert((from.id, to.id), self.route([from, from], corners, impact));
                 } else if !routes.contains_key(&(from.id, to.id))
@@ -103,7 +113,9 @@ impl<'a> Router<'a> {
         let is_usable = |(at, _): &(Point, f64)| {
             self.bounds.inflated(CLEARANCE).contains(*at) && self.is_free(*at, *at, &[])
         };
-        let points: Vec<_> = self.cells.iter().flat_map(turning_points).filter(is_usable).collect();
+        let points = self.cells.iter().flat_map(turning_points);
+        let points = points.chain(self.barriers.iter().copied().flat_map(corners));
+        let points: Vec<_> = points.filter(is_usable).collect();
         let mut neighbours = vec![Vec::new(); points.len()];
         for (one, (from, _)) in points.iter().enumerate() {
             for (other, (to, _)) in points[..one].iter().enumerate() {
@@ -139,16 +151,18 @@ impl<'a> Router<'a> {
         paths
     }
 
-    /// Whether a segment touches no label, and no node other than `exempt`.
+    /// Whether a segment touches no barrier or label, and no node other than `exempt`.
     fn is_free(&self, start: Point, end: Point, exempt: &[&Cell]) -> bool {
         let crosses = |area: &Rect| area.inflated(CLEARANCE).crosses(start, end);
-        self.cells.iter().filter(|cell| crosses(&cell.frame)).all(|cell| {
-            let is_exempt = exempt.iter().any(|it| it.id == cell.id);
-            round_radius(cell).map_or(is_exempt, |radius| {
-                let distance = distance_to_segment(cell.centre, start, end);
-                !crosses(&cell.text) && (is_exempt || outer_radius(radius) + CLEARANCE <= distance)
+        !self.barriers.iter().any(crosses)
+            && self.cells.iter().filter(|cell| crosses(&cell.frame)).all(|cell| {
+                let is_exempt = exempt.iter().any(|it| it.id == cell.id);
+                round_radius(cell).map_or(is_exempt, |radius| {
+                    let distance = distance_to_segment(cell.centre, start, end);
+                    !crosses(&cell.text)
+                        && (is_exempt || outer_radius(radius) + CLEARANCE <= distance)
+                })
             })
-        })
     }
 }
 
@@ -173,19 +187,24 @@ fn port(cell: &Cell, target: Point) -> Point {
 
 /// The points around a cell at which a path may turn, with the cost of turning there.
 fn turning_points(cell: &Cell) -> Vec<(Point, f64)> {
-    let area = round_radius(cell).map_or(cell.frame, |_| cell.text);
+    let mut points = corners(round_radius(cell).map_or(cell.frame, |_| cell.text));
+    if let Some(radius) = round_radius(cell) {
+        let (berth, cost) = BERTHS[0];
+        let direction = |index| unit_vector(TAU * to_f64(index) / 8.0);
+        let distance = outer_radius(radius) + berth;
+        points.extend((0..8).map(|index| (cell.centre.advanced(direction(index), distance), cost)));
+    }
+    points
+}
+
+/// The same around a box.
+fn corners(area: Rect) -> Vec<(Point, f64)> {
     let mut points = Vec::new();
     for (berth, cost) in BERTHS {
         let area = area.inflated(berth);
         for x in [area.x, area.right()] {
             points.extend([area.y, area.bottom()].map(|y| (Point::new(x, y), cost)));
         }
-    }
-    if let Some(radius) = round_radius(cell) {
-        let (berth, cost) = BERTHS[0];
-        let direction = |index| unit_vector(TAU * to_f64(index) / 8.0);
-        let distance = outer_radius(radius) + berth;
-        points.extend((0..8).map(|index| (cell.centre.advanced(direction(index), distance), cost)));
     }
     points
 }

@@ -9,7 +9,8 @@ use super::tiling::{GAP, HEADING_LINE, Part, Tiling, has_only_clients};
 use crate::measure::{self, Face};
 
 /// The length and the half-width of a tooth of a wall.
-const TOOTH: (f64, f64) = (18.0, 5.0);
+const TOOTH: (f64, f64) = (18.0, 4.5);
+const TEETH_MAX: usize = 200;
 /// The font sizes of a heading, the preferred one first.
 const HEADING_SIZES: [f64; 3] = [16.0, 14.0, 13.0];
 
@@ -98,9 +99,8 @@ impl SideRegion {
 }
 
 impl Division {
-    /// The regions and walls of tiled parts, without headings. A wall leaves gaps for the `cells`
-    /// that stand in it.
-    pub(super) fn new(parts: &[Part], tiling: Tiling, areas: &[Rect], cells: &[Cell]) -> Self {
+    /// The regions and walls of tiled parts, without headings.
+    pub(super) fn new(parts: &[Part], tiling: Tiling, areas: &[Rect]) -> Self {
         let sides = parts.iter().zip(areas).filter(|(part, _)| part.side.is_some());
         let regions = sides.map(|(part, area)| SideRegion {
             area: *area,
@@ -108,9 +108,8 @@ impl Division {
             heading: Vec::new(),
             heading_lines_max: part.heading_lines(area.width),
         });
-        let lines = wall_lines(parts, tiling, areas);
-        let walls = lines.into_iter().flat_map(|(start, end)| zigzags(start, end, cells));
-        Self { regions: regions.collect(), walls: walls.collect(), opacity: 1.0 }
+        let regions: Vec<SideRegion> = regions.collect();
+        Self { walls: walls(&regions, tiling), regions, opacity: 1.0 }
     }
 
     /// This division with the tones and headings for a scene that has the same sides.
@@ -151,11 +150,30 @@ impl Division {
         self.regions.iter().flat_map(|region| &region.heading)
     }
 
+    /// The boxes that links should avoid: the walls, and the space for each heading.
+    pub(super) fn barriers(&self) -> impl Iterator<Item = Rect> {
+        let headed = self.regions.iter().filter(|region| 0 < region.heading_lines_max);
+        self.wall_bounds().chain(headed.map(|region| {
+            let half = Point::new(
+                (region.area.width / 2.0 - 12.0).min(80.0),
+                to_f64(region.heading_lines_max) * HEADING_LINE / 2.0 - 2.0,
+            );
+            Rect::around(Point::new(region.area.centre().x, region.area.y + 7.0 + half.y), half)
+        }))
+    }
+
+    /// The box around each wall.
+    pub(super) fn wall_bounds(&self) -> impl Iterator<Item = Rect> {
+        self.walls.iter().filter_map(|wall| {
+            wall.points().iter().map(|at| Rect::square(*at, 0.0)).reduce(|all, it| all.union(&it))
+        })
+    }
+
     /// Where a message to another side meets the wall. `None` if no wall separates the nodes.
     pub(super) fn impact(&self, scene: &Scene, from: &Cell, to: &Cell) -> Option<Point> {
         let side_of = |id: ActorId| scene.partition.side_of(id);
         let side = side_of(from.id).filter(|_| scene.partition.separates(from.id, to.id))?;
-        let area = self.regions.get(side)?.area.inflated(GAP / 2.0);
+        let area = self.regions.get(side)?.area.inflated(1.0);
         let (start, direction) = (from.centre, from.centre.direction_to(to.centre));
         let to_edge = |at: f64, step: f64, low: f64, high: f64| {
             if step.abs() < 1e-9 {
@@ -170,37 +188,29 @@ impl Division {
     }
 }
 
-/// The ends of the walls: between neighbouring sides, through the nodes between the sides, and
-/// between the lines of the tiling.
-fn wall_lines(parts: &[Part], tiling: Tiling, areas: &[Rect]) -> Vec<(Point, Point)> {
-    let axis = tiling.axis;
-    let areas: Vec<Rect> = areas.iter().map(|area| axis.rect(*area)).collect();
-    let right = areas.iter().map(Rect::right).fold(0.0, f64::max);
-    let mut lines = Vec::new();
-    for (index, area) in areas.iter().enumerate().skip(1) {
-        let upright = |x| (Point::new(x, area.y), Point::new(x, area.bottom()));
-        if index.is_multiple_of(tiling.per_line) {
-            let y = area.y - GAP / 2.0;
-            lines.push((Point::new(area.x, y), Point::new(right, y)));
-        } else if parts[index].side.is_none() {
-            lines.push(upright(area.centre().x));
-        } else if parts[index - 1].side.is_some() {
-            lines.push(upright(area.x - GAP / 2.0));
-        }
-    }
-    lines.into_iter().map(|(start, end)| (axis.point(start), axis.point(end))).collect()
+/// A wall before each region but the first: beside it, or along its line of the tiling.
+fn walls(regions: &[SideRegion], tiling: Tiling) -> Vec<Route> {
+    let areas = || regions.iter().map(|region| tiling.axis.rect(region.area));
+    let right = areas().map(|area| area.right()).fold(0.0, f64::max);
+    let wall = |(index, area): (usize, Rect)| {
+        let (x, y) = (area.x - GAP / 2.0, area.y - GAP / 2.0);
+        let (start, end) = if index.is_multiple_of(tiling.per_line) {
+            (Point::new(area.x, y), Point::new(right, y))
+        } else {
+            (Point::new(x, area.y), Point::new(x, area.bottom()))
+        };
+        zigzag(tiling.axis.point(start), tiling.axis.point(end))
+    };
+    areas().enumerate().skip(1).map(wall).collect()
 }
 
-/// A zigzag between two points, in pieces that avoid the cells.
-fn zigzags(start: Point, end: Point, cells: &[Cell]) -> Vec<Route> {
+fn zigzag(start: Point, end: Point) -> Route {
     let (direction, length) = (start.direction_to(end), start.distance(end));
-    let teeth = (1..1_000).find(|count| length <= to_f64(*count) * TOOTH.0).unwrap_or(1_000);
+    let teeth =
+        (1..TEETH_MAX).find(|count| length <= to_f64(*count) * TOOTH.0).unwrap_or(TEETH_MAX);
     let corner = |index: usize| {
         let aside = if index.is_multiple_of(2) { TOOTH.1 } else { -TOOTH.1 };
         start.lerp(end, to_f64(index) / to_f64(teeth)).advanced(direction.perpendicular(), aside)
     };
-    let corners: Vec<Point> = (0..=teeth).map(corner).collect();
-    let is_covered = |at: &Point| cells.iter().any(|cell| cell.frame.inflated(3.0).contains(*at));
-    let pieces = corners.split(is_covered).filter(|piece| 1 < piece.len());
-    pieces.map(|piece| Route::new(piece.to_vec())).collect()
+    Route::new((0..=teeth).map(corner).collect())
 }

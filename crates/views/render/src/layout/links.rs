@@ -12,7 +12,9 @@ use crate::shapes;
 /// The candidate positions of a note along its link, best first.
 const FRACTIONS: [f64; 7] = [0.5, 0.38, 0.62, 0.27, 0.73, 0.17, 0.83];
 /// The maximum number of notes with one text. Further links with that delay look the same.
-const REPEATS_MAX: usize = 6;
+const REPEATS_MAX: usize = 3;
+/// With more links than this, idle ones are not drawn just to show their delay.
+const TIMED_LINKS_MAX: usize = 6;
 const NOTE_HEIGHT: f64 = 18.0;
 /// Where the sign of a cut is. The middle of a link is often the middle of another one too.
 const SIGN_AT: f64 = 0.42;
@@ -43,6 +45,8 @@ impl Layout {
     /// requests are drawn up to it.
     pub fn connections(&self, scene: &Scene) -> Vec<Connection> {
         let mut connections = scene.connections();
+        let timed = idle_timed_links(scene, &connections);
+        connections.splice(0..0, timed);
         connections.retain_mut(|link| {
             if !self.has_walls || !scene.partition.separates(link.from, link.to) {
                 return true;
@@ -50,10 +54,28 @@ impl Layout {
             if scene.actor(link.to).is_some_and(|actor| actor.group == Group::Client) {
                 (link.from, link.to) = (link.to, link.from);
             }
+            link.fault = None;
             link.usage == Some(Usage::Failures)
         });
         connections
     }
+}
+
+/// In a small ring whose latencies differ, the idle links of clients, to carry their delay.
+fn idle_timed_links(scene: &Scene, drawn: &[Connection]) -> Vec<Connection> {
+    if scene.has_tiers() || TIMED_LINKS_MAX < scene.latencies.len() {
+        return Vec::new();
+    }
+    let is_drawn = |ends| drawn.iter().any(|it| (it.from.min(it.to), it.from.max(it.to)) == ends);
+    let idle = scene.latencies.iter().filter(|it| !is_drawn((it.from, it.to)));
+    idle.map(|it| Connection {
+        from: it.from,
+        to: it.to,
+        fault: None,
+        is_bundled: false,
+        usage: None,
+    })
+    .collect()
 }
 
 /// The SVG path of the sign on a link: a cross for a cut, and for a one-way cut an arrow that runs

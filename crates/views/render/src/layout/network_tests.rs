@@ -1,9 +1,9 @@
-//! Tests of polygons, partitions, the move between plans, and the notes on links.
+//! Tests of polygons, partitions, the move between layouts, and the notes on links.
 
 use scene::{ActorId, Latency, Link, LinkState, Partition, QuorumVerdict, Scene, SideQuorum};
 
 use super::tests::{packet, scene};
-use super::{AnimatedPlan, Layout, LayoutPlan, arrange};
+use super::{Layout, Transition, arrange};
 
 /// The stages of the lecture view, the desktop and a phone, each with its minimum zoom.
 const STAGES: [(f64, f64, f64); 5] = [
@@ -105,28 +105,39 @@ fn wall_replaces_links_and_stops_messages() {
 #[test]
 fn nodes_links_and_messages_move_smoothly() {
     let (whole, split) = (divided(5, 2, &[]), divided(5, 2, &[&[0, 4, 5]]));
-    let plan = |scene| LayoutPlan::new(scene, 1280.0, 450.0);
+    let at_rest = |scene| arrange(scene, 1280.0, 450.0);
     let pixels = |layout: &Layout| -> Vec<scene::Point> {
         let messages =
             [(0, 2), (5, 4)].map(|(a, b)| layout.packet(&packet(a, b, ""), 1_500).unwrap().point);
         let points = layout.placements.iter().map(|it| it.centre).chain(messages);
         points.map(|at| scene::Point::new(at.x * layout.zoom, at.y * layout.zoom)).collect()
     };
-    let mut animated = AnimatedPlan::new(plan(&whole));
-    let mut shown = animated.lay_out(&whole);
+    let mut shown = at_rest(&whole);
     // The second move interrupts the first.
-    for (scene, frames) in [(&split, 25), (&whole, 60), (&split, 60)] {
-        assert!(!animated.target().matches(scene));
-        animated.move_to(plan(scene), &shown);
+    for (scene, frames) in [(&split, 25), (&whole, 55), (&split, 55)] {
+        let mut transition = Transition::new(shown.clone(), at_rest(scene));
         for _ in 0..frames {
-            animated.advance(10.0);
-            let next = animated.lay_out(scene);
+            transition.advance(10.0);
+            let next = transition.layout();
             assert!(pixels(&shown).iter().zip(pixels(&next)).all(|(a, b)| a.distance(b) < 35.0));
             shown = next;
         }
     }
-    assert!(!animated.is_moving());
-    assert_eq!(shown, plan(&split).lay_out(&split));
+    assert_eq!(shown, at_rest(&split));
+}
+
+#[test]
+fn links_of_clients_between_sides_pass_the_wall() {
+    let mut scene = divided(3, 3, &[]);
+    scene.partition = Partition::find(&scene, |a, b| a.max(b) == 2);
+    for (width, height, _) in STAGES {
+        let layout = arrange(&scene, width, height);
+        let wall = layout.division.wall_bounds().next().unwrap();
+        for client in 3..6 {
+            assert_eq!(layout.division.side_at(layout.placement(client).unwrap().centre), None);
+            assert!((0..3).all(|server| !layout.route(client, server).unwrap().crosses(&wall)));
+        }
+    }
 }
 
 #[test]

@@ -20,8 +20,8 @@ pub struct LayoutPlan {
     tiers: Vec<Tier>,
     wires: Vec<(ActorId, ActorId)>,
     parts: Vec<Part>,
-    pub(super) arrangement: Arrangement,
-    pub(super) division: Division,
+    arrangement: Arrangement,
+    division: Division,
 }
 
 /// A ring, tiers or a service directory, fitted to a stage.
@@ -68,17 +68,7 @@ impl LayoutPlan {
 
     /// Lays out a scene with this plan.
     pub fn lay_out(&self, scene: &Scene) -> Layout {
-        self.lay_out_as(scene, &self.arrangement, self.division.described(scene))
-    }
-
-    /// Lays out a scene whose nodes may still be on their way to this plan.
-    pub(super) fn lay_out_as(
-        &self,
-        scene: &Scene,
-        now: &Arrangement,
-        division: Division,
-    ) -> Layout {
-        let Arrangement { zoom, titles, cells, routes } = now;
+        let Arrangement { zoom, titles, cells, routes } = &self.arrangement;
         let placement = |cell: &Cell| {
             let Cell { id, centre, body, frame, is_framed, .. } = *cell;
             scene.actor(id).filter(|actor| !actor.is_hidden)?;
@@ -91,7 +81,7 @@ impl LayoutPlan {
             zoom: *zoom,
             titles: titles.clone(),
             placements: cells.iter().filter_map(placement).collect(),
-            division,
+            division: self.division.described(scene),
             link_notes: Vec::new(),
             has_walls: self.division.is_divided(),
             quorum: None,

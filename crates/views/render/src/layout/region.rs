@@ -26,12 +26,16 @@ pub(super) fn quorum(scene: &Scene, layout: &Layout) -> Option<Region> {
     let mut previous: Option<(usize, ActorId)> = None;
     for (index, node) in layout.placements.iter().enumerate().filter(|(_, node)| is_member(node)) {
         let area = if scene.has_tiers() { node.frame } else { node.bounds() }.inflated(PADDING);
-        let is_next = scene.has_tiers() && previous.is_some_and(|(last, _)| last + 1 == index);
+        let is_next = scene.has_tiers()
+            && previous.is_some_and(|(last, id)| {
+                last + 1 == index && !scene.partition.separates(id, node.id)
+            });
         if let Some(shared) = region.areas.last_mut().filter(|_| is_next) {
             *shared = shared.union(&area);
         } else {
             region.areas.push(area);
-            let link = previous.and_then(|(_, last)| layout.route(last, node.id));
+            let reached = previous.filter(|(_, last)| !scene.partition.separates(*last, node.id));
+            let link = reached.and_then(|(_, last)| layout.route(last, node.id));
             region.wires.extend(link.map(|route| route.outline()));
         }
         previous = Some((index, node.id));

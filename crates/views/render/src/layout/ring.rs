@@ -36,11 +36,11 @@ const DETAILS: [Detail; 8] = [
     Detail::new(LABEL_WIDTH + 20.0, LABEL_HEIGHT, RADIUS_MAX, 1.0),
     Detail::new(LABEL_WIDTH, LABEL_HEIGHT, 30.0, 0.99),
     Detail::new(140.0, LABEL_HEIGHT, 24.0, 0.93),
-    Detail::new(124.0, LABEL_HEIGHT, 21.0, 0.84),
-    Detail::new(136.0, 57.0, 21.0, 0.78),
-    Detail::new(112.0, 57.0, 20.0, 0.7),
-    Detail::new(104.0, 38.0, 17.0, 0.52),
-    Detail::new(76.0, 19.0, 14.0, 0.32),
+    Detail::new(124.0, LABEL_HEIGHT, 21.0, 0.86),
+    Detail::new(136.0, 57.0, 21.0, 0.66),
+    Detail::new(112.0, 57.0, 20.0, 0.6),
+    Detail::new(104.0, 38.0, 17.0, 0.44),
+    Detail::new(76.0, 19.0, 14.0, 0.27),
 ];
 
 impl Detail {
@@ -75,7 +75,7 @@ pub(super) fn arrange(scene: &Scene, stage: Point) -> (Arrangement, Division) {
         }
         let crowd = |(index, part)| Crowd::new(scene, part, index, detail);
         let crowds: Vec<Crowd<'_>> = parts.iter().enumerate().map(crowd).collect();
-        for tiling in Tiling::all(parts.len()) {
+        for tiling in Tiling::all(scene.partition.sides.len().max(1)) {
             for zoom in zooms(&crowds, tiling, stage) {
                 let limit = detail.score * legibility(zoom);
                 if to_beat(&best) < limit {
@@ -105,13 +105,23 @@ fn zooms(crowds: &[Crowd<'_>], tiling: Tiling, stage: Point) -> Vec<f64> {
 /// The area of each crowd, if all fit. Spare space goes mostly to the larger polygons.
 fn areas(crowds: &[Crowd<'_>], tiling: Tiling, stage: Point, zoom: f64) -> Option<Vec<Rect>> {
     let stage = Point::new(stage.x / zoom, stage.y / zoom);
+    // Clients that reach several sides stand where their links can pass the end of the wall.
+    let (crowds, stage, strip) = match crowds {
+        [sides @ .., between] if !sides.is_empty() && between.part.side.is_none() => {
+            let sizes = between.figures.iter().map(|figure| figure.min_size);
+            let (rest, strip) = tiling.split_strip(stage, sizes)?;
+            (sides, rest, Some(strip))
+        }
+        _ => (crowds, stage, None),
+    };
     let need = |crowd: &Crowd<'_>| {
         let figures = crowd.figures.iter();
         let lengths = figures.filter_map(|it| tiling.length_for(crowd.part, it.min_size, stage));
         let peers = to_f64(crowd.peers.min(4));
         Some((lengths.reduce(f64::min)?, 1.0 + peers * peers / 2.0))
     };
-    tiling.areas(stage, &crowds.iter().map(need).collect::<Option<Vec<_>>>()?)
+    let needs: Vec<(f64, f64)> = crowds.iter().map(need).collect::<Option<_>>()?;
+    Some(tiling.areas(stage, &needs)?.into_iter().chain(strip).collect())
 }
 
 impl<'a> Crowd<'a> {
@@ -158,10 +168,9 @@ impl Candidate {
             cells.extend(ids.zip(&figure.slots).map(|(id, (centre, slot))| slot.cell(id, *centre)));
         }
         cells.sort_by_key(|cell| scene.actors.iter().position(|actor| actor.id == cell.id));
-        let division = Division::new(parts, self.tiling, &self.areas, &cells);
-        let bounds = self.areas.iter().fold(self.areas[0], |all, area| all.union(area));
+        let division = Division::new(parts, self.tiling, &self.areas);
         let mut routes = Routes::new();
-        Router::new(&cells, bounds).complete(&mut routes, scene, &division);
+        Router::new(&cells, &[], &division, &self.areas).complete(&mut routes, scene);
         (
             Arrangement { zoom: self.zoom, titles: Vec::new(), cells, routes: Rc::new(routes) },
             division,

@@ -171,9 +171,8 @@ impl Candidate {
             cells.extend(side.cells);
             routes.extend(Rc::unwrap_or_clone(side.routes));
         }
-        let division = Division::new(parts, self.tiling, &self.areas, &cells);
-        let bounds = self.areas.iter().fold(self.areas[0], |all, area| all.union(area));
-        Router::new(&cells, bounds).complete(&mut routes, scene, &division);
+        let division = Division::new(parts, self.tiling, &self.areas);
+        Router::new(&cells, &titles, &division, &self.areas).complete(&mut routes, scene);
         (Arrangement { zoom: self.zoom, titles, cells, routes: Rc::new(routes) }, division)
     }
 }

@@ -6,7 +6,7 @@ use scene::{ActorId, Group, Scene};
 use super::cell::{Axis, MARGIN};
 
 /// The width of the gap between two parts.
-pub(super) const GAP: f64 = 22.0;
+pub(super) const GAP: f64 = 20.0;
 /// The padding within a region.
 const PADDING: f64 = 6.0;
 /// The height of a line of a region's heading.
@@ -24,7 +24,8 @@ pub(super) struct Part {
 }
 
 impl Part {
-    /// The parts of a scene in the order in which they are tiled. There is at least one.
+    /// The parts of a scene in the order in which they are tiled, the nodes between the sides last.
+    /// There is at least one.
     pub(super) fn all(scene: &Scene) -> Vec<Self> {
         let partition = &scene.partition;
         let unframed = |actors| Self { actors, side: None, has_heading: false };
@@ -37,7 +38,7 @@ impl Part {
         });
         let mut parts: Vec<Self> = sides.collect();
         if !partition.between.is_empty() {
-            parts.insert(1, unframed(partition.between.clone()));
+            parts.push(unframed(partition.between.clone()));
         }
         parts
     }
@@ -122,6 +123,24 @@ impl Tiling {
             }
         }
         Some(areas)
+    }
+
+    /// Splits a strip off the stage, across the ends of the walls, for content of the size that
+    /// takes the least space. Returns the rest of the stage, and the strip.
+    pub(super) fn split_strip(
+        self,
+        stage: Point,
+        sizes: impl Iterator<Item = Point>,
+    ) -> Option<(Point, Rect)> {
+        let stage = self.axis.point(stage);
+        let length = stage.x - 2.0 * MARGIN;
+        let sizes = sizes.map(|size| self.axis.point(size)).filter(|size| size.x <= length);
+        let thickness = sizes.map(|size| size.y).reduce(f64::min)?;
+        let rest = Point::new(stage.x, stage.y - thickness);
+        Some((
+            self.axis.point(rest),
+            self.axis.rect(Rect::new(MARGIN, rest.y - MARGIN, length, thickness)),
+        ))
     }
 
     fn thickness(self, stage: Point) -> f64 {

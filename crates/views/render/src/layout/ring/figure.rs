@@ -18,7 +18,7 @@ const FLANKS: [(&[Edge], f64); 6] = [
     (&[Edge::Top, Edge::Bottom], 0.95),
 ];
 /// The minimum and the maximum distance between the polygon and a line of clients.
-const DISTANCE: (f64, f64) = (22.0, 190.0);
+const DISTANCE: (f64, f64) = (22.0, 170.0);
 /// The minimum and the maximum gap between two clients.
 const SPACING: (f64, f64) = (8.0, 70.0);
 
@@ -147,7 +147,7 @@ impl Figure {
         let (axis, area) = (self.axis(), self.axis().rect(area));
         let size = axis.point(Point::new(area.width - self.flanks(), area.height));
         let radius = self.polygon.radius_within(size);
-        let quality = self.appeal * (0.6 + 0.4 * self.polygon.roominess(radius));
+        let quality = self.appeal * (0.5 + 0.5 * self.polygon.roominess(radius));
         if quality <= to_beat {
             return None;
         }

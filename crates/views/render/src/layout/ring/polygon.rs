@@ -16,6 +16,8 @@ const GAP: f64 = 5.0;
 const CLEARANCE: f64 = 8.0;
 /// The shortest visible part of an edge, relative to the radius of a node.
 const EDGE_MIN: f64 = 2.0;
+/// The visible length of a link that leaves ample space for the label of a message.
+const ROOMY_LINK: f64 = 260.0;
 /// The radius of the largest polygon of a few nodes. Larger ones are hard to take in at once.
 const RADIUS_MAX: f64 = 270.0;
 /// For each way to place the labels, the range of a vertex's distance from the vertical axis in
@@ -190,11 +192,11 @@ impl Polygon {
 
     /// How much space the links leave for the labels of messages, from 0 to 1.
     pub(super) fn roominess(&self, radius: f64) -> f64 {
-        match self.vertices.len() {
-            0 | 1 => 1.0,
-            2 => (radius / 170.0).min(1.0),
-            _ => (radius / 190.0).min(1.0),
-        }
+        let Some((first, slot)) = self.vertices.first().filter(|_| 1 < self.vertices.len()) else {
+            return 1.0;
+        };
+        let longest = first.distance(self.vertices[self.vertices.len() / 2].0) * radius;
+        ((longest - 2.0 * outer_radius(slot.radius)) / ROOMY_LINK).min(1.0)
     }
 
     /// Whether a label touches another label or node.
