@@ -65,9 +65,11 @@ impl<'a> Router<'a> {
         for from in self.cells {
             let paths = OnceCell::new();
             for to in self.cells.iter().filter(|to| to.id != from.id) {
-                if let Some(impact) = self.division.impact(scene, from, to) {
-                    let corners = self.detour([from, from], impact, &paths).unwrap_or_default();
-                    routes.insert((from.id, to.id), self.route([from, from], corners, impact));
+                if let Some([exit, impact]) = self.division.impact(scene, from, to) {
+                    let corners = self.detour([from, from], exit, &paths).unwrap_or_default();
+                    let route = self.route([from, from], corners, exit);
+                    routes
+                        .insert((from.id, to.id), Route::new([route.points(), &[impact]].concat()));
                 } else if !routes.contains_key(&(from.id, to.id))
                     && let Some(corners) = self.detour([from, to], origin(to), &paths)
                 {

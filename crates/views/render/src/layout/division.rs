@@ -169,8 +169,9 @@ impl Division {
         })
     }
 
-    /// Where a message to another side meets the wall. `None` if no wall separates the nodes.
-    pub(super) fn impact(&self, scene: &Scene, from: &Cell, to: &Cell) -> Option<Point> {
+    /// Where a message to another side leaves its region, and where it then meets the wall. `None`
+    /// if no wall separates the nodes.
+    pub(super) fn impact(&self, scene: &Scene, from: &Cell, to: &Cell) -> Option<[Point; 2]> {
         let side_of = |id: ActorId| scene.partition.side_of(id);
         let side = side_of(from.id).filter(|_| scene.partition.separates(from.id, to.id))?;
         let area = self.regions.get(side)?.area.inflated(1.0);
@@ -184,7 +185,9 @@ impl Division {
         };
         let across = to_edge(start.x, direction.x, area.x, area.right());
         let down = to_edge(start.y, direction.y, area.y, area.bottom());
-        Some(start.advanced(direction, across.min(down)))
+        let exit = start.advanced(direction, across.min(down));
+        let [x, y] = [direction.x, direction.y].map(|step| (GAP / 2.0 - 1.0).copysign(step));
+        Some([exit, if across < down { exit.offset(x, 0.0) } else { exit.offset(0.0, y) }])
     }
 }
 

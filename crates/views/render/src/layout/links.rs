@@ -107,7 +107,7 @@ pub(super) fn notes(scene: &Scene, layout: &Layout) -> Vec<LinkNote> {
     let (faulty, healthy): (Vec<&Connection>, Vec<_>) =
         links.iter().partition(|it| it.fault.is_some());
     for link in faulty.into_iter().chain(healthy) {
-        let Some((text, tone)) = describe(scene, link) else { continue };
+        let Some((text, tone)) = describe(scene, *link) else { continue };
         let Some(route) = layout.route(link.from, link.to) else { continue };
         let half = Point::new(measure::width(&text, LinkNote::FACE) / 2.0 + 5.0, NOTE_HEIGHT / 2.0);
         let is_free = |area: &Rect| {
@@ -124,7 +124,7 @@ pub(super) fn notes(scene: &Scene, layout: &Layout) -> Vec<LinkNote> {
     notes
 }
 
-fn describe(scene: &Scene, link: &Connection) -> Option<(String, Tone)> {
+fn describe(scene: &Scene, link: Connection) -> Option<(String, Tone)> {
     let is_this =
         |a: ActorId, b: ActorId| (a, b) == (link.from.min(link.to), link.from.max(link.to));
     let latency = scene.latencies.iter().find(|it| is_this(it.from, it.to));

@@ -35,8 +35,8 @@ struct Detail {
 const DETAILS: [Detail; 8] = [
     Detail::new(LABEL_WIDTH + 20.0, LABEL_HEIGHT, RADIUS_MAX, 1.0),
     Detail::new(LABEL_WIDTH, LABEL_HEIGHT, 30.0, 0.99),
-    Detail::new(140.0, LABEL_HEIGHT, 24.0, 0.93),
-    Detail::new(124.0, LABEL_HEIGHT, 21.0, 0.86),
+    Detail::new(140.0, LABEL_HEIGHT, 24.0, 0.9),
+    Detail::new(124.0, LABEL_HEIGHT, 21.0, 0.84),
     Detail::new(136.0, 57.0, 21.0, 0.66),
     Detail::new(112.0, 57.0, 20.0, 0.6),
     Detail::new(104.0, 38.0, 17.0, 0.44),
@@ -90,7 +90,7 @@ pub(super) fn arrange(scene: &Scene, stage: Point) -> (Arrangement, Division) {
 
 /// The value of a zoom. Text below its natural size loses far more than larger text gains.
 fn legibility(zoom: f64) -> f64 {
-    if zoom < 1.0 { zoom * zoom * zoom * 0.9 } else { 0.55 + 0.45 * zoom }
+    if zoom < 1.0 { zoom * zoom * zoom * 0.9 } else { 0.4 + 0.6 * zoom }
 }
 
 /// The largest zoom that fits, and smaller ones down to 1, which leave more space for the links.

@@ -115,12 +115,13 @@ fn ring_fills_desktop_stage() {
     for (servers, clients) in [(3, 1), (4, 2), (5, 0), (5, 2)] {
         let layout = desktop(&scene(servers, clients));
         let all = boxes(&layout).into_iter().reduce(|all, area| all.union(&area)).unwrap();
-        assert!(0.9 * DESKTOP.0 < all.width * layout.zoom, "{all:?}");
-        assert!(0.75 * DESKTOP.1 < all.height * layout.zoom, "{all:?}");
+        // A regular polygon is limited by the height of a wide stage.
+        assert!(0.5 * DESKTOP.0 < all.width * layout.zoom, "{all:?}");
+        assert!(0.9 * DESKTOP.1 < all.height * layout.zoom, "{all:?}");
         for placement in &layout.placements {
             assert!(matches!(placement.body, Body::Node { radius } if 32.0 < radius * layout.zoom));
             assert_eq!(placement.label.lines.len(), 4);
-            assert!(placement.label.lines.iter().all(|line| 15.0 < line.size * layout.zoom));
+            assert!(placement.label.lines.iter().all(|line| 14.0 < line.size * layout.zoom));
             let filled: Vec<bool> = placement.label.pips.iter().map(|pip| pip.is_filled).collect();
             assert_eq!(filled, [true, true, false]);
         }

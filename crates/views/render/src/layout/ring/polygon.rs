@@ -17,7 +17,7 @@ const CLEARANCE: f64 = 8.0;
 /// The shortest visible part of an edge, relative to the radius of a node.
 const EDGE_MIN: f64 = 2.0;
 /// The visible length of a link that leaves ample space for the label of a message.
-const ROOMY_LINK: f64 = 260.0;
+const ROOMY_LINK: f64 = 235.0;
 /// The radius of the largest polygon of a few nodes. Larger ones are hard to take in at once.
 const RADIUS_MAX: f64 = 270.0;
 /// For each way to place the labels, the range of a vertex's distance from the vertical axis in
