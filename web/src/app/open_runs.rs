@@ -100,7 +100,7 @@ impl OpenRuns {
     pub(super) fn label(&self, pane: &Pane) -> String {
         let other = self.other().filter(|it| it.slot != pane.slot).unwrap_or(&self.active);
         let [this, other] = [pane, other].map(|it| (&*it.run.saved, &it.data.settings[..]));
-        run_label(this, other)
+        run_label(&pane.run.simulation, this, other)
     }
 
     /// The metrics of both runs of a comparison.
@@ -120,7 +120,7 @@ impl OpenRuns {
 type Configured<'a> = (&'a SavedRun, &'a [SettingForm]);
 
 /// What sets a run apart from the one that it is compared with.
-pub(super) fn run_label((saved, settings): Configured<'_>, other: Configured<'_>) -> String {
+pub(super) fn run_label(simulation: &playback::Simulation, (saved, settings): Configured<'_>, other: Configured<'_>) -> String {
     let [system, other_system] =
         [saved, other.0].map(|run| catalog::find(&run.system).map_or("", |it| it.title));
     if system != other_system {
@@ -138,5 +138,5 @@ pub(super) fn run_label((saved, settings): Configured<'_>, other: Configured<'_>
     let is_shared = |command: &str| other.0.script.iter().any(|it| it.statement == command);
     let mut commands = saved.script.iter().map(|action| &action.statement);
     let unique = commands.find(|command| !command.is_empty() && !is_shared(command));
-    unique.map_or_else(|| system.to_owned(), |command| format!("Action: {command}"))
+    unique.map_or_else(|| system.to_owned(), |command| simulation.describe_command(command))
 }

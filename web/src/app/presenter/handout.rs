@@ -126,8 +126,8 @@ fn figures(slide: &Slide, slide_number: usize) -> Vec<Figure> {
             let (one, other) = ((&runs.first, &settings[0][..]), (run, &settings[1][..]));
             html! {
                 <div class="handout-pair">
-                    <div><h3>{ run_label(one, other) }</h3>{ picture::half(&mut first, &runs.first, view) }</div>
-                    <div><h3>{ run_label(other, one) }</h3>{ picture::half(simulation, run, view) }</div>
+                    <div><h3>{ run_label(&first, one, other) }</h3>{ picture::half(&mut first, &runs.first, view) }</div>
+                    <div><h3>{ run_label(simulation, other, one) }</h3>{ picture::half(simulation, run, view) }</div>
                 </div>
             }
         } else {
