@@ -8,9 +8,9 @@ use catalog::experiment::ExperimentRequest;
 use catalog::model_check::ModelCheckRequest;
 pub(crate) use deck::{DeckIntent, Edit, Field, NewPausePoint};
 use playback::TargetEvent;
-use render::Folding;
+use render::layout::{self, Layout};
 use run_format::Arrangement;
-use scene::ActorId;
+use scene::{ActorId, Scene};
 use system_api::ThumbnailView;
 pub(crate) use table::{ACTIONS, Action, ActionInfo, HelpSection, action_info};
 use view_model::{Bug, Selection};
@@ -58,12 +58,8 @@ pub(crate) enum Intent {
     Arrange(Arrangement),
     Diagram(DiagramIntent),
     SaveDiagram(DiagramFile),
-    /// Shows the tree of this server, or with `None` the newest tree.
-    ShowTree(Option<ActorId>),
     /// Selects a node of the tree.
     SelectTreeNode(u64),
-    /// Collapses or expands long lists of siblings in the tree.
-    Folding(Folding),
     /// Opens the default run of the system with this name.
     System(String),
     /// Opens a scenario by its index in the gallery.
@@ -200,11 +196,21 @@ pub(crate) enum Direction {
     Previous,
 }
 
-/// What the key table, the data panel below the cluster, shows if a system has logs and a tree.
+/// The main picture of a system that has a tree: the cluster with its logs, or the tree.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum KeyTableView {
     Logs,
     Tree,
+}
+
+impl KeyTableView {
+    /// Lays out a scene as this picture, on a stage of this size.
+    pub(crate) fn arrange(self, scene: &Scene, (width, height): (f64, f64)) -> Layout {
+        match self {
+            Self::Logs => layout::arrange(scene, width, height),
+            Self::Tree => layout::tree::arrange(scene, width, height),
+        }
+    }
 }
 
 impl From<ThumbnailView> for KeyTableView {

@@ -1,4 +1,4 @@
-//! The panels around the stage: the Details drawer with its tabs, logs, trees and notices.
+//! The panels around the stage: the Details drawer with its tabs, logs and notices.
 
 mod charts;
 mod client_form;
@@ -17,7 +17,6 @@ mod quorum;
 mod script;
 mod state;
 mod tree;
-mod tree_view;
 mod why;
 
 pub(crate) use console::PARTITION_FIELD;
@@ -27,8 +26,5 @@ pub(crate) use logs::{Logs, full_log_width};
 pub(crate) use metrics::{ComparisonResults, SeedResults};
 pub(crate) use notices::{Notices, Warnings};
 pub(crate) use script::NOW_ID;
-pub(crate) use tree::{
-    Tree, TreeProps, card_gauge_ids, layout_size, notification_id, thumbnail as tree_thumbnail,
-};
-pub(crate) use tree_view::{TreeOptions, TreeView, layout_tree};
+pub(crate) use tree::{candidate_buttons, inspect_tree_node};
 pub(crate) use why::{Why, WhyContent};

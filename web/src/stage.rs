@@ -7,16 +7,17 @@ mod label;
 mod link;
 mod message;
 mod tile;
+mod tree;
 
 use std::fmt::Display;
 
 pub(crate) use actor::shape_class;
-pub(crate) use label::gauge;
 pub(crate) use message::messages;
 use render::layout::Layout;
 use render::shapes::number;
 use scene::{ActorId, Point};
 pub(crate) use tile::rounded;
+pub(crate) use tree::{card_gauge_ids, selected_card_id};
 use view_model::{Frame, Selection};
 use yew::{
     Callback, Html, MouseEvent, NodeRef, PointerEvent, Properties, classes, function_component,
@@ -109,6 +110,8 @@ pub(crate) struct Picture {
     pub(crate) frame: ByAddress<Frame>,
     pub(crate) layout: ByAddress<Layout>,
     pub(crate) selection: Option<Selection>,
+    /// The id of the selected node of the tree.
+    pub(crate) tree_node: Option<u64>,
     /// Whether this is a thumbnail, without animation or controls.
     pub(crate) is_thumbnail: bool,
 }
@@ -149,6 +152,7 @@ pub(crate) fn cluster(props: &Picture, intent: &Callback<Intent>) -> Html {
         <g class={classes!(scene.has_tiers().then_some("tiers"), scene.is_directory().then_some("directory"))}>
             { division::division(&props.layout.division) }
             if let Some(region) = &props.layout.quorum { { tile::shade("quorum-shade", region) } }
+            if let Some(layout) = &props.layout.tree { { tree::tree(layout, props, intent) } }
             <g>{ for titles }</g>
             <g>{ link::links(props) }</g>
             <g>{ for props.layout.link_notes.iter().map(link::note) }</g>

@@ -1,14 +1,15 @@
-//! `synod draw`: draws the cluster at one point in time, or a time range as a sequence diagram.
+//! `synod draw`: draws the cluster or its tree at one time, or a time range as a sequence diagram.
 
 use std::ffi::OsString;
 use std::path::Path;
 
 use clap::ValueEnum;
 use playback::{Seek, StopReason};
-use render::layout::arrange;
+use render::layout;
 use render::svg::{self, Theme};
 use run_format::SavedRun;
 use sequence_diagram::{Export, Filter, Format};
+use system_api::ThumbnailView;
 
 use crate::{Failure, output, play, source, values};
 
@@ -19,9 +20,9 @@ use crate::{Failure, output, play, source, values};
 pub(crate) struct Options {
     /// A scenario name, a file or a link
     run: OsString,
-    /// What to draw
-    #[arg(long, value_enum, default_value = "cluster", ignore_case = true)]
-    view: View,
+    /// What to draw [default: the tree of a run about keys or znodes, else the cluster]
+    #[arg(long, value_enum, ignore_case = true)]
+    view: Option<View>,
     /// The moment, or the end of a sequence diagram, such as 583ms [default: the shared moment, else the end of the run]
     #[arg(long = "at", visible_alias = "to", value_name = "TIME", value_parser = values::time)]
     at_us: Option<u64>,
@@ -48,6 +49,7 @@ pub(crate) struct Options {
 #[derive(Clone, Copy, PartialEq, Eq, ValueEnum)]
 enum View {
     Cluster,
+    Tree,
     Sequence,
 }
 
@@ -78,11 +80,11 @@ pub(crate) fn draw(options: &Options) -> Result<(), Failure> {
     let out_path = options.out.as_os_str();
     output::check_distinct(&options.run, &[("--out", Some(out_path))])?;
     let conflict = match options.view {
-        View::Cluster if options.format != Format::Svg => {
-            Some("This --format needs --view sequence")
+        Some(View::Sequence) => options.logs.then_some("--logs needs --view cluster"),
+        _ if options.format != Format::Svg => Some("This --format needs --view sequence"),
+        None | Some(View::Cluster | View::Tree) => {
+            options.from_us.map(|_| "--from needs --view sequence")
         }
-        View::Cluster => options.from_us.map(|_| "--from needs --view sequence"),
-        View::Sequence => options.logs.then_some("--logs needs --view cluster"),
     };
     if let Some(error) = conflict {
         return Err(Failure::Input(error.to_owned()));
@@ -104,7 +106,8 @@ pub(crate) fn draw(options: &Options) -> Result<(), Failure> {
 fn render(saved: &SavedRun, options: &Options) -> Result<String, String> {
     let mut sim = catalog::open(saved)?;
     let (target, end_us) = destination(saved, options.at_us);
-    if options.view == View::Sequence {
+    let view = options.view.unwrap_or_else(|| default_view(saved));
+    if view == View::Sequence {
         let export = Export {
             range: options.from_us.unwrap_or(0)..=end_us,
             format: options.format,
@@ -121,11 +124,22 @@ fn render(saved: &SavedRun, options: &Options) -> Result<String, String> {
     let frame = sim.frame(scene::Window::default());
     let default_size = if options.theme.scale == 1 { (960, 600) } else { (640, 400) };
     let (width, height) = options.size.unwrap_or(default_size);
+    if options.view == Some(View::Tree) && render::tree::panel(&frame.scene).is_none() {
+        return Err("This system has no tree: use --view cluster".to_owned());
+    }
+    let arrange = if view == View::Tree { layout::tree::arrange } else { layout::arrange };
     let layout = arrange(&frame.scene, f64::from(width), f64::from(height));
     let paint = if options.logs { svg::paint_with_logs } else { svg::paint };
     Ok(paint(&frame.scene, &layout, &options.theme))
 }
 
+/// The picture that the page opens with. A system without a tree is laid out as a cluster anyway.
+fn default_view(saved: &SavedRun) -> View {
+    match catalog::scenario_of(saved, None).map(|scenario| scenario.thumbnail) {
+        Some(ThumbnailView::Cluster) => View::Cluster,
+        Some(ThumbnailView::Tree) | None => View::Tree,
+    }
+}
 /// The seek target for the drawn position, and its time.
 fn destination(saved: &SavedRun, at_us: Option<u64>) -> (Seek, u64) {
     let end_us = match (at_us, saved.position) {

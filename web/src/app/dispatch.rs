@@ -29,7 +29,6 @@ impl App {
         }
     }
 
-    #[expect(clippy::too_many_lines, reason = "one arm for each intent")]
     fn route_intent(&mut self, intent: Intent, fx: &mut Effects) {
         let Self { workspace, dialogs, preferences, .. } = self;
         let session = &mut workspace.session;
@@ -43,7 +42,7 @@ impl App {
                 }
             }
             Intent::SelectAdjacent(direction) if focus::is_within(".tree") => {
-                document::focus_next(".tree-drawing .handle", direction);
+                workspace.select_adjacent_tree_node(direction, fx);
             }
             Intent::SelectAdjacent(direction) => workspace.select_adjacent(direction, fx),
             Intent::Intervene(command) => {
@@ -68,14 +67,6 @@ impl App {
             Intent::ScrollLogs(first) => {
                 pane.window.log_first = first;
                 session.refresh(fx);
-            }
-            Intent::ShowTree(server) => {
-                pane.window.tree_of = server;
-                session.refresh(fx);
-            }
-            Intent::Folding(folding) => {
-                pane.table.folding = folding;
-                fx.invalidate(Derived::Panels);
             }
             Intent::SelectTreeNode(node) => workspace.select_tree_node(node, fx),
             Intent::View(view) => session.runs.set_table(Some(view)),

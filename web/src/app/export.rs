@@ -1,6 +1,5 @@
 //! Exports runs and decks as files and images.
 
-use render::layout::arrange;
 use render::svg::{BelowStage, Theme, paint_with_caption};
 use run_format::deck::{self, Deck};
 use sequence_diagram::{Export, Format};
@@ -9,7 +8,7 @@ use super::Workspace;
 use super::effect::{Effect, Effects};
 use super::open_runs::OpenRuns;
 use super::pane::Pane;
-use crate::intent::DiagramFile;
+use crate::intent::{DiagramFile, KeyTableView};
 use crate::widgets::seconds;
 
 /// The size of an exported picture, in CSS pixels.
@@ -59,10 +58,11 @@ pub(super) fn copy_metrics(runs: &OpenRuns, fx: &mut Effects) {
 
 /// The active run's picture and caption as an SVG document.
 pub(crate) fn picture(workspace: &mut Workspace, theme: &Theme, footer: BelowStage) -> String {
+    let view = workspace.session.table(workspace.pane()).unwrap_or(KeyTableView::Logs);
     let pane = &mut workspace.session.runs.active;
     let mut frame = pane.run.simulation.frame(pane.window);
     frame.scene.spotlight.clone_from(&pane.spotlight);
-    let layout = arrange(&frame.scene, PICTURE_SIZE.0, PICTURE_SIZE.1);
+    let layout = view.arrange(&frame.scene, PICTURE_SIZE);
     let (caption, time) = (&pane.data.frame.narration.headline, seconds(frame.position.at_us));
     paint_with_caption(&frame.scene, &layout, theme, (caption, &time), footer)
 }

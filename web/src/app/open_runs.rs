@@ -120,7 +120,11 @@ impl OpenRuns {
 type Configured<'a> = (&'a SavedRun, &'a [SettingForm]);
 
 /// What sets a run apart from the one that it is compared with.
-pub(super) fn run_label(simulation: &playback::Simulation, (saved, settings): Configured<'_>, other: Configured<'_>) -> String {
+pub(super) fn run_label(
+    simulation: &playback::Simulation,
+    (saved, settings): Configured<'_>,
+    other: Configured<'_>,
+) -> String {
     let [system, other_system] =
         [saved, other.0].map(|run| catalog::find(&run.system).map_or("", |it| it.title));
     if system != other_system {

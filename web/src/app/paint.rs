@@ -12,12 +12,11 @@ use super::Workspace;
 use super::pane::Pane;
 use super::pane_data::Size;
 use super::player::Motion;
-use crate::panels::{card_gauge_ids, notification_id};
 use crate::ports::canvas::{Canvas, CanvasFrame};
 use crate::ports::gauges;
 use crate::ports::size::SizeObserver;
 use crate::spotlight::Layer;
-use crate::stage::{bar_id, gauge_ids, timer_arc_id};
+use crate::stage::{bar_id, card_gauge_ids, gauge_ids, timer_arc_id};
 use crate::timeline::{CLOCK_ID, PLAYHEAD_ID, Scale};
 use crate::widgets::seconds;
 
@@ -90,7 +89,7 @@ pub(super) fn paint(workspace: &mut Workspace, theme: &Theme, timeline_width: f6
         pane.data.motion = motion;
         if arrangement != Arrangement::Sequence {
             paint_messages(pane, at_us, motion);
-            paint_gauges(pane, at_us, motion);
+            paint_gauges(pane, at_us);
         }
         if arrangement != Arrangement::Cluster {
             pane.sync_diagram();
@@ -143,10 +142,10 @@ pub(super) fn paint_messages(pane: &mut Pane, at_us: u64, motion: Motion) {
     }
 }
 
-/// Paints the timer arcs, the bars, and the notifications that move through a tree.
-fn paint_gauges(Pane { slot, data, .. }: &Pane, at_us: u64, motion: Motion) {
+/// Paints the timer arcs and the bars.
+fn paint_gauges(Pane { slot, data, .. }: &Pane, at_us: u64) {
     for actor in &data.frame.scene.actors {
-        for (index, dial) in actor.timers.iter().enumerate() {
+        for (index, dial) in data.layout.timers(actor).iter().enumerate() {
             gauges::arc(&timer_arc_id(*slot, actor.id, index), shapes::remaining(dial, at_us));
         }
     }
@@ -158,18 +157,10 @@ fn paint_gauges(Pane { slot, data, .. }: &Pane, at_us: u64, motion: Motion) {
     }
     let node_bars =
         nodes.filter_map(|it| Some((it.label.gauge.as_ref()?, gauge_ids(*slot, it.id))));
-    let cards = data.tree.iter().flat_map(|tree| &tree.drawing.cards);
+    let cards = data.layout.tree.iter().flat_map(|tree| &tree.cards);
     let card_bars = cards.filter_map(|it| Some((it.gauge.as_ref()?, card_gauge_ids(*slot, it))));
     for (bar, [fill_id, text_id]) in node_bars.chain(card_bars) {
         gauges::width(&fill_id, bar.filled(at_us).width);
         gauges::text(&text_id, &bar.gauge.reading(at_us));
-    }
-    for (index, marker) in data.tree.iter().flat_map(|tree| &tree.drawing.notifications).enumerate()
-    {
-        let at_us = match motion {
-            Motion::Smooth => at_us,
-            Motion::Reduced => marker.sent_us.midpoint(marker.due_us),
-        };
-        gauges::translate(&slot.id(notification_id(index)), marker.position(at_us));
     }
 }

@@ -1,7 +1,6 @@
 //! One run with its selection and its view settings. A comparison shows two panes side by side.
 
 use catalog::decks::pause_points_reached;
-use render::Folding;
 use run_format::{Arrangement, Trigger};
 use scene::{ActorId, Group, Point, Scene, Spotlight, Window};
 use view_model::{ActionStatus, Frame, Narration, Position, Selection};
@@ -9,11 +8,11 @@ use view_model::{ActionStatus, Frame, Narration, Position, Selection};
 use super::diagram::DiagramState;
 use super::log_room::log_room;
 use super::paint::Surface;
-use super::pane_data::{PaneData, Size};
+use super::pane_data::{MainPicture, PaneData, Size};
 use super::pause_summary::PauseSummary;
 use super::run::Run;
 use crate::intent::{Direction, KeyTableView};
-use crate::panels::{TreeOptions, layout_size, layout_tree};
+use crate::panels::inspect_tree_node;
 use crate::stage::Slot;
 use crate::widgets::ByAddress;
 
@@ -47,28 +46,21 @@ pub(crate) struct Pane {
     pub(super) surface: Surface,
 }
 
-/// The user's choices for the data panel below the cluster, which shows the logs or a tree.
+/// The user's choices for a system that has logs and a tree.
 pub(crate) struct KeyTable {
     /// `None` until the user or a link chooses.
     pub(super) view: Option<KeyTableView>,
     /// The selected node of the tree.
     pub(super) node: Option<u64>,
-    pub(super) folding: Folding,
-}
-
-impl KeyTable {
-    fn tree_options(&self, size: Size) -> TreeOptions {
-        TreeOptions { size: layout_size(size), folding: self.folding, selected: self.node }
-    }
 }
 
 impl Pane {
     /// Shows a run. The size is an estimate until the stage is measured.
     pub(super) fn new(slot: Slot, mut run: Run, view: Option<KeyTableView>, size: Size) -> Self {
-        let table = KeyTable { view, node: None, folding: Folding::Long };
+        let table = KeyTable { view, node: None };
         Self {
             slot,
-            data: PaneData::new(&mut run.simulation, size, &table.tree_options(size)),
+            data: PaneData::new(&mut run.simulation, size),
             diagram: DiagramState::new(&run.saved, size),
             log_room: log_room(&mut run),
             run,
@@ -91,8 +83,7 @@ impl Pane {
         self.diagram.reset(&run.saved);
         self.log_room = log_room(&mut run);
         (self.window, self.dismissed_violation, self.pause_summary) = Default::default();
-        let tree = self.table.tree_options(self.surface.table.size);
-        self.data = PaneData::new(&mut run.simulation, self.surface.stage.size, &tree);
+        self.data = PaneData::new(&mut run.simulation, self.surface.stage.size);
         self.run = run;
     }
 
@@ -131,17 +122,33 @@ impl Pane {
         self.spotlight = spotlight;
     }
 
+    /// Applies the choice of the main picture, and returns whether the frame must be read again.
+    /// The tree is that of the selected server, if there is one.
+    pub(super) fn choose_main_picture(&mut self, default: KeyTableView) -> bool {
+        let is_tree = self.table.view.unwrap_or(default) == KeyTableView::Tree;
+        let picture = match self.run.system.has_tree && is_tree {
+            true => MainPicture::Tree(self.table.node),
+            false => MainPicture::Cluster,
+        };
+        // Selecting one of its nodes keeps the tree of a server.
+        let server = self.selected_actor().or(self.table.node.and(self.window.tree_of));
+        let server = server.filter(|_| picture != MainPicture::Cluster);
+        let before = (self.data.main_picture, self.window.tree_of);
+        (self.data.main_picture, self.window.tree_of) = (picture, server);
+        before != (picture, server)
+    }
+
     pub(super) fn refresh_table(&mut self) {
-        let options = self.table.tree_options(self.surface.table.size);
         self.data.panel_frame = self.data.frame.clone();
-        let spotlight = self.spotlight.clone();
-        let scene = Scene { spotlight, ..self.run.simulation.scene(self.window) };
-        self.data.tree = layout_tree(&scene, &options).map(ByAddress::new);
     }
 
     /// Refreshes the timeline and the drawer, which show only the active pane.
     pub(super) fn refresh_panels(&mut self) {
         self.data.refresh_panels(&mut self.run.simulation, self.selection.as_ref());
+        if let Some(node) = self.table.node {
+            self.data.inspection =
+                inspect_tree_node(&self.data.frame.scene, node).map(ByAddress::new);
+        }
         self.data.inbox = self.run.is_manual().then(|| ByAddress::new(self.run.simulation.inbox()));
     }
 
@@ -197,6 +204,18 @@ impl Pane {
         let offset = if direction == Direction::Next { 1 } else { nodes.len().saturating_sub(1) };
         let index = (current.unwrap_or(0) + offset).checked_rem(nodes.len())?;
         Some(nodes[index].id)
+    }
+
+    /// The id of the tree's node after or before the selected one, in cyclic order.
+    pub(super) fn adjacent_tree_node(&self, direction: Direction) -> Option<u64> {
+        let panel = render::tree::panel(&self.data.frame.scene)?;
+        let order = render::tree::in_order(panel).into_iter();
+        let mut ids: Vec<u64> = order.map(|(node, _)| panel.nodes[node].id).collect();
+        if direction == Direction::Previous {
+            ids.reverse();
+        }
+        let current = ids.iter().position(|id| Some(*id) == self.table.node);
+        ids.iter().cycle().nth(current.map_or(0, |index| index + 1)).copied()
     }
 
     /// The message at a point of the stage, as it was last painted.

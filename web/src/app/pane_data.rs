@@ -1,7 +1,7 @@
 //! The data that components show of one run. Each part is refreshed at its own rate.
 
 use playback::Simulation;
-use render::layout::{Layout, LayoutPlan, Transition};
+use render::layout::{Layout, LayoutPlan, Transition, tree};
 use scene::{ActorId, Window};
 use view_model::{
     ActionStatus, EventLog, Frame, Inspection, MenuAction, MenuGroup, Narration, Selection, Series,
@@ -9,7 +9,6 @@ use view_model::{
 };
 
 use super::player::Motion;
-use crate::panels::{TreeOptions, TreeView, layout_tree};
 use crate::widgets::ByAddress;
 
 /// The most marks on the timeline. A screen has no space for more.
@@ -19,6 +18,14 @@ const LINES_MAX: usize = 80;
 
 /// A width and a height in CSS pixels.
 pub(crate) type Size = (f64, f64);
+
+/// What a stage shows.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum MainPicture {
+    Cluster,
+    /// The tree, with the id of its selected node.
+    Tree(Option<u64>),
+}
 
 /// Values read from a simulation. Components compare them by address.
 #[derive(Clone)]
@@ -47,8 +54,7 @@ pub(crate) struct PaneData {
     /// The events that can happen next, if the clock is stopped.
     pub(super) inbox: Option<ByAddress<Vec<MenuGroup>>>,
     pub(crate) settings: ByAddress<Vec<SettingForm>>,
-    /// The tree of keys or znodes, if the system has one.
-    pub(super) tree: Option<ByAddress<TreeView>>,
+    pub(super) main_picture: MainPicture,
     /// The stage as text, for screen readers.
     pub(super) alt_text: ByAddress<String>,
     /// The node positions, and the stage size for which they were computed.
@@ -61,13 +67,13 @@ pub(crate) struct PaneData {
 
 impl PaneData {
     /// Reads the data of a run that was just opened.
-    pub(super) fn new(simulation: &mut Simulation, size: Size, tree: &TreeOptions) -> Self {
+    pub(super) fn new(simulation: &mut Simulation, size: Size) -> Self {
         simulation.plan_tables();
         let frame = ByAddress::new(simulation.frame(Window::default()));
         let plan = LayoutPlan::new(&frame.scene, size.0, size.1);
         let mut data = Self {
             layout: ByAddress::new(plan.lay_out(&frame.scene)),
-            tree: layout_tree(&frame.scene, tree).map(ByAddress::new),
+            main_picture: MainPicture::Cluster,
             timeline: ByAddress::new(simulation.timeline(MARKS_MAX)),
             pause_points_us: ByAddress::default(),
             series: ByAddress::new(simulation.series()),
@@ -94,6 +100,11 @@ impl PaneData {
     pub(super) fn set_frame(&mut self, mut frame: Frame, size: Size, caption: Option<&Narration>) {
         if let Some(caption) = caption {
             frame.narration = caption.clone();
+        }
+        if let MainPicture::Tree(selected) = self.main_picture {
+            let layout = tree::arrange_with_selection(&frame.scene, size.0, size.1, selected);
+            (self.layout, self.frame) = (ByAddress::new(layout), ByAddress::new(frame));
+            return;
         }
         if !self.layout_plan.0.matches(&frame.scene) {
             self.layout_plan = (LayoutPlan::new(&frame.scene, size.0, size.1), size);
@@ -145,9 +156,8 @@ impl PaneData {
         self.timeline = ByAddress::new(simulation.timeline(MARKS_MAX));
         self.record_pause_points();
         self.series = ByAddress::new(simulation.series());
-        let tree_node = self.tree.as_ref().and_then(|tree| tree.selected.clone());
         let inspection = selection.map(|selection| simulation.inspect(selection));
-        self.inspection = inspection.or(tree_node).map(ByAddress::new);
+        self.inspection = inspection.map(ByAddress::new);
         self.actions = ByAddress::new(simulation.actions(selection));
     }
 
@@ -173,11 +183,6 @@ impl PaneData {
     }
 
     pub(super) fn refresh_alt_text(&mut self) {
-        let mut text = render::text::paint_without_trees(&self.frame.scene);
-        if let Some(tree) = &self.tree {
-            text.push('\n');
-            text.push_str(&tree.description);
-        }
-        self.alt_text = ByAddress::new(text);
+        self.alt_text = ByAddress::new(render::text::paint(&self.frame.scene));
     }
 }

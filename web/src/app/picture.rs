@@ -1,4 +1,4 @@
-//! Renders each pane: the cluster, its logs or tree, the sequence diagram, and in a comparison the
+//! Renders each pane: the tree or the cluster with its logs, the sequence diagram, and in a comparison the
 //! run's label and metrics.
 
 use run_format::Arrangement;
@@ -15,7 +15,7 @@ use super::view::Callbacks;
 use crate::caption::diagnosis;
 use crate::dialogs::Dialog;
 use crate::intent::{Action, ComparisonIntent, Intent, KeyTableView, action_info};
-use crate::panels::{Logs, Tree, TreeProps, Why};
+use crate::panels::{Logs, Why, candidate_buttons};
 use crate::sequence_view::Sequence;
 use crate::stage::{Picture, Slot, Stage};
 use crate::widgets::{icon_button, violation_heading};
@@ -54,9 +54,6 @@ fn pane(pane: &Pane, workspace: &Workspace, callbacks: &Callbacks) -> Html {
     let (table, arrangement) = (session.table(pane), workspace.arrangement());
     let (has_tree, is_comparison) =
         (table == Some(KeyTableView::Tree), session.runs.comparison.is_some());
-    let has_log_strip = has_tree
-        && !is_comparison
-        && data.tree.as_ref().is_some_and(|it| it.drawing.style.with_logs);
     // A chart of outcomes replaces the key metrics.
     let has_chart = || data.panel_frame.scene.panels.iter().any(|it| matches!(it, Panel::Chart(_)));
     let picture = Picture {
@@ -65,17 +62,8 @@ fn pane(pane: &Pane, workspace: &Workspace, callbacks: &Callbacks) -> Html {
         frame: data.frame.clone(),
         layout: data.layout.clone(),
         selection: pane.selection.clone(),
+        tree_node: pane.table.node,
     };
-    let tree = data.tree.clone().map(|view| TreeProps {
-        slot: *slot,
-        frame: data.panel_frame.clone(),
-        view,
-        node: pane.table.node,
-        actor: pane.selected_actor(),
-        server: pane.window.tree_of,
-        folding: pane.table.folding,
-        intent: intent.clone(),
-    });
     let logs = || {
         html! { <Logs slot={*slot} frame={data.panel_frame.clone()} width={surface.table.size.0} first={pane.window.log_first} intent={intent.clone()} /> }
     };
@@ -86,10 +74,12 @@ fn pane(pane: &Pane, workspace: &Workspace, callbacks: &Callbacks) -> Html {
                 <Stage {picture} description={data.alt_text.clone()} canvas={surface.canvas_node.clone()} on_pointer={on_pointer} intent={intent.clone()} />
             </div>
             <div class="key-table" ref={surface.table.node.clone()}>
-                if let Some(table) = table { { table_switch(table, &intent) } }
-                if let Some(tree) = tree.filter(|_| has_tree) { <Tree ..tree /> } else if !has_tree { { logs() } }
+                if let Some(table) = table.filter(|_| !has_tree) { { table_switch(table, &intent) } }
+                if !has_tree { { logs() } }
             </div>
-            if has_log_strip { <div class="log-strip">{ logs() }</div> }
+            if has_tree && arrangement != Arrangement::Sequence {
+                <div class="tree-tools">{ candidate_buttons(&data.frame.scene, pane.selected_actor(), &intent) }{ table_switch(KeyTableView::Tree, &intent) }</div>
+            }
             if is_comparison && !has_chart() { { key_metrics(&data.panel_frame.metrics) } }
             if arrangement != Arrangement::Cluster { { sequence(pane, &session.player, &intent) } }
             if !is_comparison { { explanation(workspace, callbacks) } }
@@ -139,7 +129,7 @@ fn table_switch(current: KeyTableView, intent: &Callback<Intent>) -> Html {
                 aria-pressed={(view == current).to_string()}>{ label }</button>
         }
     };
-    html! { <div class="views" role="group" aria-label="Key table">{ button(KeyTableView::Tree, "Tree") }{ button(KeyTableView::Logs, "Logs") }</div> }
+    html! { <div class="views" role="group" aria-label="Main picture">{ button(KeyTableView::Tree, "Tree") }{ button(KeyTableView::Logs, "Logs") }</div> }
 }
 
 /// The metrics that most comparisons are about. The Metrics tab has all of them.

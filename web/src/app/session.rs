@@ -144,6 +144,19 @@ impl Session {
         }
     }
 
+    /// Lays out the stages again if their main picture, or what a tree shows, has changed.
+    pub(super) fn refresh_main_pictures(&mut self, fx: &mut Effects) {
+        let (default, mut has_changed) = (self.default_table(), false);
+        for pane in self.runs.iter_mut() {
+            has_changed |= pane.choose_main_picture(default);
+        }
+        if has_changed {
+            self.refresh_frames();
+            fx.invalidate(Derived::Panels);
+            fx.invalidate(Derived::AltText);
+        }
+    }
+
     /// Reads the frames, and invalidates the panels.
     pub(super) fn refresh(&mut self, fx: &mut Effects) {
         self.refresh_frames();

@@ -106,6 +106,14 @@ impl Workspace {
         }
     }
 
+    /// Selects the next or previous node of the tree, even a folded one, and focuses it.
+    pub(super) fn select_adjacent_tree_node(&mut self, direction: Direction, fx: &mut Effects) {
+        if let Some(node) = self.pane().adjacent_tree_node(direction) {
+            self.select_tree_node(node, fx);
+            fx.push(Effect::FocusAfterRender(crate::stage::selected_card_id(self.pane().slot)));
+        }
+    }
+
     /// Selects the subject of a context menu, and leaves the drawer unchanged.
     pub(super) fn select_for_menu(&mut self, selection: Option<Selection>, fx: &mut Effects) {
         let drawer = self.view.drawer;
@@ -175,6 +183,7 @@ impl Workspace {
 
     /// Recomputes the stale data that the components show.
     pub(super) fn refresh(&mut self, fx: &mut Effects) {
+        self.session.refresh_main_pictures(fx);
         let is_paused = fx.take_stale(Derived::PauseSummary) || !self.session.player.is_playing();
         if fx.take_stale(Derived::Panels) || self.has_stale_spotlight() {
             self.refresh_panels();

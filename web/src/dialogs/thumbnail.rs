@@ -1,6 +1,5 @@
 //! Gallery thumbnails: each scenario at a characteristic moment, drawn as the page draws a run.
 
-use render::layout::arrange;
 use render::shapes::number;
 use yew::{
     Callback, Html, Properties, function_component, html, use_effect_with, use_force_update,
@@ -8,7 +7,7 @@ use yew::{
 };
 
 use super::Card;
-use crate::panels;
+use crate::intent::KeyTableView;
 use crate::ports::delayed::Delayed;
 use crate::ports::visibility::VisibilityObserver;
 use crate::stage::{Picture, Slot, cluster, messages};
@@ -47,30 +46,21 @@ pub(super) fn Thumbnail(props: &ThumbnailProps) -> Html {
 }
 
 fn draw(card: &catalog::Card) -> Html {
-    let frame = catalog::thumbnail(card);
-    let options = panels::TreeOptions { size: SIZE, ..Default::default() };
-    let tree = panels::layout_tree(&frame.scene, &options)
-        .filter(|_| card.view == system_api::ThumbnailView::Tree);
-    let (width, height) =
-        tree.as_ref().map_or(SIZE, |tree| (tree.drawing.width, tree.drawing.height));
-    let body = match &tree {
-        Some(tree) => panels::tree_thumbnail(&tree.drawing, frame.scene.at_us),
-        None => stage(&ByAddress::new(frame)),
-    };
-    let class = tree.map(|_| "tree-drawing");
+    let frame = ByAddress::new(catalog::thumbnail(card));
     html! {
-        <svg {class} width="100%" height="100%" aria-hidden="true"
-            viewBox={format!("0 0 {} {}", number(width), number(height))}>{ body }</svg>
+        <svg width="100%" height="100%" aria-hidden="true"
+            viewBox={format!("0 0 {} {}", number(SIZE.0), number(SIZE.1))}>{ stage(&frame, card.view.into()) }</svg>
     }
 }
 
-fn stage(frame: &ByAddress<view_model::Frame>) -> Html {
-    let layout = ByAddress::new(arrange(&frame.scene, SIZE.0, SIZE.1));
+fn stage(frame: &ByAddress<view_model::Frame>, view: KeyTableView) -> Html {
+    let layout = ByAddress::new(view.arrange(&frame.scene, SIZE));
     let picture = Picture {
         slot: Slot::First,
         frame: frame.clone(),
         layout: layout.clone(),
         selection: None,
+        tree_node: None,
         is_thumbnail: true,
     };
     html! {

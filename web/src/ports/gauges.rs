@@ -1,6 +1,5 @@
-//! Direct DOM updates for the parts that change in every frame: timer arcs, bars, the clock, the
-//! playhead, and watch notifications. Each sets one attribute or text, bypassing the virtual DOM,
-//! which leaves it empty or sets only a notification's initial position.
+//! Direct DOM updates for the parts that change in every frame: timer arcs, bars, the clock and the
+//! playhead. Each sets one attribute or text, bypassing the virtual DOM, which leaves it empty.
 
 use scene::{Point, Rect, clamp};
 

@@ -180,7 +180,7 @@ fn timer_arcs(props: &Picture, actor: &Actor, centre: Point, radius: f64) -> Vec
             </>
         }
     };
-    actor.timers.iter().enumerate().map(timer).collect()
+    props.layout.timers(actor).iter().enumerate().map(timer).collect()
 }
 
 /// A badge with two bars for a paused node, which keeps its memory and does nothing.
@@ -200,7 +200,7 @@ fn pause_bars((at, size): (Point, f64)) -> Html {
 }
 
 fn selection_ring(props: &Picture, placement: &Placement) -> Html {
-    let (area, rounding) = if props.frame.scene.has_tiers() {
+    let (area, rounding) = if props.frame.scene.has_tiers() || props.layout.tree.is_some() {
         (placement.frame.inflated(3.0), 13.0)
     } else {
         (placement.bounds().inflated(2.0), f64::MAX)

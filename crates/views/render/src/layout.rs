@@ -29,6 +29,7 @@ mod tiers;
 mod tiling;
 mod traffic;
 mod transition;
+pub mod tree;
 
 use std::borrow::Cow;
 use std::rc::Rc;
@@ -45,16 +46,14 @@ pub use region::Region;
 pub use route::Route;
 use scene::geometry::{Point, Rect};
 use scene::{Actor, ActorId, Scene};
-use serde::Serialize;
 pub use tiers::Title;
 pub use traffic::{Marker, Pill, Traffic};
 pub use transition::Transition;
 
-use crate::measure::Face;
 use crate::shapes;
 
 /// The layout of a scene.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub struct Layout {
     /// The width of the stage.
     pub width: f64,
@@ -76,6 +75,8 @@ pub struct Layout {
     pub counters: Vec<Counter>,
     /// Whether the nodes are in the regions of a partition, or on their way there.
     has_walls: bool,
+    /// The tree, if it is the main picture.
+    pub tree: Option<tree::TreeLayout>,
     routes: Rc<route::Routes>,
     queues: motion::Queues,
 }
@@ -128,17 +129,6 @@ impl Body {
             Self::Card(card) => Self::Card(card.moved(by)),
         }
     }
-}
-
-/// One line of text on a card of a tree.
-#[derive(Clone, Debug, PartialEq, Serialize)]
-pub struct TextLine {
-    /// The text, truncated to fit.
-    pub text: String,
-    /// The start of the baseline.
-    pub at: Point,
-    /// The font.
-    pub face: Face,
 }
 
 /// The point of a line of text that its position refers to.
@@ -199,7 +189,8 @@ impl Layout {
             true => [Some(placement.frame), None],
             false => [Some(placement.bounds()), Some(placement.label.bounds)],
         });
-        let titles = self.titles.iter().map(|title| title.bounds);
+        let tree = self.tree.iter().flat_map(tree::TreeLayout::obstacles);
+        let titles = self.titles.iter().map(|title| title.bounds).chain(tree);
         let titles = titles.chain(self.division.headings().map(|line| line.area));
         let titles = titles.chain(self.division.wall_bounds());
         let titles = titles.chain(self.link_notes.iter().map(|note| note.area));

@@ -1,11 +1,10 @@
 //! Lays out a [`scene::Scene`], and paints it without a browser.
 //!
-//! [`layout`] computes the positions on the stage, [`tree`] those of a tree, and [`svg`] and
+//! [`layout`] computes the positions on the stage, of a cluster or of a tree, and [`svg`] and
 //! [`text`] paint them. The page paints the same layout with the DOM and a canvas.
 //!
 //! Invariant: this crate knows no protocol.
 
-mod drawing;
 pub mod layout;
 pub mod log_columns;
 pub mod measure;
@@ -14,7 +13,3 @@ pub mod spotlight;
 pub mod svg;
 pub mod text;
 pub mod tree;
-
-pub use drawing::{
-    Folding, TreeCard, TreeDrawing, TreeItem, TreeLine, TreeNotification, TreeOutline,
-};

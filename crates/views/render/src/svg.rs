@@ -43,6 +43,8 @@ pub struct Theme {
     pub line: &'static str,
     /// The track behind a timer arc.
     pub hair: &'static str,
+    /// Watches.
+    pub accent: &'static str,
     /// Healthy or successful.
     pub good: &'static str,
     /// Waiting, uncertain or slow.
@@ -75,6 +77,7 @@ impl Theme {
         faint: "#8a92a0",
         line: "#e2dfd6",
         hair: "#efece4",
+        accent: "#0b5cad",
         good: "#00795a",
         warn: "#b35300",
         bad: "#b3261e",
@@ -94,6 +97,7 @@ impl Theme {
         faint: "#7b8496",
         line: "#2a303c",
         hair: "#20252f",
+        accent: "#7db8ff",
         good: "#4cc79f",
         warn: "#ffb066",
         bad: "#ff8a80",
@@ -113,6 +117,7 @@ impl Theme {
         faint: "#565c66",
         line: "#8d929b",
         hair: "#d9dbe0",
+        accent: "#084a8c",
         good: "#006147",
         warn: "#8f4200",
         bad: "#a1130d",
@@ -176,7 +181,7 @@ pub fn paint(scene: &Scene, layout: &Layout, theme: &Theme) -> String {
     document(size, theme, &describe_actors(scene), &stage(scene, layout, theme))
 }
 
-/// The stage with logs and trees beneath it as an SVG document.
+/// The stage with logs and tables beneath it as an SVG document.
 pub fn paint_with_logs(scene: &Scene, layout: &Layout, theme: &Theme) -> String {
     let (body, height) = stage_and_logs(scene, layout, theme);
     document((layout.width, height), theme, &describe_actors(scene), &body)
@@ -187,7 +192,7 @@ pub fn paint_with_logs(scene: &Scene, layout: &Layout, theme: &Theme) -> String 
 pub enum BelowStage {
     /// Nothing.
     Nothing,
-    /// The logs and trees.
+    /// The logs and tables.
     Logs,
 }
 
@@ -246,11 +251,6 @@ fn stage_and_logs(scene: &Scene, layout: &Layout, theme: &Theme) -> (String, f64
                 body += &logs::paint(scene, log, Point::new(0.0, height), layout.width, theme);
                 height += logs::height(log);
             }
-            Panel::Tree(panel) => {
-                let tree = tree::TreePainter::new(scene, panel, layout.width, theme);
-                body += &tree.paint(Point::new(0.0, height));
-                height += tree.height();
-            }
             Panel::Grid(panel) => {
                 let (table, end) =
                     grid::paint(panel, &scene.spotlight, height, layout.width, theme);
@@ -261,7 +261,7 @@ fn stage_and_logs(scene: &Scene, layout: &Layout, theme: &Theme) -> (String, f64
                 body += &chart::paint(panel, height, layout.width, theme);
                 height += chart::HEIGHT;
             }
-            Panel::Table(_) | Panel::Quorum(_) | Panel::Console(_) => {}
+            Panel::Table(_) | Panel::Quorum(_) | Panel::Tree(_) | Panel::Console(_) => {}
         }
     }
     (body, height)

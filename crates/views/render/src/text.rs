@@ -8,7 +8,7 @@ mod tree;
 use scene::{
     Actor, ActorId, ConsolePanel, Delivery, GridCell, GridPanel, Lifecycle, Link, LinkState,
     LogCell, LogPanel, LogRow, Packet, PacketKind, Panel, QuorumPanel, QuorumPart, Scene,
-    TablePanel, TreePanel, VoteMark,
+    TablePanel, VoteMark,
 };
 
 /// The maximum number of message groups listed in one line. The rest are counted.
@@ -16,15 +16,6 @@ const GROUPS_MAX: usize = 8;
 
 /// The scene as lines of text, without a line break at the end.
 pub fn paint(scene: &Scene) -> String {
-    paint_with(scene, tree::lines)
-}
-
-/// The scene without its trees, which [`paint_tree`] renders separately.
-pub fn paint_without_trees(scene: &Scene) -> String {
-    paint_with(scene, |_, _, _| {})
-}
-
-fn paint_with(scene: &Scene, tree_lines: fn(&Scene, &TreePanel, &mut Vec<String>)) -> String {
     let mut lines: Vec<String> = Vec::new();
     lines.extend((!scene.notice.is_empty()).then(|| scene.notice.clone()));
     lines.extend(scene.actors.iter().map(|actor| actor_line(scene, actor)));
@@ -43,18 +34,11 @@ fn paint_with(scene: &Scene, tree_lines: fn(&Scene, &TreePanel, &mut Vec<String>
             Panel::Table(table) => table_lines(scene, table, &mut lines),
             Panel::Grid(grid) => grid_lines(grid, &mut lines),
             Panel::Quorum(quorum) => quorum_lines(scene, quorum, &mut lines),
-            Panel::Tree(tree) => tree_lines(scene, tree, &mut lines),
+            Panel::Tree(tree) => tree::lines(scene, tree, &mut lines),
             Panel::Chart(chart) => lines.push(chart.describe()),
             Panel::Console(console) => console_lines(scene, console, &mut lines),
         }
     }
-    lines.join("\n")
-}
-
-/// A tree as lines of text: its nodes, then its watches.
-pub fn paint_tree(scene: &Scene, panel: &TreePanel) -> String {
-    let mut lines = Vec::new();
-    tree::lines(scene, panel, &mut lines);
     lines.join("\n")
 }
 

@@ -1,193 +1,81 @@
-//! Lays out a tree of keys or znodes: the root at the left, a column for each depth, and the
-//! clients that own or watch nodes at the right.
-//!
-//! Every leaf has its own row. A parent is in the middle row of its children, or near the first if
-//! there are many. This leaves the gaps between rows free for arrows. A layout that packs subtrees
-//! (Reingold and Tilford 1981, Buchheim et al. 2002) is a little more compact, but one new node can
-//! move everything in it.
-//!
-//! A list of keys, or a tree that is too wide for columns, is drawn as an indented list: every node
-//! has its own row, with its children below it.
-//!
-//! Invariant: siblings keep the panel's order, and rows keep their height while a tree grows. A new
-//! node moves no leaf above it, and no node by more than one row. Nodes move sideways only if the
-//! tree becomes deeper. A tree that becomes too deep for columns is indented as a whole.
+//! Reads a tree of keys or znodes: the order of its nodes, and their descriptions. Its positions
+//! are in [`crate::layout::tree`].
 
-mod draw;
-mod placement;
-mod rows;
 #[cfg(test)]
 pub(crate) mod tests;
-mod text;
 
-pub(crate) use draw::{Corners, notifications, outline, outlines};
-pub use draw::{NodeFacts, draw, inspect};
-use placement::Columns;
-pub use rows::in_order;
-use rows::{Rows, TreeMode};
-use scene::geometry::{Point, Rect, to_f64};
-use scene::{Scene, TreePanel};
-pub use text::{legend, tag};
+use scene::{Panel, Scene, TreeChange, TreeNode, TreePanel};
 
-use crate::drawing::Folding;
-use crate::layout::{GaugeBar, TextLine};
-
-/// The layout of a tree panel.
-#[derive(Clone, Debug, PartialEq)]
-pub struct Tree {
-    /// The width in CSS pixels, which is at least the available width.
-    pub width: f64,
-    /// The height, in CSS pixels.
-    pub height: f64,
-    /// The gap between a card and its highlight ring, in CSS pixels.
-    pub ring: f64,
-    /// One card for each node of the panel, or `None` if the node is folded.
-    pub nodes: Vec<Option<Card>>,
-    /// The placeholder rows for folded nodes.
-    pub folds: Vec<Fold>,
-    /// One card for each watcher of the panel.
-    pub watchers: Vec<Card>,
-    /// Lines from parents to children: the child's index in the panel, and the SVG path.
-    pub branches: Vec<(usize, String)>,
-    /// Lines from nodes to their owners: the node's index in the panel, and the SVG path.
-    pub owners: Vec<(usize, String)>,
-    /// One arrow for each watch of the panel. Its path is empty if the watched node is not shown.
-    pub arrows: Vec<Arrow>,
+/// The tree of a scene, if its system has one.
+pub fn panel(scene: &Scene) -> Option<&TreePanel> {
+    scene.panels.iter().find_map(|it| if let Panel::Tree(tree) = it { Some(tree) } else { None })
 }
 
-/// A box with its text.
-#[derive(Clone, Debug, PartialEq)]
-pub struct Card {
-    /// The box.
-    pub bounds: Rect,
-    /// The text, truncated to fit and positioned relative to the top left corner of the box.
-    pub lines: Vec<TextLine>,
-    /// The gauge, positioned like the text.
-    pub gauge: Option<GaugeBar>,
-}
-
-/// A placeholder row for folded siblings.
-#[derive(Clone, Debug, PartialEq)]
-pub struct Fold {
-    /// The index of their parent in the panel.
-    pub parent: usize,
-    /// The number of folded siblings.
-    pub count: u32,
-    /// The box and text.
-    pub card: Card,
-    /// The SVG path of the line from the parent.
-    pub branch: String,
-}
-
-/// An arrow from a watcher to the node that it watches. It ends horizontally, to the left.
-#[derive(Clone, Debug, Default, PartialEq)]
-pub struct Arrow {
-    /// The SVG path of the line.
-    pub path: String,
-    /// The tip.
-    pub tip: Point,
-    /// See [`crate::TreeNotification::waypoints`].
-    pub waypoints: [Point; 4],
-}
-
-impl Arrow {
-    /// The SVG path of the filled arrowhead. Empty if the arrow has no line.
-    pub fn arrowhead(&self) -> String {
-        if self.path.is_empty() {
-            return String::new();
-        }
-        placement::arrowhead(self.tip)
-    }
-}
-
-/// The height and spacing of rows.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Density {
-    /// Cards of two lines, wide apart.
-    Wide,
-    /// Cards of two lines.
-    Cards,
-    /// Cards of two lines, close together.
-    Close,
-    /// One line each.
-    Lines,
-}
-
-impl Density {
-    /// The distance between rows, in CSS pixels.
-    pub fn pitch(self) -> f64 {
-        match self {
-            Self::Wide => 64.0,
-            Self::Cards => 52.0,
-            Self::Close => 45.0,
-            Self::Lines => 27.0,
+/// The index and the depth of each node, depth first.
+pub fn in_order(panel: &TreePanel) -> Vec<(usize, u32)> {
+    let (mut children, mut stack) = (vec![Vec::new(); panel.nodes.len()], Vec::new());
+    for node in (0..panel.nodes.len()).rev() {
+        match parent(panel, node) {
+            Some(parent) => children[parent].push(node),
+            None => stack.push((node, 0)),
         }
     }
-
-    /// The height of a card.
-    fn card(self) -> f64 {
-        match self {
-            Self::Wide | Self::Cards => 41.0,
-            Self::Close => 38.0,
-            Self::Lines => 21.0,
-        }
-    }
-
-    /// The most spacious density at which this many rows fit, or else one line each.
-    fn for_rows(rows: u32, height: f64) -> Self {
-        let fits = |density: &Self| rows_height(rows, *density) <= height;
-        [Self::Wide, Self::Cards, Self::Close].into_iter().find(fits).unwrap_or(Self::Lines)
-    }
-}
-
-/// The rows expected in addition to one for each watcher.
-const EXTRA_ROWS: u32 = 1;
-/// The minimum number of rows expected.
-const ROWS_MIN: u32 = 5;
-
-/// The margin above the first row and below the last.
-const MARGIN: f64 = 6.0;
-
-fn rows_height(rows: u32, density: Density) -> f64 {
-    to_f64(rows as usize) * density.pitch() + 2.0 * MARGIN
-}
-
-/// The number of rows that must fit. It depends on the watchers, which are constant during a run.
-/// If it depended on the nodes, one new node could move all others.
-fn rows_expected(panel: &TreePanel, mode: TreeMode) -> u32 {
-    let watchers = u32::try_from(panel.watchers.len()).unwrap_or(u32::MAX);
-    let rows = watchers.saturating_add(EXTRA_ROWS).max(ROWS_MIN);
-    match mode {
-        TreeMode::Columns => rows,
-        TreeMode::Indented if panel.style.is_list => rows.saturating_add(1),
-        // The root and the common parent have their own rows.
-        TreeMode::Indented => rows.saturating_add(2),
-    }
-}
-
-/// Lays out the panel in the available space. The tree grows beyond that space if it does not fit.
-pub fn arrange(scene: &Scene, panel: &TreePanel, space: Point, folding: Folding) -> Tree {
-    lay_out(scene, panel, space, folding, |_, mode| rows_expected(panel, mode))
-}
-
-/// Lays out the panel for a static picture, choosing the density by the actual number of rows.
-pub(crate) fn arrange_static(scene: &Scene, panel: &TreePanel, space: Point) -> Tree {
-    lay_out(scene, panel, space, Folding::Long, |rows, _| rows.count)
-}
-
-fn lay_out(
-    scene: &Scene,
-    panel: &TreePanel,
-    space: Point,
-    folding: Folding,
-    rows_to_fit: impl FnOnce(&Rows, TreeMode) -> u32,
-) -> Tree {
-    let columns = if panel.style.is_list {
-        Columns::indented(space.x)
-    } else {
-        Columns::best_fit(rows::deepest(panel), space.x)
+    let next = move || {
+        let (node, depth) = stack.pop()?;
+        stack.extend(children[node].iter().map(|child| (*child, depth + 1)));
+        Some((node, depth))
     };
-    let rows = Rows::new(panel, folding, columns.mode);
-    let density = Density::for_rows(rows_to_fit(&rows, columns.mode), space.y);
-    placement::TreeLayout { scene, panel, rows: &rows, columns, density }.tree()
+    std::iter::from_fn(next).collect()
+}
+
+/// The parent, which must come before its children in the panel.
+pub(crate) fn parent(panel: &TreePanel, node: usize) -> Option<usize> {
+    panel.nodes[node].parent.map(|parent| parent as usize).filter(|parent| *parent < node)
+}
+
+/// The word for a node's change in the last event.
+pub(crate) fn change_name(change: TreeChange) -> &'static str {
+    match change {
+        TreeChange::None => "",
+        TreeChange::New => "new",
+        TreeChange::Changed => "changed",
+        TreeChange::Deleted => "deleted",
+    }
+}
+
+/// The full name and the description of a node, for its tooltip and for screen readers.
+pub(crate) fn describe(node: &TreeNode) -> String {
+    let change = change_name(node.change);
+    let mut parts = vec![node.path.as_str(), &node.badge, &node.description, change, &node.differs];
+    parts.retain(|part| !part.is_empty());
+    parts.join(", ")
+}
+
+/// The details of a tree node, for the inspector.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct NodeFacts {
+    /// The path.
+    pub path: String,
+    /// The description.
+    pub description: String,
+    /// The metadata, as pairs of name and value.
+    pub facts: Vec<(String, String)>,
+}
+
+/// The details of the node with this id, or `None` if it no longer exists.
+pub fn inspect(scene: &Scene, panel: &TreePanel, id: u64) -> Option<NodeFacts> {
+    let index = panel.nodes.iter().position(|node| node.id == id)?;
+    let node = &panel.nodes[index];
+    let mut facts = node.facts.clone();
+    let watches = panel.watches.iter().filter(|watch| watch.node as usize == index);
+    facts.extend(watches.map(|watch| {
+        let client = panel.watchers.get(watch.watcher as usize);
+        let client = client.map_or("", |watcher| scene.actor_name(watcher.actor));
+        let state = if watch.notification.is_some() { "fired" } else { "pending" };
+        ("watched by".to_owned(), format!("{client}, {}, {state}", watch.kind))
+    }));
+    if !node.differs.is_empty() {
+        facts.push((format!("other {}s", panel.style.server_noun), node.differs.clone()));
+    }
+    Some(NodeFacts { path: node.path.clone(), description: node.description.clone(), facts })
 }

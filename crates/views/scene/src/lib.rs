@@ -22,8 +22,8 @@ pub use model::{
     Actor, ActorId, Backlog, ConsolePanel, Delivery, FollowerProgress, Gauge, GridCell, GridPanel,
     GridRow, Group, Lifecycle, Link, LinkState, LogCell, LogPanel, LogRow, Packet, PacketKind,
     Panel, QuorumPanel, QuorumPart, Scene, Shape, StateLine, TablePanel, Tally, Tier, TimerArc,
-    Tone, TreeChange, TreeNode, TreePanel, TreeShape, TreeStyle, TreeWatch, TreeWatcher, VoteMark,
-    Window,
+    Tone, TreeChange, TreeCommand, TreeNode, TreePanel, TreeShape, TreeStyle, TreeWatch,
+    TreeWatcher, VoteMark, Window,
 };
 pub use partition::{Partition, QuorumVerdict, Side, SideQuorum};
 pub use spotlight::{Prominence, Spotlight, Subject};

@@ -6,7 +6,9 @@
 mod tree;
 
 use serde::Serialize;
-pub use tree::{TreeChange, TreeNode, TreePanel, TreeShape, TreeStyle, TreeWatch, TreeWatcher};
+pub use tree::{
+    TreeChange, TreeCommand, TreeNode, TreePanel, TreeShape, TreeStyle, TreeWatch, TreeWatcher,
+};
 
 use crate::chart::ChartPanel;
 use crate::directory::{DirectoryEntry, Usage};

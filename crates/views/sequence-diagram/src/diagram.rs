@@ -274,7 +274,7 @@ impl Diagram {
         let (step, at_us) = (record.step, record.at_us);
         let mut marks = Vec::new();
         let key_events = record.notes.iter().filter(|(note, _)| note.weight == Weight::KeyEvent);
-        let is_key_event = meaningful.chain(record.milestone.as_ref().and(record.notes.last()));
+        let key_events = key_events.chain(record.milestone.as_ref().and(record.notes.last()));
         let commit = record.notes.iter().find(|(_, mark)| *mark == Some(MarkKind::Commit));
         if let StepInput::Fault { command, sentence, heals } = &record.input {
             let shape = if *heals { MarkShape::Healed } else { MarkShape::Fault };

@@ -2,7 +2,7 @@
 
 mod client;
 
-pub(crate) use client::{Activity, IDLE, activity, holder_summaries};
+pub(crate) use client::{Activity, IDLE, activity, connected_member, holder_summaries};
 use etcd::Member;
 use fenced_storage::Fencing;
 use protocol::NodeId;
@@ -54,7 +54,22 @@ fn member_view(member: &Member, mut view: NodeView) -> NodeView {
         _ => revision,
     };
     view.state.insert(0, state_line(first, Tone::Plain));
+    if view.state.len() == 1 {
+        view.state.extend(newest_keys(member));
+    }
     view
+}
+
+/// The keys that a member's store has changed last, so that a stale member shows its old value.
+fn newest_keys(member: &Member) -> Option<StateLine> {
+    let store = member.store();
+    let puts =
+        store.events_at(store.revision()).iter().filter(|it| it.kind == mvcc::EventKind::Put);
+    let texts: Vec<String> = puts.map(|it| display::key_value(&it.kv.key, &it.kv.value)).collect();
+    let all = texts.join(", ").replace(" = ", "=");
+    let fits = 1 < texts.len() && all.chars().count() <= STATE_LINE_MAX;
+    let text = if fits { all } else { texts.into_iter().next()? };
+    Some(StateLine::strong(clip(text, STATE_LINE_MAX), Tone::Plain))
 }
 
 fn storage_view(world: &World<Cluster>, observed: &Observations, id: NodeId) -> NodeView {

@@ -1,7 +1,7 @@
 //! The catalog entry and the scenario files of etcd.
 
 use run_format::{Action, SavedRun, Trigger};
-use system_api::{InspectorTracer, Scenario, SystemEntry, ThumbnailView};
+use system_api::{InspectorTracer, Scenario, SystemEntry};
 use verify::model_check::ModelChecker;
 
 use crate::bugs::BUGS;
@@ -24,13 +24,13 @@ pub const ENTRY: SystemEntry = SystemEntry {
 };
 
 /// The scenario files, in the order of the gallery.
-pub const SCENARIOS: &[Scenario] = &with_key_tree(system_api::scenarios![
+pub const SCENARIOS: &[Scenario] = system_api::scenarios![
     "The etcd store":
         "first-put" at 1_046_000,
-        "past-revisions" at 1_600_000,
+        "past-revisions" at 1_600_000 showing Tree,
         "compare-and-swap-txn" at 1_100_000,
-        "prefix-watch" at 1_546_000,
-        "leased-keys" at 2_500_000,
+        "prefix-watch" at 1_546_000 showing Tree,
+        "leased-keys" at 2_500_000 showing Tree,
         "linearizable-get" at 1_100_000;
     "Members and Raft":
         "forwarded-put" at 600_000,
@@ -39,51 +39,41 @@ pub const SCENARIOS: &[Scenario] = &with_key_tree(system_api::scenarios![
         "replace-member" at 1_500_000,
         "move-leader" at 1_500_000;
     "Leases and watches":
-        "lease-leader-change" at 8_000_000,
-        "watch-resume" at 2_000_000,
-        "history-compaction" at 1_600_000,
-        "watch-compacted" at 2_500_000;
+        "lease-leader-change" at 8_000_000 showing Tree,
+        "watch-resume" at 2_000_000 showing Tree,
+        "history-compaction" at 1_600_000 showing Tree,
+        "watch-compacted" at 2_500_000 showing Tree;
     "Recipes":
-        "election-queue" at 3_000_000,
-        "single-key-election" at 3_046_000,
-        "mutex-without-fencing" at 6_500_000,
-        "mutex-with-fencing" at 6_500_000,
-        "etcd-discovery" at 2_000_000;
+        "election-queue" at 3_000_000 showing Tree,
+        "single-key-election" at 3_046_000 showing Tree,
+        "mutex-without-fencing" at 6_500_000 showing Tree,
+        "mutex-with-fencing" at 6_500_000 showing Tree,
+        "etcd-discovery" at 2_000_000 showing Tree;
     "Incidents and their fixes":
-        "expired-waiter" at 6_500_000,
-        "recheck-after-wait" at 6_500_000,
-        "deposed-leader-revokes" at 9_050_000,
-        "revocations-dropped" at 9_100_000,
-        "detached-lock-key" at 6_000_000,
-        "lock-key-keeps-lease" at 3_000_000,
-        "immortal-leases" at 18_500_000,
-        "lease-checkpoints" at 7_000_000,
-        "lost-delete" at 4_000_000,
-        "tombstone-kept" at 1_100_000,
-        "silent-watch" at 5_000_000,
-        "require-leader" at 7_000_000,
-        "deleted-pod-returns" at 3_500_000,
-        "linearizable-list" at 4_500_000,
+        "expired-waiter" at 6_500_000 showing Tree,
+        "recheck-after-wait" at 6_500_000 showing Tree,
+        "deposed-leader-revokes" at 9_050_000 showing Tree,
+        "revocations-dropped" at 9_100_000 showing Tree,
+        "detached-lock-key" at 6_000_000 showing Tree,
+        "lock-key-keeps-lease" at 3_000_000 showing Tree,
+        "immortal-leases" at 18_500_000 showing Tree,
+        "lease-checkpoints" at 7_000_000 showing Tree,
+        "lost-delete" at 4_000_000 showing Tree,
+        "tombstone-kept" at 1_100_000 showing Tree,
+        "silent-watch" at 5_000_000 showing Tree,
+        "require-leader" at 7_000_000 showing Tree,
+        "deleted-pod-returns" at 3_500_000 showing Tree,
+        "linearizable-list" at 4_500_000 showing Tree,
         "half-a-switch" at 5_000_000,
         "switch-with-pre-vote" at 5_000_000;
     "Injected bugs":
         "get-without-read-index" at 1_600_000,
         "failed-txn-revision" at 1_100_000,
-        "keep-alive-once" at 5_000_000,
-        "resume-from-now" at 1_300_000,
-        "watch-from-now" at 2_000_000,
-        "all-watch-the-holder" at 2_046_000;
-]);
-
-/// Makes each scenario open with the key tree, which is shown together with the logs.
-const fn with_key_tree<const N: usize>(scenarios: &[Scenario; N]) -> [Scenario; N] {
-    let (mut scenarios, mut index) = (*scenarios, 0);
-    while index < N {
-        scenarios[index].thumbnail = ThumbnailView::Tree;
-        index += 1;
-    }
-    scenarios
-}
+        "keep-alive-once" at 5_000_000 showing Tree,
+        "resume-from-now" at 1_300_000 showing Tree,
+        "watch-from-now" at 2_000_000 showing Tree,
+        "all-watch-the-holder" at 2_046_000 showing Tree;
+];
 
 /// The default run: one client watches a key, and another writes it.
 pub fn default_run() -> SavedRun {

@@ -3,6 +3,7 @@
 //! etcd's key space is flat. The tree groups keys by the prefix up to their last `/`, and by
 //! watched prefixes. Siblings are sorted by create revision, which is the order of a lock queue.
 
+mod candidacy;
 mod cards;
 mod clients;
 mod outline;
@@ -20,6 +21,7 @@ use crate::nodes::Nodes;
 use crate::observations::Observations;
 
 const STYLE: TreeStyle = TreeStyle {
+    service: "etcd cluster",
     is_list: true,
     with_logs: true,
     shapes: &[(TreeShape::Dashed, "has a lease"), (TreeShape::Dotted, "not a key")],
@@ -47,19 +49,23 @@ pub(crate) fn panel(
         server: 0,
         servers: world.members().map(|(id, _)| id.0).collect(),
         nodes: Vec::new(),
-        watchers: clients::cards(world, observed),
+        watchers: clients::cards(world, observed, &Outline(Vec::new())),
         watches: Vec::new(),
         notification_count: observed.events_sent,
     };
     let Some((id, shown)) = world.members().max_by_key(rank) else { return empty };
     let arrows = clients::arrows(world);
     let cards = CardBuilder::new(world, observed, shown);
-    let outline = Outline::new(shown.store(), cards.other_stores(), &arrows);
+    let wakeups = clients::wakeups(world, observed);
+    let outline = Outline::new(shown.store(), cards.other_stores(), &arrows, &wakeups);
+    let mut nodes: Vec<_> = outline.0.iter().map(|row| cards.card(row)).collect();
+    nodes[0].note = format!("on {}, rev {}", world.name(id), shown.store().revision());
     TreePanel {
         title: format!("Keys on {}", world.name(id)),
         summary: summary(world, shown),
         server: id.0,
-        nodes: outline.0.iter().map(|row| cards.card(row)).collect(),
+        nodes,
+        watchers: clients::cards(world, observed, &outline),
         watches: arrows.iter().filter_map(|arrow| arrow.to_tree_watch(&outline)).collect(),
         ..empty
     }

@@ -65,7 +65,8 @@ impl Layout {
         if at_us < packet.sent_us {
             return None;
         }
-        if let Some(route) = self.routes.get(&(packet.from, packet.to)) {
+        let arrow = self.tree.as_ref().and_then(|tree| tree.notification(packet));
+        if let Some(route) = arrow.or_else(|| self.routes.get(&(packet.from, packet.to))) {
             return self
                 .pose(packet, at_us, lag, route.length(), |distance| route.point_at(distance));
         }

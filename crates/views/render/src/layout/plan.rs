@@ -86,6 +86,7 @@ impl LayoutPlan {
             has_walls: self.division.is_divided(),
             quorum: None,
             counters: Vec::new(),
+            tree: None,
             routes: Rc::clone(routes),
             queues: motion::queues(&scene.packets),
         };

@@ -6,7 +6,7 @@ use scene::{Actor, Lifecycle, Prominence, Scene, Shape, Subject, Tone};
 use super::{
     TextStyle, Theme, escape, push, style, write_box, write_circle, write_line, write_text,
 };
-use crate::layout::{Anchor, Body, Emphasis, GaugeBar, Label, LabelLine, Placement};
+use crate::layout::{Anchor, Body, Emphasis, GaugeBar, Label, LabelLine, Layout, Placement};
 use crate::measure::Face;
 use crate::shapes::{self, Outline};
 
@@ -16,7 +16,13 @@ pub(super) fn title(actor: &Actor) -> String {
     parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(" ")
 }
 
-pub(super) fn paint(out: &mut String, scene: &Scene, placement: &Placement, theme: &Theme) {
+pub(super) fn paint(
+    out: &mut String,
+    scene: &Scene,
+    layout: &Layout,
+    placement: &Placement,
+    theme: &Theme,
+) {
     let Some(actor) = scene.actor(placement.id) else { return };
     push(out, format_args!("<g><title>{}</title>", escape(&title(actor))));
     let prominence = scene.spotlight.of_actor(actor.id);
@@ -29,7 +35,7 @@ pub(super) fn paint(out: &mut String, scene: &Scene, placement: &Placement, them
         write_box(out, placement.frame, 10.0, &style);
     }
     if let Body::Node { radius } = placement.body {
-        if let (Lifecycle::Up, Some(armed)) = (actor.lifecycle, actor.timers.first()) {
+        if let (Lifecycle::Up, Some(armed)) = (actor.lifecycle, layout.timers(actor).first()) {
             timer(out, placement.centre, radius, shapes::remaining(armed, scene.at_us), theme);
         }
         body(out, actor, placement, radius, theme);

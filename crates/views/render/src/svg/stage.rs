@@ -20,6 +20,9 @@ pub(super) fn paint(scene: &Scene, layout: &Layout, theme: &Theme) -> String {
         write_text(&mut out, Point::default(), style, &title.text);
         push(&mut out, format_args!("</g>"));
     }
+    if let Some(tree) = &layout.tree {
+        super::tree::paint(&mut out, tree, scene.at_us, theme);
+    }
     for connection in layout.connections(scene) {
         link(&mut out, connection, layout, theme);
     }
@@ -27,7 +30,7 @@ pub(super) fn paint(scene: &Scene, layout: &Layout, theme: &Theme) -> String {
         network::note(&mut out, note, theme);
     }
     for placement in &layout.placements {
-        node::paint(&mut out, scene, placement, theme);
+        node::paint(&mut out, scene, layout, placement, theme);
     }
     messages::paint(&mut out, scene, layout, theme);
     out + "</g>\n"

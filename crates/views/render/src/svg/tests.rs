@@ -188,20 +188,20 @@ fn tree_svg_is_well_formed() {
     let shapes = [TreeShape::Dashed, TreeShape::Double, TreeShape::Dotted, TreeShape::Solid];
     let nodes = fixture.panel.nodes.iter_mut();
     nodes.zip(shapes.into_iter().cycle()).for_each(|(node, shape)| node.shape = shape);
-    fixture.panel.nodes[4].name = "a<b>&\"c\"".into();
+    fixture.panel.nodes[4].short_name = "a<b>&\"c\"".into();
     fixture.panel.nodes[4].path = "</title><script>".into();
     let mut scene = busy_scene(3, 0);
     scene.actors.extend(fixture.scene.actors);
     scene.panels = vec![Panel::Tree(fixture.panel)];
     for theme in [Theme::LIGHT, Theme::DARK, Theme::PROJECTOR] {
         for (width, height) in [(908.0, 470.0), (360.0, 330.0)] {
-            let svg = paint_with_logs(&scene, &arrange(&scene, width, height), &theme);
+            let layout = crate::layout::tree::arrange(&scene, width, height);
+            let svg = paint_with_logs(&scene, &layout, &theme);
             assert_eq!(check_xml(&svg), Ok(()));
-            assert!(!svg.contains("<script") && svg.contains("c2 is notified"));
+            assert!(!svg.contains("<script") && svg.contains(">n-3</text>"));
+            assert_eq!(svg.matches(">Notified</text>").count(), 1, "one watch has fired");
         }
     }
-    let drawn = paint_with_logs(&scene, &arrange(&scene, 908.0, 470.0), &Theme::LIGHT);
-    assert_eq!(drawn.matches(">!</text>").count(), 1, "one watch has fired");
 }
 
 #[test]

@@ -3,7 +3,7 @@
 use scene::{Scene, TreeNode, TreePanel, TreeWatch, TreeWatcher};
 
 use super::name;
-use crate::tree::{in_order, tag};
+use crate::tree::{change_name, in_order};
 
 /// ```text
 /// Tree at z2: n-0000000004 of c2 leads
@@ -35,7 +35,7 @@ fn node_line(scene: &Scene, panel: &TreePanel, node: &TreeNode) -> String {
     details.extend(owner.filter(|it| !details.contains(it)).map(|it| format!("of {it}")));
     details.extend(node.highlighted.then(|| "highlighted".to_owned()));
     details.retain(|detail| !detail.is_empty());
-    let change = tag(node.change).trim_start_matches(|it: char| !it.is_ascii_alphabetic());
+    let change = change_name(node.change);
     let mut parts = vec![details.join(", "), change.to_owned(), node.differs.clone()];
     parts.retain(|part| !part.is_empty());
     format!("{}: {}", node.name, parts.join("; ")).trim_end_matches(": ").to_owned()

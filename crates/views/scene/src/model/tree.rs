@@ -1,4 +1,4 @@
-//! The data model of a tree panel: keys or znodes, their watchers, and the terms of the legend.
+//! The data model of a tree: keys or znodes, their watchers, and the system's terms for them.
 //! The serialised keys are stored names of `window.synod`, which never change.
 
 use serde::Serialize;
@@ -32,12 +32,14 @@ pub struct TreePanel {
     pub notification_count: u64,
 }
 
-/// How a system's tree is presented, and the system's terms for the legend.
+/// The properties of a system's tree, and the system's terms for its parts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct TreeStyle {
-    /// Whether the tree is a list of keys grouped by prefix, in which each node has its own row.
+    /// The heading of the servers that hold the tree: `ZooKeeper ensemble`.
+    pub service: &'static str,
+    /// Whether the tree is a flat list of keys, grouped by prefix.
     pub is_list: bool,
-    /// Whether the logs are shown beside the tree where both fit.
+    /// Whether the tree is best read together with the logs.
     pub with_logs: bool,
     /// The meaning of each outline but the solid one: `ephemeral`.
     pub shapes: &'static [(TreeShape, &'static str)],
@@ -47,7 +49,7 @@ pub struct TreeStyle {
     /// The meaning of [`TreeNode::highlighted`]: `highlighted path`.
     #[serde(rename = "ringed")]
     pub highlighted: &'static str,
-    /// The meaning of [`TreeNode::gauge`]: `lease TTL`.
+    /// The meaning of [`TreeNode::gauge`]: `lease TTL`. Empty if no node ever has one.
     pub gauge: &'static str,
     /// What a watch sends: `notification`.
     #[serde(rename = "news")]
@@ -66,11 +68,17 @@ pub struct TreeNode {
     pub path: String,
     /// The last part of the path; `/` for the root.
     pub name: String,
+    /// The name on the node's card: `n-4`.
+    pub short_name: String,
+    /// The node's data, which its card shows after the name. May be empty.
+    pub value: String,
+    /// The most important fact, in a word or two: `ephemeral`, `lowest`.
+    pub note: String,
     /// The index of the parent in [`TreePanel::nodes`], or `None` for a root.
     pub parent: Option<u32>,
     /// The outline, which shows the node's lifetime, such as ephemeral or persistent.
     pub shape: TreeShape,
-    /// Whether the name has a sequence number. Such a node is drawn with cut left corners.
+    /// Whether the name has a sequence number.
     #[serde(rename = "numbered")]
     pub sequential: bool,
     /// The description: `ephemeral · sequential · c2`, or `5 children`.
@@ -82,7 +90,7 @@ pub struct TreeNode {
     pub gauge: Option<Gauge>,
     /// The semantic colour.
     pub tone: Tone,
-    /// Whether the node is on the highlighted path, and drawn with a ring.
+    /// Whether the node is on the path to the leader or the holder of a lock.
     #[serde(rename = "ringed")]
     pub highlighted: bool,
     /// The owner, if any: an index in [`TreePanel::watchers`].
@@ -125,7 +133,7 @@ pub enum TreeChange {
 }
 
 /// A client that watches or owns nodes of a tree.
-#[derive(Clone, Debug, PartialEq, Serialize)]
+#[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct TreeWatcher {
     /// The client.
     pub actor: ActorId,
@@ -136,6 +144,24 @@ pub struct TreeWatcher {
     pub description: String,
     /// The semantic colour.
     pub tone: Tone,
+    /// Short lines below the client's role, the most important first: `on s3`.
+    pub details: Vec<String>,
+    /// The time until the client's session expires.
+    pub gauge: Option<Gauge>,
+    /// The deleted node that the client was notified of and is still reacting to: an index in
+    /// [`TreePanel::nodes`].
+    pub woken_by: Option<u32>,
+    /// How the client can join or leave the election or lock, if it can.
+    pub command: Option<TreeCommand>,
+}
+
+/// A statement that changes whether a client is a candidate.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub enum TreeCommand {
+    /// The client joins the queue: `c3 elect /election`.
+    Join(String),
+    /// The client resigns, releases its lock or stops waiting: `c1 release`.
+    Resign(String),
 }
 
 /// A watch that a client has set on a node.
@@ -150,4 +176,6 @@ pub struct TreeWatch {
     /// If the watch has fired, the send and arrival times of its notification, in microseconds.
     #[serde(rename = "news")]
     pub notification: Option<(u64, u64)>,
+    /// The [`super::Packet::id`] of that notification.
+    pub packet: Option<String>,
 }

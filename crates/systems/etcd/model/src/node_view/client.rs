@@ -153,12 +153,16 @@ fn request_activity(app: &App, received: Option<&ClientNote>) -> Activity {
     }
 }
 
+/// The member that serves a client's first watch, or else its requests.
+pub(crate) fn connected_member(world: &World<Cluster>, id: NodeId) -> Option<NodeId> {
+    let client = world.client(id)?;
+    let stream = client.watches().first().and_then(|open| open.stream);
+    stream.map(|(member, _)| member).or(client.is_connected().then(|| client.endpoint()))
+}
+
 pub(super) fn view(world: &World<Cluster>, observed: &Observations, id: NodeId) -> NodeView {
     let Activity { role, tone, detail } = activity(world, observed, id);
-    let member = world.client(id).and_then(|client| {
-        let stream = client.watches().first().and_then(|open| open.stream);
-        stream.map(|(member, _)| member).or(client.is_connected().then(|| client.endpoint()))
-    });
+    let member = connected_member(world, id);
     let connection = world.client(id).map(|_| {
         member.map_or("not connected".to_owned(), |it| format!("connected to {}", world.name(it)))
     });

@@ -50,7 +50,10 @@ impl<'a> CardBuilder<'a> {
         let (path, card) = match &row.item {
             RowItem::Key(key) => (key.to_string(), self.key(key, row.deletion.as_ref())),
             RowItem::Prefix(prefix) => {
-                (format!("{prefix}*"), self.range(&KeyRange::prefix(prefix.clone())))
+                let short_name =
+                    if prefix.is_empty() { "all keys".to_owned() } else { display::text(prefix) };
+                let card = self.range(&KeyRange::prefix(prefix.clone()));
+                (format!("{prefix}*"), TreeNode { short_name, note: String::new(), ..card })
             }
             RowItem::Range(keys) => (display::keys(keys), self.range(keys)),
             RowItem::Lease(id) => {
@@ -87,6 +90,9 @@ impl<'a> CardBuilder<'a> {
             highlighted: is_held,
             tone: if is_held { Tone::Good } else { Tone::Plain },
             name: display::key_value(&kv.key, &kv.value),
+            short_name: display::text(&kv.key),
+            value: value_text(&kv.value),
+            note: format!("rev {}", kv.mod_revision),
             badge: format!("rev {}", kv.mod_revision),
             description: format!("version {} · created at rev {}", kv.version, kv.create_revision),
             change: match (is_latest, kv.version) {
@@ -104,7 +110,8 @@ impl<'a> CardBuilder<'a> {
         };
         let Some(lease) = kv.lease else { return card };
         let description = format!("lease {lease}");
-        self.with_lease(lease, TreeNode { shape: TreeShape::Dashed, description, ..card })
+        let note = format!("{} · {description}", card.note);
+        self.with_lease(lease, TreeNode { shape: TreeShape::Dashed, description, note, ..card })
     }
 
     fn deleted_key(&self, event: &Event) -> TreeNode {
@@ -112,6 +119,7 @@ impl<'a> CardBuilder<'a> {
         let value = event.prev_kv.as_ref().map_or(&event.kv.value, |kv| &kv.value);
         TreeNode {
             name: display::key_value(&event.kv.key, value),
+            short_name: display::text(&event.kv.key),
             badge: format!("rev {}", event.revision()),
             shape: if lease.is_some() { TreeShape::Dashed } else { TreeShape::Solid },
             tone: Tone::Bad,
@@ -160,7 +168,19 @@ impl<'a> CardBuilder<'a> {
 }
 
 fn placeholder(name: String, description: String) -> TreeNode {
-    TreeNode { name, description, shape: TreeShape::Dotted, ..TreeNode::default() }
+    let (short_name, note) = (name.clone(), description.clone());
+    TreeNode {
+        name,
+        short_name,
+        note,
+        description,
+        shape: TreeShape::Dotted,
+        ..TreeNode::default()
+    }
+}
+
+fn value_text(value: &Bytes) -> String {
+    if value.is_empty() { String::new() } else { display::text(value) }
 }
 
 fn fact(label: &str, value: &dyn ToString) -> (String, String) {

@@ -1,12 +1,13 @@
-//! The clients beside the key tree, and their watches.
+//! The clients below the key tree, and their watches.
 
-use etcd::{Message, WatchResponse};
-use mvcc::{Event, KeyRange};
+use etcd::{ClientNote, ContenderPhase, Message, WatchResponse};
+use mvcc::{Event, EventKind, KeyRange, Revision};
 use protocol::NodeId;
 use scene::{TreeWatch, TreeWatcher};
-use sim::World;
+use sim::{World, fault_syntax};
 use system_api::Cluster;
 
+use super::candidacy;
 use super::outline::{Outline, RowItem};
 use crate::node_view;
 use crate::nodes::Nodes;
@@ -21,13 +22,16 @@ pub(super) struct WatchArrow<'a> {
     pub(super) events: &'a [Event],
     /// The send and delivery times of the events.
     in_flight: Option<(u64, u64)>,
+    /// The name of the message that carries the events.
+    packet: Option<String>,
 }
 
 impl WatchArrow<'_> {
     pub(super) fn to_tree_watch(&self, outline: &Outline) -> Option<TreeWatch> {
         let node = outline.index(&RowItem::watched(&self.keys))?;
         let kind = format!("on {}", self.member);
-        Some(TreeWatch { watcher: self.client.into(), node, kind, notification: self.in_flight })
+        let (notification, packet) = (self.in_flight, self.packet.clone());
+        Some(TreeWatch { watcher: self.client.into(), node, kind, notification, packet })
     }
 }
 
@@ -36,7 +40,8 @@ pub(super) fn arrows(world: &World<Cluster>) -> Vec<WatchArrow<'_>> {
     let streams = world.members().flat_map(|(id, it)| it.watchers().iter().map(move |it| (id, it)));
     let mut arrows = Vec::new();
     for (member, watcher) in streams {
-        let arrow = |events, in_flight| WatchArrow {
+        let arrow = |events, in_flight, packet| WatchArrow {
+            packet,
             client: world.etcd().client_index(watcher.caller.client),
             member: world.name(member),
             keys: watcher.watch.keys.clone(),
@@ -44,29 +49,83 @@ pub(super) fn arrows(world: &World<Cluster>) -> Vec<WatchArrow<'_>> {
             in_flight,
         };
         let before = arrows.len();
-        for (_, packet) in world.link_sample(member, watcher.caller.client).packets {
+        for (id, packet) in world.link_sample(member, watcher.caller.client).packets {
             if let Message::WatchReply(serial, WatchResponse::Events(events)) = packet.message.get()
                 && *serial == watcher.caller.serial
             {
-                arrows.push(arrow(events, Some((packet.sent.0, packet.due.0))));
+                let name = fault_syntax::show_packet(id, &|node| world.name(node));
+                arrows.push(arrow(events, Some((packet.sent.0, packet.due.0)), Some(name)));
             }
         }
         if arrows.len() == before {
-            arrows.push(arrow(&[], None));
+            arrows.push(arrow(&[], None, None));
         }
     }
     arrows
 }
 
-pub(super) fn cards(world: &World<Cluster>, observed: &Observations) -> Vec<TreeWatcher> {
+/// The deletion that has woken a contender, until its next call completes.
+fn woken_by<'a>(
+    world: &World<Cluster>,
+    observed: &'a Observations,
+    id: NodeId,
+) -> Option<&'a Event> {
+    let phase = world.app(id)?.contender()?.phase();
+    let is_reacting = !phase.is_holder() && !matches!(phase, ContenderPhase::Waiting(_));
+    let ClientNote::WatchReply { response: WatchResponse::Events(events), .. } =
+        observed.received(id)?
+    else {
+        return None;
+    };
+    events.iter().find(|event| is_reacting && event.kind == EventKind::Delete)
+}
+
+/// The revisions of the deletions that contenders are reacting to.
+pub(super) fn wakeups(world: &World<Cluster>, observed: &Observations) -> Vec<Revision> {
+    let clients = world.etcd().client_ids().iter();
+    clients.filter_map(|id| woken_by(world, observed, id)).map(Event::revision).collect()
+}
+
+/// What a client's label adds to the tree: its activity, unless its key or its arrow shows that,
+/// and its member.
+fn details(world: &World<Cluster>, id: NodeId, activity: &node_view::Activity) -> Vec<String> {
+    let member = node_view::connected_member(world, id);
+    let connection = world
+        .client(id)
+        .map(|_| member.map_or("not connected".to_owned(), |it| format!("on {}", world.name(it))));
+    let is_waiting = world
+        .app(id)
+        .and_then(etcd::App::contender)
+        .is_some_and(|it| matches!(it.phase(), ContenderPhase::Waiting(_)));
+    let detail = Some(activity.detail.clone()).filter(|it| !it.is_empty() && !is_waiting);
+    detail.into_iter().chain(connection).collect()
+}
+
+pub(super) fn cards(
+    world: &World<Cluster>,
+    observed: &Observations,
+    outline: &Outline,
+) -> Vec<TreeWatcher> {
     let card = |id: NodeId| {
-        let node_view::Activity { role, tone, detail } = node_view::activity(world, observed, id);
+        let activity = node_view::activity(world, observed, id);
+        let details = details(world, id, &activity);
+        let node_view::Activity { role, tone, detail } = activity;
         let state = match role {
             _ if world.host_of(id).paused => "paused".to_owned(),
             node_view::IDLE => String::new(),
             role => role.to_lowercase(),
         };
-        TreeWatcher { actor: id.0, state, description: detail, tone }
+        let deletion = woken_by(world, observed, id);
+        TreeWatcher {
+            actor: id.0,
+            state,
+            description: detail,
+            tone,
+            details,
+            gauge: None,
+            woken_by: deletion.and_then(|it| outline.index(&RowItem::Key(it.kv.key.clone()))),
+            command: candidacy::command(world, id),
+        }
     };
     world.etcd().client_ids().iter().map(card).collect()
 }

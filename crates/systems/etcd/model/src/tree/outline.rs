@@ -71,17 +71,20 @@ impl RowItems {
 }
 
 impl Outline {
-    /// Lists the keys of `store` and `others`, recently deleted keys, and watched ranges.
+    /// Lists the keys of `store` and `others`, recently deleted keys, and watched ranges. The first
+    /// row is the empty prefix. `wakeups` are the deletions that clients are reacting to.
     pub(super) fn new<'a>(
         store: &'a Store,
         others: impl Iterator<Item = &'a Store>,
         arrows: &[WatchArrow<'_>],
+        wakeups: &[Revision],
     ) -> Self {
         let in_flight = arrows.iter().flat_map(|arrow| arrow.events).map(Event::revision);
-        let revisions = in_flight.chain([store.revision()]);
+        let revisions = in_flight.chain(wakeups.iter().copied()).chain([store.revision()]);
         let events = revisions.flat_map(|revision| store.events_at(revision));
         let deletions: Vec<&Event> = events.filter(|it| it.kind == EventKind::Delete).collect();
         let mut items = RowItems::default();
+        items.add(RowItem::Prefix(Bytes::default()), 0);
         for kv in store.keys().chain(others.flat_map(Store::keys)) {
             items.add_key(&kv.key, kv.create_revision);
         }
@@ -151,7 +154,7 @@ mod tests {
             store.apply(&Request::Put(Put::new(key, ""))).unwrap();
         }
         store.apply(&Request::DeleteRange(DeleteRange::new(KeyRange::key("q/1")))).unwrap();
-        let outline = Outline::new(&store, std::iter::empty(), &[]);
+        let outline = Outline::new(&store, std::iter::empty(), &[], &[]);
         let rows = outline.0.iter();
         let rows: Vec<_> =
             rows.map(|it| (it.item.clone(), it.parent, it.deletion.is_some())).collect();
@@ -160,13 +163,14 @@ mod tests {
         assert_eq!(
             rows,
             [
-                (prefix("q/"), None, false),
-                (key("q/9"), Some(0), false),
-                (prefix("q/a/"), Some(0), false),
-                (key("q/a/1"), Some(2), false),
-                (key("q/1"), Some(0), true),
-                (key("q/5"), Some(0), false),
-                (key("x"), None, false),
+                (prefix(""), None, false),
+                (prefix("q/"), Some(0), false),
+                (key("q/9"), Some(1), false),
+                (prefix("q/a/"), Some(1), false),
+                (key("q/a/1"), Some(3), false),
+                (key("q/1"), Some(1), true),
+                (key("q/5"), Some(1), false),
+                (key("x"), Some(0), false),
             ]
         );
     }

@@ -70,7 +70,7 @@ fn recipe_step(recipe: &RecipeState) -> Option<StateLine> {
 }
 
 /// The last reply or watch notification that a client has received.
-fn last_result(observed: &ObservedState, node: NodeId) -> Option<String> {
+pub(crate) fn last_result(observed: &ObservedState, node: NodeId) -> Option<String> {
     let is_received = |line: &&ConsoleLine| !matches!(line, ConsoleLine::Request(_, _, None));
     Some(match observed.console(node).filter(is_received).last()? {
         ConsoleLine::Notification(event) => tags::notification(event, LINE_MAX),

@@ -2,9 +2,11 @@
 //!
 //! The built-in znodes under `/zookeeper` are omitted.
 
+mod candidacy;
 mod clients;
 mod deleted;
 mod remote;
+mod session;
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -20,11 +22,12 @@ use zookeeper::{Change, Lifetime, Path, Sequential, Server, Znode};
 use self::clients::Clients;
 use self::deleted::Tombstone;
 use self::remote::RemoteZnode;
-use crate::log_lookup;
 use crate::observed_state::ObservedState;
 use crate::system::{leader, servers};
+use crate::{log_lookup, tags};
 
 const STYLE: TreeStyle = TreeStyle {
+    service: "ZooKeeper ensemble",
     is_list: false,
     with_logs: false,
     shapes: &[
@@ -63,9 +66,11 @@ pub(super) fn panel(
     let (nodes, indices) = (Vec::new(), BTreeMap::new());
     let mut builder =
         TreeBuilder { world, loaded: &loaded, shown, clients: &clients, nodes, indices };
-    let deleted = deleted::to_show(world, shown);
+    let deleted = deleted::to_show(world, shown, clients.wakeups().cloned().collect());
     builder.add_subtree(&Path::root(), None, &deleted);
-    let (nodes, indices) = (builder.nodes, builder.indices);
+    let (mut nodes, indices) = (builder.nodes, builder.indices);
+    nodes[0].note = format!("on {}", world.name(node));
+    clients.mark_lowest(&mut nodes, &indices);
     let epoch = shown.zab().current().0;
     let role =
         if shown.zab().leads() { format!("leader, epoch {epoch}") } else { lag_text(world, shown) };
@@ -77,7 +82,7 @@ pub(super) fn panel(
         servers: servers(world).map(|(node, _)| node.0).collect(),
         watches: clients.watches(world, &indices),
         notification_count: observed.notifications,
-        watchers: clients.cards(world),
+        watchers: clients.cards(world, &indices),
         nodes,
     }
 }
@@ -88,6 +93,8 @@ fn unavailable(world: &World<Cluster>, observed: &ObservedState, clients: &Clien
         id: id(Zxid(0), &Path::root()),
         path: "/".to_owned(),
         name: "/".to_owned(),
+        short_name: "/".to_owned(),
+        note: "no server running".to_owned(),
         description: "no server running".to_owned(),
         ..TreeNode::default()
     };
@@ -99,7 +106,7 @@ fn unavailable(world: &World<Cluster>, observed: &ObservedState, clients: &Clien
         servers: Vec::new(),
         watches: Vec::new(),
         notification_count: observed.notifications,
-        watchers: clients.cards(world),
+        watchers: clients.cards(world, &BTreeMap::new()),
         nodes: vec![root],
     }
 }
@@ -178,6 +185,9 @@ impl TreeBuilder<'_> {
             id: id(znode.czxid, path),
             path: path.as_str().to_owned(),
             name: if path.parent().is_none() { "/".to_owned() } else { path.name().to_owned() },
+            short_name: tags::znode(path),
+            value: scene::clip(znode.data.to_string(), DATA_MAX),
+            note: note(znode),
             parent,
             shape: shape(znode.lifetime),
             sequential: is_sequential(self.shown, path, znode.czxid),
@@ -235,7 +245,7 @@ impl TreeBuilder<'_> {
                 }
                 None => Some(format!("deleted on {name}")),
                 Some(other_znode) if other_znode.mzxid != znode.mzxid => {
-                    Some(format!("{name} has v{}", other_znode.version))
+                    Some(format!("{name} has version {}", other_znode.version))
                 }
                 Some(_) => None,
             }
@@ -253,6 +263,7 @@ impl TreeBuilder<'_> {
         };
         TreeNode {
             description: "not on this server".to_owned(),
+            note: "not here".to_owned(),
             tone: Tone::Plain,
             change: TreeChange::None,
             ..self.deleted_node(&deleted, parent, znode.held_by.clone())
@@ -265,6 +276,7 @@ impl TreeBuilder<'_> {
             id: id(znode.created, &znode.path),
             path: znode.path.as_str().to_owned(),
             name: znode.path.name().to_owned(),
+            short_name: tags::znode(&znode.path),
             parent: Some(parent),
             shape: shape(znode.lifetime),
             sequential: is_sequential(self.shown, &znode.path, znode.created),
@@ -294,6 +306,17 @@ fn id(created: Zxid, path: &Path) -> u64 {
     digest.word(created.0);
     digest.text(path.as_str());
     digest.value() >> 12
+}
+
+/// The lifetime of a znode, or the version of the data of a persistent one.
+fn note(znode: &Znode) -> String {
+    match znode.lifetime {
+        Lifetime::Persistent if znode.data.is_empty() => String::new(),
+        Lifetime::Persistent => format!("version {}", znode.version),
+        Lifetime::Ephemeral(_) => "ephemeral".to_owned(),
+        Lifetime::Container => "container".to_owned(),
+        Lifetime::Ttl(ms) => format!("TTL {ms} ms"),
+    }
 }
 
 const fn shape(lifetime: Lifetime) -> TreeShape {

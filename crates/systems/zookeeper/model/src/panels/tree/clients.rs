@@ -1,18 +1,19 @@
-//! The clients beside the tree, with their state, their znodes and their watches.
+//! The clients below the tree, with their state, their znodes and their watches.
 
 use std::collections::BTreeMap;
 
 use protocol::NodeId;
 use run_format::duration::show_us;
-use scene::{Tone, TreeWatch, TreeWatcher};
-use sim::World;
+use scene::{Tone, TreeChange, TreeNode, TreeWatch, TreeWatcher};
+use sim::{World, fault_syntax};
 use system_api::Cluster;
 use zookeeper::{
-    AddWatchMode, Contender, ContenderState, Link, LockKind, Message, Path, SessionId,
+    AddWatchMode, Contender, ContenderState, EventKind, Link, LockKind, Message, Path, SessionId,
     SessionState, ToClient, WatchKind,
 };
 
-use crate::observed_state::ObservedState;
+use super::{candidacy, session};
+use crate::observed_state::{ConsoleLine, ObservedState};
 use crate::system::{client, leader, servers};
 use crate::{format, node_view};
 
@@ -23,6 +24,8 @@ struct ClientInfo {
     contender: Option<Contender>,
     /// Whether the client knows that it is waiting for its turn.
     is_waiting: bool,
+    /// The deleted znode that has woken the client, until it leads or waits again.
+    woken_by: Option<Path>,
 }
 
 /// All clients, and the client of each session.
@@ -38,7 +41,8 @@ impl Clients {
             let client = client(world, node);
             let contender = client.and_then(|client| client.recipe()?.contender().cloned());
             let is_waiting = client.is_some_and(node_view::client::is_waiting);
-            ClientInfo { node, name: world.name(node), contender, is_waiting }
+            let woken_by = contender.as_ref().and_then(|it| woken_by(observed, node, it));
+            ClientInfo { node, name: world.name(node), contender, is_waiting, woken_by }
         };
         Self { all: clients.map(info).collect(), observed: observed.clone() }
     }
@@ -73,6 +77,21 @@ impl Clients {
         self.contenders().any(|(_, it)| it.root == *path)
     }
 
+    /// The deleted znodes that clients are reacting to.
+    pub(super) fn wakeups(&self) -> impl Iterator<Item = &Path> {
+        self.all.iter().filter_map(|info| info.woken_by.as_ref())
+    }
+
+    /// Notes on the first znode of each election or lock that it is the lowest.
+    pub(super) fn mark_lowest(&self, nodes: &mut [TreeNode], indices: &BTreeMap<Path, u32>) {
+        for root in self.contenders().filter_map(|(_, it)| indices.get(&it.root)) {
+            let mut queue = nodes.iter_mut().filter(|it| it.parent == Some(*root) && it.sequential);
+            if let Some(lowest) = queue.find(|it| it.change != TreeChange::Deleted) {
+                "lowest".clone_into(&mut lowest.note);
+            }
+        }
+    }
+
     /// One sentence for each election or lock: who holds it, and how many clients wait.
     pub(super) fn summary(&self) -> String {
         let mut roots: BTreeMap<&Path, Vec<(&ClientInfo, &Contender)>> = BTreeMap::new();
@@ -102,8 +121,20 @@ impl Clients {
         sentences.collect::<Vec<_>>().join(" ")
     }
 
-    pub(super) fn cards(&self, world: &World<Cluster>) -> Vec<TreeWatcher> {
-        self.all.iter().map(|info| info.card(world, &self.observed)).collect()
+    pub(super) fn cards(
+        &self,
+        world: &World<Cluster>,
+        indices: &BTreeMap<Path, u32>,
+    ) -> Vec<TreeWatcher> {
+        let rival = self.contenders().map(|(_, it)| it).next();
+        let card = |info: &ClientInfo| TreeWatcher {
+            details: session::details(world, &self.observed, info.node),
+            gauge: session::gauge(world, &self.observed, info.node),
+            woken_by: info.woken_by.as_ref().and_then(|path| indices.get(path)).copied(),
+            command: candidacy::command(world, info.node, info.contender.as_ref().or(rival)),
+            ..info.card(world, &self.observed)
+        };
+        self.all.iter().map(card).collect()
     }
 
     /// The watches at the servers, and the notifications in flight.
@@ -117,7 +148,13 @@ impl Clients {
             for (path, client, kind) in server.watches().all() {
                 if let (Some(watcher), Some(node)) = (self.index_of(client), indices.get(path)) {
                     let kind = kind_label(kind).to_owned();
-                    watches.push(TreeWatch { watcher, node: *node, kind, notification: None });
+                    watches.push(TreeWatch {
+                        watcher,
+                        node: *node,
+                        kind,
+                        notification: None,
+                        packet: None,
+                    });
                 }
             }
         }
@@ -130,7 +167,8 @@ impl Clients {
             {
                 let kind = event.kind.name().to_ascii_lowercase();
                 let notification = Some((packet.sent.0, packet.due.0));
-                watches.push(TreeWatch { watcher, node: *node, kind, notification });
+                let packet = Some(fault_syntax::show_packet(id, &|node| world.name(node)));
+                watches.push(TreeWatch { watcher, node: *node, kind, notification, packet });
             }
         }
         watches
@@ -147,7 +185,13 @@ impl ClientInfo {
             } else {
                 ("starting".to_owned(), String::new(), Tone::Plain)
             };
-            return TreeWatcher { actor: self.node.0, state, description, tone };
+            return TreeWatcher {
+                actor: self.node.0,
+                state,
+                description,
+                tone,
+                ..TreeWatcher::default()
+            };
         };
         let (role, tone) = node_view::client::role(client);
         let is_paused = host.is_some_and(|host| host.paused);
@@ -182,7 +226,7 @@ impl ClientInfo {
             if client.recipe().is_none() { format::last_reply(observed, self.node) } else { None };
         let description =
             reply.into_iter().chain(timeout).chain(link).collect::<Vec<_>>().join(" · ");
-        TreeWatcher { actor: self.node.0, state, description, tone }
+        TreeWatcher { actor: self.node.0, state, description, tone, ..TreeWatcher::default() }
     }
 
     /// Describes the session that a crashed client left behind.
@@ -196,6 +240,23 @@ impl ClientInfo {
                 .unwrap_or_else(|| "session still open".to_owned()),
         }
     }
+}
+
+/// The znode whose deletion a contender is reacting to. Its console has nothing since the
+/// notification but reads.
+fn woken_by(observed: &ObservedState, node: NodeId, contender: &Contender) -> Option<Path> {
+    let is_reacting = matches!(
+        contender.state,
+        ContenderState::Listing | ContenderState::Watching(_) | ContenderState::Verifying
+    );
+    let is_read =
+        |line: &&ConsoleLine| matches!(line, ConsoleLine::Request(_, op, _) if !op.is_write());
+    let ConsoleLine::Notification(event) =
+        observed.console(node).filter(|it| !is_read(it)).last()?
+    else {
+        return None;
+    };
+    (is_reacting && event.kind == EventKind::Deleted).then(|| event.path.clone())
 }
 
 const fn kind_label(kind: WatchKind) -> &'static str {

@@ -1,5 +1,5 @@
 //! Deleted znodes that the tree still shows: those that the last transaction deleted, and those
-//! whose deletion a client is being notified of.
+//! whose deletion a client is being notified of or is reacting to.
 
 use std::collections::BTreeSet;
 
@@ -21,8 +21,12 @@ pub(super) struct Tombstone {
     pub(super) deleted_at: Option<Zxid>,
 }
 
-pub(super) fn to_show(world: &World<Cluster>, shown: &Server) -> Vec<Tombstone> {
-    let mut notified: Vec<Path> = Vec::new();
+/// The deleted znodes to show. `notified` lists the deletions that clients are reacting to.
+pub(super) fn to_show(
+    world: &World<Cluster>,
+    shown: &Server,
+    mut notified: Vec<Path>,
+) -> Vec<Tombstone> {
     for (_, packet) in world.sampled_packets() {
         if let Message::ToClient { packet: ToClient::Notify(event), .. } = packet.message.get()
             && event.kind == EventKind::Deleted

@@ -1,0 +1,30 @@
+//! The command with which a client joins or leaves the election or lock of a run.
+
+use protocol::NodeId;
+use scene::TreeCommand;
+use sim::World;
+use system_api::Cluster;
+use zookeeper::{ClientCommand, Contender, LockKind, Path, RecipeSpec, command};
+
+use crate::system::client;
+
+/// The command that a running client accepts now. It joins the same queue as `example`, or else
+/// starts an election.
+pub(super) fn command(
+    world: &World<Cluster>,
+    node: NodeId,
+    example: Option<&Contender>,
+) -> Option<TreeCommand> {
+    let statement = |command: &ClientCommand| {
+        format!("{} {}", world.name(node), command::show(command, &|node| world.name(node)))
+    };
+    if let Some(recipe) = client(world, node)?.recipe().filter(|recipe| !recipe.is_over()) {
+        return recipe.contender().map(|_| TreeCommand::Resign(statement(&ClientCommand::Release)));
+    }
+    let (lock_kind, root) = example.map_or_else(
+        || (LockKind::Leader, Path::new("/election")),
+        |example| (example.lock_kind, example.root.clone()),
+    );
+    let join = ClientCommand::StartRecipe(RecipeSpec::Contend { lock_kind, root });
+    Some(TreeCommand::Join(statement(&join)))
+}

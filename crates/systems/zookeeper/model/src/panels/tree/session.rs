@@ -1,0 +1,61 @@
+//! A client's session below the tree: the time until the leader expires it, and its state.
+
+use protocol::NodeId;
+use scene::{Gauge, Tone};
+use sim::World;
+use system_api::Cluster;
+use zookeeper::{Link, SessionState};
+
+use crate::node_view::client::{last_result, orphaned_session};
+use crate::observed_state::ObservedState;
+use crate::system::{client, host, leader};
+
+/// The countdown of a client's session on the leader. It continues while the client is down.
+pub(super) fn gauge(
+    world: &World<Cluster>,
+    observed: &ObservedState,
+    node: NodeId,
+) -> Option<Gauge> {
+    let client = client(world, node);
+    let own = client.and_then(|client| Some(client.session()?.id));
+    let session = own.or_else(|| orphaned_session(world, observed, node))?;
+    let (leader_id, leader) = leader(world)?;
+    let (_, tracked) = leader.leader_state()?.tracker.sessions().find(|(id, _)| *id == session)?;
+    let now = host(world, leader_id).clocks.at(world.now()).monotonic;
+    let remaining_us = if tracked.closing { 0 } else { tracked.deadline.0.saturating_sub(now.0) };
+    let is_heard = client.is_some_and(|client| client.state() == SessionState::Connected)
+        && !host(world, node).paused;
+    Some(Gauge {
+        label: "session",
+        full_us: tracked.timeout.0,
+        due_us: world.now().0 + remaining_us,
+        tone: if is_heard { Tone::Plain } else { Tone::Warning },
+    })
+}
+
+/// The last result of a client without a recipe, then the state of its session.
+pub(super) fn details(
+    world: &World<Cluster>,
+    observed: &ObservedState,
+    node: NodeId,
+) -> Vec<String> {
+    let Some(client) = client(world, node) else {
+        let has_ended = 0 < host(world, node).boots
+            && leader(world).is_some()
+            && orphaned_session(world, observed, node).is_none();
+        return has_ended.then(|| "session ended".to_owned()).into_iter().collect();
+    };
+    // A paused or cut-off client does not know yet that its session has expired.
+    let is_expired = client.session().zip(leader(world)).is_some_and(|(session, (_, leader))| {
+        leader.tree().sessions().all(|(id, _)| id != session.id)
+    });
+    let state = match (client.state(), client.link()) {
+        (SessionState::Closed, _) => "session closed".to_owned(),
+        (state, _) if is_expired || state == SessionState::Lost => "session expired".to_owned(),
+        (_, Link::Idle) => "disconnected".to_owned(),
+        (_, Link::Connecting(server)) => format!("trying {}", world.name(server)),
+        (_, Link::Connected(server)) => format!("on {}", world.name(server)),
+    };
+    let result = last_result(observed, node).filter(|_| client.recipe().is_none());
+    result.into_iter().chain([state]).collect()
+}

@@ -1,0 +1,277 @@
+//! The layout of a tree of keys or znodes as the main picture.
+//!
+//! A tinted area stands for the service. It holds the servers and the tree, whose root is at the
+//! top. Each client has a column outside the area, and the nodes that it owns are at the top of
+//! that column. On a narrow stage the columns become rows. Watches are arrows, along which their
+//! notifications travel.
+//!
+//! Invariant: the positions of servers and clients depend only on the cluster's nodes and the size
+//! of the stage. No two cards overlap: nodes that do not fit are folded into a count.
+
+mod actors;
+mod cards;
+mod frame;
+mod lines;
+mod outline;
+#[cfg(test)]
+mod tests;
+
+use std::rc::Rc;
+
+use frame::Frame;
+use scene::geometry::{Point, Rect};
+use scene::{Actor, Connection, Packet, Prominence, Scene, TimerArc, Tone, TreeChange, TreeShape};
+
+use super::{Anchor, GaugeBar, Layout, Route, counter, motion};
+use crate::measure::{self, Face};
+
+/// The parts of a layout that only a tree has.
+#[derive(Clone, Debug, PartialEq)]
+pub struct TreeLayout {
+    /// The SVG path of the tinted area.
+    pub area: String,
+    /// The heading and the status of the servers, and the label of a watch.
+    pub texts: Vec<TreeText>,
+    /// The branches, the lines to owners, and the arrows.
+    pub lines: Vec<TreeLine>,
+    /// The cards, in the order of the tree.
+    pub cards: Vec<TreeCard>,
+    /// The halos and rings that show the state of servers and clients.
+    pub marks: Vec<TreeMark>,
+    /// The links between actors that are drawn.
+    connections: Vec<Connection>,
+    /// The route of each notification, by the id of its message.
+    notifications: Vec<(String, Route)>,
+}
+
+/// One line of text in a tree.
+#[derive(Clone, Debug, PartialEq)]
+pub struct TreeText {
+    /// The text, which fits its space.
+    pub text: String,
+    /// The position on the baseline.
+    pub at: Point,
+    /// The point of the text that `at` refers to.
+    pub anchor: Anchor,
+    /// The font size.
+    pub size: f64,
+    /// The font: [`Face::Name`], [`Face::Role`] or [`Face::Note`].
+    pub face: Face,
+    /// The semantic colour.
+    pub tone: Tone,
+}
+
+impl TreeText {
+    fn new(text: String, at: Point, anchor: Anchor, face: Face, tone: Tone) -> Self {
+        Self { text, at, anchor, size: face.size(), face, tone }
+    }
+
+    /// The bounding box.
+    pub fn bounds(&self) -> Rect {
+        let width = measure::width(&self.text, self.face) * self.size / self.face.size();
+        let before = match self.anchor {
+            Anchor::Start => 0.0,
+            Anchor::Middle => width / 2.0,
+            Anchor::End => width,
+        };
+        Rect::new(self.at.x - before, self.at.y - self.size * 0.85, width, self.size * 1.1)
+    }
+}
+
+/// The card of a node, or of the nodes that are folded.
+#[derive(Clone, Debug, PartialEq)]
+pub struct TreeCard {
+    /// What the card stands for.
+    pub item: TreeItem,
+    /// The path of the node; empty for a fold.
+    pub path: String,
+    /// The bounding box.
+    pub bounds: Rect,
+    /// The text, positioned relative to the centre of the box.
+    pub texts: Vec<TreeText>,
+    /// The time until the node expires, positioned like the text.
+    pub gauge: Option<GaugeBar>,
+    /// See [`scene::TreeNode::shape`].
+    pub shape: TreeShape,
+    /// See [`scene::TreeNode::change`].
+    pub change: TreeChange,
+    /// The semantic colour.
+    pub tone: Tone,
+    /// The place of the card in the spotlight.
+    pub prominence: Prominence,
+    /// The full name and description, which screen readers read too.
+    pub tooltip: String,
+}
+
+impl TreeCard {
+    /// The radius of the corners.
+    pub const CORNER: f64 = 9.0;
+    /// The distance between the two lines of a double outline.
+    pub const INNER: f64 = 3.0;
+
+    /// The box, relative to its centre.
+    pub fn outline(&self) -> Rect {
+        Rect::around(
+            Point::default(),
+            Point::new(self.bounds.width / 2.0, self.bounds.height / 2.0),
+        )
+    }
+}
+
+/// What a card stands for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum TreeItem {
+    /// The node with this id.
+    Node(u64),
+    /// Nodes that do not fit.
+    Fold {
+        /// The id of their parent, if they have one.
+        parent: Option<u64>,
+        /// The id of the one to show next.
+        next: u64,
+    },
+}
+
+impl TreeItem {
+    /// A name that stays the same while the card is shown.
+    pub fn key(self) -> String {
+        match self {
+            Self::Node(id) => id.to_string(),
+            Self::Fold { parent, .. } => format!("fold-{}", parent.unwrap_or(0)),
+        }
+    }
+}
+
+/// A line of a tree.
+#[derive(Clone, Debug, PartialEq)]
+pub struct TreeLine {
+    /// A name that stays the same while the line is shown.
+    pub key: String,
+    /// The meaning.
+    pub kind: LineKind,
+    /// The path.
+    pub route: Route,
+    /// The place of the line in the spotlight.
+    pub prominence: Prominence,
+}
+
+impl TreeLine {
+    /// The corners of the arrowhead at the end of the line, if it is an arrow.
+    pub fn arrowhead(&self) -> Option<[Point; 3]> {
+        let length = match self.kind {
+            LineKind::Branch | LineKind::BrokenBranch | LineKind::Owner => return None,
+            LineKind::Watch => 9.0,
+            LineKind::FiredWatch => 12.0,
+        };
+        let end = self.route.point_at(self.route.length());
+        let ahead = self.route.point_at(self.route.length() - length / 2.0).direction_to(end);
+        let tip = end.advanced(ahead, 3.0);
+        let corner =
+            |side: f64| tip.advanced(ahead, -length).advanced(ahead.perpendicular(), side * length);
+        Some([tip, corner(0.48), corner(-0.48)])
+    }
+}
+
+/// The meaning of a line of a tree.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum LineKind {
+    /// From a parent to its child.
+    Branch,
+    /// A branch to a deleted or folded node, or one that skips levels.
+    BrokenBranch,
+    /// From a node to its owner.
+    Owner,
+    /// From a client to the node that it watches.
+    Watch,
+    /// From a node to the client that it notifies.
+    FiredWatch,
+}
+
+/// A shape behind a server or a client. Its label or the status of the servers says the same.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct TreeMark {
+    /// The meaning.
+    pub kind: MarkKind,
+    /// The bounding box.
+    pub area: Rect,
+    /// The radius of the corners.
+    pub corner: f64,
+}
+
+/// The meaning of a mark.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum MarkKind {
+    /// A halo: the client leads, is notified or has crashed.
+    Halo(Tone),
+    /// A dashed wall around a node whose links are all cut.
+    CutOff,
+}
+
+impl TreeLayout {
+    /// The route of a message, if it is a notification that travels along an arrow.
+    pub(super) fn notification(&self, packet: &Packet) -> Option<&Route> {
+        self.notifications.iter().find(|(id, _)| *id == packet.id).map(|(_, route)| route)
+    }
+
+    /// The areas that no label of a message may cover.
+    pub(super) fn obstacles(&self) -> impl Iterator<Item = Rect> {
+        self.cards.iter().map(|card| card.bounds).chain(self.texts.iter().map(TreeText::bounds))
+    }
+}
+
+impl Layout {
+    /// The timers to draw around an actor. A tree has none, so that only its bars count down.
+    pub fn timers<'a>(&self, actor: &'a Actor) -> &'a [TimerArc] {
+        if self.tree.is_some() { &[] } else { &actor.timers }
+    }
+
+    /// The links to draw. A tree shows fewer than the cluster.
+    pub fn connections(&self, scene: &Scene) -> Vec<Connection> {
+        self.tree.as_ref().map_or_else(|| scene.connections(), |tree| tree.connections.clone())
+    }
+}
+
+/// Lays out a scene as its tree, or as a cluster if it has none.
+pub fn arrange(scene: &Scene, width: f64, height: f64) -> Layout {
+    arrange_with_selection(scene, width, height, None)
+}
+
+/// Like [`arrange`], and does not fold the node with the id `selected`.
+pub fn arrange_with_selection(
+    scene: &Scene,
+    width: f64,
+    height: f64,
+    selected: Option<u64>,
+) -> Layout {
+    let Some(panel) = crate::tree::panel(scene) else {
+        return super::arrange(scene, width, height);
+    };
+    let usable = |side: f64| if side.is_finite() { side.max(1.0) } else { 1.0 };
+    let size = Point::new(usable(width), usable(height));
+    let frame = Frame::new(scene, panel, size);
+    let outline = outline::fit(scene, panel, frame.capacity(), selected);
+    let cards = cards::lay_out(scene, panel, &frame, &outline);
+    let wiring = lines::Wiring { scene, panel, frame: &frame, outline: &outline, cards: &cards };
+    let (arrows, notifications) = wiring.arrows();
+    let mut texts = actors::group_texts(scene, panel, &frame);
+    texts.extend(lines::watch_label(&arrows, &cards));
+    let connections = wiring.connections(&notifications);
+    let routes = Rc::new(wiring.routes(&connections));
+    let lines = [wiring.branches(), wiring.owners(), arrows].concat();
+    let placements = actors::placements(scene, panel, &frame);
+    let marks = actors::marks(scene, panel, &frame);
+    let area = frame.area_path();
+    let tree = TreeLayout { area, texts, lines, cards, marks, connections, notifications };
+    let mut layout = Layout {
+        width: size.x,
+        height: size.y,
+        zoom: frame.zoom,
+        placements,
+        tree: Some(tree),
+        routes,
+        queues: motion::queues(&scene.packets),
+        ..Layout::default()
+    };
+    layout.counters = counter::lay_out(scene, &layout);
+    layout
+}

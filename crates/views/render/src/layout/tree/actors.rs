@@ -1,0 +1,258 @@
+//! The servers and clients of a tree: their labels, their marks, and the status of the servers.
+
+use scene::geometry::{Point, Rect, to_f64};
+use scene::{Actor, Gauge, Lifecycle, LinkState, Scene, Tone, TreePanel, TreeWatcher};
+
+use super::frame::{Frame, GroupSize, Seat, TEXT_LINE, status_lines};
+use super::{MarkKind, TreeMark, TreeText};
+use crate::layout::cell::Axis;
+use crate::layout::{Anchor, Body, Emphasis, GaugeBar, Label, LabelLine, Placement};
+use crate::measure::{self, Face};
+
+/// The heights of the lines of a label.
+const ROLE_HEIGHT: f64 = 19.0;
+const NOTE_HEIGHT: f64 = 15.0;
+/// The height of a bar above its text.
+const BAR_HEIGHT: f64 = 10.0;
+/// The padding of a chip, on both sides together.
+const CHIP_PADDING: f64 = 12.0;
+
+/// The servers, then the clients.
+pub(super) fn placements(scene: &Scene, panel: &TreePanel, frame: &Frame) -> Vec<Placement> {
+    let place = |seat: &Seat, label: Label| Placement {
+        id: seat.id,
+        centre: seat.centre,
+        body: Body::Node { radius: seat.radius },
+        label,
+        frame: Rect::square(seat.centre, seat.radius).union(&seat.label),
+        is_framed: false,
+    };
+    let servers = frame.servers.iter().filter_map(|seat| {
+        let state = State::new(scene, panel, frame, scene.actor(seat.id)?);
+        let label = match frame.group_size {
+            GroupSize::Compact => Label { bounds: seat.label, ..Label::default() },
+            GroupSize::Open => state.label(seat.label, Anchor::Middle),
+        };
+        Some(place(seat, label))
+    });
+    let anchor = if frame.axis == Axis::Columns { Anchor::Middle } else { Anchor::Start };
+    let clients = frame.clients.iter().filter_map(|seat| {
+        let state = State::new(scene, panel, frame, scene.actor(seat.id)?);
+        Some(place(seat, state.label(seat.label, anchor)))
+    });
+    servers.chain(clients).collect()
+}
+
+pub(super) fn marks(scene: &Scene, panel: &TreePanel, frame: &Frame) -> Vec<TreeMark> {
+    let servers = frame.servers.iter().map(|it| (it, Rect::square(it.centre, it.radius), 99.0));
+    let clients = frame.clients.iter().map(|it| (it, it.card(), 12.0));
+    let marks = servers.chain(clients).filter_map(|(seat, body, corner)| {
+        let state = State::new(scene, panel, frame, scene.actor(seat.id)?);
+        let kind = match state.tone {
+            _ if state.is_cut_off => MarkKind::CutOff,
+            Tone::Good | Tone::Warning | Tone::Bad => MarkKind::Halo(state.tone),
+            Tone::Plain | Tone::Term(_) | Tone::Value(_) => return None,
+        };
+        Some(TreeMark { kind, area: body.inflated(6.0), corner })
+    });
+    marks.collect()
+}
+
+/// The heading above the servers, and below them their faults, their leader and the number of
+/// notifications.
+pub(super) fn group_texts(scene: &Scene, panel: &TreePanel, frame: &Frame) -> Vec<TreeText> {
+    let servers: Vec<&Actor> = frame.servers.iter().filter_map(|it| scene.actor(it.id)).collect();
+    let names = |has: &dyn Fn(&Actor) -> bool, state: &str| {
+        let names: Vec<&str> = servers.iter().filter(|it| has(it)).map(|it| &*it.name).collect();
+        match names.len() {
+            0 => None,
+            1 | 2 => Some(format!("{} {state}", names.join(", "))),
+            count => Some(format!("{count} {state}")),
+        }
+    };
+    let faults = [
+        names(&|it| it.lifecycle.is_down(), "crashed"),
+        names(&|it| it.lifecycle == Lifecycle::Paused, "paused"),
+        names(&|it| scene.is_isolated(it), "cut off"),
+    ];
+    let faults = faults.into_iter().flatten().collect::<Vec<_>>().join(" · ");
+    let count = panel.notification_count;
+    let plural = if count == 1 { "" } else { "s" };
+    let is_compact = frame.group_size == GroupSize::Compact;
+    let leader = names(&|it| it.is_leader, "leading").unwrap_or_else(|| "no leader".to_owned());
+    let lines = [
+        (is_compact && !faults.is_empty()).then_some((faults, Tone::Bad)),
+        is_compact.then_some((leader, Tone::Plain)),
+        (0 < count)
+            .then(|| (format!("{count} watch {}{plural}", panel.style.notification), Tone::Plain)),
+    ];
+    let (group, room) = (frame.group, status_lines(frame.group));
+    let text = |text: &str, y: f64, face: Face, tone: Tone| {
+        let at = Point::new(group.centre().x, y);
+        TreeText::new(measure::fit_parts(text, face, group.width), at, Anchor::Middle, face, tone)
+    };
+    let status = lines.into_iter().flatten().take(room).enumerate().map(|(index, (line, tone))| {
+        text(&line, group.bottom() - 3.0 - to_f64(room - 1 - index) * TEXT_LINE, Face::Note, tone)
+    });
+    let heading = text(panel.style.service, group.y + 12.0, Face::Role, Tone::Plain);
+    [heading].into_iter().chain(status).collect()
+}
+
+/// What a label says about an actor.
+struct State<'a> {
+    actor: &'a Actor,
+    role: &'a str,
+    /// `paused` or `cut off`; empty otherwise.
+    fault: &'static str,
+    is_cut_off: bool,
+    tone: Tone,
+    gauge: Option<Gauge>,
+    details: Vec<(String, Tone)>,
+}
+
+impl<'a> State<'a> {
+    fn new(scene: &Scene, panel: &TreePanel, frame: &Frame, actor: &'a Actor) -> Self {
+        let watcher = (0..).zip(&panel.watchers).find(|(_, watcher)| watcher.actor == actor.id);
+        let is_notified = watcher.is_some_and(|(index, watcher): (u32, &TreeWatcher)| {
+            let mut watches = panel.watches.iter().filter(|watch| watch.watcher == index);
+            watcher.woken_by.is_some() || watches.any(|watch| watch.notification.is_some())
+        });
+        let watcher = watcher.map(|(_, watcher)| watcher);
+        let is_cut_off = match watcher {
+            Some(_) => frame.servers.iter().all(|server| scene.is_cut(actor.id, server.id)),
+            None => scene.is_isolated(actor),
+        };
+        let (role, tone) = match actor.lifecycle {
+            Lifecycle::Crashed => ("Crashed", Tone::Bad),
+            Lifecycle::Wiped => ("Disk lost", Tone::Bad),
+            Lifecycle::Paused => (&*actor.role, Tone::Warning),
+            Lifecycle::Up if is_notified => ("Notified", Tone::Warning),
+            Lifecycle::Up => (&*actor.role, watcher.map_or(Tone::Plain, |watcher| watcher.tone)),
+        };
+        let fault = match actor.lifecycle {
+            Lifecycle::Paused => "paused",
+            Lifecycle::Up if is_cut_off => "cut off",
+            Lifecycle::Up | Lifecycle::Crashed | Lifecycle::Wiped => "",
+        };
+        let links = watcher.filter(|_| !is_cut_off).and_then(|_| link_faults(scene, actor));
+        let own = match watcher {
+            Some(watcher) => watcher.details.clone(),
+            None => actor.state_texts().map(str::to_owned).collect(),
+        };
+        let details =
+            links.into_iter().chain(own.into_iter().map(|it| (it, Tone::Plain))).collect();
+        let gauge = watcher.and_then(|watcher| watcher.gauge);
+        Self { actor, role, fault, is_cut_off, tone, gauge, details }
+    }
+
+    /// The role, an alert, the gauge, and as many details as fit.
+    fn label(&self, area: Rect, anchor: Anchor) -> Label {
+        let mut writer = Writer { label: Label::default(), area, anchor, y: area.y };
+        let emphasis = match self.tone {
+            _ if self.fault == "cut off" => Emphasis::Filled(Tone::Bad),
+            _ if self.actor.is_leader && self.fault.is_empty() => Emphasis::Leader,
+            Tone::Good | Tone::Warning | Tone::Bad => Emphasis::Filled(self.tone),
+            Tone::Plain | Tone::Term(_) | Tone::Value(_) => Emphasis::Normal,
+        };
+        let both = format!("{}, {}", self.role, self.fault);
+        let heading = match self.fault {
+            "" => self.role,
+            _ if measure::width(&both, Face::Role) + CHIP_PADDING <= area.width => &both,
+            fault => fault,
+        };
+        writer.line(heading, Face::Role, emphasis);
+        writer.line(&self.actor.alert, Face::Role, Emphasis::Alert);
+        if let Some(gauge) = self.gauge {
+            writer.gauge(gauge);
+        }
+        for (detail, tone) in &self.details {
+            writer.line(detail, Face::Note, Emphasis::Muted(*tone));
+        }
+        if anchor == Anchor::Start {
+            writer.centre_vertically();
+        }
+        writer.label
+    }
+}
+
+/// The links of a client that are cut or slow: `cut from s1, s2`.
+fn link_faults(scene: &Scene, client: &Actor) -> Option<(String, Tone)> {
+    let describe = |state: LinkState, words: &str| {
+        let links = scene.links.iter().filter(|link| link.state == state);
+        let others = links.filter(|link| [link.from, link.to].contains(&client.id));
+        let others = others.map(|link| if link.from == client.id { link.to } else { link.from });
+        let names: Vec<&str> = others.map(|id| scene.actor_name(id)).collect();
+        (!names.is_empty()).then(|| format!("{words} {}", names.join(", ")))
+    };
+    let cut = describe(LinkState::Cut, "cut from").map(|text| (text, Tone::Bad));
+    cut.or_else(|| describe(LinkState::Slow, "slow to").map(|text| (text, Tone::Warning)))
+}
+
+/// Fills a label from the top, and omits what does not fit.
+struct Writer {
+    label: Label,
+    area: Rect,
+    anchor: Anchor,
+    y: f64,
+}
+
+impl Writer {
+    /// Reserves the next row, if there is space.
+    fn row(&mut self, width: f64, height: f64) -> Option<Rect> {
+        if self.area.bottom() < self.y + height {
+            return None;
+        }
+        let spare = if self.anchor == Anchor::Middle { self.area.width - width } else { 0.0 };
+        let row = Rect::new(self.area.x + spare / 2.0, self.y, width, height);
+        let is_first = self.label.lines.is_empty();
+        self.label.bounds = if is_first { row } else { self.label.bounds.union(&row) };
+        self.y += height;
+        Some(row)
+    }
+
+    fn line(&mut self, text: &str, face: Face, emphasis: Emphasis) {
+        let padding = if emphasis.is_chip() { CHIP_PADDING } else { 0.0 };
+        let text = measure::fit(text, face, self.area.width - padding);
+        if text.is_empty() {
+            return;
+        }
+        let height = if face == Face::Role { ROLE_HEIGHT } else { NOTE_HEIGHT };
+        let Some(row) = self.row(measure::width(&text, face) + padding, height) else { return };
+        let (area, size) = (Rect { y: row.y + 0.5, height: height - 1.0, ..row }, face.size());
+        let anchor = if emphasis.is_chip() { Anchor::Middle } else { self.anchor };
+        let x = if anchor == Anchor::Middle { row.centre().x } else { row.x };
+        let at = Point::new(x, row.centre().y + size * 0.35);
+        self.label.lines.push(LabelLine { text, at, anchor, face, size, emphasis, area });
+    }
+
+    /// A bar with its name and the remaining time below it, or with only the time beside it.
+    fn gauge(&mut self, gauge: Gauge) {
+        let width = (self.area.width - 8.0).min(112.0);
+        let fits =
+            measure::width(&format!("{} 00.0 s", gauge.label), Face::Note) <= self.area.width;
+        let tall = if fits { self.row(width, BAR_HEIGHT + NOTE_HEIGHT) } else { None };
+        self.label.gauge = match tall {
+            Some(row) => Some(GaugeBar {
+                gauge,
+                track: Rect { y: row.y + 3.0, height: 7.0, ..row },
+                at: Point::new(
+                    if self.anchor == Anchor::Middle { row.centre().x } else { row.x },
+                    row.bottom() - 2.5,
+                ),
+                anchor: self.anchor,
+            }),
+            None => self.row(width, NOTE_HEIGHT + 1.0).map(|row| GaugeBar::inline(gauge, row)),
+        };
+    }
+
+    fn centre_vertically(&mut self) {
+        let down = (self.area.bottom() - self.y) / 2.0;
+        self.label.bounds.y += down;
+        for line in &mut self.label.lines {
+            (line.at.y, line.area.y) = (line.at.y + down, line.area.y + down);
+        }
+        if let Some(bar) = &mut self.label.gauge {
+            (bar.at.y, bar.track.y) = (bar.at.y + down, bar.track.y + down);
+        }
+    }
+}

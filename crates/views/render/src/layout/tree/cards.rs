@@ -1,0 +1,336 @@
+//! Places the cards of a tree in their rows, and fits their text.
+
+use scene::geometry::{Point, Rect, clamp, to_f64};
+use scene::{Prominence, Scene, Subject, Tone, TreeChange, TreeNode, TreePanel, TreeShape};
+
+use super::frame::{Frame, Seat, UPPER_CARD};
+use super::outline::{Item, Row};
+use super::{TreeCard, TreeItem, TreeText};
+use crate::layout::cell::Axis;
+use crate::layout::{Anchor, GaugeBar};
+use crate::measure::{self, Face};
+use crate::tree::describe;
+
+/// The size of the names in a row, if all of them fit.
+const LARGE: f64 = 16.0;
+/// The padding at the sides of a card's text: the least, and the usual.
+const INSET_MIN: f64 = 4.0;
+const INSET: f64 = 13.0;
+/// The distance between two cards, and between a name and the note beside it.
+const GAP: f64 = 8.0;
+/// The width of a leaf whose text is short, and of the widest card.
+const LEAF_WIDTH: f64 = 136.0;
+const WIDTH_MAX: f64 = 240.0;
+/// The height of a line below the name of a leaf.
+const LINE: f64 = 15.0;
+
+/// One card for each item.
+pub(super) fn lay_out(
+    scene: &Scene,
+    panel: &TreePanel,
+    frame: &Frame,
+    items: &[Item],
+) -> Vec<TreeCard> {
+    let contents: Vec<Content> = items.iter().map(|item| Content::new(panel, item)).collect();
+    let mut grid = Grid { panel, frame, items, contents: &contents, boxes: Vec::new() };
+    grid.place();
+    let is_large = |row: Row| {
+        let mut all = grid.row(row).into_iter();
+        all.all(|it| contents[it].name_width(LARGE) + 2.0 * INSET_MIN + 6.0 <= grid.boxes[it].width)
+    };
+    let card = |(index, item): (usize, &Item)| {
+        let (node, content, bounds) =
+            (&panel.nodes[item.node], &contents[index], grid.boxes[index]);
+        let size = if is_large(item.row) { LARGE } else { Face::Name.size() };
+        if 0 < item.folded {
+            let parent = item.parent.map(|parent| panel.nodes[items[parent].node].id);
+            return fold(TreeItem::Fold { parent, next: node.id }, item.folded, bounds);
+        }
+        let (texts, gauge) = match item.row {
+            Row::Leaves if size + LINE + 4.0 <= bounds.height => {
+                content.stacked(node, bounds, size)
+            }
+            Row::Leaves | Row::Upper(_) => (content.in_line(bounds, size), None),
+        };
+        TreeCard {
+            item: TreeItem::Node(node.id),
+            path: node.path.clone(),
+            bounds,
+            texts,
+            gauge,
+            shape: node.shape,
+            change: node.change,
+            tone: node.tone,
+            prominence: prominence(scene, panel, node),
+            tooltip: describe(node),
+        }
+    };
+    items.iter().enumerate().map(card).collect()
+}
+
+/// A node does not recede while its owner is in the spotlight.
+fn prominence(scene: &Scene, panel: &TreePanel, node: &TreeNode) -> Prominence {
+    let owner = node.owner.and_then(|owner| panel.watchers.get(owner as usize));
+    let of_owner = owner.map(|owner| scene.spotlight.prominence(&Subject::Actor(owner.actor)));
+    match scene.spotlight.prominence(&Subject::Key(node.path.clone())) {
+        Prominence::Receded if of_owner == Some(Prominence::Highlighted) => Prominence::Normal,
+        own @ (Prominence::Normal | Prominence::Highlighted | Prominence::Receded) => own,
+    }
+}
+
+fn fold(item: TreeItem, count: usize, bounds: Rect) -> TreeCard {
+    let long = format!("+{count} more");
+    let fits = measure::width(&long, Face::Note) + 2.0 * INSET_MIN <= bounds.width;
+    let text = if fits { long } else { format!("+{count}") };
+    TreeCard {
+        item,
+        path: String::new(),
+        bounds,
+        texts: vec![TreeText::new(
+            text,
+            Point::new(0.0, 4.0),
+            Anchor::Middle,
+            Face::Note,
+            Tone::Plain,
+        )],
+        gauge: None,
+        shape: TreeShape::Dotted,
+        change: TreeChange::None,
+        tone: Tone::Plain,
+        prominence: Prominence::Normal,
+        tooltip: format!("{count} more: show the next one"),
+    }
+}
+
+/// The text of a card, before it is fitted.
+struct Content {
+    name: String,
+    value: String,
+    note: String,
+    /// The colour of the note.
+    tone: Tone,
+}
+
+impl Content {
+    fn new(panel: &TreePanel, item: &Item) -> Self {
+        let node = &panel.nodes[item.node];
+        if 0 < item.folded {
+            let name = format!("+{}", item.folded);
+            return Self { name, value: String::new(), note: "more".to_owned(), tone: Tone::Plain };
+        }
+        let (note, tone) = match node.change {
+            TreeChange::Deleted => ("deleted".to_owned(), Tone::Bad),
+            _ if !node.differs.is_empty() && node.owner.is_none() => {
+                (node.differs.clone(), Tone::Warning)
+            }
+            TreeChange::None | TreeChange::New | TreeChange::Changed => {
+                (node.note.clone(), node.tone)
+            }
+        };
+        let is_cut = item.skips_levels && !panel.style.is_list;
+        let name = format!("{}{}", if is_cut { "…/" } else { "" }, node.short_name);
+        Self { name, value: node.value.clone(), note, tone }
+    }
+
+    fn name_width(&self, size: f64) -> f64 {
+        name_width(&self.name, size)
+    }
+
+    fn title(&self) -> String {
+        if self.value.is_empty() {
+            self.name.clone()
+        } else {
+            format!("{} = {}", self.name, self.value)
+        }
+    }
+
+    /// The width of a card that shows everything.
+    fn width(&self, row: Row) -> f64 {
+        let (title, note) =
+            (name_width(&self.title(), LARGE), measure::width(&self.note, Face::Note));
+        let text = match row {
+            Row::Leaves => title.max(note),
+            Row::Upper(_) if self.note.is_empty() => title,
+            Row::Upper(_) => title + GAP + note,
+        };
+        clamp(text + 2.0 * INSET, 48.0, WIDTH_MAX)
+    }
+
+    /// The name with its value if both fit, and otherwise the name and the value that is left over.
+    fn heading(&self, room: f64, size: f64) -> (TreeText, Option<String>) {
+        let title = self.title();
+        let both = [size, Face::Name.size()].into_iter().find(|it| name_width(&title, *it) <= room);
+        let (text, size, rest) = if let Some(size) = both {
+            (title, size, None)
+        } else {
+            let name = measure::fit_middle(&self.name, room * Face::Name.size() / size);
+            (name, size, Some(format!("= {}", self.value)).filter(|_| !self.value.is_empty()))
+        };
+        let text = TreeText::new(text, Point::default(), Anchor::Middle, Face::Name, Tone::Plain);
+        (TreeText { size, ..text }, rest)
+    }
+
+    /// The name, and the note beside it if there is space.
+    fn in_line(&self, bounds: Rect, size: f64) -> Vec<TreeText> {
+        let room = bounds.width - 2.0 * INSET_MIN;
+        let (name, _) = self.heading(room, size);
+        let (width, note) = (name.bounds().width, measure::width(&self.note, Face::Note));
+        let y = name.size * 0.33;
+        if self.note.is_empty() || room < width + GAP + note {
+            return vec![TreeText { at: Point::new(0.0, y), ..name }];
+        }
+        let end = Point::new(f64::midpoint(width + GAP, note), y);
+        let note = TreeText::new(self.note.clone(), end, Anchor::End, Face::Note, self.tone);
+        vec![TreeText { at: Point::new(-end.x, y), anchor: Anchor::Start, ..name }, note]
+    }
+
+    /// The name, and below it the note and the gauge. If only one of them fits, it is the gauge.
+    fn stacked(
+        &self,
+        node: &TreeNode,
+        bounds: Rect,
+        size: f64,
+    ) -> (Vec<TreeText>, Option<GaugeBar>) {
+        let room = bounds.width - 2.0 * INSET_MIN;
+        let (name, value) = self.heading(room, size);
+        let gauge = node.gauge.filter(|_| 64.0 <= room);
+        let has_space = gauge.is_none() || size + 2.0 * LINE + 6.0 <= bounds.height;
+        let note = value.filter(|_| self.tone == Tone::Plain).unwrap_or_else(|| self.note.clone());
+        let note = Some(measure::fit_parts(&note, Face::Note, room));
+        let note = note.filter(|note| has_space && !note.is_empty());
+        let lines = to_f64(usize::from(note.is_some()) + usize::from(gauge.is_some()));
+        let y = size * 0.3 - lines * LINE / 2.0;
+        let at = Point::new(0.0, y + LINE + 0.5);
+        let note = note.map(|note| TreeText::new(note, at, Anchor::Middle, Face::Note, self.tone));
+        let half = Point::new((room / 2.0 - 5.0).min(66.0), 4.0);
+        let area = Rect::around(Point::new(0.0, y + lines * LINE - 3.0), half);
+        let name = TreeText { at: Point::new(0.0, y), ..name };
+        ([name].into_iter().chain(note).collect(), gauge.map(|it| GaugeBar::inline(it, area)))
+    }
+}
+
+fn name_width(name: &str, size: f64) -> f64 {
+    measure::width(name, Face::Name) * size / Face::Name.size()
+}
+
+/// The boxes of the items, while they are placed.
+struct Grid<'a> {
+    panel: &'a TreePanel,
+    frame: &'a Frame,
+    items: &'a [Item],
+    contents: &'a [Content],
+    boxes: Vec<Rect>,
+}
+
+impl Grid<'_> {
+    /// Places the leaves, then each row above them.
+    fn place(&mut self) {
+        self.boxes = vec![Rect::default(); self.items.len()];
+        self.place_leaves();
+        let rows = (0..self.items.len())
+            .take_while(|depth| !self.row(Row::Upper(*depth)).is_empty())
+            .count();
+        let trunk = (0..rows).take_while(|depth| self.row(Row::Upper(*depth)).len() == 1).count();
+        let Frame { upper, middle, axis, .. } = *self.frame;
+        // The lowest branches fan out, and need more height than the others.
+        let pitch = clamp(upper.height / (to_f64(rows) + 0.35), UPPER_CARD + 8.0, 110.0);
+        for depth in (0..rows).rev() {
+            let row = self.row(Row::Upper(depth));
+            let mut wanted = middle;
+            let mut want = |index: &usize| {
+                let below = self.children_middle(*index);
+                let follows = trunk <= depth && axis == Axis::Columns;
+                wanted = below.filter(|_| follows).unwrap_or(wanted);
+                (*index, wanted, self.contents[*index].width(Row::Upper(depth)))
+            };
+            let spans = spread(row.iter().map(&mut want).collect(), upper.x, upper.width);
+            for (index, x, width) in spans {
+                self.boxes[index] =
+                    Rect::new(x, upper.y + to_f64(depth) * pitch, width, UPPER_CARD);
+            }
+        }
+    }
+
+    /// An owned leaf is next to its owner. Others use the free places, or share the whole row.
+    fn place_leaves(&mut self) {
+        let Frame { leaves, axis, pitch, leaf_height, ref clients, .. } = *self.frame;
+        let (row, line) = (self.row(Row::Leaves), axis.rect(leaves));
+        let along = |seat: &Seat| axis.point(seat.centre).x;
+        let owner = |index: &usize| {
+            let item = &self.items[*index];
+            let owner = self.panel.nodes[item.node].owner.filter(|_| item.folded == 0)?;
+            self.frame.client(self.panel.watchers.get(owner as usize)?.actor)
+        };
+        let owners: Vec<&Seat> = row.iter().filter_map(owner).collect();
+        let mut free = clients.iter().filter(|seat| owners.iter().all(|it| it.id != seat.id));
+        let want = |(position, index): (usize, &usize)| {
+            let share = (line.width / to_f64(row.len())).min(pitch.max(LEAF_WIDTH * 0.5));
+            let offset = to_f64(position) - (to_f64(row.len()) - 1.0) / 2.0;
+            let middle = clients.first().zip(clients.last());
+            let middle = middle.map_or(line.centre().x, |(a, b)| f64::midpoint(along(a), along(b)));
+            let wanted = match owner(index) {
+                Some(seat) => along(seat),
+                None if owners.is_empty() => middle + offset * share,
+                None => free.next().map_or(line.right(), along),
+            };
+            let size = match axis {
+                Axis::Rows => leaf_height,
+                Axis::Columns => self.contents[*index].width(Row::Leaves).max(LEAF_WIDTH),
+            };
+            let gutter = if axis == Axis::Columns { pitch * 0.12 } else { 0.0 };
+            let limit = if owner(index).is_some() { pitch - GAP.max(gutter) } else { size };
+            (*index, wanted, size.min(limit))
+        };
+        let spans = spread(row.iter().enumerate().map(want).collect(), line.x, line.width);
+        for (index, x, width) in spans {
+            self.boxes[index] = axis.rect(Rect { x, width, ..line });
+        }
+    }
+
+    fn row(&self, row: Row) -> Vec<usize> {
+        (0..self.items.len()).filter(|index| self.items[*index].row == row).collect()
+    }
+
+    /// The middle between the outermost children of an item.
+    fn children_middle(&self, parent: usize) -> Option<f64> {
+        let children =
+            self.items.iter().zip(&self.boxes).filter(|(it, _)| it.parent == Some(parent));
+        let all = children.map(|(_, bounds)| *bounds).reduce(|all, bounds| all.union(&bounds))?;
+        Some(all.centre().x)
+    }
+}
+
+/// Lines up spans without overlap, each as near to its wanted centre as the others allow (pool
+/// adjacent violators). The widest are narrowed until all fit.
+///
+/// A span is an index, a wanted centre and a size; in the result, an index, a start and a size.
+fn spread(mut spans: Vec<(usize, f64, f64)>, start: f64, length: f64) -> Vec<(usize, f64, f64)> {
+    spans.sort_by(|a, b| a.1.total_cmp(&b.1));
+    let total = |limit: f64| spans.iter().map(|span| span.2.min(limit) + GAP).sum::<f64>() - GAP;
+    let mut limit = WIDTH_MAX;
+    while 8.0 < limit && length < total(limit) {
+        limit -= 2.0;
+    }
+    let slack = (length - total(limit)).max(0.0);
+    // Neighbours that touch form a pool: the sum of their wanted shifts, and their number.
+    let (mut pools, mut packed) = (Vec::<(f64, usize)>::new(), start);
+    for (_, at, size) in &mut spans {
+        *size = size.min(limit);
+        let mut pool = (*at - *size / 2.0 - packed, 1);
+        let mean = |(sum, count): (f64, usize)| sum / to_f64(count);
+        while let Some(last) = pools.pop_if(|last| mean(pool) < mean(*last)) {
+            pool = (pool.0 + last.0, pool.1 + last.1);
+        }
+        pools.push(pool);
+        *at = packed;
+        packed += *size + GAP;
+    }
+    let shifts = pools.into_iter().flat_map(|(sum, count)| {
+        std::iter::repeat_n(clamp(sum / to_f64(count), 0.0, slack), count)
+    });
+    spans
+        .into_iter()
+        .zip(shifts)
+        .map(|((index, at, size), shift)| (index, at + shift, size))
+        .collect()
+}

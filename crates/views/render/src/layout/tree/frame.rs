@@ -1,0 +1,317 @@
+//! The parts of a tree's layout that are constant during a run: the tinted area, the areas for the
+//! cards, and the positions of servers and clients.
+
+use std::f64::consts::{FRAC_PI_2, TAU};
+use std::fmt::Write as _;
+
+use scene::geometry::{Point, Rect, clamp, number, to_f64, unit_vector};
+use scene::{Actor, ActorId, Group, Scene, Shape, TreePanel};
+
+use super::outline::Capacity;
+use crate::layout::cell::Axis;
+
+const MARGIN: f64 = 8.0;
+/// The padding inside the tinted area.
+const PADDING: f64 = 12.0;
+/// The height of a card above the leaves, and the least distance between two rows of them.
+pub(super) const UPPER_CARD: f64 = 28.0;
+const ROW_PITCH_MIN: f64 = 44.0;
+/// The height of the label below a client.
+const LABEL_HEIGHT: f64 = 60.0;
+/// The height of the heading of the servers, and of each line of their status.
+pub(super) const TEXT_LINE: f64 = 16.0;
+/// The height of the two lines beside a server of an open group.
+pub(super) const SERVER_LABEL: f64 = 35.0;
+/// The width of a client's column: the least, the one that opens the servers, and the most.
+const COLUMN_MIN: f64 = 92.0;
+const COLUMN_AMPLE: f64 = 180.0;
+const COLUMN_MAX: f64 = 260.0;
+/// The least height of a client's row.
+const ROW_MIN: f64 = 40.0;
+/// The height above the rows of clients.
+const HEADER_HEIGHT: f64 = 132.0;
+/// The width of an open group of servers, and the most servers in it.
+const OPEN_WIDTH: f64 = 340.0;
+const OPEN_SERVERS_MAX: usize = 5;
+
+/// The place of a server or a client.
+#[derive(Clone, Copy)]
+pub(super) struct Seat {
+    pub(super) id: ActorId,
+    pub(super) centre: Point,
+    pub(super) radius: f64,
+    /// The area of the label, which is empty for a server of a compact group.
+    pub(super) label: Rect,
+}
+
+impl Seat {
+    /// The box around the body of a client.
+    pub(super) fn card(&self) -> Rect {
+        Rect::around(self.centre, Point::new(self.radius * 0.95, self.radius * 0.74))
+    }
+}
+
+/// How much space the servers get.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum GroupSize {
+    /// A corner of the tinted area, without labels.
+    Compact,
+    /// The whole height of the stage, which few clients leave free.
+    Open,
+}
+
+pub(super) struct Frame {
+    pub(super) zoom: f64,
+    /// Whether each client has a column or a row.
+    pub(super) axis: Axis,
+    /// The corners of the tinted area, clockwise.
+    corners: Vec<Point>,
+    /// The area of the servers, with their heading and status.
+    pub(super) group: Rect,
+    pub(super) group_size: GroupSize,
+    pub(super) servers: Vec<Seat>,
+    /// The clients, and any other node outside the service.
+    pub(super) clients: Vec<Seat>,
+    /// The distance between two clients.
+    pub(super) pitch: f64,
+    /// The area of the cards above the leaves, and the middle of its rows.
+    pub(super) upper: Rect,
+    pub(super) middle: f64,
+    /// The row or column of the leaves.
+    pub(super) leaves: Rect,
+    /// The height of a leaf, if there is space.
+    pub(super) leaf_height: f64,
+}
+
+/// The nodes to place, and the size of the stage in layout units.
+struct Request {
+    servers: Vec<ActorId>,
+    clients: Vec<ActorId>,
+    size: Point,
+    zoom: f64,
+    leaf_height: f64,
+}
+
+impl Frame {
+    pub(super) fn new(scene: &Scene, panel: &TreePanel, stage: Point) -> Self {
+        let is_inside = |actor: &&Actor| actor.group == Group::Server && actor.shape != Shape::Card;
+        let servers: Vec<ActorId> = scene.actors.iter().filter(is_inside).map(|it| it.id).collect();
+        let mut outside: Vec<&Actor> = scene.actors.iter().filter(|it| !is_inside(it)).collect();
+        outside.sort_by_key(|actor| actor.group != Group::Client);
+        let count = to_f64(outside.len());
+        let zoom_within = |least: Point, ample: Point| {
+            let ratio = |size: Point| (stage.x / size.x).min(stage.y / size.y);
+            ratio(least).min(ratio(ample).max(1.0))
+        };
+        let width = (count * COLUMN_MIN + 2.0 * (MARGIN + PADDING)).max(460.0);
+        let columns = zoom_within(Point::new(width, 330.0), Point::new(width.max(900.0), 420.0));
+        let height = HEADER_HEIGHT + count.max(2.0) * ROW_MIN + 2.0 * MARGIN;
+        let rows = zoom_within(Point::new(350.0, height), Point::new(400.0, height * 1.3));
+        let has_columns = rows.min(1.0) <= columns && stage.y < stage.x * 1.2;
+        let zoom = if has_columns { columns } else { rows };
+        let request = Request {
+            servers,
+            clients: outside.iter().map(|actor| actor.id).collect(),
+            size: Point::new(stage.x / zoom, stage.y / zoom),
+            zoom,
+            leaf_height: if panel.style.gauge.is_empty() { 46.0 } else { 60.0 },
+        };
+        if has_columns { request.columns() } else { request.rows() }
+    }
+
+    /// How many cards fit.
+    pub(super) fn capacity(&self) -> Capacity {
+        let count = |length: f64, each: f64| {
+            (1..64).take_while(|count| to_f64(*count) * each <= length).count().max(1)
+        };
+        let leaves = match self.axis {
+            Axis::Columns => count(self.leaves.width, 96.0),
+            Axis::Rows => count(self.leaves.height, ROW_MIN),
+        };
+        Capacity {
+            upper_rows: count(self.upper.height, ROW_PITCH_MIN).max(2),
+            upper_row: count(self.upper.width, 76.0).max(2),
+            leaves: leaves.max(self.clients.len() + 1),
+        }
+    }
+
+    pub(super) fn client(&self, id: ActorId) -> Option<&Seat> {
+        self.clients.iter().find(|seat| seat.id == id)
+    }
+
+    pub(super) fn server(&self, id: ActorId) -> Option<&Seat> {
+        self.servers.iter().find(|seat| seat.id == id)
+    }
+
+    /// The SVG path of the tinted area, with round corners.
+    pub(super) fn area_path(&self) -> String {
+        let (mut path, count) = (String::new(), self.corners.len());
+        for (index, corner) in self.corners.iter().enumerate() {
+            let toward = |other: Point| corner.advanced(corner.direction_to(other), 18.0);
+            let before = toward(self.corners[(index + count - 1) % count]);
+            let after = toward(self.corners[(index + 1) % count]);
+            let [before, corner, after] =
+                [before, *corner, after].map(|at| format!("{} {}", number(at.x), number(at.y)));
+            let command = if index == 0 { 'M' } else { 'L' };
+            write!(path, "{command}{before}Q{corner} {after}").expect("a string accepts any text");
+        }
+        path + "z"
+    }
+}
+
+impl Request {
+    /// The tree above a row of clients.
+    fn columns(&self) -> Frame {
+        let (size, count) = (self.size, to_f64(self.clients.len()));
+        let (left, right) = (MARGIN + PADDING, size.x - MARGIN - PADDING);
+        let is_open = self.servers.len() <= OPEN_SERVERS_MAX
+            && OPEN_WIDTH + count.max(2.0) * COLUMN_AMPLE <= size.x - MARGIN;
+        let start = if is_open { OPEN_WIDTH } else { left };
+        let radius = if size.y < 380.0 { 22.0 } else { 27.0 };
+        let label_top = size.y - LABEL_HEIGHT - 3.0;
+        let client_y = label_top - 8.0 - radius * 0.74;
+        let bottom = match self.clients.is_empty() {
+            true => size.y - MARGIN,
+            false => client_y - radius * 0.74 - clamp(size.y * 0.25 - 50.0, 30.0, 90.0),
+        };
+        let leaves_top = bottom - PADDING - self.leaf_height;
+        let pitch = ((right - start) / count.max(1.0)).min(COLUMN_MAX);
+        let middle = f64::midpoint(start, right);
+        let seat = |(index, id): (usize, &ActorId)| {
+            let x = middle + (to_f64(index) - (count - 1.0) / 2.0) * pitch;
+            let label = Rect::new(x - pitch / 2.0 + 2.0, label_top, pitch - 4.0, LABEL_HEIGHT);
+            Seat { id: *id, centre: Point::new(x, client_y), radius, label }
+        };
+        let (top, end) = (MARGIN / 2.0, size.x - MARGIN);
+        let mut corners = vec![(MARGIN, top), (end, top), (end, bottom)];
+        let (group, group_size, upper_top) = if is_open {
+            let low = size.y - MARGIN;
+            if bottom < low {
+                corners.extend([(start - PADDING, bottom), (start - PADDING, low)]);
+            }
+            corners.push((MARGIN, low));
+            let width = start - left - 2.0 * PADDING;
+            (Rect::new(left, top + 8.0, width, low - top - 16.0), GroupSize::Open, 42.0)
+        } else {
+            corners.push((MARGIN, bottom));
+            let width = clamp(to_f64(self.servers.len()) * 21.0 + 16.0, 160.0, 210.0);
+            let height = (leaves_top - top - 26.0).min(170.0);
+            (Rect::new(left, top + 6.0, width, height), GroupSize::Compact, top + 10.0)
+        };
+        let upper_left = start.max(group.right() + PADDING);
+        Frame {
+            zoom: self.zoom,
+            axis: Axis::Columns,
+            corners: corners.into_iter().map(|(x, y)| Point::new(x, y)).collect(),
+            group,
+            group_size,
+            servers: self.server_seats(group, group_size),
+            clients: self.clients.iter().enumerate().map(seat).collect(),
+            pitch,
+            upper: Rect::new(upper_left, upper_top, right - upper_left, leaves_top - upper_top),
+            middle,
+            leaves: Rect::new(start, leaves_top, right - start, self.leaf_height),
+            leaf_height: self.leaf_height,
+        }
+    }
+
+    /// The root and the servers at the top, and below them the leaves beside a column of clients.
+    fn rows(&self) -> Frame {
+        let (size, count) = (self.size, to_f64(self.clients.len()));
+        let (left, top, end, low) =
+            (MARGIN / 2.0, MARGIN / 2.0, size.x - MARGIN / 2.0, size.y - 4.0);
+        let edge = size.x * 0.42;
+        let leaves =
+            Rect::new(left + 26.0, HEADER_HEIGHT, edge - left - 34.0, low - 6.0 - HEADER_HEIGHT);
+        let pitch = (leaves.height / count.max(1.0)).min(104.0);
+        let radius = clamp(pitch * 0.42, 18.0, 23.0);
+        let client_x = size.x * 0.545 + radius;
+        let seat = |(index, id): (usize, &ActorId)| {
+            let y = leaves.y + (to_f64(index) + 0.5) * pitch;
+            let (x, height) = (client_x + radius + 7.0, (pitch - 3.0).min(LABEL_HEIGHT + 16.0));
+            let label = Rect::new(x, y - height / 2.0, size.x - x - 3.0, height);
+            Seat { id: *id, centre: Point::new(client_x, y), radius, label }
+        };
+        let shelf = HEADER_HEIGHT - 4.0;
+        let corners =
+            [(left, top), (end, top), (end, shelf), (edge, shelf), (edge, low), (left, low)];
+        let group_left = size.x * 0.5;
+        let group = Rect::new(group_left, top + 5.0, end - 8.0 - group_left, shelf - top - 9.0);
+        let upper = Rect::new(left + 8.0, top + 10.0, group_left - left - 20.0, shelf - top - 10.0);
+        Frame {
+            zoom: self.zoom,
+            axis: Axis::Rows,
+            corners: corners.map(|(x, y)| Point::new(x, y)).to_vec(),
+            group,
+            group_size: GroupSize::Compact,
+            servers: self.server_seats(group, GroupSize::Compact),
+            clients: self.clients.iter().enumerate().map(seat).collect(),
+            pitch,
+            upper,
+            middle: leaves.centre().x,
+            leaves,
+            leaf_height: self.leaf_height,
+        }
+    }
+
+    /// A polygon between the heading and the status, or a zigzag if that is too low for one.
+    fn server_seats(&self, group: Rect, group_size: GroupSize) -> Vec<Seat> {
+        let count = self.servers.len();
+        let below = TEXT_LINE * to_f64(status_lines(group));
+        let height = group.height - TEXT_LINE - below - 8.0;
+        let area = Rect::new(group.x, group.y + TEXT_LINE + 4.0, group.width, height);
+        let is_polygon = count <= 3 || (count <= 5 && 84.0 <= area.height);
+        let (radius, inset) = match group_size {
+            GroupSize::Open => (26.0, Point::new(54.0, 36.0 + SERVER_LABEL)),
+            GroupSize::Compact => {
+                let radius = clamp(area.height / 5.0, 13.0, if count <= 3 { 19.0 } else { 14.0 });
+                (radius, Point::new(radius + if count <= 3 { 14.0 } else { 3.0 }, radius + 2.0))
+            }
+        };
+        let half = Point::new(area.width / 2.0 - inset.x, (area.height / 2.0 - inset.y).max(0.0));
+        let offsets = if is_polygon { polygon(count) } else { zigzag(count) };
+        let seat = |(id, offset): (&ActorId, Point)| {
+            let centre = area.centre().offset(offset.x * half.x, offset.y * half.y.min(half.x));
+            let label = match group_size {
+                GroupSize::Compact => Rect::square(centre, 0.0),
+                GroupSize::Open => {
+                    let down =
+                        if offset.y < 0.0 { -radius - 7.0 - SERVER_LABEL } else { radius + 7.0 };
+                    Rect::new(centre.x - 60.0, centre.y + down, 120.0, SERVER_LABEL)
+                }
+            };
+            Seat { id: *id, centre, radius, label }
+        };
+        self.servers.iter().zip(offsets).map(seat).collect()
+    }
+}
+
+/// The number of lines of status that fit below the servers.
+pub(super) fn status_lines(group: Rect) -> usize {
+    if group.height < 130.0 { 1 } else { 2 }
+}
+
+/// The corners of a polygon, clockwise from the lower left, stretched to reach from -1 to 1.
+fn polygon(count: usize) -> Vec<Point> {
+    let corner =
+        |index: usize| unit_vector(FRAC_PI_2 + (to_f64(index) + 0.5) * TAU / to_f64(count));
+    let corners: Vec<Point> = (0..count).map(corner).collect();
+    let stretch = |value: f64, of: fn(&Point) -> f64| {
+        let min = corners.iter().map(of).fold(f64::MAX, f64::min);
+        let max = corners.iter().map(of).fold(f64::MIN, f64::max);
+        if max - min < 0.01 { 0.0 } else { (value - min) / (max - min) * 2.0 - 1.0 }
+    };
+    corners
+        .iter()
+        .map(|at| Point::new(stretch(at.x, |it| it.x), stretch(at.y, |it| it.y)))
+        .collect()
+}
+
+/// Points from left to right, alternately at the bottom and at the top.
+fn zigzag(count: usize) -> Vec<Point> {
+    let point = |index: usize| {
+        let y = if index.is_multiple_of(2) { 1.0 } else { -1.0 };
+        Point::new(to_f64(index) / to_f64(count - 1) * 2.0 - 1.0, y)
+    };
+    (0..count).map(point).collect()
+}

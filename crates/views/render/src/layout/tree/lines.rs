@@ -1,0 +1,308 @@
+//! The lines of a tree: branches, the lines to owners, watch arrows, and the links between actors.
+//!
+//! Whatever joins the leaves and the clients is computed for columns, and transposed for rows.
+
+use scene::geometry::{Point, Rect, to_f64};
+use scene::{
+    ActorId, Connection, LinkState, Prominence, Scene, Subject, Tone, TreeChange, TreePanel,
+};
+
+use super::frame::{Frame, GroupSize, Seat};
+use super::outline::{Item, Row};
+use super::{LineKind, TreeCard, TreeLine, TreeText};
+use crate::layout::cell::Axis;
+use crate::layout::route::{Routes, curve};
+use crate::layout::{Anchor, Route};
+use crate::measure::Face;
+
+/// The distance between the end of an arrow and its card or client.
+const CLEARANCE: f64 = 5.0;
+
+/// A tree whose cards are placed.
+pub(super) struct Wiring<'a> {
+    pub(super) scene: &'a Scene,
+    pub(super) panel: &'a TreePanel,
+    pub(super) frame: &'a Frame,
+    pub(super) outline: &'a [Item],
+    /// One for each item of the outline.
+    pub(super) cards: &'a [TreeCard],
+}
+
+/// The watches of one client on one node, which share an arrow.
+struct Arrow<'a> {
+    seat: &'a Seat,
+    card: usize,
+    kind: LineKind,
+    /// The ids of the notifications in flight.
+    packets: Vec<&'a String>,
+}
+
+impl Wiring<'_> {
+    pub(super) fn branches(&self) -> Vec<TreeLine> {
+        let branch = |(item, card): (&Item, &TreeCard)| {
+            let (above, below) = (self.cards[item.parent?].bounds, card.bounds);
+            let points = if self.frame.axis == Axis::Rows && item.row == Row::Leaves {
+                let (stem, end) = (below.x - 17.0, Point::new(below.x, below.centre().y));
+                let (start, fork) =
+                    (Point::new(above.centre().x, above.bottom()), self.frame.leaves.y);
+                let turn = f64::midpoint(start.y, fork).max(fork - 20.0);
+                let bends = [
+                    (start.x, turn),
+                    (stem, turn),
+                    (stem, fork),
+                    (stem, end.y - 12.0),
+                    (stem, end.y),
+                ];
+                let bends = bends.map(|(x, y)| Point::new(x, y.min(end.y)));
+                smooth([&[start][..], &bends, &[end]].concat())
+            } else {
+                let start = Point::new(above.centre().x, above.bottom());
+                let end = Point::new(below.centre().x, below.y);
+                // The branch turns low, so that it passes below the servers and the rows between.
+                let turn = end.y - ((end.y - start.y) * 0.5).min(24.0);
+                curve([start, Point::new(start.x, turn + 6.0), Point::new(end.x, turn - 6.0), end])
+                    .collect()
+            };
+            let is_broken =
+                item.skips_levels || 0 < item.folded || card.change == TreeChange::Deleted;
+            Some(TreeLine {
+                key: format!("branch-{}", card.item.key()),
+                kind: if is_broken { LineKind::BrokenBranch } else { LineKind::Branch },
+                route: Route::new(points),
+                prominence: card.prominence,
+            })
+        };
+        self.outline.iter().zip(self.cards).filter_map(branch).collect()
+    }
+
+    pub(super) fn owners(&self) -> Vec<TreeLine> {
+        let axis = self.frame.axis;
+        let line = |(item, card): (&Item, &TreeCard)| {
+            let is_held = item.folded == 0 && card.change != TreeChange::Deleted;
+            let seat = self.seat(self.panel.nodes[item.node].owner.filter(|_| is_held)?)?;
+            let (above, below) = (axis.rect(card.bounds), axis.rect(seat.card()));
+            let start = Point::new(above.centre().x, above.bottom());
+            let end = Point::new(below.centre().x, below.y);
+            let y = f64::midpoint(start.y, end.y);
+            let points = curve([start, Point::new(start.x, y), Point::new(end.x, y), end]);
+            Some(TreeLine {
+                key: format!("owner-{}", card.item.key()),
+                kind: LineKind::Owner,
+                route: Route::new(points.map(|at| axis.point(at)).collect()),
+                prominence: card.prominence,
+            })
+        };
+        self.outline.iter().zip(self.cards).filter_map(line).collect()
+    }
+
+    /// The arrows, and the route of each notification that travels along one.
+    pub(super) fn arrows(&self) -> (Vec<TreeLine>, Vec<(String, Route)>) {
+        let (arrows, mut notifications) = (self.watches(), Vec::new());
+        let mut line = |arrow: &Arrow<'_>| {
+            let card = &self.cards[arrow.card];
+            let route = self.arrow_route(arrow, &arrows);
+            let has_fired = arrow.kind == LineKind::FiredWatch;
+            let route = if has_fired { route.reversed() } else { route };
+            notifications.extend(arrow.packets.iter().map(|id| ((*id).clone(), route.clone())));
+            let client = self.scene.spotlight.prominence(&Subject::Actor(arrow.seat.id));
+            let prominence = match (client, card.prominence) {
+                (Prominence::Highlighted, Prominence::Highlighted) => Prominence::Highlighted,
+                (Prominence::Receded, Prominence::Receded) if !has_fired => Prominence::Receded,
+                _ => Prominence::Normal,
+            };
+            let name = if has_fired { "fired" } else { "watch" };
+            let key = format!("{name}-{}-{}", arrow.seat.id, card.item.key());
+            TreeLine { key, kind: arrow.kind, route, prominence }
+        };
+        let mut lines: Vec<TreeLine> = arrows.iter().map(&mut line).collect();
+        lines.sort_by_key(|line| line.kind == LineKind::FiredWatch);
+        (lines, notifications)
+    }
+
+    fn watches(&self) -> Vec<Arrow<'_>> {
+        let set = self.panel.watches.iter().map(|watch| {
+            let has_fired = watch.notification.is_some();
+            let kind = if has_fired { LineKind::FiredWatch } else { LineKind::Watch };
+            (watch.watcher, watch.node, kind, watch.packet.as_ref())
+        });
+        let woken = (0..).zip(&self.panel.watchers).filter_map(|(index, watcher)| {
+            Some((index, watcher.woken_by?, LineKind::FiredWatch, None))
+        });
+        let mut arrows: Vec<Arrow<'_>> = Vec::new();
+        for (watcher, node, kind, packet) in set.chain(woken) {
+            let card =
+                self.outline.iter().position(|it| it.folded == 0 && it.node == node as usize);
+            let Some((seat, card)) = self.seat(watcher).zip(card) else { continue };
+            match arrows.iter_mut().find(|it| (it.seat.id, it.card) == (seat.id, card)) {
+                Some(arrow) if kind == LineKind::FiredWatch => {
+                    arrow.kind = kind;
+                    arrow.packets.extend(packet);
+                }
+                Some(_) => {}
+                None => {
+                    arrows.push(Arrow { seat, card, kind, packets: packet.into_iter().collect() });
+                }
+            }
+        }
+        arrows
+    }
+
+    /// From the client to the card. Arrows to one card fan out along its edge without crossing.
+    fn arrow_route(&self, arrow: &Arrow<'_>, all: &[Arrow<'_>]) -> Route {
+        let axis = self.frame.axis;
+        let (bounds, client) = (self.cards[arrow.card].bounds, axis.rect(arrow.seat.card()));
+        let card = axis.rect(bounds);
+        let offset = |seat: &Seat| axis.point(seat.centre).x - card.centre().x;
+        let side = if offset(arrow.seat) < 0.0 { -1.0 } else { 1.0 };
+        let start =
+            Point::new(client.centre().x - side * client.width * 0.36, client.y - CLEARANCE);
+        if self.outline[arrow.card].row != Row::Leaves {
+            return self.route_past_leaves(start, bounds);
+        }
+        let rivals = all.iter().filter(|it| it.card == arrow.card).map(|it| offset(it.seat) * side);
+        let rivals: Vec<f64> = rivals.filter(|distance| 0.0 <= *distance).collect();
+        let rank = rivals.iter().filter(|it| **it < offset(arrow.seat) * side).count();
+        let share = (to_f64(rank) + 1.0) / (to_f64(rivals.len()) + 1.0);
+        let spread = if 2 < rivals.len() { share * 0.9 - 0.45 } else { 0.08 + 0.36 * share };
+        let end =
+            Point::new(card.centre().x + side * card.width * spread, card.bottom() + CLEARANCE);
+        let (rise, run) = (start.y - end.y, (end.x - start.x).abs());
+        let first = Point::new(start.x - side * (run * 0.3).min(rise * 0.7), start.y - rise * 0.5);
+        let second = Point::new(end.x + side * run * 0.04, end.y + rise * (0.95 - 0.5 * share));
+        Route::new(curve([start, first, second, end]).map(|at| axis.point(at)).collect())
+    }
+
+    /// From a client, whose position is given for columns, to a card above the leaves.
+    fn route_past_leaves(&self, start: Point, card: Rect) -> Route {
+        let Frame { axis, leaves, .. } = *self.frame;
+        let y = card.centre().y;
+        let points = match axis {
+            Axis::Rows => {
+                let (start, end) = (axis.point(start), Point::new(card.right() + CLEARANCE, y));
+                let x = (leaves.right() + 24.0).max(end.x + 8.0);
+                vec![start, Point::new(x, start.y - 6.0), Point::new(x, y), end]
+            }
+            Axis::Columns => {
+                let x = self.passage(start.x, card.centre().x);
+                let mut points =
+                    vec![start, Point::new(x, leaves.bottom() + 18.0), Point::new(x, leaves.y)];
+                if (card.x - 16.0..card.right() + 16.0).contains(&x) {
+                    let x = card.centre().x + (x - card.centre().x).signum() * card.width * 0.3;
+                    points.push(Point::new(x, card.bottom() + CLEARANCE));
+                } else {
+                    let edge =
+                        if x < card.x { card.x - CLEARANCE } else { card.right() + CLEARANCE };
+                    points.extend([Point::new(x, y), Point::new(edge, y)]);
+                }
+                points
+            }
+        };
+        Route::new(smooth(points))
+    }
+
+    /// The place nearest to `x` at which a line can cross the row of leaves, preferably on the
+    /// side of `goal`.
+    fn passage(&self, x: f64, goal: f64) -> f64 {
+        let leaves =
+            self.outline.iter().zip(self.cards).filter(|(item, _)| item.row == Row::Leaves);
+        let leaves: Vec<Rect> = leaves.map(|(_, card)| card.bounds).collect();
+        let Some(blocking) = leaves.iter().find(|it| (it.x - 4.0..it.right() + 4.0).contains(&x))
+        else {
+            return x;
+        };
+        let (edge, side) = if goal < x { (blocking.x, -1.0) } else { (blocking.right(), 1.0) };
+        let gaps = leaves.iter().map(|it| if side < 0.0 { edge - it.right() } else { it.x - edge });
+        edge + side * gaps.filter(|gap| 0.0 < *gap).fold(32.0, f64::min) / 2.0
+    }
+
+    /// The links among a few servers, the faulty ones that no label describes, and those that carry
+    /// a labelled message.
+    pub(super) fn connections(&self, notifications: &[(String, Route)]) -> Vec<Connection> {
+        let is_busy = |a: ActorId, b: ActorId| {
+            let mut labelled = self.scene.packets.iter().filter(|packet| !packet.tag.is_empty());
+            labelled.any(|packet| {
+                [(a, b), (b, a)].contains(&(packet.from, packet.to))
+                    && notifications.iter().all(|(id, _)| *id != packet.id)
+            })
+        };
+        let is_small = self.frame.servers.len() <= 5;
+        let mut connections = self.scene.connections();
+        connections.retain(|it| match [it.from, it.to].map(|id| self.frame.server(id).is_some()) {
+            [true, true] => is_small || it.fault.is_some(),
+            _ => is_busy(it.from, it.to) || it.fault == Some(LinkState::CutOneWay),
+        });
+        connections.iter().map(|it| Connection { usage: None, ..*it }).collect()
+    }
+
+    /// The routes of the links that are drawn or carry any message. Those among servers are straight.
+    pub(super) fn routes(&self, connections: &[Connection]) -> Routes {
+        let drawn = connections.iter().map(|it| (it.from, it.to));
+        let mut routes = Routes::new();
+        for (a, b) in drawn.chain(self.scene.packets.iter().map(|it| (it.from, it.to))) {
+            let (from, to) = if self.frame.client(a).is_some() { (a, b) } else { (b, a) };
+            if let Some(client) = self.frame.client(from).filter(|_| !routes.contains_key(&(a, b)))
+                && let Some(route) = self.link(client, to)
+            {
+                routes.insert((to, from), route.reversed());
+                routes.insert((from, to), route);
+            }
+        }
+        routes
+    }
+
+    /// From a client to a server, around the cards, or over its neighbours to another client.
+    fn link(&self, client: &Seat, to: ActorId) -> Option<Route> {
+        let Frame { axis, leaves, group, group_size, .. } = *self.frame;
+        let body = axis.rect(client.card());
+        let lane = f64::midpoint(axis.rect(leaves).bottom() + 12.0, body.y);
+        if let Some(other) = self.frame.client(to).map(|other| axis.rect(other.card())) {
+            let side = (other.x - body.x).signum() * body.width * 0.3;
+            let (from, to) = (body.centre().x + side, other.centre().x - side);
+            let points = [(from, body.y), (from + side, lane), (to - side, lane), (to, other.y)];
+            return Some(Route::new(smooth(
+                points.map(|(x, y)| axis.point(Point::new(x, y))).to_vec(),
+            )));
+        }
+        let server = self.frame.server(to)?;
+        let start = Point::new(body.x + body.width * 0.2, body.y);
+        let bends = match (axis, group_size) {
+            (Axis::Rows, _) => vec![(lane, start.x - 8.0), (lane, group.bottom() + 12.0)],
+            (Axis::Columns, GroupSize::Open) => vec![(start.x - 16.0, lane), (group.right(), lane)],
+            (Axis::Columns, GroupSize::Compact) => {
+                let (x, band) = (self.passage(start.x - 16.0, server.centre.x), leaves.y - 12.0);
+                let near = server.centre.x + (x - server.centre.x) * 0.15;
+                vec![(x, lane), (x, leaves.bottom()), (x, leaves.y), (x, band - 6.0), (near, band)]
+            }
+        };
+        let mut points = vec![axis.point(start)];
+        points.extend(bends.into_iter().map(|(x, y)| Point::new(x, y)));
+        let last = server.centre.direction_to(points[points.len() - 1]);
+        points.push(server.centre.advanced(last, server.radius));
+        Some(Route::new(smooth(points)))
+    }
+
+    fn seat(&self, watcher: u32) -> Option<&Seat> {
+        self.frame.client(self.panel.watchers.get(watcher as usize)?.actor)
+    }
+}
+
+/// The word that explains the arrows, on one of those that have space for it.
+pub(super) fn watch_label(arrows: &[TreeLine], cards: &[TreeCard]) -> Option<TreeText> {
+    let label = |arrow: &TreeLine| {
+        let at = arrow.route.point_at((arrow.route.length() / 2.0).min(56.0)).offset(0.0, 4.0);
+        TreeText::new("watch".to_owned(), at, Anchor::Middle, Face::Note, Tone::Plain)
+    };
+    let pending = arrows.iter().filter(|it| it.kind == LineKind::Watch && 70.0 < it.route.length());
+    let mut labels = pending.rev().map(label);
+    labels.find(|label| cards.iter().all(|card| !card.bounds.overlaps(&label.bounds())))
+}
+
+/// Rounds the corners of a path, and keeps its ends (Chaikin's algorithm).
+fn smooth(mut points: Vec<Point>) -> Vec<Point> {
+    for _ in 0..3 {
+        let cut =
+            points.windows(2).flat_map(|ends| [0.25, 0.75].map(|it| ends[0].lerp(ends[1], it)));
+        points = [points[0]].into_iter().chain(cut).chain(points.last().copied()).collect();
+    }
+    points
+}
