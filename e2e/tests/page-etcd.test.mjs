@@ -1,4 +1,4 @@
-// etcd in the page: the keys together with the logs, lease bars, watch arrows and the menu of a member.
+// etcd in the page: the logs and the tree of keys, lease bars, watch arrows and the menu of a member.
 
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
@@ -27,14 +27,24 @@ const texts = (page, selector) => () => page.locator(selector).allTextContents()
 
 test("a put can be followed through the logs to the key and its watcher", async () => {
   const page = await opened("first-put", 1_015_000);
-  await eventually.deepEqual(texts(page, ".log-strip .cell.is-open .cell-text"), ["mode=fast"]);
-  await eventually.deepEqual(texts(page, ".tree-node .tree-words"), ["does not exist"]);
+  await eventually.deepEqual(texts(page, ".key-table .cell.is-open .cell-text"), ["mode=fast"]);
+  await page.keyboard.press("t");
+  await eventually.deepEqual(texts(page, "[data-subject='key:mode'] text"), ["mode", "does not exist"]);
   await arrive(api(page).seek, 1_046_000);
-  await eventually.equal(() => page.locator(".log-strip .cell.is-committed", { hasText: "mode=fast" }).count(), 3);
-  await eventually.deepEqual(texts(page, ".tree-node :is(.tree-name, .tree-badge)"), ["mode = fast", "rev 2"]);
-  await eventually.equal(() => page.locator(".tree-sign").count(), 1);
-  assert.ok((await page.isVisible(".log-strip")) && !(await page.isVisible(".views")));
+  await eventually.deepEqual(texts(page, "[data-subject='key:mode'] .tree-name"), ["mode = fast"]);
+  await eventually.equal(() => page.locator(".tree-watch.has-fired").count(), 1);
   assert.deepEqual(await axe(page, ".picture"), []);
+  await page.keyboard.press("t");
+  await eventually.equal(() => page.locator(".key-table .cell.is-committed", { hasText: "mode=fast" }).count(), 3);
+  assert.deepEqual(await axe(page, ".picture"), []);
+  await page.done();
+});
+
+test("a member that is cut off shows its stale value", async () => {
+  const page = await opened("serializable-get", 1_515_000);
+  const store = (name) => () => page.getAttribute(`.handle[aria-label^="${name},"]`, "aria-label");
+  await eventually.match(store("s1"), /revision 3, mode = safe/);
+  await eventually.match(store("s3"), /revision 2, mode = fast/);
   await page.done();
 });
 
@@ -67,8 +77,8 @@ test("the menu of a member moves the leader there", async () => {
 
 test("a phone shows the queue of an election, and switches to the logs", async () => {
   const page = await opened("election-queue", 1_900_000, { size: SIZES.phone, touch: true, theme: "dark" });
-  await eventually.match(() => page.textContent(".tree-about"), /c1 acts as leader; 2 wait/);
-  assert.ok(!(await page.isVisible(".log-strip")));
+  await eventually.deepEqual(texts(page, ".actor.is-client .label.role"), ["Leading", "Waiting", "Waiting", "Observing"]);
+  await eventually.equal(() => page.locator(".tree-watch").count(), 3);
   assert.deepEqual(await axe(page, ".picture"), []);
   await page.tap('.views button:text("Logs")');
   await eventually.ok(() => page.isVisible(".key-table .logs"));

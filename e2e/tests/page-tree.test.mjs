@@ -1,4 +1,4 @@
-// The tree view of an ensemble: an election in it, its use by keyboard, its themes, and links that keep the view.
+// The tree as the main picture: an election in it, its buttons and faults, its use by keyboard, its themes, and links that keep the view.
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
@@ -28,20 +28,46 @@ async function election(at_us, options, text = ELECTION) {
 }
 
 const reading = (page) => page.locator(".stage > .unseen p").allTextContents();
+const texts = (page, selector) => () => page.locator(selector).allTextContents();
+const roles = (page) => texts(page, ".actor.is-client .label.role");
 
 test("the leader crashes, exactly one watch fires, and its successor leads", async () => {
   const page = await election(FIRED_US);
   const fired = (await reading(page)).filter((line) => line.endsWith("has fired"));
   assert.equal(fired.length, 1);
   assert.match(fired[0], /^c2 is notified: its \w+ watch on \/election\/c1\S+-n-0000000000 has fired$/);
-  await eventually.equal(() => page.locator(".tree-sign").count(), 1, "one sign on one arrow");
-  await eventually.match(() => page.locator(".tree-node.is-gone").textContent(), /n-0000000000.*✕ deleted/);
+  await eventually.equal(() => page.locator(".tree-watch.has-fired").count(), 1, "one arrow turns round");
+  await eventually.deepEqual(texts(page, ".tree-node.is-gone text"), ["n-0", "deleted"]);
+  await eventually.match(() => page.locator(".tree-node.is-gone title").textContent(), /^\/election\/c1\S+-n-0000000000/);
+  await eventually.deepEqual(roles(page), ["Crashed", "Notified", "Waiting", "Waiting", "Waiting"]);
   await api(page).seek(LED_US);
   const lines = await reading(page);
   assert.ok(lines.some((line) => /^Znode tree on s3 .*: c2 acts as leader of \/election; 3 wait\.$/.test(line)), lines.join("\n"));
   assert.ok(lines.includes("watch notifications: 1"));
   assert.ok(!lines.some((line) => line.endsWith("has fired")));
-  await eventually.equal(() => page.locator(".tree-about").innerText(), "c2 acts as leader of /election; 3 wait.\nwatch notifications: 1");
+  await eventually.deepEqual(roles(page), ["Crashed", "Leading", "Waiting", "Waiting", "Waiting"]);
+  await eventually.deepEqual(texts(page, ".tree-node.tone-good text"), ["n-1", "lowest"]);
+  await page.done();
+});
+
+test("in a herd, every waiting client is notified", async () => {
+  const page = await election(3.252e6, {}, recorded("herd.toml").text);
+  await eventually.equal(() => page.locator(".tree-watch.has-fired").count(), 4);
+  await page.done();
+});
+
+test("one click makes the leader resign, one key adds it again, and its menu isolates it", async () => {
+  const page = await election(LED_US);
+  await page.getByRole("button", { name: "Resign c2" }).click();
+  await api(page).seek(LED_US + 3e5);
+  await eventually.deepEqual(roles(page), ["Crashed", "Released", "Leading", "Waiting", "Waiting"]);
+  await page.getByRole("button", { name: "Add candidate c2" }).press("Enter");
+  await api(page).seek(LED_US + 6e5);
+  await eventually.deepEqual(roles(page), ["Crashed", "Waiting", "Leading", "Waiting", "Waiting"]);
+  await page.click('.handle[aria-label^="c2,"] .body', { button: "right" });
+  await page.getByRole("dialog").getByText("Isolate c2").click();
+  await eventually.equal(() => page.locator(".tree-wall").count(), 1);
+  await eventually.match(async () => (await roles(page)())[1], /cut off$/);
   await page.done();
 });
 
@@ -70,19 +96,19 @@ test("T switches between the tree and the logs, and arrows move among znodes, ev
   await page.keyboard.press("Escape");
   await page.keyboard.press("Escape");
   await eventually.equal(() => page.locator(".tree-node.is-chosen").count(), 0);
-  await page.locator(".tree-holders button", { hasText: "s1" }).click();
-  await eventually.match(() => page.locator(".tree-title").innerText(), /^Znode tree on s1 /);
+  await page.click('.handle[aria-label^="s1,"] .body');
+  await eventually.deepEqual(texts(page, ".tree-node[data-subject='key:/'] text"), ["/", "on s1"]);
   await page.done();
 });
 
 for (const [theme, size] of variants(2)) {
-  test(`the tree, ${theme}, ${size}: axe finds nothing, and what does not fit scrolls`, async () => {
+  test(`the tree, ${theme}, ${size}: axe finds nothing, and everything is on screen`, async () => {
     const page = await election(FIRED_US, { theme, size: SIZES[size] });
     assert.deepEqual(await axe(page), [], size);
     const clipped = await page.evaluate(() => {
       const wide = document.documentElement.clientWidth;
-      const around = [...document.querySelectorAll(".tree-head, .tree-head *, .tree-room, .tree-legend, .views")];
-      return around.filter((it) => wide + 1 < it.getBoundingClientRect().right).map((it) => it.className);
+      const around = [...document.querySelectorAll(".tree-node, .actor, .tree-tools button")];
+      return around.filter((it) => wide + 1 < it.getBoundingClientRect().right).map((it) => it.getAttribute("class"));
     });
     assert.deepEqual(clipped, [], size);
     await screenshot(page, `tree-${size}-${theme}`);

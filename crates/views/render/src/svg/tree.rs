@@ -3,7 +3,7 @@
 
 use scene::{Prominence, Tone, TreeChange, TreeShape};
 
-use super::{TextStyle, Theme, escape, push, style, write_box, write_line, write_text};
+use super::{TextStyle, Theme, escape, push, style, write_box, write_text};
 use crate::layout::tree::{LineKind, MarkKind, TreeCard, TreeLayout, TreeLine, TreeText};
 use crate::measure::Face;
 use crate::shapes::{number, points};
@@ -87,11 +87,6 @@ fn card(out: &mut String, card: &TreeCard, at_us: u64, theme: &Theme) {
             }
         };
         text(out, label, colour);
-        if is_deleted && is_name {
-            let area = label.bounds();
-            let ends = [-0.5, 0.5].map(|side| area.centre().offset(side * area.width, 0.0));
-            write_line(out, ends[0], ends[1], &style("none", theme.bad, 1.2, "none"));
-        }
     }
     if let Some(bar) = &card.gauge {
         super::node::gauge(out, bar, at_us, theme);

@@ -99,7 +99,9 @@ impl Outline {
                 }
             }
         }
-        for (id, _) in store.leases().filter(|(_, lease)| lease.keys().len() == 0) {
+        let had_key =
+            |id| deletions.iter().any(|it| it.prev_kv.as_ref().and_then(|kv| kv.lease) == Some(id));
+        for (id, _) in store.leases().filter(|(id, it)| it.keys().len() == 0 && !had_key(*id)) {
             items.add(RowItem::Lease(id), NOT_CREATED);
         }
         let mut outline = Self::nested(&items.0);

@@ -102,8 +102,8 @@ pub(super) fn group_texts(scene: &Scene, panel: &TreePanel, frame: &Frame) -> Ve
 struct State<'a> {
     actor: &'a Actor,
     role: &'a str,
-    /// `paused` or `cut off`; empty otherwise.
-    fault: &'static str,
+    /// A fault of a running node, as a word after the role and as a heading of its own.
+    fault: Option<(&'static str, &'static str)>,
     is_cut_off: bool,
     tone: Tone,
     gauge: Option<Gauge>,
@@ -130,17 +130,19 @@ impl<'a> State<'a> {
             Lifecycle::Up => (&*actor.role, watcher.map_or(Tone::Plain, |watcher| watcher.tone)),
         };
         let fault = match actor.lifecycle {
-            Lifecycle::Paused => "paused",
-            Lifecycle::Up if is_cut_off => "cut off",
-            Lifecycle::Up | Lifecycle::Crashed | Lifecycle::Wiped => "",
+            Lifecycle::Paused => Some(("paused", "Paused")),
+            Lifecycle::Up if is_cut_off => Some(("cut off", "Cut off")),
+            Lifecycle::Up | Lifecycle::Crashed | Lifecycle::Wiped => None,
         };
         let links = watcher.filter(|_| !is_cut_off).and_then(|_| link_faults(scene, actor));
         let own = match watcher {
             Some(watcher) => watcher.details.clone(),
             None => actor.state_texts().map(str::to_owned).collect(),
         };
-        let details =
-            links.into_iter().chain(own.into_iter().map(|it| (it, Tone::Plain))).collect();
+        let mut details: Vec<_> = own.into_iter().map(|it| (it, Tone::Plain)).collect();
+        // The last detail is the connection, which matters less than a fault.
+        let connection = details.len().saturating_sub(1);
+        details.splice(connection..connection, links);
         let gauge = watcher.and_then(|watcher| watcher.gauge);
         Self { actor, role, fault, is_cut_off, tone, gauge, details }
     }
@@ -149,18 +151,20 @@ impl<'a> State<'a> {
     fn label(&self, area: Rect, anchor: Anchor) -> Label {
         let mut writer = Writer { label: Label::default(), area, anchor, y: area.y };
         let emphasis = match self.tone {
-            _ if self.fault == "cut off" => Emphasis::Filled(Tone::Bad),
-            _ if self.actor.is_leader && self.fault.is_empty() => Emphasis::Leader,
+            _ if self.is_cut_off => Emphasis::Filled(Tone::Bad),
+            _ if self.actor.is_leader && self.fault.is_none() => Emphasis::Leader,
             Tone::Good | Tone::Warning | Tone::Bad => Emphasis::Filled(self.tone),
             Tone::Plain | Tone::Term(_) | Tone::Value(_) => Emphasis::Normal,
         };
-        let both = format!("{}, {}", self.role, self.fault);
-        let heading = match self.fault {
-            "" => self.role,
-            _ if measure::width(&both, Face::Role) + CHIP_PADDING <= area.width => &both,
-            fault => fault,
-        };
-        writer.line(heading, Face::Role, emphasis);
+        let heading = self.fault.map_or_else(
+            || self.role.to_owned(),
+            |(word, heading)| {
+                let both = format!("{}, {word}", self.role);
+                let fits = measure::width(&both, Face::Role) + CHIP_PADDING <= area.width;
+                if fits { both } else { heading.to_owned() }
+            },
+        );
+        writer.line(&heading, Face::Role, emphasis);
         writer.line(&self.actor.alert, Face::Role, Emphasis::Alert);
         if let Some(gauge) = self.gauge {
             writer.gauge(gauge);
@@ -175,13 +179,20 @@ impl<'a> State<'a> {
     }
 }
 
+/// Whether all links of a node are cut. Its own mark then says so, and no client needs to.
+fn is_cut_from_all(scene: &Scene, actor: &Actor) -> bool {
+    scene.actors.iter().all(|other| other.id == actor.id || scene.is_cut(actor.id, other.id))
+}
+
 /// The links of a client that are cut or slow: `cut from s1, s2`.
 fn link_faults(scene: &Scene, client: &Actor) -> Option<(String, Tone)> {
     let describe = |state: LinkState, words: &str| {
         let links = scene.links.iter().filter(|link| link.state == state);
         let others = links.filter(|link| [link.from, link.to].contains(&client.id));
         let others = others.map(|link| if link.from == client.id { link.to } else { link.from });
-        let names: Vec<&str> = others.map(|id| scene.actor_name(id)).collect();
+        let others =
+            others.filter_map(|id| scene.actor(id)).filter(|it| !is_cut_from_all(scene, it));
+        let names: Vec<&str> = others.map(|other| &*other.name).collect();
         (!names.is_empty()).then(|| format!("{words} {}", names.join(", ")))
     };
     let cut = describe(LinkState::Cut, "cut from").map(|text| (text, Tone::Bad));

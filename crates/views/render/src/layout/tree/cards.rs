@@ -262,7 +262,9 @@ impl Grid<'_> {
             self.frame.client(self.panel.watchers.get(owner as usize)?.actor)
         };
         let owners: Vec<&Seat> = row.iter().filter_map(owner).collect();
-        let mut free = clients.iter().filter(|seat| owners.iter().all(|it| it.id != seat.id));
+        let free = clients.iter().filter(|seat| owners.iter().all(|it| it.id != seat.id));
+        let free: Vec<f64> = free.map(along).collect();
+        let (others, mut placed) = (row.len() - owners.len(), 0);
         let want = |(position, index): (usize, &usize)| {
             let share = (line.width / to_f64(row.len())).min(pitch.max(LEAF_WIDTH * 0.5));
             let offset = to_f64(position) - (to_f64(row.len()) - 1.0) / 2.0;
@@ -271,10 +273,17 @@ impl Grid<'_> {
             let wanted = match owner(index) {
                 Some(seat) => along(seat),
                 None if owners.is_empty() => middle + offset * share,
-                None => free.next().map_or(line.right(), along),
+                None => {
+                    placed += 1;
+                    let index = (placed - 1) * free.len().min(others) / others;
+                    free.get(index).copied().unwrap_or_else(|| line.right())
+                }
             };
             let size = match axis {
                 Axis::Rows => leaf_height,
+                Axis::Columns if clients.len() < row.len() && owner(index).is_none() => {
+                    self.contents[*index].width(Row::Leaves)
+                }
                 Axis::Columns => self.contents[*index].width(Row::Leaves).max(LEAF_WIDTH),
             };
             let gutter = if axis == Axis::Columns { pitch * 0.12 } else { 0.0 };

@@ -194,7 +194,7 @@ impl Request {
             (Rect::new(left, top + 8.0, width, low - top - 16.0), GroupSize::Open, 42.0)
         } else {
             corners.push((MARGIN, bottom));
-            let width = clamp(to_f64(self.servers.len()) * 21.0 + 16.0, 160.0, 210.0);
+            let width = clamp(to_f64(self.servers.len()) * 21.0 + 16.0, 168.0, 210.0);
             let height = (leaves_top - top - 26.0).min(170.0);
             (Rect::new(left, top + 6.0, width, height), GroupSize::Compact, top + 10.0)
         };
@@ -262,7 +262,7 @@ impl Request {
         let area = Rect::new(group.x, group.y + TEXT_LINE + 4.0, group.width, height);
         let is_polygon = count <= 3 || (count <= 5 && 84.0 <= area.height);
         let (radius, inset) = match group_size {
-            GroupSize::Open => (26.0, Point::new(54.0, 36.0 + SERVER_LABEL)),
+            GroupSize::Open => (30.0, Point::new(54.0, 38.0 + SERVER_LABEL)),
             GroupSize::Compact => {
                 let radius = clamp(area.height / 5.0, 13.0, if count <= 3 { 19.0 } else { 14.0 });
                 (radius, Point::new(radius + if count <= 3 { 14.0 } else { 3.0 }, radius + 2.0))

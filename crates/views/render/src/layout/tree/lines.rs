@@ -212,7 +212,8 @@ impl Wiring<'_> {
         };
         let (edge, side) = if goal < x { (blocking.x, -1.0) } else { (blocking.right(), 1.0) };
         let gaps = leaves.iter().map(|it| if side < 0.0 { edge - it.right() } else { it.x - edge });
-        edge + side * gaps.filter(|gap| 0.0 < *gap).fold(32.0, f64::min) / 2.0
+        let x = edge + side * gaps.filter(|gap| 0.0 < *gap).fold(32.0, f64::min) / 2.0;
+        x.max(self.frame.leaves.x - 5.0)
     }
 
     /// The links among a few servers, the faulty ones that no label describes, and those that carry
@@ -226,9 +227,12 @@ impl Wiring<'_> {
             })
         };
         let is_small = self.frame.servers.len() <= 5;
+        let has_wall = |id| self.scene.actor(id).is_some_and(|it| self.scene.is_isolated(it));
         let mut connections = self.scene.connections();
         connections.retain(|it| match [it.from, it.to].map(|id| self.frame.server(id).is_some()) {
-            [true, true] => is_small || it.fault.is_some(),
+            [true, true] => {
+                is_small || (it.fault.is_some() && !has_wall(it.from) && !has_wall(it.to))
+            }
             _ => is_busy(it.from, it.to) || it.fault == Some(LinkState::CutOneWay),
         });
         connections.iter().map(|it| Connection { usage: None, ..*it }).collect()

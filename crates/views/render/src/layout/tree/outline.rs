@@ -65,11 +65,10 @@ pub(super) fn fit(
             shown[node] = fits(&items(shown), capacity);
         }
     };
-    for node in important(scene, panel, selected) {
+    let important = important(scene, panel, selected);
+    let parents = important.iter().filter_map(|node| parent(panel, *node));
+    for node in important.iter().copied().chain(parents) {
         try_to_show(node, &mut shown);
-        if let Some(parent) = parent(panel, node) {
-            try_to_show(parent, &mut shown);
-        }
     }
     let mut by_depth = order.clone();
     by_depth.sort_by_key(|(_, depth)| *depth);
@@ -87,13 +86,14 @@ fn important(scene: &Scene, panel: &TreePanel, selected: Option<usize>) -> Vec<u
     let subjects = all().filter(|(_, node)| {
         scene.spotlight.prominence(&Subject::Key(node.path.clone())) == Prominence::Highlighted
     });
-    let holders = all().filter(|(_, node)| node.highlighted);
+    let holders = all().filter(|(_, node)| node.highlighted && node.owner.is_some());
     let changed = all().filter(|(_, node)| node.change != TreeChange::None);
     let owned = all().filter(|(_, node)| node.owner.is_some());
     let watched = panel.watches.iter().map(|watch| watch.node as usize);
     let first = all().take(1).chain(subjects).chain(holders).map(|(index, _)| index);
-    let last = changed.take(4).chain(owned).map(|(index, _)| index);
-    let mut nodes: Vec<usize> = first.chain(watched).chain(last).collect();
+    let owned = owned.map(|(index, _)| index);
+    let changed = changed.rev().take(4).map(|(index, _)| index);
+    let mut nodes: Vec<usize> = first.chain(watched).chain(owned).chain(changed).collect();
     nodes.splice(nodes.len().min(1)..nodes.len().min(1), selected);
     nodes.retain(|node| *node < panel.nodes.len());
     nodes
@@ -149,13 +149,17 @@ fn items(
     items
 }
 
-/// Moves the deepest items and the owned ones to the row next to the clients.
+/// Moves the items without children to the row next to the clients. If owned nodes take all its
+/// places, the others stay at their depth, unless they are the deepest.
 fn lower_leaves(panel: &TreePanel, items: &mut [Item], depths: &[usize]) {
-    let deepest = depths.iter().copied().max().filter(|depth| 0 < *depth);
+    let deepest = depths.iter().copied().max().unwrap_or(0);
+    let is_owned = |item: &Item| panel.nodes[item.node].owner.is_some();
+    let owned = items.iter().filter(|item| item.folded == 0 && is_owned(item)).count();
+    let is_full = panel.watchers.len().max(3) <= owned;
     let mut has_children = vec![false; items.len()];
     items.iter().filter_map(|item| item.parent).for_each(|parent| has_children[parent] = true);
     for (index, item) in items.iter_mut().enumerate().filter(|(index, _)| !has_children[*index]) {
-        if panel.nodes[item.node].owner.is_some() || Some(depths[index]) == deepest {
+        if is_owned(item) || (0 < depths[index] && (!is_full || depths[index] == deepest)) {
             item.row = Row::Leaves;
         }
     }
