@@ -269,9 +269,10 @@ impl Request {
             }
         };
         let half = Point::new(area.width / 2.0 - inset.x, (area.height / 2.0 - inset.y).max(0.0));
+        let reach = if is_polygon { half.x } else { 1.5 * radius };
         let offsets = if is_polygon { polygon(count) } else { zigzag(count) };
         let seat = |(id, offset): (&ActorId, Point)| {
-            let centre = area.centre().offset(offset.x * half.x, offset.y * half.y.min(half.x));
+            let centre = area.centre().offset(offset.x * half.x, offset.y * half.y.min(reach));
             let label = match group_size {
                 GroupSize::Compact => Rect::square(centre, 0.0),
                 GroupSize::Open => {

@@ -42,7 +42,13 @@ impl Wiring<'_> {
         let branch = |(item, card): (&Item, &TreeCard)| {
             let (above, below) = (self.cards[item.parent?].bounds, card.bounds);
             let points = if self.frame.axis == Axis::Rows && item.row == Row::Leaves {
-                let (stem, end) = (below.x - 17.0, Point::new(below.x, below.centre().y));
+                // Each parent has a stem of its own, the later ones farther out.
+                let leaves = self.outline.iter().filter(|it| it.row == Row::Leaves);
+                let mut parents: Vec<_> = leaves.map(|it| it.parent).collect();
+                parents.dedup();
+                let rank = parents.iter().position(|it| *it == item.parent).unwrap_or(0);
+                let indent = 22.0 * (to_f64(rank) + 2.0) / (to_f64(parents.len()) + 1.5);
+                let (stem, end) = (below.x - indent, Point::new(below.x, below.centre().y));
                 let (start, fork) =
                     (Point::new(above.centre().x, above.bottom()), self.frame.leaves.y);
                 let turn = f64::midpoint(start.y, fork).max(fork - 20.0);
@@ -269,13 +275,28 @@ impl Wiring<'_> {
         }
         let server = self.frame.server(to)?;
         let start = Point::new(body.x + body.width * 0.2, body.y);
+        // A server behind others is reached from the side of the group.
+        let (beside, middle) = (group.right() + 10.0, group.centre());
+        let is_low = middle.y < server.centre.y;
         let bends = match (axis, group_size) {
-            (Axis::Rows, _) => vec![(lane, start.x - 8.0), (lane, group.bottom() + 12.0)],
-            (Axis::Columns, GroupSize::Open) => vec![(start.x - 16.0, lane), (group.right(), lane)],
+            (Axis::Rows, _) if is_low => vec![(lane, start.x - 8.0), (lane, group.bottom() + 12.0)],
+            (Axis::Rows, _) => vec![(lane, start.x - 8.0), (lane, server.centre.y)],
+            (Axis::Columns, GroupSize::Open) if is_low && middle.x < server.centre.x => {
+                vec![(start.x - 16.0, lane), (beside, lane)]
+            }
+            (Axis::Columns, GroupSize::Open) => {
+                vec![(start.x - 16.0, lane), (beside + 12.0, lane), (beside, middle.y - 10.0)]
+            }
             (Axis::Columns, GroupSize::Compact) => {
                 let (x, band) = (self.passage(start.x - 16.0, server.centre.x), leaves.y - 12.0);
-                let near = server.centre.x + (x - server.centre.x) * 0.15;
-                vec![(x, lane), (x, leaves.bottom()), (x, leaves.y), (x, band - 6.0), (near, band)]
+                let mut bends =
+                    vec![(x, lane), (x, leaves.bottom()), (x, leaves.y), (x, band - 6.0)];
+                if is_low {
+                    bends.push((server.centre.x + (x - server.centre.x) * 0.15, band));
+                } else {
+                    bends.extend([(beside, band), (beside, server.centre.y)]);
+                }
+                bends
             }
         };
         let mut points = vec![axis.point(start)];
