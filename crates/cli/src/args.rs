@@ -36,7 +36,7 @@ pub(crate) enum Command {
         /// A link, a scenario name or a file
         run: OsString,
     },
-    Draw(draw::Options),
+    Draw(Box<draw::Options>),
     /// List the built-in scenarios, or print the file of one
     Scenarios {
         /// The scenario to print

@@ -2,7 +2,7 @@
 
 use catalog::decks::pause_points_reached;
 use run_format::{Arrangement, Trigger};
-use scene::{ActorId, Group, Point, Scene, Spotlight, Window};
+use scene::{ActorId, Group, Point, Spotlight, Window};
 use view_model::{ActionStatus, Frame, Narration, Position, Selection};
 
 use super::diagram::DiagramState;

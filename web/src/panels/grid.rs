@@ -27,7 +27,7 @@ pub(super) fn grid(panel: &GridPanel, label: String, spotlight: &Spotlight) -> H
                     { for (0..missing).map(|_| html! { <tr aria-hidden="true"><td></td></tr> }) }
                 </tbody>
             </table>
-            if let Some(footnote) = &panel.footnote { <p class="grid-remark" title={remark.clone()}>{ footnote.clone() }</p> }
+            if let Some(footnote) = &panel.footnote { <p class="grid-remark" title={footnote.clone()}>{ footnote.clone() }</p> }
         </section>
     }
 }

@@ -131,7 +131,8 @@ fn role_icon(actor: &Actor) -> Html {
 }
 
 fn cell(index: u64, row: &LogRow, panel: &LogPanel, scene: &Scene) -> Html {
-    let discarded = row.discarded_cell(index).map(|cell| discarded_cell(cell, panel, epoch_name));
+    let discarded =
+        row.discarded_cell(index).map(|cell| discarded_cell(cell, panel, scene.epoch_name));
     let current = match row.cell(index) {
         None if discarded.is_some() => marks(index, row),
         None if index <= row.compacted => {

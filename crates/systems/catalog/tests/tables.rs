@@ -104,7 +104,7 @@ fn chart_counts_retried_requests_as_slow() {
 #[test]
 fn announces_violation_that_scenario_names() {
     let frame = at_pause_point("forgetful-acceptor", 8).frame();
-    let names = [frame.violation, frame.announced].map(|it| it.unwrap().invariant);
+    let names = [frame.violation, frame.reported].map(|it| it.unwrap().invariant);
     assert_eq!(names, ["Safe proposals", "Agreement"]);
 }
 

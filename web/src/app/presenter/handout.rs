@@ -4,14 +4,11 @@
 mod picture;
 
 use catalog::decks::{self, Runs, pause_points_reached, seek_pause_point, seek_time};
-use render::svg::paint;
-use run_format::Action;
 use run_format::deck::{Content, Deck, Slide};
 use scene::Window;
 use yew::{Html, classes, html};
 
 use crate::app::open_runs::run_label;
-use crate::intent::KeyTableView;
 use crate::slide::card_text;
 
 /// The most figures on a printed page.
@@ -125,23 +122,22 @@ fn figures(slide: &Slide, slide_number: usize) -> Vec<Figure> {
         let pictures = if let Some((simulation, run)) = second.as_mut().zip(runs.second.as_ref()) {
             seek_time(simulation, frame.position.at_us);
             let settings = [first.settings(), simulation.settings()];
-            let (one, other) =
-                ((&runs.first, &settings[0][..]), (run, &settings[1][..], runs.view.into()));
+            let (one, other) = ((&runs.first, &settings[0][..]), (run, &settings[1][..]));
             html! {
                 <div class="handout-pair">
-                    <div><h3>{ run_label(&first, one, other) }</h3>{ picture::half(&mut first, &runs.first,view, runs.view.into()) }</div>
-                <div><h3>{ run_label(simulation, other, one) }</h3>{ picture::half(simulation, run, view) }</div>
+                    <div><h3>{ run_label(&first, one, other) }</h3>{ picture::half(&mut first, &runs.first, view) }</div>
+                    <div><h3>{ run_label(simulation, other, one) }</h3>{ picture::half(simulation, run, view) }</div>
                 </div>
             }
         } else {
             picture::whole(&mut first, &runs.first, view)
         };
-        let (kind, text) = match action.question.strip_prefix(Action::TASK) {
-            Some(task) => (Kind::Task, task),
-            None if action.question.is_empty() => (Kind::Caption, &*action.caption),
-            None => (Kind::Question, &*action.question),
+        let (kind, text) = match &*action.question {
+            "" => (Kind::Caption, &*action.caption),
+            task if action.is_task => (Kind::Task, task),
+            question => (Kind::Question, question),
         };
-        let number = format!("{slide_number }.{number}");
+        let number = format!("{slide_number}.{number}");
         figures.push(Figure { number, text: text.to_owned(), kind, pictures });
     }
     figures

@@ -44,6 +44,9 @@ impl Layout {
     /// The links to draw. A wall replaces those between two sides, except that a client's failing
     /// requests are drawn up to it.
     pub fn connections(&self, scene: &Scene) -> Vec<Connection> {
+        if let Some(tree) = &self.tree {
+            return tree.connections.clone();
+        }
         let mut connections = scene.connections();
         let timed = idle_timed_links(scene, &connections);
         connections.splice(0..0, timed);

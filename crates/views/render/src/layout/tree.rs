@@ -39,7 +39,7 @@ pub struct TreeLayout {
     /// The halos and rings that show the state of servers and clients.
     pub marks: Vec<TreeMark>,
     /// The links between actors that are drawn.
-    connections: Vec<Connection>,
+    pub(super) connections: Vec<Connection>,
     /// The route of each notification, by the id of its message.
     notifications: Vec<(String, Route)>,
 }
@@ -223,11 +223,6 @@ impl Layout {
     /// The timers to draw around an actor. A tree has none, so that only its bars count down.
     pub fn timers<'a>(&self, actor: &'a Actor) -> &'a [TimerArc] {
         if self.tree.is_some() { &[] } else { &actor.timers }
-    }
-
-    /// The links to draw. A tree shows fewer than the cluster.
-    pub fn connections(&self, scene: &Scene) -> Vec<Connection> {
-        self.tree.as_ref().map_or_else(|| scene.connections(), |tree| tree.connections.clone())
     }
 }
 
