@@ -28,11 +28,12 @@ export async function forward(page) {
   return place(page);
 }
 
-/** Goes to the end of the deck with PageDown alone, and returns every stop. */
-export async function walk(page) {
+/** Goes to the end of the deck with PageDown alone, and returns every stop. `visit` is called at each but the first. */
+export async function walk(page, visit) {
   const stops = [await place(page)];
   while (stops.at(-1).button !== "More lessons" && stops.length < 200) {
     stops.push(await forward(page));
+    await visit?.(stops.at(-1));
   }
   return stops;
 }

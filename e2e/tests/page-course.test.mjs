@@ -1,14 +1,18 @@
-// The nine built-in decks, presented with the two keys of a remote.
+// The nine built-in decks, presented with the two keys of a remote, and legible at every pause point.
 
 import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
 import { after, before, test } from "node:test";
 import { place, walk } from "../lib/decks.mjs";
+import { illegibleTexts, recordCanvasText, unseenSubjects } from "../lib/legibility.mjs";
 import { stopped } from "../lib/playback.mjs";
-import { start } from "../lib/synod.mjs";
+import { SIZES, start } from "../lib/synod.mjs";
 
 const FOLDER = new URL("../../crates/systems/catalog/decks/", import.meta.url);
 const NAMES = readdirSync(FOLDER).map((name) => name.replace(".toml", ""));
+
+const HALL = { width: 1920, height: 1080 };
+const prepare = (page) => page.addInitScript(recordCanvasText);
 
 let synod;
 before(async () => {
@@ -19,10 +23,10 @@ after(() => synod.stop());
 test("the course has nine decks", () => assert.equal(NAMES.length, 9));
 
 for (const name of NAMES) {
-  test(`PageDown alone visits every slide and pause point of ${name}`, async () => {
+  test(`PageDown alone visits every slide and pause point of ${name}, legible in a hall`, async () => {
     const slides = readFileSync(new URL(`${name}.toml`, FOLDER), "utf8").match(/^\[\[slide\]\]/gm).length;
-    const page = await synod.openPage({ hash: `deck=${name}&lecture=on` });
-    const stops = await walk(page);
+    const page = await synod.openPage({ hash: `deck=${name}&lecture=on`, size: HALL, prepare });
+    const stops = await walkLegibly(page, { single: 24, comparison: 18 });
     const counters = Array.from({ length: slides }, (_, index) => `${index + 1} of ${slides}`);
     assert.deepEqual([...new Set(stops.map((stop) => stop.slide))], counters);
     for (const [index, stop] of stops.entries()) {
@@ -40,6 +44,45 @@ for (const name of NAMES) {
     }
     await page.done();
   });
+
+  test(`every pause point of ${name} is legible on a phone`, async () => {
+    const page = await synod.openPage({ hash: `deck=${name}`, size: SIZES.phone, prepare });
+    await walkLegibly(page, { single: 11, comparison: 11 });
+    await page.done();
+  });
+}
+
+test("the legibility check finds small, clipped and overlapping text, and a covered subject", async () => {
+  const page = await synod.openPage({ hash: "deck=raft&slide=7&pause=2&lecture=on", size: HALL, prepare });
+  await page.evaluate(() => {
+    const [first, second, third] = document.querySelectorAll(".actor .name");
+    first.setAttribute("font-size", "5");
+    second.setAttribute("x", "-500");
+    third.after(third.cloneNode(true));
+    Object.assign(document.querySelector(".footer").style, { position: "fixed", inset: 0, height: "auto", zIndex: 9 });
+  });
+  const problems = [...(await illegibleTexts(page, 24)), ...(await page.evaluate(unseenSubjects))].join("\n");
+  for (const expected of [/“s1” has/, /“s2” is clipped/, /“s3” overlaps “s3”/, /node:4 is hidden/]) {
+    assert.match(problems, expected);
+  }
+  await page.done();
+});
+
+/** Walks a deck, and fails if a pause point has illegible text or hides a subject. `sizesMin` are in pixels. */
+async function walkLegibly(page, sizesMin) {
+  const problems = [];
+  const stops = await walk(page, async ({ slide, pause }) => {
+    if (!(0 < Number.parseInt(pause, 10))) {
+      return;
+    }
+    await page.waitForFunction(() => document.querySelector(".is-moving") === null);
+    await page.evaluate(() => window.laidOut());
+    const sizeMin = (await page.locator(".is-pair").count()) === 0 ? sizesMin.single : sizesMin.comparison;
+    const found = [...(await illegibleTexts(page, sizeMin)), ...(await page.evaluate(unseenSubjects))];
+    problems.push(...found.map((problem) => `slide ${slide}, pause point ${pause}: ${problem}`));
+  });
+  assert.deepEqual(problems, []);
+  return stops;
 }
 
 /** PageUp passes the same stops in reverse. Going forward also stops at a violation, which going back does not. */
