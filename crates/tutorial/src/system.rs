@@ -126,7 +126,7 @@ impl Presentation for TwoPhaseCommit {
         let view = NodeView::plain(if node == COORDINATOR { "Coordinator" } else { "Participant" });
         let Some(txn) = txn(world, node).filter(|txn| 0 < txn.id) else { return view };
         let (phase, tone) = phase(txn);
-        NodeView { caption: format!("T{} {phase}", txn.id), tone: Some(tone), ..view }
+        NodeView { caption: format!("T{} {phase}", txn.id).into(), tone: Some(tone), ..view }
     }
 
     fn message_view(&self, message: &Message) -> MessageView {

@@ -285,7 +285,7 @@ pub(crate) mod tests {
             mark: "t4".into(),
             epoch: Some("4".into()),
             tone: Tone::Term(4),
-            caption: caption.into(),
+            caption: caption.split(" · ").collect(),
             ..Actor::default()
         }
     }

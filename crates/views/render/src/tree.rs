@@ -77,5 +77,5 @@ pub fn inspect(scene: &Scene, panel: &TreePanel, id: u64) -> Option<NodeFacts> {
     if !node.differs.is_empty() {
         facts.push((format!("other {}s", panel.style.server_noun), node.differs.clone()));
     }
-    Some(NodeFacts { path: node.path.clone(), description: node.description.clone(), facts })
+    Some(NodeFacts { path: node.path.clone(), description: node.description.to_string(), facts })
 }

@@ -12,6 +12,7 @@ mod gauge;
 pub mod geometry;
 mod model;
 mod partition;
+mod parts;
 mod spotlight;
 mod topology;
 
@@ -26,6 +27,7 @@ pub use model::{
     TreeWatcher, VoteMark, Window,
 };
 pub use partition::{Partition, QuorumVerdict, Side, SideQuorum};
+pub use parts::Parts;
 pub use spotlight::{Prominence, Spotlight, Subject};
 pub use topology::{Connection, Latency};
 

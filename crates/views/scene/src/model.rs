@@ -13,6 +13,7 @@ pub use tree::{
 use crate::chart::ChartPanel;
 use crate::directory::{DirectoryEntry, Usage};
 use crate::partition::Partition;
+use crate::parts::Parts;
 use crate::spotlight::{Spotlight, Subject};
 use crate::topology::Latency;
 
@@ -86,7 +87,7 @@ pub struct Actor {
     #[serde(rename = "life")]
     pub lifecycle: Lifecycle,
     /// A short status line: `commit 3 · applied 2`, or `put x 7`.
-    pub caption: String,
+    pub caption: Parts,
     /// The timers, drawn as arcs.
     #[serde(rename = "dials")]
     pub timers: Vec<TimerArc>,
@@ -126,9 +127,8 @@ impl Actor {
 
     /// The state lines, or the parts of the caption if there are none.
     pub fn state_texts(&self) -> impl Iterator<Item = &str> {
-        let caption = if self.state.is_empty() { self.caption.as_str() } else { "" };
         let lines = self.state.iter().map(|line| line.text.as_str());
-        lines.chain(caption.split(" · ").filter(|part| !part.is_empty()))
+        lines.chain(self.caption.iter().filter(|_| self.state.is_empty()))
     }
 }
 

@@ -23,7 +23,7 @@ pub struct NodeView {
     /// See [`scene::Actor::gauge`].
     pub gauge: Option<Gauge>,
     /// See [`scene::Actor::caption`].
-    pub caption: String,
+    pub caption: scene::Parts,
     /// See [`scene::Actor::votes`].
     pub votes: Vec<VoteMark>,
     /// See [`scene::Actor::in_quorum`].

@@ -2,7 +2,7 @@
 
 use scene::Point;
 
-/// A shorter stroke is a slip of the pointer, in layout units.
+/// A shorter stroke is accidental, in layout units.
 const LENGTH_MIN: f64 = 40.0;
 /// A stroke is closed if the gap between its ends is less than this fraction of its length.
 const GAP_MAX: f64 = 0.35;

@@ -1,4 +1,4 @@
-//! Says on a node that its disk or its CPU holds it up. This is the same for every system.
+//! Shows on a node that its disk or its CPU is the bottleneck. This is the same for every system.
 
 use protocol::NodeId;
 use scene::{StateLine, Tone};
@@ -14,10 +14,9 @@ pub(super) fn show(view: &mut NodeView, world: &World<Cluster>, node: NodeId) {
     let Some(line) = line(view, world, node) else { return };
     if view.state.is_empty() && view.tally.is_none() {
         // A state line hides the caption.
-        let first = view.caption.split(" · ").next().filter(|part| !part.is_empty());
-        view.state.extend(first.map(StateLine::plain));
+        view.state.extend(view.caption.iter().next().map(StateLine::plain));
     }
-    // A node has two lines. A filled one, or else the second, says more.
+    // A node has two lines. The emphasised one is kept, or else the second.
     if 1 < view.state.len() {
         let is_first_kept = view.state[0].is_strong && !view.state[1].is_strong;
         view.state.remove(usize::from(is_first_kept));

@@ -1,5 +1,5 @@
 //! The log entries that nodes have overwritten or truncated on the current branch. They are part of
-//! the history, so the picture strikes out the same ones however a moment is reached.
+//! the history, so the picture strikes out the same ones however a position is reached.
 
 use protocol::{Micros, NodeId};
 use scene::{LogCell, LogPanel};

@@ -39,15 +39,15 @@ impl Simulation {
             skipped: skipped_lines(self.run.skipped(), &self.script.interventions),
             metrics: self.metrics(),
             violation: violation.map(violation_report),
-            reported: self.announced_violation().map(violation_report),
+            reported: self.reported_violation().map(violation_report),
             divergence: self.divergence.clone(),
             can_undo: !self.script.interventions.is_empty(),
             can_redo: !self.redo.is_empty(),
         }
     }
 
-    /// See [`Frame::announced`].
-    fn announced_violation(&self) -> Option<&Violation> {
+    /// See [`Frame::reported`].
+    fn reported_violation(&self) -> Option<&Violation> {
         let is_named = |it: &&Violation| matches!(&self.saved.expect, Some(Expect::Violates(name)) if name == it.invariant.name);
         let violations = self.run.violations();
         let named = violations.iter().filter(|it| !it.is_expected()).find(is_named);

@@ -30,7 +30,7 @@ fn hide_on_node(detail: Detail, actor: &mut Actor) {
         Detail::Commits if is_server => {
             actor.state.retain(|line| !line.is_commit_index);
             // The caption summarises the lines, and would be shown in their place.
-            actor.caption.clear();
+            actor.caption = scene::Parts::default();
         }
         Detail::State if is_server => (actor.state, actor.caption) = Default::default(),
         Detail::Tallies => (actor.tally, actor.votes) = Default::default(),

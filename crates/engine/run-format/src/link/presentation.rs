@@ -1,4 +1,4 @@
-//! The fields `focus` and `hide`, which follow the lesson in a version 3 link.
+//! The fields `focus` and `hide`, which follow the teaching fields in a version 3 link.
 //!
 //! Invariant: the order and meaning of the fields of [`Presentations`] never change. A new field
 //! needs a new format version.

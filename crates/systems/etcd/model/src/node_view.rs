@@ -45,7 +45,7 @@ fn member_view(member: &Member, mut view: NodeView) -> NodeView {
         view.state.push(StateLine::strong("serves no clients", Tone::Warning));
     }
     let revision = format!("revision {}", member.store().revision());
-    view.caption = format!("{revision} · {}", view.caption);
+    view.caption = [&*revision].into_iter().chain(view.caption.iter()).collect();
     let expired = member.store().leases().filter(|(id, _)| member.lease_deadline(*id).is_none());
     let first = match expired.count() {
         count @ 1.. if member.is_primary() => {
@@ -86,7 +86,7 @@ fn storage_view(world: &World<Cluster>, observed: &Observations, id: NodeId) -> 
         alert: if is_stale { "stale write" } else { "" }.to_owned(),
         uses: world.etcd().client_ids().iter().map(|it| (it.0, Usage::Control)).collect(),
         shape: Some(Shape::Card),
-        caption: format!("{written} · {fencing}"),
+        caption: [written, fencing].iter().collect(),
         state: vec![state_line(written, Tone::Plain), state_line(fencing, Tone::Plain)],
         ..NodeView::plain("Storage")
     }

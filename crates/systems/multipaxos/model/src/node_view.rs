@@ -60,7 +60,7 @@ fn server_view(world: &World<Cluster>, node: NodeId, server: &Server) -> NodeVie
         })
     });
     NodeView {
-        caption: format!("executed {}", executed.0),
+        caption: format!("executed {}", executed.0).into(),
         votes,
         gauge,
         state: vec![lease.unwrap_or(ballot), progress],
@@ -133,7 +133,7 @@ fn client_view(world: &World<Cluster>, client: &Client) -> NodeView {
         }
         (Phase::Idle, None) => ("idle".to_owned(), Tone::Plain),
     };
-    NodeView { caption, tone: Some(tone), ..NodeView::plain("Client") }
+    NodeView { caption: caption.into(), tone: Some(tone), ..NodeView::plain("Client") }
 }
 
 /// The narration when only the current state is known.

@@ -55,7 +55,7 @@ fn role_name(config: &Config, node: NodeId) -> &'static str {
 fn view(role: &str, state: Vec<StateLine>) -> NodeView {
     NodeView {
         tone: Some(state.last().map_or(Tone::Plain, |line| line.tone)),
-        caption: state.last().map(|line| line.text.clone()).unwrap_or_default(),
+        caption: state.last().iter().map(|line| &line.text).collect(),
         // The state lines name the ballot.
         mark: Some(String::new()),
         state,

@@ -29,8 +29,7 @@ pub(crate) fn node_view(world: &World<Cluster>, node: NodeId) -> NodeView {
         None if core_config(config).is_replica(node) => stopped_view(world, node),
         None => NodeView::plain("Client"),
     };
-    let texts: Vec<&str> = view.state.iter().map(|line| line.text.as_str()).collect();
-    view.caption = texts.join(" · ");
+    view.caption = view.state.iter().map(|line| &line.text).collect();
     view.mark = crate::status::node_status(world, node).epoch.map(|view| format!("v{view}"));
     for line in &mut view.state {
         line.text = clip(std::mem::take(&mut line.text), LINE_MAX);

@@ -11,9 +11,9 @@ const STATE_MAX: usize = 20;
 
 /// Appearance of a client; none if it is down.
 pub(crate) fn client(world: &World<Cluster>, client: Option<&kv_server::Client>) -> NodeView {
-    let view = |tone, caption, state| NodeView {
+    let view = |tone, caption: String, state| NodeView {
         tone: Some(tone),
-        caption,
+        caption: caption.into(),
         state,
         ..NodeView::plain("Client")
     };

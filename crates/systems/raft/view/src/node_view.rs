@@ -31,7 +31,7 @@ fn server_view<T: HasRaft>(world: &World<Cluster>, raft: &Raft<T::Op>) -> NodeVi
     let commit = format!("commit {}", raft.commit().0);
     // Voters get no label, except in a joint configuration.
     let membership = quorum::membership::<T>(world, raft.id()).filter(|it| *it != "voter");
-    let caption = membership.map_or_else(|| commit.clone(), |it| format!("{commit} · {it}"));
+    let caption = [&*commit].into_iter().chain(membership).collect();
     let gauge = raft.lease_until().and_then(|until| {
         system_api::lease_gauge(world, raft.id(), Micros(raft.lease_us()), until)
     });
@@ -96,7 +96,7 @@ fn down_view<T: HasRaft>(world: &World<Cluster>, node: NodeId) -> NodeView {
     let is_decided = raft::log::last(&disk.log).term == disk.term;
     let vote = voted_for(world, disk.voted_for.filter(|_| !is_decided));
     let state = [caption.clone()].into_iter().chain(vote).map(line).collect();
-    NodeView { caption, state, ..view("Down") }
+    NodeView { caption: caption.into(), state, ..view("Down") }
 }
 
 fn line(text: String) -> StateLine {

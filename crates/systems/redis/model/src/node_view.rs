@@ -39,8 +39,8 @@ fn colour(world: &World<Cluster>, client: NodeId) -> Tone {
     Tone::Term(world.redis().client_number(client).into())
 }
 
-fn joined(parts: impl IntoIterator<Item = Option<String>>) -> String {
-    parts.into_iter().flatten().collect::<Vec<_>>().join(" · ")
+fn joined(parts: impl IntoIterator<Item = Option<String>>) -> scene::Parts {
+    parts.into_iter().flatten().collect()
 }
 
 fn server_view(
@@ -136,7 +136,7 @@ fn client_view(world: &World<Cluster>, id: NodeId, client: &Client) -> NodeView 
         Phase::Holding | Phase::Writing { .. } => "holds the lock",
     };
     let Some(attempt) = attempt else {
-        let caption = client.end_reason().map_or("", |it| end_reason_texts(it).1).to_owned();
+        let caption = client.end_reason().map_or("", |it| end_reason_texts(it).1).into();
         return NodeView { caption, ..NodeView::plain(role) };
     };
     let (is_redlock, masters) = (config.deployment == Deployment::Redlock, config.servers.into());
@@ -154,7 +154,7 @@ fn client_view(world: &World<Cluster>, id: NodeId, client: &Client) -> NodeView 
         _ => String::new(),
     };
     NodeView {
-        caption: attempt.fence.map_or(String::new(), |fence| format!("token {fence}")),
+        caption: attempt.fence.iter().map(|fence| format!("token {fence}")).collect(),
         tally: is_redlock
             .then(|| Tally::new("locks", attempt.granted.count(), masters, majority(masters))),
         votes: config.server_ids().iter().filter(|_| is_redlock).map(vote).collect(),
@@ -199,7 +199,7 @@ fn storage_view(world: &World<Cluster>, locks: &LockHistory, fencing: Fencing) -
         }),
         tone: last.map(|write| colour(world, write.client)),
         alert: if locks.writes.is_stale() { "stale write" } else { "" }.to_owned(),
-        caption,
+        caption: caption.into(),
         ..NodeView::plain("Storage")
     }
 }

@@ -30,8 +30,14 @@ fn promotes_replica_with_highest_offset() {
 
 #[test]
 fn split_brain_loses_expected_writes() {
-    assert_eq!(TestRun::scenario("split-brain").actor("s1").caption, "lost 7 writes · orders = 1");
-    assert_eq!(TestRun::scenario("min-replicas").actor("s1").caption, "lost 1 write · orders = 1");
+    assert_eq!(
+        &*TestRun::scenario("split-brain").actor("s1").caption,
+        "lost 7 writes · orders = 1"
+    );
+    assert_eq!(
+        &*TestRun::scenario("min-replicas").actor("s1").caption,
+        "lost 1 write · orders = 1"
+    );
 }
 
 #[test]

@@ -1,4 +1,4 @@
-//! The links of a layout, with the signs of their faults and the notes that tell their delay.
+//! The links of a layout, with the signs of their faults and the notes that show their delay.
 //!
 //! Invariant: a note stays on the stage, and covers no node, label or other note.
 

@@ -1,4 +1,4 @@
-//! Moves the nodes from one layout of a run to another, whatever arranged them. Every moment of the
+//! Moves the nodes from one layout of a run to another, whatever arranged them. Every frame of the
 //! move is a complete [`Layout`], so links, messages and the pointer follow without knowing of it.
 
 use std::collections::BTreeSet;
@@ -24,7 +24,7 @@ impl Transition {
     /// How long a move takes, in milliseconds of real time.
     pub const DURATION_MS: f64 = 550.0;
 
-    /// A move that has yet to begin. `start` may be a moment of an interrupted move.
+    /// A move that has yet to begin. `start` may be a frame of an interrupted move.
     pub const fn new(start: Layout, end: Layout) -> Self {
         Self { start, end, elapsed_ms: 0.0 }
     }

@@ -27,7 +27,7 @@ fn actor(id: u8, shape: Shape, lifecycle: Lifecycle) -> Actor {
         mark: "t4".into(),
         tone: if client { Tone::Warning } else { Tone::Term(if id == 4 { 2 } else { 4 }) },
         lifecycle,
-        caption: caption.into(),
+        caption: caption.split(" · ").collect(),
         timers: vec![TimerArc { name: "election".into(), armed_us: 0, due_us }],
         ..Actor::default()
     }

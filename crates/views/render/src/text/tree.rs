@@ -28,7 +28,7 @@ pub(super) fn lines(scene: &Scene, panel: &TreePanel, lines: &mut Vec<String>) {
 
 fn node_line(scene: &Scene, panel: &TreePanel, node: &TreeNode) -> String {
     let mut details = vec![node.badge.clone()];
-    details.extend(node.description.split(" · ").map(str::to_owned));
+    details.extend(node.description.iter().map(str::to_owned));
     details.extend(node.gauge.map(|gauge| gauge.reading(scene.at_us)));
     let owner = node.owner.and_then(|owner| panel.watchers.get(owner as usize));
     let owner = owner.map(|owner| name(scene, owner.actor));
@@ -42,7 +42,7 @@ fn node_line(scene: &Scene, panel: &TreePanel, node: &TreeNode) -> String {
 }
 
 fn watcher_line(scene: &Scene, watcher: &TreeWatcher) -> String {
-    let details: Vec<&str> = watcher.description.split(" · ").collect();
+    let details: Vec<&str> = watcher.description.iter().collect();
     let details = details.join(", ");
     let title = format!("{} {}", name(scene, watcher.actor), watcher.state);
     let line = format!("{}: {details}", title.trim_end());
@@ -71,7 +71,7 @@ mod tests {
     fn prints_indented_tree_and_watches() {
         let TreeFixture { scene, mut panel } = TreeFixture::election(5);
         panel.nodes[6].change = TreeChange::New;
-        panel.nodes[5].description = "ephemeral · sequential".into();
+        panel.nodes[5].description = ["ephemeral", "sequential"].iter().collect();
         let scene = Scene { panels: vec![Panel::Tree(panel)], ..scene };
         let text = paint(&scene);
         let lines: Vec<&str> = text.lines().skip(5).collect();

@@ -57,7 +57,7 @@ impl TreeFixture {
             short_name: name.replace("000000000", ""),
             parent,
             sequential: name.starts_with("n-"),
-            description: description.into(),
+            description: description.split(" · ").collect(),
             facts: vec![("czxid".into(), "0x200000009".into())],
             ..TreeNode::default()
         });
@@ -76,7 +76,7 @@ impl TreeFixture {
             tone,
             ..Actor::default()
         });
-        let description = "session 5.4 s · via z2".into();
+        let description = ["session 5.4 s", "via z2"].iter().collect();
         self.panel.watchers.push(TreeWatcher {
             actor: id,
             state: state.into(),

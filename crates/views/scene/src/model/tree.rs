@@ -83,7 +83,7 @@ pub struct TreeNode {
     pub sequential: bool,
     /// The description: `ephemeral · sequential · c2`, or `5 children`.
     #[serde(rename = "words")]
-    pub description: String,
+    pub description: crate::Parts,
     /// A short text at the end of the first line: `rev 7`.
     pub badge: String,
     /// The time until the node is deleted, drawn as a draining bar.
@@ -141,7 +141,7 @@ pub struct TreeWatcher {
     pub state: String,
     /// A second line: `session 5.4 s · via z2`.
     #[serde(rename = "words")]
-    pub description: String,
+    pub description: crate::Parts,
     /// The semantic colour.
     pub tone: Tone,
     /// Short lines below the client's role, the most important first: `on s3`.

@@ -171,7 +171,7 @@ pub(super) fn view(world: &World<Cluster>, observed: &Observations, id: NodeId) 
         connection.map(|it| state_line(it, Tone::Plain)),
     ];
     let state: Vec<_> = lines.into_iter().flatten().collect();
-    let caption = state.iter().map(|line| line.text.as_str()).collect::<Vec<_>>().join(" · ");
+    let caption = state.iter().map(|line| &line.text).collect();
     let uses = member.map(|member| (member.0, Usage::Control)).into_iter().collect();
     NodeView { caption, state, uses, alert: alert(world, id), ..NodeView::plain(role) }
 }

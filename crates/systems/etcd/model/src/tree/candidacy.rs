@@ -19,7 +19,7 @@ pub(super) fn command(world: &World<Cluster>, id: NodeId) -> Option<TreeCommand>
     can_join.then(|| TreeCommand::Join(format!("{client} {}", join(world, &client))))
 }
 
-/// Joins the other contenders. Without any, a storage node calls for the lock that protects it.
+/// Joins the other contenders. Without any, a run with a storage node uses the lock.
 fn join(world: &World<Cluster>, client: &str) -> String {
     let Some((_, rival)) = world.contenders().next() else {
         return if world.etcd().storage.is_some() { "acquire" } else { "campaign" }.to_owned();

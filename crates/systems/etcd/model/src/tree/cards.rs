@@ -94,7 +94,12 @@ impl<'a> CardBuilder<'a> {
             value: value_text(&kv.value),
             note: format!("rev {}", kv.mod_revision),
             badge: format!("rev {}", kv.mod_revision),
-            description: format!("version {} · created at rev {}", kv.version, kv.create_revision),
+            description: [
+                format!("version {}", kv.version),
+                format!("created at rev {}", kv.create_revision),
+            ]
+            .iter()
+            .collect(),
             change: match (is_latest, kv.version) {
                 (true, 1) => TreeChange::New,
                 (true, _) => TreeChange::Changed,
@@ -111,6 +116,7 @@ impl<'a> CardBuilder<'a> {
         let Some(lease) = kv.lease else { return card };
         let description = format!("lease {lease}");
         let note = format!("{} · {description}", card.note);
+        let description = description.into();
         self.with_lease(lease, TreeNode { shape: TreeShape::Dashed, description, note, ..card })
     }
 
@@ -134,7 +140,7 @@ impl<'a> CardBuilder<'a> {
         let ttl = self.store.lease(id).map_or(0, |lease| lease.ttl);
         card.facts.extend([fact("lease", &id), fact("granted TTL", &format!("{ttl} s"))]);
         let Some(lessor) = self.lessor else {
-            card.description.push_str(" · no leader counts it down");
+            card.description.push("no leader counts it down");
             return TreeNode { owner: self.owner(id), ..card };
         };
         let remaining = self.world.lease_remaining(lessor, id).map_or(0, |remaining| remaining.0);
@@ -167,8 +173,8 @@ impl<'a> CardBuilder<'a> {
     }
 }
 
-fn placeholder(name: String, description: String) -> TreeNode {
-    let (short_name, note) = (name.clone(), description.clone());
+fn placeholder(name: String, note: String) -> TreeNode {
+    let (short_name, description) = (name.clone(), (&note).into());
     TreeNode {
         name,
         short_name,

@@ -119,7 +119,7 @@ pub(super) fn cards(
         TreeWatcher {
             actor: id.0,
             state,
-            description: detail,
+            description: detail.into(),
             tone,
             details,
             gauge: None,

@@ -36,7 +36,7 @@ pub(super) fn running(
         tone: Some(tone),
         headline: client.recipe().map_or("", |_| role).to_owned(),
         state: activity.into_iter().chain([line(last.unwrap_or(connection.clone()))]).collect(),
-        caption: reply.unwrap_or(connection),
+        caption: reply.unwrap_or(connection).into(),
         ..NodeView::plain(role)
     }
 }
@@ -49,7 +49,7 @@ pub(super) fn down(world: &World<Cluster>, observed: &ObservedState, node: NodeI
     NodeView {
         tone: Some(Tone::Plain),
         state: expires_in.iter().map(StateLine::plain).collect(),
-        caption: expires_in.unwrap_or_default(),
+        caption: expires_in.iter().collect(),
         ..NodeView::plain(role)
     }
 }

@@ -35,7 +35,7 @@ pub(super) fn running(world: &World<Cluster>, server: &Server) -> NodeView {
     let zab = server.zab();
     NodeView {
         mark: Some(format!("e{}", zab.accepted().max(zab.current()).0)),
-        caption: format!("zxid {}", short_zxid(zab.last_zxid())),
+        caption: format!("zxid {}", short_zxid(zab.last_zxid())).into(),
         votes: vote_marks(server),
         state: state_lines(world, server),
         tally: tally(server),
@@ -56,7 +56,7 @@ pub(super) fn down(world: &World<Cluster>, node: NodeId) -> NodeView {
     NodeView {
         mark: Some(format!("e{}", disk.accepted.0)),
         state: caption.iter().map(StateLine::plain).collect(),
-        caption: caption.unwrap_or_default(),
+        caption: caption.iter().collect(),
         ..NodeView::plain(role)
     }
 }

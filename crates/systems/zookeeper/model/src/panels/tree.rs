@@ -95,7 +95,7 @@ fn unavailable(world: &World<Cluster>, observed: &ObservedState, clients: &Clien
         name: "/".to_owned(),
         short_name: "/".to_owned(),
         note: "no server running".to_owned(),
-        description: "no server running".to_owned(),
+        description: "no server running".into(),
         ..TreeNode::default()
     };
     TreePanel {
@@ -203,7 +203,7 @@ impl TreeBuilder<'_> {
     }
 
     /// Describes a znode: its kind, owner, children and data.
-    fn describe(&self, path: &Path, znode: &Znode, owner: Option<u32>) -> String {
+    fn describe(&self, path: &Path, znode: &Znode, owner: Option<u32>) -> scene::Parts {
         let mut parts = Vec::new();
         parts.extend(match znode.lifetime {
             Lifetime::Persistent => None,
@@ -225,12 +225,17 @@ impl TreeBuilder<'_> {
         if 0 < reserved && reserved < znode.children.len() {
             parts.push("/zookeeper".to_owned());
         }
+        let version = format!("version {}", znode.version);
         match znode.data.chars().count() {
             0 => {}
-            1..=DATA_MAX => parts.push(format!("“{}” · version {}", znode.data, znode.version)),
-            _ => parts.push(format!("{} bytes · version {}", znode.data.len(), znode.version)),
+            1..=DATA_MAX => parts.extend([format!("“{}”", znode.data), version]),
+            _ => parts.extend([format!("{} bytes", znode.data.len()), version]),
         }
-        if parts.is_empty() { "persistent · empty".to_owned() } else { parts.join(" · ") }
+        if parts.is_empty() {
+            ["persistent", "empty"].iter().collect()
+        } else {
+            parts.iter().collect()
+        }
     }
 
     /// Describes how the znode differs on the other running servers.
@@ -262,7 +267,7 @@ impl TreeBuilder<'_> {
             deleted_at: None,
         };
         TreeNode {
-            description: "not on this server".to_owned(),
+            description: "not on this server".into(),
             note: "not here".to_owned(),
             tone: Tone::Plain,
             change: TreeChange::None,
@@ -282,7 +287,8 @@ impl TreeBuilder<'_> {
             sequential: is_sequential(self.shown, &znode.path, znode.created),
             description: znode
                 .deleted_at
-                .map_or("deleted".to_owned(), |zxid| format!("deleted at {zxid}")),
+                .map_or("deleted".to_owned(), |zxid| format!("deleted at {zxid}"))
+                .into(),
             tone: Tone::Bad,
             owner: match znode.lifetime {
                 Lifetime::Ephemeral(session) => self.clients.owner(session),

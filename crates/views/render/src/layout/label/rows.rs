@@ -197,7 +197,7 @@ impl Rows {
     /// Adds the first two parts of the caption, for a node without state lines.
     fn caption(&mut self, actor: &Actor) {
         let tone = if actor.group == Group::Client { actor.tone } else { Tone::Plain };
-        for part in actor.caption.split(" · ").take(2) {
+        for part in actor.caption.iter().take(2) {
             self.text(part, Face::Text, Emphasis::Muted(tone), Rank::Note);
         }
     }

@@ -25,8 +25,11 @@ const SIZES: [(f64, f64); 7] = [
 fn scene(monitors: u8, servers: u8, clients: u8) -> Scene {
     let tone = Tone::Term(2);
     let gauge = Some(Gauge { label: "expires in", full_us: 10_000_000, due_us: 6_500_000, tone });
-    let monitor =
-        Actor { role: "Monitor".into(), caption: "3 of 5 · token 34".into(), ..Actor::default() };
+    let monitor = Actor {
+        role: "Monitor".into(),
+        caption: ["3 of 5", "token 34"].iter().collect(),
+        ..Actor::default()
+    };
     let server =
         Actor { shape: Shape::Box, headline: "lock = c2".into(), gauge, ..monitor.clone() };
     let client = Actor {

@@ -188,7 +188,7 @@ impl ClientInfo {
             return TreeWatcher {
                 actor: self.node.0,
                 state,
-                description,
+                description: description.into(),
                 tone,
                 ..TreeWatcher::default()
             };
@@ -224,8 +224,7 @@ impl ClientInfo {
         });
         let reply =
             if client.recipe().is_none() { format::last_reply(observed, self.node) } else { None };
-        let description =
-            reply.into_iter().chain(timeout).chain(link).collect::<Vec<_>>().join(" · ");
+        let description = reply.into_iter().chain(timeout).chain(link).collect();
         TreeWatcher { actor: self.node.0, state, description, tone, ..TreeWatcher::default() }
     }
 
