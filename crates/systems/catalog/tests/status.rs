@@ -20,7 +20,7 @@ fn paxos_roles_are_drawn_as_columns() {
     let scene = after("paxos", "roles = \"apart\"", &["isolate a1"]).scene;
     let tiers: Vec<_> = scene.tiers.iter().map(|tier| (tier.title, tier.actors.len())).collect();
     assert_eq!(tiers, [("Clients", 2), ("Proposers", 2), ("Acceptors", 3), ("Learner", 1)]);
-    assert_eq!(scene.wires.len(), 2 * 2 + 2 * 3 + 3);
+    assert_eq!(scene.channels.len(), 2 * 2 + 2 * 3 + 3);
     let cut: Vec<_> = scene.links.iter().map(|link| (link.from, link.to)).collect();
     assert_eq!(cut, [(0, 2), (1, 2), (2, 5)]);
     assert_eq!(after("paxos", "", &[]).scene.tiers, []);

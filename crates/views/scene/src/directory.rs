@@ -44,9 +44,9 @@ pub enum Usage {
 impl Actor {
     /// Describes the node's list and the receivers of its requests.
     pub fn describe_directory(&self, scene: &Scene) -> Vec<String> {
-        let entries = self.list.iter().flatten().map(DirectoryEntry::describe).collect();
+        let entries = self.entries.iter().flatten().map(DirectoryEntry::describe).collect();
         let receivers = |wanted| {
-            let ids = self.uses.iter().filter(|(_, usage)| *usage == wanted);
+            let ids = self.used_links.iter().filter(|(_, usage)| *usage == wanted);
             ids.filter_map(|(id, _)| Some(scene.actor(*id)?.name.clone())).collect()
         };
         let parts: [(&str, Vec<String>); 3] = [
@@ -60,7 +60,7 @@ impl Actor {
 
     /// What this node uses its link to `other` for.
     pub fn usage(&self, other: ActorId) -> Option<Usage> {
-        self.uses.iter().find(|(id, _)| *id == other).map(|(_, usage)| *usage)
+        self.used_links.iter().find(|(id, _)| *id == other).map(|(_, usage)| *usage)
     }
 }
 
@@ -69,6 +69,6 @@ impl Scene {
     pub fn is_directory(&self) -> bool {
         let [_, registries, _] = &self.tiers[..] else { return false };
         let first = registries.actors.first().and_then(|id| self.actor(*id));
-        first.is_some_and(|it| !it.list.is_empty())
+        first.is_some_and(|it| !it.entries.is_empty())
     }
 }

@@ -31,7 +31,8 @@ pub struct Scene {
     /// their clients.
     pub tiers: Vec<Tier>,
     /// The pairs of nodes that communicate, lower id first. Only these have a line while idle.
-    pub wires: Vec<(ActorId, ActorId)>,
+    #[serde(rename = "wires")]
+    pub channels: Vec<(ActorId, ActorId)>,
     /// Messages in flight, held or about to be lost, ordered by id. Only the first few of a backlog
     /// are listed.
     pub packets: Vec<Packet>,
@@ -111,11 +112,11 @@ pub struct Actor {
     /// The quorum that the node is collecting.
     pub tally: Option<Tally>,
     /// In a directory, the node's list, with a slot for each node that can appear in it.
-    #[serde(skip_serializing_if = "Vec::is_empty")]
-    pub list: Vec<Option<DirectoryEntry>>,
+    #[serde(rename = "list", skip_serializing_if = "Vec::is_empty")]
+    pub entries: Vec<Option<DirectoryEntry>>,
     /// The links that the node currently uses. A directory draws no other idle links.
-    #[serde(skip_serializing_if = "Vec::is_empty")]
-    pub uses: Vec<(ActorId, Usage)>,
+    #[serde(rename = "uses", skip_serializing_if = "Vec::is_empty")]
+    pub used_links: Vec<(ActorId, Usage)>,
     /// Whether a lesson has yet to introduce the node. It keeps its place, but is not drawn.
     #[serde(skip)]
     pub is_hidden: bool,

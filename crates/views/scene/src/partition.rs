@@ -80,13 +80,13 @@ impl Partition {
     /// Finds the sides of a scene, smallest first and without their quorums. `is_cut` tells whether
     /// the network drops all messages between two nodes, whether or not they exchange any.
     pub fn find(scene: &Scene, is_cut: impl Fn(ActorId, ActorId) -> bool) -> Self {
-        let is_wired = |a: ActorId, b: ActorId| scene.wires.contains(&(a.min(b), a.max(b)));
-        let is_open = |a, b| !is_cut(a, b) && is_wired(a, b);
+        let has_channel = |a: ActorId, b: ActorId| scene.channels.contains(&(a.min(b), a.max(b)));
+        let is_open = |a, b| !is_cut(a, b) && has_channel(a, b);
         let ids: Vec<ActorId> = scene.actors.iter().map(|actor| actor.id).collect();
         let is_server = |id| scene.actor(id).is_some_and(|actor| actor.group == Group::Server);
         // In a ring, a client that reaches two groups of peers does not connect them.
         let is_peer = |id: &ActorId| {
-            let has_peer = || ids.iter().any(|other| is_server(*other) && is_wired(*id, *other));
+            let has_peer = || ids.iter().any(|other| is_server(*other) && has_channel(*id, *other));
             !scene.has_tiers() && is_server(*id) && has_peer()
         };
         let (mut groups, mut between) = (Vec::new(), Vec::new());
@@ -173,8 +173,8 @@ mod tests {
     fn ring() -> Scene {
         let group = |id| if id < 3 { Group::Server } else { Group::Client };
         let actors = (0..5).map(|id| Actor { id, group: group(id), ..Actor::default() });
-        let wires = (0..3).flat_map(|a| (a + 1..5).map(move |b| (a, b)));
-        Scene { actors: actors.collect(), wires: wires.collect(), ..Scene::default() }
+        let channels = (0..3).flat_map(|a| (a + 1..5).map(move |b| (a, b)));
+        Scene { actors: actors.collect(), channels: channels.collect(), ..Scene::default() }
     }
 
     fn find(scene: &Scene, is_cut: impl Fn(u8, u8) -> bool) -> (Vec<Vec<u8>>, Vec<u8>) {

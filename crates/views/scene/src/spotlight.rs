@@ -139,7 +139,7 @@ impl Scene {
                     Shape::Hexagon | Shape::Circle | Shape::Diamond => actor.tone,
                 })
             }
-            Subject::Link(a, b) => self.wires.contains(&(*a, *b)).then_some(Tone::Plain),
+            Subject::Link(a, b) => self.channels.contains(&(*a, *b)).then_some(Tone::Plain),
             Subject::Packet(id) => self.packets.iter().find(|it| it.id == *id).map(|it| it.tone),
             Subject::Entry(name) => {
                 // Where the logs conflict, the entry of a node in the spotlight is meant.

@@ -50,7 +50,9 @@ impl Scene {
 
     /// The actors to which `actor` has a line even while idle.
     pub fn neighbours<'a>(&'a self, actor: &'a Actor) -> impl Iterator<Item = &'a Actor> {
-        self.actors.iter().filter(move |other| other.id != actor.id && self.is_wired(actor, other))
+        self.actors
+            .iter()
+            .filter(move |other| other.id != actor.id && self.has_channel(actor, other))
     }
 
     /// Whether the links to all neighbours of `actor` are cut.
@@ -70,7 +72,7 @@ impl Scene {
             for b in self.actors[index + 1..].iter().filter(|b| !a.is_hidden && !b.is_hidden) {
                 let mut in_flight = self.packets.iter().map(|packet| (packet.from, packet.to));
                 let usage = a.usage(b.id).max(b.usage(a.id));
-                let is_drawn = usage.is_some() || !is_directory && self.is_wired(a, b);
+                let is_drawn = usage.is_some() || !is_directory && self.has_channel(a, b);
                 let link = self.link(a.id, b.id);
                 if is_drawn || link.is_some() || in_flight.any(|ends| connects(ends, a.id, b.id)) {
                     let (from, to) = link.map_or((a.id, b.id), |link| (link.from, link.to));
@@ -103,14 +105,14 @@ impl Scene {
         tier_of(a).zip(tier_of(b)).is_some_and(|(a, b)| 1 < a.abs_diff(b))
     }
 
-    fn is_wired(&self, a: &Actor, b: &Actor) -> bool {
-        let has_wire = || self.wires.contains(&(a.id.min(b.id), a.id.max(b.id)));
+    fn has_channel(&self, a: &Actor, b: &Actor) -> bool {
+        let has_channel = || self.channels.contains(&(a.id.min(b.id), a.id.max(b.id)));
         if self.has_tiers() {
-            has_wire()
+            has_channel()
         } else {
-            // Idle lines to clients would clutter a ring. Without wires, all its servers are peers.
+            // Idle lines to clients would clutter a ring. Without channels, all servers are peers.
             let are_servers = a.group == Group::Server && b.group == Group::Server;
-            are_servers && (self.wires.is_empty() || has_wire())
+            are_servers && (self.channels.is_empty() || has_channel())
         }
     }
 }

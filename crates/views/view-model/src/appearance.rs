@@ -34,10 +34,10 @@ pub struct NodeView {
     pub is_blocked: bool,
     /// See [`scene::Actor::tally`].
     pub tally: Option<Tally>,
-    /// See [`scene::Actor::list`].
-    pub list: Vec<Option<DirectoryEntry>>,
-    /// See [`scene::Actor::uses`].
-    pub uses: Vec<(ActorId, Usage)>,
+    /// See [`scene::Actor::entries`].
+    pub entries: Vec<Option<DirectoryEntry>>,
+    /// See [`scene::Actor::used_links`].
+    pub used_links: Vec<(ActorId, Usage)>,
 }
 
 impl NodeView {

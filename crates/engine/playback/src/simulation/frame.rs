@@ -85,7 +85,7 @@ impl Simulation {
             notice: bug.map_or(String::new(), |bug| format!("Injected bug: {}", bug.label)),
             panels: self.panels(window),
             tiers: world.config().roster.tiers(),
-            wires: self.wires().map(|(a, b)| (a.0, b.0)).collect(),
+            channels: self.channels().map(|(a, b)| (a.0, b.0)).collect(),
             ..Scene::default()
         });
         self.hide_details(&mut scene);
@@ -125,8 +125,8 @@ impl Simulation {
             headline: view.headline,
             alert: view.alert,
             gauge: view.gauge,
-            list: view.list,
-            uses: view.uses,
+            entries: view.entries,
+            used_links: view.used_links,
             is_hidden: false,
         }
     }
@@ -136,7 +136,7 @@ impl Simulation {
     }
 
     /// The pairs of nodes that exchange messages, the lower id first.
-    fn wires(&self) -> impl Iterator<Item = (NodeId, NodeId)> {
+    fn channels(&self) -> impl Iterator<Item = (NodeId, NodeId)> {
         let config = self.config();
         let nodes = config.roster.count();
         let pairs =
@@ -147,7 +147,7 @@ impl Simulation {
     /// The links that have a fault.
     fn links(&self) -> Vec<Link> {
         let world = self.world();
-        self.wires().filter_map(|(a, b)| link(world.active_faults(), self.at, a, b)).collect()
+        self.channels().filter_map(|(a, b)| link(world.active_faults(), self.at, a, b)).collect()
     }
 
     /// The narration of the most important event or state at the playhead.

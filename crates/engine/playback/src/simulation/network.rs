@@ -8,7 +8,7 @@ use system_api::round_trip_us;
 use super::Simulation;
 
 impl Simulation {
-    /// Adds the partition and the latencies to a scene that has its actors and wires.
+    /// Adds the partition and the latencies to a scene that has its actors and channels.
     pub(super) fn with_network(&self, scene: Scene) -> Scene {
         Scene { partition: self.partition(&scene), latencies: self.latencies(&scene), ..scene }
     }
@@ -44,7 +44,7 @@ impl Simulation {
             (has_delay || delay_us.is_none()).then_some(Latency { from, to, delay_us })
         };
         if has_delay || !faults.clogs.is_empty() {
-            scene.wires.iter().filter_map(latency).collect()
+            scene.channels.iter().filter_map(latency).collect()
         } else {
             Vec::new()
         }

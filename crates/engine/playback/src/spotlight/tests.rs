@@ -60,7 +60,7 @@ fn scene() -> Scene {
     Scene {
         actors: roles.into_iter().zip(0..).map(actor).collect(),
         packets: packets.map(|(from, to, tag)| packet(from, to, tag)).into(),
-        wires: vec![(0, 1)],
+        channels: vec![(0, 1)],
         panels: vec![log()],
         ..Scene::default()
     }

@@ -29,7 +29,8 @@ pub(super) fn sample_nodes(sim: &mut Sim) -> Vec<Actor> {
 
 /// The menu items for each representative, for a link and for the cluster.
 pub(super) fn menu_items(sim: &mut Sim) -> Vec<MenuItem> {
-    let link = sim.frame().scene.wires.first().map(|(a, b)| (Some(Selection::Link(*a, *b)), None));
+    let link =
+        sim.frame().scene.channels.first().map(|(a, b)| (Some(Selection::Link(*a, *b)), None));
     let nodes = sample_nodes(sim).into_iter().map(|it| (Some(Selection::Actor(it.id)), Some(it)));
     let mut all = Vec::new();
     for (selection, node) in nodes.chain(link).chain([(None, None)]) {

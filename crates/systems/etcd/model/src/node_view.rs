@@ -84,7 +84,7 @@ fn storage_view(world: &World<Cluster>, observed: &Observations, id: NodeId) -> 
     let is_stale = last.is_some_and(|write| write.fence < observed.highest_token);
     NodeView {
         alert: if is_stale { "stale write" } else { "" }.to_owned(),
-        uses: world.etcd().client_ids().iter().map(|it| (it.0, Usage::Control)).collect(),
+        used_links: world.etcd().client_ids().iter().map(|it| (it.0, Usage::Control)).collect(),
         shape: Some(Shape::Card),
         caption: [written, fencing].iter().collect(),
         state: vec![state_line(written, Tone::Plain), state_line(fencing, Tone::Plain)],

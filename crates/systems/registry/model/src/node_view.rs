@@ -30,9 +30,9 @@ pub(crate) fn node_view(world: &World<Cluster>, id: NodeId) -> NodeView {
         None => NodeView::plain(if world.host_of(id).boots == 0 { "Starting" } else { "Down" }),
     };
     if config.server_ids().contains(id) {
-        NodeView { shape: Some(Shape::Box), list: table(world, id), ..view }
+        NodeView { shape: Some(Shape::Box), entries: table(world, id), ..view }
     } else if config.caller_ids().contains(id) {
-        NodeView { shape: Some(Shape::Circle), list: cached_list(world, id), ..view }
+        NodeView { shape: Some(Shape::Circle), entries: cached_list(world, id), ..view }
     } else {
         view
     }
@@ -84,7 +84,7 @@ fn server_view(world: &World<Cluster>, id: NodeId, server: &Server) -> NodeView 
         StateLine::plain(format!("{} passing", passing.sum::<u64>()))
     };
     let role = if config.backend == Backend::Available { "Peer" } else { "Registry" };
-    NodeView { state: vec![line], uses: peers(world, id), ..NodeView::plain(role) }
+    NodeView { state: vec![line], used_links: peers(world, id), ..NodeView::plain(role) }
 }
 
 fn member_view(world: &World<Cluster>, id: NodeId, member: &Member) -> NodeView {
@@ -95,7 +95,7 @@ fn member_view(world: &World<Cluster>, id: NodeId, member: &Member) -> NodeView 
         Some(_) => StateLine::plain(format!("revision {}", member.etcd().store().revision())),
     };
     let role = raft_view::node_view::<Registry>(world, id).role;
-    NodeView { state: vec![line], uses: peers(world, id), ..NodeView::plain(&role) }
+    NodeView { state: vec![line], used_links: peers(world, id), ..NodeView::plain(&role) }
 }
 
 fn peers(world: &World<Cluster>, id: NodeId) -> Vec<(u8, Usage)> {
@@ -127,7 +127,10 @@ fn instance_view(world: &World<Cluster>, id: NodeId, instance: &Instance) -> Nod
     NodeView {
         tone: Some(tone),
         state: line.into_iter().collect(),
-        uses: is_running.then_some((instance.server().0, Usage::Control)).into_iter().collect(),
+        used_links: is_running
+            .then_some((instance.server().0, Usage::Control))
+            .into_iter()
+            .collect(),
         ..NodeView::plain(if state.is_empty() { &service } else { state })
     }
 }
@@ -173,7 +176,7 @@ fn caller_view(world: &World<Cluster>, id: NodeId, caller: &Caller) -> NodeView 
         let fails = ground_truth::request_fault(world, id, to).is_some();
         (to.0, if fails { Usage::Failures } else { Usage::Requests })
     };
-    let uses =
+    let used_links =
         active_targets(caller).iter().map(usage).chain([(caller.server().0, Usage::Control)]);
     let role = match caller.ejected().count() {
         0 if caller.discovery() == Discovery::Watch => "watching".to_owned(),
@@ -181,7 +184,7 @@ fn caller_view(world: &World<Cluster>, id: NodeId, caller: &Caller) -> NodeView 
         1 => format!("ejected {}", world.config().roster.names(caller.ejected().iter())),
         count => format!("ejected {count}"),
     };
-    NodeView { state, uses: uses.collect(), ..NodeView::plain(&role) }
+    NodeView { state, used_links: used_links.collect(), ..NodeView::plain(&role) }
 }
 
 /// Describes the current state without any history: the first stale entry of any caller.

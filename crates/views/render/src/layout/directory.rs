@@ -124,7 +124,7 @@ fn at_zoom(scene: &Scene, zoom: f64, spacing: Spacing, stage: Point) -> Option<A
 
 fn slots(scene: &Scene, tier: &Tier) -> usize {
     let actors = tier.actors.iter().filter_map(|id| scene.actor(*id));
-    actors.map(|actor| actor.list.len()).max().unwrap_or(0)
+    actors.map(|actor| actor.entries.len()).max().unwrap_or(0)
 }
 
 /// The boxes of the row, centred between two edges, if their tables fit.

@@ -17,7 +17,7 @@ const STAGES: [(f64, f64, f64); 5] = [
 /// A ring whose nodes are cut off from those in other groups. The rest form one more group.
 fn divided(servers: u8, clients: u8, groups: &[&[ActorId]]) -> Scene {
     let mut scene = scene(servers, clients);
-    scene.wires =
+    scene.channels =
         (0..servers).flat_map(|a| (a + 1..servers + clients).map(move |b| (a, b))).collect();
     let group_of = |id| groups.iter().position(|group| group.contains(&id));
     scene.partition = Partition::find(&scene, |a, b| group_of(a) != group_of(b));

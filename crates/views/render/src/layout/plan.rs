@@ -18,7 +18,7 @@ pub struct LayoutPlan {
     /// The kind of each actor, and the number of registry entries that it shows.
     actors: Vec<(ActorId, CellKind, usize)>,
     tiers: Vec<Tier>,
-    wires: Vec<(ActorId, ActorId)>,
+    channels: Vec<(ActorId, ActorId)>,
     parts: Vec<Part>,
     arrangement: Arrangement,
     division: Division,
@@ -51,7 +51,7 @@ impl LayoutPlan {
             size,
             actors: kinds(scene).collect(),
             tiers: scene.tiers.clone(),
-            wires: scene.wires.clone(),
+            channels: scene.channels.clone(),
             parts: Part::all(scene),
             arrangement,
             division,
@@ -61,7 +61,7 @@ impl LayoutPlan {
     /// Whether the plan was made for the nodes, links and partition of this scene.
     pub fn matches(&self, scene: &Scene) -> bool {
         self.tiers == scene.tiers
-            && self.wires == scene.wires
+            && self.channels == scene.channels
             && self.parts == Part::all(scene)
             && kinds(scene).eq(self.actors.iter().copied())
     }
@@ -98,5 +98,5 @@ impl LayoutPlan {
 }
 
 fn kinds(scene: &Scene) -> impl Iterator<Item = (ActorId, CellKind, usize)> {
-    scene.actors.iter().map(|actor| (actor.id, CellKind::from_actor(actor), actor.list.len()))
+    scene.actors.iter().map(|actor| (actor.id, CellKind::from_actor(actor), actor.entries.len()))
 }

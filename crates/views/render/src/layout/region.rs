@@ -16,13 +16,13 @@ pub struct Region {
     /// The areas behind the nodes.
     pub areas: Vec<Rect>,
     /// The [`super::Route::outline`] of each link, to be drawn as a wide line.
-    pub wires: Vec<Rc<str>>,
+    pub channels: Vec<Rc<str>>,
 }
 
 /// Shades the members of a quorum. Neighbours in a tier share one area; links join all others.
 pub(super) fn quorum(scene: &Scene, layout: &Layout) -> Option<Region> {
     let is_member = |node: &Placement| scene.actor(node.id).is_some_and(|actor| actor.in_quorum);
-    let mut region = Region { areas: Vec::new(), wires: Vec::new() };
+    let mut region = Region { areas: Vec::new(), channels: Vec::new() };
     let mut previous: Option<(usize, ActorId)> = None;
     for (index, node) in layout.placements.iter().enumerate().filter(|(_, node)| is_member(node)) {
         let area = if scene.has_tiers() { node.frame } else { node.bounds() }.inflated(PADDING);
@@ -36,7 +36,7 @@ pub(super) fn quorum(scene: &Scene, layout: &Layout) -> Option<Region> {
             region.areas.push(area);
             let reached = previous.filter(|(_, last)| !scene.partition.separates(*last, node.id));
             let link = reached.and_then(|(_, last)| layout.route(last, node.id));
-            region.wires.extend(link.map(|route| route.outline()));
+            region.channels.extend(link.map(|route| route.outline()));
         }
         previous = Some((index, node.id));
     }

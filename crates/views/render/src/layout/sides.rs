@@ -81,7 +81,12 @@ impl Content {
         }
         Self::Cluster(Box::new(Scene {
             actors: scene.actors.iter().filter(|actor| is_here(&actor.id)).cloned().collect(),
-            wires: scene.wires.iter().copied().filter(|(a, b)| is_here(a) && is_here(b)).collect(),
+            channels: scene
+                .channels
+                .iter()
+                .copied()
+                .filter(|(a, b)| is_here(a) && is_here(b))
+                .collect(),
             tiers,
             ..Scene::default()
         }))

@@ -165,7 +165,7 @@ fn tier_needs(scene: &Scene, axis: Axis) -> Vec<TierNeeds<'_>> {
     let tiers: Vec<&Tier> = scene.tiers.iter().filter(|tier| !tier.actors.is_empty()).collect();
     let tier_of = |id| tiers.iter().position(|tier| tier.actors.contains(id));
     let spans: Vec<(usize, usize)> =
-        scene.wires.iter().filter_map(|(a, b)| tier_of(a).zip(tier_of(b))).collect();
+        scene.channels.iter().filter_map(|(a, b)| tier_of(a).zip(tier_of(b))).collect();
     let needs = |index: usize| {
         let tier = tiers[index];
         let kind = scene.actor(tier.actors[0]).map_or(CellKind::RoundServer, CellKind::from_actor);

@@ -42,7 +42,7 @@ fn shade(out: &mut String, region: &Region, colour: &str) {
         write_box(out, *area, 14.0, "");
     }
     let style = style("none", colour, 14.0, "none");
-    for points in &region.wires {
+    for points in &region.channels {
         push(out, format_args!("<polyline points=\"{points}\" {style}/>"));
     }
     push(out, format_args!("</g>"));

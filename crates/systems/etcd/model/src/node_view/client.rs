@@ -172,8 +172,8 @@ pub(super) fn view(world: &World<Cluster>, observed: &Observations, id: NodeId) 
     ];
     let state: Vec<_> = lines.into_iter().flatten().collect();
     let caption = state.iter().map(|line| &line.text).collect();
-    let uses = member.map(|member| (member.0, Usage::Control)).into_iter().collect();
-    NodeView { caption, state, uses, alert: alert(world, id), ..NodeView::plain(role) }
+    let used_links = member.map(|member| (member.0, Usage::Control)).into_iter().collect();
+    NodeView { caption, state, used_links, alert: alert(world, id), ..NodeView::plain(role) }
 }
 
 /// An alert for a holder if other clients also believe that they hold the same lock or election.

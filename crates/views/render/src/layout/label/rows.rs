@@ -172,12 +172,12 @@ impl Rows {
     fn list(&mut self, actor: &Actor) {
         let row = |content| Row { content, rank: Rank::List };
         if actor.group == Group::Client {
-            let entries: Vec<DirectoryEntry> = actor.list.iter().flatten().cloned().collect();
+            let entries: Vec<DirectoryEntry> = actor.entries.iter().flatten().cloned().collect();
             let lines = entries.chunks(list::names_per_line(self.width));
             self.all.extend(lines.map(|line| row(Content::Names(line.to_vec()))));
         } else {
-            let columns = list::columns(actor.list.len(), self.width);
-            self.all.extend(actor.list.chunks(columns).map(|line| {
+            let columns = list::columns(actor.entries.len(), self.width);
+            self.all.extend(actor.entries.chunks(columns).map(|line| {
                 let mut slots = line.to_vec();
                 slots.resize(columns, None);
                 row(Content::Entries(slots))

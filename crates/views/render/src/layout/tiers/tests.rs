@@ -21,7 +21,7 @@ const SIZES: [(f64, f64); 7] = [
     (2400.0, 1400.0),
 ];
 
-/// Monitors, servers, clients and a store, with wires within, between and across tiers.
+/// Monitors, servers, clients and a store, with channels within, between and across tiers.
 fn scene(monitors: u8, servers: u8, clients: u8) -> Scene {
     let tone = Tone::Term(2);
     let gauge = Some(Gauge { label: "expires in", full_us: 10_000_000, due_us: 6_500_000, tone });
@@ -56,7 +56,7 @@ fn scene(monitors: u8, servers: u8, clients: u8) -> Scene {
     for &(first, second) in [(1, 2), (2, 3)].iter().chain(monitored) {
         let [first, second]: [&Tier; 2] = [first, second].map(|tier: usize| &scene.tiers[tier]);
         for &a in &first.actors {
-            scene.wires.extend(second.actors.iter().filter(|b| a < **b).map(|&b| (a, b)));
+            scene.channels.extend(second.actors.iter().filter(|b| a < **b).map(|&b| (a, b)));
         }
     }
     scene
@@ -114,7 +114,7 @@ fn essential_text_survives_scaling() {
 fn wires_avoid_labels_and_nodes() {
     each_case(|scene, layout, stage, case| {
         let half_size = Point::new(DOT_RADIUS, DOT_RADIUS);
-        for &(from, to) in &scene.wires {
+        for &(from, to) in &scene.channels {
             let route = layout.route(from, to).unwrap();
             let is_clear = layout.placements.iter().all(|it| !route.crosses(&it.label.bounds));
             assert!(is_clear, "{case}: {from}-{to}");
@@ -216,11 +216,11 @@ fn partition_gives_each_side_its_tiers() {
 
 #[test]
 fn adjacent_quorum_members_share_shading() {
-    for (members, areas, wires) in [([0, 1], 1, 0), ([0, 2], 2, 1)] {
+    for (members, areas, channels) in [([0, 1], 1, 0), ([0, 2], 2, 1)] {
         let mut scene = scene(3, 1, 1);
         members.into_iter().for_each(|id: usize| scene.actors[id].in_quorum = true);
         let quorum = arrange(&scene, DESKTOP.0, DESKTOP.1).quorum.unwrap();
-        assert_eq!((quorum.areas.len(), quorum.wires.len()), (areas, wires));
+        assert_eq!((quorum.areas.len(), quorum.channels.len()), (areas, channels));
     }
 }
 

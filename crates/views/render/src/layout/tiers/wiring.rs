@@ -1,4 +1,4 @@
-//! Routes wires so that a message touches no text and no node other than its endpoints.
+//! Routes channels so that a message touches no text and no node other than its endpoints.
 //!
 //! Wires bend in the gutters and pass a tier through a gap between its cells. Routes are computed
 //! in column coordinates, and transposed at the end.
@@ -11,7 +11,7 @@ use crate::layout::cell::Cell;
 use crate::layout::route::{Routes, bend, curve};
 use crate::layout::{Body, Route};
 
-/// The distance that wires keep from cells.
+/// The distance that channels keep from cells.
 const CLEARANCE: f64 = 8.0;
 /// The width that a message needs to pass between two cells.
 pub(super) const LANE: f64 = 2.0 * CLEARANCE + 2.0;
