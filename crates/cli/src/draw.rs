@@ -140,6 +140,7 @@ fn default_view(saved: &SavedRun) -> View {
         Some(ThumbnailView::Tree) | None => View::Tree,
     }
 }
+
 /// The seek target for the drawn position, and its time.
 fn destination(saved: &SavedRun, at_us: Option<u64>) -> (Seek, u64) {
     let end_us = match (at_us, saved.position) {
