@@ -4,6 +4,7 @@
 mod columns;
 
 use columns::{Columns, first_referenced};
+use render::log_columns::is_shared;
 use scene::{Actor, LogCell, LogPanel, LogRow, Panel, Scene, Shape, Subject};
 use view_model::Frame;
 use yew::{Callback, Html, InputEvent, Properties, classes, function_component, html};
@@ -102,7 +103,7 @@ fn row(row: &LogRow, panel: &LogPanel, columns: &Columns, scene: &Scene) -> Html
                 <b>{ actor.map(|actor| actor.name.clone()) }</b>
             </span>
             <span class="log-cells">
-                { for columns.shown.iter().map(|(index, _)| html! { <span><span class="log-slot">{ cell(*index, row, panel, scene) }</span></span> }) }
+                { for columns.shown.iter().map(|(index, _)| html! { <span><span class={classes!("log-slot", is_shared(panel, *index).then_some("is-shared"))}>{ cell(*index, row, panel, scene) }</span></span> }) }
             </span>
         </div>
     }

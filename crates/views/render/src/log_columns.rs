@@ -5,7 +5,7 @@ use scene::{LogCell, LogPanel};
 use crate::measure::{Face, width};
 
 /// The width of a column without entries.
-const WIDTH_MIN: f64 = 44.0;
+pub(crate) const WIDTH_MIN: f64 = 44.0;
 /// The border and the padding of an entry, on both sides together.
 const PADDING: f64 = 12.0;
 /// The gap between two entries.
@@ -21,6 +21,12 @@ pub fn column_width(panel: &LogPanel, index: u64) -> f64 {
         entries.map(|cell| entry_width(panel, cell) + GAP).sum::<f64>() - GAP
     });
     rows.fold(WIDTH_MIN, f64::max)
+}
+
+/// Whether some log has both a discarded entry and its replacement at this index. The entries of
+/// the other logs then line up with the replacement.
+pub fn is_shared(panel: &LogPanel, index: u64) -> bool {
+    panel.rows.iter().any(|row| row.discarded_cell(index).and(row.cell(index)).is_some())
 }
 
 /// The width that one entry needs.

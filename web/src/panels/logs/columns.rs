@@ -18,8 +18,9 @@ impl Columns {
         let newest_first = newest.last().map_or(1, |(index, _)| *index);
         // The frame may hold fewer columns than fit; earlier ones are unknown.
         let first = first.map_or(newest_first, |first| first.min(newest_first)).max(panel.first);
-        // One empty column shows where the next entry goes.
-        let indices = first.max(1)..=panel.end().max(first) + u64::from(0 < panel.end());
+        // One empty column shows where the next entry goes, unless earlier ones are out of view.
+        let has_spare = 0 < panel.end() && newest_first == 1;
+        let indices = first.max(1)..=panel.end().max(first) + u64::from(has_spare);
         Self { shown: columns_that_fit(panel, indices, max_width), newest_first }
     }
 }
@@ -34,7 +35,7 @@ pub(super) fn first_referenced(panel: &LogPanel, subjects: &[Subject]) -> Option
 
 /// The width of all columns that the panel holds.
 pub(super) fn total_width(panel: &LogPanel) -> f64 {
-    (panel.first..=panel.last).map(|index| column(panel, index).1 + GAP).sum::<f64>() - GAP
+    (panel.first..=panel.end()).map(|index| column(panel, index).1 + GAP).sum::<f64>() - GAP
 }
 
 /// As many of these columns as fit, but at least one.

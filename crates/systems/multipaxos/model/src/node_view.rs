@@ -107,7 +107,7 @@ fn tally(config: &Config, server: &Server) -> Option<Tally> {
         }
         Role::Leading(leading) => leading.in_flight.iter().next().map(|(slot, pending)| {
             let members = server.replica().state().members_of(slot, config);
-            tally("accepted", pending.accepted, members, config.quorums.acceptances(members))
+            tally("replies", pending.accepted, members, config.quorums.acceptances(members))
         }),
     }
 }

@@ -30,7 +30,7 @@ fn leader_shows_acceptance_tally() {
     assert!(has_tag(&scene, "Accept(1.1, #1 x=1)"));
     assert_eq!(state(&scene, 0), ["ballot 1.1", "accepted slot 1"]);
     assert_eq!(state(&scene, 1), ["promised 1.1", "executed nothing"]);
-    assert_eq!(scene.actors[0].tally, Some(Tally::new("accepted", 1, 3, 2)));
+    assert_eq!(scene.actors[0].tally, Some(Tally::new("replies", 1, 3, 2)));
 }
 
 #[test]

@@ -10,7 +10,7 @@ use view_model::{Narration, NodeView};
 use crate::behaviours;
 use crate::deviations::{Equivocation, format_nodes};
 use crate::labels::{digest_tone, letter, request_label, tone};
-use crate::panels::{current_number, executed_from, phase, phase_name, request_at};
+use crate::panels::{current_number, last_executed, phase, phase_name, request_at};
 use crate::service::{Operation, Store, result_text};
 use crate::system::{Node, Replica, byzantine, core_config, replicas};
 
@@ -54,7 +54,7 @@ fn replica_view(world: &World<Cluster>, node: NodeId, replica: &Replica) -> Node
 /// The last request that a replica has executed, if that follows the current sequence number.
 fn later_line(world: &World<Cluster>, replica: &Replica) -> Option<StateLine> {
     let current = current_number(world);
-    let (number, digest) = executed_from(replica, current).pop().filter(|it| current < it.0)?;
+    let (number, digest) = last_executed(replica).pop().filter(|it| current < it.0)?;
     let text = format!("{} executed", request_label(digest, number));
     Some(StateLine::strong(text, digest_tone(digest)))
 }

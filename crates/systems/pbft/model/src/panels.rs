@@ -39,10 +39,10 @@ pub(crate) fn request_at(replica: &Replica, number: SeqNo) -> Option<Digest> {
     status.committed.or(status.proposal.map(|it| it.digest))
 }
 
-/// The requests that a replica has executed from this sequence number on, as far as they are shown.
-pub(crate) fn executed_from(replica: &Replica, number: SeqNo) -> Vec<(SeqNo, Digest)> {
+/// The last requests that a replica has executed, in order.
+pub(crate) fn last_executed(replica: &Replica) -> Vec<(SeqNo, Digest)> {
     let last = replica.state().executed.0;
-    let first = number.0.max((last + 1).saturating_sub(EXECUTED_MAX));
+    let first = (last + 1).saturating_sub(EXECUTED_MAX);
     (first..=last).map(SeqNo).filter_map(|it| Some((it, request_at(replica, it)?))).collect()
 }
 
@@ -154,12 +154,13 @@ fn cells(world: &World<Cluster>, replica: &Replica, number: SeqNo) -> Vec<GridCe
         let (text, detail) = if phase <= reached {
             (format!("{name} ✓"), voters.filter(|_| need <= votes.count()))
         } else {
-            let dissent = names(contradictions.without(votes)).map(|it| format!("{it} against"));
-            (Tally::new("", votes.count(), of, need).count(), dissent.or(voters))
+            let differing_votes =
+                names(contradictions.without(votes)).map(|it| format!("{it} against"));
+            (Tally::new("", votes.count(), of, need).count(), differing_votes.or(voters))
         };
         GridCell { detail: detail.unwrap_or_default(), ..cell(text, phase) }
     };
-    let order = executed_from(replica, number).into_iter();
+    let order = last_executed(replica).into_iter();
     let order: Vec<_> = order.map(|(at, it)| format!("{} #{}", request_name(it), at.0)).collect();
     let executed = match reached {
         Phase::Executed if 1 < order.len() => order.join(", "),

@@ -6,7 +6,7 @@ use scene::{LogCell, LogPanel, LogRow, Prominence, Scene, Spotlight, Tone};
 
 use super::{TextStyle, Theme, push, write_box, write_line, write_text};
 use crate::layout::Anchor;
-use crate::log_columns::{GAP, column_width, entry_width, term_width};
+use crate::log_columns::{GAP, WIDTH_MIN, column_width, entry_width, is_shared, term_width};
 use crate::measure::Face;
 use crate::shapes::number;
 
@@ -84,18 +84,21 @@ fn slot(
     theme: &Theme,
 ) {
     let (current, mut rest) = (row.cell(index), area);
+    if is_shared(log, index) {
+        let width = current.map_or(WIDTH_MIN, |cell| entry_width(log, cell));
+        rest = Rect { x: area.right() - width, width, ..area };
+    }
     if let Some(old) = row.discarded_cell(index) {
-        let width = if current.is_some() { entry_width(log, old) } else { area.width };
+        let width = if is_shared(log, index) { entry_width(log, old) } else { area.width };
         let (struck, pen) =
             (Rect { width, ..area }, format!("stroke=\"{}\" stroke-width=\"1.5\"", theme.bad));
         write_box(out, struck, 5.0, &format!("fill=\"none\" {pen}"));
         text(out, log, old, struck, theme.ink);
         let start = Point::new(area.x + 2.0, area.bottom() - 2.0);
         write_line(out, start, start.offset(width - 4.0, 4.0 - area.height), &pen);
-        rest = Rect { x: area.x + width + GAP, width: area.width - width - GAP, ..area };
     } else if current.is_none() {
         let fill = if index <= row.compacted { theme.hair } else { "none" };
-        write_box(out, area, 5.0, &format!("fill=\"{fill}\" stroke=\"{}\"", theme.hair));
+        write_box(out, rest, 5.0, &format!("fill=\"{fill}\" stroke=\"{}\"", theme.hair));
     }
     if let Some(cell) = current {
         let prominence = spotlight.of_cell(row.actor, cell);
