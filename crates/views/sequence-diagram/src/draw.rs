@@ -68,9 +68,9 @@ pub struct View {
 impl View {
     /// The default view of this run. Its time axis is linear if the run is about latency.
     pub fn new(size: (f64, f64), now_us: u64, saved: &SavedRun) -> Self {
-        let usual_us = saved.network.delay.draw(u64::MAX / 2);
-        let latency_us = initial_link_delays_us(saved).fold(usual_us, u64::max);
-        let is_about_latency = usual_us < latency_us;
+        let default_us = saved.network.delay.draw(u64::MAX / 2);
+        let latency_us = initial_link_delays_us(saved).fold(default_us, u64::max);
+        let is_about_latency = default_us < latency_us;
         let scale = if is_about_latency { Scale::Linear } else { Scale::Compressed };
         Self {
             size,

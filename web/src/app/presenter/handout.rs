@@ -27,7 +27,6 @@ struct Figure {
 enum Kind {
     Caption,
     Question,
-    Task,
 }
 
 pub(super) fn render(deck: &Deck) -> Html {
@@ -37,7 +36,7 @@ pub(super) fn render(deck: &Deck) -> Html {
     let questions: Vec<Html> = slides
         .iter()
         .flat_map(|(slide, _, figures)| {
-            figures.iter().filter(|it| it.kind != Kind::Caption).map(|it| question(it, slide))
+            figures.iter().filter(|it| it.kind == Kind::Question).map(|it| question(it, slide))
         })
         .collect();
     let kinds: Vec<Kind> = all().map(|it| it.kind).collect();
@@ -59,18 +58,17 @@ pub(super) fn render(deck: &Deck) -> Html {
 /// Whether a question and its answer could share a page, unless the questions end theirs.
 fn needs_page_break(kinds: &[Kind]) -> bool {
     let count = |kinds: &[Kind]| kinds.iter().filter(|it| **it == Kind::Caption).count();
-    (0..kinds.len()).filter(|index| kinds[*index] != Kind::Caption).any(|index| {
+    (0..kinds.len()).filter(|index| kinds[*index] == Kind::Question).any(|index| {
         let (before, after) = (&kinds[..index], &kinds[index + 1..]);
         count(before) + (after.len() - count(after)) + 2 <= FIGURES_PER_PAGE
     })
 }
 
 fn question(figure: &Figure, slide: &Slide) -> Html {
-    let kind = if figure.kind == Kind::Task { "Task" } else { "Question" };
     html! {
         <figure class="handout-question">
             <figcaption>
-                <span class="handout-source"><b>{ format!("{kind} {}", figure.number) }</b>{ decks::title(slide) }</span>
+                <span class="handout-source"><b>{ format!("Question {}", figure.number) }</b>{ decks::title(slide) }</span>
                 { figure.text.clone() }
             </figcaption>
             { figure.pictures.clone() }
@@ -85,7 +83,7 @@ fn section(slide: &Slide, number: usize, figures: &[Figure]) -> Html {
     }
     let figure = |(index, figure): (usize, &Figure)| {
         let before = index.checked_sub(1).map(|before| &figures[before]);
-        let asked = before.filter(|it| it.kind != Kind::Caption);
+        let asked = before.filter(|it| it.kind == Kind::Question);
         html! {
             <figure>
                 <figcaption>
@@ -118,23 +116,23 @@ fn figures(slide: &Slide, slide_number: usize) -> Vec<Figure> {
         else {
             break;
         };
-        let view = slide.view.unwrap_or_else(|| picture::scripted_view(&runs.first, &frame));
+        let arrangement = slide.view.unwrap_or_else(|| picture::scripted_view(&runs.first, &frame));
+        let shown = picture::Shown { arrangement, table: runs.view.into() };
         let pictures = if let Some((simulation, run)) = second.as_mut().zip(runs.second.as_ref()) {
             seek_time(simulation, frame.position.at_us);
             let settings = [first.settings(), simulation.settings()];
             let (one, other) = ((&runs.first, &settings[0][..]), (run, &settings[1][..]));
             html! {
                 <div class="handout-pair">
-                    <div><h3>{ run_label(&first, one, other) }</h3>{ picture::half(&mut first, &runs.first, view) }</div>
-                    <div><h3>{ run_label(simulation, other, one) }</h3>{ picture::half(simulation, run, view) }</div>
+                    <div><h3>{ run_label(&first, one, other) }</h3>{ picture::half(&mut first, &runs.first, shown) }</div>
+                    <div><h3>{ run_label(simulation, other, one) }</h3>{ picture::half(simulation, run, shown) }</div>
                 </div>
             }
         } else {
-            picture::whole(&mut first, &runs.first, view)
+            picture::whole(&mut first, &runs.first, shown)
         };
         let (kind, text) = match &*action.question {
             "" => (Kind::Caption, &*action.caption),
-            task if action.is_task => (Kind::Task, task),
             question => (Kind::Question, question),
         };
         let number = format!("{slide_number}.{number}");

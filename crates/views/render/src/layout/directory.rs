@@ -61,8 +61,9 @@ struct Spacing {
     text: f64,
 }
 
-const ROOMY: Spacing = Spacing { line: list::LINE_HEIGHT, gutter: 44.0, span: 110.0, text: 104.0 };
-const TIGHT: Spacing =
+const SPACING_PREFERRED: Spacing =
+    Spacing { line: list::LINE_HEIGHT, gutter: 44.0, span: 110.0, text: 104.0 };
+const SPACING_MIN: Spacing =
     Spacing { line: list::LINE_HEIGHT_MIN, gutter: 18.0, span: 80.0, text: 78.0 };
 
 /// Lays out a directory at the largest zoom that fits. Without one of its three tiers, as on one
@@ -74,7 +75,7 @@ pub(super) fn arrange(scene: &Scene, stage: Point) -> Arrangement {
     let arrangement = tiers::zooms(cell::zoom_max(stage)).find_map(|zoom| {
         let at =
             |spacing| at_zoom(scene, zoom, spacing, Point::new(stage.x / zoom, stage.y / zoom));
-        at(ROOMY).or_else(|| if zoom <= 1.0 { at(TIGHT) } else { None })
+        at(SPACING_PREFERRED).or_else(|| if zoom <= 1.0 { at(SPACING_MIN) } else { None })
     });
     arrangement.expect("a small enough zoom fits")
 }

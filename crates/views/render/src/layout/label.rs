@@ -41,6 +41,8 @@ pub struct Label {
     pub gauge: Option<GaugeBar>,
     /// The time limits of the list entries.
     pub bars: Vec<EntryBar>,
+    /// Whether an alert, a gauge, a chip or a tally is omitted for lack of space.
+    pub omits_key_line: bool,
     /// The bounding box of the whole label.
     pub bounds: Rect,
 }
@@ -141,6 +143,10 @@ pub(super) fn lay_out(scene: &Scene, actor: &Actor, cell: &Cell, side: Option<ch
     if space.height < height(&rows, 0.0) {
         rows = rows::build(scene, actor, cell, side, Density::Compact);
     }
+    let key_lines = |rows: &[Row]| {
+        rows.iter().filter(|it| (Rank::Alert..=Rank::Tally).contains(&it.rank)).count()
+    };
+    let all_key_lines = key_lines(&rows);
     if !shorten(&mut rows, space.height, Rank::Chip) {
         rows = rows::build(scene, actor, cell, side, Density::Minimal);
         shorten(&mut rows, space.height, Rank::Role);
@@ -153,7 +159,7 @@ pub(super) fn lay_out(scene: &Scene, actor: &Actor, cell: &Cell, side: Option<ch
         Align::Middle => space.y + spare / 2.0,
         Align::Bottom => space.y + spare,
     };
-    let mut label = Label::default();
+    let mut label = Label { omits_key_line: key_lines(&rows) < all_key_lines, ..Label::default() };
     let mut bounds: Option<Rect> = None;
     for row in rows {
         let area = Rect::new(space.x, y, space.width, row.content.height(tightness));

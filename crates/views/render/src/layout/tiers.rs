@@ -1,6 +1,6 @@
 //! The tiered layout: a titled band for each tier, divided into a cell for each node. The bands are
 //! columns, or rows in portrait orientation, and links run between them. On a small stage the cells
-//! and gutters are squeezed, then round nodes become boxes, and only then is the text scaled down.
+//! and gutters are compressed, then round nodes become boxes, and only then is the text scaled down.
 
 mod cell_style;
 #[cfg(test)]
@@ -97,16 +97,16 @@ struct TierNeeds<'a> {
 #[derive(Clone, Copy)]
 struct Fit {
     zoom: f64,
-    /// From 0 for comfortable cells to 1 for the smallest.
-    squeeze: f64,
+    /// From 0 for cells of the preferred size to 1 for the smallest.
+    compression: f64,
     /// From 0 for gutters that hold the label of a message to 1 for the narrowest.
     narrowing: f64,
-    bodies: Bodies,
+    node_style: NodeStyle,
 }
 
 /// How the round nodes of a grid are drawn.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Bodies {
+enum NodeStyle {
     Round,
     /// As boxes with the name in the label, which need less space.
     Boxes,
@@ -115,30 +115,34 @@ enum Bodies {
 impl Fit {
     /// An endless sequence from the most generous fit to ever smaller ones.
     fn all(stage: Point) -> impl Iterator<Item = Self> {
-        let round =
-            |zoom, squeeze, narrowing| Self { zoom, squeeze, narrowing, bodies: Bodies::Round };
+        let round = |zoom, compression, narrowing| Self {
+            zoom,
+            compression,
+            narrowing,
+            node_style: NodeStyle::Round,
+        };
         let steps = || (0..10).map(|step| to_f64(step) / 10.0);
         let enlarged = zooms(cell::zoom_max(stage).max(ZOOM_SPARSE)).take_while(|zoom| 1.0 < *zoom);
         let reduced = zooms(1.0).map(move |zoom| round(zoom, 1.0, 1.0));
         (enlarged.map(move |zoom| round(zoom, 0.0, 0.0)))
             .chain(steps().map(move |step| round(1.0, step, 0.0)))
             .chain(steps().map(move |step| round(1.0, 1.0, step)))
-            .chain(reduced.flat_map(|fit| [fit, Self { bodies: Bodies::Boxes, ..fit }]))
+            .chain(reduced.flat_map(|fit| [fit, Self { node_style: NodeStyle::Boxes, ..fit }]))
     }
 
-    /// The legibility, which is 1 for a comfortable grid.
+    /// The legibility, which is 1 for a grid of the preferred sizes.
     fn score(self) -> f64 {
-        let bodies = if self.bodies == Bodies::Round { 1.0 } else { 0.9 };
-        self.zoom.min(1.0).powi(3) * (1.0 - 0.12 * (self.squeeze + self.narrowing)) * bodies
+        let node_style = if self.node_style == NodeStyle::Round { 1.0 } else { 0.9 };
+        self.zoom.min(1.0).powi(3) * (1.0 - 0.12 * (self.compression + self.narrowing)) * node_style
     }
 
     /// The minimum distance between two bands.
     fn gutter(self, axis: Axis) -> f64 {
-        let [comfortable, squeezed, narrowest] =
+        let [preferred, compressed, narrowest] =
             if axis == Axis::Columns { [150.0, 124.0, 56.0] } else { [56.0, 30.0, 27.0] };
-        comfortable
-            + (squeezed - comfortable) * self.squeeze
-            + (narrowest - squeezed) * self.narrowing
+        preferred
+            + (compressed - preferred) * self.compression
+            + (narrowest - compressed) * self.narrowing
     }
 }
 
@@ -173,7 +177,7 @@ fn tier_needs(scene: &Scene, axis: Axis) -> Vec<TierNeeds<'_>> {
         let lane = if is_passed { wiring::LANE - MARGIN } else { 0.0 };
         // Later tiers have a gutter before them.
         let needs_lead = index == 0 && spans.contains(&(0, 0));
-        let lead = if needs_lead { wiring::LANE + wiring::BULGE - MARGIN } else { 0.0 };
+        let lead = if needs_lead { wiring::LANE + wiring::CURVE_OFFSET - MARGIN } else { 0.0 };
         let gutter = match kind {
             _ if index + 1 == tiers.len() => 0.0,
             CellKind::Card if axis == Axis::Columns => 0.55,

@@ -2,20 +2,26 @@
 //! text has 7.5 points.
 
 use playback::Simulation;
-use render::svg::{Theme, paint_figure, paint_stage_figure};
+use render::svg::{Theme, paint, paint_figure};
 use run_format::{Arrangement, SavedRun, Trigger};
 use scene::geometry::to_f64;
-use scene::{Scene, Window};
+use scene::{Panel, Scene, Window};
 use sequence_diagram::{Diagram, View};
 use view_model::{ActionStatus, Frame};
 use yew::{Html, html};
 
+use crate::intent::KeyTableView;
 use crate::ports::files::image_url;
 
 /// The width of a picture, in CSS pixels.
 const WIDTH: f64 = 840.0;
+/// The heights of pictures that, with their captions, take a third and half of a page.
+const THIRD_HEIGHT: f64 = 340.0;
+const HALF_HEIGHT: f64 = 480.0;
+/// The height of a stage above a sequence diagram.
+const ABOVE_DIAGRAM_HEIGHT: f64 = 270.0;
 /// The height of a lane of a sequence diagram, and of its headings and times.
-const LANE_HEIGHT: f64 = 30.0;
+const LANE_HEIGHT: f64 = 36.0;
 const MARGINS_HEIGHT: f64 = 50.0;
 /// How many steps before the playhead a sequence diagram covers.
 const STEPS: u64 = 1_024;
@@ -29,24 +35,36 @@ pub(super) fn scripted_view(run: &SavedRun, frame: &Frame) -> Arrangement {
     done.filter_map(|(action, _)| action.view()).next_back().unwrap_or(Arrangement::Cluster)
 }
 
+/// What the page shows of a run.
+#[derive(Clone, Copy)]
+pub(super) struct Shown {
+    pub(super) arrangement: Arrangement,
+    pub(super) table: KeyTableView,
+}
+
 /// The run at its playhead, across the page.
-pub(super) fn whole(simulation: &mut Simulation, run: &SavedRun, view: Arrangement) -> Html {
-    images(simulation, run, view, WIDTH)
+pub(super) fn whole(simulation: &mut Simulation, run: &SavedRun, shown: Shown) -> Html {
+    images(simulation, run, shown, (WIDTH, THIRD_HEIGHT))
 }
 
 /// One run of a comparison.
-pub(super) fn half(simulation: &mut Simulation, run: &SavedRun, view: Arrangement) -> Html {
-    images(simulation, run, view, WIDTH / 2.0 - 6.0)
+pub(super) fn half(simulation: &mut Simulation, run: &SavedRun, shown: Shown) -> Html {
+    images(simulation, run, shown, (WIDTH / 2.0 - 6.0, HALF_HEIGHT))
 }
 
-fn images(simulation: &mut Simulation, run: &SavedRun, view: Arrangement, width: f64) -> Html {
-    let scene = simulation.frame(Window::default()).scene;
-    let cluster = match view {
+/// `size` is that of a tree. Other pictures have its width.
+fn images(simulation: &mut Simulation, run: &SavedRun, shown: Shown, size: (f64, f64)) -> Html {
+    let (scene, width) = (simulation.frame(Window::default()).scene, size.0);
+    let has_tree = scene.panels.iter().any(|panel| matches!(panel, Panel::Tree(_)));
+    let stage = |size| paint(&scene, &shown.table.arrange(&scene, size), &THEME);
+    let cluster = match shown.arrangement {
+        Arrangement::Cluster if has_tree && shown.table == KeyTableView::Tree => Some(stage(size)),
         Arrangement::Cluster => Some(paint_figure(&scene, width, &THEME)),
-        Arrangement::Both => Some(paint_stage_figure(&scene, width, &THEME)),
+        Arrangement::Both => Some(stage((width, ABOVE_DIAGRAM_HEIGHT))),
         Arrangement::Sequence => None,
     };
-    let diagram = (view != Arrangement::Cluster).then(|| diagram(simulation, run, &scene, width));
+    let has_diagram = shown.arrangement != Arrangement::Cluster;
+    let diagram = has_diagram.then(|| diagram(simulation, run, &scene, width));
     let images = cluster.into_iter().chain(diagram);
     images.map(|svg| html! { <img src={image_url(&svg)} alt="" /> }).collect()
 }
@@ -58,6 +76,7 @@ fn diagram(simulation: &mut Simulation, run: &SavedRun, scene: &Scene, width: f6
         diagram.push(record);
     }
     let height = to_f64(diagram.lanes.len()) * LANE_HEIGHT + MARGINS_HEIGHT;
-    let view = View::new((width, height), scene.at_us, run);
+    let view =
+        View { spotlight: scene.spotlight.clone(), ..View::new((width, height), scene.at_us, run) };
     sequence_diagram::svg(&sequence_diagram::draw(&diagram, &view, &THEME), &THEME, &run.title)
 }

@@ -3,7 +3,7 @@
 use scene::ActorId;
 use scene::geometry::{Point, Rect, clamp};
 
-use super::{Bodies, Fit};
+use super::{Fit, NodeStyle};
 use crate::layout::cell::{Align, Axis, Cell, CellKind, radius_within};
 use crate::layout::{Anchor, Body};
 use crate::shapes::outer_radius;
@@ -30,7 +30,7 @@ enum LabelPosition {
     Beside,
 }
 
-/// A label position with three sizes on the stage: squeezed, comfortable and largest.
+/// A label position with three sizes on the stage: compressed, preferred and largest.
 type Sizes = (LabelPosition, [[f64; 2]; 3]);
 
 /// The styles of a kind of cell, the preferred one first.
@@ -68,19 +68,19 @@ const fn styles(kind: CellKind, axis: Axis) -> &'static [Sizes] {
 }
 
 impl CellStyle {
-    /// The best style whose length along the band is at most `length`. A fully squeezed node
+    /// The best style whose length along the band is at most `length`. A fully compressed node
     /// becomes a box if its round body does not fit.
     pub(super) fn best_fit(kind: CellKind, axis: Axis, length: f64, fit: Fit) -> Option<Self> {
-        let kind = if fit.bodies == Bodies::Boxes && kind != CellKind::Card {
+        let kind = if fit.node_style == NodeStyle::Boxes && kind != CellKind::Card {
             CellKind::Box
         } else {
             kind
         };
-        let fallback = if fit.squeeze < 1.0 { &[] } else { styles(CellKind::Box, axis) };
+        let fallback = if fit.compression < 1.0 { &[] } else { styles(CellKind::Box, axis) };
         let mut styles = styles(kind, axis).iter().chain(fallback).map(|&(label, sizes)| {
-            let [squeezed, comfortable, max_size] =
+            let [compressed, preferred, max_size] =
                 sizes.map(|[x, y]| axis.point(Point::new(x, y)));
-            Self { label, min_size: comfortable.lerp(squeezed, fit.squeeze), max_size }
+            Self { label, min_size: preferred.lerp(compressed, fit.compression), max_size }
         });
         styles.find(|style| style.min_size.y <= length)
     }

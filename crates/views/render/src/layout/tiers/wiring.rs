@@ -15,8 +15,8 @@ use crate::layout::{Body, Route};
 const CLEARANCE: f64 = 8.0;
 /// The width that a message needs to pass between two cells.
 pub(super) const LANE: f64 = 2.0 * CLEARANCE + 2.0;
-/// The maximum bulge of a wire within a tier.
-pub(super) const BULGE: f64 = 20.0;
+/// The maximum offset of the curve of a wire within a tier.
+pub(super) const CURVE_OFFSET: f64 = 20.0;
 const LEFT: f64 = -1.0;
 const RIGHT: f64 = 1.0;
 
@@ -87,8 +87,8 @@ impl Grid {
         let start = self.port(from, LEFT, 0.3 * nearness);
         let end = self.port(to, LEFT, -0.3 * nearness);
         // A cubic curve reaches three quarters of the distance to its control points.
-        let bulge = BULGE.min(self.fit.gutter(self.axis) - 2.0 * CLEARANCE);
-        let pull = -bulge * (1.0 - 0.6 * nearness) / 0.75;
+        let curve_offset = CURVE_OFFSET.min(self.fit.gutter(self.axis) - 2.0 * CLEARANCE);
+        let pull = -curve_offset * (1.0 - 0.6 * nearness) / 0.75;
         let (first, last) = (start.in_gutter, end.in_gutter);
         let outside = first.x + pull;
         let (first, last) = (first.lerp(start.on_outline, slack), last.lerp(end.on_outline, slack));
