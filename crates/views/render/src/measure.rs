@@ -124,12 +124,12 @@ pub fn fit_parts(text: &str, face: Face, max_width: f64) -> String {
     rest.to_owned()
 }
 
-/// Wraps a text between its parts (`a · b`), or else between words. The last line is truncated to
+/// Wraps a text between its parts (`a · b`), at a comma, or else between words. The last line is truncated to
 /// fit.
 pub(crate) fn wrap(text: &str, face: Face, max_width: f64, lines_max: usize) -> Vec<String> {
     let (mut lines, mut rest) = (Vec::new(), text);
     while lines.len() + 1 < lines_max && max_width < width(rest, face) {
-        let split = [" · ", " "].into_iter().find_map(|gap| {
+        let split = [" · ", ", ", " "].into_iter().find_map(|gap| {
             let (at, _) =
                 rest.rmatch_indices(gap).find(|(at, _)| width(&rest[..*at], face) <= max_width)?;
             Some((&rest[..at], &rest[at + gap.len()..]))

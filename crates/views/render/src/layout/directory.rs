@@ -22,6 +22,8 @@ const LANE: f64 = 26.0;
 /// The padding between a box and its text: at the sides, and above and below a table.
 const INSET: f64 = 7.0;
 const PADDING: f64 = 4.0;
+/// The distance between a round node and its label, which leaves room for a halo.
+const LABEL_GAP: f64 = 9.0;
 /// The distance between two cards.
 const GAP: f64 = 3.0;
 /// The minimum height of a cell with a round node. A smaller cell is a card.
@@ -81,7 +83,7 @@ pub(super) fn arrange(scene: &Scene, stage: Point) -> Arrangement {
 }
 
 /// The layout at this zoom, if it fits. The row spans the whole width if the columns have ample
-/// space below it. Otherwise it goes between them, or as a last resort above compressed columns.
+/// space below it. Otherwise it goes between them, or above compressed columns.
 fn at_zoom(scene: &Scene, zoom: f64, spacing: Spacing, stage: Point) -> Option<Arrangement> {
     let registries = &scene.tiers[1];
     let columns = [(0, Side::Left), (2, Side::Right)]
@@ -101,7 +103,11 @@ fn at_zoom(scene: &Scene, zoom: f64, spacing: Spacing, stage: Point) -> Option<A
         let fits = columns.iter().all(|it| TITLE + it.height(0.0) <= bottom);
         (fits && row_bottom(&row) + PREFERRED_HEIGHT <= bottom).then_some((row, TITLE))
     };
-    let (row, top) = above(PREFERRED_HEIGHT).or_else(between).or_else(|| above(0.0))?;
+    let (row, top) = match above(PREFERRED_HEIGHT) {
+        // Between columns of cards, the row would leave the links only a narrow passage.
+        None if stage.x < WIDE => above(0.0).or_else(between),
+        ample => ample.or_else(between).or_else(|| above(0.0)),
+    }?;
     let [left, right] = columns.each_ref().map(|column| {
         let top =
             clamp(bottom - column.height(PREFERRED_HEIGHT + 10.0), top, top.max(row_bottom(&row)));
@@ -163,6 +169,8 @@ impl<'a> Column<'a> {
     fn new(scene: &Scene, tier: &'a Tier, side: Side, spacing: Spacing, width: f64) -> Self {
         let slots = slots(scene, tier);
         let text = clamp(width * 0.17, spacing.text, 176.0).max(list::names_width(slots));
+        let one_line = list::names_width(2 * slots);
+        let text = if one_line <= width * 0.28 { text.max(one_line) } else { text };
         // A list has a heading above it and a state line below it.
         let lines = match slots {
             0 => 1,
@@ -185,7 +193,9 @@ impl<'a> Column<'a> {
 
     fn width(&self, stage: Point, height: f64) -> f64 {
         self.text
-            + self.radius(stage, height).map_or(2.0 * INSET, |it| 2.0 * outer_radius(it) + GAP)
+            + self
+                .radius(stage, height)
+                .map_or(2.0 * INSET, |it| 2.0 * outer_radius(it) + LABEL_GAP)
     }
 
     fn cells(&self, stage: Point, top: f64, bottom: f64) -> Vec<Cell> {
