@@ -62,7 +62,7 @@ test("the TTL bar drains with simulated time, also between events", async () => 
 test("two clicks or taps pause a client, and two more make a clock jump", async () => {
   for (const [press, row, options] of [["click", "verb", {}], ["tap", "bar", { size: SIZES.phone, touch: true }]]) {
     const page = await opened("redlock-clock-jump", 500_000, options);
-    await eventually.match(shown(page, "c1"), /[3-5] of 5, needs 3.*\d\.\d s/);
+    await eventually.match(shown(page, "c1"), /[3-5] of 5,? needs 3.*\d\.\d s/);
     await page[press](`${handle("c1")} .body`);
     await page[press](`#${row}-pause-node`);
     await eventually.match(shown(page, "c1"), /paused/);

@@ -24,7 +24,7 @@ pub(super) const TITLE: f64 = 22.0;
 const GAP: (f64, f64) = (4.0, 60.0);
 /// The factor by which the zoom shrinks after each failed attempt.
 const ZOOM_STEP: f64 = 0.97;
-/// The zoom to which a few nodes grow even on a small stage, so that they fill it.
+/// The zoom to which a few columns grow even on a small stage, so that they fill it.
 const ZOOM_SPARSE: f64 = 1.3;
 
 /// The heading of a tier.
@@ -114,7 +114,7 @@ enum NodeStyle {
 
 impl Fit {
     /// An endless sequence from the most generous fit to ever smaller ones.
-    fn all(stage: Point) -> impl Iterator<Item = Self> {
+    fn all(stage: Point, axis: Axis) -> impl Iterator<Item = Self> {
         let round = |zoom, compression, narrowing| Self {
             zoom,
             compression,
@@ -122,7 +122,8 @@ impl Fit {
             node_style: NodeStyle::Round,
         };
         let steps = || (0..10).map(|step| to_f64(step) / 10.0);
-        let enlarged = zooms(cell::zoom_max(stage).max(ZOOM_SPARSE)).take_while(|zoom| 1.0 < *zoom);
+        let zoom_sparse = if axis == Axis::Columns { ZOOM_SPARSE } else { 1.0 };
+        let enlarged = zooms(cell::zoom_max(stage).max(zoom_sparse)).take_while(|zoom| 1.0 < *zoom);
         let reduced = zooms(1.0).map(move |zoom| round(zoom, 1.0, 1.0));
         (enlarged.map(move |zoom| round(zoom, 0.0, 0.0)))
             .chain(steps().map(move |step| round(1.0, step, 0.0)))
@@ -156,7 +157,7 @@ pub(super) fn zooms(first: f64) -> impl Iterator<Item = f64> {
 pub(super) fn arrange(scene: &Scene, stage: Point) -> Arrangement {
     let [columns, rows] = [Axis::Columns, Axis::Rows].map(|axis| {
         let tier_needs = tier_needs(scene, axis);
-        let grid = Fit::all(stage).find_map(|fit| Grid::new(fit, axis, &tier_needs, stage));
+        let grid = Fit::all(stage, axis).find_map(|fit| Grid::new(fit, axis, &tier_needs, stage));
         grid.expect("a small enough zoom fits")
     });
     let bias = if stage.y < stage.x { 1.15 } else { 1.0 };

@@ -44,7 +44,7 @@ const fn styles(kind: CellKind, axis: Axis) -> &'static [Sizes] {
             &[(Inside, [[82.0, 38.0], [112.0, 44.0], [156.0, 68.0]])]
         }
         (Axis::Columns, CellKind::RoundServer) => &[
-            (Below(64.0), [[116.0, 122.0], [160.0, 138.0], [180.0, 164.0]]),
+            (Below(64.0), [[132.0, 122.0], [160.0, 138.0], [180.0, 164.0]]),
             (Beside, [[160.0, 52.0], [206.0, 72.0], [250.0, 96.0]]),
         ],
         (Axis::Columns, CellKind::RoundClient) => &[
@@ -103,7 +103,9 @@ impl CellStyle {
         match self.label {
             LabelPosition::Inside => inside,
             LabelPosition::Below(height) => {
-                let radius = radius_within(frame.height - height - 5.0).max(RADIUS_MIN);
+                // A large node shares further space with its label.
+                let side = frame.height - height - 5.0;
+                let radius = radius_within(side.min(42.0 + 0.3 * side)).max(RADIUS_MIN);
                 let centre = Point::new(middle.x, frame.y + outer_radius(radius) + 2.0);
                 let top = centre.y + outer_radius(radius) + 1.0;
                 let inset = clamp((frame.width - 96.0) / 8.0, 1.5, 7.0);
