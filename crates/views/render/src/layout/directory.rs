@@ -170,7 +170,7 @@ impl<'a> Column<'a> {
         let slots = slots(scene, tier);
         let text = clamp(width * 0.17, spacing.text, 176.0).max(list::names_width(slots));
         let one_line = list::names_width(2 * slots);
-        let text = if one_line <= width * 0.28 { text.max(one_line) } else { text };
+        let text = if width < WIDE && one_line <= width * 0.28 { text.max(one_line) } else { text };
         // A list has a heading above it and a state line below it.
         let lines = match slots {
             0 => 1,

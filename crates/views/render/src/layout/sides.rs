@@ -15,7 +15,7 @@ use super::{directory, tiers};
 
 /// How often space is moved to the side that is drawn smallest.
 const ROUNDS: usize = 4;
-/// On a stage narrower than this, regions must not scale text down by more than a phone allows.
+/// On a narrower stage, a directory's regions must not scale text down by more than a phone allows.
 const NARROW: f64 = 420.0;
 const ZOOM_MIN_NARROW: f64 = 11.0 / 12.0;
 /// The gap between the cells of a side that has no tiers of its own.
@@ -67,7 +67,7 @@ pub(super) fn arrange(scene: &Scene, stage: Point) -> (Arrangement, Division) {
         }
     }
     // A stage that is too small for the walls shows the cuts instead.
-    let zoom_min = if stage.x < NARROW { ZOOM_MIN_NARROW } else { 0.0 };
+    let zoom_min = if scene.is_directory() && stage.x < NARROW { ZOOM_MIN_NARROW } else { 0.0 };
     let best = best.filter(|it| zoom_min <= it.zoom || whole.zoom < zoom_min);
     best.map_or((whole, Division::default()), |best| best.arrangement(scene, &parts))
 }

@@ -4,7 +4,7 @@
 use scene::geometry::{Point, Rect, to_f64};
 use scene::{DirectoryEntry, Gauge, Tone};
 
-use super::{Emphasis, Label, RowLayout};
+use super::{Emphasis, Label, RowLayout, width_min};
 use crate::layout::Anchor;
 use crate::measure::Face;
 
@@ -81,7 +81,9 @@ impl Label {
             self.add_name(&entry, RowLayout { area: Rect { width: NAME_WIDTH, ..cell }, ..row });
             let mut rest = from(NAME_WIDTH + 3.0);
             let has_both = COLUMN.1 - GAP <= cell.width;
-            if has_both || entry.tone != Tone::Good || entry.gauge.is_none() {
+            let has_room =
+                entry.gauge.is_none() && width_min(entry.status, Face::Note) <= rest.width;
+            if has_both || has_room || entry.tone != Tone::Good {
                 let area = Rect { width: rest.width.min(STATUS_WIDTH - 3.0), ..rest };
                 let emphasis = Emphasis::Muted(entry.tone);
                 let layout = RowLayout { area, ..row };
