@@ -41,7 +41,7 @@ function measure(page) {
       fills: [extent("left", "right") / stage.width, extent("top", "bottom") / stage.height],
       stage: [stage.x, stage.y, stage.width, stage.height],
       words: outside(".page *").flatMap((it) => ownText(it).split(/\s+/)).filter((word) => /\w/.test(word)),
-      controls: outside("button, select, input:not([type=radio]), [role=radiogroup], summary, a[href], [tabindex='0']").map((it) => it.ariaLabel ?? it.textContent),
+      controls: outside("button, select, input:not([type=radio]), [role=radiogroup], summary, a[href], [tabindex='0']:not(.mention)").map((it) => it.ariaLabel ?? it.textContent),
       cut: texts
         .filter((it) => isVisible(it) && (it.scrollWidth > it.clientWidth + 1 || it.scrollHeight > it.clientHeight + 2))
         .map((it) => it.textContent),
@@ -189,7 +189,7 @@ test("a violation opens by itself, whole, without moving or covering the picture
     const { stage } = await measure(page);
     assert.equal(await page.locator(".violation").count(), 0);
     await arrive(api(page).seek, untilUs);
-    await eventually.match(() => page.textContent(".violation"), /Invariant violated at .*Leader Completeness.*entry 2/);
+    await eventually.match(() => page.textContent(".violation"), /Invariant violated at .*\d s: State Machine Safety.*index 2/);
     assert.ok(await page.locator(".violation p").evaluate((it) => it.scrollHeight <= it.clientHeight + 1), "it is whole");
     const [report, picture] = [await page.locator(".violation").boundingBox(), await page.locator(".picture").boundingBox()];
     assert.ok(report.y + report.height <= picture.y);

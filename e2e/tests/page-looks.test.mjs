@@ -31,6 +31,10 @@ async function withCrash(options) {
 }
 
 async function openMenu(page, menu) {
+  // On a phone, the actions of the selected node take the place of More.
+  if (menu === "more" && (await page.isVisible(".node-bar"))) {
+    await page.click("#bar-close");
+  }
   await page.click(`#${menu}-button`);
   await page.waitForSelector(`#${menu}:popover-open`);
 }
@@ -58,6 +62,7 @@ for (const [theme, size] of variants(2)) {
       assert.deepEqual(await axe(page), [], `${menu} menu`);
       await page.keyboard.press("Escape");
     }
+    await page.keyboard.press("2");
     for (const tab of TABS) {
       await openTab(page, tab);
       assert.deepEqual(await axe(page), [], `${tab} tab`);
@@ -124,6 +129,7 @@ for (const [theme, size] of variants(3)) {
       await check(`menu-${menu}`);
       await page.keyboard.press("Escape");
     }
+    await page.keyboard.press("2");
     for (const tab of TABS) {
       await openTab(page, tab);
       await check(`tab-${tab}`);

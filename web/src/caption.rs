@@ -91,10 +91,13 @@ pub(crate) fn Caption(props: &CaptionProps) -> Html {
     let scenes: Vec<&Scene> = props.frames.iter().map(|frame| &frame.scene).collect();
     html! {
         <div class={classes!("caption-row", is_question.then_some("question"), is_scripted.then_some("is-planned"), props.is_tall.then_some("is-tall"), props.violation.is_some().then_some("has-violation"))}>
-            <div class="narration">{ content(&props.content, &scenes, &props.intent) }
-            if let Some(text) = &props.diagnosis { { diagnosis(text, &props.intent) } } else if props.has_task {
-            <p class="task-hint"><span class="wide-only">
-                { "Click" }</span><span class="narrow-only">{ "Tap" }</span>{ " a node to act on it." }</p> }
+            <div class="narration">
+                { content(&props.content, &scenes, &props.intent) }
+                if let Some(text) = &props.diagnosis {
+                    { diagnosis(text, &props.intent) }
+                } else if props.has_task {
+                    <p class="task-hint"><span class="wide-only">{ "Click" }</span><span class="narrow-only">{ "Tap" }</span>{ " a node to act on it." }</p>
+                }
             </div>
             if let Some(report) = &props.violation { { violation(report, &props.intent) } }
             { props.children.clone() }
@@ -129,6 +132,7 @@ pub(crate) fn diagnosis(text: &str, intent: &Callback<Intent>) -> Html {
             onclick={on_action(Action::Why, intent)}>{ text.to_owned() }</button>
     }
 }
+
 fn content(content: &CaptionText, scenes: &[&Scene], intent: &Callback<Intent>) -> Html {
     match content {
         CaptionText::Event(Narration { headline: text, detail: reason, rule, .. }) => {
@@ -180,8 +184,8 @@ fn violation(violation: &Violation, intent: &Callback<Intent>) -> Html {
     html! {
         <div class={classes!("violation", is_now.then_some("is-now"))} role="alert">
             <p tabindex="0">
-                <b>{ violation_heading(report) }<span class="violation-place">{ format!("{run} at {} ", seconds(report.at_us)) }</span>{ format!(": {}. ", report.invariant) }</b>
-                <span class="evidence">{ evidence }if ! report.evidence.ends_with('.') {{ "." } }</span>
+                <b>{ violation_heading(report) }<span class="violation-place">{ format!("{run} at {}", seconds(report.at_us)) }</span>{ format!(": {}. ", report.invariant) }</b>
+                <span class="evidence">{ evidence } if !report.evidence.ends_with('.') { { "." } }</span>
                 if let Some(assumption) = &report.broken_assumption { { " " }<span class="broken-assumption">{ assumption }</span> }
                 { " " }<button type="button" id="why-violation" class="why-link" onclick={why}>{ "Why?" }</button>
             </p>

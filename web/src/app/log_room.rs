@@ -20,19 +20,27 @@ const LOOKAHEAD_STEPS: u32 = 3_000;
 /// has no logs, or if they are wider than any of [`WIDTHS`].
 pub(super) fn log_room(run: &mut Run) -> Option<u16> {
     let frame = run.simulation.frame(Window::default());
-    let (mut widest, (_, count)) = (log_width(&frame.scene)?, pause_points_reached(&frame));
+    let (mut widest, (_, count)) = (log_width(&frame.scene), pause_points_reached(&frame));
+    // A lesson may hide the logs at first.
+    if widest.is_none() && run.saved.script.iter().all(|it| it.presentation.hide.is_none()) {
+        return None;
+    }
     if count == 0 || run.saved.script.iter().any(Action::is_task) {
-        return Some(OPEN_ENDED);
+        return widest.and(Some(OPEN_ENDED));
     }
     let mut copy = Simulation::open(run.system.system, &run.without_interventions()).ok()?;
     for number in 1..=count {
         match copy.next_pause_point(LOOKAHEAD_STEPS) {
             NextPausePoint::At(_) => seek_pause_point(&mut copy, number),
             NextPausePoint::NoneLeft => break,
-            NextPausePoint::Never | NextPausePoint::BeyondLimit => return Some(OPEN_ENDED),
+            NextPausePoint::Never | NextPausePoint::BeyondLimit => {
+                return widest.and(Some(OPEN_ENDED));
+            }
         }
-        widest = log_width(&copy.scene(Window::default())).map_or(widest, |it| it.max(widest));
+        let width = log_width(&copy.scene(Window::default()));
+        widest = width.into_iter().chain(widest).reduce(f64::max);
     }
+    let widest = widest?;
     WIDTHS.into_iter().find(|width| widest <= f64::from(*width))
 }
 

@@ -69,7 +69,7 @@ fn pane(pane: &Pane, workspace: &Workspace, callbacks: &Callbacks) -> Html {
     };
     html! {
         <div key={slot.id("pane")} class={classes!("pane", has_tree.then_some("has-tree"), data.is_moving().then_some("is-moving"), format!("shows-{}", arrangement.name()))} data-log-room={pane.log_room.map(|it| it.to_string())}>
-            if is_comparison { { title(pane, &session.runs,callbacks) } }
+            if is_comparison { { title(pane, &session.runs, callbacks) } }
             <div class="stage-room" ref={surface.stage.node.clone()}>
                 <Stage {picture} description={data.alt_text.clone()} canvas={surface.canvas_node.clone()} on_pointer={on_pointer} intent={intent.clone()} />
             </div>

@@ -35,7 +35,7 @@ pub(super) fn first_referenced(panel: &LogPanel, subjects: &[Subject]) -> Option
 
 /// The width of all columns that the panel holds.
 pub(super) fn total_width(panel: &LogPanel) -> f64 {
-    (panel.first..=panel.end()).map(|index| column(panel, index).1 + GAP).sum::<f64>() - GAP
+    (panel.first..=panel.end()).map(|index| column_width(panel, index) + GAP).sum::<f64>() - GAP
 }
 
 /// As many of these columns as fit, but at least one.
