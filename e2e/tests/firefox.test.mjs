@@ -52,6 +52,12 @@ for (const name of ["first-election.toml", "joint-consensus.toml", "old-term-ent
   });
 }
 
+test("the page's font is loaded", { skip }, async () => {
+  const page = await open();
+  assert.deepEqual(await page.evaluate(() => Array.from(document.fonts, (font) => font.status)), ["loaded"]);
+  await isQuiet(page);
+});
+
 test("the content policy is in force", { skip }, async (t) => {
   const other = await serve();
   t.after(other.close);

@@ -49,6 +49,11 @@ test("a scenario plays to the digest that it has without a browser", { skip }, a
   assert.equal(await api(page).digest(), digest);
 });
 
+test("the page's font is loaded", { skip }, async () => {
+  await open();
+  assert.deepEqual(await page.evaluate(() => Array.from(document.fonts, (font) => font.status)), ["loaded"]);
+});
+
 test("a fault in a slide, which the address does not hold, survives a reload", { skip }, async () => {
   await open(`${server.url}#deck=raft&slide=4&pause=1`);
   await api(page).inject("crash s3");
