@@ -59,11 +59,24 @@ test("Why? moves the spotlight to its event", async () => {
   await page.done();
 });
 
+test("only what the view draws is a subject", async () => {
+  const page = await synod.openPage({ hash: "deck=raft&slide=7&pause=6" });
+  assert.equal(await page.locator(".is-discarded.is-subject").count(), 2);
+  assert.ok((await spotlight(page)).includes("entry:4"));
+  await page.check("#show-sequence", { force: true });
+  await eventually.deepEqual(() => spotlight(page), ["node:0", "node:1", "node:2", "node:3", "node:4"]);
+  await page.hover(".mention >> text=logs");
+  await eventually.equal(() => page.locator(".sequence-halos [data-pointed]").count(), 5);
+  await page.done();
+});
+
 test("the introduction adds details one at a time", async () => {
   const page = await synod.openPage({ hash: "deck=raft&slide=3&pause=1" });
-  const shown = () => page.evaluate(() => [".dial", ".actor.is-client", ".logs"].map((it) => document.querySelector(it) !== null));
+  const shown = () => page.evaluate(() => [".dial", ".actor.is-client", ".cell"].map((it) => document.querySelector(it) !== null));
   assert.deepEqual(await shown(), [false, false, false]);
+  const before = await page.locator("#actor-0 .touch").boundingBox();
   await api(page).open("#deck=raft&slide=3&pause=9");
   await eventually.deepEqual(shown, [true, true, true]);
+  assert.deepEqual(await page.locator("#actor-0 .touch").boundingBox(), before, "the logs had their room");
   await page.done();
 });

@@ -22,7 +22,7 @@ mod why;
 pub(crate) use console::PARTITION_FIELD;
 pub(crate) use drawer::{Drawer, DrawerProps, PANEL_ID, tab_id};
 pub(crate) use event_log::EVENT_LOG_ID;
-pub(crate) use logs::{Logs, full_log_width};
+pub(crate) use logs::{Logs, full_log_width, reserve_logs};
 pub(crate) use metrics::{ComparisonResults, SeedResults};
 pub(crate) use notices::{Notices, Warnings};
 pub(crate) use script::NOW_ID;

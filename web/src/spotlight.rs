@@ -93,7 +93,7 @@ fn tinted(
         let onkeydown = |event: KeyboardEvent| pointing::focus_adjacent_name(&event);
         parts.push(html! { { text[end..mention.range.start].to_owned() } });
         parts.push(html! {
-            <span class={classes!("mention", tone_class(mention.tone(scene)))} data-mentions={subjects.join(pointing::SEPARATOR)}
+            <span class={classes!("mention", tone_class(mention.tone(text, scene)))} data-mentions={subjects.join(pointing::SEPARATOR)}
                 tabindex={tab_index(index)} {onkeydown}>{ text[mention.range.clone()].to_owned() }</span>
         });
         end = mention.range.end;

@@ -15,7 +15,7 @@ use super::view::Callbacks;
 use crate::caption::diagnosis;
 use crate::dialogs::Dialog;
 use crate::intent::{Action, ComparisonIntent, Intent, KeyTableView, action_info};
-use crate::panels::{Logs, Why, candidate_buttons};
+use crate::panels::{Logs, Why, candidate_buttons, reserve_logs};
 use crate::sequence_view::Sequence;
 use crate::stage::{Picture, Slot, Stage};
 use crate::widgets::{icon_button, violation_heading};
@@ -76,6 +76,7 @@ fn pane(pane: &Pane, workspace: &Workspace, callbacks: &Callbacks) -> Html {
             <div class="key-table" ref={surface.table.node.clone()}>
                 if let Some(table) = table.filter(|_| !has_tree) { { table_switch(table, &intent) } }
                 if !has_tree { { logs() } }
+                if !has_tree && pane.log_room.is_some() { { reserve_logs(&data.panel_frame.scene) } }
             </div>
             if has_tree && arrangement != Arrangement::Sequence {
                 <div class="tree-tools">{ candidate_buttons(&data.frame.scene, pane.selected_actor(), &intent) }{ table_switch(KeyTableView::Tree, &intent) }</div>

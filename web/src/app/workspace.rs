@@ -68,7 +68,7 @@ impl Workspace {
 
     pub(super) fn arrange(&mut self, arrangement: Arrangement) {
         self.view.choose_arrangement(arrangement, &self.session.runs.active);
-        self.refresh_diagrams();
+        self.refresh_panels();
     }
 
     pub(super) fn cycle_arrangement(&mut self) {

@@ -4,18 +4,18 @@
 mod columns;
 
 use columns::{Columns, first_referenced};
-use render::log_columns::is_shared;
-use scene::{Actor, LogCell, LogPanel, LogRow, Panel, Scene, Shape, Subject};
-use view_model::Frame;
+use render::log_columns::{is_shared};
+use scene::{Actor, Group, LogCell, LogPanel, LogRow, Panel, Prominence, Scene, Shape, Subject};
+use view_model::{Frame};
 use yew::{Callback, Html, InputEvent, Properties, classes, function_component, html};
 
-use super::grid::grid;
-use super::outcomes::outcomes;
-use crate::intent::Intent;
-use crate::ports::events;
-use crate::spotlight::prominence_class;
-use crate::stage::Slot;
+use crate::intent::{Intent};
+use crate::ports::{events};
+use crate::spotlight::{prominence_class};
+use crate::stage::{Slot};
 use crate::widgets::{ByAddress, forward, term_class};
+use super::grid::{grid};
+use super::outcomes::{outcomes};
 
 /// The width of the names and the padding beside the columns, as in `tables.css`.
 const NON_COLUMN_WIDTH: f64 = 52.0 + 2.0 * 14.0;
@@ -44,6 +44,22 @@ pub(crate) fn Logs(props: &LogsProps) -> Html {
             Panel::Chart(chart) => Some(outcomes(chart, props.slot.label(chart.subject))),
             Panel::Table(_) | Panel::Quorum(_) | Panel::Tree(_) | Panel::Console(_) => None,
         }) }
+    }
+}
+
+/// While a lesson hides the logs, keeps their room, so that no node moves when they appear.
+pub(crate) fn reserve_logs(scene: &Scene) -> Html {
+    let servers = scene.actors.iter().filter(|actor| actor.group == Group::Server);
+    html! {
+        if !has_logs(scene) {
+            <div class="logs is-reserved">
+                <div class="log-table">
+                    <div class="log-row log-head"><span class="log-title"></span></div>
+                    { for servers.map(|_| html! { <div class="log-row"><span class="log-who"></span></div> }) }
+                </div>
+                <div class="log-scroll"></div>
+            </div>
+        }
     }
 }
 
@@ -132,8 +148,7 @@ fn role_icon(actor: &Actor) -> Html {
 }
 
 fn cell(index: u64, row: &LogRow, panel: &LogPanel, scene: &Scene) -> Html {
-    let discarded =
-        row.discarded_cell(index).map(|cell| discarded_cell(cell, panel, scene.epoch_name));
+    let discarded = row.discarded_cell(index).map(|cell| discarded_cell(cell, panel, scene));
     let current = match row.cell(index) {
         None if discarded.is_some() => marks(index, row),
         None if index <= row.compacted => {
@@ -146,11 +161,13 @@ fn cell(index: u64, row: &LogRow, panel: &LogPanel, scene: &Scene) -> Html {
     html! { <>{ discarded }{ current }</> }
 }
 
-fn discarded_cell(cell: &LogCell, panel: &LogPanel, epoch_name: &str) -> Html {
+fn discarded_cell(cell: &LogCell, panel: &LogPanel, scene: &Scene) -> Html {
+    let (subject, epoch_name) = (Subject::Entry(cell.name.clone()), scene.epoch_name);
+    let is_subject = scene.spotlight.prominence(&subject) == Prominence::Highlighted;
     let title =
         format!("{}: {} in {epoch_name} {}: discarded", cell.name, cell.text, cell.term_name);
     html! {
-        <del class={classes!("cell", "is-discarded", term_class(cell.term))} {title}>
+        <del class={classes!("cell", "is-discarded", term_class(cell.term), is_subject.then_some("is-subject"))} {title} data-subject={subject.to_string()}>
             <span class="unseen">{ "discarded: " }</span>{ term(cell, panel) }<span class="cell-text">{ panel.text(cell) }</span>
         </del>
     }
@@ -160,6 +177,7 @@ fn term(cell: &LogCell, panel: &LogPanel) -> Option<Html> {
     let label = panel.term_label(cell);
     (!label.is_empty()).then(|| html! { <sup>{ label.to_owned() }</sup> })
 }
+
 fn entry_cell(cell: &LogCell, panel: &LogPanel, row: &LogRow, scene: &Scene) -> Html {
     let (text, epoch_name) = (panel.text(cell), scene.epoch_name);
     // The heading already shows the entry's name, so only screen readers get it in the cell.

@@ -31,8 +31,11 @@ pub struct Mention {
 }
 
 impl Mention {
-    /// The colour of its subjects, if they share one.
-    pub fn tone(&self, scene: &Scene) -> Tone {
+    /// The colour of its subjects, if they share one. `sentence` is the text that it is part of.
+    pub fn tone(&self, sentence: &str, scene: &Scene) -> Tone {
+        if lookup::discarded(&sentence[self.range.clone()], scene).is_some() {
+            return Tone::Bad;
+        }
         let mut tones = self.subjects.iter().filter_map(|subject| scene.tone_of(subject));
         let first = tones.next().unwrap_or_default();
         if tones.all(|tone| tone == first) { first } else { Tone::Plain }
@@ -54,14 +57,14 @@ impl Cue {
     /// The spotlight in this scene.
     pub fn spotlight(&self, scene: &Scene) -> Spotlight {
         match self {
-            Self::Question(text) => with_context(named(text, scene), scene),
+            Self::Question(text) => with_ends(with_traffic(named(text, scene), scene), scene),
             Self::Caption(text) => {
                 let mut spotlight = named(text, scene);
                 if !spotlight.subjects.iter().any(|it| matches!(it, Subject::Packet(_))) {
                     let implied = messages::implied(text, &spotlight, scene);
                     spotlight.subjects.extend(implied);
                 }
-                with_context(spotlight, scene)
+                with_ends(spotlight, scene)
             }
             Self::Focus(focus) => {
                 of_subjects(focus.iter().flat_map(|it| lookup::focus(it, scene)), scene)
@@ -98,7 +101,7 @@ pub fn subjects(sentence: &Sentence, scene: &Scene) -> Vec<Subject> {
 pub fn of_subjects(subjects: impl IntoIterator<Item = Subject>, scene: &Scene) -> Spotlight {
     let mut spotlight = Spotlight::default();
     add_new(&mut spotlight.subjects, subjects);
-    with_context(spotlight, scene)
+    with_ends(spotlight, scene)
 }
 
 /// The spotlight on the names in a text. A group of nodes stands out only if the sentence begins
@@ -117,22 +120,32 @@ fn named(text: &str, scene: &Scene) -> Spotlight {
     spotlight
 }
 
-/// Adds to the context the messages between the nodes that are named, and the ends of the links
-/// and messages that stand out.
-fn with_context(mut spotlight: Spotlight, scene: &Scene) -> Spotlight {
+/// Adds to the context the messages between the nodes that are named.
+fn with_traffic(mut spotlight: Spotlight, scene: &Scene) -> Spotlight {
+    let between = messages::visible(scene).filter(|it| messages::named_ends(it, &spotlight) == 2);
+    let labelled: Vec<_> = between.filter(|it| !it.tag.is_empty()).map(messages::subject).collect();
+    spotlight.context.extend(labelled);
+    spotlight
+}
+
+/// Adds to the context the ends of the links and messages that stand out.
+fn with_ends(mut spotlight: Spotlight, scene: &Scene) -> Spotlight {
     let mut context = Vec::new();
     for subject in &spotlight.subjects {
         let ends = match subject {
             Subject::Link(a, b) => Some([*a, *b]),
             Subject::Packet(id) => {
-                scene.packets.iter().find(|it| it.id == *id).map(|it| [it.from, it.to])
+                let packet = scene.packets.iter().find(|it| it.id == *id);
+                // A receiver beyond a partition takes no part.
+                packet.map(|it| match scene.partition.separates(it.from, it.to) {
+                    true => [it.from; 2],
+                    false => [it.from, it.to],
+                })
             }
             Subject::Actor(_) | Subject::Entry(_) | Subject::Key(_) | Subject::Round(_) => None,
         };
         context.extend(ends.into_iter().flatten().map(Subject::Actor));
     }
-    let between = messages::visible(scene).filter(|it| messages::named_ends(it, &spotlight) == 2);
-    context.extend(between.filter(|it| !it.tag.is_empty()).map(messages::subject));
     add_new(&mut spotlight.context, context);
     spotlight.context.retain(|it| !spotlight.subjects.contains(it));
     spotlight

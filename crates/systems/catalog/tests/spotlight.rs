@@ -3,8 +3,9 @@
 use playback::Simulation;
 use playback::spotlight::Cue;
 use run_format::{Detail, Presentation, SavedRun, file};
-use scene::{Scene, Subject, Window};
+use scene::{Panel, Scene, Subject, Window};
 use synod_catalog::decks::{self, COURSE, Runs, pause_points_reached, seek_pause_point, seek_time};
+use system_api::ThumbnailView;
 
 /// Calls `visit` at each pause point of the course, with its place and the scene of each run.
 fn each_pause_point(mut visit: impl FnMut(&str, &Cue, &[Scene])) {
@@ -23,10 +24,22 @@ fn each_pause_point(mut visit: impl FnMut(&str, &Cue, &[Scene])) {
                     let scene = second.scene(Window::default());
                     scenes.push(Scene { spotlight: second.spotlight(Some(&cue), &scene), ..scene });
                 }
+                for scene in &mut scenes {
+                    keep_drawn_subjects(scene, runs.view);
+                }
                 visit(&format!("{} {number}/{pause_point}", built_in.name), &cue, &scenes);
             }
         }
     }
+}
+
+/// A slide shows either the tree or the logs.
+fn keep_drawn_subjects(scene: &mut Scene, view: ThumbnailView) {
+    let has_tree = scene.panels.iter().any(|panel| matches!(panel, Panel::Tree(_)));
+    let shows_tree = has_tree && view == ThumbnailView::Tree;
+    scene.spotlight.subjects.retain(|subject| {
+        !matches!((subject, shows_tree), (Subject::Entry(_), true) | (Subject::Key(_), false))
+    });
 }
 
 /// The nodes, numbered entries and paths in a text, found without the spotlight's help.
@@ -120,7 +133,7 @@ fn unknown_focus_is_reported() {
     let warnings = at_pause_point(&first).warnings();
     assert!(warnings[0].message.starts_with("Action 1: Unknown node “s9” in `focus`"));
     let first = run_with("say = \"Look.\"\nfocus = [\"message COMMIT\"]");
-    let runs = Runs { first, second: None, view: system_api::ThumbnailView::Cluster };
+    let runs = Runs { first, second: None, view: ThumbnailView::Cluster };
     let problems = decks::dry_run(&runs, 0).unwrap().problems;
     assert!(problems[0].contains("has `message COMMIT` in `focus`"), "{problems:?}");
 }

@@ -9,10 +9,10 @@ use crate::shapes;
 
 /// The opacity of a halo.
 pub const HALO_OPACITY: f64 = 0.3;
-/// The opacity of a receded message.
+/// The opacity of a receded message or link.
 pub const RECEDED_OPACITY: f64 = 0.3;
 /// How far a halo reaches beyond its subject.
-const HALO: f64 = 7.0;
+const HALO: f64 = 6.0;
 /// More different labels than this would compete with the subjects.
 const LABELS_MAX: usize = 2;
 
@@ -32,7 +32,7 @@ pub fn message_halo(traffic: &Traffic, packet: usize) -> Option<Rect> {
     let pill = traffic.pills().iter().find(|it| it.marker.packet == packet).map(|it| it.area);
     let marker = traffic.markers().iter().find(|it| it.packet == packet);
     let area = pill.or(marker.map(|it| Rect::square(it.pose.point, it.radius)))?;
-    Some(area.inflated(HALO - 2.0))
+    Some(area.inflated(HALO - 1.0))
 }
 
 /// Moves the label of a broadcast to its subjects. If the labels would crowd, only subjects keep one.
@@ -53,5 +53,51 @@ pub(crate) fn label_subjects(markers: &mut [Marker], scene: &Scene) {
         if !is_subject(packet) && (is_copy || LABELS_MAX < tags.len()) {
             marker.label_count = 0;
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use scene::Subject;
+
+    use super::*;
+    use crate::layout::arrange;
+    use crate::layout::tests::{packet, scene};
+    use crate::svg::{self, Theme};
+
+    /// Node 0 sends each tag to nodes 1 and 2, and the first tag's copy to node 2 is the subject.
+    fn lit_scene(tags: &[&str]) -> Scene {
+        let mut scene = Scene { at_us: 1_500, ..scene(5, 0) };
+        let copies = |to| tags.iter().map(move |tag| packet(0, to, tag));
+        scene.packets = copies(1).chain(copies(2)).collect();
+        scene.spotlight.subjects = vec![Subject::Packet(packet(0, 2, tags[0]).id)];
+        scene
+    }
+
+    fn labels(scene: &Scene) -> Vec<(String, u8)> {
+        let traffic = Traffic::from_scene(scene, &arrange(scene, 1_280.0, 720.0));
+        let receiver = |marker: &Marker| scene.packets[marker.packet].to;
+        traffic.pills().iter().map(|it| (it.text.clone(), receiver(&it.marker))).collect()
+    }
+
+    #[test]
+    fn only_subjects_keep_crowded_labels() {
+        let few = labels(&lit_scene(&["a", "b"]));
+        assert!(few.len() == 2 && few.contains(&("a".to_owned(), 2)), "{few:?}");
+        assert_eq!(labels(&lit_scene(&["a", "b", "c"])), [("a".to_owned(), 2)]);
+    }
+
+    #[test]
+    fn export_has_halos_and_pale_nodes() {
+        let mut scene = scene(3, 0);
+        scene.actors.iter_mut().for_each(|actor| actor.tone = scene::Tone::Term(2));
+        let counts = |scene: &Scene| {
+            let svg = svg::paint(scene, &arrange(scene, 960.0, 540.0), &Theme::LIGHT);
+            let halo = format!("fill-opacity=\"{HALO_OPACITY}\"");
+            [&*halo, Theme::LIGHT.pale_terms[1]].map(|it| svg.matches(it).count())
+        };
+        assert_eq!(counts(&scene), [0, 0]);
+        scene.spotlight.subjects.push(Subject::Actor(0));
+        assert_eq!(counts(&scene), [1, 2]);
     }
 }

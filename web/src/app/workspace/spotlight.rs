@@ -2,6 +2,8 @@
 //! point or violation at the playhead. There is none while the run plays.
 
 use playback::spotlight::{of_subjects, subjects};
+use render::layout::Layout;
+use run_format::Arrangement;
 use scene::{Scene, Spotlight, Subject};
 
 use super::Workspace;
@@ -15,20 +17,41 @@ impl Workspace {
     }
 
     pub(super) fn refresh_spotlights(&mut self) {
-        let (is_playing, runs) = (self.session.player.is_busy(), &mut self.session.runs);
+        let (is_playing, arrangement) = (self.session.player.is_busy(), self.arrangement());
+        let runs = &mut self.session.runs;
         // Both runs of a comparison share one caption.
         let cue = runs.in_order().iter().find_map(|pane| pane.run.simulation.cue());
         let (active, explanation) = (runs.active.slot, self.view.explanation.content.as_deref());
         for pane in runs.iter_mut() {
             let scene = &pane.data.frame.scene;
-            let spotlight = match explanation {
+            let mut spotlight = match explanation {
                 _ if is_playing => Spotlight::default(),
                 Some(content) if pane.slot == active => explained(content, scene),
                 Some(_) => Spotlight::default(),
                 None => pane.run.simulation.spotlight(cue.as_ref(), scene),
             };
+            spotlight.subjects.retain(|it| is_drawn(it, scene, &pane.data.layout, arrangement));
             pane.set_spotlight(spotlight);
         }
+    }
+}
+
+/// Whether the current view draws a subject. If it draws none, nothing must recede.
+fn is_drawn(subject: &Subject, scene: &Scene, layout: &Layout, arrangement: Arrangement) -> bool {
+    let (has_stage, has_diagram) =
+        (arrangement != Arrangement::Sequence, arrangement != Arrangement::Cluster);
+    match subject {
+        Subject::Actor(_) => true,
+        Subject::Key(_) => has_stage && layout.tree.is_some(),
+        Subject::Entry(_) | Subject::Round(_) => !has_diagram && layout.tree.is_none(),
+        Subject::Link(..) => {
+            let mut links = layout.connections(scene).into_iter();
+            has_stage && links.any(|it| Subject::link(it.from, it.to) == *subject)
+        }
+        Subject::Packet(id) => scene.packets.iter().filter(|it| it.id == *id).any(|packet| {
+            has_diagram && !packet.tag.is_empty()
+                || has_stage && layout.packet(packet, scene.at_us).is_some()
+        }),
     }
 }
 

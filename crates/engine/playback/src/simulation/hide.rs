@@ -56,6 +56,7 @@ fn hide_elsewhere(detail: Detail, scene: &mut Scene) {
             scene.backlogs.retain(|it| !is_hidden(it.from) && !is_hidden(it.to));
         }
         Detail::Heartbeats => scene.packets.retain(|packet| !packet.tag.is_empty()),
-        Detail::Timers | Detail::Commits | Detail::State | Detail::Tallies => {}
+        Detail::Tallies => scene.partition.sides.iter_mut().for_each(|side| side.quorum = None),
+        Detail::Timers | Detail::Commits | Detail::State => {}
     }
 }

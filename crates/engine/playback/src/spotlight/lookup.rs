@@ -2,7 +2,7 @@
 
 use protocol::NodeId;
 use run_format::Focus;
-use scene::{Actor, ActorId, Group, Panel, Scene, Subject, TreePanel};
+use scene::{Actor, ActorId, Group, LogCell, Panel, Scene, Subject, TreePanel};
 use sim::Reference;
 use sim::fault_syntax::show_packet;
 
@@ -107,13 +107,21 @@ pub(super) fn log_owners(scene: &Scene) -> Vec<Subject> {
 
 /// The entry of this name: `3`, `1:5`.
 pub(super) fn entry(name: &str, scene: &Scene) -> Option<Subject> {
-    scene.log_cells().any(|cell| cell.name == name).then(|| Subject::Entry(name.to_owned()))
+    let mut cells = scene.log_rows().flat_map(|row| row.cells.iter().chain(&row.discarded));
+    cells.any(|cell| cell.name == name).then(|| Subject::Entry(name.to_owned()))
 }
 
 /// The last entry with this content: `y=2`.
 pub(super) fn content(text: &str, scene: &Scene) -> Option<Subject> {
     let cells = scene.log_cells().filter(|cell| cell.text == text);
-    cells.max_by_key(|cell| cell.index).map(|cell| Subject::Entry(cell.name.clone()))
+    let cell = cells.max_by_key(|cell| cell.index).or_else(|| discarded(text, scene));
+    cell.map(|cell| Subject::Entry(cell.name.clone()))
+}
+
+/// The struck-out entry with this content, unless a log still has such an entry.
+pub(super) fn discarded<'a>(text: &str, scene: &'a Scene) -> Option<&'a LogCell> {
+    let cell = scene.log_rows().flat_map(|row| &row.discarded).find(|cell| cell.text == text);
+    cell.filter(|_| scene.log_cells().all(|cell| cell.text != text))
 }
 
 pub(super) fn last_entry(scene: &Scene) -> Option<Subject> {

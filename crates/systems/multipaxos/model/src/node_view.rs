@@ -54,7 +54,7 @@ fn server_view(world: &World<Cluster>, node: NodeId, server: &Server) -> NodeVie
         |ballot| StateLine::plain(format!("ballot {ballot}")),
     );
     let progress = accepted_line(server.acceptor(), executed).unwrap_or_else(|| {
-        StateLine::plain(match executed {
+        StateLine::commit_index(match executed {
             Slot(0) => "executed nothing".to_owned(),
             Slot(slot) => format!("executed slot {slot}"),
         })

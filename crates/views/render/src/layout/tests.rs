@@ -22,7 +22,7 @@ const SIZES: [(f64, f64); 8] = [
 ];
 
 /// A ring in which every node has the longest label.
-pub(super) fn scene(servers: u8, clients: u8) -> Scene {
+pub(crate) fn scene(servers: u8, clients: u8) -> Scene {
     let actor = |id: ActorId| Actor {
         id,
         name: format!("n{id}"),

@@ -1,14 +1,14 @@
 //! Renders logs below the stage, one row for each server. An entry shows its term as a number and a
 //! colour. Committed entries are solid, and the others dashed. Discarded ones are struck out.
 
-use scene::geometry::{Point, Rect, to_f64};
 use scene::{LogCell, LogPanel, LogRow, Prominence, Scene, Spotlight, Tone};
+use scene::geometry::{Point, Rect, to_f64};
 
-use super::{TextStyle, Theme, push, write_box, write_line, write_text};
-use crate::layout::Anchor;
+use crate::layout::{Anchor};
 use crate::log_columns::{GAP, WIDTH_MIN, column_width, entry_width, is_shared, term_width};
-use crate::measure::Face;
-use crate::shapes::number;
+use crate::measure::{Face};
+use crate::shapes::{number};
+use super::{TextStyle, Theme, push, write_box, write_line, write_text};
 
 const ROW: f64 = 27.0;
 const HEADER_HEIGHT: f64 = 36.0;
@@ -96,6 +96,9 @@ fn slot(
         text(out, log, old, struck, theme.ink);
         let start = Point::new(area.x + 2.0, area.bottom() - 2.0);
         write_line(out, start, start.offset(width - 4.0, 4.0 - area.height), &pen);
+        if spotlight.of_cell(row.actor, old) == Prominence::Highlighted {
+            super::spotlight::ring(out, struck, theme);
+        }
     } else if current.is_none() {
         let fill = if index <= row.compacted { theme.hair } else { "none" };
         write_box(out, rest, 5.0, &format!("fill=\"{fill}\" stroke=\"{}\"", theme.hair));

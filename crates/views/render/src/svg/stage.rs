@@ -1,11 +1,12 @@
 //! The stage from back to front: shaded regions, titles, links, nodes and messages.
 
 use scene::geometry::Point;
-use scene::{Connection, LinkState, Scene, Usage};
+use scene::{Connection, LinkState, Prominence, Scene, Usage};
 
 use super::{TextStyle, Theme, messages, network, node, push, style, write_box, write_text};
 use crate::layout::{Anchor, Layout, Region, fault_sign};
 use crate::measure::Face;
+use crate::spotlight::RECEDED_OPACITY;
 
 pub(super) fn paint(scene: &Scene, layout: &Layout, theme: &Theme) -> String {
     let mut out = format!("<g transform=\"{}\">\n", layout.camera().transform());
@@ -24,7 +25,13 @@ pub(super) fn paint(scene: &Scene, layout: &Layout, theme: &Theme) -> String {
         super::tree::paint(&mut out, tree, scene.at_us, theme);
     }
     for connection in layout.connections(scene) {
-        link(&mut out, connection, layout, theme);
+        if scene.spotlight.of_link(connection.from, connection.to) == Prominence::Receded {
+            push(&mut out, format_args!("<g opacity=\"{RECEDED_OPACITY}\">"));
+            link(&mut out, connection, layout, theme);
+            push(&mut out, format_args!("</g>"));
+        } else {
+            link(&mut out, connection, layout, theme);
+        }
     }
     for note in &layout.link_notes {
         network::note(&mut out, note, theme);

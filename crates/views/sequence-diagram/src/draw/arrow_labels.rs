@@ -1,9 +1,9 @@
 //! The labels of arrows. A broadcast has one, and so do equal replies. If they would still crowd
-//! the arrows, only the latest kinds of messages are labelled, each once.
+//! the arrows, only the latest kinds of messages are labelled, each once, and none that recedes.
 
 use render::layout::Anchor;
 use render::measure::{Face, width};
-use scene::{Point, Rect, Tone};
+use scene::{Point, Prominence, Rect, Tone};
 
 use super::Painter;
 use super::arrows::PlacedArrow;
@@ -48,10 +48,12 @@ impl Broadcast<'_> {
 }
 
 impl Painter<'_> {
-    /// Labels the lost messages first, and then the latest.
+    /// Labels the subjects first, then the lost messages, and then the latest.
     pub(super) fn arrow_labels(&mut self, arrows: &[PlacedArrow<'_>], phases: &[Phase]) {
         let mut broadcasts = self.broadcasts(arrows, phases);
-        broadcasts.sort_by_key(|it| !it.is_lost());
+        broadcasts.sort_by_key(|it| {
+            (self.label_prominence(it) != Prominence::Highlighted, !it.is_lost())
+        });
         let mut pills = self.all_pills(&broadcasts);
         if self.is_crowded(&pills) {
             pills = self.few_pills(&broadcasts, arrows);
@@ -59,6 +61,10 @@ impl Painter<'_> {
         for (broadcast, area) in pills {
             self.pill(broadcast, area);
         }
+    }
+
+    fn label_prominence(&self, broadcast: &Broadcast<'_>) -> Prominence {
+        self.prominence(broadcast.copies[0].arrow)
     }
 
     fn is_crowded(&self, pills: &[Pill<'_>]) -> bool {
@@ -87,7 +93,9 @@ impl Painter<'_> {
     ) -> Vec<Pill<'a>> {
         let covered = |area: &Rect| arrows.iter().filter(|it| area.crosses(it.from, it.to)).count();
         let mut pills: Vec<Pill<'a>> = Vec::new();
-        for broadcast in broadcasts {
+        for broadcast in
+            broadcasts.iter().filter(|it| self.label_prominence(it) != Prominence::Receded)
+        {
             if self.is_crowded(&pills) || pills.iter().any(|(it, _)| it.kind() == broadcast.kind())
             {
                 continue;
@@ -134,6 +142,11 @@ impl Painter<'_> {
             }
         }
         for Broadcast { copies, .. } in &mut all {
+            let is_subject =
+                |it: &&PlacedArrow<'_>| self.prominence(it.arrow) == Prominence::Highlighted;
+            if copies.iter().any(is_subject) {
+                copies.retain(is_subject);
+            }
             if !copies.iter().all(|it| it.arrow.is_lost()) {
                 copies.retain(|it| !it.arrow.is_lost());
             }
@@ -162,11 +175,12 @@ impl Painter<'_> {
     }
 
     fn pill(&mut self, broadcast: &Broadcast<'_>, area: Rect) {
-        let edge = Pen::new(self.theme.stroke(Self::arrow_tone(broadcast.copies[0].arrow)), 1.5);
+        let theme = self.theme.at(self.label_prominence(broadcast));
+        let edge = Pen::new(theme.stroke(Self::arrow_tone(broadcast.copies[0].arrow)), 1.5);
         let edge = Some(if broadcast.is_lost() { edge.dashed() } else { edge });
         let fill = Pen::fill(self.theme.panel, 1.0);
         self.labels.push(Item::Box { area, radius: HEIGHT / 2.0, fill, edge });
-        let (at, colour) = (area.centre().offset(0.0, FACE.size() * 0.35), self.theme.ink);
+        let (at, colour) = (area.centre().offset(0.0, FACE.size() * 0.35), theme.ink);
         let text = broadcast.text.to_owned();
         self.labels.push(Item::Text { at, anchor: Anchor::Middle, face: FACE, colour, text });
     }

@@ -8,8 +8,6 @@ use super::arrows::PlacedArrow;
 use crate::diagram::Arrow;
 use crate::drawing::Pen;
 
-/// With more arrows than this, labels crowd, and only the most prominent arrows keep theirs.
-const CROWDED: usize = 24;
 /// Half the size of the halo behind the name of a lane.
 const NAME_HALO: Point = Point { x: 22.0, y: 12.0 };
 
@@ -28,10 +26,6 @@ impl Painter<'_> {
         } else {
             Prominence::Normal
         }
-    }
-
-    pub(super) fn keeps_label(&self, arrow: &Arrow, arrow_count: usize) -> bool {
-        arrow_count <= CROWDED || self.prominence(arrow) != Prominence::Receded
     }
 
     pub(super) fn arrow_halos(&mut self, arrows: &[PlacedArrow<'_>]) {

@@ -82,7 +82,8 @@ fn state_lines(world: &World<Cluster>, server: &Server) -> Vec<StateLine> {
 fn log_position(server: &Server) -> Vec<StateLine> {
     let (log, delivered) = (server.zab().log(), server.zab().delivered());
     let committed = zxid_at(log, delivered).map(|zxid| {
-        StateLine::strong(format!("committed {}", short_zxid(zxid)), epoch_tone(zxid.epoch()))
+        let text = format!("committed {}", short_zxid(zxid));
+        StateLine { is_commit_index: true, ..StateLine::strong(text, epoch_tone(zxid.epoch())) }
     });
     let pending = zxid_at(log, log.len())
         .filter(|_| delivered < log.len())
