@@ -19,9 +19,9 @@ const pointedNames = (page) => page.locator(".mention[data-pointed]").allTextCon
 
 test("subjects stand out until the run plays", async () => {
   const page = await synod.openPage({ hash: "deck=raft&slide=7&pause=2" });
-  const lit = await spotlight(page);
-  assert.deepEqual(lit.slice(0, 3), ["node:4", "entry:4", "node:6"]);
-  assert.deepEqual(await subjects(page, ".is-subject"), lit.toSorted());
+  const highlighted = await spotlight(page);
+  assert.deepEqual(highlighted.slice(0, 3), ["node:4", "entry:4", "node:6"]);
+  assert.deepEqual(await subjects(page, ".is-subject"), highlighted.toSorted());
   assert.deepEqual(await subjects(page, ".actor.is-receded"), ["node:1", "node:2", "node:3", "node:5"]);
   assert.deepEqual(await axe(page), []);
   const whilePlaying = await page.evaluate(async () => {
@@ -62,11 +62,12 @@ test("Why? moves the spotlight to its event", async () => {
 test("only what the view draws is a subject", async () => {
   const page = await synod.openPage({ hash: "deck=raft&slide=7&pause=6" });
   assert.equal(await page.locator(".is-discarded.is-subject").count(), 2);
-  assert.ok((await spotlight(page)).includes("entry:4"));
+  assert.deepEqual(await spotlight(page), ["entry:y=2"]);
+  await api(page).open("#deck=raft&slide=7&pause=4");
   await page.check("#show-sequence", { force: true });
-  await eventually.deepEqual(() => spotlight(page), ["node:0", "node:1", "node:2", "node:3", "node:4"]);
-  await page.hover(".mention >> text=logs");
-  await eventually.equal(() => page.locator(".sequence-halos [data-pointed]").count(), 5);
+  await eventually.deepEqual(() => spotlight(page), ["node:4", "node:0"]);
+  await page.hover(".mention >> text=s5");
+  await eventually.deepEqual(() => subjects(page, ".sequence-halos [data-pointed]"), ["node:4"]);
   await page.done();
 });
 

@@ -55,7 +55,7 @@ impl Layer {
 pub(crate) fn caption(text: &str, scenes: &[&Scene]) -> Html {
     let mut mentions: Vec<(Mention, &Scene)> = Vec::new();
     for scene in scenes.iter().copied().filter(|scene| !scene.spotlight.is_empty()) {
-        for mention in names(text, scene).into_iter().filter(|it| is_lit(it, scene)) {
+        for mention in names(text, scene).into_iter().filter(|it| is_highlighted(it, scene)) {
             let overlaps = |(other, _): &(Mention, &Scene)| {
                 other.range.start < mention.range.end && mention.range.start < other.range.end
             };
@@ -77,9 +77,9 @@ pub(crate) fn sentence(sentence: &Sentence, scene: &Scene) -> Html {
     tinted(sentence, &mentions, |_| None)
 }
 
-/// Whether the spotlight includes a name, which `focus` may prevent.
-fn is_lit(mention: &Mention, scene: &Scene) -> bool {
-    mention.subjects.iter().any(|it| scene.spotlight.prominence(it) != Prominence::Receded)
+/// Whether all that a name stands for is in the spotlight. Tints on its context would dilute it.
+fn is_highlighted(mention: &Mention, scene: &Scene) -> bool {
+    mention.subjects.iter().all(|it| scene.spotlight.prominence(it) == Prominence::Highlighted)
 }
 
 fn tinted(
@@ -93,7 +93,7 @@ fn tinted(
         let onkeydown = |event: KeyboardEvent| pointing::focus_adjacent_name(&event);
         parts.push(html! { { text[end..mention.range.start].to_owned() } });
         parts.push(html! {
-            <span class={classes!("mention", tone_class(mention.tone(text, scene)))} data-mentions={subjects.join(pointing::SEPARATOR)}
+            <span class={classes!("mention", tone_class(mention.tone(scene)))} data-mentions={subjects.join(pointing::SEPARATOR)}
                 tabindex={tab_index(index)} {onkeydown}>{ text[mention.range.clone()].to_owned() }</span>
         });
         end = mention.range.end;

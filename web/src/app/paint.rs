@@ -95,8 +95,8 @@ pub(super) fn paint(workspace: &mut Workspace, theme: &Theme, timeline_width: f6
             pane.sync_diagram();
             pane.diagram.paint(at_us, theme);
             for (subject, id) in Layer::Sequence.halos(pane.slot, &pane.data.frame.scene) {
-                let spot = pane.diagram.drawing.spots.iter().find(|(it, _)| it == subject);
-                gauges::area(&id, spot.map(|(_, area)| *area).unwrap_or_default());
+                let found = pane.diagram.drawing.subject_areas.iter().find(|(it, _)| it == subject);
+                gauges::area(&id, found.map(|(_, area)| *area).unwrap_or_default());
             }
         }
     }

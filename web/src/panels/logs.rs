@@ -162,7 +162,7 @@ fn cell(index: u64, row: &LogRow, panel: &LogPanel, scene: &Scene) -> Html {
 }
 
 fn discarded_cell(cell: &LogCell, panel: &LogPanel, scene: &Scene) -> Html {
-    let (subject, epoch_name) = (Subject::Entry(cell.name.clone()), scene.epoch_name);
+    let (subject, epoch_name) = (Subject::Entry(cell.text.clone()), scene.epoch_name);
     let is_subject = scene.spotlight.prominence(&subject) == Prominence::Highlighted;
     let title =
         format!("{}: {} in {epoch_name} {}: discarded", cell.name, cell.text, cell.term_name);

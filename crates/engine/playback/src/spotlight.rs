@@ -31,18 +31,21 @@ pub struct Mention {
 }
 
 impl Mention {
-    /// The colour of its subjects, if they share one. `sentence` is the text that it is part of.
-    pub fn tone(&self, sentence: &str, scene: &Scene) -> Tone {
-        if lookup::discarded(&sentence[self.range.clone()], scene).is_some() {
-            return Tone::Bad;
-        }
-        let mut tones = self.subjects.iter().filter_map(|subject| scene.tone_of(subject));
+    /// The colour of its subjects, if they share one.
+    pub fn tone(&self, scene: &Scene) -> Tone {
+        let mut tones = self.subjects.iter().filter_map(|subject| tone(subject, scene));
         let first = tones.next().unwrap_or_default();
         if tones.all(|tone| tone == first) { first } else { Tone::Plain }
     }
 }
 
-/// What a pause point asks the audience to look at. It applies to both runs of a comparison.
+/// The colour of a subject, or `None` if the scene does not have it.
+pub fn tone(subject: &Subject, scene: &Scene) -> Option<Tone> {
+    let is_struck_out = || lookup::discarded(scene).any(|it| it == *subject);
+    scene.tone_of(subject).or_else(|| is_struck_out().then_some(Tone::Bad))
+}
+
+/// What a pause point highlights. It applies to both runs of a comparison.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Cue {
     /// What a caption names or implies.
@@ -104,19 +107,15 @@ pub fn of_subjects(subjects: impl IntoIterator<Item = Subject>, scene: &Scene) -
     with_ends(spotlight, scene)
 }
 
-/// The spotlight on the names in a text. A group of nodes stands out only if the sentence begins
-/// with it: in “the leader writes to its followers”, the followers are context.
+/// The spotlight on the names in a text. A group of nodes stands out only if the text names nothing
+/// more specific: in “the followers acknowledge entry 3”, the followers are context.
 fn named(text: &str, scene: &Scene) -> Spotlight {
-    let (mut spotlight, mut has_node) = (Spotlight::default(), false);
-    for Mention { subjects, .. } in names(text, scene) {
-        let is_node = matches!(subjects[0], Subject::Actor(_));
-        let is_context = is_node && has_node && 1 < subjects.len();
-        add_new(
-            if is_context { &mut spotlight.context } else { &mut spotlight.subjects },
-            subjects,
-        );
-        has_node |= is_node;
-    }
+    let is_group = |it: &Mention| matches!(it.subjects[..], [Subject::Actor(_), _, ..]);
+    let (groups, specific): (Vec<_>, Vec<_>) = names(text, scene).into_iter().partition(is_group);
+    let mut spotlight = Spotlight::default();
+    add_new(&mut spotlight.subjects, specific.into_iter().flat_map(|it| it.subjects));
+    let list = if spotlight.is_empty() { &mut spotlight.subjects } else { &mut spotlight.context };
+    add_new(list, groups.into_iter().flat_map(|it| it.subjects));
     spotlight
 }
 

@@ -7,7 +7,7 @@ use scene::{Panel, Scene, Subject, Window};
 use synod_catalog::decks::{self, COURSE, Runs, pause_points_reached, seek_pause_point, seek_time};
 use system_api::ThumbnailView;
 
-/// Calls `visit` at each pause point of the course, with its place and the scene of each run.
+/// Calls `visit` at each pause point of the course, with its location and the scene of each run.
 fn each_pause_point(mut visit: impl FnMut(&str, &Cue, &[Scene])) {
     for built_in in COURSE {
         for (slide, number) in built_in.deck().slides.iter().zip(1..) {
@@ -59,17 +59,21 @@ fn plain_names(text: &str) -> Vec<&str> {
 #[test]
 fn captions_name_only_what_is_drawn() {
     let mut missing = Vec::new();
-    each_pause_point(|place, cue, scenes| {
+    each_pause_point(|location, cue, scenes| {
         for scene in scenes {
-            let absent = scene.spotlight.subjects.iter().filter(|it| scene.tone_of(it).is_none());
-            missing.extend(absent.map(|subject| format!("{place}: {subject}")));
+            let absent = scene
+                .spotlight
+                .subjects
+                .iter()
+                .filter(|it| playback::spotlight::tone(it, scene).is_none());
+            missing.extend(absent.map(|subject| format!("{location}: {subject}")));
         }
         let (Cue::Caption(text) | Cue::Question(text)) = cue else { return };
         let phrases = scenes.iter().flat_map(|scene| playback::spotlight::names(text, scene));
         let phrases: Vec<&str> = phrases.map(|mention| &text[mention.range]).collect();
         let is_absent = |name: &&str| !phrases.iter().any(|phrase| phrase.contains(name));
         let absent = plain_names(text).into_iter().filter(is_absent);
-        missing.extend(absent.map(|name| format!("{place}: {name}")));
+        missing.extend(absent.map(|name| format!("{location}: {name}")));
     });
     // This caption is about the request that will create the znode.
     assert_eq!(missing, ["zookeeper 2/7: /config"]);
@@ -77,14 +81,14 @@ fn captions_name_only_what_is_drawn() {
 
 #[test]
 fn every_caption_has_spotlight() {
-    let (mut count, mut unlit) = (0, Vec::new());
-    each_pause_point(|place, cue, scenes| {
+    let (mut count, mut without) = (0, Vec::new());
+    each_pause_point(|location, cue, scenes| {
         count += 1;
         if matches!(cue, Cue::Caption(_)) && scenes.iter().all(|it| it.spotlight.is_empty()) {
-            unlit.push(place.to_owned());
+            without.push(location.to_owned());
         }
     });
-    assert!(250 < count && unlit.is_empty(), "of {count}: {unlit:#?}");
+    assert!(250 < count && without.is_empty(), "of {count}: {without:#?}");
 }
 
 /// A Raft run whose only action has these fields.

@@ -1,10 +1,10 @@
 //! The geometry of the spotlight, which all painters share: the halos behind subjects, and the
 //! choice of the messages that keep their labels.
 
-use scene::geometry::Rect;
+use scene::geometry::{Point, Rect, clamp};
 use scene::{Prominence, Scene};
 
-use crate::layout::{Body, Marker, Placement, Traffic};
+use crate::layout::{Body, LabelLine, Marker, Placement, Traffic};
 use crate::shapes;
 
 /// The opacity of a halo.
@@ -20,7 +20,13 @@ const LABELS_MAX: usize = 2;
 pub fn node_halo(placement: &Placement) -> (Rect, f64) {
     match placement.body {
         Body::Node { radius } if !placement.is_framed => {
-            let radius = shapes::outer_radius(radius) + HALO;
+            let (centre, outer) = (placement.centre, shapes::outer_radius(radius));
+            // The halo stops short of the label.
+            let distances = placement.label.lines.iter().map(|LabelLine { area, .. }| {
+                let x = clamp(centre.x, area.x, area.right());
+                centre.distance(Point::new(x, clamp(centre.y, area.y, area.bottom()))) - 1.5
+            });
+            let radius = distances.fold(outer + HALO, f64::min).max(outer + 1.5);
             (Rect::square(placement.centre, radius), radius)
         }
         Body::Node { .. } | Body::Card(_) => (placement.frame.inflated(HALO), 10.0 + HALO),
@@ -66,7 +72,7 @@ mod tests {
     use crate::svg::{self, Theme};
 
     /// Node 0 sends each tag to nodes 1 and 2, and the first tag's copy to node 2 is the subject.
-    fn lit_scene(tags: &[&str]) -> Scene {
+    fn highlighted_scene(tags: &[&str]) -> Scene {
         let mut scene = Scene { at_us: 1_500, ..scene(5, 0) };
         let copies = |to| tags.iter().map(move |tag| packet(0, to, tag));
         scene.packets = copies(1).chain(copies(2)).collect();
@@ -82,9 +88,9 @@ mod tests {
 
     #[test]
     fn only_subjects_keep_crowded_labels() {
-        let few = labels(&lit_scene(&["a", "b"]));
+        let few = labels(&highlighted_scene(&["a", "b"]));
         assert!(few.len() == 2 && few.contains(&("a".to_owned(), 2)), "{few:?}");
-        assert_eq!(labels(&lit_scene(&["a", "b", "c"])), [("a".to_owned(), 2)]);
+        assert_eq!(labels(&highlighted_scene(&["a", "b", "c"])), [("a".to_owned(), 2)]);
     }
 
     #[test]

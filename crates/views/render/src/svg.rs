@@ -58,14 +58,14 @@ pub struct Theme {
     /// The same colours outside the spotlight.
     pub pale_terms: [&'static str; 6],
     /// The halo of a subject that has no colour of its own.
-    pub spot: &'static str,
+    pub plain_halo: &'static str,
     /// The scale of the picture, relative to its layout.
     pub scale: u8,
 }
 
 const TERMS: [&str; 6] = ["#56B4E9", "#E69F00", "#009E73", "#CC79A7", "#F0E442", "#D55E00"];
 const PALE_TERMS: [&str; 6] = ["#d7ebf3", "#f6e6c0", "#c4e6d9", "#f1dee5", "#f9f5ce", "#f3d8c0"];
-const SPOT: &str = "#f0b429";
+const PLAIN_HALO: &str = "#f0b429";
 
 impl Theme {
     /// Dark on light.
@@ -84,7 +84,7 @@ impl Theme {
         on_term: "#15181d",
         terms: TERMS,
         pale_terms: PALE_TERMS,
-        spot: SPOT,
+        plain_halo: PLAIN_HALO,
         scale: 1,
     };
 
@@ -104,7 +104,7 @@ impl Theme {
         on_term: "#15181d",
         terms: TERMS,
         pale_terms: ["#1f3647", "#3f3214", "#0c322d", "#392938", "#414122", "#3b2414"],
-        spot: SPOT,
+        plain_halo: PLAIN_HALO,
         scale: 1,
     };
 
@@ -124,7 +124,7 @@ impl Theme {
         on_term: "#000001",
         terms: TERMS,
         pale_terms: PALE_TERMS,
-        spot: SPOT,
+        plain_halo: PLAIN_HALO,
         scale: 3,
     };
 

@@ -18,7 +18,7 @@ pub struct Drawing {
     /// The arrows and marks that are visible, in order of time.
     pub hits: Vec<Hit>,
     /// Where the names of the lanes are, and the arrows in the spotlight.
-    pub spots: Vec<(Subject, Rect)>,
+    pub subject_areas: Vec<(Subject, Rect)>,
     /// How far the diagram reaches beyond the left edge, in CSS pixels.
     pub hidden_left: f64,
     /// The time of its first visible event, in microseconds.

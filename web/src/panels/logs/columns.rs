@@ -29,8 +29,9 @@ impl Columns {
 pub(super) fn first_referenced(panel: &LogPanel, subjects: &[Subject]) -> Option<u64> {
     let is_subject =
         |name| subjects.iter().any(|it| matches!(it, Subject::Entry(it) if it == name));
-    let cells = panel.rows.iter().flat_map(|row| row.cells.iter().chain(&row.discarded));
-    cells.filter(|cell| is_subject(&cell.name)).map(|cell| cell.index).min()
+    let cells = panel.rows.iter().flat_map(|row| &row.cells).filter(|it| is_subject(&it.name));
+    let discarded = panel.rows.iter().flat_map(|row| &row.discarded);
+    cells.chain(discarded.filter(|it| is_subject(&it.text))).map(|cell| cell.index).min()
 }
 
 /// The width of all columns that the panel holds.

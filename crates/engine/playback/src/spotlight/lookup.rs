@@ -2,7 +2,7 @@
 
 use protocol::NodeId;
 use run_format::Focus;
-use scene::{Actor, ActorId, Group, LogCell, Panel, Scene, Subject, TreePanel};
+use scene::{Actor, ActorId, Group, Panel, Scene, Subject, TreePanel};
 use sim::Reference;
 use sim::fault_syntax::show_packet;
 
@@ -107,21 +107,19 @@ pub(super) fn log_owners(scene: &Scene) -> Vec<Subject> {
 
 /// The entry of this name: `3`, `1:5`.
 pub(super) fn entry(name: &str, scene: &Scene) -> Option<Subject> {
-    let mut cells = scene.log_rows().flat_map(|row| row.cells.iter().chain(&row.discarded));
-    cells.any(|cell| cell.name == name).then(|| Subject::Entry(name.to_owned()))
+    scene.log_cells().any(|cell| cell.name == name).then(|| Subject::Entry(name.to_owned()))
 }
 
-/// The last entry with this content: `y=2`.
+/// The last entry with this content, `y=2`, or else a struck-out one.
 pub(super) fn content(text: &str, scene: &Scene) -> Option<Subject> {
-    let cells = scene.log_cells().filter(|cell| cell.text == text);
-    let cell = cells.max_by_key(|cell| cell.index).or_else(|| discarded(text, scene));
-    cell.map(|cell| Subject::Entry(cell.name.clone()))
+    let cell = scene.log_cells().filter(|cell| cell.text == text).max_by_key(|cell| cell.index);
+    let struck_out = || discarded(scene).find(|it| matches!(it, Subject::Entry(it) if it == text));
+    cell.map(|cell| Subject::Entry(cell.name.clone())).or_else(struck_out)
 }
 
-/// The struck-out entry with this content, unless a log still has such an entry.
-pub(super) fn discarded<'a>(text: &str, scene: &'a Scene) -> Option<&'a LogCell> {
-    let cell = scene.log_rows().flat_map(|row| &row.discarded).find(|cell| cell.text == text);
-    cell.filter(|_| scene.log_cells().all(|cell| cell.text != text))
+/// The struck-out entries. Each goes by its content, because its name now belongs to another entry.
+pub(super) fn discarded(scene: &Scene) -> impl Iterator<Item = Subject> {
+    scene.log_rows().flat_map(|row| &row.discarded).map(|cell| Subject::Entry(cell.text.clone()))
 }
 
 pub(super) fn last_entry(scene: &Scene) -> Option<Subject> {

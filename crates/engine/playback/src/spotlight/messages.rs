@@ -71,7 +71,11 @@ pub(super) fn implied(text: &str, spotlight: &Spotlight, scene: &Scene) -> Vec<S
     caption.retain(|word| lookup::role(word.text, scene).is_empty());
     let is_verb = |word: &Word<'_>| VERBS.iter().any(|stem| word.text.starts_with(stem));
     let has_verb = caption.iter().any(is_verb);
-    let has_node = spotlight.subjects.iter().any(|it| matches!(it, Subject::Actor(_)));
+    let has_node = spotlight
+        .subjects
+        .iter()
+        .chain(&spotlight.context)
+        .any(|it| matches!(it, Subject::Actor(_)));
     let is_shared = |word: &&Word<'_>| {
         word.text.contains(char::is_alphabetic)
             && lookup::node(word.text, scene).is_none()

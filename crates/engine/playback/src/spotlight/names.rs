@@ -49,10 +49,11 @@ struct Reader<'a> {
 }
 
 impl Reader<'_> {
-    /// The name that begins at a word. The more specific readings are tried first.
+    /// The name that begins at a word. The more specific interpretations are tried first.
     fn name_at(&self, index: usize) -> Option<Name> {
-        let readings = [Self::node, Self::message, Self::entry, Self::round, Self::key, Self::role];
-        let mut names = readings.into_iter().filter_map(|reading| reading(self, index));
+        let interpretations =
+            [Self::node, Self::message, Self::entry, Self::round, Self::key, Self::role];
+        let mut names = interpretations.into_iter().filter_map(|interpret| interpret(self, index));
         names.find(|(_, subjects)| !subjects.is_empty())
     }
 
@@ -120,10 +121,10 @@ impl Reader<'_> {
         if !word.is_any(&["key", "keys", "znode", "znodes"]) {
             return Some((1, by_name(word)));
         }
-        let names_none = self.words.iter().all(|word| by_name(word).is_empty());
+        let is_unnamed = self.words.iter().all(|word| by_name(word).is_empty());
         let keys = lookup::keys_of(&self.nodes, self.scene);
         let is_clear = keys.len() == 1 || word.text.ends_with('s');
-        (names_none && is_clear && self.is_definite(index)).then_some((1, keys))
+        (is_unnamed && is_clear && self.is_definite(index)).then_some((1, keys))
     }
 
     /// `the leader`, `each follower`, `acceptors`, `all logs`, or `the lock` for its server.

@@ -108,8 +108,8 @@ fn question_implies_nothing() {
 }
 
 #[test]
-fn later_group_is_context() {
-    let spotlight = Cue::Caption("s1 outranks its followers.".to_owned()).spotlight(&scene());
+fn group_is_context_of_specific_name() {
+    let spotlight = Cue::Caption("The followers obey s1.".to_owned()).spotlight(&scene());
     let expected = [Prominence::Highlighted, Prominence::Normal, Prominence::Receded];
     assert_eq!([0, 1, 3].map(|id| spotlight.of_actor(id)), expected);
 }

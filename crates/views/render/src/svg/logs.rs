@@ -96,7 +96,8 @@ fn slot(
         text(out, log, old, struck, theme.ink);
         let start = Point::new(area.x + 2.0, area.bottom() - 2.0);
         write_line(out, start, start.offset(width - 4.0, 4.0 - area.height), &pen);
-        if spotlight.of_cell(row.actor, old) == Prominence::Highlighted {
+        if spotlight.prominence(&scene::Subject::Entry(old.text.clone())) == Prominence::Highlighted
+        {
             super::spotlight::ring(out, struck, theme);
         }
     } else if current.is_none() {

@@ -20,7 +20,7 @@ impl Theme {
 
     /// The colour of the halo around a subject of this tone.
     pub fn halo(&self, tone: Tone) -> &'static str {
-        if self.fill(tone) == self.panel { self.spot } else { self.fill(tone) }
+        if self.fill(tone) == self.panel { self.plain_halo } else { self.fill(tone) }
     }
 }
 

@@ -34,7 +34,7 @@ impl Painter<'_> {
                 let colour = self.theme.halo(arrow.message.view.tone);
                 self.line(*from, *to, Pen { opacity: HALO_OPACITY, ..Pen::new(colour, 9.0) });
                 let subject = Subject::Packet(arrow.message.id.clone());
-                self.drawing.spots.push((subject, Rect::square(from.lerp(*to, 0.5), 12.0)));
+                self.drawing.subject_areas.push((subject, Rect::square(from.lerp(*to, 0.5), 12.0)));
             }
         }
     }
@@ -46,7 +46,7 @@ impl Painter<'_> {
             if self.view.spotlight.of_actor(node) == Prominence::Highlighted {
                 self.block(area, 8.0, Pen::fill(self.theme.halo(Tone::Plain), HALO_OPACITY), None);
             }
-            self.drawing.spots.push((Subject::Actor(node), area));
+            self.drawing.subject_areas.push((Subject::Actor(node), area));
         }
     }
 }

@@ -68,12 +68,14 @@ pub(super) fn lay_out(
     items.iter().enumerate().map(card).collect()
 }
 
-/// A node does not recede while its owner is in the spotlight.
+/// A node with an owner recedes only if its owner does.
 fn prominence(scene: &Scene, panel: &TreePanel, node: &TreeNode) -> Prominence {
     let owner = node.owner.and_then(|owner| panel.watchers.get(owner as usize));
     let of_owner = owner.map(|owner| scene.spotlight.prominence(&Subject::Actor(owner.actor)));
     match scene.spotlight.prominence(&Subject::Key(node.path.clone())) {
-        Prominence::Receded if of_owner == Some(Prominence::Highlighted) => Prominence::Normal,
+        Prominence::Receded if of_owner.is_some_and(|it| it != Prominence::Receded) => {
+            Prominence::Normal
+        }
         own @ (Prominence::Normal | Prominence::Highlighted | Prominence::Receded) => own,
     }
 }
