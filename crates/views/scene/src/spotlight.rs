@@ -13,7 +13,7 @@ pub enum Subject {
     Link(ActorId, ActorId),
     /// A message, by its [`crate::Packet::id`].
     Packet(String),
-    /// A log entry, by its [`crate::LogCell::name`].
+    /// A log entry, by its [`crate::LogCell::name`], or a struck-out one by its text.
     Entry(String),
     /// A key or a znode, by its [`crate::TreeNode::path`].
     Key(String),

@@ -61,7 +61,9 @@ fn explained(content: &WhyContent, scene: &Scene) -> Spotlight {
         return of_subjects([Subject::Actor(content.waiting[index].0)], scene);
     }
     let Some(why) = &content.why else { return Spotlight::default() };
-    let mut spotlight = of_subjects(subjects(&why.title, scene), scene);
+    // The title of a violation is its evidence, and the last reason says who caused it.
+    let event = std::iter::once(&why.title).chain(why.reasons.last().map(|it| &it.text));
+    let mut spotlight = of_subjects(event.flat_map(|it| subjects(it, scene)), scene);
     spotlight.context.extend(why.reasons.iter().flat_map(|it| subjects(&it.text, scene)));
     spotlight
 }

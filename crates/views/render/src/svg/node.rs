@@ -36,7 +36,14 @@ pub(super) fn paint(
     }
     if let Body::Node { radius } = placement.body {
         if let (Lifecycle::Up, Some(armed)) = (actor.lifecycle, layout.timers(actor).first()) {
-            timer(out, placement.centre, radius, shapes::remaining(armed, scene.at_us), theme);
+            let arc = if prominence == Prominence::Receded { theme.line } else { theme.soft };
+            timer(
+                out,
+                placement.centre,
+                radius,
+                shapes::remaining(armed, scene.at_us),
+                &Theme { soft: arc, ..*theme },
+            );
         }
         body(out, actor, placement, radius, theme);
     }
