@@ -26,11 +26,13 @@ async function opened(name, atUs, options) {
 const texts = (page, selector) => () => page.locator(selector).allTextContents();
 
 test("a put can be followed through the logs to the key and its watcher", async () => {
-  const page = await opened("first-put", 1_015_000);
-  await eventually.deepEqual(texts(page, ".key-table .cell.is-open .cell-text"), ["mode=fast"]);
-  await page.keyboard.press("t");
+  const page = await opened("first-put", 1_005_000);
   await eventually.deepEqual(texts(page, "[data-subject='key:mode'] text"), ["mode", "does not exist"]);
-  await arrive(api(page).seek, 1_046_000);
+  // The lesson opens the members out while it is about their logs.
+  await arrive(api(page).seek, 1_016_000);
+  await eventually.deepEqual(texts(page, ".key-table .cell.is-open .cell-text"), ["mode=fast"]);
+  await eventually.equal(() => page.locator(".tree").count(), 0);
+  await arrive(api(page).seek, 1_047_000);
   await eventually.deepEqual(texts(page, "[data-subject='key:mode'] .tree-name"), ["mode = fast"]);
   await eventually.equal(() => page.locator(".tree-watch.has-fired").count(), 1);
   assert.deepEqual(await axe(page, ".picture"), []);

@@ -50,6 +50,20 @@ test("the leader crashes, exactly one watch fires, and its successor leads", asy
   await page.done();
 });
 
+test("the servers move when they open out into the cluster", async () => {
+  const page = await election(LED_US);
+  await page.evaluate(() => {
+    window.positions = new Set();
+    const record = () => window.positions.add(document.querySelector('.handle[aria-label^="s1,"] .touch').getAttribute("cx"));
+    new MutationObserver(record).observe(document.querySelector(".cluster"), { attributes: true, subtree: true });
+  });
+  await page.keyboard.press("t");
+  await page.waitForSelector(".key-table .logs");
+  await page.waitForSelector(".pane:not(.is-moving)");
+  assert.ok(3 <= (await page.evaluate(() => window.positions.size)), "s1 passes through other positions");
+  await page.done();
+});
+
 test("in a herd, every waiting client is notified", async () => {
   const page = await election(3.252e6, {}, recorded("herd.toml").text);
   await eventually.equal(() => page.locator(".tree-watch.has-fired").count(), 4);

@@ -2,7 +2,7 @@
 
 use catalog::decks::pause_points_reached;
 use run_format::{Arrangement, Trigger};
-use scene::{ActorId, Group, Point, Spotlight, Window};
+use scene::{ActorId, Group, Point, Prominence, Spotlight, Window};
 use view_model::{ActionStatus, Frame, Narration, Position, Selection};
 
 use super::diagram::DiagramState;
@@ -123,7 +123,7 @@ impl Pane {
     }
 
     /// Applies the choice of the main picture, and returns whether the frame must be read again.
-    /// The tree is that of the selected server, if there is one.
+    /// The tree is that of the selected server, or else of the only one in the spotlight.
     pub(super) fn choose_main_picture(&mut self, default: KeyTableView) -> bool {
         let is_tree = self.table.view.unwrap_or(default) == KeyTableView::Tree;
         let picture = match self.run.system.has_tree && is_tree {
@@ -132,10 +132,17 @@ impl Pane {
         };
         // Selecting one of its nodes keeps the tree of a server.
         let server = self.selected_actor().or(self.table.node.and(self.window.tree_of));
+        let server = server.or_else(|| self.server_in_spotlight());
         let server = server.filter(|_| picture != MainPicture::Cluster);
         let before = (self.data.main_picture, self.window.tree_of);
         (self.data.main_picture, self.window.tree_of) = (picture, server);
         before != (picture, server)
+    }
+
+    fn server_in_spotlight(&self) -> Option<ActorId> {
+        let servers = render::tree::panel(&self.data.frame.scene)?.servers.iter().copied();
+        let mut lit = servers.filter(|id| self.spotlight.of_actor(*id) == Prominence::Highlighted);
+        lit.next().filter(|_| lit.next().is_none())
     }
 
     pub(super) fn refresh_table(&mut self) {

@@ -101,9 +101,15 @@ impl PaneData {
         if let Some(caption) = caption {
             frame.narration = caption.clone();
         }
-        if let MainPicture::Tree(selected) = self.main_picture {
-            let layout = tree::arrange_with_selection(&frame.scene, size.0, size.1, selected);
-            (self.layout, self.frame) = (ByAddress::new(layout), ByAddress::new(frame));
+        let has_tree = render::tree::panel(&frame.scene).is_some();
+        let picture = if has_tree { self.main_picture } else { MainPicture::Cluster };
+        // The servers open out into the cluster, or gather in the tree.
+        if self.layout.tree.is_some() == (picture == MainPicture::Cluster) {
+            self.start_moving();
+        }
+        if let MainPicture::Tree(selected) = picture {
+            self.set_layout(tree::arrange_with_selection(&frame.scene, size.0, size.1, selected));
+            self.frame = ByAddress::new(frame);
             return;
         }
         if !self.layout_plan.0.matches(&frame.scene) {

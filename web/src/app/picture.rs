@@ -51,7 +51,9 @@ fn explanation(workspace: &Workspace, callbacks: &Callbacks) -> Html {
 fn pane(pane: &Pane, workspace: &Workspace, callbacks: &Callbacks) -> Html {
     let (Pane { slot, data, surface, .. }, session) = (pane, &workspace.session);
     let (intent, on_pointer) = callbacks.of(pane);
-    let (table, arrangement) = (session.table(pane), workspace.arrangement());
+    // While a lesson hides the tree, there is no choice.
+    let table = session.table(pane).filter(|_| render::tree::panel(&data.frame.scene).is_some());
+    let arrangement = workspace.arrangement();
     let (has_tree, is_comparison) =
         (table == Some(KeyTableView::Tree), session.runs.comparison.is_some());
     // A chart of outcomes replaces the key metrics.

@@ -130,7 +130,9 @@ impl Session {
     }
 
     pub(super) fn toggle_table(&mut self, fx: &mut Effects) {
+        let is_hidden = render::tree::panel(&self.runs.active.data.frame.scene).is_none();
         match self.table(&self.runs.active) {
+            Some(_) if is_hidden => fx.notify("The lesson hides the tree at this point"),
             Some(KeyTableView::Tree) => self.runs.set_table(Some(KeyTableView::Logs)),
             Some(KeyTableView::Logs) => self.runs.set_table(Some(KeyTableView::Tree)),
             None => fx.notify("This system has no tree"),

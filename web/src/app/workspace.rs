@@ -187,6 +187,8 @@ impl Workspace {
         let is_paused = fx.take_stale(Derived::PauseSummary) || !self.session.player.is_playing();
         if fx.take_stale(Derived::Panels) || self.has_stale_spotlight() {
             self.refresh_panels();
+            // The spotlight can choose the server whose tree is shown.
+            self.session.refresh_main_pictures(fx);
             // The announcement of a pause includes the events that led to it.
             if is_paused || self.view.shows(Tab::Events) {
                 self.session.runs.active.refresh_event_log();

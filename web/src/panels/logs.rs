@@ -4,18 +4,18 @@
 mod columns;
 
 use columns::{Columns, first_referenced};
-use render::log_columns::{is_shared};
+use render::log_columns::is_shared;
 use scene::{Actor, Group, LogCell, LogPanel, LogRow, Panel, Prominence, Scene, Shape, Subject};
-use view_model::{Frame};
+use view_model::Frame;
 use yew::{Callback, Html, InputEvent, Properties, classes, function_component, html};
 
-use crate::intent::{Intent};
-use crate::ports::{events};
-use crate::spotlight::{prominence_class};
-use crate::stage::{Slot};
+use super::grid::grid;
+use super::outcomes::outcomes;
+use crate::intent::Intent;
+use crate::ports::events;
+use crate::spotlight::prominence_class;
+use crate::stage::Slot;
 use crate::widgets::{ByAddress, forward, term_class};
-use super::grid::{grid};
-use super::outcomes::{outcomes};
 
 /// The width of the names and the padding beside the columns, as in `tables.css`.
 const NON_COLUMN_WIDTH: f64 = 52.0 + 2.0 * 14.0;

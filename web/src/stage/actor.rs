@@ -39,7 +39,7 @@ pub(super) fn actors(props: &Picture, intent: &Callback<Intent>) -> Vec<Html> {
             let thumbnail_us = props.is_thumbnail.then_some(props.frame.scene.at_us);
             html! {
                 <g {key} {class} data-subject={(!props.is_thumbnail).then(|| subject.to_string())}>
-                    if prominence == Prominence::Highlighted { { halo(&props.frame.scene, placement) } }
+                    if prominence == Prominence::Highlighted { { halo(props, placement) } }
                     if props.is_thumbnail { { body } } else { { actor_button(props, actor, tab_stop, intent, body) } }
                     <g class="words" aria-hidden="true">
                         if let Body::Node { radius } = placement.body { { name(actor, placement, radius) } }
@@ -52,9 +52,9 @@ pub(super) fn actors(props: &Picture, intent: &Callback<Intent>) -> Vec<Html> {
         .collect()
 }
 
-fn halo(scene: &Scene, placement: &Placement) -> Html {
-    let (area, rounding) = render::spotlight::node_halo(placement);
-    let tone = scene.tone_of(&Subject::Actor(placement.id)).map(tone_class);
+fn halo(props: &Picture, placement: &Placement) -> Html {
+    let (area, rounding) = render::spotlight::node_halo(&props.layout, placement);
+    let tone = props.frame.scene.tone_of(&Subject::Actor(placement.id)).map(tone_class);
     tile::rounded(classes!("halo", tone), area, rounding, None)
 }
 

@@ -6,7 +6,7 @@ use render::layout::tree::{
 };
 use render::measure::Face;
 use render::shapes::{number, points};
-use scene::{Prominence, TreeChange, TreeShape};
+use scene::{Subject, TreeChange, TreeShape};
 use yew::{Callback, Html, MouseEvent, Properties, classes, function_component, html};
 
 use super::label::gauge;
@@ -14,6 +14,7 @@ use super::tile::rounded;
 use super::{Picture, Slot, gauge_ids};
 use crate::intent::Intent;
 use crate::ports::gauges::translation;
+use crate::spotlight::prominence_class;
 use crate::widgets::tone_class;
 
 /// The id of the selected card.
@@ -130,7 +131,7 @@ fn Card(props: &CardProps) -> Html {
         return html! { <g {class} {transform} {onclick}>{ title }{ body }</g> };
     }
     html! {
-        <g id={props.is_selected.then_some(selected_card_id(props.slot))} {class} {transform} {onclick} role="button" data-subject={format!("key:{}", card.path)}
+        <g id={props.is_selected.then_some(selected_card_id(props.slot))} {class} {transform} {onclick} role="button" data-subject={Subject::Key(card.path.clone()).to_string()}
             onfocus={props.intent.reform(move |_| Intent::SelectTreeNode(node))}
             tabindex={if props.is_tab_stop { "0" } else { "-1" }} aria-pressed={props.is_selected.to_string()}>
             { title }{ body }
@@ -147,14 +148,6 @@ fn text(text: &TreeText) -> Html {
     html! {
         <text class={classes!(face, tone_class(text.tone))} x={number(text.at.x)} y={number(text.at.y)}
             text-anchor={text.anchor.svg_value()} font-size={number(text.size)}>{ text.text.clone() }</text>
-    }
-}
-
-const fn prominence_class(prominence: Prominence) -> Option<&'static str> {
-    match prominence {
-        Prominence::Normal => None,
-        Prominence::Highlighted => Some("is-subject"),
-        Prominence::Receded => Some("is-receded"),
     }
 }
 

@@ -144,11 +144,13 @@ pub enum Detail {
     Clients,
     /// Heartbeats and other background messages.
     Heartbeats,
+    /// The tree of keys or znodes. The cluster and its logs take its place.
+    Tree,
 }
 
 impl Detail {
     /// Every variant.
-    pub const ALL: [Self; 8] = [
+    pub const ALL: [Self; 9] = [
         Self::Terms,
         Self::Timers,
         Self::Commits,
@@ -157,6 +159,7 @@ impl Detail {
         Self::Logs,
         Self::Clients,
         Self::Heartbeats,
+        Self::Tree,
     ];
 
     /// The name in a file.
@@ -170,6 +173,7 @@ impl Detail {
             Self::Logs => "logs",
             Self::Clients => "clients",
             Self::Heartbeats => "heartbeats",
+            Self::Tree => "tree",
         }
     }
 }

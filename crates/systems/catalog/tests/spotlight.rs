@@ -116,8 +116,11 @@ fn caption_without_names_falls_back_on_event() {
 
 #[test]
 fn hide_changes_only_the_picture() {
-    let plain = run_with("say = \"Look.\"");
     for detail in Detail::ALL {
+        let plain = match detail == Detail::Tree {
+            true => SavedRun::new("zookeeper"),
+            false => run_with("say = \"Look.\""),
+        };
         let presentation = Presentation { focus: None, hide: Some(vec![detail]) };
         let runs = [&plain, &SavedRun { presentation, ..plain.clone() }];
         let mut both = runs.map(|run| synod_catalog::open(run).unwrap());

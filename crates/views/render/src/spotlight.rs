@@ -4,7 +4,7 @@
 use scene::geometry::{Point, Rect, clamp};
 use scene::{Prominence, Scene};
 
-use crate::layout::{Body, LabelLine, Marker, Placement, Traffic};
+use crate::layout::{Body, LabelLine, Layout, Marker, Placement, Traffic};
 use crate::shapes;
 
 /// The opacity of a halo.
@@ -17,7 +17,10 @@ const HALO: f64 = 6.0;
 const LABELS_MAX: usize = 2;
 
 /// The halo of a node: its box, and the radius of its corners.
-pub fn node_halo(placement: &Placement) -> (Rect, f64) {
+pub fn node_halo(layout: &Layout, placement: &Placement) -> (Rect, f64) {
+    if let Some(halo) = layout.tree.as_ref().and_then(|tree| tree.halo(placement)) {
+        return halo;
+    }
     match placement.body {
         Body::Node { radius } if !placement.is_framed => {
             let (centre, outer) = (placement.centre, shapes::outer_radius(radius));

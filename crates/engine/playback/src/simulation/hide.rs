@@ -35,7 +35,12 @@ fn hide_on_node(detail: Detail, actor: &mut Actor) {
         Detail::State if is_server => (actor.state, actor.caption) = Default::default(),
         Detail::Tallies => (actor.tally, actor.votes) = Default::default(),
         Detail::Clients => actor.is_hidden = !is_server,
-        Detail::Terms | Detail::Commits | Detail::State | Detail::Logs | Detail::Heartbeats => {}
+        Detail::Terms
+        | Detail::Commits
+        | Detail::State
+        | Detail::Logs
+        | Detail::Heartbeats
+        | Detail::Tree => {}
     }
 }
 
@@ -56,7 +61,16 @@ fn hide_elsewhere(detail: Detail, scene: &mut Scene) {
             scene.backlogs.retain(|it| !is_hidden(it.from) && !is_hidden(it.to));
         }
         Detail::Heartbeats => scene.packets.retain(|packet| !packet.tag.is_empty()),
+        Detail::Tree => scene.panels.retain(|it| !matches!(it, Panel::Tree(_))),
+        Detail::Timers => {
+            for panel in &mut scene.panels {
+                if let Panel::Tree(tree) = panel {
+                    tree.nodes.iter_mut().for_each(|node| node.gauge = None);
+                    tree.watchers.iter_mut().for_each(|watcher| watcher.gauge = None);
+                }
+            }
+        }
         Detail::Tallies => scene.partition.sides.iter_mut().for_each(|side| side.quorum = None),
-        Detail::Timers | Detail::Commits | Detail::State => {}
+        Detail::Commits | Detail::State => {}
     }
 }

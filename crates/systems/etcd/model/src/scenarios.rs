@@ -26,9 +26,9 @@ pub const ENTRY: SystemEntry = SystemEntry {
 /// The scenario files, in the order of the gallery.
 pub const SCENARIOS: &[Scenario] = system_api::scenarios![
     "The etcd store":
-        "first-put" at 1_046_000,
+        "first-put" at 1_046_000 showing Tree,
         "past-revisions" at 1_600_000 showing Tree,
-        "compare-and-swap-txn" at 1_100_000,
+        "compare-and-swap-txn" at 1_100_000 showing Tree,
         "prefix-watch" at 1_546_000 showing Tree,
         "leased-keys" at 2_500_000 showing Tree,
         "linearizable-get" at 1_100_000;

@@ -1,7 +1,7 @@
 //! The layout of a tree of keys or znodes as the main picture.
 //!
 //! A tinted area stands for the service. It holds the servers and the tree, whose root is at the
-//! top. Each client has a column outside the area, and the nodes that it owns are at the top of
+//! top and whose leaves are below the upper rows. Each client has a column outside the area, and the nodes that it owns are at the top of
 //! that column. On a narrow stage the columns become rows. Watches are arrows, along which their
 //! notifications travel.
 //!
@@ -20,9 +20,11 @@ use std::rc::Rc;
 
 use frame::Frame;
 use scene::geometry::{Point, Rect};
-use scene::{Actor, Connection, Packet, Prominence, Scene, TimerArc, Tone, TreeChange, TreeShape};
+use scene::{
+    Actor, ActorId, Connection, Packet, Prominence, Scene, TimerArc, Tone, TreeChange, TreeShape,
+};
 
-use super::{Anchor, GaugeBar, Layout, Route, counter, motion};
+use super::{Anchor, Body, GaugeBar, Layout, Placement, Route, counter, motion};
 use crate::measure::{self, Face};
 
 /// The parts of a layout that only a tree has.
@@ -38,6 +40,8 @@ pub struct TreeLayout {
     pub cards: Vec<TreeCard>,
     /// The halos and rings that show the state of servers and clients.
     pub marks: Vec<TreeMark>,
+    /// The nodes outside the service, whose bodies are boxes.
+    clients: Vec<ActorId>,
     /// The links between actors that are drawn.
     pub(super) connections: Vec<Connection>,
     /// The route of each notification, by the id of its message.
@@ -213,6 +217,16 @@ impl TreeLayout {
         self.notifications.iter().find(|(id, _)| *id == packet.id).map(|(_, route)| route)
     }
 
+    /// The halo of a node and the radius of its corners. It is close, because no timer is around
+    /// the node and its label is near.
+    pub(crate) fn halo(&self, placement: &Placement) -> Option<(Rect, f64)> {
+        let Body::Node { radius } = placement.body else { return None };
+        Some(match self.clients.contains(&placement.id) {
+            true => (frame::client_box(placement.centre, radius).inflated(8.0), 14.0),
+            false => (Rect::square(placement.centre, radius + 8.0), radius + 8.0),
+        })
+    }
+
     /// The areas that no label of a message may cover.
     pub(super) fn obstacles(&self) -> impl Iterator<Item = Rect> {
         self.cards.iter().map(|card| card.bounds).chain(self.texts.iter().map(TreeText::bounds))
@@ -249,14 +263,17 @@ pub fn arrange_with_selection(
     let wiring = lines::Wiring { scene, panel, frame: &frame, outline: &outline, cards: &cards };
     let (arrows, notifications) = wiring.arrows();
     let mut texts = actors::group_texts(scene, panel, &frame);
-    texts.extend(lines::watch_label(&arrows, &cards));
     let connections = wiring.connections(&notifications);
     let routes = Rc::new(wiring.routes(&connections));
+    let faulty = connections.iter().filter(|it| it.fault.is_some());
+    let faulty: Vec<&Route> = faulty.filter_map(|it| routes.get(&(it.from, it.to))).collect();
+    texts.extend(lines::watch_label(&arrows, &cards, &faulty));
     let lines = [wiring.branches(), wiring.owners(), arrows].concat();
     let placements = actors::placements(scene, panel, &frame);
     let marks = actors::marks(scene, panel, &frame);
     let area = frame.area_path();
-    let tree = TreeLayout { area, texts, lines, cards, marks, connections, notifications };
+    let clients = frame.clients.iter().map(|position| position.id).collect();
+    let tree = TreeLayout { area, texts, lines, cards, marks, clients, connections, notifications };
     let mut layout = Layout {
         width: size.x,
         height: size.y,

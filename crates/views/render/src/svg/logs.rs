@@ -1,14 +1,14 @@
 //! Renders logs below the stage, one row for each server. An entry shows its term as a number and a
 //! colour. Committed entries are solid, and the others dashed. Discarded ones are struck out.
 
-use scene::{LogCell, LogPanel, LogRow, Prominence, Scene, Spotlight, Tone};
 use scene::geometry::{Point, Rect, to_f64};
+use scene::{LogCell, LogPanel, LogRow, Prominence, Scene, Spotlight, Tone};
 
-use crate::layout::{Anchor};
-use crate::log_columns::{GAP, WIDTH_MIN, column_width, entry_width, is_shared, term_width};
-use crate::measure::{Face};
-use crate::shapes::{number};
 use super::{TextStyle, Theme, push, write_box, write_line, write_text};
+use crate::layout::Anchor;
+use crate::log_columns::{GAP, WIDTH_MIN, column_width, entry_width, is_shared, term_width};
+use crate::measure::Face;
+use crate::shapes::number;
 
 const ROW: f64 = 27.0;
 const HEADER_HEIGHT: f64 = 36.0;

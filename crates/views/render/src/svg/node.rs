@@ -28,7 +28,7 @@ pub(super) fn paint(
     let prominence = scene.spotlight.of_actor(actor.id);
     if prominence == Prominence::Highlighted {
         let tone = scene.tone_of(&Subject::Actor(actor.id)).unwrap_or_default();
-        super::spotlight::halo(out, crate::spotlight::node_halo(placement), tone, theme);
+        super::spotlight::halo(out, crate::spotlight::node_halo(layout, placement), tone, theme);
     }
     let theme = &theme.at(prominence);
     if let Some(style) = frame_style(actor, placement, theme).filter(|_| scene.has_tiers()) {

@@ -1,9 +1,9 @@
 //! The servers and clients of a tree: their labels, their marks, and the status of the servers.
 
 use scene::geometry::{Point, Rect, to_f64};
-use scene::{Actor, Gauge, Lifecycle, LinkState, Scene, Tone, TreePanel, TreeWatcher};
+use scene::{Actor, Gauge, Lifecycle, LinkState, Prominence, Scene, Tone, TreePanel, TreeWatcher};
 
-use super::frame::{Frame, GroupSize, Seat, TEXT_LINE, status_lines};
+use super::frame::{ActorPosition, Frame, GroupSize, TEXT_LINE, status_lines};
 use super::{MarkKind, TreeMark, TreeText};
 use crate::layout::cell::Axis;
 use crate::layout::{Anchor, Body, Emphasis, GaugeBar, Label, LabelLine, Placement};
@@ -19,26 +19,26 @@ const CHIP_PADDING: f64 = 12.0;
 
 /// The servers, then the clients.
 pub(super) fn placements(scene: &Scene, panel: &TreePanel, frame: &Frame) -> Vec<Placement> {
-    let place = |seat: &Seat, label: Label| Placement {
-        id: seat.id,
-        centre: seat.centre,
-        body: Body::Node { radius: seat.radius },
+    let place = |position: &ActorPosition, label: Label| Placement {
+        id: position.id,
+        centre: position.centre,
+        body: Body::Node { radius: position.radius },
         label,
-        frame: Rect::square(seat.centre, seat.radius).union(&seat.label),
+        frame: Rect::square(position.centre, position.radius).union(&position.label),
         is_framed: false,
     };
-    let servers = frame.servers.iter().filter_map(|seat| {
-        let state = State::new(scene, panel, frame, scene.actor(seat.id)?);
+    let servers = frame.servers.iter().filter_map(|position| {
+        let state = State::new(scene, panel, frame, scene.actor(position.id)?);
         let label = match frame.group_size {
-            GroupSize::Compact => Label { bounds: seat.label, ..Label::default() },
-            GroupSize::Open => state.label(seat.label, Anchor::Middle),
+            GroupSize::Compact => Label { bounds: position.label, ..Label::default() },
+            GroupSize::Open => state.label(position.label, Anchor::Middle),
         };
-        Some(place(seat, label))
+        Some(place(position, label))
     });
     let anchor = if frame.axis == Axis::Columns { Anchor::Middle } else { Anchor::Start };
-    let clients = frame.clients.iter().filter_map(|seat| {
-        let state = State::new(scene, panel, frame, scene.actor(seat.id)?);
-        Some(place(seat, state.label(seat.label, anchor)))
+    let clients = frame.clients.iter().filter_map(|position| {
+        let state = State::new(scene, panel, frame, scene.actor(position.id)?);
+        Some(place(position, state.label(position.label, anchor)))
     });
     servers.chain(clients).collect()
 }
@@ -46,10 +46,12 @@ pub(super) fn placements(scene: &Scene, panel: &TreePanel, frame: &Frame) -> Vec
 pub(super) fn marks(scene: &Scene, panel: &TreePanel, frame: &Frame) -> Vec<TreeMark> {
     let servers = frame.servers.iter().map(|it| (it, Rect::square(it.centre, it.radius), 99.0));
     let clients = frame.clients.iter().map(|it| (it, it.card(), 12.0));
-    let marks = servers.chain(clients).filter_map(|(seat, body, corner)| {
-        let state = State::new(scene, panel, frame, scene.actor(seat.id)?);
+    let marks = servers.chain(clients).filter_map(|(position, body, corner)| {
+        let state = State::new(scene, panel, frame, scene.actor(position.id)?);
         let kind = match state.tone {
             _ if state.is_cut_off => MarkKind::CutOff,
+            // The spotlight draws a halo of its own.
+            _ if scene.spotlight.of_actor(position.id) == Prominence::Highlighted => return None,
             Tone::Good | Tone::Warning | Tone::Bad => MarkKind::Halo(state.tone),
             Tone::Plain | Tone::Term(_) | Tone::Value(_) => return None,
         };
@@ -149,7 +151,7 @@ impl<'a> State<'a> {
 
     /// The role, an alert, the gauge, and as many details as fit.
     fn label(&self, area: Rect, anchor: Anchor) -> Label {
-        let mut writer = Writer { label: Label::default(), area, anchor, y: area.y };
+        let mut writer = LabelWriter { label: Label::default(), area, anchor, y: area.y };
         let emphasis = match self.tone {
             _ if self.is_cut_off => Emphasis::Filled(Tone::Bad),
             _ if self.actor.is_leader && self.fault.is_none() => Emphasis::Leader,
@@ -200,14 +202,14 @@ fn link_faults(scene: &Scene, client: &Actor) -> Option<(String, Tone)> {
 }
 
 /// Fills a label from the top, and omits what does not fit.
-struct Writer {
+struct LabelWriter {
     label: Label,
     area: Rect,
     anchor: Anchor,
     y: f64,
 }
 
-impl Writer {
+impl LabelWriter {
     /// Reserves the next row, if there is space.
     fn row(&mut self, width: f64, height: f64) -> Option<Rect> {
         if self.area.bottom() < self.y + height {

@@ -1,9 +1,11 @@
 //! Places the cards of a tree in their rows, and fits their text.
 
 use scene::geometry::{Point, Rect, clamp, to_f64};
-use scene::{Prominence, Scene, Subject, Tone, TreeChange, TreeNode, TreePanel, TreeShape};
+use scene::{
+    Prominence, Scene, Subject, Tone, TreeChange, TreeNode, TreePanel, TreeShape, TreeWatcher,
+};
 
-use super::frame::{Frame, Seat, UPPER_CARD};
+use super::frame::{ActorPosition, Frame, UPPER_CARD};
 use super::outline::{Item, Row};
 use super::{TreeCard, TreeItem, TreeText};
 use crate::layout::cell::Axis;
@@ -61,21 +63,25 @@ pub(super) fn lay_out(
             shape: node.shape,
             change: node.change,
             tone: node.tone,
-            prominence: prominence(scene, panel, node),
+            prominence: prominence(scene, panel, item.node),
             tooltip: describe(node),
         }
     };
     items.iter().enumerate().map(card).collect()
 }
 
-/// A node with an owner recedes only if its owner does.
-fn prominence(scene: &Scene, panel: &TreePanel, node: &TreeNode) -> Prominence {
-    let owner = node.owner.and_then(|owner| panel.watchers.get(owner as usize));
-    let of_owner = owner.map(|owner| scene.spotlight.prominence(&Subject::Actor(owner.actor)));
-    match scene.spotlight.prominence(&Subject::Key(node.path.clone())) {
-        Prominence::Receded if of_owner.is_some_and(|it| it != Prominence::Receded) => {
-            Prominence::Normal
-        }
+/// A node recedes only if the spotlight is on another node, or on clients that neither own nor
+/// watch it. A sentence about the servers is usually about what they store, too.
+fn prominence(scene: &Scene, panel: &TreePanel, index: usize) -> Prominence {
+    let (node, spotlight) = (&panel.nodes[index], &scene.spotlight);
+    let is_lit =
+        |watcher: &TreeWatcher| spotlight.of_actor(watcher.actor) == Prominence::Highlighted;
+    let watchers = panel.watches.iter().filter(|it| it.node as usize == index).map(|it| it.watcher);
+    let mut related = watchers.chain(node.owner).filter_map(|it| panel.watchers.get(it as usize));
+    let is_elsewhere = spotlight.subjects.iter().any(|it| matches!(it, Subject::Key(_)))
+        || (node.owner.is_some() && panel.watchers.iter().any(is_lit));
+    match spotlight.prominence(&Subject::Key(node.path.clone())) {
+        Prominence::Receded if !is_elsewhere || related.any(is_lit) => Prominence::Normal,
         own @ (Prominence::Normal | Prominence::Highlighted | Prominence::Receded) => own,
     }
 }
@@ -239,13 +245,13 @@ impl Grid<'_> {
         for depth in (0..rows).rev() {
             let row = self.row(Row::Upper(depth));
             let mut wanted = middle;
-            let mut want = |index: &usize| {
+            let mut wanted_span = |index: &usize| {
                 let below = self.children_middle(*index);
                 let follows = trunk <= depth && axis == Axis::Columns;
                 wanted = below.filter(|_| follows).unwrap_or(wanted);
                 (*index, wanted, self.contents[*index].width(Row::Upper(depth)))
             };
-            let spans = spread(row.iter().map(&mut want).collect(), upper.x, upper.width);
+            let spans = spread(row.iter().map(&mut wanted_span).collect(), upper.x, upper.width);
             for (index, x, width) in spans {
                 self.boxes[index] =
                     Rect::new(x, upper.y + to_f64(depth) * pitch, width, UPPER_CARD);
@@ -257,23 +263,23 @@ impl Grid<'_> {
     fn place_leaves(&mut self) {
         let Frame { leaves, axis, pitch, leaf_height, ref clients, .. } = *self.frame;
         let (row, line) = (self.row(Row::Leaves), axis.rect(leaves));
-        let along = |seat: &Seat| axis.point(seat.centre).x;
+        let along = |position: &ActorPosition| axis.point(position.centre).x;
         let owner = |index: &usize| {
             let item = &self.items[*index];
             let owner = self.panel.nodes[item.node].owner.filter(|_| item.folded == 0)?;
             self.frame.client(self.panel.watchers.get(owner as usize)?.actor)
         };
-        let owners: Vec<&Seat> = row.iter().filter_map(owner).collect();
-        let free = clients.iter().filter(|seat| owners.iter().all(|it| it.id != seat.id));
+        let owners: Vec<&ActorPosition> = row.iter().filter_map(owner).collect();
+        let free = clients.iter().filter(|position| owners.iter().all(|it| it.id != position.id));
         let free: Vec<f64> = free.map(along).collect();
         let (others, mut placed) = (row.len() - owners.len(), 0);
-        let want = |(position, index): (usize, &usize)| {
+        let wanted_span = |(order, index): (usize, &usize)| {
             let share = (line.width / to_f64(row.len())).min(pitch.max(LEAF_WIDTH * 0.5));
-            let offset = to_f64(position) - (to_f64(row.len()) - 1.0) / 2.0;
+            let offset = to_f64(order) - (to_f64(row.len()) - 1.0) / 2.0;
             let middle = clients.first().zip(clients.last());
             let middle = middle.map_or(line.centre().x, |(a, b)| f64::midpoint(along(a), along(b)));
             let wanted = match owner(index) {
-                Some(seat) => along(seat),
+                Some(position) => along(position),
                 None if owners.is_empty() => middle + offset * share,
                 None => {
                     placed += 1;
@@ -292,7 +298,7 @@ impl Grid<'_> {
             let limit = if owner(index).is_some() { pitch - GAP.max(gutter) } else { size };
             (*index, wanted, size.min(limit))
         };
-        let spans = spread(row.iter().enumerate().map(want).collect(), line.x, line.width);
+        let spans = spread(row.iter().enumerate().map(wanted_span).collect(), line.x, line.width);
         for (index, x, width) in spans {
             self.boxes[index] = axis.rect(Rect { x, width, ..line });
         }

@@ -24,7 +24,7 @@ pub(super) const TEXT_LINE: f64 = 16.0;
 pub(super) const SERVER_LABEL: f64 = 35.0;
 /// The width of a client's column: the least, the one that opens the servers, and the most.
 const COLUMN_MIN: f64 = 92.0;
-const COLUMN_AMPLE: f64 = 180.0;
+const COLUMN_PREFERRED: f64 = 180.0;
 const COLUMN_MAX: f64 = 260.0;
 /// The least height of a client's row.
 const ROW_MIN: f64 = 40.0;
@@ -36,7 +36,7 @@ const OPEN_SERVERS_MAX: usize = 5;
 
 /// The place of a server or a client.
 #[derive(Clone, Copy)]
-pub(super) struct Seat {
+pub(super) struct ActorPosition {
     pub(super) id: ActorId,
     pub(super) centre: Point,
     pub(super) radius: f64,
@@ -44,11 +44,16 @@ pub(super) struct Seat {
     pub(super) label: Rect,
 }
 
-impl Seat {
+impl ActorPosition {
     /// The box around the body of a client.
     pub(super) fn card(&self) -> Rect {
-        Rect::around(self.centre, Point::new(self.radius * 0.95, self.radius * 0.74))
+        client_box(self.centre, self.radius)
     }
+}
+
+/// The outline that `shapes` gives to a client.
+pub(super) fn client_box(centre: Point, radius: f64) -> Rect {
+    Rect::around(centre, Point::new(radius * 0.95, radius * 0.74))
 }
 
 /// How much space the servers get.
@@ -69,9 +74,9 @@ pub(super) struct Frame {
     /// The area of the servers, with their heading and status.
     pub(super) group: Rect,
     pub(super) group_size: GroupSize,
-    pub(super) servers: Vec<Seat>,
+    pub(super) servers: Vec<ActorPosition>,
     /// The clients, and any other node outside the service.
-    pub(super) clients: Vec<Seat>,
+    pub(super) clients: Vec<ActorPosition>,
     /// The distance between two clients.
     pub(super) pitch: f64,
     /// The area of the cards above the leaves, and the middle of its rows.
@@ -99,9 +104,9 @@ impl Frame {
         let mut outside: Vec<&Actor> = scene.actors.iter().filter(|it| !is_inside(it)).collect();
         outside.sort_by_key(|actor| actor.group != Group::Client);
         let count = to_f64(outside.len());
-        let zoom_within = |least: Point, ample: Point| {
+        let zoom_within = |least: Point, preferred: Point| {
             let ratio = |size: Point| (stage.x / size.x).min(stage.y / size.y);
-            ratio(least).min(ratio(ample).max(1.0))
+            ratio(least).min(ratio(preferred).max(1.0))
         };
         let width = (count * COLUMN_MIN + 2.0 * (MARGIN + PADDING)).max(460.0);
         let columns = zoom_within(Point::new(width, 330.0), Point::new(width.max(900.0), 420.0));
@@ -116,7 +121,12 @@ impl Frame {
             zoom,
             leaf_height: if panel.style.gauge.is_empty() { 46.0 } else { 60.0 },
         };
-        if has_columns { request.columns() } else { request.rows() }
+        let mut frame = if has_columns { request.columns() } else { request.rows() };
+        // A client that a lesson has yet to introduce keeps its place.
+        frame
+            .clients
+            .retain(|position| scene.actor(position.id).is_some_and(|actor| !actor.is_hidden));
+        frame
     }
 
     /// How many cards fit.
@@ -135,12 +145,12 @@ impl Frame {
         }
     }
 
-    pub(super) fn client(&self, id: ActorId) -> Option<&Seat> {
-        self.clients.iter().find(|seat| seat.id == id)
+    pub(super) fn client(&self, id: ActorId) -> Option<&ActorPosition> {
+        self.clients.iter().find(|position| position.id == id)
     }
 
-    pub(super) fn server(&self, id: ActorId) -> Option<&Seat> {
-        self.servers.iter().find(|seat| seat.id == id)
+    pub(super) fn server(&self, id: ActorId) -> Option<&ActorPosition> {
+        self.servers.iter().find(|position| position.id == id)
     }
 
     /// The SVG path of the tinted area, with round corners.
@@ -165,7 +175,7 @@ impl Request {
         let (size, count) = (self.size, to_f64(self.clients.len()));
         let (left, right) = (MARGIN + PADDING, size.x - MARGIN - PADDING);
         let is_open = self.servers.len() <= OPEN_SERVERS_MAX
-            && OPEN_WIDTH + count.max(2.0) * COLUMN_AMPLE <= size.x - MARGIN;
+            && OPEN_WIDTH + count.max(2.0) * COLUMN_PREFERRED <= size.x - MARGIN;
         let start = if is_open { OPEN_WIDTH } else { left };
         let radius = if size.y < 380.0 { 22.0 } else { 27.0 };
         let label_top = size.y - LABEL_HEIGHT - 3.0;
@@ -177,10 +187,10 @@ impl Request {
         let leaves_top = bottom - PADDING - self.leaf_height;
         let pitch = ((right - start) / count.max(1.0)).min(COLUMN_MAX);
         let middle = f64::midpoint(start, right);
-        let seat = |(index, id): (usize, &ActorId)| {
+        let position = |(index, id): (usize, &ActorId)| {
             let x = middle + (to_f64(index) - (count - 1.0) / 2.0) * pitch;
             let label = Rect::new(x - pitch / 2.0 + 2.0, label_top, pitch - 4.0, LABEL_HEIGHT);
-            Seat { id: *id, centre: Point::new(x, client_y), radius, label }
+            ActorPosition { id: *id, centre: Point::new(x, client_y), radius, label }
         };
         let (top, end) = (MARGIN / 2.0, size.x - MARGIN);
         let mut corners = vec![(MARGIN, top), (end, top), (end, bottom)];
@@ -205,8 +215,8 @@ impl Request {
             corners: corners.into_iter().map(|(x, y)| Point::new(x, y)).collect(),
             group,
             group_size,
-            servers: self.server_seats(group, group_size),
-            clients: self.clients.iter().enumerate().map(seat).collect(),
+            servers: self.server_positions(group, group_size),
+            clients: self.clients.iter().enumerate().map(position).collect(),
             pitch,
             upper: Rect::new(upper_left, upper_top, right - upper_left, leaves_top - upper_top),
             middle,
@@ -226,26 +236,34 @@ impl Request {
         let pitch = (leaves.height / count.max(1.0)).min(104.0);
         let radius = clamp(pitch * 0.42, 18.0, 23.0);
         let client_x = size.x * 0.545 + radius;
-        let seat = |(index, id): (usize, &ActorId)| {
+        let position = |(index, id): (usize, &ActorId)| {
             let y = leaves.y + (to_f64(index) + 0.5) * pitch;
             let (x, height) = (client_x + radius + 7.0, (pitch - 3.0).min(LABEL_HEIGHT + 16.0));
             let label = Rect::new(x, y - height / 2.0, size.x - x - 3.0, height);
-            Seat { id: *id, centre: Point::new(client_x, y), radius, label }
+            ActorPosition { id: *id, centre: Point::new(client_x, y), radius, label }
         };
-        let shelf = HEADER_HEIGHT - 4.0;
-        let corners =
-            [(left, top), (end, top), (end, shelf), (edge, shelf), (edge, low), (left, low)];
+        let header_bottom = HEADER_HEIGHT - 4.0;
+        let corners = [
+            (left, top),
+            (end, top),
+            (end, header_bottom),
+            (edge, header_bottom),
+            (edge, low),
+            (left, low),
+        ];
         let group_left = size.x * 0.5;
-        let group = Rect::new(group_left, top + 5.0, end - 8.0 - group_left, shelf - top - 9.0);
-        let upper = Rect::new(left + 8.0, top + 10.0, group_left - left - 20.0, shelf - top - 10.0);
+        let group =
+            Rect::new(group_left, top + 5.0, end - 8.0 - group_left, header_bottom - top - 9.0);
+        let upper =
+            Rect::new(left + 8.0, top + 10.0, group_left - left - 20.0, header_bottom - top - 10.0);
         Frame {
             zoom: self.zoom,
             axis: Axis::Rows,
             corners: corners.map(|(x, y)| Point::new(x, y)).to_vec(),
             group,
             group_size: GroupSize::Compact,
-            servers: self.server_seats(group, GroupSize::Compact),
-            clients: self.clients.iter().enumerate().map(seat).collect(),
+            servers: self.server_positions(group, GroupSize::Compact),
+            clients: self.clients.iter().enumerate().map(position).collect(),
             pitch,
             upper,
             middle: leaves.centre().x,
@@ -255,7 +273,7 @@ impl Request {
     }
 
     /// A polygon between the heading and the status, or a zigzag if that is too low for one.
-    fn server_seats(&self, group: Rect, group_size: GroupSize) -> Vec<Seat> {
+    fn server_positions(&self, group: Rect, group_size: GroupSize) -> Vec<ActorPosition> {
         let count = self.servers.len();
         let below = TEXT_LINE * to_f64(status_lines(group));
         let height = group.height - TEXT_LINE - below - 8.0;
@@ -271,7 +289,7 @@ impl Request {
         let half = Point::new(area.width / 2.0 - inset.x, (area.height / 2.0 - inset.y).max(0.0));
         let reach = if is_polygon { half.x } else { 1.5 * radius };
         let offsets = if is_polygon { polygon(count) } else { zigzag(count) };
-        let seat = |(id, offset): (&ActorId, Point)| {
+        let position = |(id, offset): (&ActorId, Point)| {
             let centre = area.centre().offset(offset.x * half.x, offset.y * half.y.min(reach));
             let label = match group_size {
                 GroupSize::Compact => Rect::square(centre, 0.0),
@@ -281,9 +299,9 @@ impl Request {
                     Rect::new(centre.x - 60.0, centre.y + down, 120.0, SERVER_LABEL)
                 }
             };
-            Seat { id: *id, centre, radius, label }
+            ActorPosition { id: *id, centre, radius, label }
         };
-        self.servers.iter().zip(offsets).map(seat).collect()
+        self.servers.iter().zip(offsets).map(position).collect()
     }
 }
 

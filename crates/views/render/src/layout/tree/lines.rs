@@ -7,7 +7,7 @@ use scene::{
     ActorId, Connection, LinkState, Prominence, Scene, Subject, Tone, TreeChange, TreePanel,
 };
 
-use super::frame::{Frame, GroupSize, Seat};
+use super::frame::{ActorPosition, Frame, GroupSize};
 use super::outline::{Item, Row};
 use super::{LineKind, TreeCard, TreeLine, TreeText};
 use crate::layout::cell::Axis;
@@ -30,7 +30,7 @@ pub(super) struct Wiring<'a> {
 
 /// The watches of one client on one node, which share an arrow.
 struct Arrow<'a> {
-    seat: &'a Seat,
+    position: &'a ActorPosition,
     card: usize,
     kind: LineKind,
     /// The ids of the notifications in flight.
@@ -85,8 +85,8 @@ impl Wiring<'_> {
         let axis = self.frame.axis;
         let line = |(item, card): (&Item, &TreeCard)| {
             let is_held = item.folded == 0 && card.change != TreeChange::Deleted;
-            let seat = self.seat(self.panel.nodes[item.node].owner.filter(|_| is_held)?)?;
-            let (above, below) = (axis.rect(card.bounds), axis.rect(seat.card()));
+            let position = self.position(self.panel.nodes[item.node].owner.filter(|_| is_held)?)?;
+            let (above, below) = (axis.rect(card.bounds), axis.rect(position.card()));
             let start = Point::new(above.centre().x, above.bottom());
             let end = Point::new(below.centre().x, below.y);
             let y = f64::midpoint(start.y, end.y);
@@ -110,14 +110,14 @@ impl Wiring<'_> {
             let has_fired = arrow.kind == LineKind::FiredWatch;
             let route = if has_fired { route.reversed() } else { route };
             notifications.extend(arrow.packets.iter().map(|id| ((*id).clone(), route.clone())));
-            let client = self.scene.spotlight.prominence(&Subject::Actor(arrow.seat.id));
+            let client = self.scene.spotlight.prominence(&Subject::Actor(arrow.position.id));
             let prominence = match (client, card.prominence) {
                 (Prominence::Highlighted, Prominence::Highlighted) => Prominence::Highlighted,
                 (Prominence::Receded, Prominence::Receded) if !has_fired => Prominence::Receded,
                 _ => Prominence::Normal,
             };
             let name = if has_fired { "fired" } else { "watch" };
-            let key = format!("{name}-{}-{}", arrow.seat.id, card.item.key());
+            let key = format!("{name}-{}-{}", arrow.position.id, card.item.key());
             TreeLine { key, kind: arrow.kind, route, prominence }
         };
         let mut lines: Vec<TreeLine> = arrows.iter().map(&mut line).collect();
@@ -138,15 +138,20 @@ impl Wiring<'_> {
         for (watcher, node, kind, packet) in set.chain(woken) {
             let card =
                 self.outline.iter().position(|it| it.folded == 0 && it.node == node as usize);
-            let Some((seat, card)) = self.seat(watcher).zip(card) else { continue };
-            match arrows.iter_mut().find(|it| (it.seat.id, it.card) == (seat.id, card)) {
+            let Some((position, card)) = self.position(watcher).zip(card) else { continue };
+            match arrows.iter_mut().find(|it| (it.position.id, it.card) == (position.id, card)) {
                 Some(arrow) if kind == LineKind::FiredWatch => {
                     arrow.kind = kind;
                     arrow.packets.extend(packet);
                 }
                 Some(_) => {}
                 None => {
-                    arrows.push(Arrow { seat, card, kind, packets: packet.into_iter().collect() });
+                    arrows.push(Arrow {
+                        position,
+                        card,
+                        kind,
+                        packets: packet.into_iter().collect(),
+                    });
                 }
             }
         }
@@ -156,18 +161,19 @@ impl Wiring<'_> {
     /// From the client to the card. Arrows to one card fan out along its edge without crossing.
     fn arrow_route(&self, arrow: &Arrow<'_>, all: &[Arrow<'_>]) -> Route {
         let axis = self.frame.axis;
-        let (bounds, client) = (self.cards[arrow.card].bounds, axis.rect(arrow.seat.card()));
+        let (bounds, client) = (self.cards[arrow.card].bounds, axis.rect(arrow.position.card()));
         let card = axis.rect(bounds);
-        let offset = |seat: &Seat| axis.point(seat.centre).x - card.centre().x;
-        let side = if offset(arrow.seat) < 0.0 { -1.0 } else { 1.0 };
+        let offset = |position: &ActorPosition| axis.point(position.centre).x - card.centre().x;
+        let side = if offset(arrow.position) < 0.0 { -1.0 } else { 1.0 };
         let start =
             Point::new(client.centre().x - side * client.width * 0.36, client.y - CLEARANCE);
         if self.outline[arrow.card].row != Row::Leaves {
             return self.route_past_leaves(start, bounds);
         }
-        let rivals = all.iter().filter(|it| it.card == arrow.card).map(|it| offset(it.seat) * side);
+        let rivals =
+            all.iter().filter(|it| it.card == arrow.card).map(|it| offset(it.position) * side);
         let rivals: Vec<f64> = rivals.filter(|distance| 0.0 <= *distance).collect();
-        let rank = rivals.iter().filter(|it| **it < offset(arrow.seat) * side).count();
+        let rank = rivals.iter().filter(|it| **it < offset(arrow.position) * side).count();
         let share = (to_f64(rank) + 1.0) / (to_f64(rivals.len()) + 1.0);
         let spread = if 2 < rivals.len() { share * 0.9 - 0.45 } else { 0.08 + 0.36 * share };
         let end =
@@ -189,7 +195,7 @@ impl Wiring<'_> {
                 vec![start, Point::new(x, start.y - 6.0), Point::new(x, y), end]
             }
             Axis::Columns => {
-                let x = self.passage(start.x, card.centre().x);
+                let x = self.crossing(start.x, card.centre().x);
                 let mut points =
                     vec![start, Point::new(x, leaves.bottom() + 18.0), Point::new(x, leaves.y)];
                 if (card.x - 16.0..card.right() + 16.0).contains(&x) {
@@ -208,7 +214,7 @@ impl Wiring<'_> {
 
     /// The place nearest to `x` at which a line can cross the row of leaves, preferably on the
     /// side of `goal`.
-    fn passage(&self, x: f64, goal: f64) -> f64 {
+    fn crossing(&self, x: f64, goal: f64) -> f64 {
         let leaves =
             self.outline.iter().zip(self.cards).filter(|(item, _)| item.row == Row::Leaves);
         let leaves: Vec<Rect> = leaves.map(|(_, card)| card.bounds).collect();
@@ -261,7 +267,7 @@ impl Wiring<'_> {
     }
 
     /// From a client to a server, around the cards, or over its neighbours to another client.
-    fn link(&self, client: &Seat, to: ActorId) -> Option<Route> {
+    fn link(&self, client: &ActorPosition, to: ActorId) -> Option<Route> {
         let Frame { axis, leaves, group, group_size, .. } = *self.frame;
         let body = axis.rect(client.card());
         let lane = f64::midpoint(axis.rect(leaves).bottom() + 12.0, body.y);
@@ -285,10 +291,14 @@ impl Wiring<'_> {
                 vec![(start.x - 16.0, lane), (beside, lane)]
             }
             (Axis::Columns, GroupSize::Open) => {
-                vec![(start.x - 16.0, lane), (beside + 12.0, lane), (beside, middle.y - 10.0)]
+                vec![
+                    (start.x - 16.0, lane),
+                    ((beside + 60.0).min(start.x - 16.0), lane),
+                    (beside - 10.0, middle.y),
+                ]
             }
             (Axis::Columns, GroupSize::Compact) => {
-                let (x, band) = (self.passage(start.x - 16.0, server.centre.x), leaves.y - 12.0);
+                let (x, band) = (self.crossing(start.x - 16.0, server.centre.x), leaves.y - 12.0);
                 let mut bends =
                     vec![(x, lane), (x, leaves.bottom()), (x, leaves.y), (x, band - 6.0)];
                 if is_low {
@@ -306,20 +316,28 @@ impl Wiring<'_> {
         Some(Route::new(smooth(points)))
     }
 
-    fn seat(&self, watcher: u32) -> Option<&Seat> {
+    fn position(&self, watcher: u32) -> Option<&ActorPosition> {
         self.frame.client(self.panel.watchers.get(watcher as usize)?.actor)
     }
 }
 
 /// The word that explains the arrows, on one of those that have space for it.
-pub(super) fn watch_label(arrows: &[TreeLine], cards: &[TreeCard]) -> Option<TreeText> {
+pub(super) fn watch_label(
+    arrows: &[TreeLine],
+    cards: &[TreeCard],
+    links: &[&Route],
+) -> Option<TreeText> {
     let label = |arrow: &TreeLine| {
         let at = arrow.route.point_at((arrow.route.length() / 2.0).min(56.0)).offset(0.0, 4.0);
         TreeText::new("watch".to_owned(), at, Anchor::Middle, Face::Note, Tone::Plain)
     };
     let pending = arrows.iter().filter(|it| it.kind == LineKind::Watch && 70.0 < it.route.length());
     let mut labels = pending.rev().map(label);
-    labels.find(|label| cards.iter().all(|card| !card.bounds.overlaps(&label.bounds())))
+    labels.find(|label| {
+        let area = label.bounds().inflated(2.0);
+        cards.iter().all(|card| !card.bounds.overlaps(&area))
+            && links.iter().all(|it| !it.crosses(&area))
+    })
 }
 
 /// Rounds the corners of a path, and keeps its ends (Chaikin's algorithm).

@@ -23,13 +23,13 @@ pub(super) fn gauge(
     let (_, tracked) = leader.leader_state()?.tracker.sessions().find(|(id, _)| *id == session)?;
     let now = host(world, leader_id).clocks.at(world.now()).monotonic;
     let remaining_us = if tracked.closing { 0 } else { tracked.deadline.0.saturating_sub(now.0) };
-    let is_heard = client.is_some_and(|client| client.state() == SessionState::Connected)
+    let is_reachable = client.is_some_and(|client| client.state() == SessionState::Connected)
         && !host(world, node).paused;
     Some(Gauge {
         label: "session",
         full_us: tracked.timeout.0,
         due_us: world.now().0 + remaining_us,
-        tone: if is_heard { Tone::Plain } else { Tone::Warning },
+        tone: if is_reachable { Tone::Plain } else { Tone::Warning },
     })
 }
 
