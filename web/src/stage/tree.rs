@@ -104,7 +104,8 @@ fn Card(props: &CardProps) -> Html {
         TreeItem::Node(id) => ("tree-node", id),
         TreeItem::Fold { next, .. } => ("tree-fold", next),
     };
-    let (shape, change) = (shape_class(card.shape), change_class(card.change));
+    let (shape, change) =
+        (shape_class(card.shape), (card.change == TreeChange::Deleted).then_some("is-gone"));
     let states = [prominence_class(card.prominence), props.is_selected.then_some("is-chosen")];
     let class = classes!(kind, tone_class(card.tone), shape, change, states[0], states[1]);
     let transform = translation(card.bounds.centre());
@@ -156,13 +157,5 @@ const fn shape_class(shape: TreeShape) -> Option<&'static str> {
         TreeShape::Solid | TreeShape::Double => None,
         TreeShape::Dashed => Some("is-dashed"),
         TreeShape::Dotted => Some("is-dotted"),
-    }
-}
-
-const fn change_class(change: TreeChange) -> Option<&'static str> {
-    match change {
-        TreeChange::None => None,
-        TreeChange::New | TreeChange::Changed => Some("is-changed"),
-        TreeChange::Deleted => Some("is-gone"),
     }
 }

@@ -3,7 +3,7 @@
 use scene::geometry::{Point, Rect, to_f64};
 use scene::{Actor, Gauge, Lifecycle, LinkState, Prominence, Scene, Tone, TreePanel, TreeWatcher};
 
-use super::frame::{ActorPosition, Frame, GroupSize, TEXT_LINE, status_lines};
+use super::frame::{ActorPosition, Frame, TEXT_LINE, status_lines};
 use super::{MarkKind, TreeMark, TreeText};
 use crate::layout::cell::Axis;
 use crate::layout::{Anchor, Body, Emphasis, GaugeBar, Label, LabelLine, Placement};
@@ -27,14 +27,8 @@ pub(super) fn placements(scene: &Scene, panel: &TreePanel, frame: &Frame) -> Vec
         frame: Rect::square(position.centre, position.radius).union(&position.label),
         is_framed: false,
     };
-    let servers = frame.servers.iter().filter_map(|position| {
-        let state = State::new(scene, panel, frame, scene.actor(position.id)?);
-        let label = match frame.group_size {
-            GroupSize::Compact => Label { bounds: position.label, ..Label::default() },
-            GroupSize::Open => state.label(position.label, Anchor::Middle),
-        };
-        Some(place(position, label))
-    });
+    let servers =
+        frame.servers.iter().map(|it| place(it, Label { bounds: it.label, ..Label::default() }));
     let anchor = if frame.axis == Axis::Columns { Anchor::Middle } else { Anchor::Start };
     let clients = frame.clients.iter().filter_map(|position| {
         let state = State::new(scene, panel, frame, scene.actor(position.id)?);
@@ -80,11 +74,13 @@ pub(super) fn group_texts(scene: &Scene, panel: &TreePanel, frame: &Frame) -> Ve
     let faults = faults.into_iter().flatten().collect::<Vec<_>>().join(" · ");
     let count = panel.notification_count;
     let plural = if count == 1 { "" } else { "s" };
-    let is_compact = frame.group_size == GroupSize::Compact;
     let leader = names(&|it| it.is_leader, "leading").unwrap_or_else(|| "no leader".to_owned());
     let lines = [
-        (is_compact && !faults.is_empty()).then_some((faults, Tone::Bad)),
-        is_compact.then_some((leader, Tone::Plain)),
+        (!faults.is_empty()).then_some((faults, Tone::Bad)),
+        servers
+            .iter()
+            .find_map(|it| warning(it).map(|(text, tone)| (format!("{}: {text}", it.name), tone))),
+        Some((leader, Tone::Plain)),
         (0 < count)
             .then(|| (format!("{count} watch {}{plural}", panel.style.notification), Tone::Plain)),
     ];
@@ -98,6 +94,14 @@ pub(super) fn group_texts(scene: &Scene, panel: &TreePanel, frame: &Frame) -> Ve
     });
     let heading = text(panel.style.service, group.y + 12.0, Face::Role, Tone::Plain);
     [heading].into_iter().chain(status).collect()
+}
+
+/// The alert of a running server, or the line of its state that warns: `blocked on fsync`.
+fn warning(server: &Actor) -> Option<(&str, Tone)> {
+    let alert = (!server.alert.is_empty()).then_some((&*server.alert, Tone::Bad));
+    let mut lines = server.state.iter().filter(|line| line.is_strong);
+    let line = lines.find(|line| matches!(line.tone, Tone::Warning | Tone::Bad));
+    alert.or(line.map(|line| (&*line.text, line.tone))).filter(|_| !server.lifecycle.is_down())
 }
 
 /// What a label says about an actor.
@@ -129,7 +133,13 @@ impl<'a> State<'a> {
             Lifecycle::Wiped => ("Disk lost", Tone::Bad),
             Lifecycle::Paused => (&*actor.role, Tone::Warning),
             Lifecycle::Up if is_notified => ("Notified", Tone::Warning),
-            Lifecycle::Up => (&*actor.role, watcher.map_or(Tone::Plain, |watcher| watcher.tone)),
+            Lifecycle::Up => (
+                &*actor.role,
+                watcher
+                    .map(|it| it.tone)
+                    .or(warning(actor).map(|(_, tone)| tone))
+                    .unwrap_or_default(),
+            ),
         };
         let fault = match actor.lifecycle {
             Lifecycle::Paused => Some(("paused", "Paused")),
@@ -154,7 +164,6 @@ impl<'a> State<'a> {
         let mut writer = LabelWriter { label: Label::default(), area, anchor, y: area.y };
         let emphasis = match self.tone {
             _ if self.is_cut_off => Emphasis::Filled(Tone::Bad),
-            _ if self.actor.is_leader && self.fault.is_none() => Emphasis::Leader,
             Tone::Good | Tone::Warning | Tone::Bad => Emphasis::Filled(self.tone),
             Tone::Plain | Tone::Term(_) | Tone::Value(_) => Emphasis::Normal,
         };

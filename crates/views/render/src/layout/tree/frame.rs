@@ -20,19 +20,13 @@ const ROW_PITCH_MIN: f64 = 44.0;
 const LABEL_HEIGHT: f64 = 60.0;
 /// The height of the heading of the servers, and of each line of their status.
 pub(super) const TEXT_LINE: f64 = 16.0;
-/// The height of the two lines beside a server of an open group.
-pub(super) const SERVER_LABEL: f64 = 35.0;
-/// The width of a client's column: the least, the one that opens the servers, and the most.
+/// The width of a client's column: the least and the most.
 const COLUMN_MIN: f64 = 92.0;
-const COLUMN_PREFERRED: f64 = 180.0;
 const COLUMN_MAX: f64 = 260.0;
 /// The least height of a client's row.
 const ROW_MIN: f64 = 40.0;
 /// The height above the rows of clients.
 const HEADER_HEIGHT: f64 = 132.0;
-/// The width of an open group of servers, and the most servers in it.
-const OPEN_WIDTH: f64 = 340.0;
-const OPEN_SERVERS_MAX: usize = 5;
 
 /// The place of a server or a client.
 #[derive(Clone, Copy)]
@@ -40,7 +34,7 @@ pub(super) struct ActorPosition {
     pub(super) id: ActorId,
     pub(super) centre: Point,
     pub(super) radius: f64,
-    /// The area of the label, which is empty for a server of a compact group.
+    /// The area of the label, which is empty for a server.
     pub(super) label: Rect,
 }
 
@@ -56,15 +50,6 @@ pub(super) fn client_box(centre: Point, radius: f64) -> Rect {
     Rect::around(centre, Point::new(radius * 0.95, radius * 0.74))
 }
 
-/// How much space the servers get.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum GroupSize {
-    /// A corner of the tinted area, without labels.
-    Compact,
-    /// The whole height of the stage, which few clients leave free.
-    Open,
-}
-
 pub(super) struct Frame {
     pub(super) zoom: f64,
     /// Whether each client has a column or a row.
@@ -73,7 +58,6 @@ pub(super) struct Frame {
     corners: Vec<Point>,
     /// The area of the servers, with their heading and status.
     pub(super) group: Rect,
-    pub(super) group_size: GroupSize,
     pub(super) servers: Vec<ActorPosition>,
     /// The clients, and any other node outside the service.
     pub(super) clients: Vec<ActorPosition>,
@@ -109,7 +93,13 @@ impl Frame {
             ratio(least).min(ratio(preferred).max(1.0))
         };
         let width = (count * COLUMN_MIN + 2.0 * (MARGIN + PADDING)).max(460.0);
-        let columns = zoom_within(Point::new(width, 330.0), Point::new(width.max(900.0), 420.0));
+        // Few clients leave room for a larger picture.
+        let preferred = if count <= 3.0 {
+            Point::new(760.0, 385.0)
+        } else {
+            Point::new(width.max(900.0), 420.0)
+        };
+        let columns = zoom_within(Point::new(width, 330.0), preferred);
         let height = HEADER_HEIGHT + count.max(2.0) * ROW_MIN + 2.0 * MARGIN;
         let rows = zoom_within(Point::new(350.0, height), Point::new(400.0, height * 1.3));
         let has_columns = rows.min(1.0) <= columns && stage.y < stage.x * 1.2;
@@ -174,9 +164,6 @@ impl Request {
     fn columns(&self) -> Frame {
         let (size, count) = (self.size, to_f64(self.clients.len()));
         let (left, right) = (MARGIN + PADDING, size.x - MARGIN - PADDING);
-        let is_open = self.servers.len() <= OPEN_SERVERS_MAX
-            && OPEN_WIDTH + count.max(2.0) * COLUMN_PREFERRED <= size.x - MARGIN;
-        let start = if is_open { OPEN_WIDTH } else { left };
         let radius = if size.y < 380.0 { 22.0 } else { 27.0 };
         let label_top = size.y - LABEL_HEIGHT - 3.0;
         let client_y = label_top - 8.0 - radius * 0.74;
@@ -185,42 +172,29 @@ impl Request {
             false => client_y - radius * 0.74 - clamp(size.y * 0.25 - 50.0, 30.0, 90.0),
         };
         let leaves_top = bottom - PADDING - self.leaf_height;
-        let pitch = ((right - start) / count.max(1.0)).min(COLUMN_MAX);
-        let middle = f64::midpoint(start, right);
+        let pitch = ((right - left) / count.max(1.0)).min(COLUMN_MAX);
+        let middle = f64::midpoint(left, right);
         let position = |(index, id): (usize, &ActorId)| {
             let x = middle + (to_f64(index) - (count - 1.0) / 2.0) * pitch;
             let label = Rect::new(x - pitch / 2.0 + 2.0, label_top, pitch - 4.0, LABEL_HEIGHT);
             ActorPosition { id: *id, centre: Point::new(x, client_y), radius, label }
         };
         let (top, end) = (MARGIN / 2.0, size.x - MARGIN);
-        let mut corners = vec![(MARGIN, top), (end, top), (end, bottom)];
-        let (group, group_size, upper_top) = if is_open {
-            let low = size.y - MARGIN;
-            if bottom < low {
-                corners.extend([(start - PADDING, bottom), (start - PADDING, low)]);
-            }
-            corners.push((MARGIN, low));
-            let width = start - left - 2.0 * PADDING;
-            (Rect::new(left, top + 8.0, width, low - top - 16.0), GroupSize::Open, 42.0)
-        } else {
-            corners.push((MARGIN, bottom));
-            let width = clamp(to_f64(self.servers.len()) * 21.0 + 16.0, 168.0, 210.0);
-            let height = (leaves_top - top - 26.0).min(170.0);
-            (Rect::new(left, top + 6.0, width, height), GroupSize::Compact, top + 10.0)
-        };
-        let upper_left = start.max(group.right() + PADDING);
+        let corners = [(MARGIN, top), (end, top), (end, bottom), (MARGIN, bottom)];
+        let width = clamp(to_f64(self.servers.len()) * 21.0 + 16.0, 168.0, 210.0);
+        let group = Rect::new(left, top + 6.0, width, (leaves_top - top - 26.0).min(170.0));
+        let (upper_left, upper_top) = (group.right() + PADDING, top + 10.0);
         Frame {
             zoom: self.zoom,
             axis: Axis::Columns,
-            corners: corners.into_iter().map(|(x, y)| Point::new(x, y)).collect(),
+            corners: corners.map(|(x, y)| Point::new(x, y)).to_vec(),
             group,
-            group_size,
-            servers: self.server_positions(group, group_size),
+            servers: self.server_positions(group),
             clients: self.clients.iter().enumerate().map(position).collect(),
             pitch,
             upper: Rect::new(upper_left, upper_top, right - upper_left, leaves_top - upper_top),
             middle,
-            leaves: Rect::new(start, leaves_top, right - start, self.leaf_height),
+            leaves: Rect::new(left, leaves_top, right - left, self.leaf_height),
             leaf_height: self.leaf_height,
         }
     }
@@ -261,8 +235,7 @@ impl Request {
             axis: Axis::Rows,
             corners: corners.map(|(x, y)| Point::new(x, y)).to_vec(),
             group,
-            group_size: GroupSize::Compact,
-            servers: self.server_positions(group, GroupSize::Compact),
+            servers: self.server_positions(group),
             clients: self.clients.iter().enumerate().map(position).collect(),
             pitch,
             upper,
@@ -273,33 +246,20 @@ impl Request {
     }
 
     /// A polygon between the heading and the status, or a zigzag if that is too low for one.
-    fn server_positions(&self, group: Rect, group_size: GroupSize) -> Vec<ActorPosition> {
+    fn server_positions(&self, group: Rect) -> Vec<ActorPosition> {
         let count = self.servers.len();
         let below = TEXT_LINE * to_f64(status_lines(group));
         let height = group.height - TEXT_LINE - below - 8.0;
         let area = Rect::new(group.x, group.y + TEXT_LINE + 4.0, group.width, height);
         let is_polygon = count <= 3 || (count <= 5 && 84.0 <= area.height);
-        let (radius, inset) = match group_size {
-            GroupSize::Open => (30.0, Point::new(54.0, 38.0 + SERVER_LABEL)),
-            GroupSize::Compact => {
-                let radius = clamp(area.height / 5.0, 13.0, if count <= 3 { 19.0 } else { 14.0 });
-                (radius, Point::new(radius + if count <= 3 { 14.0 } else { 3.0 }, radius + 2.0))
-            }
-        };
+        let radius = clamp(area.height / 5.0, 13.0, if count <= 3 { 19.0 } else { 14.0 });
+        let inset = Point::new(radius + if count <= 3 { 14.0 } else { 3.0 }, radius + 2.0);
         let half = Point::new(area.width / 2.0 - inset.x, (area.height / 2.0 - inset.y).max(0.0));
         let reach = if is_polygon { half.x } else { 1.5 * radius };
         let offsets = if is_polygon { polygon(count) } else { zigzag(count) };
         let position = |(id, offset): (&ActorId, Point)| {
             let centre = area.centre().offset(offset.x * half.x, offset.y * half.y.min(reach));
-            let label = match group_size {
-                GroupSize::Compact => Rect::square(centre, 0.0),
-                GroupSize::Open => {
-                    let down =
-                        if offset.y < 0.0 { -radius - 7.0 - SERVER_LABEL } else { radius + 7.0 };
-                    Rect::new(centre.x - 60.0, centre.y + down, 120.0, SERVER_LABEL)
-                }
-            };
-            ActorPosition { id: *id, centre, radius, label }
+            ActorPosition { id: *id, centre, radius, label: Rect::square(centre, 0.0) }
         };
         self.servers.iter().zip(offsets).map(position).collect()
     }

@@ -7,7 +7,7 @@ use scene::{
     ActorId, Connection, LinkState, Prominence, Scene, Subject, Tone, TreeChange, TreePanel,
 };
 
-use super::frame::{ActorPosition, Frame, GroupSize};
+use super::frame::{ActorPosition, Frame};
 use super::outline::{Item, Row};
 use super::{LineKind, TreeCard, TreeLine, TreeText};
 use crate::layout::cell::Axis;
@@ -268,7 +268,7 @@ impl Wiring<'_> {
 
     /// From a client to a server, around the cards, or over its neighbours to another client.
     fn link(&self, client: &ActorPosition, to: ActorId) -> Option<Route> {
-        let Frame { axis, leaves, group, group_size, .. } = *self.frame;
+        let Frame { axis, leaves, group, .. } = *self.frame;
         let body = axis.rect(client.card());
         let lane = f64::midpoint(axis.rect(leaves).bottom() + 12.0, body.y);
         if let Some(other) = self.frame.client(to).map(|other| axis.rect(other.card())) {
@@ -284,20 +284,10 @@ impl Wiring<'_> {
         // A server behind others is reached from the side of the group.
         let (beside, middle) = (group.right() + 10.0, group.centre());
         let is_low = middle.y < server.centre.y;
-        let bends = match (axis, group_size) {
-            (Axis::Rows, _) if is_low => vec![(lane, start.x - 8.0), (lane, group.bottom() + 12.0)],
-            (Axis::Rows, _) => vec![(lane, start.x - 8.0), (lane, server.centre.y)],
-            (Axis::Columns, GroupSize::Open) if is_low && middle.x < server.centre.x => {
-                vec![(start.x - 16.0, lane), (beside, lane)]
-            }
-            (Axis::Columns, GroupSize::Open) => {
-                vec![
-                    (start.x - 16.0, lane),
-                    ((beside + 60.0).min(start.x - 16.0), lane),
-                    (beside - 10.0, middle.y),
-                ]
-            }
-            (Axis::Columns, GroupSize::Compact) => {
+        let bends = match axis {
+            Axis::Rows if is_low => vec![(lane, start.x - 8.0), (lane, group.bottom() + 12.0)],
+            Axis::Rows => vec![(lane, start.x - 8.0), (lane, server.centre.y)],
+            Axis::Columns => {
                 let (x, band) = (self.crossing(start.x - 16.0, server.centre.x), leaves.y - 12.0);
                 let mut bends =
                     vec![(x, lane), (x, leaves.bottom()), (x, leaves.y), (x, band - 6.0)];
