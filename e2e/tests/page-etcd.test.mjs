@@ -71,6 +71,7 @@ test("the bars of a lease drain together, and a keep-alive refills them", async 
 test("the menu of a member moves the leader there", async () => {
   const page = await opened("first-put", 1_800_000);
   await page.click('.handle[aria-label^="s3,"] .body', { button: "right" });
+  await page.click('.menu-further:text("etcdctl")');
   await page.getByText("Move leader to s3").locator("visible=true").click();
   await arrive(api(page).seek, 2_000_000);
   await eventually.match(() => page.getAttribute('.handle[aria-label^="s3,"]', "aria-label"), /Leader/);

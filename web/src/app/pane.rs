@@ -232,8 +232,13 @@ impl Pane {
     }
 
     pub(super) fn message_or_actor_at(&self, point: Point) -> Option<Selection> {
-        let actor = || self.data.layout.placements.iter().find(|node| node.contains(point));
-        self.message_at(point).or_else(|| actor().map(|node| Selection::Actor(node.id)))
+        let actor = self.data.layout.placements.iter().find(|node| node.contains(point));
+        let actor = actor.map(|node| Selection::Actor(node.id));
+        // The servers of a tree are so close that some message is usually within reach.
+        match self.data.layout.tree {
+            Some(_) => actor.or_else(|| self.message_at(point)),
+            None => self.message_at(point).or(actor),
+        }
     }
 
     pub(super) fn link_at(&self, point: Point) -> Option<Selection> {

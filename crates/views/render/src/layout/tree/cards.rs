@@ -129,7 +129,8 @@ impl Content {
         let (note, tone) = match node.change {
             TreeChange::Deleted => ("deleted".to_owned(), Tone::Bad),
             _ if !node.differs.is_empty() && node.owner.is_none() => {
-                (node.differs.clone(), Tone::Warning)
+                let separator = if node.badge.is_empty() { "" } else { " · " };
+                (format!("{}{separator}{}", node.badge, node.differs), Tone::Warning)
             }
             TreeChange::None | TreeChange::New | TreeChange::Changed => {
                 (node.note.clone(), node.tone)

@@ -23,6 +23,8 @@ pub(super) const TEXT_LINE: f64 = 16.0;
 /// The width of a client's column: the least and the most.
 const COLUMN_MIN: f64 = 92.0;
 const COLUMN_MAX: f64 = 260.0;
+/// A wide stage, such as a thumbnail, keeps its columns down to this zoom.
+const WIDE_ZOOM_MIN: f64 = 0.8;
 /// The least height of a client's row.
 const ROW_MIN: f64 = 40.0;
 /// The height above the rows of clients.
@@ -102,7 +104,8 @@ impl Frame {
         let columns = zoom_within(Point::new(width, 330.0), preferred);
         let height = HEADER_HEIGHT + count.max(2.0) * ROW_MIN + 2.0 * MARGIN;
         let rows = zoom_within(Point::new(350.0, height), Point::new(400.0, height * 1.3));
-        let has_columns = rows.min(1.0) <= columns && stage.y < stage.x * 1.2;
+        let is_wide = stage.y * 1.4 < stage.x && WIDE_ZOOM_MIN <= columns;
+        let has_columns = is_wide || (rows.min(1.0) <= columns && stage.y < stage.x * 1.2);
         let zoom = if has_columns { columns } else { rows };
         let request = Request {
             servers,
