@@ -104,7 +104,7 @@ impl Frame {
         let columns = zoom_within(Point::new(width, 330.0), preferred);
         let height = HEADER_HEIGHT + count.max(2.0) * ROW_MIN + 2.0 * MARGIN;
         let rows = zoom_within(Point::new(350.0, height), Point::new(400.0, height * 1.3));
-        let is_wide = stage.y * 1.4 < stage.x && WIDE_ZOOM_MIN <= columns;
+        let is_wide = stage.y * 1.2 < stage.x && WIDE_ZOOM_MIN <= columns;
         let has_columns = is_wide || (rows.min(1.0) <= columns && stage.y < stage.x * 1.2);
         let zoom = if has_columns { columns } else { rows };
         let request = Request {
