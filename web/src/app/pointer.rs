@@ -18,7 +18,7 @@ use crate::stage::PointerInput;
 /// A pointer that moves less than this many pixels counts as stationary.
 const DRAG_THRESHOLD: f64 = 8.0;
 /// The radius of the ring that stands for a dragged node.
-const GHOST_RADIUS: f64 = 24.0;
+const OUTLINE_RADIUS: f64 = 24.0;
 
 /// A completed gesture.
 #[derive(Debug, PartialEq)]
@@ -98,7 +98,7 @@ impl Pointer {
         fx.push(Effect::CancelLongPress);
         let points = match self.actor {
             None => shapes::points(&self.path),
-            Some(_) if pane.data.layout.division.is_divided() => ghost(self.path[0], point),
+            Some(_) if pane.data.layout.division.is_divided() => drag_outline(self.path[0], point),
             Some(_) => return,
         };
         fx.push(Effect::DrawLasso(pane.slot, points));
@@ -128,12 +128,12 @@ fn inside<'a>(polygon: &[Point], pane: &'a Pane) -> impl Iterator<Item = &'a Act
 }
 
 /// The SVG points of a line from a dragged node to a ring around the pointer.
-fn ghost(from: Point, at: Point) -> String {
+fn drag_outline(from: Point, at: Point) -> String {
     let back = at.direction_to(from);
     let ring = (0..=16).map(|step| {
         let turn = unit_vector(TAU * to_f64(step) / 16.0);
-        at.advanced(back, GHOST_RADIUS * turn.x)
-            .advanced(back.perpendicular(), GHOST_RADIUS * turn.y)
+        at.advanced(back, OUTLINE_RADIUS * turn.x)
+            .advanced(back.perpendicular(), OUTLINE_RADIUS * turn.y)
     });
     shapes::points(&std::iter::once(from).chain(ring).collect::<Vec<_>>())
 }

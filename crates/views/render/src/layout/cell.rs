@@ -78,6 +78,11 @@ pub(super) enum Axis {
 }
 
 impl Axis {
+    /// Columns for a wide size, and rows for a tall one.
+    pub(super) fn along(size: Point) -> Self {
+        if size.y <= size.x { Self::Columns } else { Self::Rows }
+    }
+
     /// Converts between column coordinates and stage coordinates, in either direction.
     pub(super) const fn point(self, at: Point) -> Point {
         match self {

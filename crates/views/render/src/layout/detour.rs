@@ -16,11 +16,11 @@ use crate::shapes::outer_radius;
 /// The minimum distance that a link keeps from labels and from third nodes.
 const CLEARANCE: f64 = 3.0;
 /// The distances at which a link passes a corner, each with its cost as extra length.
-const BERTHS: [(f64, f64); 2] = [(16.0, 6.0), (4.0, 30.0)];
+const CORNER_DISTANCES: [(f64, f64); 2] = [(16.0, 6.0), (4.0, 30.0)];
 /// With more nodes all links are straight, since they are too dense to trace anyway.
 const NODES_MAX: usize = 24;
 /// The lengths over which to round a corner, the preferred one first.
-const FILLETS: [f64; 4] = [160.0, 70.0, 30.0, 10.0];
+const CORNER_LENGTHS: [f64; 4] = [160.0, 70.0, 30.0, 10.0];
 
 /// Finds paths among the cells of a stage.
 pub(super) struct Router<'a> {
@@ -107,7 +107,8 @@ impl<'a> Router<'a> {
         corners.push(end);
         corners.insert(0, port(ends[0], corners[0]));
         let is_free = |it: &Vec<Point>| it.windows(2).all(|it| self.is_free(it[0], it[1], &ends));
-        let smooth = FILLETS.into_iter().map(|length| rounded(&corners, length)).find(is_free);
+        let smooth =
+            CORNER_LENGTHS.into_iter().map(|length| rounded(&corners, length)).find(is_free);
         Route::new(smooth.unwrap_or(corners))
     }
 
@@ -191,9 +192,9 @@ fn port(cell: &Cell, target: Point) -> Point {
 fn turning_points(cell: &Cell) -> Vec<(Point, f64)> {
     let mut points = corners(round_radius(cell).map_or(cell.frame, |_| cell.text));
     if let Some(radius) = round_radius(cell) {
-        let (berth, cost) = BERTHS[0];
+        let (margin, cost) = CORNER_DISTANCES[0];
         let direction = |index| unit_vector(TAU * to_f64(index) / 8.0);
-        let distance = outer_radius(radius) + berth;
+        let distance = outer_radius(radius) + margin;
         points.extend((0..8).map(|index| (cell.centre.advanced(direction(index), distance), cost)));
     }
     points
@@ -202,8 +203,8 @@ fn turning_points(cell: &Cell) -> Vec<(Point, f64)> {
 /// The same around a box.
 fn corners(area: Rect) -> Vec<(Point, f64)> {
     let mut points = Vec::new();
-    for (berth, cost) in BERTHS {
-        let area = area.inflated(berth);
+    for (margin, cost) in CORNER_DISTANCES {
+        let area = area.inflated(margin);
         for x in [area.x, area.right()] {
             points.extend([area.y, area.bottom()].map(|y| (Point::new(x, y), cost)));
         }

@@ -152,8 +152,8 @@ impl Division {
 
     /// The boxes that links should avoid: the walls, and the space for each heading.
     pub(super) fn barriers(&self) -> impl Iterator<Item = Rect> {
-        let headed = self.regions.iter().filter(|region| 0 < region.heading_lines_max);
-        self.wall_bounds().chain(headed.map(|region| {
+        let with_headings = self.regions.iter().filter(|region| 0 < region.heading_lines_max);
+        self.wall_bounds().chain(with_headings.map(|region| {
             let half = Point::new(
                 (region.area.width / 2.0 - 12.0).min(80.0),
                 to_f64(region.heading_lines_max) * HEADING_LINE / 2.0 - 2.0,

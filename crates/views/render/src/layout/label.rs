@@ -136,19 +136,19 @@ impl GaugeBar {
     }
 }
 
-/// Lays out the label of an actor. `side` is the letter of its side of a partition.
-pub(super) fn lay_out(scene: &Scene, actor: &Actor, cell: &Cell, side: Option<char>) -> Label {
+/// Lays out the label of an actor.
+pub(super) fn lay_out(scene: &Scene, actor: &Actor, cell: &Cell) -> Label {
     let space = cell.text;
-    let mut rows = rows::build(scene, actor, cell, side, Density::Full);
+    let mut rows = rows::build(scene, actor, cell, Density::Full);
     if space.height < height(&rows, 0.0) {
-        rows = rows::build(scene, actor, cell, side, Density::Compact);
+        rows = rows::build(scene, actor, cell, Density::Compact);
     }
     let key_lines = |rows: &[Row]| {
         rows.iter().filter(|it| (Rank::Alert..=Rank::Tally).contains(&it.rank)).count()
     };
     let all_key_lines = key_lines(&rows);
     if !shorten(&mut rows, space.height, Rank::Chip) {
-        rows = rows::build(scene, actor, cell, side, Density::Minimal);
+        rows = rows::build(scene, actor, cell, Density::Minimal);
         shorten(&mut rows, space.height, Rank::Role);
     }
     let (full, tight) = (height(&rows, 0.0), height(&rows, 1.0));

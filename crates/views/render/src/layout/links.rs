@@ -2,6 +2,8 @@
 //!
 //! Invariant: a note stays on the stage, and covers no node, label or other note.
 
+use std::borrow::Cow;
+
 use scene::geometry::{Point, Rect, decimal};
 use scene::{ActorId, Connection, Group, LinkState, Scene, Tone, Usage};
 
@@ -15,6 +17,8 @@ const FRACTIONS: [f64; 7] = [0.5, 0.38, 0.62, 0.27, 0.73, 0.17, 0.83];
 const REPEATS_MAX: usize = 3;
 /// With more links than this, idle ones are not drawn just to show their delay.
 const TIMED_LINKS_MAX: usize = 6;
+/// The distance between a note and the link beside it.
+const NOTE_GAP: f64 = 6.0;
 const NOTE_HEIGHT: f64 = 18.0;
 /// Where the sign of a cut is. The middle of a link is often the middle of another one too.
 const SIGN_AT: f64 = 0.42;
@@ -99,7 +103,7 @@ pub fn fault_sign(link: &Connection, route: &Route) -> Option<String> {
 
 /// Positions the notes, those of faults first. One that fits nowhere on its link is omitted.
 pub(super) fn notes(scene: &Scene, layout: &Layout) -> Vec<LinkNote> {
-    if scene.links.is_empty() {
+    if scene.latencies.is_empty() && scene.links.iter().all(|link| link.state == LinkState::Cut) {
         return Vec::new();
     }
     let (links, mut notes) = (layout.connections(scene), Vec::<LinkNote>::new());
@@ -109,22 +113,45 @@ pub(super) fn notes(scene: &Scene, layout: &Layout) -> Vec<LinkNote> {
     obstacles.extend(cuts.map(|route| Rect::square(route.pose(SIGN_AT).0, 8.0)));
     let (faulty, healthy): (Vec<&Connection>, Vec<_>) =
         links.iter().partition(|it| it.fault.is_some());
+    let routes: Vec<_> = links.iter().filter_map(|link| layout.route(link.from, link.to)).collect();
     for link in faulty.into_iter().chain(healthy) {
         let Some((text, tone)) = describe(scene, *link) else { continue };
-        let Some(route) = layout.route(link.from, link.to) else { continue };
-        let half = Point::new(measure::width(&text, LinkNote::FACE) / 2.0 + 5.0, NOTE_HEIGHT / 2.0);
-        let is_free = |area: &Rect| {
-            layout.stage().encloses(area) && !obstacles.iter().any(|it| it.overlaps(area))
-        };
-        let mut areas = FRACTIONS.into_iter().map(|it| Rect::around(route.pose(it).0, half));
-        if notes.iter().filter(|note| note.text == text).count() < REPEATS_MAX
-            && let Some(area) = areas.find(is_free)
+        // Among many links, one example of the normal delay is enough.
+        let is_example = link.fault.is_none() && TIMED_LINKS_MAX < scene.latencies.len();
+        let repeats = notes.iter().filter(|note| note.text == text).count();
+        if repeats < (if is_example { 1 } else { REPEATS_MAX })
+            && let Some(route) = layout.route(link.from, link.to)
+            && let Some(area) = note_area(&text, &route, &routes, &obstacles, layout.stage())
         {
             obstacles.push(area.inflated(3.0));
             notes.push(LinkNote { text, area, tone });
         }
     }
     notes
+}
+
+/// The place of a note: beside its link, where messages do not cover it, unless another link is as
+/// near. Otherwise on the link, if possible where no other crosses it.
+fn note_area(
+    text: &str,
+    route: &Route,
+    all: &[Cow<'_, Route>],
+    obstacles: &[Rect],
+    stage: Rect,
+) -> Option<Rect> {
+    let half = Point::new(measure::width(text, LinkNote::FACE) / 2.0 + 4.0, NOTE_HEIGHT / 2.0);
+    let is_free =
+        |area: &Rect| stage.encloses(area) && !obstacles.iter().any(|it| it.overlaps(area));
+    let is_alone = |area: Rect| all.iter().all(|other| **other == *route || !other.crosses(&area));
+    let poses = || FRACTIONS.into_iter().map(|fraction| route.pose(fraction));
+    let mut beside = poses().flat_map(|(at, ahead)| {
+        let aside = ahead.perpendicular();
+        let distance = half.x * aside.x.abs() + half.y * aside.y.abs() + NOTE_GAP;
+        [distance, -distance].map(|distance| Rect::around(at.advanced(aside, distance), half))
+    });
+    let on_link = || poses().map(|(at, _)| Rect::around(at, half)).filter(is_free);
+    let beside = beside.find(|area| is_free(area) && is_alone(area.inflated(2.0 * NOTE_GAP)));
+    beside.or_else(|| on_link().find(|area| is_alone(*area))).or_else(|| on_link().next())
 }
 
 fn describe(scene: &Scene, link: Connection) -> Option<(String, Tone)> {

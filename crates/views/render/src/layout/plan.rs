@@ -71,8 +71,7 @@ impl LayoutPlan {
         let Arrangement { zoom, titles, cells, routes } = &self.arrangement;
         let placement = |cell: &Cell| {
             let Cell { id, centre, body, frame, is_framed, .. } = *cell;
-            scene.actor(id).filter(|actor| !actor.is_hidden)?;
-            let label = label::lay_out(scene, scene.actor(id)?, cell, None);
+            let label = label::lay_out(scene, scene.actor(id).filter(|it| !it.is_hidden)?, cell);
             Some(Placement { id, centre, body, label, frame, is_framed })
         };
         let mut layout = Layout {

@@ -13,7 +13,7 @@ use polygon::Edge;
 use scene::geometry::{Point, Rect, to_f64};
 use scene::{ActorId, Group, Scene};
 
-use super::cell::{self, Cell, LABEL_HEIGHT, LABEL_WIDTH, RADIUS_MAX};
+use super::cell::{self, Axis, Cell, LABEL_HEIGHT, LABEL_WIDTH, RADIUS_MAX};
 use super::detour::Router;
 use super::division::Division;
 use super::plan::Arrangement;
@@ -50,7 +50,7 @@ impl Detail {
 }
 
 /// The nodes of one part of the stage, and the ways to draw them at one level of detail.
-struct Crowd<'a> {
+struct NodeGroup<'a> {
     part: &'a Part,
     peers: usize,
     figures: Vec<Figure>,
@@ -69,18 +69,18 @@ pub(super) fn arrange(scene: &Scene, stage: Point) -> (Arrangement, Division) {
     let (parts, zoom_max) = (Part::all(scene), cell::zoom_max(stage));
     let mut best: Option<Candidate> = None;
     for detail in &DETAILS {
-        let to_beat = |best: &Option<Candidate>| best.as_ref().map_or(-1.0, |it| it.score);
-        if detail.score * legibility(zoom_max) <= to_beat(&best) {
+        let best_score = |best: &Option<Candidate>| best.as_ref().map_or(-1.0, |it| it.score);
+        if detail.score * legibility(zoom_max) <= best_score(&best) {
             break;
         }
-        let crowd = |(index, part)| Crowd::new(scene, part, index, detail);
-        let crowds: Vec<Crowd<'_>> = parts.iter().enumerate().map(crowd).collect();
+        let group = |(index, part)| NodeGroup::new(scene, part, index, detail);
+        let groups: Vec<NodeGroup<'_>> = parts.iter().enumerate().map(group).collect();
         for tiling in Tiling::all(scene.partition.sides.len().max(1)) {
-            for zoom in zooms(&crowds, tiling, stage) {
+            for zoom in zooms(&groups, tiling, stage) {
                 let limit = detail.score * legibility(zoom);
-                if to_beat(&best) < limit {
-                    let next = Candidate::new(&crowds, tiling, stage, zoom, limit);
-                    best = next.filter(|next| to_beat(&best) < next.score).or(best);
+                if best_score(&best) < limit {
+                    let next = Candidate::new(&groups, tiling, stage, zoom, limit);
+                    best = next.filter(|next| best_score(&best) < next.score).or(best);
                 }
             }
         }
@@ -94,47 +94,47 @@ fn legibility(zoom: f64) -> f64 {
 }
 
 /// The largest zoom that fits, and smaller ones down to 1, which leave more space for the links.
-fn zooms(crowds: &[Crowd<'_>], tiling: Tiling, stage: Point) -> Vec<f64> {
+fn zooms(groups: &[NodeGroup<'_>], tiling: Tiling, stage: Point) -> Vec<f64> {
     let mut zoom = cell::zoom_max(stage);
-    while areas(crowds, tiling, stage, zoom).is_none() {
+    while areas(groups, tiling, stage, zoom).is_none() {
         zoom = if 1.0 < zoom { (zoom * ZOOM_STEP).max(1.0) } else { zoom * ZOOM_STEP };
     }
     if 1.0 < zoom { vec![zoom, zoom.midpoint(1.0), 1.0] } else { vec![zoom] }
 }
 
-/// The area of each crowd, if all fit. Spare space goes mostly to the larger polygons.
-fn areas(crowds: &[Crowd<'_>], tiling: Tiling, stage: Point, zoom: f64) -> Option<Vec<Rect>> {
+/// The area of each group, if all fit. Spare space goes mostly to the larger polygons.
+fn areas(groups: &[NodeGroup<'_>], tiling: Tiling, stage: Point, zoom: f64) -> Option<Vec<Rect>> {
     let stage = Point::new(stage.x / zoom, stage.y / zoom);
     // Clients that reach several sides stand where their links can pass the end of the wall.
-    let (crowds, stage, strip) = match crowds {
+    let (groups, stage, strip) = match groups {
         [sides @ .., between] if !sides.is_empty() && between.part.side.is_none() => {
             let sizes = between.figures.iter().map(|figure| figure.min_size);
             let (rest, strip) = tiling.split_strip(stage, sizes)?;
             (sides, rest, Some(strip))
         }
-        _ => (crowds, stage, None),
+        _ => (groups, stage, None),
     };
-    let need = |crowd: &Crowd<'_>| {
-        let figures = crowd.figures.iter();
-        let lengths = figures.filter_map(|it| tiling.length_for(crowd.part, it.min_size, stage));
-        let peers = to_f64(crowd.peers.min(4));
+    let need = |group: &NodeGroup<'_>| {
+        let figures = group.figures.iter();
+        let lengths = figures.filter_map(|it| tiling.length_for(group.part, it.min_size, stage));
+        let peers = to_f64(group.peers.min(4));
         Some((lengths.reduce(f64::min)?, 1.0 + peers * peers / 2.0))
     };
-    let needs: Vec<(f64, f64)> = crowds.iter().map(need).collect::<Option<_>>()?;
+    let needs: Vec<(f64, f64)> = groups.iter().map(need).collect::<Option<_>>()?;
     Some(tiling.areas(stage, &needs)?.into_iter().chain(strip).collect())
 }
 
-impl<'a> Crowd<'a> {
+impl<'a> NodeGroup<'a> {
     fn new(scene: &Scene, part: &'a Part, index: usize, detail: &Detail) -> Self {
         let peers = members(scene, part, Group::Server).count();
         let outer = if index == 0 { Edge::Left } else { Edge::Right };
         Self { part, peers, figures: Figure::all(peers, part.actors.len() - peers, outer, detail) }
     }
 
-    fn best_fit(&self, area: Rect) -> Option<Fitted> {
+    fn best_fit(&self, area: Rect, entrance: Option<Edge>) -> Option<Fitted> {
         let area = self.part.content(area);
         self.figures.iter().fold(None, |best: Option<Fitted>, figure| {
-            figure.fit(area, best.as_ref().map_or(0.0, |best| best.quality)).or(best)
+            figure.fit(area, entrance, best.as_ref().map_or(0.0, |best| best.quality)).or(best)
         })
     }
 }
@@ -145,19 +145,29 @@ fn members(scene: &Scene, part: &Part, group: Group) -> impl Iterator<Item = Act
 }
 
 impl Candidate {
-    /// The best figure for each crowd. `limit` is the score if all are perfect.
+    /// The best figure for each group. `limit` is the score if all are perfect.
     fn new(
-        crowds: &[Crowd<'_>],
+        groups: &[NodeGroup<'_>],
         tiling: Tiling,
         stage: Point,
         zoom: f64,
         limit: f64,
     ) -> Option<Self> {
-        let areas = areas(crowds, tiling, stage, zoom)?;
-        let figures = crowds.iter().zip(&areas).map(|(crowd, area)| crowd.best_fit(*area));
+        let areas = areas(groups, tiling, stage, zoom)?;
+        let has_strip = matches!(groups, [_, .., last] if last.part.side.is_none());
+        let strip_edge = if tiling.axis == Axis::Columns { Edge::Bottom } else { Edge::Right };
+        let entrance = has_strip.then_some(strip_edge);
+        let figures =
+            groups.iter().zip(&areas).map(|(group, area)| group.best_fit(*area, entrance));
         let figures: Vec<Fitted> = figures.collect::<Option<_>>()?;
         let quality = figures.iter().map(|it| it.quality).fold(1.0, f64::min);
-        Some(Self { score: limit * quality * tiling.appeal(stage), zoom, tiling, areas, figures })
+        Some(Self {
+            score: limit * quality * tiling.preference(Axis::along(stage)),
+            zoom,
+            tiling,
+            areas,
+            figures,
+        })
     }
 
     fn arrangement(self, scene: &Scene, parts: &[Part]) -> (Arrangement, Division) {

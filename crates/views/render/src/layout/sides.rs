@@ -50,6 +50,8 @@ struct Candidate {
 pub(super) fn arrange(scene: &Scene, stage: Point) -> (Arrangement, Division) {
     let (parts, whole) = (Part::all(scene), arrange_undivided(scene, stage));
     let contents: Vec<Content> = parts.iter().map(|it| Content::new(scene, it, &whole)).collect();
+    let natural = natural_axis(scene, &whole, stage);
+    let score = |it: &Candidate| it.score * it.tiling.preference(natural);
     let mut best: Option<Candidate> = None;
     for tiling in Tiling::all(parts.len()) {
         let mut weights: Vec<f64> = parts.iter().map(|it| to_f64(it.actors.len()) + 1.5).collect();
@@ -63,13 +65,24 @@ pub(super) fn arrange(scene: &Scene, stage: Point) -> (Arrangement, Division) {
                 *weight /= clamp(side.zoom / next.zoom, 1.0, 1.5);
             }
             zoom = next.zoom;
-            best = Some(best.filter(|best| next.score <= best.score).unwrap_or(next));
+            best = Some(best.filter(|best| score(&next) <= score(best)).unwrap_or(next));
         }
     }
     // A stage that is too small for the walls shows the cuts instead.
     let zoom_min = if scene.is_directory() && stage.x < NARROW { ZOOM_MIN_NARROW } else { 0.0 };
     let best = best.filter(|it| zoom_min <= it.zoom || whole.zoom < zoom_min);
     best.map_or((whole, Division::default()), |best| best.arrangement(scene, &parts))
+}
+
+/// The tiling that lets tiers keep their direction: sides above each other if the tiers are columns.
+fn natural_axis(scene: &Scene, whole: &Arrangement, stage: Point) -> Axis {
+    match &whole.titles[..] {
+        [first, .., last] if !scene.is_directory() => {
+            let (first, last) = (first.bounds.centre(), last.bounds.centre());
+            Axis::along(Point::new(last.y - first.y, last.x - first.x))
+        }
+        _ => Axis::along(stage),
+    }
 }
 
 impl Content {
@@ -126,7 +139,7 @@ fn line_up(cells: &[Cell], axis: Axis, stage: Point) -> Arrangement {
 }
 
 impl Candidate {
-    /// Arranges the sides in areas that are tiled at the zoom `guess`. The result has the largest
+    /// Arranges the sides in areas that are tiled at the zoom `trial_zoom`. The result has the largest
     /// zoom at which every side fits.
     fn new(
         parts: &[Part],
@@ -134,19 +147,20 @@ impl Candidate {
         tiling: Tiling,
         weights: &[f64],
         stage: Point,
-        guess: f64,
+        trial_zoom: f64,
     ) -> Option<Self> {
         let needs: Vec<(f64, f64)> = weights.iter().map(|weight| (0.0, *weight)).collect();
         let areas_at = |zoom: f64| tiling.areas(Point::new(stage.x / zoom, stage.y / zoom), &needs);
         // An arrangement has its own margin.
         let space = |part: &Part, area: &Rect| part.content(*area).inflated(MARGIN - 2.0);
         let (mut sides, mut sizes) = (Vec::new(), Vec::new());
-        for ((part, content), area) in parts.iter().zip(contents).zip(&areas_at(guess)?) {
+        for ((part, content), area) in parts.iter().zip(contents).zip(&areas_at(trial_zoom)?) {
             let space = Some(space(part, area)).filter(|it| 1.0 < it.width.min(it.height))?;
-            let side = content.arrange(Point::new(space.width * guess, space.height * guess));
+            let side =
+                content.arrange(Point::new(space.width * trial_zoom, space.height * trial_zoom));
             sizes.push(Point::new(
-                space.width * guess / side.zoom,
-                space.height * guess / side.zoom,
+                space.width * trial_zoom / side.zoom,
+                space.height * trial_zoom / side.zoom,
             ));
             sides.push(side);
         }
@@ -166,7 +180,7 @@ impl Candidate {
         let cells = || sides.iter().flat_map(|side| &side.cells);
         let texts: f64 = cells().map(|it| (it.text.width * it.text.height).min(12_000.0)).sum();
         let legibility = zoom * zoom.min(1.0) * zoom.min(1.0);
-        let score = legibility * texts.sqrt() * tiling.appeal(stage);
+        let score = legibility * texts.sqrt();
         let origins = parts.iter().zip(&areas).zip(&sizes).map(|((part, area), size)| {
             space(part, area).centre().offset(-size.x / 2.0, -size.y / 2.0)
         });

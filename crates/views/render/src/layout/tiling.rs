@@ -59,7 +59,7 @@ impl Part {
     }
 
     const fn padding(&self) -> f64 {
-        if self.side.is_some() { PADDING } else { 0.0 }
+        if self.side.is_some() { PADDING } else { 2.0 }
     }
 }
 
@@ -89,10 +89,9 @@ impl Tiling {
         })
     }
 
-    /// At most 1. One line is the easiest to read, with upright walls unless the stage is tall.
-    pub(super) fn appeal(self, stage: Point) -> f64 {
-        let is_natural = (self.axis == Axis::Columns) == (stage.y <= stage.x);
-        (if is_natural { 1.0 } else { 0.9 }) * if self.lines == 1 { 1.0 } else { 0.85 }
+    /// At most 1. One line is the easiest to read, if it runs the `natural` way.
+    pub(super) fn preference(self, natural: Axis) -> f64 {
+        (if self.axis == natural { 1.0 } else { 0.85 }) * if self.lines == 1 { 1.0 } else { 0.85 }
     }
 
     /// The length along its line that a part needs for content of this size, if the line is thick

@@ -65,13 +65,7 @@ impl Content {
     }
 }
 
-pub(super) fn build(
-    scene: &Scene,
-    actor: &Actor,
-    cell: &Cell,
-    side: Option<char>,
-    density: Density,
-) -> Vec<Row> {
+pub(super) fn build(scene: &Scene, actor: &Actor, cell: &Cell, density: Density) -> Vec<Row> {
     let role_lines_max = if density == Density::Minimal { 1 } else { LINES_MAX };
     let mut rows = Rows { all: Vec::with_capacity(4), width: cell.text.width, role_lines_max };
     match cell.body {
@@ -90,9 +84,6 @@ pub(super) fn build(
         rows.caption(actor);
     }
     actor.tally.into_iter().for_each(|tally| rows.tally(tally));
-    if let Some(letter) = side {
-        rows.text(&format!("side {letter}"), Face::Note, Emphasis::Muted(Tone::Plain), Rank::Note);
-    }
     if !actor.alert.is_empty() {
         let with_cross = format!("✕ {}", actor.alert);
         let fits = rows.fits(&with_cross, Face::Role, Emphasis::Alert);

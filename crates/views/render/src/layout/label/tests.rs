@@ -20,7 +20,7 @@ fn label(text: Rect) -> Label {
     let (centre, body) = (Point::default(), Body::Node { radius: 20.0 });
     let (anchor, align) = (Anchor::Middle, Align::Top);
     let cell = Cell { id: 0, frame: text, is_framed: false, centre, body, text, anchor, align };
-    lay_out(&Scene::default(), &actor, &cell, None)
+    lay_out(&Scene::default(), &actor, &cell)
 }
 
 fn areas() -> impl Iterator<Item = Rect> {

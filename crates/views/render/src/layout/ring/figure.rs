@@ -8,8 +8,8 @@ use super::Detail;
 use super::polygon::{Edge, Polygon, Slot};
 use crate::layout::cell::Axis;
 
-/// The edges at which the clients can stand, each with its appeal.
-const FLANKS: [(&[Edge], f64); 6] = [
+/// The edges at which the clients can stand, each with its preference.
+const CLIENT_EDGES: [(&[Edge], f64); 6] = [
     (&[Edge::Left], 1.0),
     (&[Edge::Right], 0.98),
     (&[Edge::Left, Edge::Right], 0.99),
@@ -26,7 +26,7 @@ const SPACING: (f64, f64) = (8.0, 70.0);
 pub(super) struct Figure {
     polygon: Rc<Polygon>,
     lines: Vec<Line>,
-    appeal: f64,
+    preference: f64,
     pub(super) min_size: Point,
 }
 
@@ -102,31 +102,35 @@ impl Figure {
     /// All figures for these numbers of peers and clients. Clients prefer the edge `outer`.
     pub(super) fn all(peers: usize, clients: usize, outer: Edge, detail: &Detail) -> Vec<Self> {
         let mut choices: Vec<(Vec<Line>, f64)> = Vec::new();
-        for (edges, appeal) in FLANKS.into_iter().filter(|(edges, _)| edges.len() <= clients) {
+        for (edges, preference) in
+            CLIENT_EDGES.into_iter().filter(|(edges, _)| edges.len() <= clients)
+        {
             for labels in [Labels::Stacked, Labels::Beside] {
                 let line = |(index, edge): (usize, &Edge)| {
                     let count = (clients + edges.len() - 1 - index) / edges.len();
                     Line::new(*edge, count, labels, detail)
                 };
-                let appeal = if edges == [outer] { 1.01 } else { appeal };
-                choices.push((edges.iter().enumerate().map(line).collect(), appeal));
+                let preference = if edges == [outer] { 1.01 } else { preference };
+                choices.push((edges.iter().enumerate().map(line).collect(), preference));
             }
         }
         choices.extend((clients == 0).then(|| (Vec::new(), 1.0)));
         let mut figures = Vec::new();
         for polygon in Polygon::all(peers, detail).into_iter().map(Rc::new) {
-            let figure = |(lines, appeal): &(Vec<Line>, f64)| Self::new(&polygon, lines, *appeal);
+            let figure =
+                |(lines, preference): &(Vec<Line>, f64)| Self::new(&polygon, lines, *preference);
             figures.extend(choices.iter().map(figure));
         }
         figures
     }
 
-    fn new(polygon: &Rc<Polygon>, lines: &[Line], appeal: f64) -> Self {
-        let (appeal, min_size) = (appeal * polygon.appeal, Point::default());
-        let figure = Self { polygon: Rc::clone(polygon), lines: lines.to_vec(), appeal, min_size };
+    fn new(polygon: &Rc<Polygon>, lines: &[Line], preference: f64) -> Self {
+        let (preference, min_size) = (preference * polygon.preference, Point::default());
+        let figure =
+            Self { polygon: Rc::clone(polygon), lines: lines.to_vec(), preference, min_size };
         let core = figure.axis().rect(polygon.extent(polygon.radius_min));
         let length = lines.iter().map(|line| line.size().y).fold(core.height, f64::max);
-        let min_size = figure.axis().point(Point::new(core.width + figure.flanks(), length));
+        let min_size = figure.axis().point(Point::new(core.width + figure.client_space(), length));
         Self { min_size, ..figure }
     }
 
@@ -135,20 +139,28 @@ impl Figure {
     }
 
     /// The minimum space that the lines of clients take from the polygon.
-    fn flanks(&self) -> f64 {
+    fn client_space(&self) -> f64 {
         self.lines.iter().map(|line| line.size().x + DISTANCE.0).sum()
     }
 
-    /// The figure expanded to fill an area, if it fits and its quality exceeds `to_beat`.
-    pub(super) fn fit(&self, area: Rect, to_beat: f64) -> Option<Fitted> {
+    /// The figure expanded to fill an area, if it fits and its quality exceeds `quality_min`.
+    /// Links from outside the area arrive at the edge `entrance`, where labels are in their way.
+    pub(super) fn fit(
+        &self,
+        area: Rect,
+        entrance: Option<Edge>,
+        quality_min: f64,
+    ) -> Option<Fitted> {
         if area.width + 0.01 < self.min_size.x || area.height + 0.01 < self.min_size.y {
             return None;
         }
         let (axis, area) = (self.axis(), self.axis().rect(area));
-        let size = axis.point(Point::new(area.width - self.flanks(), area.height));
+        let size = axis.point(Point::new(area.width - self.client_space(), area.height));
         let radius = self.polygon.radius_within(size);
-        let quality = self.appeal * (0.5 + 0.5 * self.polygon.roominess(radius));
-        if quality <= to_beat {
+        let is_obstructed = entrance.is_some_and(|edge| self.polygon.has_label_at(edge));
+        let preference = self.preference * if is_obstructed { 0.85 } else { 1.0 };
+        let quality = preference * (0.5 + 0.5 * self.polygon.link_space(radius));
+        if quality <= quality_min {
             return None;
         }
         let peers = self.polygon.slots(radius).count();
@@ -160,7 +172,7 @@ impl Figure {
         });
         let best =
             options.reduce(|best, next| if best.quality < next.quality { next } else { best });
-        best.filter(|best| to_beat < best.quality)
+        best.filter(|best| quality_min < best.quality)
     }
 
     /// Centres the figure in an area, given in column coordinates. The clients stand lower than
@@ -168,7 +180,8 @@ impl Figure {
     fn place(&self, area: Rect, radius: f64, drop: f64) -> Vec<(Point, Slot)> {
         let axis = self.axis();
         let core = axis.rect(self.polygon.extent(radius));
-        let (spare, lines) = (area.width - core.width - self.flanks(), to_f64(self.lines.len()));
+        let (spare, lines) =
+            (area.width - core.width - self.client_space(), to_f64(self.lines.len()));
         let growth = if core.width < 1.0 { 0.0 } else { spare / (lines + 0.25) };
         let distance = DISTANCE.0 + growth.min(DISTANCE.1 - DISTANCE.0);
         let is_before = |line: &Line| matches!(line.edge, Edge::Left | Edge::Top);

@@ -10,8 +10,10 @@ use crate::layout::cell::{Align, Cell};
 use crate::layout::{Anchor, Body};
 use crate::shapes::outer_radius;
 
-/// The gap between a node and its label, and between two labels.
-const GAP: f64 = 5.0;
+/// The gap between a node and its label, which leaves space for a halo.
+const GAP: f64 = 8.0;
+/// The space that a label keeps free around it.
+const PADDING: f64 = 4.0;
 /// The distance between a label and the edges of the polygon.
 const CLEARANCE: f64 = 8.0;
 /// The shortest visible part of an edge, relative to the radius of a node.
@@ -78,9 +80,11 @@ impl Slot {
     }
 
     pub(super) fn cell(&self, id: ActorId, centre: Point) -> Cell {
+        // A short label in a raised area would float above its node.
+        let beside = if self.text.centre().y < -6.0 { Align::Bottom } else { Align::Top };
         let (anchor, align) = match self.label_edge {
-            Edge::Left => (Anchor::End, Align::Top),
-            Edge::Right => (Anchor::Start, Align::Top),
+            Edge::Left => (Anchor::End, beside),
+            Edge::Right => (Anchor::Start, beside),
             Edge::Top => (Anchor::Middle, Align::Bottom),
             Edge::Bottom => (Anchor::Middle, Align::Top),
         };
@@ -111,26 +115,26 @@ pub(super) struct Polygon {
     pub(super) radius_min: f64,
     radius_max: f64,
     /// Less than 1 if the polygon does not stand upright.
-    pub(super) appeal: f64,
+    pub(super) preference: f64,
 }
 
 impl Polygon {
     /// The polygons with this many vertices: each rotation, with each way to place the labels.
     pub(super) fn all(count: usize, detail: &Detail) -> Vec<Self> {
         if count < 2 {
-            let alone = |(edge, appeal)| {
+            let alone = |(edge, preference)| {
                 let vertex = (Point::default(), Slot::new(detail.radius, detail.label, edge));
-                Self { vertices: vec![vertex; count], radius_min: 0.0, radius_max: 0.0, appeal }
+                Self { vertices: vec![vertex; count], radius_min: 0.0, radius_max: 0.0, preference }
             };
-            return [(Edge::Bottom, 1.0), (Edge::Right, 0.98)].map(alone).into();
+            return [(Edge::Bottom, 1.0), (Edge::Right, 0.98), (Edge::Top, 0.98)].map(alone).into();
         }
         let rotations = if count.is_multiple_of(2) {
             vec![(0.0, if count == 2 { 1.0 } else { 0.97 }), (-PI / to_f64(count), 1.0)]
         } else {
-            vec![(0.0, 1.0), (-FRAC_PI_2, 0.94), (FRAC_PI_2, 0.94)]
+            vec![(0.0, 1.0), (-FRAC_PI_2, 0.86), (FRAC_PI_2, 0.86)]
         };
-        let variants = |(rotation, appeal)| {
-            BESIDE.map(|beside| Self { appeal, ..Self::new(count, detail, rotation, beside) })
+        let variants = |(rotation, preference)| {
+            BESIDE.map(|beside| Self { preference, ..Self::new(count, detail, rotation, beside) })
         };
         rotations.into_iter().flat_map(variants).collect()
     }
@@ -154,7 +158,7 @@ impl Polygon {
         let radius_min = edge_min / corner(0).distance(corner(1));
         let radius_max = (RADIUS_MAX.min(85.0 * to_f64(count))).max(radius_min * 2.0);
         let vertices = (0..count).map(vertex).collect();
-        let mut polygon = Self { vertices, radius_min: radius_max, radius_max, appeal: 1.0 };
+        let mut polygon = Self { vertices, radius_min: radius_max, radius_max, preference: 1.0 };
         while polygon.has_overlap(polygon.radius_min) {
             polygon.radius_min *= 1.2;
             polygon.radius_max = polygon.radius_min;
@@ -170,6 +174,10 @@ impl Polygon {
         self.vertices
             .iter()
             .map(move |(at, slot)| (Point::new(at.x * radius, at.y * radius), *slot))
+    }
+
+    pub(super) fn has_label_at(&self, edge: Edge) -> bool {
+        self.vertices.iter().any(|(_, slot)| slot.label_edge == edge)
     }
 
     /// The box around all nodes and labels.
@@ -191,7 +199,7 @@ impl Polygon {
     }
 
     /// How much space the links leave for the labels of messages, from 0 to 1.
-    pub(super) fn roominess(&self, radius: f64) -> f64 {
+    pub(super) fn link_space(&self, radius: f64) -> f64 {
         let Some((first, slot)) = self.vertices.first().filter(|_| 1 < self.vertices.len()) else {
             return 1.0;
         };
@@ -204,7 +212,7 @@ impl Polygon {
         let boxes: Vec<_> = self.slots(radius).map(|(centre, slot)| slot.boxes(centre)).collect();
         boxes.iter().enumerate().any(|(index, [body, text])| {
             boxes[..index].iter().any(|[other_body, other_text]| {
-                let [text, other_text] = [text, other_text].map(|it| it.inflated(GAP));
+                let [text, other_text] = [text, other_text].map(|it| it.inflated(PADDING));
                 text.overlaps(&other_text)
                     || text.overlaps(other_body)
                     || body.overlaps(&other_text)
