@@ -98,7 +98,7 @@ fn omissions(scene: &Scene, layout: &Layout) -> Vec<String> {
     };
     let unlabelled = heads.filter(|marker| !is_labelled(marker));
     let mut missing: Vec<_> = unlabelled.map(|it| scene.packets[it.packet].tag.clone()).collect();
-    for actor in &scene.actors {
+    for actor in scene.actors.iter().filter(|actor| !actor.is_hidden) {
         let shown = &layout.placement(actor.id).expect("every actor is laid out").label.lines;
         let texts = actor.state.iter().map(|line| line.text.clone());
         let texts = texts.chain(actor.tally.map(|tally| tally.describe()));

@@ -9,6 +9,8 @@ use super::cell::{Axis, MARGIN};
 pub(super) const GAP: f64 = 20.0;
 /// The padding within a region.
 const PADDING: f64 = 6.0;
+/// The padding of a part without a region, which keeps halos on the stage.
+const INSET: f64 = 2.0;
 /// The height of a line of a region's heading.
 pub(super) const HEADING_LINE: f64 = 17.0;
 /// The width that a heading needs: for two lines, and for one.
@@ -59,7 +61,7 @@ impl Part {
     }
 
     const fn padding(&self) -> f64 {
-        if self.side.is_some() { PADDING } else { 2.0 }
+        if self.side.is_some() { PADDING } else { INSET }
     }
 }
 
@@ -133,7 +135,9 @@ impl Tiling {
     ) -> Option<(Point, Rect)> {
         let stage = self.axis.point(stage);
         let length = stage.x - 2.0 * MARGIN;
-        let sizes = sizes.map(|size| self.axis.point(size)).filter(|size| size.x <= length);
+        let sizes = sizes
+            .map(|size| self.axis.point(size.offset(2.0 * INSET, 2.0 * INSET)))
+            .filter(|size| size.x <= length);
         let thickness = sizes.map(|size| size.y).reduce(f64::min)?;
         let rest = Point::new(stage.x, stage.y - thickness);
         Some((

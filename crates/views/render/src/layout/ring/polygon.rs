@@ -24,7 +24,7 @@ const ROOMY_LINK: f64 = 235.0;
 const RADIUS_MAX: f64 = 270.0;
 /// For each way to place the labels, the range of a vertex's distance from the vertical axis in
 /// which its label is beside it. The other labels are above or below their nodes.
-const BESIDE: [(f64, f64); 4] = [(0.1, 2.0), (-1.0, 2.0), (0.1, 0.8), (2.0, 2.0)];
+const BESIDE: [(f64, f64); 5] = [(0.1, 2.0), (-1.0, 2.0), (0.1, 0.8), (-1.0, 0.1), (2.0, 2.0)];
 
 /// A direction on the stage.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -131,7 +131,7 @@ impl Polygon {
         let rotations = if count.is_multiple_of(2) {
             vec![(0.0, if count == 2 { 1.0 } else { 0.97 }), (-PI / to_f64(count), 1.0)]
         } else {
-            vec![(0.0, 1.0), (-FRAC_PI_2, 0.86), (FRAC_PI_2, 0.86)]
+            vec![(0.0, 1.0), (-FRAC_PI_2, 0.75), (FRAC_PI_2, 0.75)]
         };
         let variants = |(rotation, preference)| {
             BESIDE.map(|beside| Self { preference, ..Self::new(count, detail, rotation, beside) })
