@@ -63,7 +63,8 @@ test("a drag cuts the network, and another moves a node to the other side", asyn
   await expectSides(page, ["2 of 5: no quorum", "3 of 5: quorum"]);
   await page.keyboard.press("h");
   await expectSides(page, []);
-  assert.deepEqual(await middle(page.locator(handle("s1"))), top);
+  const healed = await middle(page.locator(handle("s1")));
+  assert.ok(Math.hypot(healed.x - top.x, healed.y - top.y) < 0.1, "s1 is back in its place");
   await page.done();
 });
 

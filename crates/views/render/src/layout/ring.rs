@@ -32,11 +32,12 @@ struct Detail {
 }
 
 /// From the most detailed level down.
-const DETAILS: [Detail; 8] = [
-    Detail::new(LABEL_WIDTH + 20.0, LABEL_HEIGHT, RADIUS_MAX, 1.0),
-    Detail::new(LABEL_WIDTH, LABEL_HEIGHT, 30.0, 0.99),
-    Detail::new(140.0, 68.0, 24.0, 0.9),
-    Detail::new(124.0, 68.0, 21.0, 0.84),
+const DETAILS: [Detail; 9] = [
+    Detail::new(192.0, LABEL_HEIGHT, RADIUS_MAX, 1.0),
+    Detail::new(168.0, LABEL_HEIGHT, RADIUS_MAX, 0.98),
+    Detail::new(LABEL_WIDTH, LABEL_HEIGHT, 30.0, 0.96),
+    Detail::new(140.0, 68.0, 24.0, 0.88),
+    Detail::new(124.0, 68.0, 21.0, 0.82),
     Detail::new(136.0, 57.0, 21.0, 0.66),
     Detail::new(112.0, 57.0, 20.0, 0.6),
     Detail::new(104.0, 38.0, 17.0, 0.44),

@@ -137,7 +137,8 @@ fn state_change_keeps_positions() {
         for (full, bare) in full.placements.iter().zip(&bare.placements) {
             assert_eq!((full.centre, full.body), (bare.centre, bare.body));
             let role = bare.label.lines[0].at;
-            assert!(full.label.lines.iter().any(|line| line.at.distance(role) < 0.5));
+            // A full label may tighten its lines.
+            assert!(full.label.lines.iter().any(|line| line.at.distance(role) < 2.0));
         }
     }
 }
