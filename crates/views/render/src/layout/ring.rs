@@ -21,7 +21,9 @@ use super::route::Routes;
 use super::tiling::{Part, Tiling};
 
 /// The factor by which the zoom shrinks until the figures fit.
-const ZOOM_STEP: f64 = 0.97;
+const ZOOM_STEP: f64 = 0.98;
+/// Below this zoom, the smallest text has less than 11 pixels.
+const ZOOM_LEGIBLE: f64 = 0.92;
 
 /// A level of detail: the sizes of a node and of its label.
 struct Detail {
@@ -91,7 +93,11 @@ pub(super) fn arrange(scene: &Scene, stage: Point) -> (Arrangement, Division) {
 
 /// The value of a zoom. Text below its natural size loses far more than larger text gains.
 fn legibility(zoom: f64) -> f64 {
-    if zoom < 1.0 { zoom * zoom * zoom * 0.9 } else { 0.4 + 0.6 * zoom }
+    match zoom {
+        ..ZOOM_LEGIBLE => 0.45 * zoom * zoom * zoom,
+        ..1.0 => 0.8 * zoom * zoom * zoom,
+        _ => 0.4 + 0.6 * zoom,
+    }
 }
 
 /// The largest zoom that fits, and smaller ones down to 1, which leave more space for the links.
