@@ -34,7 +34,7 @@ struct Detail {
 }
 
 /// From the most detailed level down.
-const DETAILS: [Detail; 9] = [
+const DETAILS: [Detail; 11] = [
     Detail::new(192.0, LABEL_HEIGHT, RADIUS_MAX, 1.0),
     Detail::new(168.0, LABEL_HEIGHT, RADIUS_MAX, 0.98),
     Detail::new(LABEL_WIDTH, LABEL_HEIGHT, 30.0, 0.96),
@@ -42,8 +42,10 @@ const DETAILS: [Detail; 9] = [
     Detail::new(124.0, 68.0, 21.0, 0.82),
     Detail::new(136.0, 57.0, 21.0, 0.66),
     Detail::new(112.0, 57.0, 20.0, 0.6),
-    Detail::new(104.0, 38.0, 17.0, 0.44),
-    Detail::new(76.0, 19.0, 14.0, 0.27),
+    Detail::new(100.0, 47.0, 16.0, 0.5),
+    Detail::new(96.0, 32.0, 15.0, 0.4),
+    Detail::new(82.0, 32.0, 14.0, 0.34),
+    Detail::new(88.0, 17.0, 14.0, 0.18),
 ];
 
 impl Detail {
@@ -92,9 +94,9 @@ pub(super) fn arrange(scene: &Scene, stage: Point) -> (Arrangement, Division) {
 }
 
 /// The value of a zoom. Text below its natural size loses far more than larger text gains.
-fn legibility(zoom: f64) -> f64 {
+pub(super) fn legibility(zoom: f64) -> f64 {
     match zoom {
-        ..ZOOM_LEGIBLE => 0.45 * zoom * zoom * zoom,
+        ..ZOOM_LEGIBLE => 0.25 * zoom * zoom * zoom,
         ..1.0 => 0.8 * zoom * zoom * zoom,
         _ => 0.4 + 0.6 * zoom,
     }

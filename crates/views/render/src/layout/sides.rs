@@ -11,7 +11,7 @@ use super::division::Division;
 use super::plan::Arrangement;
 use super::route::Routes;
 use super::tiling::{Part, Tiling};
-use super::{directory, tiers};
+use super::{directory, ring, tiers};
 
 /// How often space is moved to the side that is drawn smallest.
 const ROUNDS: usize = 4;
@@ -64,7 +64,8 @@ pub(super) fn arrange(scene: &Scene, stage: Point) -> (Arrangement, Division) {
             for (weight, side) in weights.iter_mut().zip(&next.sides) {
                 *weight /= clamp(side.zoom / next.zoom, 1.0, 1.5);
             }
-            zoom = next.zoom;
+            // While the full size is within reach, the areas are tiled for it.
+            zoom = if 0.9 < next.zoom { 1.0 } else { next.zoom };
             best = Some(best.filter(|best| score(&next) <= score(best)).unwrap_or(next));
         }
     }
@@ -174,13 +175,13 @@ impl Candidate {
         let areas = loop {
             match areas_at(zoom).filter(fits) {
                 Some(areas) => break areas,
+                None if 1.0 < zoom => zoom = (zoom * 0.99).max(1.0),
                 None => zoom *= 0.99,
             }
         };
         let cells = || sides.iter().flat_map(|side| &side.cells);
         let texts: f64 = cells().map(|it| (it.text.width * it.text.height).min(12_000.0)).sum();
-        let legibility = zoom * zoom.min(1.0) * zoom.min(1.0);
-        let score = legibility * texts.sqrt();
+        let score = ring::legibility(zoom) * texts.sqrt();
         let origins = parts.iter().zip(&areas).zip(&sizes).map(|((part, area), size)| {
             space(part, area).centre().offset(-size.x / 2.0, -size.y / 2.0)
         });

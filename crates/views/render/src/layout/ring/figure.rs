@@ -103,7 +103,7 @@ impl Figure {
     pub(super) fn all(peers: usize, clients: usize, outer: Edge, detail: &Detail) -> Vec<Self> {
         let mut choices: Vec<(Vec<Line>, f64)> = Vec::new();
         for (edges, preference) in
-            CLIENT_EDGES.into_iter().filter(|(edges, _)| edges.len() <= clients)
+            CLIENT_EDGES.into_iter().filter(|(edges, _)| edges.len() <= clients.min(peers + 1))
         {
             for labels in [Labels::Stacked, Labels::Beside] {
                 let line = |(index, edge): (usize, &Edge)| {
