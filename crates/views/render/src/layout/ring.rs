@@ -43,9 +43,9 @@ const DETAILS: [Detail; 11] = [
     Detail::new(136.0, 57.0, 21.0, 0.66),
     Detail::new(112.0, 57.0, 20.0, 0.6),
     Detail::new(100.0, 47.0, 16.0, 0.5),
-    Detail::new(96.0, 32.0, 15.0, 0.4),
-    Detail::new(82.0, 32.0, 14.0, 0.34),
-    Detail::new(88.0, 17.0, 14.0, 0.18),
+    Detail::new(100.0, 35.0, 15.0, 0.4),
+    Detail::new(92.0, 35.0, 14.0, 0.34),
+    Detail::new(114.0, 17.0, 14.0, 0.18),
 ];
 
 impl Detail {

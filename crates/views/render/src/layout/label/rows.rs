@@ -125,6 +125,9 @@ impl Rows {
             return;
         }
         let text = if actor.lifecycle.is_down() { fault.to_owned() } else { joined([role, fault]) };
+        // Without a second line the role comes first: a region or a badge shows the fault too.
+        let is_too_long = self.role_lines_max == 1 && !self.fits(&text, Face::Text, emphasis);
+        let text = if is_too_long && !actor.lifecycle.is_down() { role.to_owned() } else { text };
         let longer = joined([&text, mark, if actor.in_quorum { "quorum" } else { "" }]);
         let fits = self.fits(&longer, Face::Role, emphasis);
         self.text(if fits { &longer } else { &text }, Face::Role, emphasis, Rank::Role);
@@ -156,7 +159,9 @@ impl Rows {
             Lifecycle::Up | Lifecycle::Paused if actor.is_leader => Emphasis::Leader,
             Lifecycle::Up | Lifecycle::Paused => Emphasis::Normal,
         };
-        self.text(&joined([&actor.name, detail]), Face::Role, emphasis, Rank::Role);
+        let text = joined([&actor.name, detail]);
+        let is_too_long = self.role_lines_max == 1 && !self.fits(&text, Face::Text, emphasis);
+        self.text(if is_too_long { &actor.name } else { &text }, Face::Role, emphasis, Rank::Role);
     }
 
     /// Adds a server's table, in which every entry has a fixed slot, or a client's list of names.
