@@ -53,7 +53,7 @@ pub(crate) enum Intent {
     /// Scrolls the logs to this first column, or with `None` to the newest.
     ScrollLogs(Option<u64>),
     /// Shows the tree or the logs.
-    View(KeyTableView),
+    View(MainView),
     /// Shows the cluster, the sequence diagram or both.
     Arrange(Arrangement),
     Diagram(DiagramIntent),
@@ -198,12 +198,12 @@ pub(crate) enum Direction {
 
 /// The main picture of a system that has a tree: the cluster with its logs, or the tree.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum KeyTableView {
+pub(crate) enum MainView {
     Logs,
     Tree,
 }
 
-impl KeyTableView {
+impl MainView {
     /// Lays out a scene as this picture, on a stage of this size.
     pub(crate) fn arrange(self, scene: &Scene, (width, height): (f64, f64)) -> Layout {
         match self {
@@ -213,7 +213,7 @@ impl KeyTableView {
     }
 }
 
-impl From<ThumbnailView> for KeyTableView {
+impl From<ThumbnailView> for MainView {
     fn from(shows: ThumbnailView) -> Self {
         match shows {
             ThumbnailView::Cluster => Self::Logs,

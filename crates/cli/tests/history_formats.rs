@@ -172,7 +172,7 @@ fn compares_edn_values() {
 }
 
 #[test]
-fn suggests_initial_zero() {
+fn suggests_initial_flag_for_zero_register() {
     let read = "0 :invoke :read nil\n0 :ok :read 0\n";
     for history in [read, "0 :invoke :cas [0 1]\n0 :ok :cas [0 1]\n"] {
         let hint = "Keys start as null. If they start as 0, add --initial 0\n";

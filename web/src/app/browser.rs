@@ -47,7 +47,7 @@ const TIMELINE_SIZE: Size = (520.0, 48.0);
 #[derive(Clone, Copy)]
 pub(crate) enum Region {
     Stage(Slot),
-    KeyTable(Slot),
+    Table(Slot),
     Diagram(Slot),
     Timeline,
 }
@@ -192,7 +192,7 @@ impl Browser {
                 pane.diagram.unmount();
             }
             pane.surface.stage.observe(reporter(Region::Stage(pane.slot)));
-            pane.surface.table.observe(reporter(Region::KeyTable(pane.slot)));
+            pane.surface.table.observe(reporter(Region::Table(pane.slot)));
         }
     }
 
@@ -208,15 +208,15 @@ impl Browser {
         let runs = &mut session.runs;
         let element = match region {
             Region::Stage(slot) => runs.get_mut(slot).map(|pane| &mut pane.surface.stage),
-            Region::KeyTable(slot) => runs.get_mut(slot).map(|pane| &mut pane.surface.table),
+            Region::Table(slot) => runs.get_mut(slot).map(|pane| &mut pane.surface.table),
             Region::Diagram(slot) => runs.get_mut(slot).map(|pane| &mut pane.diagram.container),
             Region::Timeline => Some(&mut self.timeline),
         };
         let has_resized = element.is_some_and(|element| element.resize(size));
         match region {
             Region::Stage(_) if has_resized => session.refresh_frames(),
-            Region::KeyTable(_) if has_resized => fx.invalidate(Derived::Panels),
-            Region::Stage(_) | Region::KeyTable(_) | Region::Diagram(_) | Region::Timeline => {}
+            Region::Table(_) if has_resized => fx.invalidate(Derived::Panels),
+            Region::Stage(_) | Region::Table(_) | Region::Diagram(_) | Region::Timeline => {}
         }
         has_resized
     }

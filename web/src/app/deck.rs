@@ -142,7 +142,7 @@ impl OpenDeck {
         let run = Run::open(SavedRun { position: None, ..first }, Origin::Scenario)?;
         view.adapt_to(&run);
         session.load(run, fx);
-        session.runs.suggest_table(Some(shows.into()));
+        session.runs.suggest_main_view(Some(shows.into()));
         if let Some(second) = second {
             session.compare_with(SavedRun { position: None, ..second }, fx)?;
         }

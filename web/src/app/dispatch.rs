@@ -69,7 +69,7 @@ impl App {
                 session.refresh(fx);
             }
             Intent::SelectTreeNode(node) => workspace.select_tree_node(node, fx),
-            Intent::View(view) => session.runs.set_table(Some(view)),
+            Intent::View(view) => session.runs.set_main_view(Some(view)),
             Intent::Arrange(arrangement) => workspace.arrange(arrangement),
             Intent::Diagram(intent) => self.route_diagram(intent, fx),
             Intent::SaveDiagram(file) => {
@@ -132,7 +132,7 @@ impl App {
             Action::Redo => session.change(RunEdit::Redo, fx),
             Action::OtherRun => session.activate_other(fx),
             Action::EndComparison => session.end_comparison(fx),
-            Action::Tree => session.toggle_table(fx),
+            Action::Tree => session.toggle_main_view(fx),
             Action::CopyTable => export::copy_metrics(&session.runs, fx),
 
             Action::Details => view.toggle_drawer(fx),

@@ -8,7 +8,7 @@ use super::Workspace;
 use super::effect::{Effect, Effects};
 use super::open_runs::OpenRuns;
 use super::pane::Pane;
-use crate::intent::{DiagramFile, KeyTableView};
+use crate::intent::{DiagramFile, MainView};
 use crate::widgets::seconds;
 
 /// The size of an exported picture, in CSS pixels.
@@ -58,7 +58,7 @@ pub(super) fn copy_metrics(runs: &OpenRuns, fx: &mut Effects) {
 
 /// The active run's picture and caption as an SVG document.
 pub(crate) fn picture(workspace: &mut Workspace, theme: &Theme, footer: BelowStage) -> String {
-    let view = workspace.session.table(workspace.pane()).unwrap_or(KeyTableView::Logs);
+    let view = workspace.session.main_view(workspace.pane()).unwrap_or(MainView::Logs);
     let pane = &mut workspace.session.runs.active;
     let mut frame = pane.run.simulation.frame(pane.window);
     frame.scene.spotlight.clone_from(&pane.spotlight);

@@ -2,7 +2,7 @@
 
 use run_format::Arrangement;
 
-use crate::intent::KeyTableView;
+use crate::intent::MainView;
 
 const LECTURE: &str = "&lecture=on";
 const PAUSES: &str = "&pauses=on";
@@ -10,7 +10,7 @@ const PAUSES: &str = "&pauses=on";
 /// How a link asks for its run to be shown. `None` and `false` keep the default.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct LinkOptions {
-    pub(super) table: Option<KeyTableView>,
+    pub(super) main_view: Option<MainView>,
     pub(super) arrangement: Option<Arrangement>,
     /// Whether playback stops at pause points.
     pub(super) pauses: bool,
@@ -20,9 +20,9 @@ pub(crate) struct LinkOptions {
 impl LinkOptions {
     pub(super) fn parse(link: &str) -> Self {
         Self {
-            table: [KeyTableView::Logs, KeyTableView::Tree]
+            main_view: [MainView::Logs, MainView::Tree]
                 .into_iter()
-                .find(|it| link.contains(table_part(*it))),
+                .find(|it| link.contains(main_view_part(*it))),
             arrangement: Arrangement::ALL
                 .into_iter()
                 .find(|it| link.contains(arrangement_part(*it))),
@@ -34,7 +34,7 @@ impl LinkOptions {
     /// One query parameter for each option, which is empty for the default.
     pub(super) fn parts(self) -> [&'static str; 4] {
         [
-            self.table.map_or("", table_part),
+            self.main_view.map_or("", main_view_part),
             self.arrangement.map_or("", arrangement_part),
             if self.pauses { PAUSES } else { "" },
             if self.lecture { LECTURE } else { "" },
@@ -46,10 +46,10 @@ impl LinkOptions {
     }
 }
 
-const fn table_part(view: KeyTableView) -> &'static str {
+const fn main_view_part(view: MainView) -> &'static str {
     match view {
-        KeyTableView::Logs => "&view=servers",
-        KeyTableView::Tree => "&view=tree",
+        MainView::Logs => "&view=servers",
+        MainView::Tree => "&view=tree",
     }
 }
 

@@ -7,7 +7,7 @@ use view_model::{MetricTable, SettingForm};
 use super::comparison::Comparison;
 use super::pane::Pane;
 use super::run::format_setting;
-use crate::intent::KeyTableView;
+use crate::intent::MainView;
 use crate::panels::ComparisonResults;
 use crate::stage::Slot;
 
@@ -71,15 +71,15 @@ impl OpenRuns {
         })
     }
 
-    pub(super) fn set_table(&mut self, view: Option<KeyTableView>) {
-        self.iter_mut().for_each(|pane| pane.table.view = view);
+    pub(super) fn set_main_view(&mut self, view: Option<MainView>) {
+        self.iter_mut().for_each(|pane| pane.main_view = view);
     }
 
-    /// Sets the key table for a new run. A system without a tree has no choice to make, so the
+    /// Sets the main view for a new run. A system without a tree has no choice to make, so the
     /// user's choice is kept for the next system.
-    pub(super) fn suggest_table(&mut self, view: Option<KeyTableView>) {
+    pub(super) fn suggest_main_view(&mut self, view: Option<MainView>) {
         if self.active.run.system.has_tree {
-            self.set_table(view);
+            self.set_main_view(view);
         }
     }
 

@@ -11,7 +11,7 @@ use super::paint::Surface;
 use super::pane_data::{MainPicture, PaneData, Size};
 use super::pause_summary::PauseSummary;
 use super::run::Run;
-use crate::intent::{Direction, KeyTableView};
+use crate::intent::{Direction, MainView};
 use crate::panels::inspect_tree_node;
 use crate::stage::Slot;
 use crate::widgets::ByAddress;
@@ -30,7 +30,10 @@ pub(crate) struct Pane {
     pub(super) selection: Option<Selection>,
     /// Why the last typed client command was rejected.
     pub(super) command_error: Option<String>,
-    pub(super) table: KeyTable,
+    /// `None` until the user or a link chooses.
+    pub(super) main_view: Option<MainView>,
+    /// The selected node of the tree.
+    pub(super) tree_node: Option<u64>,
     pub(super) diagram: DiagramState,
     /// Why the cluster is stalled, if it is.
     pub(super) diagnosis: Option<String>,
@@ -46,18 +49,9 @@ pub(crate) struct Pane {
     pub(super) surface: Surface,
 }
 
-/// The user's choices for a system that has logs and a tree.
-pub(crate) struct KeyTable {
-    /// `None` until the user or a link chooses.
-    pub(super) view: Option<KeyTableView>,
-    /// The selected node of the tree.
-    pub(super) node: Option<u64>,
-}
-
 impl Pane {
     /// Shows a run. The size is an estimate until the stage is measured.
-    pub(super) fn new(slot: Slot, mut run: Run, view: Option<KeyTableView>, size: Size) -> Self {
-        let table = KeyTable { view, node: None };
+    pub(super) fn new(slot: Slot, mut run: Run, view: Option<MainView>, size: Size) -> Self {
         Self {
             slot,
             data: PaneData::new(&mut run.simulation, size),
@@ -67,7 +61,8 @@ impl Pane {
             is_restoring: false,
             selection: None,
             command_error: None,
-            table,
+            main_view: view,
+            tree_node: None,
             diagnosis: None,
             window: Window::default(),
             dismissed_violation: None,
@@ -77,7 +72,7 @@ impl Pane {
         }
     }
 
-    /// Replaces the run, and keeps the DOM elements and the choice of key table.
+    /// Replaces the run, and keeps the DOM elements and the choice of main view.
     pub(super) fn load(&mut self, mut run: Run) {
         self.select(None);
         self.diagram.reset(&run.saved);
@@ -124,14 +119,14 @@ impl Pane {
 
     /// Applies the choice of the main picture, and returns whether the frame must be read again.
     /// The tree is that of the selected server, or else of the only one in the spotlight.
-    pub(super) fn choose_main_picture(&mut self, default: KeyTableView) -> bool {
-        let is_tree = self.table.view.unwrap_or(default) == KeyTableView::Tree;
+    pub(super) fn choose_main_picture(&mut self, default: MainView) -> bool {
+        let is_tree = self.main_view.unwrap_or(default) == MainView::Tree;
         let picture = match self.run.system.has_tree && is_tree {
-            true => MainPicture::Tree(self.table.node),
+            true => MainPicture::Tree(self.tree_node),
             false => MainPicture::Cluster,
         };
         // Selecting one of its nodes keeps the tree of a server.
-        let server = self.selected_actor().or(self.table.node.and(self.window.tree_of));
+        let server = self.selected_actor().or(self.tree_node.and(self.window.tree_of));
         let server = server.or_else(|| self.server_in_spotlight());
         let server = server.filter(|_| picture != MainPicture::Cluster);
         let before = (self.data.main_picture, self.window.tree_of);
@@ -152,7 +147,7 @@ impl Pane {
     /// Refreshes the timeline and the drawer, which show only the active pane.
     pub(super) fn refresh_panels(&mut self) {
         self.data.refresh_panels(&mut self.run.simulation, self.selection.as_ref());
-        if let Some(node) = self.table.node {
+        if let Some(node) = self.tree_node {
             self.data.inspection =
                 inspect_tree_node(&self.data.frame.scene, node).map(ByAddress::new);
         }
@@ -192,7 +187,7 @@ impl Pane {
     }
 
     pub(super) fn select(&mut self, selection: Option<Selection>) {
-        (self.selection, self.table.node, self.command_error) = (selection, None, None);
+        (self.selection, self.tree_node, self.command_error) = (selection, None, None);
     }
 
     pub(super) const fn selected_actor(&self) -> Option<ActorId> {
@@ -221,7 +216,7 @@ impl Pane {
         if direction == Direction::Previous {
             ids.reverse();
         }
-        let current = ids.iter().position(|id| Some(*id) == self.table.node);
+        let current = ids.iter().position(|id| Some(*id) == self.tree_node);
         ids.iter().cycle().nth(current.map_or(0, |index| index + 1)).copied()
     }
 

@@ -14,7 +14,7 @@ use super::player::Player;
 use super::view::Callbacks;
 use crate::caption::diagnosis;
 use crate::dialogs::Dialog;
-use crate::intent::{Action, ComparisonIntent, Intent, KeyTableView, action_info};
+use crate::intent::{Action, ComparisonIntent, Intent, MainView, action_info};
 use crate::panels::{Logs, Why, candidate_buttons, reserve_logs};
 use crate::sequence_view::Sequence;
 use crate::stage::{Picture, Slot, Stage};
@@ -52,10 +52,11 @@ fn pane(pane: &Pane, workspace: &Workspace, callbacks: &Callbacks) -> Html {
     let (Pane { slot, data, surface, .. }, session) = (pane, &workspace.session);
     let (intent, on_pointer) = callbacks.of(pane);
     // While a lesson hides the tree, there is no choice.
-    let table = session.table(pane).filter(|_| render::tree::panel(&data.frame.scene).is_some());
+    let main_view =
+        session.main_view(pane).filter(|_| render::tree::panel(&data.frame.scene).is_some());
     let arrangement = workspace.arrangement();
     let (has_tree, is_comparison) =
-        (table == Some(KeyTableView::Tree), session.runs.comparison.is_some());
+        (main_view == Some(MainView::Tree), session.runs.comparison.is_some());
     // A chart of outcomes replaces the key metrics.
     let has_chart = || data.panel_frame.scene.panels.iter().any(|it| matches!(it, Panel::Chart(_)));
     let picture = Picture {
@@ -64,7 +65,7 @@ fn pane(pane: &Pane, workspace: &Workspace, callbacks: &Callbacks) -> Html {
         frame: data.frame.clone(),
         layout: data.layout.clone(),
         selection: pane.selection.clone(),
-        tree_node: pane.table.node,
+        tree_node: pane.tree_node,
     };
     let logs = || {
         html! { <Logs slot={*slot} frame={data.panel_frame.clone()} width={surface.table.size.0} first={pane.window.log_first} intent={intent.clone()} /> }
@@ -76,12 +77,12 @@ fn pane(pane: &Pane, workspace: &Workspace, callbacks: &Callbacks) -> Html {
                 <Stage {picture} description={data.alt_text.clone()} canvas={surface.canvas_node.clone()} on_pointer={on_pointer} intent={intent.clone()} />
             </div>
             <div class="key-table" ref={surface.table.node.clone()}>
-                if let Some(table) = table.filter(|_| !has_tree) { { table_switch(table, &intent) } }
+                if let Some(view) = main_view.filter(|_| !has_tree) { { main_view_switch(view, &intent) } }
                 if !has_tree { { logs() } }
                 if !has_tree && pane.log_room.is_some() { { reserve_logs(&data.panel_frame.scene) } }
             </div>
             if has_tree && arrangement != Arrangement::Sequence {
-                <div class="tree-tools">{ candidate_buttons(&data.frame.scene, pane.selected_actor(), &intent) }{ table_switch(KeyTableView::Tree, &intent) }</div>
+                <div class="tree-tools">{ candidate_buttons(&data.frame.scene, pane.selected_actor(), &intent) }{ main_view_switch(MainView::Tree, &intent) }</div>
             }
             if is_comparison && !has_chart() { { key_metrics(&data.panel_frame.metrics) } }
             if arrangement != Arrangement::Cluster { { sequence(pane, &session.player, &intent) } }
@@ -125,14 +126,14 @@ fn sequence(
     }
 }
 
-fn table_switch(current: KeyTableView, intent: &Callback<Intent>) -> Html {
-    let button = |view: KeyTableView, label: &'static str| {
+fn main_view_switch(current: MainView, intent: &Callback<Intent>) -> Html {
+    let button = |view: MainView, label: &'static str| {
         html! {
             <button type="button" class="view" title={action_info(Action::Tree).title()} onclick={intent.reform(move |_| Intent::View(view))}
                 aria-pressed={(view == current).to_string()}>{ label }</button>
         }
     };
-    html! { <div class="views" role="group" aria-label="Main picture">{ button(KeyTableView::Tree, "Tree") }{ button(KeyTableView::Logs, "Logs") }</div> }
+    html! { <div class="views" role="group" aria-label="Main picture">{ button(MainView::Tree, "Tree") }{ button(MainView::Logs, "Logs") }</div> }
 }
 
 /// The metrics that most comparisons are about. The Metrics tab has all of them.

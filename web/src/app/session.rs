@@ -19,7 +19,7 @@ use super::open_runs::OpenRuns;
 use super::pane::Pane;
 use super::player::{Mode, Player};
 use super::run::{Origin, Run};
-use crate::intent::KeyTableView;
+use crate::intent::MainView;
 use crate::stage::Slot;
 
 /// How many replaced runs "Reopen the previous run" can return to.
@@ -119,22 +119,22 @@ impl Session {
         }
     }
 
-    /// The key table of a system with a tree, unless the user chooses another.
-    pub(super) fn default_table(&self) -> KeyTableView {
-        self.lesson.as_ref().map_or(KeyTableView::Tree, |lesson| lesson.view.into())
+    /// The main view of a system with a tree, unless the user chooses another.
+    pub(super) fn default_main_view(&self) -> MainView {
+        self.lesson.as_ref().map_or(MainView::Tree, |lesson| lesson.view.into())
     }
 
-    /// The key table that a pane shows. `None` if its system has no tree.
-    pub(super) fn table(&self, pane: &Pane) -> Option<KeyTableView> {
-        pane.run.system.has_tree.then(|| pane.table.view.unwrap_or_else(|| self.default_table()))
+    /// The main view that a pane shows. `None` if its system has no tree.
+    pub(super) fn main_view(&self, pane: &Pane) -> Option<MainView> {
+        pane.run.system.has_tree.then(|| pane.main_view.unwrap_or_else(|| self.default_main_view()))
     }
 
-    pub(super) fn toggle_table(&mut self, fx: &mut Effects) {
+    pub(super) fn toggle_main_view(&mut self, fx: &mut Effects) {
         let is_hidden = render::tree::panel(&self.runs.active.data.frame.scene).is_none();
-        match self.table(&self.runs.active) {
+        match self.main_view(&self.runs.active) {
             Some(_) if is_hidden => fx.notify("The lesson hides the tree at this point"),
-            Some(KeyTableView::Tree) => self.runs.set_table(Some(KeyTableView::Logs)),
-            Some(KeyTableView::Logs) => self.runs.set_table(Some(KeyTableView::Tree)),
+            Some(MainView::Tree) => self.runs.set_main_view(Some(MainView::Logs)),
+            Some(MainView::Logs) => self.runs.set_main_view(Some(MainView::Tree)),
             None => fx.notify("This system has no tree"),
         }
     }
@@ -148,7 +148,7 @@ impl Session {
 
     /// Lays out the stages again if their main picture, or what a tree shows, has changed.
     pub(super) fn refresh_main_pictures(&mut self, fx: &mut Effects) {
-        let (default, mut has_changed) = (self.default_table(), false);
+        let (default, mut has_changed) = (self.default_main_view(), false);
         for pane in self.runs.iter_mut() {
             has_changed |= pane.choose_main_picture(default);
         }

@@ -99,10 +99,10 @@ impl Workspace {
     }
 
     pub(super) fn select_tree_node(&mut self, node: u64, fx: &mut Effects) {
-        if self.pane().table.node != Some(node) {
+        if self.pane().tree_node != Some(node) {
             self.reveal_selection(fx);
             self.select(None, fx);
-            self.session.runs.active.table.node = Some(node);
+            self.session.runs.active.tree_node = Some(node);
         }
     }
 
@@ -153,7 +153,7 @@ impl Workspace {
 
     /// Closes the first of these: the selection, the explanation, the lecture view, the drawer.
     pub(super) fn escape(&mut self, fx: &mut Effects) {
-        if self.pane().selection.is_some() || self.pane().table.node.is_some() {
+        if self.pane().selection.is_some() || self.pane().tree_node.is_some() {
             self.select(None, fx);
         } else if self.view.explanation.content.is_some() {
             self.view.explanation.toggle(&mut self.session, fx);

@@ -7,7 +7,7 @@ use yew::{
 };
 
 use super::Card;
-use crate::intent::KeyTableView;
+use crate::intent::MainView;
 use crate::ports::delayed::Delayed;
 use crate::ports::visibility::VisibilityObserver;
 use crate::stage::{Picture, Slot, cluster, messages};
@@ -53,7 +53,7 @@ fn draw(card: &catalog::Card) -> Html {
     }
 }
 
-fn stage(frame: &ByAddress<view_model::Frame>, view: KeyTableView) -> Html {
+fn stage(frame: &ByAddress<view_model::Frame>, view: MainView) -> Html {
     let layout = ByAddress::new(view.arrange(&frame.scene, SIZE));
     let picture = Picture {
         slot: Slot::First,

@@ -118,13 +118,13 @@ fn throughput(scale: Scale, wasm: &mut WasmHost, table: &mut Table) -> Outcome {
     let rounds = rounds.collect::<Result<Vec<_>, _>>()?;
     let [raft_rs, bare, full, bare_wasm, full_wasm]: [Vec<f64>; 5] =
         std::array::from_fn(|column| rounds.iter().map(|round| round[column]).collect());
-    let name = "job A bare, native, beside the `raft` crate";
+    let name = "job A, simulator alone, native, against the `raft` crate";
     let unit = "simulated s per CPU second";
     table.compare(name, "1x, aim 2.5x", 1.0, unit, [&bare, &raft_rs]);
-    let name = "job A whole, Wasm, beside the native `raft` crate";
+    let name = "job A, full stack, Wasm, against the native `raft` crate";
     table.compare(name, "0.35x, aim 1x", 0.35, unit, [&full_wasm, &raft_rs]);
     table.row(
-        "job A, simulated s per CPU second: bare and whole, native; bare and whole, Wasm",
+        "job A, simulated s per CPU second: simulator alone and full stack, native; the same in Wasm",
         "aims 42,000; 17,600 (60x and 25x `RaftScope`, whose engine does 703 without history)",
         &format!(
             "{:.0} and {:.0}; {:.0} and {:.0} ({:.0}x and {:.0}x `RaftScope`)",
@@ -165,12 +165,12 @@ fn seek_latency(
     table: &mut Table,
 ) -> Outcome {
     const BUDGET_MS: f64 = 5.0;
-    let (seeks, backs) = long_run.time_seeks(scale.seeks);
-    let native = quantile(&seeks, 0.99).max(quantile(&backs, 0.99));
+    let (seeks, steps_back) = long_run.time_seeks(scale.seeks);
+    let native = quantile(&seeks, 0.99).max(quantile(&steps_back, 0.99));
     table.row(
         "seek, and step back, anywhere in an hour of job A, native, p99",
         "5 ms, aim 1 ms",
-        &format_latencies(&seeks, &backs),
+        &format_latencies(&seeks, &steps_back),
         Some(native <= BUDGET_MS),
     );
     let played = wasm.request(&format!("hour {SEED} {}", Hour::SECONDS))?;
@@ -179,22 +179,22 @@ fn seek_latency(
     let response = wasm.request(&format!("seeks {} {PASSES}", scale.seeks))?;
     let all = (0..response.len()).map(|index| number(&response, index).map(|us| us / 1e3));
     let all = all.collect::<Result<Vec<f64>, String>>()?;
-    let (seeks, backs) = all.split_at(all.len() / 2);
-    let in_wasm = quantile(seeks, 0.99).max(quantile(backs, 0.99));
+    let (seeks, steps_back) = all.split_at(all.len() / 2);
+    let in_wasm = quantile(seeks, 0.99).max(quantile(steps_back, 0.99));
     table.row(
         "seek, and step back, anywhere in an hour of job A, Wasm, p99",
         "5 ms, aim 1 ms",
-        &format_latencies(seeks, backs),
+        &format_latencies(seeks, steps_back),
         Some(in_wasm <= BUDGET_MS),
     );
     Ok(())
 }
 
-fn format_latencies(seeks: &[f64], backs: &[f64]) -> String {
+fn format_latencies(seeks: &[f64], steps_back: &[f64]) -> String {
     let percentiles = |values: &[f64]| {
         format!("{:.2} ms (p50 {:.2} ms)", quantile(values, 0.99), quantile(values, 0.5))
     };
-    format!("seek {}, back {}", percentiles(seeks), percentiles(backs))
+    format!("seek {}, back {}", percentiles(seeks), percentiles(steps_back))
 }
 
 fn memory(long_run: &LongRun, table: &mut Table) {

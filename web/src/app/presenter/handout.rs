@@ -117,7 +117,7 @@ fn figures(slide: &Slide, slide_number: usize) -> Vec<Figure> {
             break;
         };
         let arrangement = slide.view.unwrap_or_else(|| picture::scripted_view(&runs.first, &frame));
-        let shown = picture::Shown { arrangement, table: runs.view.into() };
+        let shown = picture::Shown { arrangement, main_view: runs.view.into() };
         let pictures = if let Some((simulation, run)) = second.as_mut().zip(runs.second.as_ref()) {
             seek_time(simulation, frame.position.at_us);
             let settings = [first.settings(), simulation.settings()];

@@ -70,7 +70,7 @@ impl Session {
         let slot = if active.slot == Slot::First { Slot::Second } else { Slot::First };
         let (width, height) = active.surface.stage.size;
         let pane =
-            Pane { is_restoring, ..Pane::new(slot, run, active.table.view, (width / 2.0, height)) };
+            Pane { is_restoring, ..Pane::new(slot, run, active.main_view, (width / 2.0, height)) };
         self.runs.comparison = Some(Comparison::new(pane, self.runs.comparison.take()));
         if is_restoring && self.player.pending_seek.is_none() {
             self.sync(fx);

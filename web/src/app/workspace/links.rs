@@ -6,17 +6,17 @@ use run_format::{SavedRun, link, pair};
 
 use super::Workspace;
 use crate::app::link_options::LinkOptions;
-use crate::intent::KeyTableView;
+use crate::intent::MainView;
 
 impl Workspace {
     /// The view options that a link needs to reproduce the page.
     pub(super) fn link_options(&self) -> LinkOptions {
         let (session, pane) = (&self.session, self.pane());
-        let is_default = |table: &KeyTableView| {
-            *table == KeyTableView::Tree && session.default_table() == KeyTableView::Tree
+        let is_default = |main_view: &MainView| {
+            *main_view == MainView::Tree && session.default_main_view() == MainView::Tree
         };
         LinkOptions {
-            table: session.table(pane).filter(|table| !is_default(table)),
+            main_view: session.main_view(pane).filter(|main_view| !is_default(main_view)),
             arrangement: self.view.custom_arrangement(pane),
             pauses: session.player.stops_at_pause_points && pane.has_pause_points(),
             lecture: self.view.is_lecture,

@@ -13,7 +13,7 @@ use crate::app::effect::{Effect, Effects};
 use crate::app::link_options::LinkOptions;
 use crate::app::pane::Pane;
 use crate::app::run::{self, InputKind, LoadError, Origin, Run};
-use crate::intent::{KeyTableView, Tab};
+use crate::intent::{MainView, Tab};
 
 /// An error to show at a field of the settings form.
 struct FieldError {
@@ -116,7 +116,7 @@ impl Workspace {
             return fx.notify(error);
         }
         self.view.drawer.tab = Tab::Script;
-        self.session.runs.suggest_table(Some(view.into()));
+        self.session.runs.suggest_main_view(Some(view.into()));
         fx.push(Effect::CloseDialog);
         fx.push(Effect::FocusAfterRender("do-continue"));
         self.compare_with(second, fx);
@@ -202,7 +202,7 @@ impl Workspace {
     pub(super) fn apply_link_options(&mut self, options: LinkOptions) {
         self.view.is_lecture |= options.lecture;
         self.view.pin_arrangement(options.arrangement);
-        self.session.runs.suggest_table(options.table);
+        self.session.runs.suggest_main_view(options.main_view);
     }
 
     /// Opens a deck, or a link that names a built-in scenario. `None` if the text is neither.
@@ -217,9 +217,9 @@ impl Workspace {
             Some(deck) => deck.map(|deck| self.open_deck_link(deck, link, fx)),
             None => catalog::linked_scenario(text)?.map(|runs| {
                 let options = LinkOptions::parse(link);
-                let view = options.table.map_or(runs.view, |table| match table {
-                    KeyTableView::Tree => ThumbnailView::Tree,
-                    KeyTableView::Logs => ThumbnailView::Cluster,
+                let view = options.main_view.map_or(runs.view, |view| match view {
+                    MainView::Tree => ThumbnailView::Tree,
+                    MainView::Logs => ThumbnailView::Cluster,
                 });
                 self.open_scenario(Runs { view, ..runs }, fx);
                 self.view.pin_arrangement(options.arrangement);

@@ -9,7 +9,7 @@ use super::Workspace;
 use crate::app::deck::{Cursor, DECK_IN_STORAGE, OpenDeck, enclosing_deck};
 use crate::app::effect::{Effect, Effects};
 use crate::app::link_options::LinkOptions;
-use crate::intent::{Action, KeyTableView};
+use crate::intent::{Action, MainView};
 
 impl Workspace {
     /// Parses the deck in a file or link. `None` if the text holds no deck.
@@ -92,9 +92,9 @@ impl Workspace {
             }),
             None => Content::Run(Box::new(runs)),
         };
-        let table = self.session.table(self.pane()).map(|view| match view {
-            KeyTableView::Tree => Table::Tree,
-            KeyTableView::Logs => Table::Logs,
+        let table = self.session.main_view(self.pane()).map(|view| match view {
+            MainView::Tree => Table::Tree,
+            MainView::Logs => Table::Logs,
         });
         Slide { view: self.view.custom_arrangement(self.pane()), table, ..content.into() }
     }

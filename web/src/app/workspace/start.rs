@@ -58,7 +58,7 @@ impl Workspace {
         view.pin_arrangement(options.arrangement);
         view.is_lecture = options.lecture || launch.is_lecture;
         let mut session =
-            Session::new(Pane::new(Slot::First, run, options.table, STAGE_SIZE), player);
+            Session::new(Pane::new(Slot::First, run, options.main_view, STAGE_SIZE), player);
         session.player.pending_seek =
             target.map(|target| PendingSeek { target, reply: None, resumes: false });
         // In an embedded page, nothing moves until the reader starts it.

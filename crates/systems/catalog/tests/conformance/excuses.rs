@@ -186,7 +186,7 @@ fn byzantine_replicas_mask_no_unbounded_log() {
 }
 
 #[test]
-fn old_drift_masks_no_lease_bug() {
+fn past_drift_does_not_mask_lease_bug() {
     let drift = [
         (10, "drift s1 -100000"),
         (10, "drift s2 100000"),

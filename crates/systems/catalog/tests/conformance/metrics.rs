@@ -225,7 +225,7 @@ fn loss_and_stall_are_downtime() {
 }
 
 #[test]
-fn byzantine_primary_leads_while_ordering() {
+fn byzantine_primary_counts_as_leader_unless_silent() {
     for (behaviour, changes) in [("wrong-reply", 0), ("delay", 0), ("silent", 1)] {
         let command = format!("s1 byzantine {behaviour}");
         let mut sim = Sim::played(&scripted("system = 'pbft'\nuntil = '3s'", &[(10, &command)]));

@@ -10,7 +10,7 @@ use sequence_diagram::{Diagram, View};
 use view_model::{ActionStatus, Frame};
 use yew::{Html, html};
 
-use crate::intent::KeyTableView;
+use crate::intent::MainView;
 use crate::ports::files::image_url;
 
 /// The width of a picture, in CSS pixels.
@@ -39,7 +39,7 @@ pub(super) fn scripted_view(run: &SavedRun, frame: &Frame) -> Arrangement {
 #[derive(Clone, Copy)]
 pub(super) struct Shown {
     pub(super) arrangement: Arrangement,
-    pub(super) table: KeyTableView,
+    pub(super) main_view: MainView,
 }
 
 /// The run at its playhead, across the page.
@@ -56,9 +56,9 @@ pub(super) fn half(simulation: &mut Simulation, run: &SavedRun, shown: Shown) ->
 fn images(simulation: &mut Simulation, run: &SavedRun, shown: Shown, size: (f64, f64)) -> Html {
     let (scene, width) = (simulation.frame(Window::default()).scene, size.0);
     let has_tree = scene.panels.iter().any(|panel| matches!(panel, Panel::Tree(_)));
-    let stage = |size| paint(&scene, &shown.table.arrange(&scene, size), &THEME);
+    let stage = |size| paint(&scene, &shown.main_view.arrange(&scene, size), &THEME);
     let cluster = match shown.arrangement {
-        Arrangement::Cluster if has_tree && shown.table == KeyTableView::Tree => Some(stage(size)),
+        Arrangement::Cluster if has_tree && shown.main_view == MainView::Tree => Some(stage(size)),
         Arrangement::Cluster => Some(paint_figure(&scene, width, &THEME)),
         Arrangement::Both => Some(stage((width, ABOVE_DIAGRAM_HEIGHT))),
         Arrangement::Sequence => None,
