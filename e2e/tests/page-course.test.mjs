@@ -59,7 +59,7 @@ test("the legibility check finds small, clipped and overlapping text, and a cove
     first.setAttribute("font-size", "5");
     second.setAttribute("x", "-500");
     third.after(third.cloneNode(true));
-    Object.assign(document.querySelector(".footer").style, { position: "fixed", inset: 0, height: "auto", zIndex: 9 });
+    Object.assign(document.body.appendChild(document.createElement("div")).style, { position: "fixed", inset: 0 });
   });
   const problems = [...(await illegibleTexts(page, 24)), ...(await page.evaluate(unseenSubjects))].join("\n");
   for (const expected of [/“s1” has/, /“s2” is clipped/, /“s3” overlaps “s3”/, /node:4 is hidden/]) {

@@ -90,7 +90,7 @@ pub(crate) fn Caption(props: &CaptionProps) -> Html {
     let is_scripted = is_question || matches!(props.content, CaptionText::Scripted(..));
     let scenes: Vec<&Scene> = props.frames.iter().map(|frame| &frame.scene).collect();
     html! {
-        <div class={classes!("caption-row", is_question.then_some("question"), is_scripted.then_some("is-planned"), props.is_tall.then_some("is-tall"), props.violation.is_some().then_some("has-violation"))}>
+        <div class={classes!("caption-row", is_question.then_some("question"), is_scripted.then_some("is-scripted"), props.is_tall.then_some("is-tall"), props.violation.is_some().then_some("has-violation"))}>
             <div class="narration">
                 { content(&props.content, &scenes, &props.intent) }
                 if let Some(text) = &props.diagnosis {
