@@ -9,6 +9,7 @@ use system_api::ThumbnailView;
 
 /// Calls `visit` at each pause point of the course, with its location and the scene of each run.
 fn each_pause_point(mut visit: impl FnMut(&str, &Cue, &[Scene])) {
+    let mut undrawn = Vec::new();
     for built_in in COURSE {
         for (slide, number) in built_in.deck().slides.iter().zip(1..) {
             let Some(runs) = Runs::of(slide).unwrap() else { continue };
@@ -24,22 +25,23 @@ fn each_pause_point(mut visit: impl FnMut(&str, &Cue, &[Scene])) {
                     let scene = second.scene(Window::default());
                     scenes.push(Scene { spotlight: second.spotlight(Some(&cue), &scene), ..scene });
                 }
-                for scene in &mut scenes {
-                    keep_drawn_subjects(scene, runs.view);
-                }
-                visit(&format!("{} {number}/{pause_point}", built_in.name), &cue, &scenes);
+                let location = format!("{} {number}/{pause_point}", built_in.name);
+                let subjects = scenes.iter().flat_map(|it| subjects_of_other_view(it, runs.view));
+                undrawn.extend(subjects.map(|subject| format!("{location}: {subject}")));
+                visit(&location, &cue, &scenes);
             }
         }
     }
+    assert!(undrawn.is_empty(), "the slide's view does not draw {undrawn:#?}");
 }
 
-/// A slide shows either the tree or the logs.
-fn keep_drawn_subjects(scene: &mut Scene, view: ThumbnailView) {
+/// A slide shows either the tree or the logs. The page drops the subjects of the other.
+fn subjects_of_other_view(scene: &Scene, view: ThumbnailView) -> impl Iterator<Item = &Subject> {
     let has_tree = scene.panels.iter().any(|panel| matches!(panel, Panel::Tree(_)));
     let shows_tree = has_tree && view == ThumbnailView::Tree;
-    scene.spotlight.subjects.retain(|subject| {
-        !matches!((subject, shows_tree), (Subject::Entry(_), true) | (Subject::Key(_), false))
-    });
+    scene.spotlight.subjects.iter().filter(move |subject| {
+        matches!((subject, shows_tree), (Subject::Entry(_), true) | (Subject::Key(_), false))
+    })
 }
 
 /// The nodes, numbered entries and paths in a text, found without the spotlight's help.
