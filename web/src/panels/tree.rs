@@ -21,7 +21,7 @@ pub(crate) fn inspect_tree_node(scene: &Scene, id: u64) -> Option<Inspection> {
     })
 }
 
-/// Each button acts on the selected client if it can, and otherwise on the obvious one.
+/// Each button acts on the selected client if it can, and otherwise on the one that [`targets`] picks.
 pub(crate) fn candidate_buttons(
     scene: &Scene,
     selected: Option<ActorId>,

@@ -1,9 +1,9 @@
 //! The layout of a tree of keys or znodes as the main picture.
 //!
 //! A tinted area stands for the service. It holds the servers and the tree, whose root is at the
-//! top and whose leaves are below the upper rows. Each client has a column outside the area, and the nodes that it owns are at the top of
-//! that column. On a narrow stage the columns become rows. Watches are arrows, along which their
-//! notifications travel.
+//! top. The upper rows are those above the leaves. Each client has a column outside the area, and
+//! the nodes that it owns are at the top of that column. On a narrow stage the columns become rows.
+//! Watches are arrows, along which their notifications travel.
 //!
 //! Invariant: the positions of servers and clients depend only on the cluster's nodes and the size
 //! of the stage. No two cards overlap: nodes that do not fit are folded into a count.
@@ -205,7 +205,7 @@ pub struct TreeMark {
 /// The meaning of a mark.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum MarkKind {
-    /// A halo: the client leads, is notified or has crashed.
+    /// A halo: the node leads an election, is notified, or has a fault or a warning.
     Halo(Tone),
     /// A dashed wall around a node whose links are all cut.
     CutOff,
@@ -217,7 +217,7 @@ impl TreeLayout {
         self.notifications.iter().find(|(id, _)| *id == packet.id).map(|(_, route)| route)
     }
 
-    /// The halo of a node and the radius of its corners. It is close, because no timer is around
+    /// The halo of a node and the radius of its corners. It is tight, because no timer is around
     /// the node and its label is near.
     pub(crate) fn halo(&self, placement: &Placement) -> Option<(Rect, f64)> {
         let Body::Node { radius } = placement.body else { return None };
