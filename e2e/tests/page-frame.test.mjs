@@ -31,7 +31,7 @@ function measure(page) {
       [...element.childNodes].filter((node) => node.nodeType === Node.TEXT_NODE).map((node) => node.data).join(" ");
     const [room, parts] = picture.querySelector(".shows-sequence")
       ? [".sequence", ".sequence canvas"]
-      : [".stage-room", ".cluster :is(.actor, .tier-title)"];
+      : [".stage-room", ".cluster :is(.actor, .tier-title, .tree-node)"];
     const stage = box(picture.querySelector(room));
     const drawn = [...picture.querySelectorAll(parts)].map(box);
     const extent = (from, to) => Math.max(...drawn.map((it) => it[to])) - Math.min(...drawn.map((it) => it[from]));
@@ -50,6 +50,7 @@ function measure(page) {
 }
 
 async function assertPictureFirst(page, where) {
+  await page.waitForSelector(".pane:not(.is-moving)");
   const { share, fills, words, controls, cut, stage } = await measure(page);
   assert.ok(share >= 0.7, `${where}: the picture takes ${share} of the window`);
   assert.ok(Math.max(...fills) >= 0.8 && Math.min(...fills) >= 0.5, `${where}: the drawing fills ${fills} of its room`);
@@ -91,14 +92,18 @@ for (const system of SYSTEMS) {
       const title = await page.textContent("h1");
       const count = (await api(page).state()).frame.plan.filter((it) => it.beat).length;
       assert.ok(count > 0, `${title} has pause points`);
-      const stages = new Set();
+      // The stage changes only when the servers of a tree open out into the cluster with its logs.
+      const stages = { tree: new Set(), cluster: new Set() };
       for (let presses = 0; (await page.textContent("#do-continue")) !== "Next scenario"; presses += 1) {
         // A violation stops the run, too.
         assert.ok(presses < count + 4, `${title} comes to its end`);
         await jumpToPausePoint(page);
-        stages.add(String(await assertPictureFirst(page, `${title}, ${await page.textContent(".pause-number")}`)));
+        const stage = await assertPictureFirst(page, `${title}, ${await page.textContent(".pause-number")}`);
+        stages[(await page.isVisible(".pane.has-tree")) ? "tree" : "cluster"].add(String(stage));
       }
-      assert.equal(stages.size, 1, `${title}: the layout does not jump: ${[...stages].join(" / ")}`);
+      for (const boxes of Object.values(stages)) {
+        assert.ok(boxes.size <= 1, `${title}: the layout does not jump: ${[...boxes].join(" / ")}`);
+      }
       await pressAndPause(page, "#do-continue");
     }
     await page.done();
