@@ -209,7 +209,7 @@ test("a violation opens by itself, whole, without moving or covering the picture
 });
 
 test("narrow logs scroll to the entry that the caption names", async () => {
-  const page = await open("snapshot-to-a-laggard.toml", { hash: "lecture=on", size: HALL });
+  const page = await open("snapshot-to-a-laggard.toml", { size: SIZES.phone });
   for (let presses = 0; !/no longer has entry 3/.test(await page.textContent(".headline")); presses += 1) {
     assert.ok(presses < 12, "the caption is reached");
     await jumpToPausePoint(page);
