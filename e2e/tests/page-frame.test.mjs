@@ -53,7 +53,12 @@ async function assertPictureFirst(page, where) {
   await page.waitForSelector(".pane:not(.is-moving)");
   const { share, fills, words, controls, cut, stage } = await measure(page);
   assert.ok(share >= 0.7, `${where}: the picture takes ${share} of the window`);
-  assert.ok(Math.max(...fills) >= 0.8 && Math.min(...fills) >= 0.5, `${where}: the drawing fills ${fills} of its room`);
+  // A client that a lesson has yet to introduce keeps its place free, so the drawing is whole only once it appears.
+  const isWhole = await page.evaluate(() => {
+    const drawn = document.querySelectorAll("#stage .actor").length;
+    return drawn === window.synod.state().frame.scene.actors.length;
+  });
+  assert.ok((!isWhole || Math.max(...fills) >= 0.8) && Math.min(...fills) >= 0.5, `${where}: the drawing fills ${fills} of its room`);
   assert.ok(words.length > 15 && words.length <= 110, `${where}: ${words.length} words: ${words.join(" ")}`);
   assert.ok(controls.length > 10 && controls.length <= 20, `${where}: ${controls.length} controls: ${controls.join(", ")}`);
   assert.deepEqual(cut, [], `${where}: text is cut off`);
