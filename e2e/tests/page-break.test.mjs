@@ -88,17 +88,19 @@ test("the form and the lasso create the same partition", async () => {
   assert.deepEqual(await faults(page), []);
 
   const [s2, s3] = [await middle(page, await drawn(page, "s2")), await middle(page, await drawn(page, "s3"))];
-  // A rectangle around both, which starts at an empty corner.
-  const margin = 30;
-  const [left, right] = [Math.min(s2.x, s3.x) - margin, Math.max(s2.x, s3.x) + 4 * margin];
-  const [top, bottom] = [Math.min(s2.y, s3.y) - margin, Math.max(s2.y, s3.y) + 2 * margin];
-  await page.mouse.move(right, bottom);
+  // A narrow loop around both, which starts beside the middle of their link, where there is no node.
+  const length = Math.hypot(s3.x - s2.x, s3.y - s2.y);
+  const [dx, dy] = [(s3.x - s2.x) / length, (s3.y - s2.y) / length];
+  const point = (along, aside) => [s2.x + along * dx - aside * dy, s2.y + along * dy + aside * dx];
+  const margin = 20;
+  await page.mouse.move(...point(length / 2, margin));
   await page.mouse.down();
-  const line = [[left, bottom], [left, top], [right, top], [right, bottom - margin]];
+  const corners = [[length + margin, margin], [length + margin, -margin], [-margin, -margin], [-margin, margin], [length / 3, margin]];
+  const line = corners.map(([along, aside]) => point(along, aside));
   for (const [x, y] of line) {
     await page.mouse.move(x, y, { steps: 3 });
   }
-  await eventually.ok(async () => (await page.getAttribute("#lasso", "points")).length > 20, "the lasso is drawn");
+  await eventually.ok(async () => (await page.getAttribute("#lasso", "points"))?.length > 20, "the lasso is drawn");
   await page.mouse.up();
   assert.deepEqual(await faults(page), listed);
   assert.equal(await api(page).digest(), byList);

@@ -6,11 +6,12 @@ use super::tests::{packet, scene};
 use super::{Layout, Transition, arrange};
 
 /// The stages of the lecture view, the desktop and a phone, each with its minimum zoom.
-const STAGES: [(f64, f64, f64); 5] = [
+const STAGES: [(f64, f64, f64); 6] = [
     (590.0, 420.0, 1.0),
     (960.0, 420.0, 1.0),
     (1280.0, 450.0, 1.0),
     (360.0, 400.0, 0.92),
+    (360.0, 210.0, 0.92),
     (480.0, 260.0, 0.7),
 ];
 

@@ -34,7 +34,7 @@ struct Detail {
 }
 
 /// From the most detailed level down.
-const DETAILS: [Detail; 11] = [
+const DETAILS: [Detail; 12] = [
     Detail::new(192.0, LABEL_HEIGHT, RADIUS_MAX, 1.0),
     Detail::new(168.0, LABEL_HEIGHT, RADIUS_MAX, 0.98),
     Detail::new(LABEL_WIDTH, LABEL_HEIGHT, 30.0, 0.96),
@@ -46,6 +46,7 @@ const DETAILS: [Detail; 11] = [
     Detail::new(100.0, 35.0, 15.0, 0.4),
     Detail::new(92.0, 35.0, 14.0, 0.34),
     Detail::new(114.0, 17.0, 14.0, 0.18),
+    Detail::new(109.0, 17.0, 12.0, 0.14),
 ];
 
 impl Detail {
