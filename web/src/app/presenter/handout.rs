@@ -11,7 +11,7 @@ use yew::{Html, classes, html};
 use crate::app::open_runs::run_label;
 use crate::slide::card_text;
 
-/// The most figures on a printed page.
+/// The most figures of the usual size on a printed page.
 const FIGURES_PER_PAGE: usize = 4;
 
 /// One pause point.

@@ -1,5 +1,5 @@
-//! The pictures of a handout. They are laid out for the width of a page, on which their smallest
-//! text has 7.5 points.
+//! The pictures of a handout. They are laid out for the width of a page, on which text of
+//! 12 px has 7.5 points.
 
 use playback::Simulation;
 use render::svg::{Theme, paint, paint_figure};
