@@ -292,7 +292,12 @@ impl Traffic {
         let limit = (PILLS_FEW..=PILLS_MAX).rfind(has_room).unwrap_or(PILLS_FEW);
         let broadcasts = self.broadcasts(scene);
         let (is_crowded, mut failures) = (limit < broadcasts.len(), 0);
-        for marker in &broadcasts {
+        // A reply can belong to two broadcasts: its sender's, and the replies to its receiver. So a
+        // pill on another copy may leave it without a label.
+        let replies = self.markers.iter().filter(|it| {
+            0 < it.label_count && scene.packets[it.packet].kind != PacketKind::Request
+        });
+        for marker in broadcasts.iter().chain(replies) {
             if limit <= self.pills.len() || FAILURES_MAX <= failures {
                 break;
             }
