@@ -153,7 +153,10 @@ fn cell(index: u64, row: &LogRow, panel: &LogPanel, scene: &Scene) -> Html {
         None if discarded.is_some() => marks(index, row),
         None if index <= row.compacted => {
             let title = format!("Entries up to {} are compacted into a snapshot", row.compacted);
-            html! { <span class="cell is-compacted" {title}>{ if index == row.compacted { "snap." } else { "" } }{ marks(index, row) }</span> }
+            let subject = Subject::Entry(panel.header(index));
+            let is_subject = scene.spotlight.prominence(&subject) == Prominence::Highlighted;
+            let class = classes!("cell", "is-compacted", is_subject.then_some("is-subject"));
+            html! { <span {class} {title} data-subject={subject.to_string()}>{ if index == row.compacted { "snap." } else { "" } }{ marks(index, row) }</span> }
         }
         None => html! { <span class="cell is-none">{ marks(index, row) }</span> },
         Some(cell) => entry_cell(cell, panel, row, scene),

@@ -42,7 +42,9 @@ impl Mention {
 /// The colour of a subject, or `None` if the scene does not have it.
 pub fn tone(subject: &Subject, scene: &Scene) -> Option<Tone> {
     let is_struck_out = || lookup::discarded(scene).any(|it| it == *subject);
-    scene.tone_of(subject).or_else(|| is_struck_out().then_some(Tone::Bad))
+    let is_compacted = || lookup::entry_names(scene).any(|it| Subject::Entry(it) == *subject);
+    let tone = scene.tone_of(subject).or_else(|| is_struck_out().then_some(Tone::Bad));
+    tone.or_else(|| is_compacted().then_some(Tone::Plain))
 }
 
 /// What a pause point highlights. It applies to both runs of a comparison.

@@ -31,7 +31,11 @@ pub(super) fn first_referenced(panel: &LogPanel, subjects: &[Subject]) -> Option
         |name| subjects.iter().any(|it| matches!(it, Subject::Entry(it) if it == name));
     let cells = panel.rows.iter().flat_map(|row| &row.cells).filter(|it| is_subject(&it.name));
     let discarded = panel.rows.iter().flat_map(|row| &row.discarded);
-    cells.chain(discarded.filter(|it| is_subject(&it.text))).map(|cell| cell.index).min()
+    let indices = cells.chain(discarded.filter(|it| is_subject(&it.text))).map(|cell| cell.index);
+    // An entry that a snapshot has replaced has a column, but no cell.
+    let columns = panel.first..=panel.last.min(panel.first + LogPanel::COLUMNS_MAX);
+    let named = columns.filter(|index| subjects.contains(&Subject::Entry(panel.header(*index))));
+    indices.chain(named).min()
 }
 
 /// The width of all columns that the panel holds.

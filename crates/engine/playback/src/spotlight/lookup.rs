@@ -2,7 +2,7 @@
 
 use protocol::NodeId;
 use run_format::Focus;
-use scene::{Actor, ActorId, Group, Panel, Scene, Subject, TreePanel};
+use scene::{Actor, ActorId, Group, LogPanel, Panel, Scene, Subject, TreePanel};
 use sim::Reference;
 use sim::fault_syntax::show_packet;
 
@@ -107,7 +107,18 @@ pub(super) fn log_owners(scene: &Scene) -> Vec<Subject> {
 
 /// The entry of this name: `3`, `1:5`.
 pub(super) fn entry(name: &str, scene: &Scene) -> Option<Subject> {
-    scene.log_cells().any(|cell| cell.name == name).then(|| Subject::Entry(name.to_owned()))
+    entry_names(scene).any(|it| it == name).then(|| Subject::Entry(name.to_owned()))
+}
+
+/// The names of the entries in the logs, and of the numbered columns that a snapshot has replaced.
+pub(super) fn entry_names(scene: &Scene) -> impl Iterator<Item = String> {
+    let compacted = scene.panels.iter().filter_map(|panel| {
+        let Panel::Log(log) = panel else { return None };
+        let last = log.rows.iter().map(|row| row.compacted).max()?;
+        log.headers.is_empty().then(|| log.first..=last.min(log.first + LogPanel::COLUMNS_MAX - 1))
+    });
+    let names = scene.log_cells().map(|cell| cell.name.clone());
+    names.chain(compacted.flatten().map(|index| index.to_string()))
 }
 
 /// The last entry with this content, `y=2`, or else a struck-out one.

@@ -101,8 +101,9 @@ impl Reader<'_> {
             Some(_) | None => *number == first || Some(*number) == last,
         };
         let mut subjects = Vec::new();
-        let cells = scene.log_cells().filter(|it| it.name.parse().is_ok_and(|it| is_listed(&it)));
-        super::add_new(&mut subjects, cells.map(|cell| Subject::Entry(cell.name.clone())));
+        let names =
+            lookup::entry_names(scene).filter(|it| it.parse().is_ok_and(|it| is_listed(&it)));
+        super::add_new(&mut subjects, names.map(Subject::Entry));
         Some((if last.is_some() { 4 } else { 2 }, subjects))
     }
 

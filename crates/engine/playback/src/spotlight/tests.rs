@@ -101,6 +101,15 @@ fn mentions_cover_whole_names() {
 }
 
 #[test]
+fn compacted_entry_is_subject() {
+    let mut scene = scene();
+    let Panel::Log(log) = &mut scene.panels[0] else { panic!("the scene has logs") };
+    (log.rows[0].cells, log.rows[0].compacted) = (Vec::new(), 3);
+    let spotlight = Cue::Caption("Entry 2 is gone, unlike entry 4.".to_owned()).spotlight(&scene);
+    assert_eq!(spotlight.subjects, [Subject::Entry("2".to_owned())]);
+}
+
+#[test]
 fn question_implies_nothing() {
     let question = |text: &str| subjects_of(&Cue::Question(text.to_owned()));
     assert_eq!(question("What will s1 reply?"), "node:0");

@@ -103,6 +103,10 @@ fn slot(
     } else if current.is_none() {
         let fill = if index <= row.compacted { theme.hair } else { "none" };
         write_box(out, rest, 5.0, &format!("fill=\"{fill}\" stroke=\"{}\"", theme.hair));
+        let prominence = spotlight.prominence(&scene::Subject::Entry(log.header(index)));
+        if index <= row.compacted && prominence == Prominence::Highlighted {
+            super::spotlight::ring(out, rest, theme);
+        }
     }
     if let Some(cell) = current {
         let prominence = spotlight.of_cell(row.actor, cell);
