@@ -1,7 +1,7 @@
 //! Finds the parts of a scene that a sentence is about.
 //!
 //! A generated [`Sentence`] has typed references, which [`references`] looks up in the scene. An
-//! author writes plain text, so [`names`] compares its words with what the picture shows. Both
+//! author writes plain text, so [`names()`] compares its words with what the picture shows. Both
 //! give [`Mention`]s, from which the page tints names, and from which the [`Spotlight`] follows.
 //!
 //! Invariant: every subject is in the scene, and a question has only the subjects that it names.
