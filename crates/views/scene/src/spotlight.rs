@@ -142,7 +142,7 @@ impl Scene {
             Subject::Link(a, b) => self.channels.contains(&(*a, *b)).then_some(Tone::Plain),
             Subject::Packet(id) => self.packets.iter().find(|it| it.id == *id).map(|it| it.tone),
             Subject::Entry(name) => {
-                // Where the logs conflict, the entry of a node in the spotlight is meant.
+                // Where the logs conflict, prefer the entry of a node in the spotlight.
                 let copies = self.log_rows().filter_map(|row| {
                     let cell = row.cells.iter().find(|cell| cell.name == *name)?;
                     Some((self.spotlight.of_actor(row.actor) == Prominence::Highlighted, cell.term))

@@ -150,7 +150,7 @@ impl Reader<'_> {
         {
             return None;
         }
-        // In “s1 is the primary” and “the leader s1”, the name says which node is meant.
+        // In “s1 is the primary” and “the leader s1”, the name identifies the node.
         let is_named = |node: &ActorId| nodes.contains(&Subject::Actor(*node));
         let is_group = word.text.ends_with('s') || self.follows(index, 2, &["each", "every"]);
         let is_redundant = self.nodes.iter().any(is_named) && (!is_group || nodes.len() == 1);
