@@ -72,12 +72,13 @@ async function settle(page) {
   const drain = async (timeoutMs) => {
     // Timers fire in order, and browsers delay Yew's by at most 4 ms.
     const schedulerTurn = () => new Promise((resolve) => setTimeout(resolve, 4));
-    // A seek cannot go on while `betweenFrames` holds the frames back.
-    const seeks = () => window.releaseFrames === undefined && window.synod?.state().travelling;
+    // Neither a seek nor a move of the nodes can finish while `betweenFrames` holds the frames back.
+    const isBusy = () =>
+      window.releaseFrames === undefined && (window.synod?.state().travelling || document.querySelector(".is-moving"));
     const deadline = Date.now() + timeoutMs;
     do {
       await schedulerTurn();
-    } while ((document.querySelector("dialog:not([open])") || seeks()) && Date.now() < deadline);
+    } while ((document.querySelector("dialog:not([open])") || isBusy()) && Date.now() < deadline);
     // The scheduler may yield again before the `rendered` hooks, which move the focus and scroll.
     await schedulerTurn();
     await window.laidOut?.();
