@@ -154,11 +154,17 @@ impl Component for App {
     fn update(&mut self, _ctx: &Context<Self>, msg: Msg) -> bool {
         let (had_dialog, mut fx) = (self.dialogs.open.is_some(), Effects::default());
         self.browser.focus.remember();
+        let is_frame = matches!(msg, Msg::Frame(_));
         let needs_render = self.receive(msg, &mut fx);
         if !had_dialog && self.dialogs.open.is_some() {
             self.workspace.session.suspend(&mut fx);
         }
         self.commit(fx);
+        // While a run plays, the next frame repaints any canvas that this render replaces.
+        self.browser.frames.has_painted_canvases = false;
+        if is_frame && self.workspace.session.player.is_playing() {
+            self.paint_canvases();
+        }
         if !needs_render {
             self.paint();
         }
@@ -261,9 +267,15 @@ impl App {
         self.browser.frames.schedule(&self.workspace.session);
     }
 
+    fn paint_canvases(&mut self) {
+        if !std::mem::replace(&mut self.browser.frames.has_painted_canvases, true) {
+            paint::paint_canvases(&mut self.workspace, &self.preferences.canvas_theme());
+        }
+    }
+
     fn paint(&mut self) {
-        let theme = self.preferences.canvas_theme();
-        paint::paint(&mut self.workspace, &theme, self.browser.timeline.size.0);
+        self.paint_canvases();
+        paint::paint_elements(&self.workspace, self.browser.timeline.size.0);
         self.browser.frames.finish();
     }
 }

@@ -81,19 +81,34 @@ impl Surface {
     }
 }
 
-/// Paints the messages, timers and diagrams of all panes, the clock and the playhead.
-pub(super) fn paint(workspace: &mut Workspace, theme: &Theme, timeline_width: f64) {
+/// Paints the messages and the sequence diagrams of all panes.
+///
+/// Drawing text on a canvas makes the browser apply all pending changes of style. So during
+/// playback this comes before every change to the document.
+pub(super) fn paint_canvases(workspace: &mut Workspace, theme: &Theme) {
     let (motion, arrangement) = (workspace.session.player.motion, workspace.arrangement());
     for pane in workspace.session.runs.iter_mut() {
         let at_us = pane.position().at_us;
         pane.data.motion = motion;
         if arrangement != Arrangement::Sequence {
             paint_messages(pane, at_us, motion);
-            paint_gauges(pane, at_us);
         }
         if arrangement != Arrangement::Cluster {
             pane.sync_diagram();
             pane.diagram.paint(at_us, theme);
+        }
+    }
+}
+
+/// Updates the timers and halos of all panes, the clock and the playhead.
+pub(super) fn paint_elements(workspace: &Workspace, timeline_width: f64) {
+    let arrangement = workspace.arrangement();
+    for pane in workspace.session.runs.in_order() {
+        if arrangement != Arrangement::Sequence {
+            paint_message_halos(pane);
+            paint_gauges(pane, pane.position().at_us);
+        }
+        if arrangement != Arrangement::Cluster {
             for (subject, id) in Layer::Sequence.halos(pane.slot, &pane.data.frame.scene) {
                 let found = pane.diagram.drawing.subject_areas.iter().find(|(it, _)| it == subject);
                 gauges::area(&id, found.map(|(_, area)| *area).unwrap_or_default());
@@ -118,13 +133,6 @@ pub(super) fn paint_messages(pane: &mut Pane, at_us: u64, motion: Motion) {
         Motion::Reduced if packet.delivery.is_moving() => packet.due_us,
         Motion::Reduced | Motion::Smooth => at_us,
     });
-    for (subject, id) in Layer::Stage.halos(pane.slot, scene) {
-        let is_subject =
-            |it: &scene::Packet| matches!(subject, Subject::Packet(id) if *id == it.id);
-        let index = scene.packets.iter().position(is_subject);
-        let halo = index.and_then(|index| render::spotlight::message_halo(traffic, index));
-        gauges::area(&id, halo.unwrap_or_default());
-    }
     let selected = match &pane.selection {
         Some(Selection::Packet(id)) => scene.packets.iter().position(|it| it.id == *id),
         Some(Selection::Actor(_) | Selection::Link(..)) | None => None,
@@ -139,6 +147,17 @@ pub(super) fn paint_messages(pane: &mut Pane, at_us: u64, motion: Motion) {
             selected,
             has_trails,
         });
+    }
+}
+
+fn paint_message_halos(Pane { slot, data, surface, .. }: &Pane) {
+    let scene = &data.frame.scene;
+    for (subject, id) in Layer::Stage.halos(*slot, scene) {
+        let is_subject =
+            |it: &scene::Packet| matches!(subject, Subject::Packet(id) if *id == it.id);
+        let index = scene.packets.iter().position(is_subject);
+        let halo = index.and_then(|it| render::spotlight::message_halo(&surface.traffic, it));
+        gauges::area(&id, halo.unwrap_or_default());
     }
 }
 

@@ -11,6 +11,8 @@ pub(crate) struct FrameLoop {
     pub(crate) is_hidden: bool,
     /// How long the script of the last frame ran, including its render and paint.
     pub(crate) last_duration_ms: f64,
+    /// Whether the canvases were painted for the current message.
+    pub(crate) has_painted_canvases: bool,
     source: FrameSource,
     started_ms: Option<f64>,
 }
@@ -20,6 +22,7 @@ impl FrameLoop {
         Self {
             is_hidden: false,
             last_duration_ms: 0.0,
+            has_painted_canvases: false,
             source: FrameSource::new(on_frame),
             started_ms: None,
         }
@@ -40,6 +43,7 @@ impl FrameLoop {
     }
 
     pub(crate) fn finish(&mut self) {
+        self.has_painted_canvases = false;
         if let Some(started_ms) = self.started_ms.take() {
             self.last_duration_ms = now_ms() - started_ms;
         }
