@@ -6,7 +6,7 @@ use scene::{ActorId, Group, Point, Prominence, Spotlight, Window};
 use view_model::{ActionStatus, Frame, Narration, Position, Selection};
 
 use super::diagram::DiagramState;
-use super::log_room::log_room;
+use super::log_room::plan_log_room;
 use super::paint::Surface;
 use super::pane_data::{MainPicture, PaneData, Size};
 use super::pause_summary::PauseSummary;
@@ -54,9 +54,9 @@ impl Pane {
     pub(super) fn new(slot: Slot, mut run: Run, view: Option<MainView>, size: Size) -> Self {
         Self {
             slot,
+            log_room: plan_log_room(&mut run.simulation),
             data: PaneData::new(&mut run.simulation, size),
             diagram: DiagramState::new(&run.saved, size),
-            log_room: log_room(&mut run),
             run,
             is_restoring: false,
             selection: None,
@@ -76,7 +76,7 @@ impl Pane {
     pub(super) fn load(&mut self, mut run: Run) {
         self.select(None);
         self.diagram.reset(&run.saved);
-        self.log_room = log_room(&mut run);
+        self.log_room = plan_log_room(&mut run.simulation);
         (self.window, self.dismissed_violation, self.pause_summary) = Default::default();
         self.data = PaneData::new(&mut run.simulation, self.surface.stage.size);
         self.run = run;

@@ -68,7 +68,6 @@ pub(crate) struct PaneData {
 impl PaneData {
     /// Reads the data of a run that was just opened.
     pub(super) fn new(simulation: &mut Simulation, size: Size) -> Self {
-        simulation.plan_tables();
         let frame = ByAddress::new(simulation.frame(Window::default()));
         let plan = LayoutPlan::new(&frame.scene, size.0, size.1);
         let mut data = Self {

@@ -1,43 +1,43 @@
 //! The panels of a scene, with what only the whole run knows: discarded log entries, and how many
 //! rows a table of rounds needs.
 
-use scene::{GridPanel, Panel, Window};
-use system_api::Cluster;
-use verify::Run;
+use run_format::{Action, SavedRun};
+use scene::{Panel, Window};
 
 use super::Simulation;
+use crate::{Seek, StopReason};
 
-/// A run whose last pause point is further away than this gets a table of the full size.
+/// How many steps may lie between two pause points. More would delay the opening of the run.
 const LOOK_AHEAD_STEPS: u32 = 3_000;
 /// A table of rounds has room for at least this many, so that a fault can add one.
 const ROWS_MIN: usize = 2;
 
 impl Simulation {
-    /// Plays a copy of the run to its last pause point, and from now on gives the table of rounds
-    /// only the rows that it has there. The playhead does not move.
-    pub fn plan_tables(&mut self) {
-        let pause_points = self.saved.script.iter().filter(|it| it.is_pause_point()).count();
-        let can_shrink = self.main_grid(&self.run).is_some_and(|it| it.rows.len() < it.rows_max);
-        if pause_points == 0 || !can_shrink {
-            return;
+    /// Looks ahead through the script, and from now on gives the table of rounds only the rows that
+    /// it has at the last pause point. The playhead does not move.
+    ///
+    /// Returns the panels at the start and at every pause point, or `None` if the script does not
+    /// bound them: it has no pause point, has a task, or is too long.
+    pub fn plan_tables(&mut self) -> Option<Vec<Panel>> {
+        let script = &self.saved.script;
+        if !script.iter().any(Action::is_pause_point) || script.iter().any(Action::is_task) {
+            return None;
         }
-        let (mut run, end, mut events) = (self.run.clone(), self.look_ahead_end(), Vec::new());
-        for _ in 0..LOOK_AHEAD_STEPS {
-            events.clear();
-            if pause_points <= run.pause_points().len() {
-                self.planned_rows = self.main_grid(&run).map(|it| it.rows.len().max(ROWS_MIN));
-                return;
+        let (interventions, digests, position) = Default::default();
+        let scripted = SavedRun { interventions, digests, position, ..self.saved.clone() };
+        let mut copy = Self::new(self.system, &scripted).ok()?;
+        let mut panels = copy.scene(Window::default()).panels;
+        while copy.has_pause_point_left() {
+            let stop = copy.seek(Seek::NextPausePoint, LOOK_AHEAD_STEPS).stop;
+            if !matches!(stop, StopReason::PausePoint | StopReason::Violation) {
+                return None;
             }
-            if run.advance(&self.script, end, &mut events).is_none() {
-                return;
-            }
+            panels.extend(copy.scene(Window::default()).panels);
         }
-    }
-
-    /// The first panel, if it is a table of rounds.
-    fn main_grid(&self, run: &Run<Cluster>) -> Option<GridPanel> {
-        let panels = self.system.panels(run.world(), run.observed(), Window::default());
-        if let Panel::Grid(grid) = panels.into_iter().next()? { Some(grid) } else { None }
+        if let Some(Panel::Grid(grid)) = copy.panels(Window::default()).first() {
+            self.planned_rows = Some(grid.rows.len().max(ROWS_MIN).min(grid.rows_max));
+        }
+        Some(panels)
     }
 
     /// The panels at the playhead.
