@@ -5,7 +5,7 @@
 use playback::Seek;
 use render::layout::{Body, Layout, LayoutPlan, Marker, Placement, Traffic};
 use run_format::SavedRun;
-use scene::{Rect, Scene, StateLine};
+use scene::{Actor, Rect, Scene, StateLine};
 use synod_catalog::{SYSTEMS, comparisons, gallery};
 
 use crate::harness::{Sim, scenario};
@@ -112,6 +112,17 @@ fn omissions(scene: &Scene, layout: &Layout) -> Vec<String> {
     missing.into_iter().map(|text| format!("{text} is missing")).collect()
 }
 
+/// Nodes without their role, which even the largest cluster shows.
+fn missing_roles(scene: &Scene, layout: &Layout) -> Vec<String> {
+    let lacks_role = |actor: &&Actor| {
+        let lines = &layout.placement(actor.id).expect("every actor is laid out").label.lines;
+        let shown = lines.iter().map(|line| &*line.text).collect::<Vec<_>>().join(" ");
+        !actor.lifecycle.is_down() && !shown.contains(&*actor.role)
+    };
+    let actors = scene.actors.iter().filter(|actor| !actor.is_hidden).filter(lacks_role);
+    actors.map(|actor| format!("the role of {} is missing", actor.name)).collect()
+}
+
 #[test]
 fn pause_points_are_legible() {
     let mut runs: Vec<(SavedRun, bool)> = Vec::new();
@@ -138,8 +149,10 @@ fn pause_points_are_legible() {
                 }
                 let layout = plan.lay_out(scene);
                 let mut defects = [collisions(scene, &layout), crossings(scene, &layout)].concat();
-                if is_lesson && scene.actors.len() <= NODES_MAX && (width, height) == DESKTOP {
-                    defects.extend(omissions(scene, &layout));
+                if is_lesson && (width, height) == DESKTOP {
+                    let is_large = NODES_MAX < scene.actors.len();
+                    let check = if is_large { missing_roles } else { omissions };
+                    defects.extend(check(scene, &layout));
                     pills += Traffic::from_scene(scene, &layout).pills().len();
                 }
                 let context = format!("{}, pause point {index}, {width}x{height}", run.title);
@@ -176,6 +189,9 @@ fn detects_misplaced_node_and_missing_line() {
     scene.actors[0].state = vec![StateLine::plain("w".repeat(60))];
     let mut layout = LayoutPlan::new(&scene, DESKTOP.0, DESKTOP.1).lay_out(&scene);
     assert_eq!(omissions(&scene, &layout).len(), 1);
+    assert!(missing_roles(&scene, &layout).is_empty());
+    scene.actors[1].role = "observer".into();
+    assert_eq!(missing_roles(&scene, &layout).len(), 1);
     layout.placements[2].centre =
         layout.placements[0].centre.lerp(layout.placements[1].centre, 0.5);
     assert!(!crossings(&scene, &layout).is_empty());
