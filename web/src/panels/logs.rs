@@ -18,7 +18,7 @@ use crate::stage::Slot;
 use crate::widgets::{ByAddress, forward, term_class};
 
 /// The width of the names and the padding beside the columns, as in `tables.css`.
-const NON_COLUMN_WIDTH: f64 = 52.0 + 2.0 * 14.0;
+const NON_COLUMN_WIDTH: f64 = 52.0 + 2.0 * 12.0;
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct LogsProps {
