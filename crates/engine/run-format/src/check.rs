@@ -7,6 +7,7 @@ use std::fmt;
 
 use sim::delay::{Delay, DelayError};
 
+use super::solution::{ANSWER_MAX, CHOICE_MAX, CHOICES_MAX, CHOICES_MIN};
 use super::{Action, Expect, Intervention, RecordedDigest, SavedRun, Setting, Trigger};
 
 /// The maximum length of a title, in characters.
@@ -80,6 +81,14 @@ pub enum RunField {
     Caption(usize),
     /// The question of an action.
     ActionQuestion(usize),
+    /// The answer of an action.
+    Answer(usize),
+    /// The choices of an action as a whole.
+    Choices(usize),
+    /// An action, and one of its choices.
+    Choice(usize, usize),
+    /// The hint of an action.
+    Hint(usize),
     /// The interventions as a whole.
     Interventions,
     /// An intervention.
@@ -115,7 +124,7 @@ pub enum Problem {
     Unprintable,
     /// White space that is not a single space between two words, or any at all in a name.
     Spaces,
-    /// A setting appears twice.
+    /// A setting or a choice appears twice.
     Duplicate,
     /// A rate above 1000 per mille.
     TooHigh,
@@ -127,6 +136,16 @@ pub enum Problem {
     NoIntervention,
     /// An action has both a question and a command.
     QuestionWithCommand,
+    /// An answer or choices belong to no question.
+    NoQuestion,
+    /// A hint belongs to no task.
+    NoTask,
+    /// A task has choices.
+    TaskWithChoices,
+    /// Fewer than [`CHOICES_MIN`] choices.
+    TooFewChoices,
+    /// None of the choices is the correct one.
+    NoCorrectChoice,
     /// An invalid delay.
     Delay(DelayError),
 }
@@ -229,7 +248,31 @@ fn check_action(index: usize, action: &Action) -> Result<(), ValidationError> {
     check_text(RunField::Caption(index), &action.caption, TEXT_MAX)?;
     RunField::ActionQuestion(index)
         .require(!(has_command && has_question), Problem::QuestionWithCommand)?;
-    check_text(RunField::ActionQuestion(index), &action.question, TEXT_MAX)
+    check_text(RunField::ActionQuestion(index), &action.question, TEXT_MAX)?;
+    let (answer, hint) = (&action.solution.answer, &action.solution.hint);
+    RunField::Answer(index).require(answer.is_empty() || has_question, Problem::NoQuestion)?;
+    check_text(RunField::Answer(index), answer, ANSWER_MAX)?;
+    RunField::Hint(index).require(hint.is_empty() || action.is_task(), Problem::NoTask)?;
+    check_text(RunField::Hint(index), hint, TEXT_MAX)?;
+    check_choices(index, action)
+}
+
+fn check_choices(index: usize, action: &Action) -> Result<(), ValidationError> {
+    let (all, choices) = (RunField::Choices(index), &action.solution.choices);
+    if choices.is_empty() && action.solution.correct.is_none() {
+        return Ok(());
+    }
+    all.require(!action.question.is_empty(), Problem::NoQuestion)?;
+    all.require(!action.is_task(), Problem::TaskWithChoices)?;
+    all.require(CHOICES_MIN <= choices.len(), Problem::TooFewChoices)?;
+    check_count(all, choices.len(), CHOICES_MAX)?;
+    for (number, choice) in choices.iter().enumerate() {
+        let field = RunField::Choice(index, number);
+        field.require(!choice.is_empty(), Problem::Empty)?;
+        field.require(!choices[..number].contains(choice), Problem::Duplicate)?;
+        check_text(field, choice, CHOICE_MAX)?;
+    }
+    all.require(action.solution.correct_choice().is_some(), Problem::NoCorrectChoice)
 }
 
 fn check_interventions(interventions: &[Intervention]) -> Result<(), ValidationError> {
@@ -349,6 +392,10 @@ impl fmt::Display for RunField {
             Self::Condition(index) => write!(f, "condition of action {}", index + 1),
             Self::Caption(index) => write!(f, "caption of action {}", index + 1),
             Self::ActionQuestion(index) => write!(f, "question of action {}", index + 1),
+            Self::Answer(index) => write!(f, "answer of action {}", index + 1),
+            Self::Choices(index) => write!(f, "choices of action {}", index + 1),
+            Self::Choice(index, n) => write!(f, "choice {} of action {}", n + 1, index + 1),
+            Self::Hint(index) => write!(f, "hint of action {}", index + 1),
             Self::Interventions => f.write_str("interventions"),
             Self::Intervention(index) => write!(f, "intervention {}", index + 1),
             Self::RecordedDigests => f.write_str("landmarks"),
@@ -376,6 +423,11 @@ impl fmt::Display for Problem {
             Self::QuestionWithCommand => {
                 f.write_str("cannot be combined with `do`; move `do` to the next action")
             }
+            Self::NoQuestion => f.write_str("needs a question; add `ask` to this action"),
+            Self::NoTask => f.write_str("needs a task; start `ask` with \"Task: \""),
+            Self::TaskWithChoices => f.write_str("a task has none; remove them"),
+            Self::TooFewChoices => write!(f, "enter at least {CHOICES_MIN}"),
+            Self::NoCorrectChoice => f.write_str("add `correct`, with the text of one of them"),
             Self::Delay(error) => error.fmt(f),
         }
     }

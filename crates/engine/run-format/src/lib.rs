@@ -15,6 +15,7 @@ pub mod link;
 pub mod normalize;
 pub mod pair;
 pub mod presentation;
+pub mod solution;
 pub mod text;
 mod varint;
 
@@ -25,6 +26,7 @@ pub use self::check::{ValidationError, validate};
 pub use self::file::FileError;
 pub use self::link::LinkError;
 pub use self::presentation::{Detail, Focus, Presentation};
+pub use self::solution::Solution;
 
 /// Everything that is needed to reproduce a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -175,6 +177,8 @@ pub struct Action {
     /// A question about what comes next, at most 200 characters; may be empty. An action with a
     /// question has no command, so that the run pauses before the answer.
     pub question: String,
+    /// The answer, the choices and the hint of the question.
+    pub solution: Solution,
     /// The `focus` of this pause point, and the `hide` from this action on.
     pub presentation: Presentation,
 }
@@ -208,8 +212,8 @@ impl Action {
     /// An action that is not a pause point.
     pub fn new(trigger: Trigger, statement: &str, caption: &str) -> Self {
         let (statement, caption) = (statement.to_owned(), caption.to_owned());
-        let (question, presentation) = Default::default();
-        Self { trigger, statement, caption, pause_point: false, question, presentation }
+        let (question, solution, presentation) = Default::default();
+        Self { trigger, statement, caption, pause_point: false, question, solution, presentation }
     }
 
     /// The view that the action selects, if any. Such an action does not affect the run.

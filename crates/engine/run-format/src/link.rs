@@ -3,9 +3,9 @@
 //! The bytes are a flag (0 stored, 1 deflated), the length of the body as a varint, the body
 //! (postcard, `body.rs`) and a CRC-32 over flag and body. A run with questions, a source, pause
 //! points or an expectation uses version 2, `#s=2.`: its body ends with these fields, and
-//! its flags are 2 and 3, so that the checksum covers the version too. A run with `focus` or `hide`
-//! uses version 3, which appends those (`presentation.rs`), with the flags 6 and 7. Every run uses
-//! the first version that can hold it.
+//! its flags are 2 and 3, so that the checksum covers the version too. Version 3, with the flags 6
+//! and 7, appends `focus` and `hide` (`presentation.rs`), and then any answers (`solutions.rs`).
+//! Every run uses the first version that can hold it.
 //! The length distinguishes a truncated link from a corrupted one, and the number before the dot
 //! identifies a newer version. Nothing is silently replaced, and every limit is checked before
 //! memory is allocated.
@@ -15,6 +15,7 @@
 mod body;
 mod extract;
 mod presentation;
+mod solutions;
 mod teaching_fields;
 
 use std::fmt;

@@ -16,9 +16,10 @@ use crate::alias::{standard_invariant, stored_condition, stored_key};
 use crate::check::{ACTIONS_MAX, RunField, clean_text, collapse_spaces, validate};
 use crate::file::repair::repair;
 use crate::presentation::{NAMES_MAX, Presentation};
+use crate::solution::{CHOICE_MAX, CHOICES_MAX};
 use crate::{
     Action, ClockMode, Expect, Intervention, RecordedDigest, SavedPosition, SavedRun, Setting,
-    Trigger,
+    Solution, Trigger,
 };
 
 /// The maximum size of a file, in bytes.
@@ -220,7 +221,10 @@ fn setting_text(value: &DeValue<'_>) -> Option<String> {
 }
 
 fn read_action(action: &Fields<'_>) -> Result<Action, FileError> {
-    action.deny_unknown(&["at", "when", "do", "say", "pause", "beat", "ask", "focus", "hide"])?;
+    action.deny_unknown(&[
+        "at", "when", "do", "say", "pause", "beat", "ask", "answer", "choices", "correct", "hint",
+        "focus", "hide",
+    ])?;
     let trigger = match (action.duration("at")?, action.string("when")?) {
         (Some(us), None) => Trigger::At(us),
         (None, Some(condition)) => {
@@ -236,7 +240,34 @@ fn read_action(action: &Fields<'_>) -> Result<Action, FileError> {
         caption: action.string("say")?.map(clean_text).unwrap_or_default(),
         pause_point: read_pause(action)?,
         question: action.string("ask")?.map(clean_text).unwrap_or_default(),
+        solution: read_solution(action)?,
         presentation: read_presentation(action)?,
+    })
+}
+
+fn read_solution(action: &Fields<'_>) -> Result<Solution, FileError> {
+    let choices: Vec<String> = action.strings("choices")?.into_iter().map(clean_text).collect();
+    Ok(Solution {
+        answer: action.string("answer")?.map(clean_text).unwrap_or_default(),
+        correct: action.has("correct").then(|| read_correct(action, &choices)).transpose()?,
+        hint: action.string("hint")?.map(clean_text).unwrap_or_default(),
+        choices,
+    })
+}
+
+/// The index of the choice that `correct` repeats. Letter case matters only if it has to.
+fn read_correct(action: &Fields<'_>, choices: &[String]) -> Result<usize, FileError> {
+    if choices.is_empty() {
+        return Err(action.error("correct", "`correct` needs `choices`; add them, or use `answer`"));
+    }
+    let index = action.string("correct").ok().flatten().map(clean_text).and_then(|text| {
+        let exact = choices.iter().position(|choice| *choice == text);
+        exact.or_else(|| choices.iter().position(|choice| choice.eq_ignore_ascii_case(&text)))
+    });
+    index.ok_or_else(|| {
+        let quote = |it: &String| format!("“{}”", it.chars().take(CHOICE_MAX).collect::<String>());
+        let listed = choices.iter().take(CHOICES_MAX).map(quote).collect::<Vec<_>>().join(", ");
+        action.error("correct", format!("`correct` must be the text of a choice: {listed}"))
     })
 }
 
@@ -319,6 +350,11 @@ impl Fields<'_> {
             RunField::Condition(index) => self.line_within("action", index, "when"),
             RunField::Caption(index) => self.line_within("action", index, "say"),
             RunField::ActionQuestion(index) => self.line_within("action", index, "ask"),
+            RunField::Answer(index) => self.line_within("action", index, "answer"),
+            RunField::Choices(index) | RunField::Choice(index, _) => {
+                self.line_within("action", index, "choices")
+            }
+            RunField::Hint(index) => self.line_within("action", index, "hint"),
             RunField::Interventions => self.line("intervention"),
             RunField::Intervention(index) => self.line_within("intervention", index, "do"),
             RunField::RecordedDigests => self.line("landmark"),

@@ -94,6 +94,10 @@ fn write_action(action: &Action, text: &mut String) -> fmt::Result {
     write_optional("do", &action.statement, text)?;
     write_optional("say", &action.caption, text)?;
     write_optional("ask", &action.question, text)?;
+    write_list("choices", &action.solution.choices, text)?;
+    write_optional("correct", action.solution.correct_choice().unwrap_or_default(), text)?;
+    write_optional("answer", &action.solution.answer, text)?;
+    write_optional("hint", &action.solution.hint, text)?;
     if action.pause_point {
         writeln!(text, "beat = true")?;
     }

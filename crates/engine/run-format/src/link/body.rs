@@ -13,6 +13,7 @@ use serde::{Deserialize, Serialize};
 use sim::delay::Delay;
 
 use super::presentation::Presentations;
+use super::solutions::Solutions;
 use super::teaching_fields::TeachingFields;
 use super::{LinkError, Version};
 use crate::check::{
@@ -27,34 +28,42 @@ use crate::{
 
 /// Serialises a run, and returns the format version that it needs.
 pub(super) fn to_bytes(run: &SavedRun) -> (Version, Vec<u8>) {
-    const INFALLIBLE: &str = "writing to a Vec cannot fail, and every sequence has a length";
-    let mut bytes = postcard::to_allocvec(&Body::of(run)).expect(INFALLIBLE);
     let (teaching_fields, presentations) = (TeachingFields::of(run), Presentations::of(run));
-    if teaching_fields.is_empty() && presentations.is_none() {
-        return (Version::Plain, bytes);
-    }
-    bytes.extend(postcard::to_allocvec(&teaching_fields).expect(INFALLIBLE));
-    let Some(presentations) = presentations else { return (Version::Extended, bytes) };
-    bytes.extend(postcard::to_allocvec(&presentations).expect(INFALLIBLE));
-    (Version::Presentation, bytes)
+    let solutions = Solutions::of(run);
+    // The sections in order, each with its version and whether it is empty.
+    let sections = [
+        (Version::Plain, false, serialize(&Body::of(run))),
+        (Version::Extended, teaching_fields.is_empty(), serialize(&teaching_fields)),
+        (Version::Presentation, presentations.is_empty(), serialize(&presentations)),
+        (Version::Presentation, solutions.is_empty(), serialize(&solutions)),
+    ];
+    let last = sections.iter().rposition(|(_, is_empty, _)| !is_empty).unwrap_or(0);
+    (sections[last].0, sections.into_iter().take(last + 1).flat_map(|(.., bytes)| bytes).collect())
+}
+
+fn serialize(section: &impl Serialize) -> Vec<u8> {
+    postcard::to_allocvec(section).expect("a Vec takes any bytes, and every sequence has a length")
+}
+
+/// Deserialises a section, and removes it from `bytes`.
+fn take<'a, T: Deserialize<'a>>(bytes: &mut &'a [u8]) -> Result<T, LinkError> {
+    let (section, rest) = postcard::take_from_bytes(bytes).map_err(|_| LinkError::Malformed)?;
+    *bytes = rest;
+    Ok(section)
 }
 
 /// Deserialises, cleans and validates a run.
 pub(super) fn from_bytes(version: Version, bytes: &[u8]) -> Result<SavedRun, LinkError> {
-    let parsed = postcard::take_from_bytes::<Body<'_>>(bytes);
-    let (body, mut rest) = parsed.map_err(|_| LinkError::Malformed)?;
-    let mut run = body.into_run()?;
+    let mut rest = bytes;
+    let mut run = take::<Body<'_>>(&mut rest)?.into_run()?;
     if version != Version::Plain {
-        let parsed = postcard::take_from_bytes::<TeachingFields<'_>>(rest);
-        let (teaching_fields, after) = parsed.map_err(|_| LinkError::Malformed)?;
-        teaching_fields.add_to(&mut run)?;
-        rest = after;
+        take::<TeachingFields<'_>>(&mut rest)?.add_to(&mut run)?;
     }
     if version == Version::Presentation {
-        let parsed = postcard::take_from_bytes::<Presentations>(rest);
-        let (presentations, after) = parsed.map_err(|_| LinkError::Malformed)?;
-        presentations.add_to(&mut run)?;
-        rest = after;
+        take::<Presentations>(&mut rest)?.add_to(&mut run)?;
+        if !rest.is_empty() {
+            take::<Solutions<'_>>(&mut rest)?.add_to(&mut run)?;
+        }
     }
     if !rest.is_empty() {
         return Err(LinkError::Malformed);

@@ -29,14 +29,16 @@ struct Fields {
 type Names = BoundedVec<String, NAMES_MAX>;
 
 impl Presentations {
-    /// Returns `None` if the run has no such fields. The link then uses an earlier version.
-    pub(super) fn of(run: &SavedRun) -> Option<Self> {
+    pub(super) fn of(run: &SavedRun) -> Self {
         let actions = (0..=u16::MAX).zip(run.script.iter().map(|action| &action.presentation));
         let actions = actions.filter(|(_, it)| !it.is_empty());
         let actions: Vec<_> = actions.map(|(index, it)| (index, Fields::of(it))).collect();
-        let is_empty = actions.is_empty() && run.presentation.is_empty();
-        (!is_empty)
-            .then(|| Self { run: Fields::of(&run.presentation), actions: BoundedVec(actions) })
+        Self { run: Fields::of(&run.presentation), actions: BoundedVec(actions) }
+    }
+
+    /// Whether the run has no such fields. A link can then end before them.
+    pub(super) fn is_empty(&self) -> bool {
+        self.actions.0.is_empty() && self.run.focus.is_none() && self.run.hide.is_none()
     }
 
     /// Adds these fields to the run that was decoded from the body.

@@ -1,0 +1,110 @@
+//! What a question or a task has besides its text: the answer, the choices and the hint. None of
+//! them affects the run.
+
+/// The maximum length of an answer, in characters.
+pub const ANSWER_MAX: usize = 300;
+/// The maximum length of a choice, in characters.
+pub const CHOICE_MAX: usize = 80;
+/// The minimum number of choices of a question that has any.
+pub const CHOICES_MIN: usize = 2;
+/// The maximum number of choices.
+pub const CHOICES_MAX: usize = 5;
+
+/// The fields `answer`, `choices`, `correct` and `hint` of an action. Each may be empty.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Solution {
+    /// The answer to a question with its reason, or how to solve a task.
+    pub answer: String,
+    /// The choices of a question.
+    pub choices: Vec<String>,
+    /// The index of the correct choice.
+    pub correct: Option<usize>,
+    /// The help that the reader gets after failing a task.
+    pub hint: String,
+}
+
+impl Solution {
+    /// Whether every field is empty.
+    pub fn is_empty(&self) -> bool {
+        *self == Self::default()
+    }
+
+    /// The text of the correct choice.
+    pub fn correct_choice(&self) -> Option<&str> {
+        self.choices.get(self.correct?).map(String::as_str)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::{deck, file, link};
+
+    const RUN: &str = r#"system = "raft"
+
+[[action]]
+at = "1s"
+ask = "Who leads next?"
+choices = ["s1", "s2", "Nobody"]
+correct = "s2"
+answer = "Its timeout expires first."
+
+[[action]]
+at = "2s"
+ask = "Task: depose it."
+hint = "A leader needs a majority."
+"#;
+
+    #[test]
+    fn survives_files_and_links() {
+        let run = file::read(RUN).unwrap();
+        assert_eq!(run.script[0].solution.correct_choice(), Some("s2"));
+        assert_eq!(run.script[1].solution.hint, "A leader needs a majority.");
+        assert_eq!(file::read(&file::write(&run)).as_ref(), Ok(&run));
+        let link = link::encode(&run);
+        assert!(link.starts_with("s=3."), "{link}");
+        assert_eq!(link::decode(&link), Ok(run));
+    }
+
+    #[test]
+    fn correct_ignores_case_and_spaces() {
+        let run = file::read(&RUN.replace("correct = \"s2\"", "correct = \" nobody\"")).unwrap();
+        assert_eq!(run.script[0].solution.correct, Some(2));
+    }
+
+    #[test]
+    fn errors_name_their_line() {
+        let (choices, correct) = (r#"["s1", "s2", "Nobody"]"#, "correct = \"s2\"");
+        let (long_choice, long_answer) = ("x".repeat(81), "x".repeat(301));
+        for (from, to, message) in [
+            (correct, "correct = \"s3\"", "Line 7: `correct` must be the text of a choice: “s1”,"),
+            (correct, "correct = 2", "Line 7: `correct` must be the text of a choice"),
+            (correct, "", "Line 6: choices of action 1: add `correct`"),
+            ("choices = [\"s1\", \"s2\", \"Nobody\"]", "", "Line 7: `correct` needs `choices`"),
+            (choices, "\"s1, s2\"", "Line 6: `choices` must be an array of quoted strings"),
+            (choices, r#"["s2"]"#, "Line 6: choices of action 1: enter at least 2"),
+            (
+                choices,
+                r#"["s2", "a", "b", "c", "d", "e"]"#,
+                "Line 6: choices of action 1: 6 entries",
+            ),
+            ("Nobody", "s1", "Line 6: choice 3 of action 1: appears twice"),
+            ("Nobody", " ", "Line 6: choice 3 of action 1: must not be empty"),
+            ("Nobody", &long_choice, "Line 6: choice 3 of action 1: has 81 characters"),
+            ("Its timeout expires first.", &long_answer, "Line 8: answer of action 1: has 301"),
+            ("ask = \"Who", "say = \"Who", "Line 8: answer of action 1: needs a question"),
+            ("Who leads", "Task: who leads", "Line 6: choices of action 1: a task has none"),
+            ("Task: depose", "Why depose", "Line 13: hint of action 2: needs a task"),
+        ] {
+            let error = file::read(&RUN.replace(from, to)).unwrap_err().to_string();
+            assert!(error.starts_with(message), "{error}");
+        }
+    }
+
+    #[test]
+    fn errors_name_their_slide() {
+        let run = RUN.replace("[[action]]", "[[slide.run.action]]").replace("Nobody", "s1");
+        let text = format!("deck = 1\n[[slide]]\ntitle = \"A\"\n[[slide]]\n[slide.run]\n{run}");
+        let error = deck::read(&text).unwrap_err().to_string();
+        assert_eq!(error, "Line 11: choice 3 of action 1: appears twice; remove one (slide 2)");
+    }
+}
