@@ -57,7 +57,7 @@ pub fn standard_key(key: &str) -> &str {
 }
 
 /// The stored form of a condition: `at once` for `immediately`.
-pub(super) fn stored_condition(condition: &str) -> &str {
+pub fn stored_condition(condition: &str) -> &str {
     stored(CONDITIONS, condition)
 }
 

@@ -89,6 +89,8 @@ pub enum RunField {
     Choice(usize, usize),
     /// The hint of an action.
     Hint(usize),
+    /// Whether an action reveals an answer.
+    Reveal(usize),
     /// The interventions as a whole.
     Interventions,
     /// An intervention.
@@ -146,6 +148,8 @@ pub enum Problem {
     TooFewChoices,
     /// None of the choices is the correct one.
     NoCorrectChoice,
+    /// An action both asks a question and reveals an answer.
+    QuestionWithReveal,
     /// An invalid delay.
     Delay(DelayError),
 }
@@ -241,7 +245,7 @@ fn check_action(index: usize, action: &Action) -> Result<(), ValidationError> {
     }
     let (has_command, has_question) = (!action.statement.is_empty(), !action.question.is_empty());
     let is_shown = !action.caption.is_empty() || action.presentation.hide.is_some();
-    let has_content = has_command || has_question || is_shown;
+    let has_content = has_command || has_question || is_shown || action.solution.reveals;
     RunField::Action(index).require(has_content, Problem::Empty)?;
     check_length(RunField::Action(index), &action.statement, ACTION_MAX)?;
     check_characters(RunField::Action(index), &action.statement)?;
@@ -254,6 +258,8 @@ fn check_action(index: usize, action: &Action) -> Result<(), ValidationError> {
     check_text(RunField::Answer(index), answer, ANSWER_MAX)?;
     RunField::Hint(index).require(hint.is_empty() || action.is_task(), Problem::NoTask)?;
     check_text(RunField::Hint(index), hint, TEXT_MAX)?;
+    RunField::Reveal(index)
+        .require(!(has_question && action.solution.reveals), Problem::QuestionWithReveal)?;
     check_choices(index, action)
 }
 
@@ -396,6 +402,7 @@ impl fmt::Display for RunField {
             Self::Choices(index) => write!(f, "choices of action {}", index + 1),
             Self::Choice(index, n) => write!(f, "choice {} of action {}", n + 1, index + 1),
             Self::Hint(index) => write!(f, "hint of action {}", index + 1),
+            Self::Reveal(index) => write!(f, "reveal of action {}", index + 1),
             Self::Interventions => f.write_str("interventions"),
             Self::Intervention(index) => write!(f, "intervention {}", index + 1),
             Self::RecordedDigests => f.write_str("landmarks"),
@@ -428,6 +435,9 @@ impl fmt::Display for Problem {
             Self::TaskWithChoices => f.write_str("a task has none; remove them"),
             Self::TooFewChoices => write!(f, "enter at least {CHOICES_MIN}"),
             Self::NoCorrectChoice => f.write_str("add `correct`, with the text of one of them"),
+            Self::QuestionWithReveal => {
+                f.write_str("belongs to a later action, which shows the outcome; move it there")
+            }
             Self::Delay(error) => error.fmt(f),
         }
     }

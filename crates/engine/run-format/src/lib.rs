@@ -209,6 +209,9 @@ impl Arrangement {
 }
 
 impl Action {
+    /// The start of a question that is a task.
+    pub const TASK_PREFIX: &str = "Task: ";
+
     /// An action that is not a pause point.
     pub fn new(trigger: Trigger, statement: &str, caption: &str) -> Self {
         let (statement, caption) = (statement.to_owned(), caption.to_owned());
@@ -228,15 +231,15 @@ impl Action {
         if self.view().is_some() { "" } else { &self.statement }
     }
 
-    /// Whether the action is a pause point, as every question is.
+    /// Whether the action is a pause point, as every question and every answer is.
     pub fn is_pause_point(&self) -> bool {
-        self.pause_point || !self.question.is_empty()
+        self.pause_point || !self.question.is_empty() || self.solution.reveals
     }
 
     /// Whether the action is an exercise: the reader acts, and the next pause point confirms it.
     /// The file format marks that with a prefix of the question.
     pub fn is_task(&self) -> bool {
-        self.question.starts_with("Task: ")
+        self.question.starts_with(Self::TASK_PREFIX)
     }
 }
 

@@ -25,7 +25,8 @@ impl Presentation {
         self.focus.is_none() && self.hide.is_none()
     }
 
-    /// Makes each field that is present apply to the whole run, instead of the run's own.
+    /// Makes each field that is present apply to the whole run, instead of the run's own. A
+    /// question keeps its `hide`.
     pub fn impose_on(&self, run: &mut crate::SavedRun) {
         if self.focus.is_some() {
             run.presentation.focus.clone_from(&self.focus);
@@ -33,7 +34,8 @@ impl Presentation {
         }
         if self.hide.is_some() {
             run.presentation.hide.clone_from(&self.hide);
-            run.script.iter_mut().for_each(|action| action.presentation.hide = None);
+            let others = run.script.iter_mut().filter(|action| action.question.is_empty());
+            others.for_each(|action| action.presentation.hide = None);
         }
     }
 }
@@ -126,7 +128,7 @@ impl fmt::Display for Focus {
 }
 
 /// One name in `hide`.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Detail {
     /// The term, epoch, ballot or view on each node and log entry.
     Terms,
@@ -134,8 +136,10 @@ pub enum Detail {
     Timers,
     /// The commit index beside each node.
     Commits,
-    /// All lines of state beside each node.
+    /// All lines of state beside each server.
     State,
+    /// All state of one node of any kind, which a question mark replaces: `state db1`.
+    StateOf(String),
     /// The counts towards a quorum.
     Tallies,
     /// The logs, or the table of rounds.
@@ -146,11 +150,13 @@ pub enum Detail {
     Heartbeats,
     /// The tree of keys or znodes. The cluster and its logs take its place.
     Tree,
+    /// The name of the injected bug.
+    Bug,
 }
 
 impl Detail {
-    /// Every variant.
-    pub const ALL: [Self; 9] = [
+    /// Every variant that names no node.
+    pub const ALL: [Self; 10] = [
         Self::Terms,
         Self::Timers,
         Self::Commits,
@@ -160,20 +166,27 @@ impl Detail {
         Self::Clients,
         Self::Heartbeats,
         Self::Tree,
+        Self::Bug,
     ];
 
-    /// The name in a file.
-    pub const fn name(self) -> &'static str {
+    /// The name of the node in it, if any.
+    pub fn node(&self) -> Option<&str> {
+        if let Self::StateOf(node) = self { Some(node) } else { None }
+    }
+
+    /// The keyword in a file.
+    const fn keyword(&self) -> &'static str {
         match self {
             Self::Terms => "terms",
             Self::Timers => "timers",
             Self::Commits => "commits",
-            Self::State => "state",
+            Self::State | Self::StateOf(_) => "state",
             Self::Tallies => "tallies",
             Self::Logs => "logs",
             Self::Clients => "clients",
             Self::Heartbeats => "heartbeats",
             Self::Tree => "tree",
+            Self::Bug => "bug",
         }
     }
 }
@@ -182,18 +195,22 @@ impl FromStr for Detail {
     type Err = String;
 
     fn from_str(text: &str) -> Result<Self, String> {
-        let found = Self::ALL.into_iter().find(|it| it.name().eq_ignore_ascii_case(text.trim()));
+        let text: String = clean_text(text).chars().take(TITLE_MAX).collect();
+        let found = match text.to_ascii_lowercase().strip_prefix("state ") {
+            Some(node) => node_name(node).map(Self::StateOf),
+            None => Self::ALL.into_iter().find(|it| it.keyword().eq_ignore_ascii_case(&text)),
+        };
         found.ok_or_else(|| {
-            let text: String = clean_text(text).chars().take(TITLE_MAX).collect();
-            let names = Self::ALL.map(Self::name).join(", ");
-            format!("unknown name `{text}` in `hide`; choose from {names}")
+            let names = Self::ALL.map(|it| it.keyword()).join(", ");
+            format!("unknown name `{text}` in `hide`; choose from {names}, or `state` and a node")
         })
     }
 }
 
 impl fmt::Display for Detail {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(self.name())
+        f.write_str(self.keyword())?;
+        self.node().map_or(Ok(()), |node| write!(f, " {node}"))
     }
 }
 
@@ -203,7 +220,7 @@ mod tests {
     use crate::{deck, file, link};
 
     const RUN: &str = r#"system = "raft"
-hide = ["Logs", "terms"]
+hide = ["Logs", "terms", "State DB1"]
 
 [[action]]
 at = "1s"
@@ -218,7 +235,8 @@ hide = []
     #[test]
     fn survives_files_and_links() {
         let run = file::read(RUN).unwrap();
-        assert_eq!(run.presentation.hide, Some(vec![Detail::Logs, Detail::Terms]));
+        let details = vec![Detail::Logs, Detail::Terms, Detail::StateOf("db1".into())];
+        assert_eq!(run.presentation.hide, Some(details));
         let focus = run.script[0].presentation.focus.as_deref().unwrap();
         assert_eq!(focus[..2], [Focus::Node("s1".into()), Focus::Link("s1".into(), "s2".into())]);
         assert_eq!(run.script[1].presentation.hide, Some(Vec::new()));

@@ -1,6 +1,8 @@
 //! What a question or a task has besides its text: the answer, the choices and the hint. None of
 //! them affects the run.
 
+use crate::Action;
+
 /// The maximum length of an answer, in characters.
 pub const ANSWER_MAX: usize = 300;
 /// The maximum length of a choice, in characters.
@@ -10,7 +12,7 @@ pub const CHOICES_MIN: usize = 2;
 /// The maximum number of choices.
 pub const CHOICES_MAX: usize = 5;
 
-/// The fields `answer`, `choices`, `correct` and `hint` of an action. Each may be empty.
+/// The fields `answer`, `choices`, `correct`, `hint` and `reveal` of an action. Each is optional.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Solution {
     /// The answer to a question with its reason, or how to solve a task.
@@ -21,6 +23,8 @@ pub struct Solution {
     pub correct: Option<usize>,
     /// The help that the reader gets after failing a task.
     pub hint: String,
+    /// Whether the answer to the previous question is shown after this action.
+    pub reveals: bool,
 }
 
 impl Solution {
@@ -33,10 +37,32 @@ impl Solution {
     pub fn correct_choice(&self) -> Option<&str> {
         self.choices.get(self.correct?).map(String::as_str)
     }
+
+    /// The answer, or else the correct choice. `None` if the author gave neither.
+    pub fn explanation(&self) -> Option<&str> {
+        if self.answer.is_empty() { self.correct_choice() } else { Some(&self.answer) }
+    }
+}
+
+/// The index of the pause point that shows the answer to a question: the one with `reveal`, or else
+/// the last before the next question, which may be the question itself. `None` for a task, and for
+/// a question without an answer.
+pub fn reveal_point(script: &[Action], question: usize) -> Option<usize> {
+    script[question].solution.explanation().filter(|_| !script[question].is_task())?;
+    let later = (question + 1..script.len()).take_while(|index| script[*index].question.is_empty());
+    let marked = later.clone().find(|index| script[*index].solution.reveals);
+    let last = || later.filter(|index| script[*index].is_pause_point()).last();
+    Some(marked.or_else(last).unwrap_or(question))
+}
+
+/// The index of the last question or task up to this action.
+pub fn last_question(script: &[Action], action: usize) -> Option<usize> {
+    script[..=action].iter().rposition(|it| !it.question.is_empty())
 }
 
 #[cfg(test)]
 mod tests {
+    use super::reveal_point;
     use crate::{deck, file, link};
 
     const RUN: &str = r#"system = "raft"
@@ -63,6 +89,21 @@ hint = "A leader needs a majority."
         let link = link::encode(&run);
         assert!(link.starts_with("s=3."), "{link}");
         assert_eq!(link::decode(&link), Ok(run));
+    }
+
+    #[test]
+    fn answer_follows_marked_or_last_pause_point() {
+        let (plain, marked) = ("say = \"Look.\"\npause = true", "reveal = true");
+        for (between, expected) in
+            [(&[][..], 0), (&[plain, plain, "do = \"heal all\""], 2), (&[marked, plain], 1)]
+        {
+            let next = "[[action]]\nat = \"2s\"\n";
+            let actions = between.iter().flat_map(|fields| [next, fields, "\n"]).chain([next]);
+            let run = file::read(&RUN.replace(next, &actions.collect::<String>())).unwrap();
+            assert_eq!(reveal_point(&run.script, 0), Some(expected), "{between:?}");
+            assert_eq!(file::read(&file::write(&run)).as_ref(), Ok(&run));
+            assert_eq!(link::decode(&link::encode(&run)), Ok(run));
+        }
     }
 
     #[test]
@@ -93,6 +134,7 @@ hint = "A leader needs a majority."
             ("Its timeout expires first.", &long_answer, "Line 8: answer of action 1: has 301"),
             ("ask = \"Who", "say = \"Who", "Line 8: answer of action 1: needs a question"),
             ("Who leads", "Task: who leads", "Line 6: choices of action 1: a task has none"),
+            ("hint =", "reveal = true\nhint =", "Line 13: reveal of action 2: belongs to a later"),
             ("Task: depose", "Why depose", "Line 13: hint of action 2: needs a task"),
         ] {
             let error = file::read(&RUN.replace(from, to)).unwrap_err().to_string();

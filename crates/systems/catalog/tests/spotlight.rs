@@ -118,12 +118,13 @@ fn caption_without_names_falls_back_on_event() {
 
 #[test]
 fn hide_changes_only_the_picture() {
-    for detail in Detail::ALL {
+    for detail in Detail::ALL.into_iter().chain([Detail::StateOf("s1".to_owned())]) {
         let plain = match detail == Detail::Tree {
             true => SavedRun::new("zookeeper"),
+            false if detail == Detail::Bug => crate::harness::scenario("double-vote"),
             false => run_with("say = \"Look.\""),
         };
-        let presentation = Presentation { focus: None, hide: Some(vec![detail]) };
+        let presentation = Presentation { focus: None, hide: Some(vec![detail.clone()]) };
         let runs = [&plain, &SavedRun { presentation, ..plain.clone() }];
         let mut both = runs.map(|run| synod_catalog::open(run).unwrap());
         let mut differs = false;

@@ -42,6 +42,9 @@ pub struct Frame {
     /// The bug injected in this run, if any.
     #[serde(rename = "flaw")]
     pub bug: Option<&'static Bug>,
+    /// Whether the lesson does not name that bug yet.
+    #[serde(skip)]
+    pub is_bug_hidden: bool,
     /// The active faults.
     pub faults: Vec<ActiveFault>,
     /// The actions of the script, pending and done.

@@ -13,6 +13,7 @@ mod frame;
 mod inspector;
 mod metrics;
 mod steps;
+mod task;
 mod timeline;
 mod transcript;
 mod waiting;
@@ -35,6 +36,7 @@ pub use metrics::{
 };
 pub use sim::{Reference, Sentence};
 pub use steps::{LaneBar, LaneState, StepInput, StepRecord, Transmission, loss_text};
+pub use task::{Task, TaskState};
 pub use timeline::{Band, Branch, Mark, MarkKind, Timeline};
 pub use transcript::{ConsoleOutput, Transcript};
 pub use waiting::{Need, Waiting};

@@ -2,7 +2,7 @@
 
 use protocol::{Micros, NodeId};
 use run_format::duration::show_us;
-use run_format::{Action, Expect, Intervention, Trigger};
+use run_format::{Action, Detail, Expect, Intervention, Trigger};
 use scene::{Actor, Group, Lifecycle, Link, LinkState, Scene, TimerArc, Tone, Window};
 use sim::{ActiveFaults, PacketId, Sentence, sentence};
 use system_api::{Role, note_text};
@@ -33,6 +33,7 @@ impl Simulation {
             invariants: self.invariants(),
             unchecked: self.system.unchecked_guarantees(self.config(), self.run.observed()),
             bug: self.config().settings.bug(),
+            is_bug_hidden: self.hidden_details().any(|it| *it == Detail::Bug),
             faults: self.faults().list(),
             script: self.mark_ignored(script),
             pause_point: self.pause_point_here(),

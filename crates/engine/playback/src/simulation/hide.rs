@@ -1,28 +1,34 @@
-//! Leaves out of a scene the details that a lesson has not introduced yet.
+//! Leaves out of a scene the details that a lesson has not introduced yet, or asks about.
 
 use run_format::Detail;
-use scene::{Actor, Group, Panel, Scene};
+use scene::{Actor, Group, Panel, Scene, StateLine};
 use verify::ActionState;
 
 use super::Simulation;
 
 impl Simulation {
-    /// Applies the `hide` of the last action that has set one, or else that of the run.
-    pub(super) fn hide_details(&self, scene: &mut Scene) {
+    /// The `hide` of the last caption or command that has set one, or else that of the run. That of
+    /// the open question is added.
+    pub fn hidden_details(&self) -> impl Iterator<Item = &Detail> {
         let actions = self.saved.script.iter().zip(self.run.actions());
-        let set = actions.filter_map(|(action, state)| {
+        let set = actions.filter(|(it, _)| it.question.is_empty()).filter_map(|(action, state)| {
             let ActionState::Done(at) = state else { return None };
             Some((*at, action.presentation.hide.as_ref()?))
         });
         let last = set.max_by_key(|(at, _)| *at).map(|(_, details)| details);
-        for detail in last.or(self.saved.presentation.hide.as_ref()).into_iter().flatten() {
-            scene.actors.iter_mut().for_each(|actor| hide_on_node(*detail, actor));
-            hide_elsewhere(*detail, scene);
+        let asked = self.open_question().and_then(|action| action.presentation.hide.as_ref());
+        last.or(self.saved.presentation.hide.as_ref()).into_iter().chain(asked).flatten()
+    }
+
+    pub(super) fn hide_details(&self, scene: &mut Scene) {
+        for detail in self.hidden_details() {
+            scene.actors.iter_mut().for_each(|actor| hide_on_node(detail, actor));
+            hide_elsewhere(detail, scene);
         }
     }
 }
 
-fn hide_on_node(detail: Detail, actor: &mut Actor) {
+fn hide_on_node(detail: &Detail, actor: &mut Actor) {
     let is_server = actor.group == Group::Server;
     match detail {
         Detail::Terms if is_server => (actor.mark, actor.epoch) = Default::default(),
@@ -35,16 +41,26 @@ fn hide_on_node(detail: Detail, actor: &mut Actor) {
         Detail::State if is_server => (actor.state, actor.caption) = Default::default(),
         Detail::Tallies => (actor.tally, actor.votes) = Default::default(),
         Detail::Clients => actor.is_hidden = !is_server,
+        Detail::StateOf(name) if *name == actor.name => {
+            (actor.state, actor.caption, actor.gauge, actor.tally) = Default::default();
+            if actor.headline.is_empty() {
+                actor.state.push(StateLine::plain("?"));
+            } else {
+                "?".clone_into(&mut actor.headline);
+            }
+        }
         Detail::Terms
         | Detail::Commits
         | Detail::State
+        | Detail::StateOf(_)
+        | Detail::Bug
         | Detail::Logs
         | Detail::Heartbeats
         | Detail::Tree => {}
     }
 }
 
-fn hide_elsewhere(detail: Detail, scene: &mut Scene) {
+fn hide_elsewhere(detail: &Detail, scene: &mut Scene) {
     match detail {
         Detail::Terms => {
             for panel in &mut scene.panels {
@@ -71,6 +87,7 @@ fn hide_elsewhere(detail: Detail, scene: &mut Scene) {
             }
         }
         Detail::Tallies => scene.partition.sides.iter_mut().for_each(|side| side.quorum = None),
-        Detail::Commits | Detail::State => {}
+        Detail::Bug => scene.notice.clear(),
+        Detail::Commits | Detail::State | Detail::StateOf(_) => {}
     }
 }

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use protocol::NodeId;
-use run_format::{Focus, Presentation, Trigger};
+use run_format::{Detail, Focus, Presentation, Trigger};
 use system_api::{action_warning, condition_warning};
 use view_model::{Warning, WarningKind};
 
@@ -29,10 +29,12 @@ impl Simulation {
         unused.chain(ineffective).collect()
     }
 
-    fn unknown_in_focus(&self, presentation: &Presentation) -> Option<(WarningKind, String)> {
-        let mut names = presentation.focus.iter().flatten().flat_map(Focus::nodes);
-        let unknown = names.find(|name| self.config().roster.node(name).is_none())?;
-        Some((WarningKind::UnknownNode, format!("Unknown node “{unknown}” in `focus`")))
+    fn unknown_node(&self, presentation: &Presentation) -> Option<(WarningKind, String)> {
+        let focused = presentation.focus.iter().flatten().flat_map(Focus::nodes);
+        let hidden = presentation.hide.iter().flatten().filter_map(Detail::node);
+        let mut names = focused.map(|it| (it, "focus")).chain(hidden.map(|it| (it, "hide")));
+        let (name, field) = names.find(|(name, _)| self.config().roster.node(name).is_none())?;
+        Some((WarningKind::UnknownNode, format!("Unknown node “{name}” in `{field}`")))
     }
 
     /// Each distinct reason, with the first action to which it applies.
@@ -47,11 +49,11 @@ impl Simulation {
             };
             let in_condition = in_condition.map(|reason| (WarningKind::UnknownNode, reason));
             let reasons = in_condition.into_iter().chain(action_warning(world, action.command()));
-            let reasons = reasons.chain(self.unknown_in_focus(&action.presentation));
+            let reasons = reasons.chain(self.unknown_node(&action.presentation));
             found.extend(reasons.map(|reason| (format!("Action {number}"), reason)));
         }
-        let in_run = self.unknown_in_focus(&self.saved.presentation);
-        found.extend(in_run.map(|reason| ("Focus".to_owned(), reason)));
+        let in_run = self.unknown_node(&self.saved.presentation);
+        found.extend(in_run.map(|reason| ("Scenario".to_owned(), reason)));
         for (intervention, number) in self.saved.interventions.iter().zip(1..) {
             let reason = action_warning(world, &intervention.command);
             found.extend(reason.map(|reason| (format!("Intervention {number}"), reason)));

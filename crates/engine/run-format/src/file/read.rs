@@ -223,7 +223,7 @@ fn setting_text(value: &DeValue<'_>) -> Option<String> {
 fn read_action(action: &Fields<'_>) -> Result<Action, FileError> {
     action.deny_unknown(&[
         "at", "when", "do", "say", "pause", "beat", "ask", "answer", "choices", "correct", "hint",
-        "focus", "hide",
+        "reveal", "focus", "hide",
     ])?;
     let trigger = match (action.duration("at")?, action.string("when")?) {
         (Some(us), None) => Trigger::At(us),
@@ -251,6 +251,7 @@ fn read_solution(action: &Fields<'_>) -> Result<Solution, FileError> {
         answer: action.string("answer")?.map(clean_text).unwrap_or_default(),
         correct: action.has("correct").then(|| read_correct(action, &choices)).transpose()?,
         hint: action.string("hint")?.map(clean_text).unwrap_or_default(),
+        reveals: action.boolean("reveal")?.unwrap_or(false),
         choices,
     })
 }
@@ -355,6 +356,7 @@ impl Fields<'_> {
                 self.line_within("action", index, "choices")
             }
             RunField::Hint(index) => self.line_within("action", index, "hint"),
+            RunField::Reveal(index) => self.line_within("action", index, "reveal"),
             RunField::Interventions => self.line("intervention"),
             RunField::Intervention(index) => self.line_within("intervention", index, "do"),
             RunField::RecordedDigests => self.line("landmark"),

@@ -98,6 +98,9 @@ fn write_action(action: &Action, text: &mut String) -> fmt::Result {
     write_optional("correct", action.solution.correct_choice().unwrap_or_default(), text)?;
     write_optional("answer", &action.solution.answer, text)?;
     write_optional("hint", &action.solution.hint, text)?;
+    if action.solution.reveals {
+        writeln!(text, "reveal = true")?;
+    }
     if action.pause_point {
         writeln!(text, "beat = true")?;
     }

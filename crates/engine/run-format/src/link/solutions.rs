@@ -22,6 +22,7 @@ struct Fields<'a> {
     choices: BoundedVec<&'a str, CHOICES_MAX>,
     correct: Option<usize>,
     hint: &'a str,
+    reveals: bool,
 }
 
 impl<'a> Solutions<'a> {
@@ -45,6 +46,7 @@ impl<'a> Solutions<'a> {
                 choices: fields.choices.0.into_iter().map(clean_text).collect(),
                 correct: fields.correct,
                 hint: clean_text(fields.hint),
+                reveals: fields.reveals,
             };
         }
         Ok(())
@@ -52,8 +54,8 @@ impl<'a> Solutions<'a> {
 }
 
 impl<'a> Fields<'a> {
-    fn of(Solution { answer, choices, correct, hint }: &'a Solution) -> Self {
+    fn of(Solution { answer, choices, correct, hint, reveals }: &'a Solution) -> Self {
         let choices = BoundedVec(choices.iter().map(String::as_str).collect());
-        Self { answer, choices, correct: *correct, hint }
+        Self { answer, choices, correct: *correct, hint, reveals: *reveals }
     }
 }

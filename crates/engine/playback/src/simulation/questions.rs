@@ -1,0 +1,79 @@
+//! The questions and tasks of the script: which one is open, and whether a task is solved.
+
+use run_format::{Action, Trigger};
+use verify::ActionState;
+use view_model::{Task, TaskState, format_duration};
+
+use super::Simulation;
+
+/// The time for a task that its run's `until` does not limit.
+const TASK_US: u64 = 10_000_000;
+
+impl Simulation {
+    /// The actions of the script, with the indices that a frame uses.
+    pub fn script(&self) -> &[Action] {
+        &self.saved.script
+    }
+
+    /// The task at the playhead, from its pause point to that of its goal.
+    pub fn task(&self) -> Option<Task> {
+        let script = &self.saved.script;
+        let mut reached = self.run.pause_points().iter().rev().copied();
+        let last = reached.next()?;
+        let is_solved = !script[last].is_task();
+        let action = if is_solved { self.pause_point_here().and(reached.next())? } else { last };
+        let goal = (action + 1..script.len()).find(|index| script[*index].is_pause_point())?;
+        let ActionState::Done(start) = self.run.actions()[action] else { return None };
+        let until_us = self.saved.until_us;
+        let deadline_us = if start.0 < until_us { until_us } else { start.0 + TASK_US };
+        let state = match (is_solved, self.at.0 < deadline_us) {
+            (true, _) => TaskState::Solved,
+            (false, true) => TaskState::Open,
+            (false, false) => TaskState::Failed,
+        };
+        // A question that follows a task is shown as a question.
+        let is_task = script[action].is_task() && (!is_solved || script[last].question.is_empty());
+        is_task.then_some(Task { action, goal, deadline_us, state })
+    }
+
+    /// Why a task has failed, in one or two sentences.
+    pub fn failure_reason(&self, task: &Task) -> String {
+        if self.run.interventions_done() == 0 {
+            let end = format_duration(task.deadline_us);
+            return format!("The run ended at {end}, before you changed anything.");
+        }
+        let needs_violation = matches!(&self.saved.script[task.goal].trigger, Trigger::When(it) if it == Trigger::VIOLATION);
+        let state = match self.diagnosis() {
+            Some(stall) => format!("{stall}."),
+            None if needs_violation && self.run.violations().is_empty() => {
+                "Every invariant still holds.".to_owned()
+            }
+            None => self.system.narrate(self.world()).headline.to_string(),
+        };
+        format!("The run ended without reaching the goal. {state}")
+    }
+
+    /// The question or task whose answer the picture must not give away: the one at the playhead,
+    /// the task that is being solved, or the one that the script is playing towards.
+    pub fn open_question(&self) -> Option<&Action> {
+        let script = &self.saved.script;
+        let index = match (self.task(), self.pause_point_here()) {
+            (Some(task), _) => (task.state == TaskState::Open).then_some(task.action),
+            (None, Some(here)) => Some(here),
+            (None, None) => {
+                let mut states = script.iter().zip(self.run.actions());
+                states.position(|(it, state)| it.is_pause_point() && *state == ActionState::Pending)
+            }
+        };
+        Some(&script[index?]).filter(|action| !action.question.is_empty())
+    }
+
+    /// Whether the [diagnosis](Self::diagnosis) could give an answer away. That is so at a question,
+    /// and for a task until the reader has acted.
+    pub fn withholds_diagnosis(&self) -> bool {
+        self.open_question().is_some_and(|action| match action.is_task() {
+            true => self.run.interventions_done() == 0,
+            false => self.pause_point_here().is_some(),
+        })
+    }
+}
