@@ -5,7 +5,7 @@ use scene::{GridCell, GridPanel, Prominence, Spotlight, Tone};
 
 use super::{TextStyle, Theme, push, wrap, write_line, write_text};
 use crate::layout::Anchor;
-use crate::measure::{Face, MONO_ADVANCE};
+use crate::measure::{self, Face, MONO_ADVANCE};
 use crate::shapes::number;
 
 const MARGIN: f64 = 18.0;
@@ -16,6 +16,51 @@ const LINE: f64 = 15.0;
 /// The padding around the text of a cell, and the gap between cells.
 const GAP: f64 = 4.0;
 
+/// The horizontal extent of the parts of a table.
+struct Columns {
+    /// The space to the left of the names of the rows, and to the right of the last column.
+    margin: f64,
+    /// The left edge of each column of cells, and the right edge of the last.
+    edges: Vec<f64>,
+}
+
+impl Columns {
+    /// Equal columns if they fit the width, or else columns in proportion to their longest words.
+    /// The result is wider only if those words need it.
+    fn new(grid: &GridPanel, width: f64) -> Self {
+        let count = grid.columns.len();
+        let equal = (width - CELLS_X - MARGIN) / to_f64(count.max(1));
+        if COLUMN_MIN <= equal {
+            let edges = (0..=count).map(|nth| CELLS_X + to_f64(nth) * equal).collect();
+            return Self { margin: MARGIN, edges };
+        }
+        let names = grid.rows.iter().map(|row| measure::width(&row.name, Face::Role) + GAP);
+        let left = GAP + names.fold(longest_word(&grid.title), f64::max);
+        let narrowest = |(nth, name): (usize, &String)| {
+            let cells = grid.rows.iter().filter_map(|row| row.cells.get(nth));
+            let needs = cells.map(|it| longest_word(&content(it)) + indent(it) + GAP);
+            needs.fold(longest_word(name), f64::max)
+        };
+        let widths: Vec<f64> = grid.columns.iter().enumerate().map(narrowest).collect();
+        let stretch = ((width - left - GAP) / widths.iter().sum::<f64>()).max(1.0);
+        let mut edges = vec![left];
+        for (nth, column) in widths.iter().enumerate() {
+            edges.push(edges[nth] + column * stretch);
+        }
+        Self { margin: GAP, edges }
+    }
+
+    fn width(&self) -> f64 {
+        self.edges[self.edges.len() - 1] + self.margin
+    }
+}
+
+/// The width of the narrowest box that holds a text.
+fn longest_word(text: &str) -> f64 {
+    let length = text.split_whitespace().map(|word| word.chars().count()).max().unwrap_or(0);
+    to_f64(length) * MONO_ADVANCE * TEXT_SIZE + 2.0 * GAP
+}
+
 /// Renders the table at `top`, and returns it with its bottom edge. A table that is too wide is
 /// scaled down.
 pub(super) fn paint(
@@ -25,42 +70,47 @@ pub(super) fn paint(
     width: f64,
     theme: &Theme,
 ) -> (String, f64) {
-    let needed = width.max(CELLS_X + to_f64(grid.columns.len()) * COLUMN_MIN + MARGIN);
-    let ((table, height), scale) = (table(grid, spotlight, needed, theme), width / needed);
+    let columns = Columns::new(grid, width);
+    let (table, height) = table(grid, spotlight, &columns, theme);
+    let scale = (width / columns.width()).min(1.0);
     let transform = format!("translate(0 {}) scale({scale:.3})", number(top));
     (format!("<g transform=\"{transform}\">{table}</g>"), top + (scale * height).ceil())
 }
 
 /// Renders the table, and returns it with its height. Rows grow to fit their text.
-fn table(grid: &GridPanel, spotlight: &Spotlight, width: f64, theme: &Theme) -> (String, f64) {
-    let mut out = String::new();
+fn table(
+    grid: &GridPanel,
+    spotlight: &Spotlight,
+    columns: &Columns,
+    theme: &Theme,
+) -> (String, f64) {
+    let (mut out, width, Columns { margin, edges }) = (String::new(), columns.width(), columns);
     let border = format!("stroke=\"{}\"", theme.line);
     write_line(&mut out, Point::default(), Point::new(width, 0.0), &border);
-    let column = (width - CELLS_X - MARGIN) / to_f64(grid.columns.len().max(1));
-    let corner = |nth: usize, y: f64| Point::new(CELLS_X + to_f64(nth) * column, y);
+    let spans = || edges.windows(2).map(|pair| (pair[0], pair[1] - pair[0]));
     let mut y = 2.0 * GAP;
     let title =
-        text(&mut out, &grid.title, Point::new(MARGIN - GAP, y), CELLS_X - MARGIN, theme.soft);
-    let headers = grid.columns.iter().enumerate();
+        text(&mut out, &grid.title, Point::new(margin - GAP, y), edges[0] - margin, theme.soft);
+    let headers = grid.columns.iter().zip(spans());
     y += headers
-        .map(|(nth, name)| text(&mut out, name, corner(nth, y), column, theme.soft))
+        .map(|(name, (x, width))| text(&mut out, name, Point::new(x, y), width, theme.soft))
         .fold(title, f64::max);
     for row in &grid.rows {
         let prominence = spotlight.of_row(row);
         let theme = &theme.at(prominence);
         if prominence == Prominence::Highlighted {
-            let name = Rect::new(MARGIN - GAP, y, CELLS_X - MARGIN, LINE + 2.0 * GAP);
+            let name = Rect::new(margin - GAP, y, edges[0] - margin, LINE + 2.0 * GAP);
             super::spotlight::halo(&mut out, (name, 5.0), Tone::Plain, theme);
         }
         let style = TextStyle::new(Face::Role, Anchor::Start, theme.ink);
-        write_text(&mut out, Point::new(MARGIN, y + 15.0), style, &row.name);
-        let cells = row.cells.iter().enumerate().filter(|(_, it)| !it.text.is_empty());
+        write_text(&mut out, Point::new(*margin, y + 15.0), style, &row.name);
+        let cells = row.cells.iter().zip(spans()).filter(|(it, _)| !it.text.is_empty());
         let heights =
-            cells.map(|(nth, it)| cell(&mut out, it, corner(nth, y), column - GAP, theme));
+            cells.map(|(it, (x, width))| cell(&mut out, it, Point::new(x, y), width - GAP, theme));
         y += heights.fold(LINE + 2.0 * GAP, f64::max) + GAP;
     }
     if let Some(footnote) = &grid.footnote {
-        y += text(&mut out, footnote, Point::new(MARGIN - GAP, y), width - MARGIN, theme.ink);
+        y += text(&mut out, footnote, Point::new(margin - GAP, y), width - margin, theme.ink);
     }
     (out, y + GAP)
 }
@@ -75,26 +125,35 @@ fn cell(out: &mut String, cell: &GridCell, at: Point, width: f64, theme: &Theme)
         (format!("fill=\"none\" stroke=\"{edge}\" stroke-dasharray=\"3 2\""), theme.ink)
     };
     let mut label = String::new();
-    let mut indent = 0.0;
+    let indent = indent(cell);
     if !cell.discarded.is_empty() {
-        let length = to_f64(cell.discarded.chars().count()) * MONO_ADVANCE * TEXT_SIZE;
         let (start, pen) = (
             at.offset(GAP - 2.0, GAP + LINE / 2.0),
             format!("stroke=\"{ink}\" stroke-width=\"2\""),
         );
         text(&mut label, &cell.discarded, at, width, ink);
-        write_line(&mut label, start, start.offset(length + 4.0, 0.0), &pen);
-        indent = length + 2.0 * GAP;
+        write_line(&mut label, start, start.offset(indent - GAP, 0.0), &pen);
     }
-    let content = match cell.detail.as_str() {
-        "" => cell.text.clone(),
-        detail => format!("{} ({detail})", cell.text),
-    };
-    let height = text(&mut label, &content, at.offset(indent, 0.0), width - indent, ink);
+    let height = text(&mut label, &content(cell), at.offset(indent, 0.0), width - indent, ink);
     let [x, y, w, h] = [at.x, at.y, width, height].map(number);
     let geometry = format!("x=\"{x}\" y=\"{y}\" width=\"{w}\" height=\"{h}\"");
     push(out, format_args!("<rect {geometry} rx=\"5\" {style}/>{label}"));
     height
+}
+
+fn content(cell: &GridCell) -> String {
+    match cell.detail.as_str() {
+        "" => cell.text.clone(),
+        detail => format!("{} ({detail})", cell.text),
+    }
+}
+
+/// The room that the discarded value of a cell takes before its content.
+fn indent(cell: &GridCell) -> f64 {
+    match cell.discarded.chars().count() {
+        0 => 0.0,
+        length => to_f64(length) * MONO_ADVANCE * TEXT_SIZE + 2.0 * GAP,
+    }
 }
 
 /// Writes a text into a box of this width, and returns the height of the box.
