@@ -181,7 +181,7 @@ impl Component for App {
             self.dialogs.open.as_ref(),
             self.notice.as_ref(),
         );
-        self.presenter.after_render(&self.workspace);
+        self.presenter.after_render(&mut self.workspace);
         self.paint();
     }
 }

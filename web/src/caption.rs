@@ -4,8 +4,10 @@
 //! whatever the row shows. A sentence that does not fit scrolls.
 
 mod guide;
+mod question;
 
 pub(crate) use guide::{Guide, open_task, question};
+pub(crate) use question::{Choices, Outcome, Verdict, has_long_answer, has_long_choices};
 use run_format::Arrangement;
 use scene::Scene;
 use view_model::{Frame, Narration, ViolationReport};
@@ -33,6 +35,8 @@ pub(crate) enum CaptionText {
     SlideIntro(AttrValue, AttrValue),
     /// A question or a task of the scenario.
     Question(AttrValue),
+    /// The answer to a question, or the end of a task.
+    Verdict(Verdict),
     /// The name and the latest event of each compared run.
     Pair([(AttrValue, AttrValue); 2]),
 }
@@ -43,6 +47,7 @@ impl CaptionText {
         match self {
             Self::Event(narration) => narration.headline.to_string(),
             Self::Scripted(text, _) | Self::Question(text) => text.to_string(),
+            Self::Verdict(verdict) => verdict.announcement(),
             Self::SlideIntro(title, description) => format!("{title}. {description}"),
             Self::Pair(both) => {
                 both.each_ref().map(|(name, text)| format!("{name}: {text}")).join(" ")
@@ -88,9 +93,11 @@ pub(crate) struct CaptionProps {
 pub(crate) fn Caption(props: &CaptionProps) -> Html {
     let is_question = matches!(props.content, CaptionText::Question(_));
     let is_scripted = is_question || matches!(props.content, CaptionText::Scripted(..));
+    let outcome =
+        if let CaptionText::Verdict(it) = &props.content { Some(it.outcome) } else { None };
     let scenes: Vec<&Scene> = props.frames.iter().map(|frame| &frame.scene).collect();
     html! {
-        <div class={classes!("caption-row", is_question.then_some("question"), is_scripted.then_some("is-scripted"), props.is_tall.then_some("is-tall"), props.violation.is_some().then_some("has-violation"))}>
+        <div class={classes!("caption-row", outcome.map(Outcome::class), is_question.then_some("question"), is_scripted.then_some("is-scripted"), props.is_tall.then_some("is-tall"), props.violation.is_some().then_some("has-violation"))}>
             <div class="narration">
                 { content(&props.content, &scenes, &props.intent) }
                 if let Some(text) = &props.diagnosis {
@@ -145,6 +152,7 @@ fn content(content: &CaptionText, scenes: &[&Scene], intent: &Callback<Intent>) 
             <div class="opening"><h2>{ title.clone() }</h2><p title={description.clone()}>{ description.clone() }</p></div>
         },
         CaptionText::Question(text) => headline(text, spotlight::caption(text, scenes)),
+        CaptionText::Verdict(verdict) => verdict.view(scenes),
         CaptionText::Pair(both) => html! {
             <div class="headlines" tabindex="0">
                 { for both.iter().map(|(name, text)| html! {

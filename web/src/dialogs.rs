@@ -2,6 +2,7 @@
 
 mod authoring;
 mod bugs;
+mod choice_rows;
 mod compare;
 mod deck_editor;
 mod editor;

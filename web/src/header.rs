@@ -5,7 +5,7 @@ mod invariants;
 
 use catalog::SYSTEMS;
 use system_api::SystemEntry;
-use view_model::{Bug, Frame, SettingForm};
+use view_model::{Frame, SettingForm};
 use yew::{AttrValue, Callback, Event, Html, Properties, function_component, html};
 
 use crate::app::format_setting;
@@ -42,7 +42,7 @@ pub(crate) fn Header(props: &HeaderProps) -> Html {
             <div class="crumb">
                 { systems(system, intent) }
                 <h1 class="crumb-title" title={title.clone()}>{ title.clone() }</h1>
-                { bug_badge(frame.bug) }
+                { bug_badge(frame) }
                 { for changed.iter().map(|changed| settings_badge(changed, intent)) }
             </div>
             { active_faults::badge(&faults_menu, frame, intent) }
@@ -59,11 +59,12 @@ pub(crate) fn Header(props: &HeaderProps) -> Html {
     }
 }
 
-/// Names the injected bug, if there is one.
-pub(crate) fn bug_badge(bug: Option<&Bug>) -> Html {
+/// Says that a bug is injected, and names it unless the lesson hides that.
+pub(crate) fn bug_badge(frame: &Frame) -> Html {
+    let label = frame.bug.filter(|_| !frame.is_bug_hidden).map(|bug| bug.label);
     html! {
-        if let Some(bug) = bug {
-            <p class="bug-badge" title={bug.label}><b>{ "Injected bug" }</b><span>{ ": " }{ bug.label }</span></p>
+        if frame.bug.is_some() {
+            <p class="bug-badge" title={label}><b>{ "Injected bug" }</b> if let Some(label) = label { <span>{ ": " }{ label }</span> }</p>
         }
     }
 }

@@ -6,7 +6,7 @@ mod table;
 
 use catalog::experiment::ExperimentRequest;
 use catalog::model_check::ModelCheckRequest;
-pub(crate) use deck::{DeckIntent, Edit, Field, NewPausePoint};
+pub(crate) use deck::{DeckIntent, Edit, Field, NewPausePoint, SolutionField};
 use playback::TargetEvent;
 use render::layout::{self, Layout};
 use run_format::Arrangement;
@@ -40,6 +40,8 @@ pub(crate) enum Intent {
     AfterStep(u64),
     /// Seeks to just after a step, and explains it.
     Explain(u64),
+    /// Picks a choice of the open question by its index.
+    Pick(usize),
     /// Plays until an event happens.
     PlayUntil(TargetEvent),
     /// Limits the event log to the selected node, or removes that limit.

@@ -12,6 +12,7 @@ use view_model::{Frame, MenuAction, Series, Timeline};
 use yew::{AttrValue, Callback, Event, Html, NodeRef, Properties, function_component, html};
 
 use crate::app::SPEEDS;
+use crate::caption::Choices;
 use crate::header::bug_badge;
 use crate::intent::{Action, Intent, action_info};
 use crate::menu::use_menu;
@@ -48,6 +49,10 @@ pub(crate) struct FooterProps {
     /// The name of the selected node.
     pub(crate) node: Option<AttrValue>,
     pub(crate) playback: Playback,
+    /// The choices of a question, which replace the timeline.
+    pub(crate) choices: Option<Choices>,
+    /// At a question, the time after which the timeline shows no events.
+    pub(crate) horizon_us: Option<u64>,
     /// What the lecture view moves here from the caption row.
     pub(crate) children: Html,
     /// In the lecture view, which has no header: the title of the run.
@@ -73,6 +78,7 @@ pub(crate) fn Footer(props: &FooterProps) -> Html {
                 { button(Action::StepForward, "M9.4 6.4l-1.4 1.4l4.2 4.2l-4.2 4.2l1.4 1.4l5.6 -5.6z") }
             </div>
             if let Some(name) = &props.node { { node_bar::node_bar(name, &props.actions, intent) } }
+            if let Some(choices) = &props.choices { { choices.view(intent) } }
             <div class="track-room" ref={props.track.clone()}>{ track::track(props) }</div>
             <div class="clock"><span id={CLOCK_ID}></span></div>
             if let Some(slide) = &props.slide {
@@ -81,7 +87,7 @@ pub(crate) fn Footer(props: &FooterProps) -> Html {
             }
             if let Some(title) = &props.lecture {
                 <h1 class="crumb-title">{ title.clone() }</h1>
-                { bug_badge(props.frame.bug) }
+                { bug_badge(&props.frame) }
                 { props.children.clone() }
                 <div class="lecture-buttons" role="group" aria-label="Lecture view">
                     { icon_button(Action::Theme, action_info(Action::Theme).label, "small", html! { "☾" }, intent) }

@@ -56,6 +56,7 @@ impl App {
             Intent::Seek(at_us) => session.seek(Seek::To(at_us), fx),
             Intent::AfterStep(step) => session.seek(Seek::AfterStep(step), fx),
             Intent::Explain(step) => workspace.view.explanation.explain(step, session, fx),
+            Intent::Pick(choice) => workspace.pick(choice, fx),
             Intent::PlayUntil(target) => session.seek_until(target, fx),
             Intent::ToggleNodeFilter => {
                 pane.data.filters_by_node ^= true;
@@ -103,7 +104,7 @@ impl App {
             // Any key of the remote or the speaker window closes the QR code.
             return fx.push(Effect::CloseDialog);
         }
-        if workspace.handle_in_deck(action, fx) {
+        if workspace.handle_in_question(action, fx) || workspace.handle_in_deck(action, fx) {
             return;
         }
         let (session, view) = (&mut workspace.session, &mut workspace.view);
@@ -143,6 +144,9 @@ impl App {
             Action::Legend => view.focus_tab(Tab::Legend, fx),
             Action::Why => view.explanation.toggle(session, fx),
 
+            Action::ShowAnswer => workspace.show_answer(fx),
+            Action::CheckTask => workspace.check_task(fx),
+            Action::RetryTask => workspace.retry_task(fx),
             Action::Partition => workspace.open_partition_form(fx),
             Action::Arrange => workspace.cycle_arrangement(),
             Action::Lecture => workspace.toggle_lecture(fx),

@@ -4,6 +4,7 @@ use yew::Callback;
 use yew::html::Scope;
 
 use super::{App, Msg, Workspace};
+use crate::caption::Choices;
 use crate::dialogs::Dialog;
 use crate::intent::{Action, Intent, from_key_press, in_deck};
 use crate::ports::keyboard::KeyPress;
@@ -24,6 +25,9 @@ pub(super) fn handler(link: &Scope<App>) -> Callback<KeyPress, bool> {
 fn in_context(intent: Intent, workspace: &Workspace, dialog: Option<&Dialog>) -> Option<Intent> {
     let has_deck = workspace.deck.is_some();
     let intent = if has_deck { in_deck(intent) } else { intent };
+    let choices = workspace.choices().filter(Choices::is_open).map_or(0, |it| it.texts.len());
+    let pick = (0..choices).find(|digit| intent == Intent::SelectServer(*digit));
+    let intent = pick.map_or(intent, Intent::Pick);
     let is_paging =
         matches!(intent, Intent::Do(Action::NextPausePoint | Action::PreviousPausePoint));
     let is_remote_key = matches!(intent, Intent::Do(Action::StartPresenting | Action::Blank));

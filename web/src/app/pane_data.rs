@@ -2,6 +2,7 @@
 
 use playback::Simulation;
 use render::layout::{Layout, LayoutPlan, Transition, tree};
+use run_format::Detail;
 use scene::{ActorId, Window};
 use view_model::{
     ActionStatus, EventLog, Frame, Inspection, MenuAction, MenuGroup, Narration, Selection, Series,
@@ -181,10 +182,16 @@ impl PaneData {
     }
 
     pub(super) fn refresh_event_log(&mut self, simulation: &mut Simulation, node: Option<ActorId>) {
-        self.event_log = ByAddress::new(simulation.event_log(LINES_MAX));
+        let all = simulation.event_log(LINES_MAX);
         let node = node.filter(|_| self.filters_by_node);
-        self.node_event_log =
-            node.map(|node| ByAddress::new(simulation.node_event_log(node, LINES_MAX)));
+        let of_node = node.map(|node| simulation.node_event_log(node, LINES_MAX));
+        // The events of a node tell the state that the picture hides.
+        let hidden: Vec<&str> = simulation.hidden_details().filter_map(Detail::node).collect();
+        let shown = |mut log: EventLog| {
+            log.lines.retain(|line| !hidden.contains(&line.node.as_str()));
+            ByAddress::new(log)
+        };
+        (self.event_log, self.node_event_log) = (shown(all), of_node.map(shown));
     }
 
     pub(super) fn refresh_alt_text(&mut self) {

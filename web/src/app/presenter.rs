@@ -1,6 +1,7 @@
 //! The presenter's tools: the blank screen, the speaker window and the printed handout.
 
 mod handout;
+mod slide_player;
 mod speaker;
 
 use run_format::deck::Deck;
@@ -56,16 +57,16 @@ impl Presenter {
         }
     }
 
-    pub(super) fn update_speaker_window(&mut self, workspace: &Workspace) {
+    pub(super) fn update_speaker_window(&mut self, workspace: &mut Workspace) {
         self.speaker_window.take_if(|window| window.is_closed());
-        if let Some(window) = &self.speaker_window {
+        if let Some(window) = &mut self.speaker_window {
             let on_screen =
                 if self.is_blank { "Blank".to_owned() } else { workspace.caption().announcement() };
             window.update(workspace, on_screen);
         }
     }
 
-    pub(super) fn after_render(&mut self, workspace: &Workspace) {
+    pub(super) fn after_render(&mut self, workspace: &mut Workspace) {
         self.update_speaker_window(workspace);
         if std::mem::take(&mut self.is_print_pending) {
             document::print();

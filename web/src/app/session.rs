@@ -19,6 +19,7 @@ use super::open_runs::OpenRuns;
 use super::pane::Pane;
 use super::player::{Mode, Player};
 use super::run::{Origin, Run};
+use super::workspace::Answers;
 use crate::intent::MainView;
 use crate::stage::Slot;
 
@@ -35,6 +36,7 @@ pub(crate) struct Session {
     pub(super) previous_runs: Vec<SavedRun>,
     /// How many pause points had passed when the user first changed the run.
     pub(super) first_change: Option<usize>,
+    pub(super) answers: Answers,
     /// When the panels were last refreshed, on the player's clock.
     pub(super) panels_refreshed_ms: f64,
 }
@@ -48,6 +50,7 @@ impl Session {
             player,
             previous_runs: Vec::new(),
             first_change: None,
+            answers: Answers::default(),
             panels_refreshed_ms: 0.0,
         }
     }
@@ -83,6 +86,7 @@ impl Session {
         fx.invalidate(Derived::SavedRun);
         let (has_saved_position, is_manual) = (run.saved.position.is_some(), run.is_manual());
         self.lesson = ScenarioInfo::find(&run);
+        self.answers = Answers::default();
         self.player.load(&run);
         self.runs.active.load(run);
         if let Some(comparison) = &mut self.runs.comparison {

@@ -8,7 +8,10 @@ use super::deck::OpenDeck;
 use super::pane::Pane;
 use super::run::Origin;
 use super::{App, Msg, Notice, picture};
-use crate::caption::{Caption, Controls, Guide, Violation, diagnosis, is_long, open_task};
+use crate::caption::{
+    Caption, CaptionText, Controls, Guide, Violation, diagnosis, has_long_answer, has_long_choices,
+    is_long, open_task,
+};
 use crate::dialogs::{DialogContext, frame};
 use crate::header::Header;
 use crate::intent::{Action, Intent, Tab};
@@ -45,9 +48,11 @@ impl App {
             .deck
             .as_ref()
             .and_then(|deck| Some((deck.card()?, deck.action_after_slide())));
+        let long_choices =
+            has_long_choices(&workspace.pane().run.saved.script).then_some("has-long-choices");
         html! {
             <>
-            <div class={classes!("page", workspace.view.is_lecture.then_some("is-lecture"), card.map(|_| "has-card"))}>
+            <div class={classes!("page", workspace.view.is_lecture.then_some("is-lecture"), card.map(|_| "has-card"), long_choices)}>
                 <a class="skip" href="#stage">{ "Skip to the picture" }</a>
                 if !workspace.view.is_lecture { { self.header() } }
                 { self.notices() }
@@ -104,13 +109,18 @@ impl App {
     fn caption(&self) -> Html {
         let (workspace, frame) = (&self.workspace, &self.workspace.pane().data.frame);
         let panes = workspace.session.runs.in_order();
-        let violation = panes.iter().find_map(|pane| self.violation(pane));
-        let is_tall = frame.script.iter().any(|it| is_long(&it.caption) || is_long(&it.question));
+        let content = workspace.caption();
+        let is_verdict = matches!(content, CaptionText::Verdict(_));
+        // A report could give the answer away, and a verdict needs the whole row.
+        let shows_report = !is_verdict && !workspace.is_asking();
+        let violation = panes.iter().find_map(|pane| self.violation(pane)).filter(|_| shows_report);
+        let is_tall = frame.script.iter().any(|it| is_long(&it.caption) || is_long(&it.question))
+            || has_long_answer(&workspace.pane().run.saved.script);
         let is_alone = self.has_controls_in_footer();
         let frames: Vec<_> = panes.iter().map(|it| it.data.panel_frame.clone()).collect();
         html! {
-            <Caption content={workspace.caption()} {frames} {violation} diagnosis={self.diagnosis().filter(|_| !is_alone)}
-                has_task={open_task(frame).is_some()} {is_tall} intent={self.callbacks.intent.clone()}>
+            <Caption {content} {frames} {violation} diagnosis={self.diagnosis().filter(|_| !is_alone && !is_verdict)}
+                has_task={open_task(frame).is_some() && !is_verdict} {is_tall} intent={self.callbacks.intent.clone()}>
                 if !is_alone { { self.controls() } }
             </Caption>
         }
@@ -140,6 +150,8 @@ impl App {
             playing: session.player.is_playing(),
             skipped: deck.map_or(0, |deck| deck.skipped_pause_points),
             off_script: workspace.is_off_script(),
+            question_action: workspace.question_action(),
+            has_answer: workspace.is_answer_next(),
             next: session
                 .lesson
                 .as_ref()
@@ -204,11 +216,12 @@ impl App {
         let node = workspace.pane().selected_actor().and_then(|id| data.frame.scene.actor(id));
         let is_card = workspace.deck.as_ref().and_then(OpenDeck::card).is_some();
         let has_controls = self.has_controls_in_footer() && !is_card;
-        let stall = self.diagnosis().filter(|_| has_controls);
+        let stall = self.diagnosis().filter(|_| has_controls && workspace.verdict().is_none());
         html! {
             <Footer node={node.filter(|_| !is_card).map(|it| AttrValue::from(it.name.clone()))}
                 frame={data.panel_frame.clone()} timeline={data.timeline.clone()} pause_points_us={data.pause_points_us.clone()}
                 series={data.series.clone()} actions={data.actions.clone()} {playback}
+                choices={workspace.choices()} horizon_us={workspace.is_asking().then_some(data.frame.position.at_us)}
                 lecture={workspace.view.is_lecture.then(|| AttrValue::from(workspace.title().to_owned()))}
                 slide={workspace.deck.as_ref().map(|deck| AttrValue::from(deck.counter()))}
                 width={timeline.size.0} track={timeline.node.clone()} intent={self.callbacks.intent.clone()}>

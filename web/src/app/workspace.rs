@@ -8,6 +8,7 @@ mod caption;
 mod history_entry;
 mod links;
 mod open;
+mod questions;
 mod slides;
 mod spotlight;
 mod start;
@@ -19,6 +20,7 @@ use run_format::Arrangement;
 use view_model::Selection;
 
 pub(crate) use self::history_entry::{HistoryEntry, RUN_IN_STORAGE};
+pub(crate) use self::questions::Answers;
 pub(crate) use self::start::Launch;
 use super::announcer::Announcer;
 use super::deck::OpenDeck;
@@ -183,6 +185,7 @@ impl Workspace {
 
     /// Recomputes the stale data that the components show.
     pub(super) fn refresh(&mut self, fx: &mut Effects) {
+        self.refresh_answer();
         self.session.refresh_main_pictures(fx);
         let is_paused = fx.take_stale(Derived::PauseSummary) || !self.session.player.is_playing();
         if fx.take_stale(Derived::Panels) || self.has_stale_spotlight() {
@@ -197,6 +200,9 @@ impl Workspace {
             self.session.panels_refreshed_ms = now_ms;
             if is_paused || self.announcer.is_due(now_ms) {
                 let mut text = self.caption().announcement();
+                if let Some(choices) = self.choices() {
+                    text = format!("{text} {}", choices.announcement());
+                }
                 if is_paused {
                     let Pane { pause_summary, data, .. } = &mut self.session.runs.active;
                     pause_summary.record_pause(&data.frame, &data.event_log);
@@ -215,9 +221,11 @@ impl Workspace {
     fn refresh_panels(&mut self) {
         self.view.explanation.refresh(&mut self.session);
         self.refresh_spotlights();
+        let is_withheld =
+            self.session.runs.iter_mut().any(|it| it.run.simulation.withholds_diagnosis());
         for pane in self.session.runs.iter_mut() {
             pane.refresh_table();
-            pane.diagnosis = pane.run.simulation.diagnosis();
+            pane.diagnosis = pane.run.simulation.diagnosis().filter(|_| !is_withheld);
         }
         self.session.runs.active.refresh_panels();
         self.refresh_diagrams();

@@ -17,6 +17,10 @@ pub(crate) struct Guide {
     pub(crate) skipped: usize,
     /// Whether the user has left the script by changing the run.
     pub(crate) off_script: bool,
+    /// The action of the main button, if an answer or the end of a task comes next.
+    pub(crate) question_action: Option<Action>,
+    /// Whether an answer can be shown.
+    pub(crate) has_answer: bool,
     /// The title of the next scenario in the gallery.
     pub(crate) next: Option<AttrValue>,
     /// In a deck, the action after the last pause point of the slide.
@@ -37,7 +41,9 @@ impl Guide {
                     <button type="button" id="do-inspect" class="button wide-only" title={action_info(Action::Inspect).title()}
                         onclick={intent.reform(|_| Intent::Do(Action::Inspect))}>{ format!("Inspect {name}") }</button>
                 }
-                if self.off_script {
+                if self.question_action == Some(Action::RetryTask) {
+                    if self.has_answer { { button(Action::ShowAnswer, "", intent) } }
+                } else if self.off_script {
                     { button(Action::BackToScript, "", intent) }
                 } else if self.frame.can_undo && count == 0 {
                     { button(Action::Undo, "", intent) }
@@ -74,6 +80,8 @@ impl Guide {
             (_, false) if self.next.is_some() => (Action::NextScenario, "Next scenario"),
             (_, false) => (Action::Gallery, "More lessons"),
         };
+        let (action, label) =
+            self.question_action.map_or((action, label), |it| (it, action_info(it).label));
         let next = self.next.as_ref().filter(|_| action == Action::NextScenario);
         let title =
             next.map_or_else(|| action_info(action).title(), |next| format!("Next: {next}"));

@@ -1,17 +1,19 @@
 //! The editor of the user's deck: its slides in order, and the fields of one of them.
 
 mod draft;
+mod solution;
 
 use catalog::decks;
 use run_format::check::{TEXT_MAX, TITLE_MAX};
 use run_format::deck::{Content, NOTES_MAX, Slide};
+use run_format::solution::ANSWER_MAX;
 use run_format::{Action as ScriptAction, Arrangement};
 use yew::{AttrValue, Callback, Event, Html, InputEvent, MouseEvent, html};
 
 pub(crate) use self::draft::DeckDraft;
 use super::versions::version_list;
 use crate::app::Workspace;
-use crate::intent::{Action, DeckIntent, Edit, Field, Intent};
+use crate::intent::{Action, DeckIntent, Edit, Field, Intent, SolutionField};
 use crate::ports::events;
 use crate::widgets::{Enabled, button, button_enabled_if};
 
@@ -105,7 +107,12 @@ impl Form<'_> {
                 ("Question", &action.question)
             };
             let id = format!("slide-pause-{position}");
-            self.input(&id, label, Field::Pause(index, position), text)
+            html! {
+                <>
+                    { self.input(&id, label, Field::Pause(index, position), text) }
+                    if !action.question.is_empty() { { self.solution(index, position, action) } }
+                </>
+            }
         };
         let content = match &slide.content {
             Content::Card(card) => html! {
@@ -126,7 +133,7 @@ impl Form<'_> {
                 <>
                     { self.input("slide-title", "Title", Field::Title(index), &runs.0.title) }
                     { self.input("slide-subtitle", "Description", Field::Subtitle(index), &runs.0.about) }
-                    { for runs.0.script.iter().enumerate().filter(|(_, it)| it.is_pause_point()).map(pause) }
+                    { for runs.0.script.iter().enumerate().filter(|(_, it)| has_text(it)).map(pause) }
                     { self.run_controls(index, slide) }
                 </>
             },
@@ -152,8 +159,11 @@ impl Form<'_> {
     }
 
     fn input(&self, id: &str, label: &str, field: Field, text: &str) -> Html {
-        let max =
-            if matches!(field, Field::DeckTitle | Field::Title(_)) { TITLE_MAX } else { TEXT_MAX };
+        let max = match matches!(field, Field::DeckTitle | Field::Title(_)) {
+            true => TITLE_MAX,
+            false if matches!(field, Field::Solution(.., SolutionField::Answer)) => ANSWER_MAX,
+            false => TEXT_MAX,
+        };
         html! {
             <label class="form-field wide">{ label }
                 <input class="field" type="text" id={id.to_owned()} maxlength={max.to_string()} autocomplete="off"
@@ -183,6 +193,11 @@ impl Form<'_> {
     fn on_input(&self, field: Field) -> Callback<InputEvent> {
         self.intent.reform(move |event: InputEvent| set_text(field, events::input_value(&event)))
     }
+}
+
+/// Whether the action is a pause point with a text of its own. One that only reveals has none.
+fn has_text(action: &ScriptAction) -> bool {
+    action.is_pause_point() && !(action.solution.reveals && action.caption.is_empty())
 }
 
 fn set_text(field: Field, text: String) -> Intent {

@@ -3,8 +3,12 @@
 use playback::Pace;
 use run_format::check::TEXT_MAX;
 use run_format::duration::show_us;
-use yew::{AttrValue, Callback, Html, Properties, SubmitEvent, function_component, html};
+use run_format::solution::ANSWER_MAX;
+use yew::{
+    AttrValue, Callback, Html, Properties, SubmitEvent, function_component, html, use_state,
+};
 
+use super::choice_rows::{ChoiceRows, set_choice};
 use crate::app::Session;
 use crate::intent::{DeckIntent, Intent, NewPausePoint};
 use crate::ports::events::value_of;
@@ -31,20 +35,39 @@ pub(crate) struct PauseFormProps {
 #[function_component]
 pub(crate) fn PauseForm(props: &PauseFormProps) -> Html {
     let (intent, suggested) = (props.intent.clone(), props.answer_after.clone());
+    let (choices, correct) = (use_state(Vec::<String>::new), use_state(|| 0));
+    let (typed, marked) = ((*choices).clone(), *correct);
+    let rows = ChoiceRows {
+        name: "pause",
+        texts: &typed,
+        correct: marked,
+        on_text: Callback::from(move |(index, text)| {
+            let mut texts = (*choices).clone();
+            set_choice(&mut texts, index, text);
+            choices.set(texts);
+        }),
+        on_correct: Callback::from(move |index| correct.set(index)),
+    }
+    .view();
     let onsubmit = move |event: SubmitEvent| {
         event.prevent_default();
         let delay = value_of("pause-after");
-        intent.emit(Intent::Deck(DeckIntent::AddPause(NewPausePoint {
+        intent.emit(Intent::Deck(DeckIntent::AddPause(Box::new(NewPausePoint {
             caption: value_of("pause-caption"),
             question: value_of("pause-question"),
             answer: value_of("pause-answer"),
             answer_after: if delay.trim().is_empty() { suggested.to_string() } else { delay },
-        })));
+            choices: typed.clone(),
+            correct: marked,
+            goal: value_of("pause-goal"),
+            hint: value_of("pause-hint"),
+        }))));
     };
     let field = |id: &'static str, label: &'static str, placeholder: AttrValue| {
+        let max = if id == "pause-answer" { ANSWER_MAX } else { TEXT_MAX };
         html! {
             <label class="form-field wide">{ label }
-                <input class="field" type="text" {id} {placeholder} maxlength={TEXT_MAX.to_string()} autocomplete="off"
+                <input class="field" type="text" {id} {placeholder} maxlength={max.to_string()} autocomplete="off"
                     autofocus={id == "pause-caption"} />
             </label>
         }
@@ -56,6 +79,12 @@ pub(crate) fn PauseForm(props: &PauseFormProps) -> Html {
             { field("pause-question", "Question", AttrValue::default()) }
             { field("pause-answer", "Answer", AttrValue::default()) }
             { field("pause-after", "Simulated time until the answer", props.answer_after.clone()) }
+            { rows }
+            <details class="task-fields">
+                <summary>{ "Make the question a task" }</summary>
+                { field("pause-goal", "Condition that solves it", "leader elected, invariant violated, …".into()) }
+                { field("pause-hint", "Hint after a failure", AttrValue::default()) }
+            </details>
             if let Some(notice) = &props.notice { <p class="dialog-notice" role="alert">{ notice.clone() }</p> }
             <div class="button-row"><button type="submit" id="pause-add" class="button primary">{ "Add the pause" }</button></div>
         </form>

@@ -16,7 +16,7 @@ pub(crate) enum DeckIntent {
     /// Opens the run of a slide of the user's deck.
     OpenRun(usize),
     /// Adds a pause point at the playhead.
-    AddPause(NewPausePoint),
+    AddPause(Box<NewPausePoint>),
 }
 
 /// A change to the user's deck.
@@ -47,6 +47,19 @@ pub(crate) enum Field {
     View(usize),
     /// The caption or question of this action of the script.
     Pause(usize, usize),
+    /// A field below the question of this action.
+    Solution(usize, usize, SolutionField),
+}
+
+/// A field that belongs to a question.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum SolutionField {
+    Answer,
+    Hint,
+    /// The text of the choice with this index.
+    Choice(usize),
+    /// The radio button that marks this choice as correct. It has no text.
+    Correct(usize),
 }
 
 impl Field {
@@ -59,7 +72,8 @@ impl Field {
             | Self::Points(slide)
             | Self::Notes(slide)
             | Self::View(slide)
-            | Self::Pause(slide, _) => Some(slide),
+            | Self::Pause(slide, _)
+            | Self::Solution(slide, ..) => Some(slide),
         }
     }
 }
@@ -72,4 +86,10 @@ pub(crate) struct NewPausePoint {
     pub(crate) answer: String,
     /// The simulated time from the question to the answer.
     pub(crate) answer_after: String,
+    pub(crate) choices: Vec<String>,
+    /// The index of the choice that is marked as correct.
+    pub(crate) correct: usize,
+    /// The condition that solves a task.
+    pub(crate) goal: String,
+    pub(crate) hint: String,
 }

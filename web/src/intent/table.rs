@@ -16,6 +16,9 @@ pub(crate) enum Action {
     PreviousPausePoint,
     PausePoints,
     Continue,
+    ShowAnswer,
+    CheckTask,
+    RetryTask,
     NextScenario,
     Introduction,
     PlayUntil,
@@ -154,7 +157,7 @@ impl ActionInfo {
 
 /// All actions, in the order of the help.
 #[rustfmt::skip]
-pub(crate) static ACTIONS: [ActionInfo; 82] = [
+pub(crate) static ACTIONS: [ActionInfo; 85] = [
     row(Action::PlayPause, "play", "Play", "Play or pause", &[key(" ")]).in_section(HelpSection::Playback),
     row(Action::StepForward, "forward", "Step forward", "Step one event forward", &[key("ArrowRight")]).in_section(HelpSection::Playback).repeating(),
     row(Action::StepBack, "back", "Step back", "Step one event back", &[key("ArrowLeft")]).in_section(HelpSection::Playback).repeating(),
@@ -166,6 +169,9 @@ pub(crate) static ACTIONS: [ActionInfo; 82] = [
     row(Action::PreviousPausePoint, "previous-pause-point", "Previous pause point", "Go back to the previous pause point", &[key("PageUp")]).in_section(HelpSection::Playback),
     row(Action::PausePoints, "pause-points", "Stop at pause points", "Stop at pause points, or play through them", &[key("b")]).in_section(HelpSection::Playback),
     row(Action::Continue, "continue", "Continue", "Play to the next pause point", &[]).in_section(HelpSection::Playback),
+    row(Action::ShowAnswer, "show-answer", "Show answer", "Show the answer to the last question or task", &[]).in_section(HelpSection::Playback),
+    row(Action::CheckTask, "check-task", "Check", "Run to the end without further changes, and see whether the task is solved", &[]).in_section(HelpSection::Playback),
+    row(Action::RetryTask, "retry-task", "Try again", "Undo your changes and return to the start of the task", &[]).in_section(HelpSection::Playback),
     row(Action::NextScenario, "next-scenario", "Next scenario", "Open the next scenario of this system", &[]).in_section(HelpSection::Playback),
     row(Action::Introduction, "introduction", "Start the introduction", "Learn how this system works, one idea at a time", &[]).in_section(HelpSection::Playback),
     row(Action::PlayUntil, "until", "Play until…", "Play until a chosen event", &[key("u")]).in_section(HelpSection::Playback),
@@ -229,7 +235,7 @@ pub(crate) static ACTIONS: [ActionInfo; 82] = [
     row(Action::Speaker, "speaker", "Speaker window", "Open a window with notes, the answer, the next step and a clock", &[shift("s")]).in_section(HelpSection::Decks),
     row(Action::QrCode, "qr-code", "QR code", "Show a QR code of this moment; in a deck also Q", &[shift("q")]).in_section(HelpSection::Decks),
     row(Action::Print, "print", "Print handout", "Print the picture and caption of each pause point", &[]).in_section(HelpSection::Decks),
-    row(Action::AddPause, "add-pause", "Add a pause here", "Add a caption, or a question and its answer, at this moment", &[shift("p")]).in_section(HelpSection::Decks),
+    row(Action::AddPause, "add-pause", "Add a pause here", "Add a caption, a question or a task at this moment", &[shift("p")]).in_section(HelpSection::Decks),
     row(Action::AddToDeck, "add-to-deck", "Add to deck", "Add the open run to your deck", &[shift("a")]).in_section(HelpSection::Decks),
     row(Action::DeckEditor, "deck-editor", "Your deck", "Order, edit and share the slides of your deck", &[shift("e")]).in_section(HelpSection::Decks),
     row(Action::PresentDraft, "present-draft", "Present", "Present your deck from its first slide", &[]).in_section(HelpSection::Decks),

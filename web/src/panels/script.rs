@@ -14,10 +14,12 @@ pub(crate) const NOW_ID: &str = "planned-now";
 pub(super) fn script(frame: &Frame, run: &SavedRun, intent: &Callback<Intent>) -> Html {
     let Frame { script: actions, skipped, .. } = frame;
     let revealed = actions.len() - hidden_count(frame);
+    // The description and the discussion questions state the outcome.
+    let is_answered = revealed == actions.len();
     html! {
         <div class="script">
-            if !run.about.is_empty() { <p class="about">{ run.about.clone() }</p> }
-            if !run.questions.is_empty() {
+            if !run.about.is_empty() && is_answered { <p class="about">{ run.about.clone() }</p> }
+            if !run.questions.is_empty() && is_answered {
                 <h2 class="panel-title">{ "Questions" }</h2>
                 <ol class="questions">{ for run.questions.iter().map(|it| html! { <li>{ it.clone() }</li> }) }</ol>
             }

@@ -1,4 +1,4 @@
-//! A second window with sections of text and a row of buttons, controlled by this page.
+//! A second window with sections of text or images and a row of buttons, controlled by this page.
 //!
 //! It has no URL or script of its own, so it also works when the page is opened from a file.
 
@@ -39,7 +39,7 @@ impl Popup {
         keys: Callback<KeyPress, bool>,
         tick: Callback<()>,
     ) -> Option<Self> {
-        let features = "popup,width=900,height=640";
+        let features = "popup,width=1100,height=680";
         let popup =
             window().open_with_url_and_target_and_features("", "_blank", features).ok()??;
         let document = popup.document()?;
@@ -64,12 +64,36 @@ impl Popup {
             element.set_text_content(Some(text));
         }
     }
+
+    /// Fills a section with columns of images, given by their URLs. Other text describes them.
+    pub(crate) fn draw(&self, id: &str, columns: &[Vec<String>]) {
+        let Some(section) = self.document.get_element_by_id(id) else { return };
+        section.set_text_content(None);
+        let drawn = columns.iter().try_for_each(|urls| {
+            let column = append(&self.document, &section, "span", &[])?;
+            let image =
+                |url: &String| append(&self.document, &column, "img", &[("src", url), ("alt", "")]);
+            urls.iter().try_for_each(|url| image(url).map(drop))
+        });
+        drawn.expect("the tags and attributes are valid");
+    }
 }
 
 impl Drop for Popup {
     fn drop(&mut self) {
         drop(self.window.close());
     }
+}
+
+fn append(
+    document: &Document,
+    parent: &Element,
+    tag: &str,
+    attributes: &[(&str, &str)],
+) -> Result<Element, JsValue> {
+    let element = document.create_element(tag)?;
+    attributes.iter().try_for_each(|(name, value)| element.set_attribute(name, value))?;
+    parent.append_child(&element).map(|_| element)
 }
 
 /// Builds the content, with the styles and the theme of this page.
@@ -79,9 +103,7 @@ fn fill(
     buttons: impl IntoIterator<Item = Button>,
 ) -> Result<Vec<Listener>, JsValue> {
     let append = |parent: &Element, tag: &str, attributes: &[(&str, &str)]| {
-        let element = document.create_element(tag)?;
-        attributes.iter().try_for_each(|(name, value)| element.set_attribute(name, value))?;
-        parent.append_child(&element).map(|_| element)
+        append(document, parent, tag, attributes)
     };
     let root = document.document_element().ok_or(JsValue::NULL)?;
     let body: Element = document.body().ok_or(JsValue::NULL)?.into();

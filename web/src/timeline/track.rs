@@ -34,6 +34,9 @@ pub(super) fn track(footer: &FooterProps) -> Html {
     let x = |at_us: u64| scale.fraction(at_us) * width;
     let tip_us = timeline.tip_us;
     let seek = seek_handler(&footer.intent, scale.clone(), tip_us);
+    let horizon_us = footer.horizon_us.unwrap_or(u64::MAX);
+    let up_to_horizon = |at_us: u64| x(at_us.min(horizon_us));
+    let marks = &timeline.marks[..timeline.marks.partition_point(|it| it.at_us <= horizon_us)];
     html! {
         <svg class="track" width={number(width)} height={number(HEIGHT)} role="slider" tabindex="0"
             aria-label="Timeline" aria-valuemin="0" aria-valuemax={(tip_us / 1000).to_string()}
@@ -43,11 +46,11 @@ pub(super) fn track(footer: &FooterProps) -> Html {
                 height={number(BAND_HEIGHT)} rx="4" />
             <rect class="track-past" x="0" y={number(BAND_TOP)} width={number(x(tip_us).max(1.0))}
                 height={number(BAND_HEIGHT)} rx="4" />
-            { for timeline.bands.iter().map(|it| band(it, &x)) }
+            { for timeline.bands.iter().filter(|it| it.from_us <= horizon_us).map(|it| band(it, &up_to_horizon)) }
             { for scale.breaks().filter_map(|(from, to)| axis_break(from * width, (to * width).min(x(tip_us)))) }
-            { for footer.series.alerts.iter().map(|it| alert(it, &x)) }
+            { for footer.series.alerts.iter().filter(|it| it.from_us <= horizon_us).map(|it| alert(it, &up_to_horizon)) }
             { for timeline.branches.iter().map(|it| branch(it, &x, &footer.intent)) }
-            { for thin_out(&timeline.marks, &x).into_iter().map(|(at, it)| mark(at, it)) }
+            { for thin_out(marks, &x).into_iter().map(|(at, it)| mark(at, it)) }
             { for footer.pause_points_us.iter().map(|at_us| pause_point(x(*at_us))) }
             <g id={PLAYHEAD_ID} class="playhead">
                 <circle cx="0" cy={number(BAND_TOP + BAND_HEIGHT / 2.0)} r="7" />

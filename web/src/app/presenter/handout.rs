@@ -1,79 +1,91 @@
-//! The printed form of a deck: its questions, and then the picture and the caption of every other
-//! pause point. So no question stands beside its answer.
+//! The printed form of a deck: its questions, the picture and the caption of every other pause
+//! point, and the answers. No question shares a page with anything that follows it in its slide.
 
-mod picture;
-
-use catalog::decks::{self, Runs, pause_points_reached, seek_pause_point, seek_time};
+use catalog::decks;
+use run_format::Action;
 use run_format::deck::{Content, Deck, Slide};
-use scene::Window;
-use yew::{Html, classes, html};
+use yew::{Html, html};
 
-use crate::app::open_runs::run_label;
+use super::slide_player::{Picture, SlidePlayer};
+use crate::ports::files::image_url;
 use crate::slide::card_text;
-
-/// The most figures of the usual size on a printed page.
-const FIGURES_PER_PAGE: usize = 4;
 
 /// One pause point.
 struct Figure {
     /// The numbers of its slide and of the pause point: `7.3`.
     number: String,
-    text: String,
-    kind: Kind,
+    action: Action,
     pictures: Html,
 }
 
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Kind {
-    Caption,
-    Question,
+impl Figure {
+    const fn is_question(&self) -> bool {
+        !self.action.question.is_empty()
+    }
 }
 
 pub(super) fn render(deck: &Deck) -> Html {
     let slides: Vec<_> =
         deck.slides.iter().zip(1..).map(|(it, number)| (it, number, figures(it, number))).collect();
-    let all = || slides.iter().flat_map(|(.., figures)| figures);
-    let questions: Vec<Html> = slides
-        .iter()
-        .flat_map(|(slide, _, figures)| {
-            figures.iter().filter(|it| it.kind == Kind::Question).map(|it| question(it, slide))
-        })
-        .collect();
-    let kinds: Vec<Kind> = all().map(|it| it.kind).collect();
+    let questions: Vec<Vec<&Figure>> =
+        slides.iter().map(|(.., all)| all.iter().filter(|it| it.is_question()).collect()).collect();
+    let answers: Vec<Html> = questions.iter().flatten().copied().filter_map(answer).collect();
+    let page = |(index, figures): (usize, Vec<&Figure>)| {
+        html! {
+            <section class="handout-questions">
+                <h2>{ if index == 0 { "Questions" } else { "Further questions" } }</h2>
+                if index == 0 { <p>{ "Each number gives the slide and the step. The slides and the answers follow the questions." }</p> }
+                { for figures.into_iter().map(question) }
+            </section>
+        }
+    };
     html! {
         <article class="handout">
             if !deck.title.is_empty() { <h1>{ deck.title.clone() }</h1> }
-            if !questions.is_empty() {
-                <section class={classes!("handout-questions", needs_page_break(&kinds).then_some("ends-page"))}>
-                    <h2>{ "Questions" }</h2>
-                    <p>{ "Each number gives the slide and the step. The answers are in the slides that follow." }</p>
-                    { for questions }
-                </section>
-            }
+            { for rounds(&questions).into_iter().enumerate().map(page) }
             { for slides.iter().map(|(slide, number, figures)| section(slide, *number, figures)) }
+            if !answers.is_empty() {
+                <section class="handout-answers"><header><h2>{ "Answers" }</h2></header><dl>{ for answers }</dl></section>
+            }
         </article>
     }
 }
 
-/// Whether a question and its answer could share a page, unless the questions end theirs.
-fn needs_page_break(kinds: &[Kind]) -> bool {
-    let count = |kinds: &[Kind]| kinds.iter().filter(|it| **it == Kind::Caption).count();
-    (0..kinds.len()).filter(|index| kinds[*index] == Kind::Question).any(|index| {
-        let (before, after) = (&kinds[..index], &kinds[index + 1..]);
-        count(before) + (after.len() - count(after)) + 2 <= FIGURES_PER_PAGE
-    })
+/// The first question of each slide, then the second of each, and so on. Each round ends its page,
+/// because the picture of a later question shows the answer to an earlier one.
+fn rounds<T: Copy>(slides: &[Vec<T>]) -> Vec<Vec<T>> {
+    let count = slides.iter().map(Vec::len).max().unwrap_or(0);
+    (0..count).map(|nth| slides.iter().filter_map(|it| it.get(nth).copied()).collect()).collect()
 }
 
-fn question(figure: &Figure, slide: &Slide) -> Html {
+/// A question without the title of its slide, which may state the outcome.
+fn question(Figure { number, action, pictures }: &Figure) -> Html {
+    let choices = &action.solution.choices;
     html! {
         <figure class="handout-question">
             <figcaption>
-                <span class="handout-source"><b>{ format!("Question {}", figure.number) }</b>{ decks::title(slide) }</span>
-                { figure.text.clone() }
+                <span class="handout-source"><b>{ format!("Question {number}") }</b></span>
+                { action.question.clone() }
+                if !choices.is_empty() {
+                    <ul class="handout-choices">{ for choices.iter().map(|it| html! { <li>{ it.clone() }</li> }) }</ul>
+                }
             </figcaption>
-            { figure.pictures.clone() }
+            { pictures.clone() }
         </figure>
     }
+}
+
+fn answer(Figure { number, action, .. }: &Figure) -> Option<Html> {
+    let solution = &action.solution;
+    solution.explanation().map(|_| {
+        html! {
+            <div>
+                <dt><b>{ number.clone() }</b>{ action.question.clone() }</dt>
+                if let Some(choice) = solution.correct_choice() { <dd><b>{ choice }</b></dd> }
+                if !solution.answer.is_empty() { <dd>{ solution.answer.clone() }</dd> }
+            </div>
+        }
+    })
 }
 
 fn section(slide: &Slide, number: usize, figures: &[Figure]) -> Html {
@@ -82,14 +94,14 @@ fn section(slide: &Slide, number: usize, figures: &[Figure]) -> Html {
         return html! { <section class="handout-card">{ number }{ card_text(card) }</section> };
     }
     let figure = |(index, figure): (usize, &Figure)| {
-        let before = index.checked_sub(1).map(|before| &figures[before]);
-        let asked = before.filter(|it| it.kind == Kind::Question);
+        let asked =
+            index.checked_sub(1).map(|before| &figures[before]).filter(|it| it.is_question());
         html! {
             <figure>
                 <figcaption>
                     <b>{ figure.number.clone() }</b>
-                    if let Some(asked) = asked { <i>{ format!("The answer to {} begins here.", asked.number) }</i> }
-                    { figure.text.clone() }
+                    if let Some(asked) = asked { <i>{ format!("After question {}.", asked.number) }</i> }
+                    { figure.action.caption.clone() }
                 </figcaption>
                 { figure.pictures.clone() }
             </figure>
@@ -98,64 +110,39 @@ fn section(slide: &Slide, number: usize, figures: &[Figure]) -> Html {
     html! {
         <section>
             <header>{ number }<h2>{ decks::title(slide) }</h2><p>{ decks::subtitle(slide) }</p></header>
-            { for figures.iter().enumerate().filter(|(_, it)| it.kind == Kind::Caption).map(figure) }
+            { for figures.iter().enumerate().filter(|(_, it)| !it.is_question()).map(figure) }
         </section>
     }
 }
 
 /// Plays a slide from pause point to pause point.
 fn figures(slide: &Slide, slide_number: usize) -> Vec<Figure> {
-    let Ok(Some(runs)) = Runs::of(slide) else { return Vec::new() };
-    let Ok((mut first, mut second)) = runs.open() else { return Vec::new() };
-    let mut figures = Vec::new();
-    for number in 1.. {
-        seek_pause_point(&mut first, number);
-        let frame = first.frame(Window::default());
-        let is_reached = number <= pause_points_reached(&frame).0;
-        let Some(action) = frame.pause_point.filter(|_| is_reached).map(|it| &frame.script[it])
-        else {
-            break;
-        };
-        let arrangement = slide.view.unwrap_or_else(|| picture::scripted_view(&runs.first, &frame));
-        let shown = picture::Shown { arrangement, main_view: runs.view.into() };
-        let pictures = if let Some((simulation, run)) = second.as_mut().zip(runs.second.as_ref()) {
-            seek_time(simulation, frame.position.at_us);
-            let settings = [first.settings(), simulation.settings()];
-            let (one, other) = ((&runs.first, &settings[0][..]), (run, &settings[1][..]));
-            html! {
-                <div class="handout-pair">
-                    <div><h3>{ run_label(&first, one, other) }</h3>{ picture::half(&mut first, &runs.first, shown) }</div>
-                    <div><h3>{ run_label(simulation, other, one) }</h3>{ picture::half(simulation, run, shown) }</div>
-                </div>
-            }
-        } else {
-            picture::whole(&mut first, &runs.first, shown)
-        };
-        let (kind, text) = match &*action.question {
-            "" => (Kind::Caption, &*action.caption),
-            question => (Kind::Question, question),
-        };
-        let number = format!("{slide_number}.{number}");
-        figures.push(Figure { number, text: text.to_owned(), kind, pictures });
+    let Some(mut player) = SlidePlayer::open(slide) else { return Vec::new() };
+    let figure = |number: usize| {
+        let action = player.seek_pause_point(number)?.clone();
+        let pictures = side_by_side(&player.pictures());
+        Some(Figure { number: format!("{slide_number}.{number}"), action, pictures })
+    };
+    (1..).map_while(figure).collect()
+}
+
+fn side_by_side(pictures: &[Picture]) -> Html {
+    let images = |picture: &Picture| -> Html {
+        picture.images.iter().map(|svg| html! { <img src={image_url(svg)} alt="" /> }).collect()
+    };
+    match pictures {
+        [only] => images(only),
+        both => html! {
+            <div class="handout-pair">{ for both.iter().map(|it| html! { <div><h3>{ it.label.clone() }</h3>{ images(it) }</div> }) }</div>
+        },
     }
-    figures
 }
 
 #[cfg(test)]
 mod tests {
-    use super::Kind::{Caption, Question};
-    use super::needs_page_break;
-
     #[test]
-    fn page_break_separates_near_answer() {
-        for (kinds, expected) in [
-            (&[Caption, Caption][..], false),
-            (&[Question, Caption], true),
-            (&[Caption, Caption, Question, Caption], true),
-            (&[Caption, Caption, Caption, Question, Caption], false),
-            (&[Caption, Caption, Question, Caption, Question, Caption], false),
-        ] {
-            assert_eq!(needs_page_break(kinds), expected, "{} figures", kinds.len());
-        }
+    fn questions_of_one_slide_are_in_different_rounds() {
+        let slides = [vec!["1.1", "1.4"], vec![], vec!["3.2"]];
+        assert_eq!(super::rounds(&slides), [vec!["1.1", "3.2"], vec!["1.4"]]);
     }
 }

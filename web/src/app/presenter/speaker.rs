@@ -1,22 +1,30 @@
-//! The speaker window: notes, the answer, the next step and a clock.
+//! The speaker window: notes, the answer, the next step with its picture, and a clock.
 
-use view_model::ScriptAction;
+use catalog::decks::pause_points_reached;
+use run_format::SavedRun;
+use run_format::deck::Slide;
+use run_format::solution::{last_question, reveal_point};
 use yew::html::Scope;
 
+use super::slide_player::{Picture, SlidePlayer};
+use crate::app::deck::OpenDeck;
 use crate::app::{App, Msg, Workspace, keys};
-use crate::caption::{open_task, question};
+use crate::caption::open_task;
 use crate::intent::{Action, Intent, action_info};
+use crate::ports::files::image_url;
 use crate::ports::frames::now_ms;
 use crate::ports::popup::{Popup, Section};
-use crate::widgets::round_to_u64;
+use crate::widgets::{ByAddress, round_to_u64};
 
-const SECTIONS: [Section; 6] = [
+const PREVIEW_ID: &str = "speaker-preview";
+const SECTIONS: [Section; 7] = [
     Section { id: "speaker-place", heading: "Slide" },
     Section { id: "speaker-clock", heading: "Elapsed" },
     Section { id: "speaker-now", heading: "On screen" },
     Section { id: "speaker-answer", heading: "Answer" },
     Section { id: "speaker-next", heading: "Next" },
     Section { id: "speaker-notes", heading: "Notes" },
+    Section { id: PREVIEW_ID, heading: "Next picture" },
 ];
 
 const BUTTONS: [(Action, &str); 5] = [
@@ -31,6 +39,16 @@ const BUTTONS: [(Action, &str); 5] = [
 pub(crate) struct SpeakerWindow {
     popup: Popup,
     opened_ms: f64,
+    /// What the preview shows. Drawing it replays the slide, so that happens only on a change.
+    previewed: Option<Previewed>,
+}
+
+#[derive(PartialEq)]
+struct Previewed {
+    run: ByAddress<SavedRun>,
+    next: Next,
+    /// The step at the playhead, if the presenter has changed the run.
+    changed_step: Option<u64>,
 }
 
 impl SpeakerWindow {
@@ -48,14 +66,14 @@ impl SpeakerWindow {
         let on_tick = link.callback(|()| Msg::SpeakerTick);
         let popup =
             Popup::open("Speaker · Synod", &SECTIONS, buttons, keys::handler(link), on_tick)?;
-        Some(Self { popup, opened_ms })
+        Some(Self { popup, opened_ms, previewed: None })
     }
 
     pub(super) fn is_closed(&self) -> bool {
         self.popup.is_closed()
     }
 
-    pub(super) fn update(&self, workspace: &Workspace, on_screen: String) {
+    pub(super) fn update(&mut self, workspace: &mut Workspace, on_screen: String) {
         let seconds = round_to_u64((now_ms() - self.opened_ms) / 1_000.0);
         let clock = format!("{}:{:02}", seconds / 60, seconds % 60);
         let (slide, notes) = match &workspace.deck {
@@ -65,30 +83,113 @@ impl SpeakerWindow {
             ),
             None => (workspace.title().to_owned(), String::new()),
         };
-        let (answer, next) = preview(workspace);
-        for (section, text) in SECTIONS.iter().zip([slide, clock, on_screen, answer, next, notes]) {
+        let answer = answer(workspace).filter(|_| !has_card(workspace)).unwrap_or_default();
+        let next = Next::of(workspace);
+        let texts = [slide, clock, on_screen, answer, next.text(workspace), notes];
+        for (section, text) in SECTIONS.iter().zip(texts) {
             self.popup.write(section.id, &text);
+        }
+        if !workspace.session.player.is_busy() {
+            self.preview(next, workspace);
+        }
+    }
+
+    fn preview(&mut self, next: Next, workspace: &mut Workspace) {
+        let (run, frame) = (workspace.pane().run.saved.clone(), &workspace.pane().data.frame);
+        let changed_step = frame.can_undo.then_some(frame.position.step);
+        let previewed = Some(Previewed { run, next, changed_step });
+        if self.previewed != previewed {
+            self.previewed = previewed;
+            let urls = |it: &Picture| it.images.iter().map(|svg| image_url(svg)).collect();
+            let columns: Vec<_> = next.pictures(workspace).iter().flatten().map(urls).collect();
+            self.popup.draw(PREVIEW_ID, &columns);
         }
     }
 }
 
-/// The answer to the open question, and a description of the next step.
-fn preview(workspace: &Workspace) -> (String, String) {
-    let (deck, frame) = (workspace.deck.as_ref(), &workspace.pane().data.frame);
-    let is_card = deck.is_some_and(|deck| deck.card().is_some());
-    let script: &[ScriptAction] = if is_card { &[] } else { &frame.script };
-    let has_question = question(frame).or(open_task(frame)).is_some();
-    let mut later = script.iter().skip(frame.pause_point.map_or(usize::MAX, |index| index + 1));
-    let answer = later.find(|it| has_question && it.pause_point && !it.caption.is_empty());
-    let text =
-        |it: &ScriptAction| if it.question.is_empty() { &it.caption } else { &it.question }.clone();
-    let next_point =
-        script.iter().filter(|it| it.pause_point).nth(workspace.pane().pause_points_passed());
-    let next = match (next_point, deck.and_then(|deck| deck.titles.get(deck.index + 1))) {
-        (Some(point), _) if answer == Some(point) => "The answer".to_owned(),
-        (Some(point), _) => text(point),
-        (None, Some(title)) => format!("Next slide: {title}"),
-        (None, None) => "The end".to_owned(),
-    };
-    (answer.map(text).unwrap_or_default(), next)
+/// The answer to the last question until the audience has seen it, or that of the open task.
+fn answer(workspace: &Workspace) -> Option<String> {
+    let pane = workspace.pane();
+    let (script, frame) = (pane.run.simulation.script(), &pane.data.frame);
+    let mut points = (0..script.len()).filter(|index| script[*index].is_pause_point());
+    let reached = points.nth(pane.pause_points_passed().checked_sub(1)?)?;
+    let question = last_question(script, reached)?;
+    let is_open = reveal_point(script, question).is_some_and(|index| reached <= index);
+    let solution = &script[question].solution;
+    let choice = solution.correct.zip(solution.correct_choice());
+    let lines = [
+        choice.map(|(index, text)| format!("Choice {}: {text}", index + 1)),
+        (!solution.answer.is_empty()).then(|| solution.answer.clone()),
+        (!solution.hint.is_empty()).then(|| format!("Hint: {}", solution.hint)),
+    ];
+    (is_open || open_task(frame).is_some())
+        .then(|| lines.into_iter().flatten().collect::<Vec<_>>().join("\n"))
+}
+
+/// What the next press of Page Down leads to.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Next {
+    Answer,
+    /// The pause point with this number, counted from 1.
+    PausePoint(usize),
+    /// The slide with this index.
+    Slide(usize),
+    End,
+}
+
+impl Next {
+    fn of(workspace: &Workspace) -> Self {
+        let (deck, frame) = (workspace.deck.as_ref(), &workspace.pane().data.frame);
+        let (reached, count) = pause_points_reached(frame);
+        let skips_task = deck.is_some() && open_task(frame).is_some() && !frame.can_undo;
+        let slide = deck
+            .and_then(|deck| Some(deck.index + 1).filter(|index| *index < deck.deck.slides.len()));
+        if workspace.is_answer_next() {
+            Self::Answer
+        } else if reached < count && !skips_task && !has_card(workspace) {
+            Self::PausePoint(reached + 1)
+        } else {
+            slide.map_or(Self::End, Self::Slide)
+        }
+    }
+
+    fn text(self, workspace: &Workspace) -> String {
+        let mut points = workspace.pane().data.frame.script.iter().filter(|it| it.pause_point);
+        let text = match self {
+            Self::Answer => None,
+            Self::PausePoint(number) => points.nth(number - 1).and_then(|it| {
+                [&it.question, &it.caption].into_iter().find(|text| !text.is_empty()).cloned()
+            }),
+            Self::Slide(index) => {
+                workspace.deck.as_ref().map(|deck| format!("Next slide: {}", deck.titles[index]))
+            }
+            Self::End => Some("The end".to_owned()),
+        };
+        text.unwrap_or_else(|| "The answer".to_owned())
+    }
+
+    /// The pictures of the next stop. An answer has those of the playhead, and a card has none.
+    fn pictures(self, workspace: &mut Workspace) -> Option<Vec<Picture>> {
+        let (slide, number) = match self {
+            Self::End => return None,
+            Self::Slide(index) => (workspace.deck.as_ref()?.deck.slides[index].clone(), 0),
+            Self::Answer => (open_slide(workspace), workspace.pane().pause_points_passed()),
+            Self::PausePoint(number) => (open_slide(workspace), number),
+        };
+        let mut player = SlidePlayer::open(&slide)?;
+        player.seek_time(slide.start_us);
+        (number == 0 || player.seek_pause_point(number).is_some()).then(|| player.pictures())
+    }
+}
+
+fn has_card(workspace: &Workspace) -> bool {
+    workspace.deck.as_ref().and_then(OpenDeck::card).is_some()
+}
+
+/// The open runs as a slide, with the presenter's changes.
+fn open_slide(workspace: &mut Workspace) -> Slide {
+    match &workspace.deck {
+        Some(deck) if !workspace.is_off_script() => deck.slide().clone(),
+        Some(_) | None => workspace.current_slide(),
+    }
 }

@@ -1,6 +1,7 @@
 //! Playback between pause points: the breakpoints at which a scenario shows a caption or question.
 
 use playback::{NextPausePoint, Seek};
+use view_model::TaskState;
 
 use super::Session;
 use crate::app::effect::Effects;
@@ -64,13 +65,17 @@ impl Session {
         open_task(&self.runs.active.data.frame).is_some()
     }
 
+    pub(super) fn task_state(&self) -> Option<TaskState> {
+        self.runs.active.run.simulation.task().map(|task| task.state)
+    }
+
     fn is_debouncing(&self) -> bool {
         question(&self.runs.active.data.frame).is_some()
             && (self.player.clock)() - self.player.arrived_ms < DEBOUNCE_MS
     }
 
     /// Plays to the next pause point, or without a limit if there is none.
-    pub(super) fn play_towards_pause_point(&mut self, fx: &mut Effects) {
+    pub(crate) fn play_towards_pause_point(&mut self, fx: &mut Effects) {
         if matches!(self.play_or_jump(fx), NextPausePoint::Never | NextPausePoint::NoneLeft) {
             self.play();
         }

@@ -1,7 +1,7 @@
 //! Play, pause, seek, and the work of each animation frame.
 
 use playback::{Seek, StopReason, TargetEvent};
-use view_model::Selection;
+use view_model::{Selection, TaskState};
 
 use super::Session;
 use crate::app::effect::{Derived, Effect, Effects};
@@ -109,7 +109,7 @@ impl Session {
         let finished = self.player.continue_seek(&mut self.runs.active.run.simulation);
         self.refresh(fx);
         let Some((PendingSeek { reply, resumes, .. }, stop)) = finished else { return };
-        if stop == StopReason::TimedOut {
+        if stop == StopReason::TimedOut && self.task_state() != Some(TaskState::Failed) {
             fx.notify("The event did not occur within 10 minutes of simulated time");
         }
         if let Some(reply) = reply {
@@ -156,12 +156,19 @@ impl Session {
         if !self.player.is_playing() {
             return false;
         }
+        let had_time = self.task_state() == Some(TaskState::Open);
         let (active, other) = self.runs.simulations();
         let stop = self.player.advance(active, other, frame);
         if self.runs.is_out_of_sync() {
             self.sync(fx);
         }
-        if matches!(stop, Some(StopReason::Violation | StopReason::Idle | StopReason::PausePoint)) {
+        let is_out_of_time = had_time && self.task_state() == Some(TaskState::Failed);
+        if is_out_of_time
+            || matches!(
+                stop,
+                Some(StopReason::Violation | StopReason::Idle | StopReason::PausePoint)
+            )
+        {
             self.player.arrived_ms = frame.started_ms;
             self.refresh_frames();
             self.pause(fx);

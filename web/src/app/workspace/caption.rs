@@ -16,6 +16,9 @@ impl Workspace {
         if let Some(card) = self.deck.as_ref().and_then(OpenDeck::card) {
             return CaptionText::SlideIntro(text(&card.title), card.points.join(" ").into());
         }
+        if let Some(verdict) = self.verdict() {
+            return CaptionText::Verdict(verdict);
+        }
         // A pause point at time 0 has its own caption.
         let has_caption = frame.pause_point.is_some()
             || frame.position.at_us == 0 && 0 < self.pane().pause_points_passed();

@@ -1,9 +1,10 @@
 //! The user's own deck: its edits, their undo, and its copy in the browser's storage.
 
 use catalog::decks::{self, Runs};
-use run_format::Arrangement;
 use run_format::deck::{self, Card, Content, Deck, Slide};
+use run_format::{Action, Arrangement};
 
+use super::solution;
 use crate::app::{Effect, Effects, Workspace};
 use crate::dialogs::authoring::line_and_message;
 use crate::dialogs::editor::EditorState;
@@ -167,7 +168,7 @@ impl<S: Store> DeckDraft<S> {
 
     /// Makes this deck the draft unless it exceeds a limit of the format. Returns whether it did.
     fn commit(&mut self, deck: Deck, revision: Revision, fx: &mut Effects) -> bool {
-        if let Err(error) = deck::read(&deck::write(&deck)) {
+        if let Err(error) = deck::read(&solution::write(&deck)) {
             let cause = line_and_message(&error).map(|(_, cause)| format!("Not changed: {cause}"));
             fx.notify(cause.unwrap_or_else(|| error.to_string()));
             return false;
@@ -183,7 +184,7 @@ impl<S: Store> DeckDraft<S> {
     }
 
     fn save(&mut self, deck: ByAddress<Deck>, revision: Revision, fx: &mut Effects) {
-        let file = deck::write(&deck);
+        let file = solution::write(&deck);
         let result = if revision == Revision::Replacement {
             self.shared.replace(&self.store, &self.file_to_keep(), &file)
         } else {
@@ -196,12 +197,13 @@ impl<S: Store> DeckDraft<S> {
     /// The file of the draft. It is empty for an empty draft or a copy of a built-in deck.
     fn file_to_keep(&self) -> String {
         let is_original = !self.deck.slides.is_empty() && decks::name(&self.normalized()).is_none();
-        if is_original { deck::write(&self.deck) } else { String::new() }
+        if is_original { solution::write(&self.deck) } else { String::new() }
     }
 
     /// The draft as it is parsed from its file, without stray spaces and empty points.
     pub(crate) fn normalized(&self) -> Deck {
-        deck::read(&deck::write(&self.deck)).expect("every version of the draft was parsed before")
+        deck::read(&solution::write(&self.deck))
+            .expect("every version of the draft was parsed before")
     }
 
     /// Opens the run of a slide, so that the user can change it with the page's controls.
@@ -264,8 +266,20 @@ fn set_text(deck: &mut Deck, field: Field, text: String) {
                 action.pause_point = false;
                 if action.statement.is_empty() {
                     runs.0.script.remove(index);
+                    // The pause point that only showed the answer goes with its question.
+                    let script = &mut runs.0.script;
+                    let mut later = script[index..].iter().take_while(|it| it.question.is_empty());
+                    let is_answer = |it: &Action| {
+                        it.solution.reveals && it.caption.is_empty() && it.statement.is_empty()
+                    };
+                    if let Some(offset) = later.position(is_answer).filter(|_| !is_caption) {
+                        script.remove(index + offset);
+                    }
                 }
             }
+        }
+        (Field::Solution(_, index, part), Content::Run(runs)) if index < runs.0.script.len() => {
+            solution::set(&mut runs.0.script[index].solution, part, text);
         }
         _ => {}
     }

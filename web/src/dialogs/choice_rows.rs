@@ -1,0 +1,50 @@
+//! The fields in which an author enters the choices of a question.
+
+use run_format::solution::{CHOICE_MAX, CHOICES_MAX, CHOICES_MIN};
+use yew::{Callback, Html, InputEvent, html};
+
+use crate::ports::events;
+
+/// A row for each choice: a radio button that marks the correct one, and the text.
+pub(super) struct ChoiceRows<'a> {
+    /// The prefix of the ids.
+    pub(super) name: &'a str,
+    pub(super) texts: &'a [String],
+    pub(super) correct: usize,
+    pub(super) on_text: Callback<(usize, String)>,
+    pub(super) on_correct: Callback<usize>,
+}
+
+impl ChoiceRows<'_> {
+    /// One empty row follows the others, as long as the limit allows.
+    pub(super) fn view(&self) -> Html {
+        let filled =
+            self.texts.iter().rposition(|text| !text.is_empty()).map_or(0, |last| last + 1);
+        html! {
+            <fieldset class="choice-rows">
+                <legend>{ "Choices, if any: enter at least two, and mark the correct one" }</legend>
+                { for (0..(filled + 1).clamp(CHOICES_MIN, CHOICES_MAX)).map(|index| self.row(index)) }
+            </fieldset>
+        }
+    }
+
+    fn row(&self, index: usize) -> Html {
+        let (name, number) = (self.name, index + 1);
+        let oninput =
+            self.on_text.reform(move |event: InputEvent| (index, events::input_value(&event)));
+        html! {
+            <div>
+                <input type="radio" id={format!("{name}-correct-{number}")} name={format!("{name}-correct")} aria-label={format!("Choice {number} is correct")}
+                    checked={index == self.correct} onchange={self.on_correct.reform(move |_| index)} />
+                <input class="field" type="text" id={format!("{name}-choice-{number}")} aria-label={format!("Choice {number}")} autocomplete="off"
+                    maxlength={CHOICE_MAX.to_string()} value={self.texts.get(index).cloned().unwrap_or_default()} {oninput} />
+            </div>
+        }
+    }
+}
+
+/// Sets the text of a row, which may be the empty one at the end.
+pub(super) fn set_choice(texts: &mut Vec<String>, index: usize, text: String) {
+    texts.resize(texts.len().max(index + 1), String::new());
+    texts[index] = text;
+}
