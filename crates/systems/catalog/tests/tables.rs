@@ -119,3 +119,13 @@ fn last_outage_excludes_earlier_ones() {
     assert!(0 < second.last_outage_us);
     assert_eq!(second.last_outage_us, second.downtime_us - first.downtime_us);
 }
+
+#[test]
+fn phases_fit_half_a_printed_page_unscaled() {
+    let mut sim = Sim::open(&scenario("two-stories"));
+    for number in 1..=6 {
+        sim.seek(Seek::NextPausePoint);
+        let svg = render::svg::paint_figure(&sim.frame().scene, 414.0, &render::svg::Theme::LIGHT);
+        assert!(svg.contains(" scale(1.000)\"><line"), "pause point {number}");
+    }
+}

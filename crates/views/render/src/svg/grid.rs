@@ -22,6 +22,8 @@ struct Columns {
     margin: f64,
     /// The left edge of each column of cells, and the right edge of the last.
     edges: Vec<f64>,
+    /// Whether the table is narrow, and so leaves out the detail of each cell.
+    is_compact: bool,
 }
 
 impl Columns {
@@ -32,13 +34,14 @@ impl Columns {
         let equal = (width - CELLS_X - MARGIN) / to_f64(count.max(1));
         if COLUMN_MIN <= equal {
             let edges = (0..=count).map(|nth| CELLS_X + to_f64(nth) * equal).collect();
-            return Self { margin: MARGIN, edges };
+            return Self { margin: MARGIN, edges, is_compact: false };
         }
-        let names = grid.rows.iter().map(|row| measure::width(&row.name, Face::Role) + GAP);
+        let words = grid.rows.iter().flat_map(|row| row.name.split_whitespace());
+        let names = words.map(|word| measure::width(word, Face::Role) + GAP);
         let left = GAP + names.fold(longest_word(&grid.title), f64::max);
         let narrowest = |(nth, name): (usize, &String)| {
             let cells = grid.rows.iter().filter_map(|row| row.cells.get(nth));
-            let needs = cells.map(|it| longest_word(&content(it)) + indent(it) + GAP);
+            let needs = cells.map(|it| longest_word(&it.text) + indent(it) + GAP);
             needs.fold(longest_word(name), f64::max)
         };
         let widths: Vec<f64> = grid.columns.iter().enumerate().map(narrowest).collect();
@@ -47,7 +50,21 @@ impl Columns {
         for (nth, column) in widths.iter().enumerate() {
             edges.push(edges[nth] + column * stretch);
         }
-        Self { margin: GAP, edges }
+        Self { margin: GAP, edges, is_compact: true }
+    }
+
+    fn content(&self, cell: &GridCell) -> String {
+        match cell.detail.is_empty() || self.is_compact {
+            true => cell.text.clone(),
+            false => format!("{} ({})", cell.text, cell.detail),
+        }
+    }
+
+    /// The name of a row in lines: one if it fits, or else one for each word.
+    fn name_lines<'a>(&self, name: &'a str) -> Vec<&'a str> {
+        let fits =
+            !self.is_compact || self.margin + measure::width(name, Face::Role) <= self.edges[0];
+        if fits { vec![name] } else { name.split_whitespace().collect() }
     }
 
     fn width(&self) -> f64 {
@@ -84,7 +101,7 @@ fn table(
     columns: &Columns,
     theme: &Theme,
 ) -> (String, f64) {
-    let (mut out, width, Columns { margin, edges }) = (String::new(), columns.width(), columns);
+    let (mut out, width, Columns { margin, edges, .. }) = (String::new(), columns.width(), columns);
     let border = format!("stroke=\"{}\"", theme.line);
     write_line(&mut out, Point::default(), Point::new(width, 0.0), &border);
     let spans = || edges.windows(2).map(|pair| (pair[0], pair[1] - pair[0]));
@@ -103,11 +120,15 @@ fn table(
             super::spotlight::halo(&mut out, (name, 5.0), Tone::Plain, theme);
         }
         let style = TextStyle::new(Face::Role, Anchor::Start, theme.ink);
-        write_text(&mut out, Point::new(*margin, y + 15.0), style, &row.name);
+        let name = columns.name_lines(&row.name);
+        for (nth, line) in name.iter().enumerate() {
+            write_text(&mut out, Point::new(*margin, y + to_f64(nth + 1) * LINE), style, line);
+        }
         let cells = row.cells.iter().zip(spans()).filter(|(it, _)| !it.text.is_empty());
-        let heights =
-            cells.map(|(it, (x, width))| cell(&mut out, it, Point::new(x, y), width - GAP, theme));
-        y += heights.fold(LINE + 2.0 * GAP, f64::max) + GAP;
+        let heights = cells.map(|(it, (x, width))| {
+            cell(&mut out, it, &columns.content(it), (Point::new(x, y), width - GAP), theme)
+        });
+        y += heights.fold(to_f64(name.len()) * LINE + 2.0 * GAP, f64::max) + GAP;
     }
     if let Some(footnote) = &grid.footnote {
         y += text(&mut out, footnote, Point::new(margin - GAP, y), width - margin, theme.ink);
@@ -116,7 +137,13 @@ fn table(
 }
 
 /// Paints a cell, and returns its height.
-fn cell(out: &mut String, cell: &GridCell, at: Point, width: f64, theme: &Theme) -> f64 {
+fn cell(
+    out: &mut String,
+    cell: &GridCell,
+    content: &str,
+    (at, width): (Point, f64),
+    theme: &Theme,
+) -> f64 {
     let colour = theme.fill(cell.tone);
     let edge = if colour == theme.panel { theme.faint } else { colour };
     let (style, ink) = if cell.is_solid {
@@ -134,18 +161,11 @@ fn cell(out: &mut String, cell: &GridCell, at: Point, width: f64, theme: &Theme)
         text(&mut label, &cell.discarded, at, width, ink);
         write_line(&mut label, start, start.offset(indent - GAP, 0.0), &pen);
     }
-    let height = text(&mut label, &content(cell), at.offset(indent, 0.0), width - indent, ink);
+    let height = text(&mut label, content, at.offset(indent, 0.0), width - indent, ink);
     let [x, y, w, h] = [at.x, at.y, width, height].map(number);
     let geometry = format!("x=\"{x}\" y=\"{y}\" width=\"{w}\" height=\"{h}\"");
     push(out, format_args!("<rect {geometry} rx=\"5\" {style}/>{label}"));
     height
-}
-
-fn content(cell: &GridCell) -> String {
-    match cell.detail.as_str() {
-        "" => cell.text.clone(),
-        detail => format!("{} ({detail})", cell.text),
-    }
 }
 
 /// The room that the discarded value of a cell takes before its content.
