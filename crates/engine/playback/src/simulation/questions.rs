@@ -36,21 +36,45 @@ impl Simulation {
         is_task.then_some(Task { action, goal, deadline_us, state })
     }
 
-    /// Why a task has failed, in one or two sentences.
+    /// Why a task has failed, in a few short sentences.
     pub fn failure_reason(&self, task: &Task) -> String {
         if self.run.interventions_done() == 0 {
             let end = format_duration(task.deadline_us);
             return format!("The run ended at {end}, before you changed anything.");
         }
-        let needs_violation = matches!(&self.saved.script[task.goal].trigger, Trigger::When(it) if it == Trigger::VIOLATION);
-        let state = match self.diagnosis() {
-            Some(stall) => format!("{stall}."),
-            None if needs_violation && self.run.violations().is_empty() => {
-                "Every invariant still holds.".to_owned()
-            }
-            None => self.system.narrate(self.world()).headline.to_string(),
+        let condition = match &self.saved.script[task.goal].trigger {
+            Trigger::When(condition) => condition.as_str(),
+            Trigger::At(_) => "",
         };
-        format!("The run ended without reaching the goal. {state}")
+        let holds = condition == Trigger::VIOLATION && self.run.violations().is_empty();
+        let state = self
+            .diagnosis()
+            .map(|stall| format!("{stall}."))
+            .or_else(|| holds.then(|| "Every invariant still holds.".to_owned()))
+            .or_else(|| self.unmet_need(condition))
+            .unwrap_or_else(|| self.final_state());
+        format!("The run ended before the goal. {state}")
+    }
+
+    /// What the node that a condition is about still waits for: `c3` in `c3 acts`.
+    fn unmet_need(&self, condition: &str) -> Option<String> {
+        let name = condition.split(' ').next()?;
+        let node = self.config().roster.node(name)?;
+        self.world().process(node)?;
+        let label = self.system.wait(self.world(), node)?.requirements.into_iter().next()?.label;
+        let (initial, rest) = label.split_at_checked(1)?;
+        let is_acronym = rest.starts_with(char::is_uppercase);
+        let initial = if is_acronym { initial.to_owned() } else { initial.to_lowercase() };
+        Some(format!("{name} still waits for {initial}{rest}."))
+    }
+
+    /// The state of the system, and its active fault if it has just one.
+    fn final_state(&self) -> String {
+        let state = self.system.narrate(self.world()).headline;
+        match &self.faults().list()[..] {
+            [fault] => format!("{state} {}.", fault.text),
+            _ => state.to_string(),
+        }
     }
 
     /// The question or task whose answer the picture must not give away: the one at the playhead,
