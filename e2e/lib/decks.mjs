@@ -1,7 +1,7 @@
 // Reading and moving through an open deck.
 
 import { eventually } from "./wait.mjs";
-import { jumpToPausePoint } from "./playback.mjs";
+import { jumpToPausePoint, showAnswer } from "./playback.mjs";
 
 /** The slide counter, the pause point counter and the text on screen. */
 export const place = (page) =>
@@ -19,7 +19,9 @@ export const place = (page) =>
 /** Goes one stop forward with PageDown, and returns the new place. */
 export async function forward(page) {
   const before = await place(page);
-  if (before.pause !== "" && before.button === "Continue") {
+  if (before.button === "Show answer") {
+    await showAnswer(page);
+  } else if (before.pause !== "" && before.button === "Continue") {
     await jumpToPausePoint(page);
   } else {
     await page.keyboard.press("PageDown");

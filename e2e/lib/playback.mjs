@@ -43,8 +43,18 @@ export async function betweenFrames(page, actions) {
   await page.evaluate(() => window.releaseFrames());
 }
 
+/** Shows the answer with PageDown, if it is the next stop. */
+export async function showAnswer(page) {
+  await page.evaluate(() => window.synod.settled());
+  if ((await page.locator("#do-continue", { hasText: "Show answer" }).count()) > 0) {
+    await page.keyboard.press("PageDown");
+    await page.waitForSelector(".verdict");
+  }
+}
+
 /** Jumps to the next pause point: one PageDown plays towards it, and a second one skips the animation. */
 export async function jumpToPausePoint(page) {
+  await showAnswer(page);
   if ((await page.locator(".question").count()) > 0) {
     await page.waitForTimeout(QUESTION_DEBOUNCE_MS);
   }

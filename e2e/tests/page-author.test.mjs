@@ -48,7 +48,9 @@ test("a three-slide talk with a question opens from its link with the same runs 
   await api(page).pause();
   await api(page).seek(500_000);
   const asked = await api(page).digest();
-  await addPause(page, { question: "Who leads next?", answer: "A follower takes over.", after: "600 ms" });
+  const choices = { "choice-1": "A follower", "choice-2": "Nobody" };
+  await addPause(page, { question: "Who leads next?", answer: "A follower takes over.", after: "600 ms", ...choices });
+  assert.deepEqual(await page.locator(".choice > :last-child").allTextContents(), Object.values(choices));
   await api(page).seek(550_000);
   await page.keyboard.press("x");
   await api(page).seek(1_100_001);

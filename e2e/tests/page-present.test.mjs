@@ -109,15 +109,15 @@ test("PageDown plays and pauses a task that is begun but not solved", async () =
 test("in the lecture view a scenario continues in its deck", async () => {
   const page = await synod.openPage({ hash: "scenario=duel&lecture=on" });
   await api(page).pause();
-  while ((await place(page)).button === "Continue") {
-    await jumpToPausePoint(page);
+  while (["Continue", "Show answer"].includes((await place(page)).button)) {
+    await forward(page);
   }
   await page.keyboard.press("PageDown");
   await eventually.match(() => page.evaluate(() => location.hash), /^#deck=paxos&slide=\d+&pause=0/);
   await page.done();
 });
 
-test("the speaker window shows notes, answer, next step and clock, and controls the main window", async () => {
+test("the speaker window shows notes, next step and clock, and controls the main window", async () => {
   const page = await openDeck();
   const [speaker] = await Promise.all([page.waitForEvent("popup"), page.keyboard.press("Shift+S")]);
   await eventually.equal(() => speaker.textContent("#speaker-notes"), MARKUP);
@@ -126,9 +126,9 @@ test("the speaker window shows notes, answer, next step and clock, and controls 
   await eventually.equal(async () => (await place(page)).slide, "2 of 3");
   const { text: question } = await forward(page);
   await eventually.equal(() => speaker.textContent("#speaker-now"), question);
-  const answer = await speaker.textContent("#speaker-answer");
+  const next = await speaker.textContent("#speaker-next");
   await screenshot(speaker, "speaker");
-  assert.equal((await forward(page)).text, answer);
+  assert.equal((await forward(page)).text, next);
   await speaker.click("#do-previous-pause-point");
   await eventually.equal(async () => (await place(page)).text, question);
   await eventually.match(() => speaker.textContent("#speaker-clock"), /^\d+:(?!00)\d\d$/);

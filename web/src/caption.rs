@@ -82,6 +82,8 @@ pub(crate) struct CaptionProps {
     pub(crate) diagnosis: Option<String>,
     /// Whether the user is solving a task.
     pub(crate) has_task: bool,
+    /// Whether the user can pick a choice.
+    pub(crate) has_choices: bool,
     /// Whether the script has a long sentence, for which the row is higher throughout the run.
     pub(crate) is_tall: bool,
     /// The [`Controls`], unless they are in the footer.
@@ -104,6 +106,8 @@ pub(crate) fn Caption(props: &CaptionProps) -> Html {
                     { diagnosis(text, &props.intent) }
                 } else if props.has_task {
                     <p class="task-hint"><span class="wide-only">{ "Click" }</span><span class="narrow-only">{ "Tap" }</span>{ " a node to act on it." }</p>
+                } else if props.has_choices {
+                    <p class="task-hint">{ "Pick an answer below the picture." }</p>
                 }
             </div>
             if let Some(report) = &props.violation { { violation(report, &props.intent) } }

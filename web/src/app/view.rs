@@ -120,7 +120,7 @@ impl App {
         let frames: Vec<_> = panes.iter().map(|it| it.data.panel_frame.clone()).collect();
         html! {
             <Caption {content} {frames} {violation} diagnosis={self.diagnosis().filter(|_| !is_alone && !is_verdict)}
-                has_task={open_task(frame).is_some() && !is_verdict} {is_tall} intent={self.callbacks.intent.clone()}>
+                has_task={open_task(frame).is_some() && !is_verdict} has_choices={workspace.choices().is_some_and(|it| it.is_open())} {is_tall} intent={self.callbacks.intent.clone()}>
                 if !is_alone { { self.controls() } }
             </Caption>
         }

@@ -44,11 +44,11 @@ impl Outcome {
     /// The sign, the label and the CSS class.
     const fn appearance(self) -> (&'static str, &'static str, &'static str) {
         match self {
-            Self::Answer => ("", "Answer", "is-neutral"),
-            Self::Correct => ("✓ ", "Correct", "is-good"),
-            Self::Incorrect => ("✕ ", "Incorrect", "is-bad"),
-            Self::Solved => ("✓ ", "Solved", "is-good"),
-            Self::NotSolved => ("✕ ", "Not solved", "is-bad"),
+            Self::Answer => ("", "Answer:", "is-neutral"),
+            Self::Correct => ("✓ ", "Correct.", "is-good"),
+            Self::Incorrect => ("✕ ", "Not quite.", "is-bad"),
+            Self::Solved => ("✓ ", "Solved.", "is-good"),
+            Self::NotSolved => ("✕ ", "Not solved.", "is-bad"),
         }
     }
 
@@ -72,7 +72,7 @@ pub(crate) struct Verdict {
 impl Verdict {
     pub(super) fn announcement(&self) -> String {
         let hint = self.hint.as_ref().map(|hint| format!(" Hint: {hint}")).unwrap_or_default();
-        format!("{}: {}{hint}", self.outcome.appearance().1, self.reason)
+        format!("{} {}{hint}", self.outcome.appearance().1, self.reason)
     }
 
     pub(super) fn view(&self, scenes: &[&Scene]) -> Html {
@@ -80,7 +80,7 @@ impl Verdict {
         html! {
             <div class={classes!("verdict", self.hint.is_some().then_some("has-hint"))} tabindex="0">
                 if self.hint.is_none() { <p class="verdict-question">{ self.question.clone() }</p> }
-                <b class="verdict-label"><span aria-hidden="true">{ sign }</span>{ label }{ ": " }</b>
+                <b class="verdict-label"><span aria-hidden="true">{ sign }</span>{ label }{ " " }</b>
                 <p class="headline">{ spotlight::caption(&self.reason, scenes) }</p>
                 if let Some(hint) = &self.hint { <p class="verdict-hint"><b>{ "Hint: " }</b>{ hint.clone() }</p> }
             </div>
