@@ -292,6 +292,7 @@ fn is_used_by_element(press: &KeyPress) -> bool {
         Focus::Tab | Focus::Select => {
             matches!(press.key.as_str(), " " | "ArrowLeft" | "ArrowRight" | "Home" | "End")
         }
+        Focus::Slider => matches!(press.key.as_str(), "ArrowLeft" | "ArrowRight" | "Home" | "End"),
         Focus::Scroller => matches!(press.key.as_str(), "ArrowLeft" | "ArrowRight"),
         Focus::Stage | Focus::Page => false,
     }

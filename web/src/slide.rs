@@ -3,14 +3,22 @@
 use run_format::deck::Card;
 use yew::{Callback, Html, classes, html};
 
+use crate::figure::{self, LiveFigure};
 use crate::intent::{Action, Intent, action_info};
 use crate::widgets::icon_button;
 
-/// The text of a card.
+/// A card for paper.
 pub(crate) fn card_text(card: &Card) -> Html {
+    html! { <>{ title(card) }{ body(card) }{ card.figure.map(figure::printed) }</> }
+}
+
+fn title(card: &Card) -> Html {
+    html! { <h2 class="slide-title">{ card.title.clone() }</h2> }
+}
+
+fn body(card: &Card) -> Html {
     html! {
         <>
-            <h2 class="slide-title">{ card.title.clone() }</h2>
             if !card.subtitle.is_empty() { <p class="slide-subtitle">{ card.subtitle.clone() }</p> }
             if !card.points.is_empty() {
                 <ul class="slide-points">{ for card.points.iter().map(|point| html! { <li>{ point.clone() }</li> }) }</ul>
@@ -25,7 +33,15 @@ pub(crate) fn card(card: &Card, next: Action, intent: &Callback<Intent>) -> Html
     let label = if next == Action::Gallery { "More lessons" } else { "Continue" };
     html! {
         <section class={classes!("slide", (520 < length).then_some("is-full"))} aria-label="Slide">
-            <div class="slide-text" tabindex="0">{ card_text(card) }</div>
+            <div class={classes!("slide-text", card.figure.map(|_| "has-figure"))} tabindex="0">
+                { title(card) }
+                if let Some(figure) = card.figure {
+                    <div class="figure-text">{ body(card) }</div>
+                    <LiveFigure key={figure.name()} {figure} />
+                } else {
+                    { body(card) }
+                }
+            </div>
             <div class="guide">
                 { icon_button(Action::PreviousPausePoint, "Previous slide", "quiet sign", html! { "‹" }, intent) }
                 <button type="button" id="do-continue" class="button large primary" title={action_info(next).title()}

@@ -2,8 +2,9 @@
 
 use std::io::{self, Write};
 
+use catalog::decks::slider::Scale;
 use catalog::decks::{self, DryRun, Runs, SlideStep};
-use run_format::deck::Deck;
+use run_format::deck::{Deck, Slide};
 use run_format::duration::show_us;
 use serde_json::{Value, json};
 
@@ -35,7 +36,8 @@ impl<'a> DeckReport<'a> {
     /// Writes the report as text.
     pub(crate) fn report(&self, out: &mut dyn Write) -> io::Result<()> {
         writeln!(out, "{}\n", self.deck.title)?;
-        for ((title, dry_run), number) in self.slides.iter().zip(1..) {
+        let slides = self.slides.iter().zip(&self.deck.slides);
+        for (((title, dry_run), slide), number) in slides.zip(1..) {
             let Some(DryRun { steps, problems, digest }) = dry_run else {
                 writeln!(out, "Slide {number}: {title} (title card)")?;
                 continue;
@@ -44,6 +46,9 @@ impl<'a> DeckReport<'a> {
             for SlideStep { text, at_us, playback_ms } in steps {
                 let seconds = f64::from(*playback_ms) / 1_000.0;
                 writeln!(out, "  plays {seconds:>4.1} s to {}: {text}", show_us(*at_us))?;
+            }
+            for (value, outcome) in slider_outcomes(slide) {
+                writeln!(out, "  {value}. {outcome}")?;
             }
             for problem in problems {
                 writeln!(out, "  FAILED: {}", output::printable(problem))?;
@@ -68,11 +73,22 @@ impl<'a> DeckReport<'a> {
                 "problems": problems,
             }),
         };
+        let mut slides: Vec<Value> = self.slides.iter().map(slide).collect();
+        for (slide, id) in slides.iter_mut().zip(self.deck.ids()) {
+            slide["id"] = id.into();
+        }
         json!({
             "title": self.deck.title,
-            "slides": self.slides.iter().map(slide).collect::<Vec<_>>(),
+            "slides": slides,
             "failed": self.failed(),
             "link": source::deck_link(self.deck),
         })
     }
+}
+
+/// Each value of a slide's slider, with the outcome of its run.
+fn slider_outcomes(slide: &Slide) -> Vec<(String, String)> {
+    let Ok(Some(scale)) = Scale::of(slide) else { return Vec::new() };
+    let outcomes = scale.outcomes().into_iter().enumerate();
+    outcomes.map(|(index, outcome)| (scale.title(index), outcome.text)).collect()
 }

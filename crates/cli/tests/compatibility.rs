@@ -9,6 +9,7 @@
 //! rewrites these files: if a test here fails, fix the code.
 
 pub(crate) mod corrections;
+mod pause_points;
 
 use serde_json::{Value, json};
 

@@ -1,13 +1,15 @@
 //! An open deck: its current slide, and the navigation between slides.
 
+mod slider;
 #[cfg(test)]
 mod tests;
 
-use catalog::decks::{self, Runs, seek_pause_point, seek_time};
+use catalog::decks::{self, Moment, Runs, seek_time};
 use playback::NextPausePoint;
 use run_format::SavedRun;
 use run_format::deck::{Card, Content, Deck, Slide};
 
+use self::slider::SliderState;
 use super::effect::{Derived, Effects};
 use super::player::Mode;
 use super::run::{Origin, Run};
@@ -24,10 +26,14 @@ pub(crate) struct OpenDeck {
     pub(crate) deck: ByAddress<Deck>,
     /// The title of each slide.
     pub(crate) titles: ByAddress<Vec<String>>,
+    /// The id of each slide.
+    ids: Vec<String>,
     /// The index of the current slide.
     pub(crate) index: usize,
     /// The subtitle of the current slide.
     pub(super) subtitle: String,
+    /// The slider of the current slide.
+    pub(super) slider: Option<SliderState>,
     /// The fragment of the deck's link. `None` if the deck is too long for a link.
     pub(super) link: Option<String>,
     /// How many pause points the run has already passed at the start of the slide.
@@ -58,6 +64,8 @@ impl OpenDeck {
     pub(super) fn new(deck: Deck, link: Option<String>) -> Self {
         Self {
             titles: ByAddress::new(deck.slides.iter().map(decks::title).collect()),
+            ids: deck.ids(),
+            slider: deck.slides.first().and_then(SliderState::of),
             deck: ByAddress::new(deck),
             index: 0,
             subtitle: String::new(),
@@ -77,6 +85,9 @@ impl OpenDeck {
 
     /// The title of the current slide, or on a title card that of the deck.
     pub(super) fn title(&self) -> &str {
+        if let Some(slider) = self.moved_slider() {
+            return &slider.title;
+        }
         if self.card().is_some() { &self.deck.title } else { &self.titles[self.index] }
     }
 
@@ -96,7 +107,13 @@ impl OpenDeck {
             session.first_change.unwrap_or_else(|| session.runs.active.pause_points_passed());
         let pause_point = if self.card().is_some() { 0 } else { passed };
         let deck = self.link.as_deref().unwrap_or(DECK_IN_STORAGE);
-        format!("#{deck}&slide={}&pause={pause_point}", self.index + 1)
+        let value =
+            self.moved_slider().map(|it| format!("&value={}", it.scale.values[it.index].name));
+        format!(
+            "#{deck}&slide={}{}&pause={pause_point}",
+            self.ids[self.index],
+            value.unwrap_or_default()
+        )
     }
 
     /// Shows a position, paused. A slide that does not exist is ignored.
@@ -108,7 +125,11 @@ impl OpenDeck {
         fx: &mut Effects,
     ) {
         let Some(slide) = self.deck.slides.get(cursor.slide) else { return };
-        (self.index, self.subtitle) = (cursor.slide, decks::subtitle(slide));
+        if cursor.slide != self.index {
+            (self.index, self.slider) = (cursor.slide, SliderState::of(slide));
+        }
+        self.subtitle =
+            self.moved_slider().map_or_else(|| decks::subtitle(slide), SliderState::subtitle);
         (session.first_change, view.explanation.content) = (None, None);
         session.pause(fx);
         fx.invalidate(Derived::Title);
@@ -121,7 +142,12 @@ impl OpenDeck {
         seek_time(&mut session.runs.active.run.simulation, slide.start_us);
         session.refresh_frames();
         self.skipped_pause_points = session.runs.active.pause_points_passed();
-        seek_pause_point(&mut session.runs.active.run.simulation, cursor.pause_point);
+        Self::seek(Moment::PausePoint(cursor.pause_point), session, fx);
+    }
+
+    /// Moves on from the start of the current slide.
+    pub(super) fn seek(moment: Moment, session: &mut Session, fx: &mut Effects) {
+        moment.seek(&mut session.runs.active.run.simulation);
         session.player.reset(session.at_us());
         session.refresh_frames();
         session.pause(fx);
@@ -137,7 +163,8 @@ impl OpenDeck {
     ) -> Result<(), String> {
         let (before, after) = self.deck.slides.split_at(self.index);
         let mut by_distance = after.iter().chain(before.iter().rev()).map(Runs::of);
-        let nearest = by_distance.find_map(Result::transpose).transpose()?;
+        let replay = self.moved_slider().and_then(SliderState::runs).map(Ok);
+        let nearest = replay.or_else(|| by_distance.find_map(Result::transpose)).transpose()?;
         let Some(Runs { first, second, view: shows }) = nearest else { return Ok(()) };
         let run = Run::open(SavedRun { position: None, ..first }, Origin::Scenario)?;
         view.adapt_to(&run);

@@ -234,6 +234,7 @@ impl App {
         match intent {
             DeckIntent::Open(name) => workspace.open_built_in_deck(name, fx),
             DeckIntent::GoTo(index) => workspace.go_to_slide(index, fx),
+            DeckIntent::MoveSlider(index) => workspace.move_slider(index, fx),
             DeckIntent::Edit(edit) => dialogs.deck.edit(edit, || workspace.current_slide(), fx),
             DeckIntent::Version(intent) => dialogs.handle_deck_version(intent, fx),
             DeckIntent::Expand(index) => dialogs.deck.toggle_expanded(index),

@@ -2,7 +2,7 @@
 
 use catalog::ReadError;
 use playback::Simulation;
-use run_format::{ClockMode, SavedRun, Setting, is_link, link, normalize};
+use run_format::{ClockMode, SavedRun, is_link, link, normalize};
 use system_api::SystemEntry;
 use view_model::{SettingForm, SettingKind, Warning};
 
@@ -129,23 +129,4 @@ pub(super) fn parse(text: &str) -> Result<(SavedRun, Origin), LoadError> {
 pub(crate) fn parse_file(text: &str) -> Result<SavedRun, ReadError> {
     let saved = catalog::read_run(text)?;
     if link::is_too_large(&saved) { Err(TOO_LARGE.to_owned().into()) } else { Ok(saved) }
-}
-
-/// Changes one setting of a run. The error is a message for the user.
-pub(super) fn set(saved: &mut SavedRun, key: &str, value: &str) -> Result<(), String> {
-    let value = value.trim();
-    match key {
-        "seed" => saved.seed = value.parse().map_err(|_| "enter a whole number")?,
-        "delay" => saved.network.delay = value.parse().map_err(|error| format!("{error}"))?,
-        "fsync" => saved.fsync = value.parse().map_err(|error| format!("{error}"))?,
-        "loss" => {
-            let loss = value.parse::<u16>().ok().filter(|loss| *loss <= 1000);
-            saved.network.loss_permille = loss.ok_or("enter a whole number from 0 to 1000")?;
-        }
-        _ => match saved.config.iter_mut().find(|setting| setting.key == key) {
-            Some(setting) => setting.value = value.to_lowercase(),
-            None => saved.config.push(Setting { key: key.to_owned(), value: value.to_lowercase() }),
-        },
-    }
-    Ok(())
 }

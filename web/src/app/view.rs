@@ -16,9 +16,9 @@ use crate::dialogs::{DialogContext, frame};
 use crate::header::Header;
 use crate::intent::{Action, Intent, Tab};
 use crate::panels::{Drawer, Notices, Warnings};
-use crate::slide;
 use crate::stage::{PointerInput, Slot};
 use crate::timeline::{Footer, Playback};
+use crate::{slide, slider};
 
 /// The callbacks that components get. They are created once, so that unchanged props compare equal.
 pub(crate) struct Callbacks {
@@ -59,6 +59,9 @@ impl App {
                 <main class="main">
                     if let Some((card, next)) = card { { slide::card(card, next, intent) } } else { { self.caption() } }
                     { picture::view(workspace, self.dialogs.open.as_ref(), &self.callbacks) }
+                    if let Some(it) = workspace.deck.as_ref().and_then(|deck| deck.slider.as_ref()) {
+                        { slider::row(&it.scale, it.index, it.outcome(), intent) }
+                    }
                 </main>
                 { self.footer() }
                 if workspace.view.shows_drawer() { { self.drawer() } }

@@ -1,6 +1,7 @@
 //! The editor of the user's deck: its slides in order, and the fields of one of them.
 
 mod draft;
+mod options;
 mod solution;
 
 use catalog::decks;
@@ -120,6 +121,7 @@ impl Form<'_> {
                     { self.input("slide-title", "Title", Field::Title(index), &card.title) }
                     { self.input("slide-subtitle", "Subtitle", Field::Subtitle(index), &card.subtitle) }
                     { self.text_area("slide-points", "Points, one per line", Field::Points(index), card.points.join("\n")) }
+                    { self.figure_field(index, card) }
                 </>
             },
             Content::Scenario(named) => html! {
@@ -127,6 +129,7 @@ impl Form<'_> {
                     { self.input("slide-title", "Title, in place of its own", Field::Title(index), &named.title) }
                     { self.input("slide-subtitle", "Description, in place of its own", Field::Subtitle(index), &named.subtitle) }
                     { self.run_controls(index, slide) }
+                    { self.slider_fields(index, slide) }
                 </>
             },
             Content::Run(runs) => html! {
@@ -135,10 +138,11 @@ impl Form<'_> {
                     { self.input("slide-subtitle", "Description", Field::Subtitle(index), &runs.0.about) }
                     { for runs.0.script.iter().enumerate().filter(|(_, it)| has_text(it)).map(pause) }
                     { self.run_controls(index, slide) }
+                    { self.slider_fields(index, slide) }
                 </>
             },
         };
-        html! { <>{ content }{ self.text_area("slide-notes", "Speaker notes", Field::Notes(index), slide.notes.clone()) }</> }
+        html! { <>{ content }{ self.text_area("slide-notes", "Speaker notes", Field::Notes(index), slide.notes.clone()) }{ self.id_field(index, slide) }</> }
     }
 
     fn run_controls(&self, index: usize, slide: &Slide) -> Html {

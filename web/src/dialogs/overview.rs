@@ -1,6 +1,6 @@
 //! The overview of the open deck: all slides, and the presenter's tools.
 
-use run_format::deck::{Content, Deck, Slide};
+use run_format::deck::{self, Content, Deck, Slide};
 use yew::{AttrValue, Callback, Html, Properties, function_component, html, use_memo};
 
 use super::Card;
@@ -38,6 +38,9 @@ pub(crate) fn Overview(props: &OverviewProps) -> Html {
     let mut card_indices = 0..;
     let tile = |(index, slide): (usize, &Slide)| {
         let picture = match &slide.content {
+            Content::Card(deck::Card { figure: Some(figure), .. }) => {
+                html! { <span class="thumbnail" aria-hidden="true">{ crate::figure::thumbnail(*figure) }</span> }
+            }
             Content::Card(card) => {
                 html! { <span class="thumbnail is-card">{ card.title.clone() }</span> }
             }

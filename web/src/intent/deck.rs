@@ -7,6 +7,8 @@ pub(crate) enum DeckIntent {
     Open(&'static str),
     /// Shows this slide of the open deck.
     GoTo(usize),
+    /// Replays the current slide with the value of its slider that has this index.
+    MoveSlider(usize),
     /// Changes the user's deck.
     Edit(Edit),
     /// Acts on another version of the user's deck.
@@ -45,6 +47,10 @@ pub(crate) enum Field {
     Points(usize),
     Notes(usize),
     View(usize),
+    Id(usize),
+    Figure(usize),
+    SliderSetting(usize),
+    SliderValues(usize),
     /// The caption or question of this action of the script.
     Pause(usize, usize),
     /// A field below the question of this action.
@@ -72,6 +78,10 @@ impl Field {
             | Self::Points(slide)
             | Self::Notes(slide)
             | Self::View(slide)
+            | Self::Id(slide)
+            | Self::Figure(slide)
+            | Self::SliderSetting(slide)
+            | Self::SliderValues(slide)
             | Self::Pause(slide, _)
             | Self::Solution(slide, ..) => Some(slide),
         }

@@ -37,6 +37,9 @@ fn focused_element_keeps_its_keys() {
         ("ArrowLeft", Focus::Tab, None),
         ("ArrowLeft", Focus::Select, None),
         ("PageDown", Focus::Select, Some(Action::NextPausePoint)),
+        ("ArrowLeft", Focus::Slider, None),
+        ("PageDown", Focus::Slider, Some(Action::NextPausePoint)),
+        (" ", Focus::Slider, Some(Action::PlayPause)),
         ("ArrowLeft", Focus::Stage, Some(Action::StepBack)),
     ] {
         let intent = from_key_press(&press(key, focus), SingleKeys::On);

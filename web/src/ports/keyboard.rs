@@ -22,6 +22,8 @@ pub(crate) enum Focus {
     Tab,
     /// A drop-down list, which handles the arrow keys, Space and Enter.
     Select,
+    /// A slider, which handles the arrow keys, but leaves the keys of a remote to the page.
+    Slider,
     /// An overflowing panel, which the arrow keys scroll.
     Scroller,
     /// A text field.
@@ -86,7 +88,8 @@ pub(crate) fn blur_after_click() -> Listener {
         let Some(target) = event.target().and_then(|it| it.dyn_into::<Element>().ok()) else {
             return;
         };
-        let pressed = target.closest("button, summary, input[type=checkbox], input[type=radio]");
+        let pressed = target
+            .closest("button, summary, input:is([type=checkbox], [type=radio], [type=range])");
         let outside = |element: &Element| matches!(element.closest("dialog"), Ok(None));
         if let Some(pressed) = pressed.ok().flatten().filter(outside) {
             let element: &HtmlElement = pressed.unchecked_ref();
@@ -129,6 +132,7 @@ fn focus_of(element: &Element) -> Focus {
         (_, "tab") => Focus::Tab,
         ("select", _) => Focus::Select,
         ("input", _) if element.get_attribute("type").as_deref() == Some("radio") => Focus::Tab,
+        ("input", _) if element.get_attribute("type").as_deref() == Some("range") => Focus::Slider,
         ("input" | "textarea", _) => Focus::Field,
         ("button" | "a" | "summary", _) => Focus::Button,
         ("g", "button" | "option") => Focus::Stage,

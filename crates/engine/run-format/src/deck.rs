@@ -1,9 +1,11 @@
 //! A deck: title cards and runs, in the order in which a speaker presents them.
 
+mod id;
 pub mod link;
 mod read;
 mod write;
 
+pub use self::id::ID_MAX;
 pub use self::read::{DeckError, is_deck, line_of_slide, read};
 pub use self::write::write;
 use crate::{Arrangement, Presentation, SavedRun};
@@ -16,6 +18,8 @@ pub const SLIDES_MAX: usize = 100;
 pub const POINTS_MAX: usize = 8;
 /// The maximum length of a slide's speaker notes, in characters.
 pub const NOTES_MAX: usize = 2_000;
+/// The maximum number of values of a slider.
+pub const SLIDER_VALUES_MAX: usize = 12;
 /// The latest time at which a slide can open, in microseconds: the page plays up to it first.
 pub const START_US_MAX: u64 = 600_000_000;
 
@@ -33,6 +37,8 @@ pub struct Deck {
 /// One slide.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Slide {
+    /// The name in links; empty if the slide leaves it to [`Deck::ids`].
+    pub id: String,
     /// What the audience sees.
     pub content: Content,
     /// Overrides the view that the run chooses.
@@ -43,15 +49,26 @@ pub struct Slide {
     pub start_us: u64,
     /// Overrides the `focus` and the `hide` of the run.
     pub presentation: Presentation,
+    /// A setting of the run that the reader can change.
+    pub slider: Option<Slider>,
     /// The speaker notes, with their line breaks.
     pub notes: String,
 }
 
 impl From<Content> for Slide {
     fn from(content: Content) -> Self {
-        let (presentation, notes) = Default::default();
-        Self { content, view: None, table: None, start_us: 0, presentation, notes }
+        let (id, presentation, slider, notes) = Default::default();
+        Self { id, content, view: None, table: None, start_us: 0, presentation, slider, notes }
     }
+}
+
+/// A setting, and the values with which a slide can replay its run.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Slider {
+    /// The stored key of a setting, or `delay`, `loss`, `fsync` or `seed`.
+    pub setting: String,
+    /// The values from left to right. The catalog checks that the run's own value is among them.
+    pub values: Vec<String>,
 }
 
 /// What a slide shows.
@@ -86,6 +103,30 @@ pub struct Card {
     pub subtitle: String,
     /// The items of a list.
     pub points: Vec<String>,
+    /// A picture beside the points.
+    pub figure: Option<Figure>,
+}
+
+/// A picture that the reader of a card can change.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Figure {
+    /// Two sets of servers, and the servers that they share.
+    QuorumIntersection,
+    /// Two quorums of replicas, and the faulty replicas that they may share.
+    ByzantineQuorums,
+}
+
+impl Figure {
+    /// Every variant.
+    pub const ALL: [Self; 2] = [Self::QuorumIntersection, Self::ByzantineQuorums];
+
+    /// The name in a file.
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::QuorumIntersection => "quorum-intersection",
+            Self::ByzantineQuorums => "3f+1",
+        }
+    }
 }
 
 /// A key table.

@@ -1,6 +1,9 @@
 //! The built-in slide decks, and the runs behind the slides of any deck.
 
 mod dry_run;
+mod numbered;
+pub mod slider;
+mod target;
 
 use playback::Simulation;
 use run_format::deck::{self, Content, Deck, Slide, Table};
@@ -11,6 +14,7 @@ use view_model::Warning;
 pub use self::dry_run::{
     DryRun, SlideStep, dry_run, pause_points_reached, seek_pause_point, seek_time,
 };
+pub use self::target::{Moment, Target};
 
 /// A deck of the course.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -76,13 +80,14 @@ pub fn name(deck: &Deck) -> Option<&'static str> {
     candidates.find(|it| it.deck() == *deck).map(|it| it.name)
 }
 
-/// Checks that a deck has slides, and that each of them opens.
+/// Checks that a deck has slides, and that each of them opens, with every value of its slider.
 pub fn check(deck: &Deck) -> Result<(), String> {
     if deck.slides.is_empty() {
         return Err("The deck has no slides. Add a [[slide]] entry".to_owned());
     }
     deck.slides.iter().zip(1..).try_for_each(|(slide, number)| {
         let opens = Runs::of(slide).and_then(|runs| runs.map_or(Ok(()), |it| it.open().map(drop)));
+        let opens = opens.and_then(|()| slider::Scale::of(slide).map(drop));
         opens.map_err(|error| format!("Slide {number}: {error}"))
     })
 }

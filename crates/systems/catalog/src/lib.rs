@@ -26,7 +26,7 @@ use playback::Simulation;
 use run_format::SavedRun;
 use scene::Window;
 pub use seeds::{MetricSpread, Seeds, SeedsRequest};
-pub use settings::size_key;
+pub use settings::{change_setting, size_key};
 use system_api::{Scenario, SystemEntry};
 use view_model::Metrics;
 

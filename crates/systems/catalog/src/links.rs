@@ -130,7 +130,7 @@ fn last_action_us(run: &SavedRun) -> u64 {
 }
 
 /// The time at which the final digest is taken.
-fn end_us(run: &SavedRun) -> u64 {
+pub(crate) fn end_us(run: &SavedRun) -> u64 {
     let last_us = last_action_us(run);
     if run.until_us != 0 && last_us <= run.until_us { run.until_us } else { last_us + TAIL_US }
 }

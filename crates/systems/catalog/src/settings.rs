@@ -40,6 +40,25 @@ pub fn size_key(entry: &SystemEntry) -> String {
     defaults(entry).into_iter().find(is_size).map_or(SIZE[0].to_owned(), |form| form.key)
 }
 
+/// Changes one field of a run's settings form. The error is a message for the user.
+pub fn change_setting(run: &mut SavedRun, key: &str, value: &str) -> Result<(), String> {
+    let value = value.trim();
+    match key {
+        "seed" => run.seed = value.parse().map_err(|_| "enter a whole number")?,
+        "delay" => run.network.delay = value.parse().map_err(|error| format!("{error}"))?,
+        "fsync" => run.fsync = value.parse().map_err(|error| format!("{error}"))?,
+        "loss" => {
+            let loss = value.parse::<u16>().ok().filter(|loss| *loss <= 1000);
+            run.network.loss_permille = loss.ok_or("enter a whole number from 0 to 1000")?;
+        }
+        _ => match run.config.iter_mut().find(|setting| setting.key == key) {
+            Some(setting) => setting.value = value.to_lowercase(),
+            None => run.config.push(Setting { key: key.to_owned(), value: value.to_lowercase() }),
+        },
+    }
+    Ok(())
+}
+
 /// Sets or replaces a setting of a run.
 pub(crate) fn set(run: &mut SavedRun, key: &str, value: &str) {
     run.config.retain(|setting| setting.key != key);

@@ -3,6 +3,7 @@
 use run_format::Action;
 use run_format::deck::{self, Content};
 use synod_catalog::SYSTEMS;
+use synod_catalog::decks::slider::{self, Scale};
 use synod_catalog::decks::{self, COURSE, Runs, dry_run};
 
 const STEP_MS_MAX: u32 = 15_000;
@@ -45,6 +46,46 @@ fn slides_pass_dry_run() {
         }
     }
     assert!(problems.is_empty(), "{problems:#?}");
+}
+
+/// A default id would change with the title, and break links.
+#[test]
+fn slides_state_their_ids() {
+    for built_in in COURSE {
+        assert!(built_in.deck().slides.iter().all(|it| !it.id.is_empty()), "{}", built_in.name);
+    }
+}
+
+#[test]
+fn slider_values_change_outcome() {
+    for slide in COURSE.iter().flat_map(|it| it.deck().slides) {
+        let Some(scale) = Scale::of(&slide).unwrap() else { continue };
+        let outcomes = scale.outcomes();
+        assert!(outcomes.iter().any(|it| *it != outcomes[0]), "{}", slide.id);
+    }
+}
+
+#[test]
+fn replay_drops_sentences_and_keeps_run() {
+    for scenario in SYSTEMS.iter().flat_map(|entry| entry.scenarios.iter().take(3)) {
+        let runs = Runs::of_scenario(scenario);
+        let mut slide: deck::Slide = Content::Run(Box::new((runs.first.clone(), None))).into();
+        slide.slider = Some(slider::suggest(&slide, "seed").unwrap());
+        let scale = Scale::of(&slide).unwrap().unwrap();
+        let (index, outcomes) = (usize::from(scale.scripted == 0), scale.outcomes());
+        let replay = scale.replay(index, &outcomes[index]).first;
+        run_format::validate(&replay).unwrap();
+        let texts = replay.script.iter().flat_map(|it| [&it.caption, &it.question]);
+        assert!(texts.filter(|it| !it.is_empty()).eq([&outcomes[index].text]), "{}", scenario.slug);
+
+        let end = |run| {
+            let mut sim = synod_catalog::open(run).unwrap();
+            decks::seek_time(&mut sim, outcomes[index].end_us);
+            sim.position().digest
+        };
+        let captioned = run_format::SavedRun { seed: replay.seed, ..runs.first };
+        assert_eq!(end(&replay), end(&captioned), "{}", scenario.slug);
+    }
 }
 
 #[test]

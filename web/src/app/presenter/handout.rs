@@ -110,7 +110,8 @@ fn section(slide: &Slide, number: usize, figures: &[Figure]) -> Html {
     html! {
         <section>
             <header>{ number }<h2>{ decks::title(slide) }</h2><p>{ decks::subtitle(slide) }</p></header>
-            { for figures.iter().enumerate().filter(|(_, it)| !it.is_question()).map(figure) }
+            { for figures.iter().enumerate().filter(|(_, it)| ! it.is_question()).map(figure) }
+            { crate::slider::printed(slide) }
         </section>
     }
 }

@@ -9,7 +9,7 @@ use crate::app::Notice;
 use crate::app::comparison::Comparison;
 use crate::app::effect::{Derived, Effect, Effects};
 use crate::app::pane::Pane;
-use crate::app::run::{self, Origin, Run};
+use crate::app::run::{Origin, Run};
 use crate::intent::{ComparisonIntent, Variation};
 use crate::stage::Slot;
 
@@ -42,7 +42,9 @@ impl Session {
         let mut notice = None;
         match variation {
             Variation::Settings(values) => {
-                values.iter().try_for_each(|(key, value)| run::set(&mut saved, key, value))?;
+                values
+                    .iter()
+                    .try_for_each(|(key, value)| catalog::change_setting(&mut saved, key, value))?;
             }
             Variation::System(name) => {
                 let system = catalog::require_system(name)?;

@@ -36,7 +36,10 @@ impl Workspace {
     /// A value that is cheap to compute, and changes whenever the address should.
     pub(crate) fn address_key(&self) -> AddressState {
         let position = self.pane().position();
-        let slide = self.deck.as_ref().map(|deck| (deck.index, self.pane().pause_points_passed()));
+        let slide = self.deck.as_ref().map(|deck| {
+            let value = deck.slider.as_ref().map_or(0, |slider| slider.index);
+            [deck.index, self.pane().pause_points_passed(), value]
+        });
         (position.version, position.at_us, slide, self.link_options().parts())
     }
 

@@ -149,7 +149,7 @@ impl Workspace {
     ) -> Result<(), FieldError> {
         let mut saved = self.pane().run.without_interventions();
         for (key, value) in values {
-            run::set(&mut saved, key, value)
+            catalog::change_setting(&mut saved, key, value)
                 .map_err(|message| FieldError { key: key.to_owned(), message })?;
         }
         if self.reopen(saved.clone(), fx) {

@@ -1,6 +1,6 @@
 //! Opens decks, and turns the open runs into a slide.
 
-use catalog::decks;
+use catalog::decks::{self, Moment, Target};
 use playback::OpensAt;
 use run_format::deck::link::parameter;
 use run_format::deck::{Content, Deck, NamedScenario, Slide, Table};
@@ -39,10 +39,21 @@ impl Workspace {
 
     /// Opens a deck at the position that its link names, or else at its start.
     pub(super) fn open_deck_link(&mut self, deck: Deck, link: &str, fx: &mut Effects) {
-        let number = |key| parameter(link, key).and_then(|value| value.parse::<usize>().ok());
-        let slide = number("slide").unwrap_or(1).clamp(1, deck.slides.len()) - 1;
+        let target = Target::of_link(&deck, link);
+        let Target { slide, moment } = target.clone().unwrap_or_default();
+        let pause_point = if let Moment::PausePoint(number) = moment { number } else { 0 };
+        let cursor = Cursor { slide, pause_point };
         self.view.is_lecture |= LinkOptions::parse(link).lecture;
-        self.open_deck(deck, Cursor { slide, pause_point: number("pause").unwrap_or(0) }, fx);
+        self.open_deck(deck, cursor, fx);
+        if fx.report(target).is_none() {
+            return;
+        }
+        if let Some((deck, name)) = self.deck.as_mut().zip(parameter(link, "value")) {
+            let shown = deck.show_with_value(name, cursor, &mut self.session, &mut self.view, fx);
+            fx.report(shown);
+        } else if matches!(moment, Moment::Time { .. }) {
+            OpenDeck::seek(moment, &mut self.session, fx);
+        }
     }
 
     pub(crate) fn open_built_in_deck(&mut self, name: &str, fx: &mut Effects) {
@@ -66,9 +77,22 @@ impl Workspace {
         }
     }
 
+    pub(crate) fn move_slider(&mut self, index: usize, fx: &mut Effects) {
+        if let Some(deck) = &mut self.deck {
+            deck.move_slider(index, &mut self.session, &mut self.view, fx);
+        }
+    }
+
     /// Lets the deck handle an action, and returns whether it did. In the lecture view, paging past
     /// either end of a scenario continues in the built-in deck that contains it.
     pub(crate) fn handle_in_deck(&mut self, action: Action, fx: &mut Effects) -> bool {
+        if action == Action::BackToScript
+            && !self.is_off_script()
+            && let Some(slider) = self.deck.as_ref().and_then(OpenDeck::moved_slider)
+        {
+            self.move_slider(slider.scale.scripted, fx);
+            return true;
+        }
         if self.view.is_lecture
             && self.deck.is_none()
             && let Some((deck, cursor)) = enclosing_deck(action, &self.session)

@@ -1,9 +1,10 @@
 //! The user's own deck: its edits, their undo, and its copy in the browser's storage.
 
 use catalog::decks::{self, Runs};
-use run_format::deck::{self, Card, Content, Deck, Slide};
+use run_format::deck::{self, Card, Content, Deck, Figure, Slide};
 use run_format::{Action, Arrangement};
 
+use super::options::{set_slider, set_slider_values};
 use super::solution;
 use crate::app::{Effect, Effects, Workspace};
 use crate::dialogs::authoring::line_and_message;
@@ -130,12 +131,15 @@ impl<S: Store> DeckDraft<S> {
                 self.expanded = None;
             }
             Edit::UseOpenRun(index) if index < count => {
-                let notes = std::mem::take(&mut deck.slides[index].notes);
-                deck.slides[index] = Slide { notes, ..current_slide() };
+                let Slide { id, slider, notes, .. } = deck.slides[index].clone();
+                deck.slides[index] = Slide { id, slider, notes, ..current_slide() };
             }
             Edit::Swap(..) | Edit::Remove(_) | Edit::UseOpenRun(_) => return,
             Edit::SetText(field, text) => {
-                set_text(&mut deck, field, text);
+                if let Err(error) = set_text(&mut deck, field, text) {
+                    let number = field.slide().unwrap_or_default() + 1;
+                    return fx.notify(format!("Not changed: {error} (slide {number})"));
+                }
                 revision = Revision::Typing(field);
             }
         }
@@ -236,14 +240,20 @@ impl<S: Store> DeckDraft<S> {
 }
 
 /// Stores typed text verbatim, so that the field does not change under the cursor.
-fn set_text(deck: &mut Deck, field: Field, text: String) {
+fn set_text(deck: &mut Deck, field: Field, text: String) -> Result<(), String> {
     let Some(slide) = field.slide().and_then(|index| deck.slides.get_mut(index)) else {
         if field == Field::DeckTitle {
             deck.title = text;
         }
-        return;
+        return Ok(());
     };
     match (field, &mut slide.content) {
+        (Field::Id(_), _) => slide.id = text.trim().to_lowercase().replace(' ', "-"),
+        (Field::SliderSetting(_), _) => set_slider(slide, &text)?,
+        (Field::SliderValues(_), _) => set_slider_values(slide, &text)?,
+        (Field::Figure(_), Content::Card(card)) => {
+            card.figure = Figure::ALL.into_iter().find(|it| it.name() == text);
+        }
         (Field::Notes(_), _) => slide.notes = text,
         (Field::View(_), _) => {
             slide.view = Arrangement::ALL.into_iter().find(|it| it.name() == text);
@@ -283,6 +293,7 @@ fn set_text(deck: &mut Deck, field: Field, text: String) {
         }
         _ => {}
     }
+    Ok(())
 }
 
 #[cfg(test)]
@@ -302,6 +313,31 @@ mod tests {
         let title = |text: &str| Edit::SetText(Field::DeckTitle, text.to_owned());
         apply(&mut draft, [Edit::AddCard, title("R"), title("Ra"), Edit::Undo]);
         assert_eq!((draft.deck.title.as_str(), draft.deck.slides.len()), ("", 1));
+    }
+
+    #[test]
+    fn keeps_id_figure_and_slider() {
+        let (mut draft, fx) = (DeckDraft::new(MemoryStore::default()), &mut Effects::default());
+        let run = || Slide::from(Content::Run(Box::new((run_format::SavedRun::new("raft"), None))));
+        let set = |field, text: &str| Edit::SetText(field, text.to_owned());
+        draft.append(run(), fx);
+        apply(&mut draft, [set(Field::Id(0), "My Run"), set(Field::SliderSetting(0), "servers")]);
+        apply(
+            &mut draft,
+            [set(Field::SliderValues(0), "3, 5,"), set(Field::SliderValues(0), "5, 99")],
+        );
+        apply(
+            &mut draft,
+            [Edit::AddCard, set(Field::Figure(1), "3f+1"), set(Field::Id(1), "my-run")],
+        );
+        draft.edit(Edit::UseOpenRun(0), run, fx);
+        let file = deck::write(&draft.normalized());
+        assert_eq!(file.matches("id = \"my-run\"").count(), 1, "{file}");
+        for line in
+            ["figure = \"3f+1\"", r#"slider = { setting = "servers", values = ["3", "5"] }"#]
+        {
+            assert!(file.contains(line), "{file}");
+        }
     }
 
     #[test]

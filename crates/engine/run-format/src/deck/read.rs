@@ -2,15 +2,16 @@
 
 use std::fmt;
 
-use toml::de::DeTable;
+use toml::de::{DeTable, DeValue};
 
 use super::{
-    Card, Content, Deck, FORMAT, NOTES_MAX, NamedScenario, POINTS_MAX, SLIDES_MAX, START_US_MAX,
-    Slide, Table,
+    Card, Content, Deck, FORMAT, Figure, ID_MAX, NOTES_MAX, NamedScenario, POINTS_MAX,
+    SLIDER_VALUES_MAX, SLIDES_MAX, START_US_MAX, Slide, Slider, Table, id,
 };
-use crate::check::{TEXT_MAX, TITLE_MAX, clean_text};
+use crate::alias::stored_key;
+use crate::check::{NAME_MAX, TEXT_MAX, TITLE_MAX, clean_text};
 use crate::file::{
-    FILE_MAX, Fields, FileError, read_pair, read_presentation, repair, syntax_error,
+    FILE_MAX, Fields, FileError, read_pair, read_presentation, repair, setting_text, syntax_error,
 };
 use crate::{Arrangement, normalize};
 
@@ -75,24 +76,33 @@ pub fn read(text: &str) -> Result<Deck, DeckError> {
         return Err(root.unsupported_format("deck", format).into());
     }
     root.deny_unknown(&["deck", "title", "about", "slide"])?;
-    let slides = root.tables("slide")?;
-    check_limit(&root, "slide", slides.len(), (SLIDES_MAX, "slides"))?;
-    let numbered = |(index, slide)| {
-        read_slide(slide).map_err(|cause| DeckError { slide: Some(index + 1), cause })
-    };
-    Ok(Deck {
+    let tables = root.tables("slide")?;
+    check_limit(&root, "slide", tables.len(), (SLIDES_MAX, "slides"))?;
+    let mut deck = Deck {
         title: read_line(&root, "title", TITLE_MAX)?,
         about: read_line(&root, "about", TEXT_MAX)?,
-        slides: slides.iter().enumerate().map(numbered).collect::<Result<_, _>>()?,
-    })
+        slides: Vec::new(),
+    };
+    for (table, number) in tables.iter().zip(1..) {
+        let slide = read_slide(table, &deck.slides);
+        deck.slides.push(slide.map_err(|cause| DeckError { slide: Some(number), cause })?);
+    }
+    Ok(deck)
 }
 
-fn read_slide(slide: &Fields<'_>) -> Result<Slide, FileError> {
+fn read_slide(slide: &Fields<'_>, earlier: &[Slide]) -> Result<Slide, FileError> {
     slide.deny_unknown(&[
-        "title", "subtitle", "points", "scenario", "run", "view", "table", "start", "focus",
-        "hide", "notes",
+        "id", "title", "subtitle", "points", "figure", "scenario", "run", "view", "table", "start",
+        "focus", "hide", "slider", "notes",
     ])?;
-    let has_text = ["title", "subtitle", "points"].iter().any(|name| slide.has(name));
+    let has_run = slide.has("scenario") || slide.has("run");
+    if has_run && slide.has("figure") {
+        return Err(slide.error("figure", "only a title card can have a `figure`"));
+    }
+    if !has_run && slide.has("slider") {
+        return Err(slide.error("slider", "a `slider` needs a `scenario` or a `run`"));
+    }
+    let has_text = ["title", "subtitle", "points", "figure"].iter().any(|name| slide.has(name));
     let content = match (has_text, slide.has("scenario"), slide.table("run")?) {
         (true, false, None) => Content::Card(read_card(slide)?),
         (_, true, None) if !slide.has("points") => {
@@ -118,8 +128,10 @@ fn read_slide(slide: &Fields<'_>) -> Result<Slide, FileError> {
         return Err(slide.wrong_type("start", "at most 10min"));
     }
     Ok(Slide {
+        id: read_id(slide, earlier)?,
         start_us,
         content,
+        slider: read_slider(slide)?,
         presentation: read_presentation(slide)?,
         view: read_choice(slide, "view", &views, "\"cluster\", \"sequence\" or \"both\"")?,
         table: read_choice(slide, "table", &tables, "\"tree\" or \"logs\"")?,
@@ -134,7 +146,50 @@ fn read_card(slide: &Fields<'_>) -> Result<Card, FileError> {
     let longest = points.iter().map(|point| point.chars().count()).max().unwrap_or(0);
     check_limit(slide, "points", longest, (TEXT_MAX, "characters in one point"))?;
     let title = read_line(slide, "title", TITLE_MAX)?;
-    Ok(Card { title, subtitle: read_line(slide, "subtitle", TEXT_MAX)?, points })
+    let figures = Figure::ALL.map(|figure| (figure.name(), figure));
+    let figure = read_choice(slide, "figure", &figures, "\"quorum-intersection\" or \"3f+1\"")?;
+    Ok(Card { title, subtitle: read_line(slide, "subtitle", TEXT_MAX)?, points, figure })
+}
+
+fn read_id(slide: &Fields<'_>, earlier: &[Slide]) -> Result<String, FileError> {
+    let id = read_line(slide, "id", ID_MAX)?.to_ascii_lowercase();
+    if id.is_empty() {
+        return Ok(id);
+    }
+    if !id::is_valid(&id) {
+        let expected = "words of a to z and digits, joined by hyphens and starting with a letter, \
+                        such as \"two-leaders\"";
+        return Err(slide.wrong_type("id", expected));
+    }
+    match earlier.iter().position(|it| it.id == id) {
+        Some(index) => {
+            Err(slide.error("id", format!("slide {} already has the id “{id}”", index + 1)))
+        }
+        None => Ok(id),
+    }
+}
+
+fn read_slider(slide: &Fields<'_>) -> Result<Option<Slider>, FileError> {
+    let example = "a table such as { setting = \"ttl\", values = [\"5s\", \"10s\"] }";
+    let table = slide.table("slider").map_err(|_| slide.wrong_type("slider", example))?;
+    let Some(slider) = table else { return Ok(None) };
+    slider.deny_unknown(&["setting", "values"])?;
+    let setting = read_line(&slider, "setting", NAME_MAX)?.to_ascii_lowercase();
+    if setting.is_empty() {
+        return Err(slider.missing("setting"));
+    }
+    let value = |item: &toml::Spanned<DeValue<'_>>| {
+        setting_text(item.get_ref()).map(|it| clean_text(&it)).filter(|it| !it.is_empty())
+    };
+    let items = slider.value("values").ok_or_else(|| slider.missing("values"))?.as_array();
+    let values: Option<Vec<String>> = items.and_then(|items| items.iter().map(value).collect());
+    let expected = "an array of at least two numbers or quoted strings";
+    let values = values.filter(|values| 2 <= values.len());
+    let values = values.ok_or_else(|| slider.wrong_type("values", expected))?;
+    check_limit(&slider, "values", values.len(), (SLIDER_VALUES_MAX, "values"))?;
+    let longest = values.iter().map(|value| value.chars().count()).max().unwrap_or(0);
+    check_limit(&slider, "values", longest, (NAME_MAX, "characters in one value"))?;
+    Ok(Some(Slider { setting: stored_key(&setting).to_owned(), values }))
 }
 
 /// One line of text; empty if the field is absent.
@@ -163,6 +218,7 @@ fn read_choice<T: Copy>(
     expected: &'static str,
 ) -> Result<Option<T>, FileError> {
     let Some(input) = fields.string(name)? else { return Ok(None) };
-    let found = choices.iter().find(|(keyword, _)| keyword.eq_ignore_ascii_case(input.trim()));
+    let letters = |text: &str| text.replace([' ', '-', '_'], "").to_ascii_lowercase();
+    let found = choices.iter().find(|(keyword, _)| letters(keyword) == letters(input.trim()));
     found.map(|(_, value)| Some(*value)).ok_or_else(|| fields.wrong_type(name, expected))
 }

@@ -2,7 +2,8 @@
 
 use std::fmt::{self, Write};
 
-use super::{Card, Content, Deck, FORMAT, Slide};
+use super::{Card, Content, Deck, FORMAT, Figure, Slide, Slider};
+use crate::alias::standard_key;
 use crate::duration::show_us;
 use crate::file::{Quoted, nested, write_list, write_optional, write_presentation};
 use crate::pair;
@@ -22,6 +23,7 @@ fn write_deck(deck: &Deck, text: &mut String) -> fmt::Result {
 
 fn write_slide(slide: &Slide, text: &mut String) -> fmt::Result {
     writeln!(text, "\n[[slide]]")?;
+    write_optional("id", &slide.id, text)?;
     match &slide.content {
         Content::Card(card) => write_card(card, text)?,
         Content::Scenario(scenario) => {
@@ -37,6 +39,7 @@ fn write_slide(slide: &Slide, text: &mut String) -> fmt::Result {
         write_optional("start", &show_us(slide.start_us), text)?;
     }
     write_presentation(&slide.presentation, text)?;
+    slide.slider.iter().try_for_each(|slider| write_slider(slider, text))?;
     write_optional("notes", &slide.notes, text)?;
     if let Content::Run(runs) = &slide.content {
         let file = pair::write_optional(&runs.0, runs.1.as_ref());
@@ -48,5 +51,12 @@ fn write_slide(slide: &Slide, text: &mut String) -> fmt::Result {
 fn write_card(card: &Card, text: &mut String) -> fmt::Result {
     writeln!(text, "title = {}", Quoted(&card.title))?;
     write_optional("subtitle", &card.subtitle, text)?;
+    write_optional("figure", card.figure.map_or("", Figure::name), text)?;
     write_list("points", &card.points, text)
+}
+
+fn write_slider(slider: &Slider, text: &mut String) -> fmt::Result {
+    let setting = Quoted(standard_key(&slider.setting));
+    let values: Vec<String> = slider.values.iter().map(|it| Quoted(it).to_string()).collect();
+    writeln!(text, "slider = {{ setting = {setting}, values = [{}] }}", values.join(", "))
 }

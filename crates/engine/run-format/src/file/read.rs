@@ -203,7 +203,7 @@ fn read_config(root: &Fields<'_>) -> Result<Vec<Setting>, FileError> {
     config.in_order().into_iter().map(setting).collect()
 }
 
-fn setting_text(value: &DeValue<'_>) -> Option<String> {
+pub(crate) fn setting_text(value: &DeValue<'_>) -> Option<String> {
     match value {
         DeValue::String(text) => Some(text.to_string()),
         DeValue::Boolean(boolean) => Some(boolean.to_string()),

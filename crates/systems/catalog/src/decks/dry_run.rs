@@ -15,7 +15,7 @@ const PAUSE_MS: u32 = 30_000;
 /// A step that plays for longer than this is finished by seeking.
 const STEP_MS_MAX: u32 = 600_000;
 /// How many steps to look ahead for the next pause point.
-const LOOKAHEAD_STEPS: u32 = 200_000;
+pub(super) const LOOKAHEAD_STEPS: u32 = 200_000;
 /// The default length of a run.
 const UNTIL_US: u64 = 10_000_000;
 
@@ -74,7 +74,7 @@ fn has_next(sim: &mut Simulation) -> bool {
     matches!(next, NextPausePoint::At(_) | NextPausePoint::BeyondLimit)
 }
 
-fn seek(sim: &mut Simulation, target: Seek) -> StopReason {
+pub(super) fn seek(sim: &mut Simulation, target: Seek) -> StopReason {
     let mut stops = std::iter::repeat_with(|| sim.seek(target, LOOKAHEAD_STEPS).stop);
     stops.find(|stop| *stop != StopReason::StepLimit).unwrap_or(StopReason::Reached)
 }

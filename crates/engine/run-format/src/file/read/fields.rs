@@ -202,7 +202,7 @@ impl<'t> Fields<'t> {
         line.unwrap_or_else(|| self.line("config"))
     }
 
-    fn value(&self, name: &str) -> Option<&'t DeValue<'t>> {
+    pub(crate) fn value(&self, name: &str) -> Option<&'t DeValue<'t>> {
         self.entry(name).map(|(_, value)| value.get_ref())
     }
 

@@ -1,0 +1,86 @@
+//! A link of `c90ad958` to a slide or a scenario opens the same run at the same moment, unless that
+//! run was corrected. If a test here fails after a change to a lesson's pause points, add their
+//! recorded times to `PAUSE_POINTS` in the catalog.
+//!
+//! A line of the fixture has the final `digest` of a run. For a `slide` of a `deck`, `moments` has
+//! the time and the digest that the page showed for `&pause=0`, `&pause=1` and so on. A `scenario`
+//! has the times of its pause points, and may have a `link` to one `moment`.
+
+use catalog::decks::{self, Runs, Target, seek_time};
+use playback::{Seek, Simulation, StopReason};
+use run_format::deck::{Content, Deck, NamedScenario};
+use serde_json::{Value, json};
+
+use super::{assert_equal_results, current_digest, fixtures, text};
+
+const PAUSE_POINTS: &str = include_str!("c90ad958-pause-points.jsonl");
+
+/// The lines that have this field, except those of corrected runs.
+fn recorded(field: &'static str) -> impl Iterator<Item = Value> {
+    let is_same = |it: &Value| it["digest"].as_str().is_none_or(|it| current_digest(it) == it);
+    fixtures(PAUSE_POINTS).filter(move |it| it.get(field).is_some() && is_same(it)).map(|mut it| {
+        it["name"] =
+            it.get("scenario").cloned().unwrap_or_else(|| json!([it["deck"], it["slide"]]));
+        it
+    })
+}
+
+/// The run that a link opens, as the page does it. `None` for a title card.
+fn open(deck: &Deck, link: &str) -> Option<Simulation> {
+    let Target { slide, moment } = Target::of_link(deck, link).unwrap();
+    let (mut sim, _) = Runs::of(&deck.slides[slide]).unwrap()?.open().unwrap();
+    seek_time(&mut sim, deck.slides[slide].start_us);
+    moment.seek(&mut sim);
+    Some(sim)
+}
+
+fn moment(sim: &Simulation) -> Value {
+    json!([sim.position().at_us, sim.position().digest])
+}
+
+#[test]
+fn numbered_slides_keep_their_moments() {
+    assert_equal_results(recorded("deck"), |fixture| {
+        let (name, expected) = (text(fixture, "deck"), &fixture["moments"]);
+        let deck = decks::built_in(name).unwrap().deck();
+        let link = |pause| format!("#deck={name}&slide={}&pause={pause}", fixture["slide"]);
+        let pauses = 0..expected.as_array().unwrap().len().max(1);
+        let actual = pauses.filter_map(|pause| open(&deck, &link(pause))).map(|sim| moment(&sim));
+        [expected.clone(), actual.collect()]
+    });
+}
+
+#[test]
+fn numbered_slides_stay_distinct() {
+    let slide = |fixture: Value| {
+        let (name, link) = (text(&fixture, "deck"), format!("&slide={}", fixture["slide"]));
+        let deck = decks::built_in(name).unwrap().deck();
+        (name.to_owned(), Target::of_link(&deck, &format!("#deck={name}{link}")).unwrap().slide)
+    };
+    let all = || fixtures(PAUSE_POINTS).filter(|it| it.get("deck").is_some());
+    assert_eq!(all().map(slide).collect::<std::collections::BTreeSet<_>>().len(), all().count());
+}
+
+/// A user's deck can name any scenario.
+#[test]
+fn numbered_pause_points_keep_their_times() {
+    assert_equal_results(recorded("scenario"), |fixture| {
+        let name = text(fixture, "scenario").to_owned();
+        let slide = Content::Scenario(NamedScenario { name, ..NamedScenario::default() }).into();
+        let (deck, expected) =
+            (Deck { slides: vec![slide], ..Deck::default() }, &fixture["pause_points_us"]);
+        let at_us =
+            |pause| open(&deck, &format!("&slide=1&pause={pause}")).unwrap().position().at_us;
+        [expected.clone(), (1..=expected.as_array().unwrap().len()).map(at_us).collect()]
+    });
+}
+
+#[test]
+fn scenario_links_keep_their_moments() {
+    assert_equal_results(recorded("link"), |fixture| {
+        let runs = catalog::linked_scenario(text(fixture, "link")).unwrap().unwrap();
+        let (mut sim, _) = runs.open().unwrap();
+        while sim.seek(Seek::SavedPosition, 10_000).stop == StopReason::StepLimit {}
+        [fixture["moment"].clone(), moment(&sim)]
+    });
+}

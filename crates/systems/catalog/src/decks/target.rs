@@ -1,0 +1,99 @@
+//! The place in a deck that a link names: `&slide=log-repair&pause=3`.
+
+use playback::{NextPausePoint, Seek, Simulation, StopReason};
+use run_format::deck::link::parameter;
+use run_format::deck::{Content, Deck};
+use scene::Window;
+
+use super::dry_run::{LOOKAHEAD_STEPS, seek};
+use super::{built_in, numbered, pause_points_reached, seek_pause_point, seek_time};
+
+/// A place in a deck.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Target {
+    /// The index of the slide.
+    pub slide: usize,
+    /// The moment in its run.
+    pub moment: Moment,
+}
+
+/// A moment in the run of a slide.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Moment {
+    /// The pause point of this number, or the start for 0.
+    PausePoint(usize),
+    /// A time at which the run has or once had a pause point.
+    Time {
+        /// The time, in microseconds.
+        at_us: u64,
+        /// Which of the pause points at that time, counted from 1.
+        nth: usize,
+    },
+}
+
+impl Default for Moment {
+    fn default() -> Self {
+        Self::PausePoint(0)
+    }
+}
+
+impl Target {
+    /// The place that a link to this deck names. The error is a message for the user.
+    pub fn of_link(deck: &Deck, link: &str) -> Result<Self, String> {
+        let pause_point = parameter(link, "pause").and_then(|it| it.parse().ok()).unwrap_or(0);
+        let Some(slide) = parameter(link, "slide").filter(|it| !it.is_empty()) else {
+            return Ok(Self::default());
+        };
+        let Ok(number) = slide.parse::<usize>() else {
+            return Ok(Self { slide: find(deck, slide)?, moment: Moment::PausePoint(pause_point) });
+        };
+        let name = parameter(link, "deck").and_then(built_in).map(|it| it.name);
+        let (slide, run) = match name.and_then(|it| Some((it, numbered::slide_id(it, number)?))) {
+            Some((name, id)) => (find(deck, id)?, Some(format!("{name}/{id}"))),
+            None => (number.min(deck.slides.len()).saturating_sub(1), None),
+        };
+        let run = match deck.slides.get(slide).map(|it| &it.content) {
+            Some(Content::Scenario(it)) => crate::scenario(&it.name).map(|it| it.slug),
+            _ => run.as_deref(),
+        };
+        let times = run.and_then(numbered::pause_points_us).unwrap_or_default();
+        let passed = &times[..pause_point.min(times.len())];
+        let moment = passed.last().map_or(Moment::PausePoint(pause_point), |&at_us| Moment::Time {
+            at_us,
+            nth: passed.iter().filter(|it| **it == at_us).count(),
+        });
+        Ok(Self { slide, moment })
+    }
+}
+
+fn find(deck: &Deck, id: &str) -> Result<usize, String> {
+    let index = deck.ids().iter().position(|it| it.eq_ignore_ascii_case(id));
+    index.ok_or_else(|| format!("The deck has no slide “{id}”, so it opens at its start"))
+}
+
+impl Moment {
+    /// Seeks forward to this moment.
+    pub fn seek(self, sim: &mut Simulation) {
+        let (at_us, mut left) = match self {
+            Self::PausePoint(number) => return seek_pause_point(sim, number),
+            Self::Time { at_us, nth } => (at_us, nth),
+        };
+        let reached = |sim: &mut Simulation| pause_points_reached(&sim.frame(Window::default())).0;
+        while 0 < left
+            && let NextPausePoint::At(next_us) = sim.next_pause_point(LOOKAHEAD_STEPS)
+            && next_us <= at_us
+        {
+            let before = reached(sim);
+            let stop = seek(sim, Seek::NextPausePoint);
+            if !matches!(stop, StopReason::PausePoint | StopReason::Violation) {
+                break;
+            }
+            if next_us == at_us {
+                left = left.saturating_sub(reached(sim).saturating_sub(before));
+            }
+        }
+        if sim.position().at_us < at_us {
+            seek_time(sim, at_us);
+        }
+    }
+}

@@ -1,0 +1,95 @@
+//! The figures of title cards: two sets of servers and their overlap, with controls to change them.
+
+mod model;
+mod picture;
+
+use run_format::deck::Figure;
+use yew::{Callback, Html, Properties, classes, function_component, html, use_reducer};
+
+use self::model::{Change, Diagram, Model, Quantity, SET_NAMES};
+use crate::ports::files::image_url;
+
+#[derive(Properties, PartialEq)]
+pub(crate) struct LiveFigureProps {
+    pub(crate) figure: Figure,
+}
+
+/// A figure with its sentence, followed by its controls.
+#[function_component]
+pub(crate) fn LiveFigure(props: &LiveFigureProps) -> Html {
+    let model = use_reducer(|| Model::new(props.figure));
+    let dispatcher = model.dispatcher();
+    let change = Callback::from(move |change| dispatcher.dispatch(change));
+    let diagram = model.diagram();
+    html! {
+        <>
+            <figure class="live-figure">
+                { picture::live(&diagram) }
+                <figcaption class={classes!(diagram.is_safe.then_some("is-safe"))} aria-live="polite">{ sentences(&diagram) }</figcaption>
+            </figure>
+            <div class="figure-controls">
+                { for model.chosen_sets().iter().enumerate().map(|(set, members)| set_row(set, members, &change)) }
+                { for model.quantities().iter().map(|quantity| stepper(quantity, &change)) }
+            </div>
+        </>
+    }
+}
+
+fn sentences(diagram: &Diagram) -> Html {
+    html! { <><b>{ diagram.conclusion.clone() }</b>{ " " }<span>{ diagram.reason.clone() }</span></> }
+}
+
+/// One button for each server, which adds it to a set or removes it.
+fn set_row(set: usize, members: &[bool], change: &Callback<Change>) -> Html {
+    let label = format!("Set {}", SET_NAMES[set]);
+    let button = |(server, is_member): (usize, &bool)| {
+        html! {
+            <button type="button" aria-pressed={is_member.to_string()}
+                onclick={change.reform(move |_| Change::Toggle { set, server })}>{ model::name(server) }</button>
+        }
+    };
+    html! {
+        <div class={classes!("figure-members", picture::SET_CLASSES[set])} role="group" aria-label={label}>
+            <b aria-hidden="true">{ SET_NAMES[set] }</b>
+            { for members.iter().enumerate().map(button) }
+        </div>
+    }
+}
+
+/// A number between two buttons. A button at its limit stays focusable, so that it keeps the focus.
+fn stepper(quantity: &Quantity, change: &Callback<Change>) -> Html {
+    let button = |sign: &'static str, name: &'static str, value: usize| {
+        let to = (quantity.change)(value);
+        html! {
+            <button type="button" aria-label={name} aria-disabled={(!quantity.range.contains(&value)).then_some("true")}
+                onclick={change.reform(move |_| to)}>{ sign }</button>
+        }
+    };
+    html! {
+        <div class="figure-stepper" role="group" aria-label={quantity.label}>
+            <span aria-hidden="true">{ quantity.label }</span>
+            { button("−", "Fewer", quantity.value - 1) }
+            <b>{ quantity.value }</b>
+            { button("+", "More", quantity.value + 1) }
+        </div>
+    }
+}
+
+/// The picture with which a figure opens, in the colours of the page.
+pub(crate) fn thumbnail(figure: Figure) -> Html {
+    picture::live(&Model::new(figure).diagram())
+}
+
+/// A figure for paper: the case that is safe, beside one that is not.
+pub(crate) fn printed(figure: Figure) -> Html {
+    let case = |model: Model| {
+        let diagram = model.diagram();
+        html! {
+            <div>
+                <img src={image_url(&picture::document(&diagram))} alt="" />
+                <p>{ sentences(&diagram) }</p>
+            </div>
+        }
+    };
+    html! { <div class="printed-figure">{ for [Model::new(figure), Model::counterexample(figure)].map(case) }</div> }
+}

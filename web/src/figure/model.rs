@@ -1,0 +1,262 @@
+//! What the reader has chosen in a figure, and what follows from it.
+
+use std::ops::RangeInclusive;
+use std::rc::Rc;
+
+use run_format::deck::Figure;
+use yew::Reducible;
+
+pub(super) const SET_NAMES: [&str; 2] = ["A", "B"];
+const SERVERS: RangeInclusive<usize> = 3..=7;
+const FAULTS: RangeInclusive<usize> = 1..=3;
+const REPLICAS_MAX: usize = 10;
+
+/// The state of a figure.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) enum Model {
+    /// For each of two sets, whether each server is in it.
+    Chosen([Vec<bool>; 2]),
+    /// Two quorums of `replicas - faults` that overlap as little as they can.
+    Byzantine { faults: usize, replicas: usize },
+}
+
+/// An input of the reader. A number outside its range is ignored.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Change {
+    Toggle { set: usize, server: usize },
+    Size(usize),
+    Faults(usize),
+}
+
+/// A number that the reader can change.
+pub(super) struct Quantity {
+    pub(super) label: &'static str,
+    pub(super) value: usize,
+    pub(super) range: RangeInclusive<usize>,
+    pub(super) change: fn(usize) -> Change,
+}
+
+/// What a figure shows.
+pub(super) struct Diagram {
+    pub(super) servers: Vec<Server>,
+    /// The size of a quorum.
+    pub(super) quorum: usize,
+    /// Whether both sets are quorums, and share a correct server.
+    pub(super) is_safe: bool,
+    pub(super) conclusion: String,
+    pub(super) reason: String,
+}
+
+#[derive(Clone, Copy)]
+pub(super) struct Server {
+    /// Whether it is in each set.
+    pub(super) sets: [bool; 2],
+    pub(super) is_faulty: bool,
+}
+
+/// The name of the server with this index.
+pub(super) fn name(server: usize) -> String {
+    format!("s{}", server + 1)
+}
+
+impl Model {
+    pub(super) fn new(figure: Figure) -> Self {
+        match figure {
+            Figure::QuorumIntersection => Self::at_both_ends(5, [3, 3]),
+            Figure::ByzantineQuorums => Self::Byzantine { faults: 1, replicas: 4 },
+        }
+    }
+
+    /// The opening state with one server fewer where it matters.
+    pub(super) fn counterexample(figure: Figure) -> Self {
+        match figure {
+            Figure::QuorumIntersection => Self::at_both_ends(5, [3, 2]),
+            Figure::ByzantineQuorums => Self::Byzantine { faults: 1, replicas: 3 },
+        }
+    }
+
+    /// The first servers and the last servers, as sets of these sizes.
+    fn at_both_ends(count: usize, [first, last]: [usize; 2]) -> Self {
+        let all = || 0..count;
+        Self::Chosen([
+            all().map(|it| it < first).collect(),
+            all().map(|it| count - last <= it).collect(),
+        ])
+    }
+
+    /// The sets whose members the reader chooses.
+    pub(super) fn chosen_sets(&self) -> &[Vec<bool>] {
+        match self {
+            Self::Chosen(sets) => sets,
+            Self::Byzantine { .. } => &[],
+        }
+    }
+
+    pub(super) fn quantities(&self) -> Vec<Quantity> {
+        let quantity = |label, value, range, change| Quantity { label, value, range, change };
+        let size: fn(usize) -> Change = Change::Size;
+        match *self {
+            Self::Chosen(ref sets) => vec![quantity("Servers", sets[0].len(), SERVERS, size)],
+            Self::Byzantine { faults, replicas } => vec![
+                quantity("Replicas, n", replicas, replica_range(faults), size),
+                quantity("Faulty, f", faults, FAULTS, Change::Faults),
+            ],
+        }
+    }
+
+    fn apply(&mut self, change: Change) {
+        match (&mut *self, change) {
+            (Self::Chosen(sets), Change::Toggle { set, server }) => sets[set][server] ^= true,
+            (Self::Chosen(_), Change::Size(count)) if SERVERS.contains(&count) => {
+                *self = Self::at_both_ends(count, [count / 2 + 1; 2]);
+            }
+            (Self::Byzantine { faults, replicas }, Change::Size(count))
+                if replica_range(*faults).contains(&count) =>
+            {
+                *replicas = count;
+            }
+            (Self::Byzantine { faults, replicas }, Change::Faults(count))
+                if FAULTS.contains(&count) =>
+            {
+                (*faults, *replicas) = (count, (*replicas).max(*replica_range(count).start()));
+            }
+            _ => {}
+        }
+    }
+
+    pub(super) fn diagram(&self) -> Diagram {
+        match *self {
+            Self::Chosen(ref sets) => chosen(sets),
+            Self::Byzantine { faults, replicas } => byzantine(faults, replicas),
+        }
+    }
+}
+
+impl Reducible for Model {
+    type Action = Change;
+
+    fn reduce(mut self: Rc<Self>, change: Change) -> Rc<Self> {
+        Rc::make_mut(&mut self).apply(change);
+        self
+    }
+}
+
+/// With fewer than `2f` replicas, two quorums would leave some out.
+fn replica_range(faults: usize) -> RangeInclusive<usize> {
+    (2 * faults).max(3)..=REPLICAS_MAX
+}
+
+fn chosen([first, second]: &[Vec<bool>; 2]) -> Diagram {
+    let server = |(a, b): (&bool, &bool)| Server { sets: [*a, *b], is_faulty: false };
+    let servers: Vec<Server> = first.iter().zip(second).map(server).collect();
+    let (count, shared) = (servers.len(), shared_names(&servers));
+    let [a, b] = [first, second].map(|set| set.iter().filter(|is_member| **is_member).count());
+    let quorum = count / 2 + 1;
+    let is_safe = quorum <= a.min(b);
+    let conclusion = if shared.is_empty() {
+        "A and B share no server, so neither knows what the other decides.".to_owned()
+    } else if is_safe {
+        format!("Both majorities contain {}.", list(&shared))
+    } else {
+        format!("A and B share {}.", list(&shared))
+    };
+    let reason = if count < a + b {
+        let least = a + b - count;
+        format!("{a} + {b} is more than {count}, so any two such sets share at least {least}.")
+    } else if shared.is_empty() {
+        format!("{a} + {b} servers fit side by side in {count}. Two majorities would not.")
+    } else {
+        format!("That is luck: {a} + {b} servers fit side by side in {count}.")
+    };
+    Diagram { servers, quorum, is_safe, conclusion, reason }
+}
+
+fn byzantine(faults: usize, replicas: usize) -> Diagram {
+    let (quorum, overlap, needed) = (replicas - faults, replicas - 2 * faults, 3 * faults + 1);
+    // The faulty replicas fill the overlap first, which is the worst case.
+    let first_faulty = faults.min(quorum - faults);
+    let server = |index| Server {
+        sets: [index < quorum, faults <= index],
+        is_faulty: (first_faulty..first_faulty + faults).contains(&index),
+    };
+    let servers: Vec<Server> = (0..replicas).map(server).collect();
+    let is_safe = faults < overlap;
+    let conclusion = match overlap {
+        0 => "Two quorums may share no replica at all.".to_owned(),
+        _ if is_safe => format!(
+            "Two quorums share at least {overlap} replicas, and at most {faults} of them can lie."
+        ),
+        _ => format!(
+            "Two quorums may share only {}, which can lie to both.",
+            list(&shared_names(&servers))
+        ),
+    };
+    let verdict = if is_safe { "Safe: n is at least" } else { "Unsafe: n is less than" };
+    let reason = format!(
+        "A quorum is n − f = {quorum}, because {faults} may never answer. {verdict} 3f + 1 = {needed}."
+    );
+    Diagram { servers, quorum, is_safe, conclusion, reason }
+}
+
+fn shared_names(servers: &[Server]) -> Vec<String> {
+    (0..servers.len()).filter(|index| servers[*index].sets == [true; 2]).map(name).collect()
+}
+
+/// `s1, s2 and s3`
+fn list(names: &[String]) -> String {
+    match names {
+        [others @ .., last] if !others.is_empty() => format!("{} and {last}", others.join(", ")),
+        _ => names.concat(),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn has_correct_shared(diagram: &Diagram) -> bool {
+        diagram.servers.iter().any(|it| it.sets == [true; 2] && !it.is_faulty)
+    }
+
+    #[test]
+    fn majorities_always_intersect() {
+        for count in SERVERS {
+            for bits in 0..1_usize << (2 * count) {
+                let set =
+                    |shift: usize| (0..count).map(|it| bits >> (shift + it) & 1 == 1).collect();
+                let diagram = Model::Chosen([set(0), set(count)]).diagram();
+                assert!(!diagram.is_safe || has_correct_shared(&diagram), "{count} {bits:b}");
+            }
+        }
+    }
+
+    #[test]
+    fn smaller_set_can_miss_majority() {
+        let mut model = Model::new(Figure::QuorumIntersection);
+        assert_eq!(model.diagram().conclusion, "Both majorities contain s3.");
+        model.apply(Change::Toggle { set: 1, server: 2 });
+        assert_eq!(model, Model::counterexample(Figure::QuorumIntersection));
+        assert!(model.diagram().conclusion.starts_with("A and B share no server"));
+    }
+
+    #[test]
+    fn correct_overlap_needs_3f_plus_1() {
+        for faults in FAULTS {
+            for replicas in replica_range(faults) {
+                let diagram = byzantine(faults, replicas);
+                assert_eq!(diagram.is_safe, 3 * faults < replicas);
+                assert_eq!(has_correct_shared(&diagram), diagram.is_safe);
+                assert_eq!(diagram.servers.iter().filter(|it| it.is_faulty).count(), faults);
+            }
+        }
+    }
+
+    #[test]
+    fn numbers_stay_in_range() {
+        let mut model = Model::new(Figure::ByzantineQuorums);
+        for change in [Change::Faults(0), Change::Faults(3), Change::Size(5), Change::Size(11)] {
+            model.apply(change);
+        }
+        assert_eq!(model, Model::Byzantine { faults: 3, replicas: 6 });
+    }
+}
