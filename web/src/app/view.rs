@@ -81,9 +81,12 @@ impl App {
     fn header(&self) -> Html {
         let (session, pane) = (&self.workspace.session, self.workspace.pane());
         let is_comparison = session.runs.comparison.is_some();
+        // The title then names the setting.
+        let has_moved_slider =
+            self.workspace.deck.as_ref().and_then(OpenDeck::moved_slider).is_some();
         html! {
             <Header system={pane.run.system.name} title={self.workspace.title().to_owned()} frame={pane.data.panel_frame.clone()}
-                changed={(session.lesson.is_none() && !is_comparison).then(|| pane.run.changed_settings.clone())}
+                changed={(session.lesson.is_none() && !is_comparison && !has_moved_slider).then(|| pane.run.changed_settings.clone())}
                 is_mirrored={is_comparison.then_some(session.runs.mirrors_interventions)} is_drawer_open={self.workspace.view.drawer.is_open}
                 intent={self.callbacks.intent.clone()} />
         }

@@ -154,17 +154,24 @@ fn chosen([first, second]: &[Vec<bool>; 2]) -> Diagram {
     let quorum = count / 2 + 1;
     let is_safe = quorum <= a.min(b);
     let conclusion = if shared.is_empty() {
-        "A and B share no server, so neither knows what the other decides.".to_owned()
+        "A and B share no server.".to_owned()
     } else if is_safe {
         format!("Both majorities contain {}.", list(&shared))
     } else {
         format!("A and B share {}.", list(&shared))
     };
     let reason = if count < a + b {
-        let least = a + b - count;
-        format!("{a} + {b} is more than {count}, so any two such sets share at least {least}.")
+        let least = match a + b - count {
+            1 => "one server".to_owned(),
+            least => format!("{least} servers"),
+        };
+        format!(
+            "{a} + {b} is more than {count}, so two sets of these sizes always share at least {least}."
+        )
     } else if shared.is_empty() {
-        format!("{a} + {b} servers fit side by side in {count}. Two majorities would not.")
+        format!(
+            "{a} + {b} servers fit side by side in {count}, so each set could decide without the other."
+        )
     } else {
         format!("That is luck: {a} + {b} servers fit side by side in {count}.")
     };
@@ -182,19 +189,17 @@ fn byzantine(faults: usize, replicas: usize) -> Diagram {
     let servers: Vec<Server> = (0..replicas).map(server).collect();
     let is_safe = faults < overlap;
     let conclusion = match overlap {
-        0 => "Two quorums may share no replica at all.".to_owned(),
-        _ if is_safe => format!(
-            "Two quorums share at least {overlap} replicas, and at most {faults} of them can lie."
-        ),
-        _ => format!(
-            "Two quorums may share only {}, which can lie to both.",
-            list(&shared_names(&servers))
-        ),
+        0 => "Unsafe: two quorums can miss each other.".to_owned(),
+        _ if is_safe => "Safe: two quorums share a correct replica.".to_owned(),
+        _ => format!("Unsafe: {} can lie to both quorums.", list(&shared_names(&servers))),
     };
-    let verdict = if is_safe { "Safe: n is at least" } else { "Unsafe: n is less than" };
-    let reason = format!(
-        "A quorum is n − f = {quorum}, because {faults} may never answer. {verdict} 3f + 1 = {needed}."
-    );
+    let argument = if is_safe {
+        format!("Any two share at least {overlap}, and only {faults} can lie.")
+    } else {
+        format!("Safety needs 3f + 1 = {needed} replicas.")
+    };
+    let reason =
+        format!("A quorum is n − f = {quorum}, because {faults} may never answer.\n{argument}");
     Diagram { servers, quorum, is_safe, conclusion, reason }
 }
 

@@ -95,7 +95,9 @@ impl Scale {
         let caption = shorten(outcome.text.clone(), TEXT_MAX);
         if runs.first.script.len() < ACTIONS_MAX {
             let end = Action::new(Trigger::At(outcome.end_us), "", &caption);
-            runs.first.script.push(Action { pause_point: true, ..end });
+            // The outcome is about the whole picture.
+            let presentation = Presentation { focus: Some(Vec::new()), hide: None };
+            runs.first.script.push(Action { pause_point: true, presentation, ..end });
         }
         runs
     }

@@ -95,9 +95,12 @@ impl End {
             let mut violated =
                 frame.invariants.iter().filter(|it| it.state == InvariantState::Violated);
             let name = &violated.next()?.name;
-            Some(match violated.count() {
-                0 => format!("{name} is violated{place}"),
-                others => format!("{name} and {others} more are violated{place}"),
+            Some(match violated.collect::<Vec<_>>()[..] {
+                [] => format!("{name} is violated{place}"),
+                [other] => format!("{name} and {} are violated{place}", other.name),
+                ref others => {
+                    format!("{name} and {} other invariants are violated{place}", others.len())
+                }
             })
         };
         let violations: Vec<String> =
