@@ -85,14 +85,14 @@ fn slide_overrides_scenario_title() {
 /// `DECK` with an id, a figure and a slider.
 fn live_deck() -> String {
     DECK.replace("title = \"Hello\"", "id = \"Hello\"\ntitle = \"Hello\"\nfigure = \"3f + 1\"")
-        .replace("view =", "slider = { setting = \"acceptors\", values = [3, \"5\"] }\nview =")
+        .replace("view =", "slider = { setting = \"servers\", values = [3, \"5\"] }\nview =")
 }
 
 #[test]
 fn link_keeps_id_figure_and_slider() {
     let link = synod(&["link", "-"], &live_deck()).assert_status(0).stdout;
     let file = synod(&["show", link.trim()], "");
-    let slider = "slider = { setting = \"acceptors\", values = [\"3\", \"5\"] }";
+    let slider = "slider = { setting = \"servers\", values = [\"3\", \"5\"] }";
     for line in ["deck = 1", "id = \"hello\"", "figure = \"3f+1\"", slider] {
         file.assert_prints(line);
     }
@@ -116,7 +116,7 @@ fn invalid_id_figure_or_slider_names_slide() {
         ("[3, \"5\"]", "[3, 3]", "Slide 2: Slider: the value “3” is listed twice"),
         ("[3, \"5\"]", "[4, 5]", "Slide 2: Slider: `values` must include the run's own, “3”"),
         ("[3, \"5\"]", "[3, 99]", "Slide 2: Slider: the value “99” is invalid"),
-        ("\"acceptors\"", "\"aceptors\"", "Slide 2: Slider: unknown setting “aceptors”. Did you"),
+        ("\"servers\"", "\"severs\"", "Slide 2: Slider: unknown setting “severs”. Did you"),
     ] {
         synod(&["run", "-"], &live_deck().replacen(old, new, 1)).assert_error(error);
     }
