@@ -29,6 +29,7 @@ pub const SCENARIOS: &[Scenario] = system_api::scenarios![
         "leader-crash" at 562_000,
         "log-repair" at 600_000,
         "minority-leader" at 450_000,
+        "election-restriction" at 166_000,
         "task-leader-returns" at 400_000;
     "Clients and linearizability":
         "answered-too-early" at 400_000,
