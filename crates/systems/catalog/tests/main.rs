@@ -8,6 +8,7 @@ mod captions;
 mod comparison;
 mod config_files;
 mod conformance;
+mod course;
 mod decks;
 mod event_log;
 mod experiment;

@@ -77,8 +77,7 @@ fn captions_name_only_what_is_drawn() {
         let absent = plain_names(text).into_iter().filter(is_absent);
         missing.extend(absent.map(|name| format!("{location}: {name}")));
     });
-    // This caption is about the request that will create the znode.
-    assert_eq!(missing, ["zookeeper 2/7: /config"]);
+    assert!(missing.is_empty(), "{missing:#?}");
 }
 
 #[test]

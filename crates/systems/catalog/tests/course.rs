@@ -1,0 +1,88 @@
+//! The questions of the built-in scenarios and decks can be answered, and a deck takes as long as
+//! it says.
+
+use run_format::deck::{Content, Deck, Slide};
+use run_format::{Action, file};
+use synod_catalog::decks::{COURSE, Runs, dry_run};
+
+/// Longer texts make the caption area or the footer higher, which shrinks the picture.
+const ANSWER_CHARS_MAX: usize = 200;
+const HINT_CHARS_MAX: usize = 130;
+const CHOICES_CHARS_MAX: usize = 120;
+
+/// The time that a lecturer is assumed to spend on each kind of stop, in seconds.
+const CAPTION_S: u32 = 10;
+const QUESTION_S: u32 = 60;
+const TASK_S: u32 = 150;
+const CARD_S: u32 = 45;
+const SLIDER_S: u32 = 45;
+/// The duration of a deck whose title states none, as the guide gives it.
+const DEFAULT_MINUTES: u32 = 20;
+
+/// Every question and task of the scenarios, and of the runs that only a deck has.
+fn prompts() -> Vec<Action> {
+    let scenarios = synod_catalog::scenarios().map(|it| file::read(it.toml).unwrap());
+    let slides = COURSE.iter().flat_map(|it| it.deck().slides).filter_map(|it| match it.content {
+        Content::Run(runs) => Some(runs.0),
+        Content::Card(_) | Content::Scenario(_) => None,
+    });
+    let actions = scenarios.chain(slides).flat_map(|run| run.script);
+    actions.filter(|action| !action.question.is_empty()).collect()
+}
+
+fn length(text: &str) -> usize {
+    text.chars().count()
+}
+
+#[test]
+fn questions_have_short_answers() {
+    for action in prompts() {
+        let (question, solution) = (&action.question, &action.solution);
+        assert!((1..=ANSWER_CHARS_MAX).contains(&length(&solution.answer)), "{question}");
+        if action.is_task() {
+            assert!((1..=HINT_CHARS_MAX).contains(&length(&solution.hint)), "{question}");
+        }
+        assert!(length(&solution.choices.concat()) <= CHOICES_CHARS_MAX, "{question}");
+    }
+}
+
+#[test]
+fn guessing_by_position_or_length_fails() {
+    let mut solutions: Vec<_> = prompts().into_iter().map(|action| action.solution).collect();
+    solutions.retain(|solution| !solution.choices.is_empty());
+    let limit = solutions.len() * 2 / 5;
+    for position in 0..3 {
+        let hits = solutions.iter().filter(|it| it.correct == Some(position)).count();
+        assert!(hits < limit, "choice {position} is correct {hits} times");
+    }
+    let longest = solutions.iter().filter(|it| {
+        it.choices.iter().map(String::as_str).max_by_key(|it| length(it)) == it.correct_choice()
+    });
+    assert!(longest.count() < limit);
+}
+
+/// The playback time of a slide plus the assumed time for talking, in seconds.
+fn estimate_s(slide: &Slide) -> u32 {
+    let Some(runs) = Runs::of(slide).unwrap() else { return CARD_S };
+    let steps = dry_run(&runs, slide.start_us).unwrap().steps;
+    let talk_s = |text: &str| match runs.first.script.iter().find(|it| it.question == text) {
+        Some(action) if action.is_task() => TASK_S,
+        Some(_) => QUESTION_S,
+        None => CAPTION_S,
+    };
+    let stops_s: u32 = steps.iter().map(|it| it.playback_ms / 1_000 + talk_s(&it.text)).sum();
+    stops_s + slide.slider.as_ref().map_or(0, |_| SLIDER_S)
+}
+
+fn stated_minutes(deck: &Deck) -> u32 {
+    deck.title.split(' ').find_map(|word| word.parse().ok()).unwrap_or(DEFAULT_MINUTES)
+}
+
+#[test]
+fn decks_take_their_stated_time() {
+    for built_in in COURSE {
+        let deck = built_in.deck();
+        let minutes = deck.slides.iter().map(estimate_s).sum::<u32>() / 60;
+        assert!(minutes.abs_diff(stated_minutes(&deck)) <= 4, "{}: {minutes} min", deck.title);
+    }
+}
