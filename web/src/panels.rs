@@ -14,6 +14,7 @@ mod metrics;
 mod notices;
 mod outcomes;
 mod quorum;
+mod rule;
 mod script;
 mod state;
 mod tree;

@@ -45,7 +45,8 @@ impl ExplanationPanel {
         let waiting: Vec<_> = waiting.collect();
         let selected = waiting.iter().position(|(node, ..)| Some(*node) == pane.selected_actor());
         pane.sync_diagram();
-        let causes = sequence_diagram::why(&pane.diagram.diagram, pane.position().step);
+        let causes = sequence_diagram::why(&pane.diagram.diagram, pane.position().step, None)
+            .with_rules(&pane.run.simulation);
         let steps = selected.map_or(&causes.steps, |index| &waiting[index].2.steps);
         pane.diagram.view.highlight = (!steps.is_empty()).then(|| steps.clone());
         *content = ByAddress::new(WhyContent { why: Some(causes), waiting, selected });

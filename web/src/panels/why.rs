@@ -6,9 +6,10 @@ use sequence_diagram::{Explanation, Reason};
 use view_model::{Frame, Need, Selection, Waiting};
 use yew::{Callback, Html, Properties, classes, function_component, html};
 
+use super::rule::StepRule;
 use crate::intent::{Action, Intent};
 use crate::spotlight::sentence;
-use crate::widgets::{ByAddress, citation};
+use crate::widgets::ByAddress;
 
 #[derive(Default)]
 pub(crate) struct WhyContent {
@@ -46,11 +47,11 @@ pub(crate) fn Why(props: &WhyProps) -> Html {
             html! { <><h2>{ it.question.clone() }</h2><ul class="needs">{ for it.needs.iter().map(need) }</ul></> }
         }
         (None, None) => html! { <h2>{ "Pause the run for an explanation." }</h2> },
-        (None, Some(it)) if it.reasons.is_empty() => {
+        (None, Some(it)) if it.event.is_none() => {
             html! { <h2>{ "Nothing has happened yet." }</h2> }
         }
         (None, Some(it)) => html! {
-            <><h2>{ sentence(&it.title, scene) }</h2><ol class="reasons">{ for it.reasons.iter().map(|it| reason(it, scene, intent)) }</ol></>
+            <><h2>{ sentence(&it.title, scene) }</h2>{ for it.event.iter().map(|event| html! { <StepRule reason={event.clone()} is_open=true /> }) }<ol class="reasons">{ for it.reasons.iter().map(|it| reason(it, scene, intent)) }</ol></>
         },
     };
     html! {
@@ -75,7 +76,7 @@ fn reason(reason: &Reason, scene: &Scene, intent: &Callback<Intent>) -> Html {
     html! {
         <li>
             <button type="button" class="reason" title="Go to this step" onclick={intent.reform(move |_| Intent::AfterStep(step))}>{ sentence(&reason.text, scene) }</button>
-            if !reason.rule.is_empty() { <p class="hint" title={citation(&reason.rule)}>{ reason.rule.clone() }</p> }
+            <StepRule reason={reason.clone()} />
         </li>
     }
 }

@@ -33,6 +33,7 @@ mod marks;
 mod narration;
 mod network;
 mod pause_points;
+mod pseudocode;
 mod questions;
 mod replay;
 mod series;

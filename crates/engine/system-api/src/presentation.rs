@@ -44,6 +44,11 @@ pub trait Presentation {
     /// Adds fields that only the sentence of a note needs, and only the world knows. The field `self`
     /// is always the node itself.
     fn add_context(&self, _: &World<Cluster>, _: NodeId, _: &Note, _context: &mut Data) {}
+    /// Values that only the [`Rules`](crate::Rules) of a note need, as `{state.name}`. The world is
+    /// the one before the step.
+    fn rule_values(&self, _before: &World<Cluster>, _: NodeId, _: &Note) -> Data {
+        Data::new()
+    }
     /// The mark of a note on the timeline, if any. A change of role or epoch needs
     /// [`MarkKind::Role`], so that the timeline and the metrics read the status again.
     fn mark(&self, _: &Note) -> Option<MarkKind> {
@@ -143,12 +148,17 @@ pub fn lease_gauge(
 
 /// The sentence of a note, with the rule behind it.
 pub fn note_text(world: &World<Cluster>, node: NodeId, note: &Note) -> NoteText {
-    let config = world.config();
-    let mut data = note.system.note(config, note);
-    note.system.add_context(world, node, note, &mut data.context);
-    data.context.push(("self", node.into()));
+    let (config, data) = (world.config(), note_data(world, node, note));
     let sentences = note.system.spec().sentences;
     sentences.render(&data, config.settings.bug(), &|node| config.roster.name(node))
+}
+
+/// A note with all the fields that its sentence can use.
+pub(crate) fn note_data(world: &World<Cluster>, node: NodeId, note: &Note) -> NoteData {
+    let mut data = note.system.note(world.config(), note);
+    note.system.add_context(world, node, note, &mut data.context);
+    data.context.push(("self", node.into()));
+    data
 }
 
 /// The inspector of a node in standard terms: a subtitle, and facts in groups.

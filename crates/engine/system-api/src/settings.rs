@@ -236,6 +236,12 @@ impl Settings {
         })
     }
 
+    /// The values of all settings, by key.
+    pub(crate) fn data(&self) -> crate::Data {
+        let values = self.values.iter().map(|value| value.as_str().into());
+        self.specs.iter().map(|spec| spec.key).zip(values).collect()
+    }
+
     /// The settings as a form.
     pub fn form(&self) -> Vec<SettingForm> {
         let resolved = |key| self.resolved.iter().find(|(known, _)| *known == key);

@@ -3,7 +3,7 @@
 use scene::Shape;
 use view_model::Counter;
 
-use crate::{RoleAlias, Sentences, SettingSpec};
+use crate::{RoleAlias, Rules, Sentences, SettingSpec};
 
 /// The constants of a system. Start from [`Spec::new`].
 #[derive(Clone, Copy, Debug)]
@@ -27,6 +27,8 @@ pub struct Spec {
     pub script_facts: &'static [&'static str],
     /// The sentence templates for its notes: the decisions that its nodes report to the event log.
     pub sentences: Sentences,
+    /// The pseudocode behind its notes, which "Why?" shows. It is optional.
+    pub rules: Rules,
 }
 
 /// The texts of a system that no run changes.
@@ -61,6 +63,7 @@ impl Spec {
             role_aliases: &[],
             script_facts: &[],
             sentences: Sentences { files: &[], bug_notes: &[] },
+            rules: Rules(&[]),
         }
     }
 }

@@ -46,6 +46,12 @@ impl Sentences {
         self.lines().map(pattern)
     }
 
+    /// The codes and conditions of the lines that the event log lists.
+    pub(crate) fn listed_notes(self) -> impl Iterator<Item = &'static str> {
+        let weight = |line: &str| line.split('\t').nth(1).and_then(parse_weight);
+        self.lines().filter(move |line| weight(line) != Some(Weight::Silent)).map(pattern)
+    }
+
     fn lines(self) -> impl Iterator<Item = &'static str> {
         self.files.iter().flat_map(|file| file.lines())
     }
@@ -88,7 +94,7 @@ impl Sentences {
             values.extend([&phrase, "\t"]);
             Some((phrase, value.is_one()))
         });
-        NoteText { text, pattern, values, rule, weight }
+        NoteText { text, pattern, values, rule, shows_bug: causing_bug.is_some(), weight }
     }
 }
 
@@ -127,18 +133,18 @@ fn parse_weight(text: &str) -> Option<Weight> {
 }
 
 /// The code of a pattern, without its conditions.
-fn code(pattern: &str) -> &str {
+pub(crate) fn code(pattern: &str) -> &str {
     pattern.split(' ').next().unwrap_or_default()
 }
 
 /// Whether every note that matches the second pattern matches the first.
-fn covers(first: &str, second: &str) -> bool {
+pub(crate) fn covers(first: &str, second: &str) -> bool {
     code(first) == code(second)
         && first.split(' ').all(|part| second.split(' ').any(|it| it == part))
 }
 
 /// Whether all braces form placeholders: `{field}`, `{field:kind}` or `{field|one|many}`.
-fn is_template(text: &str) -> bool {
+pub(crate) fn is_template(text: &str) -> bool {
     let is_placeholder = |(inner, _): (&str, &str)| match inner.split_once(':') {
         Some((_, kind)) => reference(kind, &Sentence::default()).is_some(),
         None => !inner.is_empty() && matches!(inner.split('|').count(), 1 | 3),
@@ -165,7 +171,7 @@ impl NoteData {
     }
 
     /// Whether the pattern has its code, and all conditions of the pattern hold.
-    fn matches(&self, pattern: &str, names: Names<'_>) -> bool {
+    pub(crate) fn matches(&self, pattern: &str, names: Names<'_>) -> bool {
         let mut parts = pattern.split(' ');
         let holds = |condition: &str| match condition.split_once('=') {
             None => self.find(condition).is_some_and(|value| *value != Datum::Absent),
@@ -183,7 +189,7 @@ impl NoteData {
         Datum::find(&self.fields, path).or_else(|| Datum::find(&self.context, path))
     }
 
-    fn fill_text(&self, template: &str, names: Names<'_>) -> String {
+    pub(crate) fn fill_text(&self, template: &str, names: Names<'_>) -> String {
         let find = &mut |path: &str| self.find(path).map(|it| (it.phrase(names), it.is_one()));
         fill_with(template, find).into()
     }

@@ -73,6 +73,8 @@ pub struct NoteText {
     pub values: String,
     /// Why, with the source of the rule.
     pub rule: String,
+    /// Whether it shows the effect of the injected bug, which `rule` then describes.
+    pub shows_bug: bool,
     /// How much it matters.
     pub weight: Weight,
 }

@@ -12,6 +12,7 @@ mod event_log;
 mod frame;
 mod inspector;
 mod metrics;
+mod pseudocode;
 mod steps;
 mod task;
 mod timeline;
@@ -34,6 +35,7 @@ pub use metrics::{
     Alert, Counter, Csv, Durations, Histogram, Leadership, LongestStalls, MetricRow, MetricTable,
     Metrics, RequestEvent, Requests, Series, Signal, Unit, exact_seconds, format_duration,
 };
+pub use pseudocode::{CodeLine, Pseudocode};
 pub use sim::{Reference, Sentence};
 pub use steps::{LaneBar, LaneState, StepInput, StepRecord, Transmission, loss_text};
 pub use task::{Task, TaskState};

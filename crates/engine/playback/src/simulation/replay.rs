@@ -320,7 +320,7 @@ impl Replay {
 }
 
 /// The message that is due in a step.
-fn arrival<P: protocol::Process>(choice: &Choice<P>) -> Option<PacketId> {
+pub(super) fn arrival<P: protocol::Process>(choice: &Choice<P>) -> Option<PacketId> {
     match choice {
         Choice::Deliver(id) => Some(*id),
         Choice::Fault(fault) if let Fault::DeliverNow(id) = &**fault => Some(*id),

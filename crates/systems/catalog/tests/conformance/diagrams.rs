@@ -6,7 +6,7 @@ use std::ops::RangeInclusive;
 
 use playback::{OpensAt, Seek};
 use render::svg::Theme;
-use sequence_diagram::{Diagram, Export, Filter, Format, MarkShape, why};
+use sequence_diagram::{Diagram, Explanation, Export, Filter, Format, MarkShape, why};
 use serde_json::Value;
 use system_api::SystemEntry;
 
@@ -16,7 +16,7 @@ use crate::harness::{MS, SECOND, Sim, assert_all_systems, scenario, scripted, tr
 type MessageEvent = (u64, String, &'static str);
 type Clock = BTreeMap<String, u64>;
 
-fn diagram(sim: &mut Sim) -> Diagram {
+pub(super) fn diagram(sim: &mut Sim) -> Diagram {
     let mut diagram = Diagram::new(&sim.frame().scene);
     // In slices, as the page requests them.
     for first in (1..=sim.steps()).step_by(100) {
@@ -99,13 +99,14 @@ fn check_clocks(log: &str, diagram: &Diagram, trace: &BTreeSet<MessageEvent>) ->
 
 fn check_explanations(diagram: &Diagram) -> Option<String> {
     diagram.marks.iter().find_map(|mark| {
-        let explanation = why(diagram, mark.step);
-        let order: Vec<u64> = explanation.reasons.iter().map(|reason| reason.step).collect();
+        let explanation = why(diagram, mark.step, None);
+        let all = || explanation.reasons.iter().chain(&explanation.event);
+        let order: Vec<u64> = all().map(|reason| reason.step).collect();
         let is_sound = order.is_sorted()
-            && order.len() <= 5
+            && explanation.reasons.len() <= Explanation::REASONS_MAX
             && order.last() == explanation.steps.last()
             && order.iter().all(|step| *step <= mark.step && explanation.steps.contains(step))
-            && explanation.reasons.iter().all(|reason| !reason.text.is_empty());
+            && all().all(|reason| !reason.text.is_empty());
         (!is_sound).then(|| format!("“{}” has the explanation {explanation:?}", mark.text))
     })
 }
@@ -147,7 +148,7 @@ fn explanation_shows_whole_quorum() {
         let diagram = diagram(&mut sim);
         let mark = diagram.marks.iter().find(|it| it.text.contains(decision));
         let mark = mark.unwrap_or_else(|| panic!("{decision}: {:#?}", diagram.marks));
-        let explanation = why(&diagram, mark.step);
+        let explanation = why(&diagram, mark.step, None);
         let shown = diagram.arrows.iter().filter(|it| {
             (Some(it.message.to), it.message.kind) == (mark.node, kind)
                 && it.end.is_some_and(|end| explanation.steps.contains(&end.step))
@@ -164,7 +165,7 @@ fn explains_election_by_crash() {
     let diagram = diagram(&mut sim);
     let crash = diagram.marks.iter().find(|it| it.shape == MarkShape::Fault).unwrap();
     let won = diagram.marks.iter().rfind(|it| it.text.contains(" wins ")).unwrap();
-    let explanation = why(&diagram, won.step);
+    let explanation = why(&diagram, won.step, None);
     assert_eq!(explanation.reasons[0].step, crash.step, "{explanation:#?}");
 }
 
@@ -182,7 +183,7 @@ fn explains_violations_by_conflicting_steps() {
     ] {
         let diagram = diagram(&mut Sim::played(&run));
         let mark = diagram.marks.iter().find(|it| it.shape == MarkShape::Violation).unwrap();
-        let explanation = why(&diagram, mark.step);
+        let explanation = why(&diagram, mark.step, None);
         assert_eq!(explanation.title.as_str(), mark.text);
         let causes = explanation.reasons.iter().filter(|it| it.text.contains(cause));
         assert_eq!(causes.count(), count, "{cause}: {explanation:#?}");

@@ -43,7 +43,7 @@ fn rewording_keeps_explanations() {
             for mark in &original.marks {
                 violations += u32::from(mark.shape == MarkShape::Violation);
                 let [before, after] = [&original, &changed].map(|diagram| {
-                    let explanation = why(diagram, mark.step);
+                    let explanation = why(diagram, mark.step, None);
                     let reasons: Vec<_> = explanation.reasons.iter().map(|it| it.step).collect();
                     (reasons, explanation.steps)
                 });

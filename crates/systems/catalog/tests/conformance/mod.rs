@@ -17,6 +17,7 @@ mod metrics;
 mod outages;
 mod paste;
 mod progress;
+mod rules;
 mod stalls;
 mod verdicts;
 mod waits;

@@ -10,8 +10,8 @@ use sim::{Link, Step, World};
 use system_api::{
     AnyState, Cluster, CommandLine, Config, Data, Description, Epoch, Events, Fields, Fuzzing,
     LeaderElection, ModelChecking, NoteData, Observed, Predicate, Presentation, Protocol,
-    ReplicatedLog, Role, Roster, Sentences, SettingError, Settings, Spec, Status, SystemRef, Texts,
-    TimerSpec,
+    ReplicatedLog, Role, Roster, Rules, Sentences, SettingError, Settings, Spec, Status, SystemRef,
+    Texts, TimerSpec,
 };
 use verify::linearizability::HistoryEvent;
 use verify::{Monitor, NamedSystem};
@@ -57,6 +57,7 @@ pub(crate) const SPEC: Spec = Spec {
         files: &[include_str!("notes.txt"), raft_view::SENTENCES],
         bug_notes: bugs::NOTES,
     },
+    rules: Rules(&[include_str!("rules.txt"), raft_view::RULES]),
 };
 
 const fn raft_timer(timer: raft::Timer) -> Timer {
@@ -260,6 +261,11 @@ impl Presentation for Etcd {
 
     fn note(&self, config: &Config, note: &system_api::Note) -> NoteData {
         notes::data(config, note.get())
+    }
+
+    fn rule_values(&self, before: &World<Cluster>, node: NodeId, note: &system_api::Note) -> Data {
+        let Some(note) = Self::raft_note(note.get()) else { return Data::new() };
+        raft_view::rule_values::<Self>(before, node, note)
     }
 
     fn mark(&self, note: &system_api::Note) -> Option<MarkKind> {

@@ -11,8 +11,8 @@ use sim::{Step, World};
 use system_api::{
     Cluster, CommandLine, Config, Data, Description, Electorate, Fields, Fuzzing, InspectorTerm,
     LeaderElection, ModelChecking, NoteData, Observed, Presentation, Protocol, ReplicatedLog,
-    RoleAlias, Roster, RoundEvent, Sentences, SettingError, Settings, Spec, Status, SystemRef,
-    Texts, TimerSpec, Value, fields_to_data,
+    RoleAlias, Roster, RoundEvent, Rules, Sentences, SettingError, Settings, Spec, Status,
+    SystemRef, Texts, TimerSpec, Value, fields_to_data,
 };
 use verify::linearizability::HistoryEvent;
 use verify::{Monitor, NamedSystem};
@@ -79,6 +79,7 @@ pub(crate) const SPEC: Spec = Spec {
         "ended get x",
     ],
     sentences: Sentences { files: &[include_str!("notes.txt")], bug_notes: bugs::AFFECTED_NOTES },
+    rules: Rules(&[include_str!("rules.txt")]),
 };
 
 impl Protocol for MultiPaxos {
@@ -233,6 +234,10 @@ impl Presentation for MultiPaxos {
     fn note(&self, config: &Config, note: &system_api::Note) -> NoteData {
         let (code, fields) = notes::fields(&config.roster, note.get());
         NoteData { code, fields, context: notes::sentence_fields(&config.roster, note.get()) }
+    }
+
+    fn rule_values(&self, before: &World<Cluster>, node: NodeId, _: &system_api::Note) -> Data {
+        crate::rules::values(before, node)
     }
 
     fn mark(&self, note: &system_api::Note) -> Option<MarkKind> {

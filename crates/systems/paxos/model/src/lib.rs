@@ -11,6 +11,7 @@ mod model_check;
 mod node_view;
 mod notes;
 pub mod quorums;
+mod rules;
 mod scenarios;
 mod settings;
 mod status;

@@ -10,8 +10,8 @@ use sim::{Event, Step, World};
 use system_api::{
     AnyState, Cluster, CommandLine, Config, Data, Description, Electorate, Fields, Fuzzing,
     InspectorTerm, ModelChecking, NoteData, Observed, Presentation, Protocol, RoleAlias, Roster,
-    RoundEvent, Sentences, SettingError, Settings, Spec, Status, SystemRef, Texts, TimerSpec,
-    fields_to_data,
+    RoundEvent, Rules, Sentences, SettingError, Settings, Spec, Status, SystemRef, Texts,
+    TimerSpec, fields_to_data,
 };
 use verify::{Monitor, NamedSystem};
 use view_model::{FactGroup, MarkKind, MessageView, Narration, NodeView, RequestEvent};
@@ -67,6 +67,7 @@ pub(crate) const SPEC: Spec = Spec {
         "answered x",
     ],
     sentences: Sentences { files: &[include_str!("notes.txt")], bug_notes: bugs::AFFECTED_NOTES },
+    rules: Rules(&[include_str!("rules.txt")]),
 };
 
 impl Protocol for Paxos {
@@ -181,6 +182,10 @@ impl Presentation for Paxos {
     fn note(&self, config: &Config, note: &system_api::Note) -> NoteData {
         let (code, fields) = notes::fields(&config.roster, note.get());
         NoteData { code, fields, context: notes::sentence_fields(note.get()) }
+    }
+
+    fn rule_values(&self, before: &World<Cluster>, node: NodeId, _: &system_api::Note) -> Data {
+        crate::rules::values(before, node)
     }
 
     fn mark(&self, note: &system_api::Note) -> Option<MarkKind> {

@@ -16,6 +16,7 @@ mod note_context;
 mod notes;
 mod panels;
 mod replaced;
+mod rules;
 mod scenarios;
 mod service;
 mod settings;

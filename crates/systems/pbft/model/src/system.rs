@@ -11,7 +11,7 @@ use sim::{Step, World};
 use system_api::{
     AnyState, Cluster, CommandLine, Config, Data, Description, Electorate, Events, Fields, Fuzzing,
     LeaderElection, ModelChecking, NoteData, Observed, Presentation, Protocol, ReplicatedLog,
-    RoleAlias, Roster, Sentences, SettingError, Settings, Spec, Status, SystemRef, Texts,
+    RoleAlias, Roster, Rules, Sentences, SettingError, Settings, Spec, Status, SystemRef, Texts,
     TimerSpec, fields_to_data,
 };
 use verify::linearizability::HistoryEvent;
@@ -100,6 +100,7 @@ pub(crate) const SPEC: Spec = Spec {
         "done 2",
     ],
     sentences: Sentences { files: &[include_str!("notes.txt")], bug_notes: bugs::REVEALING_NOTES },
+    rules: Rules(&[include_str!("rules.txt")]),
 };
 
 impl Protocol for Pbft {
@@ -255,6 +256,10 @@ impl Presentation for Pbft {
         let (code, fields) = notes::fields(&config.roster, note.get());
         let context = fields_to_data(note_context::context(config, note.get()));
         NoteData { code, fields, context }
+    }
+
+    fn rule_values(&self, before: &World<Cluster>, _: NodeId, _: &system_api::Note) -> Data {
+        crate::rules::values(before.config())
     }
 
     fn mark(&self, note: &system_api::Note) -> Option<MarkKind> {

@@ -2,6 +2,7 @@
 
 use kv_server::Node;
 use protocol::NodeId;
+use raft_view::HasRaft;
 use scene::{Panel, Window};
 use sim::World;
 use system_api::{Cluster, Config, Data, Epoch, NoteData, Observed, Presentation};
@@ -31,6 +32,11 @@ impl Presentation for RaftKv {
 
     fn note(&self, config: &Config, note: &system_api::Note) -> NoteData {
         notes::note_data(config, note.get())
+    }
+
+    fn rule_values(&self, before: &World<Cluster>, node: NodeId, note: &system_api::Note) -> Data {
+        let Some(note) = Self::raft_note(note.get()) else { return Data::new() };
+        raft_view::rule_values::<Self>(before, node, note)
     }
 
     fn mark(&self, note: &system_api::Note) -> Option<MarkKind> {

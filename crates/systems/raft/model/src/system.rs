@@ -12,7 +12,7 @@ use run_format::Setting;
 use sim::{Choice, Event, Step, World};
 use system_api::{
     AnyState, Cluster, CommandLine, Config, Data, Description, Fuzzing, LeaderElection,
-    ModelChecking, Observed, Predicate, Protocol, ReplicatedLog, Role, Roster, Sentences,
+    ModelChecking, Observed, Predicate, Protocol, ReplicatedLog, Role, Roster, Rules, Sentences,
     SettingError, Settings, Spec, Status, SystemRef, Texts, TimerSpec,
 };
 use verify::linearizability::{Completion, HistoryEvent};
@@ -53,6 +53,7 @@ pub(crate) const SPEC: Spec = Spec {
         files: &[include_str!("notes.txt"), raft_view::SENTENCES],
         bug_notes: bugs::AFFECTED_NOTES,
     },
+    rules: Rules(&[include_str!("rules.txt"), raft_view::RULES]),
 };
 
 impl Protocol for RaftKv {

@@ -19,6 +19,7 @@ mod narration;
 mod node_view;
 mod notes;
 mod quorum;
+mod rules;
 mod status;
 mod waits;
 
@@ -41,5 +42,6 @@ pub use narration::narrate;
 pub use node_view::{entry_cell, entry_text, node_view};
 pub use notes::{SENTENCES, mark, note};
 pub use quorum::{quorum_panel, quorums};
+pub use rules::{RULES, rule_values};
 pub use status::{candidate, epoch, has_uncommitted, status};
 pub use waits::wait;

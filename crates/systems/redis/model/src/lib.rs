@@ -16,6 +16,7 @@ mod node_view;
 mod nodes;
 mod notes;
 mod replay;
+mod rules;
 mod scenarios;
 mod settings;
 mod stall;

@@ -8,8 +8,8 @@ use scene::{Panel, Shape, Window};
 use sim::{Event, Link, World};
 use system_api::{
     AnyState, Cluster, CommandLine, Config, Data, Description, Electorate, Events, Fields, Fuzzing,
-    LeaderElection, ModelChecking, NoteData, Observed, Presentation, Protocol, Roster, Sentences,
-    SettingError, Settings, Spec, Status, SystemRef, Texts, TimerSpec,
+    LeaderElection, ModelChecking, NoteData, Observed, Presentation, Protocol, Roster, Rules,
+    Sentences, SettingError, Settings, Spec, Status, SystemRef, Texts, TimerSpec,
 };
 use verify::{Monitor, NamedSystem};
 use view_model::{FactGroup, MarkKind, MessageView, Narration, NodeView, RequestEvent};
@@ -55,6 +55,7 @@ pub(crate) const SPEC: Spec = Spec {
     role_aliases: status::ROLE_ALIASES,
     script_facts: status::SCRIPT_FACTS,
     sentences: Sentences { files: &[include_str!("notes.txt")], bug_notes: bugs::BUG_NOTES },
+    rules: Rules(&[include_str!("rules.txt")]),
 };
 
 impl Protocol for Redis {
@@ -207,6 +208,10 @@ impl Presentation for Redis {
 
     fn note(&self, config: &Config, note: &system_api::Note) -> NoteData {
         notes::data(config, note.get())
+    }
+
+    fn rule_values(&self, before: &World<Cluster>, node: NodeId, note: &system_api::Note) -> Data {
+        crate::rules::values(before, node, note.get())
     }
 
     fn mark(&self, note: &system_api::Note) -> Option<MarkKind> {

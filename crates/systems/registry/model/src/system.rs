@@ -11,7 +11,7 @@ use sim::{Link, World};
 use system_api::{
     AnyState, Cluster, CommandLine, Config, Data, Description, Events, Fields, Fuzzing,
     LeaderElection, ModelChecking, NoteData, Observed, Presentation, Protocol, ReplicatedLog,
-    Roster, Sentences, SettingError, Settings, Spec, Status, SystemRef, Texts, TimerSpec,
+    Roster, Rules, Sentences, SettingError, Settings, Spec, Status, SystemRef, Texts, TimerSpec,
 };
 use verify::{Monitor, NamedSystem};
 use view_model::{
@@ -59,6 +59,7 @@ pub(crate) const SPEC: Spec = Spec {
         files: &[include_str!("notes.txt"), raft_view::SENTENCES],
         bug_notes: bugs::NOTES,
     },
+    rules: Rules(&[include_str!("rules.txt"), raft_view::RULES]),
 };
 
 const fn raft_timer(timer: raft::Timer) -> Timer {
@@ -251,6 +252,11 @@ impl Presentation for Registry {
 
     fn note(&self, config: &Config, note: &system_api::Note) -> NoteData {
         notes::data(config, note.get())
+    }
+
+    fn rule_values(&self, before: &World<Cluster>, node: NodeId, note: &system_api::Note) -> Data {
+        let Some(note) = Self::raft_note(note.get()) else { return Data::new() };
+        raft_view::rule_values::<Self>(before, node, note)
     }
 
     fn mark(&self, note: &system_api::Note) -> Option<MarkKind> {

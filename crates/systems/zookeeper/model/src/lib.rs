@@ -23,6 +23,7 @@ mod notes;
 mod observed_state;
 mod panels;
 mod replay;
+mod rules;
 mod scenarios;
 mod settings;
 mod status;

@@ -7,8 +7,8 @@ use sim::{Choice, Event, Host, Link, Reference, Sentence, Step, World, sentence}
 use system_api::{
     AnyState, Cluster, CommandLine, Config, Data, Description, Epoch, Fields, Fuzzing,
     LeaderElection, ModelChecking, Node, NoteData, Observed, Predicate, Presentation, Protocol,
-    ReplicatedLog, Roster, Sentences, SettingError, Settings, Spec, Status, SystemRef, Texts,
-    TimerSpec, Value,
+    ReplicatedLog, Roster, Rules, Sentences, SettingError, Settings, Spec, Status, SystemRef,
+    Texts, TimerSpec, Value,
 };
 use verify::{Monitor, NamedSystem};
 use view_model::{FactGroup, MarkKind, MenuGroup, MessageView, Narration, NodeView, RequestEvent};
@@ -100,6 +100,7 @@ pub(crate) const SPEC: Spec = Spec {
     settings: settings::SETTINGS,
     message_kinds: Message::KINDS,
     sentences: Sentences { files: &[include_str!("notes.txt")], bug_notes: bugs::REVEALING_NOTES },
+    rules: Rules(&[include_str!("rules.txt")]),
     ..Spec::new("zookeeper", "ZooKeeper")
 };
 
@@ -296,6 +297,10 @@ impl Presentation for ZooKeeper {
         data: &mut Data,
     ) {
         notes::add_context(world, node, note.get(), data);
+    }
+
+    fn rule_values(&self, before: &World<Cluster>, node: NodeId, note: &system_api::Note) -> Data {
+        crate::rules::values(before, node, note.get())
     }
 
     fn mark(&self, note: &system_api::Note) -> Option<MarkKind> {

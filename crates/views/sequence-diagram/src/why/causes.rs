@@ -4,18 +4,45 @@
 
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
+use std::rc::Rc;
 
 use protocol::NodeId;
 use scene::{ActorId, Lifecycle, PacketKind};
 use sim::{LossReason, Reference, Sentence};
 use view_model::{MarkKind, NoteText, RequestEvent, StepInput, StepRecord, Transmission, Weight};
 
-use super::{is_decision, main_note};
+use super::reason::{Item, Part};
+use super::{is_decision, is_fault};
 use crate::diagram::Diagram;
 
 /// The steps of a diagram.
 #[derive(Clone, Copy)]
 pub(super) struct History<'a>(pub(super) &'a Diagram);
+
+/// Something from outside the protocol that affected a step: a fault or command, a lost message, or
+/// a message that a fault made the network lose.
+#[derive(Clone, Copy)]
+pub(super) struct Obstacle<'a> {
+    origin: Option<&'a StepRecord>,
+    pub(super) loss: Option<Item<'a>>,
+}
+
+impl<'a> Obstacle<'a> {
+    /// The fault or the command of a step.
+    pub(super) const fn at(record: &'a StepRecord) -> Self {
+        Self { origin: Some(record), loss: None }
+    }
+
+    /// The fault, or else the loss.
+    pub(super) fn cause(self) -> Option<Item<'a>> {
+        self.origin.and_then(Item::main).or(self.loss)
+    }
+
+    /// The steps of the fault and of the loss.
+    pub(super) fn steps(self) -> impl Iterator<Item = u64> {
+        self.origin.into_iter().chain(self.loss.map(|it| it.record)).map(|it| it.step)
+    }
+}
 
 impl<'a> History<'a> {
     /// The steps before this one, latest first.
@@ -24,13 +51,13 @@ impl<'a> History<'a> {
         steps[..steps.partition_point(|it| it.step < step)].iter().rev().map(|it| &**it)
     }
 
-    fn get(self, step: u64) -> Option<&'a StepRecord> {
+    pub(super) fn get(self, step: u64) -> Option<&'a StepRecord> {
         self.before(step + 1).next().filter(|it| it.step == step)
     }
 
     /// The step that produced the message of this one, or its write. A timer and a new request
     /// have no origin.
-    fn origin(self, record: &StepRecord) -> Option<&'a StepRecord> {
+    pub(super) fn origin(self, record: &StepRecord) -> Option<&'a StepRecord> {
         if matches!(record.requests[..], [(_, RequestEvent::Invoked)]) {
             return None;
         }
@@ -38,6 +65,35 @@ impl<'a> History<'a> {
             return self.get(message.produced_in?);
         }
         self.get(record.parent.filter(|_| matches!(record.input, StepInput::Synced(_)))?)
+    }
+
+    /// The decision that set the timer of this step.
+    pub(super) fn timer_decision(self, record: &StepRecord) -> Option<&'a StepRecord> {
+        let parent = record.parent.filter(|_| matches!(record.input, StepInput::Timer { .. }));
+        self.get(parent?).filter(|it| is_decision(it))
+    }
+
+    /// Whether a step is a decision that changes the role, epoch or lock of its node.
+    pub(super) fn changes_role(self, record: &StepRecord) -> bool {
+        let Some(node) = record.node.filter(|_| is_decision(record)) else { return false };
+        let [before, after] = [self.before(record.step).next(), Some(record)]
+            .map(|it| it.map(|it| &it.lanes[usize::from(node)].bar));
+        before != after || record.notes.iter().any(|(_, mark)| *mark == Some(MarkKind::Role))
+    }
+
+    /// The latest change of role or restart of a step's node, if it is not before the step `from`.
+    pub(super) fn role_change(self, record: &StepRecord, from: u64) -> Option<&'a StepRecord> {
+        let earlier = self.before(record.step).take_while(|it| from <= it.step);
+        let mut own = earlier.filter(|it| it.node.is_some() && it.node == record.node);
+        own.find(|it| is_fault(it) || self.changes_role(it))
+    }
+
+    /// The fault, command or loss of a step that was a cause.
+    pub(super) fn cause(self, step: u64) -> Option<Item<'a>> {
+        let record = self.get(step)?;
+        let is_input = is_fault(record) || matches!(record.input, StepInput::Command(_));
+        let is_loss = !is_input && !record.losses.is_empty();
+        if is_loss { Some(Item { record, part: Part::Loss(0) }) } else { Item::main(record) }
     }
 
     /// The origin of a step, the origin of that one, and so on.
@@ -112,37 +168,55 @@ impl<'a> History<'a> {
 
     /// The faults and losses behind a timeout or a broken connection, and the pause that delayed a
     /// step.
-    pub(super) fn obstacles(self, record: &StepRecord) -> Vec<&'a StepRecord> {
+    pub(super) fn obstacles(self, record: &StepRecord) -> Vec<Obstacle<'a>> {
         let Some(node) = record.node else { return Vec::new() };
         let since = || self.before(record.step).take_while(|it| record.parent < Some(it.step));
-        let mut found = Vec::new();
+        let (mut faults, mut losses) = (Vec::new(), Vec::new());
         if record.parent.is_some() {
             let paused = since().find(|it| lifecycle(it, node) == Lifecycle::Paused);
-            found.extend(paused.and_then(|it| self.stop(it, node)));
+            faults.extend(paused.and_then(|it| self.stop(it, node)));
         }
         if let StepInput::Closed(peer) = record.input {
-            found.extend(self.stop(record, peer).or_else(|| self.cut(record, (peer, node))));
+            faults.extend(self.stop(record, peer).or_else(|| self.cut(record, (peer, node))));
         }
         if matches!(record.input, StepInput::Timer { is_timeout: true, .. }) {
             let last_message = record.parent.and_then(|it| self.get(it)?.delivered());
-            found.extend(last_message.and_then(|it| self.stop(record, it.from)));
-            let loss = since().find_map(|it| {
-                let lost = it.losses.iter().find(|(it, _)| it.to == node || it.from == node)?;
-                Some((it, lost))
-            });
-            if let Some((step, (message, loss))) = loss {
-                found.extend(match loss {
-                    LossReason::Cut => self.cut(step, (message.from, message.to)),
-                    LossReason::Down => self.stop(step, message.to),
-                    LossReason::Random
-                    | LossReason::Dropped
-                    | LossReason::Broken
-                    | LossReason::Overflow => None,
-                });
-                found.push(step);
-            }
+            faults.extend(last_message.and_then(|it| self.stop(record, it.from)));
+            losses = self.losses(&mut since(), &|it| it.to == node || it.from == node);
         }
-        found
+        faults.into_iter().map(Obstacle::at).chain(losses).collect()
+    }
+
+    /// The messages that a step produced, and that were lost up to the step `until`.
+    pub(super) fn lost_sends(self, record: &StepRecord, until: u64) -> Vec<Obstacle<'a>> {
+        let mut since = self.before(until + 1).take_while(|it| record.step <= it.step);
+        self.losses(&mut since, &|it| it.produced_in == Some(record.step))
+    }
+
+    /// The latest loss on each link among those of these steps and messages, each with its fault.
+    fn losses(
+        self,
+        steps: &mut dyn Iterator<Item = &'a StepRecord>,
+        matches: &dyn Fn(&Transmission) -> bool,
+    ) -> Vec<Obstacle<'a>> {
+        let all =
+            steps.flat_map(|record| record.losses.iter().enumerate().map(move |it| (record, it)));
+        let mut links = BTreeSet::new();
+        let first = all.filter(|(_, (_, (it, _)))| matches(it) && links.insert((it.from, it.to)));
+        let obstacle = |(record, (index, (message, reason))): (_, (_, &(Rc<Transmission>, _)))| {
+            let cut = || self.cut(record, (message.from, message.to));
+            let origin = match reason {
+                LossReason::Cut => cut(),
+                LossReason::Down => self.stop(record, message.to),
+                LossReason::Broken => cut().or_else(|| {
+                    [message.to, message.from].into_iter().find_map(|it| self.stop(record, it))
+                }),
+                LossReason::Dropped => Some(record).filter(|it| is_fault(it)),
+                LossReason::Random | LossReason::Overflow => None,
+            };
+            Obstacle { origin, loss: Some(Item { record, part: Part::Loss(index) }) }
+        };
+        first.map(obstacle).collect()
     }
 
     /// The fault that stopped a node, if it is not running after this step.
@@ -164,7 +238,7 @@ impl<'a> History<'a> {
     ) -> Option<&'a StepRecord> {
         let first = self.before(until.step + 1).take_while(|it| holds(it)).last()?;
         let is_in_range = self.0.steps.first().is_some_and(|it| it.step < first.step);
-        (is_in_range && matches!(first.input, StepInput::Fault { .. })).then_some(first)
+        (is_in_range && is_fault(first)).then_some(first)
     }
 
     /// For a violation, the earlier decisions or replies of the nodes that its evidence names, the
@@ -220,7 +294,8 @@ impl<'a> History<'a> {
             .filter(|it| it.node.is_some_and(|node| !named.contains(NodeId(node))))
             .filter(|it| note_about_key(it, evidence).is_some())
             .min_by_key(|it| {
-                Reverse(shared_subjects(note_about_key(it, evidence), evidence).count())
+                let note = note_about_key(it, evidence).and_then(Item::note);
+                Reverse(shared_subjects(note, evidence).count())
             });
         decisions.take(2).chain(about_key).chain(fault).collect()
     }
@@ -234,15 +309,16 @@ fn is_equal(one: &Transmission, other: &Transmission) -> bool {
 }
 
 /// The decision of a step that names a key of the evidence, and shares the most subjects with it.
-pub(super) fn note_about_key<'a>(
-    record: &'a StepRecord,
-    evidence: &Sentence,
-) -> Option<&'a NoteText> {
-    let shared = |note| shared_subjects(Some(note), evidence);
+pub(super) fn note_about_key<'a>(record: &'a StepRecord, evidence: &Sentence) -> Option<Item<'a>> {
+    let shared = |item: &Item<'a>| shared_subjects(item.note(), evidence);
     let decisions =
-        record.notes.iter().map(|(it, _)| it).filter(|it| it.weight == Weight::KeyEvent);
-    let about_key = decisions.filter(|it| shared(*it).any(|it| matches!(it, Reference::Key(_))));
-    about_key.min_by_key(|it| Reverse(shared(*it).count()))
+        Item::notes(record).filter(|it| it.note().is_some_and(|it| it.weight == Weight::KeyEvent));
+    let about_key = decisions.filter(|it| shared(it).any(|it| matches!(it, Reference::Key(_))));
+    about_key.min_by_key(|it| Reverse(shared(it).count()))
+}
+
+fn main_note(record: &StepRecord) -> Option<&NoteText> {
+    Item::main_note(record)?.note()
 }
 
 /// The subjects that a note shares with the evidence of a violation.

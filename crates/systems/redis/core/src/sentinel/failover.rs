@@ -124,11 +124,16 @@ impl Sentinel {
         self.pending.send(replica, Message::ReplicaOf(None), out);
     }
 
-    /// The reachable replica with the highest offset. It may still lack acknowledged writes.
-    pub(super) fn best_replica(&self) -> Option<NodeId> {
+    /// The replicas that it could promote, with their replication offsets.
+    pub fn reachable_replicas(&self) -> impl Iterator<Item = (NodeId, u64)> {
         let replicas = self.servers.iter().filter(|(id, _)| *id != self.state.master);
         let reachable = replicas.filter(|(_, replica)| replica.age <= SILENT_TICKS_MAX);
-        reachable.max_by_key(|(id, replica)| (replica.info.offset, Reverse(*id))).map(|(id, _)| id)
+        reachable.map(|(id, replica)| (id, replica.info.offset))
+    }
+
+    /// The reachable replica with the highest offset. It may still lack acknowledged writes.
+    pub(super) fn best_replica(&self) -> Option<NodeId> {
+        self.reachable_replicas().max_by_key(|(id, offset)| (*offset, Reverse(*id))).map(|it| it.0)
     }
 
     /// Completes the failover if this server, which reports that it is a master, is the chosen one.

@@ -1,0 +1,165 @@
+//! Every step of an explanation shows the rule that applied, with its values, and no event is its
+//! own cause.
+
+use std::collections::BTreeSet;
+
+use playback::Seek;
+use run_format::SavedRun;
+use sequence_diagram::{Explanation, MarkShape, why};
+use synod_catalog::SYSTEMS;
+use view_model::{Pseudocode, StepInput};
+
+use super::diagrams::diagram;
+use crate::harness::{MS, SECOND, Sim, assert_all_systems, scenario, scripted};
+
+/// What is wrong with the rule of a note.
+fn defect(rule: Option<&Pseudocode>) -> Option<String> {
+    let Some(rule) = rule else { return Some("no rule".to_owned()) };
+    let text = format!("{} {rule}", rule.rationale);
+    (text.contains(['{', '}']) || !rule.lines.iter().any(|it| it.is_taken)).then_some(text)
+}
+
+/// The defects in the rules of a run, for the first few notes with each sentence template.
+fn defects(sim: &mut Sim, name: &str) -> Vec<String> {
+    let (mut seen, mut notes) = (BTreeSet::new(), Vec::new());
+    for record in sim.0.step_records(1..=sim.steps().min(test_tier::pick(2_000, 20_000))) {
+        for (index, (note, _)) in record.notes.iter().enumerate() {
+            if (0..2).any(|nth| seen.insert((note.pattern, nth))) {
+                notes.push(((record.step, index), note.pattern));
+            }
+        }
+    }
+    let (notes, patterns): (Vec<_>, Vec<_>) = notes.into_iter().unzip();
+    let rules = sim.0.pseudocode(&notes).into_iter().zip(patterns);
+    rules
+        .filter_map(|(rule, it)| Some(format!("{name}, {it}: {}", defect(rule.as_ref())?)))
+        .collect()
+}
+
+/// The explanation of the last event whose sentence contains these words, as one text. The faults
+/// of the run are its tested causes.
+fn explain(run: &SavedRun, until_us: u64, words: &str) -> (Explanation, String) {
+    let mut sim = Sim::open(run);
+    sim.seek(Seek::To(until_us));
+    let diagram = diagram(&mut sim);
+    let mark = diagram.marks.iter().rfind(|it| it.text.contains(words)).expect(words);
+    let faults = diagram.steps.iter().filter(|it| matches!(it.input, StepInput::Fault { .. }));
+    let faults: Vec<u64> = faults.map(|it| it.step).collect();
+    let explanation = why(&diagram, mark.step, Some(&faults)).with_rules(&sim.0);
+    let all = explanation.reasons.iter().chain(&explanation.event);
+    let lines: Vec<String> = all.map(|it| format!("{}\n{}", it.text, it.rule_text(2))).collect();
+    (explanation, lines.concat())
+}
+
+fn assert_in_order(text: &str, phrases: &[&str]) {
+    let mut rest = text;
+    for phrase in phrases {
+        rest = rest.split_once(phrase).unwrap_or_else(|| panic!("“{phrase}” in:\n{text}")).1;
+    }
+}
+
+#[test]
+fn rules_cover_notes_and_bugs() {
+    let is_known = |name| SYSTEMS.iter().flat_map(|it| it.bugs).any(|bug| bug.name == name);
+    for entry in SYSTEMS {
+        let rules = entry.system.spec().rules;
+        assert_eq!(rules.errors(entry.sentences), [""; 0], "{}", entry.name);
+        for bug in entry.bugs {
+            assert!(rules.bugs().contains(&bug.name), "{} changes no line", bug.name);
+        }
+        for name in rules.bugs() {
+            assert!(is_known(name), "{}: unknown bug {name}", entry.name);
+        }
+    }
+}
+
+#[test]
+fn every_note_has_filled_rule() {
+    assert_all_systems(|entry| {
+        let mut failures = Vec::new();
+        for slug in entry.scenarios.iter().map(|it| it.slug) {
+            failures.extend(defects(&mut Sim::played(&scenario(slug)), slug));
+        }
+        for seed in 1..=test_tier::pick(3, 100) {
+            let outcome = (entry.fuzz.expect("every system has a fuzzer").run)(seed, None);
+            let mut sim = Sim::open(&outcome.run);
+            sim.play(2_000, outcome.duration.0);
+            failures.extend(defects(&mut sim, &format!("{} seed {seed}", entry.name)));
+        }
+        failures
+    });
+}
+
+#[test]
+fn no_event_is_its_own_cause() {
+    assert_all_systems(|entry| {
+        let mut failures = Vec::new();
+        for slug in entry.scenarios.iter().map(|it| it.slug) {
+            let diagram = diagram(&mut Sim::played(&scenario(slug)));
+            for mark in diagram.marks.iter().rev().take(test_tier::pick(20, 500)) {
+                let Explanation { title, reasons, .. } = why(&diagram, mark.step, None);
+                let is_circular = reasons.iter().any(|it| it.text == title);
+                failures.extend(is_circular.then(|| format!("{slug}: {title}")));
+            }
+        }
+        failures
+    });
+}
+
+#[test]
+fn lists_only_tested_faults() {
+    let run = scripted("system = 'raft'", &[(900, "crash follower"), (1_000, "crash leader")]);
+    let mut sim = Sim::open(&run);
+    sim.run_for(3 * SECOND);
+    let diagram = diagram(&mut sim);
+    let faults: Vec<u64> =
+        diagram.marks.iter().filter(|it| it.shape == MarkShape::Fault).map(|it| it.step).collect();
+    let won = diagram.marks.iter().rfind(|it| it.text.contains(" wins ")).unwrap();
+    for tested in [&faults[1..], &[]] {
+        let reasons = why(&diagram, won.step, Some(tested)).reasons;
+        let listed = reasons.iter().map(|it| it.step).filter(|step| faults.contains(step));
+        assert!(listed.eq(tested.iter().copied()), "{reasons:#?}");
+    }
+}
+
+#[test]
+fn elections_say_why_candidate_won() {
+    for (fields, fault, event, phrases) in [
+        (
+            "system = 'raft'",
+            "crash leader",
+            " wins ",
+            &["timeout expired before", "first to ask", "up to date"][..],
+        ),
+        ("system = 'etcd'", "crash leader", " wins ", &["first to ask", "up to date"]),
+        (
+            "system = 'multipaxos'",
+            "crash leader",
+            " becomes the leader",
+            &["before any higher ballot"],
+        ),
+        (
+            "system = 'zookeeper'",
+            "crash leader",
+            " becomes leader",
+            &["is elected", "the same last zxid", "higher id"],
+        ),
+        (
+            "system = 'pbft'\n[config]\nthink = '500ms'",
+            "crash s1",
+            " starts view ",
+            &["times out", "view 1 mod 4 replicas selects s2"],
+        ),
+        (
+            "system = 'redis'\n[config]\ndeployment = 'sentinel'",
+            "crash s1",
+            " becomes a master",
+            &["SDOWN", "ODOWN", "same offset, so the lower id wins"],
+        ),
+    ] {
+        let (explanation, text) = explain(&scripted(fields, &[(3_000, fault)]), 15 * SECOND, event);
+        let first = &explanation.reasons[0];
+        assert!(first.is_cause && first.at_us == 3_000 * MS, "{text}");
+        assert_in_order(&text, phrases);
+    }
+}

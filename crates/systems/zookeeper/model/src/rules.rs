@@ -1,0 +1,28 @@
+//! The values that `rules.txt` needs beyond the fields of a note: why a candidate won.
+
+use protocol::NodeId;
+use sim::World;
+use system_api::{Cluster, Data, data};
+use zab::Vote;
+use zookeeper::Note;
+
+use crate::data::vote;
+use crate::system::server;
+
+/// For an election, the winner's own vote, the best other one in its quorum, and the first part in
+/// which the winner's is higher. The world is the one before the step.
+pub(crate) fn values(before: &World<Cluster>, node: NodeId, note: &Note) -> Data {
+    let Note::Zab(zab::Note::Elected { voters, .. }) = note else { return Data::new() };
+    let own_vote = |leader| {
+        let zab = server(before, leader)?.zab();
+        Some(Vote { epoch: zab.current(), zxid: zab.last_zxid(), leader })
+    };
+    let rival = voters.iter().filter(|voter| *voter != node).filter_map(own_vote).max();
+    let Some((own, rival)) = own_vote(node).zip(rival) else { return Data::new() };
+    let part = match (own.epoch == rival.epoch, own.zxid == rival.zxid) {
+        (false, _) => "epoch",
+        (true, false) => "zxid",
+        (true, true) => "id",
+    };
+    data! { own: vote(own), rival: vote(rival), decided_by: (rival < own).then_some(part) }
+}

@@ -1,0 +1,178 @@
+//! One step of an explanation: the part of a step that it is about, its sentence, and its exports.
+
+use std::fmt::Write;
+
+use protocol::{NodeId, NodeSet};
+use serde_json::{Value, json};
+use sim::{Reference, Sentence, sentence};
+use view_model::{NoteText, Pseudocode, StepInput, StepRecord, Weight, loss_text};
+
+use super::is_fault;
+use crate::diagram::Diagram;
+
+/// One step of an explanation.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Reason {
+    /// The step.
+    pub step: u64,
+    /// Its time, in microseconds.
+    pub at_us: u64,
+    /// What happened, in a sentence.
+    pub text: Sentence,
+    /// The rule that it follows, in a sentence with its source. Empty if it is not a note.
+    pub rule: String,
+    /// Its index among the notes of the step. None if no node decided it, as for a fault or a loss.
+    pub note: Option<usize>,
+    /// Whether it is one of the causes from which the explanation starts.
+    pub is_cause: bool,
+    /// The rule with the branch taken: see [`Explanation::with_rules`](super::Explanation::with_rules).
+    pub pseudocode: Option<Pseudocode>,
+}
+
+/// Something that happened in a step.
+#[derive(Clone, Copy)]
+pub(super) struct Item<'a> {
+    pub(super) record: &'a StepRecord,
+    pub(super) part: Part,
+}
+
+/// The parts of a step, in the order in which they are listed.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Part {
+    /// Its fault or command.
+    Input,
+    /// The note with this index.
+    Note(usize),
+    /// The loss with this index.
+    Loss(usize),
+}
+
+impl PartialEq for Item<'_> {
+    fn eq(&self, other: &Self) -> bool {
+        self.position() == other.position()
+    }
+}
+
+impl<'a> Item<'a> {
+    /// The most important part of a step. None if it has nothing to tell.
+    pub(super) fn main(record: &'a StepRecord) -> Option<Self> {
+        let input = Self { record, part: Part::Input };
+        if is_fault(record) {
+            return Some(input);
+        }
+        let loss = (!record.losses.is_empty()).then_some(Self { record, part: Part::Loss(0) });
+        let command = matches!(record.input, StepInput::Command(_)).then_some(input);
+        Self::main_note(record).or(command).or(loss)
+    }
+
+    /// The first key event of a step, or else its first note with a mark, or else its last.
+    pub(super) fn main_note(record: &'a StepRecord) -> Option<Self> {
+        let notes = || record.notes.iter();
+        let key_event = notes().position(|(note, _)| note.weight == Weight::KeyEvent);
+        let main = key_event.or_else(|| notes().position(|(_, mark)| mark.is_some()));
+        let index = main.or_else(|| record.notes.len().checked_sub(1))?;
+        Some(Self { record, part: Part::Note(index) })
+    }
+
+    /// Each note of a step.
+    pub(super) fn notes(record: &'a StepRecord) -> impl Iterator<Item = Self> {
+        (0..record.notes.len()).map(move |index| Self { record, part: Part::Note(index) })
+    }
+
+    pub(super) fn note(self) -> Option<&'a NoteText> {
+        let Part::Note(index) = self.part else { return None };
+        Some(&self.record.notes[index].0)
+    }
+
+    pub(super) const fn position(self) -> (u64, Part) {
+        (self.record.step, self.part)
+    }
+
+    pub(super) fn reason(self, diagram: &Diagram) -> Reason {
+        let (record, lanes) = (self.record, Lanes(diagram));
+        match (self.part, &record.input) {
+            (Part::Note(index), _) => {
+                let (note, _) = &record.notes[index];
+                let node = NodeId(record.node.expect("a note has a node"));
+                let text = sentence!(lanes, "{} {}", node, note.text);
+                Reason { rule: note.rule.clone(), note: Some(index), ..Reason::plain(record, text) }
+            }
+            (Part::Loss(index), _) => {
+                let (message, loss) = &record.losses[index];
+                let (label, outcome) = (&message.view.label, loss_text(*loss));
+                let [from, to] = [message.from, message.to].map(NodeId);
+                let text = sentence!(lanes, "“{label}” from {} to {} is {outcome}.", from, to);
+                Reason::plain(record, text)
+            }
+            (Part::Input, StepInput::Fault { sentence, .. }) => {
+                Reason::plain(record, sentence.clone())
+            }
+            (Part::Input, StepInput::Command(command)) => {
+                Reason::plain(record, format!("The command “{command}” is given.").into())
+            }
+            (Part::Input, _) => unreachable!("only a fault or a command is listed as an input"),
+        }
+    }
+}
+
+impl Reason {
+    fn plain(record: &StepRecord, text: Sentence) -> Self {
+        Self { step: record.step, at_us: record.at_us, text, ..Self::default() }
+    }
+
+    /// The first violation of a step.
+    pub(super) fn violation(diagram: &Diagram, record: &StepRecord) -> Option<Self> {
+        let (name, evidence) = record.violations.first()?;
+        Some(Self::plain(record, sentence!(Lanes(diagram), "{name} violated: {}.", evidence)))
+    }
+
+    /// Names all senders of a quorum, if there are several.
+    pub(super) fn tally(
+        diagram: &Diagram,
+        event: &StepRecord,
+        quorum: &[&StepRecord],
+    ) -> Option<Self> {
+        let senders: NodeSet =
+            quorum.iter().filter_map(|it| Some(NodeId(it.delivered()?.from))).collect();
+        let (last, lanes) =
+            (senders.iter().last().filter(|_| 1 < senders.count())?, Lanes(diagram));
+        let others: NodeSet = senders.iter().filter(|node| *node != last).collect();
+        let senders =
+            sentence!(lanes, "{} and {}", others, last).referring_to(Reference::Quorum(senders));
+        let node = NodeId(event.node?);
+        let text =
+            sentence!(lanes, "The messages from {} complete the quorum of {}.", senders, node);
+        Some(Self::plain(event, text))
+    }
+
+    /// Its rule as indented lines of text: what decided, the rule in a sentence, and the pseudocode.
+    pub fn rule_text(&self, indent: usize) -> String {
+        let rationale = self.pseudocode.as_ref().map_or("", |it| &it.rationale);
+        let code = self.pseudocode.as_ref().map(ToString::to_string).unwrap_or_default();
+        let mut text = String::new();
+        for line in [rationale, &self.rule, &code].into_iter().flat_map(str::lines) {
+            writeln!(text, "{:indent$}{line}", "").expect("writing to a string cannot fail");
+        }
+        text
+    }
+
+    /// The step with its rule, for other programs.
+    pub fn to_json(&self) -> Value {
+        json!({
+            "step": self.step,
+            "at_us": self.at_us,
+            "text": self.text.as_str(),
+            "rule": self.rule,
+            "pseudocode": self.pseudocode,
+        })
+    }
+}
+
+/// Names the nodes in a sentence.
+struct Lanes<'a>(&'a Diagram);
+
+impl Lanes<'_> {
+    fn name(&self, node: NodeId) -> String {
+        self.0.name(node.0).to_owned()
+    }
+}

@@ -1,0 +1,56 @@
+//! A rule of a protocol as a few lines of pseudocode, with the branch that one step took.
+
+use std::fmt;
+
+use serde::Serialize;
+
+/// The rule that a step applied. It displays as plain text, in which `>` marks the taken branch.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct Pseudocode {
+    /// The name of the rule: `Voting`.
+    pub title: &'static str,
+    /// Where it comes from: `Raft §5.2`.
+    pub source: &'static str,
+    /// What decided the outcome, in sentences: why this candidate won. Empty for most steps.
+    pub rationale: String,
+    /// Its lines, in order.
+    pub lines: Vec<CodeLine>,
+}
+
+/// One line of pseudocode.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct CodeLine {
+    /// Its level of indentation, from 0 to [`Self::DEPTH_MAX`].
+    pub depth: usize,
+    /// Its text.
+    pub code: &'static str,
+    /// Whether the step reports this line, or one that is nested in it.
+    #[serde(rename = "taken")]
+    pub is_taken: bool,
+    /// The actual values in this step: `votes = 3, needed = 3`. Empty if there are none to show.
+    pub values: String,
+    /// What the injected bug does instead of this line.
+    pub bug: Option<&'static str>,
+}
+
+impl CodeLine {
+    /// The deepest indentation.
+    pub const DEPTH_MAX: usize = 3;
+}
+
+impl fmt::Display for Pseudocode {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        writeln!(f, "{} ({})", self.title, self.source)?;
+        for CodeLine { depth, code, is_taken, values, bug } in &self.lines {
+            let (mark, indent) = (if *is_taken { '>' } else { ' ' }, "  ".repeat(*depth));
+            match bug {
+                Some(bug) => writeln!(f, "{mark} {indent}{bug}  // injected bug, for: {code}")?,
+                None => writeln!(f, "{mark} {indent}{code}")?,
+            }
+            if !values.is_empty() {
+                writeln!(f, "  {indent}  // {values}")?;
+            }
+        }
+        Ok(())
+    }
+}
