@@ -11,7 +11,7 @@ use run_format::Network;
 use sim::{ActiveFaults, Choice, Fault, Host, HostStatus, PacketId, World, fault_syntax};
 use system_api::{Cluster, Roster, Texts};
 
-pub(crate) use self::sentences::{cpu_time_text, drift_text, skew_text};
+pub(crate) use self::sentences::{cpu_time_text, drift_text, percent, skew_text};
 
 /// The state of a run at the playhead, as far as faults concern it.
 pub(crate) struct FaultContext<'a> {

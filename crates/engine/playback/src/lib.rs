@@ -12,10 +12,12 @@
 //! - [`Pace`] chooses the playback speed for an audience.
 //! - [`spotlight`] finds the parts of a scene that a sentence is about.
 //! - [`trace`] and [`history`] write a run for external tools.
+//! - [`CauseTest`] replays a run without each fault, to find the causes of an event.
 //! - [`first_difference`] finds where two runs diverge.
 //!
 //! Invariant: nothing here names a protocol or a browser.
 
+mod causes;
 mod control;
 mod difference;
 mod error;
@@ -28,6 +30,7 @@ mod split;
 pub mod spotlight;
 pub mod trace;
 
+pub use causes::{Cause, CauseKind, CauseTest, Causes, Finding, Necessity};
 pub use control::{
     NarratedAdvance, NextNarration, NextPausePoint, Novelty, OpensAt, RecordedScenario, RunEdit,
     Seek, SeekResult, StopReason, TargetEvent,

@@ -6,5 +6,6 @@ mod leaders;
 mod series;
 mod stalls;
 
+pub(crate) use alerts::STALL_US_MAX;
 pub(crate) use counts::Counts;
 pub(crate) use series::{MetricsConfig, Recorder, Sample};

@@ -18,6 +18,7 @@ use crate::{OpenError, OpensAt, Seek, SeekResult, StopReason, TargetEvent};
 
 mod bottleneck;
 mod captions;
+mod cause_test;
 mod console_log;
 mod discards;
 mod edit;
@@ -29,7 +30,7 @@ mod hide;
 mod ignored;
 mod inbox;
 mod inspect;
-mod marks;
+pub(crate) mod marks;
 mod narration;
 mod network;
 mod pause_points;

@@ -5,6 +5,7 @@
 mod alerts;
 mod assumptions;
 mod captions;
+mod causes;
 mod comparison;
 mod config_files;
 mod conformance;

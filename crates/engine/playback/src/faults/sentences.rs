@@ -3,12 +3,41 @@
 use protocol::{NodeId, NodeSet};
 use run_format::duration::show_us;
 use sim::{
-    Bridge, Fault, FaultTarget, FlapPeriod, KindLoss, Phrase, Reference, Sentence, sentence,
+    Bridge, Choice, Fault, FaultTarget, FlapPeriod, KindLoss, Phrase, Reference, Sentence, sentence,
 };
+use system_api::{Node, command_text};
 
 use super::FaultContext;
 
 impl FaultContext<'_> {
+    /// Describes a fault, a command or another action.
+    pub(crate) fn choice_sentence(&self, choice: &Choice<Node>) -> Sentence {
+        let (world, config) = (self.world, self.world.config());
+        match choice {
+            Choice::Fault(fault) => self.fault_sentence(fault),
+            Choice::Start(node) => sentence!(world, "{} starts.", node),
+            Choice::Sync(node) => sentence!(world, "{} completes its fsync now.", node),
+            Choice::Close(end, peer) => {
+                sentence!(world, "{} detects that its connection to {} is broken.", end, peer)
+            }
+            Choice::Deliver(id) => sentence!(world, "Message {} arrives.", id),
+            Choice::Expire(node, timer) => {
+                sentence!(world, "The {} timer of {} is forced to expire.", timer.name(), node)
+            }
+            Choice::Command(node, command) => {
+                if let Some(effect) = config.system.command_line().and_then(|it| it.effect(command))
+                {
+                    return sentence!(world, "{} {effect}.", node);
+                }
+                let (receiver, text) = (world.name(*node), command_text(config, choice));
+                let first = text.strip_prefix(&format!("{receiver} "));
+                let quoted =
+                    first.or(text.strip_suffix(&format!(" to {receiver}"))).unwrap_or(&text);
+                sentence!(world, "{} receives the command “{quoted}”.", node)
+            }
+        }
+    }
+
     #[expect(clippy::wildcard_enum_match_arm, reason = "the others are in link_sentence")]
     pub(crate) fn fault_sentence(&self, fault: &Fault) -> Sentence {
         match fault {
@@ -230,7 +259,7 @@ impl FaultContext<'_> {
 }
 
 /// Thousandths as a percentage: `10%`, `0.5%`.
-pub(super) fn percent(permille: u16) -> String {
+pub(crate) fn percent(permille: u16) -> String {
     match (permille / 10, permille % 10) {
         (whole, 0) => format!("{whole}%"),
         (whole, tenths) => format!("{whole}.{tenths}%"),

@@ -10,7 +10,7 @@ pub(super) const NO_LEADER_US_MAX: u64 = 30_000_000;
 /// The longest time for which a request may be pending.
 pub(super) const PENDING_US_MAX: u64 = 60_000_000;
 /// The longest write stall that raises no alert.
-pub(super) const STALL_US_MAX: u64 = 1_000_000;
+pub(crate) const STALL_US_MAX: u64 = 1_000_000;
 /// The most leader changes within an hour.
 const CHANGES_MAX: u32 = 3;
 const HOUR_US: u64 = 3_600_000_000;

@@ -10,7 +10,7 @@ pub(super) fn more_important(one: Option<MarkKind>, other: Option<MarkKind>) -> 
 }
 
 /// The mark of an action of the user or the script. None for a scheduled event.
-pub(super) fn action_mark<P: Process>(choice: &Choice<P>) -> Option<MarkKind> {
+pub(crate) fn action_mark<P: Process>(choice: &Choice<P>) -> Option<MarkKind> {
     match choice {
         Choice::Command(..) => Some(MarkKind::Request),
         Choice::Fault(fault) if fault.is_repair() => Some(MarkKind::Healed),

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use protocol::Micros;
 use run_format::Action;
 use sim::{Choice, Event, Sentence, World, sentence};
-use system_api::{Cluster, Node, command_text, note_text};
+use system_api::{Cluster, Node, note_text};
 use verify::{ActionState, Advance, Run};
 use view_model::{Narration, NoteText, Weight};
 
@@ -96,29 +96,7 @@ impl Simulation {
 
     /// Describes a choice in a sentence.
     pub(super) fn sentence(&self, choice: &Choice<Node>) -> Sentence {
-        let world = self.world();
-        match choice {
-            Choice::Fault(fault) => self.faults().fault_sentence(fault),
-            Choice::Start(node) => sentence!(world, "{} starts.", node),
-            Choice::Sync(node) => sentence!(world, "{} completes its fsync now.", node),
-            Choice::Close(end, peer) => {
-                sentence!(world, "{} detects that its connection to {} is broken.", end, peer)
-            }
-            Choice::Deliver(id) => sentence!(world, "Message {} arrives.", id),
-            Choice::Expire(node, timer) => {
-                sentence!(world, "The {} timer of {} is forced to expire.", timer.name(), node)
-            }
-            Choice::Command(node, command) => {
-                if let Some(effect) = self.system.command_line().and_then(|it| it.effect(command)) {
-                    return sentence!(world, "{} {effect}.", node);
-                }
-                let (receiver, text) = (world.name(*node), command_text(self.config(), choice));
-                let first = text.strip_prefix(&format!("{receiver} "));
-                let quoted =
-                    first.or(text.strip_suffix(&format!(" to {receiver}"))).unwrap_or(&text);
-                sentence!(world, "{} receives the command “{quoted}”.", node)
-            }
-        }
+        self.faults().choice_sentence(choice)
     }
 
     /// Describes the input of a step, whether it was scheduled or an action.

@@ -1,0 +1,274 @@
+//! Decides which candidates mattered, from the results of replays.
+//!
+//! One replay without the event proves little. A removed action can block the conditions of later
+//! ones, and any removal shifts the timing. So candidates matter only if the event disappears with
+//! both kinds of [`Timing`], and if their removal also makes it much rarer with other seeds.
+//!
+//! The search is a function of the results so far. It returns the first trial that it lacks, and is
+//! then run again, which makes it resumable without a state machine.
+
+use std::collections::BTreeMap;
+
+use super::candidates::{Candidate, Removal};
+use super::report::{CauseKind, Necessity};
+
+/// How many other seeds tell a cause from a coincidence.
+const SEEDS: u64 = 4;
+/// Longer lists of candidates are first removed in halves.
+const SINGLES_MAX: usize = 16;
+/// The most sets of redundant causes.
+const SETS_MAX: usize = 3;
+/// If more lost messages seem to matter, the event merely depends on exact timing.
+const NAMED_LOSSES_MAX: usize = 4;
+
+/// One replay.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct Trial {
+    /// The indices of the candidates that it omits, in ascending order.
+    pub(super) removed: Vec<usize>,
+    pub(super) timing: Timing,
+    pub(super) seed_offset: u64,
+}
+
+/// When the remaining actions of the script happen.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Timing {
+    /// When their conditions hold, and to the nodes that then have their roles.
+    Scripted,
+    /// At the same times and to the same nodes as in the original run.
+    Recorded,
+}
+
+/// What the search has established.
+#[derive(Debug, Default, PartialEq, Eq)]
+pub(super) struct Conclusions {
+    /// The sets of candidates whose removal removes the event.
+    pub(super) sets: Vec<(Vec<usize>, Necessity)>,
+    /// The candidates whose removal does so only by chance.
+    pub(super) coincidences: Vec<usize>,
+    pub(super) is_complete: bool,
+}
+
+/// The input of the search.
+pub(super) struct Search<'a> {
+    pub(super) candidates: &'a [Candidate],
+    /// Whether the two kinds of timing can differ.
+    pub(super) has_conditions: bool,
+    pub(super) counts: &'a BTreeMap<Trial, u32>,
+}
+
+/// A result, or the trial that it needs first.
+type Tested<T> = Result<T, Trial>;
+
+impl Search<'_> {
+    /// Adds to `found` until it is complete, or until a trial is missing.
+    pub(super) fn run(&self, found: &mut Conclusions) -> Tested<()> {
+        let (losses, mut others): (Vec<usize>, Vec<usize>) = (0..self.candidates.len())
+            .partition(|it| matches!(self.candidates[*it].removal, Removal::Delivery(_)));
+        // The most informative ones come first, in case the work runs out.
+        others.sort_by_key(|it| self.candidates[*it].kind);
+        self.find_necessary(&others, found)?;
+        others.retain(|it| found.is_open(*it));
+        if !found.sets.is_empty() {
+            // All defaults at once would make a different run, with different timing.
+            others.retain(|it| self.candidates[*it].kind != CauseKind::Setting);
+        }
+        // Faults come first, so that a group mixes them with commands only if it has to.
+        let is_fault = |it: &usize| {
+            matches!(self.candidates[*it].kind, CauseKind::Fault | CauseKind::LostMessage)
+        };
+        self.find_redundant(others.iter().copied().filter(is_fault).collect(), found)?;
+        others.retain(|it| found.is_open(*it));
+        self.find_redundant(others, found)?;
+        if (0..self.candidates.len()).any(|it| self.candidates[it].is_lossy && found.names(it)) {
+            self.find_losses(&losses, found)?;
+        }
+        found.is_complete = true;
+        Ok(())
+    }
+
+    /// Finds the candidates whose removal alone removes the event.
+    fn find_necessary(&self, candidates: &[usize], found: &mut Conclusions) -> Tested<()> {
+        if SINGLES_MAX < candidates.len() {
+            for half in candidates.chunks(candidates.len().div_ceil(2)) {
+                if !self.occurs_without(half)? {
+                    self.find_necessary(half, found)?;
+                }
+            }
+            return Ok(());
+        }
+        for &candidate in candidates {
+            if self.occurs_without(&[candidate])? {
+                continue;
+            }
+            match self.is_coincidence(&[candidate])? {
+                true => found.coincidences.push(candidate),
+                false => found.sets.push((vec![candidate], Necessity::Necessary)),
+            }
+        }
+        Ok(())
+    }
+
+    /// Finds sets whose members replace each other, until the event needs none of the rest.
+    fn find_redundant(&self, mut rest: Vec<usize>, found: &mut Conclusions) -> Tested<()> {
+        for _ in 0..SETS_MAX {
+            if rest.is_empty() || self.occurs_without(&rest)? {
+                break;
+            }
+            let mut set = self.minimal_removal(rest.clone())?;
+            rest.retain(|it| !set.contains(it));
+            if self.is_coincidence(&set)? {
+                found.coincidences.extend(set);
+                continue;
+            }
+            let substitutes = self.substitutes(&set, &rest)?;
+            rest.retain(|it| !substitutes.contains(it));
+            let necessity = match (set.len(), substitutes.len()) {
+                (1, 0) => Necessity::Necessary,
+                (_, 0) => Necessity::AnyOne,
+                _ => Necessity::Several,
+            };
+            set.extend(substitutes);
+            set.sort_unstable();
+            found.sets.push((set, necessity));
+        }
+        Ok(())
+    }
+
+    /// Restores as many of these candidates as possible without restoring the event.
+    fn minimal_removal(&self, mut removed: Vec<usize>) -> Tested<Vec<usize>> {
+        let mut size = removed.len();
+        while 1 < size {
+            size = size.div_ceil(4);
+            let mut start = 0;
+            while start < removed.len() {
+                let mut fewer = removed.clone();
+                fewer.drain(start..removed.len().min(start + size));
+                if fewer.is_empty() || self.occurs_without(&fewer)? {
+                    start += size;
+                } else {
+                    removed = fewer;
+                }
+            }
+        }
+        Ok(removed)
+    }
+
+    /// The faults that can be removed in place of a member of the set, like a third crash where two
+    /// suffice.
+    fn substitutes(&self, set: &[usize], rest: &[usize]) -> Tested<Vec<usize>> {
+        let mut substitutes = Vec::new();
+        for &other in rest.iter().filter(|it| self.candidates[**it].kind == CauseKind::Fault) {
+            for position in 0..set.len() {
+                let mut changed = set.to_vec();
+                changed[position] = other;
+                if !self.occurs_without(&changed)? && !self.is_coincidence(&changed)? {
+                    substitutes.push(other);
+                    break;
+                }
+            }
+        }
+        Ok(substitutes)
+    }
+
+    /// Finds the randomly lost messages whose delivery removes the event. Another seed would lose
+    /// other messages, so it cannot confirm them.
+    fn find_losses(&self, losses: &[usize], found: &mut Conclusions) -> Tested<()> {
+        let mut needed = Vec::new();
+        for &loss in losses {
+            if !self.occurs_without(&[loss])? {
+                needed.push((vec![loss], Necessity::Necessary));
+            }
+        }
+        if needed.len() <= NAMED_LOSSES_MAX {
+            found.sets.extend(needed);
+        }
+        Ok(())
+    }
+
+    fn occurs_without(&self, removed: &[usize]) -> Tested<bool> {
+        Ok(0 < self.count(removed, Timing::Scripted, 0)?
+            || self.has_conditions && 0 < self.count(removed, Timing::Recorded, 0)?)
+    }
+
+    /// Whether, with other seeds, the event is more than half as frequent without the candidates as
+    /// with them.
+    fn is_coincidence(&self, removed: &[usize]) -> Tested<bool> {
+        let total = |removed: &[usize], seeds: u64| -> Tested<u32> {
+            (1..=seeds).map(|seed| self.count(removed, Timing::Scripted, seed)).sum()
+        };
+        Ok(0 < total(removed, SEEDS / 2)? && total(&[], SEEDS)? < 2 * total(removed, SEEDS)?)
+    }
+
+    fn count(&self, removed: &[usize], timing: Timing, seed_offset: u64) -> Tested<u32> {
+        let mut trial = Trial { removed: removed.to_vec(), timing, seed_offset };
+        trial.removed.sort_unstable();
+        self.counts.get(&trial).copied().ok_or(trial)
+    }
+}
+
+impl Conclusions {
+    /// Whether a candidate may still belong to a set.
+    fn is_open(&self, candidate: usize) -> bool {
+        !self.names(candidate) && !self.coincidences.contains(&candidate)
+    }
+
+    fn names(&self, candidate: usize) -> bool {
+        self.sets.iter().any(|(set, _)| set.contains(&candidate))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use Necessity::{AnyOne, Necessary, Several};
+
+    use super::*;
+
+    /// Searches among this many faults. `occurs` gets a trial and tells which faults it has.
+    fn search(faults: usize, occurs: fn(&Trial, &dyn Fn(usize) -> bool) -> bool) -> Conclusions {
+        let fault = |index| Candidate {
+            kind: CauseKind::Fault,
+            text: sim::Sentence::default(),
+            name: String::new(),
+            moment: None,
+            removal: Removal::Action(index),
+            is_lossy: false,
+        };
+        let candidates: Vec<_> = (0..faults).map(fault).collect();
+        let mut counts = BTreeMap::new();
+        loop {
+            let mut found = Conclusions::default();
+            let search = Search { candidates: &candidates, has_conditions: true, counts: &counts };
+            let Err(trial) = search.run(&mut found) else { return found };
+            let count = u32::from(occurs(&trial, &|it| !trial.removed.contains(&it)));
+            counts.insert(trial, count);
+            assert!(counts.len() < 200, "the search is not linear in {faults} faults");
+        }
+    }
+
+    #[test]
+    fn names_joint_causes_among_many() {
+        let found = search(500, |_, has| has(17) && has(402));
+        assert_eq!(found.sets, [(vec![17], Necessary), (vec![402], Necessary)]);
+    }
+
+    #[test]
+    fn groups_redundant_causes() {
+        let found = search(6, |_, has| has(0) && (has(2) || has(5)));
+        assert_eq!(found.sets, [(vec![0], Necessary), (vec![2, 5], AnyOne)]);
+        let found = search(4, |_, has| 2 <= [0, 1, 3].into_iter().filter(|it| has(*it)).count());
+        assert_eq!(found.sets, [(vec![0, 1, 3], Several)]);
+    }
+
+    #[test]
+    fn ignores_action_that_only_unblocks_script() {
+        let found = search(2, |trial, has| has(1) && (has(0) || trial.timing == Timing::Recorded));
+        assert_eq!(found.sets, [(vec![1], Necessary)]);
+    }
+
+    #[test]
+    fn ignores_coincidence() {
+        let found = search(2, |trial, has| has(1) && (has(0) || 0 < trial.seed_offset));
+        assert_eq!((found.sets, found.coincidences), (vec![(vec![1], Necessary)], vec![0]));
+    }
+}
