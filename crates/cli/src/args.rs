@@ -5,7 +5,7 @@ use std::ffi::OsString;
 use clap::{Arg, CommandFactory, FromArgMatches, Parser};
 
 use crate::memory::MemoryLimit;
-use crate::{BUILD, check_history, draw, experiment, fuzz, model_check, play, replay, serve};
+use crate::{BUILD, check_history, draw, experiment, fuzz, model_check, play, replay, serve, why};
 
 const TEMPLATE: &str = "{usage-heading} {usage}\n\n{about-with-newline}\n{all-args}{after-help}";
 
@@ -23,6 +23,7 @@ const MAX_MEMORY: &str = "max-memory";
 #[command(name = "synod", bin_name = "synod", version = BUILD, after_help = GENERAL, args_override_self = true)]
 pub(crate) enum Command {
     Run(play::Run),
+    Why(why::Options),
     /// Convert a run or a deck to a link
     Link {
         /// A scenario name, a file or a link

@@ -141,8 +141,8 @@ fn default_view(saved: &SavedRun) -> View {
     }
 }
 
-/// The seek target for the drawn position, and its time.
-fn destination(saved: &SavedRun, at_us: Option<u64>) -> (Seek, u64) {
+/// The seek target for the moment that a command shows, and its time.
+pub(crate) fn destination(saved: &SavedRun, at_us: Option<u64>) -> (Seek, u64) {
     let end_us = match (at_us, saved.position) {
         (Some(us), _) => us,
         (None, Some(position)) => return (Seek::SavedPosition, position.at_us),

@@ -1,6 +1,6 @@
 //! `synod`: the command-line interface to the simulator.
 //!
-//! It runs scenarios, converts between files and links, draws runs, writes traces, fuzzes,
+//! It runs scenarios, converts between files and links, draws and explains runs, writes traces, fuzzes,
 //! model-checks, checks histories, and replays recordings of real servers. Exit status: 0 on
 //! success, 1 if an invariant was violated, 2 if the arguments or the input are invalid, or the
 //! command exceeds its memory limit.
@@ -33,6 +33,7 @@ mod report_json;
 mod serve;
 mod source;
 mod values;
+mod why;
 
 /// The version string. Release builds set `SYNOD_BUILD`.
 const BUILD: &str = match option_env!("SYNOD_BUILD") {
@@ -85,6 +86,7 @@ fn execute(command: Command) -> Result<u8, Failure> {
             write!(out, "{text}")?;
         }
         Command::Draw(options) => draw::draw(&options)?,
+        Command::Why(options) => return why::why(&options, &mut out),
         Command::ModelCheck(options) => return model_check::check(&options, &mut out),
         Command::Shrink { run } => model_check::shrink(&run, &mut out)?,
         Command::Fuzz(options) => return fuzz::fuzz(&options, &mut out).map(u8::from),

@@ -28,3 +28,4 @@ mod serve;
 mod trace;
 mod trace_checker;
 mod trace_zookeeper;
+mod why;

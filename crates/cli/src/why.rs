@@ -1,0 +1,197 @@
+//! `synod why`: explains an event of a run, as the page's "Why?" does.
+
+use std::ffi::OsString;
+use std::io::{self, Write};
+
+use playback::{CauseKind, CauseTest, Causes, Finding, Necessity, Seek, Simulation, StopReason};
+use sequence_diagram::{Diagram, Explanation, Reason};
+use serde_json::{Value, json};
+use view_model::{Waiting, format_duration};
+
+use crate::{Failure, draw, output, play, source, values};
+
+/// How many steps before the event are searched for the protocol's steps.
+const STEPS_MAX: u64 = 1_024;
+
+/// Explain a violation, a stall or a change of leader
+///
+/// Replays the run without each fault, lost message, command, injected bug and unusual setting, and
+/// names those that mattered. Then lists the steps of the protocol that led to the event.
+///
+/// The exit status is 1 if an invariant was violated by then.
+#[derive(clap::Args)]
+pub(crate) struct Options {
+    /// A scenario name, a file or a link
+    run: OsString,
+    /// The moment to explain, such as 583ms [default: the first violation, else the shared moment, else the end of the run]
+    #[arg(long = "at", value_name = "TIME", value_parser = values::time)]
+    at_us: Option<u64>,
+    /// Print the explanation as JSON
+    #[arg(long)]
+    json: bool,
+}
+
+/// The explanation of one moment.
+struct Answer {
+    at_us: u64,
+    /// The event in a sentence.
+    title: String,
+    /// None if the event is not a violation, a stall or a change of leader.
+    tested: Option<(CauseTest, Causes)>,
+    steps: Explanation,
+    /// What the nodes wait for, during a stall.
+    waiting: Vec<Waiting>,
+}
+
+/// Prints the explanation, and returns the exit status.
+pub(crate) fn why(options: &Options, out: &mut dyn Write) -> Result<u8, Failure> {
+    let saved = source::open(&options.run)?;
+    let mut simulation = catalog::open(&saved).map_err(Failure::Input)?;
+    let (target, end_us) = draw::destination(&saved, options.at_us);
+    if options.at_us.is_none() {
+        seek(&mut simulation, Seek::To(end_us));
+    }
+    if options.at_us.is_some() || target == Seek::SavedPosition && !has_violation(&mut simulation) {
+        simulation.seek(Seek::AfterStep(0), play::STEPS);
+        while seek(&mut simulation, target) == StopReason::Violation {}
+    }
+    let answer = Answer::new(&mut simulation);
+    if options.json {
+        output::json(&answer.json(), out)?;
+    } else {
+        let mut text = Vec::new();
+        answer.write(&mut text)?;
+        out.write_all(output::printable(&String::from_utf8_lossy(&text)).as_bytes())?;
+    }
+    Ok(u8::from(has_violation(&mut simulation)))
+}
+
+/// Plays to the target, or to a violation before it.
+fn seek(simulation: &mut Simulation, target: Seek) -> StopReason {
+    loop {
+        let stop = simulation.seek(target, play::STEPS).stop;
+        if stop != StopReason::StepLimit {
+            return stop;
+        }
+    }
+}
+
+fn has_violation(simulation: &mut Simulation) -> bool {
+    simulation.frame(scene::Window::default()).violation.is_some()
+}
+
+impl Answer {
+    fn new(simulation: &mut Simulation) -> Self {
+        let (scene, now) =
+            (simulation.frame(scene::Window::default()).scene, simulation.position());
+        let mut diagram = Diagram::new(&scene);
+        for record in simulation.step_records(now.step.saturating_sub(STEPS_MAX) + 1..=now.step) {
+            diagram.push(record);
+        }
+        let event = sequence_diagram::why(&diagram, now.step, None).event;
+        let test = simulation.cause_test(event.map_or(0, |it| it.step));
+        let tested = test.map(|mut test| {
+            let causes = test.finish();
+            (test, causes)
+        });
+        let stall = tested.as_ref().and_then(|(test, _)| test.stall());
+        let causes = tested.as_ref().and_then(|(_, causes)| causes.steps());
+        let mut steps =
+            sequence_diagram::why(&diagram, now.step, causes.as_deref()).with_rules(simulation);
+        // Tested causes have a list of their own.
+        steps.reasons.retain(|it| !it.is_cause || causes.is_none());
+        if stall.is_some() {
+            // The last event is then one more step.
+            steps.reasons.extend(steps.event.take());
+        }
+        let stalled = scene.actors.iter().filter(|_| stall.is_some());
+        Self {
+            at_us: now.at_us,
+            waiting: stalled.filter_map(|actor| simulation.waiting(actor.id)).collect(),
+            title: stall.unwrap_or_else(|| steps.title.to_string()),
+            tested,
+            steps,
+        }
+    }
+
+    fn write(&self, out: &mut dyn Write) -> io::Result<()> {
+        let title = if self.title.is_empty() { "Nothing has happened yet." } else { &self.title };
+        writeln!(out, "At {}: {title}", format_duration(self.at_us))?;
+        if let Some(event) = &self.steps.event {
+            write!(out, "{}", event.rule_text(2))?;
+        }
+        if let Some((_, causes)) = &self.tested {
+            writeln!(out, "\nCauses\n  {}", causes.summary)?;
+            causes.findings.iter().try_for_each(|finding| write_finding(finding, out))?;
+            if !causes.method.is_empty() {
+                writeln!(out, "  {}", causes.method)?;
+            }
+        }
+        if !self.steps.reasons.is_empty() {
+            writeln!(out, "\nSteps")?;
+        }
+        for (number, reason) in (1..).zip(&self.steps.reasons) {
+            let time = format_duration(reason.at_us);
+            write!(out, "  {number}. {time}: {}\n{}", reason.text, reason.rule_text(5))?;
+        }
+        for Waiting { question, needs, .. } in &self.waiting {
+            writeln!(out, "\n{question}")?;
+            for need in needs {
+                writeln!(out, "  {} {}", if need.is_met { "Has:" } else { "Needs:" }, need.text)?;
+                need.details.iter().try_for_each(|detail| writeln!(out, "    {detail}"))?;
+            }
+        }
+        Ok(())
+    }
+
+    fn json(&self) -> Value {
+        let tested = self.tested.as_ref().map(|(test, causes)| {
+            let findings: Vec<_> = causes.findings.iter().map(|it| finding_json(test, it)).collect();
+            json!({ "complete": causes.is_complete, "replays": causes.replays, "summary": causes.summary, "findings": findings })
+        });
+        let steps = self.steps.reasons.iter().chain(&self.steps.event).map(Reason::to_json);
+        let waiting = self.waiting.iter().map(|Waiting { question, needs, .. }| {
+            let needs = needs.iter();
+            let needs =
+                needs.map(|it| json!({ "met": it.is_met, "text": it.text, "details": it.details }));
+            json!({ "question": question, "needs": needs.collect::<Vec<_>>() })
+        });
+        json!({
+            "at_us": self.at_us,
+            "event": Some(&self.title).filter(|it| !it.is_empty()),
+            "tested": tested,
+            "steps": steps.collect::<Vec<_>>(),
+            "waiting": waiting.collect::<Vec<_>>(),
+        })
+    }
+}
+
+fn write_finding(finding: &Finding, out: &mut dyn Write) -> io::Result<()> {
+    let indent = if finding.heading().is_some() { "    " } else { "  " };
+    finding.heading().into_iter().try_for_each(|heading| writeln!(out, "  - {heading}"))?;
+    for cause in &finding.causes {
+        let time = cause.at_us.map(|us| format!("{}: ", format_duration(us)));
+        writeln!(out, "{indent}- {}{}", time.unwrap_or_default(), cause.text)?;
+    }
+    Ok(())
+}
+
+fn finding_json(test: &CauseTest, finding: &Finding) -> Value {
+    let causes = finding.causes.iter().map(|cause| {
+        let kind = match cause.kind {
+            CauseKind::Bug => "bug",
+            CauseKind::Fault => "fault",
+            CauseKind::LostMessage => "lost_message",
+            CauseKind::Setting => "setting",
+            CauseKind::Command => "command",
+        };
+        json!({ "kind": kind, "text": cause.text.as_str(), "step": cause.step, "at_us": cause.at_us })
+    });
+    let needs = match finding.necessity {
+        Necessity::Necessary => "this",
+        Necessity::AnyOne => "any_one",
+        Necessity::Several => "several",
+    };
+    let link = source::link(&test.run_without(finding));
+    json!({ "needs": needs, "causes": causes.collect::<Vec<_>>(), "link_without": link })
+}

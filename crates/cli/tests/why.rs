@@ -1,0 +1,49 @@
+//! `synod why`.
+
+use crate::common::synod;
+
+const STALL: &str = r#"
+system = "raft"
+until = "2s"
+[config]
+servers = 3
+[[action]]
+at = "1s"
+do = "crash s1"
+[[action]]
+at = "1.5s"
+do = "crash s2"
+"#;
+
+#[test]
+fn explains_first_violation() {
+    let output = synod(&["why", "failover-loses-lock"], "").assert_status(1);
+    output.assert_starts_with("At 6.708 s: Mutual Exclusion violated");
+    output.assert_prints("s1 crashes; its disk survives.").assert_prints("\nSteps\n");
+}
+
+#[test]
+fn explains_end_or_given_moment() {
+    let output = synod(&["why", "-"], STALL).assert_status(0);
+    output.assert_prints("No quorum: 1 of 3 servers is up.").assert_prints("acted together");
+    assert!(!synod(&["why", "-", "--at", "1.4s"], STALL).stdout.contains("No quorum"));
+    synod(&["why", "double-vote", "--at", "0s"], "").assert_status(0);
+    synod(&["why", "double-vote", "--at", "1s"], "").assert_status(1);
+}
+
+#[test]
+fn json_links_replay_without_violation() {
+    let answer = synod(&["why", "redlock-restart", "--json"], "").assert_status(1).json();
+    assert_eq!(answer["tested"]["complete"], true);
+    let findings = answer["tested"]["findings"].as_array().unwrap();
+    assert!(findings.iter().any(|it| it["causes"][0]["kind"] == "setting"), "{findings:?}");
+    for finding in findings {
+        synod(&["run", finding["link_without"].as_str().unwrap()], "").assert_status(0);
+    }
+}
+
+#[test]
+fn rejects_deck_and_invalid_time() {
+    synod(&["why", "raft"], "").assert_status(2).assert_stderr("is a deck");
+    synod(&["why", "duel", "--at", "soon"], "").assert_status(2).assert_stderr("--at");
+}
