@@ -34,6 +34,18 @@ const commands = {
     }
     return [...seeks, ...backs];
   },
+  // The longest first answer and test among the built-in scenarios, and how many tests are incomplete.
+  why: () => {
+    let [answerUs, testUs, incomplete] = [0, 0, 0];
+    for (let index = 0, why; (why = engine.Why.open(index)); index += 1) {
+      answerUs = Math.max(answerUs, clocked(() => why.answer()));
+      const [us, isComplete] = timed(() => why.test_causes());
+      testUs = Math.max(testUs, us);
+      incomplete += isComplete ? 0 : 1;
+      why.free();
+    }
+    return [answerUs, testUs, incomplete];
+  },
   search: () => timed(() => engine.search_paxos()),
   digests: () => [engine.digests()],
 };

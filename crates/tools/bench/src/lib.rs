@@ -20,12 +20,14 @@ mod hour;
 pub mod model_check;
 #[cfg(target_family = "wasm")]
 pub mod node;
+mod why;
 
 pub use bare::{Bare, Work};
 pub use digests::digests;
 pub use full_stack::{FullStack, job_a};
 pub use hour::Hour;
 use protocol::Micros;
+pub use why::Question;
 
 /// The time of the client's first request, and the interval between requests.
 const FIRST_REQUEST: Micros = Micros::from_millis(1_000);

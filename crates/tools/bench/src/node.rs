@@ -2,7 +2,7 @@
 
 use wasm_bindgen::prelude::wasm_bindgen;
 
-use crate::{FullStack, Hour};
+use crate::{FullStack, Hour, Question};
 
 /// Plays job A for this many seconds and returns the digest.
 #[wasm_bindgen]
@@ -48,6 +48,28 @@ impl LongRun {
     /// Seeks to the previous step.
     pub fn back(&mut self) {
         self.0.step_back();
+    }
+}
+
+/// "Why?" in a built-in scenario.
+#[wasm_bindgen]
+pub struct Why(Question);
+
+#[wasm_bindgen]
+impl Why {
+    /// See [`Question::new`].
+    pub fn open(index: usize) -> Option<Self> {
+        Question::new(index).map(Self)
+    }
+
+    /// See [`Question::answer`].
+    pub fn answer(&mut self) {
+        self.0.answer();
+    }
+
+    /// See [`Question::test_causes`].
+    pub fn test_causes(&mut self) -> bool {
+        self.0.test_causes()
     }
 }
 

@@ -30,6 +30,7 @@ pub(crate) fn print_all(scale: Scale) -> Result<Vec<String>, String> {
     throughput(scale, &mut wasm, &mut table)?;
     seek_latency(scale, &mut long_run, &mut wasm, &mut table)?;
     memory(&long_run, &mut table);
+    why_latency(&mut wasm, &mut table)?;
     server_scaling(scale, &mut table);
     length_scaling(&long_run, &mut table);
     histories(scale, &mut table);
@@ -208,6 +209,19 @@ fn memory(long_run: &LongRun, table: &mut Table) {
         &format!("{in_wasm:.1} MB in Wasm, {native} native, {} steps", long_run.hour.steps()),
         Some(in_wasm <= BUDGET_MB),
     );
+}
+
+fn why_latency(wasm: &mut WasmHost, table: &mut Table) -> Outcome {
+    let response = wasm.request("why")?;
+    let (answer_ms, test_ms) = (number(&response, 0)? / 1e3, number(&response, 1)? / 1e3);
+    let incomplete = number(&response, 2)?;
+    table.row(
+        "“Why?” in the slowest built-in scenario, Wasm: first answer; tested causes",
+        "100 ms; 2 s, none untested",
+        &format!("{answer_ms:.0} ms; {test_ms:.0} ms, {incomplete} untested"),
+        Some(answer_ms <= 100.0 && test_ms <= 2_000.0 && incomplete == 0.0),
+    );
+    Ok(())
 }
 
 fn server_scaling(scale: Scale, table: &mut Table) {

@@ -1,0 +1,52 @@
+//! "Why?" for the main event of a built-in scenario.
+
+use playback::{CauseTest, Seek, Simulation, StopReason, TargetEvent};
+use sequence_diagram::Diagram;
+
+/// How many steps the page's sequence diagram covers.
+const STEPS: u64 = 1_024;
+
+/// A scenario at its first violation, or else at its last change of leader, or else at its end.
+pub struct Question {
+    simulation: Simulation,
+    test: Option<CauseTest>,
+}
+
+impl Question {
+    /// Plays the built-in scenario with this index. None if there is no such scenario.
+    pub fn new(index: usize) -> Option<Self> {
+        let saved = run_format::read(catalog::scenarios().nth(index)?.toml).ok()?;
+        let mut simulation = catalog::open(&saved).ok()?;
+        let mut election = None;
+        loop {
+            match simulation.seek(Seek::Until(TargetEvent::Leader, saved.until_us), u32::MAX).stop {
+                StopReason::Violation => return Some(Self { simulation, test: None }),
+                StopReason::Reached => election = Some(simulation.position().step),
+                StopReason::PausePoint | StopReason::StepLimit => {}
+                StopReason::Idle | StopReason::TimedOut => break,
+            }
+        }
+        if let Some(step) = election.filter(|_| simulation.cause_test(0).is_none()) {
+            simulation.seek(Seek::AfterStep(step), u32::MAX);
+        }
+        Some(Self { simulation, test: None })
+    }
+
+    /// Finds the steps that led to the event, and starts the test of its causes.
+    pub fn answer(&mut self) {
+        let step = self.simulation.position().step;
+        let mut diagram = Diagram::new(&self.simulation.frame(scene::Window::default()).scene);
+        for record in self.simulation.step_records(step.saturating_sub(STEPS) + 1..=step) {
+            diagram.push(record);
+        }
+        std::hint::black_box(
+            sequence_diagram::why(&diagram, step, None).with_rules(&self.simulation),
+        );
+        self.test = self.simulation.cause_test(step);
+    }
+
+    /// Finishes that test. Returns whether it tested every candidate.
+    pub fn test_causes(&mut self) -> bool {
+        self.test.as_mut().is_none_or(|test| test.finish().is_complete)
+    }
+}
