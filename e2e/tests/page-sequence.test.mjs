@@ -134,6 +134,17 @@ test("Why? lists causes, and a stalled cluster has a diagnosis and an answer to 
   await page.done();
 });
 
+test("Why? names the tested causes of a violation, and replays the run without one", async () => {
+  const page = await open(scenario("failover-loses-lock"), 8000);
+  await page.click("#why-violation");
+  const crash = page.locator(".findings > li", { hasText: "s1 crashes" });
+  await crash.getByRole("button", { name: "Replay without this" }).click();
+  await eventually.equal(() => page.locator(".pane-name").last().textContent(), "Without “crash s1”");
+  assert.equal(await page.locator(".pane-verdict").count(), 1);
+  assert.equal(await page.locator(".why").count(), 0);
+  await page.done();
+});
+
 for (const [theme, size] of variants(2)) {
   test(`the diagram and its explanation fit and axe finds nothing, ${theme}, ${SIZES[size].width} px wide`, async () => {
     const page = await open(scenario("normal-case"), 50, { theme, size: SIZES[size] });

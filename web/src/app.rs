@@ -264,7 +264,7 @@ impl App {
             self.browser.execute(effect, &mut self.notice);
         }
         self.browser.retain_jobs(|kind| is_job_running(kind, &self.workspace, &self.dialogs));
-        self.browser.frames.schedule(&self.workspace.session);
+        self.browser.frames.schedule(&self.workspace);
     }
 
     fn paint_canvases(&mut self) {
@@ -285,7 +285,11 @@ fn tick(workspace: &mut Workspace, frame: AnimationFrame, fx: &mut Effects) -> b
     let session = &mut workspace.session;
     shell::position(session.at_us());
     let has_moved = session.move_nodes(frame.elapsed_ms);
-    session.enforce_memory_limit(memory_used_mb(), fx) || session.tick(frame, fx) || has_moved
+    let has_causes = workspace.view.explanation.tick(session, fx);
+    session.enforce_memory_limit(memory_used_mb(), fx)
+        || session.tick(frame, fx)
+        || has_moved
+        || has_causes
 }
 
 fn is_job_running(kind: JobKind, workspace: &Workspace, dialogs: &Dialogs) -> bool {

@@ -42,6 +42,8 @@ pub(crate) enum Intent {
     Explain(u64),
     /// Picks a choice of the open question by its index.
     Pick(usize),
+    /// Shows the run beside a replay without one of the tested causes, given by its index.
+    ReplayWithout(usize),
     /// Plays until an event happens.
     PlayUntil(TargetEvent),
     /// Limits the event log to the selected node, or removes that limit.

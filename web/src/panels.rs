@@ -1,5 +1,6 @@
 //! The panels around the stage: the Details drawer with its tabs, logs and notices.
 
+mod causes;
 mod charts;
 mod client_form;
 mod command_line;
@@ -20,6 +21,7 @@ mod state;
 mod tree;
 mod why;
 
+pub(crate) use causes::Tested;
 pub(crate) use console::PARTITION_FIELD;
 pub(crate) use drawer::{Drawer, DrawerProps, PANEL_ID, tab_id};
 pub(crate) use event_log::EVENT_LOG_ID;

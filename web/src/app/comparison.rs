@@ -25,6 +25,8 @@ pub(crate) struct Comparison {
     pub(super) other: Pane,
     /// The first step at which two runs of one system differ, once it is found.
     pub(super) divergence: Option<Difference>,
+    /// The slot of the run that replays the other without a cause, if "Why?" opened it.
+    pub(super) replay: Option<Slot>,
     analysis: Option<Analysis>,
 }
 
@@ -40,7 +42,12 @@ impl Comparison {
     /// Compares with this pane. The analysis of a previous comparison is kept in case the runs are
     /// the same.
     pub(super) fn new(other: Pane, previous: Option<Self>) -> Self {
-        Self { other, divergence: None, analysis: previous.and_then(|it| it.analysis) }
+        Self {
+            other,
+            divergence: None,
+            replay: None,
+            analysis: previous.and_then(|it| it.analysis),
+        }
     }
 
     /// Moves the other run towards a time for one frame, and returns whether it arrived.

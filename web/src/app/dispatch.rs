@@ -57,6 +57,9 @@ impl App {
             Intent::AfterStep(step) => session.seek(Seek::AfterStep(step), fx),
             Intent::Explain(step) => workspace.view.explanation.explain(step, session, fx),
             Intent::Pick(choice) => workspace.pick(choice, fx),
+            Intent::ReplayWithout(index) => {
+                workspace.view.explanation.replay_without(index, session, fx)
+            }
             Intent::PlayUntil(target) => session.seek_until(target, fx),
             Intent::ToggleNodeFilter => {
                 pane.data.filters_by_node ^= true;

@@ -1,10 +1,15 @@
 //! The "Why?" panel: the causes of the last event, and what each waiting node needs.
+//!
+//! The steps that led to the event are shown at once. Its causes are tested over the next frames.
 
-use playback::Seek;
+use playback::{CauseTest, Seek};
+use run_format::SavedRun;
 
 use super::effect::{Derived, Effects};
+use super::pane::Pane;
+use super::player::{SEEK_BUDGET_MS, STEPS_PER_SLICE};
 use super::session::Session;
-use crate::panels::WhyContent;
+use crate::panels::{Tested, WhyContent};
 use crate::widgets::ByAddress;
 
 /// The state of the panel.
@@ -12,7 +17,15 @@ use crate::widgets::ByAddress;
 pub(crate) struct ExplanationPanel {
     /// `None` while the panel is closed.
     pub(super) content: Option<ByAddress<WhyContent>>,
+    /// The moment that is explained.
+    moment: Option<Moment>,
+    /// `None` if the event at that moment has no causes to test.
+    test: Option<CauseTest>,
 }
+
+/// Identifies a point in a run: the run, the time and the digest.
+#[derive(PartialEq)]
+struct Moment(ByAddress<SavedRun>, u64, String);
 
 impl ExplanationPanel {
     pub(super) fn toggle(&mut self, session: &mut Session, fx: &mut Effects) {
@@ -29,26 +42,128 @@ impl ExplanationPanel {
         session.seek(Seek::AfterStep(step), fx);
     }
 
+    /// Whether the test of the causes needs further frames.
+    pub(super) fn is_testing(&self) -> bool {
+        self.content.is_some() && self.test.as_ref().is_some_and(|test| !test.has_ended())
+    }
+
+    /// Continues the test for one frame. Returns whether that ended it.
+    pub(super) fn tick(&mut self, session: &Session, fx: &mut Effects) -> bool {
+        let is_due = self.is_testing() && !session.is_busy();
+        let Some(test) = self.test.as_mut().filter(|_| is_due) else { return false };
+        let deadline_ms = (session.player.clock)() + SEEK_BUDGET_MS;
+        while !test.advance(STEPS_PER_SLICE.into()) {
+            if deadline_ms <= (session.player.clock)() {
+                return false;
+            }
+        }
+        fx.invalidate(Derived::Panels);
+        true
+    }
+
+    /// Closes the panel, and shows the run beside a replay without the finding with this index.
+    pub(super) fn replay_without(&mut self, index: usize, session: &mut Session, fx: &mut Effects) {
+        let replay = self.test.as_ref().and_then(|test| {
+            let causes = test.causes()?;
+            Some(test.run_without(causes.findings.get(index)?))
+        });
+        if replay.is_some_and(|saved| session.compare_with_replay(saved, fx)) {
+            self.content = None;
+        }
+    }
+
     /// Explains the playhead, and highlights the causes in the sequence diagram. The panel is empty
     /// during playback.
     pub(super) fn refresh(&mut self, session: &mut Session) {
         session.runs.iter_mut().for_each(|pane| pane.diagram.view.highlight = None);
-        let Some(content) = &mut self.content else { return };
-        if session.player.is_playing() {
-            *content = ByAddress::default();
-            return;
-        }
-        let pane = &mut session.runs.active;
+        let content = match &self.content {
+            Some(_) if !session.player.is_playing() => {
+                Some(self.explain_playhead(&mut session.runs.active))
+            }
+            Some(_) | None => {
+                (self.moment, self.test) = (None, None);
+                self.content.as_ref().map(|_| WhyContent::default())
+            }
+        };
+        self.content = content.map(ByAddress::new);
+    }
+
+    fn explain_playhead(&mut self, pane: &mut Pane) -> WhyContent {
         let (actors, simulation) = (pane.data.frame.scene.actors.iter(), &mut pane.run.simulation);
         let waiting =
             actors.filter_map(|it| Some((it.id, it.name.clone(), simulation.waiting(it.id)?)));
         let waiting: Vec<_> = waiting.collect();
         let selected = waiting.iter().position(|(node, ..)| Some(*node) == pane.selected_actor());
         pane.sync_diagram();
-        let causes = sequence_diagram::why(&pane.diagram.diagram, pane.position().step, None)
-            .with_rules(&pane.run.simulation);
-        let steps = selected.map_or(&causes.steps, |index| &waiting[index].2.steps);
+        let (position, simulation) = (pane.position(), &pane.run.simulation);
+        let why = |tested| sequence_diagram::why(&pane.diagram.diagram, position.step, tested);
+        let moment = Some(Moment(pane.run.saved.clone(), position.at_us, position.digest.clone()));
+        if self.moment != moment {
+            let event = why(None).event.map_or(0, |it| it.step);
+            (self.moment, self.test) = (moment, simulation.cause_test(event));
+        }
+        let causes = self.test.as_ref().and_then(CauseTest::causes);
+        let tested_steps = causes.as_ref().and_then(playback::Causes::steps);
+        let why = why(tested_steps.as_deref()).with_rules(simulation);
+        let steps = selected.map_or(&why.steps, |index| &waiting[index].2.steps);
         pane.diagram.view.highlight = (!steps.is_empty()).then(|| steps.clone());
-        *content = ByAddress::new(WhyContent { why: Some(causes), waiting, selected });
+        WhyContent {
+            why: Some(why),
+            stall: self.test.as_ref().and_then(CauseTest::stall),
+            tested: self.test.as_ref().map(|_| causes.map_or(Tested::Pending, Tested::Done)),
+            waiting,
+            selected,
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::app::Workspace;
+    use crate::app::test_support::workspace;
+
+    /// A page that explains the violation of a scenario, before the first frame.
+    fn explaining() -> Workspace {
+        let (mut page, fx) = (workspace("scenario=double-vote"), &mut Effects::default());
+        page.session.pause(fx);
+        page.session.seek(Seek::To(1_000_000), fx);
+        page.view.explanation.toggle(&mut page.session, fx);
+        page.refresh(fx);
+        page
+    }
+
+    fn tested(page: &Workspace) -> Option<&Tested> {
+        page.view.explanation.content.as_ref()?.tested.as_ref()
+    }
+
+    #[test]
+    fn tests_causes_once_after_first_answer() {
+        let (mut page, fx) = (explaining(), &mut Effects::default());
+        assert!(matches!(tested(&page), Some(Tested::Pending)));
+        assert!(page.view.explanation.tick(&page.session, fx));
+        page.refresh(fx);
+        assert!(matches!(tested(&page), Some(Tested::Done(it)) if !it.findings.is_empty()));
+        assert!(!page.view.explanation.is_testing());
+    }
+
+    #[test]
+    fn playing_abandons_test() {
+        let (mut page, fx) = (explaining(), &mut Effects::default());
+        page.session.play();
+        fx.invalidate(Derived::Panels);
+        page.refresh(fx);
+        assert!(!page.view.explanation.is_testing() && tested(&page).is_none());
+    }
+
+    #[test]
+    fn replay_opens_beside_run() {
+        let (mut page, fx) = (explaining(), &mut Effects::default());
+        page.view.explanation.tick(&page.session, fx);
+        page.view.explanation.replay_without(0, &mut page.session, fx);
+        let runs = &page.session.runs;
+        let labels: Vec<_> = runs.in_order().iter().map(|pane| runs.label(pane)).collect();
+        assert_eq!(labels, ["As it happened", "Without the injected bug"]);
+        assert!(page.view.explanation.content.is_none());
     }
 }

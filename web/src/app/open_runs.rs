@@ -98,6 +98,9 @@ impl OpenRuns {
     /// Names a compared run by what distinguishes it: its system, else its settings, else the
     /// first scripted command that the other run lacks.
     pub(super) fn label(&self, pane: &Pane) -> String {
+        if let Some(slot) = self.comparison.as_ref().and_then(|it| it.replay) {
+            return if slot == pane.slot { pane.run.title() } else { "As it happened" }.to_owned();
+        }
         let other = self.other().filter(|it| it.slot != pane.slot).unwrap_or(&self.active);
         let [this, other] = [pane, other].map(|it| (&*it.run.saved, &it.data.settings[..]));
         run_label(&pane.run.simulation, this, other)

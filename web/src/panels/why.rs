@@ -6,6 +6,7 @@ use sequence_diagram::{Explanation, Reason};
 use view_model::{Frame, Need, Selection, Waiting};
 use yew::{Callback, Html, Properties, classes, function_component, html};
 
+use super::causes::{self, Tested};
 use super::rule::StepRule;
 use crate::intent::{Action, Intent};
 use crate::spotlight::sentence;
@@ -13,8 +14,12 @@ use crate::widgets::ByAddress;
 
 #[derive(Default)]
 pub(crate) struct WhyContent {
-    /// The causes of the last event. `None` while the run plays.
+    /// The steps that led to the last event. `None` while the run plays.
     pub(crate) why: Option<Explanation>,
+    /// The stall that is explained instead of that event, in a sentence.
+    pub(crate) stall: Option<String>,
+    /// `None` unless a violation, a stall or a change of leader is explained.
+    pub(crate) tested: Option<Tested>,
     /// The nodes that wait, with their names.
     pub(crate) waiting: Vec<(ActorId, String, Waiting)>,
     /// The index of the selected node in `waiting`.
@@ -34,7 +39,7 @@ pub(crate) struct WhyProps {
 /// The card. If a waiting node is selected, its needs replace the causes.
 #[function_component]
 pub(crate) fn Why(props: &WhyProps) -> Html {
-    let (WhyContent { why, waiting, selected }, intent) = (&*props.content, &props.intent);
+    let (WhyContent { why, waiting, selected, .. }, intent) = (&*props.content, &props.intent);
     let node = |(at, (id, name, _)): (usize, &(ActorId, String, Waiting))| {
         let (id, is_shown) = (*id, *selected == Some(at));
         let onclick =
@@ -47,12 +52,7 @@ pub(crate) fn Why(props: &WhyProps) -> Html {
             html! { <><h2>{ it.question.clone() }</h2><ul class="needs">{ for it.needs.iter().map(need) }</ul></> }
         }
         (None, None) => html! { <h2>{ "Pause the run for an explanation." }</h2> },
-        (None, Some(it)) if it.event.is_none() => {
-            html! { <h2>{ "Nothing has happened yet." }</h2> }
-        }
-        (None, Some(it)) => html! {
-            <><h2>{ sentence(&it.title, scene) }</h2>{ for it.event.iter().map(|event| html! { <StepRule reason={event.clone()} is_open=true /> }) }<ol class="reasons">{ for it.reasons.iter().map(|it| reason(it, scene, intent)) }</ol></>
-        },
+        (None, Some(it)) => explanation(it, &props.content, scene, intent),
     };
     html! {
         <aside class="why" aria-label="Explanation" tabindex="0">
@@ -68,6 +68,45 @@ pub(crate) fn Why(props: &WhyProps) -> Html {
                 </div>
             }
         </aside>
+    }
+}
+
+fn explanation(
+    why: &Explanation,
+    content: &WhyContent,
+    scene: &Scene,
+    intent: &Callback<Intent>,
+) -> Html {
+    let title = match (&content.stall, &why.event) {
+        (Some(stall), _) => html! { { stall.clone() } },
+        (None, Some(_)) => sentence(&why.title, scene),
+        (None, None) => html! { "Nothing has happened yet." },
+    };
+    // Below the title of a stall, the last event is one more step.
+    let (last_step, explained) = if content.stall.is_some() {
+        (why.event.as_ref(), None)
+    } else {
+        (None, why.event.as_ref())
+    };
+    // Tested causes have a list of their own.
+    let is_tested = matches!(&content.tested, Some(Tested::Done(it)) if it.is_complete);
+    let steps: Vec<_> = why
+        .reasons
+        .iter()
+        .filter(|it| !(it.is_cause && is_tested))
+        .chain(last_step)
+        .map(|it| reason(it, scene, intent))
+        .collect();
+    html! {
+        <>
+            <h2>{ title }</h2>
+            if let Some(event) = explained { <StepRule reason={event.clone()} /> }
+            if let Some(tested) = &content.tested { { causes::section(tested, scene, intent) } }
+            if !steps.is_empty() {
+                <h3>{ "How it happened" }</h3>
+                <ol class="reasons">{ for steps }</ol>
+            }
+        </>
     }
 }
 

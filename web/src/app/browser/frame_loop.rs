@@ -2,7 +2,7 @@
 
 use yew::Callback;
 
-use crate::app::session::Session;
+use crate::app::Workspace;
 use crate::ports::frames::{AnimationFrame, FrameSource, now_ms};
 
 /// The animation loop.
@@ -28,8 +28,9 @@ impl FrameLoop {
         }
     }
 
-    pub(crate) fn schedule(&mut self, session: &Session) {
-        if (session.is_busy() || session.has_moving_nodes()) && !self.is_hidden {
+    pub(crate) fn schedule(&mut self, workspace: &Workspace) {
+        let (session, is_testing) = (&workspace.session, workspace.view.explanation.is_testing());
+        if (session.is_busy() || session.has_moving_nodes() || is_testing) && !self.is_hidden {
             self.source.request_frame();
         } else {
             self.source.reset();

@@ -84,6 +84,16 @@ impl Session {
         Ok(())
     }
 
+    /// Opens a replay without a cause beside the active run. Returns whether it opened.
+    pub(crate) fn compare_with_replay(&mut self, saved: SavedRun, fx: &mut Effects) -> bool {
+        let result = self.compare_with(saved, fx);
+        let Some(((), comparison)) = fx.report(result).zip(self.runs.comparison.as_mut()) else {
+            return false;
+        };
+        comparison.replay = Some(comparison.other.slot);
+        true
+    }
+
     /// Opens the second run of a link or file, if it has one.
     pub(crate) fn open_second_run(&mut self, text: &str, fx: &mut Effects) {
         let Some(second) = pair::second(text) else { return };

@@ -7,7 +7,7 @@ use run_format::Arrangement;
 use scene::{Scene, Spotlight, Subject};
 
 use super::Workspace;
-use crate::panels::WhyContent;
+use crate::panels::{Tested, WhyContent};
 
 impl Workspace {
     /// Whether playback has started since the spotlight was chosen.
@@ -55,15 +55,23 @@ fn is_drawn(subject: &Subject, scene: &Scene, layout: &Layout, arrangement: Arra
     }
 }
 
-/// The spotlight on the waiting node, or else on the event. Its causes are the context.
+/// The spotlight on the waiting node, the causes of a stall, or else the event. Its causes are the
+/// context.
 fn explained(content: &WhyContent, scene: &Scene) -> Spotlight {
     if let Some(index) = content.selected {
         return of_subjects([Subject::Actor(content.waiting[index].0)], scene);
+    }
+    let findings =
+        if let Some(Tested::Done(it)) = &content.tested { &it.findings[..] } else { &[] };
+    let causes = findings.iter().flat_map(|it| &it.causes).flat_map(|it| subjects(&it.text, scene));
+    if content.stall.is_some() {
+        return of_subjects(causes, scene);
     }
     let Some(why) = &content.why else { return Spotlight::default() };
     // The title of a violation is its evidence, and the last reason says who caused it.
     let event = std::iter::once(&why.title).chain(why.reasons.last().map(|it| &it.text));
     let mut spotlight = of_subjects(event.flat_map(|it| subjects(it, scene)), scene);
     spotlight.context.extend(why.reasons.iter().flat_map(|it| subjects(&it.text, scene)));
+    spotlight.context.extend(causes);
     spotlight
 }
