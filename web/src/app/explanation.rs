@@ -5,6 +5,7 @@
 use playback::{CauseTest, Seek};
 use run_format::SavedRun;
 
+use super::Workspace;
 use super::effect::{Derived, Effects};
 use super::pane::Pane;
 use super::player::{SEEK_BUDGET_MS, STEPS_PER_SLICE};
@@ -26,6 +27,20 @@ pub(crate) struct ExplanationPanel {
 /// Identifies a point in a run: the run, the time and the digest.
 #[derive(PartialEq)]
 struct Moment(ByAddress<SavedRun>, u64, String);
+
+impl Workspace {
+    /// Closes the panel, and shows the run beside a replay without the finding with this index.
+    pub(super) fn replay_without(&mut self, index: usize, fx: &mut Effects) {
+        let replay = self.view.explanation.run_without(index);
+        if replay.is_some_and(|saved| self.session.compare_with_replay(saved, fx)) {
+            self.view.explanation.content = None;
+            // A phone shows only the active run.
+            if (self.environment.is_narrow)() {
+                self.session.activate_other(fx);
+            }
+        }
+    }
+}
 
 impl ExplanationPanel {
     pub(super) fn toggle(&mut self, session: &mut Session, fx: &mut Effects) {
@@ -61,15 +76,10 @@ impl ExplanationPanel {
         true
     }
 
-    /// Closes the panel, and shows the run beside a replay without the finding with this index.
-    pub(super) fn replay_without(&mut self, index: usize, session: &mut Session, fx: &mut Effects) {
-        let replay = self.test.as_ref().and_then(|test| {
-            let causes = test.causes()?;
-            Some(test.run_without(causes.findings.get(index)?))
-        });
-        if replay.is_some_and(|saved| session.compare_with_replay(saved, fx)) {
-            self.content = None;
-        }
+    /// The run without the finding with this index.
+    fn run_without(&self, index: usize) -> Option<SavedRun> {
+        let test = self.test.as_ref()?;
+        Some(test.run_without(test.causes()?.findings.get(index)?))
     }
 
     /// Explains the playhead, and highlights the causes in the sequence diagram. The panel is empty
@@ -120,7 +130,6 @@ impl ExplanationPanel {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::app::Workspace;
     use crate::app::test_support::workspace;
 
     /// A page that explains the violation of a scenario, before the first frame.
@@ -160,7 +169,7 @@ mod tests {
     fn replay_opens_beside_run() {
         let (mut page, fx) = (explaining(), &mut Effects::default());
         page.view.explanation.tick(&page.session, fx);
-        page.view.explanation.replay_without(0, &mut page.session, fx);
+        page.replay_without(0, fx);
         let runs = &page.session.runs;
         let labels: Vec<_> = runs.in_order().iter().map(|pane| runs.label(pane)).collect();
         assert_eq!(labels, ["As it happened", "Without the injected bug"]);

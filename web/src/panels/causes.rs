@@ -16,14 +16,14 @@ pub(crate) enum Tested {
 
 pub(super) fn section(tested: &Tested, scene: &Scene, intent: &Callback<Intent>) -> Html {
     html! {
-        <section class="causes" aria-labelledby="why-causes" aria-busy={matches!(tested, Tested::Pending).to_string()}>
-            <h3 id="why-causes">{ "Causes" }</h3>
+        <div class="causes"   aria-busy={matches!(tested, Tested::Pending).to_string()}>
+            <h3 class="unseen">{ "Causes" }</h3>
             if let Tested::Done(causes) = tested {
                 { findings(causes, scene, intent) }
             } else {
                 <p>{ "Replaying the run without each candidate…" }</p>
             }
-        </section>
+        </div>
     }
 }
 
@@ -75,7 +75,7 @@ fn finding(index: usize, finding: &Finding, scene: &Scene, intent: &Callback<Int
 fn cause(cause: &Cause, scene: &Scene) -> Html {
     html! {
         <>
-            if let Some(at_us) = cause.at_us { <span class="cause-time">{ format_duration(at_us) }{ " " }</span> }
+            if let Some(at_us) = cause.at_us { <span class="cause-time">{ format!("{}: ", format_duration(at_us)) }</span> }
             { sentence(&cause.text, scene) }
         </>
     }
