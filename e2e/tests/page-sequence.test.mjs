@@ -120,7 +120,7 @@ test("Why? lists causes, and a stalled cluster has a diagnosis and an answer to 
   const page = await open('lab = "raft"\n', 1200);
   assert.equal(await page.locator(".diagnosis").count(), 0);
   await page.click("#do-why");
-  await eventually.ok(async () => [1, 2, 3, 4, 5].includes(await page.locator(".reasons li").count()));
+  await eventually.ok(async () => (await page.locator(".reasons > li").count()) > 0);
   for (const name of ["s1", "s2", "s3"]) {
     await api(page).inject(`crash ${name}`);
   }
@@ -142,6 +142,17 @@ test("Why? names the tested causes of a violation, and replays the run without o
   await eventually.equal(() => page.locator(".pane-name").last().textContent(), "Without “crash s1”");
   assert.equal(await page.locator(".pane-verdict").count(), 1);
   assert.equal(await page.locator(".why").count(), 0);
+  await page.done();
+});
+
+test("a step of Why? opens its rule by keyboard, with the branch taken and its values", async () => {
+  const page = await open(scenario("normal-case"), 50);
+  await page.keyboard.press("Shift+W");
+  const rule = page.locator(".reasons .pseudocode:not([open])", { hasText: "Rule: PRE-PREPARE" }).first();
+  await rule.locator("summary").press("Enter");
+  const opened = page.locator(".reasons .pseudocode[open]", { hasText: "Rule: PRE-PREPARE" });
+  await eventually.match(() => opened.locator(".is-taken").last().textContent(), /^Taken: else: accept it.*\(0, 1\): A$/);
+  assert.match(await opened.locator(".code-source").textContent(), /Castro and Liskov §4\.2/);
   await page.done();
 });
 

@@ -1,18 +1,18 @@
 //! Routes each intent to the reducer that owns its state.
 
-use catalog::job::{JobProgress};
+use catalog::job::JobProgress;
 use playback::{RunEdit, Seek};
-use view_model::{Selection};
+use view_model::Selection;
 
-use crate::dialogs::{Dialog};
-use crate::header::{SYSTEM_FIELD};
+use super::browser::{self, FILE_FIELD};
+use super::effect::{Derived, Effect, Effects, JobKind};
+use super::pointer::Gesture;
+use super::{App, export};
+use crate::dialogs::Dialog;
+use crate::header::SYSTEM_FIELD;
 use crate::intent::{Action, DeckIntent, DiagramIntent, Intent, Tab};
 use crate::ports::{document, focus};
 use crate::stage::{PointerInput, Slot, actor_id};
-use super::{App, export};
-use super::browser::{FILE_FIELD, self};
-use super::effect::{Derived, Effect, Effects, JobKind};
-use super::pointer::{Gesture};
 
 impl App {
     pub(super) fn dispatch(&mut self, intent: Intent, fx: &mut Effects) {
@@ -56,8 +56,8 @@ impl App {
             Intent::Seek(at_us) => session.seek(Seek::To(at_us), fx),
             Intent::AfterStep(step) => session.seek(Seek::AfterStep(step), fx),
             Intent::Explain(step) => workspace.view.explanation.explain(step, session, fx),
-            Intent::Pick(choice) => workspace.pick(choice, fx),            Intent::ReplayWithout(index) =>
-                workspace.replay_without(index, fx),
+            Intent::Pick(choice) => workspace.pick(choice, fx),
+            Intent::ReplayWithout(index) => workspace.replay_without(index, fx),
             Intent::PlayUntil(target) => session.seek_until(target, fx),
             Intent::ToggleNodeFilter => {
                 pane.data.filters_by_node ^= true;

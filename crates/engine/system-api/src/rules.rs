@@ -187,7 +187,7 @@ on a request:
   else:
     if it has voted: deny
 > denied voted\tvoted = {voted}\tIt prefers {voted}.
-! forgets\tif false: deny
+! forgets\tnever deny
     else: grant
 > granted
 ! eager\telse: grant at once
@@ -220,7 +220,7 @@ reply"]);
     fn injected_bug_replaces_its_line() {
         let with = |bug| text("granted", None, bug).unwrap();
         assert!(!with(None).contains("injected") && !with(None).contains("at once"));
-        assert!(with(Some("forgets")).contains("if false: deny  // injected bug, for: if it has"));
+        assert!(with(Some("forgets")).contains("never deny  // injected bug, instead of: if"));
         assert!(with(Some("eager")).contains("// at once"));
         assert_eq!(VOTING.bugs(), ["forgets", "eager"]);
     }

@@ -1,9 +1,10 @@
 //! "Why?": the protocol's steps from the causes of an event to the event.
 //!
-//! [`causes`] finds what directly precedes a step, [`trail`] follows that back to the faults, and
-//! [`select`] keeps the few steps that explain the event best.
+//! [`causes`] finds what directly precedes a step, [`trail`] follows that backwards, [`links`] finds
+//! where the causes meet it, and [`select`] keeps the few steps that explain the event best.
 
 mod causes;
+mod links;
 mod reason;
 mod select;
 mod trail;
@@ -28,7 +29,7 @@ pub struct Explanation {
     /// The event in a sentence. Empty if there is nothing to explain.
     pub title: Sentence,
     /// The steps that led to the event, oldest first, and never the event itself. For a violation,
-    /// the last one is the step that violated the invariant.
+    /// the last one is the decision that violated the invariant, if there was one.
     pub reasons: Vec<Reason>,
     /// The event that `title` states, with its step and its rule.
     pub event: Option<Reason>,
@@ -56,13 +57,15 @@ pub fn why(diagram: &Diagram, step: u64, tested: Option<&[u64]>) -> Explanation 
         is_cause: selection.causes.contains(item),
         ..item.reason(diagram)
     };
-    let mut reasons: Vec<Reason> = selection.items.iter().map(describe).collect();
-    reasons.extend(Reason::tally(diagram, event, &history.quorum(event)));
+    let mut items = [&selection.causes[..], &selection.steps].concat();
+    items.sort_by_key(|it| it.position());
+    let mut reasons: Vec<Reason> = items.iter().map(describe).collect();
     steps.extend(reasons.iter().map(|it| it.step));
 
-    let mut last = Item::main(event).as_ref().map(describe);
-    if let Some(violation) = Reason::violation(diagram, event) {
-        reasons.extend(last.replace(violation));
+    let mut last = selection.last.as_ref().map(describe);
+    match Reason::violation(diagram, event) {
+        Some(violation) => reasons.extend(last.replace(violation)),
+        None => reasons.extend(Reason::tally(diagram, event, &history.quorum(event))),
     }
     let title = last.as_ref().map(|it| it.text.clone()).unwrap_or_default();
     Explanation { title, reasons, event: last, steps }
@@ -70,7 +73,7 @@ pub fn why(diagram: &Diagram, step: u64, tested: Option<&[u64]>) -> Explanation 
 
 impl Explanation {
     /// The most reasons in an explanation.
-    pub const REASONS_MAX: usize = select::ITEMS_MAX + 2;
+    pub const REASONS_MAX: usize = select::CAUSES_MAX + select::STEPS_MAX + 1;
 
     /// Adds the pseudocode of each step, by replaying it in the run that the diagram shows.
     #[must_use]

@@ -44,7 +44,9 @@ impl fmt::Display for Pseudocode {
         for CodeLine { depth, code, is_taken, values, bug } in &self.lines {
             let (mark, indent) = (if *is_taken { '>' } else { ' ' }, "  ".repeat(*depth));
             match bug {
-                Some(bug) => writeln!(f, "{mark} {indent}{bug}  // injected bug, for: {code}")?,
+                Some(bug) => {
+                    writeln!(f, "{mark} {indent}{bug}  // injected bug, instead of: {code}")?
+                }
                 None => writeln!(f, "{mark} {indent}{code}")?,
             }
             if !values.is_empty() {

@@ -163,3 +163,49 @@ fn elections_say_why_candidate_won() {
         assert_in_order(&text, phrases);
     }
 }
+
+#[test]
+fn failover_explains_lost_lock() {
+    let (_, text) = explain(&scenario("failover-loses-lock"), 10 * SECOND, " violated");
+    let phrases = [
+        "s1 grants the lock to c1",
+        "from s1 to s2 is lost",
+        "s1 crashes",
+        "promotes s2",
+        "s2 becomes a master",
+        "lock = none",
+        "s2 grants the lock to c2",
+    ];
+    assert_in_order(&text, &phrases);
+}
+
+#[test]
+fn expiry_explains_paused_holder() {
+    for (slug, expiry) in
+        [("paused-holder", "expires c1's lock"), ("mutex-without-fencing", "has expired")]
+    {
+        let (_, text) = explain(&scenario(slug), 12 * SECOND, " violated");
+        assert_in_order(&text, &["c1 acquires", "c1 is paused", expiry, "c2 acquires"]);
+    }
+}
+
+#[test]
+fn retry_names_every_crashed_acceptor() {
+    let commands = [(1, "crash a2"), (2, "crash a3"), (3, "c1 propose x")];
+    let mut sim = Sim::open(&scripted("system = 'paxos'", &commands));
+    sim.run_for(SECOND);
+    let diagram = diagram(&mut sim);
+    let retry = diagram.marks.iter().find(|it| it.text.contains("times out and retries")).unwrap();
+    let reasons = why(&diagram, retry.step, None).reasons;
+    let causes = reasons.iter().filter(|it| it.is_cause).map(|it| it.at_us);
+    assert!(causes.eq([MS, 2 * MS]), "{reasons:#?}");
+}
+
+#[test]
+fn injected_bug_replaces_line() {
+    let (_, text) = explain(&scenario("old-term-entry-broken"), SECOND, " violated");
+    assert_in_order(
+        &text,
+        &[">     whatever its term", "injected bug", "of term 2", "currentTerm = 4"],
+    );
+}

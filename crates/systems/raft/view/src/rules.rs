@@ -1,7 +1,7 @@
 //! The values that `rules.txt` needs beyond the fields of a note, such as why a candidate won.
 
 use protocol::{NodeId, NodeSet};
-use raft::{CampaignReason, Note, Position, Term};
+use raft::{CampaignReason, Index, Note, Position, Term};
 use sim::World;
 use system_api::{Cluster, Data, data};
 use view_model::format_duration;
@@ -43,7 +43,12 @@ fn values(before: &World<Cluster>, own: &Voter, all: &[Voter], note: &Note) -> D
         let candidates = others().filter(|it| it.term == term).filter_map(|it| it.voted_for);
         let list =
             |nodes: NodeSet| (!nodes.is_empty()).then(|| before.config().roster.list(nodes.iter()));
+        let log = match own.last {
+            Position { index: Index(0), .. } => "is empty".to_owned(),
+            Position { term, index } => format!("ends at entry {} of term {}", index.0, term.0),
+        };
         values.extend(data! {
+            log: log,
             count: supporters().count() as u64,
             others: list(supporters().map(|it| it.node).collect()),
             ahead: list(supporters().filter(|it| own.last < it.last).map(|it| it.node).collect()),
@@ -68,5 +73,7 @@ fn next_timeout(before: &World<Cluster>, node: NodeId, all: &[Voter]) -> Option<
     let others = all.iter().filter(|it| it.node != node);
     let (next_due, next) = others.filter_map(|it| Some((due(it.node)?, it.node))).min()?;
     let left_us = next_due.0.checked_sub(due(node)?.0).filter(|us| 0 < *us)?;
+    // Microseconds only matter in a close race.
+    let left_us = if left_us < 1_000 { left_us } else { left_us - left_us % 1_000 };
     Some(data! { next: next, left: format_duration(left_us) })
 }

@@ -6,7 +6,7 @@ use std::cmp::Reverse;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-use protocol::NodeId;
+use protocol::{NodeId, NodeSet};
 use scene::{ActorId, Lifecycle, PacketKind};
 use sim::{LossReason, Reference, Sentence};
 use view_model::{MarkKind, NoteText, RequestEvent, StepInput, StepRecord, Transmission, Weight};
@@ -14,6 +14,9 @@ use view_model::{MarkKind, NoteText, RequestEvent, StepInput, StepRecord, Transm
 use super::reason::{Item, Part};
 use super::{is_decision, is_fault};
 use crate::diagram::Diagram;
+
+/// The most messages and fsyncs through which an exchange is followed.
+const EXCHANGE_MAX: usize = 32;
 
 /// The steps of a diagram.
 #[derive(Clone, Copy)]
@@ -38,6 +41,11 @@ impl<'a> Obstacle<'a> {
         self.origin.and_then(Item::main).or(self.loss)
     }
 
+    /// The fault alone, if there is one.
+    pub(super) fn without_loss(self) -> Option<Self> {
+        self.origin.map(Self::at)
+    }
+
     /// The steps of the fault and of the loss.
     pub(super) fn steps(self) -> impl Iterator<Item = u64> {
         self.origin.into_iter().chain(self.loss.map(|it| it.record)).map(|it| it.step)
@@ -55,12 +63,14 @@ impl<'a> History<'a> {
         self.before(step + 1).next().filter(|it| it.step == step)
     }
 
-    /// The step that produced the message of this one, or its write. A timer and a new request
-    /// have no origin.
+    /// The producer of a step, unless the step is a new request.
     pub(super) fn origin(self, record: &StepRecord) -> Option<&'a StepRecord> {
-        if matches!(record.requests[..], [(_, RequestEvent::Invoked)]) {
-            return None;
-        }
+        self.producer(record)
+            .filter(|_| !matches!(record.requests[..], [(_, RequestEvent::Invoked)]))
+    }
+
+    /// The step that produced the message of this one, or its write. A timer has none.
+    fn producer(self, record: &StepRecord) -> Option<&'a StepRecord> {
         if let StepInput::Message(message) = &record.input {
             return self.get(message.produced_in?);
         }
@@ -73,6 +83,26 @@ impl<'a> History<'a> {
         self.get(parent?).filter(|it| is_decision(it))
     }
 
+    /// The decision on a timer that began the exchange of messages which ends in this step, even if
+    /// that spans several requests.
+    pub(super) fn timer_root(self, record: &StepRecord) -> Option<&'a StepRecord> {
+        let chain = std::iter::successors(self.producer(record), |it| self.producer(it));
+        let mut timers =
+            chain.take(EXCHANGE_MAX).filter(|it| matches!(it.input, StepInput::Timer { .. }));
+        timers.find(|it| is_decision(it) && it.requests.is_empty())
+    }
+
+    /// For a fault of one node, the first decision from then on that is by or about that node.
+    pub(super) fn first_effect(self, fault: &StepRecord, event: &StepRecord) -> Option<Item<'a>> {
+        let StepInput::Fault { sentence, .. } = &fault.input else { return None };
+        let nodes = Some(sentence.nodes()).filter(|it| it.count() == 1)?;
+        let is_about = |item: &Item<'a>| {
+            item.is_by(sentence) || item.note().is_some_and(|it| it.text.nodes() == nodes)
+        };
+        let since = self.before(event.step).take_while(|it| fault.step <= it.step);
+        since.filter_map(|it| Item::notes(it).find(|it| it.is_key_event() && is_about(it))).last()
+    }
+
     /// Whether a step is a decision that changes the role, epoch or lock of its node.
     pub(super) fn changes_role(self, record: &StepRecord) -> bool {
         let Some(node) = record.node.filter(|_| is_decision(record)) else { return false };
@@ -82,10 +112,12 @@ impl<'a> History<'a> {
     }
 
     /// The latest change of role or restart of a step's node, if it is not before the step `from`.
+    /// A node's first role follows from its previous decision.
     pub(super) fn role_change(self, record: &StepRecord, from: u64) -> Option<&'a StepRecord> {
-        let earlier = self.before(record.step).take_while(|it| from <= it.step);
-        let mut own = earlier.filter(|it| it.node.is_some() && it.node == record.node);
-        own.find(|it| is_fault(it) || self.changes_role(it))
+        let earlier = || self.before(record.step).take_while(|it| from <= it.step);
+        let own = || earlier().filter(|it| it.node.is_some() && it.node == record.node);
+        let previous = || own().find(|it| is_decision(it)).filter(|_| self.changes_role(record));
+        own().find(|it| is_fault(it) || self.changes_role(it)).or_else(previous)
     }
 
     /// The fault, command or loss of a step that was a cause.
@@ -183,14 +215,32 @@ impl<'a> History<'a> {
             let last_message = record.parent.and_then(|it| self.get(it)?.delivered());
             faults.extend(last_message.and_then(|it| self.stop(record, it.from)));
             losses = self.losses(&mut since(), &|it| it.to == node || it.from == node);
+            // Only a request that set the timer, or a message that would have reset it, is listed.
+            let request = self.timer_decision(record).map(|it| it.step);
+            let is_awaited = |loss: &Item<'a>| {
+                loss.lost().is_some_and(|lost| {
+                    request.is_some() && lost.produced_in == request
+                        || last_message.is_some_and(|it| it.from == lost.from)
+                })
+            };
+            for obstacle in losses.iter_mut().filter(|it| it.origin.is_some()) {
+                obstacle.loss = obstacle.loss.filter(is_awaited);
+            }
         }
         faults.into_iter().map(Obstacle::at).chain(losses).collect()
     }
 
-    /// The messages that a step produced, and that were lost up to the step `until`.
-    pub(super) fn lost_sends(self, record: &StepRecord, until: u64) -> Vec<Obstacle<'a>> {
+    /// The messages that a step produced for these nodes, and that were lost up to the step `until`.
+    pub(super) fn lost_sends(
+        self,
+        record: &StepRecord,
+        to: NodeSet,
+        until: u64,
+    ) -> Vec<Obstacle<'a>> {
         let mut since = self.before(until + 1).take_while(|it| record.step <= it.step);
-        self.losses(&mut since, &|it| it.produced_in == Some(record.step))
+        self.losses(&mut since, &|it| {
+            it.produced_in == Some(record.step) && to.contains(NodeId(it.to))
+        })
     }
 
     /// The latest loss on each link among those of these steps and messages, each with its fault.
@@ -239,6 +289,32 @@ impl<'a> History<'a> {
         let first = self.before(until.step + 1).take_while(|it| holds(it)).last()?;
         let is_in_range = self.0.steps.first().is_some_and(|it| it.step < first.step);
         (is_in_range && is_fault(first)).then_some(first)
+    }
+
+    /// For each entry and epoch in the evidence of a violation that its own step does not mention,
+    /// the earlier decision about it that fits the evidence best.
+    pub(super) fn about_subjects(self, record: &StepRecord, evidence: &Sentence) -> Vec<Item<'a>> {
+        let mentions = |it: &Item<'_>, subject: &Reference| {
+            it.note().is_some_and(|it| it.text.subjects().any(|it| it == subject))
+        };
+        let subjects = evidence
+            .subjects()
+            .filter(|it| matches!(it, Reference::Entry(_) | Reference::Epoch(_)));
+        let others = subjects.filter(|subject| {
+            !Item::notes(record).any(|it| it.is_key_event() && mentions(&it, subject))
+        });
+        let best = |subject: &Reference| {
+            let decisions =
+                self.before(record.step).flat_map(Item::notes).filter(|it| it.is_key_event());
+            decisions.filter(|it| mentions(it, subject)).min_by_key(|it| {
+                Reverse((
+                    it.shows_bug() && it.is_by(evidence),
+                    commits(it.record),
+                    shared_subjects(it.note(), evidence).count(),
+                ))
+            })
+        };
+        others.filter_map(best).collect()
     }
 
     /// For a violation, the earlier decisions or replies of the nodes that its evidence names, the
@@ -311,14 +387,13 @@ fn is_equal(one: &Transmission, other: &Transmission) -> bool {
 /// The decision of a step that names a key of the evidence, and shares the most subjects with it.
 pub(super) fn note_about_key<'a>(record: &'a StepRecord, evidence: &Sentence) -> Option<Item<'a>> {
     let shared = |item: &Item<'a>| shared_subjects(item.note(), evidence);
-    let decisions =
-        Item::notes(record).filter(|it| it.note().is_some_and(|it| it.weight == Weight::KeyEvent));
+    let decisions = Item::notes(record).filter(|it| it.is_key_event());
     let about_key = decisions.filter(|it| shared(it).any(|it| matches!(it, Reference::Key(_))));
     about_key.min_by_key(|it| Reverse(shared(it).count()))
 }
 
 fn main_note(record: &StepRecord) -> Option<&NoteText> {
-    Item::main_note(record)?.note()
+    Item::outcome(record)?.note()
 }
 
 /// The subjects that a note shares with the evidence of a violation.

@@ -5,8 +5,11 @@ use std::fmt::Write;
 use protocol::{NodeId, NodeSet};
 use serde_json::{Value, json};
 use sim::{Reference, Sentence, sentence};
-use view_model::{NoteText, Pseudocode, StepInput, StepRecord, Weight, loss_text};
+use view_model::{
+    MarkKind, NoteText, Pseudocode, StepInput, StepRecord, Transmission, Weight, loss_text,
+};
 
+use super::causes::note_about_key;
 use super::is_fault;
 use crate::diagram::Diagram;
 
@@ -66,12 +69,33 @@ impl<'a> Item<'a> {
     }
 
     /// The first key event of a step, or else its first note with a mark, or else its last.
-    pub(super) fn main_note(record: &'a StepRecord) -> Option<Self> {
+    fn main_note(record: &'a StepRecord) -> Option<Self> {
         let notes = || record.notes.iter();
         let key_event = notes().position(|(note, _)| note.weight == Weight::KeyEvent);
         let main = key_event.or_else(|| notes().position(|(_, mark)| mark.is_some()));
         let index = main.or_else(|| record.notes.len().checked_sub(1))?;
         Some(Self { record, part: Part::Note(index) })
+    }
+
+    /// The note that best tells what a step led to. That is the last of several key events, unless
+    /// the first has a mark: a reply only precedes the decision that it allows.
+    pub(super) fn outcome(record: &'a StepRecord) -> Option<Self> {
+        let main = Self::main_note(record)?;
+        let last = Self::notes(record)
+            .filter(|it| it.is_key_event() && it.mark() != Some(MarkKind::Request))
+            .last();
+        last.filter(|_| main.mark().is_none()).or(Some(main))
+    }
+
+    /// The note of a step that matters most for a violation with this evidence, if there is one: one
+    /// that shows the injected bug, or else is about its key, or else the outcome.
+    pub(super) fn most_relevant(
+        record: &'a StepRecord,
+        evidence: Option<&Sentence>,
+    ) -> Option<Self> {
+        let shows_bug = || Self::notes(record).find(|it| it.shows_bug() && it.is_key_event());
+        let relevant = evidence.and_then(|it| shows_bug().or_else(|| note_about_key(record, it)));
+        relevant.or_else(|| Self::outcome(record))
     }
 
     /// Each note of a step.
@@ -82,6 +106,29 @@ impl<'a> Item<'a> {
     pub(super) fn note(self) -> Option<&'a NoteText> {
         let Part::Note(index) = self.part else { return None };
         Some(&self.record.notes[index].0)
+    }
+
+    pub(super) fn lost(self) -> Option<&'a Transmission> {
+        let Part::Loss(index) = self.part else { return None };
+        Some(&self.record.losses[index].0)
+    }
+
+    fn mark(self) -> Option<MarkKind> {
+        let Part::Note(index) = self.part else { return None };
+        self.record.notes[index].1
+    }
+
+    pub(super) fn is_key_event(self) -> bool {
+        self.note().is_some_and(|it| it.weight == Weight::KeyEvent)
+    }
+
+    pub(super) fn shows_bug(self) -> bool {
+        self.note().is_some_and(|it| it.shows_bug)
+    }
+
+    /// Whether it happened on a node that a sentence names.
+    pub(super) fn is_by(self, sentence: &Sentence) -> bool {
+        self.record.node.is_some_and(|node| sentence.nodes().contains(NodeId(node)))
     }
 
     pub(super) const fn position(self) -> (u64, Part) {

@@ -15,6 +15,9 @@ const VISITS_MAX: usize = 128;
 /// message or a timer has the distance 1, and an fsync 0.
 const DETOUR: usize = 2;
 
+/// The distance up to which a step is near the event.
+pub(super) const NEAR: usize = 2;
+
 /// A step behind the event.
 pub(super) struct Visit<'a> {
     pub(super) record: &'a StepRecord,
