@@ -166,7 +166,8 @@ fn elections_say_why_candidate_won() {
 
 #[test]
 fn failover_explains_lost_lock() {
-    let (_, text) = explain(&scenario("failover-loses-lock"), 10 * SECOND, " violated");
+    let (_, text) =
+        explain(&scenario("failover-loses-lock"), 10 * SECOND, "Mutual Exclusion violated");
     let phrases = [
         "s1 grants the lock to c1",
         "from s1 to s2 is lost",
@@ -184,14 +185,14 @@ fn expiry_explains_paused_holder() {
     for (slug, expiry) in
         [("paused-holder", "expires c1's lock"), ("mutex-without-fencing", "has expired")]
     {
-        let (_, text) = explain(&scenario(slug), 12 * SECOND, " violated");
+        let (_, text) = explain(&scenario(slug), 12 * SECOND, "Mutual Exclusion violated");
         assert_in_order(&text, &["c1 acquires", "c1 is paused", expiry, "c2 acquires"]);
     }
 }
 
 #[test]
 fn retry_names_every_crashed_acceptor() {
-    let commands = [(1, "crash a2"), (2, "crash a3"), (3, "c1 propose x")];
+    let commands = [(1, "crash s2"), (2, "crash s3"), (3, "c1 propose x")];
     let mut sim = Sim::open(&scripted("system = 'paxos'", &commands));
     sim.run_for(SECOND);
     let diagram = diagram(&mut sim);
@@ -203,9 +204,10 @@ fn retry_names_every_crashed_acceptor() {
 
 #[test]
 fn injected_bug_replaces_line() {
-    let (_, text) = explain(&scenario("old-term-entry-broken"), SECOND, " violated");
+    let (_, text) =
+        explain(&scenario("old-term-entry-broken"), SECOND, "Leader Completeness violated");
     assert_in_order(
         &text,
-        &[">     whatever its term", "injected bug", "of term 2", "currentTerm = 4"],
+        &[">     whatever its term", "injected bug", "of term 2", "; currentTerm = 4"],
     );
 }

@@ -291,8 +291,8 @@ impl<'a> History<'a> {
         (is_in_range && is_fault(first)).then_some(first)
     }
 
-    /// For each entry and epoch in the evidence of a violation that its own step does not mention,
-    /// the earlier decision about it that fits the evidence best.
+    /// For each entry and epoch in the evidence of a violation, the earlier decision about it that
+    /// fits the evidence best. For one that the step mentions itself, only another node's commit.
     pub(super) fn about_subjects(self, record: &StepRecord, evidence: &Sentence) -> Vec<Item<'a>> {
         let mentions = |it: &Item<'_>, subject: &Reference| {
             it.note().is_some_and(|it| it.text.subjects().any(|it| it == subject))
@@ -300,12 +300,12 @@ impl<'a> History<'a> {
         let subjects = evidence
             .subjects()
             .filter(|it| matches!(it, Reference::Entry(_) | Reference::Epoch(_)));
-        let others = subjects.filter(|subject| {
-            !Item::notes(record).any(|it| it.is_key_event() && mentions(&it, subject))
-        });
         let best = |subject: &Reference| {
-            let decisions =
-                self.before(record.step).flat_map(Item::notes).filter(|it| it.is_key_event());
+            let is_own = Item::notes(record).any(|it| it.is_key_event() && mentions(&it, subject));
+            let is_rival =
+                |it: &StepRecord| commits(record) && commits(it) && it.node != record.node;
+            let steps = self.before(record.step).filter(|it| !is_own || is_rival(it));
+            let decisions = steps.flat_map(Item::notes).filter(|it| it.is_key_event());
             decisions.filter(|it| mentions(it, subject)).min_by_key(|it| {
                 Reverse((
                     it.shows_bug() && it.is_by(evidence),
@@ -314,7 +314,7 @@ impl<'a> History<'a> {
                 ))
             })
         };
-        others.filter_map(best).collect()
+        subjects.filter_map(best).collect()
     }
 
     /// For a violation, the earlier decisions or replies of the nodes that its evidence names, the

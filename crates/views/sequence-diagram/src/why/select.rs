@@ -60,7 +60,7 @@ pub(super) fn steps<'a>(
     // A violation may show only when the write of a decision reaches the disk.
     let written = history.origin(event).filter(|_| event.notes.is_empty());
     written.into_iter().chain(conflicts).filter_map(item).for_each(|it| selection.push(it));
-    selection.extend(subjects, STEPS_MAX);
+    subjects.into_iter().for_each(|it| selection.push(it));
     if let Some(evidence) = evidence {
         let shows_bug = |record| Item::notes(record).find(|it| it.shows_bug());
         let near = || trail.within(HOPS_MAX).filter_map(shows_bug);
@@ -72,7 +72,12 @@ pub(super) fn steps<'a>(
         }
         selection.extend(history.timer_root(event).and_then(item), STEPS_MAX);
     }
-    selection.extend(links.iter().filter_map(|it| it.loss).take(SIMILAR_MAX), STEPS_MAX);
+    let mut losses: Vec<Item<'a>> = links.iter().filter_map(|it| it.loss).collect();
+    if evidence.is_some() {
+        // A timeout needs the loss of each request, but a violation only one of a broadcast.
+        losses.dedup_by_key(|it| it.lost().map(|it| it.produced_in));
+    }
+    selection.extend(losses.into_iter().take(SIMILAR_MAX), STEPS_MAX);
     let is_linked = |cause| links.iter().any(|it| it.cause == cause && it.visit.is_some());
     let effects = selection.causes.iter().filter_map(|cause| {
         let is_told = is_linked(*cause) && !is_decision(cause.record);
@@ -139,13 +144,9 @@ impl<'a> Selection<'a> {
         }
     }
 
-    /// Whether a note says what a listed one says, or there are enough of its kind. Of the messages
-    /// of one step, a single loss is enough.
+    /// Whether a note says what a listed one says, or there are enough of its kind.
     fn repeats(&self, item: Item<'a>) -> bool {
-        let Some(note) = item.note() else {
-            let sender = |it: Item<'_>| it.lost().map(|it| it.produced_in);
-            return sender(item).is_some() && self.all().any(|it| sender(it) == sender(item));
-        };
+        let Some(note) = item.note() else { return false };
         let listed = self.all().filter_map(Item::note);
         let similar: Vec<_> = listed.filter(|it| it.pattern == note.pattern).collect();
         let limit = if note.weight == Weight::KeyEvent || note.shows_bug { SIMILAR_MAX } else { 1 };
