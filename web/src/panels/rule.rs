@@ -14,15 +14,19 @@ pub(crate) struct StepRuleProps {
     pub(crate) is_open: bool,
 }
 
-/// Nothing for a step that no node decided, such as a fault.
+/// What decided an election replaces the general rule. Nothing is shown for a step that no
+/// node decided, such as a fault.
 #[function_component]
 pub(crate) fn StepRule(props: &StepRuleProps) -> Html {
     let Reason { rule, pseudocode, .. } = &props.reason;
     let rationale = pseudocode.as_ref().map_or("", |it| &it.rationale);
     html! {
         <>
-            if !rationale.is_empty() { <p class="rationale">{ rationale.to_owned() }</p> }
-            if !rule.is_empty() { <p class="hint" title={citation(rule)}>{ rule.clone() }</p> }
+            if !rationale.is_empty() {
+                <p class="rationale">{ rationale.to_owned() }</p>
+            } else if !rule.is_empty() {
+                <p class="hint" title={citation(rule)}>{ rule.clone() }</p>
+            }
             if let Some(Pseudocode { title, source, lines, .. }) = pseudocode {
                 <details class="pseudocode" open={props.is_open}>
                     <summary>{ format!("Rule: {title}") }</summary>
