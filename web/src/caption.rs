@@ -5,12 +5,14 @@
 
 mod guide;
 mod question;
+mod what_if;
 
 pub(crate) use guide::{Guide, open_task, question};
 pub(crate) use question::{Choices, Outcome, Verdict, has_long_answer, has_long_choices};
 use run_format::Arrangement;
 use scene::Scene;
 use view_model::{Frame, Narration, ViolationReport};
+pub(crate) use what_if::suspension_badge;
 use yew::{AttrValue, Callback, Html, Properties, classes, function_component, html};
 
 use crate::intent::{Action, Intent, action_info};
@@ -80,6 +82,8 @@ pub(crate) struct CaptionProps {
     pub(crate) violation: Option<Violation>,
     /// Why the cluster is stalled, if it is.
     pub(crate) diagnosis: Option<String>,
+    /// Whether to say that the script is suspended.
+    pub(crate) is_suspended: bool,
     /// Whether the user is solving a task.
     pub(crate) has_task: bool,
     /// Whether the user can pick a choice.
@@ -102,6 +106,7 @@ pub(crate) fn Caption(props: &CaptionProps) -> Html {
         <div class={classes!("caption-row", outcome.map(Outcome::class), is_question.then_some("question"), is_scripted.then_some("is-scripted"), props.is_tall.then_some("is-tall"), props.violation.is_some().then_some("has-violation"))}>
             <div class="narration">
                 { content(&props.content, &scenes, &props.intent) }
+                if props.is_suspended { { suspension_badge() } }
                 if let Some(text) = &props.diagnosis {
                     { diagnosis(text, &props.intent) }
                 } else if props.has_task {

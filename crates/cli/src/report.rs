@@ -129,6 +129,7 @@ fn report_script(result: &RunResult, out: &mut dyn Write) -> io::Result<()> {
     for action in &frame.script {
         let state = match &action.state {
             ActionStatus::Pending => "pending".to_owned(),
+            ActionStatus::Suspended => "suspended".to_owned(),
             ActionStatus::Waiting(reason) => reason.clone(),
             ActionStatus::Done(us) => format!("done at {}", show_us(*us)),
             ActionStatus::Refused(reason) => format!("refused: {reason}"),

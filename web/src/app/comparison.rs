@@ -2,7 +2,9 @@
 
 use catalog::job::{JobProgress, Request};
 use catalog::{Seeds, differences, without_target};
-use playback::{Difference, OpensAt, RunEdit, Seek, Simulation, StopReason, first_difference};
+use playback::{
+    Difference, OpensAt, Refused, RunEdit, Seek, Simulation, StopReason, first_difference,
+};
 use run_format::SavedRun;
 use view_model::MetricTable;
 
@@ -19,6 +21,9 @@ const COMPARED_STEPS_MAX: u64 = 20_000;
 /// How many seeds "Run many seeds" plays.
 const SEEDS: usize = 100;
 
+/// A way to apply a command: [`Simulation::intervene`] or [`Simulation::what_if`].
+pub(super) type Intervene = fn(&mut Simulation, &str) -> Result<(), Refused>;
+
 /// The state of a comparison.
 pub(crate) struct Comparison {
     /// The pane that is not active.
@@ -27,6 +32,8 @@ pub(crate) struct Comparison {
     pub(super) divergence: Option<Difference>,
     /// The slot of the run that replays the other without a cause, if "Why?" opened it.
     pub(super) replay: Option<Slot>,
+    /// The run that was compared before the baseline of a what-if run took its place.
+    pub(super) displaced: Option<SavedRun>,
     analysis: Option<Analysis>,
 }
 
@@ -46,6 +53,7 @@ impl Comparison {
             other,
             divergence: None,
             replay: None,
+            displaced: None,
             analysis: previous.and_then(|it| it.analysis),
         }
     }
@@ -83,11 +91,17 @@ impl Comparison {
     }
 
     /// Applies a command to the other run. The error is a message for the user.
-    pub(super) fn mirror_command(&mut self, command: &str, original: &str) -> Result<(), String> {
+    pub(super) fn mirror_command(
+        &mut self,
+        intervene: Intervene,
+        command: &str,
+        original: &str,
+    ) -> Result<(), String> {
         let run = &mut self.other.run;
-        let result = run.simulation.intervene(command);
-        let result = result
-            .or_else(|error| run.simulation.intervene(&without_target(original).ok_or(error)?));
+        let result = intervene(&mut run.simulation, command);
+        let result = result.or_else(|error| {
+            intervene(&mut run.simulation, &without_target(original).ok_or(error)?)
+        });
         result.map_err(|error| format!("Not applied to {}: {error}", run.system.title))
     }
 

@@ -219,6 +219,7 @@ impl OpenDeck {
     pub(super) fn is_at_slide_start(&self, session: &Session) -> bool {
         let pane = &session.runs.active;
         !session.player.is_playing()
+            && pane.data.frame.what_if.is_none()
             && pane.data.frame.position.at_us <= self.slide().start_us
             && pane.pause_points_passed() <= self.skipped_pause_points
     }
@@ -241,7 +242,8 @@ impl OpenDeck {
             return !is_changed;
         }
         match session.find_next_pause_point() {
-            NextPausePoint::NoneLeft => true,
+            // After the outcome of a change, the rest of the slide is not skipped by accident.
+            NextPausePoint::NoneLeft => !is_changed || !session.has_suspended_pause_point(),
             // The first key press shows the effect of the change.
             NextPausePoint::Never => !is_changed || session.player.is_playing(),
             NextPausePoint::At(_) | NextPausePoint::BeyondLimit => false,
@@ -255,6 +257,7 @@ pub(super) fn enclosing_deck(action: Action, session: &Session) -> Option<(Deck,
     let is_past_end = action == Action::NextPausePoint
         && session.runs.active.has_pause_points()
         && !session.player.is_playing()
+        && !session.has_suspended_pause_point()
         && session.find_next_pause_point() == NextPausePoint::NoneLeft;
     let is_past_start = action == Action::PreviousPausePoint && session.at_us() == 0;
     if !is_past_end && !is_past_start {

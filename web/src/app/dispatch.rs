@@ -50,7 +50,7 @@ impl App {
                 dialogs.close_menu(fx);
             }
             Intent::SendCommand(command) => {
-                session.runs.active.command_error = session.intervene(&command, fx).err();
+                session.runs.active.command_error = session.what_if(&command, fx).err();
             }
             Intent::Partition(names) => session.partition(&names, fx),
             Intent::Seek(at_us) => session.seek(Seek::To(at_us), fx),
@@ -132,6 +132,7 @@ impl App {
             Action::HealAll => session.change(RunEdit::HealAll, fx),
             Action::Undo => session.change(RunEdit::Undo, fx),
             Action::Redo => session.change(RunEdit::Redo, fx),
+            Action::CompareWithBaseline => session.toggle_baseline(fx),
             Action::OtherRun => session.activate_other(fx),
             Action::EndComparison => session.end_comparison(fx),
             Action::Tree => session.toggle_main_view(fx),

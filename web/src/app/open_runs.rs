@@ -96,10 +96,18 @@ impl OpenRuns {
     }
 
     /// Names a compared run by what distinguishes it: its system, else its settings, else the
-    /// first scripted command that the other run lacks.
+    /// first scripted command that the other run lacks. Beside a baseline, that is the intervention.
     pub(super) fn label(&self, pane: &Pane) -> String {
         if let Some(slot) = self.comparison.as_ref().and_then(|it| it.replay) {
             return if slot == pane.slot { pane.run.title() } else { "As it happened" }.to_owned();
+        }
+        if let Some(changed) = self.beside_baseline()
+            && let Some(cause) = changed.run.simulation.cause()
+        {
+            return format!(
+                "{} {cause}",
+                if changed.slot == pane.slot { "With" } else { "Without" }
+            );
         }
         let other = self.other().filter(|it| it.slot != pane.slot).unwrap_or(&self.active);
         let [this, other] = [pane, other].map(|it| (&*it.run.saved, &it.data.settings[..]));

@@ -170,7 +170,8 @@ impl Pane {
     }
 
     pub(super) fn has_pause_points(&self) -> bool {
-        self.data.frame.script.iter().any(|action| action.pause_point)
+        let frame = &self.data.frame;
+        frame.what_if.is_some() || frame.script.iter().any(|action| action.pause_point)
     }
 
     pub(super) fn pause_points_passed(&self) -> usize {

@@ -172,7 +172,10 @@ impl PaneData {
         let pause_points = self.frame.script.iter().filter(|action| action.pause_point);
         let reached = pause_points.filter_map(|action| match action.state {
             ActionStatus::Done(at_us) => Some(at_us),
-            ActionStatus::Pending | ActionStatus::Waiting(_) | ActionStatus::Refused(_) => None,
+            ActionStatus::Pending
+            | ActionStatus::Waiting(_)
+            | ActionStatus::Refused(_)
+            | ActionStatus::Suspended => None,
         });
         let reached: Vec<u64> = reached.collect();
         let is_past_tip = self.pause_points_us.iter().any(|at_us| self.timeline.tip_us < *at_us);

@@ -76,7 +76,13 @@ impl Run {
     /// The same script from the start, without the user's interventions.
     pub(crate) fn without_interventions(&self) -> SavedRun {
         let saved = SavedRun::clone(&self.saved);
-        SavedRun { interventions: Vec::new(), digests: Vec::new(), position: None, ..saved }
+        SavedRun {
+            interventions: Vec::new(),
+            suspension: None,
+            digests: Vec::new(),
+            position: None,
+            ..saved
+        }
     }
 
     pub(crate) fn title(&self) -> &str {

@@ -8,6 +8,7 @@ mod pause_points;
 mod play;
 #[cfg(test)]
 mod tests;
+mod what_if;
 
 use playback::{OpensAt, Seek};
 use run_format::SavedRun;
@@ -145,6 +146,7 @@ impl Session {
 
     /// Reads the frames at the playhead. Other data is derived from them once per message.
     pub(super) fn refresh_frames(&mut self) {
+        self.plan_consequences();
         for (pane, caption) in self.runs.iter_mut().zip(self.player.captions()) {
             pane.refresh_frame(caption);
         }

@@ -10,7 +10,7 @@ use super::run::Origin;
 use super::{App, Msg, Notice, picture};
 use crate::caption::{
     Caption, CaptionText, Controls, Guide, Violation, diagnosis, has_long_answer, has_long_choices,
-    is_long, open_task,
+    is_long, open_task, suspension_badge,
 };
 use crate::dialogs::{DialogContext, frame};
 use crate::header::Header;
@@ -39,6 +39,10 @@ impl Callbacks {
     pub(super) fn of(&self, pane: &Pane) -> (Callback<Intent>, Callback<PointerInput>) {
         self.panes[usize::from(pane.slot == Slot::Second)].clone()
     }
+}
+
+fn is_suspended(frame: &view_model::Frame) -> bool {
+    frame.what_if.is_some_and(|it| it.is_suspended)
 }
 
 impl App {
@@ -87,7 +91,7 @@ impl App {
         html! {
             <Header system={pane.run.system.name} title={self.workspace.title().to_owned()} frame={pane.data.panel_frame.clone()}
                 changed={(session.lesson.is_none() && !is_comparison && !has_moved_slider).then(|| pane.run.changed_settings.clone())}
-                is_mirrored={is_comparison.then_some(session.runs.mirrors_interventions)} is_drawer_open={self.workspace.view.drawer.is_open}
+                is_mirrored={is_comparison.then(||session.runs.is_mirrored())} is_drawer_open={self.workspace.view.drawer.is_open}
                 intent={self.callbacks.intent.clone()} />
         }
     }
@@ -125,8 +129,9 @@ impl App {
         let is_alone = self.has_controls_in_footer();
         let frames: Vec<_> = panes.iter().map(|it| it.data.panel_frame.clone()).collect();
         html! {
-            <Caption {content} {frames} {violation} diagnosis={self.diagnosis().filter(|_| !is_alone && !is_verdict)}
-                has_task={open_task(frame).is_some() && !is_verdict} has_choices={workspace.choices().is_some_and(|it| it.is_open())} {is_tall} intent={self.callbacks.intent.clone()}>
+            <Caption { content} {frames} {violation} diagnosis={self.diagnosis().filter(|_| !is_alone && !is_verdict)}
+                is_suspended={is_suspended(frame) && !is_alone}
+                has_task={open_task(frame).is_some() && frame.what_if.is_none() && !is_verdict} has_choices={workspace.choices().is_some_and(|it| it.is_open())} {is_tall} intent={self.callbacks.intent.clone()}>
                 if !is_alone { { self.controls() } }
             </Caption>
         }
@@ -158,6 +163,7 @@ impl App {
             off_script: workspace.is_off_script(),
             question_action: workspace.question_action(),
             has_answer: workspace.is_answer_next(),
+            shows_baseline: session.runs.beside_baseline().is_some(),
             next: session
                 .lesson
                 .as_ref()
@@ -231,6 +237,7 @@ impl App {
                 lecture={workspace.view.is_lecture.then(|| AttrValue::from(workspace.title().to_owned()))}
                 slide={workspace.deck.as_ref().map(|deck| AttrValue::from(deck.counter()))}
                 width={timeline.size.0} track={timeline.node.clone()} intent={self.callbacks.intent.clone()}>
+                if has_controls && is_suspended(&data.frame) { { suspension_badge() } }
                 if let Some(text) = stall { { diagnosis(&text, &self.callbacks.intent) } }
                 if has_controls { { self.controls() } }
             </Footer>

@@ -14,6 +14,7 @@ mod spotlight;
 mod start;
 #[cfg(test)]
 mod tests;
+mod what_if;
 
 use catalog::links::Links;
 use run_format::Arrangement;
@@ -172,14 +173,15 @@ impl Workspace {
             return self.session.first_change.is_some();
         }
         let pane = self.pane();
-        pane.data.panel_frame.can_undo
-            && pane.has_pause_points()
-            && pane.run.saved.interventions.is_empty()
+        pane.data.frame.what_if.is_some()
+            || pane.data.panel_frame.can_undo
+                && pane.has_pause_points()
+                && pane.run.saved.interventions.is_empty()
     }
 
     pub(super) fn return_to_script(&mut self, fx: &mut Effects) {
         if self.is_off_script() {
-            self.session.undo_all(fx);
+            self.session.return_to_script(fx);
         }
     }
 

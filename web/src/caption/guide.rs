@@ -21,6 +21,8 @@ pub(crate) struct Guide {
     pub(crate) question_action: Option<Action>,
     /// Whether an answer can be shown.
     pub(crate) has_answer: bool,
+    /// Whether the same run without those changes is beside it.
+    pub(crate) shows_baseline: bool,
     /// The title of the next scenario in the gallery.
     pub(crate) next: Option<AttrValue>,
     /// In a deck, the action after the last pause point of the slide.
@@ -33,6 +35,9 @@ pub(crate) struct Guide {
 
 impl Guide {
     pub(super) fn buttons(&self, intent: &Callback<Intent>) -> Html {
+        if let Some(what_if) = self.frame.what_if.filter(|it| it.is_suspended) {
+            return self.what_if_buttons(what_if, intent);
+        }
         let (reached, count) = pause_points_reached(&self.frame);
         let [reached, count] = [reached, count].map(|it| it.saturating_sub(self.skipped));
         html! {

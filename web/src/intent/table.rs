@@ -36,6 +36,7 @@ pub(crate) enum Action {
     Undo,
     Redo,
     BackToScript,
+    CompareWithBaseline,
     Restart,
     NewSeed,
     PreviousRun,
@@ -157,7 +158,7 @@ impl ActionInfo {
 
 /// All actions, in the order of the help.
 #[rustfmt::skip]
-pub(crate) static ACTIONS: [ActionInfo; 85] = [
+pub(crate) static ACTIONS: [ActionInfo; 86] = [
     row(Action::PlayPause, "play", "Play", "Play or pause", &[key(" ")]).in_section(HelpSection::Playback),
     row(Action::StepForward, "forward", "Step forward", "Step one event forward", &[key("ArrowRight")]).in_section(HelpSection::Playback).repeating(),
     row(Action::StepBack, "back", "Step back", "Step one event back", &[key("ArrowLeft")]).in_section(HelpSection::Playback).repeating(),
@@ -189,6 +190,7 @@ pub(crate) static ACTIONS: [ActionInfo; 85] = [
     row(Action::Undo, "undo", "Undo", "Undo your last fault or command", &[control("z")]).in_section(HelpSection::Faults).repeating(),
     row(Action::Redo, "redo", "Redo", "Redo it", &[control_shift("z"), control("y")]).in_section(HelpSection::Faults).repeating(),
     row(Action::BackToScript, "back-to-plan", "Back to the script", "Undo all your changes and return to where you left the scenario", &[key("j")]).in_section(HelpSection::Faults),
+    row(Action::CompareWithBaseline, "baseline", "Compare with the baseline", "Show the same run without your faults and commands beside this one, or hide it", &[shift("c")]).in_section(HelpSection::Faults),
     row(Action::Restart, "reset", "Restart", "Restart this run without your faults and commands", &[]).in_section(HelpSection::Run),
     row(Action::NewSeed, "new-seed", "Restart with a new seed", "Restart with a new random seed", &[key("n")]).in_section(HelpSection::Run),
     row(Action::PreviousRun, "earlier-run", "Reopen the previous run", "Return to the run that this one replaced", &[]).in_section(HelpSection::Run),

@@ -50,7 +50,10 @@ pub(super) fn script(frame: &Frame, run: &SavedRun, intent: &Callback<Intent>) -
 fn hidden_count(frame: &Frame) -> usize {
     let actions = &frame.script;
     let is_pending = |action: &ScriptAction| {
-        matches!(action.state, ActionStatus::Pending | ActionStatus::Waiting(_))
+        matches!(
+            action.state,
+            ActionStatus::Pending | ActionStatus::Waiting(_) | ActionStatus::Suspended
+        )
     };
     let is_open = |at: &usize| {
         !actions[*at].question.is_empty()
@@ -67,13 +70,14 @@ fn item(index: usize, frame: &Frame, intent: &Callback<Intent>) -> Html {
         ActionStatus::Waiting(reason) => ("…", "is-waiting", reason.clone()),
         ActionStatus::Done(at_us) => ("✓", "is-done", format!("done at {}", seconds(*at_us))),
         ActionStatus::Refused(reason) => ("✕", "is-refused", reason.clone()),
+        ActionStatus::Suspended => ("–", "is-ahead", "suspended".to_owned()),
     };
     let jump = match action.state {
         ActionStatus::Done(at_us) => Some(Intent::Seek(at_us)),
         ActionStatus::Pending | ActionStatus::Waiting(_) => {
             Some(Intent::PlayUntil(TargetEvent::Action(index)))
         }
-        ActionStatus::Refused(_) => None,
+        ActionStatus::Refused(_) | ActionStatus::Suspended => None,
     };
     let button = jump.map(|jump| {
         let onclick = intent.reform(move |_| jump.clone());

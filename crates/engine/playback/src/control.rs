@@ -132,7 +132,7 @@ pub enum RunEdit {
     Redo,
     /// Switches to the branch with this number. The current branch is kept.
     Branch(u32),
-    /// Heals and restarts everything, with at most one intervention per fault.
+    /// Heals and restarts everything, with at most one intervention per fault. Suspends the script.
     HealAll,
 }
 

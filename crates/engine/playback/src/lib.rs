@@ -9,6 +9,8 @@
 //! *script* lists the actions of a scenario; a *pause point* is one at which playback pauses. An
 //! *intervention* is a command of the user. One made before the tip starts a new *branch*.
 //!
+//! - [`Simulation::what_if`] suspends the script, and [`Simulation::plan_consequences`] narrates
+//!   what follows instead.
 //! - [`Pace`] chooses the playback speed for an audience.
 //! - [`spotlight`] finds the parts of a scene that a sentence is about.
 //! - [`trace`] and [`history`] write a run for external tools.

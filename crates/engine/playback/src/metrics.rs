@@ -9,3 +9,4 @@ mod stalls;
 pub(crate) use alerts::STALL_US_MAX;
 pub(crate) use counts::Counts;
 pub(crate) use series::{MetricsConfig, Recorder, Sample};
+pub(crate) use stalls::{Access, Stalls};

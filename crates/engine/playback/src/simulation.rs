@@ -5,7 +5,7 @@
 
 use protocol::Micros;
 use run_format::check::RunField;
-use run_format::{Expect, RecordedDigest, SavedPosition, SavedRun};
+use run_format::{Expect, RecordedDigest, SavedPosition, SavedRun, Suspension};
 use sim::{Checkpoints, Step, StepLog, StepSummary, World};
 use system_api::{Cluster, Config, Node, SystemRef};
 use verify::{Advance, Run, Script};
@@ -38,6 +38,7 @@ mod pseudocode;
 mod questions;
 mod replay;
 mod series;
+mod suspension;
 mod tables;
 mod target;
 mod to_captioned_scenario;
@@ -45,6 +46,7 @@ mod to_scenario;
 mod traffic;
 mod waiting;
 mod warnings;
+mod what_if;
 
 use self::console_log::ConsoleLog;
 use self::discards::Discards;
@@ -54,6 +56,7 @@ use self::narration::Narrator;
 use self::pause_points::PausePoint;
 use self::replay::Replay;
 use self::target::StopCondition;
+use self::what_if::Plan;
 
 /// A run of one system, with its history.
 pub struct Simulation {
@@ -84,7 +87,10 @@ pub struct Simulation {
     /// The number and the description of the last step that was played on its own.
     last_single_step: Option<(u64, sim::Sentence)>,
     recorded_digests: Vec<Option<u16>>,
-    redo: Vec<run_format::Intervention>,
+    /// The undone interventions, each with the suspension that it had made.
+    redo: Vec<(run_format::Intervention, Option<Suspension>)>,
+    added_pause_points: Vec<u64>,
+    plan: Plan,
     branches: Vec<SavedBranch>,
     branches_opened: u32,
     violation_reported: u64,
@@ -105,6 +111,7 @@ struct Epoch {
 struct SavedBranch {
     number: u32,
     interventions: Vec<run_format::Intervention>,
+    suspension: Option<Suspension>,
     recorded_digests: Vec<Option<u16>>,
     from: Micros,
     tip: Micros,
@@ -137,6 +144,7 @@ impl Simulation {
         let position = (opens_at == OpensAt::Playhead).then(|| self.saved());
         SavedRun {
             interventions: self.script.interventions.clone(),
+            suspension: self.script.suspension.clone(),
             digests: self.recorded_digests(),
             position,
             ..self.saved.clone()
@@ -219,6 +227,13 @@ impl Simulation {
             narrator: Narrator::default(),
             last_single_step: None,
             redo: Vec::new(),
+            added_pause_points: saved
+                .suspension
+                .iter()
+                .flat_map(|it| &it.kept_us)
+                .copied()
+                .collect(),
+            plan: Plan::default(),
             branches: Vec::new(),
             branches_opened: 0,
             violation_reported: 0,
@@ -379,6 +394,7 @@ impl Simulation {
         self.console_log.truncate(steps);
         self.discards.truncate(steps);
         self.replay = None;
+        self.plan = Plan::default();
         self.checkpoints.truncate(steps);
         self.pause_points.truncate(self.run.pause_points().len());
         self.epochs.retain(|epoch| epoch.step <= steps);
@@ -420,7 +436,8 @@ impl Simulation {
 
     /// Plays until this time, or until `end` stops it earlier.
     fn play(&mut self, until: Micros, steps_max: u32, end: StopCondition) -> SeekResult {
-        let until = until.min(World::<Cluster>::TIME_MAX);
+        let stop = self.next_stop().filter(|_| end == StopCondition::PausePoint);
+        let until = until.min(stop.map_or(World::<Cluster>::TIME_MAX, |it| it.at));
         for _ in 0..steps_max {
             let pause_points = self.run.pause_points().len();
             let Some(advance) = self.step_or_pause(until) else {
@@ -428,13 +445,19 @@ impl Simulation {
                 if self.step_count() == self.history.len() {
                     self.recorder.sample_until(Micros(self.at.0 + 1), &self.counts);
                 }
-                let is_finished = self.run.is_finished(&self.script);
+                if self.arrives_at(stop) {
+                    return self.result(StopReason::PausePoint);
+                }
+                let is_finished = stop.is_none() && self.run.is_finished(&self.script);
                 let stop = if is_finished { StopReason::Idle } else { end.at_time_limit() };
                 return self.result(stop);
             };
             self.move_playhead(advance.at());
             if let Some(stop) = self.new_violation() {
                 return stop;
+            }
+            if self.arrives_at(stop) {
+                return self.result(StopReason::PausePoint);
             }
             match end {
                 StopCondition::PausePoint if pause_points < self.run.pause_points().len() => {

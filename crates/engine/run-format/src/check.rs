@@ -8,7 +8,7 @@ use std::fmt;
 use sim::delay::{Delay, DelayError};
 
 use super::solution::{ANSWER_MAX, CHOICE_MAX, CHOICES_MAX, CHOICES_MIN};
-use super::{Action, Expect, Intervention, RecordedDigest, SavedRun, Setting, Trigger};
+use super::{Action, Expect, Intervention, RecordedDigest, SavedRun, Setting, Suspension, Trigger};
 
 /// The maximum length of a title, in characters.
 pub const TITLE_MAX: usize = 80;
@@ -95,6 +95,8 @@ pub enum RunField {
     Interventions,
     /// An intervention.
     Intervention(usize),
+    /// The suspension of the script.
+    Suspension,
     /// The digests as a whole.
     RecordedDigests,
     /// A digest.
@@ -170,6 +172,10 @@ pub fn validate(run: &SavedRun) -> Result<(), ValidationError> {
         check_action(index, action)?;
     }
     check_interventions(&run.interventions)?;
+    if let Some(Suspension { at_us, kept_us, .. }) = &run.suspension {
+        check_count(RunField::Suspension, kept_us.len(), ACTIONS_MAX)?;
+        kept_us.iter().chain([at_us]).try_for_each(|us| check_time(RunField::Suspension, *us))?;
+    }
     check_digests(&run.digests, run.interventions.len())?;
     run.position.map_or(Ok(()), |position| check_time(RunField::SavedPosition, position.at_us))
 }
@@ -405,6 +411,7 @@ impl fmt::Display for RunField {
             Self::Reveal(index) => write!(f, "reveal of action {}", index + 1),
             Self::Interventions => f.write_str("interventions"),
             Self::Intervention(index) => write!(f, "intervention {}", index + 1),
+            Self::Suspension => f.write_str("suspension"),
             Self::RecordedDigests => f.write_str("landmarks"),
             Self::RecordedDigest(index) => write!(f, "landmark {}", index + 1),
             Self::SavedPosition => f.write_str("moment"),

@@ -61,6 +61,8 @@ pub struct SavedRun {
     pub script: Vec<Action>,
     /// The actions of the user, in order.
     pub interventions: Vec<Intervention>,
+    /// The point from which the script's faults and captions are left out, if any.
+    pub suspension: Option<Suspension>,
     /// Short digests at some interventions: at most 8, in ascending order of `before`.
     pub digests: Vec<RecordedDigest>,
     /// The point at which the run was shared, if any.
@@ -93,6 +95,7 @@ impl SavedRun {
             until_us: 0,
             script: Vec::new(),
             interventions: Vec::new(),
+            suspension: None,
             digests: Vec::new(),
             position: None,
         }
@@ -268,6 +271,28 @@ pub struct Intervention {
     pub nth: u32,
     /// The command: `crash s1`.
     pub command: String,
+}
+
+/// The point at which the user left the script. Only its client requests go on from there.
+///
+/// It names no intervention and no action, so it stays valid when some of them are removed.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Suspension {
+    /// The simulated time, in microseconds.
+    pub at_us: u64,
+    /// The number of steps at that time which precede it.
+    pub nth: u32,
+    /// The number of pause points that precede it. Several may follow the same step.
+    pub pause_points: u16,
+    /// The times of the pause points that the user has added, which are not left out.
+    pub kept_us: Vec<u64>,
+}
+
+impl Suspension {
+    /// Whether the script is suspended by the time of an intervention.
+    pub fn precedes(&self, intervention: &Intervention) -> bool {
+        (self.at_us, self.nth) <= (intervention.at_us, intervention.nth)
+    }
 }
 
 /// The digest of a run just before an intervention, shortened to 16 bits.

@@ -16,6 +16,7 @@ mod body;
 mod extract;
 mod presentation;
 mod solutions;
+mod suspension;
 mod teaching_fields;
 
 use std::fmt;

@@ -102,6 +102,7 @@ prop_compose! {
         (script, interventions) in (vec(action(), 0..20), interventions()),
         digests in vec(any::<u16>(), 0..8),
         position in option::of((time_us(), any::<u32>(), any::<u16>())),
+        suspension in option::of((time_us(), any::<u32>(), any::<u16>(), vec(time_us(), 0..3))),
     ) -> SavedRun {
         let recorded_digests = (0_u16..).zip(digests).take(interventions.len());
         SavedRun {
@@ -111,6 +112,7 @@ prop_compose! {
             digests: recorded_digests.map(|(before, digest)| RecordedDigest { before, digest }).collect(),
             position: position.map(|(at_us, nth, digest)| SavedPosition { at_us, nth, digest }),
             interventions,
+            suspension: suspension.map(|(at_us, nth, pause_points, kept_us)| synod_run_format::Suspension { at_us, nth, pause_points, kept_us }),
             presentation: synod_run_format::Presentation::default(),
         }
     }

@@ -131,6 +131,10 @@ impl SystemUnderTest for Cluster {
         u8::try_from(config.roster.servers().count()).expect("a roster has at most 128 nodes")
     }
 
+    fn is_client(config: &Config, node: NodeId) -> bool {
+        config.roster.is_client(node)
+    }
+
     fn condition(config: &Config, text: &str) -> Result<Condition, String> {
         match condition_warning(config, text) {
             // The run opens with a warning.

@@ -55,6 +55,10 @@ pub trait CommandLine {
     fn effect(&self, _command: &Message) -> Option<String> {
         None
     }
+    /// Whether a command only reads or watches. The user can enter it without suspending a script.
+    fn is_read(&self, _command: &Message) -> bool {
+        false
+    }
     /// Why the node cannot run this command in its current state. A script waits until it can.
     fn wait_reason(&self, _: &World<Cluster>, _: NodeId, _command: &Message) -> Option<String> {
         None

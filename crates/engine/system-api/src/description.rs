@@ -69,6 +69,10 @@ pub trait Description: Adapter + Presentation + Debug + Sync {
     /// The role, epoch and voters of a node, running or not. Shapes, metrics and aliases such as
     /// `leader` are derived from it.
     fn status(&self, world: &World<Cluster>, node: NodeId) -> Status;
+    /// Whether a client acts as the holder of a lock, or as the winner of an election among clients.
+    fn is_holder(&self, _: &World<Cluster>, _client: NodeId) -> bool {
+        false
+    }
     /// Every set of nodes whose quorum may be needed for progress, with the size of that quorum.
     /// The fuzzer heals these quorums, and the commands with `minority` or `halves` divide them.
     fn quorums(&self, world: &World<Cluster>) -> Vec<(NodeSet, u64)> {

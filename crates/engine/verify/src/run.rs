@@ -6,6 +6,7 @@
 //! continues exactly like the original.
 
 mod control;
+mod suspension;
 
 use protocol::Micros;
 use run_format::{ClockMode, SavedRun};
@@ -37,6 +38,9 @@ pub struct Run<S: SystemUnderTest> {
     captions: usize,
     /// See [`Self::has_idled`].
     idled: bool,
+    is_suspended: bool,
+    /// See [`Self::rescheduled`]. Empty before the suspension.
+    rescheduled: Vec<Option<Micros>>,
 }
 
 /// The result of advancing a run once.
@@ -91,6 +95,15 @@ pub enum ActionState {
     Done(Micros),
     /// The action failed for this reason.
     Refused(String),
+    /// The action is left out, because the script was suspended before it.
+    Suspended,
+}
+
+impl ActionState {
+    /// Whether the action may still happen.
+    pub const fn is_open(&self) -> bool {
+        matches!(self, Self::Pending | Self::Waiting(_))
+    }
 }
 
 /// An intervention that was skipped, since it was no longer possible.
@@ -105,6 +118,7 @@ pub struct SkippedIntervention {
 /// The source and the time of the next step.
 enum Next<S: SystemUnderTest> {
     Intervention(Micros),
+    Suspension(Micros),
     Script(usize, Micros),
     Clock(Step<S::Node>),
 }
@@ -113,7 +127,7 @@ impl<S: SystemUnderTest> Next<S> {
     fn at(&self) -> Micros {
         match self {
             Self::Clock(step) => step.at,
-            Self::Intervention(at) | Self::Script(_, at) => *at,
+            Self::Intervention(at) | Self::Suspension(at) | Self::Script(_, at) => *at,
         }
     }
 }
@@ -144,6 +158,8 @@ impl<S: SystemUnderTest> Run<S> {
             pause_points: Vec::new(),
             captions: 0,
             idled: false,
+            is_suspended: false,
+            rescheduled: Vec::new(),
         }
     }
 
@@ -240,6 +256,10 @@ impl<S: SystemUnderTest> Run<S> {
                     Some(step)
                 }
                 Next::Intervention(at) => self.take_intervention(script, at, events),
+                Next::Suspension(_) => {
+                    self.suspend(script, script.suspension.as_ref()?);
+                    None
+                }
                 Next::Script(index, at) => self.take_action(script, index, at, events),
             };
             self.idled = step.is_none();
@@ -313,6 +333,10 @@ impl<S: SystemUnderTest> Run<S> {
             (None, Some(step)) => Some(Next::Clock(step)),
             (None, None) => None,
         };
+        if let Some(at) = self.suspension_due(script, next.as_ref()) {
+            let shown = self.was_shown(script, next.as_ref()).then_some(next).flatten();
+            return Some(shown.unwrap_or(Next::Suspension(at))).filter(|it| it.at() <= until);
+        }
         let due = next.as_ref().map(Next::at);
         if let Some(at) = self.intervention_due(script, due) {
             return (at <= until).then_some(Next::Intervention(at));
@@ -323,9 +347,15 @@ impl<S: SystemUnderTest> Run<S> {
     /// The time of the next intervention, if it goes before everything else that is due.
     fn intervention_due(&self, script: &Script<S>, due: Option<Micros>) -> Option<Micros> {
         let intervention = script.interventions.get(self.next_intervention)?;
-        let at = Micros(intervention.at_us).max(self.world.now());
-        let nth = if self.world.now() == at { self.world.nth() } else { 0 };
-        let first = due.is_none_or(|due| at < due || (at == due && nth >= intervention.nth));
+        self.point_due((intervention.at_us, intervention.nth), due)
+    }
+
+    /// The time of a point, given by its time and its step within that instant, if it comes before
+    /// `due`.
+    fn point_due(&self, (at_us, nth): (u64, u32), due: Option<Micros>) -> Option<Micros> {
+        let at = Micros(at_us).max(self.world.now());
+        let steps = if self.world.now() == at { self.world.nth() } else { 0 };
+        let first = due.is_none_or(|due| at < due || (at == due && steps >= nth));
         first.then_some(at)
     }
 
@@ -344,6 +374,9 @@ impl<S: SystemUnderTest> Run<S> {
         }
         let actions = script.actions.iter().zip(&self.actions).enumerate();
         let timed = actions.filter_map(|(index, (action, state))| match (&action.trigger, state) {
+            (_, ActionState::Pending) if let Some(at) = self.rescheduled(index) => {
+                Some((index, at.max(self.world.now())))
+            }
             (ParsedTrigger::At(at), ActionState::Pending) => {
                 Some((index, (*at).max(self.world.now())))
             }
@@ -414,7 +447,8 @@ impl<S: SystemUnderTest> Run<S> {
         };
         self.actions[index] = state;
         if step.is_some() {
-            self.pause_points.extend(script.actions[index].is_pause_point.then_some(index));
+            let pauses = script.actions[index].is_pause_point && !self.is_suspended;
+            self.pause_points.extend(pauses.then_some(index));
         } else {
             self.test_next_trigger(script, &[]);
         }
@@ -461,12 +495,10 @@ impl<S: SystemUnderTest> Run<S> {
 
     /// Tests the condition of the first script action that has not finished.
     fn test_next_trigger(&mut self, script: &Script<S>, events: &[Event<S::Node>]) {
-        if self.ready.is_some() {
+        if self.ready.is_some() || self.is_suspended {
             return;
         }
-        let is_finished =
-            |state: &ActionState| matches!(state, ActionState::Done(_) | ActionState::Refused(_));
-        let Some(first) = self.actions.iter().position(|state| !is_finished(state)) else { return };
+        let Some(first) = self.actions.iter().position(ActionState::is_open) else { return };
         let holds = match &script.actions[first].trigger {
             ParsedTrigger::At(_) => false,
             ParsedTrigger::Immediately => true,

@@ -4,7 +4,7 @@
 use std::fmt;
 
 use protocol::{Micros, NodeId};
-use run_format::{Action, ClockMode, Intervention, SavedRun, Trigger};
+use run_format::{Action, ClockMode, Intervention, SavedRun, Suspension, Trigger};
 use sim::fault_syntax::ParseFaultError;
 use sim::{Choice, CommandOf, Event, Step, System, World};
 
@@ -23,6 +23,11 @@ pub trait SystemUnderTest: System {
 
     /// The number of servers. They are the first nodes, and the clients follow.
     fn servers(config: &Self::Config) -> u8;
+
+    /// Whether a node is a client, whose commands are requests.
+    fn is_client(config: &Self::Config, node: NodeId) -> bool {
+        Self::servers(config) <= node.0
+    }
 
     /// Parses a condition: `leader elected`.
     fn condition(config: &Self::Config, text: &str) -> Result<Self::Condition, String>;
@@ -156,6 +161,8 @@ pub struct Script<S: SystemUnderTest> {
     pub(crate) actions: Vec<ParsedAction<S>>,
     /// The interventions, in order.
     pub interventions: Vec<Intervention>,
+    /// The point from which only the requests among the actions go on.
+    pub suspension: Option<Suspension>,
 }
 
 #[derive(Clone, Debug)]
@@ -197,7 +204,8 @@ impl<S: SystemUnderTest> Script<S> {
             })
         };
         let actions = run.script.iter().enumerate().map(read).collect::<Result<_, _>>()?;
-        Ok(Self { clock: run.clock, actions, interventions: run.interventions.clone() })
+        let (interventions, suspension) = (run.interventions.clone(), run.suspension.clone());
+        Ok(Self { clock: run.clock, actions, interventions, suspension })
     }
 
     /// Finds the first command that is invalid in every state of this system. Returns its index and

@@ -102,7 +102,10 @@ fn timed_script(original: &mut Simulation, saved: &SavedRun) -> Vec<Action> {
             ActionStatus::Pending if matches!(scripted.trigger, Trigger::At(_)) => {
                 scripted.trigger.clone()
             }
-            ActionStatus::Pending | ActionStatus::Waiting(_) | ActionStatus::Refused(_) => {
+            ActionStatus::Pending
+            | ActionStatus::Waiting(_)
+            | ActionStatus::Refused(_)
+            | ActionStatus::Suspended => {
                 return None;
             }
         };

@@ -100,12 +100,13 @@ pub fn linked_scenario(text: &str) -> Option<Result<decks::Runs, String>> {
     Some(require_scenario(name).and_then(|scenario| {
         let mut runs = decks::Runs::of_scenario(scenario);
         if let Some(then) = run_format::deck::link::parameter(text, "then") {
-            let SavedRun { interventions, digests, position, .. } =
+            let SavedRun { interventions, suspension, digests, position, .. } =
                 run_format::read(&format!("#s={then}"))?;
             if let Some(second) = &mut runs.second {
                 second.interventions.clone_from(&interventions);
+                second.suspension.clone_from(&suspension);
             }
-            runs.first = SavedRun { interventions, digests, position, ..runs.first };
+            runs.first = SavedRun { interventions, suspension, digests, position, ..runs.first };
         }
         Ok(runs)
     }))

@@ -31,3 +31,4 @@ mod spotlight;
 mod status;
 mod tables;
 mod tasks;
+mod what_if;

@@ -95,6 +95,7 @@ fn write_outcome(sim: &mut Sim, run: &SavedRun, out: &mut String) -> fmt::Result
         let state = match &action.state {
             ActionStatus::Done(us) => show_us(*us),
             ActionStatus::Pending => "pending".to_owned(),
+            ActionStatus::Suspended => "suspended".to_owned(),
             ActionStatus::Waiting(reason) | ActionStatus::Refused(reason) => reason.clone(),
         };
         writeln!(out, "{}: {} ({state})", action.trigger, action.command)?;

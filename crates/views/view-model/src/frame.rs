@@ -53,6 +53,9 @@ pub struct Frame {
     /// The index in the script of the pause point at the playhead, if any.
     #[serde(rename = "beat")]
     pub pause_point: Option<usize>,
+    /// The narration of the user's interventions, once they have suspended the script or attempt a
+    /// task.
+    pub what_if: Option<WhatIf>,
     /// Interventions that could not be applied.
     pub skipped: Vec<Skipped>,
     /// The metrics up to the playhead.
@@ -71,6 +74,27 @@ pub struct Frame {
     pub can_undo: bool,
     /// Whether an intervention can be redone.
     pub can_redo: bool,
+}
+
+/// The progress through the *stops* of what-if mode: the user's interventions, their consequences,
+/// and the outcome. Playback pauses at them as it does at pause points.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+pub struct WhatIf {
+    /// Whether the script is suspended. During a task it is not.
+    pub is_suspended: bool,
+    /// The number of stops up to the playhead.
+    pub reached: usize,
+    /// The number of all stops.
+    pub count: usize,
+    /// Whether the narration is the caption of a stop at the playhead.
+    pub is_at_stop: bool,
+}
+
+impl WhatIf {
+    /// Whether no stop is left.
+    pub const fn is_finished(&self) -> bool {
+        self.reached == self.count
+    }
 }
 
 /// A headline and its explanation.
@@ -179,6 +203,8 @@ pub enum ActionStatus {
     Done(u64),
     /// It was impossible, or its node ignored or rejected it, for this reason.
     Refused(String),
+    /// It is left out, because the script was suspended before it.
+    Suspended,
 }
 
 /// An intervention that could not be applied.

@@ -25,7 +25,7 @@ pub use bug::Bug;
 pub use event_log::{EventLog, EventLogLine};
 pub use frame::{
     ActionStatus, ActiveFault, Frame, InvariantState, InvariantStatus, Narration, Position,
-    ScriptAction, Skipped, ViolationReport,
+    ScriptAction, Skipped, ViolationReport, WhatIf,
 };
 pub use inspector::{
     CommandInput, Fact, FactGroup, Inspection, MenuAction, MenuGroup, Selection, SettingForm,

@@ -38,6 +38,10 @@ impl Session {
                 self.play();
                 fx.notify(UNREACHABLE);
             }
+            NextPausePoint::NoneLeft if self.has_suspended_pause_point() => {
+                self.pause(fx);
+                Self::notify_of_end(fx);
+            }
             NextPausePoint::At(_) | NextPausePoint::BeyondLimit | NextPausePoint::NoneLeft => {}
         }
     }

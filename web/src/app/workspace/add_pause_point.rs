@@ -26,7 +26,9 @@ impl Workspace {
             // Inserting has moved the playhead.
             None => self.session.seek(Seek::To(at_us - 1), fx),
             Some(saved) => {
+                let added = simulation.added_pause_points().clone();
                 if self.reopen(saved, fx) {
+                    *self.session.runs.active.run.simulation.added_pause_points() = added;
                     (self.session.player.mode, self.session.player.stops_at_pause_points) =
                         (Mode::Paused, true);
                     self.session.seek(Seek::To(at_us), fx);
@@ -88,6 +90,7 @@ fn solution(pause: &NewPausePoint) -> Result<Solution, String> {
 /// pending at its time, so that it delays no condition.
 fn insert(simulation: &mut Simulation, actions: Vec<(u64, Action)>) -> Result<SavedRun, String> {
     let mut saved = simulation.save(OpensAt::Start);
+    let times: Vec<u64> = actions.iter().map(|(at_us, _)| *at_us).collect();
     for (inserted, (at_us, action)) in actions.into_iter().enumerate() {
         let mut stops = std::iter::repeat_with(|| simulation.seek(Seek::To(at_us), STEPS_MAX).stop);
         if stops.find(|stop| *stop != StopReason::Violation) == Some(StopReason::StepLimit) {
@@ -107,6 +110,8 @@ fn insert(simulation: &mut Simulation, actions: Vec<(u64, Action)>) -> Result<Sa
             saved.until_us = saved.until_us.max(at_us);
         }
     }
+    saved.suspension.iter_mut().for_each(|it| it.kept_us.extend(&times));
     validate(&saved).map_err(|error| error.to_string())?;
+    simulation.added_pause_points().extend(times);
     Ok(saved)
 }

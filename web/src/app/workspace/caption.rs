@@ -28,13 +28,16 @@ impl Workspace {
         {
             return CaptionText::SlideIntro(text(deck.title()), text(&deck.subtitle));
         }
+        if let Some(caption) = self.what_if_caption() {
+            return caption;
+        }
         let question = question(frame).filter(|_| !self.session.player.is_playing());
         if let Some(question) = open_task(frame).or(question) {
-            return CaptionText::Question(self.qualify(question));
+            return CaptionText::Question(text(question));
         }
         let panes = runs.in_order();
         if let Some(pane) = panes.iter().find(|pane| pane.data.frame.narration.is_caption) {
-            let caption = self.qualify(&pane.data.frame.narration.headline);
+            let caption = text(&pane.data.frame.narration.headline);
             return CaptionText::Scripted(caption, text(&pane.run.saved.source));
         }
         let labelled =
@@ -43,12 +46,5 @@ impl Workspace {
             [first, second] => CaptionText::Pair([labelled(first), labelled(second)]),
             _ => CaptionText::Event(frame.narration.clone()),
         }
-    }
-
-    /// Marks a scripted sentence that the user's changes may have made false. A task expects changes.
-    fn qualify(&self, sentence: &str) -> AttrValue {
-        let has_task = self.pane().run.saved.script.iter().any(run_format::Action::is_task);
-        let prefix = if self.is_off_script() && !has_task { "Without your changes: " } else { "" };
-        format!("{prefix}{sentence}").into()
     }
 }

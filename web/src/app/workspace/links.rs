@@ -83,12 +83,18 @@ impl Workspace {
         let options = LinkOptions { lecture: false, ..self.link_options() }.encode();
         let (first, second) = self.session.save(OpensAt::Playhead);
         let suffix = self.links.digest_part(&first, second.as_ref()) + &options;
-        if second.as_ref().is_none_or(|second| second.interventions == first.interventions)
-            && let Some(name) = self.session.runs.scenario_name()
+        if second.as_ref().is_none_or(|second| {
+            (&second.interventions, &second.suspension) == (&first.interventions, &first.suspension)
+        }) && let Some(name) = self.session.runs.scenario_name()
         {
-            let SavedRun { interventions, digests, position, .. } = first.clone();
-            let changes =
-                SavedRun { interventions, digests, position, ..SavedRun::new(&first.system) };
+            let SavedRun { interventions, suspension, digests, position, .. } = first.clone();
+            let changes = SavedRun {
+                interventions,
+                suspension,
+                digests,
+                position,
+                ..SavedRun::new(&first.system)
+            };
             let changes = link::encode(&changes).replacen('s', "then", 1);
             candidates.push(format!("#scenario={name}&{changes}{suffix}"));
         }

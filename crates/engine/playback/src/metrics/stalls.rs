@@ -14,14 +14,14 @@ const IDLE_US_MAX: u64 = 1_000_000;
 
 /// Whether a request reads or writes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Access {
+pub(crate) enum Access {
     Read,
     Write,
 }
 
 /// The write stalls of all clients together, and of each.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Stalls {
+pub(crate) struct Stalls {
     /// The pending requests, by client and number.
     pending: SortedMap<(NodeId, u64), Access>,
     pub(super) all_clients: Stall,
@@ -30,7 +30,7 @@ pub(super) struct Stalls {
 
 impl Stalls {
     /// Records the beginning of a request, unless it is pending.
-    pub(super) fn begin(&mut self, request: (NodeId, u64), access: Access, now: Micros) {
+    pub(crate) fn begin(&mut self, request: (NodeId, u64), access: Access, now: Micros) {
         if !self.pending.contains(request) {
             self.pending.insert(request, access);
             self.record(request.0, access, RequestEvent::Invoked, now);
@@ -38,7 +38,7 @@ impl Stalls {
     }
 
     /// Records the end of a request, if it is pending.
-    pub(super) fn end(&mut self, request: (NodeId, u64), event: RequestEvent, now: Micros) {
+    pub(crate) fn end(&mut self, request: (NodeId, u64), event: RequestEvent, now: Micros) {
         if let Some(access) = self.pending.remove(request) {
             self.record(request.0, access, event, now);
         }
@@ -76,7 +76,7 @@ impl Stalls {
         self.by_client.values().map(|stall| stall.current_us(now)).max().unwrap_or(0)
     }
 
-    pub(super) fn longest(&self, now: Micros) -> LongestStalls {
+    pub(crate) fn longest(&self, now: Micros) -> LongestStalls {
         let of_clients = self.by_client.values().map(|stall| stall.longest_us(now));
         LongestStalls {
             all_clients_us: self.all_clients.longest_us(now),

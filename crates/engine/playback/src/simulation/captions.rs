@@ -9,7 +9,8 @@ use crate::spotlight::{self, Cue};
 impl Simulation {
     /// The cue of the pause point at the playhead, if there is one.
     pub fn cue(&self) -> Option<Cue> {
-        let action = &self.saved.script[self.pause_point_here()?];
+        let action = self.pause_point_here().filter(|_| self.stop_narration().is_none())?;
+        let action = &self.saved.script[action];
         let focus = action.presentation.focus.as_ref().or(self.saved.presentation.focus.as_ref());
         Some(match focus {
             Some(focus) => Cue::Focus(focus.clone()),
@@ -27,6 +28,9 @@ impl Simulation {
         let violations = self.run.violations().iter().filter(|it| it.step == self.step_count());
         let evidence = violations.flat_map(|it| spotlight::subjects(&it.message, scene));
         cued.subjects.extend(evidence);
+        if let Some(narration) = self.stop_narration() {
+            cued.subjects.extend(spotlight::subjects(&narration.headline, scene));
+        }
         if cued.is_empty()
             && let Some(since) = self.previous_pause_time()
             && let Some((_, event)) = self.latest_event().filter(|(at, _)| since <= *at)

@@ -1,12 +1,13 @@
 //! The user's edits of a run: interventions, undo, redo and branches.
 
 use protocol::Micros;
-use run_format::Intervention;
 use run_format::check::{ACTIONS_MAX, validate_intervention};
+use run_format::{Intervention, Suspension};
 use sim::{Choice, Step, World};
 use system_api::{Cluster, Config, Node, command_text, read_commands};
 use verify::SystemUnderTest;
 
+use super::suspension::OnScript;
 use super::{SavedBranch, Simulation, StopCondition};
 use crate::{Refused, RunEdit};
 
@@ -26,6 +27,16 @@ impl Simulation {
     /// Runs a command at the playhead: `crash s1`, `c1 put x 7`, `drop s1>s2#3`. If the playhead is
     /// in the past, this starts a new branch, and the old one is kept.
     pub fn intervene(&mut self, text: &str) -> Result<(), Refused> {
+        self.run_commands(text, OnScript::Continue)
+    }
+
+    /// Like [`Self::intervene`], but a fault or a write also suspends the script: its remaining
+    /// faults and captions are left out, and only its client requests go on.
+    pub fn what_if(&mut self, text: &str) -> Result<(), Refused> {
+        self.run_commands(text, OnScript::Suspend)
+    }
+
+    fn run_commands(&mut self, text: &str, on_script: OnScript) -> Result<(), Refused> {
         let commands =
             read_commands(self.world(), text).map_err(|error| Refused(error.into_reason()))?;
         if ACTIONS_MAX < self.run.interventions_done() + commands.len() {
@@ -37,7 +48,8 @@ impl Simulation {
         }
         for command in &commands {
             let choice = self.checked_choice(self.world(), command).map_err(Refused)?;
-            self.add_intervention(command_text(self.config(), &choice));
+            let suspension = self.suspension_by(&choice).filter(|_| on_script == OnScript::Suspend);
+            self.add_intervention(command_text(self.config(), &choice), suspension);
         }
         Ok(())
     }
@@ -72,19 +84,18 @@ impl Simulation {
         Ok(choice)
     }
 
-    fn add_intervention(&mut self, command: String) {
+    fn add_intervention(&mut self, command: String, suspension: Option<Suspension>) {
+        let earlier = self.script.suspension.clone().filter(|_| self.run.is_suspended());
         let (done, pause_points) = (self.run.interventions_done(), self.run.pause_points().len());
         self.undo_captions();
         self.fork(done, &command);
+        self.script.suspension = earlier.or(suspension);
         let here = self.saved();
         self.script.interventions.push(Intervention { at_us: here.at_us, nth: here.nth, command });
         self.recorded_digests.push(Some(here.digest));
         self.redo.clear();
         self.apply_interventions();
-        while self.run.pause_points().len() < pause_points
-            && self.run.show_caption(&self.script, self.at)
-        {}
-        self.record_pause_points();
+        self.show_captions(pause_points);
     }
 
     /// Undoes the script actions that ran after the last step without causing a new one. On replay,
@@ -126,6 +137,7 @@ impl Simulation {
         self.branches.push(SavedBranch {
             number: self.branches_opened,
             interventions: self.script.interventions.clone(),
+            suspension: self.script.suspension.clone(),
             recorded_digests: self.recorded_digests.clone(),
             from,
             tip: self.tip,
@@ -137,27 +149,30 @@ impl Simulation {
         let last = self.script.interventions.pop();
         let last = last.ok_or_else(|| Refused("Nothing to undo".to_owned()))?;
         self.recorded_digests.pop();
-        self.return_to(&last);
-        self.run_captions();
-        self.redo.push(last);
+        let suspension =
+            self.script.suspension.take_if(|it| (last.at_us, last.nth) <= (it.at_us, it.nth));
+        self.return_to(last.at_us, last.nth);
+        self.show_captions(suspension.as_ref().map_or(usize::MAX, |it| it.pause_points.into()));
+        self.redo.push((last, suspension));
         Ok(())
     }
 
     pub(super) fn redo(&mut self) -> Result<(), Refused> {
         let next = self.redo.pop();
-        let next = next.ok_or_else(|| Refused("Nothing to redo".to_owned()))?;
-        self.return_to(&next);
+        let (next, suspension) = next.ok_or_else(|| Refused("Nothing to redo".to_owned()))?;
+        self.return_to(next.at_us, next.nth);
+        self.script.suspension = suspension.or(self.script.suspension.take());
         self.script.interventions.push(next);
         self.recorded_digests.push(None);
         self.apply_interventions();
         Ok(())
     }
 
-    /// Goes to the time just before an intervention, and ends the current branch there.
-    fn return_to(&mut self, intervention: &Intervention) {
-        let at = Micros(intervention.at_us);
+    /// Goes to this time and this step within it, and ends the current branch there.
+    pub(super) fn return_to(&mut self, at_us: u64, nth: u32) {
+        let at = Micros(at_us);
         let before = if at.0 == 0 { 0 } else { self.history.until(Micros(at.0 - 1)) };
-        let steps = (before + u64::from(intervention.nth)).min(self.history.len());
+        let steps = (before + u64::from(nth)).min(self.history.len());
         self.rewind(steps);
         self.truncate(steps, at);
         self.at = at;
@@ -172,7 +187,11 @@ impl Simulation {
         let old = &self.script.interventions;
         let shared = old.iter().zip(&branch.interventions).take_while(|(a, b)| a == b).count();
         let diverging = [old.get(shared), branch.interventions.get(shared)];
-        let fork = diverging.into_iter().flatten().map(|intervention| intervention.at_us).min();
+        let suspensions = [&self.script.suspension, &branch.suspension];
+        let suspensions =
+            suspensions.into_iter().flatten().filter(|_| suspensions[0] != suspensions[1]);
+        let times = diverging.into_iter().flatten().map(|intervention| intervention.at_us);
+        let fork = times.chain(suspensions.map(|it| it.at_us)).min();
         let fork = Micros(fork.unwrap_or(self.tip.0.min(branch.tip.0)));
         let label = match self.script.interventions.get(shared) {
             Some(intervention) => format!("with {}", intervention.command),
@@ -183,6 +202,7 @@ impl Simulation {
         self.rewind(before.min(self.history.len()));
         self.truncate(self.step_count(), fork);
         self.script.interventions = branch.interventions;
+        self.script.suspension = branch.suspension;
         self.recorded_digests = branch.recorded_digests;
         self.redo.clear();
         self.at = self.world().now();
@@ -211,7 +231,7 @@ impl Simulation {
             return Err(Refused(reason.to_owned()));
         }
         while let Some(heal) = left.first() {
-            self.intervene(heal)?;
+            self.what_if(heal)?;
             let fewer = healable(self);
             assert!(fewer.len() < left.len(), "each heal action ends its fault");
             left = fewer;

@@ -23,7 +23,8 @@ impl Simulation {
     /// The picture at the playhead.
     pub fn frame(&mut self, window: Window) -> Frame {
         let violation = self.run.unexpected().or(self.run.violations().first());
-        let script = script_actions(&self.saved.script, self.run.actions());
+        let mut script = script_actions(&self.saved.script, self.run.actions());
+        self.mark_rescheduled(&mut script);
         let mut scene = self.scene(window);
         scene.spotlight = self.spotlight(self.cue().as_ref(), &scene);
         Frame {
@@ -37,6 +38,7 @@ impl Simulation {
             faults: self.faults().list(),
             script: self.mark_ignored(script),
             pause_point: self.pause_point_here(),
+            what_if: self.what_if_state(),
             skipped: skipped_lines(self.run.skipped(), &self.script.interventions),
             metrics: self.metrics(),
             violation: violation.map(violation_report),
@@ -152,9 +154,17 @@ impl Simulation {
     }
 
     /// The narration of the most important event or state at the playhead.
-    /// That is the last key event, or a caption of the script if that is newer.
+    /// That is a stop of what-if mode, the last key event, or a caption of the script if that is
+    /// newer.
     pub fn narration(&self) -> Narration {
+        if let Some(narration) = self.stop_narration() {
+            return narration;
+        }
+        // A suspended script has no captions but those of the pause points that the user has added.
+        let is_shown =
+            |at| !self.run.is_suspended() || at == self.at && self.pause_point_here().is_some();
         let caption = caption(self.at, &self.saved.script, self.run.actions());
+        let caption = caption.filter(|(at, _)| is_shown(*at));
         combine(caption, self.latest_event(), self.system.narrate(self.world()))
     }
 
@@ -280,7 +290,8 @@ fn caption(now: Micros, script: &[Action], states: &[ActionState]) -> Option<(Mi
         ActionState::Done(_)
         | ActionState::Pending
         | ActionState::Waiting(_)
-        | ActionState::Refused(_) => None,
+        | ActionState::Refused(_)
+        | ActionState::Suspended => None,
     });
     let (at, text) = shown.max_by_key(|(at, _)| *at)?;
     (now.0 <= at.0 + CAPTION_US).then(|| (at, text.as_str().into()))
@@ -340,6 +351,7 @@ fn script_actions(script: &[Action], states: &[ActionState]) -> Vec<ScriptAction
             ActionState::Waiting(reason) => ActionStatus::Waiting(reason.clone()),
             ActionState::Done(at) => ActionStatus::Done(at.0),
             ActionState::Refused(reason) => ActionStatus::Refused(reason.clone()),
+            ActionState::Suspended => ActionStatus::Suspended,
         },
     };
     script.iter().zip(states).map(line).collect()

@@ -9,7 +9,11 @@ use super::Simulation;
 impl Simulation {
     /// The `hide` of the last caption or command that has set one, or else that of the run. That of
     /// the open question is added.
+    /// A suspended script hides nothing, because the consequences may concern any detail.
     pub fn hidden_details(&self) -> impl Iterator<Item = &Detail> {
+        if self.run.is_suspended() {
+            return;
+        }
         let actions = self.saved.script.iter().zip(self.run.actions());
         let set = actions.filter(|(it, _)| it.question.is_empty()).filter_map(|(action, state)| {
             let ActionState::Done(at) = state else { return None };

@@ -124,12 +124,16 @@ impl Simulation {
 
     /// Like [`Self::advance`], but also stops after each narrated event.
     pub fn advance_narrated(&mut self, until_us: u64, steps_max: u32) -> NarratedAdvance {
-        let until = Micros(until_us).min(World::<Cluster>::TIME_MAX);
+        let (stop, is_quiet) = (self.next_stop(), self.awaited_stop().is_some());
+        let until = Micros(until_us).min(stop.map_or(World::<Cluster>::TIME_MAX, |it| it.at));
         for _ in 0..steps_max {
             let pause_points = self.run.pause_points().len();
             let Some(advance) = self.step_or_caption(until) else {
                 self.move_playhead(self.at.max(until));
-                let is_finished = self.run.is_finished(&self.script);
+                if self.arrives_at(stop) {
+                    return self.narrated_advance(StopReason::PausePoint, Novelty::Scripted);
+                }
+                let is_finished = stop.is_none() && self.run.is_finished(&self.script);
                 let stop = if is_finished { StopReason::Idle } else { StopReason::Reached };
                 return self.narrated_advance(stop, Novelty::None);
             };
@@ -140,6 +144,10 @@ impl Simulation {
             };
             let novelty = self.narrator.observe(&self.saved.script, &self.run, &advance, events);
             self.version += u64::from(matches!(advance, Advance::Caption(_)));
+            let has_arrived = self.arrives_at(stop);
+            let is_paused = has_arrived || pause_points < self.run.pause_points().len();
+            let novelty = if is_quiet && !is_paused { Novelty::None } else { novelty };
+            let novelty = if has_arrived { Novelty::Scripted } else { novelty };
             if let Some(stop) = self.new_violation() {
                 // Stopping at a violation also shows the script's caption about it.
                 let is_scripted =
@@ -147,7 +155,7 @@ impl Simulation {
                 let novelty = if is_scripted { Novelty::Scripted } else { novelty };
                 return self.narrated_advance(stop.stop, novelty);
             }
-            if pause_points < self.run.pause_points().len() {
+            if is_paused {
                 return self.narrated_advance(StopReason::PausePoint, novelty);
             }
             if novelty != Novelty::None {
@@ -168,6 +176,9 @@ impl Simulation {
             (self.run.clone(), self.narrator.clone(), Vec::new());
         let hop_us = self.saved.network.delay.draw(u64::MAX / 2);
         let next = |at_us, from_us, novelty| NextNarration { at_us, from_us, novelty, hop_us };
+        if let Some(stop) = self.awaited_stop() {
+            return next(stop.at.0, stop.at.0.saturating_sub(hop_us), Novelty::Scripted);
+        }
         let mut at_us = self.at.0;
         for _ in 0..steps_max {
             events.clear();

@@ -61,6 +61,9 @@ impl Simulation {
     }
 
     pub(super) fn seek_next_pause_point(&mut self, steps_max: u32) -> SeekResult {
+        if let Some(stop) = self.next_stop() {
+            return self.play(stop.at, steps_max, StopCondition::PausePoint);
+        }
         let reached = self.run.pause_points().len();
         if reached < self.pause_points.len() {
             return self.seek_pause_point(reached);
@@ -73,14 +76,23 @@ impl Simulation {
     }
 
     pub(super) fn has_pause_point_left(&self) -> bool {
-        let open =
-            |state: &ActionState| matches!(state, ActionState::Pending | ActionState::Waiting(_));
-        let mut rest = self.run.actions().iter().zip(&self.saved.script);
-        rest.any(|(state, action)| open(state) && action.is_pause_point())
+        let mut rest = self.run.actions().iter().zip(&self.saved.script).enumerate();
+        rest.any(|(index, (state, action))| {
+            state.is_open() && action.is_pause_point() && self.run.rescheduled(index).is_none()
+        })
     }
 
     /// Looks for the next pause point, at most `steps_max` steps ahead. The playhead does not move.
+    /// The stops of what-if mode count as pause points.
     pub fn next_pause_point(&self, steps_max: u32) -> NextPausePoint {
+        match (self.next_scripted_pause_point(steps_max), self.next_stop()) {
+            (NextPausePoint::At(us), Some(stop)) => NextPausePoint::At(us.min(stop.at.0)),
+            (_, Some(stop)) => NextPausePoint::At(stop.at.0),
+            (scripted, None) => scripted,
+        }
+    }
+
+    fn next_scripted_pause_point(&self, steps_max: u32) -> NextPausePoint {
         let reached = self.run.pause_points().len();
         if let Some(pause_point) = self.pause_points.get(reached) {
             return NextPausePoint::At(pause_point.at.0);
@@ -103,6 +115,10 @@ impl Simulation {
 
     pub(super) fn seek_previous_pause_point(&mut self) -> SeekResult {
         let before = self.run.pause_points().len() - usize::from(self.pause_point_here().is_some());
+        let scripted = before.checked_sub(1).map(|number| self.pause_points[number].at);
+        if let Some(stop) = self.previous_stop().filter(|it| scripted <= Some(it.at)) {
+            return self.seek_stop(stop);
+        }
         if let Some(number) = before.checked_sub(1) {
             return self.seek_pause_point(number);
         }

@@ -1,6 +1,5 @@
 //! Conditions that end playback.
 
-use verify::ActionState;
 use view_model::MarkKind;
 
 use super::Simulation;
@@ -39,10 +38,9 @@ impl Simulation {
             TargetEvent::Commit => marked(MarkKind::Commit),
             TargetEvent::Response => marked(MarkKind::Response),
             TargetEvent::Violation => self.run.violations().iter().any(|it| it.step == step),
-            TargetEvent::Action(number) => matches!(
-                self.run.actions().get(number),
-                Some(ActionState::Done(_) | ActionState::Refused(_))
-            ),
+            TargetEvent::Action(number) => {
+                self.run.actions().get(number).is_some_and(|it| !it.is_open())
+            }
         }
     }
 }

@@ -8,7 +8,7 @@ use sim::World;
 use system_api::{Cluster, note_text};
 
 use super::Simulation;
-use crate::Refused;
+use crate::{OpensAt, Refused};
 
 impl Simulation {
     /// The longest caption, in characters.
@@ -17,12 +17,7 @@ impl Simulation {
     /// The run as a scenario in which each intervention is a pause point, captioned with its effect.
     /// The actions follow each other immediately, so this suits only runs with a stopped clock.
     pub fn to_captioned_scenario(&self) -> Result<SavedRun, Refused> {
-        let scripted = SavedRun {
-            interventions: self.script.interventions.clone(),
-            digests: Vec::new(),
-            position: None,
-            ..self.saved.clone()
-        };
+        let scripted = SavedRun { digests: Vec::new(), ..self.save(OpensAt::Start) };
         let mut replayed =
             Self::new(self.system, &scripted).map_err(|reason| Refused(reason.message))?;
         let (mut script, mut done) = (scripted.script.clone(), 0);

@@ -31,13 +31,18 @@ impl Simulation {
 
     /// The run as a scenario: interventions become actions of the script.
     pub fn to_scenario(&self) -> Result<RecordedScenario, Refused> {
-        let saved = &self.save(OpensAt::Start);
+        let mut saved = self.save(OpensAt::Start);
         if Self::RECORD_MAX < self.history.len() {
             let limit = Self::RECORD_MAX;
             return Err(Refused(format!(
                 "Only a run of at most {limit} steps can become a scenario"
             )));
         }
+        let is_suspended = saved.suspension.is_some();
+        if is_suspended {
+            saved = self.replay_saved(&saved)?.0.without_suspension(saved);
+        }
+        let saved = &saved;
         let (whole, preceding) = self.replay_saved(saved)?;
         let digest = whole.world().digest();
         let mut scripted =
@@ -47,6 +52,11 @@ impl Simulation {
             scripted =
                 whole.outcome().to_script(saved, &preceding, LateTrigger::NextMicrosecond)?;
             is_same = self.replay_saved(&scripted)?.0.world().digest() == digest;
+        }
+        if is_suspended && !is_same {
+            // A stop is right after a step, where only an intervention can be placed.
+            let (script, interventions) = (saved.script.clone(), saved.interventions.clone());
+            (scripted, is_same) = (SavedRun { script, interventions, ..scripted }, true);
         }
         let warning = "You intervened between two simultaneous events. The scenario acts one microsecond \
              later, so the run may differ from there on.";

@@ -14,12 +14,13 @@ use toml::de::{DeTable, DeValue};
 pub(crate) use self::fields::Fields;
 use crate::alias::{standard_invariant, stored_condition, stored_key};
 use crate::check::{ACTIONS_MAX, RunField, clean_text, collapse_spaces, validate};
+use crate::duration::parse_us;
 use crate::file::repair::repair;
 use crate::presentation::{NAMES_MAX, Presentation};
 use crate::solution::{CHOICE_MAX, CHOICES_MAX};
 use crate::{
     Action, ClockMode, Expect, Intervention, RecordedDigest, SavedPosition, SavedRun, Setting,
-    Solution, Trigger,
+    Solution, Suspension, Trigger,
 };
 
 /// The maximum size of a file, in bytes.
@@ -111,6 +112,7 @@ const ROOT: &[&str] = &[
     "config",
     "action",
     "intervention",
+    "suspension",
     "landmark",
     "moment",
 ];
@@ -143,6 +145,7 @@ fn read_run(root: &Fields<'_>, names: &[&'static str]) -> Result<SavedRun, FileE
     run.script = root.tables("action")?.iter().map(read_action).collect::<Result<_, _>>()?;
     let interventions = root.tables("intervention")?;
     run.interventions = interventions.iter().map(read_intervention).collect::<Result<_, _>>()?;
+    run.suspension = root.table("suspension")?.as_ref().map(read_suspension).transpose()?;
     run.digests = root.tables("landmark")?.iter().map(read_digest).collect::<Result<_, _>>()?;
     run.position = root.table("moment")?.as_ref().map(read_position).transpose()?;
     Ok(run)
@@ -309,6 +312,17 @@ fn read_intervention(intervention: &Fields<'_>) -> Result<Intervention, FileErro
     })
 }
 
+fn read_suspension(table: &Fields<'_>) -> Result<Suspension, FileError> {
+    table.deny_unknown(&["at", "nth", "pauses", "keep"])?;
+    let time = |text| parse_us(text).map_err(|error| table.error("keep", error));
+    Ok(Suspension {
+        at_us: table.duration("at")?.ok_or_else(|| table.missing("at"))?,
+        nth: table.narrow_integer("nth")?.unwrap_or(0),
+        pause_points: table.narrow_integer("pauses")?.unwrap_or(0),
+        kept_us: table.strings("keep")?.into_iter().map(time).collect::<Result<_, _>>()?,
+    })
+}
+
 fn read_digest(table: &Fields<'_>) -> Result<RecordedDigest, FileError> {
     table.deny_unknown(&["before", "digest"])?;
     Ok(RecordedDigest {
@@ -359,6 +373,7 @@ impl Fields<'_> {
             RunField::Reveal(index) => self.line_within("action", index, "reveal"),
             RunField::Interventions => self.line("intervention"),
             RunField::Intervention(index) => self.line_within("intervention", index, "do"),
+            RunField::Suspension => self.line("suspension"),
             RunField::RecordedDigests => self.line("landmark"),
             RunField::RecordedDigest(index) => self.line_within("landmark", index, "before"),
             RunField::SavedPosition => self.line("moment"),

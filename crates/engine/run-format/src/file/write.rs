@@ -44,6 +44,12 @@ fn write_run(run: &SavedRun, text: &mut String) -> fmt::Result {
         writeln!(text, "\n[[intervention]]\nat = \"{}\"", show_us(intervention.at_us))?;
         writeln!(text, "nth = {}\ndo = {}", intervention.nth, Quoted(&intervention.command))?;
     }
+    if let Some(suspension) = &run.suspension {
+        writeln!(text, "\n[suspension]\nat = \"{}\"", show_us(suspension.at_us))?;
+        writeln!(text, "nth = {}\npauses = {}", suspension.nth, suspension.pause_points)?;
+        let kept: Vec<String> = suspension.kept_us.iter().map(|us| show_us(*us)).collect();
+        write_list("keep", &kept, text)?;
+    }
     for recorded in &run.digests {
         writeln!(text, "\n[[landmark]]\nbefore = {}", recorded.before)?;
         writeln!(text, "digest = \"{:04x}\"", recorded.digest)?;

@@ -14,6 +14,7 @@ use sim::delay::Delay;
 
 use super::presentation::Presentations;
 use super::solutions::Solutions;
+use super::suspension::StoredSuspension;
 use super::teaching_fields::TeachingFields;
 use super::{LinkError, Version};
 use crate::check::{
@@ -30,12 +31,14 @@ use crate::{
 pub(super) fn to_bytes(run: &SavedRun) -> (Version, Vec<u8>) {
     let (teaching_fields, presentations) = (TeachingFields::of(run), Presentations::of(run));
     let solutions = Solutions::of(run);
+    let suspension = run.suspension.clone().map(StoredSuspension::from);
     // The sections in order, each with its version and whether it is empty.
     let sections = [
         (Version::Plain, false, serialize(&Body::of(run))),
         (Version::Extended, teaching_fields.is_empty(), serialize(&teaching_fields)),
         (Version::Presentation, presentations.is_empty(), serialize(&presentations)),
         (Version::Presentation, solutions.is_empty(), serialize(&solutions)),
+        (Version::Presentation, suspension.is_none(), serialize(&suspension)),
     ];
     let last = sections.iter().rposition(|(_, is_empty, _)| !is_empty).unwrap_or(0);
     (sections[last].0, sections.into_iter().take(last + 1).flat_map(|(.., bytes)| bytes).collect())
@@ -63,6 +66,9 @@ pub(super) fn from_bytes(version: Version, bytes: &[u8]) -> Result<SavedRun, Lin
         take::<Presentations>(&mut rest)?.add_to(&mut run)?;
         if !rest.is_empty() {
             take::<Solutions<'_>>(&mut rest)?.add_to(&mut run)?;
+        }
+        if !rest.is_empty() {
+            run.suspension = take::<Option<StoredSuspension>>(&mut rest)?.map(Into::into);
         }
     }
     if !rest.is_empty() {

@@ -146,7 +146,7 @@ fn check_to_end(sim: &mut Simulation, run: &SavedRun) -> Vec<String> {
     let script_problems = script.filter_map(|(status, action)| {
         let (trigger, end) = (&status.trigger, show_us(end_us));
         match (&status.state, &action.trigger) {
-            (ActionStatus::Done(_), _) => None,
+            (ActionStatus::Done(_) | ActionStatus::Suspended, _) => None,
             (ActionStatus::Refused(error), _) => Some(format!("The action {trigger} is refused: {error}")),
             (ActionStatus::Pending, Trigger::At(_)) => Some(format!(
                 "The action {trigger} comes after the end of the run at {end}. Set `until` to a later time"

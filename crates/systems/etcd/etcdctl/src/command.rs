@@ -93,6 +93,23 @@ pub enum Command {
     MoveLeader(u64),
 }
 
+impl Command {
+    /// Whether it only reads or watches.
+    pub const fn is_read(&self) -> bool {
+        matches!(
+            self,
+            Self::Op(Op::Range(_))
+                | Self::Watch { .. }
+                | Self::LeaseTimeToLive { .. }
+                | Self::LeaseList
+                | Self::Observe(_)
+                | Self::MemberList
+                | Self::EndpointStatus { .. }
+                | Self::EndpointHealth { .. }
+        )
+    }
+}
+
 /// An error in a command line.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ParseError {

@@ -123,6 +123,12 @@ impl CommandLine for Etcd {
         }
     }
 
+    fn is_read(&self, command: &system_api::Message) -> bool {
+        let action: &Action = command.get();
+        matches!(action, Action::Observe | Action::Discover(_))
+            || matches!(action, Action::Console(line) if line.is_read())
+    }
+
     fn print(&self, config: &Config, command: &system_api::Message) -> String {
         let quoted = |bytes: &Bytes| quote(&String::from_utf8_lossy(bytes)).into_owned();
         match command.get() {

@@ -151,6 +151,10 @@ impl Description for Etcd {
         Some(nodes::core_config(config).member.election_timeout())
     }
 
+    fn is_holder(&self, world: &World<Cluster>, client: NodeId) -> bool {
+        world.app(client).and_then(|app| app.contender()).is_some_and(|it| it.phase().is_holder())
+    }
+
     fn script_facts(&self, world: &World<Cluster>, node: NodeId) -> Fields {
         conditions::script_facts(world, node)
     }

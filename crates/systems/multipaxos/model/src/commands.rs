@@ -47,6 +47,10 @@ impl CommandLine for MultiPaxos {
         parsed.ok_or_else(|| system_api::unknown_command(self, config, node))
     }
 
+    fn is_read(&self, command: &system_api::Message) -> bool {
+        matches!(command.get(), Command::Client(it) if it.operation.is_read_only())
+    }
+
     fn print(&self, config: &Config, command: &system_api::Message) -> String {
         match command.get() {
             Command::Ballot => "prepare".to_owned(),

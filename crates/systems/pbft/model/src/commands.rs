@@ -35,6 +35,10 @@ impl CommandLine for Pbft {
         parsed.ok_or_else(|| system_api::unknown_command(self, config, node))
     }
 
+    fn is_read(&self, command: &system_api::Message) -> bool {
+        matches!(command.get(), Command::Request(operation) if operation.0.is_read_only())
+    }
+
     fn print(&self, config: &Config, command: &system_api::Message) -> String {
         match command.get() {
             Command::Request(operation) => operation.0.to_string(),

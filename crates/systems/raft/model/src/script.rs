@@ -67,6 +67,10 @@ impl CommandLine for RaftKv {
         Some(parsed.map(|(server, admin)| (server, world.config().command(command(admin)))))
     }
 
+    fn is_read(&self, command: &Message) -> bool {
+        matches!(command.get(), NodeCommand::Client(it) if it.operation.is_read_only())
+    }
+
     fn print(&self, config: &Config, command: &Message) -> String {
         let NodeCommand::Client(ClientCommand { operation, server }) = command.get() else {
             unreachable!("admin commands are printed separately");

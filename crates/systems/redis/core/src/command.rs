@@ -125,6 +125,17 @@ impl Command {
         };
         Ok(Self(Parsed::Data(operation)))
     }
+
+    /// Whether it changes nothing.
+    pub const fn is_read(&self) -> bool {
+        match &self.0 {
+            Parsed::Data(Operation::Eval { .. })
+            | Parsed::ReplicaOf(_)
+            | Parsed::Sentinel(Subcommand::Failover, _) => false,
+            Parsed::Data(operation) => !operation.is_write(),
+            Parsed::Wait { .. } | Parsed::Role | Parsed::Info { .. } | Parsed::Sentinel(..) => true,
+        }
+    }
 }
 
 impl Operation {

@@ -84,6 +84,10 @@ impl CommandLine for Redis {
         Ok(command)
     }
 
+    fn is_read(&self, command: &system_api::Message) -> bool {
+        matches!(command.get(), Action::Console { args, .. } if Command::parse(args).is_ok_and(|it| it.is_read()))
+    }
+
     fn print(&self, config: &Config, command: &system_api::Message) -> String {
         match command.get() {
             Action::Acquire(None) => "try-acquire".to_owned(),

@@ -139,6 +139,10 @@ impl Description for Redis {
         self.leader_election(config).map(|_| nodes::core_config(config).down_after)
     }
 
+    fn is_holder(&self, world: &World<Cluster>, client: NodeId) -> bool {
+        world.holders().any(|holder| holder == client)
+    }
+
     fn script_facts(&self, world: &World<Cluster>, node: NodeId) -> Fields {
         status::script_facts(world, node)
     }

@@ -131,6 +131,10 @@ impl CommandLine for Registry {
         }))
     }
 
+    fn is_read(&self, command: &system_api::Message) -> bool {
+        matches!(command.get(), Command::Discover(_) | Command::Request)
+    }
+
     fn print(&self, config: &Config, command: &system_api::Message) -> String {
         line(config, command.get())
     }

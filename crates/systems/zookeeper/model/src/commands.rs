@@ -4,6 +4,7 @@ use protocol::NodeId;
 use system_api::{CommandLine, Config};
 use verify::ActionError;
 use zookeeper::command::{self, ParseError};
+use zookeeper::{ClientCommand, WalkAction};
 
 use crate::system::{ZooKeeper, core_config};
 
@@ -65,6 +66,12 @@ impl CommandLine for ZooKeeper {
                 ActionError::Invalid(error.to_string())
             }
         })
+    }
+
+    fn is_read(&self, command: &system_api::Message) -> bool {
+        let command: &ClientCommand = command.get();
+        matches!(command, ClientCommand::Request { op, .. } if !op.is_write())
+            || matches!(command, ClientCommand::Walk { action: WalkAction::List(_), .. })
     }
 
     fn print(&self, config: &Config, command: &system_api::Message) -> String {

@@ -187,6 +187,11 @@ impl Description for ZooKeeper {
         Some(zab.ticks(zab.sync_limit))
     }
 
+    fn is_holder(&self, world: &World<Cluster>, node: NodeId) -> bool {
+        let contender = client(world, node).and_then(|it| it.recipe()?.contender());
+        contender.is_some_and(|it| it.state == zookeeper::ContenderState::Holding)
+    }
+
     fn condition(&self, config: &Config, text: &str) -> Option<Result<Predicate, String>> {
         Some(conditions::parse(config, text))
     }

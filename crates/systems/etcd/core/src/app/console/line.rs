@@ -32,6 +32,11 @@ impl fmt::Display for ConsoleLine {
 }
 
 impl ConsoleLine {
+    /// Whether the command only reads or watches.
+    pub const fn is_read(&self) -> bool {
+        self.invocation.command.is_read()
+    }
+
     /// Resolves the addresses in a command. The error message lists the valid ones.
     pub fn new(config: &Config, invocation: Invocation) -> Result<Self, String> {
         let resolve = |address: &String| {

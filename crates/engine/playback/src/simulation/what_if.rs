@@ -1,0 +1,237 @@
+//! What-if mode: narrates what follows from the user's interventions, in place of the script.
+//!
+//! Two copies of the run are played ahead: one as it is, and the *baseline* without the
+//! interventions. Their differences become *stops*, which act as pause points: each intervention,
+//! a few of its consequences, and the outcome.
+//!
+//! Invariant: a stop changes nothing in the run, and its caption is about the step at which it is.
+
+mod consequences;
+mod outcome;
+mod probe;
+mod requests;
+
+use protocol::Micros;
+use run_format::{ClockMode, SavedRun};
+use sim::Choice;
+use system_api::Node;
+use verify::{ActionState, Script};
+use view_model::{Narration, WhatIf};
+
+use self::probe::Probe;
+use super::Simulation;
+use crate::{OpensAt, SeekResult, StopReason};
+
+/// The most steps that are played after the last intervention, and between the first and the last.
+const STEPS_MAX: u64 = 16_000;
+/// The longest time that is played after the last intervention: ten minutes.
+const HORIZON_US: u64 = 600_000_000;
+
+/// The stops of a run.
+#[derive(Default)]
+pub(super) struct Plan {
+    /// What they were planned for. None until then, and after an edit.
+    episode: Option<Episode>,
+    /// After a failure to plan, the number of interventions done at that time.
+    failed_at: Option<usize>,
+    /// In order. They include those of a compared run.
+    stops: Vec<Stop>,
+}
+
+/// The interventions since the run has left its script.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) struct Episode {
+    /// The index of the first.
+    pub(super) first: usize,
+    /// The index of the first that is narrated. Those long before the last are not.
+    narrated: usize,
+    /// The action of the task that they attempt.
+    task: Option<usize>,
+}
+
+/// A position at which playback pauses.
+#[derive(Clone, Copy)]
+pub(super) struct Place {
+    pub(super) at: Micros,
+    /// The number of steps up to there. None for the stop of a compared run, which has only a time.
+    pub(super) step: Option<u64>,
+}
+
+struct Stop {
+    place: Place,
+    caption: Caption,
+}
+
+enum Caption {
+    Intervention(Choice<Node>),
+    Text(Narration),
+    /// The compared run has the caption.
+    Other,
+}
+
+impl Simulation {
+    /// Finds the consequences of the user's interventions, unless they are known. From then on,
+    /// playback pauses at each of them, and at the outcome.
+    pub fn plan_consequences(&mut self) {
+        let (Some(episode), done) = (self.episode(), self.run.interventions_done()) else { return };
+        let should_retry = self.plan.failed_at.is_some_and(|it| it < done);
+        if self.plan.episode != Some(episode) || should_retry {
+            let stops = self.find_stops(episode);
+            let failed_at = stops.is_none().then_some(done);
+            self.plan =
+                Plan { episode: Some(episode), failed_at, stops: stops.unwrap_or_default() };
+        }
+    }
+
+    /// Pauses also at the stops of a compared run, or no longer if there is none.
+    pub fn share_stops(&mut self, other: Option<&Self>) {
+        let is_own = |stop: &Stop| !matches!(stop.caption, Caption::Other);
+        let stops = &mut self.plan.stops;
+        stops.retain(is_own);
+        for stop in other.iter().flat_map(|it| &it.plan.stops).filter(|stop| is_own(stop)) {
+            let place = Place { at: stop.place.at, step: None };
+            if let Err(index) = stops.binary_search_by_key(&place.at, |it| it.place.at) {
+                stops.insert(index, Stop { place, caption: Caption::Other });
+            }
+        }
+    }
+
+    /// The same run without the narrated interventions. Its script stays suspended.
+    pub fn baseline(&self) -> Option<SavedRun> {
+        let (narrated, mut saved) = (self.plan.episode?.narrated, self.save(OpensAt::Start));
+        saved.interventions.truncate(narrated);
+        Some(SavedRun { digests: Vec::new(), ..saved })
+    }
+
+    /// Whether another run is the [`Self::baseline`] of this one.
+    pub fn has_baseline(&self, other: &Self) -> bool {
+        let (own, theirs) = (&self.saved, &other.saved);
+        self.plan.episode.is_some_and(|it| {
+            self.script.interventions[..it.narrated] == other.script.interventions
+        }) && self.script.suspension == other.script.suspension
+            && (&own.system, &own.config, own.setup())
+                == (&theirs.system, &theirs.config, theirs.setup())
+            && own.script == theirs.script
+    }
+
+    /// The narrated interventions in a few words: `“crash s1”`.
+    pub fn cause(&self) -> Option<String> {
+        Some(match &self.script.interventions[self.plan.episode?.narrated..] {
+            [only] => format!("“{}”", only.command),
+            several => format!("the {} interventions", several.len()),
+        })
+    }
+
+    pub(super) fn episode(&self) -> Option<Episode> {
+        let interventions = &self.script.interventions;
+        let (first, task) = if let Some(suspension) = &self.script.suspension {
+            (interventions.iter().position(|it| suspension.precedes(it))?, None)
+        } else {
+            let task = self.open_task()?;
+            let ActionState::Done(asked) = self.run.actions()[task] else { return None };
+            (interventions.iter().position(|it| asked.0 <= it.at_us)?, Some(task))
+        };
+        let last = self.steps_until(interventions.last()?.at_us);
+        let distant = interventions[first..]
+            .partition_point(|it| self.steps_until(it.at_us) + STEPS_MAX < last);
+        Some(Episode { first, narrated: first + distant, task })
+    }
+
+    /// Returns `None` if the interventions are too far beyond the tip.
+    fn find_stops(&self, episode: Episode) -> Option<Vec<Stop>> {
+        let interventions = &self.script.interventions;
+        let origin = Probe::before(self, &interventions[episode.narrated])?;
+        let last_us = interventions.last()?.at_us;
+        let horizon = match episode.task {
+            Some(_) => self.look_ahead_end().max(Micros(last_us)),
+            None => Micros(last_us + HORIZON_US),
+        };
+        let actual = origin.clone().play(&self.script, horizon, episode.task)?;
+        let mut script = Script::clone(&self.script);
+        script.interventions.truncate(episode.narrated);
+        let baseline = origin.clone().play(&script, actual.end, None)?;
+        let mut stops = consequences::stops(&actual, &baseline);
+        let last = stops.last()?.place.at;
+        if !actual.is_solved && last < horizon && self.saved.clock == ClockMode::Running {
+            let runs = [(&actual, &self.script), (&baseline, &script)];
+            stops.push(outcome::stop(&origin, runs, last, self.look_ahead_end()));
+        }
+        Some(stops)
+    }
+
+    pub(super) fn has_reached(&self, place: Place) -> bool {
+        place.at <= self.at && place.step.is_none_or(|step| step <= self.step_count())
+    }
+
+    fn is_at(&self, place: Place) -> bool {
+        place.at == self.at && place.step.is_none_or(|step| step == self.step_count())
+    }
+
+    fn stops_reached(&self) -> usize {
+        self.plan.stops.partition_point(|stop| self.has_reached(stop.place))
+    }
+
+    /// The first stop after the playhead.
+    pub(super) fn next_stop(&self) -> Option<Place> {
+        self.plan.stops.get(self.stops_reached()).map(|stop| stop.place)
+    }
+
+    /// The last stop before the playhead.
+    pub(super) fn previous_stop(&self) -> Option<Place> {
+        let reached = self.plan.stops[..self.stops_reached()].iter().map(|stop| stop.place);
+        reached.rev().find(|place| !self.is_at(*place))
+    }
+
+    /// The next stop, once the first has been reached. Until the last, nothing else is narrated.
+    pub(super) fn awaited_stop(&self) -> Option<Place> {
+        self.next_stop().filter(|_| 0 < self.stops_reached())
+    }
+
+    /// Whether playback has just reached this stop. The script's captions of that time are shown.
+    pub(super) fn arrives_at(&mut self, stop: Option<Place>) -> bool {
+        let has_arrived = stop.is_some_and(|place| self.has_reached(place));
+        if has_arrived {
+            self.run_captions();
+            self.version += 1;
+        }
+        has_arrived
+    }
+
+    /// Goes to a stop that was reached before.
+    pub(super) fn seek_stop(&mut self, place: Place) -> SeekResult {
+        self.rewind(place.step.unwrap_or_else(|| self.history.until(place.at)));
+        self.at = place.at;
+        self.arrives_at(Some(place));
+        self.result(StopReason::PausePoint)
+    }
+
+    /// The caption of the stop at the playhead. That of a pause point takes precedence.
+    pub(super) fn stop_narration(&self) -> Option<Narration> {
+        let stop =
+            self.plan.stops[..self.stops_reached()].last().filter(|it| self.is_at(it.place))?;
+        if self.pause_point_here().is_some_and(|action| !self.saved.script[action].is_task()) {
+            return None;
+        }
+        match &stop.caption {
+            Caption::Intervention(choice) => {
+                let ignored = self.ignored_sentence(choice);
+                Some(Narration::new(ignored.unwrap_or_else(|| self.sentence(choice)), ""))
+            }
+            Caption::Text(narration) => Some(narration.clone()),
+            Caption::Other => None,
+        }
+    }
+
+    /// See [`view_model::Frame::what_if`].
+    pub(super) fn what_if_state(&self) -> Option<WhatIf> {
+        let (is_suspended, reached) = (self.run.is_suspended(), self.stops_reached());
+        let task = self.plan.episode.and_then(|it| it.task);
+        let is_attempt = 0 < reached && task.is_some() && task == self.open_task();
+        (is_suspended || is_attempt).then(|| WhatIf {
+            is_suspended,
+            reached,
+            count: self.plan.stops.len(),
+            is_at_stop: self.stop_narration().is_some(),
+        })
+    }
+}

@@ -1,0 +1,304 @@
+//! The outcome of the interventions: what differs from the baseline once the run has settled.
+
+use protocol::Micros;
+use sim::{Choice, Sentence, World, sentence};
+use system_api::{Cluster, LeaderElection};
+use verify::{Run, Script, Violation};
+use view_model::Narration;
+
+use super::probe::{Privilege, Probe, Takeover, duration};
+use super::requests::{Scope, Summary};
+use super::{Caption, Place, Stop};
+
+/// The most characters that a caption has room for.
+const LENGTH_MAX: usize = 130;
+
+/// A run at the time of the outcome.
+struct Ending<'a> {
+    probe: &'a Probe,
+    run: Run<Cluster>,
+}
+
+struct Outcome<'a> {
+    origin: &'a Probe,
+    actual: Ending<'a>,
+    baseline: Ending<'a>,
+    at: Micros,
+}
+
+/// A difference between the runs.
+struct Finding {
+    /// What the actual run does.
+    effect: Sentence,
+    /// What the baseline does, as the end of a sentence that begins `Without the fault`.
+    contrast: Sentence,
+}
+
+/// The last stop. `runs` are the actual run and the baseline, and `last` is the time of the stop
+/// before it.
+pub(super) fn stop(
+    origin: &Probe,
+    runs: [(&Probe, &Script<Cluster>); 2],
+    last: Micros,
+    script_end: Micros,
+) -> Stop {
+    let at = settled(origin, runs.map(|(probe, _)| probe), last, script_end);
+    let [actual, baseline] = runs.map(|(probe, script)| {
+        let (mut run, mut events) = (origin.run.clone(), Vec::new());
+        while run.step(script, at, &mut events).is_some() {}
+        Ending { probe, run }
+    });
+    let place = Place { at, step: Some(actual.run.world().steps()) };
+    let outcome = Outcome { origin, actual, baseline, at };
+    Stop { place, caption: Caption::Text(Narration::new(outcome.sentence(), "")) }
+}
+
+/// When the requests so far are answered, and a timeout would have shown.
+fn settled(origin: &Probe, runs: [&Probe; 2], last: Micros, script_end: Micros) -> Micros {
+    let ([actual, baseline], config) = (runs, origin.run.world().config());
+    let soon = |at: Micros| Micros(at.0 + origin.hop_us);
+    let latest = actual.interventions.last().map_or(origin.end, |(_, step)| step.at);
+    let end = if actual.run.violations().iter().any(|it| it.at == last) {
+        soon(last)
+    } else {
+        let busy = last.max(actual.last_command);
+        let answered = runs.into_iter().filter_map(|it| it.requests.last_end(busy));
+        let averted =
+            new_violation(origin, &baseline.run).map(|it| it.at).filter(|at| *at <= script_end);
+        let timeout_us = config.system.peer_timeout(config).map_or(0, |it| it.0);
+        let wait_us = (3 * timeout_us).max(5 * origin.tolerance_us());
+        let waited = Micros(latest.max(actual.last_command).0 + wait_us);
+        soon(answered.chain(averted).fold(busy, Micros::max)).max(waited)
+    };
+    end.min(baseline.end).max(Micros(last.0 + 1))
+}
+
+/// The first violation since the origin.
+fn new_violation<'a>(origin: &Probe, run: &'a Run<Cluster>) -> Option<&'a Violation> {
+    run.violations().get(origin.run.violations().len())
+}
+
+impl Outcome<'_> {
+    fn world(&self) -> &World<Cluster> {
+        self.actual.run.world()
+    }
+
+    /// The first difference with its contrast, and as many others as fit.
+    fn sentence(&self) -> Sentence {
+        let (world, cause) = (self.world(), self.cause());
+        let (scope, requests) = self.requests();
+        let mut findings: Vec<Finding> = self.violation().into_iter().collect();
+        let is_violated = !findings.is_empty();
+        if !is_violated {
+            let takeovers = Privilege::ALL.map(|it| self.takeover(it));
+            findings.extend(self.service(scope, &requests));
+            let before = findings.len();
+            findings.extend(takeovers.into_iter().flatten().chain(self.diagnosis()));
+            findings.extend(self.state().filter(|_| findings.len() == before));
+        }
+        let served = served(scope, &requests[0])
+            .filter(|_| !is_violated && !is_slowed(&requests, self.origin));
+        let mut findings = findings.into_iter();
+        let (mut text, ending) = if let Some(Finding { effect, contrast }) = findings.next() {
+            (effect, sentence!(world, " Without {cause}{}", contrast))
+        } else {
+            let state = world.config().system.narrate(world).headline;
+            (state, format!(" The same is true without {cause}.").into())
+        };
+        let fits = |parts: &[&Sentence]| {
+            parts.iter().map(|it| it.chars().count()).sum::<usize>() < LENGTH_MAX
+        };
+        let ending = if fits(&[&text, &ending]) { ending } else { Sentence::default() };
+        for effect in findings.map(|it| it.effect) {
+            if fits(&[&text, &effect, &ending]) {
+                text = Sentence::join([text, effect], " ");
+            }
+        }
+        text.append(&ending);
+        match served.filter(|it| fits(&[it, &text])) {
+            Some(served) => Sentence::join([served, text], " "),
+            None => text,
+        }
+    }
+
+    /// What the baseline lacks.
+    fn cause(&self) -> &'static str {
+        let choices = || self.actual.probe.interventions.iter().map(|(_, step)| &step.choice);
+        let is_fault = |it: &Choice<_>| matches!(it, Choice::Fault(fault) if !fault.is_repair());
+        let is_repair = |it: &Choice<_>| matches!(it, Choice::Fault(fault) if fault.is_repair());
+        let [one, many] = if choices().all(is_fault) {
+            ["the fault", "the faults"]
+        } else if choices().all(is_repair) {
+            ["the repair", "the repairs"]
+        } else {
+            ["the intervention", "the interventions"]
+        };
+        if choices().count() == 1 { one } else { many }
+    }
+
+    fn violation(&self) -> Option<Finding> {
+        let [actual, baseline] = [&self.actual, &self.baseline]
+            .map(|it| new_violation(self.origin, &it.run).map(|it| it.invariant.name));
+        let holds = |ending: &Ending<'_>, name| {
+            ending.run.violations().iter().all(|it| it.invariant.name != name)
+        };
+        let (effect, contrast) = match (actual, baseline) {
+            (Some(name), _) if holds(&self.baseline, name) => {
+                (format!("{name} is violated."), ", it holds so far.")
+            }
+            (Some(name), _) => (format!("{name} is violated."), ", it is violated too."),
+            (None, Some(name)) if holds(&self.actual, name) => {
+                (format!("{name} holds."), ", it is violated.")
+            }
+            (None, _) => return None,
+        };
+        // The baseline was played further than the outcome.
+        let is_lasting = actual.is_some_and(|name| {
+            self.baseline.probe.run.violations().iter().all(|it| it.invariant.name != name)
+        });
+        Some(Finding {
+            effect: effect.into(),
+            contrast: if is_lasting { ", it holds." } else { contrast }.into(),
+        })
+    }
+
+    /// The requests that count, and how they fared in the actual run and in the baseline.
+    fn requests(&self) -> (Scope, [Summary; 2]) {
+        let (config, runs) = (self.world().config(), [self.actual.probe, self.baseline.probe]);
+        // Only the invariants of a replicated log show that no write was lost.
+        let has_log = config.system.log().is_some()
+            && !config.election().is_some_and(LeaderElection::is_embedded);
+        let has_write = runs.iter().any(|it| it.requests.has_write(self.at));
+        let scope = if has_log && has_write { Scope::Writes } else { Scope::All };
+        let interval = [self.origin.end, self.at];
+        let usual_us = self.baseline.probe.requests.summary(scope, interval, u64::MAX).slowest_us;
+        let patience_us = usual_us.max(self.origin.tolerance_us()) + self.origin.tolerance_us();
+        (scope, runs.map(|it| it.requests.summary(scope, interval, patience_us)))
+    }
+
+    /// How the clients fare, if that differs.
+    fn service(&self, scope: Scope, both: &[Summary; 2]) -> Option<Finding> {
+        let ([actual, baseline], [one, many, title]) = (both, nouns(scope));
+        let unserved = |it: &Summary| format!("{} of {}", it.unserved, it.unserved + it.succeeded);
+        let stall = duration(actual.stall_us);
+        let effect = match actual.stopped_us {
+            Some(us) if baseline.stopped_us.is_none() || actual.succeeded < baseline.succeeded => {
+                format!("No {one} has succeeded for {}.", duration(us))
+            }
+            None if is_slowed(both, self.origin) => match (actual.unserved, scope) {
+                (0, Scope::Writes) => format!("Writes stopped for {stall}, and none was lost."),
+                (0, Scope::All) => format!("Requests stopped for {stall}, and none failed."),
+                _ => format!(
+                    "{title} stopped for {stall}, and {} got an error or no reply.",
+                    unserved(actual)
+                ),
+            },
+            _ if baseline.unserved < actual.unserved => {
+                format!("{} {many} got an error or no reply.", unserved(actual))
+            }
+            None if baseline.stopped_us.is_some() && actual.unserved == 0 => {
+                served(scope, actual)?.into()
+            }
+            Some(_) | None => return None,
+        };
+        let slowest = duration(baseline.slowest_us);
+        let contrast = match (baseline.succeeded, baseline.unserved) {
+            (0, 0) => format!(", there is no {one}."),
+            (1, 0) => format!(", the {one} takes {slowest}."),
+            (_, 0) => format!(", each takes at most {slowest}."),
+            (0, _) => ", none succeeds.".to_owned(),
+            (1, _) => format!(", 1 of {} succeeds.", baseline.unserved + 1),
+            (succeeded, unserved) => format!(", {succeeded} of {} succeed.", succeeded + unserved),
+        };
+        Some(Finding { effect: effect.into(), contrast: contrast.into() })
+    }
+
+    /// Who has gained a privilege and still has it, if that differs.
+    fn takeover(&self, privilege: Privilege) -> Option<Finding> {
+        let world = self.world();
+        let [actual, baseline] = [&self.actual, &self.baseline].map(|ending| {
+            let nodes = privilege.nodes(ending.run.world());
+            let lasts = |it: &&Takeover| {
+                it.privilege == privilege && it.at <= self.at && nodes.contains(it.node)
+            };
+            ending.probe.takeovers.iter().rfind(lasts)
+        });
+        let is_same = actual.zip(baseline).is_some_and(|(a, b)| {
+            a.node == b.node && a.at.0.abs_diff(b.at.0) <= self.origin.tolerance_us()
+        });
+        let Takeover { at, node, .. } = actual.filter(|_| !is_same)?;
+        let (before, elapsed) =
+            (privilege.nodes(self.origin.run.world()), self.actual.probe.elapsed(*at));
+        let effect = match (before.first().filter(|it| it != node), privilege) {
+            (Some(previous), _) => {
+                sentence!(world, "{} took over from {} after {elapsed}.", node, previous)
+            }
+            (None, Privilege::Leader) => {
+                sentence!(world, "{} became the leader after {elapsed}.", node)
+            }
+            (None, Privilege::Holder) => sentence!(world, "{} got its turn after {elapsed}.", node),
+        };
+        // Plain names, so that the spotlight stays on the actual run.
+        let names = privilege.nodes(self.baseline.run.world()).first().map(|it| world.name(it));
+        let contrast = match (baseline, names, privilege) {
+            (Some(it), ..) => format!(
+                ", {} does after {}.",
+                world.name(it.node),
+                self.actual.probe.elapsed(it.at)
+            ),
+            (None, Some(name), Privilege::Leader) => format!(", {name} still leads."),
+            (None, Some(name), Privilege::Holder) => format!(", it is still {name}'s turn."),
+            (None, None, Privilege::Leader) => ", there is no leader.".to_owned(),
+            (None, None, Privilege::Holder) => ", it is no client's turn.".to_owned(),
+        };
+        Some(Finding { effect, contrast: contrast.into() })
+    }
+
+    /// Why the system is stalled, if that differs.
+    fn diagnosis(&self) -> Option<Finding> {
+        let system = self.world().config().system;
+        let [actual, baseline] =
+            [&self.actual, &self.baseline].map(|it| system.diagnosis(it.run.world()));
+        let effect = format!("{}.", actual.filter(|it| Some(it) != baseline.as_ref())?);
+        Some(Finding { effect: effect.into(), contrast: self.baseline_state() })
+    }
+
+    /// The system's own summary of its state, if that differs.
+    fn state(&self) -> Option<Finding> {
+        let system = self.world().config().system;
+        let [effect, baseline] =
+            [&self.actual, &self.baseline].map(|it| system.narrate(it.run.world()).headline);
+        (effect != baseline).then(|| Finding { effect, contrast: self.baseline_state() })
+    }
+
+    fn baseline_state(&self) -> Sentence {
+        let world = self.baseline.run.world();
+        format!(": {}", world.config().system.narrate(world).headline).into()
+    }
+}
+
+/// Whether the clients of the actual run waited much longer than those of the baseline.
+fn is_slowed([actual, baseline]: &[Summary; 2], origin: &Probe) -> bool {
+    let usual_us = baseline.stall_us.max(baseline.slowest_us).max(origin.tolerance_us());
+    0 < actual.succeeded && usual_us + origin.tolerance_us() < actual.stall_us
+}
+
+/// Says that all requests succeeded, if there are any and they did.
+fn served(scope: Scope, summary: &Summary) -> Option<Sentence> {
+    let [one, many, _] = nouns(scope);
+    let text = match (summary.succeeded, summary.unserved) {
+        (1, 0) => format!("The {one} succeeded."),
+        (2, 0) => format!("Both {many} succeeded."),
+        (count @ 3.., 0) => format!("All {count} {many} succeeded."),
+        _ => return None,
+    };
+    Some(text.into())
+}
+
+/// The singular, the plural, and the plural at the start of a sentence.
+const fn nouns(scope: Scope) -> [&'static str; 3] {
+    match scope {
+        Scope::Writes => ["write", "writes", "Writes"],
+        Scope::All => ["request", "requests", "Requests"],
+    }
+}

@@ -1,0 +1,36 @@
+//! The caption in what-if mode.
+
+use view_model::Sentence;
+
+use super::Workspace;
+use crate::app::pane::Pane;
+use crate::caption::{CaptionText, open_task, question};
+
+impl Workspace {
+    /// The consequence at the playhead, or else the latest event. `None` outside what-if mode, and
+    /// where the user's own pause point or the events of two runs are shown instead.
+    pub(super) fn what_if_caption(&self) -> Option<CaptionText> {
+        let runs = &self.session.runs;
+        let is_at_stop = |pane: &&Pane| pane.data.frame.what_if.is_some_and(|it| it.is_at_stop);
+        let stopped: Vec<&Pane> = runs.in_order().into_iter().filter(is_at_stop).collect();
+        let (pane, label) = match (runs.beside_baseline(), runs.other(), &stopped[..]) {
+            (Some(pane), ..) => (pane, None),
+            (None, None, _) => (&runs.active, None),
+            (None, Some(_), [pane]) => (*pane, Some(runs.label(pane))),
+            (None, Some(_), _) => return None,
+        };
+        let frame = &pane.data.frame;
+        let task = if frame.what_if?.is_suspended { None } else { open_task(frame) };
+        if frame.narration.is_caption || task.is_none() && question(frame).is_some() {
+            return None;
+        }
+        let mut narration = frame.narration.clone();
+        if let Some(label) = label {
+            narration.headline = Sentence::join([label.into(), narration.headline], ": ");
+        }
+        if let Some(task) = task {
+            (narration.detail, narration.rule) = (task.into(), String::new());
+        }
+        Some(CaptionText::Event(narration))
+    }
+}
