@@ -1,13 +1,11 @@
 //! Sentences that describe faults.
 
 use protocol::{NodeId, NodeSet};
-use run_format::duration::show_us;
-use sim::{
-    Bridge, Choice, Fault, FaultTarget, FlapPeriod, KindLoss, Phrase, Reference, Sentence, sentence,
-};
+use run_format::duration::{show_us};
+use sim::{Bridge, Choice, Fault, FaultTarget, FlapPeriod, KindLoss, Phrase, Reference, Sentence, sentence};
 use system_api::{Node, command_text};
 
-use super::FaultContext;
+use super::{FaultContext};
 
 impl FaultContext<'_> {
     /// Describes a fault, a command or another action.
@@ -36,10 +34,25 @@ impl FaultContext<'_> {
                 sentence!(world, "{} receives the command “{quoted}”.", node)
             }
         }
+    }    /// Describes a fault, and what it means for this system.
+    pub(crate) fn fault_sentence(&self, fault: &Fault) -> Sentence {
+        match self.fault_summary(fault) {
+            (summary, Some(effect)) => sentence!(self, "{} {effect}.", summary),
+            (summary, None) => summary,
+        }
+    }
+
+    /// The two parts of [`Self::fault_sentence`]. Only faults of clocks and disks have the second.
+    pub(crate) fn fault_summary(&self, fault: &Fault) -> (Sentence, Option<&'static str>) {
+        let is_clock = matches!(fault, Fault::Skew(..) | Fault::Jump(..)) && !fault.is_repair();
+        let is_disk = matches!(fault, Fault::Fsync(_, Some(_)));
+        let effect =
+            is_clock.then(|| self.texts().wall_clock).or(is_disk.then(|| self.texts().slow_disk));
+        (self.fault_event(fault), effect)
     }
 
     #[expect(clippy::wildcard_enum_match_arm, reason = "the others are in link_sentence")]
-    pub(crate) fn fault_sentence(&self, fault: &Fault) -> Sentence {
+    fn fault_event(&self, fault: &Fault) -> Sentence {
         match fault {
             Fault::Crash(node) if !self.roster().has_disk(*node) => {
                 sentence!(self, "{} crashes.", node)
@@ -121,7 +134,7 @@ impl FaultContext<'_> {
         }
     }
 
-    #[expect(clippy::wildcard_enum_match_arm, reason = "the others are in fault_sentence")]
+    #[expect(clippy::wildcard_enum_match_arm, reason = "the others are in fault_event")]
     fn link_sentence(&self, fault: &Fault) -> Sentence {
         match fault {
             Fault::Partition(groups) => {
@@ -167,21 +180,21 @@ impl FaultContext<'_> {
                 sentence!(self, "The faults on the link between {} are healed.", link)
             }
             Fault::HealAll => "All partitions and cut links are healed.".into(),
-            _ => unreachable!("fault_sentence sends only faults of links here"),
+            _ => unreachable!("fault_event sends only faults of links here"),
         }
     }
 
-    #[expect(clippy::wildcard_enum_match_arm, reason = "the others are in fault_sentence")]
+    #[expect(clippy::wildcard_enum_match_arm, reason = "the others are in fault_event")]
     fn host_sentence(&self, fault: &Fault) -> Sentence {
         match fault {
             Fault::Skew(node, 0) => sentence!(self, "The wall clock of {} is correct again.", node),
             Fault::Skew(node, us) => {
-                let (offset, effect) = (skew_text(*us), self.texts().wall_clock);
-                sentence!(self, "The wall clock of {} is {offset}. {}.", node, effect)
+                let offset = skew_text(*us);
+                sentence!(self, "The wall clock of {} is {offset}.", node)
             }
             Fault::Jump(node, us) => {
-                let (direction, effect) = (skew_text(*us), self.texts().wall_clock);
-                sentence!(self, "The wall clock of {} jumps {direction}. {}.", node, effect)
+                let direction = skew_text(*us);
+                sentence!(self, "The wall clock of {} jumps {direction}.", node)
             }
             Fault::Drift(node, 0) => sentence!(self, "The clock of {} stops drifting.", node),
             Fault::Drift(node, ppm) => {
@@ -193,8 +206,8 @@ impl FaultContext<'_> {
             }
             Fault::Cpu(node, None) => sentence!(self, "The CPU of {} returns to full speed.", node),
             Fault::Fsync(node, Some(delay)) => {
-                let (duration, effect) = (delay.describe(), self.texts().slow_disk);
-                sentence!(self, "The fsync latency of {} is now {duration}. {}.", node, effect)
+                let duration = delay.describe();
+                sentence!(self, "The fsync latency of {} is now {duration}.", node)
             }
             Fault::Fsync(node, None) => {
                 sentence!(self, "The fsync latency of {} returns to normal.", node)
@@ -206,7 +219,7 @@ impl FaultContext<'_> {
                 delay.describe()
             ),
             Fault::Stall(node, None) => sentence!(self, "{} no longer stalls on fsync.", node),
-            _ => unreachable!("fault_sentence sends only clock, CPU and disk faults here"),
+            _ => unreachable!("fault_event sends only clock, CPU and disk faults here"),
         }
     }
 

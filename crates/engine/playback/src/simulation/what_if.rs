@@ -24,8 +24,8 @@ use crate::{OpensAt, SeekResult, StopReason};
 
 /// The most steps that are played after the last intervention, and between the first and the last.
 const STEPS_MAX: u64 = 16_000;
-/// The longest time that is played after the last intervention: ten minutes.
-const HORIZON_US: u64 = 600_000_000;
+/// The time that is played after the last intervention, unless thrice the script's length is more.
+const HORIZON_US: u64 = 40_000_000;
 
 /// The stops of a run.
 #[derive(Default)]
@@ -144,7 +144,7 @@ impl Simulation {
         let last_us = interventions.last()?.at_us;
         let horizon = match episode.task {
             Some(_) => self.look_ahead_end().max(Micros(last_us)),
-            None => Micros(last_us + HORIZON_US),
+            None => Micros(last_us + HORIZON_US.max(3 * self.look_ahead_end().0)),
         };
         let actual = origin.clone().play(&self.script, horizon, episode.task)?;
         let mut script = Script::clone(&self.script);
@@ -213,6 +213,13 @@ impl Simulation {
             return None;
         }
         match &stop.caption {
+            Caption::Intervention(Choice::Fault(fault)) => {
+                let (summary, effect) = self.faults().fault_summary(fault);
+                Some(Narration {
+                    detail: effect.unwrap_or_default().into(),
+                    ..Narration::new(summary, "")
+                })
+            }
             Caption::Intervention(choice) => {
                 let ignored = self.ignored_sentence(choice);
                 Some(Narration::new(ignored.unwrap_or_else(|| self.sentence(choice)), ""))

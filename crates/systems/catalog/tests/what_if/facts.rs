@@ -21,6 +21,8 @@ pub(super) struct Record {
     /// The times of the interventions. The baseline has those of the actual run.
     interventions_us: Vec<u64>,
     end_us: u64,
+    /// The invariants that are violated by the end of the script, if that is later.
+    violated_later: Vec<&'static str>,
 }
 
 struct Request {
@@ -58,7 +60,10 @@ impl Record {
             }
         }
         let steps = trace(saved, end_us).into_iter().filter(|it| it["n"].is_u64()).collect();
-        Self { steps, run, requests, interventions_us, end_us }
+        let mut later = run.clone();
+        while later.step(&script, Micros(saved.until_us), &mut events).is_some() {}
+        let violated_later = later.violations().iter().map(|it| it.invariant.name).collect();
+        Self { steps, run, requests, interventions_us, end_us, violated_later }
     }
 
     /// The faults, and the commands for other nodes than clients, after this step.
@@ -76,8 +81,13 @@ impl Record {
 
     /// Whether the caption of a consequence is true of this step.
     pub(super) fn confirms_event(&self, caption: &str, step: u64) -> bool {
-        let Some([elapsed, event]) = fields("After {}, {}", caption) else { return false };
-        let line = self.steps.iter().find(|it| it["n"] == step).unwrap();
+        let immediate = fields("At once, {}", caption).map(|[event]| ["0 ms", event]);
+        let line = self.steps.iter().find(|it| it["n"] == step);
+        let (Some([elapsed, event]), Some(line)) =
+            (fields("After {}, {}", caption).or(immediate), line)
+        else {
+            return false;
+        };
         let is_violation = fields("{} is violated.", event).is_some_and(|[name]| {
             self.run.violations().iter().any(|it| it.invariant.name == name && it.step == step)
         });
@@ -196,7 +206,8 @@ fn confirms_effect(run: &Record, scope: &str, text: &str) -> bool {
         run.violates(name)
     } else if let Some([name]) = fields("{} holds.", text) {
         run.run.monitors().any(|it| it.property().name == name) && !run.violates(name)
-    } else if let Some([_, duration]) = fields("No {} has succeeded for {}.", text) {
+    } else if let Some([_, duration]) = fields("{} have stopped: none has succeeded for {}.", text)
+    {
         let last_us = service.successes_us.iter().max().unwrap_or(&run.interventions_us[0]);
         is_about(duration, run.end_us - last_us) && 0 < service.failed + service.pending
     } else if let Some([_, duration, ending]) = fields("{} stopped for {}, and {}.", text) {
@@ -211,6 +222,8 @@ fn confirms_effect(run: &Record, scope: &str, text: &str) -> bool {
             }
     } else if let Some([unserved, all, _]) = fields("{} of {} {} got an error or no reply.", text) {
         service.has_unserved(unserved, all)
+    } else if let Some([_]) = fields("The {} ended with an error.", text) {
+        service.has(0, 1) && service.failed == 1
     } else if let Some([amount]) = fields("{} succeeded.", text) {
         match amount.split(' ').collect::<Vec<_>>()[..] {
             ["The", _] => service.has(1, 0),
@@ -230,8 +243,9 @@ fn confirms_contrast(run: &Record, scope: &str, effects: &str, text: &str) -> bo
     let invariant = effects.trim_end_matches(" is violated.").trim_end_matches(" holds.");
     let roster = &run.run.world().config().roster;
     match text {
-        ", it holds." | ", it holds so far." => !run.violates(invariant),
-        ", it is violated." | ", it is violated too." => run.violates(invariant),
+        ", it holds." | ", it holds for longer." => !run.violated_later.contains(&invariant),
+        ", it is violated." => run.violates(invariant),
+        ", it is violated too." => run.violated_later.contains(&invariant),
         ", none succeeds." => service.successes_us.is_empty(),
         ", there is no write." | ", there is no request." => service.has(0, 0),
         ", there is no leader." => !roster.servers().any(|it| run.is_privileged(&roster.name(it))),
@@ -245,7 +259,7 @@ fn confirms_contrast(run: &Record, scope: &str, effects: &str, text: &str) -> bo
         _ if let Some([duration]) = fields(", each takes at most {}.", text) => {
             service.failed == 0 && is_about(duration, service.slowest_us)
         }
-        _ if let Some([node, elapsed]) = fields(", {} does after {}.", text) => {
+        _ if let Some([node, elapsed]) = fields(", {} takes over after {}.", text) => {
             run.took_over(node, elapsed)
         }
         _ if let Some([node]) =

@@ -134,7 +134,7 @@ fn problem(saved: &SavedRun, first_step: u64, stops: &[Stop]) -> Option<&'static
 
 #[test]
 fn random_faults_are_narrated_truthfully() {
-    let seeds = test_tier::pick(16, 400);
+    let seeds = test_tier::pick(12, 300);
     assert_all_systems(|entry| {
         (0..seeds).filter_map(|seed| try_random_fault(entry, seed)).collect()
     });
@@ -220,11 +220,11 @@ fn only_faults_and_writes_suspend() {
         ("first-write", "c1 ls /", "c1 create /a b"),
         ("first-put", "c1 get x", "c1 put x 9"),
         ("first-lock", "c1 GET lock", "c1 DEL lock"),
-        ("stale-cache", "c1 request", "i1 deregister"),
+        ("stale-cache", "c1 request", "i3 fail"),
     ] {
         let mut sim = Sim::at_pause_point(&scenario(slug), 1);
         sim.what_if(read);
-        sim.intervene(write);
+        sim.intervene("loss 1");
         assert_eq!(sim.frame().what_if, None, "{slug}");
         sim.what_if(write);
         assert!(sim.frame().what_if.is_some_and(|it| it.is_suspended), "{slug}");

@@ -1,11 +1,11 @@
 //! Chooses the few events after each intervention that a lecturer would stop at.
 
-use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
 use protocol::{Micros, NodeId};
 use sim::sentence;
-use view_model::{MarkKind, Narration};
+use verify::Violation;
+use view_model::{MarkKind, Narration, Weight};
 
 use super::probe::{KeyEvent, Probe};
 use super::{Caption, Place, Stop};
@@ -17,20 +17,6 @@ const ROUTINE_COUNT: usize = 3;
 
 /// Events are of one kind if only their numbers differ.
 type Kind = (NodeId, &'static str, String);
-
-/// Why an event is worth a stop, the better reason last.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Reason {
-    /// The baseline does not have it.
-    New,
-    /// It is new, and a client learns a result or a role changes.
-    Marked,
-    /// It is the last new one, or the first commit with which the system goes on.
-    Recovery,
-    /// It is the first new one, which is usually a timeout.
-    Detection,
-    Takeover,
-}
 
 /// The stops at the interventions and at their consequences, in order.
 pub(super) fn stops(actual: &Probe, baseline: &Probe) -> Vec<Stop> {
@@ -53,68 +39,73 @@ pub(super) fn stops(actual: &Probe, baseline: &Probe) -> Vec<Stop> {
         let place = Place { at: step.at, step: Some(*first) };
         stops.push(Stop { place, caption: Caption::Intervention(step.choice.clone()) });
         let steps = first + 1..next.map_or(u64::MAX, |(next, _)| *next);
-        let violation = actual.run.violations().iter().find(|it| steps.contains(&it.step));
-        let steps = steps.start..violation.map_or(steps.end, |it| it.step);
+        let violations = || actual.run.violations().iter().filter(|it| steps.contains(&it.step));
+        let violation = violations().next();
+        let before = steps.start..violation.map_or(steps.end, |it| it.step);
         let events =
-            actual.events.iter().filter(|it| steps.contains(&it.step) && it.at <= baseline.end);
+            actual.events.iter().filter(|it| before.contains(&it.step) && it.at <= baseline.end);
         let chosen = choose(&events.collect::<Vec<_>>(), &is_new);
         stops.extend(chosen.into_iter().map(|event| event_stop(actual, event)));
-        stops.extend(violation.map(|it| {
-            let (elapsed, name) = (actual.elapsed(it.at), it.invariant.name);
-            let headline = format!("After {elapsed}, {name} is violated.");
-            let narration =
-                Narration { detail: it.message.clone(), ..Narration::new(headline, "") };
-            Stop {
-                place: Place { at: it.at, step: Some(it.step) },
-                caption: Caption::Text(narration),
-            }
-        }));
+        // The outcome follows the first violation, but only after all steps of its instant.
+        let mut told = BTreeSet::new();
+        let simultaneous =
+            violations().filter(|it| violation.is_some_and(|first| first.at == it.at));
+        stops.extend(
+            simultaneous.filter(|it| told.insert(it.step)).map(|it| violation_stop(actual, it)),
+        );
     }
     stops
 }
 
-fn kind(KeyEvent { node, note, .. }: &KeyEvent) -> Kind {
+fn kind(KeyEvent { node, note, mark, .. }: &KeyEvent) -> Kind {
+    // Under load every change leads to other replies, which says nothing about it.
+    if note.weight == Weight::Routine && *mark == Some(MarkKind::Response) {
+        return (*node, "", String::new());
+    }
     (*node, note.pattern, note.values.replace(|it: char| it.is_ascii_digit(), ""))
 }
 
-/// The best events, in order. Of those with the same sentence, only the first can be new.
+/// The best events, in order of time. They are ranked: a takeover; the first new event, which is
+/// usually a timeout; the start of the election; the commit that shows the recovery; the last new
+/// event; other new ones. Of events with the same sentence, only the first can be new.
 fn choose<'a>(events: &[&'a KeyEvent], is_new: &dyn Fn(&KeyEvent) -> bool) -> Vec<&'a KeyEvent> {
-    let mut told = BTreeSet::new();
-    let new = events.iter().copied().filter(|it| is_new(it) && told.insert(it.note.pattern));
-    let new: Vec<&KeyEvent> = new.collect();
-    let mut ranked: Vec<(Reason, &KeyEvent)> = Vec::new();
-    for (index, event) in new.iter().enumerate() {
-        let reason = match event.mark {
-            _ if index == 0 => Reason::Detection,
-            _ if index + 1 == new.len() => Reason::Recovery,
-            Some(_) => Reason::Marked,
-            None => Reason::New,
-        };
-        ranked.push((reason, event));
-    }
-    let takeover = events.iter().copied().find(|it| it.is_takeover);
-    ranked.extend(takeover.map(|it| (Reason::Takeover, it)));
-    let later =
-        events.iter().copied().filter(|it| takeover.is_none_or(|first| first.step < it.step));
-    let commits = later.filter(|it| it.mark == Some(MarkKind::Commit));
-    ranked.extend(commits.take(1).map(|it| (Reason::Recovery, it)));
-    ranked.sort_by_key(|(reason, event)| (Reverse(*reason), event.step));
+    let (all, mut told) = (|| events.iter().copied(), BTreeSet::new());
+    let new: Vec<&KeyEvent> =
+        all().filter(|it| is_new(it) && told.insert(it.note.pattern)).collect();
+    let takeovers = || all().filter(|it| it.is_takeover).take(2);
+    let elected = takeovers().next().map_or(0, |it| it.step);
+    let campaign = all().find(|it| it.step < elected && it.mark == Some(MarkKind::Role));
+    let commit = all().find(|it| elected < it.step && it.mark == Some(MarkKind::Commit));
+    let ranked = takeovers()
+        .chain(new.first().copied())
+        .chain(campaign)
+        .chain(commit)
+        .chain(new.last().copied().filter(|_| elected == 0))
+        .chain(new.iter().copied().filter(|it| it.mark.is_some()))
+        .chain(new.iter().copied());
     let mut steps = BTreeSet::new();
-    let distinct = ranked.into_iter().map(|(_, event)| event).filter(|it| steps.insert(it.step));
-    let mut chosen: Vec<&KeyEvent> = distinct.take(CONSEQUENCES_MAX).collect();
+    let mut chosen: Vec<&KeyEvent> =
+        ranked.filter(|it| steps.insert(it.step)).take(CONSEQUENCES_MAX).collect();
     chosen.sort_by_key(|event| event.step);
     chosen
+}
+
+fn violation_stop(actual: &Probe, violation: &Violation) -> Stop {
+    let Violation { invariant, message, at, step, .. } = violation;
+    let headline = format!("{}, {} is violated.", actual.opening(*at), invariant.name);
+    let narration = Narration { detail: message.clone(), ..Narration::new(headline, "") };
+    Stop { place: Place { at: *at, step: Some(*step) }, caption: Caption::Text(narration) }
 }
 
 fn event_stop(actual: &Probe, event: &KeyEvent) -> Stop {
     const TIMES_OUT: &str = "times out";
     let KeyEvent { node, note, .. } = event;
-    let (world, elapsed) = (actual.run.world(), actual.elapsed(event.at));
+    let (world, opening) = (actual.run.world(), actual.opening(event.at));
     // Some sentences say so themselves.
     let headline = if event.is_timeout && !note.text.starts_with(TIMES_OUT) {
-        sentence!(world, "After {elapsed}, {} {TIMES_OUT} and {}", node, note.text)
+        sentence!(world, "{opening}, {} {TIMES_OUT} and {}", node, note.text)
     } else {
-        sentence!(world, "After {elapsed}, {} {}", node, note.text)
+        sentence!(world, "{opening}, {} {}", node, note.text)
     };
     let place = Place { at: event.at, step: Some(event.step) };
     Stop { place, caption: Caption::Text(Narration::new(headline, note.rule.clone())) }

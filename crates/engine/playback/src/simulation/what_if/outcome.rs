@@ -2,7 +2,7 @@
 
 use protocol::Micros;
 use sim::{Choice, Sentence, World, sentence};
-use system_api::{Cluster, LeaderElection};
+use system_api::Cluster;
 use verify::{Run, Script, Violation};
 use view_model::Narration;
 
@@ -24,6 +24,8 @@ struct Outcome<'a> {
     actual: Ending<'a>,
     baseline: Ending<'a>,
     at: Micros,
+    /// The time up to which a later violation in the baseline counts.
+    script_end: Micros,
 }
 
 /// A difference between the runs.
@@ -49,28 +51,26 @@ pub(super) fn stop(
         Ending { probe, run }
     });
     let place = Place { at, step: Some(actual.run.world().steps()) };
-    let outcome = Outcome { origin, actual, baseline, at };
+    let outcome = Outcome { origin, actual, baseline, at, script_end };
     Stop { place, caption: Caption::Text(Narration::new(outcome.sentence(), "")) }
 }
 
 /// When the requests so far are answered, and a timeout would have shown.
 fn settled(origin: &Probe, runs: [&Probe; 2], last: Micros, script_end: Micros) -> Micros {
     let ([actual, baseline], config) = (runs, origin.run.world().config());
-    let soon = |at: Micros| Micros(at.0 + origin.hop_us);
-    let latest = actual.interventions.last().map_or(origin.end, |(_, step)| step.at);
-    let end = if actual.run.violations().iter().any(|it| it.at == last) {
-        soon(last)
-    } else {
-        let busy = last.max(actual.last_command);
-        let answered = runs.into_iter().filter_map(|it| it.requests.last_end(busy));
-        let averted =
-            new_violation(origin, &baseline.run).map(|it| it.at).filter(|at| *at <= script_end);
-        let timeout_us = config.system.peer_timeout(config).map_or(0, |it| it.0);
-        let wait_us = (3 * timeout_us).max(5 * origin.tolerance_us());
-        let waited = Micros(latest.max(actual.last_command).0 + wait_us);
-        soon(answered.chain(averted).fold(busy, Micros::max)).max(waited)
-    };
-    end.min(baseline.end).max(Micros(last.0 + 1))
+    let next = Micros(last.0 + 1);
+    if actual.run.violations().iter().any(|it| it.at == last) {
+        return next;
+    }
+    let busy = last.max(actual.last_command);
+    let answered = runs.into_iter().filter_map(|it| it.requests.last_end(busy));
+    let averted =
+        new_violation(origin, &baseline.run).map(|it| it.at).filter(|at| *at <= script_end);
+    let quiet_us = answered.chain(averted).fold(busy, Micros::max).0 + origin.hop_us;
+    let timeout_us = config.system.peer_timeout(config).map_or(0, |it| it.0);
+    let waited_us = actual.last_command.max(actual.last_intervention()).0
+        + (3 * timeout_us).max(5 * origin.tolerance_us());
+    Micros(quiet_us.max(waited_us)).min(baseline.end).max(next)
 }
 
 /// The first violation since the origin.
@@ -86,27 +86,28 @@ impl Outcome<'_> {
     /// The first difference with its contrast, and as many others as fit.
     fn sentence(&self) -> Sentence {
         let (world, cause) = (self.world(), self.cause());
-        let (scope, requests) = self.requests();
-        let mut findings: Vec<Finding> = self.violation().into_iter().collect();
-        let is_violated = !findings.is_empty();
-        if !is_violated {
-            let takeovers = Privilege::ALL.map(|it| self.takeover(it));
-            findings.extend(self.service(scope, &requests));
-            let before = findings.len();
-            findings.extend(takeovers.into_iter().flatten().chain(self.diagnosis()));
-            findings.extend(self.state().filter(|_| findings.len() == before));
+        if let Some(Finding { effect, contrast }) = self.violation() {
+            return sentence!(world, "{} Without {cause}{}", effect, contrast);
         }
-        let served = served(scope, &requests[0])
-            .filter(|_| !is_violated && !is_slowed(&requests, self.origin));
-        let mut findings = findings.into_iter();
+        let (scope, requests) = self.requests();
+        let service = self.service(scope, &requests);
+        let [mut served, usual] =
+            requests.each_ref().map(|it| served(scope, it).filter(|_| service.is_none()));
+        let mut others: Vec<Finding> = Privilege::ALL
+            .into_iter()
+            .filter_map(|it| self.takeover(it))
+            .chain(self.diagnosis())
+            .collect();
+        if others.is_empty() {
+            others.extend(self.state());
+        }
+        let mut findings = service.into_iter().chain(others);
         let (mut text, ending) = if let Some(Finding { effect, contrast }) = findings.next() {
             (effect, sentence!(world, " Without {cause}{}", contrast))
         } else {
+            served.take_if(|it| Some(&*it) != usual.as_ref());
             let state = world.config().system.narrate(world).headline;
             (state, format!(" The same is true without {cause}.").into())
-        };
-        let fits = |parts: &[&Sentence]| {
-            parts.iter().map(|it| it.chars().count()).sum::<usize>() < LENGTH_MAX
         };
         let ending = if fits(&[&text, &ending]) { ending } else { Sentence::default() };
         for effect in findings.map(|it| it.effect) {
@@ -137,37 +138,34 @@ impl Outcome<'_> {
     }
 
     fn violation(&self) -> Option<Finding> {
-        let [actual, baseline] = [&self.actual, &self.baseline]
-            .map(|it| new_violation(self.origin, &it.run).map(|it| it.invariant.name));
-        let holds = |ending: &Ending<'_>, name| {
-            ending.run.violations().iter().all(|it| it.invariant.name != name)
+        let of = |run: &Run<Cluster>, name| {
+            run.violations().iter().find(|it| it.invariant.name == name).map(|it| it.at)
         };
-        let (effect, contrast) = match (actual, baseline) {
-            (Some(name), _) if holds(&self.baseline, name) => {
-                (format!("{name} is violated."), ", it holds so far.")
-            }
-            (Some(name), _) => (format!("{name} is violated."), ", it is violated too."),
-            (None, Some(name)) if holds(&self.actual, name) => {
-                (format!("{name} holds."), ", it is violated.")
-            }
-            (None, _) => return None,
-        };
-        // The baseline was played further than the outcome.
-        let is_lasting = actual.is_some_and(|name| {
-            self.baseline.probe.run.violations().iter().all(|it| it.invariant.name != name)
-        });
-        Some(Finding {
-            effect: effect.into(),
-            contrast: if is_lasting { ", it holds." } else { contrast }.into(),
-        })
+        let (effect, contrast) =
+            if let Some(violation) = new_violation(self.origin, &self.actual.run) {
+                let name = violation.invariant.name;
+                let contrast = match of(&self.baseline.probe.run, name) {
+                    None => ", it holds.",
+                    Some(at) if at <= self.at.max(self.script_end) => ", it is violated too.",
+                    Some(_) => ", it holds for longer.",
+                };
+                (format!("{name} is violated."), contrast)
+            } else {
+                let name = new_violation(self.origin, &self.baseline.run)?.invariant.name;
+                (
+                    of(&self.actual.run, name).is_none().then(|| format!("{name} holds."))?,
+                    ", it is violated.",
+                )
+            };
+        Some(Finding { effect: effect.into(), contrast: contrast.into() })
     }
 
     /// The requests that count, and how they fared in the actual run and in the baseline.
     fn requests(&self) -> (Scope, [Summary; 2]) {
         let (config, runs) = (self.world().config(), [self.actual.probe, self.baseline.probe]);
         // Only the invariants of a replicated log show that no write was lost.
-        let has_log = config.system.log().is_some()
-            && !config.election().is_some_and(LeaderElection::is_embedded);
+        let has_log =
+            config.system.log().is_some() && config.election().is_some_and(|it| !it.is_embedded());
         let has_write = runs.iter().any(|it| it.requests.has_write(self.at));
         let scope = if has_log && has_write { Scope::Writes } else { Scope::All };
         let interval = [self.origin.end, self.at];
@@ -182,8 +180,13 @@ impl Outcome<'_> {
         let unserved = |it: &Summary| format!("{} of {}", it.unserved, it.unserved + it.succeeded);
         let stall = duration(actual.stall_us);
         let effect = match actual.stopped_us {
+            _ if (actual.succeeded, actual.unserved, actual.failed, baseline.unserved)
+                == (0, 1, 1, 0) =>
+            {
+                format!("The {one} ended with an error.")
+            }
             Some(us) if baseline.stopped_us.is_none() || actual.succeeded < baseline.succeeded => {
-                format!("No {one} has succeeded for {}.", duration(us))
+                format!("{title} have stopped: none has succeeded for {}.", duration(us))
             }
             None if is_slowed(both, self.origin) => match (actual.unserved, scope) {
                 (0, Scope::Writes) => format!("Writes stopped for {stall}, and none was lost."),
@@ -229,7 +232,13 @@ impl Outcome<'_> {
         let Takeover { at, node, .. } = actual.filter(|_| !is_same)?;
         let (before, elapsed) =
             (privilege.nodes(self.origin.run.world()), self.actual.probe.elapsed(*at));
-        let effect = match (before.first().filter(|it| it != node), privilege) {
+        let effect = match (before.first(), privilege) {
+            (Some(previous), Privilege::Leader) if previous == *node => {
+                sentence!(world, "{} became the leader again after {elapsed}.", node)
+            }
+            (Some(previous), Privilege::Holder) if previous == *node => {
+                sentence!(world, "{} got another turn after {elapsed}.", node)
+            }
             (Some(previous), _) => {
                 sentence!(world, "{} took over from {} after {elapsed}.", node, previous)
             }
@@ -242,7 +251,7 @@ impl Outcome<'_> {
         let names = privilege.nodes(self.baseline.run.world()).first().map(|it| world.name(it));
         let contrast = match (baseline, names, privilege) {
             (Some(it), ..) => format!(
-                ", {} does after {}.",
+                ", {} takes over after {}.",
                 world.name(it.node),
                 self.actual.probe.elapsed(it.at)
             ),
@@ -275,6 +284,10 @@ impl Outcome<'_> {
         let world = self.baseline.run.world();
         format!(": {}", world.config().system.narrate(world).headline).into()
     }
+}
+
+fn fits(parts: &[&Sentence]) -> bool {
+    parts.iter().map(|it| it.chars().count()).sum::<usize>() < LENGTH_MAX
 }
 
 /// Whether the clients of the actual run waited much longer than those of the baseline.

@@ -191,6 +191,11 @@ impl Probe {
         }));
     }
 
+    /// The time of the last intervention.
+    pub(super) fn last_intervention(&self) -> Micros {
+        self.interventions.last().map_or(self.end, |(_, step)| step.at)
+    }
+
     /// How far apart two events may be, and still count as the same one.
     pub(super) const fn tolerance_us(&self) -> u64 {
         4 * self.hop_us
@@ -198,8 +203,20 @@ impl Probe {
 
     /// The time from the latest intervention up to this time, as text.
     pub(super) fn elapsed(&self, at: Micros) -> String {
+        duration(self.elapsed_us(at))
+    }
+
+    /// The same at the start of a sentence: `After 160 ms`.
+    pub(super) fn opening(&self, at: Micros) -> String {
+        match self.elapsed_us(at) {
+            0..50 => "At once".to_owned(),
+            us => format!("After {}", duration(us)),
+        }
+    }
+
+    fn elapsed_us(&self, at: Micros) -> u64 {
         let latest = self.interventions.iter().rfind(|(_, step)| step.at <= at);
-        duration(latest.map_or(0, |(_, step)| at.0 - step.at.0))
+        latest.map_or(0, |(_, step)| at.0 - step.at.0)
     }
 }
 

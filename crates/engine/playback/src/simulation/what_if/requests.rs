@@ -33,11 +33,19 @@ pub(super) struct Summary {
     pub(super) succeeded: usize,
     /// How many got an error, or have waited too long for a reply.
     pub(super) unserved: usize,
+    /// How many of those got an error.
+    pub(super) failed: usize,
     pub(super) slowest_us: u64,
     /// The longest time in which clients tried without success.
     pub(super) stall_us: u64,
-    /// The time since the last success, if a request has gone unserved since.
+    /// The time since the last success, if a request has gone unserved since and none succeeds later.
     pub(super) stopped_us: Option<u64>,
+}
+
+impl Scope {
+    fn covers(self, request: &Request) -> bool {
+        self == Self::All || request.access == Access::Write
+    }
 }
 
 impl RequestLog {
@@ -80,8 +88,7 @@ impl RequestLog {
     ) -> Summary {
         let (mut summary, mut changes) = (Summary::default(), Vec::new());
         let (mut last_success, mut last_unserved) = (from, None);
-        let counts =
-            |it: &&Request| it.invoked <= to && (scope == Scope::All || it.access == Access::Write);
+        let counts = |it: &&Request| it.invoked <= to && scope.covers(it);
         for (number, request) in (0..).zip(self.0.iter().filter(counts)) {
             let id = (request.id.0, number);
             changes.push((request.invoked.max(from), id, RequestEvent::Invoked));
@@ -96,6 +103,7 @@ impl RequestLog {
                 None if to.0 - request.invoked.0 <= patience_us => {}
                 Some(_) | None => {
                     summary.unserved += 1;
+                    summary.failed += usize::from(end.is_some());
                     last_unserved = last_unserved.max(Some(end.map_or(to, |(at, _)| at)));
                 }
             }
@@ -109,7 +117,10 @@ impl RequestLog {
                 stalls.end(id, event, at);
             }
         }
-        let has_stopped = last_unserved.is_some_and(|at| last_success <= at);
+        let resumes =
+            |it: &Request| matches!(it.end, Some((at, RequestEvent::Succeeded)) if to < at);
+        let has_stopped = last_unserved.is_some_and(|at| last_success <= at)
+            && !self.0.iter().filter(|it| scope.covers(it)).any(resumes);
         let stopped_us = Some(to.0 - last_success.0).filter(|us| has_stopped && patience_us < *us);
         Summary { stall_us: stalls.longest(to).all_clients_us, stopped_us, ..summary }
     }
