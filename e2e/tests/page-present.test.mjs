@@ -82,11 +82,22 @@ test("a reload keeps the place, and one key returns from a fault to the plan", a
   await page.done();
 });
 
-test("after a fault from the audience, a caption says that it describes the plan", async () => {
-  const page = await synod.openPage({ hash: "deck=raft&slide=4&pause=1" });
+test("a fault from the audience is narrated up to its outcome, and compared", async () => {
+  const page = await synod.openPage({ hash: "deck=raft&slide=3&pause=9" });
+  const scripted = await place(page);
   await page.keyboard.press("x");
-  await jumpToPausePoint(page);
-  await eventually.match(async () => (await place(page)).text, /^Without your changes: s1 and s2/);
+  await page.waitForSelector(".suspended");
+  const stops = [await place(page)];
+  while (stops.at(-1).button === "Continue") {
+    await jumpToPausePoint(page);
+    stops.push(await place(page));
+  }
+  assert.match(stops.map((stop) => stop.text).join(" "), /^s1 crashes.* times out .* wins term .*Without the fault/);
+  await axe(page);
+  await page.keyboard.press("Shift+C");
+  await eventually.deepEqual(() => page.locator(".pane-name").allTextContents(), ["With “crash s1”", "Without “crash s1”"]);
+  await page.keyboard.press("j");
+  await eventually.deepEqual(() => place(page), scripted);
   await page.done();
 });
 

@@ -96,6 +96,43 @@ fn interventions_are_mirrored_until_disabled() {
     assert_eq!(intervention_counts(&mut session), [0, 1]);
 }
 
+/// The first lesson, in which s1 crashes at the third pause point.
+fn what_if() -> (Session, Effects) {
+    let (mut session, mut fx) = lesson();
+    (0..3).for_each(|_| session.seek(Seek::NextPausePoint, &mut fx));
+    session.inject("crash s1", &mut fx);
+    (session, fx)
+}
+
+#[test]
+fn baseline_gets_no_interventions() {
+    let (mut session, mut fx) = what_if();
+    session.toggle_baseline(&mut fx);
+    session.activate_other(&mut fx);
+    session.inject("crash s2", &mut fx);
+    assert_eq!(intervention_counts(&mut session), [2, 0]);
+    session.change(RunEdit::Undo, &mut fx);
+    assert_eq!(intervention_counts(&mut session), [1, 0]);
+    session.change(RunEdit::Undo, &mut fx);
+    assert!(session.runs.comparison.is_none());
+}
+
+#[test]
+fn baseline_returns_displaced_run() {
+    let (mut session, mut fx) = what_if();
+    let settings = Variation::Settings(vec![("seed".to_owned(), "77".to_owned())]);
+    session.handle_comparison(&ComparisonIntent::Compare(settings), &mut fx);
+    session.toggle_baseline(&mut fx);
+    assert_eq!(intervention_counts(&mut session), [1, 0]);
+    session.return_to_script(&mut fx);
+    let (first, second) = session.save(OpensAt::Start);
+    assert_eq!(
+        (first.suspension, second.map(|it| (it.seed, it.suspension))),
+        (None, Some((77, None)))
+    );
+    assert_eq!(session.runs.active.pause_points_passed(), 3);
+}
+
 #[test]
 fn ending_comparison_keeps_active_run() {
     let (mut session, mut fx) = comparison();

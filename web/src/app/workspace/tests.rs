@@ -5,7 +5,7 @@ use view_model::Selection;
 
 use crate::app::test_support::workspace;
 use crate::app::{Effect, Effects, Notice};
-use crate::intent::Tab;
+use crate::intent::{NewPausePoint, Tab};
 
 #[test]
 fn history_entry_restores_interventions() {
@@ -19,6 +19,18 @@ fn history_entry_restores_interventions() {
         assert_eq!(restored.pane().position().digest, original.pane().position().digest);
         assert_eq!(restored.address_fragment(), original.address_fragment());
     }
+}
+
+#[test]
+fn suspension_keeps_added_pause_point() {
+    let (mut workspace, fx) = (workspace("#deck=raft&slide=3&pause=9"), &mut Effects::default());
+    let (question, answer) = ("Who wins?".to_owned(), "Mine".to_owned());
+    let pause =
+        NewPausePoint { caption: String::new(), question, answer, answer_after: "5ms".to_owned() };
+    workspace.add_pause(&pause, fx);
+    workspace.session.inject("crash s1", fx);
+    workspace.session.seek(Seek::NextPausePoint, fx);
+    assert_eq!(workspace.caption().announcement(), "Mine");
 }
 
 #[test]

@@ -1,11 +1,13 @@
 //! Sentences that describe faults.
 
 use protocol::{NodeId, NodeSet};
-use run_format::duration::{show_us};
-use sim::{Bridge, Choice, Fault, FaultTarget, FlapPeriod, KindLoss, Phrase, Reference, Sentence, sentence};
+use run_format::duration::show_us;
+use sim::{
+    Bridge, Choice, Fault, FaultTarget, FlapPeriod, KindLoss, Phrase, Reference, Sentence, sentence,
+};
 use system_api::{Node, command_text};
 
-use super::{FaultContext};
+use super::FaultContext;
 
 impl FaultContext<'_> {
     /// Describes a fault, a command or another action.
@@ -34,7 +36,8 @@ impl FaultContext<'_> {
                 sentence!(world, "{} receives the command “{quoted}”.", node)
             }
         }
-    }    /// Describes a fault, and what it means for this system.
+    }
+    /// Describes a fault, and what it means for this system.
     pub(crate) fn fault_sentence(&self, fault: &Fault) -> Sentence {
         match self.fault_summary(fault) {
             (summary, Some(effect)) => sentence!(self, "{} {effect}.", summary),
