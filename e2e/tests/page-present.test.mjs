@@ -93,7 +93,7 @@ test("a fault from the audience is narrated up to its outcome, and compared", as
     stops.push(await place(page));
   }
   assert.match(stops.map((stop) => stop.text).join(" "), /^s1 crashes.* times out .* wins term .*Without the fault/);
-  await axe(page);
+  assert.deepEqual(await axe(page), []);
   await page.keyboard.press("Shift+C");
   await eventually.deepEqual(() => page.locator(".pane-name").allTextContents(), ["With “crash s1”", "Without “crash s1”"]);
   await page.keyboard.press("j");
