@@ -10,7 +10,7 @@ use system_api::{
 };
 use verify::NamedSystem;
 use verify::fuzz::StallCause;
-use view_model::{Bug, MarkKind, MessageView, NodeView};
+use view_model::{Bug, MarkKind, MessageView, NodeView, Tag};
 
 use crate::node::Outcome::{Abort, Commit};
 use crate::node::{COORDINATOR, Msg, Node, TIMEOUT, Txn};
@@ -138,8 +138,8 @@ impl Presentation for TwoPhaseCommit {
             Msg::Decision(id, Abort) => ('A', "Abort", id, PacketKind::Request),
             Msg::Ack(id) => ('K', "Ack", id, PacketKind::Granted),
         };
-        let label = format!("{name} T{id}");
-        MessageView { letter, kind, tone: Tone::Plain, tag: label.clone(), label }
+        let tag = Tag::spaced(name, format!("T{id}"));
+        MessageView { letter, kind, tone: Tone::Plain, label: tag.to_string(), tag }
     }
 
     fn note(&self, _: &Config, note: &Note) -> NoteData {

@@ -20,7 +20,7 @@ pub(super) fn grid(panel: &GridPanel, label: String, spotlight: &Spotlight) -> H
             <table>
                 <thead><tr class="log-head">
                     <th scope="col" class="log-title">{ panel.title.clone() }</th>
-                    { for panel.columns.iter().map(|name| html! { <th scope="col">{ name.clone() }</th> }) }
+                    { for panel.columns.iter().map(|column| html! { <th scope="col">{ column.to_string() }</th> }) }
                 </tr></thead>
                 <tbody>
                     { for panel.rows.iter().map(|it| row(it, spotlight)) }

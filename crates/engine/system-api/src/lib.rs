@@ -68,7 +68,6 @@ mod settings;
 mod spec;
 mod status;
 mod templates;
-mod terms;
 mod trace;
 mod unknown_nodes;
 mod value;
@@ -90,7 +89,7 @@ pub use model_checking::{CheckPreset, ModelChecking};
 pub use paste::{Layout, PastedLine, QUEUED, Syntax, is_dash, read_commands};
 #[cfg(debug_assertions)]
 pub use precompile::precompile;
-pub use presentation::{Presentation, lease_gauge, node_facts, note_text};
+pub use presentation::{Presentation, lease_gauge, note_text};
 pub use roles::RoleAlias;
 pub use roster::{NodeGroup, Roster, Zone};
 pub use rounds::{RoundEvent, RoundEventKind, Rounds};
@@ -103,8 +102,7 @@ pub use status::{Epoch, Role, Status};
 pub use templates::{
     Fields, MessageText, NoteData, Sentences, data_facts, facts, fields_to_data, fill,
 };
-pub use terms::InspectorTerm;
-pub use trace::{InspectorTracer, Json, Tracer, json, tracer};
+pub use trace::{InspectorTracer, Json, TracedStates, Tracer, json, tracer};
 pub use unknown_nodes::{action_warning, condition_warning};
 pub use value::{Disk, Message, Node, Note, Timer, Value, notes, outputs};
 pub use waits::{Exchange, Requirement, Wait};

@@ -12,8 +12,8 @@ use view_model::{
 
 use super::script;
 use crate::{
-    AnyState, Cluster, Config, Data, Electorate, Epoch, Fields, InspectorTerm, Message, Node, Note,
-    NoteData, Observed, Role, RoundEvent, Wait, data_facts, diagnose_election,
+    AnyState, Cluster, Config, Data, Electorate, Epoch, Fields, Message, Node, Note, NoteData,
+    Observed, Role, RoundEvent, Wait, data_facts, diagnose_election,
 };
 
 /// How a system is shown. Only three methods have no default.
@@ -70,10 +70,6 @@ pub trait Presentation {
     /// What the inspector lists for a node: a subtitle, and facts in groups.
     fn facts(&self, _: &World<Cluster>, _: &Observed, _: NodeId) -> (String, Vec<FactGroup>) {
         Default::default()
-    }
-    /// The facts whose label in the inspector differs from that in a trace.
-    fn inspector_terms(&self) -> &'static [InspectorTerm] {
-        &[]
     }
     /// The panels beside the stage, such as logs. The window selects the visible part of long ones.
     fn panels(&self, _: &World<Cluster>, _: &Observed, _: Window) -> Vec<Panel> {
@@ -159,16 +155,4 @@ pub(crate) fn note_data(world: &World<Cluster>, node: NodeId, note: &Note) -> No
     note.system.add_context(world, node, note, &mut data.context);
     data.context.push(("self", node.into()));
     data
-}
-
-/// The inspector of a node in standard terms: a subtitle, and facts in groups.
-pub fn node_facts(
-    world: &World<Cluster>,
-    observed: &Observed,
-    node: NodeId,
-) -> (String, Vec<FactGroup>) {
-    let system = world.config().system;
-    let (subtitle, mut groups) = system.facts(world, observed, node);
-    crate::terms::reword(&mut groups, system.inspector_terms());
-    (subtitle, groups)
 }

@@ -17,6 +17,8 @@ pub struct NodeGroup {
     pub prefix: &'static str,
     /// The heading of their column: `Acceptors`.
     pub title: &'static str,
+    /// The role that this heading states: `Acceptor`.
+    pub role: &'static str,
     /// Where they are drawn.
     pub zone: Zone,
     /// Whether they have disks, and so disk faults.
@@ -46,6 +48,7 @@ impl NodeGroup {
         Self {
             prefix: "s",
             title: "Servers",
+            role: "Server",
             zone: Zone::Ring,
             has_disk: true,
             is_voter: true,
@@ -59,6 +62,7 @@ impl NodeGroup {
         Self {
             prefix: "c",
             title: "Clients",
+            role: "Client",
             zone: Zone::Cards,
             has_disk: false,
             is_voter: false,
@@ -138,10 +142,14 @@ impl Roster {
     pub fn tiers(&self) -> Vec<Tier> {
         let mut tiers = BTreeMap::new();
         for id in 0..self.count() {
-            if let Some(&NodeGroup { zone: Zone::Column(column), title, .. }) =
+            if let Some(&NodeGroup { zone: Zone::Column(column), title, role, .. }) =
                 self.group(NodeId(id))
             {
-                tiers.entry(column).or_insert(Tier { title, actors: Vec::new() }).actors.push(id);
+                tiers
+                    .entry(column)
+                    .or_insert(Tier { title, role, actors: Vec::new() })
+                    .actors
+                    .push(id);
             }
         }
         tiers.into_values().collect()

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use protocol::{NodeId, NodeSet, majority};
-use scene::{GridCell, GridPanel, GridRow, QuorumPanel, QuorumPart, Tone, VoteMark};
+use scene::{GridCell, GridColumn, GridPanel, GridRow, QuorumPanel, QuorumPart, Tone, VoteMark};
 
 use crate::Roster;
 
@@ -84,7 +84,10 @@ impl Rounds {
         let duel = if self.is_duel(nodes) { ": dueling proposers" } else { "" };
         GridPanel {
             title: format!("{title}{duel}"),
-            columns: std::iter::once("Value".to_owned()).chain(names).collect(),
+            columns: std::iter::once("Value".to_owned())
+                .chain(names)
+                .map(GridColumn::new)
+                .collect(),
             rows: self.numbers().into_iter().map(|round| self.row(round, roster, nodes)).collect(),
             rows_max: Self::MAX,
             has_bands: false,
@@ -189,7 +192,7 @@ mod tests {
             record(&mut rounds, 7, node, kind, text);
         }
         let table = table(&rounds);
-        assert_eq!(table.columns, ["Value", "s1", "s2", "s3"]);
+        assert_eq!(table.columns, ["Value", "s1", "s2", "s3"].map(|it| GridColumn::new(it.into())));
         assert_eq!(table.rows.len(), 4, "rounds 1 and 2 are the lowest of six");
         let last = table.rows.last().expect("there are four");
         let texts: Vec<&str> = last.cells.iter().map(|cell| cell.text.as_str()).collect();

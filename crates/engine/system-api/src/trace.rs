@@ -60,15 +60,26 @@ struct MessageLine {
     fields: BTreeMap<&'static str, String>,
 }
 
-/// Traces the state of a node as the facts of its inspector, before any [`crate::InspectorTerm`]
-/// rewords them. `docs/reference/trace/paxos.md` is an example.
+/// Traces the state of a node as the facts of its inspector. `docs/reference/trace/redis.md` is an
+/// example.
 #[derive(Default)]
-pub struct InspectorTracer(BTreeMap<NodeId, Groups>);
+pub struct InspectorTracer(TracedStates);
 
 impl Tracer for InspectorTracer {
     fn state(&mut self, world: &World<Cluster>, node: NodeId) -> Option<Json> {
         let (_, groups) = world.config().system.facts(world, &Observed::default(), node);
-        self.0.entry(node).or_default().diff(&groups)
+        self.0.diff(node, &groups)
+    }
+}
+
+/// The last traced state of each node, as groups of labelled values.
+#[derive(Default)]
+pub struct TracedStates(BTreeMap<NodeId, Groups>);
+
+impl TracedStates {
+    /// Stores the state of a node, and returns each group that is new, changed or gone.
+    pub fn diff(&mut self, node: NodeId, groups: &[FactGroup]) -> Option<Json> {
+        self.0.entry(node).or_default().diff(groups)
     }
 }
 

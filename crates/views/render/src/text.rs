@@ -217,13 +217,13 @@ fn name_of(row: &LogRow, index: u64) -> String {
 
 /// `1.2 by s2: proposes “x”, s1 promised`.
 fn grid_lines(grid: &GridPanel, lines: &mut Vec<String>) {
-    let counts =
-        if grid.has_bands { format!(" {}", grid.columns.join(", ")) } else { String::new() };
+    let headings: Vec<String> = grid.columns.iter().map(ToString::to_string).collect();
+    let counts = if grid.has_bands { format!(" {}", headings.join(", ")) } else { String::new() };
     lines.push(format!("{}:{counts}", grid.title));
     for row in &grid.rows {
         let cells = grid.columns.iter().zip(&row.cells).filter(|(_, cell)| !cell.text.is_empty());
         let cells: Vec<String> =
-            cells.map(|(name, cell)| format!("{} {}", phase(name), grid_text(cell))).collect();
+            cells.map(|(column, cell)| format!("{} {}", column.name, grid_text(cell))).collect();
         lines.push(format!("{}: {}", row.name, cells.join(", ")));
     }
     lines.extend(grid.footnote.clone().filter(|footnote| !footnote.is_empty()));
@@ -236,11 +236,6 @@ fn grid_text(GridCell { text, detail, discarded, .. }: &GridCell) -> String {
         (_, "") => format!("{text} ({detail})"),
         _ => format!("{text} instead of {discarded}"),
     }
-}
-
-/// The name of a column without its count: `prepared` of `prepared: 3 of 4`.
-fn phase(column: &str) -> &str {
-    column.split_once(':').map_or(column, |(name, _)| name)
 }
 
 fn console_lines(scene: &Scene, console: &ConsolePanel, lines: &mut Vec<String>) {

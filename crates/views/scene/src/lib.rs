@@ -20,10 +20,10 @@ pub use chart::{ChartPanel, Outcomes};
 pub use directory::{DirectoryEntry, Usage};
 pub use geometry::{Point, Rect, clamp};
 pub use model::{
-    Actor, ActorId, Backlog, ConsolePanel, Delivery, FollowerProgress, Gauge, GridCell, GridPanel,
-    GridRow, Group, Lifecycle, Link, LinkState, LogCell, LogPanel, LogRow, Packet, PacketKind,
-    Panel, QuorumPanel, QuorumPart, Scene, Shape, StateLine, TablePanel, Tally, Tier, TimerArc,
-    Tone, TreeChange, TreeCommand, TreeNode, TreePanel, TreeShape, TreeStyle, TreeWatch,
+    Actor, ActorId, Backlog, ConsolePanel, Delivery, FollowerProgress, Gauge, GridCell, GridColumn,
+    GridPanel, GridRow, Group, Lifecycle, Link, LinkState, LogCell, LogPanel, LogRow, Packet,
+    PacketKind, Panel, QuorumPanel, QuorumPart, Scene, Shape, StateLine, TablePanel, Tally, Tier,
+    TimerArc, Tone, TreeChange, TreeCommand, TreeNode, TreePanel, TreeShape, TreeStyle, TreeWatch,
     TreeWatcher, VoteMark, Window,
 };
 pub use partition::{Partition, QuorumVerdict, Side, SideQuorum};

@@ -5,7 +5,9 @@
 
 mod tree;
 
-use serde::Serialize;
+use std::fmt;
+
+use serde::{Serialize, Serializer};
 pub use tree::{
     TreeChange, TreeCommand, TreeNode, TreePanel, TreeShape, TreeStyle, TreeWatch, TreeWatcher,
 };
@@ -63,6 +65,9 @@ pub struct Scene {
 pub struct Tier {
     /// The heading: `Acceptors`.
     pub title: &'static str,
+    /// The role that the heading states, so that a label need not repeat it: `Acceptor`.
+    #[serde(skip)]
+    pub role: &'static str,
     /// The nodes, from top to bottom.
     pub actors: Vec<ActorId>,
 }
@@ -599,8 +604,8 @@ pub struct TablePanel {
 pub struct GridPanel {
     /// The heading.
     pub title: String,
-    /// The names of the columns.
-    pub columns: Vec<String>,
+    /// The columns, from left to right.
+    pub columns: Vec<GridColumn>,
     /// The rows, from top to bottom.
     pub rows: Vec<GridRow>,
     /// The maximum number of rows. Their space is reserved, so that the layout does not shift.
@@ -610,6 +615,35 @@ pub struct GridPanel {
     /// A sentence below the rows. An empty string reserves its space.
     #[serde(rename = "remark")]
     pub footnote: Option<String>,
+}
+
+/// The heading of a column. It displays, and is serialised, as `prepared: 3 of 4`.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct GridColumn {
+    /// The name: `prepared`.
+    pub name: String,
+    /// For a phase, the number of nodes that have reached it, and the number of all nodes.
+    pub count: Option<(u64, u64)>,
+}
+
+impl GridColumn {
+    /// A column without a count.
+    pub const fn new(name: String) -> Self {
+        Self { name, count: None }
+    }
+}
+
+impl fmt::Display for GridColumn {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&self.name)?;
+        self.count.map_or(Ok(()), |(reached, all)| write!(f, ": {reached} of {all}"))
+    }
+}
+
+impl Serialize for GridColumn {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        serializer.serialize_str(&self.to_string())
+    }
 }
 
 /// A row of a table.

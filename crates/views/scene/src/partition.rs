@@ -194,7 +194,7 @@ mod tests {
     #[test]
     fn partial_cut_divides_nothing() {
         assert_eq!(find(&ring(), |a, b| (a, b) == (0, 2)), (vec![], vec![]));
-        let tiers = vec![Tier { title: "All", actors: (0..5).collect() }];
+        let tiers = vec![Tier { title: "All", role: "", actors: (0..5).collect() }];
         assert_eq!(find(&Scene { tiers, ..ring() }, |_, b| b == 2), (vec![], vec![]));
     }
 

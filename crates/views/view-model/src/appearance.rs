@@ -59,7 +59,7 @@ pub struct MessageView {
     /// See [`scene::Packet::label`].
     pub label: String,
     /// See [`scene::Packet::tag`].
-    pub tag: String,
+    pub tag: crate::Tag,
 }
 
 /// A note in a sentence.

@@ -14,6 +14,7 @@ mod inspector;
 mod metrics;
 mod pseudocode;
 mod steps;
+mod tag;
 mod task;
 mod timeline;
 mod transcript;
@@ -38,6 +39,7 @@ pub use metrics::{
 pub use pseudocode::{CodeLine, Pseudocode};
 pub use sim::{Reference, Sentence};
 pub use steps::{LaneBar, LaneState, StepInput, StepRecord, Transmission, loss_text};
+pub use tag::Tag;
 pub use task::{Task, TaskState};
 pub use timeline::{Band, Branch, Mark, MarkKind, Timeline};
 pub use transcript::{ConsoleOutput, Transcript};

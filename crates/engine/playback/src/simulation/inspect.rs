@@ -4,7 +4,7 @@ use protocol::{Micros, NodeId};
 use run_format::SavedRun;
 use run_format::duration::show_us;
 use sim::{Clocks, Fault, PacketId, PacketState, PendingSync, World};
-use system_api::{Cluster, node_facts};
+use system_api::Cluster;
 use view_model::{
     CommandInput, Fact, FactGroup, Inspection, MenuAction, MenuGroup, Selection, SettingForm,
     SettingKind,
@@ -42,10 +42,11 @@ impl Simulation {
         if world.host(node).is_none() {
             return Inspection { title: "Unknown node".to_owned(), ..Inspection::default() };
         }
-        let (subtitle, mut groups) = node_facts(world, self.run.observed(), node);
+        let system = world.config().system;
+        let (subtitle, mut groups) = system.facts(world, self.run.observed(), node);
         groups.push(Self::machine_facts(world, node));
         if let Some(before) = self.previous_run() {
-            let (_, mut old) = node_facts(before.world(), before.observed(), node);
+            let (_, mut old) = system.facts(before.world(), before.observed(), node);
             old.push(Self::machine_facts(before.world(), node));
             mark_changes(&mut groups, &old);
         }

@@ -113,7 +113,7 @@ impl Simulation {
             kind: PacketKind::Request,
             tone: Tone::Plain,
             label: "A message on a broken connection".to_owned(),
-            tag: String::new(),
+            tag: view_model::Tag::default(),
         };
         Rc::new(Transmission {
             id: self.packet_name(id),

@@ -80,7 +80,7 @@ impl Simulation {
             kind: view.kind,
             tone: view.tone,
             label: view.label,
-            tag: view.tag,
+            tag: view.tag.into(),
             delivery,
         }
     }

@@ -2,10 +2,12 @@
 
 use etcd::{CallError, EndReason, Request, Response};
 use mvcc::{
-    Bytes, Event, EventKind, KeyRange, KeyValue, Op, Put, RangeResponse, Relation, Target, Txn,
+    Bytes, Event, EventKind, KeyRange, KeyValue, Op, Put, RangeResponse, Relation, Revision,
+    Target, Txn,
 };
 use scene::clip;
 use sim::Names;
+use view_model::Tag;
 
 /// The maximum length of a key or value in a sentence, in characters.
 const TEXT_MAX: usize = 28;
@@ -44,35 +46,34 @@ pub(crate) fn key_value(key: &Bytes, value: &Bytes) -> String {
     if value.is_empty() { text(key) } else { format!("{} = {}", text(key), text(value)) }
 }
 
-fn put(put: &Put) -> String {
+fn put(put: &Put) -> Tag {
     let value = if put.value.is_empty() { String::new() } else { format!(" {}", text(&put.value)) };
-    format!("put {}{value}", text(&put.key))
+    Tag::spaced("put", text(&put.key) + &value)
 }
 
 /// Describes a transaction by its first success operation.
-fn txn(txn: &Txn) -> String {
-    match txn.success.first() {
-        None => "txn".to_owned(),
-        Some(Op::Put(put)) => format!("txn: put {}", text(&put.key)),
-        Some(op @ (Op::Range(_) | Op::DeleteRange(_))) => {
-            format!("txn: {}", store_request(&op.clone().into()))
-        }
-    }
+fn txn(txn: &Txn) -> Tag {
+    let first = match txn.success.first() {
+        None => return Tag::new("txn"),
+        Some(Op::Put(put)) => Tag::spaced("put", text(&put.key)),
+        Some(op @ (Op::Range(_) | Op::DeleteRange(_))) => store_request(&op.clone().into()),
+    };
+    Tag::separated("txn", ": ", first)
 }
 
-pub(crate) fn store_request(request: &mvcc::Request) -> String {
+pub(crate) fn store_request(request: &mvcc::Request) -> Tag {
     match request {
         mvcc::Request::Range(range) if 0 < range.revision => {
-            format!("get {} --rev {}", keys(&range.keys), range.revision)
+            Tag::spaced("get", format!("{} --rev {}", keys(&range.keys), range.revision))
         }
-        mvcc::Request::Range(range) => format!("get {}", keys(&range.keys)),
+        mvcc::Request::Range(range) => Tag::spaced("get", keys(&range.keys)),
         mvcc::Request::Put(it) => put(it),
-        mvcc::Request::DeleteRange(delete) => format!("del {}", keys(&delete.keys)),
+        mvcc::Request::DeleteRange(delete) => Tag::spaced("del", keys(&delete.keys)),
         mvcc::Request::Txn(it) => txn(it),
-        mvcc::Request::Compact(revision) => format!("compaction {revision}"),
-        mvcc::Request::LeaseGrant { ttl, .. } => format!("lease grant {ttl}"),
-        mvcc::Request::LeaseRevoke(lease) => format!("lease revoke {lease}"),
-        mvcc::Request::LeaseCheckpoint(_) => "lease checkpoint".to_owned(),
+        mvcc::Request::Compact(revision) => Tag::spaced("compaction", revision),
+        mvcc::Request::LeaseGrant { ttl, .. } => Tag::spaced("lease grant", ttl),
+        mvcc::Request::LeaseRevoke(lease) => Tag::spaced("lease revoke", lease),
+        mvcc::Request::LeaseCheckpoint(_) => Tag::new("lease checkpoint"),
     }
 }
 
@@ -86,7 +87,7 @@ pub(crate) fn log_cell(request: &mvcc::Request) -> String {
         mvcc::Request::LeaseRevoke(lease) => format!("revoke {lease}"),
         mvcc::Request::LeaseCheckpoint(_) => "checkpoint".to_owned(),
         mvcc::Request::Range(_) | mvcc::Request::DeleteRange(_) | mvcc::Request::Compact(_) => {
-            store_request(request)
+            store_request(request).into()
         }
     }
 }
@@ -117,19 +118,19 @@ fn txn_cell(txn: &Txn) -> String {
     format!("{action} if {field}{key}{relation}{operand}")
 }
 
-pub(crate) fn request(request: &Request, names: Names<'_>) -> String {
+pub(crate) fn request(request: &Request, names: Names<'_>) -> Tag {
     match request {
         Request::Store(request) => store_request(request),
-        Request::LeaseKeepAlive(lease) => format!("keep-alive {lease}"),
-        Request::LeaseTimeToLive(lease) => format!("lease timetolive {lease}"),
-        Request::LeaseLeases => "lease list".to_owned(),
-        Request::MemberList => "member list".to_owned(),
-        Request::MemberAdd(node) => format!("member add {}", names(*node)),
-        Request::MemberAddLearner(node) => format!("member add {} --learner", names(*node)),
-        Request::MemberPromote(node) => format!("member promote {}", names(*node)),
-        Request::MemberRemove(node) => format!("member remove {}", names(*node)),
-        Request::Status => "endpoint status".to_owned(),
-        Request::MoveLeader(node) => format!("move-leader {}", names(*node)),
+        Request::LeaseKeepAlive(lease) => Tag::spaced("keep-alive", lease),
+        Request::LeaseTimeToLive(lease) => Tag::spaced("lease timetolive", lease),
+        Request::LeaseLeases => Tag::new("lease list"),
+        Request::MemberList => Tag::new("member list"),
+        Request::MemberAdd(node) => Tag::spaced("member add", names(*node)),
+        Request::MemberAddLearner(node) => Tag::spaced("member add", names(*node) + " --learner"),
+        Request::MemberPromote(node) => Tag::spaced("member promote", names(*node)),
+        Request::MemberRemove(node) => Tag::spaced("member remove", names(*node)),
+        Request::Status => Tag::new("endpoint status"),
+        Request::MoveLeader(node) => Tag::spaced("move-leader", names(*node)),
     }
 }
 
@@ -141,27 +142,36 @@ fn range(range: &RangeResponse) -> String {
     }
 }
 
-pub(crate) fn response(response: &Response) -> String {
+/// A status with the revision of the store: `OK, rev 5`.
+pub(crate) fn with_revision(status: &str, revision: Revision) -> Tag {
+    Tag::separated(status, ", ", format!("rev {revision}"))
+}
+
+pub(crate) fn response(response: &Response) -> Tag {
     use mvcc::Response::{
         Compact, DeleteRange, LeaseCheckpoint, LeaseGrant, LeaseRevoke, Put, Range, Txn,
     };
     match response {
-        Response::Store(Range(it)) => range(it),
-        Response::Store(Put(put)) => format!("OK, rev {}", put.revision),
-        Response::Store(DeleteRange(delete)) => format!("{} deleted", delete.deleted),
+        Response::Store(Range(it)) => Tag::new(&range(it)),
+        Response::Store(Put(put)) => with_revision("OK", put.revision),
+        Response::Store(DeleteRange(delete)) => Tag::new(&format!("{} deleted", delete.deleted)),
         Response::Store(Txn(txn)) => {
-            format!("{}, rev {}", if txn.succeeded { "SUCCESS" } else { "FAILURE" }, txn.revision)
+            with_revision(if txn.succeeded { "SUCCESS" } else { "FAILURE" }, txn.revision)
         }
-        Response::Store(Compact(_)) => "compacted".to_owned(),
-        Response::Store(LeaseGrant { id, ttl, .. }) => format!("lease {id}, TTL {ttl} s"),
-        Response::Store(LeaseRevoke(_)) => "revoked".to_owned(),
-        Response::LeaseKeepAlive(0) | Response::LeaseTimeToLive(None) => "lease expired".to_owned(),
-        Response::LeaseKeepAlive(ttl) => format!("TTL {ttl} s"),
-        Response::LeaseTimeToLive(Some(lease)) => format!("{} s remaining", lease.remaining),
-        Response::LeaseLeases(leases) => plural(leases.len(), "lease"),
-        Response::Members(members) => plural(members.members().count(), "member"),
-        Response::Status(status) => format!("Raft index {}", status.commit.0),
-        Response::Store(LeaseCheckpoint(_)) | Response::MoveLeader => "OK".to_owned(),
+        Response::Store(Compact(_)) => Tag::new("compacted"),
+        Response::Store(LeaseGrant { id, ttl, .. }) => {
+            Tag::spaced("lease", format!("{id}, TTL {ttl} s"))
+        }
+        Response::Store(LeaseRevoke(_)) => Tag::new("revoked"),
+        Response::LeaseKeepAlive(0) | Response::LeaseTimeToLive(None) => Tag::new("lease expired"),
+        Response::LeaseKeepAlive(ttl) => Tag::spaced("TTL", format!("{ttl} s")),
+        Response::LeaseTimeToLive(Some(lease)) => {
+            Tag::new(&format!("{} s remaining", lease.remaining))
+        }
+        Response::LeaseLeases(leases) => Tag::new(&plural(leases.len(), "lease")),
+        Response::Members(members) => Tag::new(&plural(members.members().count(), "member")),
+        Response::Status(status) => Tag::spaced("Raft index", status.commit.0),
+        Response::Store(LeaseCheckpoint(_)) | Response::MoveLeader => Tag::new("OK"),
     }
 }
 
@@ -201,11 +211,11 @@ pub(crate) const fn end_reason(reason: EndReason) -> (&'static str, &'static str
 }
 
 /// `PUT color = blue`, `DELETE color` or `3 events`.
-pub(crate) fn events(events: &[Event]) -> String {
-    let [Event { kind, kv, .. }] = events else { return plural(events.len(), "event") };
+pub(crate) fn events(events: &[Event]) -> Tag {
+    let [Event { kind, kv, .. }] = events else { return Tag::new(&plural(events.len(), "event")) };
     match kind {
-        EventKind::Put => format!("PUT {}", key_value(&kv.key, &kv.value)),
-        EventKind::Delete => format!("DELETE {}", text(&kv.key)),
+        EventKind::Put => Tag::spaced("PUT", key_value(&kv.key, &kv.value)),
+        EventKind::Delete => Tag::spaced("DELETE", text(&kv.key)),
     }
 }
 

@@ -82,7 +82,7 @@ fn client_fields(world: &World<Cluster>, app: &App) -> Fields {
         let member = open.stream.map_or("no member".to_owned(), |(member, _)| names(member));
         format!("{} from {from}, on {member}", display::keys(&open.watch.keys))
     });
-    let calls = client.calls().map(|(call, _)| display::request(&call.request, &names));
+    let calls = client.calls().map(|(call, _)| display::request(&call.request, &names).to_string());
     vec![
         ("Endpoint", names(client.endpoint())),
         ("Open requests", list(calls)),

@@ -6,15 +6,12 @@ use mvcc::Error;
 use protocol::NodeId;
 use raft_view::HasRaft;
 use scene::PacketKind::{self, Granted, Refused};
-use scene::{Tone, clip};
+use scene::Tone;
 use system_api::{Data, Datum, data};
-use view_model::MessageView;
+use view_model::{MessageView, Tag};
 
 use crate::display;
 use crate::system::Etcd;
-
-/// The maximum length of the text drawn on a message, in characters.
-const TAG_MAX: usize = 24;
 
 const MEMBER_KINDS: [&str; 6] =
     ["propose", "forward", "forward-reply", "connected", "reply", "watch-response"];
@@ -67,75 +64,83 @@ pub(crate) fn sends(config: &Config, node: NodeId, kind: &str) -> bool {
 }
 
 /// Requests refer only to members, so names can be derived from node IDs.
-fn request_text(request: &Request) -> String {
+fn request_tag(request: &Request) -> Tag {
     display::request(request, &|member| format!("s{}", member.0 + 1))
 }
 
-fn result_text(result: Result<&Response, &Error>) -> (PacketKind, String) {
+fn result_tag(result: Result<&Response, &Error>) -> (PacketKind, Tag) {
     match result {
         Ok(response) => (Granted, display::response(response)),
-        Err(error) => (Refused, error.summary().to_owned()),
+        Err(error) => (Refused, Tag::new(error.summary())),
     }
 }
 
-fn watch_text(response: &WatchResponse) -> (PacketKind, String) {
+fn watch_tag(response: &WatchResponse) -> (PacketKind, Tag) {
     match response {
-        WatchResponse::Created(_) => (Granted, "watch created".to_owned()),
+        WatchResponse::Created(_) => (Granted, Tag::new("watch created")),
         WatchResponse::Events(events) => (PacketKind::Request, display::events(events)),
-        WatchResponse::Progress(revision) => (Granted, format!("progress, rev {revision}")),
-        WatchResponse::Compacted(revision) => (Refused, format!("compacted at rev {revision}")),
-        WatchResponse::Cancelled(it) => (Refused, format!("cancelled: {}", it.summary())),
+        WatchResponse::Progress(revision) => {
+            (Granted, display::with_revision("progress", *revision))
+        }
+        WatchResponse::Compacted(revision) => {
+            (Refused, Tag::spaced("compacted", format!("at rev {revision}")))
+        }
+        WatchResponse::Cancelled(it) => (Refused, Tag::separated("cancelled", ": ", it.summary())),
     }
 }
 
 pub(crate) fn view(message: &Message) -> MessageView {
     use PacketKind::Request;
-    let (letter, (kind, label)) = match message {
+    let (letter, (kind, tag)) = match message {
         Message::Raft(message) => return raft_view::message_view::<Etcd>(message),
         Message::Heartbeat { commit } => {
-            ('H', (Request, format!("Heartbeat, commit {}", commit.0)))
+            ('H', (Request, Tag::separated("Heartbeat", ", ", format!("commit {}", commit.0))))
         }
-        Message::Propose(op) => ('F', (Request, format!("Propose({})", Etcd::op_cell(op)))),
-        Message::Forward(_, request) => ('F', (Request, request_text(request))),
-        Message::ForwardReply(_, result) => ('F', result_text(result.as_deref())),
-        Message::Connect => ('C', (Request, "connect".to_owned())),
-        Message::Connected => ('C', (Granted, "connected".to_owned())),
-        Message::Request(_, request) => ('Q', (Request, request_text(request))),
-        Message::Reply(_, result) => ('Q', result_text(result.as_deref().map(|it| &it.response))),
+        Message::Propose(op) => ('F', (Request, Tag::call("Propose", Etcd::op_cell(op)))),
+        Message::Forward(_, request) => ('F', (Request, request_tag(request))),
+        Message::ForwardReply(_, result) => ('F', result_tag(result.as_deref())),
+        Message::Connect => ('C', (Request, Tag::new("connect"))),
+        Message::Connected => ('C', (Granted, Tag::new("connected"))),
+        Message::Request(_, request) => ('Q', (Request, request_tag(request))),
+        Message::Reply(_, result) => ('Q', result_tag(result.as_deref().map(|it| &it.response))),
         Message::Watch(_, watch) => {
             let from =
                 if watch.start == 0 { String::new() } else { format!(" --rev {}", watch.start) };
-            ('W', (Request, format!("watch {}{from}", display::keys(&watch.keys))))
+            ('W', (Request, Tag::spaced("watch", display::keys(&watch.keys) + &from)))
         }
-        Message::CancelWatch(_) => ('W', (Request, "cancel watch".to_owned())),
-        Message::WatchReply(_, response) => ('W', watch_text(response)),
+        Message::CancelWatch(_) => ('W', (Request, Tag::new("cancel watch"))),
+        Message::WatchReply(_, response) => ('W', watch_tag(response)),
         Message::Write(write) => {
-            let token = write.fence.map(|fence| format!(", token {fence}"));
-            ('D', (Request, format!("write{}", token.unwrap_or_default())))
+            let fenced = |token| Tag::separated("write", ", ", format!("token {token}"));
+            ('D', (Request, write.fence.map_or(Tag::new("write"), fenced)))
         }
-        Message::WriteReply(_, Outcome::Accepted) => ('D', (Granted, "written".to_owned())),
+        Message::WriteReply(_, Outcome::Accepted) => ('D', (Granted, Tag::new("written"))),
         Message::WriteReply(_, Outcome::Rejected { .. }) => {
-            ('D', (Refused, "stale token".to_owned()))
+            ('D', (Refused, Tag::new("stale token")))
         }
     };
-    let is_long_proposal =
-        matches!(message, Message::Propose(_)) && TAG_MAX < label.chars().count();
-    let tag = if is_long_proposal { "Propose" } else { &label };
-    let is_background =
-        matches!(message, Message::Connect | Message::Connected | Message::CancelWatch(_));
+    let label = tag.to_string();
+    let tag = if matches!(message, Message::Connect | Message::Connected | Message::CancelWatch(_))
+    {
+        Tag::default()
+    } else if matches!(message, Message::Propose(_)) && !tag.fits() {
+        Tag::new(tag.name())
+    } else {
+        tag.clipped()
+    };
     let is_event = matches!(message, Message::WatchReply(_, WatchResponse::Events(_)));
     MessageView {
         letter,
         kind,
         tone: if is_event { Tone::Warning } else { Tone::Plain },
-        tag: if is_background { String::new() } else { clip(tag.to_owned(), TAG_MAX) },
         label,
+        tag,
     }
 }
 
 fn result_data(result: Result<&Response, &Error>) -> Data {
     match result {
-        Ok(response) => data! { response: display::response(response) },
+        Ok(response) => data! { response: display::response(response).to_string() },
         Err(error) => data! { error: error.message() },
     }
 }
@@ -147,7 +152,7 @@ pub(crate) fn watch_data(response: &WatchResponse) -> Data {
         WatchResponse::Events(events) => data! {
             response: "events",
             revision: events.last().map(mvcc::Event::revision),
-            events: events.chunks(1).map(display::events).collect::<Datum>(),
+            events: events.chunks(1).map(|it| display::events(it).to_string()).collect::<Datum>(),
         },
         WatchResponse::Progress(revision) => data! { response: "progress", revision: *revision },
         WatchResponse::Compacted(revision) => data! { response: "compacted", revision: *revision },
@@ -161,14 +166,14 @@ pub(crate) fn data(from: NodeId, message: &Message) -> Data {
         Message::Heartbeat { commit } => data! { leaderId: from, leaderCommit: commit.0 },
         Message::Propose(op) => Etcd::op_data(op),
         Message::Forward(caller, request) => {
-            data! { client: caller.client, request: request_text(request) }
+            data! { client: caller.client, request: request_tag(request).to_string() }
         }
         Message::ForwardReply(caller, result) => {
             [data! { client: caller.client }, result_data(result.as_deref())].concat()
         }
         Message::Connect | Message::Connected => Data::new(),
         Message::Request(serial, request) => {
-            data! { id: serial.number, request: request_text(request) }
+            data! { id: serial.number, request: request_tag(request).to_string() }
         }
         Message::Reply(serial, result) => {
             let revision = result.as_ref().ok().map(|reply| reply.header.revision);

@@ -113,7 +113,7 @@ impl HasRaft for Etcd {
     }
 
     fn op_text(op: &Op) -> String {
-        display::store_request(&op.request)
+        display::store_request(&op.request).into()
     }
 
     fn op_cell(op: &Op) -> String {

@@ -31,8 +31,11 @@ pub(crate) fn data(config: &Config, note: &Note) -> NoteData {
 /// A note about a watch response.
 fn watch_note(code: &'static str, keys: &mvcc::KeyRange, response: &WatchResponse) -> NoteData {
     let fields = [data! { keys: display::keys(keys) }, watch_data(response)].concat();
-    let summary =
-        if let WatchResponse::Events(it) = response { Some(display::events(it)) } else { None };
+    let summary = if let WatchResponse::Events(it) = response {
+        Some(display::events(it).to_string())
+    } else {
+        None
+    };
     NoteData { code, fields, context: data! { summary: summary } }
 }
 

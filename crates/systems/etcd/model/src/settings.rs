@@ -304,10 +304,12 @@ pub(crate) fn roster(config: &Config) -> Roster {
     let storage = NodeGroup {
         prefix: "db",
         title: "Storage",
+        role: "Storage",
         zone: Zone::Cards,
         is_voter: false,
         ..NodeGroup::servers(config.storage.is_some().into())
     };
-    let members = NodeGroup { title: "Members", ..NodeGroup::servers(config.member.count()) };
+    let members =
+        NodeGroup { title: "Members", role: "Member", ..NodeGroup::servers(config.member.count()) };
     Roster::new(vec![members, storage, NodeGroup::clients(config.clients)])
 }

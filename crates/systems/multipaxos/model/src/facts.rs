@@ -1,49 +1,15 @@
-//! The state of a node, for the inspector and for traces. Group titles, labels and values are part
-//! of the trace format, so [`TERMS`] rewords them for the inspector.
+//! The state of a node, for the inspector.
 
-use kv_store::{Client, Phase};
+use kv_store::{Answer, Client, Outcome, Phase};
 use multipaxos::{Node, Replica, Role, Server, Slot};
-use protocol::NodeId;
+use protocol::{NodeId, NodeSet};
 use sim::World;
-use system_api::{Cluster, Config, Fields, InspectorTerm, facts};
+use system_api::{Cluster, Config, Fields, facts};
 use view_model::FactGroup;
 
 use crate::messages::outcome_text;
 use crate::notes::servers;
 use crate::system::{core_config, disk, server};
-
-/// The wording of the inspector.
-pub(crate) const TERMS: &[InspectorTerm] = &[
-    InspectorTerm::new("Promised", "Promised ballot").with_phrases(&[("nothing", "none")]),
-    InspectorTerm::new("Accepted", "Accepted, not executed"),
-    InspectorTerm::new("Checkpoint after slot", "Checkpoint slot"),
-    InspectorTerm::new("Last round of its own", "Last round used"),
-    InspectorTerm::new("Now it", "State").with_phrases(&[
-        ("is idle", "idle"),
-        ("follows", "follower"),
-        ("prepares", "phase 1 (Prepare)"),
-        ("leads", "leader"),
-    ]),
-    InspectorTerm::new("Own ballot", "Ballot"),
-    InspectorTerm::new("Promised by", "Promises from").with_phrases(&[("nobody", "none")]),
-    InspectorTerm::new("Open", "Slots in flight"),
-    InspectorTerm::new("May propose up to", "Window end"),
-    InspectorTerm::new("Values that wait", "Queued commands"),
-    InspectorTerm::new("Lease until", "Lease expiry")
-        .with_phrases(&[("of its clock", "(local clock)")]),
-    InspectorTerm::new("Executed", "Executed up to slot"),
-    InspectorTerm::new("Lacks", "Gap at slot"),
-    InspectorTerm::new("Later members", "Next configuration").with_phrases(&[("on", "onwards")]),
-    InspectorTerm::new("Content", "Store entry"),
-    InspectorTerm::new("Asks for", "Pending request"),
-    InspectorTerm::new("Believes to lead", "Presumed leader"),
-    InspectorTerm::new("Operations that wait", "Queued operations"),
-    InspectorTerm::new("Ended", "Last operation"),
-    InspectorTerm::new("with", "Result").with_phrases(&[
-        ("not done, it does not fit", "failed: size limit exceeded"),
-        ("not done, it is", "failed: the value is"),
-    ]),
-];
 
 /// A subtitle and groups of facts. Facts that survive a crash have a group of their own.
 pub(crate) fn node_facts(world: &World<Cluster>, node: NodeId) -> (String, Vec<FactGroup>) {
@@ -72,36 +38,45 @@ pub(crate) fn node_facts(world: &World<Cluster>, node: NodeId) -> (String, Vec<F
 fn disk_fields(disk: &multipaxos::Disk, executed: Slot) -> Fields {
     let accepted = disk.acceptor.accepted().after(executed).map(|(slot, _)| slot);
     vec![
-        ("Promised", disk.acceptor.promised().map_or("nothing".to_owned(), |it| it.to_string())),
-        ("Accepted", list(accepted)),
-        ("Checkpoint after slot", disk.checkpoint.executed().0.to_string()),
-        ("Last round of its own", disk.round.to_string()),
+        (
+            "Promised ballot",
+            disk.acceptor.promised().map_or("none".to_owned(), |it| it.to_string()),
+        ),
+        ("Accepted, not executed", list(accepted)),
+        ("Checkpoint slot", disk.checkpoint.executed().0.to_string()),
+        ("Last round used", disk.round.to_string()),
     ]
 }
 
 fn role_fields(config: &Config, server: &Server) -> Fields {
-    let state = |value: &str| ("Now it", value.to_owned());
+    let state = |value: &str| ("State", value.to_owned());
+    let promised = |by: NodeSet| {
+        (
+            "Promises from",
+            if by.is_empty() { "none".to_owned() } else { config.roster.names(by.iter()) },
+        )
+    };
     match server.role() {
         Role::Following { leader } => {
             let leader = leader.map_or("unknown".to_owned(), |it| config.roster.name(it));
-            vec![state("follows"), ("Leader", leader)]
+            vec![state("follower"), ("Leader", leader)]
         }
         Role::Preparing(promises) => vec![
-            state("prepares"),
-            ("Own ballot", promises.ballot().to_string()),
-            ("Promised by", config.roster.names(promises.acceptors().iter())),
+            state("phase 1 (Prepare)"),
+            ("Ballot", promises.ballot().to_string()),
+            promised(promises.acceptors()),
         ],
         Role::Leading(leading) => {
             let mut fields = vec![
-                state("leads"),
-                ("Own ballot", leading.promises.ballot().to_string()),
-                ("Promised by", config.roster.names(leading.promises.acceptors().iter())),
-                ("Open", list(leading.in_flight.iter().map(|(slot, _)| slot))),
-                ("May propose up to", server.window_end().0.to_string()),
-                ("Values that wait", leading.queue.len().to_string()),
+                state("leader"),
+                ("Ballot", leading.promises.ballot().to_string()),
+                promised(leading.promises.acceptors()),
+                ("Slots in flight", list(leading.in_flight.iter().map(|(slot, _)| slot))),
+                ("Window end", server.window_end().0.to_string()),
+                ("Queued commands", leading.queue.len().to_string()),
             ];
-            let until = |it: protocol::Micros| format!("{} ms of its clock", it.0 / 1_000);
-            fields.extend(server.lease_until().map(|it| ("Lease until", until(it))));
+            let until = |it: protocol::Micros| format!("{} ms (local clock)", it.0 / 1_000);
+            fields.extend(server.lease_until().map(|it| ("Lease expiry", until(it))));
             fields
         }
     }
@@ -109,18 +84,18 @@ fn role_fields(config: &Config, server: &Server) -> Fields {
 
 fn replica_fields(server: &Server) -> Fields {
     let replica = server.replica();
-    let mut fields = vec![("Executed", replica.executed().0.to_string())];
-    fields.extend(gap(replica).map(|slot| ("Lacks", slot.0.to_string())));
+    let mut fields = vec![("Executed up to slot", replica.executed().0.to_string())];
+    fields.extend(gap(replica).map(|slot| ("Gap at slot", slot.0.to_string())));
     let later = replica.chosen().after(replica.executed()).map(|(slot, _)| slot);
     fields.push(("Chosen, not executed", list(later)));
     fields.push(("Members", servers(server.members())));
     let changes = replica.state().changes().after(replica.executed().next());
     let change = |(from, members): (Slot, &_)| {
-        ("Later members", format!("{} from slot {} on", servers(*members), from.0))
+        ("Next configuration", format!("{} from slot {} onwards", servers(*members), from.0))
     };
     fields.extend(changes.map(change));
     let contents = replica.state().machine().contents();
-    fields.extend(contents.map(|(key, value)| ("Content", format!("{key}={value}"))));
+    fields.extend(contents.map(|(key, value)| ("Store entry", format!("{key}={value}"))));
     fields
 }
 
@@ -137,19 +112,29 @@ pub(crate) fn list(slots: impl Iterator<Item = Slot>) -> String {
 
 fn client_fields(config: &Config, client: &Client) -> Fields {
     let mut fields = match client.phase() {
-        Phase::Idle => vec![("Now it", "is idle".to_owned())],
+        Phase::Idle => vec![("State", "idle".to_owned())],
         Phase::Pending { request, server, attempts, .. } => vec![
-            ("Asks for", request.operation.to_string()),
+            ("Pending request", request.operation.to_string()),
             ("Server", config.roster.name(*server)),
             ("Attempts", attempts.to_string()),
         ],
     };
-    fields.push(("Believes to lead", config.roster.name(client.leader_hint())));
-    fields.push(("Operations that wait", client.queued().to_string()));
+    fields.push(("Presumed leader", config.roster.name(client.leader_hint())));
+    fields.push(("Queued operations", client.queued().to_string()));
     fields.extend(client.session().map(|session| ("Session", session.0.to_string())));
     if let Some((operation, outcome)) = client.last() {
-        let outcome = outcome.map_or("nothing".to_owned(), outcome_text);
-        fields.extend([("Ended", operation.short()), ("with", outcome)]);
+        let outcome = outcome.map_or("nothing".to_owned(), result_text);
+        fields.extend([("Last operation", operation.short()), ("Result", outcome)]);
     }
     fields
+}
+
+fn result_text(outcome: Outcome) -> String {
+    if let Outcome::Applied(Answer::Mismatch(found)) = outcome {
+        format!("failed: the value is {}", outcome_text(Outcome::Applied(Answer::Value(found))))
+    } else if outcome == Outcome::Applied(Answer::TooLong) {
+        "failed: size limit exceeded".to_owned()
+    } else {
+        outcome_text(outcome)
+    }
 }

@@ -18,6 +18,7 @@ mod stall;
 mod status;
 mod system;
 mod tag;
+mod trace;
 mod waits;
 
 pub use scenarios::{ENTRY, SCENARIOS, default_run};

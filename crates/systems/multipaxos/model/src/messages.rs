@@ -4,7 +4,7 @@ use kv_store::{Answer, Outcome};
 use multipaxos::{Message, Promise};
 use scene::PacketKind::{Granted, Refused, Request};
 use system_api::{Fields, MessageText, fill};
-use view_model::MessageView;
+use view_model::{MessageView, Tag};
 
 use crate::notes::{ballot, list, reports, slot, tone, value};
 use crate::tag::{reply, tag};
@@ -105,7 +105,7 @@ pub(crate) fn detailed_fields(message: &Message) -> Fields {
 }
 
 /// A client message. Its fields have the wording of traces, so its label is not made from them.
-fn client(message: &kv_store::Message, tag: String) -> MessageText {
+fn client(message: &kv_store::Message, tag: Tag) -> MessageText {
     let (kind, label, fields) = match message {
         kv_store::Message::Request(request) => {
             let operation = request.operation.to_string();

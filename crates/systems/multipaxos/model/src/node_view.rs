@@ -128,7 +128,7 @@ fn client_view(world: &World<Cluster>, client: &Client) -> NodeView {
                 | None => Tone::Warning,
                 Some(Outcome::Applied(_) | Outcome::Read { .. }) => Tone::Good,
             };
-            let outcome = outcome.map_or("unknown".to_owned(), reply);
+            let outcome = outcome.map_or("unknown".to_owned(), |it| reply(it).into());
             (format!("{}: {outcome}", operation.short()), tone)
         }
         (Phase::Idle, None) => ("idle".to_owned(), Tone::Plain),

@@ -9,10 +9,10 @@ use protocol::{Micros, NodeId, NodeSet};
 use scene::{Panel, Shape, Window};
 use sim::{Step, World};
 use system_api::{
-    Cluster, CommandLine, Config, Data, Description, Electorate, Fields, Fuzzing, InspectorTerm,
-    LeaderElection, ModelChecking, NoteData, Observed, Presentation, Protocol, ReplicatedLog,
-    RoleAlias, Roster, RoundEvent, Rules, Sentences, SettingError, Settings, Spec, Status,
-    SystemRef, Texts, TimerSpec, Value, fields_to_data,
+    Cluster, CommandLine, Config, Data, Description, Electorate, Fields, Fuzzing, LeaderElection,
+    ModelChecking, NoteData, Observed, Presentation, Protocol, ReplicatedLog, RoleAlias, Roster,
+    RoundEvent, Rules, Sentences, SettingError, Settings, Spec, Status, SystemRef, Texts,
+    TimerSpec, Value, fields_to_data,
 };
 use verify::linearizability::HistoryEvent;
 use verify::{Monitor, NamedSystem};
@@ -259,10 +259,6 @@ impl Presentation for MultiPaxos {
         node: NodeId,
     ) -> (String, Vec<FactGroup>) {
         facts::node_facts(world, node)
-    }
-
-    fn inspector_terms(&self) -> &'static [InspectorTerm] {
-        facts::TERMS
     }
 
     fn panels(&self, world: &World<Cluster>, observed: &Observed, window: Window) -> Vec<Panel> {

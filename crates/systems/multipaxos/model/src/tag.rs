@@ -2,41 +2,44 @@
 
 use kv_store::{Answer, Outcome, Word};
 use multipaxos::{Message, Promise, Slot, Value};
+use view_model::Tag;
 
 use crate::notes::{servers, short};
 
-/// The maximum length of [`view_model::MessageView::tag`], in characters.
-const TAG_MAX: usize = 24;
-
 /// The label of a message. Heartbeats have none.
-pub(crate) fn tag(message: &Message) -> String {
+pub(crate) fn tag(message: &Message) -> Tag {
     let tag = match message {
-        Message::Client(kv_store::Message::Request(request)) => request.operation.to_string(),
-        Message::Client(kv_store::Message::Read { key, .. }) => format!("get {key}"),
+        Message::Client(kv_store::Message::Request(request)) => {
+            let (verb, operands) = request.operation.verb_and_operands();
+            Tag::spaced(verb, operands)
+        }
+        Message::Client(kv_store::Message::Read { key, .. }) => Tag::spaced("get", key),
         Message::Client(kv_store::Message::Reply { outcome, .. }) => reply(*outcome),
-        Message::Prepare { ballot, .. } => format!("Prepare({ballot})"),
+        Message::Prepare { ballot, .. } => Tag::call("Prepare", ballot),
         Message::Promise(Promise { ballot, accepted, .. }) => match &accepted[..] {
-            [] => format!("Promise({ballot})"),
-            [it] => format!("Promise({ballot}, {})", entry(it.slot, &it.value)),
-            all => format!("Promise({ballot}, {} slots)", all.len()),
+            [] => Tag::call("Promise", ballot),
+            [it] => Tag::call("Promise", format!("{ballot}, {}", entry(it.slot, &it.value))),
+            all => Tag::call("Promise", format!("{ballot}, {} slots", all.len())),
         },
-        Message::Accept(it) => format!("Accept({}, {})", it.ballot, entry(it.slot, &it.value)),
-        Message::Accepted { ballot, slot } => format!("Accepted({ballot}, #{})", slot.0),
-        Message::Refused { ballot, promised } => format!("Refused({ballot} < {promised})"),
+        Message::Accept(it) => {
+            Tag::call("Accept", format!("{}, {}", it.ballot, entry(it.slot, &it.value)))
+        }
+        Message::Accepted { ballot, slot } => {
+            Tag::call("Accepted", format!("{ballot}, #{}", slot.0))
+        }
+        Message::Refused { ballot, promised } => {
+            Tag::call("Refused", format!("{ballot} < {promised}"))
+        }
         Message::Chosen(values) => match &values[..] {
-            [(slot, value)] => format!("Chosen({})", entry(*slot, value)),
-            all => format!("Chosen({} slots)", all.len()),
+            [(slot, value)] => Tag::call("Chosen", entry(*slot, value)),
+            all => Tag::call("Chosen", format!("{} slots", all.len())),
         },
-        Message::Heartbeat { .. } => String::new(),
-        Message::Extended { .. } => "Lease granted".to_owned(),
-        Message::Ask { executed } => format!("Ask(from #{})", executed.next().0),
-        Message::Checkpoint(state) => format!("Checkpoint(#{})", state.executed().0),
+        Message::Heartbeat { .. } => Tag::default(),
+        Message::Extended { .. } => Tag::new("Lease granted"),
+        Message::Ask { executed } => Tag::call("Ask", format!("from #{}", executed.next().0)),
+        Message::Checkpoint(state) => Tag::call("Checkpoint", format!("#{}", state.executed().0)),
     };
-    if tag.chars().count() <= TAG_MAX {
-        return tag;
-    }
-    let end = if tag.ends_with(')') { "…)" } else { "…" };
-    tag.chars().take(TAG_MAX - 2).chain(end.chars()).collect()
+    tag.clipped()
 }
 
 /// `#3 x=7`.
@@ -46,18 +49,18 @@ fn entry(slot: Slot, value: &Value) -> String {
 }
 
 /// A short label for the outcome of a request.
-pub(crate) fn reply(outcome: Outcome) -> String {
+pub(crate) fn reply(outcome: Outcome) -> Tag {
     let found =
-        |value: Option<Word>| value.map_or("not found".to_owned(), |it| format!("value {it}"));
+        |value: Option<Word>| value.map_or(Tag::new("not found"), |it| Tag::spaced("value", it));
     match outcome {
         Outcome::Applied(Answer::Value(value)) | Outcome::Read { value, .. } => found(value),
-        Outcome::Applied(Answer::Done) => "OK".to_owned(),
-        Outcome::Applied(Answer::Mismatch(_)) => "compare failed".to_owned(),
-        Outcome::Applied(Answer::TooLong) => "no space".to_owned(),
-        Outcome::Applied(Answer::Registered(session)) => format!("session {}", session.0),
-        Outcome::Applied(Answer::NoSession) => "session expired".to_owned(),
-        Outcome::Applied(Answer::Superseded) => "superseded".to_owned(),
-        Outcome::NotLeader(_) => "not leader".to_owned(),
-        Outcome::Unknown => "outcome unknown".to_owned(),
+        Outcome::Applied(Answer::Done) => Tag::new("OK"),
+        Outcome::Applied(Answer::Mismatch(_)) => Tag::new("compare failed"),
+        Outcome::Applied(Answer::TooLong) => Tag::new("no space"),
+        Outcome::Applied(Answer::Registered(session)) => Tag::spaced("session", session.0),
+        Outcome::Applied(Answer::NoSession) => Tag::new("session expired"),
+        Outcome::Applied(Answer::Superseded) => Tag::new("superseded"),
+        Outcome::NotLeader(_) => Tag::new("not leader"),
+        Outcome::Unknown => Tag::new("outcome unknown"),
     }
 }

@@ -16,6 +16,7 @@ mod scenarios;
 mod settings;
 mod status;
 mod system;
+mod trace;
 mod waits;
 
 pub use scenarios::{ENTRY, SCENARIOS, default_run};

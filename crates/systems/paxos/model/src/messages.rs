@@ -1,18 +1,15 @@
 //! The kind, appearance and fields of each message.
 
-use paxos::Message;
+use paxos::{Message, Proposal};
 use protocol::NodeSet;
 use scene::PacketKind::{Granted, Refused, Request};
 use scene::Tone;
 use system_api::{Config, MessageText, fill};
-use view_model::MessageView;
+use view_model::{MessageView, Tag};
 
 use crate::node_view::tone;
 use crate::notes::{ballot, proposal, value};
 use crate::system::core_config;
-
-/// The maximum length of [`MessageView::tag`], in characters.
-const TAG_MAX: usize = 24;
 
 /// The kinds of messages, as scripts name them: `lose promise 1000`.
 pub(crate) const KINDS: &[&str] =
@@ -76,19 +73,23 @@ pub(crate) fn text(message: &Message) -> MessageText {
 }
 
 /// The label drawn on a message.
-fn tag(message: &Message) -> String {
-    match *message {
-        Message::Propose(value) => format!("Propose({value})"),
-        Message::Ask => "Ask".to_owned(),
-        Message::Prepare(ballot) => format!("Prepare({ballot})"),
-        Message::Promise { ballot, accepted: None } => format!("Promise({ballot})"),
+fn tag(message: &Message) -> Tag {
+    let arguments = |it: Proposal| format!("{}, {}", it.ballot, it.value);
+    let tag = match *message {
+        Message::Propose(value) => Tag::call("Propose", value),
+        Message::Ask => Tag::new("Ask"),
+        Message::Prepare(ballot) => Tag::call("Prepare", ballot),
+        Message::Promise { ballot, accepted: None } => Tag::call("Promise", ballot),
         Message::Promise { ballot, accepted: Some(it) } => {
-            let full = format!("Promise({ballot}, {} in {})", it.value, it.ballot);
-            if full.len() <= TAG_MAX { full } else { format!("Promise({ballot}, {})", it.value) }
+            let full = Tag::call("Promise", format!("{ballot}, {} in {}", it.value, it.ballot));
+            if full.fits() { full } else { Tag::call("Promise", format!("{ballot}, {}", it.value)) }
         }
-        Message::Accept(it) => format!("Accept({}, {})", it.ballot, it.value),
-        Message::Accepted(it) => format!("Accepted({}, {})", it.ballot, it.value),
-        Message::Refused { ballot, promised } => format!("Refused({ballot} < {promised})"),
-        Message::Chosen(value) => format!("Chosen({value})"),
-    }
+        Message::Accept(it) => Tag::call("Accept", arguments(it)),
+        Message::Accepted(it) => Tag::call("Accepted", arguments(it)),
+        Message::Refused { ballot, promised } => {
+            Tag::call("Refused", format!("{ballot} < {promised}"))
+        }
+        Message::Chosen(value) => Tag::call("Chosen", value),
+    };
+    tag.clipped()
 }

@@ -7,9 +7,12 @@ use sim::{Reference, Sentence};
 use system_api::{Data, Datum, Roster};
 use view_model::MarkKind;
 
-use crate::facts::or_nothing;
-
 type Field<V = Datum> = (&'static str, V);
+
+/// An optional value as traces and script conditions spell it.
+pub(crate) fn or_nothing(value: Option<impl ToString>) -> String {
+    value.map_or("nothing".to_owned(), |value| value.to_string())
+}
 
 /// `“x” in ballot 2.1`.
 pub(crate) fn proposal(proposal: Proposal) -> String {

@@ -1,13 +1,14 @@
 //! The entry of this system in the catalog, and its scenario files.
 
 use run_format::{SavedRun, Setting};
-use system_api::{InspectorTracer, Scenario, SystemEntry};
+use system_api::{Scenario, SystemEntry};
 use verify::fuzz::Fuzzer;
 use verify::model_check::ModelChecker;
 
 use crate::bugs::BUGS;
 use crate::fuzz::FUZZ;
 use crate::system::{Paxos, SPEC};
+use crate::trace::StateTracer;
 
 /// This system in the catalog.
 pub const ENTRY: SystemEntry = SystemEntry {
@@ -15,7 +16,7 @@ pub const ENTRY: SystemEntry = SystemEntry {
     bugs: BUGS,
     fuzz: Some(Fuzzer::of::<Paxos>(FUZZ.coverage_goals, FUZZ.stall_causes)),
     model_check: Some(ModelChecker::of::<Paxos>()),
-    tracer: Some(system_api::tracer::<InspectorTracer>),
+    tracer: Some(system_api::tracer::<StateTracer>),
     ..SystemEntry::new(&Paxos, &SPEC, default_run)
 };
 

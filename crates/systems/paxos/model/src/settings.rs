@@ -99,9 +99,10 @@ pub(crate) fn build(settings: &Settings) -> Result<(Roster, Rc<Config>), Setting
     let acceptors = number("servers");
     let set = |from, count| (from..from + count).map(NodeId).collect::<NodeSet>();
     let (servers, clients) = (NodeGroup::servers(acceptors), NodeGroup::clients(number("clients")));
-    let group = |column, prefix, title, count| NodeGroup {
+    let group = |column, prefix, [title, role]: [&'static str; 2], count| NodeGroup {
         prefix,
         title,
+        role,
         zone: Zone::Column(column),
         is_voter: false,
         ..NodeGroup::servers(count)
@@ -109,9 +110,9 @@ pub(crate) fn build(settings: &Settings) -> Result<(Roster, Rc<Config>), Setting
     let (groups, [proposers, acceptors, learners]) = match settings.text("roles") {
         "apart" => (
             vec![
-                group(1, "p", "Proposers", 2),
-                NodeGroup { is_voter: true, ..group(2, "a", "Acceptors", acceptors) },
-                group(3, "l", "Learner", 1),
+                group(1, "p", ["Proposers", "Proposer"], 2),
+                NodeGroup { is_voter: true, ..group(2, "a", ["Acceptors", "Acceptor"], acceptors) },
+                group(3, "l", ["Learner", "Learner"], 1),
                 NodeGroup { zone: Zone::Column(0), ..clients },
             ],
             [set(0, 2), set(2, acceptors), set(2 + acceptors, 1)],

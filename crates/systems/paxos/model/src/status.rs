@@ -5,7 +5,7 @@ use protocol::NodeId;
 use sim::World;
 use system_api::{Cluster, Epoch, Fields, Role, Status, Value};
 
-use crate::facts::or_nothing;
+use crate::notes::or_nothing;
 use crate::system::{core_config, disk};
 
 /// The epoch of an acceptor is its last promise; that of a pure proposer is its current ballot.

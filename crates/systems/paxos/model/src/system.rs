@@ -9,9 +9,9 @@ use scene::{Panel, Shape, Window};
 use sim::{Event, Step, World};
 use system_api::{
     AnyState, Cluster, CommandLine, Config, Data, Description, Electorate, Fields, Fuzzing,
-    InspectorTerm, ModelChecking, NoteData, Observed, Presentation, Protocol, RoleAlias, Roster,
-    RoundEvent, Rules, Sentences, SettingError, Settings, Spec, Status, SystemRef, Texts,
-    TimerSpec, fields_to_data,
+    ModelChecking, NoteData, Observed, Presentation, Protocol, RoleAlias, Roster, RoundEvent,
+    Rules, Sentences, SettingError, Settings, Spec, Status, SystemRef, Texts, TimerSpec,
+    fields_to_data,
 };
 use verify::{Monitor, NamedSystem};
 use view_model::{FactGroup, MarkKind, MessageView, Narration, NodeView, RequestEvent};
@@ -220,10 +220,6 @@ impl Presentation for Paxos {
         node: NodeId,
     ) -> (String, Vec<FactGroup>) {
         facts::node_facts(world, node)
-    }
-
-    fn inspector_terms(&self) -> &'static [InspectorTerm] {
-        facts::TERMS
     }
 
     fn panels(&self, world: &World<Cluster>, observed: &Observed, _: Window) -> Vec<Panel> {

@@ -2,17 +2,14 @@
 
 use pbft::{Proposal, SignedProposal};
 use scene::PacketKind::{Granted, Request};
-use scene::{Tone, clip};
-use view_model::MessageView;
+use scene::Tone;
+use view_model::{MessageView, Tag};
 
 use crate::labels::{
     digest_tone, format_proposals, letter, request_label, request_name, request_names, tone,
 };
 use crate::service::result_text;
 use crate::system::Message;
-
-/// See [`scene::Packet::tag`].
-const TAG_MAX: usize = 24;
 
 /// The message types, as scripts name them: `lose prepare 1000`.
 pub(crate) const KINDS: &[&str] = &[
@@ -58,7 +55,7 @@ pub(crate) fn view(message: &Message) -> MessageView {
         Message::Status(_) => ('S', Request, Tone::Plain),
         Message::State(..) => ('T', Granted, Tone::Plain),
     };
-    MessageView { letter, kind, tone, label: label(message), tag: clip(tag(message), TAG_MAX) }
+    MessageView { letter, kind, tone, label: label(message), tag: tag(message).clipped() }
 }
 
 /// The name in the paper: `PRE-PREPARE`.
@@ -67,29 +64,32 @@ fn name(message: &Message) -> String {
 }
 
 /// The text on a message in the picture: `PREPARE A`.
-fn tag(message: &Message) -> String {
+fn tag(message: &Message) -> Tag {
     let name = name(message);
-    let ordering = |it: Proposal| format!("{name} {}", request_label(it.digest, it.number));
+    let spaced = |arguments: String| Tag::spaced(&name, arguments);
+    let ordering = |it: Proposal| spaced(request_label(it.digest, it.number));
     match message {
-        Message::Request(it) => format!("{name} {}", letter(it.id)),
+        Message::Request(it) => spaced(letter(it.id)),
         Message::PrePrepare(it) => ordering(it.proposal()),
         Message::Prepare(it) => ordering(it.0),
         Message::Commit(it) => ordering(it.0),
-        Message::Reply(it) => format!("{name} {}: {}", letter(it.id), result_text(it.result)),
-        Message::Checkpoint(it) => format!("{name} #{}", it.number.0),
+        Message::Reply(it) => spaced(format!("{}: {}", letter(it.id), result_text(it.result))),
+        Message::Checkpoint(it) => spaced(format!("#{}", it.number.0)),
         Message::ViewChange(it) => {
             let requests = request_names(carried(message));
-            let tags = [format!("{name}: {requests} prepared"), format!("{name}: {requests}")];
-            first_that_fits(message, tags).unwrap_or_else(|| format!("{name} v{}", it.view.0))
+            let tags = [format!("{requests} prepared"), requests];
+            first_that_fits(message, tags.map(|it| Tag::separated(&name, ": ", it)))
+                .unwrap_or_else(|| spaced(format!("v{}", it.view.0)))
         }
         Message::NewView(it) => {
-            let name = format!("{name} v{}", it.view.0);
+            let view = format!("v{}", it.view.0);
             let tags =
                 [format_proposals(carried(message).into_iter()), request_names(carried(message))];
-            first_that_fits(message, tags.map(|it| format!("{name}: {it}"))).unwrap_or(name)
+            first_that_fits(message, tags.map(|it| spaced(format!("{view}: {it}"))))
+                .unwrap_or_else(|| spaced(view))
         }
-        Message::Status(_) => name,
-        Message::State(stable, _) => format!("{name} #{}", stable.number.0),
+        Message::Status(_) => Tag::new(&name),
+        Message::State(stable, _) => spaced(format!("#{}", stable.number.0)),
     }
 }
 
@@ -105,8 +105,8 @@ fn carried(message: &Message) -> Vec<Proposal> {
 }
 
 /// The first of these tags that is short enough. None if the message carries no proposal to name.
-fn first_that_fits(message: &Message, tags: [String; 2]) -> Option<String> {
-    let fitting = tags.into_iter().find(|tag| tag.chars().count() <= TAG_MAX);
+fn first_that_fits(message: &Message, tags: [Tag; 2]) -> Option<Tag> {
+    let fitting = tags.into_iter().find(Tag::fits);
     fitting.filter(|_| !carried(message).is_empty())
 }
 
@@ -130,6 +130,6 @@ pub(crate) fn label(message: &Message) -> String {
             format!("{name} (view {}, carried over: {proposals})", it.view.0)
         }
         Message::Status(it) => format!("{name} (view {}, executed {})", it.view.0, it.executed.0),
-        Message::Reply(_) | Message::Checkpoint(_) | Message::State(..) => tag(message),
+        Message::Reply(_) | Message::Checkpoint(_) | Message::State(..) => tag(message).into(),
     }
 }

@@ -2,7 +2,9 @@
 
 use pbft::{Bug, Digest, Phase, SeqNo, SlotStatus};
 use protocol::{NodeId, NodeSet, nth_highest};
-use scene::{GridCell, GridPanel, GridRow, Panel, QuorumPanel, QuorumPart, Tally, Tone, VoteMark};
+use scene::{
+    GridCell, GridColumn, GridPanel, GridRow, Panel, QuorumPanel, QuorumPart, Tally, Tone, VoteMark,
+};
 use sim::World;
 use system_api::Cluster;
 
@@ -85,7 +87,10 @@ fn table(world: &World<Cluster>, replaced: &Replaced, number: SeqNo) -> GridPane
     let config = core_config(world.config());
     let column = |phase| {
         let count = reached(world, number, phase).count();
-        format!("{}: {count} of {}", phase_name(phase), config.replicas)
+        GridColumn {
+            name: phase_name(phase).to_owned(),
+            count: Some((count, config.replicas.into())),
+        }
     };
     GridPanel {
         title: match number.0 {

@@ -1,34 +1,32 @@
 //! Appearance of messages: the tag drawn on them, and their one-line description.
 
 use kv_server::{Answer, Outcome};
-use scene::{PacketKind, Tone, clip};
-use view_model::MessageView;
+use scene::{PacketKind, Tone};
+use view_model::{MessageView, Tag};
 
 use crate::node_view::value_text;
 use crate::system::RaftKv;
 
-/// The maximum length of a tag, in characters.
-const TAG_MAX: usize = 24;
-
 /// Appearance of a message.
 pub(crate) fn message_view(message: &kv_server::Message) -> MessageView {
-    let client = |kind, label, tag| MessageView {
+    let client = |kind, label, tag: Tag| MessageView {
         letter: 'C',
         kind,
         tone: Tone::Plain,
         label,
-        tag: clip(tag, TAG_MAX),
+        tag: tag.clipped(),
     };
     match message {
         kv_server::Message::Raft(message) => raft_view::message_view::<RaftKv>(message),
         kv_server::Message::Request(request) => {
-            let operation = request.operation.to_string();
-            client(PacketKind::Request, format!("Request: {operation}"), operation)
+            let (verb, operands) = request.operation.verb_and_operands();
+            let tag = Tag::spaced(verb, operands);
+            client(PacketKind::Request, format!("Request: {tag}"), tag)
         }
         kv_server::Message::Read { key, mode, .. } => client(
             PacketKind::Request,
             format!("Read {key} {}", mode.describe()),
-            format!("get {key}"),
+            Tag::spaced("get", key),
         ),
         kv_server::Message::Reply { outcome, .. } => {
             let (kind, label) = match outcome {
@@ -44,10 +42,10 @@ pub(crate) fn message_view(message: &kv_server::Message) -> MessageView {
     }
 }
 
-fn reply_tag(outcome: Outcome) -> String {
-    let tag = match outcome {
+fn reply_tag(outcome: Outcome) -> Tag {
+    Tag::new(match outcome {
         Outcome::Read { value, .. } | Outcome::Applied(Answer::Value(value)) => {
-            return format!("Value: {}", value_text(value));
+            return Tag::separated("Value", ": ", value_text(value));
         }
         Outcome::Applied(Answer::Done | Answer::Registered(_)) => "OK",
         Outcome::Applied(Answer::Mismatch(_)) => "No match",
@@ -56,6 +54,5 @@ fn reply_tag(outcome: Outcome) -> String {
         Outcome::Applied(Answer::Superseded) => "Superseded",
         Outcome::NotLeader(_) => "Not leader",
         Outcome::Unknown => "Outcome unknown",
-    };
-    tag.to_owned()
+    })
 }

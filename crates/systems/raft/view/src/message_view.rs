@@ -1,60 +1,56 @@
 //! Appearance of messages: the tag drawn on them, and their one-line description.
 
 use raft::{Append, AppendResult, Message};
-use scene::{PacketKind, Tone, clip};
-use view_model::MessageView;
+use scene::{PacketKind, Tone};
+use view_model::{MessageView, Tag};
 
 use crate::has_raft::HasRaft;
 use crate::node_view::entry_cell;
-
-/// The maximum length of a tag, in characters.
-const TAG_MAX: usize = 24;
 
 /// Appearance of a message. It has the colour of its term.
 pub fn message_view<T: HasRaft>(message: &Message<T::Op>) -> MessageView {
     let (letter, kind, label) = describe(message);
     let term = message.term().0;
     let tone = if term == 0 { Tone::Plain } else { Tone::Term(term) };
-    MessageView { letter, kind, tone, label, tag: clip(tag::<T>(message), TAG_MAX) }
+    MessageView { letter, kind, tone, label, tag: tag::<T>(message).clipped() }
 }
 
 /// Heartbeats have no tag, and neither do the replies that accept them.
-fn tag<T: HasRaft>(message: &Message<T::Op>) -> String {
-    let term = message.term().0;
-    let result = |granted| if granted { "granted" } else { "denied" };
+fn tag<T: HasRaft>(message: &Message<T::Op>) -> Tag {
+    let with_term = |name| Tag::spaced(name, format!("t{}", message.term().0));
+    let result = |name, granted| Tag::spaced(name, if granted { "granted" } else { "denied" });
     match message {
-        Message::RequestVote(_) => format!("RequestVote t{term}"),
-        Message::VoteReply(reply) => format!("Vote {}", result(reply.granted)),
-        Message::PreVote(_) => format!("PreVote t{term}"),
-        Message::PreVoteReply(reply) => format!("PreVote {}", result(reply.granted)),
+        Message::RequestVote(_) => with_term("RequestVote"),
+        Message::VoteReply(reply) => result("Vote", reply.granted),
+        Message::PreVote(_) => with_term("PreVote"),
+        Message::PreVoteReply(reply) => result("PreVote", reply.granted),
         Message::Append(append) => append_tag::<T>(append),
         Message::AppendReply(reply) => match reply.result {
-            AppendResult::Matched(_) if reply.to_heartbeat => String::new(),
-            AppendResult::Matched(index) => format!("Ack entry {}", index.0),
-            AppendResult::Refused { .. } => format!("Reject t{term}"),
+            AppendResult::Matched(_) if reply.to_heartbeat => Tag::default(),
+            AppendResult::Matched(index) => Tag::spaced("Ack", format!("entry {}", index.0)),
+            AppendResult::Refused { .. } => with_term("Reject"),
         },
-        Message::Confirm(_) => "Confirm leader".to_owned(),
-        Message::Confirmed(_) => "Confirmed".to_owned(),
-        Message::ReadIndex(_) => "ReadIndex".to_owned(),
-        Message::ReadIndexReply(reply) => format!("ReadIndex = {}", reply.index.0),
-        Message::TimeoutNow(_) => "TimeoutNow".to_owned(),
-        Message::Snapshot(_) => "InstallSnapshot".to_owned(),
+        Message::Confirm(_) => Tag::new("Confirm leader"),
+        Message::Confirmed(_) => Tag::new("Confirmed"),
+        Message::ReadIndex(_) => Tag::new("ReadIndex"),
+        Message::ReadIndexReply(reply) => Tag::spaced("ReadIndex", format!("= {}", reply.index.0)),
+        Message::TimeoutNow(_) => Tag::new("TimeoutNow"),
+        Message::Snapshot(_) => Tag::new("InstallSnapshot"),
     }
 }
 
 /// Names a single entry by its content if that fits, and otherwise entries by their indexes.
-fn append_tag<T: HasRaft>(append: &Append<T::Op>) -> String {
+fn append_tag<T: HasRaft>(append: &Append<T::Op>) -> Tag {
     let previous = append.previous.index.0;
-    let entries = match append.entries.len() {
-        0 => return String::new(),
+    let tag = |entries: String| Tag::call("AppendEntries", entries);
+    match append.entries.len() {
+        0 => Tag::default(),
         1 => {
-            let content: String = append.entries.iter().map(|it| entry_cell::<T>(&it)).collect();
-            let fits = content.chars().count() + "AppendEntries()".len() <= TAG_MAX;
-            if fits { content } else { format!("entry {}", previous + 1) }
+            let content = tag(append.entries.iter().map(|it| entry_cell::<T>(&it)).collect());
+            if content.fits() { content } else { tag(format!("entry {}", previous + 1)) }
         }
-        count => format!("{}–{}", previous + 1, previous + count),
-    };
-    format!("AppendEntries({entries})")
+        count => tag(format!("{}–{}", previous + 1, previous + count)),
+    }
 }
 
 fn describe<O: Clone + Eq>(message: &Message<O>) -> (char, PacketKind, String) {

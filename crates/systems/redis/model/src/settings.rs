@@ -275,16 +275,17 @@ fn conflict(config: &Config) -> Option<(&'static str, &'static str)> {
 
 /// The node groups in id order. In the UI, clients are drawn between Redis and the storage.
 pub(crate) fn roster(config: &Config) -> Roster {
-    let group = |column, prefix, title, count| NodeGroup {
+    let group = |column, prefix, [title, role]: [&'static str; 2], count| NodeGroup {
         prefix,
         title,
+        role,
         zone: Zone::Column(column),
         ..NodeGroup::servers(count)
     };
     Roster::new(vec![
-        group(1, "s", "Redis", config.servers),
-        group(0, "sen", "Sentinels", config.sentinels),
-        NodeGroup { is_voter: false, ..group(3, "db", "Storage", 1) },
+        group(1, "s", ["Redis", "Redis"], config.servers),
+        group(0, "sen", ["Sentinels", "Sentinel"], config.sentinels),
+        NodeGroup { is_voter: false, ..group(3, "db", ["Storage", "Storage"], 1) },
         NodeGroup { zone: Zone::Column(2), ..NodeGroup::clients(config.clients) },
     ])
 }

@@ -3,59 +3,68 @@
 use fenced_storage::Outcome;
 use protocol::NodeId;
 use redis::{Bytes, Message, Purpose, Reply, join_line};
-
-/// The maximum length of a tag, in characters.
-const TAG_MAX: usize = 24;
+use view_model::Tag;
 
 /// The tag of a message; empty for periodic monitoring and replication traffic.
-pub(crate) fn message_tag(message: &Message) -> String {
+pub(crate) fn message_tag(message: &Message) -> Tag {
     let tag = match message {
         Message::Command(tag, args) => command(tag.purpose, args),
         Message::Reply(_, Reply::Error(error)) => {
-            format!("(error) {}", error.split_whitespace().next().unwrap_or_default())
+            Tag::spaced("(error)", error.split_whitespace().next().unwrap_or_default())
         }
-        Message::Reply(_, Reply::Disconnected) => "connection reset".to_owned(),
-        Message::Reply(_, reply) => reply.one_line(),
-        Message::Write(write) => {
-            write.fence.map_or("write".to_owned(), |token| format!("write, token {token}"))
-        }
-        Message::Written(_, Outcome::Accepted) => "accepted".to_owned(),
-        Message::Written(..) => "rejected".to_owned(),
-        Message::Sync => "PSYNC".to_owned(),
-        Message::FullResync(_) => "FULLRESYNC".to_owned(),
-        Message::Replicate { changes, .. } => match changes.first() {
-            Some((key, Some(_))) => format!("replicate SET {key}"),
-            Some((key, None)) => format!("replicate DEL {key}"),
-            None => String::new(),
+        Message::Reply(_, Reply::Disconnected) => Tag::new("connection reset"),
+        Message::Reply(_, Reply::Integer(number)) => Tag::spaced("(integer)", number),
+        Message::Reply(_, reply) => Tag::new(&reply.one_line()),
+        Message::Write(write) => match write.fence {
+            Some(token) => Tag::separated("write", ", ", format!("token {token}")),
+            None => Tag::new("write"),
         },
-        Message::ReplicaOf(None) => "REPLICAOF NO ONE".to_owned(),
-        Message::ReplicaOf(Some(master)) => format!("REPLICAOF {}", server(*master)),
-        Message::IsMasterDown { epoch: None, .. } => "is-master-down?".to_owned(),
-        Message::IsMasterDown { epoch: Some(epoch), .. } => format!("vote request e{epoch}"),
-        Message::MasterState { vote: Some((epoch, _)), .. } => format!("vote e{epoch}"),
-        Message::MasterState { is_down: true, .. } => "down".to_owned(),
-        Message::MasterState { .. } => "not down".to_owned(),
-        Message::GetMaster => "get-master-addr".to_owned(),
-        Message::Master(master) => format!("master is {}", server(*master)),
+        Message::Written(_, Outcome::Accepted) => Tag::new("accepted"),
+        Message::Written(..) => Tag::new("rejected"),
+        Message::Sync => Tag::new("PSYNC"),
+        Message::FullResync(_) => Tag::new("FULLRESYNC"),
+        Message::Replicate { changes, .. } => match changes.first() {
+            Some((key, Some(_))) => Tag::spaced("replicate", format!("SET {key}")),
+            Some((key, None)) => Tag::spaced("replicate", format!("DEL {key}")),
+            None => Tag::default(),
+        },
+        Message::ReplicaOf(None) => Tag::spaced("REPLICAOF", "NO ONE"),
+        Message::ReplicaOf(Some(master)) => Tag::spaced("REPLICAOF", server(*master)),
+        Message::IsMasterDown { epoch: None, .. } => Tag::new("is-master-down?"),
+        Message::IsMasterDown { epoch: Some(epoch), .. } => {
+            Tag::spaced("vote request", format!("e{epoch}"))
+        }
+        Message::MasterState { vote: Some((epoch, _)), .. } => {
+            Tag::spaced("vote", format!("e{epoch}"))
+        }
+        Message::MasterState { is_down: true, .. } => Tag::new("down"),
+        Message::MasterState { .. } => Tag::new("not down"),
+        Message::GetMaster => Tag::new("get-master-addr"),
+        Message::Master(master) => Tag::separated("master", " is ", server(*master)),
         Message::Ack(_)
         | Message::Disconnect
         | Message::Ping
         | Message::Pong(_)
         | Message::Hello { .. }
-        | Message::HelloReply => String::new(),
+        | Message::HelloReply => Tag::default(),
     };
-    scene::clip(tag, TAG_MAX)
+    tag.clipped()
 }
 
 /// The tag of a command. A worker's commands omit their token and timeouts, and name their scripts.
-fn command(purpose: Purpose, args: &[Bytes]) -> String {
+fn command(purpose: Purpose, args: &[Bytes]) -> Tag {
     match (purpose, args) {
-        (Purpose::Acquire, _) => "SET lock NX PX".to_owned(),
-        (Purpose::Extend, _) => "compare-and-extend".to_owned(),
-        (Purpose::Release, [_, _, _, ..]) => "compare-and-delete".to_owned(),
-        (Purpose::Wait, [command @ .., _]) => join_line(command),
-        _ => join_line(args),
+        (Purpose::Acquire, _) => Tag::spaced("SET", "lock NX PX"),
+        (Purpose::Extend, _) => Tag::new("compare-and-extend"),
+        (Purpose::Release, [_, _, _, ..]) => Tag::new("compare-and-delete"),
+        (Purpose::Wait, [command @ .., _]) => verbatim(command),
+        _ => verbatim(args),
     }
+}
+
+fn verbatim(args: &[Bytes]) -> Tag {
+    let (name, arguments) = args.split_at(args.len().min(1));
+    Tag::spaced(&join_line(name), join_line(arguments))
 }
 
 /// The servers are the first nodes of a run.

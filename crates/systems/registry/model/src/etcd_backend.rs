@@ -7,9 +7,9 @@ use registry::{Backend, Disk, Node, Note, Output};
 use scene::PacketKind::{self, Granted, Refused};
 use scene::Tone;
 use system_api::{Config, Data, data};
-use view_model::MessageView;
+use view_model::{MessageView, Tag};
 
-use crate::messages::{plural, tag};
+use crate::messages::plural;
 use crate::nodes;
 use crate::system::Registry;
 
@@ -102,28 +102,31 @@ pub(crate) fn kind(message: &Message) -> &'static str {
 /// Connections, renewals and progress notifications are routine, so they are drawn without text.
 #[expect(clippy::wildcard_enum_match_arm, reason = "few messages are routine")]
 pub(crate) fn view(message: &Message) -> MessageView {
-    let request = |label: &str| (label.to_owned(), PacketKind::Request);
-    let (label, kind) = match message {
+    let request = |name: &str| (Tag::new(name), PacketKind::Request);
+    let (tag, kind) = match message {
         Message::Raft(it) => return raft_view::message_view::<Registry>(it),
         Message::Propose(op) => request(classify_store_request(&op.request).0),
         Message::Forward(_, it) | Message::Request(_, it) => request(classify_request(it).0),
-        Message::ForwardReply(_, Ok(response)) => response_label(response),
-        Message::Reply(_, Ok(reply)) => response_label(&reply.response),
+        Message::ForwardReply(_, Ok(response)) => response_tag(response),
+        Message::Reply(_, Ok(reply)) => response_tag(&reply.response),
         Message::ForwardReply(_, Err(error))
         | Message::Reply(_, Err(error))
         | Message::WatchReply(_, WatchResponse::Cancelled(error)) => {
-            (error.summary().to_owned(), Refused)
+            (Tag::new(error.summary()), Refused)
         }
         Message::Heartbeat { .. } => request("Heartbeat"),
         Message::Connect => request("Connect"),
-        Message::Connected => ("Connected".to_owned(), Granted),
-        Message::Watch(_, watch) => request(&format!("Watch, revision {}", watch.start)),
+        Message::Connected => (Tag::new("Connected"), Granted),
+        Message::Watch(_, watch) => (
+            Tag::separated("Watch", ", ", format!("revision {}", watch.start)),
+            PacketKind::Request,
+        ),
         Message::CancelWatch(_) => request("Cancel watch"),
-        Message::WatchReply(_, WatchResponse::Created(_)) => ("Watch created".to_owned(), Granted),
-        Message::WatchReply(_, WatchResponse::Progress(_)) => ("Progress".to_owned(), Granted),
-        Message::WatchReply(_, WatchResponse::Compacted(_)) => ("Compacted".to_owned(), Refused),
+        Message::WatchReply(_, WatchResponse::Created(_)) => (Tag::new("Watch created"), Granted),
+        Message::WatchReply(_, WatchResponse::Progress(_)) => (Tag::new("Progress"), Granted),
+        Message::WatchReply(_, WatchResponse::Compacted(_)) => (Tag::new("Compacted"), Refused),
         Message::WatchReply(_, WatchResponse::Events(events)) => {
-            (plural(events.len(), "event"), Granted)
+            (Tag::new(&plural(events.len(), "event")), Granted)
         }
         Message::Write(_) | Message::WriteReply(..) => request("Write"),
     };
@@ -136,23 +139,23 @@ pub(crate) fn view(message: &Message) -> MessageView {
         other => matches!(other, Message::Connect | Message::Connected),
     };
     MessageView {
-        letter: label.chars().next().unwrap_or('?'),
+        letter: tag.chars().next().unwrap_or('?'),
         kind,
         tone: if kind == Refused { Tone::Bad } else { Tone::Plain },
-        tag: if is_routine { String::new() } else { tag(&label) },
-        label,
+        label: tag.to_string(),
+        tag: if is_routine { Tag::default() } else { tag.clipped() },
     }
 }
 
-fn response_label(response: &Response) -> (String, PacketKind) {
+fn response_tag(response: &Response) -> (Tag, PacketKind) {
     if let Response::Store(mvcc::Response::Range(range)) = response {
-        (plural(range.kvs.len(), "key"), Granted)
+        (Tag::new(&plural(range.kvs.len(), "key")), Granted)
     } else if let Response::LeaseKeepAlive(0) = response {
-        ("Lease expired".to_owned(), Refused)
+        (Tag::new("Lease expired"), Refused)
     } else if let Response::LeaseKeepAlive(_) = response {
-        ("Renewed".to_owned(), Granted)
+        (Tag::new("Renewed"), Granted)
     } else {
-        ("OK".to_owned(), Granted)
+        (Tag::new("OK"), Granted)
     }
 }
 

@@ -5,14 +5,11 @@ use registry::{
     AttemptError, Backend, Config, Health, Message, Operation, Outcome, Registration, Status,
 };
 use scene::PacketKind::{Granted, Refused, Request};
-use scene::{Tone, clip};
+use scene::Tone;
 use system_api::{Data, data};
-use view_model::MessageView;
+use view_model::{MessageView, Tag};
 
 use crate::etcd_backend;
-
-/// The maximum length of the text drawn on a message, in characters.
-const TAG_MAX: usize = 24;
 
 /// All message kinds, as named in commands such as `lose heartbeat 1000`.
 pub(crate) const KINDS: &[&str] = &[
@@ -110,25 +107,29 @@ pub(crate) fn senders(config: &Config, kind: &str) -> NodeSet {
 
 /// Requests to a service are green; the registry's own traffic is plain, and faint if routine.
 pub(crate) fn view(message: &Message) -> MessageView {
-    let (label, kind) = match message {
+    let (tag, kind) = match message {
         Message::Etcd(it) => return etcd_backend::view(it),
-        Message::Update(Operation::Register, it) => (format!("Register {}", it.address), Request),
-        Message::Update(Operation::Heartbeat, _) => ("Heartbeat".to_owned(), Request),
-        Message::Update(Operation::Deregister, _) => ("Deregister".to_owned(), Request),
-        Message::UpdateReply(.., Outcome::Accepted) => ("OK".to_owned(), Granted),
-        Message::UpdateReply(.., Outcome::Unknown) => ("404 not registered".to_owned(), Refused),
-        Message::UpdateReply(.., Outcome::Outdated) => ("409 outdated".to_owned(), Refused),
-        Message::Replicate(it, _) => (format!("Replicate {}", operation(*it)), Request),
-        Message::Sync => ("Copy registry".to_owned(), Request),
-        Message::SyncReply(registrations) => (plural(registrations.len(), "instance"), Granted),
-        Message::Discover { index: None, .. } => ("Discover".to_owned(), Request),
-        Message::Discover { index: Some(index), .. } => (format!("Watch, index {index}"), Request),
-        Message::Instances(_, it) => (format!("List: {} passing", it.passing().count()), Granted),
-        Message::NotReady(_) => ("503 not ready".to_owned(), Refused),
-        Message::Check(_) => ("GET /health".to_owned(), Request),
-        Message::Request(_, service) => (format!("GET /{service}"), Request),
+        Message::Update(Operation::Register, it) => (Tag::spaced("Register", &it.address), Request),
+        Message::Update(Operation::Heartbeat, _) => (Tag::new("Heartbeat"), Request),
+        Message::Update(Operation::Deregister, _) => (Tag::new("Deregister"), Request),
+        Message::UpdateReply(.., Outcome::Accepted) => (Tag::new("OK"), Granted),
+        Message::UpdateReply(.., Outcome::Unknown) => (Tag::new("404 not registered"), Refused),
+        Message::UpdateReply(.., Outcome::Outdated) => (Tag::new("409 outdated"), Refused),
+        Message::Replicate(it, _) => (Tag::spaced("Replicate", operation(*it)), Request),
+        Message::Sync => (Tag::new("Copy registry"), Request),
+        Message::SyncReply(all) => (Tag::new(&plural(all.len(), "instance")), Granted),
+        Message::Discover { index: None, .. } => (Tag::new("Discover"), Request),
+        Message::Discover { index: Some(index), .. } => {
+            (Tag::separated("Watch", ", ", format!("index {index}")), Request)
+        }
+        Message::Instances(_, it) => {
+            (Tag::separated("List", ": ", format!("{} passing", it.passing().count())), Granted)
+        }
+        Message::NotReady(_) => (Tag::new("503 not ready"), Refused),
+        Message::Check(_) => (Tag::spaced("GET", "/health"), Request),
+        Message::Request(_, service) => (Tag::spaced("GET", format!("/{service}")), Request),
         Message::CheckReply(_, it) | Message::Response(_, it) => {
-            (status(*it).to_owned(), if *it == Status::Ok { Granted } else { Refused })
+            (Tag::new(status(*it)), if *it == Status::Ok { Granted } else { Refused })
         }
     };
     let is_routine = matches!(
@@ -142,19 +143,15 @@ pub(crate) fn view(message: &Message) -> MessageView {
         _ if matches!(message, Message::Request(..) | Message::Response(..)) => Tone::Good,
         Request | Granted => Tone::Plain,
     };
+    let label = tag.to_string();
     let tag = if is_routine {
-        String::new()
+        Tag::default()
     } else if matches!(message, Message::Update(Operation::Register, _)) {
-        "Register".to_owned()
+        Tag::new(tag.name())
     } else {
-        tag(&label)
+        tag.clipped()
     };
     MessageView { letter: label.chars().next().unwrap_or('?'), kind, tone, label, tag }
-}
-
-/// Truncates a label for drawing on a message.
-pub(crate) fn tag(label: &str) -> String {
-    clip(label.to_owned(), TAG_MAX)
 }
 
 pub(crate) fn plural(count: usize, noun: &str) -> String {

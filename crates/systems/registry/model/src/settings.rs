@@ -130,17 +130,22 @@ fn backend_conflict(config: &Config) -> Option<(&'static str, String)> {
 
 /// The node groups, in ID order. The registry is drawn between the callers and the instances.
 pub(crate) fn roster(config: &Config) -> Roster {
-    let tier = |column, prefix, title, count| NodeGroup {
+    let tier = |column, prefix, [title, role]: [&'static str; 2], count| NodeGroup {
         prefix,
         title,
+        role,
         zone: Zone::Column(column),
         is_client: false,
         ..NodeGroup::clients(count)
     };
     let has_disk = config.backend == Backend::Consistent;
     Roster::new(vec![
-        NodeGroup { has_disk, is_voter: true, ..tier(1, "r", "Registry", config.servers) },
-        tier(2, "i", "Instances", config.instances + config.spares),
-        NodeGroup { is_client: true, ..tier(0, "c", "Callers", config.callers) },
+        NodeGroup {
+            has_disk,
+            is_voter: true,
+            ..tier(1, "r", ["Registry", "Registry"], config.servers)
+        },
+        tier(2, "i", ["Instances", "Instance"], config.instances + config.spares),
+        NodeGroup { is_client: true, ..tier(0, "c", ["Callers", "Caller"], config.callers) },
     ])
 }

@@ -218,16 +218,8 @@ impl Operation {
 
 impl fmt::Display for Operation {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::Put { key, value } => write!(f, "put {key} {value}"),
-            Self::Get { key } => write!(f, "get {key}"),
-            Self::Delete { key } => write!(f, "delete {key}"),
-            Self::CompareAndSet { key, expected, value } => {
-                write!(f, "cas {key} {expected} {value}")
-            }
-            Self::Append { key, value } => write!(f, "append {key} {value}"),
-            Self::Register => f.write_str("register"),
-        }
+        let (verb, operands) = self.verb_and_operands();
+        write!(f, "{verb}{}{operands}", if operands.is_empty() { "" } else { " " })
     }
 }
 

@@ -25,6 +25,20 @@ impl Operation {
         })
     }
 
+    /// The two parts of its command: `put` and `x 7`.
+    pub fn verb_and_operands(self) -> (&'static str, String) {
+        match self {
+            Self::Put { key, value } => ("put", format!("{key} {value}")),
+            Self::Get { key } => ("get", key.to_string()),
+            Self::Delete { key } => ("delete", key.to_string()),
+            Self::CompareAndSet { key, expected, value } => {
+                ("cas", format!("{key} {expected} {value}"))
+            }
+            Self::Append { key, value } => ("append", format!("{key} {value}")),
+            Self::Register => ("register", String::new()),
+        }
+    }
+
     /// The operation in the fewest characters: `x=7`, `get x`.
     pub fn short(self) -> String {
         match self {

@@ -4,7 +4,7 @@
 use scene::PacketKind::{Granted, Refused, Request};
 use scene::{PacketKind, Tone};
 use system_api::{Data, Datum, Fields, data};
-use view_model::MessageView;
+use view_model::{MessageView, Tag};
 use zab::{Connection, FromLeader, FromLearner, ServerState};
 use zookeeper::{Message, Op, PeerPacket, RequestKind, ToClient, ToServer, Transaction, command};
 
@@ -23,8 +23,8 @@ pub(crate) fn view(message: &Message) -> MessageView {
     MessageView { tag: tags::message_tag(message), ..view }
 }
 
-const fn message_view(letter: char, kind: PacketKind, tone: Tone, label: String) -> MessageView {
-    MessageView { letter, kind, tone, label, tag: String::new() }
+fn message_view(letter: char, kind: PacketKind, tone: Tone, label: String) -> MessageView {
+    MessageView { letter, kind, tone, label, tag: Tag::default() }
 }
 
 fn closed_view() -> MessageView {

@@ -108,9 +108,9 @@ fn table(
     let mut y = 2.0 * GAP;
     let title =
         text(&mut out, &grid.title, Point::new(margin - GAP, y), edges[0] - margin, theme.soft);
-    let headers = grid.columns.iter().zip(spans());
+    let headers = grid.columns.iter().map(ToString::to_string).zip(spans());
     y += headers
-        .map(|(name, (x, width))| text(&mut out, name, Point::new(x, y), width, theme.soft))
+        .map(|(name, (x, width))| text(&mut out, &name, Point::new(x, y), width, theme.soft))
         .fold(title, f64::max);
     for row in &grid.rows {
         let prominence = spotlight.of_row(row);

@@ -7,7 +7,7 @@ use scene::{Point, Prominence, Rect, Tone};
 
 use super::Painter;
 use super::arrows::PlacedArrow;
-use super::phases::{Phase, split_tag};
+use super::phases::Phase;
 use crate::drawing::{Item, Pen};
 
 const FACE: Face = Face::Tag;
@@ -43,7 +43,7 @@ impl Broadcast<'_> {
     /// The name and the colour of its message, and whether it is lost.
     fn kind(&self) -> (&str, Tone, bool) {
         let arrow = self.copies[0].arrow;
-        (split_tag(&arrow.message.view.tag).0, Painter::arrow_tone(arrow), self.is_lost())
+        (arrow.message.view.tag.name(), Painter::arrow_tone(arrow), self.is_lost())
     }
 }
 
@@ -130,7 +130,7 @@ impl Painter<'_> {
                     && it.view.tag == *tag
             };
             let has_heading = phases.iter().any(|phase| phase.covers(placed));
-            let text = if has_heading { split_tag(tag).1 } else { tag };
+            let text = if has_heading { tag.arguments() } else { tag };
             let is_faint = self.opacity(placed.arrow.end.map(|it| it.step)) < 1.0;
             if text.is_empty() || is_faint {
                 continue;

@@ -17,16 +17,7 @@ pub(super) struct Phase {
 impl Phase {
     pub(super) fn covers(&self, placed: &PlacedArrow<'_>) -> bool {
         (self.left..=self.right).contains(&placed.from.x)
-            && split_tag(&placed.arrow.message.view.tag).0 == self.name
-    }
-}
-
-/// The name of a message and the rest of its tag: `Accept(1.1, x)` is `Accept` and `1.1, x`.
-pub(super) fn split_tag(tag: &str) -> (&str, &str) {
-    match (tag.split_once('('), tag.split_once(' ')) {
-        (Some((name, rest)), _) if !name.contains(' ') => (name, rest.trim_end_matches(')')),
-        (_, Some(parts)) => parts,
-        (_, None) => (tag, ""),
+            && placed.arrow.message.view.tag.name() == self.name
     }
 }
 
@@ -35,7 +26,7 @@ impl Painter<'_> {
     pub(super) fn phases(&mut self, arrows: &[PlacedArrow<'_>]) -> Vec<Phase> {
         let mut all: Vec<Phase> = Vec::new();
         for placed in arrows.iter().filter(|it| !it.arrow.message.view.tag.is_empty()) {
-            let (name, _) = split_tag(&placed.arrow.message.view.tag);
+            let name = placed.arrow.message.view.tag.name();
             match all.last_mut() {
                 Some(last) if last.name == name && placed.from.x <= last.right => {
                     last.right = last.right.max(placed.to.x);

@@ -6,7 +6,7 @@ use render::svg::Theme;
 use run_format::{Action, SavedRun, Trigger};
 use scene::{Actor, PacketKind, Scene, Tone};
 use sim::LossReason;
-use view_model::{MessageView, Transmission};
+use view_model::{MessageView, Tag, Transmission};
 
 use super::{View, draw};
 use crate::axis::Scale;
@@ -23,8 +23,8 @@ fn diagram(arrows: impl IntoIterator<Item = Arrow>) -> Diagram {
 }
 
 /// A message from the first node that takes 10 ms.
-fn arrow(to: u8, sent_us: u64, tag: &str, loss: Option<LossReason>) -> Arrow {
-    let (label, tag, due_us) = (String::new(), tag.to_owned(), sent_us + 10 * MS);
+fn arrow(to: u8, sent_us: u64, tag: Tag, loss: Option<LossReason>) -> Arrow {
+    let (label, due_us) = (String::new(), sent_us + 10 * MS);
     let view =
         MessageView { letter: 'A', kind: PacketKind::Request, tone: Tone::Plain, label, tag };
     let (id, sent_in, produced_in) = Default::default();
@@ -65,7 +65,7 @@ fn slow_links_make_axis_linear() {
 
 #[test]
 fn linear_axis_has_round_ticks_and_brackets() {
-    let mut diagram = diagram([arrow(1, 150 * MS, "put", None)]);
+    let mut diagram = diagram([arrow(1, 150 * MS, Tag::new("put"), None)]);
     let (from_us, to_us, kind) = (150 * MS, Some(192 * MS), SpanKind::Request(1));
     diagram.spans.push(Span { node: Some(0), step: 1, from_us, to_us, kind });
     let texts = texts(&diagram, 200 * MS, &run(0, "delay s1 s3 constant 50ms"));
@@ -76,7 +76,8 @@ fn linear_axis_has_round_ticks_and_brackets() {
 #[test]
 fn compressed_axis_warns_of_breaks() {
     for (sent_us, has_break) in [(10 * MS, false), (900 * MS, true)] {
-        let diagram = diagram([arrow(1, 0, "A", None), arrow(1, sent_us, "B", None)]);
+        let diagram =
+            diagram([arrow(1, 0, Tag::new("A"), None), arrow(1, sent_us, Tag::new("B"), None)]);
         let texts = texts(&diagram, sent_us + 10 * MS, &SavedRun::new("any"));
         assert_eq!(texts.contains(&"not to scale".to_owned()), has_break);
     }
@@ -86,9 +87,9 @@ fn compressed_axis_warns_of_breaks() {
 fn crowded_diagram_labels_each_kind_once() {
     let ballots = (0..30).flat_map(|n| {
         [(0, "Prepare"), (5, "Accept")]
-            .map(|(ms, name)| arrow(2, (n * 10 + ms) * MS, &format!("{name}({n}.1)"), None))
+            .map(|(ms, name)| arrow(2, (n * 10 + ms) * MS, Tag::call(name, format!("{n}.1")), None))
     });
-    let lost = arrow(1, 230 * MS, "Prepare(lost)", Some(LossReason::Random));
+    let lost = arrow(1, 230 * MS, Tag::call("Prepare", "lost"), Some(LossReason::Random));
     let texts = texts(&diagram(ballots.chain([lost])), 305 * MS, &SavedRun::new("any"));
     let count = |start| texts.iter().filter(|it| it.starts_with(start)).count();
     assert_eq!(["Prepare(lost)", "Prepare(2", "Accept("].map(count), [1, 1, 1], "{texts:?}");

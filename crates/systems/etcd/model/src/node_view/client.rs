@@ -137,13 +137,13 @@ fn request_activity(app: &App, received: Option<&ClientNote>) -> Activity {
         (Some(EndReason::Released), None) => Activity::plain(role, "released".to_owned()),
         (Some(reason), None) => failed(display::end_reason(reason).1),
         (_, Some(ClientNote::Completed { result: Ok(reply), .. })) => {
-            Activity::plain(role, display::response(&reply.response))
+            Activity::plain(role, display::response(&reply.response).into())
         }
         (_, Some(ClientNote::Completed { result: Err(failure), .. })) => {
             failed(display::short_call_error(*failure))
         }
         (_, Some(ClientNote::WatchReply { response: WatchResponse::Events(events), .. })) => {
-            Activity::plain(role, display::events(&events[events.len() - 1..]))
+            Activity::plain(role, display::events(&events[events.len() - 1..]).into())
         }
         (_, Some(_)) => failed("watch cancelled"),
         (None, None) => {

@@ -8,7 +8,7 @@ use crate::display;
 
 pub(super) fn data(config: &Config, note: &ClientNote) -> NoteData {
     let with_call = |call: &Call, fields: Data| {
-        let request = display::request(&call.request, &|node| config.roster.name(node));
+        let request = display::request(&call.request, &|node| config.roster.name(node)).to_string();
         let background = [CallId::WORKLOAD, CallId::KEEP_ALIVE].contains(&call.id);
         [data! { id: call.serial.number, request: request, background: background }, fields]
             .concat()
@@ -18,7 +18,8 @@ pub(super) fn data(config: &Config, note: &ClientNote) -> NoteData {
             ("sent", with_call(call, data! { member: *member, retry: *is_retry }))
         }
         ClientNote::Completed { call, result: Ok(reply) } => {
-            let (response, revision) = (display::response(&reply.response), reply.header.revision);
+            let (response, revision) =
+                (display::response(&reply.response).to_string(), reply.header.revision);
             ("completed", with_call(call, data! { response: response, revision: revision }))
         }
         ClientNote::Completed { call, result: Err(failure) } => {

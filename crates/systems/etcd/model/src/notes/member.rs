@@ -12,7 +12,8 @@ use crate::display;
 use crate::system::Etcd;
 
 pub(super) fn data(config: &Config, note: &MemberNote) -> NoteData {
-    let text = |request: &Request| display::request(request, &|node| config.roster.name(node));
+    let text =
+        |request: &Request| display::request(request, &|node| config.roster.name(node)).to_string();
     let with_op = |op: &Op, fields: Data| [Etcd::op_data(op), fields].concat();
     let (code, fields) = match note {
         MemberNote::Raft(note) => return raft_view::note::<Etcd>(config, note),
@@ -40,7 +41,7 @@ pub(super) fn data(config: &Config, note: &MemberNote) -> NoteData {
         MemberNote::Replied { client, request, result, revision } => {
             let fields = data! {
                 client: *client, request: text(request), read: read_mode(request),
-                response: result.as_ref().ok().map(display::response),
+                response: result.as_ref().ok().map(|it| display::response(it).to_string()),
                 error: result.as_ref().err().map(|error| error.summary()),
                 revision: *revision,
             };

@@ -73,13 +73,13 @@ fn recipe_step(recipe: &RecipeState) -> Option<StateLine> {
 pub(crate) fn last_result(observed: &ObservedState, node: NodeId) -> Option<String> {
     let is_received = |line: &&ConsoleLine| !matches!(line, ConsoleLine::Request(_, _, None));
     Some(match observed.console(node).filter(is_received).last()? {
-        ConsoleLine::Notification(event) => tags::notification(event, LINE_MAX),
+        ConsoleLine::Notification(event) => tags::notification(event, LINE_MAX).into(),
         ConsoleLine::Request(_, op, outcome) => match (&**op, outcome.as_ref()?) {
             (Op::Get { path, .. }, Ok(Response::Data { data, .. })) if !data.is_empty() => {
                 format!("read {} = {data}", tags::znode(path))
             }
-            (_, Ok(Response::Done | Response::Stat(_))) => tags::request(op),
-            (_, outcome) => tags::reply(outcome),
+            (_, Ok(Response::Done | Response::Stat(_))) => tags::request(op).into(),
+            (_, outcome) => tags::reply(outcome).into(),
         },
     })
 }

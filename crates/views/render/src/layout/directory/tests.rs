@@ -28,15 +28,15 @@ fn scene(clients: u8, registries: u8, members: u8) -> Scene {
         Actor { shape: Shape::Circle, group: Group::Client, used_links, ..registry.clone() };
     let member = Actor { role: "orders".into(), ..Actor::default() };
     let (mut scene, mut ids) = (Scene::default(), 0..u8::MAX);
-    for (title, count, template) in [
-        ("Clients", clients, client),
-        ("Servers", registries, registry),
-        ("Members", members, member),
+    for (title, role, count, template) in [
+        ("Clients", "Client", clients, client),
+        ("Servers", "Server", registries, registry),
+        ("Members", "Member", members, member),
     ] {
         let actors: Vec<u8> = ids.by_ref().take(count.into()).collect();
         let actor = |&id: &u8| Actor { id, name: format!("n{id}"), ..template.clone() };
         scene.actors.extend(actors.iter().map(actor));
-        scene.tiers.push(Tier { title, actors });
+        scene.tiers.push(Tier { title, role, actors });
     }
     scene
 }

@@ -233,7 +233,7 @@ const fn is_round(actor: &Actor) -> bool {
 }
 
 fn is_in_title(scene: &Scene, role: &str) -> bool {
-    scene.tiers.iter().any(|tier| tier.title.trim_end_matches('s') == role)
+    scene.tiers.iter().any(|tier| tier.role == role)
 }
 
 fn fault(scene: &Scene, actor: &Actor) -> &'static str {

@@ -41,16 +41,16 @@ fn scene(monitors: u8, servers: u8, clients: u8) -> Scene {
     };
     let mut scene = Scene::default();
     let mut ids = 0..u8::MAX;
-    for (title, count, template) in [
-        ("Monitors", monitors, &monitor),
-        ("Servers", servers, &server),
-        ("Clients", clients, &client),
-        ("Store", 1, &server),
+    for (title, role, count, template) in [
+        ("Monitors", "Monitor", monitors, &monitor),
+        ("Servers", "Server", servers, &server),
+        ("Clients", "Client", clients, &client),
+        ("Store", "Store", 1, &server),
     ] {
         let actors: Vec<u8> = ids.by_ref().take(count.into()).collect();
         let actor = |&id: &u8| Actor { id, name: format!("n{id}"), ..template.clone() };
         scene.actors.extend(actors.iter().map(actor));
-        scene.tiers.push(Tier { title, actors });
+        scene.tiers.push(Tier { title, role, actors });
     }
     let monitored: &[_] = if monitors == 0 { &[] } else { &[(0, 0), (0, 1), (0, 2), (1, 1)] };
     for &(first, second) in [(1, 2), (2, 3)].iter().chain(monitored) {
