@@ -2,10 +2,10 @@
 //! node: a server or a client.
 
 mod actor;
-mod division;
 mod label;
 mod link;
 mod message;
+mod partition;
 mod tile;
 mod tree;
 
@@ -150,7 +150,7 @@ pub(crate) fn cluster(props: &Picture, intent: &Callback<Intent>) -> Html {
     let scene = &props.frame.scene;
     html! {
         <g class={classes!(scene.has_tiers().then_some("tiers"), scene.is_directory().then_some("directory"))}>
-            { division::division(&props.layout.division) }
+            { partition::partition(&props.layout.partition) }
             if let Some(region) = &props.layout.quorum { { tile::shade("quorum-shade", region) } }
             if let Some(layout) = &props.layout.tree { { tree::tree(layout, props, intent) } }
             <g>{ for titles }</g>

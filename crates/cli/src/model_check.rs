@@ -141,7 +141,7 @@ impl Options {
                  --servers, --set or --bug"
                 .to_owned());
         }
-        let bug = start.config.iter().rev().find(|setting| setting.key == "flaw");
+        let bug = start.config.iter().rev().find(|setting| setting.key == run_format::BUG_KEY);
         Ok(bug.map(|setting| &*setting.value).filter(|name| *name != "none"))
     }
 }

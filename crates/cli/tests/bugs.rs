@@ -115,6 +115,6 @@ fn assert_stalls_only_with_bug(text: &str, bug: &str) {
     let (shrunk, found) = shrink(&run, PROGRESS);
     assert_eq!((shrunk, found.unwrap().invariant), (run.clone(), PROGRESS), "{bug}");
     let mut correct = run;
-    correct.config.retain(|setting| setting.key != "flaw");
+    correct.config.retain(|setting| setting.key != run_format::BUG_KEY);
     assert_eq!(shrink(&correct, PROGRESS), (correct, None), "{bug}");
 }

@@ -171,9 +171,13 @@ fn rejects_invalid_runs() {
         ("-", "", "The file is empty"),
         ("-", "seed = 1\n", "missing field `system`"),
         ("-", "lab = \"raft\"\nlap = 1\n", "Line 2: unknown field `lap`"),
-        ("-", "lab = \"viewstamps\"\n", "Unknown system “viewstamps” (choose from raft, "),
-        ("-", "lab = \"raft\"\n[config]\nservers = 99\n", "Setting “servers”"),
-        ("-", "lab = \"raft\"\n[[action]]\nwhen = \"it rains\"\ndo = \"crash s1\"\n", "it rains"),
+        ("-", "system = \"viewstamps\"\n", "Unknown system “viewstamps” (choose from raft, "),
+        ("-", "system = \"raft\"\n[config]\nservers = 99\n", "Setting “servers”"),
+        (
+            "-",
+            "system = \"raft\"\n[[action]]\nwhen = \"it rains\"\ndo = \"crash s1\"\n",
+            "it rains",
+        ),
     ] {
         for command in ["run", "show", "link"] {
             synod(&[command, run], input).assert_error(message);

@@ -107,7 +107,7 @@ fn released_deck_links_match_files() {
 }
 
 #[test]
-fn corrections_name_released_runs() {
+fn digest_corrections_refer_to_released_runs() {
     let is_released = |digest: &str| {
         [C6335CA, C90AD958, C90AD958_DECKS].iter().any(|file| file.contains(digest))
             || crate::golden::links::all().iter().any(|golden| golden.digest == digest)

@@ -123,7 +123,7 @@ fn invalid_id_figure_or_slider_names_slide() {
 }
 
 #[test]
-fn built_ins_open_by_name() {
+fn built_in_decks_and_scenarios_open_by_name() {
     assert_eq!(synod(&["show", "#scenario=duel"], "").stdout, synod(&["show", "duel"], "").stdout);
     assert_eq!(synod(&["link", "Multi-Paxos"], "").stdout, "#deck=multipaxos\n");
 }

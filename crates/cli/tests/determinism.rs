@@ -78,7 +78,7 @@ fn digest_is_independent_of_playback() {
 }
 
 #[test]
-fn summary_link_opens_same_position() {
+fn link_in_trace_reproduces_trace_end() {
     for run in runs() {
         for until in ["1.5s", "777ms"] {
             let summary = trace_summary(&run, &["--until", until]);

@@ -297,7 +297,7 @@ fn names_in_trace(toml: &str) -> BTreeSet<String> {
 /// A run with settings beyond the paper's plain Raft, which add fields to its trace.
 const EVERY_SETTING: &str = r#"
 format = 1
-lab = "raft"
+system = "raft"
 until = "4s"
 action = [
     { at = "1s", do = "c1 append x 7" },

@@ -25,7 +25,7 @@ fn fuzz_without_violations(system: &str, seeds: Range<u64>) -> String {
 
 /// `docs/results/fuzzing.md` has the command for a hundred thousand seeds.
 #[test]
-fn raft_is_safe_and_covered() {
+fn raft_passes_fuzzing_with_full_coverage() {
     let seeds = pick(500, 5_000);
     let report = fuzz_without_violations("raft", 0..seeds);
     for (name, runs) in counts(&report, "Faults injected") {
@@ -48,7 +48,7 @@ fn raft_is_safe_and_covered() {
 }
 
 #[test]
-fn zookeeper_is_safe_and_covered() {
+fn zookeeper_passes_fuzzing_with_full_coverage() {
     for seeds in pick([0..100, 100..200], [0..1_500, 1_500..3_000]) {
         let report = fuzz_without_violations("zookeeper", seeds);
         if is_long() {

@@ -77,7 +77,7 @@ fn prints_verdict_with_exit_status() {
 }
 
 #[test]
-fn state_limit_gives_unknown() {
+fn state_limit_gives_unknown_verdict() {
     let writes = (0..12).map(|index| format!("{index} invoke write {index}"));
     let completions = (0..12).map(|index| format!("{index} ok write {index}"));
     let reads = ["20 invoke read".to_owned(), "20 ok read 99".to_owned()];
@@ -251,7 +251,7 @@ fn history_matches_trace() {
 }
 
 #[test]
-fn process_id_not_reused_after_info() {
+fn process_id_not_reused_after_unknown_outcome() {
     let history = history(FAULTY);
     let mut retired = BTreeSet::new();
     for line in &history {
@@ -310,7 +310,7 @@ do = "duplicate 500 constant 300ms"
 /// Without sessions, a duplicated request is applied twice. No monitor detects that, but the
 /// history shows it (Raft thesis §6.3).
 #[test]
-fn duplicates_need_sessions() {
+fn sessions_keep_duplicated_requests_linearizable() {
     for (sessions, status) in [("off", 1), ("on", 0)] {
         let toml = DUPLICATED.replace("[config]", &format!("[config]\nsessions = \"{sessions}\""));
         let run = synod(&["run", "-", "--history", "-"], &toml);

@@ -18,7 +18,7 @@ fn deck(run: &str) -> String {
 }
 
 #[test]
-fn every_command_warns() {
+fn every_command_warns_of_unknown_node() {
     for command in ["run", "link", "show", "draw", "history"] {
         let output = synod(&[command, "-"], UNKNOWN).assert_status(0);
         let warning = format!("synod: warning: Standard input: {UNKNOWN_WARNING}\n");
@@ -30,7 +30,7 @@ fn every_command_warns() {
 }
 
 #[test]
-fn decks_and_second_runs_warn() {
+fn decks_and_comparisons_warn_of_unknown_node() {
     let message = format!("Slide 1: {UNKNOWN_WARNING}");
     assert!(synod(&["link", "-"], &deck(UNKNOWN)).stderr.contains(&message));
     assert_eq!(report(&deck(UNKNOWN))["warnings"][0]["message"], message);
@@ -40,7 +40,7 @@ fn decks_and_second_runs_warn() {
 }
 
 #[test]
-fn unknown_node_fails_expect() {
+fn unknown_node_fails_scenario_expectation() {
     for steps in [
         "action = [{ at = '1s', do = 'crash 1' }]",
         "action = [{ when = 's9 leads', do = 'crash s1' }]",
@@ -56,7 +56,7 @@ fn unknown_node_fails_expect() {
 }
 
 #[test]
-fn refused_action_fails_expect() {
+fn refused_action_fails_scenario_expectation() {
     let run = "system = 'etcd'\nexpect = 'holds'\naction = [{ at = '3s', do = 'c1 put a “b' }]";
     let output = synod(&["run", "-"], run).assert_status(1);
     output.assert_stderr("Action 1 is refused: ");
@@ -90,17 +90,17 @@ fn reports_console_output() {
 
 #[test]
 fn errors_name_the_cause() {
-    let config = |system: &str, line: &str| format!("lab = '{system}'\n[config]\n{line}\n");
+    let config = |system: &str, line: &str| format!("system = '{system}'\n[config]\n{line}\n");
     let fault =
-        |command: &str| format!("lab = 'raft'\naction = [{{ at = '1s', do = '{command}' }}]");
+        |command: &str| format!("system = 'raft'\naction = [{{ at = '1s', do = '{command}' }}]");
     for (input, message) in [
         (
             config("etcd", "election-timeout = 5000"),
             "the unit is missing; enter a duration from 5 ms to 50 s, such as \"5000ms\"",
         ),
         (config("redis", "ttl = 1.5"), "the unit is missing"),
-        ("lab = 'raft'\nuntil = 10".to_owned(), "the unit is missing"),
-        ("lab = 'raft'\nfsync = 'uniform 1 2'".to_owned(), "the unit is missing"),
+        ("system = 'raft'\nuntil = 10".to_owned(), "the unit is missing"),
+        ("system = 'raft'\nfsync = 'uniform 1 2'".to_owned(), "the unit is missing"),
         (fault("skew s1 -10"), "the unit is missing"),
         (fault("delay all constant 5"), "the unit is missing"),
         (config("registry", "backend = 'Eureka'"), "The closest to “eureka” is “available”"),
@@ -117,7 +117,7 @@ fn errors_name_the_cause() {
 }
 
 #[test]
-fn accepts_service_list() {
+fn services_setting_accepts_toml_array() {
     let link = |services| {
         synod(&["link", "-"], &format!("system = 'registry'\nconfig.services = {services}"))
     };
@@ -126,7 +126,7 @@ fn accepts_service_list() {
 }
 
 #[test]
-fn late_deck_action_suggests_until() {
+fn action_after_end_of_run_is_reported() {
     let run = "system = 'redis'\naction = [{ at = '20s', do = 'crash s1' }]\n";
     let hint = "comes after the end of the run at 10s. Set `until` to a later time";
     synod(&["run", "-"], &deck(run)).assert_status(1).assert_prints(hint);

@@ -167,7 +167,7 @@ fn accepts_initial_value() {
 }
 
 #[test]
-fn timeout_gives_unknown() {
+fn timeout_gives_unknown_verdict() {
     let line = |process: u32, kind, f, value: u32| {
         format!("{{:process {process} :type :{kind} :f :{f} :value {value}}}\n")
     };

@@ -55,7 +55,7 @@ fn short_commands_finish_within_limit() {
 
 /// Playing the whole run would exceed the memory limit.
 #[test]
-fn sequence_export_refuses_early() {
+fn oversized_diagram_export_fails_early() {
     for (format, limit) in [("svg", "1000 messages"), ("shiviz", "100000 steps")] {
         let line = format!("draw - --view sequence --format {format} --max-memory 400");
         let output = synod(&line.split(' ').collect::<Vec<_>>(), LARGE);

@@ -154,7 +154,7 @@ fn run(line: &str, folder: &Path) -> String {
 
 /// The tutorial shows all files of its crate, so the code in it is compiled and tested.
 #[test]
-fn tutorial_shows_its_crate() {
+fn tutorial_listings_match_source_files() {
     let text = |path: &str| std::fs::read_to_string(root().join(path)).expect("the file exists");
     let page = text("docs/guide/writing-a-system.md");
     let blocks = page.split("```").skip(1).step_by(2).filter(|block| !block.starts_with("sh\n"));

@@ -84,7 +84,7 @@ fn documented(bug: &str) -> String {
 
 /// A lease needs the clock, so shrinking must not stop it.
 #[test]
-fn shrinking_keeps_required_clock() {
+fn shrinking_keeps_clock_for_timing_bugs() {
     let (output, shrunk_run) =
         shrink("lease-without-drift", "Fresh reads", &documented("lease-without-drift"));
     assert_eq!(shrunk_run.clock, ClockMode::Running);
@@ -107,7 +107,7 @@ fn shrinks_stalled_run() {
     let reshrunk = synod(&["shrink", link_in(&output.stdout)], "");
     reshrunk.assert_starts_with("Progress: shrunk from 2 to 2 interventions; ");
     // Without the bug, the same run makes progress.
-    stalled.config.retain(|setting| setting.key != "flaw");
+    stalled.config.retain(|setting| setting.key != run_format::BUG_KEY);
     let correct = synod(&["shrink", &format!("#{}", link::encode(&stalled))], "");
     correct.assert_error("This run violates no invariant");
 }

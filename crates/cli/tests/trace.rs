@@ -129,7 +129,7 @@ fn coverage(lines: &[Value]) -> BTreeSet<String> {
 }
 
 #[test]
-fn checker_accepts_faulty_runs() {
+fn checker_accepts_correct_runs_under_faults() {
     let mut covered = BTreeSet::new();
     let mut checked = |run: &str, seed: u64| {
         let lines = trace(run, &["--seed", &seed.to_string()]);
@@ -260,7 +260,7 @@ const MUTATIONS: [Mutation; 12] = [
 ];
 
 #[test]
-fn detects_mutations() {
+fn checker_rejects_corrupted_traces() {
     let lines = trace(&faulty_run(5), &["--until", "6s"]);
     assert_eq!(check(&lines), [""; 0]);
     for Mutation { name, applies, mutate } in MUTATIONS {

@@ -239,7 +239,7 @@ fn check(lines: &[Value]) -> Vec<String> {
 }
 
 #[test]
-fn checker_accepts_faulty_runs() {
+fn checker_accepts_correct_runs_under_faults() {
     let mut types = BTreeSet::new();
     for seed in 1..=6 {
         let lines = trace(&faulty_run(""), &["--seed", &seed.to_string()]);
@@ -295,7 +295,7 @@ fn sends(line: &Value, kind: &str) -> bool {
 }
 
 #[test]
-fn detects_mutations() {
+fn checker_rejects_corrupted_traces() {
     let lines = trace(&faulty_run(""), &[]);
     let log = |line: &Value| !line["state"]["durable"]["log"]["append"][0].is_null();
     assert_detects(&lines, "a write that never happened", log, |line| {

@@ -31,7 +31,7 @@ pub(crate) const BUGS: &[Bug] = &[Bug {
 pub(crate) const SPEC: Spec = Spec {
     settings: &[
         SettingSpec::new("participants", "Participants", SettingValues::Number(1, 8), "3", ""),
-        SettingSpec::new("flaw", "Injected bug", SettingValues::Bug(BUGS), "none", ""),
+        SettingSpec::new(run_format::BUG_KEY, "Injected bug", SettingValues::Bug(BUGS), "none", ""),
     ],
     message_kinds: &["prepare", "vote", "decision", "ack"],
     sentences: Sentences { files: &[include_str!("notes.txt")], bug_notes: &[] },

@@ -143,7 +143,7 @@ pub(super) fn run_label(
     }
     let differing =
         settings.iter().zip(other.1).filter(|(a, b)| a.value != b.value).map(|(form, _)| {
-            let has_no_bug = form.key == "flaw" && form.value == "none";
+            let has_no_bug = form.key == run_format::BUG_KEY && form.value == "none";
             if has_no_bug { "No injected bug".to_owned() } else { format_setting(form) }
         });
     let differing: Vec<String> = differing.collect();

@@ -98,7 +98,7 @@ impl Pointer {
         fx.push(Effect::CancelLongPress);
         let points = match self.actor {
             None => shapes::points(&self.path),
-            Some(_) if pane.data.layout.division.is_divided() => drag_outline(self.path[0], point),
+            Some(_) if pane.data.layout.partition.is_divided() => drag_outline(self.path[0], point),
             Some(_) => return,
         };
         fx.push(Effect::DrawLasso(pane.slot, points));
@@ -109,7 +109,7 @@ impl Pointer {
 fn dragged(path: Vec<Point>, actor: Option<ActorId>, pane: &Pane) -> Option<Gesture> {
     if let Some(id) = actor {
         let home = pane.data.frame.scene.partition.side_of(id);
-        let side = pane.data.layout.division.side_at(*path.last()?).filter(|it| Some(*it) != home);
+        let side = pane.data.layout.partition.side_at(*path.last()?).filter(|it| Some(*it) != home);
         let select = Gesture::Select(Some(Selection::Actor(id)));
         return Some(side.map_or(select, |side| Gesture::Move(id, side)));
     }

@@ -102,7 +102,7 @@ fn changed_settings(system: System, simulation: &Simulation) -> Vec<SettingForm>
         .map(|it| it.settings())
         .unwrap_or_default();
     let is_changed = |form: &SettingForm| {
-        !matches!(form.key.as_str(), "seed" | "flaw")
+        !matches!(form.key.as_str(), "seed" | run_format::BUG_KEY)
             && defaults.iter().any(|it| it.key == form.key && it.value != form.value)
     };
     simulation.settings().into_iter().filter(is_changed).collect()

@@ -156,7 +156,7 @@ impl TraceWriter<'_> {
             Choice::Start(_) => line.kind = "start",
             Choice::Deliver(id) => self.begin_delivery(&mut line, *id),
             Choice::Sync(_) => line.kind = "sync",
-            Choice::Close(..) => line.kind = "close",
+            Choice::DetectDisconnect(..) => line.kind = "close",
             Choice::Expire(_, timer) => (line.kind, line.timer) = ("timer", Some(timer.name())),
             Choice::Command(..) => {
                 line.kind = "command";

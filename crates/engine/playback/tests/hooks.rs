@@ -67,7 +67,7 @@ fn fuzzer_shrinks_to_unexpected_violation() {
 }
 
 #[test]
-fn custom_counter_rewinds() {
+fn seeking_back_restores_custom_counter() {
     let mut simulation = after(&["c1 a", "c1 b"]);
     for (at_us, total) in [(3_000_000, "2"), (1_500_000, "1")] {
         simulation.seek(Seek::To(at_us), u32::MAX);
@@ -80,7 +80,7 @@ fn custom_counter_rewinds() {
 }
 
 #[test]
-fn role_alias_resolves_only_target() {
+fn role_alias_is_not_replaced_in_arguments() {
     let saved = after(&["holder send it to leader", "pause holder"]).save(OpensAt::Start);
     let commands: Vec<_> = saved.interventions.iter().map(|it| &it.command).collect();
     assert_eq!(commands, ["c1 send it to leader", "pause c1"]);

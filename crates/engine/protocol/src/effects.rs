@@ -23,7 +23,7 @@ pub trait Effects<P: Process> {
 
     /// Writes a record without asking for a sync. It survives a crash of the process, and a power
     /// loss once a later [`Self::persist`] is durable. Syncing it sooner is always allowed.
-    /// [`Self::send`] waits for it too, so use [`Self::send_at_once`] meanwhile.
+    /// [`Self::send`] waits for it too, so use [`Self::send_immediately`] meanwhile.
     fn write_buffered(&mut self, record: P::Record) {
         self.persist(record);
     }
@@ -50,7 +50,7 @@ pub trait Effects<P: Process> {
 
     /// Sends a message without waiting for the disk. The caller should cite the section of the
     /// paper that allows this.
-    fn send_at_once(&mut self, to: NodeId, message: P::Message) {
+    fn send_immediately(&mut self, to: NodeId, message: P::Message) {
         self.send_after(WriteId(0), to, message);
     }
 

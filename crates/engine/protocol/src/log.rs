@@ -316,7 +316,7 @@ mod tests {
     }
 
     #[test]
-    fn empty_log_shares_until_divergence() {
+    fn copied_entries_share_memory_until_logs_diverge() {
         let (mut leader, mut follower) = (log([7, 8, 9]), Log::default());
         follower.extend(&leader.slice(1, 3), 0);
         assert!(follower.ptr_eq(&leader));
@@ -359,7 +359,7 @@ mod tests {
     }
 
     #[test]
-    fn equal_appends_share_buffer() {
+    fn clones_share_memory_after_equal_appends() {
         let mut a = Log::default();
         let mut b = a.clone();
         for entry in 0..1_000_u32 {

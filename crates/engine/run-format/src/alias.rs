@@ -8,7 +8,10 @@ use super::Trigger;
 /// Pairs of a standard term and its stored form.
 type Aliases = [(&'static str, &'static str)];
 
-const SETTING_KEYS: &Aliases = &[("bug", "flaw"), ("view-change-timeout", "patience")];
+/// The key under which a saved run stores the setting `bug`, which names the injected bug.
+pub const BUG_KEY: &str = "flaw";
+
+const SETTING_KEYS: &Aliases = &[("bug", BUG_KEY), ("view-change-timeout", "patience")];
 const CONDITIONS: &Aliases =
     &[("immediately", Trigger::IMMEDIATELY), ("invariant violated", Trigger::VIOLATION)];
 const FAULT_VERBS: &Aliases =

@@ -22,6 +22,7 @@ mod varint;
 use sim::delay::Delay;
 pub use sim::{Network, duration};
 
+pub use self::alias::BUG_KEY;
 pub use self::check::{ValidationError, validate};
 pub use self::file::FileError;
 pub use self::link::LinkError;

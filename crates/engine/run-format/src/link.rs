@@ -112,7 +112,7 @@ fn envelope(flag: u8, body: &[u8]) -> String {
 /// parameters. If that fails, it decodes the first valid link anywhere in the text, even one that
 /// email or chat has mangled.
 pub fn decode(text: &str) -> Result<SavedRun, LinkError> {
-    let text = &*super::pair::first(text.trim());
+    let text = &*super::pair::without_second_run(text.trim());
     let length = text.chars().count();
     let decoded =
         if LINK_MAX < length { Err(LinkError::TooLong(length)) } else { decode_exact(text) };

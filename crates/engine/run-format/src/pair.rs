@@ -11,26 +11,30 @@ use super::{SavedRun, file, is_link, link, normalize};
 const WITH: &str = "&with=";
 
 /// The fragment of a link to both runs: `s=2.…&with=2.…`.
-pub fn encode(first: &SavedRun, second: &SavedRun) -> String {
+pub fn encode(without_second_run: &SavedRun, second: &SavedRun) -> String {
     let second = link::encode(second);
     let value = second.split_once('=').map_or("", |(_, value)| value);
-    format!("{}{WITH}{value}", link::encode(first))
+    format!("{}{WITH}{value}", link::encode(without_second_run))
 }
 
 /// The fragment of a link to a run, with the run that it is compared with if there is one.
-pub fn encode_optional(first: &SavedRun, second: Option<&SavedRun>) -> String {
-    second.map_or_else(|| link::encode(first), |second| encode(first, second))
+pub fn encode_optional(without_second_run: &SavedRun, second: Option<&SavedRun>) -> String {
+    second.map_or_else(
+        || link::encode(without_second_run),
+        |second| encode(without_second_run, second),
+    )
 }
 
 /// Both runs as a file.
-pub fn write(first: &SavedRun, second: &SavedRun) -> String {
+pub fn write(without_second_run: &SavedRun, second: &SavedRun) -> String {
     let second = file::nested("with", &file::write(second));
-    format!("{}\n# Compared with this run\n{second}", file::write(first))
+    format!("{}\n# Compared with this run\n{second}", file::write(without_second_run))
 }
 
 /// A run as a file, with the run that it is compared with if there is one.
-pub fn write_optional(first: &SavedRun, second: Option<&SavedRun>) -> String {
-    second.map_or_else(|| file::write(first), |second| write(first, second))
+pub fn write_optional(without_second_run: &SavedRun, second: Option<&SavedRun>) -> String {
+    second
+        .map_or_else(|| file::write(without_second_run), |second| write(without_second_run, second))
 }
 
 /// The second run of a link or a file, if there is one. The error is a message for the user.
@@ -45,7 +49,8 @@ pub fn second(text: &str) -> Option<Result<SavedRun, String>> {
     Some(run.map(|run| normalize::run(&run)))
 }
 
-pub(super) fn first(text: &str) -> Cow<'_, str> {
+/// The text of a link without its parameter `with`, which holds the second run.
+pub(super) fn without_second_run(text: &str) -> Cow<'_, str> {
     match split(text) {
         Some((index, value)) => {
             let rest = &text[index + WITH.len() + value.len()..];
@@ -70,16 +75,17 @@ mod tests {
     use crate::{Action, Intervention, Setting, Trigger, read};
 
     fn runs() -> [SavedRun; 2] {
-        let mut first = SavedRun::new("raft");
-        "Two systems".clone_into(&mut first.title);
-        first.script = vec![Action::new(Trigger::At(5), "crash leader", "[a caption]")];
-        first.script[0].pause_point = true;
+        let mut without_second_run = SavedRun::new("raft");
+        "Two systems".clone_into(&mut without_second_run.title);
+        without_second_run.script =
+            vec![Action::new(Trigger::At(5), "crash leader", "[a caption]")];
+        without_second_run.script[0].pause_point = true;
         let mut second = SavedRun::new("multipaxos");
         second.questions = vec!["[Which one?]".to_owned()];
         second.config = vec![Setting { key: "servers".to_owned(), value: "5".to_owned() }];
         let command = "crash s1".to_owned();
         second.interventions = vec![Intervention { at_us: 7, nth: 0, command }];
-        [first, second]
+        [without_second_run, second]
     }
 
     #[test]
@@ -87,7 +93,10 @@ mod tests {
         let [one, other] = runs();
         let link = format!("https://example.org/#{}&lecture=on", encode(&one, &other));
         assert_eq!((read(&link), second(&link)), (Ok(one.clone()), Some(Ok(other))));
-        assert_eq!(first(&link), format!("https://example.org/#{}&lecture=on", link::encode(&one)));
+        assert_eq!(
+            without_second_run(&link),
+            format!("https://example.org/#{}&lecture=on", link::encode(&one))
+        );
     }
 
     #[test]

@@ -3,7 +3,7 @@
 use protocol::{Micros, NodeId, NodeSet, SortedMap, SortedSet};
 
 use crate::delay::Delay;
-use crate::fault::{Bridge, Fault, FaultTarget, FlapPeriod, KindLoss, ordered};
+use crate::fault::{Bridge, Fault, FaultTarget, FlapPeriod, SelectiveLoss, ordered};
 
 /// The faults of links, disks and CPUs that are currently active.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
@@ -23,7 +23,7 @@ pub struct ActiveFaults {
     /// The nodes and links whose messages are held back.
     pub clogs: Vec<FaultTarget>,
     /// Kinds of messages that are lost.
-    pub losses: Vec<KindLoss>,
+    pub losses: Vec<SelectiveLoss>,
     /// The per-mille rate of duplicated messages, and the extra delay of the copy.
     pub duplicates: Option<(u16, Delay)>,
     /// Slow nodes and their factors.
@@ -34,8 +34,8 @@ pub struct ActiveFaults {
     pub delays: SortedMap<(NodeId, NodeId), Delay>,
     /// Per-node fsync latencies.
     pub disks: SortedMap<NodeId, Delay>,
-    /// The nodes that block while their disk syncs, and the latency of the sync.
-    pub stalls: SortedMap<NodeId, Delay>,
+    /// The nodes that handle no input during an fsync, each with the latency of that fsync.
+    pub disk_stalls: SortedMap<NodeId, Delay>,
 }
 
 impl ActiveFaults {
@@ -157,9 +157,9 @@ impl ActiveFaults {
     #[expect(clippy::wildcard_enum_match_arm, reason = "the world passes no other faults")]
     fn apply_other(&mut self, fault: &Fault) {
         match fault {
-            Fault::LoseKind(loss) => self.set_loss(loss),
-            Fault::Duplicates(0, _) => self.duplicates = None,
-            Fault::Duplicates(permille, delay) => self.duplicates = Some((*permille, *delay)),
+            Fault::SelectiveLoss(loss) => self.set_loss(loss),
+            Fault::Duplication(0, _) => self.duplicates = None,
+            Fault::Duplication(permille, delay) => self.duplicates = Some((*permille, *delay)),
             Fault::Slow(node, factor) => set(&mut self.slow, *node, Some(*factor)),
             Fault::NormalSpeed(node) => set(&mut self.slow, *node, None),
             Fault::Delay(Some((a, b)), delay) => {
@@ -168,14 +168,14 @@ impl ActiveFaults {
             Fault::ResetDelay(a, b) => set(&mut self.delays, ordered(*a, *b), None),
             Fault::Cpu(node, factor) => set(&mut self.cpus, *node, *factor),
             Fault::Fsync(node, delay) => set(&mut self.disks, *node, *delay),
-            Fault::Stall(node, delay) => set(&mut self.stalls, *node, *delay),
+            Fault::DiskStall(node, delay) => set(&mut self.disk_stalls, *node, *delay),
             _ => unreachable!("the world passes only faults of links, speed and reliability"),
         }
     }
 
     /// Sets the loss rate of a message kind on a link, replacing any earlier one. A rate of 0 ends
     /// the loss.
-    pub(crate) fn set_loss(&mut self, loss: &KindLoss) {
+    pub(crate) fn set_loss(&mut self, loss: &SelectiveLoss) {
         let ends = (&loss.kind, loss.from, loss.to);
         self.losses.retain(|other| (&other.kind, other.from, other.to) != ends);
         if loss.permille > 0 {
@@ -210,7 +210,7 @@ mod tests {
     }
 
     #[test]
-    fn ungrouped_nodes_form_one_group() {
+    fn unlisted_nodes_form_one_side_of_partition() {
         let active_faults =
             ActiveFaults { partition: vec![set(&[0, 1]), set(&[2])], ..ActiveFaults::default() };
         for (from, to, blocked) in

@@ -46,9 +46,9 @@ impl<S: System> World<S> {
                 let is_set = timers.iter().any(|armed| armed.timer == *timer);
                 if is_set { Ok(()) } else { Err(StepError::NoTimer) }
             }
-            Choice::Close(end, peer) => {
-                self.check_running(*end)?;
-                self.closes_at(*end, *peer).map(|_| ()).ok_or(StepError::NotBroken)
+            Choice::DetectDisconnect(endpoint, peer) => {
+                self.check_running(*endpoint)?;
+                self.disconnect_due(*endpoint, *peer).map(|_| ()).ok_or(StepError::StillConnected)
             }
             Choice::Command(node, _) => self.check_running(*node),
             Choice::Fault(fault) => self.check_fault(fault),
@@ -87,9 +87,9 @@ impl<S: System> World<S> {
                 self.digest.variant(5, &(node, &**command));
                 self.command(*node, command, events);
             }
-            Choice::Close(end, peer) => {
-                self.digest.variant(7, &(end, peer));
-                self.close(*end, *peer, events);
+            Choice::DetectDisconnect(endpoint, peer) => {
+                self.digest.variant(7, &(endpoint, peer));
+                self.notify_disconnect(*endpoint, *peer, events);
             }
             Choice::Fault(fault) => {
                 self.digest.variant(6, &**fault);
@@ -126,7 +126,7 @@ impl<S: System> World<S> {
             None
         };
         if self.has_streams && self.arrive_by_stream(id, loss, events) {
-            self.close(id.to(), id.from(), events);
+            self.notify_disconnect(id.to(), id.from(), events);
         }
         if let Some(loss) = loss {
             events.push(Event::Lost { packet: id, reason: loss });
@@ -148,7 +148,7 @@ impl<S: System> World<S> {
         let cause = cause(3, &[u64::from(node.0), syncing.cause]);
         self.step_process(node, Input::Synced(syncing.write), cause, events);
         self.begin_sync(node);
-        if !self.fault_free && self.active_faults.stalls.contains(node) {
+        if !self.fault_free && self.active_faults.disk_stalls.contains(node) {
             self.requeue(node, 0);
         }
     }

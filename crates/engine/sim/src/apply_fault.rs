@@ -5,7 +5,7 @@ use protocol::{Canonical, Clock, Digest, Micros, NodeId};
 use crate::active_faults::ActiveFaults;
 use crate::clocks::Rate;
 use crate::delay::Delay;
-use crate::due::Due;
+use crate::event_queue::Scheduled;
 use crate::fault::Fault;
 use crate::fault_syntax;
 use crate::packet::{Packet, PacketId, PacketState};
@@ -83,7 +83,7 @@ impl<S: System> World<S> {
                     self.drain_cpu_queue(*node);
                 }
             }
-            Fault::Stall(node, _) => self.stall(fault, *node),
+            Fault::DiskStall(node, _) => self.stall(fault, *node),
             Fault::Partition(_)
             | Fault::EndPartition
             | Fault::Bridge(_)
@@ -95,8 +95,8 @@ impl<S: System> World<S> {
             | Fault::CutOneWay(..)
             | Fault::Flap(..)
             | Fault::Clog(_)
-            | Fault::LoseKind(_)
-            | Fault::Duplicates(..)
+            | Fault::SelectiveLoss(_)
+            | Fault::Duplication(..)
             | Fault::Slow(..)
             | Fault::NormalSpeed(_)
             | Fault::Delay(Some(_), _)
@@ -127,7 +127,7 @@ impl<S: System> World<S> {
         for armed in timers.filter(|armed| now <= armed.due) {
             armed.set_at = Micros(armed.set_at.0.saturating_add_signed(later_us));
             armed.due = Micros(armed.due.0.saturating_add_signed(later_us)).max(now);
-            self.queue.push(armed.due, Due::Expire(node, armed.generation));
+            self.queue.push(armed.due, Scheduled::Expire(node, armed.generation));
         }
     }
 
@@ -142,7 +142,7 @@ impl<S: System> World<S> {
             let (elapsed, remaining) = (now.0.saturating_sub(armed.set_at.0), armed.due.0 - now.0);
             armed.set_at = Micros(now.0.saturating_sub(new.convert_from(old, elapsed)));
             armed.due = Micros(now.0 + new.convert_from(old, remaining));
-            self.queue.push(armed.due, Due::Expire(node, armed.generation));
+            self.queue.push(armed.due, Scheduled::Expire(node, armed.generation));
         }
     }
 
@@ -187,7 +187,7 @@ impl<S: System> World<S> {
         let state = PacketState::InFlight;
         let packet = Packet { message, sent: self.now, due, will_be_lost: false, state };
         self.packets.insert(id, packet);
-        self.queue.push(due, Due::Deliver(id));
+        self.queue.push(due, Scheduled::Deliver(id));
         events.push(Event::Sent(id));
     }
 
@@ -197,7 +197,7 @@ impl<S: System> World<S> {
             if let Some(packet) = self.packets.get_mut(id) {
                 packet.due = due;
             }
-            self.queue.push(due, Due::Deliver(id));
+            self.queue.push(due, Scheduled::Deliver(id));
         }
     }
 
@@ -232,7 +232,7 @@ impl<S: System> World<S> {
         packet.due = Micros(self.now.0 + remaining.0);
         packet.sent = Micros(packet.sent.0 + (self.now.0 - since.0));
         let due = packet.due;
-        self.queue.push(due, Due::Deliver(id));
+        self.queue.push(due, Scheduled::Deliver(id));
     }
 }
 

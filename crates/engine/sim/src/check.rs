@@ -4,7 +4,7 @@ use protocol::{Micros, NodeId, NodeSet, Process};
 
 use crate::clocks::Clocks;
 use crate::delay::Delay;
-use crate::fault::{Bridge, Fault, FaultTarget, KindLoss};
+use crate::fault::{Bridge, Fault, FaultTarget, SelectiveLoss};
 use crate::host::{Host, HostStatus};
 use crate::packet::{PacketId, PacketState};
 use crate::step_error::StepError;
@@ -39,8 +39,8 @@ impl<S: System> World<S> {
         })
     }
 
-    /// Only messages that have not arrived can be held or swapped. A message whose later arrival
-    /// was only looked ahead to is back in flight at this point.
+    /// Only messages that have not arrived can be held or swapped. A message that the look-ahead
+    /// had queued early is back in flight at this point.
     pub(crate) fn check_in_flight(&self, choice: &Choice<S::Node>) -> Result<(), StepError> {
         required_in_flight(choice).into_iter().flatten().try_for_each(|id| {
             match self.packet_status(id)?.1 {
@@ -103,14 +103,14 @@ impl<S: System> World<S> {
             | Fault::Delay(..)
             | Fault::ResetDelay(..)
             | Fault::Loss(_)
-            | Fault::LoseKind(_)
-            | Fault::Duplicates(..)
+            | Fault::SelectiveLoss(_)
+            | Fault::Duplication(..)
             | Fault::Skew(..)
             | Fault::Jump(..)
             | Fault::Drift(..)
             | Fault::Cpu(..)
             | Fault::Fsync(..)
-            | Fault::Stall(..) => self.check_speed_fault(fault),
+            | Fault::DiskStall(..) => self.check_speed_fault(fault),
             Fault::Drop(_)
             | Fault::Duplicate(_)
             | Fault::Replay(..)
@@ -170,10 +170,10 @@ impl<S: System> World<S> {
                 self.active_faults.delay(*a, *b).map(|_| ()).ok_or(StepError::NothingToHeal)
             }
             Fault::Loss(permille) => require!(*permille <= Fault::LOSS_PERMILLE_MAX, OutOfRange),
-            Fault::LoseKind(loss) => self.check_kind(loss),
-            Fault::Duplicates(permille, delay) => {
+            Fault::SelectiveLoss(loss) => self.check_kind(loss),
+            Fault::Duplication(permille, delay) => {
                 delay.check().map_err(|_| StepError::OutOfRange)?;
-                require!(*permille <= Fault::DUPLICATES_PERMILLE_MAX, OutOfRange)
+                require!(*permille <= Fault::DUPLICATION_PERMILLE_MAX, OutOfRange)
             }
             Fault::Skew(node, us) => self.check_skew(*node, Some(*us)),
             Fault::Jump(node, us) => {
@@ -188,7 +188,7 @@ impl<S: System> World<S> {
                 self.host_status(*node)?;
                 require!((1..=Fault::CPU_MAX).contains(&factor.unwrap_or(1)), OutOfRange)
             }
-            Fault::Fsync(node, delay) | Fault::Stall(node, delay) => {
+            Fault::Fsync(node, delay) | Fault::DiskStall(node, delay) => {
                 self.host_status(*node)?;
                 delay.map_or(Ok(()), |delay| delay.check().map_err(|_| StepError::OutOfRange))
             }
@@ -252,10 +252,10 @@ impl<S: System> World<S> {
 
     fn check_bridge(&self, bridge: Bridge) -> Result<(), StepError> {
         let [one, other] = bridge.sides;
-        self.host_status(bridge.over)?;
+        self.host_status(bridge.via)?;
         self.check_nodes(one.union(other).iter())?;
         let are_disjoint = one.iter().all(|node| !other.contains(node));
-        let is_bridge_outside = !one.contains(bridge.over) && !other.contains(bridge.over);
+        let is_bridge_outside = !one.contains(bridge.via) && !other.contains(bridge.via);
         let are_non_empty = !one.is_empty() && !other.is_empty();
         require!(are_disjoint && is_bridge_outside && are_non_empty, InvalidBridge)
     }
@@ -267,7 +267,7 @@ impl<S: System> World<S> {
         require!(are_distinct && Fault::RING_MIN <= ring.len(), InvalidRing)
     }
 
-    fn check_kind(&self, loss: &KindLoss) -> Result<(), StepError> {
+    fn check_kind(&self, loss: &SelectiveLoss) -> Result<(), StepError> {
         self.check_nodes(loss.from.into_iter().chain(loss.to))?;
         let kinds = S::kinds(&self.config);
         if !kinds.contains(&loss.kind.as_str()) {
@@ -279,7 +279,7 @@ impl<S: System> World<S> {
     fn check_disk(&self, node: NodeId) -> Result<(), StepError> {
         self.check_disk_intact(node)?;
         S::disk_loss_reason(&self.config, node).ok_or(StepError::NoDisk)?;
-        // A node that never started has nothing to lose, and would then start without a disk.
+        // A node that never started has no disk to lose, and could not start afterwards.
         require!(self.host_status(node)?.has_booted, NotStarted)
     }
 

@@ -2,7 +2,7 @@
 
 use protocol::{Micros, NodeId};
 
-use crate::due::Due;
+use crate::event_queue::Scheduled;
 use crate::packet::PacketState;
 use crate::shared_queue::SharedQueue;
 use crate::system::{System, TimerOf};
@@ -35,7 +35,7 @@ impl CpuQueue {
     }
 
     /// Queues an input that takes `cost_us`, and returns its completion time.
-    pub(crate) fn push(&mut self, due: Due, arrived: Micros, cost_us: u64) -> Micros {
+    pub(crate) fn push(&mut self, due: Scheduled, arrived: Micros, cost_us: u64) -> Micros {
         let busy_before = self.busy_until;
         let done_at = Micros(arrived.max(busy_before).0 + cost_us);
         self.busy_until = done_at;
@@ -44,7 +44,7 @@ impl CpuQueue {
     }
 
     /// The arrival time of an input, if it is queued and completes at `done_at`.
-    pub(crate) fn arrival_of(&self, due: Due, done_at: Micros) -> Option<Micros> {
+    pub(crate) fn arrival_of(&self, due: Scheduled, done_at: Micros) -> Option<Micros> {
         let first = self.inputs.partition_point(|input| input.done_at < done_at);
         let mut simultaneous =
             self.inputs.iter_from(first).take_while(|input| input.done_at == done_at);
@@ -52,12 +52,12 @@ impl CpuQueue {
     }
 
     /// Removes an input that is handled, or no longer waits.
-    pub(crate) fn remove(&mut self, due: Due) {
+    pub(crate) fn remove(&mut self, due: Scheduled) {
         if self.inputs.is_empty() {
             return;
         }
         // A message is queued at most once, and is usually at the front.
-        let is_message = matches!(due, Due::Deliver(_));
+        let is_message = matches!(due, Scheduled::Deliver(_));
         if self.inputs.pop_front_if(|input| is_message && input.due == due.packed()).is_none() {
             self.inputs.retain(|input| input.due != due.packed());
         }
@@ -69,16 +69,16 @@ impl CpuQueue {
     }
 
     /// Removes the last input if it arrives after `now`.
-    pub(crate) fn pop_after(&mut self, now: Micros) -> Option<(Micros, Due)> {
+    pub(crate) fn pop_after(&mut self, now: Micros) -> Option<(Micros, Scheduled)> {
         let last = self.inputs.pop_back_if(|input| now < input.arrived)?;
         self.busy_until = last.busy_before;
-        Some((last.arrived, Due::unpacked(last.due)))
+        Some((last.arrived, Scheduled::unpacked(last.due)))
     }
 }
 
 impl<S: System> World<S> {
     /// Queues an input if the node has a slow CPU, which postpones it. Returns whether it did.
-    pub(crate) fn enqueue_for_cpu(&mut self, node: NodeId, at: Micros, due: Due) -> bool {
+    pub(crate) fn enqueue_for_cpu(&mut self, node: NodeId, at: Micros, due: Scheduled) -> bool {
         let Some(factor) = self.active_faults.cpus.get(node).copied() else { return false };
         let host = &mut self.hosts[node];
         if !host.is_up() || host.cpu_queue.arrival_of(due, at).is_some() {
@@ -86,7 +86,7 @@ impl<S: System> World<S> {
         }
         let done_at = host.cpu_queue.push(due, at, u64::from(factor) * CpuQueue::INPUT_US);
         self.queue.pop();
-        if let Due::Deliver(id) = due {
+        if let Scheduled::Deliver(id) = due {
             self.set_state(id, PacketState::Waiting);
         }
         self.queue.push(done_at, due);
@@ -101,7 +101,7 @@ impl<S: System> World<S> {
         }
         for node in self.hosts.ids() {
             while let Some((arrived, due)) = self.hosts[node].cpu_queue.pop_after(now) {
-                if let Due::Deliver(id) = due
+                if let Scheduled::Deliver(id) = due
                     && self.packet(id).is_some_and(|packet| packet.due == arrived)
                 {
                     self.set_state(id, PacketState::InFlight);
@@ -122,16 +122,16 @@ impl<S: System> World<S> {
     }
 
     /// Removes the input of a stale event from its CPU queue.
-    pub(crate) fn remove_stale_input(&mut self, at: Micros, due: Due) {
+    pub(crate) fn remove_stale_input(&mut self, at: Micros, due: Scheduled) {
         let node = due.node();
         if self.hosts[node].cpu_queue.arrival_of(due, at).is_some() {
             self.hosts[node].cpu_queue.remove(due);
         }
     }
 
-    pub(crate) fn expiry(&self, node: NodeId, timer: TimerOf<S>) -> Option<Due> {
+    pub(crate) fn expiry(&self, node: NodeId, timer: TimerOf<S>) -> Option<Scheduled> {
         let host = self.host(node)?;
         let armed = host.timers.iter().find(|armed| armed.timer == timer)?;
-        Some(Due::Expire(node, armed.generation))
+        Some(Scheduled::Expire(node, armed.generation))
     }
 }

@@ -339,7 +339,7 @@ mod tests {
     }
 
     #[test]
-    fn draws_span_their_bounds() {
+    fn random_values_cover_their_range() {
         let uniform = Delay::Uniform { min_us: 10, max_us: 15 };
         let mut histogram = [0_u32; 16];
         for i in 0..6_000 {

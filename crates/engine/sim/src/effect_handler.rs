@@ -3,7 +3,7 @@
 use protocol::{Canonical, Clock, Effects, Micros, NodeId, Process, Span, WriteId};
 
 use crate::clocks::Rate;
-use crate::due::Due;
+use crate::event_queue::Scheduled;
 use crate::host::{ArmedTimer, Outgoing, PendingWrite};
 use crate::system::{Event, MessageOf, NoteOf, OutputOf, System, TimerOf};
 use crate::world::World;
@@ -76,7 +76,7 @@ impl<S: System> Effects<S::Node> for EffectHandler<'_, S> {
         let reused_entry = old_entry.filter(|old_entry| fault_free && old_entry.at <= due);
         host.timers.push(ArmedTimer { timer, set_at, due, generation, clock, cause, reused_entry });
         if reused_entry.is_none() {
-            self.world.queue.push(due, Due::Expire(node, generation));
+            self.world.queue.push(due, Scheduled::Expire(node, generation));
         }
         self.events.push(Event::TimerSet { node, timer, due });
     }

@@ -69,9 +69,9 @@ pub enum Fault {
     /// Sets the per-mille rate of lost messages.
     Loss(u16),
     /// Sets the per-mille loss rate of one message kind.
-    LoseKind(KindLoss),
+    SelectiveLoss(SelectiveLoss),
     /// Sets the per-mille rate of duplicated messages, and the extra delay of the copy.
-    Duplicates(u16, Delay),
+    Duplication(u16, Delay),
     /// Sets the skew of a node's wall clock in microseconds. Positive is ahead.
     Skew(NodeId, i64),
     /// Moves a node's wall clock by this many microseconds. Positive is forward.
@@ -85,7 +85,7 @@ pub enum Fault {
     Fsync(NodeId, Option<Delay>),
     /// Sets the fsync latency of a node, and blocks its messages and timers during each sync.
     /// `None` ends the fault.
-    Stall(NodeId, Option<Delay>),
+    DiskStall(NodeId, Option<Delay>),
     /// This message is lost.
     Drop(PacketId),
     /// This message arrives twice.
@@ -120,13 +120,13 @@ impl Fault {
                 | Self::NormalSpeed(_)
                 | Self::ResetDelay(..)
                 | Self::Loss(0)
-                | Self::LoseKind(KindLoss { permille: 0, .. })
-                | Self::Duplicates(0, _)
+                | Self::SelectiveLoss(SelectiveLoss { permille: 0, .. })
+                | Self::Duplication(0, _)
                 | Self::Skew(_, 0)
                 | Self::Drift(_, 0)
                 | Self::Cpu(_, None)
                 | Self::Fsync(_, None)
-                | Self::Stall(_, None)
+                | Self::DiskStall(_, None)
                 | Self::Release(_)
         )
     }
@@ -139,8 +139,8 @@ impl Fault {
     pub const LOSS_PERMILLE_MAX: u16 = 1_000;
     /// The maximum number of groups of [`Fault::Partition`].
     pub const GROUPS_MAX: usize = 15;
-    /// The largest rate of [`Fault::Duplicates`].
-    pub const DUPLICATES_PERMILLE_MAX: u16 = 500;
+    /// The largest rate of [`Fault::Duplication`].
+    pub const DUPLICATION_PERMILLE_MAX: u16 = 500;
     /// How many microseconds an input takes at a factor of 1 of [`Fault::Cpu`].
     pub const CPU_INPUT_US: u64 = CpuQueue::INPUT_US;
     /// The minimum size of a [`Fault::Ring`]. In a smaller ring all nodes are neighbours.
@@ -189,15 +189,15 @@ pub struct Bridge {
     /// The sides, which do not reach each other.
     pub sides: [NodeSet; 2],
     /// The bridge node. It reaches both sides, like every other node on neither side.
-    pub over: NodeId,
+    pub via: NodeId,
 }
 
 impl Bridge {
     /// Splits the nodes other than `over` into two equal sides.
-    pub fn between_halves(nodes: &[NodeId], over: NodeId) -> Self {
-        let others = || nodes.iter().copied().filter(|node| *node != over);
+    pub fn between_halves(nodes: &[NodeId], via: NodeId) -> Self {
+        let others = || nodes.iter().copied().filter(|node| *node != via);
         let half = others().count() / 2;
-        Self { sides: [others().take(half).collect(), others().skip(half).collect()], over }
+        Self { sides: [others().take(half).collect(), others().skip(half).collect()], via }
     }
 
     pub(crate) fn blocks(self, from: NodeId, to: NodeId) -> bool {
@@ -228,7 +228,7 @@ impl FlapPeriod {
 
 /// The loss rate of one message kind, optionally limited to a sender or a receiver.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct KindLoss {
+pub struct SelectiveLoss {
     /// The kind: one of [`crate::System::kinds`].
     pub kind: String,
     /// Only messages from this node, if given.

@@ -217,8 +217,8 @@ pub fn show(fault: &Fault, name: &dyn Fn(NodeId) -> String) -> String {
         Fault::Cut(a, b) => format!("cut {} {}", name(*a), name(*b)),
         Fault::CutOneWay(a, b) => format!("cut {} > {}", name(*a), name(*b)),
         Fault::Partition(groups) => format!("partition {}", show_groups(groups, name)),
-        Fault::Bridge(Bridge { sides, over }) => {
-            format!("bridge {} over {}", show_groups(sides, name), name(*over))
+        Fault::Bridge(Bridge { sides, via }) => {
+            format!("bridge {} over {}", show_groups(sides, name), name(*via))
         }
         Fault::EndBridge => "heal bridge".to_owned(),
         Fault::Ring(ring) => format!("ring {}", show_names(ring.iter().copied(), name)),
@@ -234,9 +234,9 @@ pub fn show(fault: &Fault, name: &dyn Fn(NodeId) -> String) -> String {
         Fault::Delay(Some((a, b)), delay) => format!("delay {} {} {delay}", name(*a), name(*b)),
         Fault::ResetDelay(a, b) => format!("delay {} {} normal", name(*a), name(*b)),
         Fault::Loss(permille) => format!("loss {permille}"),
-        Fault::LoseKind(loss) => network::show_loss(loss, name),
-        Fault::Duplicates(permille, Delay::Constant { us: 0 }) => format!("duplicate {permille}"),
-        Fault::Duplicates(permille, delay) => format!("duplicate {permille} {delay}"),
+        Fault::SelectiveLoss(loss) => network::show_loss(loss, name),
+        Fault::Duplication(permille, Delay::Constant { us: 0 }) => format!("duplicate {permille}"),
+        Fault::Duplication(permille, delay) => format!("duplicate {permille} {delay}"),
         Fault::Skew(node, 0) => format!("skew {} normal", name(*node)),
         Fault::Skew(node, us) => format!("skew {} {}", name(*node), host::show_signed(*us)),
         Fault::Jump(node, us) => format!("jump {} {}", name(*node), host::show_signed(*us)),
@@ -246,8 +246,8 @@ pub fn show(fault: &Fault, name: &dyn Fn(NodeId) -> String) -> String {
         Fault::Cpu(node, None) => format!("cpu {} normal", name(*node)),
         Fault::Fsync(node, Some(delay)) => format!("fsync {} {delay}", name(*node)),
         Fault::Fsync(node, None) => format!("fsync {} normal", name(*node)),
-        Fault::Stall(node, Some(delay)) => format!("stall {} {delay}", name(*node)),
-        Fault::Stall(node, None) => format!("stall {} normal", name(*node)),
+        Fault::DiskStall(node, Some(delay)) => format!("stall {} {delay}", name(*node)),
+        Fault::DiskStall(node, None) => format!("stall {} normal", name(*node)),
         Fault::Drop(id) => message("drop", id),
         Fault::Duplicate(id) => message("duplicate", id),
         Fault::Replay(id, after) => format!("{} {}", message("replay", id), show_us(after.0)),

@@ -132,8 +132,9 @@ impl<S: System> World<S> {
         hash_of(&(node, self.hosts.fingerprints(Self::hash_host).nth(usize::from(node.0))))
     }
 
-    /// The fingerprint of a host, extended by the counters that it excludes. While the clock is
-    /// stopped, hosts with equal identities react identically to the same input.
+    /// The fingerprint of a host, extended by the counters that it excludes. This is its
+    /// *identity*. While the clock is stopped, hosts with equal identities react identically to the
+    /// same input.
     pub fn identity_of_host(&self, node: NodeId) -> u64 {
         let host = &self.hosts[node];
         let mut hasher = FixedHasher::default();

@@ -9,7 +9,7 @@ use protocol::Micros;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct StepSummary {
     at: u64,
-    /// Why the step is worth showing, as a code that the caller defines; 0 if it is not.
+    /// The step's mark on the timeline, as a code that the caller defines; 0 for none.
     pub mark: u8,
 }
 
@@ -163,7 +163,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn summary_takes_sixteen_bytes() {
+    fn step_summary_takes_sixteen_bytes() {
         assert_eq!(size_of::<StepSummary>(), 16);
     }
 
@@ -202,7 +202,7 @@ mod tests {
     }
 
     #[test]
-    fn thinning_bounds_checkpoint_distance() {
+    fn checkpoints_stay_evenly_spaced_at_capacity() {
         let mut checkpoints = Checkpoints::new(10, 8);
         for steps in 0..=1_000 {
             checkpoints.push_if_due(steps, 1, || steps);

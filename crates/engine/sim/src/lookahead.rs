@@ -1,11 +1,12 @@
-//! Undoes the look-ahead for the next due step, when another step comes first.
+//! Undoes a look-ahead. To find the next due step, the world moves arrivals into the queues at
+//! which they will wait. If the user picks an earlier step instead, they must go back.
 //!
 //! Invariant: what a step does depends on the steps before it, and never on how far the world
 //! looked ahead between them.
 
 use protocol::Micros;
 
-use crate::due::Due;
+use crate::event_queue::Scheduled;
 use crate::packet::PacketState;
 use crate::system::System;
 use crate::world::World;
@@ -26,7 +27,7 @@ impl<S: System> World<S> {
                 Some(packet) if packet.due <= now => return,
                 Some(packet) => {
                     packet.state = PacketState::InFlight;
-                    self.queue.push(packet.due, Due::Deliver(id));
+                    self.queue.push(packet.due, Scheduled::Deliver(id));
                 }
                 None => {}
             }
@@ -38,11 +39,11 @@ impl<S: System> World<S> {
     fn undo_backlog_lookahead(&mut self, now: Micros) {
         for node in self.hosts.ids() {
             while let Some(bits) = self.hosts[node].backlog.back().copied() {
-                let due = Due::unpacked(bits);
+                let due = Scheduled::unpacked(bits);
                 let Some(later) = self.arrival_time(due).filter(|later| now < *later) else {
                     break;
                 };
-                if let Due::Deliver(id) = due {
+                if let Scheduled::Deliver(id) = due {
                     self.set_state(id, PacketState::InFlight);
                 }
                 self.queue.push(later, due);
@@ -52,19 +53,19 @@ impl<S: System> World<S> {
     }
 
     /// The arrival time of a backlog item. `None` for a start, or if the item no longer exists.
-    fn arrival_time(&self, due: Due) -> Option<Micros> {
+    fn arrival_time(&self, due: Scheduled) -> Option<Micros> {
         let host = &self.hosts[due.node()];
         match due {
-            Due::Start(_) => None,
-            Due::Deliver(id) => {
+            Scheduled::Start(_) => None,
+            Scheduled::Deliver(id) => {
                 let packet = self.packets.get(id)?;
                 (packet.state == PacketState::Waiting).then_some(packet.due)
             }
-            Due::Sync(_) => Some(host.syncing?.due),
-            Due::Expire(_, generation) => {
+            Scheduled::Sync(_) => Some(host.syncing?.due),
+            Scheduled::Expire(_, generation) => {
                 Some(host.timers.iter().find(|armed| armed.generation == generation)?.due)
             }
-            Due::Close(end, peer) => self.closes_at(end, peer),
+            Scheduled::DetectDisconnect(endpoint, peer) => self.disconnect_due(endpoint, peer),
         }
     }
 }

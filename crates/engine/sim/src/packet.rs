@@ -147,7 +147,7 @@ impl<M: Clone> Clone for Packets<M> {
 
 impl<M: Clone> Packets<M> {
     const IDS_MAX: usize = 1_024;
-    /// A link with this many older messages has a backlog.
+    /// A link with this many messages in `older` counts as backlogged.
     const BACKLOG: usize = 64;
 
     fn find(&self, id: PacketId) -> Result<usize, usize> {
@@ -367,7 +367,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn backlog_keeps_id_order() {
+    fn large_backlog_iterates_in_id_order() {
         let id = |nth: u32| PacketId::new(NodeId(0), NodeId(1 + u8::from(nth % 3 == 1)), nth);
         let (time, state) = (Micros(0), PacketState::InFlight);
         let (mut packets, mut expected) = (Packets::default(), BTreeMap::new());

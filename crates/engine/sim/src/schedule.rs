@@ -3,7 +3,7 @@
 
 use protocol::{Canonical, Digest, Micros, NodeId};
 
-use crate::due::Due;
+use crate::event_queue::Scheduled;
 use crate::host::{PendingSync, TimerEntry};
 use crate::packet::{Packet, PacketId, PacketState};
 use crate::random::{Purpose, draw, up_to};
@@ -29,18 +29,18 @@ impl<S: System> World<S> {
             let (at, due) = self.queue.peek()?;
             let Some((node, choice)) = self.resolve_entry(at, due) else {
                 self.queue.pop();
-                if let Due::Expire(node, generation) = due {
+                if let Scheduled::Expire(node, generation) = due {
                     self.requeue_timer(node, TimerEntry { generation, at });
                 }
                 self.remove_stale_input(at, due);
                 continue;
             };
-            if let Due::Deliver(id) = due
+            if let Scheduled::Deliver(id) = due
                 && self.block_if_out_of_order(id)
             {
                 continue;
             }
-            if let Due::Deliver(id) = due
+            if let Scheduled::Deliver(id) = due
                 && !self.fault_free
                 && self.active_faults.clogs(id.from(), id.to())
             {
@@ -77,7 +77,10 @@ impl<S: System> World<S> {
             let expiries = host.timers.iter().map(move |armed| Choice::Expire(node, armed.timer));
             start.into_iter().chain(sync).chain(expiries)
         });
-        let closes = self.streams.closing().map(|(end, peer)| Choice::Close(end, peer));
+        let disconnects = self
+            .streams
+            .pending_disconnects()
+            .map(|(endpoint, peer)| Choice::DetectDisconnect(endpoint, peer));
         let is_enabled = |choice: &Choice<S::Node>| match choice {
             Choice::Deliver(id) => {
                 let paused = self.hosts[id.to()].paused;
@@ -85,7 +88,7 @@ impl<S: System> World<S> {
                     && !self.active_faults.clogs(id.from(), id.to())
                     && self.is_next_in_stream(*id)
             }
-            Choice::Close(end, _) => !self.hosts[*end].paused,
+            Choice::DetectDisconnect(endpoint, _) => !self.hosts[*endpoint].paused,
             Choice::Start(_)
             | Choice::Sync(_)
             | Choice::Expire(..)
@@ -93,7 +96,7 @@ impl<S: System> World<S> {
             | Choice::Fault(_) => true,
         };
         let mut choices = Vec::with_capacity(self.packets.unshared() + 2 * self.hosts.len());
-        choices.extend(delivered.chain(closes).filter(is_enabled).chain(local));
+        choices.extend(delivered.chain(disconnects).filter(is_enabled).chain(local));
         choices
     }
 
@@ -125,9 +128,9 @@ impl<S: System> World<S> {
     /// Otherwise the entry is discarded later as stale.
     fn take_due(&mut self, choice: &Choice<S::Node>) {
         let due = match choice {
-            Choice::Start(node) => Due::Start(*node),
-            Choice::Deliver(id) => Due::Deliver(*id),
-            Choice::Sync(node) => Due::Sync(*node),
+            Choice::Start(node) => Scheduled::Start(*node),
+            Choice::Deliver(id) => Scheduled::Deliver(*id),
+            Choice::Sync(node) => Scheduled::Sync(*node),
             Choice::Expire(node, timer) => {
                 if let Some(expiry) = self.expiry(*node, *timer) {
                     self.hosts[*node].cpu_queue.remove(expiry);
@@ -137,7 +140,9 @@ impl<S: System> World<S> {
                 }
                 return;
             }
-            Choice::Close(end, peer) => Due::Close(*end, *peer),
+            Choice::DetectDisconnect(endpoint, peer) => {
+                Scheduled::DetectDisconnect(*endpoint, *peer)
+            }
             Choice::Command(..) | Choice::Fault(_) => return,
         };
         if !self.fault_free {
@@ -150,14 +155,14 @@ impl<S: System> World<S> {
 
     /// The node and the choice of a queue entry, unless it is stale. An input in a CPU queue is due
     /// at its completion time.
-    fn resolve_entry(&self, at: Micros, due: Due) -> Option<(NodeId, Choice<S::Node>)> {
+    fn resolve_entry(&self, at: Micros, due: Scheduled) -> Option<(NodeId, Choice<S::Node>)> {
         let host = &self.hosts[due.node()];
         let queued_at =
             if host.cpu_queue.is_empty() { None } else { host.cpu_queue.arrival_of(due, at) };
         let arrival = queued_at.unwrap_or(at);
         let choice = match due {
-            Due::Start(node) => (host.boots == 0).then_some(Choice::Start(node)),
-            Due::Deliver(id) => {
+            Scheduled::Start(node) => (host.boots == 0).then_some(Choice::Start(node)),
+            Scheduled::Deliver(id) => {
                 let packet = self.packets.get(id)?;
                 let expected_state = match queued_at {
                     None => PacketState::InFlight,
@@ -166,11 +171,11 @@ impl<S: System> World<S> {
                 let is_due = packet.state == expected_state && packet.due == arrival;
                 is_due.then_some(Choice::Deliver(id))
             }
-            Due::Sync(node) => (host.syncing?.due == arrival).then_some(Choice::Sync(node)),
-            Due::Close(end, peer) => {
-                (self.closes_at(end, peer)? == arrival).then_some(Choice::Close(end, peer))
-            }
-            Due::Expire(node, generation) => {
+            Scheduled::Sync(node) => (host.syncing?.due == arrival).then_some(Choice::Sync(node)),
+            Scheduled::DetectDisconnect(endpoint, peer) => (self.disconnect_due(endpoint, peer)?
+                == arrival)
+                .then_some(Choice::DetectDisconnect(endpoint, peer)),
+            Scheduled::Expire(node, generation) => {
                 let mut timers = host.timers.iter();
                 let armed =
                     timers.find(|armed| armed.generation == generation && armed.due == arrival)?;
@@ -185,7 +190,7 @@ impl<S: System> World<S> {
         let timers = &mut self.hosts[node].timers;
         if let Some(armed) = timers.iter_mut().find(|armed| armed.reused_entry == Some(entry)) {
             armed.reused_entry = None;
-            self.queue.push(armed.due, Due::Expire(node, armed.generation));
+            self.queue.push(armed.due, Scheduled::Expire(node, armed.generation));
         }
     }
 
@@ -198,7 +203,7 @@ impl<S: System> World<S> {
             }
             for armed in &mut self.hosts[node].timers {
                 if armed.reused_entry.take().is_some() {
-                    self.queue.push(armed.due, Due::Expire(node, armed.generation));
+                    self.queue.push(armed.due, Scheduled::Expire(node, armed.generation));
                 }
             }
         }
@@ -206,17 +211,17 @@ impl<S: System> World<S> {
 
     /// Whether the node is blocked on its disk at that time. Inputs that had arrived when the sync
     /// started are not blocked.
-    fn waits_for_disk(&self, at: Micros, due: Due) -> bool {
+    fn waits_for_disk(&self, at: Micros, due: Scheduled) -> bool {
         let node = due.node();
         !self.fault_free
-            && !matches!(due, Due::Sync(_))
-            && self.active_faults.stalls.contains(node)
+            && !matches!(due, Scheduled::Sync(_))
+            && self.active_faults.disk_stalls.contains(node)
             && self.hosts[node].syncing.is_some_and(|write| write.began < at.max(self.now))
     }
 
-    fn defer(&mut self, node: NodeId, due: Due) {
+    fn defer(&mut self, node: NodeId, due: Scheduled) {
         self.hosts[node].backlog.push_back(due.packed());
-        if let Due::Deliver(id) = due {
+        if let Scheduled::Deliver(id) = due {
             self.set_state(id, PacketState::Waiting);
         }
     }
@@ -236,13 +241,13 @@ impl<S: System> World<S> {
             }
             packet.state = PacketState::InFlight;
             packet.due = packet.due.max(at);
-            self.queue.push(packet.due, Due::Deliver(id));
+            self.queue.push(packet.due, Scheduled::Deliver(id));
             at.0 += 1;
         }
     }
 
     /// Moves the backlog of a host back to the event queue. Inputs that have arrived keep their
-    /// order, a microsecond apart. Those that were only looked ahead to keep their time.
+    /// order, a microsecond apart. Those that the look-ahead had queued early keep their time.
     pub(crate) fn requeue_backlog(&mut self, node: NodeId) {
         self.requeue(node, 1);
     }
@@ -251,14 +256,14 @@ impl<S: System> World<S> {
     pub(crate) fn requeue(&mut self, node: NodeId, gap_us: u64) {
         let backlog = std::mem::take(&mut self.hosts[node].backlog);
         for (i, bits) in (0..).zip(backlog.iter().copied()) {
-            let (at, due) = (Micros(self.now.0 + i * gap_us), Due::unpacked(bits));
+            let (at, due) = (Micros(self.now.0 + i * gap_us), Scheduled::unpacked(bits));
             let host = &mut self.hosts[node];
             let at = match due {
-                Due::Close(end, peer) => {
-                    let Some(at) = self.postpone_close(end, peer, at) else { continue };
+                Scheduled::DetectDisconnect(endpoint, peer) => {
+                    let Some(at) = self.postpone_disconnect(endpoint, peer, at) else { continue };
                     at
                 }
-                Due::Deliver(id) => {
+                Scheduled::Deliver(id) => {
                     let Some(packet) = self.packets.get_mut(id) else { continue };
                     if packet.state != PacketState::Waiting {
                         continue;
@@ -267,12 +272,12 @@ impl<S: System> World<S> {
                     packet.due = packet.due.max(at);
                     packet.due
                 }
-                Due::Sync(_) => {
+                Scheduled::Sync(_) => {
                     let Some(syncing) = &mut host.syncing else { continue };
                     syncing.due = syncing.due.max(at);
                     syncing.due
                 }
-                Due::Expire(_, generation) => {
+                Scheduled::Expire(_, generation) => {
                     let mut timers = host.timers.iter_mut();
                     let Some(armed) = timers.find(|armed| armed.generation == generation) else {
                         continue;
@@ -280,7 +285,7 @@ impl<S: System> World<S> {
                     armed.due = armed.due.max(at);
                     armed.due
                 }
-                Due::Start(_) => at,
+                Scheduled::Start(_) => at,
             };
             self.queue.push(at, due);
         }
@@ -295,13 +300,14 @@ impl<S: System> World<S> {
         }
         let default = self.setup.fsync;
         let faults = &self.active_faults;
-        let delay = faults.stalls.get(node).or(faults.disks.get(node)).copied().unwrap_or(default);
+        let delay =
+            faults.disk_stalls.get(node).or(faults.disks.get(node)).copied().unwrap_or(default);
         let bits = draw(self.setup.seed, Purpose::Sync, u64::from(node.0), last.cause);
         let due = Micros(self.now.0 + delay.draw(bits));
         let (write, cause) = (last.write, last.cause);
         let syncing = PendingSync { write, began: self.now, due, cause };
         self.hosts[node].syncing = Some(syncing);
-        self.queue.push(due, Due::Sync(node));
+        self.queue.push(due, Scheduled::Sync(node));
     }
 
     /// Draws the duration of a timer, in microseconds of its clock.

@@ -297,7 +297,7 @@ mod tests {
     }
 
     #[test]
-    fn nested_references_keep_their_ranges() {
+    fn nested_sentence_keeps_offsets_of_names() {
         let (servers, captured) = (Servers("s"), "s4");
         let link = sentence!(servers, "“{}”", Reference::Link(NodeId(0), NodeId(1)));
         let sentence = sentence!(servers, "{captured} cuts {} at {}", link, NodeId(2));

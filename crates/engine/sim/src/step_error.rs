@@ -55,8 +55,8 @@ pub enum StepError {
     InvalidRing,
     /// An earlier message of the stream must arrive first.
     OutOfOrder,
-    /// The stream is not broken at this endpoint.
-    NotBroken,
+    /// The node has no broken connection to that peer to detect.
+    StillConnected,
     /// Two messages arrive at the same moment, or are the same one.
     SameTime,
 }
@@ -94,7 +94,7 @@ impl fmt::Display for StepError {
             }
             Self::InvalidRing => "A ring partition needs at least 4 distinct nodes",
             Self::OutOfOrder => "An earlier message on this connection must arrive first",
-            Self::NotBroken => "The connection between these nodes is not broken",
+            Self::StillConnected => "The connection between these nodes is not broken",
             Self::SameTime => "These messages arrive at the same time",
         })
     }

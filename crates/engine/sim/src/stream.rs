@@ -18,7 +18,7 @@ use std::hash::{Hash, Hasher};
 use protocol::{Digest, Input, Micros, NodeId, NodeSet};
 use rpds::RedBlackTreeSet;
 
-use crate::due::Due;
+use crate::event_queue::Scheduled;
 use crate::fault::Fault;
 use crate::packet::{PacketId, PacketState};
 use crate::random::{Purpose, draw};
@@ -36,19 +36,21 @@ pub(crate) struct Streams {
     /// The endpoints, with their peers, that have sent or received on the current stream.
     participants: BTreeSet<(NodeId, NodeId)>,
     /// The endpoints, with their peers, whose stream is broken, and when each will detect it.
-    closing: BTreeMap<(NodeId, NodeId), Micros>,
+    pending_disconnects: BTreeMap<(NodeId, NodeId), Micros>,
     /// The number of breaks so far, which makes each random draw distinct.
     breaks: u64,
 }
 
 impl Streams {
     fn is_unused(&self) -> bool {
-        self.participants.is_empty() && self.closing.is_empty() && self.queues.is_empty()
+        self.participants.is_empty()
+            && self.pending_disconnects.is_empty()
+            && self.queues.is_empty()
     }
 
     /// The endpoints that have yet to detect a break, with their peers.
-    pub(crate) fn closing(&self) -> impl Iterator<Item = (NodeId, NodeId)> {
-        self.closing.keys().copied()
+    pub(crate) fn pending_disconnects(&self) -> impl Iterator<Item = (NodeId, NodeId)> {
+        self.pending_disconnects.keys().copied()
     }
 }
 
@@ -66,8 +68,9 @@ impl<S: System> World<S> {
         let arrivals =
             queues.flat_map(|(_, queue)| queue.iter()).filter_map(|id| self.packets.get(*id));
         let arrivals = arrivals.filter(|packet| packet.state == PacketState::InFlight);
-        let closing = self.streams.closing.iter().filter(|(link, _)| between(link));
-        arrivals.map(|packet| packet.due).chain(closing.map(|(_, due)| *due)).max()
+        let pending_disconnects =
+            self.streams.pending_disconnects.iter().filter(|(link, _)| between(link));
+        arrivals.map(|packet| packet.due).chain(pending_disconnects.map(|(_, due)| *due)).max()
     }
 
     /// Whether the message is the next of its stream. A datagram always is.
@@ -82,7 +85,7 @@ impl<S: System> World<S> {
         if !self.is_stream(id.from(), id.to()) {
             return true;
         }
-        if self.streams.closing.contains_key(&(id.from(), id.to())) {
+        if self.streams.pending_disconnects.contains_key(&(id.from(), id.to())) {
             return false;
         }
         self.streams.participants.insert((id.from(), id.to()));
@@ -124,7 +127,7 @@ impl<S: System> World<S> {
         while let Some((due, id)) = self.streams.blocked.last().copied().filter(|it| now < it.0) {
             self.streams.blocked.remove_mut(&(due, id));
             self.set_state(id, PacketState::InFlight);
-            self.queue.push(due, Due::Deliver(id));
+            self.queue.push(due, Scheduled::Deliver(id));
         }
     }
 
@@ -146,7 +149,7 @@ impl<S: System> World<S> {
             packet.state = PacketState::InFlight;
             packet.due = packet.due.max(now);
             let due = packet.due;
-            self.queue.push(due, Due::Deliver(next));
+            self.queue.push(due, Scheduled::Deliver(next));
         }
     }
 
@@ -167,7 +170,7 @@ impl<S: System> World<S> {
             return false;
         }
         self.streams.participants.insert((id.to(), id.from()));
-        self.streams.closing.contains_key(&(id.to(), id.from()))
+        self.streams.pending_disconnects.contains_key(&(id.to(), id.from()))
     }
 
     /// Drops everything in flight between two nodes. Each endpoint detects the break independently.
@@ -186,20 +189,20 @@ impl<S: System> World<S> {
                 }
             }
         }
-        for (end, peer) in [(one, other), (other, one)] {
-            let was_participant = self.streams.participants.remove(&(end, peer));
-            if !was_participant || !self.hosts[end].is_up() {
+        for (endpoint, peer) in [(one, other), (other, one)] {
+            let was_participant = self.streams.participants.remove(&(endpoint, peer));
+            if !was_participant || !self.hosts[endpoint].is_up() {
                 continue;
             }
-            let due = Micros(self.now.0 + self.detection_delay_us(end, peer));
-            self.streams.closing.insert((end, peer), due);
-            self.queue.push(due, Due::Close(end, peer));
+            let due = Micros(self.now.0 + self.detection_delay_us(endpoint, peer));
+            self.streams.pending_disconnects.insert((endpoint, peer), due);
+            self.queue.push(due, Scheduled::DetectDisconnect(endpoint, peer));
         }
     }
 
     /// The time that an endpoint takes to detect a break: the latency of a message from its peer.
-    fn detection_delay_us(&self, end: NodeId, peer: NodeId) -> u64 {
-        let id = PacketId::new(peer, end, 0);
+    fn detection_delay_us(&self, endpoint: NodeId, peer: NodeId) -> u64 {
+        let id = PacketId::new(peer, endpoint, 0);
         let bits = draw(self.setup.seed, Purpose::BreakDetection, id.packed(), self.streams.breaks);
         self.delay(id).draw(bits)
     }
@@ -208,8 +211,8 @@ impl<S: System> World<S> {
         if self.streams.is_unused() {
             return;
         }
-        self.streams.closing.retain(|(end, _), _| *end != node);
-        self.streams.participants.retain(|(end, _)| *end != node);
+        self.streams.pending_disconnects.retain(|(endpoint, _), _| *endpoint != node);
+        self.streams.participants.retain(|(endpoint, _)| *endpoint != node);
         for peer in self.hosts.ids() {
             if self.is_stream(node, peer) {
                 self.break_stream(node, peer, events);
@@ -237,28 +240,33 @@ impl<S: System> World<S> {
     }
 
     /// When this endpoint will detect that its stream is broken.
-    pub(crate) fn closes_at(&self, end: NodeId, peer: NodeId) -> Option<Micros> {
-        self.streams.closing.get(&(end, peer)).copied()
+    pub(crate) fn disconnect_due(&self, endpoint: NodeId, peer: NodeId) -> Option<Micros> {
+        self.streams.pending_disconnects.get(&(endpoint, peer)).copied()
     }
 
     /// Postpones the detection of a break until at least `at`, and returns its new time.
-    pub(crate) fn postpone_close(
+    pub(crate) fn postpone_disconnect(
         &mut self,
-        end: NodeId,
+        endpoint: NodeId,
         peer: NodeId,
         at: Micros,
     ) -> Option<Micros> {
-        let due = self.streams.closing.get_mut(&(end, peer))?;
+        let due = self.streams.pending_disconnects.get_mut(&(endpoint, peer))?;
         *due = (*due).max(at);
         Some(*due)
     }
 
     /// Notifies an endpoint that its stream is broken. Its sends that wait for the disk are lost.
-    pub(crate) fn close(&mut self, end: NodeId, peer: NodeId, events: &mut Vec<Event<S::Node>>) {
-        self.streams.closing.remove(&(end, peer));
-        self.hosts[end].outbox.retain(|outgoing| outgoing.to != peer);
-        let cause = Digest::of([end.0.into(), peer.0.into(), self.now.0]).value();
-        self.step_process(end, Input::Closed { peer }, cause, events);
+    pub(crate) fn notify_disconnect(
+        &mut self,
+        endpoint: NodeId,
+        peer: NodeId,
+        events: &mut Vec<Event<S::Node>>,
+    ) {
+        self.streams.pending_disconnects.remove(&(endpoint, peer));
+        self.hosts[endpoint].outbox.retain(|outgoing| outgoing.to != peer);
+        let cause = Digest::of([endpoint.0.into(), peer.0.into(), self.now.0]).value();
+        self.step_process(endpoint, Input::Closed { peer }, cause, events);
     }
 
     /// Hashes the order of messages on streams, and the endpoints that have yet to detect a break.
@@ -273,6 +281,6 @@ impl<S: System> World<S> {
             }
         }
         self.streams.participants.hash(hasher);
-        self.streams.closing().for_each(|end| end.hash(hasher));
+        self.streams.pending_disconnects().for_each(|endpoint| endpoint.hash(hasher));
     }
 }

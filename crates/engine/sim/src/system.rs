@@ -75,7 +75,7 @@ pub type NoteOf<S> = <<S as System>::Node as Process>::Note;
 /// The disks of a system.
 pub type DiskOf<S> = <<S as System>::Node as Process>::Disk;
 
-/// A possible transition of the world.
+/// A possible transition of the world: what a scheduler can choose to happen next.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Choice<P: Process> {
     /// A node starts, at the beginning of the run.
@@ -87,7 +87,7 @@ pub enum Choice<P: Process> {
     /// A timer expires.
     Expire(NodeId, P::Timer),
     /// The first node detects that its stream to the second is broken.
-    Close(NodeId, NodeId),
+    DetectDisconnect(NodeId, NodeId),
     /// The user gives a command to a node.
     Command(NodeId, Box<P::Command>),
     /// A fault, or the repair of one.
@@ -108,7 +108,7 @@ impl<P: Process> Choice<P> {
             Self::Start(node)
             | Self::Sync(node)
             | Self::Expire(node, _)
-            | Self::Close(node, _)
+            | Self::DetectDisconnect(node, _)
             | Self::Command(node, _) => Some(*node),
             Self::Fault(_) => None,
         }

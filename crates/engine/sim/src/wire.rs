@@ -3,7 +3,7 @@
 use protocol::{Canonical, Micros, NodeId};
 
 use crate::delay::Delay;
-use crate::due::Due;
+use crate::event_queue::Scheduled;
 use crate::packet::{Packet, PacketId, PacketState};
 use crate::random::{Purpose, draw, up_to};
 use crate::system::{Event, LossReason, MessageOf, System};
@@ -69,12 +69,12 @@ impl<S: System> World<S> {
         let due = Micros(self.now.0 + delay_us + extra.0);
         let loss = u64::from(self.setup.network.loss_permille);
         let will_be_lost = loss > 0 && up_to(999, draw(seed, Purpose::Loss, id.packed(), 0)) < loss
-            || self.loses_kind(id, &message);
+            || self.is_selectively_lost(id, &message);
         let due = self.push_to_stream(id, due);
         let state = PacketState::InFlight;
         let packet = Packet { message, sent: self.now, due, will_be_lost, state };
         self.packets.insert(id, packet);
-        self.queue.push(due, Due::Deliver(id));
+        self.queue.push(due, Scheduled::Deliver(id));
         events.push(Event::Sent(id));
     }
 
@@ -87,7 +87,7 @@ impl<S: System> World<S> {
         delay.scaled(self.active_faults.slowdown(id.from(), id.to()))
     }
 
-    fn loses_kind(&self, id: PacketId, message: &MessageOf<S>) -> bool {
+    fn is_selectively_lost(&self, id: PacketId, message: &MessageOf<S>) -> bool {
         if self.active_faults.losses.is_empty() {
             return false;
         }

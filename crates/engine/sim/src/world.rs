@@ -9,7 +9,7 @@ use protocol::{Digest, Micros, NodeId};
 
 use crate::active_faults::ActiveFaults;
 use crate::delay::Delay;
-use crate::due::{Due, EventQueue};
+use crate::event_queue::{EventQueue, Scheduled};
 use crate::host::Host;
 use crate::hosts::Hosts;
 use crate::packet::{Packet, PacketId, Packets};
@@ -132,7 +132,7 @@ impl<S: System> World<S> {
         let nodes = S::nodes(&config);
         let count = usize::from(nodes);
         let mut queue = EventQueue::default();
-        (0..nodes).for_each(|node| queue.push(Micros(0), Due::Start(NodeId(node))));
+        (0..nodes).for_each(|node| queue.push(Micros(0), Scheduled::Start(NodeId(node))));
         let mut pairs = (0..nodes).flat_map(|one| (0..nodes).map(move |other| (one, other)));
         let has_streams = pairs.any(|(one, other)| {
             one != other && S::link(&config, NodeId(one), NodeId(other)) == Link::Stream

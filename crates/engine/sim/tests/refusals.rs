@@ -3,11 +3,11 @@
 use protocol::{Micros, NodeId};
 use synod_sim::delay::Delay;
 use synod_sim::{
-    Bridge, Choice, Event, Fault, FaultTarget, FlapPeriod, KindLoss, PacketId, Step, StepError,
-    World,
+    Bridge, Choice, Event, Fault, FaultTarget, FlapPeriod, PacketId, SelectiveLoss, Step,
+    StepError, World,
 };
 
-use crate::echo::{self, A, B, C, Echo, T, WRITING, call, fault_step, new_world, set};
+use crate::echo::{self, A, B, C, Echo, FAULT_US, MID_WRITE_US, call, fault_step, new_world, set};
 
 fn world_at(us: u64) -> World<Echo> {
     let mut world = new_world();
@@ -18,9 +18,11 @@ fn world_at(us: u64) -> World<Echo> {
 }
 
 fn world_with(setup: &[Fault]) -> World<Echo> {
-    let mut world = world_at(T);
+    let mut world = world_at(FAULT_US);
     for fault in setup {
-        world.apply(&fault_step(T, fault.clone()), &mut Vec::new()).expect("the fault is possible");
+        world
+            .apply(&fault_step(FAULT_US, fault.clone()), &mut Vec::new())
+            .expect("the fault is possible");
     }
     world
 }
@@ -59,14 +61,14 @@ fn impossible_steps_change_nothing() {
         (&[Fault::Hold(id)], Fault::Hold(id), StepError::NotInFlight),
     ];
     for (setup, fault, error) in cases {
-        assert_rejected(setup, &fault_step(T, fault), error);
+        assert_rejected(setup, &fault_step(FAULT_US, fault), error);
     }
     for (at, choice, error) in [
-        (T - 1_001, Choice::Expire(A, ()), StepError::Past),
+        (FAULT_US - 1_001, Choice::Expire(A, ()), StepError::Past),
         (World::<Echo>::TIME_MAX.0 + 1, Choice::Expire(A, ()), StepError::BeyondTimeLimit),
-        (T, Choice::Start(A), StepError::AlreadyUp),
-        (T, Choice::Sync(A), StepError::NoSync),
-        (T, Choice::Deliver(none), StepError::NoPacket),
+        (FAULT_US, Choice::Start(A), StepError::AlreadyUp),
+        (FAULT_US, Choice::Sync(A), StepError::NoSync),
+        (FAULT_US, Choice::Deliver(none), StepError::NoPacket),
     ] {
         assert_rejected(&[], &Step { at: Micros(at), choice }, error);
     }
@@ -77,7 +79,7 @@ fn rejects_disk_loss_before_start() {
     let world = new_world::<Echo>();
     let lose = Choice::Fault(Box::new(Fault::LoseDisk(A)));
     assert_eq!(world.check(&lose), Err(StepError::NotStarted));
-    assert_eq!(world_at(T).check(&lose), Ok(()));
+    assert_eq!(world_at(FAULT_US).check(&lose), Ok(()));
 }
 
 #[test]
@@ -85,9 +87,9 @@ fn rejects_invalid_network_faults() {
     let id = call(&world_with(&[]));
     let to_c = PacketId::new(id.from(), C, id.nth()).with_copy(id.copy());
     let lose = |kind: &str, from, permille| {
-        Fault::LoseKind(KindLoss { kind: kind.to_owned(), from, to: None, permille })
+        Fault::SelectiveLoss(SelectiveLoss { kind: kind.to_owned(), from, to: None, permille })
     };
-    let bridge = |sides, over| Fault::Bridge(Bridge { sides, over });
+    let bridge = |sides, via| Fault::Bridge(Bridge { sides, via });
     let flap = |off, on| {
         Fault::Flap(FaultTarget::Node(A), FlapPeriod { off: Micros(off), on: Micros(on) })
     };
@@ -100,8 +102,8 @@ fn rejects_invalid_network_faults() {
         (&[], lose("shout", None, 10), StepError::UnknownKind(&["call", "reply"])),
         (&[], lose("call", None, 1_001), StepError::OutOfRange),
         (&[], lose("call", Some(unknown), 10), StepError::NoNode),
-        (&[], Fault::Duplicates(501, none), StepError::OutOfRange),
-        (&[], Fault::Duplicates(10, long), StepError::OutOfRange),
+        (&[], Fault::Duplication(501, none), StepError::OutOfRange),
+        (&[], Fault::Duplication(10, long), StepError::OutOfRange),
         (&[], Fault::Replay(id, Micros(0)), StepError::OutOfRange),
         (&[], Fault::Replay(id, Micros(Delay::MAX_US + 1)), StepError::OutOfRange),
         (&copies, Fault::Replay(id, Micros(1)), StepError::TooManyCopies),
@@ -135,10 +137,10 @@ fn rejects_invalid_network_faults() {
         (&[], Fault::ResetDelay(A, B), StepError::NothingToHeal),
     ];
     for (setup, fault, error) in cases {
-        assert_rejected(setup, &fault_step(T, fault), error);
+        assert_rejected(setup, &fault_step(FAULT_US, fault), error);
     }
     let clogged = [Fault::Clog(FaultTarget::Link(B, A))];
-    let deliver = Step { at: Micros(T), choice: Choice::Deliver(id) };
+    let deliver = Step { at: Micros(FAULT_US), choice: Choice::Deliver(id) };
     assert_rejected(&clogged, &deliver, StepError::Clogged);
 }
 
@@ -150,13 +152,15 @@ fn assert_rejected(setup: &[Fault], step: &Step<echo::Caller>, error: StepError)
 }
 
 #[test]
-fn send_skips_writes_lost_in_power_loss() {
-    let mut world = world_at(WRITING);
+fn send_does_not_wait_for_lost_writes() {
+    let mut world = world_at(MID_WRITE_US);
     let mut events = Vec::new();
     let reply = Choice::Command(B, Box::new(echo::Message::Reply(9)));
     for choice in [Fault::PowerLoss(B).into(), Fault::Restart(B).into(), reply] {
         events.clear();
-        world.apply(&Step { at: Micros(WRITING), choice }, &mut events).expect("it is possible");
+        world
+            .apply(&Step { at: Micros(MID_WRITE_US), choice }, &mut events)
+            .expect("it is possible");
     }
     assert!(events.iter().any(|event| matches!(event, Event::Sent(_))), "nothing is being written");
 }

@@ -6,8 +6,8 @@ use std::collections::BTreeMap;
 use protocol::{Canonical, Digest, Effects, Input, Micros, NodeId, NodeSet, Now, Process, Span};
 use synod_sim::delay::Delay;
 use synod_sim::{
-    Choice, Event, Fault, FaultTarget, KindLoss, Link, LossReason, Network, PacketId, PacketState,
-    Setup, Step, StepError, System, World,
+    Choice, Event, Fault, FaultTarget, Link, LossReason, Network, PacketId, PacketState,
+    SelectiveLoss, Setup, Step, StepError, System, World,
 };
 
 use crate::echo::{A, B, fault_step};
@@ -62,7 +62,7 @@ impl Process for Counter {
                     if self.id == A {
                         out.send(peer, self.last_sent);
                     } else {
-                        out.send_at_once(peer, self.last_sent);
+                        out.send_immediately(peer, self.last_sent);
                     }
                 }
             }
@@ -148,15 +148,15 @@ impl Observed {
                 Event::Lost { reason, .. } => self.lost.push(*reason),
                 Event::Started(node) => {
                     self.started.push(*node);
-                    self.received.retain(|(end, _), _| end != node);
+                    self.received.retain(|(endpoint, _), _| endpoint != node);
                 }
                 _ => {}
             }
         }
     }
 
-    fn closed(&self, end: NodeId, peer: NodeId) -> usize {
-        let closed = (end, Report::Closed(peer));
+    fn closed(&self, endpoint: NodeId, peer: NodeId) -> usize {
+        let closed = (endpoint, Report::Closed(peer));
         self.reports.iter().filter(|report| **report == closed).count()
     }
 }
@@ -253,7 +253,7 @@ fn only_first_message_is_deliverable() {
     assert_eq!(world.check(&Choice::Deliver(ids[1])), Err(StepError::OutOfOrder));
     let now = Choice::Fault(Box::new(Fault::DeliverNow(ids[1])));
     assert_eq!(world.check(&now), Err(StepError::OutOfOrder));
-    assert_eq!(world.check(&Choice::Close(A, B)), Err(StepError::NotBroken));
+    assert_eq!(world.check(&Choice::DetectDisconnect(A, B)), Err(StepError::StillConnected));
 }
 
 #[test]
@@ -289,7 +289,7 @@ fn endpoints_detect_break_independently() {
     run(&mut world, 1_000, &mut observed, FaultFree::Yes);
     let first = from_a_to_b(&world)[0];
     apply_fault(&mut world, 1_000, Fault::Drop(first), &mut observed);
-    let step = Step { at: world.now(), choice: Choice::Close(B, A) };
+    let step = Step { at: world.now(), choice: Choice::DetectDisconnect(B, A) };
     let mut events = Vec::new();
     world.apply(&step, &mut events).expect("the stream is broken");
     observed.record(&events, FaultFree::No);
@@ -306,8 +306,8 @@ fn mixed_faults_keep_order_and_determinism() {
             Fault::Pause(A),
             Fault::Clog(FaultTarget::Link(A, B)),
             Fault::Cpu(B, Some(100)),
-            Fault::Duplicates(50, Delay::Constant { us: 1_000 }),
-            Fault::LoseKind(KindLoss {
+            Fault::Duplication(50, Delay::Constant { us: 1_000 }),
+            Fault::SelectiveLoss(SelectiveLoss {
                 kind: "message".into(),
                 from: None,
                 to: None,
@@ -350,7 +350,7 @@ fn mixed_faults_keep_order_and_determinism() {
 }
 
 #[test]
-fn lookahead_does_not_change_digest() {
+fn peeking_at_next_step_does_not_change_digest() {
     for seed in 0..200 {
         let digests = [false, true].map(|looks_ahead| {
             let (mut world, mut observed) = (world(seed, 0), Observed::default());
@@ -362,12 +362,13 @@ fn lookahead_does_not_change_digest() {
                 Fault::Resume(B),
                 Fault::HealAll,
             ] {
-                let end = Micros(at_us);
-                while let Some(step) = world.clone().next_due().filter(|step| step.at <= end) {
+                let endpoint = Micros(at_us);
+                while let Some(step) = world.clone().next_due().filter(|step| step.at <= endpoint) {
                     world.next_due();
                     world.apply_due(&step, &mut Vec::new());
                 }
-                // Looking ahead finds messages that will wait where they arrive.
+                // Peeking at the next due step already moves messages into the queues at which they
+                // will wait.
                 if looks_ahead {
                     world.next_due();
                 }
@@ -376,7 +377,7 @@ fn lookahead_does_not_change_digest() {
                     [fault].into_iter().chain(in_flight.map(Fault::Hold)).map(Choice::from)
                 {
                     let mut events = Vec::new();
-                    let result = world.apply(&Step { at: end, choice }, &mut events);
+                    let result = world.apply(&Step { at: endpoint, choice }, &mut events);
                     assert!(result.is_ok() || result == Err(StepError::NotInFlight), "{result:?}");
                     observed.record(&events, FaultFree::No);
                 }
@@ -390,7 +391,7 @@ fn lookahead_does_not_change_digest() {
 }
 
 #[test]
-fn can_hold_message_after_lookahead() {
+fn peeked_message_can_still_be_held() {
     let mut cases = [0, 0];
     for seed in 0..200 {
         for (nth, pauses) in [false, true].into_iter().enumerate() {
@@ -415,7 +416,7 @@ fn can_hold_message_after_lookahead() {
 }
 
 #[test]
-fn drain_time_covers_in_flight_messages() {
+fn streams_are_empty_at_predicted_drain_time() {
     let (mut world, mut observed) = (world(7, 0), Observed::default());
     run(&mut world, 1_000, &mut observed, FaultFree::Yes);
     let all: NodeSet = (0..NODES).map(NodeId).collect();

@@ -42,8 +42,8 @@ impl<'a> ConfigFile<'a> {
     /// such as `ETCD_` do not matter.
     pub fn after(&self, name: &str) -> impl Iterator<Item = &[&'a str]> {
         let name = letters(name);
-        let rests = self.lines().flat_map(|line| (0..line.len()).map(move |at| &line[at..]));
-        rests.filter(move |rest| is_named(rest[0], &name)).map(|rest| &rest[1..])
+        let suffixes = self.lines().flat_map(|line| (0..line.len()).map(move |at| &line[at..]));
+        suffixes.filter(move |rest| is_named(rest[0], &name)).map(|rest| &rest[1..])
     }
 
     /// Whether one of these names occurs.

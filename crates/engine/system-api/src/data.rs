@@ -228,7 +228,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn finds_formats_and_serialises() {
+    fn fields_support_lookup_text_and_json() {
         let last = data! { term: 2, index: 7_u64 };
         let vote = data! { voter: NodeId(1), last: last, why: None::<bool>, by: "x" };
         let names: Names<'_> = &|node| format!("s{}", node.0 + 1);

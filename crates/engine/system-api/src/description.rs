@@ -104,14 +104,14 @@ pub trait Description: Adapter + Presentation + Debug + Sync {
         None
     }
 
-    /// The facts about a node that a script can wait for, as key and value. `("accepted", "x")`
-    /// satisfies `s1 accepted x`, and `("leads", "")` satisfies `s1 leads`. Saved scripts contain
-    /// them, so they never change, whatever the inspector shows.
-    fn script_facts(&self, _: &World<Cluster>, _: NodeId) -> Fields {
+    /// The values of a node that a script's conditions can test, each with its key.
+    /// `("accepted", "x")` satisfies `s1 accepted x`, and `("leads", "")` satisfies `s1 leads`.
+    /// Saved scripts contain them, so they never change, whatever the inspector shows.
+    fn condition_values(&self, _: &World<Cluster>, _: NodeId) -> Fields {
         Fields::new()
     }
     /// Parses a system-specific condition that a script can wait for. None if the text is not
-    /// one; it is then read as one of [`Self::script_facts`].
+    /// one; it is then read as one of [`Self::condition_values`].
     fn condition(&self, _: &Config, _text: &str) -> Option<Result<Predicate, String>> {
         None
     }

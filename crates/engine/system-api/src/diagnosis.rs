@@ -93,7 +93,9 @@ impl Quorum {
             total.get(usize::try_from(self.size).ok()?.checked_sub(1)?).copied()
         };
         let fsync_us = for_quorum(&|node| {
-            mean_us(*faults.stalls.get(node).or(faults.disks.get(node)).unwrap_or(&setup.fsync))
+            mean_us(
+                *faults.disk_stalls.get(node).or(faults.disks.get(node)).unwrap_or(&setup.fsync),
+            )
         })?;
         let collectors = self.collectors.iter().filter(|node| is_running(world, *node));
         let trip_us =

@@ -89,8 +89,7 @@ impl ModelCheckable for Cluster {
             workload: preset.workload.iter().map(|command| (*command).to_owned()).collect(),
             ..Bounds::default()
         };
-        // `flaw` is the stored key of the setting `bug`.
-        let bug_setting = bug.map(|bug| ("flaw", bug));
+        let bug_setting = bug.map(|bug| (run_format::BUG_KEY, bug));
         let extra = system.model_checking().zip(bug).map(|(hooks, bug)| hooks.extra_settings(bug));
         let is_unset = |(key, _): &(&str, &str)| preset.settings.iter().all(|(set, _)| set != key);
         let extra = extra.unwrap_or_default().iter().copied().filter(is_unset);

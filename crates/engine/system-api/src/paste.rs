@@ -272,7 +272,7 @@ impl<'a> Reader<'a> {
             let takes_any = if is_option {
                 self.accepts(&joined, "--?")
             } else {
-                ["?", "? ?"].iter().any(|junk| self.accepts(last, junk))
+                ["?", "? ?"].iter().any(|nonsense| self.accepts(last, nonsense))
             };
             if takes_any || !is_option && !last.prompt.is_empty() {
                 return Err(reason);

@@ -193,7 +193,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn orders_columns_with_overlapping_prefixes() {
+    fn sorts_columns_and_resolves_similar_names() {
         let group = |prefix, column, count| NodeGroup {
             prefix,
             title: prefix,

@@ -81,7 +81,7 @@ impl Rounds {
     /// A table with a row for each round, a column for its value, and one for each of these nodes.
     pub fn table(&self, title: &str, roster: &Roster, nodes: NodeSet) -> GridPanel {
         let names = nodes.iter().map(|node| roster.name(node));
-        let duel = if self.is_duel(nodes) { ": dueling proposers" } else { "" };
+        let duel = if self.has_dueling_proposers(nodes) { ": dueling proposers" } else { "" };
         GridPanel {
             title: format!("{title}{duel}"),
             columns: std::iter::once("Value".to_owned())
@@ -97,7 +97,7 @@ impl Rounds {
 
     /// Whether the proposer changed in each of the last three rounds, and no majority of these nodes
     /// has accepted any of them (Paxos Made Simple §2.4).
-    fn is_duel(&self, nodes: NodeSet) -> bool {
+    fn has_dueling_proposers(&self, nodes: NodeSet) -> bool {
         let last: Vec<u64> = self.numbers().into_iter().rev().take(3).collect();
         let proposer = |round| self.events(round, RoundEventKind::Begins).next().map(|it| it.node);
         let accepted = |round| self.events(round, RoundEventKind::Accepts).count() as u64;

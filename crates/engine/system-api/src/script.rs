@@ -22,8 +22,8 @@ pub enum Condition {
     LeaderElected,
     /// No running server leads.
     NoLeader,
-    /// One of [`Description::script_facts`](super::Description::script_facts): `s1 accepted x`.
-    Fact(NodeId, String),
+    /// One of the node's [values](super::Description::condition_values): `s1 accepted x`.
+    NodeValue(NodeId, String),
     /// A condition that only this system has.
     Custom(Predicate),
 }
@@ -35,7 +35,7 @@ impl fmt::Debug for Condition {
 }
 
 impl Condition {
-    /// Parses a condition such as `s1 accepted x`. A fact must have the shape of a known example.
+    /// Parses a condition such as `s1 accepted x`. It must have the shape of a known example.
     pub(super) fn parse(config: &Config, text: &str) -> Result<Self, String> {
         match text {
             "leader elected" => return Ok(Self::LeaderElected),
@@ -48,11 +48,11 @@ impl Condition {
         let (name, state) = first_word(text);
         let shape =
             |state: &str| (state.split(' ').next().map(str::to_owned), state.split(' ').count());
-        let states = config.system.spec().script_facts;
+        let states = config.system.spec().condition_examples;
         let known = states.iter().any(|known| shape(known) == shape(state));
         let node = config.roster.node(name).filter(|_| known);
         let node = node.ok_or_else(|| format!("Unknown condition “{text}”"))?;
-        Ok(Self::Fact(node, state.to_owned()))
+        Ok(Self::NodeValue(node, state.to_owned()))
     }
 
     /// True if it holds after a step with these events.
@@ -60,9 +60,9 @@ impl Condition {
         match self {
             Self::LeaderElected => events.iter().any(|event| is_leader_elected(world, event)),
             Self::NoLeader => roles::leaders(world).is_empty(),
-            Self::Fact(node, state) => {
-                let facts = world.config().system.script_facts(world, *node);
-                facts.iter().any(|(key, value)| {
+            Self::NodeValue(node, state) => {
+                let values = world.config().system.condition_values(world, *node);
+                values.iter().any(|(key, value)| {
                     format!("{key} {value}").trim_end().eq_ignore_ascii_case(state)
                 })
             }
@@ -94,7 +94,7 @@ fn parse_common(config: &Config, text: &str) -> Result<Choice<Node>, ActionError
     match text.split_whitespace().collect::<Vec<_>>()[..] {
         ["start", name] => Ok(Choice::Start(node(name)?)),
         ["sync", name] => Ok(Choice::Sync(node(name)?)),
-        ["close", end, peer] => Ok(Choice::Close(node(end)?, node(peer)?)),
+        ["close", endpoint, peer] => Ok(Choice::DetectDisconnect(node(endpoint)?, node(peer)?)),
         ["bridge", over] => fault(Fault::Bridge(Bridge::between_halves(&servers(), node(over)?))),
         ["ring"] => fault(Fault::Ring(servers())),
         ["timeout", name, timer] => {
@@ -120,7 +120,9 @@ pub fn command_text(config: &Config, choice: &Choice<Node>) -> String {
     match choice {
         Choice::Start(node) => format!("start {}", name(*node)),
         Choice::Sync(node) => format!("sync {}", name(*node)),
-        Choice::Close(end, peer) => format!("close {} {}", name(*end), name(*peer)),
+        Choice::DetectDisconnect(endpoint, peer) => {
+            format!("close {} {}", name(*endpoint), name(*peer))
+        }
         Choice::Expire(node, timer) => format!("timeout {} {}", name(*node), timer.name()),
         Choice::Deliver(id) => format!("deliver {}", fault_syntax::show_packet(*id, &name)),
         Choice::Fault(fault) => fault_syntax::show(fault, &name),

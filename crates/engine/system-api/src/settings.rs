@@ -353,7 +353,7 @@ mod tests {
         spec("wait", "1s", SettingValues::Duration(1_000, 2_000_000)),
         spec("think", "off", SettingValues::DurationOr("off", 1_000, 2_000_000)),
         // The stored key of the setting `bug`.
-        spec("flaw", "none", SettingValues::Bug(&[])),
+        spec(run_format::BUG_KEY, "none", SettingValues::Bug(&[])),
     ];
 
     fn read(key: &str, value: &str) -> Result<Settings, SettingError> {
@@ -387,8 +387,8 @@ mod tests {
     }
 
     #[test]
-    fn error_names_standard_key() {
-        let error = read("flaw", "all").unwrap_err().to_string();
+    fn error_shows_current_name_of_legacy_key() {
+        let error = read(run_format::BUG_KEY, "all").unwrap_err().to_string();
         assert!(error.starts_with("Setting “bug”: enter none"), "{error}");
     }
 

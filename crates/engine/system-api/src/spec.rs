@@ -22,9 +22,9 @@ pub struct Spec {
     pub message_kinds: &'static [&'static str],
     /// Its role aliases. They take precedence over common ones, such as `leader`.
     pub role_aliases: &'static [RoleAlias],
-    /// An example of each of its [`script_facts`](crate::Description::script_facts): `accepted x`. A
-    /// condition must have the first word and the word count of an example.
-    pub script_facts: &'static [&'static str],
+    /// An example condition for each of its [values](crate::Description::condition_values):
+    /// `accepted x`. A condition must have the first word and the word count of an example.
+    pub condition_examples: &'static [&'static str],
     /// The sentence templates for its notes: the decisions that its nodes report to the event log.
     pub sentences: Sentences,
     /// The pseudocode behind its notes, which "Why?" shows. It is optional.
@@ -61,7 +61,7 @@ impl Spec {
             settings: &[],
             message_kinds: &[],
             role_aliases: &[],
-            script_facts: &[],
+            condition_examples: &[],
             sentences: Sentences { files: &[], bug_notes: &[] },
             rules: Rules(&[]),
         }

@@ -279,7 +279,7 @@ mod tests {
     };
 
     #[test]
-    fn reports_each_table_error() {
+    fn reports_malformed_template_lines() {
         for (lines, error) in [
             ("won\tsilent\twins.", "line 1: expected four tab-separated parts"),
             ("won\tsilnet\twins.\t", "line 1: unknown weight"),

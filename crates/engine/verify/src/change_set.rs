@@ -10,7 +10,7 @@ impl ChangeSet {
     pub const NONE: Self = Self(0);
     /// Every part.
     pub const ALL: Self = Self(0x7f);
-    /// Every step, even one that changes no part.
+    /// Set for every step, even one that changes no part. [`Self::ALL`] does not include it.
     pub const STEP: Self = Self(0x80);
 
     /// The part with this index, from 0 to 6.
@@ -39,7 +39,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn step_bit_is_distinct_from_other_bits() {
+    fn every_step_flag_is_not_part_of_all() {
         let [first, last] = [0, 6].map(ChangeSet::flag);
         assert!(first.intersects(first.union(last)) && !first.intersects(last));
         assert!(ChangeSet::ALL.intersects(last) && !ChangeSet::NONE.intersects(ChangeSet::ALL));

@@ -157,8 +157,7 @@ pub enum FaultProfile {
     /// Faults that lead to rare states: leaders partitioned with clients, forced elections, late
     /// messages.
     Targeted,
-    /// The same few servers become leader repeatedly, each time followed by only some of the
-    /// others.
+    /// The same few servers become leader repeatedly, each time with only some of the followers.
     LeaderChanges,
 }
 

@@ -15,7 +15,7 @@
 //! Invariant: the result and every count depend only on the run and the bounds, not on the slices
 //! in which a model check advances, nor on the machine.
 //!
-//! A message that would change nothing does not arrive. It stays in flight, since it may still
+//! A message that would change nothing is not delivered. It stays in flight, since it may still
 //! change something later.
 //!
 //! Not covered: any other partial order reduction, symmetry reduction, liveness, and rules about

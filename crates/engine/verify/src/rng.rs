@@ -70,7 +70,7 @@ mod tests {
     }
 
     #[test]
-    fn draws_span_their_bounds() {
+    fn random_values_cover_their_range() {
         let mut rng = Rng::new(7);
         let drawn: Vec<u64> = (0..200).map(|_| rng.between(3, 5)).collect();
         assert!([3, 4, 5].iter().all(|wanted| drawn.contains(wanted)));

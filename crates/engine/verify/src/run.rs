@@ -12,7 +12,7 @@ use protocol::Micros;
 use run_format::{ClockMode, SavedRun};
 use sim::{Choice, Event, Sentence, Step, World};
 
-use self::control::Control;
+use self::control::ControlRuns;
 use crate::change_set::ChangeSet;
 use crate::ignored::{Ignored, NodeSnapshot};
 use crate::monitor::{Monitor, Property, broken_assumption};
@@ -25,7 +25,7 @@ pub struct Run<S: SystemUnderTest> {
     monitors: Vec<(ChangeSet, Box<dyn Monitor<S>>)>,
     observed: S::ObservedState,
     violations: Vec<Violation>,
-    control: Control<S>,
+    control: ControlRuns<S>,
     actions: Vec<ActionState>,
     ready: Option<usize>,
     /// The time of the last action that only showed a caption. The world's time may be earlier.
@@ -146,7 +146,7 @@ impl<S: SystemUnderTest> Run<S> {
         Self {
             monitors: monitors.map(|monitor| (monitor.depends_on(), monitor)).collect(),
             observed: S::ObservedState::default(),
-            control: Control::new(&world),
+            control: ControlRuns::new(&world),
             world,
             violations: Vec::new(),
             actions: vec![ActionState::Pending; script.actions.len()],
@@ -214,8 +214,8 @@ impl<S: SystemUnderTest> Run<S> {
         &self.pause_points
     }
 
-    /// Whether a script action or an intervention ran after the last step without producing a step.
-    /// On replay, an intervention added now could run before it.
+    /// Whether a scripted action or an intervention ran after the last step, but caused no step
+    /// itself. On replay, an intervention added now could run before it.
     pub const fn has_idled(&self) -> bool {
         self.idled
     }

@@ -105,7 +105,7 @@ fn card_from_runs(runs: Runs, section: &'static str, at_us: u64) -> Card {
         Some(Expect::Violates(invariant)) => Some(invariant.clone()),
         Some(Expect::Holds) | None => None,
     };
-    let bug = run.config.iter().find(|setting| setting.key == "flaw");
+    let bug = run.config.iter().find(|setting| setting.key == run_format::BUG_KEY);
     Card {
         system: entry.title,
         section,

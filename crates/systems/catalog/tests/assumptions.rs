@@ -51,7 +51,8 @@ fn pbft_violation_expected_only_beyond_f() {
     let scenarios = find("pbft").unwrap().scenarios.iter();
     let expected =
         scenarios.filter_map(|it| violation(it.toml)?.broken_assumption.map(|_| it.slug));
-    assert_eq!(expected.collect::<Vec<_>>(), ["two-liars"]);
+    let more_than_f_byzantine = ["two-liars"];
+    assert_eq!(expected.collect::<Vec<_>>(), more_than_f_byzantine);
 }
 
 #[test]

@@ -188,7 +188,7 @@ fn translation_drops_only_message_faults() {
 }
 
 #[test]
-fn atypical_seeds_are_labelled() {
+fn comparison_with_outlier_seed_says_so() {
     for card in comparisons() {
         let second = card.second_run.unwrap();
         let seeds = Seeds::new(&card.run, Some(&second), 30);

@@ -167,7 +167,7 @@ fn suggests_matching_settings() {
 }
 
 #[test]
-fn suggestion_opens_with_any_numbers() {
+fn suggested_scenario_is_valid_for_extreme_values() {
     for (text, ..) in FILES {
         let is_digit = |it: char| it.is_ascii_digit();
         for number in text.split(|it| !is_digit(it)).filter(|it| !it.is_empty()) {
@@ -192,7 +192,7 @@ fn rejected_value_becomes_comment() {
 #[test]
 fn broken_scenarios_keep_their_errors() {
     for text in [
-        "lab = \"etcd\"\nheartbeat-interval = 100\nelection-timeout = 1000\n",
+        "system = \"etcd\"\nheartbeat-interval = 100\nelection-timeout = 1000\n",
         "[config]\nheartbeat-interval = 100\nelection-timeout = 1000\n",
         "title = \"Eureka and Sentinel\"\n",
         "Dear all,\nplease restart the server.\n",

@@ -13,7 +13,7 @@ fn log(system: &str, config: &str, commands: &[(u64, &str)]) -> String {
 }
 
 #[test]
-fn paxos_restart_log_depends_on_role() {
+fn paxos_restart_message_depends_on_role() {
     let commands =
         [(2_000, "crash p1"), (2_000, "crash a1"), (2_100, "restart p1"), (2_100, "restart a1")];
     let log = log("paxos", "roles = \"apart\"", &commands);

@@ -170,7 +170,7 @@ fn rejects_invalid_requests() {
 }
 
 #[test]
-fn slices_match_whole_batch() {
+fn incremental_job_matches_single_batch() {
     let request = "servers\traft\track\t\t\t1";
     let (mut job, mut all) =
         (Job::new(&Request::Experiment(request_of(request))).unwrap(), Vec::new());

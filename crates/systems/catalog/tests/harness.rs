@@ -88,7 +88,9 @@ impl Deployment {
     pub(crate) fn variants(entry: &'static SystemEntry) -> Vec<Self> {
         let baseline = Self::baseline(entry);
         let mut all = vec![baseline.clone()];
-        for setting in baseline.open().0.settings().into_iter().filter(|it| it.key != "flaw") {
+        for setting in
+            baseline.open().0.settings().into_iter().filter(|it| it.key != run_format::BUG_KEY)
+        {
             let SettingKind::Choice(choices) = setting.kind else { continue };
             let others = choices.iter().filter(|(value, _)| *value != setting.value);
             all.extend(others.map(|(value, _)| baseline.with(&setting.key, value)));

@@ -35,7 +35,10 @@ fn counterexample(fields: &str) -> ViolatingRun {
 fn finds_short_counterexample() {
     let run = counterexample("raft,vote-not-durable,Election Safety");
     assert_eq!(run.invariant, "Election Safety");
-    assert!(run.settings.contains(&("flaw".into(), "vote-not-durable".into())), "{run:?}");
+    assert!(
+        run.settings.contains(&(run_format::BUG_KEY.into(), "vote-not-durable".into())),
+        "{run:?}"
+    );
     assert!((5..=15).contains(&run.steps.len()), "{run:?}");
 }
 

@@ -71,7 +71,7 @@ fn counterexamples_replay() {
             assert_eq!(violation.invariant, invariant, "{name:?}");
 
             // One bug of PBFT is its number of replicas.
-            run.config.retain(|setting| !matches!(&*setting.key, "flaw" | "replicas"));
+            run.config.retain(|setting| !matches!(&*setting.key, run_format::BUG_KEY | "replicas"));
             let stop = Simulation::open(entry.system, &run)
                 .map(|mut sim| sim.seek(Seek::To(1), u32::MAX).stop);
             assert_ne!(stop.ok(), Some(StopReason::Violation), "{name:?} without the bug");
@@ -126,7 +126,7 @@ fn merged_states_have_equal_successors() {
 }
 
 #[test]
-fn fast_disks_keep_power_loss_states() {
+fn instant_fsync_still_finds_power_loss_bug() {
     let checker = find("raft").unwrap().model_check.unwrap();
     let check = |bug, disks| {
         let (run, defaults) = (checker.defaults)(bug);
@@ -142,7 +142,7 @@ fn fast_disks_keep_power_loss_states() {
 fn rejects_multipaxos_leases() {
     let checker = find("multipaxos").unwrap().model_check.unwrap();
     let (mut run, bounds) = (checker.defaults)(Some("lease-broken"));
-    run.config.retain(|setting| setting.key != "flaw");
+    run.config.retain(|setting| setting.key != run_format::BUG_KEY);
     let reason = (checker.start)(&run, &bounds).err().unwrap().to_string();
     assert!(reason.contains("a lease runs by the clock"), "{reason}");
 }

@@ -40,7 +40,7 @@ fn collisions(scene: &Scene, layout: &Layout) -> Vec<String> {
     let mut failures = Vec::new();
     let mut boxes: Vec<(&str, Rect)> = Vec::new();
     boxes.extend(layout.titles.iter().map(|title| (&*title.text, title.bounds)));
-    boxes.extend(layout.division.headings().map(|line| (&*line.text, line.area)));
+    boxes.extend(layout.partition.headings().map(|line| (&*line.text, line.area)));
     boxes.extend(layout.link_notes.iter().map(|note| (&*note.text, note.area)));
     for node in &layout.placements {
         if let Body::Node { .. } = node.body {
@@ -165,7 +165,7 @@ fn pause_points_are_legible() {
 }
 
 #[test]
-fn sides_follow_each_systems_quorum_rule() {
+fn partition_sides_show_correct_quorum() {
     let cases: [(&str, &[&str]); 7] = [
         ("minority-leader", &["2 of 5: no quorum", "3 of 5: quorum"]),
         ("minority-client", &["2 of 5: no quorum", "3 of 5: quorum"]),

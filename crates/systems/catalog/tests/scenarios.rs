@@ -123,7 +123,9 @@ fn every_scenario_file_is_listed() {
 #[test]
 fn bug_scenarios_expect_declared_violation() {
     for (slug, run) in automatic() {
-        let Some(setting) = run.config.iter().find(|it| it.key == "flaw") else { continue };
+        let Some(setting) = run.config.iter().find(|it| it.key == run_format::BUG_KEY) else {
+            continue;
+        };
         let mut bugs = synod_catalog::find(&run.system).unwrap().bugs.iter();
         let declared = bugs.find(|bug| bug.name == setting.value).expect(slug).violates;
         match &run.expect {
@@ -150,7 +152,8 @@ fn violations_disappear_without_bug() {
             // PBFT with three replicas tolerates no Byzantine fault, with or without the bug.
             let is_needed =
                 |key: &str| name == "pbft" && bug.needs.iter().any(|(needed, _)| *needed == key);
-            run.config.retain(|setting| setting.key != "flaw" && !is_needed(&setting.key));
+            run.config
+                .retain(|setting| setting.key != run_format::BUG_KEY && !is_needed(&setting.key));
             // Fencing protects the data from a paused holder, but there are still two holders.
             let remaining: &[&str] =
                 if bug.name == "fence-unchecked" { &["Mutual Exclusion"] } else { &[] };

@@ -40,7 +40,7 @@ fn overwritten_entry_is_struck_out_for_a_while() {
 }
 
 #[test]
-fn intervention_forgets_later_discards() {
+fn new_branch_shows_no_later_truncations() {
     let mut sim = at_pause_point("log-repair", 6);
     let at_us = sim.now();
     sim.seek(Seek::To(760_000));
@@ -102,7 +102,7 @@ fn chart_counts_retried_requests_as_slow() {
 }
 
 #[test]
-fn announces_violation_that_scenario_names() {
+fn reports_violation_that_scenario_expects() {
     let frame = at_pause_point("forgetful-acceptor", 8).frame();
     let names = [frame.violation, frame.reported].map(|it| it.unwrap().invariant);
     assert_eq!(names, ["Safe proposals", "Agreement"]);

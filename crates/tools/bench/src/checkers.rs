@@ -25,8 +25,8 @@ impl Checker {
     /// The option of this program that measures the memory of this checker.
     pub(crate) const fn option(self) -> &'static str {
         match self {
-            Self::Synod => "--room-ours",
-            Self::Stateright => "--room-theirs",
+            Self::Synod => "--memory-of-synod",
+            Self::Stateright => "--memory-of-stateright",
         }
     }
 

@@ -78,15 +78,15 @@ mod tests {
     use protocol::Micros;
 
     use super::*;
-    use crate::Bare;
+    use crate::SimulatorOnly;
 
     #[test]
     fn monitors_do_not_change_digest() {
-        let mut bare = Bare::new(5, 7);
+        let mut simulator = SimulatorOnly::new(5, 7);
         let mut full = FullStack::new(7);
-        bare.play(Micros::from_millis(30_000));
+        simulator.play(Micros::from_millis(30_000));
         full.play(30_000_000);
-        assert_eq!(bare.digest(), full.digest());
+        assert_eq!(simulator.digest(), full.digest());
     }
 
     #[test]
@@ -102,9 +102,9 @@ mod tests {
     #[test]
     fn workload_has_expected_message_count() {
         for servers in [5, 101] {
-            let mut bare = Bare::new(servers, 3);
+            let mut simulator = SimulatorOnly::new(servers, 3);
             let seconds = 10;
-            let work = bare.work(Micros::from_millis(seconds * 1_000));
+            let work = simulator.work(Micros::from_millis(seconds * 1_000));
             let peers = u64::from(servers) - 1;
             // Per second: 20 heartbeats and 10 appends to each peer, their replies, and 20 client
             // messages.

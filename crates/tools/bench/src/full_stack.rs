@@ -14,7 +14,7 @@ pub struct FullStack {
 }
 
 /// Job A as a saved run.
-pub fn job_a(seed: u64) -> SavedRun {
+pub fn benchmark_run(seed: u64) -> SavedRun {
     let mut run = SavedRun::new("raft");
     run.seed = seed;
     run.fsync = Delay::Constant { us: 0 };
@@ -30,7 +30,7 @@ impl FullStack {
 
     /// Job A at its start. The first server starts an election.
     pub fn new(seed: u64) -> Self {
-        let sim = catalog::open(&job_a(seed)).expect("job A is valid");
+        let sim = catalog::open(&benchmark_run(seed)).expect("job A is valid");
         let mut run = Self { sim, request_at_us: FIRST_REQUEST.0, requests: 0 };
         run.play_to(0);
         run.intervene("timeout s1 election");

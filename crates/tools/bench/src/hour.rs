@@ -2,7 +2,7 @@
 
 use playback::{Seek, Simulation, StopReason};
 
-use crate::full_stack::job_a;
+use crate::full_stack::benchmark_run;
 
 /// A long run, normally played for an hour.
 ///
@@ -18,7 +18,7 @@ impl Hour {
 
     /// The run at its start.
     pub fn new(seed: u64) -> Self {
-        let mut run = job_a(seed);
+        let mut run = benchmark_run(seed);
         for setting in run.config.iter_mut().filter(|setting| setting.key == "think") {
             "26ms".clone_into(&mut setting.value);
         }

@@ -5,28 +5,28 @@
 //! request every 100 ms from the first second on. The first server starts an election at once, so
 //! that it leads in clusters of any size and only the workload is measured.
 //!
-//! [`Bare`] is the simulator alone. [`FullStack`] is a run as on the page, with history, event log,
-//! checkpoints and all monitors. [`Hour`] is a long run for seeks, whose client sends about ten
-//! requests a second. The binary `synod-bench` measures them natively, and in WebAssembly with
-//! Node.
+//! [`SimulatorOnly`] is the simulator alone. [`FullStack`] is a run as the page has it, with
+//! history, event log, checkpoints and all monitors. [`Hour`] is a long run for seeks, whose client
+//! sends about ten requests a second. The binary `synod-bench` measures them natively, and in
+//! WebAssembly with Node.
 //!
 //! [`model_check`] has the models for the model-checking benchmark. The page's frame and load times are
 //! measured separately, in a browser.
 
-mod bare;
 mod digests;
 mod full_stack;
 mod hour;
 pub mod model_check;
 #[cfg(target_family = "wasm")]
 pub mod node;
+mod simulator_only;
 mod why;
 
-pub use bare::{Bare, Work};
 pub use digests::digests;
-pub use full_stack::{FullStack, job_a};
+pub use full_stack::{FullStack, benchmark_run};
 pub use hour::Hour;
 use protocol::Micros;
+pub use simulator_only::{SimulatorOnly, Work};
 pub use why::Question;
 
 /// The time of the client's first request, and the interval between requests.

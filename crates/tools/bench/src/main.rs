@@ -6,8 +6,8 @@
 //! missed, and names the rows.
 //!
 //! `--digests` measures nothing: it builds the Wasm module and writes the digests of all runs
-//! beside it, for `e2e/tests/hosts.test.mjs`. `--room-ours` and `--room-theirs` print the memory
-//! per state of a large model check; the program runs itself with them.
+//! beside it, for `e2e/tests/hosts.test.mjs`. `--memory-of-synod` and `--memory-of-stateright`
+//! print the memory per state of a large model check. The program runs itself with them.
 #![expect(clippy::print_stdout, reason = "the table is this program's output")]
 
 mod checkers;
@@ -37,7 +37,8 @@ struct Scale {
 const QUICK: Scale = Scale { rounds: 5, seconds: 900, seeks: 200 };
 const FULL: Scale = Scale { rounds: 11, seconds: 2_700, seeks: 1_000 };
 
-const OPTIONS: [&str; 5] = ["--quick", "--rows", "--digests", "--room-ours", "--room-theirs"];
+const OPTIONS: [&str; 5] =
+    ["--quick", "--rows", "--digests", "--memory-of-synod", "--memory-of-stateright"];
 
 fn main() -> ExitCode {
     let arguments: Vec<String> = std::env::args().skip(1).collect();

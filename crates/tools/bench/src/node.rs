@@ -15,7 +15,7 @@ pub fn play_job_a(seed: u32, seconds: u32) -> String {
 /// Plays job A in the simulator alone and returns the digest.
 #[wasm_bindgen]
 pub fn play_bare(seed: u32, seconds: u32) -> String {
-    let mut bare = crate::Bare::new(5, u64::from(seed));
+    let mut bare = crate::SimulatorOnly::new(5, u64::from(seed));
     bare.play(protocol::Micros::from_millis(u64::from(seconds) * 1_000));
     bare.digest()
 }

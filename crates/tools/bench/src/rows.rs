@@ -2,7 +2,7 @@
 
 use protocol::Micros;
 use synod_bench::model_check::{self, Scope};
-use synod_bench::{Bare, FullStack, Hour, Work};
+use synod_bench::{FullStack, Hour, SimulatorOnly, Work};
 
 use crate::Scale;
 use crate::checkers::Checker;
@@ -69,14 +69,14 @@ impl Table {
         unit: &str,
         samples: [&[f64]; 2],
     ) {
-        let [ours, theirs] = samples;
-        let ratio = median(ours) / median(theirs);
-        let rounds = ours.iter().zip(theirs).map(|(ours, theirs)| ours / theirs);
+        let [synod, baseline] = samples;
+        let ratio = median(synod) / median(baseline);
+        let rounds = synod.iter().zip(baseline).map(|(synod, baseline)| synod / baseline);
         let worst = rounds.fold(f64::INFINITY, f64::min);
         let measured = format!(
             "{ratio:.2}x (worst round {worst:.2}x): {:.0} and {:.0} {unit}",
-            median(ours),
-            median(theirs)
+            median(synod),
+            median(baseline)
         );
         self.row(name, budget, &measured, Some(min_ratio <= ratio));
     }
@@ -85,27 +85,28 @@ impl Table {
 /// Both implementations must do the same work before their times are compared.
 fn same_work(table: &mut Table) {
     const SECONDS: u64 = 900;
-    let ours = Bare::new(5, SEED).work(Micros(SECONDS * 1_000_000));
+    let synod = SimulatorOnly::new(5, SEED).work(Micros(SECONDS * 1_000_000));
     let mut raft_rs = RaftRsCluster::new(5, SEED);
     raft_rs.play(SECONDS * 1_000_000);
-    let theirs = raft_rs.work();
+    let baseline = raft_rs.work();
     let same_digest = {
         let mut full_stack = FullStack::new(SEED);
         full_stack.play(FullStack::SECONDS_MAX * 1_000_000);
-        let mut bare = Bare::new(5, SEED);
-        bare.play(Micros(FullStack::SECONDS_MAX * 1_000_000));
-        full_stack.digest() == bare.digest()
+        let mut simulator = SimulatorOnly::new(5, SEED);
+        simulator.play(Micros(FullStack::SECONDS_MAX * 1_000_000));
+        full_stack.digest() == simulator.digest()
     };
-    let Work { messages, commits, term } = ours;
-    let is_close = messages.abs_diff(theirs.messages) * 50 <= theirs.messages;
-    let same = is_close && commits.abs_diff(theirs.commits) <= 1 && term == 1 && theirs.term == 1;
+    let Work { messages, commits, term } = synod;
+    let is_close = messages.abs_diff(baseline.messages) * 50 <= baseline.messages;
+    let same =
+        is_close && commits.abs_diff(baseline.commits) <= 1 && term == 1 && baseline.term == 1;
     table.row(
         "same work in 15 minutes of job A: this engine and the `raft` crate",
         "messages within 2%, same commits, one term",
         &format!(
             "{messages} and {} messages, {commits} and {} commits; with and without monitors: {} digest",
-            theirs.messages,
-            theirs.commits,
+            baseline.messages,
+            baseline.commits,
             if same_digest { "same" } else { "different" },
         ),
         Some(same && same_digest),
@@ -117,11 +118,11 @@ fn throughput(scale: Scale, wasm: &mut WasmHost, table: &mut Table) -> Outcome {
     measure_round(scale, wasm)?;
     let rounds = (0..scale.rounds).map(|_| measure_round(scale, wasm));
     let rounds = rounds.collect::<Result<Vec<_>, _>>()?;
-    let [raft_rs, bare, full, bare_wasm, full_wasm]: [Vec<f64>; 5] =
+    let [raft_rs, simulator, full, bare_wasm, full_wasm]: [Vec<f64>; 5] =
         std::array::from_fn(|column| rounds.iter().map(|round| round[column]).collect());
     let name = "job A, simulator alone, native, against the `raft` crate";
     let unit = "simulated s per CPU second";
-    table.compare(name, "1x, aim 2.5x", 1.0, unit, [&bare, &raft_rs]);
+    table.compare(name, "1x, aim 2.5x", 1.0, unit, [&simulator, &raft_rs]);
     let name = "job A, full stack, Wasm, against the native `raft` crate";
     table.compare(name, "0.35x, aim 1x", 0.35, unit, [&full_wasm, &raft_rs]);
     table.row(
@@ -129,11 +130,11 @@ fn throughput(scale: Scale, wasm: &mut WasmHost, table: &mut Table) -> Outcome {
         "aims 42,000; 17,600 (60x and 25x `RaftScope`, whose engine does 703 without history)",
         &format!(
             "{:.0} and {:.0}; {:.0} and {:.0} ({:.0}x and {:.0}x `RaftScope`)",
-            median(&bare),
+            median(&simulator),
             median(&full),
             median(&bare_wasm),
             median(&full_wasm),
-            median(&bare) / RAFTSCOPE,
+            median(&simulator) / RAFTSCOPE,
             median(&full_wasm) / RAFTSCOPE,
         ),
         None,
@@ -147,7 +148,8 @@ fn measure_round(scale: Scale, wasm: &mut WasmHost) -> Result<[f64; 5], String> 
     let seconds = scale.seconds;
     let times = seconds / FullStack::SECONDS_MAX;
     let raft_rs = thread_cpu_seconds(|| RaftRsCluster::new(5, SEED).play(seconds * 1_000_000));
-    let bare = thread_cpu_seconds(|| Bare::new(5, SEED).play(Micros(seconds * 1_000_000)));
+    let simulator =
+        thread_cpu_seconds(|| SimulatorOnly::new(5, SEED).play(Micros(seconds * 1_000_000)));
     let full = thread_cpu_seconds(|| {
         for _ in 0..times {
             FullStack::new(SEED).play(FullStack::SECONDS_MAX * 1_000_000);
@@ -156,7 +158,7 @@ fn measure_round(scale: Scale, wasm: &mut WasmHost) -> Result<[f64; 5], String> 
     let bare_wasm = wasm.seconds(&format!("bare {SEED} {seconds}"))?;
     let run_seconds = FullStack::SECONDS_MAX;
     let full_wasm = wasm.seconds(&format!("job_a {SEED} {run_seconds} {times}"))?;
-    Ok([raft_rs, bare, full, bare_wasm, full_wasm].map(|elapsed| float(seconds) / elapsed))
+    Ok([raft_rs, simulator, full, bare_wasm, full_wasm].map(|elapsed| float(seconds) / elapsed))
 }
 
 fn seek_latency(
@@ -231,9 +233,10 @@ fn server_scaling(scale: Scale, table: &mut Table) {
         for (times, servers) in elapsed.iter_mut().zip(COUNTS) {
             // About the same amount of work each, whatever the number of servers.
             let seconds = 1 + scale.seconds / u64::from(servers);
-            let mut bare = Bare::new(servers, SEED);
-            bare.play(Micros(1_000_000));
-            let cpu_seconds = thread_cpu_seconds(|| bare.play(Micros((1 + seconds) * 1_000_000)));
+            let mut simulator = SimulatorOnly::new(servers, SEED);
+            simulator.play(Micros(1_000_000));
+            let cpu_seconds =
+                thread_cpu_seconds(|| simulator.play(Micros((1 + seconds) * 1_000_000)));
             times.push(cpu_seconds / float(seconds));
         }
     }
@@ -292,13 +295,13 @@ fn model_checks(scale: Scale, table: &mut Table) {
     );
     let bytes_per_state =
         [Checker::Synod, Checker::Stateright].map(Checker::bytes_per_state_in_subprocess);
-    let [ours, theirs] =
+    let [synod, baseline] =
         bytes_per_state.map(|bytes| bytes.map_or("unknown".to_owned(), |b| b.to_string()));
     table.row(
         "peak bytes per state in a large search: this one and the `stateright` crate",
         "a fifth, aim a tenth",
-        &format!("{ours} and {theirs}"),
-        bytes_per_state[0].zip(bytes_per_state[1]).map(|(ours, theirs)| 5 * ours <= theirs),
+        &format!("{synod} and {baseline}"),
+        bytes_per_state[0].zip(bytes_per_state[1]).map(|(synod, baseline)| 5 * synod <= baseline),
     );
 }
 
@@ -311,12 +314,12 @@ fn compare_checkers(
     (budget, min_ratio): (&str, f64),
 ) {
     let checkers = [Checker::Synod, Checker::Stateright];
-    let [ours, theirs] = checkers.map(|checker| checker.check(scope));
+    let [synod, baseline] = checkers.map(|checker| checker.check(scope));
     table.row(
         &format!("same states of {model}: this search and the `stateright` crate"),
         "same number, no violation",
-        &format!("{} and {} states", ours.states, theirs.states),
-        Some(ours == theirs && !ours.violated),
+        &format!("{} and {} states", synod.states, baseline.states),
+        Some(synod == baseline && !synod.violated),
     );
     let mut rates = [Vec::new(), Vec::new()];
     for _ in 0..scale.rounds {
@@ -326,16 +329,16 @@ fn compare_checkers(
                     checker.check(scope);
                 }
             };
-            rates.push(float(ours.states) * f64::from(times) / process_cpu_seconds(check));
+            rates.push(float(synod.states) * f64::from(times) / process_cpu_seconds(check));
         }
     }
-    let [ours, theirs] = rates;
+    let [synod, baseline] = rates;
     let name = format!("search of {model} beside the `stateright` crate, one thread, native");
-    table.compare(&name, budget, min_ratio, "states per CPU second", [&ours, &theirs]);
+    table.compare(&name, budget, min_ratio, "states per CPU second", [&synod, &baseline]);
 }
 
 fn model_check_in_wasm(scale: Scale, wasm: &mut WasmHost, table: &mut Table) -> Outcome {
-    let (mut ours, mut theirs) = (Vec::new(), Vec::new());
+    let (mut synod, mut baseline) = (Vec::new(), Vec::new());
     for _ in 0..scale.rounds {
         let mut states = 0;
         let seconds =
@@ -344,11 +347,11 @@ fn model_check_in_wasm(scale: Scale, wasm: &mut WasmHost, table: &mut Table) -> 
         if response.get(1) != Some(&states.to_string()) {
             return Err(format!("The search in Wasm does not find {states} states: {response:?}"));
         }
-        ours.push(float(states) / (number(&response, 0)? / 1e6));
-        theirs.push(float(states) / seconds);
+        synod.push(float(states) / (number(&response, 0)? / 1e6));
+        baseline.push(float(states) / seconds);
     }
     let name = "search of Paxos with 3 clients, Wasm, beside the native `stateright` crate";
-    table.compare(name, "1x, aim 4x", 1.0, "states per CPU second", [&ours, &theirs]);
+    table.compare(name, "1x, aim 4x", 1.0, "states per CPU second", [&synod, &baseline]);
     Ok(())
 }
 

@@ -1,4 +1,4 @@
-//! Delivers messages: by a schedule, all at once, or as time passes.
+//! Delivers messages: in a given order, all of them, or as time passes.
 
 use protocol::{Input, Micros, NodeId, Process};
 
@@ -33,16 +33,11 @@ impl<P: Process> Network<P> {
         self.deliver(packet);
     }
 
-    /// Plays a schedule. `s1>s2` delivers the last message in flight from s1 to s2, if there is
-    /// one; earlier ones stay in flight. `!s2` cuts the power of s2 and starts it again.
-    pub fn play(&mut self, schedule: &str) {
-        for step in schedule.split_whitespace() {
-            if let Some(name) = step.strip_prefix('!') {
-                self.lose_power(name);
-                self.boot(name);
-                continue;
-            }
-            let (from, to) = step.split_once('>').expect("a step is `from>to` or `!node`");
+    /// Delivers one message on each link of a list such as `s1>s2 s2>s1`. It is the newest one in
+    /// flight, if there is any; older ones stay in flight.
+    pub fn deliver_in_order(&mut self, links: &str) {
+        for link in links.split_whitespace() {
+            let (from, to) = link.split_once('>').expect("a link is written `from>to`");
             let link = (self.id(from), self.id(to));
             if let Some(index) = self.in_flight.iter().rposition(|it| (it.from, it.to) == link) {
                 self.deliver_at(index);

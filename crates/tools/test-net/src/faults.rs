@@ -21,12 +21,19 @@ impl<P: Process> Network<P> {
         self.nodes().for_each(|peer| self.break_stream(node, peer));
     }
 
+    /// Cuts the power of a node, and starts it again from its disk.
+    pub fn power_cycle(&mut self, node: impl Address) {
+        let node = self.id(node);
+        self.lose_power(node);
+        self.boot(node);
+    }
+
     /// Stops a disk from syncing until [`Network::sync`].
-    pub fn stall(&mut self, node: impl Address) {
+    pub fn stall_disk(&mut self, node: impl Address) {
         self.machine_mut(node).is_stalled = true;
     }
 
-    /// Ends a stall, and makes the writes of the node durable.
+    /// Ends a disk stall, and makes the writes of the node durable.
     pub fn sync(&mut self, node: impl Address) {
         self.machine_mut(node).is_stalled = false;
         self.flush(self.id(node));

@@ -1,8 +1,8 @@
 //! An in-memory network for the unit tests of a protocol core, without the simulator.
 //!
-//! A message waits until the test delivers it ([`Network::play`], [`Network::deliver_all`]) or advances
-//! time ([`Network::run`]). A disk syncs immediately unless it is stalled. Only the test injects
-//! faults: random faults are the job of the fuzzer.
+//! A message stays in flight until the test delivers it ([`Network::deliver_in_order`],
+//! [`Network::deliver_all`]) or advances time ([`Network::run`]). A disk syncs immediately unless
+//! it is stalled. Only the test injects faults: random faults are the job of the fuzzer.
 
 use std::collections::BTreeSet;
 

@@ -102,7 +102,7 @@ mod tests {
     }
 
     #[test]
-    fn advances_match_font() {
+    fn glyph_widths_match_font() {
         assert!(ADVANCES.is_sorted());
         let font = subset();
         let mut face = Face::parse(&font, 0).unwrap();

@@ -528,11 +528,11 @@ fn is_emoji(ch: char) -> bool {
 }
 
 #[test]
-fn helpers_detect_violations() {
+fn word_emoji_and_manifest_scanners_work() {
     assert!(has_word("let x: f64 = 1;", "f64"));
     assert!(!has_word("let buf640 = 1;", "f64"));
     assert!(is_emoji('\u{1F680}'));
     assert!(!is_emoji('→'));
-    let manifest = "[package]\nname = \"x\"\n[dependencies]\nlab.workspace = true\nyew = \"1\"\n";
-    assert_eq!(dependencies(manifest), ["lab", "yew"]);
+    let manifest = "[package]\nname = \"x\"\n[dependencies]\nsim.workspace = true\nyew = \"1\"\n";
+    assert_eq!(dependencies(manifest), ["sim", "yew"]);
 }

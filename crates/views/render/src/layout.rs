@@ -12,12 +12,12 @@ mod cell;
 mod counter;
 mod detour;
 mod directory;
-mod division;
 mod label;
 mod links;
 mod motion;
 #[cfg(test)]
 mod network_tests;
+mod partition;
 mod plan;
 mod region;
 mod ring;
@@ -36,11 +36,11 @@ use std::rc::Rc;
 
 pub use camera::Camera;
 pub use counter::Counter;
-pub use division::{Division, HeadingLine, SideRegion};
 pub use label::list::EntryBar;
 pub use label::{Emphasis, GaugeBar, Label, LabelLine, Pip};
 pub use links::{LinkNote, fault_sign};
 pub use motion::PacketPose;
+pub use partition::{HeadingLine, PartitionLayout, SideRegion};
 pub use plan::LayoutPlan;
 pub use region::Region;
 pub use route::Route;
@@ -66,7 +66,7 @@ pub struct Layout {
     /// The placement of each actor, in reading order.
     pub placements: Vec<Placement>,
     /// The regions and walls of a partition.
-    pub division: Division,
+    pub partition: PartitionLayout,
     /// The delays and one-way cuts of the links.
     pub link_notes: Vec<LinkNote>,
     /// The nodes of a quorum that has chosen a value.
@@ -191,8 +191,8 @@ impl Layout {
         });
         let tree = self.tree.iter().flat_map(tree::TreeLayout::obstacles);
         let titles = self.titles.iter().map(|title| title.bounds).chain(tree);
-        let titles = titles.chain(self.division.headings().map(|line| line.area));
-        let titles = titles.chain(self.division.wall_bounds());
+        let titles = titles.chain(self.partition.headings().map(|line| line.area));
+        let titles = titles.chain(self.partition.wall_bounds());
         let titles = titles.chain(self.link_notes.iter().map(|note| note.area));
         titles.chain(placements.flatten()).chain(self.counters.iter().map(|counter| counter.area))
     }

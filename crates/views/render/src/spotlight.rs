@@ -1,5 +1,6 @@
-//! The geometry of the spotlight, which all painters share: the halos behind subjects, and the
-//! choice of the messages that keep their labels.
+//! The geometry of the spotlight, which highlights what a caption is about (its *subjects*). All
+//! painters share it: the halos behind subjects, and the choice of the messages that keep their
+//! labels.
 
 use scene::geometry::{Point, Rect, clamp};
 use scene::{Prominence, Scene};
@@ -90,14 +91,14 @@ mod tests {
     }
 
     #[test]
-    fn only_subjects_keep_crowded_labels() {
+    fn crowded_picture_labels_only_highlighted_messages() {
         let few = labels(&highlighted_scene(&["a", "b"]));
         assert!(few.len() == 2 && few.contains(&("a".to_owned(), 2)), "{few:?}");
         assert_eq!(labels(&highlighted_scene(&["a", "b", "c"])), [("a".to_owned(), 2)]);
     }
 
     #[test]
-    fn export_has_halos_and_pale_nodes() {
+    fn svg_highlights_subjects_and_dims_the_rest() {
         let mut scene = scene(3, 0);
         scene.actors.iter_mut().for_each(|actor| actor.tone = scene::Tone::Term(2));
         let counts = |scene: &Scene| {

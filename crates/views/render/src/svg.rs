@@ -41,8 +41,8 @@ pub struct Theme {
     pub faint: &'static str,
     /// Links and borders.
     pub line: &'static str,
-    /// The track behind a timer arc.
-    pub hair: &'static str,
+    /// A subtle fill: the track of a timer arc, a compacted entry, a paused node.
+    pub shade: &'static str,
     /// Watches.
     pub accent: &'static str,
     /// Healthy or successful.
@@ -76,7 +76,7 @@ impl Theme {
         soft: "#5d6573",
         faint: "#8a92a0",
         line: "#e2dfd6",
-        hair: "#efece4",
+        shade: "#efece4",
         accent: "#0b5cad",
         good: "#00795a",
         warn: "#b35300",
@@ -96,7 +96,7 @@ impl Theme {
         soft: "#a6aebd",
         faint: "#7b8496",
         line: "#2a303c",
-        hair: "#20252f",
+        shade: "#20252f",
         accent: "#7db8ff",
         good: "#4cc79f",
         warn: "#ffb066",
@@ -116,7 +116,7 @@ impl Theme {
         soft: "#2b2f36",
         faint: "#565c66",
         line: "#8d929b",
-        hair: "#d9dbe0",
+        shade: "#d9dbe0",
         accent: "#084a8c",
         good: "#006147",
         warn: "#8f4200",

@@ -299,13 +299,13 @@ pub(crate) mod tests {
     }
 
     #[test]
-    fn notice_comes_first() {
+    fn notice_is_printed_first() {
         let scene = Scene { notice: "Injected bug".to_owned(), ..three_servers() };
         assert!(paint(&scene).starts_with("Injected bug\n"));
     }
 
     #[test]
-    fn count_may_exceed_quorum() {
+    fn prints_more_votes_than_quorum_needs() {
         let part = QuorumPart {
             name: "Voters".to_owned(),
             need: 2,
@@ -324,7 +324,7 @@ pub(crate) mod tests {
     }
 
     #[test]
-    fn prints_one_line_per_actor() {
+    fn prints_one_line_per_node() {
         assert_eq!(
             paint(&three_servers()),
             "s1, leader, term 4, commit 3, applied 2\n\

@@ -113,7 +113,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn stacks_and_describes_failures() {
+    fn chart_stacks_bars_and_summarises_failures() {
         let bars = [(4, 0, 1), (1, 3, 0), (0, 0, 0)].map(|(succeeded, failed, slow)| Outcomes {
             succeeded,
             failed,

@@ -1,4 +1,4 @@
-//! The fill level and remaining time of a gauge.
+//! The fill level and the remaining time of a gauge: a countdown bar, as for a TTL or a lease.
 
 use crate::geometry::{Rect, elapsed};
 use crate::model::Gauge;
@@ -34,7 +34,7 @@ mod tests {
     use crate::model::{Gauge, Tone};
 
     #[test]
-    fn gauge_drains_within_bounds() {
+    fn countdown_bar_stays_between_full_and_empty() {
         let gauge =
             Gauge { label: "for", full_us: 10_000_000, due_us: 200_000_000, tone: Tone::Plain };
         for (at_us, fraction, reading) in [
@@ -49,7 +49,7 @@ mod tests {
     }
 
     #[test]
-    fn short_gauge_counts_milliseconds() {
+    fn subsecond_countdown_is_shown_in_ms() {
         let gauge = Gauge { label: "for", full_us: 150_000, due_us: 150_000, tone: Tone::Plain };
         assert_eq!(gauge.reading(8_000), "for 142 ms");
     }

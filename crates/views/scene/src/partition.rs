@@ -192,14 +192,14 @@ mod tests {
     }
 
     #[test]
-    fn partial_cut_divides_nothing() {
+    fn cut_with_alternative_path_is_no_partition() {
         assert_eq!(find(&ring(), |a, b| (a, b) == (0, 2)), (vec![], vec![]));
         let tiers = vec![Tier { title: "All", role: "", actors: (0..5).collect() }];
         assert_eq!(find(&Scene { tiers, ..ring() }, |_, b| b == 2), (vec![], vec![]));
     }
 
     #[test]
-    fn describes_joint_and_stopped_voters() {
+    fn quorum_text_covers_joint_consensus_and_crashes() {
         let mut quorum = SideQuorum {
             voters: (2, 5),
             old_voters: None,

@@ -1,4 +1,5 @@
-//! The spotlight: the parts of a scene that the current sentence is about.
+//! The spotlight: highlights the parts of a scene that the current caption is about (its
+//! *subjects*), and dims the rest.
 
 use std::fmt;
 

@@ -134,7 +134,7 @@ impl Workspace {
     /// Restarts with this bug and the settings that it needs, or without a bug.
     pub(crate) fn inject_bug(&mut self, bug: Option<&'static Bug>, fx: &mut Effects) {
         let mut values = bug.map(|bug| bug.needs.to_vec()).unwrap_or_default();
-        values.push(("flaw", bug.map_or("none", |bug| bug.name)));
+        values.push((run_format::BUG_KEY, bug.map_or("none", |bug| bug.name)));
         if let Err(FieldError { key, message }) = self.restart_with(values, fx) {
             let form = self.pane().data.settings.iter().find(|form| form.key == key);
             fx.notify(format!("{}: {message}", form.map_or(&key, |form| &form.label)));

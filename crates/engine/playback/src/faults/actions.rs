@@ -117,11 +117,11 @@ impl FaultContext<'_> {
     /// Blocks a server during each fsync, a failure that is familiar from operating etcd.
     pub(super) fn stall_action(&self, node: NodeId) -> MenuAction {
         let name = self.name(node);
-        let stall = |ms: u64| Fault::Stall(node, Some(Delay::Constant { us: ms * 1_000 }));
-        if self.active_faults().stalls.contains(node) {
+        let stall = |ms: u64| Fault::DiskStall(node, Some(Delay::Constant { us: ms * 1_000 }));
+        if self.active_faults().disk_stalls.contains(node) {
             let help = "Lets it keep working during an fsync";
             let label = format!("End {name}'s disk stalls");
-            self.heal_action("stall", label, Fault::Stall(node, None), help)
+            self.heal_action("stall", label, Fault::DiskStall(node, None), help)
         } else {
             let help =
                 "Blocks the whole process for a second on each fsync, including its heartbeats";

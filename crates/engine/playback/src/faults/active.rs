@@ -2,7 +2,7 @@
 
 use protocol::NodeId;
 use sim::delay::Delay;
-use sim::{Fault, FaultTarget, KindLoss, fault_syntax};
+use sim::{Fault, FaultTarget, SelectiveLoss, fault_syntax};
 use view_model::ActiveFault;
 
 use super::FaultContext;
@@ -73,7 +73,7 @@ impl FaultContext<'_> {
         if let Some(bridge) = active_faults.bridge {
             let sides =
                 bridge.sides.map(|side| fault_syntax::show_groups(&[side], &name)).join(" and ");
-            let text = format!("{sides} are connected only through {}", name(bridge.over));
+            let text = format!("{sides} are connected only through {}", name(bridge.via));
             faults.push((text, Some(Fault::EndBridge)));
         }
         if !active_faults.ring.is_empty() {
@@ -120,9 +120,9 @@ impl FaultContext<'_> {
             let text = format!("{} has an fsync latency of {}", name(node), delay.describe());
             faults.push((text, Some(Fault::Fsync(node, None))));
         }
-        for (node, delay) in active_faults.stalls.iter() {
+        for (node, delay) in active_faults.disk_stalls.iter() {
             let text = format!("{} stalls for {} on each fsync", name(node), delay.describe());
-            faults.push((text, Some(Fault::Stall(node, None))));
+            faults.push((text, Some(Fault::DiskStall(node, None))));
         }
         let (loss, delay) = self.network_resets();
         let (network, initial) = (self.world.setup().network, self.initial_network);
@@ -133,12 +133,12 @@ impl FaultContext<'_> {
             faults.push((format!("Network latency is {}", network.delay.describe()), Some(delay)));
         }
         for loss in &active_faults.losses {
-            let heal = Fault::LoseKind(KindLoss { permille: 0, ..loss.clone() });
+            let heal = Fault::SelectiveLoss(SelectiveLoss { permille: 0, ..loss.clone() });
             faults.push((format!("Dropping {}", self.loss_text(loss)), Some(heal)));
         }
         if let Some((permille, _)) = active_faults.duplicates {
             let text = format!("{} of messages are duplicated", percent(permille));
-            faults.push((text, Some(Fault::Duplicates(0, Delay::Constant { us: 0 }))));
+            faults.push((text, Some(Fault::Duplication(0, Delay::Constant { us: 0 }))));
         }
         faults
     }

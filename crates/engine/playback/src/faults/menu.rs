@@ -2,7 +2,7 @@
 
 use protocol::{NodeId, NodeSet};
 use sim::delay::Delay;
-use sim::{Bridge, Fault, FaultTarget, KindLoss};
+use sim::{Bridge, Fault, FaultTarget, SelectiveLoss};
 use view_model::{MenuAction, MenuGroup, Selection};
 
 use super::FaultContext;
@@ -152,7 +152,12 @@ impl FaultContext<'_> {
     fn drop_actions(&self, from: Option<NodeId>) -> Vec<MenuAction> {
         let action = |kind: &&'static str| {
             let lose = |permille| {
-                Fault::LoseKind(KindLoss { kind: (*kind).to_owned(), from, to: None, permille })
+                Fault::SelectiveLoss(SelectiveLoss {
+                    kind: (*kind).to_owned(),
+                    from,
+                    to: None,
+                    permille,
+                })
             };
             let mut losses = self.active_faults().losses.iter();
             if losses.any(|loss| loss.kind == *kind && loss.from == from && loss.to.is_none()) {
@@ -244,7 +249,7 @@ impl FaultContext<'_> {
     }
 
     fn duplicates_action(&self) -> MenuAction {
-        let duplicates = |n, ms: u64| Fault::Duplicates(n, Delay::Constant { us: ms * 1_000 });
+        let duplicates = |n, ms: u64| Fault::Duplication(n, Delay::Constant { us: ms * 1_000 });
         if self.active_faults().duplicates.is_some() {
             let help = "Delivers each message at most once";
             let label = "Stop duplicating messages";

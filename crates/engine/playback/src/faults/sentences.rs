@@ -3,7 +3,8 @@
 use protocol::{NodeId, NodeSet};
 use run_format::duration::show_us;
 use sim::{
-    Bridge, Choice, Fault, FaultTarget, FlapPeriod, KindLoss, Phrase, Reference, Sentence, sentence,
+    Bridge, Choice, Fault, FaultTarget, FlapPeriod, Phrase, Reference, SelectiveLoss, Sentence,
+    sentence,
 };
 use system_api::{Node, command_text};
 
@@ -98,15 +99,15 @@ impl FaultContext<'_> {
             Fault::Loss(permille) => {
                 sentence!(self, "The network now drops {} of all messages.", percent(*permille))
             }
-            Fault::LoseKind(loss) if loss.permille == 0 => {
+            Fault::SelectiveLoss(loss) if loss.permille == 0 => {
                 let endpoints = self.endpoints_text(loss);
                 sentence!(self, "The network stops dropping “{}” messages{endpoints}.", loss.kind)
             }
-            Fault::LoseKind(loss) => {
+            Fault::SelectiveLoss(loss) => {
                 sentence!(self, "The network now drops {}.", self.loss_text(loss))
             }
-            Fault::Duplicates(0, _) => "The network stops duplicating messages.".into(),
-            Fault::Duplicates(permille, _) => {
+            Fault::Duplication(0, _) => "The network stops duplicating messages.".into(),
+            Fault::Duplication(permille, _) => {
                 format!("The network now duplicates {} of all messages.", percent(*permille)).into()
             }
             Fault::Skew(..)
@@ -114,7 +115,7 @@ impl FaultContext<'_> {
             | Fault::Drift(..)
             | Fault::Cpu(..)
             | Fault::Fsync(..)
-            | Fault::Stall(..) => self.host_sentence(fault),
+            | Fault::DiskStall(..) => self.host_sentence(fault),
             _ => self.message_sentence(fault),
         }
     }
@@ -143,13 +144,13 @@ impl FaultContext<'_> {
             Fault::Partition(groups) => {
                 sentence!(self, "A partition separates {}.", self.partition_text(groups))
             }
-            Fault::Bridge(Bridge { sides, over }) => {
+            Fault::Bridge(Bridge { sides, via }) => {
                 let sides = self.groups_text(sides, " from ");
                 sentence!(
                     self,
                     "A partition separates {}; {} still reaches both sides.",
                     sides,
-                    over
+                    via
                 )
             }
             Fault::EndBridge => "The bridge partition heals.".into(),
@@ -215,13 +216,13 @@ impl FaultContext<'_> {
             Fault::Fsync(node, None) => {
                 sentence!(self, "The fsync latency of {} returns to normal.", node)
             }
-            Fault::Stall(node, Some(delay)) => sentence!(
+            Fault::DiskStall(node, Some(delay)) => sentence!(
                 self,
                 "{0} now stalls for {1} on each fsync, which also delays its heartbeats.",
                 node,
                 delay.describe()
             ),
-            Fault::Stall(node, None) => sentence!(self, "{} no longer stalls on fsync.", node),
+            Fault::DiskStall(node, None) => sentence!(self, "{} no longer stalls on fsync.", node),
             _ => unreachable!("fault_event sends only clock, CPU and disk faults here"),
         }
     }
@@ -257,7 +258,7 @@ impl FaultContext<'_> {
     }
 
     /// The messages that are dropped: `50% of “append” messages from s1`.
-    pub(super) fn loss_text(&self, loss: &KindLoss) -> Sentence {
+    pub(super) fn loss_text(&self, loss: &SelectiveLoss) -> Sentence {
         let share = match loss.permille {
             1_000 => "all".to_owned(),
             permille => format!("{} of", percent(permille)),
@@ -266,7 +267,7 @@ impl FaultContext<'_> {
     }
 
     /// ` from s1 to s4`, without an end that is not set.
-    fn endpoints_text(&self, loss: &KindLoss) -> Sentence {
+    fn endpoints_text(&self, loss: &SelectiveLoss) -> Sentence {
         let end = |word: &str, node: Option<NodeId>| {
             node.map_or_else(Sentence::default, |node| sentence!(self, " {word} {}", node))
         };

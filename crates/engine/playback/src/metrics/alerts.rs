@@ -118,7 +118,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn merges_consecutive_samples() {
+    fn consecutive_samples_form_one_alert() {
         let counts = Counts::default();
         let all = (0..5).map(|index| (Micros(100 * index), &counts)).collect();
         let alerts = Samples { all, window_us: 0 }.intervals("", "", |index, _, _| index % 3 != 0);

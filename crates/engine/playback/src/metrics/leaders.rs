@@ -315,7 +315,7 @@ fn has_quorum(world: &World<Cluster>, leader: NodeId, status: &Status, timed_out
 fn is_running(world: &World<Cluster>, node: NodeId) -> bool {
     world.host(node).is_some_and(|host| {
         let is_stalled = long_sync(world, node).is_some()
-            && (world.active_faults().stalls.contains(node)
+            && (world.active_faults().disk_stalls.contains(node)
                 || world.config().election().is_some_and(LeaderElection::blocks_on_fsync));
         host.is_up() && !host.paused && !is_stalled
     })

@@ -198,7 +198,7 @@ mod tests {
     }
 
     #[test]
-    fn stall_spans_failures_under_load() {
+    fn failed_write_does_not_end_write_stall() {
         let events =
             [(0, Invoked, 100), (0, Rejected, 110), (0, Invoked, 900), (0, Succeeded, 950)];
         assert_eq!(longest_ms(&events), [850, 850]);
@@ -213,7 +213,7 @@ mod tests {
     }
 
     #[test]
-    fn client_stall_outlasts_cluster_stall() {
+    fn one_client_stalls_while_another_succeeds() {
         let events = [(0, Invoked, 0), (1, Invoked, 3_000), (1, Succeeded, 4_000)];
         assert_eq!(longest_ms(&events), [6_000, 10_000]);
     }

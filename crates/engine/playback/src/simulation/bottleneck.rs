@@ -28,7 +28,7 @@ fn line(view: &NodeView, world: &World<Cluster>, node: NodeId) -> Option<StateLi
     let (host, faults) = (world.host(node).filter(|host| host.is_up())?, world.active_faults());
     let waiting = |text| Some(StateLine::strong(text, Tone::Warning));
     let slow = |text| Some(StateLine { tone: Tone::Warning, ..StateLine::plain(text) });
-    let stalls = faults.stalls.contains(node);
+    let stalls = faults.disk_stalls.contains(node);
     match host.syncing {
         Some(_) if stalls || view.is_blocked => waiting("blocked on fsync"),
         Some(sync) if LONG_FSYNC_US <= sync.due.0 - sync.began.0 => waiting("waits for fsync"),

@@ -55,7 +55,7 @@ impl Simulation {
                 let help = "Makes its pending writes durable";
                 (*node, "sync", "Complete fsync".to_owned(), help, Vec::new())
             }
-            Choice::Close(node, _) => {
+            Choice::DetectDisconnect(node, _) => {
                 let help = "The node detects that the connection is broken";
                 (*node, "close", "Close connection".to_owned(), help, Vec::new())
             }

@@ -19,7 +19,7 @@ pub(crate) fn action_mark<P: Process>(choice: &Choice<P>) -> Option<MarkKind> {
         | Choice::Deliver(_)
         | Choice::Sync(_)
         | Choice::Expire(..)
-        | Choice::Close(..) => None,
+        | Choice::DetectDisconnect(..) => None,
     }
 }
 

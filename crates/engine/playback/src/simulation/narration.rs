@@ -44,7 +44,7 @@ impl Narrator {
                 | Choice::Deliver(_)
                 | Choice::Sync(_)
                 | Choice::Expire(..)
-                | Choice::Close(..) => {}
+                | Choice::DetectDisconnect(..) => {}
             }
         }
         for event in events {
@@ -110,9 +110,10 @@ impl Simulation {
             Choice::Expire(node, timer) => {
                 sentence!(world, "The {} timer of {} expires.", timer.name(), node)
             }
-            Choice::Fault(_) | Choice::Start(_) | Choice::Close(..) | Choice::Command(..) => {
-                self.sentence(choice)
-            }
+            Choice::Fault(_)
+            | Choice::Start(_)
+            | Choice::DetectDisconnect(..)
+            | Choice::Command(..) => self.sentence(choice),
         }
     }
 

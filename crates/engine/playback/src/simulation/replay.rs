@@ -197,7 +197,7 @@ impl Replay {
         match choice {
             Choice::Start(_) => (StepInput::Start, None),
             Choice::Deliver(id) => arrival(id),
-            Choice::Close(_, peer) => (StepInput::Closed(peer.0), None),
+            Choice::DetectDisconnect(_, peer) => (StepInput::Closed(peer.0), None),
             Choice::Command(..) => {
                 (StepInput::Command(command_text(simulation.config(), choice)), None)
             }
@@ -327,7 +327,7 @@ pub(super) fn arrival<P: protocol::Process>(choice: &Choice<P>) -> Option<Packet
         Choice::Start(_)
         | Choice::Sync(_)
         | Choice::Expire(..)
-        | Choice::Close(..)
+        | Choice::DetectDisconnect(..)
         | Choice::Command(..)
         | Choice::Fault(_) => None,
     }
@@ -339,7 +339,7 @@ fn actor<P: protocol::Process>(choice: &Choice<P>, events: &[Event<P>]) -> Optio
         Choice::Start(node)
         | Choice::Sync(node)
         | Choice::Expire(node, _)
-        | Choice::Close(node, _)
+        | Choice::DetectDisconnect(node, _)
         | Choice::Command(node, _) => Some(*node),
         Choice::Fault(fault) if matches!(**fault, Fault::Duplicate(_) | Fault::Replay(..)) => None,
         Choice::Deliver(_) | Choice::Fault(_) => executing_node(events),

@@ -133,7 +133,7 @@ pub(super) fn node_of<P: Process>(choice: &Choice<P>) -> Option<NodeId> {
         | Choice::Sync(node)
         | Choice::Expire(node, _)
         | Choice::Command(node, _)
-        | Choice::Close(node, _) => Some(*node),
+        | Choice::DetectDisconnect(node, _) => Some(*node),
         Choice::Deliver(id) => Some(id.to()),
         Choice::Fault(fault) if let Fault::DeliverNow(id) = &**fault => Some(id.to()),
         Choice::Fault(fault) => target(fault).0,
@@ -167,7 +167,7 @@ const fn target(fault: &Fault) -> (Option<NodeId>, Option<PacketId>) {
         | Fault::Drift(node, _)
         | Fault::Cpu(node, _)
         | Fault::Fsync(node, _)
-        | Fault::Stall(node, _) => (Some(*node), None),
+        | Fault::DiskStall(node, _) => (Some(*node), None),
         Fault::Drop(id)
         | Fault::Duplicate(id)
         | Fault::Replay(id, _)
@@ -184,8 +184,8 @@ const fn target(fault: &Fault) -> (Option<NodeId>, Option<PacketId>) {
         | Fault::Clog(FaultTarget::Link(..))
         | Fault::Unclog(FaultTarget::Link(..))
         | Fault::Swap(..)
-        | Fault::LoseKind(_)
-        | Fault::Duplicates(..)
+        | Fault::SelectiveLoss(_)
+        | Fault::Duplication(..)
         | Fault::Cut(..)
         | Fault::CutOneWay(..)
         | Fault::HealLink(..)

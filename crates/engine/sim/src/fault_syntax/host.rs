@@ -39,8 +39,10 @@ pub(super) fn cpu(rest: &[&str], node: Lookup<'_>) -> Result<Fault, ParseFaultEr
 
 pub(super) fn stall(rest: &[&str], node: Lookup<'_>) -> Result<Fault, ParseFaultError> {
     match rest {
-        [name, "normal"] => Ok(Fault::Stall(parse_node(name, node)?, None)),
-        [name, delay @ ..] => Ok(Fault::Stall(parse_node(name, node)?, Some(distribution(delay)?))),
+        [name, "normal"] => Ok(Fault::DiskStall(parse_node(name, node)?, None)),
+        [name, delay @ ..] => {
+            Ok(Fault::DiskStall(parse_node(name, node)?, Some(distribution(delay)?)))
+        }
         [] => Err(ParseFaultError::Usage("stall s1 constant 1s, stall s1 normal")),
     }
 }

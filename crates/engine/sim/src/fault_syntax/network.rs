@@ -4,14 +4,14 @@ use protocol::{NodeId, NodeSet};
 
 use super::{Lookup, ParseFaultError, distribution, duration, groups, number, packet, parse_node};
 use crate::delay::Delay;
-use crate::fault::{Bridge, Fault, FaultTarget, FlapPeriod, KindLoss};
+use crate::fault::{Bridge, Fault, FaultTarget, FlapPeriod, SelectiveLoss};
 
 /// Parses the duplication of one message, or a per-mille rate of duplicates.
 pub(super) fn duplicate(rest: &[&str], node: Lookup<'_>) -> Result<Fault, ParseFaultError> {
     match rest {
         [id] if id.contains('#') => packet(id, node).map(Fault::Duplicate),
-        [permille] => Ok(Fault::Duplicates(number(permille)?, Delay::Constant { us: 0 })),
-        [permille, delay @ ..] => Ok(Fault::Duplicates(number(permille)?, distribution(delay)?)),
+        [permille] => Ok(Fault::Duplication(number(permille)?, Delay::Constant { us: 0 })),
+        [permille, delay @ ..] => Ok(Fault::Duplication(number(permille)?, distribution(delay)?)),
         [] => Err(ParseFaultError::Usage("duplicate s1>s2#3, duplicate 100 uniform 10ms 15ms")),
     }
 }
@@ -34,7 +34,7 @@ pub(super) fn bridge(rest: &[&str], node: Lookup<'_>) -> Result<Fault, ParseFaul
     let usage = || ParseFaultError::Usage("bridge s1 s2 | s4 s5 over s3");
     let [sides @ .., "over", over] = rest else { return Err(usage()) };
     let sides: [NodeSet; 2] = groups(sides, node)?.try_into().map_err(|_| usage())?;
-    Ok(Fault::Bridge(Bridge { sides, over: parse_node(over, node)? }))
+    Ok(Fault::Bridge(Bridge { sides, via: parse_node(over, node)? }))
 }
 
 pub(super) fn ring(rest: &[&str], node: Lookup<'_>) -> Result<Fault, ParseFaultError> {
@@ -74,10 +74,10 @@ pub(super) fn lose(rest: &[&str], node: Lookup<'_>) -> Result<Fault, ParseFaultE
     };
     let end = |name: Option<&&str>| name.map(|name| parse_node(name, node)).transpose();
     let (kind, permille) = ((*kind).to_owned(), number(permille)?);
-    Ok(Fault::LoseKind(KindLoss { kind, from: end(from)?, to: end(to)?, permille }))
+    Ok(Fault::SelectiveLoss(SelectiveLoss { kind, from: end(from)?, to: end(to)?, permille }))
 }
 
-pub(super) fn show_loss(loss: &KindLoss, name: &dyn Fn(NodeId) -> String) -> String {
+pub(super) fn show_loss(loss: &SelectiveLoss, name: &dyn Fn(NodeId) -> String) -> String {
     let end = |keyword: &str, node: Option<NodeId>| {
         node.map_or_else(String::new, |node| format!(" {keyword} {}", name(node)))
     };

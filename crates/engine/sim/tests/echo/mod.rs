@@ -18,9 +18,9 @@ pub(crate) const D: NodeId = NodeId(3);
 pub(crate) const LATENCY_US: u64 = 3_000;
 /// The default time of a fault, in microseconds. Calls leave every 10 ms and arrive 3 ms later, so
 /// some are in flight then.
-pub(crate) const T: u64 = 51_000;
+pub(crate) const FAULT_US: u64 = 51_000;
 /// At this time those calls have arrived and are being written.
-pub(crate) const WRITING: u64 = 53_500;
+pub(crate) const MID_WRITE_US: u64 = 53_500;
 
 /// A world with constant latencies and no loss.
 pub(crate) fn new_world<S: System<Config = ()>>() -> World<S> {
@@ -73,7 +73,7 @@ impl Process for Caller {
                 self.calls += 1;
                 out.set_timer((), Span::exactly(INTERVAL));
                 for peer in (0..NODES).map(NodeId).filter(|peer| *peer != self.id) {
-                    out.send_at_once(peer, Message::Call(self.calls));
+                    out.send_immediately(peer, Message::Call(self.calls));
                 }
             }
             Input::Message { from, message: Message::Call(number) } => {

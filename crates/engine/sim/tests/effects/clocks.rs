@@ -151,7 +151,7 @@ fn skew_offsets_wall_clock() {
 }
 
 #[test]
-fn jump_moves_only_wall_timers() {
+fn clock_jump_moves_only_wall_clock_timers() {
     let jump = |us| [(HALF, Fault::Jump(A, us))];
     let ticks = run_clocks(&[]).ticks(0);
     for (us, first) in [(30_000, 70_000), (60_000, HALF), (-30_000, 130_000)] {
@@ -225,14 +225,14 @@ impl Observed {
 
 #[test]
 fn slow_cpu_serialises_inputs() {
-    let slow: TimedFault = (T, |_| Fault::Cpu(B, Some(10)));
+    let slow: TimedFault = (FAULT_US, |_| Fault::Cpu(B, Some(10)));
     assert_effect(&[slow], "each takes 500 us", |run| {
-        run.has_input_gaps(B, T, 500) && !run.has_input_gaps(A, T, 1)
+        run.has_input_gaps(B, FAULT_US, 500) && !run.has_input_gaps(A, FAULT_US, 1)
     });
     let run = simulate(&[slow]);
-    let first: Vec<u64> = run.handled(B, T).into_iter().take(3).collect();
+    let first: Vec<u64> = run.handled(B, FAULT_US).into_iter().take(3).collect();
     assert_eq!(first, [53_500, 54_000, 54_500], "three calls arrived at 53 ms");
-    let calls: Vec<Arrival> = run.between(A, B).filter(|x| x.at > T).collect();
+    let calls: Vec<Arrival> = run.between(A, B).filter(|x| x.at > FAULT_US).collect();
     assert!(calls.windows(2).all(|pair| pair[0].id.nth() < pair[1].id.nth()), "in their order");
     let normal: TimedFault = (LATER, |_| Fault::Cpu(B, None));
     assert_effect(&[slow, normal], "inputs take no time again", Observed::recovers_latency);
@@ -240,7 +240,7 @@ fn slow_cpu_serialises_inputs() {
 
 #[test]
 fn overloaded_cpu_catches_up_after_repair() {
-    let slow: TimedFault = (T, |_| Fault::Cpu(B, Some(100)));
+    let slow: TimedFault = (FAULT_US, |_| Fault::Cpu(B, Some(100)));
     assert_effect(&[slow], "the queueing delay grows", |run| {
         run.between(A, B).any(|x| x.sent > 100_000 && x.at - x.sent > 20_000)
     });
@@ -252,8 +252,8 @@ fn overloaded_cpu_catches_up_after_repair() {
 }
 
 #[test]
-fn crash_drops_and_pause_keeps_cpu_queue() {
-    let slow: TimedFault = (T, |_| Fault::Cpu(B, Some(100)));
+fn cpu_queue_survives_pause_but_not_crash() {
+    let slow: TimedFault = (FAULT_US, |_| Fault::Cpu(B, Some(100)));
     let run = simulate(&[slow, (LATER, |_| Fault::Crash(B))]);
     assert!(run.has_loss(LossReason::Down) && run.handled(B, LATER).is_empty());
     let run = simulate(&[slow, (LATER, |_| Fault::Pause(B))]);
@@ -264,14 +264,15 @@ fn crash_drops_and_pause_keeps_cpu_queue() {
 }
 
 #[test]
-fn faults_see_current_cpu_queue() {
-    let slow: TimedFault = (T, |_| Fault::Cpu(B, Some(10)));
+fn fault_timing_does_not_reorder_cpu_queue() {
+    let slow: TimedFault = (FAULT_US, |_| Fault::Cpu(B, Some(10)));
     let baseline = simulate(&[slow]);
     let elsewhere: TimedFault = (52_000, |_| Fault::Slow(C, 2));
     let manual: TimedFault = (52_000, |w| Fault::DeliverNow(call(w)));
     let (other, delivered) = (simulate(&[slow, elsewhere]), simulate(&[slow, manual]));
-    let early =
-        |run: &Observed| run.handled(B, T).into_iter().take_while(|at| *at < 56_000).collect();
+    let early = |run: &Observed| {
+        run.handled(B, FAULT_US).into_iter().take_while(|at| *at < 56_000).collect()
+    };
     let (before, after): (Vec<u64>, Vec<u64>) = (early(&baseline), early(&other));
     assert_eq!(before, after, "a fault on another node has no effect");
     let delivered: Vec<u64> = early(&delivered);
@@ -279,14 +280,14 @@ fn faults_see_current_cpu_queue() {
 }
 
 #[test]
-fn queued_messages_reject_hold_and_swap() {
+fn message_in_cpu_queue_cannot_be_delayed() {
     let mut world = new_world::<Echo>();
     let mut events = Vec::new();
-    while let Some(step) = world.next_due().filter(|step| step.at.0 < T) {
+    while let Some(step) = world.next_due().filter(|step| step.at.0 < FAULT_US) {
         world.apply(&step, &mut events).expect("a due step is possible");
     }
 
-    world.apply(&fault_step(T, Fault::Cpu(B, Some(100))), &mut events).expect("B is up");
+    world.apply(&fault_step(FAULT_US, Fault::Cpu(B, Some(100))), &mut events).expect("B is up");
     let to_b: Vec<PacketId> = world.packets().map(|(id, _)| id).filter(|id| id.to() == B).collect();
     assert!(to_b.len() >= 2 && world.next_due().is_some(), "calls are in flight");
     let arrived = world.packet(to_b[0]).expect("the message is in flight").due.0 + 500;
@@ -304,16 +305,16 @@ fn queued_messages_reject_hold_and_swap() {
 
 #[test]
 fn disk_stall_blocks_node() {
-    let stall: TimedFault = (T, |_| Fault::Stall(B, Some(super::SLOW)));
+    let stall: TimedFault = (FAULT_US, |_| Fault::DiskStall(B, Some(super::SLOW)));
     let in_batches = |run: &Observed| {
-        let handled = run.handled(B, WRITING);
+        let handled = run.handled(B, MID_WRITE_US);
         handled.len() > 20
             && handled.windows(2).all(|pair| pair[0] == pair[1] || pair[1] - pair[0] >= 20_000)
     };
     assert_effect(&[stall], "its timers and messages wait for the write", in_batches);
-    let fsync: TimedFault = (T, |_| Fault::Fsync(B, Some(super::SLOW)));
+    let fsync: TimedFault = (FAULT_US, |_| Fault::Fsync(B, Some(super::SLOW)));
     assert!(!in_batches(&simulate(&[fsync])), "a slow disk alone does not block the node");
-    let normal: TimedFault = (LATER, |_| Fault::Stall(B, None));
+    let normal: TimedFault = (LATER, |_| Fault::DiskStall(B, None));
     assert_effect(&[stall, normal], "the stall is repaired", Observed::recovers_latency);
     let run = simulate(&[stall, (LATER, |_| Fault::Crash(B))]);
     assert!(run.handled(B, LATER).is_empty(), "a crashed node handles nothing");

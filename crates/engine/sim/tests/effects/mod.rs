@@ -10,7 +10,7 @@ use synod_sim::delay::Delay;
 use synod_sim::{Choice, Event, Fault, LossReason, PacketId, Step, System, World};
 
 use crate::echo::{
-    A, B, C, Caller, D, Echo, LATENCY_US, T, WRITING, call, fault_step, new_world, set,
+    A, B, C, Caller, D, Echo, FAULT_US, LATENCY_US, MID_WRITE_US, call, fault_step, new_world, set,
 };
 
 const END: Micros = Micros::from_millis(300);
@@ -46,7 +46,7 @@ impl Observed {
 
     /// Whether the latency of every message sent on this link after `T` satisfies the predicate.
     fn latencies_match(&self, a: NodeId, b: NodeId, predicate: impl Fn(u64) -> bool) -> bool {
-        let mut late = self.between(a, b).filter(|arrival| arrival.sent > T).peekable();
+        let mut late = self.between(a, b).filter(|arrival| arrival.sent > FAULT_US).peekable();
         late.peek().is_some() && late.all(|arrival| predicate(arrival.at - arrival.sent))
     }
 
@@ -150,12 +150,12 @@ const SLOW: Delay = Delay::Constant { us: 20_000 };
 
 #[test]
 fn delay_changes_latency() {
-    assert_effect(&[(T, |_| Fault::Delay(None, SLOW))], "20 ms", |run| {
+    assert_effect(&[(FAULT_US, |_| Fault::Delay(None, SLOW))], "20 ms", |run| {
         run.latencies_match(A, B, |us| us == 20_000) && run.latencies_match(C, D, |us| us == 20_000)
     });
     let uniform =
         |_: &World<Echo>| Fault::Delay(None, Delay::Uniform { min_us: 20_000, max_us: 30_000 });
-    assert_effect(&[(T, uniform)], "from 20 to 30 ms, not always the same", |run| {
+    assert_effect(&[(FAULT_US, uniform)], "from 20 to 30 ms, not always the same", |run| {
         run.latencies_match(A, B, |us| (20_000..=30_000).contains(&us))
             && !run.latencies_match(A, B, |us| us < 25_000)
             && !run.latencies_match(A, B, |us| us > 25_000)
@@ -163,69 +163,79 @@ fn delay_changes_latency() {
     let exponential = |_: &World<Echo>| {
         Fault::Delay(None, Delay::Exponential { min_us: 20_000, mean_us: 10_000 })
     };
-    assert_effect(&[(T, exponential)], "at least 20 ms, with a long tail", |run| {
+    assert_effect(&[(FAULT_US, exponential)], "at least 20 ms, with a long tail", |run| {
         run.latencies_match(A, B, |us| us >= 20_000)
             && !run.latencies_match(A, B, |us| us < 30_000)
             && !run.latencies_match(A, B, |us| us > 30_000)
     });
-    assert_effect(&[(T, |_| Fault::Delay(Some((A, B)), SLOW))], "20 ms on one link", |run| {
-        let slow = run.latencies_match(A, B, |us| us == 20_000)
-            && run.latencies_match(B, A, |us| us == 20_000);
-        slow && run.latencies_match(A, C, |us| us == LATENCY_US)
-    });
-    let slow: TimedFault = (T, |_| Fault::Delay(Some((A, B)), SLOW));
+    assert_effect(
+        &[(FAULT_US, |_| Fault::Delay(Some((A, B)), SLOW))],
+        "20 ms on one link",
+        |run| {
+            let slow = run.latencies_match(A, B, |us| us == 20_000)
+                && run.latencies_match(B, A, |us| us == 20_000);
+            slow && run.latencies_match(A, C, |us| us == LATENCY_US)
+        },
+    );
+    let slow: TimedFault = (FAULT_US, |_| Fault::Delay(Some((A, B)), SLOW));
     let reset: TimedFault = (LATER, |_| Fault::ResetDelay(B, A));
     assert_effect(&[slow, reset], "3 ms again", Observed::recovers_latency);
 }
 
 #[test]
 fn loss_drops_messages_at_its_rate() {
-    assert_effect(&[(T, |_| Fault::Loss(500))], "about half are lost", |run| {
-        let sent = run.arrivals.iter().filter(|arrival| arrival.sent > T).count();
+    assert_effect(&[(FAULT_US, |_| Fault::Loss(500))], "about half are lost", |run| {
+        let sent = run.arrivals.iter().filter(|arrival| arrival.sent > FAULT_US).count();
         (sent / 2..sent * 2).contains(&run.lost.len()) && run.has_loss(LossReason::Random)
     });
-    assert_effect(&[(T, |_| Fault::Loss(1_000))], "all are lost", |run| {
-        run.arrivals.iter().all(|arrival| arrival.sent < T)
+    assert_effect(&[(FAULT_US, |_| Fault::Loss(1_000))], "all are lost", |run| {
+        run.arrivals.iter().all(|arrival| arrival.sent < FAULT_US)
     });
 }
 
 #[test]
 fn partition_separates_groups() {
     let halves = |_: &World<Echo>| Fault::Partition(vec![set(&[A, B]), set(&[C, D])]);
-    assert_effect(&[(T, halves)], "two halves", |run| {
+    assert_effect(&[(FAULT_US, halves)], "two halves", |run| {
         let across = [(A, C), (A, D), (B, C), (C, A), (D, B)];
-        across.iter().all(|(a, b)| !run.receives(*a, *b, T))
+        across.iter().all(|(a, b)| !run.receives(*a, *b, FAULT_US))
             && run.receives(A, B, LATER)
             && run.receives(C, D, LATER)
             && run.has_loss(LossReason::Cut)
     });
     let groups = |_: &World<Echo>| Fault::Partition(vec![set(&[A]), set(&[B, C])]);
-    assert_effect(&[(T, groups)], "ungrouped nodes form a third group", |run| {
+    assert_effect(&[(FAULT_US, groups)], "ungrouped nodes form a third group", |run| {
         let apart = [(A, B), (A, D), (B, D), (D, C)];
-        apart.iter().all(|(a, b)| !run.receives(*a, *b, T)) && run.receives(B, C, LATER)
+        apart.iter().all(|(a, b)| !run.receives(*a, *b, FAULT_US)) && run.receives(B, C, LATER)
     });
 }
 
 #[test]
 fn cuts_affect_only_their_links() {
-    assert_effect(&[(T, |_| Fault::Isolate(C))], "C is isolated", |run| {
-        let is_isolated =
-            [A, B, D].iter().all(|x| !run.receives(C, *x, T) && !run.receives(*x, C, T));
+    assert_effect(&[(FAULT_US, |_| Fault::Isolate(C))], "C is isolated", |run| {
+        let is_isolated = [A, B, D]
+            .iter()
+            .all(|x| !run.receives(C, *x, FAULT_US) && !run.receives(*x, C, FAULT_US));
         is_isolated && run.receives(A, B, LATER)
     });
-    assert_effect(&[(T, |_| Fault::Cut(A, B))], "the link is cut", |run| {
-        !run.receives(A, B, T) && !run.receives(B, A, T) && run.receives(A, C, LATER)
+    assert_effect(&[(FAULT_US, |_| Fault::Cut(A, B))], "the link is cut", |run| {
+        !run.receives(A, B, FAULT_US) && !run.receives(B, A, FAULT_US) && run.receives(A, C, LATER)
     });
-    assert_effect(&[(T, |_| Fault::CutOneWay(A, B))], "B no longer receives from A", |run| {
-        !run.receives(B, A, T) && run.receives(A, B, LATER)
-    });
+    assert_effect(
+        &[(FAULT_US, |_| Fault::CutOneWay(A, B))],
+        "B no longer receives from A",
+        |run| !run.receives(B, A, FAULT_US) && run.receives(A, B, LATER),
+    );
 }
 
 #[test]
 fn heal_repairs_only_its_target() {
-    let cuts: [TimedFault; 3] =
-        [(T, |_| Fault::Cut(A, B)), (T, |_| Fault::Isolate(C)), (T, |_| Fault::Cut(A, D))];
-    let partitioned: TimedFault = (T, |_| Fault::Partition(vec![set(&[A, B])]));
+    let cuts: [TimedFault; 3] = [
+        (FAULT_US, |_| Fault::Cut(A, B)),
+        (FAULT_US, |_| Fault::Isolate(C)),
+        (FAULT_US, |_| Fault::Cut(A, D)),
+    ];
+    let partitioned: TimedFault = (FAULT_US, |_| Fault::Partition(vec![set(&[A, B])]));
     let then = |prepared: &[TimedFault], heal: TimedFault| [prepared, &[heal]].concat();
     assert_effect(&[partitioned, (LATER, |_| Fault::EndPartition)], "the partition ends", |run| {
         run.receives(A, C, LATER) && run.receives(D, B, LATER)
@@ -247,16 +257,16 @@ fn heal_repairs_only_its_target() {
 #[test]
 fn crash_keeps_writes_and_drops_sends() {
     let replied = |run: &Observed| run.between(B, A).any(|x| (54_000..58_000).contains(&x.at));
-    assert_effect(&[(WRITING, |_| Fault::Crash(B))], "15 calls written, no reply", |run| {
-        run.writes(B) == 15 && !replied(run) && !run.receives(B, A, WRITING)
+    assert_effect(&[(MID_WRITE_US, |_| Fault::Crash(B))], "15 calls written, no reply", |run| {
+        run.writes(B) == 15 && !replied(run) && !run.receives(B, A, MID_WRITE_US)
     });
-    assert!(simulate(&[(WRITING, |_| Fault::Crash(B))]).has_loss(LossReason::Down));
+    assert!(simulate(&[(MID_WRITE_US, |_| Fault::Crash(B))]).has_loss(LossReason::Down));
 }
 
 #[test]
 fn power_loss_drops_unsynced_writes() {
-    assert_effect(&[(WRITING, |_| Fault::PowerLoss(B))], "the last 3 calls are lost", |run| {
-        run.writes(B) == 12 && !run.receives(B, A, WRITING)
+    assert_effect(&[(MID_WRITE_US, |_| Fault::PowerLoss(B))], "the last 3 calls are lost", |run| {
+        run.writes(B) == 12 && !run.receives(B, A, MID_WRITE_US)
     });
     let durable: TimedFault = (56_000, |_| Fault::PowerLoss(B));
     assert_eq!(simulate(&[durable]).writes(B), 15, "durable writes survive");
@@ -264,7 +274,7 @@ fn power_loss_drops_unsynced_writes() {
 
 #[test]
 fn restart_recovers_from_disk() {
-    let crash: TimedFault = (WRITING, |_| Fault::Crash(B));
+    let crash: TimedFault = (MID_WRITE_US, |_| Fault::Crash(B));
     let restart: TimedFault = (LATER, |_| Fault::Restart(B));
     assert_effect(&[crash, restart], "B recovers 15 calls and receives again", |run| {
         run.recovered[1] == Some(15) && run.receives(B, A, LATER) && run.expiries(B, LATER, END.0)
@@ -273,12 +283,13 @@ fn restart_recovers_from_disk() {
 
 #[test]
 fn pause_defers_inputs_in_order() {
-    let pause: TimedFault = (T, |_| Fault::Pause(B));
+    let pause: TimedFault = (FAULT_US, |_| Fault::Pause(B));
     assert_effect(&[pause], "B handles nothing", |run| {
-        !run.expiries(B, T, END.0) && !run.receives(B, A, T) && run.lost.is_empty()
+        !run.expiries(B, FAULT_US, END.0) && !run.receives(B, A, FAULT_US) && run.lost.is_empty()
     });
     assert_effect(&[pause, (LATER, |_| Fault::Resume(B))], "B resumes in order", |run| {
-        let late: Vec<Arrival> = run.between(A, B).filter(|x| x.at > T && x.sent < LATER).collect();
+        let late: Vec<Arrival> =
+            run.between(A, B).filter(|x| x.at > FAULT_US && x.sent < LATER).collect();
         run.expiries(B, LATER, LATER + 1_000)
             && late.len() >= 10
             && late.windows(2).all(|pair| pair[0].sent <= pair[1].sent)
@@ -288,14 +299,14 @@ fn pause_defers_inputs_in_order() {
 #[test]
 fn resume_delivers_nothing_early() {
     let faults: [TimedFault; 8] = [
-        (T, |_| Fault::Pause(A)),
-        (T, |_| Fault::Pause(B)),
-        (T, |_| Fault::Pause(C)),
-        (T, |_| Fault::Pause(D)),
-        (T + 10, |_| Fault::Resume(A)),
-        (T + 10, |_| Fault::Resume(B)),
-        (T + 10, |_| Fault::Resume(C)),
-        (T + 10, |_| Fault::Resume(D)),
+        (FAULT_US, |_| Fault::Pause(A)),
+        (FAULT_US, |_| Fault::Pause(B)),
+        (FAULT_US, |_| Fault::Pause(C)),
+        (FAULT_US, |_| Fault::Pause(D)),
+        (FAULT_US + 10, |_| Fault::Resume(A)),
+        (FAULT_US + 10, |_| Fault::Resume(B)),
+        (FAULT_US + 10, |_| Fault::Resume(C)),
+        (FAULT_US + 10, |_| Fault::Resume(D)),
     ];
     // While all nodes are paused, the world looks far ahead for the next step.
     let (stopped, baseline) = (simulate(&faults), simulate(&[]));
@@ -307,7 +318,7 @@ fn resume_delivers_nothing_early() {
 
 #[test]
 fn slow_node_slows_its_links() {
-    let slow: TimedFault = (T, |_| Fault::Slow(B, 10));
+    let slow: TimedFault = (FAULT_US, |_| Fault::Slow(B, 10));
     assert_effect(&[slow], "ten times as long", |run| {
         let links = run.latencies_match(A, B, |us| us == 30_000)
             && run.latencies_match(B, C, |us| us == 30_000);
@@ -319,9 +330,11 @@ fn slow_node_slows_its_links() {
 
 #[test]
 fn slow_disk_delays_syncs() {
-    let slow: TimedFault = (T, |_| Fault::Fsync(B, Some(Delay::Constant { us: 40_000 })));
+    let slow: TimedFault = (FAULT_US, |_| Fault::Fsync(B, Some(Delay::Constant { us: 40_000 })));
     assert_effect(&[slow], "40 ms", |run| {
-        !run.synced(B, T, 93_000) && run.synced(B, 93_000, 93_001) && run.synced(A, T, 93_000)
+        !run.synced(B, FAULT_US, 93_000)
+            && run.synced(B, 93_000, 93_001)
+            && run.synced(A, FAULT_US, 93_000)
     });
     assert_effect(&[slow, (LATER, |_| Fault::Fsync(B, None))], "1 ms again", |run| {
         run.synced.iter().filter(|(node, at)| *node == B && *at > LATER).count() > 10
@@ -331,21 +344,21 @@ fn slow_disk_delays_syncs() {
 #[test]
 fn single_message_faults_take_effect() {
     let arrives = |run: &Observed, at: u64| run.between(A, B).filter(|x| x.at == at).count();
-    assert_effect(&[(T, |w| Fault::Drop(call(w)))], "it is lost", |run| {
+    assert_effect(&[(FAULT_US, |w| Fault::Drop(call(w)))], "it is lost", |run| {
         arrives(run, 53_000) == 0 && run.has_loss(LossReason::Dropped)
     });
-    assert_effect(&[(T, |w| Fault::Duplicate(call(w)))], "it arrives twice", |run| {
+    assert_effect(&[(FAULT_US, |w| Fault::Duplicate(call(w)))], "it arrives twice", |run| {
         let copies = run.between(A, B).filter(|x| x.id.copy() == 1).count();
-        (arrives(run, 53_000), arrives(run, T + LATENCY_US), copies) == (1, 1, 1)
+        (arrives(run, 53_000), arrives(run, FAULT_US + LATENCY_US), copies) == (1, 1, 1)
     });
-    let hold: TimedFault = (T, |w| Fault::Hold(call(w)));
+    let hold: TimedFault = (FAULT_US, |w| Fault::Hold(call(w)));
     assert_effect(&[hold], "it does not arrive", |run| {
         arrives(run, 53_000) == 0 && run.between(A, B).all(|x| x.sent != 50_000)
     });
     let release: TimedFault = (71_500, |w| Fault::Release(call(w)));
     assert_effect(&[hold, release], "2 ms of its delay remain", |run| arrives(run, 73_500) == 1);
-    assert_effect(&[(T, |w| Fault::DeliverNow(call(w)))], "it arrives at once", |run| {
-        arrives(run, T) == 1 && arrives(run, 53_000) == 0
+    assert_effect(&[(FAULT_US, |w| Fault::DeliverNow(call(w)))], "it arrives at once", |run| {
+        arrives(run, FAULT_US) == 1 && arrives(run, 53_000) == 0
     });
     assert_effect(
         &[hold, (71_500, |w| Fault::DeliverNow(call(w)))],

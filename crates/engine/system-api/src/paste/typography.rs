@@ -76,9 +76,10 @@ pub(super) fn straighten(
         }
         rest = &rest[next.len()..];
         let is_apostrophe = next == "’" || !is_first && next.trim_matches(SINGLE_QUOTES).is_empty();
-        let is_inch = next == "”" && plain.ends_with(|c: char| c.is_ascii_digit());
-        let is_curly =
-            next.starts_with(|c: char| is_quote(c) && !c.is_ascii()) && !is_apostrophe && !is_inch;
+        let is_inch_mark = next == "”" && plain.ends_with(|c: char| c.is_ascii_digit());
+        let is_curly = next.starts_with(|c: char| is_quote(c) && !c.is_ascii())
+            && !is_apostrophe
+            && !is_inch_mark;
         let has_dash = is_option && next.contains(|c| is_dash(c) && c != '-');
         if !(is_curly || has_dash) || is_data(&plain, next, rest) {
             plain.push_str(next);

@@ -39,8 +39,8 @@ kinds! {
     Clog: "clogged connection",
     Heal: "early heal of all links",
     Loss: "loss",
-    KindLoss: "loss of one message type",
-    Duplicates: "delayed duplicates",
+    SelectiveLoss: "loss of one message type",
+    Duplication: "delayed duplicates",
     Delay: "higher latency on all links",
     LinkDelay: "higher latency on one link",
     Duplicate: "message duplicated",
@@ -74,7 +74,7 @@ impl FaultKind {
         Self::Clog,
         Self::Heal,
         Self::LinkDelay,
-        Self::Duplicates,
+        Self::Duplication,
         Self::Duplicate,
         Self::Replay,
         Self::Hold,
@@ -93,7 +93,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn indices_match_and_names_are_unique() {
+    fn fault_kinds_have_dense_indices_and_unique_names() {
         for (index, kind) in FaultKind::ALL.iter().enumerate() {
             assert_eq!(kind.index(), index);
             assert!(FaultKind::ALL[..index].iter().all(|other| other.name() != kind.name()));

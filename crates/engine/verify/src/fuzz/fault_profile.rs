@@ -86,8 +86,8 @@ pub(super) fn draw_run<S: Fuzzable>(
         }
         rates.conflict_permille = optional_rng.choose([0, 0, 100, 300]);
     }
-    // `flaw` is the stored key of the `bug` setting.
-    run.config.extend(bug.map(|bug| Setting { key: "flaw".into(), value: bug.into() }));
+    run.config
+        .extend(bug.map(|bug| Setting { key: run_format::BUG_KEY.into(), value: bug.into() }));
     run.network = network(rng, profile, rates.hop_us);
     run.fsync = fsync(rng, profile, rates.hop_us);
     if has_optional {

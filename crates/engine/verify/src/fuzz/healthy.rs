@@ -4,7 +4,9 @@
 
 use protocol::{Micros, NodeId, NodeSet};
 use sim::delay::Delay;
-use sim::{ActiveFaults, Fault, FaultTarget, KindLoss, Link, PacketState, World, fault_syntax};
+use sim::{
+    ActiveFaults, Fault, FaultTarget, Link, PacketState, SelectiveLoss, World, fault_syntax,
+};
 
 use super::Fuzzable;
 use super::injector::hosts;
@@ -59,7 +61,7 @@ pub(super) fn heal<S: Fuzzable>(
     faults.extend(boundary.losses());
     let kinds = S::params(world.config()).message_kinds;
     faults.extend(boundary.all_losses(kinds, world.setup().network.loss_permille));
-    faults.extend(world.active_faults().duplicates.map(|(_, delay)| Fault::Duplicates(0, delay)));
+    faults.extend(world.active_faults().duplicates.map(|(_, delay)| Fault::Duplication(0, delay)));
     let links = pairs(&boundary.healthy).filter(|(a, _)| majority.contains(*a));
     faults.extend(links.map(|link| Fault::Delay(Some(link), healthy_delay)));
     let held = world.packets().filter(|(id, packet)| {
@@ -85,7 +87,7 @@ pub(super) fn cut_to_leaders<S: Fuzzable>(world: &World<S>, majority: NodeSet) -
     cuts.map(|cut| fault_syntax::show(&cut, &name)).collect()
 }
 
-/// The division of the nodes into those to be repaired and the rest.
+/// The nodes to be repaired, and those that stay faulty.
 struct Boundary<'a> {
     active: &'a ActiveFaults,
     healthy: Vec<NodeId>,
@@ -107,9 +109,9 @@ impl Boundary<'_> {
         let active = self.active;
         let mut faults = Vec::new();
         for node in self.healthy.iter().copied() {
-            let whole_node = FaultTarget::Node(node);
-            let flaps = active.flaps.iter().any(|(target, ..)| target.is_same(whole_node));
-            let clogged = active.clogs.iter().any(|target| target.is_same(whole_node));
+            let all_links = FaultTarget::Node(node);
+            let flaps = active.flaps.iter().any(|(target, ..)| target.is_same(all_links));
+            let clogged = active.clogs.iter().any(|target| target.is_same(all_links));
             let isolated = active.isolated.contains(node);
             if !(flaps || clogged || isolated) {
                 continue;
@@ -123,7 +125,7 @@ impl Boundary<'_> {
                     }
                 }
                 let is_healed =
-                    |target: &FaultTarget| target.is_same(whole_node) || target.is_same(link);
+                    |target: &FaultTarget| target.is_same(all_links) || target.is_same(link);
                 let flap = active.flaps.iter().find(|(target, ..)| is_healed(target));
                 faults.extend(flap.map(|(_, period, _)| Fault::Flap(link, *period)));
                 if active.clogs.iter().any(is_healed) {
@@ -150,10 +152,10 @@ impl Boundary<'_> {
             (ActiveFaults { ring: all.ring.clone(), ..none() }, Fault::EndRing),
         ];
         let mut faults = Vec::new();
-        for (part, end) in parts {
+        for (part, endpoint) in parts {
             let apart = |(a, b): &(NodeId, NodeId)| part.blocks(*a, *b, Micros(0));
             if pairs(&self.healthy).any(|pair| apart(&pair)) {
-                faults.push(end);
+                faults.push(endpoint);
                 let cut = self.across().chain(pairs(&self.faulty)).filter(apart);
                 faults.extend(cut.map(|(a, b)| Fault::Cut(a, b)));
             }
@@ -163,17 +165,24 @@ impl Boundary<'_> {
 
     /// Ends losses of a message kind between healthy nodes, and reapplies them to the faulty nodes.
     fn losses(&self) -> Vec<Fault> {
-        let is_healthy = |end: Option<NodeId>| end.is_none_or(|node| self.healthy.contains(&node));
+        let is_healthy =
+            |endpoint: Option<NodeId>| endpoint.is_none_or(|node| self.healthy.contains(&node));
         let mut faults = Vec::new();
-        let matches = |loss: &&KindLoss| is_healthy(loss.from) && is_healthy(loss.to);
+        let matches = |loss: &&SelectiveLoss| is_healthy(loss.from) && is_healthy(loss.to);
         for loss in self.active.losses.iter().filter(matches) {
-            faults.push(Fault::LoseKind(KindLoss { permille: 0, ..loss.clone() }));
+            faults.push(Fault::SelectiveLoss(SelectiveLoss { permille: 0, ..loss.clone() }));
             for other in self.faulty.iter().copied() {
                 if loss.from.is_none() {
-                    faults.push(Fault::LoseKind(KindLoss { from: Some(other), ..loss.clone() }));
+                    faults.push(Fault::SelectiveLoss(SelectiveLoss {
+                        from: Some(other),
+                        ..loss.clone()
+                    }));
                 }
                 if loss.to.is_none() {
-                    faults.push(Fault::LoseKind(KindLoss { to: Some(other), ..loss.clone() }));
+                    faults.push(Fault::SelectiveLoss(SelectiveLoss {
+                        to: Some(other),
+                        ..loss.clone()
+                    }));
                 }
             }
         }
@@ -189,14 +198,14 @@ impl Boundary<'_> {
         for (other, kind) in self.faulty.iter().flat_map(|other| kinds.iter().map(|k| (*other, *k)))
         {
             for (from, to) in [(Some(other), None), (None, Some(other))] {
-                let is_higher = |loss: &KindLoss| {
+                let is_higher = |loss: &SelectiveLoss| {
                     loss.kind == kind
                         && (loss.from, loss.to) == (from, to)
                         && permille < loss.permille
                 };
                 if !self.active.losses.iter().any(is_higher) {
                     let kind = kind.to_owned();
-                    faults.push(Fault::LoseKind(KindLoss { kind, from, to, permille }));
+                    faults.push(Fault::SelectiveLoss(SelectiveLoss { kind, from, to, permille }));
                 }
             }
         }
@@ -234,7 +243,7 @@ fn is_healthy<S: Fuzzable>(world: &World<S>, node: NodeId) -> bool {
     let slow = active.slow.contains(node)
         || active.cpus.contains(node)
         || active.disks.contains(node)
-        || active.stalls.contains(node);
+        || active.disk_stalls.contains(node);
     let Some(host) = world.host(node) else { return false };
     !slow && host.is_up() && !host.paused && host.clocks.drift_ppm == 0
 }
@@ -243,7 +252,8 @@ fn is_healthy<S: Fuzzable>(world: &World<S>, node: NodeId) -> bool {
 fn is_link_healthy<S: Fuzzable>(world: &World<S>, a: NodeId, b: NodeId, max_delay: Micros) -> bool {
     let (active, network) = (world.active_faults(), world.setup().network);
     let cut = [(a, b), (b, a)].into_iter().any(|(from, to)| {
-        let matches = |end: Option<NodeId>, node| end.is_none_or(|end| end == node);
+        let matches =
+            |endpoint: Option<NodeId>, node| endpoint.is_none_or(|endpoint| endpoint == node);
         active.blocks(from, to, world.now())
             || active.clogs(from, to)
             || active.flaps.iter().any(|(target, ..)| target.covers(from, to))

@@ -48,11 +48,11 @@ impl<S: Fuzzable> FaultInjector<'_, S> {
     pub(super) fn inject(&mut self, kind: FaultKind, target: Target) -> Option<FaultWithRepair> {
         let node = target.node.or_else(|| self.server())?;
         match kind {
-            FaultKind::Crash => self.paired(["crash", "restart"], node),
-            FaultKind::PowerLoss => self.paired(["power", "restart"], node),
+            FaultKind::Crash => self.node_fault(["crash", "restart"], node),
+            FaultKind::PowerLoss => self.node_fault(["power", "restart"], node),
             FaultKind::ClientCrash => self.client_crash(),
-            FaultKind::Pause => self.paired(["pause", "resume"], node),
-            FaultKind::Isolate => self.paired(["isolate", "heal"], node),
+            FaultKind::Pause => self.node_fault(["pause", "resume"], node),
+            FaultKind::Isolate => self.node_fault(["isolate", "heal"], node),
             FaultKind::RebootAndCampaign => self.reboot_and_campaign(target.node),
             FaultKind::LoseDisk => self.lose_disk(node),
             FaultKind::Slow => self.slow(node),
@@ -71,8 +71,8 @@ impl<S: Fuzzable> FaultInjector<'_, S> {
             FaultKind::Clog => self.clog(node),
             FaultKind::Heal => Some(FaultWithRepair::now("heal all".to_owned())),
             FaultKind::Loss => self.loss(),
-            FaultKind::KindLoss => self.lose_kind(node),
-            FaultKind::Duplicates => self.duplicates(),
+            FaultKind::SelectiveLoss => self.selective_loss(node),
+            FaultKind::Duplication => self.duplication(),
             FaultKind::Delay => self.delay(),
             FaultKind::LinkDelay => self.link_delay(node),
             FaultKind::Duplicate => self.message_fault("duplicate", target.packet),
@@ -94,7 +94,7 @@ impl<S: Fuzzable> FaultInjector<'_, S> {
     }
 
     /// A fault of a node, and its delayed repair.
-    fn paired(&mut self, verbs: [&str; 2], node: NodeId) -> Option<FaultWithRepair> {
+    fn node_fault(&mut self, verbs: [&str; 2], node: NodeId) -> Option<FaultWithRepair> {
         let name = self.world.name(node);
         self.temporary(format!("{} {name}", verbs[0]), format!("{} {name}", verbs[1]))
     }
@@ -150,9 +150,8 @@ impl<S: Fuzzable> FaultInjector<'_, S> {
         Some(fault)
     }
 
-    /// A leader with a slow disk loses power, and with it entries that a single follower already
-    /// has. It leads again, with other followers, while the reply of that follower is still in
-    /// flight.
+    /// A leader with a slow disk loses power, which discards entries that one follower already has.
+    /// It leads again, with other followers, while the reply of that follower is still in flight.
     fn late_reply(&mut self, target: Option<NodeId>) -> Option<FaultWithRepair> {
         let leaders: Vec<NodeId> = S::leaders(self.world).iter().collect();
         let leader = target.or_else(|| self.rng.pick(&leaders))?;

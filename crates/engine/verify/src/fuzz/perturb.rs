@@ -20,10 +20,10 @@ const FAILED_TRIES_MAX: u32 = 1_000;
 /// The limit for a run with fixed timing, which is long and depends little on its seed.
 const LONG_FAILED_TRIES_MAX: u32 = 150;
 /// With this many interventions or fewer, one or two are removed at a time.
-const FEW: usize = 4;
+const FEW_INTERVENTIONS: usize = 4;
 /// With more interventions than this, the gaps between them are always compressed. A long prefix is
 /// rarely needed, and is slow to replay.
-const MANY: usize = 30;
+const MANY_INTERVENTIONS: usize = 30;
 /// The time that is always allowed before the first intervention: enough for an election.
 const WARM_UP_US: u64 = 300_000;
 /// The smallest cluster that is tried. The next larger one is tried too.
@@ -49,12 +49,12 @@ pub(super) fn perturb(current: &Failing, oracle: &Oracle<'_>, timing: Timing) ->
     for _ in 0..restarts {
         best = best.or_smaller(shorten(current.clone(), &mut rng, oracle, timing));
     }
-    let few = if timing == Timing::Fixed { 0 } else { FEW };
+    let few = if timing == Timing::Fixed { 0 } else { FEW_INTERVENTIONS };
     if few < best.run.interventions.len() {
         let minimal = try_minimal_cluster(&best, &mut rng, oracle, timing);
         best = best.or_smaller(minimal);
     }
-    let many = FEW < best.run.interventions.len();
+    let many = FEW_INTERVENTIONS < best.run.interventions.len();
     if timing == Timing::Fixed || !(many || has_mergeable_faults(&best.run)) {
         return best;
     }
@@ -137,7 +137,7 @@ fn shorten(mut current: Failing, rng: &mut Rng, oracle: &Oracle<'_>, timing: Tim
 
 /// A random subset of a run's interventions, possibly with another seed and other times.
 fn draw(run: &SavedRun, rng: &mut Rng, timing: Timing) -> SavedRun {
-    let many = MANY < run.interventions.len();
+    let many = MANY_INTERVENTIONS < run.interventions.len();
     let last_us = |all: &[Intervention]| all.last().map_or(0, |last| last.at_us);
     let tail_us = run.until_us.saturating_sub(last_us(&run.interventions));
     let mut interventions = random_subset(&run.interventions, rng);
@@ -157,7 +157,7 @@ fn draw(run: &SavedRun, rng: &mut Rng, timing: Timing) -> SavedRun {
 /// A random proper subset, in the original order.
 fn random_subset(all: &[Intervention], rng: &mut Rng) -> Vec<Intervention> {
     let mut subset = all.to_vec();
-    if all.len() <= FEW {
+    if all.len() <= FEW_INTERVENTIONS {
         // Two may be removable only together.
         let removed = if rng.below(6) == 0 { all.len().min(2) } else { 1 };
         (0..removed).for_each(|_| remove_one(&mut subset, rng));
@@ -257,7 +257,7 @@ mod tests {
     }
 
     #[test]
-    fn removes_seed_dependent_interventions() {
+    fn reseeding_shrinks_beyond_ddmin() {
         let shrink = || {
             let oracle = Oracle::new("Safety", &replay, &|_| Vec::new());
             let failure = oracle.test(&long_run(), u64::MAX).unwrap();
@@ -274,7 +274,7 @@ mod tests {
     }
 
     #[test]
-    fn minimal_cluster_remaps_removed_servers() {
+    fn smaller_cluster_remaps_faults_to_remaining_servers() {
         let setting = Setting { key: "servers".to_owned(), value: "5".to_owned() };
         let mut run = SavedRun { config: vec![setting], ..long_run() };
         let command = |nth: usize| format!("cut s{} s{}", 1 + nth % 5, 1 + (nth + 1) % 5);

@@ -19,7 +19,8 @@ pub struct Stall {
     pub is_expected: bool,
 }
 
-/// The stall in which a run ends, if a healthy majority completes nothing within its time limit.
+/// The liveness failure (stall) in which a run ends, if a healthy majority completes nothing within
+/// its time limit.
 pub fn stall_at_end<S: Fuzzable>(system: S::SystemRef, saved: &SavedRun) -> Option<Stall> {
     let (run, checks) = replay::<S>(system, saved, PROGRESS, u64::MAX)?;
     let world = run.world();

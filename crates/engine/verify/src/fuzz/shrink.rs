@@ -88,7 +88,7 @@ impl Failing {
             Some(Self::new(without, failure.clone()).run.interventions)
         };
         let mut interventions = run.interventions.clone();
-        // Many at a time may become removable once others are gone, so repeat this until nothing
+        // Removing some interventions may make whole ranges removable, so repeat until nothing
         // changes.
         let mut before = usize::MAX;
         while interventions.len() < before {

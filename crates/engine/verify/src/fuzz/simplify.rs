@@ -270,7 +270,7 @@ mod tests {
     }
 
     #[test]
-    fn merged_fault_keeps_first_position() {
+    fn merged_fault_takes_place_of_first() {
         let mut rng = Rng::new(7);
         let mut run = long_run();
         assert!(has_mergeable_faults(&run) && merge_cuts(&mut run, &mut rng));

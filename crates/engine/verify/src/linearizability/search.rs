@@ -57,14 +57,14 @@ struct Configuration {
     /// All operations with lower indices in [`Search::completed`] have taken effect.
     first: u32,
     state: ValueId,
-    last: Last,
+    last: LastLinearized,
     /// The other operations that have taken effect, in order: indices in [`Search::completed`]
     /// first, and after them those with an unknown result.
     others: Vec<u32>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-enum Last {
+enum LastLinearized {
     /// None yet, or one with a known result.
     Completed,
     /// One with an unknown result: the next one must need it.
@@ -78,7 +78,7 @@ pub(super) fn search<'a>(
 ) -> Verdict {
     let mut search = Search::new(calls);
     let mut farthest = 0;
-    let (state, last) = (Values::INITIAL, Last::Completed);
+    let (state, last) = (Values::INITIAL, LastLinearized::Completed);
     search.visit(Configuration { first: 0, state, last, others: Vec::new() });
     while let Some(configuration) = search.stack.pop() {
         let Some(pending) = search.completed.get(configuration.first as usize) else {
@@ -141,7 +141,7 @@ impl Search {
         let mut next = Vec::new();
         for number in concurrent.iter().filter(|number| !from.has(**number)) {
             let effect = self.completed[*number as usize].effect;
-            if from.last == Last::Crashed && effect.overwrites() {
+            if from.last == LastLinearized::Crashed && effect.overwrites() {
                 continue;
             }
             let Some(state) = self.values.apply(from.state, effect) else { continue };
@@ -156,7 +156,7 @@ impl Search {
             let Crashed { effect, previous_equal, .. } = self.crashed[index as usize];
             let waits =
                 previous_equal.is_some_and(|previous_equal| !from.has(self.number(previous_equal)));
-            if waits || (from.last == Last::Crashed && effect.overwrites()) {
+            if waits || (from.last == LastLinearized::Crashed && effect.overwrites()) {
                 continue;
             }
             let state = self.values.apply(from.state, effect);
@@ -164,7 +164,7 @@ impl Search {
                 state.filter(|state| *state != from.state && self.values.may_be_observed(*state));
             if let Some(state) = state {
                 let after = self.after_taking(from, self.number(index), state);
-                next.push(Configuration { last: Last::Crashed, ..after });
+                next.push(Configuration { last: LastLinearized::Crashed, ..after });
             }
         }
         // Push in reverse, so that the operation that completed first is expanded first.
@@ -205,7 +205,7 @@ impl Search {
     }
 
     fn after_taking(&self, from: &Configuration, taken: u32, state: ValueId) -> Configuration {
-        let mut after = Configuration { state, last: Last::Completed, ..from.clone() };
+        let mut after = Configuration { state, last: LastLinearized::Completed, ..from.clone() };
         if taken != from.first {
             let at = after.others.partition_point(|other| *other < taken);
             after.others.insert(at, taken);

@@ -17,7 +17,7 @@ use super::bounds::Bounds;
 use super::compact_state::{
     Command, CompactHost, CompactMessage, CompactState, CompactStep, StepEffect, StepOutcome, mix,
 };
-use super::explore::Space;
+use super::explore::StateSpace;
 use super::path::StatePath;
 use super::state::{Failure, State};
 use super::step_cache::{DependencyCache, HOSTS_MAX, Table};
@@ -99,7 +99,7 @@ impl<S: ModelCheckable> CachedSpace<S> {
     }
 }
 
-impl<S: ModelCheckable> Space for CachedSpace<S> {
+impl<S: ModelCheckable> StateSpace for CachedSpace<S> {
     fn start(&self) -> u64 {
         self.path.start().0.fingerprints.key()
     }

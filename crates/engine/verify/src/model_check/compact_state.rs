@@ -1,5 +1,6 @@
-//! A state reduced to fingerprints: one for each host and each message, and one for the
-//! monitors. That is enough to list the possible steps, and to apply those whose effect is cached.
+//! A state reduced to 64-bit hashes (fingerprints): one for each host and each message, and one for
+//! the monitors. That is enough to list the possible steps, and to apply those whose effect is
+//! cached.
 
 use std::rc::Rc;
 

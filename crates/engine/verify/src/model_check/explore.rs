@@ -1,5 +1,5 @@
-//! The breadth-first search. It stores no states, only their keys and the step to each; a [`Space`]
-//! rebuilds a state by repeating the steps that lead to it.
+//! The breadth-first search. It stores no states, but only their keys and the step to each; a
+//! [`StateSpace`] rebuilds a state by repeating the steps that lead to it.
 
 use run_format::SavedRun;
 
@@ -12,7 +12,7 @@ use super::world_space::WorldSpace;
 use super::{CheckOutcome, CheckProgress, Counterexample, ModelCheckable};
 
 /// The states of a system, and the steps between them.
-pub(super) trait Space {
+pub(super) trait StateSpace {
     fn start(&self) -> u64;
     /// Moves to a state, and returns the number of possible steps.
     fn go_to(&mut self, tree: &Tree, id: StateId) -> usize;
@@ -31,7 +31,7 @@ pub fn start<S: ModelCheckable>(
     bounds: &Bounds,
 ) -> Result<Exploration, BoundsError> {
     let worlds = world_space::<S>(system, run, bounds)?;
-    let space: Box<dyn Space> = if CachedSpace::supports(&worlds) {
+    let space: Box<dyn StateSpace> = if CachedSpace::supports(&worlds) {
         Box::new(CachedSpace::new(worlds))
     } else {
         Box::new(worlds)
@@ -62,7 +62,7 @@ fn world_space<S: ModelCheckable>(
 
 /// A model check in progress, independent of the type of the system.
 pub struct Exploration {
-    space: Box<dyn Space>,
+    space: Box<dyn StateSpace>,
     states_max: u64,
     depth_max: u32,
     visited: VisitedSet,
@@ -77,7 +77,7 @@ pub struct Exploration {
 }
 
 impl Exploration {
-    fn new(space: Box<dyn Space>, bounds: &Bounds) -> Self {
+    fn new(space: Box<dyn StateSpace>, bounds: &Bounds) -> Self {
         let mut visited = VisitedSet::new();
         visited.insert(space.start());
         Self {

@@ -38,26 +38,26 @@ pub(super) fn mutate<S: Shrinkable>(
     candidate: &Candidate<S>,
     seed: u64,
 ) -> Option<Candidate<S>> {
-    let mut best = Base::of(candidate.clone());
-    let mut current = Base::of(candidate.clone());
+    let mut best = BaseRun::of(candidate.clone());
+    let mut current = BaseRun::of(candidate.clone());
     let mut rng = Rng::new(seed);
     let mut budget = steps_max(candidate);
     while budget > 0 {
         if rng.permille(1) {
-            current = Base::of(best.candidate.clone());
+            current = BaseRun::of(best.candidate.clone());
         }
         let Some(other) = current.variant(shrinker, &mut rng, &mut budget) else { continue };
         let (count, shortest) = (other.trace.len(), best.candidate.trace.len());
         if count < shortest {
             budget = steps_max(&other);
-            best = Base::of(other.clone());
+            best = BaseRun::of(other.clone());
         }
         // A longer run is accepted occasionally, since it may lead to shorter ones.
         let may_be_longer = count <= shortest + DETOUR_MAX && rng.permille(DETOUR_PERMILLE);
         if (count <= current.candidate.trace.len().max(shortest) || may_be_longer)
             && other.settings.len() <= candidate.settings.len() + SETTINGS_MAX
         {
-            current = Base::of(other);
+            current = BaseRun::of(other);
         }
     }
     (best.candidate.trace.len() < candidate.trace.len()).then_some(best.candidate)
@@ -70,7 +70,7 @@ fn steps_max<S: Shrinkable>(candidate: &Candidate<S>) -> u64 {
 }
 
 /// The run that is mutated, and the state before each of its steps.
-struct Base<S: Shrinkable> {
+struct BaseRun<S: Shrinkable> {
     candidate: Candidate<S>,
     states: Vec<State<S>>,
 }
@@ -83,7 +83,7 @@ struct Draft<S: Shrinkable> {
     is_changed: bool,
 }
 
-impl<S: Shrinkable> Base<S> {
+impl<S: Shrinkable> BaseRun<S> {
     fn of(candidate: Candidate<S>) -> Self {
         let mut state = candidate.initial.clone();
         let mut events: Vec<Event<S::Node>> = Vec::new();
@@ -260,8 +260,8 @@ impl<S: Shrinkable> Base<S> {
             1 => {
                 let Setting { key, value } = settings[index].clone();
                 let number = value.parse::<u64>().ok().filter(|number| 0 < *number)?;
-                let less = if rng.permille(500) { number - 1 } else { rng.below(number) };
-                Some(Setting { key, value: less.to_string() })
+                let smaller = if rng.permille(500) { number - 1 } else { rng.below(number) };
+                Some(Setting { key, value: smaller.to_string() })
             }
             2 => shrinker.base.config.get(rng.index(shrinker.base.config.len())?).cloned(),
             _ => {

@@ -1,7 +1,7 @@
 //! The states along one path from the start.
 //!
-//! Neighbours in a layer share most of their path, since a layer is in the order of its parents. So
-//! the next state is rebuilt from the last one that both paths share.
+//! Neighbours in a breadth-first layer share most of their path, since a layer is in the order of
+//! its parents. So the next state is rebuilt from the last one that both paths share.
 
 use super::tree::{StateId, Tree};
 

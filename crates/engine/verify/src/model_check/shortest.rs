@@ -131,7 +131,10 @@ fn bounds<S: Shrinkable>(candidate: &Candidate<S>, initial: &State<S>, rotation:
                 bounds.drops += u8::from(matches!(**fault, Fault::Drop(_)));
                 bounds.duplicates += u8::from(matches!(**fault, Fault::Duplicate(_)));
             }
-            Choice::Start(_) | Choice::Deliver(_) | Choice::Sync(_) | Choice::Close(..) => {}
+            Choice::Start(_)
+            | Choice::Deliver(_)
+            | Choice::Sync(_)
+            | Choice::DetectDisconnect(..) => {}
         }
     }
     each.truncate(Timeouts::NAMES_MAX);

@@ -129,7 +129,10 @@ impl<S: ModelCheckable> State<S> {
             let choice = S::choice(&self.world, &step.command)
                 .map_err(|error| step_error(error.into_reason()))?;
             if let Choice::Fault(fault) = &choice
-                && matches!(&**fault, Fault::Loss(_) | Fault::LoseKind(_) | Fault::Duplicates(..))
+                && matches!(
+                    &**fault,
+                    Fault::Loss(_) | Fault::SelectiveLoss(_) | Fault::Duplication(..)
+                )
             {
                 return Err(BoundsError::RandomFaults);
             }

@@ -6,7 +6,7 @@ use run_format::SavedRun;
 use sim::{Choice, Event, Reads};
 
 use super::bounds::Bounds;
-use super::explore::Space;
+use super::explore::StateSpace;
 use super::moves::{self, Move};
 use super::path::StatePath;
 use super::state::{Failure, Fingerprints, State};
@@ -94,7 +94,7 @@ impl<S: ModelCheckable> WorldSpace<S> {
     }
 }
 
-impl<S: ModelCheckable> Space for WorldSpace<S> {
+impl<S: ModelCheckable> StateSpace for WorldSpace<S> {
     fn start(&self) -> u64 {
         self.path.start().state.fingerprints().key()
     }

@@ -1,5 +1,5 @@
-//! Control runs. An *excuse* blames a violation on a broken assumption. One that covers a whole run
-//! could hide any bug, so it is tested as in a controlled experiment.
+//! Control runs. A violation is *excused* if a broken assumption explains it. An assumption that
+//! stays broken for a whole run could hide any bug, so it is tested as in a controlled experiment.
 //!
 //! A control run has the same script, without the fault that the excuse blames. If it violates the
 //! same invariant, that fault was not the cause.
@@ -14,10 +14,10 @@ use crate::monitor::Property;
 use crate::script::{Script, SystemUnderTest};
 
 #[derive(Clone)]
-pub(super) struct Control<S: SystemUnderTest> {
+pub(super) struct ControlRuns<S: SystemUnderTest> {
     start: Rc<World<S>>,
     /// The faults that this run omits, if it is itself a control run.
-    repair: Option<Repair>,
+    repair: Option<OmittedFaults>,
     /// The control run with intact disks, advanced up to the last violation.
     with_disks: Option<Box<Run<S>>>,
     /// The nodes that got a command which [`SystemUnderTest::harmless_substitute`] can replace.
@@ -26,14 +26,14 @@ pub(super) struct Control<S: SystemUnderTest> {
 
 /// The faults that a control run omits.
 #[derive(Clone, Copy)]
-enum Repair {
+enum OmittedFaults {
     /// Disks survive.
     Disks,
     /// These nodes get harmless commands.
     Commands(NodeSet),
 }
 
-impl<S: SystemUnderTest> Control<S> {
+impl<S: SystemUnderTest> ControlRuns<S> {
     pub(super) fn new(start: &World<S>) -> Self {
         let start = Rc::new(start.clone());
         Self { start, repair: None, with_disks: None, suspects: NodeSet::default() }
@@ -45,11 +45,12 @@ impl<S: SystemUnderTest> Control<S> {
             && let Some(harmless) = S::harmless_substitute(self.start.config(), command)
         {
             self.suspects.insert(*node);
-            if matches!(self.repair, Some(Repair::Commands(nodes)) if nodes.contains(*node)) {
+            if matches!(self.repair, Some(OmittedFaults::Commands(nodes)) if nodes.contains(*node))
+            {
                 return Choice::Command(*node, harmless);
             }
         }
-        let (Some(Repair::Disks), Choice::Fault(fault)) = (self.repair, &choice) else {
+        let (Some(OmittedFaults::Disks), Choice::Fault(fault)) = (self.repair, &choice) else {
             return choice;
         };
         if let Fault::LoseDisk(node) = **fault {
@@ -74,13 +75,13 @@ impl<S: SystemUnderTest> Control<S> {
             return None;
         }
         if self.with_disks.is_none() {
-            self.with_disks = Some(Box::new(self.control_run(script, Repair::Disks)));
+            self.with_disks = Some(Box::new(self.control_run(script, OmittedFaults::Disks)));
         }
         last_violation(self.with_disks.as_mut()?, script, world, invariant)
     }
 
-    /// Whether the invariant is violated without an excuse once the suspects that it does not need
-    /// are made harmless. It replays the run once for each suspect.
+    /// Whether the violation remains, with all assumptions intact, once the suspect nodes that it
+    /// does not depend on behave correctly. It replays the run once for each suspect.
     pub(super) fn needs_no_excuse(
         &self,
         script: &Script<S>,
@@ -91,7 +92,7 @@ impl<S: SystemUnderTest> Control<S> {
         let is_unexcused_without = |suspect| {
             let mut excluded = irrelevant;
             excluded.insert(suspect);
-            let mut run = self.control_run(script, Repair::Commands(excluded));
+            let mut run = self.control_run(script, OmittedFaults::Commands(excluded));
             last_violation(&mut run, script, world, invariant).is_some_and(|violation| {
                 irrelevant = excluded;
                 !violation.is_expected()
@@ -100,7 +101,7 @@ impl<S: SystemUnderTest> Control<S> {
         self.repair.is_none() && self.suspects.iter().any(is_unexcused_without)
     }
 
-    fn control_run(&self, script: &Script<S>, repair: Repair) -> Run<S> {
+    fn control_run(&self, script: &Script<S>, repair: OmittedFaults) -> Run<S> {
         let mut run = Run::new(World::clone(&self.start), script);
         run.control.repair = Some(repair);
         run

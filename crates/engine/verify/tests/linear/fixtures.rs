@@ -148,7 +148,7 @@ fn fixtures_match_brute_force() {
 }
 
 #[test]
-fn fixtures_are_distinct_and_balanced() {
+fn fixtures_are_unique_and_half_linearizable() {
     let all = all();
     assert!(all.len() > 100, "{}", all.len());
     let histories: BTreeSet<&History> = all.iter().map(|fixture| &fixture.history).collect();
@@ -165,7 +165,7 @@ fn fixtures_are_distinct_and_balanced() {
 }
 
 #[test]
-fn trailing_invocations_keep_verdict() {
+fn pending_operations_do_not_change_verdict() {
     for Fixture { name, history, verdict } in all() {
         let mut longer = history.clone();
         let key = history.calls()[0].key.clone();

@@ -134,7 +134,7 @@ fn clients_queue_at_most_sixteen_commands() {
 }
 
 #[test]
-fn rejection_uses_node_message() {
+fn rejected_action_shows_reason_from_node() {
     let run = scripted(
         "system = 'raft'\nuntil = '1s'",
         &[(10, "timeout s1 election"), (100, "member remove s3 to s2")],

@@ -212,7 +212,7 @@ fn promise_reports_accepted_ballots() {
 }
 
 #[test]
-fn log_mentions_non_member_leader() {
+fn event_log_flags_leader_that_is_not_member() {
     let run = scripted(
         "system = 'multipaxos'\nuntil = '100ms'\nconfig = { spare = 1 }",
         &[(10, "s4 prepare")],
@@ -223,7 +223,8 @@ fn log_mentions_non_member_leader() {
 /// The events that the captions of these scenarios explain.
 #[test]
 fn pbft_view_change_matches_captions() {
-    let mut sim = Sim::played(&scenario("two-stories"));
+    let equivocating_primary = scenario("two-stories");
+    let mut sim = Sim::played(&equivocating_primary);
     let senders = |lines: Vec<(u64, String)>| {
         lines.iter().map(|(ms, it)| format!("{ms} {}", &it[..2])).collect::<Vec<_>>()
     };

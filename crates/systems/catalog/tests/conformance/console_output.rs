@@ -64,7 +64,7 @@ fn each_console_prints_its_replies() {
 }
 
 #[test]
-fn zookeeper_prints_watches_not_recipes() {
+fn zookeeper_console_omits_recipe_internals() {
     let script = [
         (1_000, "c2 lock /lock"),
         (1_500, "c3 lock /lock"),

@@ -32,7 +32,7 @@ fn verdict(run: &SavedRun) -> Option<String> {
 
 fn without_bug(run: &SavedRun) -> SavedRun {
     let mut run = run.clone();
-    run.config.retain(|setting| setting.key != "flaw");
+    run.config.retain(|setting| setting.key != run_format::BUG_KEY);
     run
 }
 
@@ -50,7 +50,7 @@ fn hidden_bug(run: &SavedRun) -> Option<String> {
 }
 
 #[test]
-fn repaired_fault_hides_no_bug() {
+fn repaired_fault_does_not_hide_bug() {
     assert_all_systems(|entry| {
         let runs = entry.scenarios.iter().map(|it| (it.slug, scenario(it.slug)));
         let mut problems = Vec::new();
@@ -70,7 +70,7 @@ fn repaired_fault_hides_no_bug() {
 
 /// The maximum percentage of a system's fuzz runs with any excuse, and with an excused stall. Locks
 /// and leases legitimately fail under the injected faults.
-fn caps(entry: &SystemEntry) -> (u64, u64) {
+fn percentage_limits(entry: &SystemEntry) -> (u64, u64) {
     match entry.name {
         "paxos" | "pbft" => (0, 0),
         "etcd" | "zookeeper" => (4, 2),
@@ -84,7 +84,7 @@ fn caps(entry: &SystemEntry) -> (u64, u64) {
 
 /// The faults that an excuse blames, by a phrase in its text. Lost and late messages have too many
 /// causes to be listed.
-const BLAMED: [(&str, &[&str]); 8] = [
+const BLAMED_FAULTS: [(&str, &[&str]); 8] = [
     ("was paused beyond", &["pause"]),
     ("clock jumped", &["jump", "skew"]),
     ("clock was ahead", &["jump", "skew"]),
@@ -98,7 +98,7 @@ const BLAMED: [(&str, &[&str]); 8] = [
 /// Replays a run up to an expected violation, without the faults that its excuse blames. The same
 /// invariant may then fail at the same moment only for another reason.
 fn false_excuse(run: &SavedRun, excuse: &Excuse) -> Option<String> {
-    let (_, verbs) = BLAMED.iter().find(|(phrase, _)| excuse.reason.contains(phrase))?;
+    let (_, verbs) = BLAMED_FAULTS.iter().find(|(phrase, _)| excuse.reason.contains(phrase))?;
     let mut run = SavedRun { until_us: excuse.at.0, ..run.clone() };
     run.interventions.retain(|it| !verbs.iter().any(|verb| it.command.starts_with(verb)));
     let invariants = Sim::played(&run).frame().invariants;
@@ -109,7 +109,7 @@ fn false_excuse(run: &SavedRun, excuse: &Excuse) -> Option<String> {
 }
 
 #[test]
-fn expected_violations_are_rare_and_causal() {
+fn expected_violations_are_rare_and_blame_real_cause() {
     assert_all_systems(|entry| {
         let fuzzer = entry.fuzz.expect("every system is fuzzed");
         let (mut report, mut problems) =
@@ -120,7 +120,8 @@ fn expected_violations_are_rare_and_causal() {
             stalled += u64::from(outcome.excuses.iter().any(|it| it.stall.is_some()));
             problems.extend(outcome.excuses.iter().filter_map(|it| false_excuse(&outcome.run, it)));
         }
-        let (Report { runs, excused, histories, .. }, (cap, stall_cap)) = (report, caps(entry));
+        let (Report { runs, excused, histories, .. }, (cap, stall_cap)) =
+            (report, percentage_limits(entry));
         if cap * runs < 100 * excused || stall_cap * runs < 100 * stalled {
             problems
                 .push(format!("{}: {excused} of {runs} excused, {stalled} stalled", entry.name));
@@ -146,7 +147,7 @@ fn detects_wrongly_blamed_fault() {
 
 /// One Byzantine replica and the bug cause the violation. Further ones exceed f, but are harmless.
 #[test]
-fn harmless_byzantine_replicas_mask_no_bug() {
+fn harmless_byzantine_replicas_do_not_hide_bug() {
     for (replicas, mode) in [("s2", "replay"), ("s2 s4", "replay"), ("s2", "silent")] {
         let faults = replicas.split(' ').map(|name| (1, format!("{name} byzantine {mode}")));
         let run = with_faults(&scenario("first-reply"), faults);
@@ -168,7 +169,7 @@ fn collusion_beyond_f_explains_wrong_reply() {
 }
 
 #[test]
-fn disk_loss_masks_no_unrelated_bug() {
+fn disk_loss_does_not_hide_unrelated_bug() {
     let run = scenario("returned-server");
     assert!(verdict(&run).unwrap().contains("s2 rejoined under its old name"));
     let faults = ["wipe s4", "return s4"].map(str::to_owned);
@@ -177,7 +178,7 @@ fn disk_loss_masks_no_unrelated_bug() {
 }
 
 #[test]
-fn byzantine_replicas_mask_no_unbounded_log() {
+fn byzantine_faults_do_not_hide_watermark_bug() {
     let faults = ["s2 byzantine wrong-reply", "s3 byzantine wrong-reply"].map(str::to_owned);
     let run = with_faults(&scenario("no-watermarks"), (1..).zip(faults));
     let invariants = Sim::played(&run).frame().invariants;
@@ -207,7 +208,7 @@ fn past_drift_does_not_mask_lease_bug() {
 }
 
 #[test]
-fn old_restart_masks_no_stale_reply() {
+fn earlier_restart_does_not_hide_stale_reply_bug() {
     let run = scripted(
         "system = 'registry'\nuntil = '80s'\nnetwork = { delay = 'constant 10ms' }\n\
          config = { callers = 1, poll-interval = '10min', drain = '1s', heartbeat = '1s', ttl = '3s', \
@@ -229,7 +230,7 @@ fn old_restart_masks_no_stale_reply() {
 }
 
 #[test]
-fn isolated_caller_masks_no_bug() {
+fn isolated_caller_does_not_hide_bug() {
     let run = scripted(
         "system = 'registry'\nuntil = '150s'\nconfig = { bug = 'merge-lists' }",
         &[(5_000, "isolate c1"), (6_000, "i1 deregister")],
@@ -257,7 +258,7 @@ fn uncommitted_revocation_is_no_violation() {
 }
 
 #[test]
-fn crash_orphans_key_without_ttl() {
+fn crash_orphans_lock_without_ttl() {
     let after = |actions: &[(u64, &str)]| {
         violation(&scripted("system = 'redis'\nuntil = '60s'\nconfig = { clients = 3 }", actions))
     };
@@ -274,7 +275,7 @@ fn crash_orphans_key_without_ttl() {
 }
 
 #[test]
-fn slow_lock_holder_masks_no_expiry_bug() {
+fn slow_lock_holder_does_not_hide_expiry_bug() {
     let config = "ttl = '5s', work = '8s', think = '1s', bug = 'expiry-ignored'";
     let run = scripted(&format!("system = 'redis'\nuntil = '60s'\nconfig = {{ {config} }}"), &[]);
     assert_eq!(verdict(&run).unwrap(), "Mutual Exclusion: bug");
@@ -282,7 +283,7 @@ fn slow_lock_holder_masks_no_expiry_bug() {
 }
 
 #[test]
-fn lost_lease_needs_new_registration() {
+fn instance_must_reregister_after_lease_loss() {
     for backend in ["single", "consistent", "available"] {
         let fields = format!(
             "system = 'registry'\nuntil = '240s'\nconfig = {{ backend = '{backend}', deregister-after = '10s', \

@@ -28,7 +28,7 @@ fn reworded(record: &StepRecord) -> Rc<StepRecord> {
 }
 
 #[test]
-fn rewording_keeps_explanations() {
+fn causal_analysis_ignores_wording() {
     assert_all_systems(|entry| {
         let (mut failures, mut violations) = (Vec::new(), 0);
         for scenario in entry.scenarios {

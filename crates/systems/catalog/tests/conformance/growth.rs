@@ -106,7 +106,7 @@ fn run_cost_grows_linearly() {
 /// Self-preservation keeps requests flowing to a paused instance, and a flapping one adds to the
 /// history of etcd's store.
 #[test]
-fn unstable_registry_grows_linearly() {
+fn registry_cost_is_linear_under_faults() {
     for (backend, fault) in [
         ("available", "pause i1"),
         ("available", "pause r1"),
@@ -120,13 +120,13 @@ fn unstable_registry_grows_linearly() {
 }
 
 #[test]
-fn lost_chosen_messages_grow_linearly() {
+fn cost_is_linear_when_chosen_messages_are_lost() {
     assert_eq!(superlinear_growth(&baseline("multipaxos"), &["lose chosen 1000 to s3"]), None);
 }
 
 /// Each proposer accepts its own proposals, so the acceptances never stop growing.
 #[test]
-fn livelock_grows_linearly() {
+fn cost_is_linear_in_livelock() {
     assert_eq!(superlinear_growth(&baseline("paxos"), &["lose accept 1000"]), None);
 }
 

@@ -213,7 +213,7 @@ fn quorum_counts_current_voters() {
 }
 
 #[test]
-fn loss_and_stall_are_downtime() {
+fn message_loss_and_disk_stall_count_as_downtime() {
     let played =
         |command| Sim::played(&scripted("system = 'raft'\nuntil = '10s'", &[(1_000, command)]));
     let mut lost = played("loss 1000");
@@ -248,7 +248,7 @@ fn last_sample_includes_late_leader_change() {
 }
 
 #[test]
-fn elections_are_independent_of_ballots() {
+fn election_count_ignores_ballot_numbers() {
     let commands = [(10, "s3 prepare"), (500, "s3 prepare"), (1_000, "s2 prepare")];
     let mut sim = Sim::played(&scripted("system = 'multipaxos'\nuntil = '2s'", &commands));
     assert_eq!(sim.leadership().elections, 3);

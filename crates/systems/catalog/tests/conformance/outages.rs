@@ -366,7 +366,7 @@ fn master_that_rejects_writes_is_down() {
 }
 
 #[test]
-fn only_orphaned_locks_stall() {
+fn only_orphaned_locks_count_as_write_stall() {
     let run = |fault: Option<&str>| {
         let mut sim = Sim::open(&scripted("system = 'redis'\nconfig = { work = '8s' }", &[]));
         sim.run_for(5 * SECOND);

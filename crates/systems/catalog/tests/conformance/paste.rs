@@ -213,7 +213,7 @@ fn pasted_commands_keep_digest() {
 }
 
 #[test]
-fn detects_joined_lines() {
+fn detects_input_path_that_drops_line_breaks() {
     assert_all_systems(|entry| {
         let is_silent = |problem: &String| problem.contains("gives Ok");
         let is_found = check_paths(entry, &[InputPath::Lossy]).iter().any(is_silent);

@@ -124,7 +124,7 @@ fn detects_bug_that_prevents_elections() {
     let fields = "system = 'raft'\nfsync = 'constant 1ms'\nnetwork = { delay = 'constant 10ms' }";
     let correct = Deployment { entry: &synod_catalog::SYSTEMS[0], run: scripted(fields, &[]) };
     assert_eq!(check_restart(&correct), None);
-    assert!(check_restart(&correct.with("flaw", "fixed-timeout")).is_some());
+    assert!(check_restart(&correct.with(run_format::BUG_KEY, "fixed-timeout")).is_some());
 }
 
 #[test]
@@ -169,7 +169,7 @@ fn member_replaces_removed_leader() {
 }
 
 #[test]
-fn restarted_server_exceeds_promised_ballot() {
+fn restarted_server_picks_ballot_above_its_promise() {
     let run = scripted(
         "system = 'multipaxos'\nuntil = '2s'\nconfig = { clients = 0 }",
         &[(10, "s1 prepare"), (500, "s1 prepare"), (1_999, "crash s1")],

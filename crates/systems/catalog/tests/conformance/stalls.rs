@@ -41,7 +41,7 @@ fn run(system: &str, config: &str, seconds: u64, actions: &[(u64, &str)]) -> Sav
 
 /// Idle clients cause a stall that is unrelated to any server.
 #[test]
-fn unrelated_fault_masks_no_stall() {
+fn unrelated_fault_does_not_hide_liveness_bug() {
     assert_all_systems(|entry| {
         let (config, seconds) = match entry.name {
             "raft" => ("think = 'off', timers = 'etcd', timeout = '100ms'", 60),
@@ -118,7 +118,7 @@ fn short_retry_delay_livelocks_redlock() {
 }
 
 #[test]
-fn clock_jump_stalls_only_on_quorum() {
+fn lock_stalls_only_if_quorum_of_clocks_jumps_back() {
     let after = |actions: &[(u64, &str)]| {
         let config = "deployment = 'redlock', servers = 3, ttl = '1s', think = 'off', work = 'off'";
         let holder = [(100, "c1 acquire"), (200, "crash c1")];
@@ -135,7 +135,7 @@ fn clock_jump_stalls_only_on_quorum() {
 }
 
 #[test]
-fn missing_failover_is_unexpected_stall() {
+fn missing_failover_violates_liveness() {
     let after = |actions: &[(u64, &str)]| {
         let config = "deployment = 'sentinel', ttl = '1s', think = '100ms', work = '20ms', down-after = '60s'";
         stall(&run("redis", config, 55, actions))

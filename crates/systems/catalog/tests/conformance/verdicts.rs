@@ -137,7 +137,8 @@ fn invariants_agree_with_history_check() {
 fn detects_unexplained_violations() {
     const NOT_LINEARIZABLE: Verdict = Verdict::NotLinearizable(verify::linearizability::CallId(0));
     assert!(false_alarm(&mut Sim::played(&scenario("oldest-ballot"))).is_some());
-    let mut frame = Sim::played(&scenario("two-liars")).frame();
+    let more_than_f_byzantine = scenario("two-liars");
+    let mut frame = Sim::played(&more_than_f_byzantine).frame();
     assert_eq!((unexplained(&frame), disagreement(&frame, NOT_LINEARIZABLE)), (None, None));
     frame.invariants[0].broken_assumption = Some("Too many replicas are Byzantine.".to_owned());
     frame.violation = None;

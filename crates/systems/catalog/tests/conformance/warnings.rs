@@ -100,7 +100,7 @@ fn reports_unknown_nodes_in_conditions() {
 }
 
 #[test]
-fn unknown_node_messages() {
+fn unknown_node_warning_lists_valid_nodes() {
     let nodes = "The nodes of this run are s1, s2, s3, s4, s5, c1 and c2";
     for (action, reason) in [
         ("crash node1", "Unknown node “node1”"),

@@ -227,7 +227,7 @@ impl Member {
         let op = Rc::clone(op);
         if let Some(leader) = self.remote_leader() {
             out.note(MemberNote::ForwardedProposal { op: Rc::clone(&op), leader });
-            out.send_at_once(leader, Message::Propose(op));
+            out.send_immediately(leader, Message::Propose(op));
         } else if self.can_append() {
             let index = Index(self.raft().log().len()).next();
             out.note(MemberNote::Proposed { op: Rc::clone(&op), index });

@@ -20,11 +20,11 @@ pub(crate) const ROLE_ALIASES: &[RoleAlias] = &[
     },
 ];
 
-/// An example of each predicate on a client that scripts can wait for: see [`script_facts`].
-pub(crate) const SCRIPT_FACTS: &[&str] =
+/// An example of each predicate on a client that scripts can wait for: see [`condition_values`].
+pub(crate) const CONDITION_EXAMPLES: &[&str] =
     &["holds", "waits", "registered", "answered", "watches s1"];
 
-pub(crate) fn script_facts(world: &World<Cluster>, id: NodeId) -> Fields {
+pub(crate) fn condition_values(world: &World<Cluster>, id: NodeId) -> Fields {
     let Some(app) = world.app(id) else { return Fields::new() };
     let phase = app.contender().map(etcd::Contender::phase);
     let flags = [
@@ -39,7 +39,7 @@ pub(crate) fn script_facts(world: &World<Cluster>, id: NodeId) -> Fields {
     flags.chain(serving.map(|(member, _)| ("watches", world.name(member)))).collect()
 }
 
-/// Parses the conditions that [`script_facts`] does not cover.
+/// Parses the conditions that [`condition_values`] does not cover.
 pub(crate) fn parse(config: &Config, text: &str) -> Option<Result<Predicate, String>> {
     if let Some(predicate) = raft_view::condition::<Etcd>(config, text) {
         return Some(Ok(predicate));

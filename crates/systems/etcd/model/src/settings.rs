@@ -205,7 +205,7 @@ pub(crate) const SETTINGS: &[SettingSpec] = &[
         "A member cancels the watches of the recipes after three election timeouts without a leader",
     ),
     SettingSpec::new(
-        "flaw",
+        run_format::BUG_KEY,
         "Injected bug",
         SettingValues::Bug(bugs::BUGS),
         "none",

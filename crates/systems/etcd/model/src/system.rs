@@ -52,7 +52,7 @@ pub(crate) const SPEC: Spec = Spec {
     settings: settings::SETTINGS,
     message_kinds: messages::KINDS,
     role_aliases: conditions::ROLE_ALIASES,
-    script_facts: conditions::SCRIPT_FACTS,
+    condition_examples: conditions::CONDITION_EXAMPLES,
     sentences: Sentences {
         files: &[include_str!("notes.txt"), raft_view::SENTENCES],
         bug_notes: bugs::NOTES,
@@ -154,9 +154,8 @@ impl Description for Etcd {
     fn is_holder(&self, world: &World<Cluster>, client: NodeId) -> bool {
         world.app(client).and_then(|app| app.contender()).is_some_and(|it| it.phase().is_holder())
     }
-
-    fn script_facts(&self, world: &World<Cluster>, node: NodeId) -> Fields {
-        conditions::script_facts(world, node)
+    fn condition_values(&self, world: &World<Cluster>, node: NodeId) -> Fields {
+        conditions::condition_values(world, node)
     }
 
     fn condition(&self, config: &Config, text: &str) -> Option<Result<Predicate, String>> {

@@ -20,7 +20,7 @@ fn etcdctl_output_matches_recordings() {
 }
 
 #[test]
-fn upstream_bug_must_match_exactly() {
+fn known_etcd_bug_does_not_hide_other_differences() {
     let case: Vec<_> = ETCDCTL.lines().filter(|line| line.contains("bug-watch")).collect();
     let altered = case.join("\n").replace(r#""out": "PUT\na\n2\n""#, r#""out": "PUT\na\n3\n""#);
     let replayed = ENTRY.replay.unwrap()(&altered).unwrap();

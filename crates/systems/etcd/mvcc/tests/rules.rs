@@ -43,7 +43,7 @@ fn compaction_keeps_tombstone() {
 }
 
 #[test]
-fn last_created_finds_predecessor() {
+fn create_revision_filter_finds_predecessor() {
     let store = store_after(Rules::default(), ["q/c", "q/a", "q/d", "q/b"].map(put));
     let found = store.range(&Range::last_created(KeyRange::prefix("q/"), 3)).unwrap();
     assert_eq!((&*found.kvs[0].key, found.kvs.len(), found.count), (&b"q/a"[..], 1, 4));

@@ -22,7 +22,7 @@ pub enum Bug {
     DuplicatesExecuted,
     /// An acceptor promises a higher ballot before the lease that it granted has expired (PMMC
     /// §4.4).
-    LeaseBroken,
+    LeaseIgnored,
     /// A membership change takes effect in the next slot instead of a window later (§3).
-    MembersAtOnce,
+    ImmediateReconfiguration,
 }

@@ -59,8 +59,8 @@ impl Canonical for Message {
                 digest.variant(11, &(ballot, executed));
                 round.iter().for_each(|round| digest.word(*round));
             }
-            Self::Extended { ballot, round } => digest.variant(12, &(ballot, round)),
-            Self::Ask { executed } => digest.variant(13, executed),
+            Self::LeaseExtended { ballot, round } => digest.variant(12, &(ballot, round)),
+            Self::CatchUp { executed } => digest.variant(13, executed),
             Self::Checkpoint(state) => digest.variant(14, state),
         }
     }

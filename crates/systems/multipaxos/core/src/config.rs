@@ -67,6 +67,6 @@ impl Config {
 
     /// The number of slots after a change of members in which the old ones still decide (§3).
     pub(crate) fn members_delay(&self) -> u64 {
-        if self.has_bug(Bug::MembersAtOnce) { 1 } else { self.window }
+        if self.has_bug(Bug::ImmediateReconfiguration) { 1 } else { self.window }
     }
 }

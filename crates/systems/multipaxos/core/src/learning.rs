@@ -107,7 +107,7 @@ impl Server {
     fn request_chosen(&mut self, server: NodeId, out: &mut impl Effects<Node>) {
         let executed = self.replica.executed();
         out.note(Note::RequestedChosen { server, executed });
-        self.send(server, Message::Ask { executed }, out);
+        self.send(server, Message::CatchUp { executed }, out);
     }
 
     /// Sends what a server lacks: the chosen values, and its checkpoint if it has compacted some.

@@ -65,7 +65,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn lease_starts_at_last_quorum_round() {
+    fn lease_starts_at_last_heartbeat_acked_by_quorum() {
         let members: NodeSet = (0..3).map(NodeId).collect();
         let mut lease = Lease::default();
         let begin = |lease: &mut Lease, now| lease.begin(Micros(now), Micros(15));

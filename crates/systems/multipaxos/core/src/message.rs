@@ -50,14 +50,14 @@ pub enum Message {
         round: Option<u64>,
     },
     /// An acceptor extends the lease of a leader (PMMC §4.4).
-    Extended {
+    LeaseExtended {
         /// The leader's ballot.
         ballot: Ballot,
         /// The acknowledged round.
         round: u64,
     },
     /// A server asks for what is chosen after this slot.
-    Ask {
+    CatchUp {
         /// The last slot that it has executed.
         executed: Slot,
     },

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use kv_store::{Answer, ClientNote, ReadMode, Request, Word};
+use kv_store::{Answer, ClientNote, ReadMode, Request, ShortString};
 use paxos::Ballot;
 use protocol::{NodeId, NodeSet};
 
@@ -90,7 +90,7 @@ pub enum Note {
     Answered { request: Request, answer: Answer },
     /// A server served a read from its state after this slot, without a slot for the read (PMMC
     /// §4.4).
-    Read { client: NodeId, key: Word, mode: ReadMode, slot: Slot },
+    Read { client: NodeId, key: ShortString, mode: ReadMode, slot: Slot },
 
     /// An action of a client.
     Client(ClientNote),

@@ -97,7 +97,7 @@ impl Server {
         let chosen: Rc<[(Slot, Value)]> = Rc::from([(slot, value.clone())]);
         for server in self.config.servers.iter().filter(|server| *server != self.id) {
             // The value is durable on a quorum, so the message need not wait for the local disk.
-            out.send_at_once(server, Message::Chosen(Rc::clone(&chosen)));
+            out.send_immediately(server, Message::Chosen(Rc::clone(&chosen)));
         }
         self.replica.learn(slot, &value, out);
         self.execute(out);

@@ -151,8 +151,8 @@ impl Server {
                 self.on_heartbeat(now, from, ballot, round, out);
                 self.catch_up_if_behind(from, executed, out);
             }
-            Message::Extended { ballot, round } => self.extend_lease(from, ballot, round),
-            Message::Ask { executed } => self.send_missing(from, executed, out),
+            Message::LeaseExtended { ballot, round } => self.extend_lease(from, ballot, round),
+            Message::CatchUp { executed } => self.send_missing(from, executed, out),
             Message::Checkpoint(state) => self.install_checkpoint(from, state, out),
         }
     }
@@ -167,7 +167,7 @@ impl Server {
     ) {
         let granted = self.grant.filter(|grant| now.monotonic < grant.until);
         if let Some(Grant { holder, .. }) = granted.filter(|grant| grant.holder != Some(from))
-            && !self.config.has_bug(Bug::LeaseBroken)
+            && !self.config.has_bug(Bug::LeaseIgnored)
         {
             out.note(Note::KeptLease { ballot, holder });
             return;
@@ -211,7 +211,7 @@ impl Server {
         }
         if let Some(round) = round {
             self.grant_lease(Some(from), now);
-            self.send(from, Message::Extended { ballot, round }, out);
+            self.send(from, Message::LeaseExtended { ballot, round }, out);
         }
     }
 

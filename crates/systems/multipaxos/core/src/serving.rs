@@ -114,7 +114,7 @@ impl Server {
         out.note(Note::LostSlot { request: Rc::clone(&request), slot, outcome });
         match (outcome, &mut self.role) {
             (LostRequest::Forwarded(leader), _) => {
-                out.send_at_once(leader, Message::Client(kv_store::Message::Request(request)));
+                out.send_immediately(leader, Message::Client(kv_store::Message::Request(request)));
             }
             (LostRequest::Requeued, Role::Leading(leading)) => {
                 leading.queue.push_back(Value::Request(request));
@@ -144,5 +144,5 @@ impl Server {
 /// Replies without waiting for the local disk: executed slots are durable on a quorum, and a
 /// rejection makes no durability promise.
 fn reply(client: NodeId, serial: Serial, outcome: Outcome, out: &mut impl Effects<Node>) {
-    out.send_at_once(client, Message::Client(kv_store::Message::Reply { serial, outcome }));
+    out.send_immediately(client, Message::Client(kv_store::Message::Reply { serial, outcome }));
 }

@@ -143,8 +143,8 @@ mod tests {
 
     #[test]
     fn duplicate_request_applies_once() {
-        let word = |text: &str| text.parse().expect("a valid word");
-        let operation = Operation::Append { key: word("x"), value: word("a") };
+        let string = |text: &str| text.parse().expect("the string is short");
+        let operation = Operation::Append { key: string("x"), value: string("a") };
         let request = |serial| {
             let (client, serial) = (NodeId(7), Serial(serial));
             Value::Request(Rc::new(Command { client, serial, operation, session: None }))
@@ -158,11 +158,11 @@ mod tests {
         ] {
             assert_eq!(state.execute(&request(serial), &config()), Some(expected));
         }
-        assert_eq!(state.machine().read(word("x")), Some(word("aa")));
+        assert_eq!(state.machine().read(string("x")), Some(string("aa")));
     }
 
     #[test]
-    fn membership_changes_one_window_later() {
+    fn membership_changes_after_alpha_slots() {
         let (config, mut state) = (config(), State::default());
         let set = |nodes: &[u8]| -> NodeSet { nodes.iter().copied().map(NodeId).collect() };
         state.execute(&Value::Members(set(&[0, 1])), &config);

@@ -125,7 +125,7 @@ pub(crate) fn core_bug(bug: &Bug) -> CoreBug {
         "ballots-collide" => CoreBug::BallotsCollide,
         "checkpoint-ignored" => CoreBug::CheckpointIgnored,
         "repeats-executed" => CoreBug::DuplicatesExecuted,
-        "lease-broken" => CoreBug::LeaseBroken,
-        _ => CoreBug::MembersAtOnce,
+        "lease-broken" => CoreBug::LeaseIgnored,
+        _ => CoreBug::ImmediateReconfiguration,
     }
 }

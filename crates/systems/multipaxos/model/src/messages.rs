@@ -39,8 +39,8 @@ pub(crate) const fn kind(message: &Message) -> &'static str {
         Message::Refused { .. } => "refused",
         Message::Chosen(_) => "chosen",
         Message::Heartbeat { .. } => "heartbeat",
-        Message::Extended { .. } => "extended",
-        Message::Ask { .. } => "ask",
+        Message::LeaseExtended { .. } => "extended",
+        Message::CatchUp { .. } => "ask",
         Message::Checkpoint(_) => "checkpoint",
     }
 }
@@ -81,11 +81,11 @@ pub(crate) fn text(message: &Message) -> MessageText {
             fields.extend(round.map(|round| ("lease round", round.to_string())));
             ('H', Request, Some(*it), "Heartbeat, ballot {ballot}", fields)
         }
-        Message::Extended { ballot: it, round } => {
+        Message::LeaseExtended { ballot: it, round } => {
             let fields = vec![ballot(*it), ("lease round", round.to_string())];
             ('H', Granted, Some(*it), "Lease extended, ballot {ballot}", fields)
         }
-        Message::Ask { executed } => {
+        Message::CatchUp { executed } => {
             let fields = vec![("executed", executed.0.to_string())];
             ('L', Request, None, "Request for chosen values after slot {executed}", fields)
         }
@@ -129,8 +129,9 @@ fn client(message: &kv_store::Message, tag: Tag) -> MessageText {
 
 /// The outcome of a request, without the request. Traces store these strings.
 pub(crate) fn outcome_text(outcome: Outcome) -> String {
-    let found =
-        |value: Option<kv_store::Word>| value.map_or("unset".to_owned(), |value| value.to_string());
+    let found = |value: Option<kv_store::ShortString>| {
+        value.map_or("unset".to_owned(), |value| value.to_string())
+    };
     match outcome {
         Outcome::Applied(Answer::Value(value)) => found(value),
         Outcome::Read { value, mode } => format!("{}, {mode}", found(value)),

@@ -63,7 +63,7 @@ impl ModelChecking for MultiPaxos {
     /// An acceptor that grants leases promises nothing for some time after it starts.
     fn needs_clock(&self, config: &system_api::Config) -> Option<&'static str> {
         let config = core_config(config);
-        (config.lease.is_some() && config.bug != Some(Bug::LeaseBroken)).then_some(
+        (config.lease.is_some() && config.bug != Some(Bug::LeaseIgnored)).then_some(
             "Setting “reads”: a lease runs by the clock, which a model check does not advance",
         )
     }

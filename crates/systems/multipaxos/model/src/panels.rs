@@ -1,6 +1,6 @@
 //! The panels: the log of each server, the quorum, the ballots, and the key-value stores.
 
-use kv_store::Word;
+use kv_store::ShortString;
 use multipaxos::{Disk, Replica, Role, Server, Slot, Value};
 use paxos::Ballot;
 use protocol::{NodeId, NodeSet, SortedSet};
@@ -77,11 +77,11 @@ pub(crate) fn discarded(world: &World<Cluster>, node: NodeId) -> Vec<LogCell> {
     let open = before.after(Slot(window).max(server.replica().executed()));
     let replaced =
         open.filter(|(slot, old)| after.get(*slot).is_some_and(|it| it.value != old.value));
-    replaced.map(|(slot, old)| open_cell(slot, &old.value, Some(old.ballot))).collect()
+    replaced.map(|(slot, old)| undecided_cell(slot, &old.value, Some(old.ballot))).collect()
 }
 
 /// The cell of a value that is not known to be chosen.
-fn open_cell(slot: Slot, value: &Value, ballot: Option<Ballot>) -> LogCell {
+fn undecided_cell(slot: Slot, value: &Value, ballot: Option<Ballot>) -> LogCell {
     LogCell {
         index: slot.0,
         term: ballot.map_or(0, Ballot::rank),
@@ -98,12 +98,13 @@ fn row(world: &World<Cluster>, node: NodeId, first: Slot) -> LogRow {
     let cell = |slot: Slot| {
         let (value, ballot, committed) = state.value(slot)?;
         let ballot = ballot.or_else(|| ballot_of(world, slot, value));
-        Some(LogCell { committed, ..open_cell(slot, value, ballot) })
+        Some(LogCell { committed, ..undecided_cell(slot, value, ballot) })
     };
     // An acceptor keeps its value when it learns that another one was chosen.
     let superseded = |slot: Slot| {
         let (accepted, (shown, ..)) = (state.acceptor.accepted().get(slot)?, state.value(slot)?);
-        (accepted.value != *shown).then(|| open_cell(slot, &accepted.value, Some(accepted.ballot)))
+        (accepted.value != *shown)
+            .then(|| undecided_cell(slot, &accepted.value, Some(accepted.ballot)))
     };
     let executed = state.replica.map_or(Slot(0), Replica::executed).0;
     let last = state.last();
@@ -181,9 +182,9 @@ fn part(name: String, members: NodeSet, granted: NodeSet, need: u64) -> QuorumPa
 fn contents(world: &World<Cluster>, servers: NodeSet) -> TablePanel {
     let machine = |node| server(world, node).map(|it| it.replica().state().machine());
     let all = servers.iter().filter_map(machine).flat_map(kv_store::Machine::contents);
-    let keys: SortedSet<Word> = all.map(|(key, _)| (key, ())).collect();
+    let keys: SortedSet<ShortString> = all.map(|(key, _)| (key, ())).collect();
     let row = |node: NodeId| {
-        let value = |(key, ()): (Word, &())| {
+        let value = |(key, ()): (ShortString, &())| {
             machine(node).and_then(|it| it.read(key)).map_or(String::new(), |it| it.to_string())
         };
         (node.0, keys.iter().map(value).collect())

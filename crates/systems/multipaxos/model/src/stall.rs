@@ -1,6 +1,7 @@
-//! Diagnoses stalls, in which a healthy majority replies to no client. Paxos needs a single
-//! proposer that reaches a majority (Paxos Made Simple §2.4), servers that know their members, and
-//! clients that find the leader. A [`StallExcuse`] says under which faults a stall is expected.
+//! Diagnoses liveness stalls, in which a healthy majority replies to no client. Paxos needs a
+//! single proposer that reaches a majority (Paxos Made Simple §2.4), servers that know their
+//! members, and clients that find the leader. A [`StallExcuse`] says under which faults a stall is
+//! expected.
 
 use kv_store::Phase;
 use multipaxos::{Note, Role};
@@ -101,7 +102,7 @@ impl Observations {
         }
     }
 
-    /// An observation explains nothing if the majority has had half of its time limit since.
+    /// An observation is too old to explain the stall if half of the time limit has passed since.
     pub(crate) fn diagnose(self, world: &World<Cluster>, majority: NodeSet) -> Diagnosis {
         let timeout_us = core_config(world.config()).election.max.0;
         let within = |timeouts: u64, at: Option<Micros>| {

@@ -1,4 +1,5 @@
-//! The typed status of a node, and the facts that scripts wait for, under their stored names.
+//! The typed status of a node, and the values that script conditions test. Their keys are stored in
+//! saved runs.
 
 use multipaxos::{Node, Server, Slot};
 use paxos::Ballot;
@@ -34,10 +35,10 @@ fn epoch(ballot: Ballot) -> Epoch {
 }
 
 /// A promise or an acceptance counts once it is on disk.
-pub(crate) fn script_facts(world: &World<Cluster>, node: NodeId) -> Fields {
-    let mut facts = match world.process(node).map(Value::get) {
+pub(crate) fn condition_values(world: &World<Cluster>, node: NodeId) -> Fields {
+    let mut values = match world.process(node).map(Value::get) {
         None => Fields::new(),
-        Some(Node::Server(server)) => server_facts(server),
+        Some(Node::Server(server)) => server_values(server),
         Some(Node::Client(client)) => {
             client.last().iter().map(|(operation, _)| ("ended", operation.short())).collect()
         }
@@ -45,16 +46,16 @@ pub(crate) fn script_facts(world: &World<Cluster>, node: NodeId) -> Fields {
     if world.config().roster.has_disk(node) {
         let acceptor = disk(world, node).acceptor;
         let executed = server(world, node).map_or(Slot(0), |it| it.replica().executed());
-        facts.extend([
+        values.extend([
             ("promised", acceptor.promised().map_or("nothing".to_owned(), |it| it.to_string())),
             ("accepted", list(acceptor.accepted().after(executed).map(|(slot, _)| slot))),
         ]);
     }
-    facts
+    values
 }
 
-fn server_facts(server: &Server) -> Fields {
-    let mut facts = match server.role() {
+fn server_values(server: &Server) -> Fields {
+    let mut values = match server.role() {
         multipaxos::Role::Following { .. } => vec![("follows", String::new())],
         multipaxos::Role::Preparing(_) => vec![("prepares", String::new())],
         multipaxos::Role::Leading(leading) => vec![
@@ -62,8 +63,8 @@ fn server_facts(server: &Server) -> Fields {
             ("open", list(leading.in_flight.iter().map(|(slot, _)| slot))),
         ],
     };
-    facts.push(("executed", server.replica().executed().0.to_string()));
-    facts.push(("members", servers(server.members())));
-    facts.extend(gap(server.replica()).map(|slot| ("lacks", slot.0.to_string())));
-    facts
+    values.push(("executed", server.replica().executed().0.to_string()));
+    values.push(("members", servers(server.members())));
+    values.extend(gap(server.replica()).map(|slot| ("lacks", slot.0.to_string())));
+    values
 }

@@ -65,7 +65,7 @@ pub(crate) const SPEC: Spec = Spec {
     settings: settings::SETTINGS,
     message_kinds: messages::KINDS,
     role_aliases: &[RoleAlias::ANY_FOLLOWER],
-    script_facts: &[
+    condition_examples: &[
         "leads",
         "follows",
         "prepares",
@@ -136,8 +136,8 @@ impl Description for MultiPaxos {
         Some(core_config(config).election.min)
     }
 
-    fn script_facts(&self, world: &World<Cluster>, node: NodeId) -> Fields {
-        status::script_facts(world, node)
+    fn condition_values(&self, world: &World<Cluster>, node: NodeId) -> Fields {
+        status::condition_values(world, node)
     }
 
     fn ignore_reason(

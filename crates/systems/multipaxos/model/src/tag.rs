@@ -1,6 +1,6 @@
-//! The labels drawn on messages. `#3` is slot 3.
+//! Tags: the short labels drawn on messages. `#3` is slot 3.
 
-use kv_store::{Answer, Outcome, Word};
+use kv_store::{Answer, Outcome, ShortString};
 use multipaxos::{Message, Promise, Slot, Value};
 use view_model::Tag;
 
@@ -35,8 +35,8 @@ pub(crate) fn tag(message: &Message) -> Tag {
             all => Tag::call("Chosen", format!("{} slots", all.len())),
         },
         Message::Heartbeat { .. } => Tag::default(),
-        Message::Extended { .. } => Tag::new("Lease granted"),
-        Message::Ask { executed } => Tag::call("Ask", format!("from #{}", executed.next().0)),
+        Message::LeaseExtended { .. } => Tag::new("Lease granted"),
+        Message::CatchUp { executed } => Tag::call("Ask", format!("from #{}", executed.next().0)),
         Message::Checkpoint(state) => Tag::call("Checkpoint", format!("#{}", state.executed().0)),
     };
     tag.clipped()
@@ -50,8 +50,9 @@ fn entry(slot: Slot, value: &Value) -> String {
 
 /// A short label for the outcome of a request.
 pub(crate) fn reply(outcome: Outcome) -> Tag {
-    let found =
-        |value: Option<Word>| value.map_or(Tag::new("not found"), |it| Tag::spaced("value", it));
+    let found = |value: Option<ShortString>| {
+        value.map_or(Tag::new("not found"), |it| Tag::spaced("value", it))
+    };
     match outcome {
         Outcome::Applied(Answer::Value(value)) | Outcome::Read { value, .. } => found(value),
         Outcome::Applied(Answer::Done) => Tag::new("OK"),

@@ -25,7 +25,7 @@ fn has_tag(scene: &Scene, tag: &str) -> bool {
 }
 
 #[test]
-fn leader_shows_acceptance_tally() {
+fn leader_shows_count_of_acceptances() {
     let scene = scenario("one-phase", 47_000);
     assert!(has_tag(&scene, "Accept(1.1, #1 x=1)"));
     assert_eq!(state(&scene, 0), ["ballot 1.1", "accepted slot 1"]);
@@ -34,7 +34,7 @@ fn leader_shows_acceptance_tally() {
 }
 
 #[test]
-fn takeover_shows_reported_slot() {
+fn promise_to_new_leader_shows_accepted_value() {
     let scene = scenario("adopted-slot", 70_000);
     assert!(has_tag(&scene, "Promise(2.3, #1 x=1)"));
     assert_eq!(state(&scene, 0), ["promised 1.1", "accepted slot 1"]);

@@ -102,7 +102,7 @@ mod tests {
     }
 
     #[test]
-    fn default_values_are_letters_from_x() {
+    fn default_values_are_x_y_z_then_a() {
         let letters: String = (0..5).map(|nth| Value::letter(nth).to_string()).collect();
         assert_eq!(letters, "xyzab");
     }

@@ -64,7 +64,7 @@ pub(crate) fn ignore_reason(
         | Choice::Start(_)
         | Choice::Deliver(_)
         | Choice::Sync(_)
-        | Choice::Close(..)
+        | Choice::DetectDisconnect(..)
         | Choice::Fault(_) => return None,
     };
     let reason = match world.process(node)?.get::<paxos::Node>().server()?.learner() {

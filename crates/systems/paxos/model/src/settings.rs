@@ -84,7 +84,7 @@ pub(crate) const SETTINGS: &[SettingSpec] = &[
     quorums::PHASE_1,
     quorums::PHASE_2,
     SettingSpec::new(
-        "flaw",
+        run_format::BUG_KEY,
         "Injected bug",
         SettingValues::Bug(BUGS),
         "none",

@@ -1,4 +1,5 @@
-//! The typed status of a node, and the facts that scripts wait for, under their stored names.
+//! The typed status of a node, and the values that script conditions test. Their keys are stored in
+//! saved runs.
 
 use paxos::{Acceptor, Ballot, Node, Phase, Proposer};
 use protocol::NodeId;
@@ -34,27 +35,28 @@ fn epoch(ballot: Ballot) -> Epoch {
 }
 
 /// A promise or an acceptance counts in memory and on disk.
-pub(crate) fn script_facts(world: &World<Cluster>, node: NodeId) -> Fields {
-    let acceptor_facts = |acceptor: &Acceptor| {
+pub(crate) fn condition_values(world: &World<Cluster>, node: NodeId) -> Fields {
+    let acceptor_values = |acceptor: &Acceptor| {
         let accepted = acceptor.accepted().map(|proposal| proposal.value);
         [("promised", or_nothing(acceptor.promised())), ("accepted", or_nothing(accepted))]
     };
-    let mut facts = Fields::new();
+    let mut values = Fields::new();
     if world.config().roster.has_disk(node) {
-        facts.extend(acceptor_facts(&disk(world, node).acceptor));
+        values.extend(acceptor_values(&disk(world, node).acceptor));
     }
     match world.process(node).map(Value::get) {
         None => {}
-        Some(Node::Client(client)) => facts.push(("answered", or_nothing(client.chosen()))),
+        Some(Node::Client(client)) => values.push(("answered", or_nothing(client.chosen()))),
         Some(Node::Server(server)) => {
-            facts.extend(server.acceptor().into_iter().flat_map(acceptor_facts));
-            facts.extend(server.learner().map(|learner| ("learned", or_nothing(learner.chosen()))));
+            values.extend(server.acceptor().into_iter().flat_map(acceptor_values));
+            values
+                .extend(server.learner().map(|learner| ("learned", or_nothing(learner.chosen()))));
             match server.proposer().map(Proposer::phase) {
-                Some(Phase::Preparing { .. }) => facts.push(("prepares", String::new())),
-                Some(Phase::Proposing(_)) => facts.push(("proposes", String::new())),
+                Some(Phase::Preparing { .. }) => values.push(("prepares", String::new())),
+                Some(Phase::Proposing(_)) => values.push(("proposes", String::new())),
                 Some(Phase::Idle | Phase::BackingOff) | None => {}
             }
         }
     }
-    facts
+    values
 }

@@ -58,7 +58,7 @@ pub(crate) const SPEC: Spec = Spec {
     settings: settings::SETTINGS,
     message_kinds: messages::KINDS,
     role_aliases: &[RoleAlias::ANY_FOLLOWER],
-    script_facts: &[
+    condition_examples: &[
         "prepares",
         "proposes",
         "promised 1.1",
@@ -136,8 +136,8 @@ impl Description for Paxos {
         Some(core_config(config).ballot_timeout)
     }
 
-    fn script_facts(&self, world: &World<Cluster>, node: NodeId) -> Fields {
-        status::script_facts(world, node)
+    fn condition_values(&self, world: &World<Cluster>, node: NodeId) -> Fields {
+        status::condition_values(world, node)
     }
 
     fn ignore_reason(

@@ -1,5 +1,5 @@
-//! The state of a node as traces write it (`docs/reference/trace/paxos.md`). All titles, labels
-//! and values are a stored format, so they do not follow the wording of the inspector.
+//! The state of a node as traces write it (`docs/reference/trace/paxos.md`). Its titles, labels and
+//! values are a stored format, so they do not follow the wording of the inspector.
 
 use paxos::{Acceptor, Client, Disk, Node, Phase, Proposer, Server};
 use protocol::NodeId;

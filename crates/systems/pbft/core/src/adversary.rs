@@ -368,14 +368,14 @@ impl<S: Service, E: Effects<Node<S>>> Effects<Node<S>> for Intercepted<'_, S, E>
     fn note(&mut self, note: Note<S>) {
         // These notes claim that a message was sent, which the adversary may have changed or
         // dropped.
-        let is_about_sending = matches!(
+        let claims_a_send = matches!(
             note,
             Note::Relayed { .. }
                 | Note::ResentReply { .. }
                 | Note::SentState { .. }
                 | Note::RequestedRetransmission { .. }
         );
-        if self.adversary.behaviour.is_none() || !is_about_sending {
+        if self.adversary.behaviour.is_none() || !claims_a_send {
             self.out.note(note);
         }
     }

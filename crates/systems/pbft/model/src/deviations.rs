@@ -23,7 +23,8 @@ impl Equivocation {
         let conflicts = adversary.sent().filter(|(_, sent)| 1 < sent.len());
         let ((view, number), all) =
             conflicts.max_by_key(|((_, number), _)| *number == preferred)?;
-        // Retransmissions soon reach every node with every request, which would hide the division.
+        // Retransmissions soon reach every node with every request, which would hide who got which
+        // first.
         let first = adversary.first_sent(view, number).filter(|first| 1 < first.len());
         Some(Self::new(number, first.unwrap_or(all)))
     }

@@ -51,7 +51,7 @@ pub(crate) struct History {
     byzantine: NodeSet,
     /// Those of them that may have sent false messages. The others have only withheld or delayed
     /// messages, as the network may.
-    pub(crate) falsifiers: NodeSet,
+    pub(crate) sent_false_messages: NodeSet,
     /// The first value of each key, and the replica that had it.
     first: RedBlackTreeMap<HistoryKey, (Observation, NodeId)>,
     /// The last request of each client, and the highest sequence number completed before it.
@@ -151,7 +151,7 @@ impl History {
             Note::BecameByzantine { behaviour } => {
                 self.byzantine.insert(node);
                 if !matches!(behaviour, Behaviour::Silent | Behaviour::Omit(_) | Behaviour::Delay) {
-                    self.falsifiers.insert(node);
+                    self.sent_false_messages.insert(node);
                 }
                 return;
             }

@@ -115,8 +115,8 @@ fn quorum_based(
 fn too_many_faults(world: &World<Cluster>, history: &History) -> Option<String> {
     let config = core_config(world.config());
     let (replicas, f) = (config.replicas, config.faults_max());
-    (f < history.falsifiers.count() && !config.has_bug(Bug::TooManyFaults)).then(|| {
-        let names = world.config().roster.names(history.falsifiers.iter());
+    (f < history.sent_false_messages.count() && !config.has_bug(Bug::TooManyFaults)).then(|| {
+        let names = world.config().roster.names(history.sent_false_messages.iter());
         format!("More than f replicas are Byzantine: {names}. With {replicas} replicas, f is {f} (Castro and Liskov §3).")
     })
 }

@@ -58,7 +58,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn letters_continue_after_z() {
+    fn request_names_continue_after_z() {
         let letters = [0, 1, 25, 26, 27, 701, 702].map(|id| letter(RequestId(id)));
         assert_eq!(letters, ["A", "B", "Z", "AA", "AB", "ZZ", "AAA"]);
     }

@@ -1,5 +1,6 @@
 //! The PBFT system: its settings, invariants, scenarios, texts and pictures.
 
+mod acceptances;
 mod behaviours;
 mod bugs;
 mod commands;
@@ -15,7 +16,7 @@ mod node_view;
 mod note_context;
 mod notes;
 mod panels;
-mod replaced;
+
 mod rules;
 mod scenarios;
 mod service;

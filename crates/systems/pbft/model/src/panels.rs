@@ -8,9 +8,9 @@ use scene::{
 use sim::World;
 use system_api::Cluster;
 
+use crate::acceptances::RecentAcceptances;
 use crate::deviations::{self, Equivocation, format_nodes};
 use crate::labels::{digest_tone, request_name};
-use crate::replaced::Replaced;
 use crate::system::{Replica, adversary, byzantine, core_config, replica, replicas};
 
 /// The number of executed requests that a cell lists.
@@ -71,9 +71,9 @@ pub(crate) const fn phase_name(phase: Phase) -> &'static str {
 }
 
 /// The panels of the picture.
-pub(crate) fn panels(world: &World<Cluster>, replaced: &Replaced) -> Vec<Panel> {
+pub(crate) fn panels(world: &World<Cluster>, acceptances: &RecentAcceptances) -> Vec<Panel> {
     let number = current_number(world);
-    vec![Panel::Grid(table(world, replaced, number)), Panel::Quorum(quorums(world, number))]
+    vec![Panel::Grid(table(world, acceptances, number)), Panel::Quorum(quorums(world, number))]
 }
 
 /// The running replicas that have reached a phase.
@@ -83,7 +83,7 @@ fn reached(world: &World<Cluster>, number: SeqNo, target: Phase) -> NodeSet {
 }
 
 /// A row for each replica, and a column for each phase.
-fn table(world: &World<Cluster>, replaced: &Replaced, number: SeqNo) -> GridPanel {
+fn table(world: &World<Cluster>, acceptances: &RecentAcceptances, number: SeqNo) -> GridPanel {
     let config = core_config(world.config());
     let column = |phase| {
         let count = reached(world, number, phase).count();
@@ -98,14 +98,19 @@ fn table(world: &World<Cluster>, replaced: &Replaced, number: SeqNo) -> GridPane
             number => format!("Sequence number {number}"),
         },
         columns: PHASES.map(column).into(),
-        rows: config.replicas().iter().map(|node| row(world, replaced, node, number)).collect(),
+        rows: config.replicas().iter().map(|node| row(world, acceptances, node, number)).collect(),
         rows_max: usize::from(config.replicas),
         has_bands: true,
         footnote: Some(deviations::footnote(world, number)),
     }
 }
 
-fn row(world: &World<Cluster>, replaced: &Replaced, node: NodeId, number: SeqNo) -> GridRow {
+fn row(
+    world: &World<Cluster>,
+    acceptances: &RecentAcceptances,
+    node: NodeId,
+    number: SeqNo,
+) -> GridRow {
     let (name, subject) = (world.name(node), scene::Subject::Actor(node.0));
     let Some(replica) = replica(world, node) else {
         return GridRow {
@@ -116,7 +121,7 @@ fn row(world: &World<Cluster>, replaced: &Replaced, node: NodeId, number: SeqNo)
         };
     };
     let mut cells = cells(world, replica, number);
-    let accepted = replaced.first_accepted(node, number);
+    let accepted = acceptances.first_accepted(node, number);
     if let Some((first, now)) = accepted.zip(request_at(replica, number))
         && first != now
     {

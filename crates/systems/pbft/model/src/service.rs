@@ -49,7 +49,7 @@ pub(crate) fn parse_operation(tokens: &[&str]) -> Option<Operation> {
     use kv_store::Operation::{Append, CompareAndSet, Delete, Get, Put};
     let [verb, key, values @ ..] = tokens else { return None };
     let key = key.parse().ok()?;
-    let values: Vec<kv_store::Word> =
+    let values: Vec<kv_store::ShortString> =
         values.iter().map(|it| it.parse().ok()).collect::<Option<_>>()?;
     Some(Operation(match (*verb, &values[..]) {
         ("put", [value]) => Put { key, value: *value },

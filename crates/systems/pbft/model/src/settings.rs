@@ -67,7 +67,7 @@ pub(crate) const SETTINGS: &[SettingSpec] = &[
         "How long a client waits for a result before it broadcasts its request to all replicas (Castro and Liskov §4.1)",
     ),
     SettingSpec::new(
-        "flaw",
+        run_format::BUG_KEY,
         "Injected bug",
         SettingValues::Bug(BUGS),
         "none",

@@ -30,7 +30,7 @@ pub(crate) fn node_status(world: &World<Cluster>, node: NodeId) -> Status {
     }
 }
 
-pub(crate) fn script_facts(world: &World<Cluster>, node: NodeId) -> Fields {
+pub(crate) fn condition_values(world: &World<Cluster>, node: NodeId) -> Fields {
     match world.process(node).map(Value::get) {
         None => Fields::new(),
         Some(Node::Client(client)) => vec![

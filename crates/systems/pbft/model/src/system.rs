@@ -18,8 +18,8 @@ use verify::linearizability::HistoryEvent;
 use verify::{Monitor, NamedSystem};
 use view_model::{FactGroup, MarkKind, MessageView, Narration, NodeView, RequestEvent};
 
+use crate::acceptances::RecentAcceptances;
 use crate::labels::request_label;
-use crate::replaced::Replaced;
 use crate::service::Store;
 use crate::{
     bugs, commands, facts, fuzz, invariants, messages, node_view, note_context, notes, panels,
@@ -88,7 +88,7 @@ pub(crate) const SPEC: Spec = Spec {
     settings: settings::SETTINGS,
     message_kinds: messages::KINDS,
     role_aliases: &[RoleAlias::ANY_FOLLOWER],
-    script_facts: &[
+    condition_examples: &[
         "view 1",
         "wants view 1",
         "accepted 3",
@@ -159,8 +159,8 @@ impl Description for Pbft {
         Some(core_config(config).request_timeout)
     }
 
-    fn script_facts(&self, world: &World<Cluster>, node: NodeId) -> Fields {
-        status::script_facts(world, node)
+    fn condition_values(&self, world: &World<Cluster>, node: NodeId) -> Fields {
+        status::condition_values(world, node)
     }
 
     fn ignore_reason(
@@ -290,11 +290,11 @@ impl Presentation for Pbft {
     }
 
     fn observe(&self, state: &mut AnyState, _: &World<Cluster>, events: &Events) {
-        Replaced::observe(state, events);
+        RecentAcceptances::observe(state, events);
     }
 
     fn panels(&self, world: &World<Cluster>, observed: &Observed, _: Window) -> Vec<Panel> {
-        panels::panels(world, observed.custom.get().unwrap_or(&Replaced::default()))
+        panels::panels(world, observed.custom.get().unwrap_or(&RecentAcceptances::default()))
     }
 
     fn wait(&self, world: &World<Cluster>, node: NodeId) -> Option<system_api::Wait> {

@@ -8,7 +8,7 @@ use view_model::ActionStatus;
 
 /// The digest of a short run in which s1 gets this command. None if the command is not carried out.
 fn digest(command: &str) -> Option<String> {
-    let text = format!("lab = \"pbft\"\n[[action]]\nat = \"1ms\"\ndo = \"s1 {command}\"");
+    let text = format!("system = \"pbft\"\n[[action]]\nat = \"1ms\"\ndo = \"s1 {command}\"");
     let mut simulation =
         Simulation::open(ENTRY.system, &file::read(&text).expect("the file is valid")).ok()?;
     simulation.seek(Seek::To(300_000), u32::MAX);

@@ -13,7 +13,7 @@ fn fuzzing_finds_too_many_faults() {
 
 #[test]
 fn panels_start_empty() {
-    let run = run_format::file::read("lab = \"pbft\"\n[config]\nthink = \"off\"")
+    let run = run_format::file::read("system = \"pbft\"\n[config]\nthink = \"off\"")
         .expect("the file is valid");
     let mut simulation = Simulation::open(ENTRY.system, &run).expect("the run is valid");
     simulation.seek(Seek::To(5_000), 1_000);

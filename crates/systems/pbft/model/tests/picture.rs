@@ -5,6 +5,10 @@ use run_format::file;
 use scene::{Actor, Panel, Scene, Shape, Tally, Tone, Window};
 use synod_pbft_model::ENTRY;
 
+/// The names of built-in scenarios.
+const EQUIVOCATING_PRIMARY: &str = "two-stories";
+const THREE_BYZANTINE_REPLICAS: &str = "three-liars";
+
 fn scene_at(slug: &str, at_us: u64) -> Scene {
     let scenario = ENTRY.scenarios.iter().find(|scenario| scenario.slug == slug);
     let run = file::read(scenario.expect("the scenario exists").toml).expect("the file is valid");
@@ -18,7 +22,7 @@ fn lines(actor: &Actor) -> Vec<&str> {
 }
 
 #[test]
-fn phases_show_messages_and_tallies() {
+fn phases_show_messages_and_vote_counts() {
     for (at_us, tag, line, tally) in [
         (27_000, "PRE-PREPARE A", "nothing executed", None),
         (38_000, "PREPARE A", "A pre-prepared", Some(Tally::new("prepares", 1, 3, 2))),
@@ -39,7 +43,7 @@ fn phases_show_messages_and_tallies() {
 
 #[test]
 fn byzantine_replica_is_marked_immediately() {
-    let scene = scene_at("two-stories", 11_000);
+    let scene = scene_at(EQUIVOCATING_PRIMARY, 11_000);
     let primary = &scene.actors[0];
     assert_eq!((primary.shape, primary.role.as_str()), (Shape::Spiked, "Byzantine primary"));
     assert_eq!(lines(primary)[0], "equivocates");
@@ -47,7 +51,7 @@ fn byzantine_replica_is_marked_immediately() {
 
 #[test]
 fn equivocation_shows_recipients() {
-    let scene = scene_at("two-stories", 39_000);
+    let scene = scene_at(EQUIVOCATING_PRIMARY, 39_000);
     assert_eq!(lines(&scene.actors[0]), ["equivocates", "A→s2 B→s3,s4"]);
     let tones: Vec<Tone> = scene.actors[1..4].iter().map(|it| it.state[0].tone).collect();
     assert_eq!(tones, [0, 1, 1].map(Tone::Value));
@@ -59,8 +63,8 @@ fn equivocation_shows_recipients() {
 }
 
 #[test]
-fn table_names_voters_and_order() {
-    let scene = scene_at("two-stories", 61_000);
+fn phase_table_shows_voters_and_execution_order() {
+    let scene = scene_at(EQUIVOCATING_PRIMARY, 61_000);
     let Panel::Grid(table) = &scene.panels[0] else { panic!("the table comes first") };
     let cell = |row: usize, column: usize| {
         let cell = &table.rows[row].cells[column];
@@ -73,7 +77,7 @@ fn table_names_voters_and_order() {
 
 #[test]
 fn view_change_strikes_out_replaced_request() {
-    let scene = scene_at("two-stories", 272_000);
+    let scene = scene_at(EQUIVOCATING_PRIMARY, 272_000);
     let Panel::Grid(table) = &scene.panels[0] else { panic!("the table comes first") };
     let discarded: Vec<&str> = table.rows.iter().map(|row| &*row.cells[0].discarded).collect();
     assert_eq!(discarded, ["", "A", "", ""]);
@@ -89,7 +93,7 @@ fn view_change_labels_carry_request() {
 }
 
 #[test]
-fn retransmissions_keep_original_recipients() {
-    assert_eq!(lines(&scene_at("two-stories", 239_000).actors[0])[1], "A→s2 B→s3,s4");
-    assert_eq!(lines(&scene_at("three-liars", 50_000).actors[0])[1], "A→s2–s5 B→s6,s7");
+fn equivocation_label_ignores_retransmissions() {
+    assert_eq!(lines(&scene_at(EQUIVOCATING_PRIMARY, 239_000).actors[0])[1], "A→s2 B→s3,s4");
+    assert_eq!(lines(&scene_at(THREE_BYZANTINE_REPLICAS, 50_000).actors[0])[1], "A→s2–s5 B→s6,s7");
 }

@@ -427,7 +427,7 @@ mod tests {
     }
 
     #[test]
-    fn vote_count_reports_weaker_majority() {
+    fn joint_vote_count_reports_side_further_from_quorum() {
         let three = Configuration::from_voters(set(0b111).iter());
         let change = Change::Replace { voters: set(0b1111_1000), learners: set(0) };
         let joint = three.apply(change).unwrap();

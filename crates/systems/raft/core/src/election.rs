@@ -167,7 +167,7 @@ impl<O: Payload> Raft<O> {
     /// Sends a message about a term or a vote once both are on disk (figure 2).
     fn send_vote(&self, to: NodeId, message: Message<O>, out: &mut impl Effects<Self>) {
         if self.has_bug(Bug::VoteNotDurable) {
-            out.send_at_once(to, message);
+            out.send_immediately(to, message);
         } else {
             out.send(to, message);
         }

@@ -133,7 +133,7 @@ impl<O: Payload> Raft<O> {
         out.note(Note::StartedRound { round });
         for peer in self.peers() {
             // The check makes no durability promise, so it need not wait for the disk.
-            out.send_at_once(peer, Message::Confirm(Confirm { term: self.term, round }));
+            out.send_immediately(peer, Message::Confirm(Confirm { term: self.term, round }));
         }
         self.complete_rounds(out);
     }
@@ -211,7 +211,7 @@ impl<O: Payload> Raft<O> {
                 out.output(Output::ReadReady { read, index });
             } else {
                 let reply = ReadIndexReply { term: self.term, read, index };
-                out.send_at_once(requester, Message::ReadIndexReply(reply));
+                out.send_immediately(requester, Message::ReadIndexReply(reply));
             }
         }
     }

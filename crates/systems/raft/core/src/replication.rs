@@ -110,7 +110,7 @@ impl<O: Payload> Raft<O> {
         let append = Append { term: self.term, previous, entries, commit: self.commit };
         // This need not wait for the leader's own write: the leader counts its entry only when that
         // is durable (thesis §10.2.1).
-        out.send_at_once(to, Message::Append(append));
+        out.send_immediately(to, Message::Append(append));
     }
 
     /// Handles `AppendEntries` (figure 2): rejects a stale term or a log mismatch, stores new
@@ -206,7 +206,7 @@ impl<O: Payload> Raft<O> {
     fn send_reply(&self, leader: NodeId, reply: AppendReply, out: &mut impl Effects<Self>) {
         let reply = Message::AppendReply(reply);
         if self.has_bug(Bug::AckBeforeDisk) {
-            out.send_at_once(leader, reply);
+            out.send_immediately(leader, reply);
         } else {
             out.send(leader, reply);
         }

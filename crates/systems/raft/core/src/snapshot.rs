@@ -77,7 +77,7 @@ impl<O: Payload> Raft<O> {
         out.note(Note::SentSnapshot { to, last: snapshot.last });
         let message = InstallSnapshot { term: self.term, snapshot: Rc::clone(snapshot) };
         // The snapshot covers only committed entries, so it need not wait for the local disk.
-        out.send_at_once(to, Message::Snapshot(message));
+        out.send_immediately(to, Message::Snapshot(message));
     }
 
     /// Handles `InstallSnapshot` (figure 13): refuses an old term, keeps a log that has the last

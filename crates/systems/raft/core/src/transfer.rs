@@ -93,7 +93,7 @@ impl<O: Payload> Raft<O> {
         (transfer.sent_timeout_now, *sent_timeout_now) = (true, true);
         let to = transfer.to;
         out.note(Note::SentTimeoutNow { to });
-        out.send_at_once(to, Message::TimeoutNow(TimeoutNow { term: self.term }));
+        out.send_immediately(to, Message::TimeoutNow(TimeoutNow { term: self.term }));
     }
 
     /// Completes the transfer if the target has caught up, and aborts it otherwise. A removed

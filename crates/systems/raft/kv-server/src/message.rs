@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use kv_store::{Outcome, ReadMode, Request, Serial, Word};
+use kv_store::{Outcome, ReadMode, Request, Serial, ShortString};
 use protocol::{Canonical, Digest};
 
 /// A message on the network.
@@ -17,7 +17,7 @@ pub enum Message {
         /// The serial number of the request.
         serial: Serial,
         /// The key to read.
-        key: Word,
+        key: ShortString,
         /// The read mode.
         mode: ReadMode,
     },

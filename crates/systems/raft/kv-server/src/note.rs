@@ -1,6 +1,6 @@
 //! Notes: typed records of what a node did and why, from which the event log is written.
 
-use kv_store::{Answer, ClientNote, ReadMode, Request, Serial, Word};
+use kv_store::{Answer, ClientNote, ReadMode, Request, Serial, ShortString};
 use protocol::NodeId;
 use raft::Index;
 
@@ -32,7 +32,7 @@ pub enum ServerNote {
     /// Replied to a client after applying its request (Raft figure 2).
     Answered { request: Request, answer: Answer },
     /// Served a read without a log entry, with entries up to `index` applied (thesis §6.4).
-    Read { client: NodeId, serial: Serial, key: Word, mode: ReadMode, index: Index },
+    Read { client: NodeId, serial: Serial, key: ShortString, mode: ReadMode, index: Index },
     /// Replied that the outcome of a request is unknown.
     GaveUp { client: NodeId, index: Index },
 }

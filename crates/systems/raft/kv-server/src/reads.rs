@@ -1,6 +1,6 @@
 //! Serves reads that bypass the log (thesis §6.4).
 
-use kv_store::{Outcome, ReadMode, Serial, Word};
+use kv_store::{Outcome, ReadMode, Serial, ShortString};
 use protocol::{Effects, NodeId, Now};
 use raft::ReadId;
 
@@ -14,7 +14,7 @@ use crate::server::Server;
 pub(crate) struct PendingRead {
     pub(crate) client: NodeId,
     pub(crate) serial: Serial,
-    pub(crate) key: Word,
+    pub(crate) key: ShortString,
 }
 
 impl PendingRead {
@@ -27,7 +27,10 @@ impl PendingRead {
     pub(crate) fn refuse(self, leader: Option<NodeId>, out: &mut impl Effects<Node>) {
         let Self { client, serial, key: _ } = self;
         out.note(Note::Server(ServerNote::Redirected { client, leader }));
-        out.send_at_once(client, Message::Reply { serial, outcome: Outcome::NotLeader(leader) });
+        out.send_immediately(
+            client,
+            Message::Reply { serial, outcome: Outcome::NotLeader(leader) },
+        );
     }
 }
 
@@ -66,7 +69,10 @@ impl Server {
         out.note(Note::Server(ServerNote::Read { client, serial, key, mode, index }));
         let value = self.machine().read(key);
         // Applied entries are committed, so the reply need not wait for this disk.
-        out.send_at_once(client, Message::Reply { serial, outcome: Outcome::Read { value, mode } });
+        out.send_immediately(
+            client,
+            Message::Reply { serial, outcome: Outcome::Read { value, mode } },
+        );
     }
 
     /// Rejects all pending reads after losing leadership.

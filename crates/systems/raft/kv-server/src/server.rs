@@ -100,7 +100,7 @@ impl Server {
                 }));
                 // A rejection makes no durability promise, so it need not wait for the disk.
                 let outcome = Outcome::NotLeader(leader);
-                out.send_at_once(client, Message::Reply { serial, outcome });
+                out.send_immediately(client, Message::Reply { serial, outcome });
             }
         }
     }
@@ -197,5 +197,5 @@ impl Server {
 /// unknown.
 fn reply(pending: PendingRequest, outcome: Outcome, out: &mut impl Effects<Node>) {
     let PendingRequest { client, serial, term: _ } = pending;
-    out.send_at_once(client, Message::Reply { serial, outcome });
+    out.send_immediately(client, Message::Reply { serial, outcome });
 }

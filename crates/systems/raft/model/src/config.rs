@@ -230,8 +230,8 @@ mod tests {
             let key = run_format::alias::standard_key(key);
             assert!(error.contains(part) && error.contains(key), "{error}");
         }
-        // `flaw` is the stored key of the setting `bug`.
-        let error = ClusterConfig::read(&[setting("flaw", "all")]).unwrap_err().to_string();
+        let error =
+            ClusterConfig::read(&[setting(run_format::BUG_KEY, "all")]).unwrap_err().to_string();
         assert!(error.contains("“bug”") && error.contains("old-term-commit"), "{error}");
     }
 
@@ -273,7 +273,7 @@ mod tests {
             setting("election-timeout", "400ms"),
             setting("pre-vote", "on"),
             setting("max-inflight", "4"),
-            setting("flaw", "half-quorum"),
+            setting(run_format::BUG_KEY, "half-quorum"),
         ]);
         let value =
             |key: &str| form_fields.iter().find(|form| form.key == key).unwrap().value.clone();

@@ -1,7 +1,7 @@
 //! The content of messages as data. Other programs read these fields in traces: once published,
 //! each keeps its meaning.
 
-use kv_server::{Answer, Command, Operation, Outcome, Serial, Word};
+use kv_server::{Answer, Command, Operation, Outcome, Serial, ShortString};
 use protocol::NodeId;
 use system_api::{Data, Datum, data};
 
@@ -28,8 +28,8 @@ pub(crate) fn fields(from: NodeId, message: &kv_server::Message) -> Data {
     [data! { type: kind }, fields].concat()
 }
 
-fn text(word: Option<Word>) -> Option<String> {
-    word.map(|word| word.to_string())
+fn text(string: Option<ShortString>) -> Option<String> {
+    string.map(|string| string.to_string())
 }
 
 /// An operation, with its client and serial number.
@@ -41,7 +41,7 @@ pub(crate) fn operation_data(client: NodeId, serial: Serial, operation: Operatio
         Operation::Append { value, .. } => ("append", value.to_string().into()),
         Operation::Register => ("register", Datum::Absent),
         Operation::CompareAndSet { expected, value, .. } => {
-            ("cas", [expected, value].iter().map(Word::to_string).collect())
+            ("cas", [expected, value].iter().map(ShortString::to_string).collect())
         }
     };
     let key = operation.key().map_or(String::new(), |key| key.to_string());

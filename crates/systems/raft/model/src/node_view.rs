@@ -56,7 +56,7 @@ fn result(outcome: Option<Outcome>) -> (String, Tone) {
 }
 
 /// The value of a key, or `unset`.
-pub(crate) fn value_text(value: Option<kv_server::Word>) -> String {
+pub(crate) fn value_text(value: Option<kv_server::ShortString>) -> String {
     value.map_or("unset".to_owned(), |value| value.to_string())
 }
 

@@ -1,7 +1,7 @@
 //! Converts the notes of the store and its clients (records of what they did) to codes and fields,
 //! for the event log sentences in `notes.txt`. Codes and field names are stored in traces.
 
-use kv_server::{Answer, ClientNote, ReadMode, Request, ServerNote, Word};
+use kv_server::{Answer, ClientNote, ReadMode, Request, ServerNote, ShortString};
 use protocol::NodeId;
 use system_api::{Config, Data, Datum, NoteData, data};
 use view_model::MarkKind;
@@ -47,7 +47,7 @@ pub(crate) const fn mode_name(mode: ReadMode) -> &'static str {
 }
 
 fn answer_data(answer: Answer) -> Datum {
-    let text = |word: Option<Word>| word.map(|word| word.to_string());
+    let text = |string: Option<ShortString>| string.map(|string| string.to_string());
     match answer {
         Answer::Done => "done".into(),
         Answer::Value(value) => data! { value: text(value) }.into(),

@@ -159,7 +159,7 @@ pub(crate) const SETTINGS: &[SettingSpec] = &[
         "With a session, a client retries after a timeout and the servers discard duplicates (Raft thesis §6.3). Without one, it gives up on the write",
     ),
     SettingSpec::new(
-        "flaw",
+        run_format::BUG_KEY,
         "Injected bug",
         SettingValues::Bug(BUGS),
         "none",

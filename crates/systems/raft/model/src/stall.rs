@@ -271,7 +271,7 @@ mod tests {
     }
 
     #[test]
-    fn overwritten_configuration_persists_after_disk_loss() {
+    fn overwritten_configuration_may_stall_forever_after_disk_loss() {
         let config = ClusterConfig::new(4, 0).with_spare(1).to_run();
         let mut world = World::<Cluster>::new(config, SavedRun::new("raft").setup());
         assert_eq!(StallCause::OverwrittenConfig.expected_in(&world), StallExcuse::UnhealedFault);

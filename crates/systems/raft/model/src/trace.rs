@@ -62,7 +62,9 @@ impl Tracer for StateTracer {
 
 /// Adds the result to an operation: the value that was read, or the result of a swap.
 fn add_answer(line: &mut Data, answer: Answer) {
-    let text = |word: Option<kv_server::Word>| Datum::from(word.map(|word| word.to_string()));
+    let text = |string: Option<kv_server::ShortString>| {
+        Datum::from(string.map(|string| string.to_string()))
+    };
     let value = line.iter_mut().find(|(name, _)| *name == "value").map(|(_, value)| value);
     match (answer, value) {
         (Answer::Done, Some(Datum::List(_))) => line.extend(data! { swapped: true }),

@@ -1,6 +1,6 @@
 //! Whole-cluster tests: restarts, rejoining servers, redirects, and client outcomes.
 
-use kv_server::{ClientCommand, ClientNote, Note, Operation, Output, ServerNote, Word};
+use kv_server::{ClientCommand, ClientNote, Note, Operation, Output, ServerNote, ShortString};
 use playback::Simulation;
 use protocol::{Micros, NodeId, NodeSet, Span};
 use raft::{AppendResult, Index, Message, Raft, Role, Term};
@@ -36,8 +36,8 @@ fn leader(world: &World<Cluster>) -> Option<NodeId> {
 }
 
 fn put(number: u32, server: Option<NodeId>) -> ClientCommand {
-    let key = "x".parse().expect("x is a word");
-    ClientCommand { operation: Operation::Put { key, value: Word::number(number) }, server }
+    let key = "x".parse().expect("x is a valid key");
+    ClientCommand { operation: Operation::Put { key, value: ShortString::number(number) }, server }
 }
 
 /// Plays until the condition holds after a step; false if it does not hold in time.

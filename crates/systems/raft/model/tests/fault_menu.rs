@@ -57,7 +57,7 @@ fn droppable_kinds(sim: &Simulation, actor: Option<u8>) -> Vec<String> {
 }
 
 #[test]
-fn droppable_kinds_follow_settings() {
+fn droppable_message_types_follow_settings() {
     let with = |pairs: &[(&str, &str)]| {
         open(&SavedRun { config: settings(pairs), ..SavedRun::new("raft") })
     };
@@ -78,7 +78,7 @@ fn droppable_kinds_follow_settings() {
 
 /// Every message in a scenario is of a kind that is listed for its sender.
 #[test]
-fn sent_kinds_are_declared() {
+fn every_sent_message_type_is_declared() {
     let mut kinds = std::collections::BTreeSet::new();
     for scenario in synod_raft_model::SCENARIOS {
         let saved = run_format::file::read(scenario.toml).expect("the file is valid");

@@ -35,7 +35,7 @@ fn fuzz_runs_replay_from_links() {
 
 /// The majority that phase 2 heals is no longer a quorum when the liveness check starts.
 #[test]
-fn tolerates_healed_majority_losing_quorum() {
+fn fuzzer_tolerates_quorum_loss_by_reconfiguration() {
     assert_eq!((FUZZER.run)(708, None).failure, None);
 }
 

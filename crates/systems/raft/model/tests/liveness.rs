@@ -124,7 +124,7 @@ fn regression_seeds_have_expected_causes() {
 
 /// Found by fuzz runs: only removed servers or learners had the entries that the voters needed.
 #[test]
-fn needed_non_voter_prevents_stall() {
+fn non_voter_with_longest_log_unblocks_election() {
     for seed in [49_776, 66_932, 72_870, 502_118, 504_544, 515_281, 519_120, 758_532] {
         assert_eq!(stall_causes(&(FUZZER.run)(seed, None)), [""; 0], "seed {seed}");
     }

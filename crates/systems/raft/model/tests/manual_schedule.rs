@@ -69,7 +69,7 @@ fn inbox_actions_apply_and_replay() {
 }
 
 #[test]
-fn seeks_to_successive_target_events() {
+fn seeks_to_next_election_commit_and_response() {
     let mut sim = start(ClockMode::Running);
     let until = |sim: &mut Simulation, target| {
         let result = sim.seek(Seek::Until(target, 60_000_000), u32::MAX);

@@ -1,6 +1,6 @@
 //! Pause points are scripted actions at which playback stops. Stopping does not change the run.
 //!
-//! The scenarios use the stored keys: `lab` (system), `say` (caption), `ask` (question) and `beat`
+//! The scenarios use the keys `say` (caption), `ask` (question) and `beat`
 //! (pause point).
 
 use playback::{NextPausePoint, OpensAt, Seek, Simulation, StopReason};
@@ -12,7 +12,7 @@ use view_model::{ActionStatus, Frame};
 use crate::common::{frame_of, open};
 
 const SCENARIO: &str = r#"
-lab = "raft"
+system = "raft"
 seed = 5
 until = "3s"
 
@@ -190,7 +190,7 @@ fn intervention_at_pause_point_replays() {
 /// The condition of the last action holds before the user intervenes, and not afterwards.
 #[test]
 fn intervention_precedes_next_scripted_action() {
-    let text = "lab = \"raft\"\nseed = 5\nuntil = \"1s\"\n\
+    let text = "system = \"raft\"\nseed = 5\nuntil = \"1s\"\n\
         [[action]]\nwhen = \"leader elected\"\nask = \"Who?\"\n\
         [[action]]\nwhen = \"s1 leads\"\ndo = \"pause follower\"\n";
     let mut sim = open(&file::read(text).expect("the file is valid"));
@@ -234,7 +234,7 @@ fn rejects_unknown_expected_invariant() {
 #[test]
 fn open_errors_have_locations() {
     let location = |text: &str| {
-        let run = file::read(&format!("lab = \"raft\"\n{text}")).expect("the file is valid");
+        let run = file::read(&format!("system = \"raft\"\n{text}")).expect("the file is valid");
         Simulation::open(RaftKv::SYSTEM, &run)
             .err()
             .and_then(|error| Some(error.location?.to_string()))
@@ -249,7 +249,7 @@ fn open_errors_have_locations() {
 
 #[test]
 fn immediate_trigger_follows_previous_action() {
-    let text = "lab = \"raft\"\nuntil = \"1s\"\n\
+    let text = "system = \"raft\"\nuntil = \"1s\"\n\
         [[action]]\nat = \"123456us\"\nask = \"Who?\"\n\
         [[action]]\nwhen = \"at once\"\ndo = \"crash s2\"\n\
         [[action]]\nwhen = \"leader elected\"\ndo = \"crash s3\"\n\
@@ -264,7 +264,7 @@ fn immediate_trigger_follows_previous_action() {
 }
 
 #[test]
-fn single_step_seek_passes_pause_points() {
+fn incremental_seek_does_not_stop_at_pause_points() {
     let mut reference = open(&scenario());
     reference.seek(Seek::To(3_000_000), u32::MAX);
     let mut sim = open(&scenario());

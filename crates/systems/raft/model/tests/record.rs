@@ -88,9 +88,8 @@ fn recording_reports_divergence() {
 
 #[test]
 fn recording_omits_skipped_interventions() {
-    // `lab` and `flaw` are the stored keys for the system and the injected bug.
-    let text = "lab = \"raft\"\nseed = 5\n[config]\nservers = 3\nclients = 0\n\
-        flaw = \"vote-not-durable\"\n\
+    let text = "system = \"raft\"\nseed = 5\n[config]\nservers = 3\nclients = 0\n\
+        bug = \"vote-not-durable\"\n\
         [[intervention]]\nat = \"10ms\"\ndo = \"fsync s2 constant 300ms\"\n\
         [[intervention]]\nat = \"10ms\"\nnth = 1\ndo = \"cut s1 s3\"\n\
         [[intervention]]\nat = \"20ms\"\ndo = \"restart s1\"\n\

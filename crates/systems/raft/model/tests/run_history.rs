@@ -15,7 +15,7 @@ fn digest_at(sim: &mut Simulation, at_us: u64) -> String {
 const SECOND: u64 = 1_000_000;
 
 #[test]
-fn digest_is_independent_of_slicing() {
+fn digest_is_independent_of_frame_rate() {
     let whole = digest_at(&mut open(&default_run()), 5 * SECOND);
     for (rate, speed_permille) in [(10, 4_000), (30, 1_000), (60, 50), (144, 250)] {
         let mut sim = open(&default_run());
@@ -164,7 +164,7 @@ fn event_log_survives_seeking() {
 
 /// Only the latest events are kept; repeated requests for the whole event log reach the beginning.
 #[test]
-fn evicted_events_are_replayed_once() {
+fn evicted_events_are_restored_without_duplicates() {
     let event_log = |sim: &mut Simulation, lines_max| {
         let lines = sim.event_log(lines_max).lines.into_iter();
         lines.map(|line| (line.step, line.node, line.text)).collect::<Vec<_>>()
@@ -213,8 +213,8 @@ fn event_log_filters_by_node() {
 
 #[test]
 fn seek_to_action_stops_at_question() {
-    // `lab`, `ask` and `say` are the stored keys for the system, a question and a caption.
-    let text = "lab = \"raft\"\n\
+    // In a scenario file, `ask` is a question and `say` a caption.
+    let text = "system = \"raft\"\n\
         [[action]]\nwhen = \"leader elected\"\ndo = \"crash leader\"\n\
         [[action]]\nat = \"3s\"\nask = \"Who leads?\"\n\
         [[action]]\nat = \"4s\"\nsay = \"Somebody does.\"\n";

@@ -170,8 +170,8 @@ fn parts(config: &Config, raft: &raft::Config, note: &Note) -> Parts {
             } else {
                 format!(" and learners {learner_names}")
             };
-            let at_once = raft.activation == Activation::OnAppend;
-            let context = data! { learners_text: learners_text, at_once: at_once };
+            let is_active_on_append = raft.activation == Activation::OnAppend;
+            let context = data! { learners_text: learners_text, at_once: is_active_on_append };
             return ("configuration_in_force", data! { joint: joint, voters: voters }, context);
         }
         Note::RefusedChange { change, reason } => {

@@ -3,7 +3,7 @@
 
 use protocol::{Canonical, Digest};
 
-use crate::{Action, Bytes, Dataset, Entry, Message, Output, Record, Reply, Tag, Timer};
+use crate::{Action, Bytes, CommandId, Dataset, Entry, Message, Output, Record, Reply, Timer};
 
 impl Canonical for Bytes {
     fn canonical(&self, digest: &mut Digest) {
@@ -23,7 +23,7 @@ impl Canonical for Dataset {
     }
 }
 
-impl Canonical for Tag {
+impl Canonical for CommandId {
     fn canonical(&self, digest: &mut Digest) {
         digest.variant(self.purpose as u64, &self.serial);
     }
@@ -54,8 +54,8 @@ impl Canonical for Reply {
 impl Canonical for Message {
     fn canonical(&self, digest: &mut Digest) {
         match self {
-            Self::Command(tag, args) => digest.variant(0, &(tag, args)),
-            Self::Reply(tag, reply) => digest.variant(1, &(tag, reply)),
+            Self::Command(command_id, args) => digest.variant(0, &(command_id, args)),
+            Self::Reply(command_id, reply) => digest.variant(1, &(command_id, reply)),
             Self::Write(write) => digest.variant(2, write),
             Self::Written(write, outcome) => digest.variant(3, &(write, outcome)),
             Self::Sync => digest.word(4),

@@ -115,7 +115,7 @@ impl Client {
             Input::Timer(Timer::Retry) => self.try_lock(now, out),
             Input::Timer(Timer::Acquire) => self.finish(EndReason::TimedOut, out),
             Input::Timer(Timer::Reply) => self.round_failed(EndReason::Unavailable, out),
-            Input::Timer(Timer::Work) => self.write(Phase::Writing { is_last: true }, out),
+            Input::Timer(Timer::Work) => self.write(Phase::Writing { then_release: true }, out),
             Input::Timer(Timer::Write) => self.finish(EndReason::WriteTimedOut, out),
             Input::Timer(Timer::Validity) => self.validity_ended(out),
             Input::Timer(Timer::Watchdog) => self.renew(now, out),
@@ -128,7 +128,7 @@ impl Client {
         match action {
             Action::Acquire(timeout) => self.acquire(now, timeout, out),
             Action::Extend => self.extend(now, out),
-            Action::Write => self.write(Phase::Writing { is_last: false }, out),
+            Action::Write => self.write(Phase::Writing { then_release: false }, out),
             Action::Release => self.finish(EndReason::Released, out),
             Action::Interrupt
                 if self.config.has_bug(Bug::OrphanWatchdog) && self.attempt.is_some() =>
@@ -150,14 +150,16 @@ impl Client {
         message: Message,
         out: &mut impl Effects<Node>,
     ) {
-        if let Message::Reply(tag, reply) = &message
-            && tag.purpose == Purpose::Console
+        if let Message::Reply(command_id, reply) = &message
+            && command_id.purpose == Purpose::Console
         {
-            return self.console_print(tag.serial, reply.clone(), out);
+            return self.console_print(command_id.serial, reply.clone(), out);
         }
         self.pending.answered(from);
         match message {
-            Message::Reply(tag, reply) => self.lock_reply(now, from, tag, &reply, out),
+            Message::Reply(command_id, reply) => {
+                self.lock_reply(now, from, command_id, &reply, out);
+            }
             Message::Written(write, outcome) => self.on_write_reply(write, outcome, out),
             Message::Master(master) if master != self.master => {
                 self.master = master;
@@ -207,7 +209,7 @@ impl Client {
     }
 
     fn on_write_reply(&mut self, write: Write, outcome: Outcome, out: &mut impl Effects<Node>) {
-        let (Phase::Writing { is_last }, Some(attempt)) = (self.phase, &self.attempt) else {
+        let (Phase::Writing { then_release }, Some(attempt)) = (self.phase, &self.attempt) else {
             return;
         };
         if attempt.number != write.acquisition {
@@ -216,7 +218,7 @@ impl Client {
         match outcome {
             Outcome::Rejected { .. } => self.finish(EndReason::Fenced, out),
             Outcome::Accepted if attempt.is_overdue => self.finish(EndReason::Expired, out),
-            Outcome::Accepted if is_last => self.finish(EndReason::Released, out),
+            Outcome::Accepted if then_release => self.finish(EndReason::Released, out),
             Outcome::Accepted => {
                 self.phase = Phase::Holding;
                 out.cancel_timer(Timer::Write);

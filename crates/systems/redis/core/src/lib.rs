@@ -27,7 +27,7 @@ pub use config::{
     Bug, Config, Deployment, FENCE_KEY, LOCK_KEY, Persistence, SENTINEL_PORT, SERVER_PORT,
 };
 pub use keyspace::{Change, Entry, Keyspace};
-pub use message::{Info, Message, Purpose, Tag};
+pub use message::{CommandId, Info, Message, Purpose};
 pub use node::{Disk, Node, Record, Timer};
 pub use note::{ClientNote, Note, SentinelNote, ServerNote};
 pub use reply::Reply;

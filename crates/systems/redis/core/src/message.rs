@@ -12,9 +12,9 @@ use crate::server::Dataset;
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Message {
     /// A client's command, with its arguments.
-    Command(Tag, Vec<Bytes>),
+    Command(CommandId, Vec<Bytes>),
     /// The server's reply.
-    Reply(Tag, Reply),
+    Reply(CommandId, Reply),
     /// A client's write to the storage.
     Write(Write),
     /// The reply to a write to the storage.
@@ -75,9 +75,9 @@ pub enum Message {
     Master(NodeId),
 }
 
-/// Matches a reply to its command. A real client does that by their order on a connection.
+/// Matches a reply to its command. A real client does that by their order on the connection.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Tag {
+pub struct CommandId {
     /// Why the client sent the command.
     pub purpose: Purpose,
     /// The client's number for it.

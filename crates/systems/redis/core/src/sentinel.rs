@@ -194,9 +194,11 @@ impl Sentinel {
                 out.send(from, Message::HelloReply);
             }
             Message::IsMasterDown { master, epoch } => {
-                let is_ours = master == self.state.master;
-                let vote = epoch.filter(|_| is_ours).and_then(|epoch| self.vote(epoch, from, out));
-                let is_down = is_ours && self.is_sdown();
+                let is_monitored_master = master == self.state.master;
+                let vote = epoch
+                    .filter(|_| is_monitored_master)
+                    .and_then(|epoch| self.vote(epoch, from, out));
+                let is_down = is_monitored_master && self.is_sdown();
                 out.send(from, Message::MasterState { master, is_down, vote });
             }
             Message::MasterState { master, is_down, vote } if master == self.state.master => {
@@ -206,7 +208,7 @@ impl Sentinel {
                 }
                 self.count_vote(from, vote, out);
             }
-            Message::Command(tag, ref args) => self.serve(from, tag, args, out),
+            Message::Command(command_id, ref args) => self.serve(from, command_id, args, out),
             Message::GetMaster => out.send(from, Message::Master(self.state.master)),
             _ => {}
         }

@@ -34,7 +34,7 @@ pub struct Server {
     has_restarted: bool,
     /// The wall clock at the time of the boot.
     booted: Micros,
-    is_delayed: bool,
+    is_in_restart_delay: bool,
     data: Dataset,
     /// The expiry time that [`Timer::Expiry`] is set for.
     next_expiry: Option<i64>,
@@ -56,7 +56,7 @@ impl Server {
             id,
             has_restarted: 0 < incarnation,
             booted: Micros(0),
-            is_delayed: false,
+            is_in_restart_delay: false,
             data: disk.data.clone(),
             next_expiry: None,
             is_dirty: false,
@@ -80,8 +80,8 @@ impl Server {
     }
 
     /// Whether the server refuses connections after a restart.
-    pub const fn is_delayed(&self) -> bool {
-        self.is_delayed
+    pub const fn is_in_restart_delay(&self) -> bool {
+        self.is_in_restart_delay
     }
 
     /// The Unix time against which keys expire, in milliseconds.
@@ -108,7 +108,7 @@ impl Server {
         match input {
             Input::Start => self.start(now, out),
             Input::Message { from, message } => self.receive(now, from, message, out),
-            Input::Closed { peer } => self.closed(peer),
+            Input::Closed { peer } => self.on_closed(peer),
             // Expiry is driven by the timer, because the clock does not advance in a model check.
             Input::Timer(Timer::Expiry) => {
                 if let Some(due_ms) = self.next_expiry.take() {
@@ -121,7 +121,7 @@ impl Server {
             }
             Input::Timer(Timer::Wait) => self.wait_timed_out(now, out),
             Input::Timer(Timer::RestartDelay) => {
-                self.is_delayed = false;
+                self.is_in_restart_delay = false;
                 out.note(ServerNote::DelayEnded.into());
                 self.tick(out);
             }
@@ -139,7 +139,7 @@ impl Server {
             let keys = self.data.keys.entries().len() as u64;
             out.note(ServerNote::Restarted { keys, delay }.into());
             if let Some(delay) = delay {
-                self.is_delayed = true;
+                self.is_in_restart_delay = true;
                 return out.set_timer(Timer::RestartDelay, Span::exactly(delay));
             }
         }
@@ -157,23 +157,23 @@ impl Server {
     #[expect(clippy::wildcard_enum_match_arm, reason = "the other messages are for other nodes")]
     fn receive(&mut self, now: Now, from: NodeId, message: Message, out: &mut impl Effects<Node>) {
         match message {
-            Message::Command(tag, _) if self.is_delayed => {
-                self.send(from, Message::Reply(tag, Reply::Disconnected), out);
+            Message::Command(command_id, _) if self.is_in_restart_delay => {
+                self.send(from, Message::Reply(command_id, Reply::Disconnected), out);
             }
-            Message::Ping | Message::ReplicaOf(_) if self.is_delayed => {
+            Message::Ping | Message::ReplicaOf(_) if self.is_in_restart_delay => {
                 self.send(from, Message::Pong(None), out);
             }
-            Message::Command(tag, args) => self.serve(now, from, tag, &args, out),
+            Message::Command(command_id, args) => self.serve(now, from, command_id, &args, out),
             Message::Ping => self.pong(from, out),
             Message::ReplicaOf(master) => {
-                self.follow(master, out);
+                self.set_master(master, out);
                 self.pong(from, out);
             }
             Message::Sync => self.accept_replica(from, out),
-            Message::Ack(offset) => self.acknowledged(now, from, offset, out),
+            Message::Ack(offset) => self.on_ack(now, from, offset, out),
             Message::FullResync(data) => self.resync(from, data, out),
             Message::Replicate { changes, id } => self.replicate(from, id, &changes, out),
-            Message::Disconnect => self.closed(from),
+            Message::Disconnect => self.on_closed(from),
             _ => {}
         }
     }

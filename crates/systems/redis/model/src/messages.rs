@@ -79,7 +79,7 @@ pub(crate) fn view(message: &Message) -> MessageView {
     let (request, routine, response) =
         ((Request, Tone::Warning), (Request, Tone::Plain), (Granted, Tone::Plain));
     let (label, (kind, tone)) = match message {
-        Message::Command(tag, args) => (command(tag.purpose, args), request),
+        Message::Command(id, args) => (command(id.purpose, args), request),
         Message::Reply(_, reply) => {
             let is_failure = matches!(
                 reply,

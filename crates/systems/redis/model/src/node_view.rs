@@ -172,7 +172,7 @@ fn client_view(world: &World<Cluster>, id: NodeId, client: &Client) -> NodeView 
 /// Whether the running masters would grant the lock to another client, or have done so.
 fn is_lost(world: &World<Cluster>, attempt: &Attempt) -> bool {
     let lacks = |id: &NodeId| {
-        world.server(*id).is_some_and(|server| !server.is_delayed())
+        world.server(*id).is_some_and(|server| !server.is_in_restart_delay())
             && world.lock(*id).is_none_or(|lock| lock.value != attempt.token)
     };
     if world.redis().deployment == Deployment::Redlock {

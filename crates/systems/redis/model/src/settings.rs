@@ -195,7 +195,7 @@ pub(crate) const SETTINGS: &[SettingSpec] = &[
         "Sentinel only: a client holds the lock only once WAIT reports this many replicas",
     ).only_with("deployment", &["sentinel"]),
     SettingSpec::new(
-        "flaw",
+        run_format::BUG_KEY,
         "Injected bug",
         SettingValues::Bug(bugs::BUGS),
         "none",

@@ -1,6 +1,6 @@
 //! Diagnoses why no client acquires the lock although a quorum is healthy. An obstacle makes a
-//! stall expected only if it was observed shortly before the time limit. `core` is the set of nodes
-//! that the fuzzer keeps healthy and connected.
+//! stall expected only if it was observed shortly before the time limit. `healthy` is the set of
+//! nodes that the fuzzer keeps healthy and connected.
 
 use protocol::{Micros, NodeId, NodeSet, majority};
 use redis::{Deployment, Phase};
@@ -51,11 +51,11 @@ pub(crate) struct Obstacles {
 }
 
 impl Obstacles {
-    pub(crate) fn observe(&mut self, world: &World<Cluster>, core: NodeSet) {
+    pub(crate) fn observe(&mut self, world: &World<Cluster>, healthy: NodeSet) {
         for (last, is_present) in [
-            (&mut self.overdue_keys, overdue_keys_block(world, core)),
-            (&mut self.unhealthy_master, unhealthy_master_replies(world, core)),
-            (&mut self.split, is_split(world, core)),
+            (&mut self.overdue_keys, overdue_keys_block(world, healthy)),
+            (&mut self.unhealthy_master, unhealthy_master_replies(world, healthy)),
+            (&mut self.split, is_split(world, healthy)),
         ] {
             if is_present {
                 *last = Some(world.now());
@@ -91,28 +91,28 @@ fn has_overdue_key(world: &World<Cluster>, server: NodeId) -> bool {
 
 /// Whether overdue keys are on every client's master, which may be a deposed one, or in Redlock
 /// leave no majority of healthy masters.
-fn overdue_keys_block(world: &World<Cluster>, core: NodeSet) -> bool {
+fn overdue_keys_block(world: &World<Cluster>, healthy: NodeSet) -> bool {
     if world.redis().deployment != Deployment::Redlock {
         let mut clients = world.redis().client_ids().iter().filter_map(|id| world.client(id));
         return clients.all(|client| has_overdue_key(world, client.master()));
     }
     let servers = world.redis().server_ids();
-    let free = servers.intersection(core).iter().filter(|id| !has_overdue_key(world, *id));
+    let free = servers.intersection(healthy).iter().filter(|id| !has_overdue_key(world, *id));
     (free.count() as u64) < majority(servers.count())
 }
 
 /// Whether a healthy Sentinel has just received a message from its master, which is not healthy.
-fn unhealthy_master_replies(world: &World<Cluster>, core: NodeSet) -> bool {
+fn unhealthy_master_replies(world: &World<Cluster>, healthy: NodeSet) -> bool {
     world.arrived().is_some_and(|id| {
-        core.contains(id.to())
-            && !core.contains(id.from())
+        healthy.contains(id.to())
+            && !healthy.contains(id.from())
             && world.sentinel(id.to()).is_some_and(|it| it.state().master == id.from())
     })
 }
 
 /// Whether a contender holds some healthy masters, is denied by others that its rivals hold, and
 /// waits for an unhealthy one. A retry delay as long as that wait would separate the contenders.
-fn is_split(world: &World<Cluster>, core: NodeSet) -> bool {
+fn is_split(world: &World<Cluster>, healthy: NodeSet) -> bool {
     let config = world.redis();
     if config.deployment != Deployment::Redlock || config.timeout <= config.retry_delay {
         return false;
@@ -123,8 +123,8 @@ fn is_split(world: &World<Cluster>, core: NodeSet) -> bool {
     };
     attempts().any(|attempt| {
         let answered = attempt.granted.union(attempt.denied).union(attempt.failed);
-        let is_waiting = !config.server_ids().without(core).without(answered).is_empty();
+        let is_waiting = !config.server_ids().without(healthy).without(answered).is_empty();
         let has_rival = attempts().any(|it| !it.granted.intersection(attempt.denied).is_empty());
-        is_waiting && has_rival && !attempt.granted.intersection(core).is_empty()
+        is_waiting && has_rival && !attempt.granted.intersection(healthy).is_empty()
     })
 }

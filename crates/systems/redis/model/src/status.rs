@@ -15,8 +15,8 @@ pub(crate) const ROLE_ALIASES: &[RoleAlias] = &[
     RoleAlias { name: "holder", find: |world| world.holders().next() },
 ];
 
-/// An example of each fact of [`script_facts`]. These are stored names.
-pub(crate) const SCRIPT_FACTS: &[&str] = &[
+/// An example condition for each of [`condition_values`]. Saved runs store these keywords.
+pub(crate) const CONDITION_EXAMPLES: &[&str] = &[
     "idle",
     "acquires",
     "waits",
@@ -77,7 +77,7 @@ fn config_epoch(world: &World<Cluster>, server: NodeId) -> Option<u64> {
 /// the role.
 pub(crate) fn accepts_writes(world: &World<Cluster>, master: NodeId) -> bool {
     let is_writable = world.server(master).is_some_and(|server| {
-        !server.is_delayed() && server.write_error(world.clocks(master)).is_none()
+        !server.is_in_restart_delay() && server.write_error(world.clocks(master)).is_none()
     });
     let uses = |id: &NodeId| {
         let sentinel_master = || world.sentinel(*id).map(|it| it.state().master);
@@ -106,10 +106,10 @@ fn replica(world: &World<Cluster>) -> Option<NodeId> {
     world.redis().server_ids().iter().find(is_replica)
 }
 
-pub(crate) fn script_facts(world: &World<Cluster>, id: NodeId) -> Fields {
+pub(crate) fn condition_values(world: &World<Cluster>, id: NodeId) -> Fields {
     let flag = |key, holds: bool| holds.then(|| (key, String::new()));
     let named = |key, node: Option<NodeId>| node.map(|node| (key, world.name(node)));
-    let facts = match world.node(id) {
+    let values = match world.node(id) {
         None => vec![],
         Some(Node::Client(client)) => vec![
             flag("idle", client.phase() == Phase::Idle),
@@ -127,7 +127,7 @@ pub(crate) fn script_facts(world: &World<Cluster>, id: NodeId) -> Fields {
             vec![
                 Some(("lock", holder.unwrap_or_else(|| "free".to_owned()))),
                 flag("leads", server.master().is_none()),
-                flag("serves", !server.is_delayed()),
+                flag("serves", !server.is_in_restart_delay()),
                 named("follows", synced.map(|(master, _)| master)),
             ]
         }
@@ -142,5 +142,5 @@ pub(crate) fn script_facts(world: &World<Cluster>, id: NodeId) -> Fields {
             vec![named("written", storage.last().map(|it| it.client))]
         }
     };
-    facts.into_iter().flatten().collect()
+    values.into_iter().flatten().collect()
 }

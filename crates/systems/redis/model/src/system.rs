@@ -53,7 +53,7 @@ pub(crate) const SPEC: Spec = Spec {
     settings: settings::SETTINGS,
     message_kinds: messages::KINDS,
     role_aliases: status::ROLE_ALIASES,
-    script_facts: status::SCRIPT_FACTS,
+    condition_examples: status::CONDITION_EXAMPLES,
     sentences: Sentences { files: &[include_str!("notes.txt")], bug_notes: bugs::BUG_NOTES },
     rules: Rules(&[include_str!("rules.txt")]),
 };
@@ -142,9 +142,8 @@ impl Description for Redis {
     fn is_holder(&self, world: &World<Cluster>, client: NodeId) -> bool {
         world.holders().any(|holder| holder == client)
     }
-
-    fn script_facts(&self, world: &World<Cluster>, node: NodeId) -> Fields {
-        status::script_facts(world, node)
+    fn condition_values(&self, world: &World<Cluster>, node: NodeId) -> Fields {
+        status::condition_values(world, node)
     }
 
     fn request_event(&self, output: &system_api::Message) -> Option<(u64, RequestEvent)> {

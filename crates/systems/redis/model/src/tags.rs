@@ -8,7 +8,7 @@ use view_model::Tag;
 /// The tag of a message; empty for periodic monitoring and replication traffic.
 pub(crate) fn message_tag(message: &Message) -> Tag {
     let tag = match message {
-        Message::Command(tag, args) => command(tag.purpose, args),
+        Message::Command(id, args) => command(id.purpose, args),
         Message::Reply(_, Reply::Error(error)) => {
             Tag::spaced("(error)", error.split_whitespace().next().unwrap_or_default())
         }

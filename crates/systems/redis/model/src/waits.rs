@@ -48,7 +48,7 @@ fn client_wait(world: &World<Cluster>, id: NodeId, client: &Client) -> Option<Wa
         Requirement::any("The lock on the master", [client.master()], COMMAND)
     };
     let obstacle = |server| {
-        if world.server(server)?.is_delayed() {
+        if world.server(server)?.is_in_restart_delay() {
             return Some("waits out its restart delay".to_owned());
         }
         let holder = world.lock(server).filter(|lock| lock.writer != id)?.writer;

@@ -29,7 +29,7 @@ fn promotes_replica_with_highest_offset() {
 }
 
 #[test]
-fn split_brain_loses_expected_writes() {
+fn min_replicas_limits_split_brain_write_loss() {
     assert_eq!(
         &*TestRun::scenario("split-brain").actor("s1").caption,
         "lost 7 writes · orders = 1"

@@ -73,7 +73,7 @@ fn forced_failover_skips_election() {
 }
 
 #[test]
-fn wrong_target_returns_redis_error() {
+fn command_to_wrong_node_returns_error() {
     let mut sim = cluster();
     for (command, reply) in [
         ("-p 6379 SENTINEL masters", "(error) ERR unknown command 'SENTINEL'"),

@@ -7,7 +7,7 @@ use system_api::{Events, Invariant, invariant};
 
 mod accuracy;
 mod completeness;
-mod disturbance;
+mod delay_cause;
 mod lists;
 mod reregistration;
 mod table;

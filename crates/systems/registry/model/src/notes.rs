@@ -23,7 +23,7 @@ pub(crate) fn data(config: &Config, note: &Note) -> NoteData {
         backend: config.settings.text("backend"),
         ttl: format_duration(registry.lease().0),
         drain: format_duration(registry.drain.0),
-        bug: config.settings.text("flaw"),
+        bug: config.settings.text(run_format::BUG_KEY),
     };
     NoteData { code, fields, context }
 }

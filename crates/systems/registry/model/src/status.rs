@@ -16,8 +16,8 @@ pub(crate) const ROLE_ALIASES: &[RoleAlias] = &[
     RoleAlias { name: "spare", find: |world| in_phase(world, InstancePhase::Stopped) },
 ];
 
-/// An example of each predicate on a node that scripts can wait for: see [`script_facts`].
-pub(crate) const SCRIPT_FACTS: &[&str] = &[
+/// An example of each predicate on a node that scripts can wait for: see [`condition_values`].
+pub(crate) const CONDITION_EXAMPLES: &[&str] = &[
     "passing i1",
     "critical i1",
     "lacks i1",
@@ -53,7 +53,7 @@ fn in_phase(world: &World<Cluster>, target: InstancePhase) -> Option<NodeId> {
     world.registry().instance_ids().iter().find(matches)
 }
 
-pub(crate) fn script_facts(world: &World<Cluster>, id: NodeId) -> Fields {
+pub(crate) fn condition_values(world: &World<Cluster>, id: NodeId) -> Fields {
     match world.node(id) {
         None => Fields::new(),
         Some(Node::Server(server)) => {
@@ -79,8 +79,8 @@ fn instance_fields<const N: usize>(
     world: &World<Cluster>,
     sets: [(&'static str, NodeSet); N],
 ) -> Fields {
-    let facts = |(key, set): (_, NodeSet)| set.iter().map(move |id| (key, world.name(id)));
-    sets.into_iter().flat_map(facts).collect()
+    let values = |(key, set): (_, NodeSet)| set.iter().map(move |id| (key, world.name(id)));
+    sets.into_iter().flat_map(values).collect()
 }
 
 fn table_fields(world: &World<Cluster>, id: NodeId) -> Fields {

@@ -54,7 +54,7 @@ pub(crate) const SPEC: Spec = Spec {
     settings: settings::SETTINGS,
     message_kinds: messages::KINDS,
     role_aliases: status::ROLE_ALIASES,
-    script_facts: status::SCRIPT_FACTS,
+    condition_examples: status::CONDITION_EXAMPLES,
     sentences: Sentences {
         files: &[include_str!("notes.txt"), raft_view::SENTENCES],
         bug_notes: bugs::NOTES,
@@ -168,8 +168,8 @@ impl Description for Registry {
         self.leader_election(config).map(|_| nodes::core_config(config).etcd.election_timeout())
     }
 
-    fn script_facts(&self, world: &World<Cluster>, node: NodeId) -> Fields {
-        status::script_facts(world, node)
+    fn condition_values(&self, world: &World<Cluster>, node: NodeId) -> Fields {
+        status::condition_values(world, node)
     }
 
     fn request_event(&self, output: &system_api::Message) -> Option<(u64, RequestEvent)> {

@@ -70,10 +70,10 @@ pub(crate) fn diagnosis(world: &World<Cluster>) -> Option<String> {
     if servers.iter().all(|server| outage(world, server, callers).is_some()) {
         return Some("The registry is unavailable: callers get no new instance lists".to_owned());
     }
-    let keeps_dead = |id: &NodeId| {
+    let lists_dead_instance = |id: &NodeId| {
         let is_dead = |row: &Row| world.node(row.endpoint.registration.instance).is_none();
         world.server(*id).is_some_and(Server::is_preserving) && world.rows(*id).iter().any(is_dead)
     };
-    let name = world.name(servers.iter().find(keeps_dead)?);
+    let name = world.name(servers.iter().find(lists_dead_instance)?);
     Some(format!("Self-preservation: {name} keeps listing an instance that is down"))
 }

@@ -17,7 +17,7 @@ fn crashed_instance_critical_before_removal() {
 }
 
 #[test]
-fn deregister_after_limits_critical_time() {
+fn critical_instance_is_deregistered_after_timeout() {
     let slow =
         "heartbeat=20s ttl=60s eviction-interval=20s poll-interval=5min request-interval=off";
     for (limit, minutes, is_kept) in [("off", 300, true), ("2h", 120, true), ("2h", 123, false)] {
@@ -95,7 +95,7 @@ fn eureka_cache_delays_add_up() {
 }
 
 #[test]
-fn read_guard_prevents_empty_lists() {
+fn restarted_registry_refuses_reads_until_caught_up() {
     for backend in ["consistent stale-reads=on", "available response-cache=off", "single"] {
         for (guard, targets) in [("off", ""), ("on", "i1 i2 i3")] {
             let mut run = Deployment::new(&format!("backend={backend} read-guard={guard} ttl=30s"));

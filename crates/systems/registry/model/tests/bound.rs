@@ -24,21 +24,21 @@ fn check(settings: &str) {
 }
 
 #[test]
-fn single_server_meets_failure_bound() {
+fn single_server_drops_dead_instance_in_time() {
     check("discovery=poll");
     check("discovery=watch");
     check("discovery=watch ttl=30s check-interval=1s check-timeout=500ms");
 }
 
 #[test]
-fn etcd_meets_failure_bound() {
+fn etcd_drops_dead_instance_in_time() {
     check("backend=consistent discovery=poll");
     check("backend=consistent discovery=poll stale-reads=on");
     check("backend=consistent discovery=watch");
 }
 
 #[test]
-fn eureka_meets_failure_bound() {
+fn eureka_drops_dead_instance_in_time() {
     let peers = "backend=available self-preservation=off response-cache=700ms";
     check(peers);
     check(&format!("{peers} doubled-lease=on balancer-cache=1300ms"));

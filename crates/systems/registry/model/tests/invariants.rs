@@ -97,7 +97,7 @@ fn detects_non_monotonic_reads() {
 }
 
 #[test]
-fn unconditional_invariants_detect_bugs() {
+fn detects_health_watch_and_eviction_bugs() {
     let recovery = [("pause i1", 5_000), ("resume i1", 1_000)];
     assert_detects("silent-recovery", "Reliable Watch", "discovery=watch", &recovery);
     assert_detects("ignore-health", "Healthy Routing", "", &[("crash i1", 8_000)]);

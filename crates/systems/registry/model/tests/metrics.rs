@@ -9,7 +9,7 @@ const SECOND: u64 = 1_000_000;
 
 /// Runs for 20 s, injects the faults, and runs for `seconds` more.
 fn run_with_faults(config: &str, faults: &[&str], seconds: u64) -> TestSimulation {
-    let saved = file::read(&format!("lab = 'registry'\nconfig = {{ {config} }}")).expect(config);
+    let saved = file::read(&format!("system = 'registry'\nconfig = {{ {config} }}")).expect(config);
     let mut run = TestSimulation::at(&saved, 20 * SECOND);
     for fault in faults {
         run.act(fault, 0);
@@ -27,7 +27,7 @@ fn leadership(run: &mut TestSimulation) -> Leadership {
 }
 
 #[test]
-fn failure_window_counts_link_faults() {
+fn unreachable_instance_counts_as_failed() {
     let losses =
         ["lose request 1000 to i2", "lose response 1000 from i2", "delay c1 i2 constant 2s"];
     for fault in ["cut c1 i2", "cut c1 > i2", "cut i2 > c1", "clog c1 i2"].into_iter().chain(losses)
@@ -72,7 +72,7 @@ fn only_etcd_has_leader_metrics() {
 }
 
 #[test]
-fn cache_age_counts_missed_changes() {
+fn cache_age_grows_while_watch_misses_changes() {
     let config = "backend = 'consistent', spares = 2, callers = 3, discovery = 'watch', \
                   poll-interval = '1s'";
     let mut hung = run_with_faults(config, &["fsync r2 constant 60s"], 1);
@@ -88,7 +88,7 @@ fn cache_age_counts_missed_changes() {
 }
 
 #[test]
-fn cache_age_counts_partitioned_peer() {
+fn cache_age_grows_behind_partitioned_peer() {
     let config = "backend = 'available', spares = 1, poll-interval = '1s', response-cache = 'off'";
     let mut run = run_with_faults(config, &["partition r2 c2 i2"], 1);
     assert_eq!(seconds(run.act("i4 register", 20_500), "cache_age"), 20);

@@ -70,7 +70,7 @@ fn lossless_scenarios_fail_no_requests() {
 }
 
 #[test]
-fn auto_pace_skips_ttl_wait() {
+fn auto_speed_fast_forwards_through_ttl() {
     let mut run = TestSimulation::scenario("stale-cache");
     let simulation = &mut run.seek(27_000_000).0;
     let (mut pace, mut now_ms) = (Pace::new(simulation, 0.0, Pace::STEPS_AHEAD), 0.0);

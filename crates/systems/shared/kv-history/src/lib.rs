@@ -1,7 +1,7 @@
 //! Converts the outputs of key-value clients into a history for the linearizability checker
 //! (`docs/reference/history.md`).
 
-use kv_store::{Answer, ClientOutput, Operation as KvOperation, Word};
+use kv_store::{Answer, ClientOutput, Operation as KvOperation, ShortString};
 use verify::linearizability::{Completion, HistoryEvent, Key, Operation, Value};
 
 /// Why a client drops a command, as the rest of a sentence that begins with its name.
@@ -52,6 +52,6 @@ pub fn completion(answer: Answer) -> Completion {
     }
 }
 
-fn value_of(word: &Word) -> Value {
-    Value::from(word.as_str())
+fn value_of(string: &ShortString) -> Value {
+    Value::from(string.as_str())
 }

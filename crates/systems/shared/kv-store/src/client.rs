@@ -239,7 +239,7 @@ impl Client {
             ) => Message::Read { serial: request.serial, key, mode },
             (_, _) => Message::Request(Rc::clone(request)),
         };
-        out.send_at_once(*server, message);
+        out.send_immediately(*server, message);
         out.set_timer(ClientTimer::Timeout, Span::exactly(self.workload.timeout));
     }
 

@@ -16,9 +16,9 @@ mod machine;
 mod message;
 mod note;
 mod request;
+mod short_string;
 mod snapshot;
 mod text;
-mod word;
 mod workload;
 
 pub use client::{Client, Phase};
@@ -28,6 +28,6 @@ pub use machine::{Answer, Applied, Machine, Operation, SessionId};
 pub use message::{Message, Outcome, ReadMode};
 pub use note::ClientNote;
 pub use request::{Command, Request, Serial};
+pub use short_string::{ShortString, ShortStringError};
 pub use snapshot::Sessions;
-pub use word::{Word, WordError};
 pub use workload::{Workload, generated_operation};

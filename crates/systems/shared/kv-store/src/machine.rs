@@ -6,7 +6,7 @@ use std::fmt;
 use protocol::{Canonical, Digest, SortedMap};
 
 use crate::request::Serial;
-use crate::word::Word;
+use crate::short_string::ShortString;
 
 /// An operation that a client can request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -14,35 +14,35 @@ pub enum Operation {
     /// Set a key.
     Put {
         /// The key.
-        key: Word,
+        key: ShortString,
         /// The new value.
-        value: Word,
+        value: ShortString,
     },
     /// Read a key.
     Get {
         /// The key.
-        key: Word,
+        key: ShortString,
     },
     /// Remove a key.
     Delete {
         /// The key.
-        key: Word,
+        key: ShortString,
     },
     /// Set a key if it has the expected value.
     CompareAndSet {
         /// The key.
-        key: Word,
+        key: ShortString,
         /// The value that the key must have.
-        expected: Word,
+        expected: ShortString,
         /// The new value.
-        value: Word,
+        value: ShortString,
     },
-    /// Append to the value of a key, if the result fits in a [`Word`].
+    /// Append to the value of a key, if the result fits in a [`ShortString`].
     Append {
         /// The key.
-        key: Word,
+        key: ShortString,
         /// The value to append.
-        value: Word,
+        value: ShortString,
     },
     /// Open a session (thesis §6.3, `RegisterClient`).
     Register,
@@ -58,9 +58,9 @@ pub enum Answer {
     /// The write succeeded.
     Done,
     /// The value read; none if the key has no value.
-    Value(Option<Word>),
+    Value(Option<ShortString>),
     /// The key had this value instead of the expected one; nothing was changed.
-    Mismatch(Option<Word>),
+    Mismatch(Option<ShortString>),
     /// The appended value would be too long; nothing was changed.
     TooLong,
     /// The session is open.
@@ -75,7 +75,7 @@ pub enum Answer {
 /// The state of the store.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Machine {
-    pub(crate) values: SortedMap<Word, Word>,
+    pub(crate) values: SortedMap<ShortString, ShortString>,
     pub(crate) sessions: SortedMap<SessionId, Session>,
 }
 
@@ -153,7 +153,7 @@ impl Machine {
     }
 
     /// The value of a key.
-    pub fn read(&self, key: Word) -> Option<Word> {
+    pub fn read(&self, key: ShortString) -> Option<ShortString> {
         self.values.get(key).copied()
     }
 
@@ -192,7 +192,7 @@ impl Machine {
     }
 
     /// Every key with its value, in the order of the keys.
-    pub fn contents(&self) -> impl Iterator<Item = (Word, Word)> {
+    pub fn contents(&self) -> impl Iterator<Item = (ShortString, ShortString)> {
         self.values.iter().map(|(key, value)| (key, *value))
     }
 }
@@ -204,7 +204,7 @@ impl Operation {
     }
 
     /// The key that it reads or changes, if any.
-    pub const fn key(&self) -> Option<Word> {
+    pub const fn key(&self) -> Option<ShortString> {
         match self {
             Self::Put { key, .. }
             | Self::Get { key }
@@ -259,8 +259,8 @@ mod tests {
 
     #[test]
     fn operations_return_expected_results() {
-        let word = |text: &str| text.parse::<Word>().unwrap();
-        let (x, one, two) = (word("x"), word("1"), word("2"));
+        let string = |text: &str| text.parse::<ShortString>().unwrap();
+        let (x, one, two) = (string("x"), string("1"), string("2"));
         let mut machine = Machine::default();
         let cas = |expected, value| Operation::CompareAndSet { key: x, expected, value };
         for (operation, answer) in [
@@ -272,8 +272,8 @@ mod tests {
             (cas(one, two), Answer::Done),
             (Operation::Get { key: x }, Answer::Value(Some(two))),
             (Operation::Append { key: x, value: one }, Answer::Done),
-            (Operation::Get { key: x }, Answer::Value(Some(word("21")))),
-            (Operation::Append { key: x, value: word("fourteen-signs") }, Answer::TooLong),
+            (Operation::Get { key: x }, Answer::Value(Some(string("21")))),
+            (Operation::Append { key: x, value: string("fourteen-signs") }, Answer::TooLong),
             (Operation::Delete { key: x }, Answer::Done),
             (Operation::Append { key: x, value: one }, Answer::Done),
             (Operation::Delete { key: x }, Answer::Done),
@@ -285,8 +285,8 @@ mod tests {
 
     #[test]
     fn session_deduplicates_requests() {
-        let word = |text: &str| text.parse::<Word>().unwrap();
-        let append = Operation::Append { key: word("x"), value: word("a") };
+        let string = |text: &str| text.parse::<ShortString>().unwrap();
+        let append = Operation::Append { key: string("x"), value: string("a") };
         let mut machine = Machine::default();
         let Answer::Registered(id) = machine.register(1) else { panic!("registration succeeds") };
         for (index, serial, expected) in [
@@ -298,7 +298,7 @@ mod tests {
             assert_eq!(machine.apply_once(index, id, Serial(serial), append), expected, "{index}");
         }
         let contents: Vec<_> = machine.contents().collect();
-        assert_eq!(contents, [(word("x"), word("aa"))], "two requests, four entries");
+        assert_eq!(contents, [(string("x"), string("aa"))], "two requests, four entries");
         let unknown = machine.apply_once(6, SessionId(99), Serial(1), append);
         assert_eq!(unknown, Applied::Duplicate(Answer::NoSession));
     }

@@ -4,7 +4,7 @@ use protocol::{Canonical, Digest, NodeId};
 
 use crate::machine::{Answer, SessionId};
 use crate::request::{Request, Serial};
-use crate::word::Word;
+use crate::short_string::ShortString;
 
 /// A message between a client and a server.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -16,7 +16,7 @@ pub enum Message {
         /// The serial number of the request.
         serial: Serial,
         /// The key to read.
-        key: Word,
+        key: ShortString,
         /// The read mode.
         mode: ReadMode,
     },
@@ -50,7 +50,7 @@ pub enum Outcome {
     /// The value was read without a log entry.
     Read {
         /// The value; none if the key has no value.
-        value: Option<Word>,
+        value: Option<ShortString>,
         /// The read mode, which may differ from the requested one.
         mode: ReadMode,
     },

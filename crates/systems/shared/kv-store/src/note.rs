@@ -5,7 +5,7 @@ use protocol::NodeId;
 use crate::machine::{Answer, SessionId};
 use crate::message::ReadMode;
 use crate::request::Request;
-use crate::word::Word;
+use crate::short_string::ShortString;
 
 /// An action of a client.
 #[expect(missing_docs, reason = "each variant documents its fields")]
@@ -18,7 +18,7 @@ pub enum ClientNote {
     /// Received the result of an applied operation.
     ReceivedReply { request: Request, answer: Answer },
     /// Received a value that was read without a log entry.
-    ReceivedRead { request: Request, value: Option<Word>, mode: ReadMode },
+    ReceivedRead { request: Request, value: Option<ShortString>, mode: ReadMode },
     /// Was redirected by `by`, and will retry at `to`.
     Redirected { by: NodeId, to: NodeId },
     /// Gave up without learning the outcome.

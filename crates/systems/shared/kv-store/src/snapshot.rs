@@ -6,7 +6,7 @@ use std::rc::Rc;
 
 use crate::machine::{Answer, Machine, Session, SessionId};
 use crate::request::Serial;
-use crate::word::Word;
+use crate::short_string::ShortString;
 
 /// Whether a snapshot contains the sessions.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -23,8 +23,8 @@ impl Machine {
         let mut bytes = Vec::new();
         write_u64(self.values.len() as u64, &mut bytes);
         for (key, value) in self.values.iter() {
-            write_word(key, &mut bytes);
-            write_word(*value, &mut bytes);
+            write_string(key, &mut bytes);
+            write_string(*value, &mut bytes);
         }
         let kept = match sessions {
             Sessions::Saved => self.sessions.len(),
@@ -48,8 +48,8 @@ impl Machine {
         let mut rest = Reader(bytes);
         let mut machine = Self::default();
         for _ in 0..rest.number() {
-            let key = rest.word().expect("a key is a word");
-            machine.values.insert(key, rest.word().expect("a value is a word"));
+            let key = rest.string().expect("a key is not empty");
+            machine.values.insert(key, rest.string().expect("a value is not empty"));
         }
         for _ in 0..rest.number() {
             let id = SessionId(rest.number());
@@ -65,19 +65,19 @@ fn write_u64(value: u64, bytes: &mut Vec<u8>) {
     bytes.extend(value.to_le_bytes());
 }
 
-/// A word is never empty, so the empty string encodes `None`.
-fn write_word(word: Word, bytes: &mut Vec<u8>) {
-    write_str(word.as_str(), bytes);
+/// A key or a value is never empty, so the empty string encodes `None`.
+fn write_string(string: ShortString, bytes: &mut Vec<u8>) {
+    write_str(string.as_str(), bytes);
 }
 
 fn write_str(text: &str, bytes: &mut Vec<u8>) {
-    bytes.push(u8::try_from(text.len()).expect("a word has at most 15 bytes"));
+    bytes.push(u8::try_from(text.len()).expect("a string has at most 15 bytes"));
     bytes.extend(text.as_bytes());
 }
 
 fn write_answer(answer: Answer, bytes: &mut Vec<u8>) {
-    let write_optional = |value: Option<Word>, bytes: &mut Vec<u8>| {
-        write_str(value.as_ref().map_or("", Word::as_str), bytes);
+    let write_optional = |value: Option<ShortString>, bytes: &mut Vec<u8>| {
+        write_str(value.as_ref().map_or("", ShortString::as_str), bytes);
     };
     match answer {
         Answer::Done => bytes.push(1),
@@ -119,19 +119,19 @@ impl Reader<'_> {
         Serial(u32::try_from(self.number()).expect("a serial number was saved"))
     }
 
-    fn word(&mut self) -> Option<Word> {
+    fn string(&mut self) -> Option<ShortString> {
         let len = usize::from(self.byte());
         let (first, rest) = self.0.split_at(len);
         self.0 = rest;
-        let text = std::str::from_utf8(first).expect("a word is ASCII");
-        (len > 0).then(|| text.parse().expect("a valid word was saved"))
+        let text = std::str::from_utf8(first).expect("the bytes are ASCII");
+        (len > 0).then(|| text.parse().expect("a valid string was saved"))
     }
 
     fn answer(&mut self) -> Answer {
         match self.byte() {
             1 => Answer::Done,
-            2 => Answer::Value(self.word()),
-            3 => Answer::Mismatch(self.word()),
+            2 => Answer::Value(self.string()),
+            3 => Answer::Mismatch(self.string()),
             4 => Answer::TooLong,
             5 => Answer::Registered(SessionId(self.number())),
             6 => Answer::NoSession,
@@ -147,8 +147,8 @@ mod tests {
 
     #[test]
     fn snapshot_round_trips() {
-        let word = |text: &str| text.parse::<Word>().unwrap();
-        let (x, y) = (word("x"), word("fifteen-letters"));
+        let string = |text: &str| text.parse::<ShortString>().unwrap();
+        let (x, y) = (string("x"), string("fifteen-letters"));
         let mut machine = Machine::default();
         for id in 1..=7 {
             machine.register(id);

@@ -4,22 +4,23 @@ use std::fmt;
 
 use crate::machine::{Answer, Operation};
 use crate::message::ReadMode;
-use crate::word::Word;
+use crate::short_string::ShortString;
 
 impl Operation {
     /// Parses the tokens of a command such as `put x 7`.
     pub fn parse(tokens: &[&str]) -> Result<Self, String> {
         let usage = "put x 7, get x, delete x or cas x 7 8, optionally followed by “to s1”";
-        let word = |text: &str| text.parse::<Word>().map_err(|error| format!("“{text}” {error}"));
+        let parse =
+            |text: &str| text.parse::<ShortString>().map_err(|error| format!("“{text}” {error}"));
         Ok(match tokens {
-            ["put", key, value] => Self::Put { key: word(key)?, value: word(value)? },
-            ["append", key, value] => Self::Append { key: word(key)?, value: word(value)? },
-            ["get", key] => Self::Get { key: word(key)? },
-            ["delete", key] => Self::Delete { key: word(key)? },
+            ["put", key, value] => Self::Put { key: parse(key)?, value: parse(value)? },
+            ["append", key, value] => Self::Append { key: parse(key)?, value: parse(value)? },
+            ["get", key] => Self::Get { key: parse(key)? },
+            ["delete", key] => Self::Delete { key: parse(key)? },
             ["cas", key, expected, value] => Self::CompareAndSet {
-                key: word(key)?,
-                expected: word(expected)?,
-                value: word(value)?,
+                key: parse(key)?,
+                expected: parse(expected)?,
+                value: parse(value)?,
             },
             _ => return Err(format!("Enter an operation such as {usage}")),
         })

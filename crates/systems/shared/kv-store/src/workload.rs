@@ -5,7 +5,7 @@ use protocol::{Micros, NodeId, Span};
 use crate::machine::Operation;
 use crate::message::ReadMode;
 use crate::request::Serial;
-use crate::word::Word;
+use crate::short_string::ShortString;
 
 /// Client settings: think time, timeouts and retries.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -28,10 +28,10 @@ pub struct Workload {
 
 /// The default workload: a fixed cycle of operations, different from client to client.
 pub fn generated_operation(client: NodeId, serial: Serial) -> Operation {
-    let word = |text: &str| text.parse::<Word>().expect("a valid word");
+    let string = |text: &str| text.parse::<ShortString>().expect("the string is short");
     let n = serial.0 & 0xf_ffff;
-    let key = word(["x", "y", "z"][(n as usize / 4 + usize::from(client.0)) % 3]);
-    let value = |n: u32| Word::number(n % 1_000);
+    let key = string(["x", "y", "z"][(n as usize / 4 + usize::from(client.0)) % 3]);
+    let value = |n: u32| ShortString::number(n % 1_000);
     match n % 4 {
         0 => Operation::Put { key, value: value(n) },
         1 => Operation::Get { key },

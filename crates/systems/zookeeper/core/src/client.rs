@@ -226,7 +226,7 @@ impl Client {
 
     fn send_packet(&self, server: NodeId, packet: ToServer, out: &mut impl Effects<Node>) {
         let connection = self.connection;
-        out.send_at_once(server, Message::ToServer { connection, packet });
+        out.send_immediately(server, Message::ToServer { connection, packet });
         self.set_ping(out);
     }
 
@@ -469,7 +469,7 @@ impl Client {
         let Some(server) = self.server() else { return };
         out.note(Note::Client(ClientNote::Suspended { server, reason }));
         let connection = self.connection;
-        out.send_at_once(server, Message::ToServer { connection, packet: ToServer::Close });
+        out.send_immediately(server, Message::ToServer { connection, packet: ToServer::Close });
         self.link = Link::Idle;
         if self.is_closing() {
             self.abandon_session(out);

@@ -114,7 +114,7 @@ impl Server {
             Some((session, password)) if password != Password::generate(session) => {
                 out.note(Note::Server(ServerNote::WrongPassword { client, session }));
                 let packet = ToClient::Connected { session: None };
-                out.send_at_once(client, Message::ToClient { connection, packet });
+                out.send_immediately(client, Message::ToClient { connection, packet });
             }
             Some((session, _)) => {
                 let (state, queue) = (ConnectionState::Revalidating, VecDeque::new());
@@ -168,7 +168,7 @@ impl Server {
             self.on_revalidated(now, session, timeout_ms, out);
         } else {
             let packet = PeerPacket::Revalidated { session, timeout_ms };
-            out.send_at_once(from, Message::Peer { epoch: established.epoch, packet });
+            out.send_immediately(from, Message::Peer { epoch: established.epoch, packet });
         }
     }
 
@@ -372,7 +372,7 @@ impl Server {
     pub(crate) fn send(&self, client: NodeId, packet: ToClient, out: &mut impl Effects<Node>) {
         if let Some(conn) = self.clients.get(client) {
             let connection = conn.connection;
-            out.send_at_once(client, Message::ToClient { connection, packet });
+            out.send_immediately(client, Message::ToClient { connection, packet });
         }
     }
 
@@ -401,5 +401,5 @@ struct ConnectRequest {
 /// Refuses a client, which then tries another server.
 fn refuse(client: NodeId, connection: Connection, note: ServerNote, out: &mut impl Effects<Node>) {
     out.note(Note::Server(note));
-    out.send_at_once(client, Message::ToClient { connection, packet: ToClient::Close });
+    out.send_immediately(client, Message::ToClient { connection, packet: ToClient::Close });
 }

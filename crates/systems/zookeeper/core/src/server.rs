@@ -318,7 +318,7 @@ impl Server {
         } else {
             // A request is not binding, so it need not wait for the disk.
             let message = Message::Peer { epoch: established.epoch, packet };
-            out.send_at_once(established.leader, message);
+            out.send_immediately(established.leader, message);
         }
     }
 
@@ -425,7 +425,7 @@ impl Server {
             self.on_synced(session, cxid, out);
         } else {
             let packet = PeerPacket::Synced { session, cxid };
-            out.send_at_once(to, Message::Peer { epoch: established.epoch, packet });
+            out.send_immediately(to, Message::Peer { epoch: established.epoch, packet });
         }
     }
 

@@ -9,13 +9,13 @@ mod arrivals;
 mod clients;
 mod durable;
 mod history;
-mod image;
 mod integrity;
 mod leadership;
 mod lost_wakeup;
 mod order;
 mod recipe;
 mod sequence;
+mod system_image;
 mod timing;
 mod trees;
 mod watches;
@@ -116,7 +116,7 @@ fn tree_and_client_invariants() -> Vec<Invariant> {
             "A server is never behind the last zxid that one of its clients has seen",
             "Hunt et al. §4.4; ZooKeeper Programmer's Guide, Consistency Guarantees",
         )
-        .stateless(image::single_system_image),
+        .stateless(system_image::single_system_image),
         invariant(
             "Session ownership",
             "A client leads or takes a lock only with a znode of its current session",

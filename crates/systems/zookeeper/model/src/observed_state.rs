@@ -118,7 +118,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn counts_and_owners_survive_restart() {
+    fn notification_count_and_session_owner_survive_restart() {
         let (client, session) = (NodeId(3), SessionId(7));
         let connected = ClientNote::Connected { server: NodeId(0), session, timeout_ms: 1 };
         let event = WatchEvent { kind: EventKind::Deleted, path: Path::new("/a") };

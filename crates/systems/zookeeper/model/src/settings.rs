@@ -128,7 +128,7 @@ pub(crate) const SETTINGS: &[SettingSpec] = &[
         "When off, create -t fails with Unimplemented (zookeeper.extendedTypesEnabled)",
     ),
     SettingSpec::new(
-        "flaw",
+        run_format::BUG_KEY,
         "Injected bug",
         SettingValues::Bug(BUGS),
         "none",

@@ -33,7 +33,7 @@ fn rewrite(config: &Config, line: PastedLine<'_>) -> Result<String, String> {
     } else {
         in_prompt.map(str::trim)
     };
-    if let Some(address) = address.filter(|address| chooses_server(config, address)) {
+    if let Some(address) = address.filter(|address| names_one_server(config, address)) {
         return Err(format!(
             "A client chooses its server itself. Remove {address}, and move it with connect s2"
         ));
@@ -49,7 +49,7 @@ fn rewrite(config: &Config, line: PastedLine<'_>) -> Result<String, String> {
 }
 
 /// Whether an address means one particular server, rather than the ensemble.
-fn chooses_server(config: &Config, address: &str) -> bool {
+fn names_one_server(config: &Config, address: &str) -> bool {
     let (host, port) = address.rsplit_once(':').unwrap_or((address, "2181"));
     let is_chroot = address.contains('/');
     is_chroot || !address.contains(',') && (port != "2181" || config.roster.node(host).is_some())

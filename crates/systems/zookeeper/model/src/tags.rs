@@ -1,5 +1,5 @@
-//! The short labels drawn on messages, with the packet names of `Leader.java` and the commands of
-//! `zkCli`.
+//! Tags: the short labels drawn on messages, with the packet names of `Leader.java` and the
+//! commands of `zkCli`.
 
 use view_model::Tag;
 use zab::{FromLeader, FromLearner, ServerState};

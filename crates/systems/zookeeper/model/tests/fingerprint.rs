@@ -14,7 +14,7 @@ use verify::SystemUnderTest;
 use crate::support::saved_run;
 
 /// A world with a stopped clock, after all servers and clients have started.
-fn started(servers: u8, clients: u8, settings: &[(&str, &str)]) -> World<Cluster> {
+fn started_world(servers: u8, clients: u8, settings: &[(&str, &str)]) -> World<Cluster> {
     let [server_count, client_count] = [servers, clients].map(|count| count.to_string());
     let counts = [("servers", &*server_count), ("clients", &*client_count)];
     let run = saved_run(&[&counts, settings].concat(), &[]);
@@ -64,7 +64,7 @@ fn choices(world: &World<Cluster>) -> Vec<Choice<Node>> {
 }
 
 /// The result of each choice: the fingerprint after it, and the outputs of nodes.
-fn behaviour(world: &World<Cluster>) -> Vec<(u64, Vec<String>)> {
+fn successors(world: &World<Cluster>) -> Vec<(u64, Vec<String>)> {
     let successor = |choice| {
         let mut world = world.clone();
         let events = apply(&mut world, choice);
@@ -100,7 +100,7 @@ fn count_merges(from: World<Cluster>, states: usize) -> usize {
                 Some(other) if other.digest() != next.digest() => {
                     merges += 1;
                     assert!(hosts_equal(other, &next), "after {choice:?}");
-                    assert_eq!(behaviour(other), behaviour(&next), "after {choice:?}");
+                    assert_eq!(successors(other), successors(&next), "after {choice:?}");
                 }
                 None if visited.len() < states => {
                     visited.insert(next.fingerprint(), next.clone());
@@ -116,7 +116,7 @@ fn count_merges(from: World<Cluster>, states: usize) -> usize {
 /// States of a run with a running clock, one after every `every` steps. Its clients use watches,
 /// ephemeral and sequential znodes, and a lock.
 fn sample_states(servers: u8, every: u64, count: usize) -> Vec<World<Cluster>> {
-    let mut world = started(servers, 2, &[("session", "1s")]);
+    let mut world = started_world(servers, 2, &[("session", "1s")]);
     for command in ["c1 lock /lock", "c2 lock /lock", "c2 get -w /", "c1 create -s -e /n-"] {
         run_command(&mut world, command);
     }
@@ -133,7 +133,7 @@ fn sample_states(servers: u8, every: u64, count: usize) -> Vec<World<Cluster>> {
 
 #[test]
 fn equal_fingerprints_have_equal_successors() {
-    let merges = count_merges(started(3, 1, &[]), 300);
+    let merges = count_merges(started_world(3, 1, &[]), 300);
     assert!(merges > 300, "only {merges} merges after startup");
     let merges: usize =
         sample_states(3, 17, 12).into_iter().map(|state| count_merges(state, 40)).sum();
@@ -142,7 +142,7 @@ fn equal_fingerprints_have_equal_successors() {
 
 #[test]
 fn fingerprint_ignores_delivery_order() {
-    let (mut one, mut other) = (started(3, 1, &[]), started(3, 1, &[]));
+    let (mut one, mut other) = (started_world(3, 1, &[]), started_world(3, 1, &[]));
     [1, 2].into_iter().for_each(|to| drop(apply(&mut one, deliver_first(0, to))));
     [2, 1].into_iter().for_each(|to| drop(apply(&mut other, deliver_first(0, to))));
     assert_eq!(one.fingerprint(), other.fingerprint());
@@ -151,7 +151,7 @@ fn fingerprint_ignores_delivery_order() {
 
 #[test]
 fn different_states_have_different_fingerprints() {
-    let base = started(3, 1, &[]);
+    let base = started_world(3, 1, &[]);
     let id = PacketId::new(NodeId(0), NodeId(1), 1);
     for choice in [
         deliver_first(0, 1),
@@ -169,7 +169,7 @@ fn different_states_have_different_fingerprints() {
 
 /// An ensemble of one server, after these further steps.
 fn standalone(commands: &[&str]) -> World<Cluster> {
-    let mut world = started(1, 1, &[]);
+    let mut world = started_world(1, 1, &[]);
     let connect =
         ["timeout s1 finalize", "sync s1", "deliver c1>s1#1", "sync s1", "deliver s1>c1#1"];
     for command in connect.iter().chain(commands) {
@@ -189,6 +189,6 @@ fn fingerprint_includes_watches() {
 
 #[test]
 fn fingerprint_is_platform_independent() {
-    assert_eq!(format!("{:016x}", started(3, 1, &[]).fingerprint()), "8bdf67728e1e1d77");
-    assert_eq!(started(3, 1, &[]).now(), Micros(0));
+    assert_eq!(format!("{:016x}", started_world(3, 1, &[]).fingerprint()), "8bdf67728e1e1d77");
+    assert_eq!(started_world(3, 1, &[]).now(), Micros(0));
 }

@@ -50,7 +50,7 @@ fn shrinking_preserves_violation() {
         assert_eq!(replayed.violations()[0].invariant.name, invariant);
         assert_eq!(found.map(|found| found.step), Some(replayed.violations()[0].step));
         let mut correct = shrunk;
-        correct.config.retain(|setting| setting.key != "flaw");
+        correct.config.retain(|setting| setting.key != run_format::BUG_KEY);
         assert_eq!(replay(&correct, u64::MAX).violations(), &[], "without the bug");
     }
 }
@@ -66,7 +66,7 @@ fn shrinking_ignores_runs_without_stall() {
 /// A server outside the healthy quorum resends its vote as often as the others, but a second
 /// earlier. The healthy server that receives it never resends its own, until all faults are healed.
 #[test]
-fn vote_suppression_is_not_a_violation() {
+fn vote_resend_blocked_by_faulty_server_is_expected() {
     let outcome = (FUZZER.run)(1_191_902, None);
     assert_eq!(outcome.failure, None);
     let mut report = Report::new(FUZZER.coverage_goals, FUZZER.stall_causes);

@@ -132,7 +132,7 @@ const SCRIPTS: &[Case] = &[
 
 impl Case {
     fn run(&self) -> SavedRun {
-        let settings = [("clients", self.clients), ("flaw", self.bug)];
+        let settings = [("clients", self.clients), (run_format::BUG_KEY, self.bug)];
         SavedRun { until_us: 6_000_000, ..saved_run(&settings, self.script) }
     }
 }
@@ -168,7 +168,7 @@ fn scripts_trigger_every_bug() {
 fn scripts_pass_without_bug() {
     for case in SCRIPTS {
         let mut correct = case.run();
-        correct.config.retain(|setting| setting.key != "flaw");
+        correct.config.retain(|setting| setting.key != run_format::BUG_KEY);
         assert_eq!(play(&correct), (None, 0), "{}", case.bug);
     }
 }

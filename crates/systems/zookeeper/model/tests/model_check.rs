@@ -116,7 +116,7 @@ const ESTABLISHED: &[&str] = &[
 /// crashes, one more election, and optionally an injected bug.
 fn established(bug: Option<&str>, crashes: u8) -> (SavedRun, Bounds) {
     let (mut run, defaults) = (MODEL_CHECKER.defaults)(None);
-    let bug = bug.map(|bug| Setting { key: "flaw".to_owned(), value: bug.to_owned() });
+    let bug = bug.map(|bug| Setting { key: run_format::BUG_KEY.to_owned(), value: bug.to_owned() });
     run.config.extend(bug);
     let workload = ["c1 create /a", "c1 create -s /n-"].map(str::to_owned).to_vec();
     let timeouts = Timeouts::Each(vec![("finalize".to_owned(), 2)]);
@@ -203,7 +203,7 @@ fn enabled_steps(state: &State, bounds: &Bounds) -> Vec<(Choice<Node>, UsedBound
             Choice::Start(_)
             | Choice::Deliver(_)
             | Choice::Sync(_)
-            | Choice::Close(..)
+            | Choice::DetectDisconnect(..)
             | Choice::Command(..)
             | Choice::Fault(_) => steps.push((choice, *used)),
         }
@@ -409,7 +409,7 @@ fn minimal_scripts_require_bug() {
             assert_eq!(found, None, "{bug} without {}", steps[index]);
         }
         let mut correct = run;
-        correct.config.retain(|setting| setting.key != "flaw");
+        correct.config.retain(|setting| setting.key != run_format::BUG_KEY);
         assert_eq!(violated(&with_steps(&correct, steps)), None, "{bug}");
     }
 }

@@ -51,7 +51,7 @@ fn quorum_at(us: u64) -> (String, u64) {
 }
 
 #[test]
-fn empty_epoch_shows_newleader_acks() {
+fn epoch_without_proposals_shows_newleader_acks() {
     let (text, have) = quorum_at(443_989);
     assert!(text.starts_with("Epoch 2 has no proposal yet"), "{text}");
     assert_eq!(have, 2, "the synchronised servers");

@@ -93,7 +93,7 @@ impl<T: Payload, S: Payload> Zab<T, S> {
 
     /// A vote is not binding, so it is sent without waiting for the disk.
     fn send_vote(&self, to: NodeId, out: &mut impl Effects<Self>) {
-        out.send_at_once(to, Message::Notification(self.notification()));
+        out.send_immediately(to, Message::Notification(self.notification()));
     }
 
     /// Resends the vote, with exponential backoff.

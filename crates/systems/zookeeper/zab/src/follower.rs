@@ -98,7 +98,7 @@ impl<T: Payload, S: Payload> Zab<T, S> {
         let (to, connection) = (following.leader, following.connection);
         let ack = Message::ToLeader { connection, packet: FromLearner::Ack { zxid } };
         if self.has_bug(Bug::AckBeforeDisk) {
-            out.send_at_once(to, ack);
+            out.send_immediately(to, ack);
         } else {
             out.send(to, ack);
         }
@@ -142,7 +142,7 @@ impl<T: Payload, S: Payload> Zab<T, S> {
                 let (to, connection) = (following.leader, following.connection);
                 // A ping reply is not binding, so it need not wait for the disk.
                 let pong = Message::ToLeader { connection, packet: FromLearner::Pong };
-                out.send_at_once(to, pong);
+                out.send_immediately(to, pong);
             }
             FromLeader::Close => self.on_leader_disconnected(out),
         }

@@ -133,7 +133,7 @@ impl<T: Payload, S: Payload> Zab<T, S> {
         let Role::Leading(leading) = &self.role else { return };
         let Some(learner) = leading.learners.get(to) else { return };
         let connection = learner.connection;
-        out.send_at_once(to, Message::ToLearner { connection, packet });
+        out.send_immediately(to, Message::ToLearner { connection, packet });
     }
 
     pub(crate) fn on_learner_packet(
@@ -147,7 +147,7 @@ impl<T: Payload, S: Payload> Zab<T, S> {
             if matches!(packet, FromLearner::Info { .. }) {
                 // This server does not lead, so it refuses the connection.
                 let close = Message::ToLearner { connection, packet: FromLeader::Close };
-                out.send_at_once(from, close);
+                out.send_immediately(from, close);
             }
             return;
         };

@@ -255,13 +255,13 @@ impl<T: Payload, S: Payload> Zab<T, S> {
             Role::Following(following) => {
                 let (leader, connection) = (following.leader, following.connection);
                 let close = Message::ToLeader { connection, packet: FromLearner::Close };
-                out.send_at_once(leader, close);
+                out.send_immediately(leader, close);
             }
             Role::Leading(leading) => {
                 for (learner, handler) in leading.learners.iter() {
                     let connection = handler.connection;
                     let close = Message::ToLearner { connection, packet: FromLeader::Close };
-                    out.send_at_once(learner, close);
+                    out.send_immediately(learner, close);
                 }
             }
         }

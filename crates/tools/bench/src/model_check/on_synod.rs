@@ -91,7 +91,7 @@ impl<P: SmallProtocol> ModelCheckable for SystemOf<P> {
         vec!["election"]
     }
     fn defaults((): (), _: Option<&str>) -> (SavedRun, Bounds) {
-        // Each server has one timer to expire, so this is no limit.
+        // Each server has only one timer, so this bound never applies.
         let timeouts = Timeouts::Any(P::SERVERS);
         (SavedRun::new("small"), Bounds { timeouts, ..Bounds::default() })
     }

@@ -8,7 +8,7 @@ use scene::Scene;
 use scene::geometry::{Point, Rect, to_f64, unit_vector};
 
 use super::cell::Cell;
-use super::division::Division;
+use super::partition::PartitionLayout;
 use super::route::{Routes, distance_to_segment};
 use super::{Body, Route, Title};
 use crate::shapes::outer_radius;
@@ -25,7 +25,7 @@ const CORNER_LENGTHS: [f64; 4] = [160.0, 70.0, 30.0, 10.0];
 /// Finds paths among the cells of a stage.
 pub(super) struct Router<'a> {
     cells: &'a [Cell],
-    division: &'a Division,
+    partition: &'a PartitionLayout,
     /// The boxes of the walls, headings and titles.
     barriers: Vec<Rect>,
     bounds: Rect,
@@ -52,12 +52,13 @@ impl<'a> Router<'a> {
     pub(super) fn new(
         cells: &'a [Cell],
         titles: &[Title],
-        division: &'a Division,
+        partition: &'a PartitionLayout,
         areas: &[Rect],
     ) -> Self {
         let bounds = areas.iter().fold(areas[0], |all, area| all.union(area));
-        let barriers = titles.iter().map(|title| title.bounds).chain(division.barriers()).collect();
-        Self { cells, division, barriers, bounds, graph: OnceCell::new() }
+        let barriers =
+            titles.iter().map(|title| title.bounds).chain(partition.barriers()).collect();
+        Self { cells, partition, barriers, bounds, graph: OnceCell::new() }
     }
 
     /// Adds the missing routes that cannot be straight, and ends those to other sides at the wall.
@@ -65,11 +66,13 @@ impl<'a> Router<'a> {
         for from in self.cells {
             let paths = OnceCell::new();
             for to in self.cells.iter().filter(|to| to.id != from.id) {
-                if let Some([exit, impact]) = self.division.impact(scene, from, to) {
+                if let Some([exit, at_wall]) = self.partition.wall_crossing(scene, from, to) {
                     let corners = self.detour([from, from], exit, &paths).unwrap_or_default();
                     let route = self.route([from, from], corners, exit);
-                    routes
-                        .insert((from.id, to.id), Route::new([route.points(), &[impact]].concat()));
+                    routes.insert(
+                        (from.id, to.id),
+                        Route::new([route.points(), &[at_wall]].concat()),
+                    );
                 } else if !routes.contains_key(&(from.id, to.id))
                     && let Some(corners) = self.detour([from, to], origin(to), &paths)
                 {

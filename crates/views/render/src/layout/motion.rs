@@ -31,7 +31,7 @@ const LOST_AT: f64 = 0.6;
 const FADES_AT: f64 = 0.4;
 /// The length of a tail.
 const TAIL: f64 = 20.0;
-/// The offset of messages from a straight link. They keep to the right.
+/// The sideways offset of messages from a straight link, so that opposing traffic does not overlap.
 const LANE: f64 = 4.0;
 /// The spacing of messages that follow each other closely.
 pub(super) const QUEUE_PITCH: f64 = 2.3 * DOT_RADIUS;

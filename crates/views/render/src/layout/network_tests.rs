@@ -1,4 +1,4 @@
-//! Tests of polygons, partitions, the move between layouts, and the notes on links.
+//! Tests of polygons, partitions, animated transitions, and the text on links.
 
 use scene::{ActorId, Latency, Link, LinkState, Partition, QuorumVerdict, Scene, SideQuorum};
 
@@ -59,16 +59,16 @@ fn peers_form_regular_polygon() {
 }
 
 #[test]
-fn regions_enclose_their_sides() {
+fn partition_regions_enclose_their_nodes() {
     let cases: [&[&[ActorId]]; 5] =
         [&[&[0, 4, 5]], &[&[2]], &[&[6]], &[&[0, 1, 5], &[2, 3]], &[&[0], &[1], &[2], &[3], &[4]]];
     for (width, height, _) in STAGES {
         for groups in cases {
             let (scene, case) = (divided(5, 2, groups), format!("{groups:?} on {width}x{height}"));
             let layout = arrange(&scene, width, height);
-            let regions = &layout.division.regions;
+            let regions = &layout.partition.regions;
             assert_eq!(
-                (regions.len(), layout.division.walls.len()),
+                (regions.len(), layout.partition.walls.len()),
                 (groups.len() + 1, groups.len()),
                 "{case}"
             );
@@ -83,7 +83,7 @@ fn regions_enclose_their_sides() {
                     "{case}"
                 );
                 assert!(
-                    !layout.division.headings().any(|it| it.area.overlaps(&node.frame)),
+                    !layout.partition.headings().any(|it| it.area.overlaps(&node.frame)),
                     "{case}"
                 );
             }
@@ -92,15 +92,15 @@ fn regions_enclose_their_sides() {
 }
 
 #[test]
-fn wall_replaces_links_and_stops_messages() {
+fn partition_boundary_stops_links_and_messages() {
     let scene = divided(5, 2, &[&[0, 4, 5]]);
     let layout = arrange(&scene, 960.0, 420.0);
-    let headings: Vec<&str> = layout.division.headings().map(|line| &*line.text).collect();
+    let headings: Vec<&str> = layout.partition.headings().map(|line| &*line.text).collect();
     assert_eq!(headings, ["2 of 5: no quorum", "3 of 5: quorum"]);
     let links: Vec<_> = layout.connections(&scene).iter().map(|it| (it.from, it.to)).collect();
     assert_eq!(links, [(0, 4), (1, 2), (1, 3), (2, 3)]);
     let end = layout.packet(&packet(0, 2, "A"), 2_000).unwrap().point;
-    assert!(layout.division.walls[0].distance(end) < 25.0, "{end:?}");
+    assert!(layout.partition.walls[0].distance(end) < 25.0, "{end:?}");
 }
 
 #[test]
@@ -128,14 +128,14 @@ fn nodes_links_and_messages_move_smoothly() {
 }
 
 #[test]
-fn links_of_clients_between_sides_pass_the_wall() {
+fn client_reaching_both_sides_keeps_its_links() {
     let mut scene = divided(3, 3, &[]);
     scene.partition = Partition::find(&scene, |a, b| a.max(b) == 2);
     for (width, height, _) in STAGES {
         let layout = arrange(&scene, width, height);
-        let wall = layout.division.wall_bounds().next().unwrap();
+        let wall = layout.partition.wall_bounds().next().unwrap();
         for client in 3..6 {
-            assert_eq!(layout.division.side_at(layout.placement(client).unwrap().centre), None);
+            assert_eq!(layout.partition.side_at(layout.placement(client).unwrap().centre), None);
             assert!((0..3).all(|server| !layout.route(client, server).unwrap().crosses(&wall)));
         }
     }

@@ -6,7 +6,7 @@ use scene::geometry::Point;
 use scene::{ActorId, Scene, Tier};
 
 use super::cell::{Cell, CellKind};
-use super::division::Division;
+use super::partition::PartitionLayout;
 use super::route::Routes;
 use super::tiling::Part;
 use super::{Layout, Placement, Title, counter, label, links, motion, region, ring, sides};
@@ -21,7 +21,7 @@ pub struct LayoutPlan {
     channels: Vec<(ActorId, ActorId)>,
     parts: Vec<Part>,
     arrangement: Arrangement,
-    division: Division,
+    partition: PartitionLayout,
 }
 
 /// A ring, tiers or a service directory, fitted to a stage.
@@ -40,10 +40,10 @@ impl LayoutPlan {
     pub fn new(scene: &Scene, width: f64, height: f64) -> Self {
         let usable = |side: f64| if side.is_finite() { side.max(1.0) } else { 1.0 };
         let size = Point::new(usable(width), usable(height));
-        let (arrangement, division) = if !scene.has_tiers() {
+        let (arrangement, partition) = if !scene.has_tiers() {
             ring::arrange(scene, size)
         } else if scene.partition.sides.is_empty() {
-            (sides::arrange_undivided(scene, size), Division::default())
+            (sides::arrange_undivided(scene, size), PartitionLayout::default())
         } else {
             sides::arrange(scene, size)
         };
@@ -54,7 +54,7 @@ impl LayoutPlan {
             channels: scene.channels.clone(),
             parts: Part::all(scene),
             arrangement,
-            division,
+            partition,
         }
     }
 
@@ -80,9 +80,9 @@ impl LayoutPlan {
             zoom: *zoom,
             titles: titles.clone(),
             placements: cells.iter().filter_map(placement).collect(),
-            division: self.division.described(scene),
+            partition: self.partition.described(scene),
             link_notes: Vec::new(),
-            has_walls: self.division.is_divided(),
+            has_walls: self.partition.is_divided(),
             quorum: None,
             counters: Vec::new(),
             tree: None,

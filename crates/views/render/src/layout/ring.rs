@@ -15,7 +15,7 @@ use scene::{ActorId, Group, Scene};
 
 use super::cell::{self, Axis, Cell, LABEL_HEIGHT, LABEL_WIDTH, RADIUS_MAX};
 use super::detour::Router;
-use super::division::Division;
+use super::partition::PartitionLayout;
 use super::plan::Arrangement;
 use super::route::Routes;
 use super::tiling::{Part, Tiling};
@@ -71,7 +71,7 @@ struct Candidate {
     figures: Vec<Fitted>,
 }
 
-pub(super) fn arrange(scene: &Scene, stage: Point) -> (Arrangement, Division) {
+pub(super) fn arrange(scene: &Scene, stage: Point) -> (Arrangement, PartitionLayout) {
     let (parts, zoom_max) = (Part::all(scene), cell::zoom_max(stage));
     let mut best: Option<Candidate> = None;
     for detail in &DETAILS {
@@ -115,7 +115,7 @@ fn zooms(groups: &[NodeGroup<'_>], tiling: Tiling, stage: Point) -> Vec<f64> {
 /// The area of each group, if all fit. Spare space goes mostly to the larger polygons.
 fn areas(groups: &[NodeGroup<'_>], tiling: Tiling, stage: Point, zoom: f64) -> Option<Vec<Rect>> {
     let stage = Point::new(stage.x / zoom, stage.y / zoom);
-    // Clients that reach several sides stand where their links can pass the end of the wall.
+    // Clients that reach several sides are placed where their links can pass the end of the wall.
     let (groups, stage, strip) = match groups {
         [sides @ .., between] if !sides.is_empty() && between.part.side.is_none() => {
             let sizes = between.figures.iter().map(|figure| figure.min_size);
@@ -141,10 +141,10 @@ impl<'a> NodeGroup<'a> {
         Self { part, peers, figures: Figure::all(peers, part.actors.len() - peers, outer, detail) }
     }
 
-    fn best_fit(&self, area: Rect, entrance: Option<Edge>) -> Option<Fitted> {
+    fn best_fit(&self, area: Rect, entry_edge: Option<Edge>) -> Option<Fitted> {
         let area = self.part.content(area);
         self.figures.iter().fold(None, |best: Option<Fitted>, figure| {
-            figure.fit(area, entrance, best.as_ref().map_or(0.0, |best| best.quality)).or(best)
+            figure.fit(area, entry_edge, best.as_ref().map_or(0.0, |best| best.quality)).or(best)
         })
     }
 }
@@ -166,9 +166,9 @@ impl Candidate {
         let areas = areas(groups, tiling, stage, zoom)?;
         let has_strip = matches!(groups, [_, .., last] if last.part.side.is_none());
         let strip_edge = if tiling.axis == Axis::Columns { Edge::Bottom } else { Edge::Right };
-        let entrance = has_strip.then_some(strip_edge);
+        let entry_edge = has_strip.then_some(strip_edge);
         let figures =
-            groups.iter().zip(&areas).map(|(group, area)| group.best_fit(*area, entrance));
+            groups.iter().zip(&areas).map(|(group, area)| group.best_fit(*area, entry_edge));
         let figures: Vec<Fitted> = figures.collect::<Option<_>>()?;
         let quality = figures.iter().map(|it| it.quality).fold(1.0, f64::min);
         Some(Self {
@@ -180,7 +180,7 @@ impl Candidate {
         })
     }
 
-    fn arrangement(self, scene: &Scene, parts: &[Part]) -> (Arrangement, Division) {
+    fn arrangement(self, scene: &Scene, parts: &[Part]) -> (Arrangement, PartitionLayout) {
         let mut cells: Vec<Cell> = Vec::new();
         for (part, figure) in parts.iter().zip(&self.figures) {
             let ids =
@@ -188,12 +188,12 @@ impl Candidate {
             cells.extend(ids.zip(&figure.slots).map(|(id, (centre, slot))| slot.cell(id, *centre)));
         }
         cells.sort_by_key(|cell| scene.actors.iter().position(|actor| actor.id == cell.id));
-        let division = Division::new(parts, self.tiling, &self.areas);
+        let partition = PartitionLayout::new(parts, self.tiling, &self.areas);
         let mut routes = Routes::new();
-        Router::new(&cells, &[], &division, &self.areas).complete(&mut routes, scene);
+        Router::new(&cells, &[], &partition, &self.areas).complete(&mut routes, scene);
         (
             Arrangement { zoom: self.zoom, titles: Vec::new(), cells, routes: Rc::new(routes) },
-            division,
+            partition,
         )
     }
 }

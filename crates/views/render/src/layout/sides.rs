@@ -7,7 +7,7 @@ use scene::{ActorId, Scene, Tier};
 
 use super::cell::{self, Axis, Cell, MARGIN};
 use super::detour::Router;
-use super::division::Division;
+use super::partition::PartitionLayout;
 use super::plan::Arrangement;
 use super::route::Routes;
 use super::tiling::{Part, Tiling};
@@ -47,7 +47,7 @@ struct Candidate {
     sides: Vec<Arrangement>,
 }
 
-pub(super) fn arrange(scene: &Scene, stage: Point) -> (Arrangement, Division) {
+pub(super) fn arrange(scene: &Scene, stage: Point) -> (Arrangement, PartitionLayout) {
     let (parts, whole) = (Part::all(scene), arrange_undivided(scene, stage));
     let contents: Vec<Content> = parts.iter().map(|it| Content::new(scene, it, &whole)).collect();
     let natural = natural_axis(scene, &whole, stage);
@@ -72,7 +72,7 @@ pub(super) fn arrange(scene: &Scene, stage: Point) -> (Arrangement, Division) {
     // A stage that is too small for the walls shows the cuts instead.
     let zoom_min = if scene.is_directory() && stage.x < NARROW { ZOOM_MIN_NARROW } else { 0.0 };
     let best = best.filter(|it| zoom_min <= it.zoom || whole.zoom < zoom_min);
-    best.map_or((whole, Division::default()), |best| best.arrangement(scene, &parts))
+    best.map_or((whole, PartitionLayout::default()), |best| best.arrangement(scene, &parts))
 }
 
 /// The tiling that lets tiers keep their direction: sides above each other if the tiers are columns.
@@ -189,16 +189,16 @@ impl Candidate {
         Some(Self { score, zoom, tiling, areas, sides })
     }
 
-    fn arrangement(self, scene: &Scene, parts: &[Part]) -> (Arrangement, Division) {
+    fn arrangement(self, scene: &Scene, parts: &[Part]) -> (Arrangement, PartitionLayout) {
         let (mut titles, mut cells, mut routes) = (Vec::new(), Vec::new(), Routes::new());
         for side in self.sides {
             titles.extend(side.titles);
             cells.extend(side.cells);
             routes.extend(Rc::unwrap_or_clone(side.routes));
         }
-        let division = Division::new(parts, self.tiling, &self.areas);
-        Router::new(&cells, &titles, &division, &self.areas).complete(&mut routes, scene);
-        (Arrangement { zoom: self.zoom, titles, cells, routes: Rc::new(routes) }, division)
+        let partition = PartitionLayout::new(parts, self.tiling, &self.areas);
+        Router::new(&cells, &titles, &partition, &self.areas).complete(&mut routes, scene);
+        (Arrangement { zoom: self.zoom, titles, cells, routes: Rc::new(routes) }, partition)
     }
 }
 

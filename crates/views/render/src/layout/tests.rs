@@ -89,7 +89,7 @@ fn assert_no_overlap(layout: &Layout, areas: &[Rect], case: &str) {
 }
 
 #[test]
-fn ring_fits_stage_without_overlap() {
+fn ring_fits_viewport_without_overlap() {
     each_case(|layout, case| assert_no_overlap(layout, &boxes(layout), case));
 }
 
@@ -111,7 +111,7 @@ fn links_avoid_labels_and_nodes() {
 }
 
 #[test]
-fn ring_fills_desktop_stage() {
+fn ring_fills_desktop_viewport() {
     for (servers, clients) in [(3, 1), (4, 2), (5, 0), (5, 2)] {
         let layout = desktop(&scene(servers, clients));
         let all = boxes(&layout).into_iter().reduce(|all, area| all.union(&area)).unwrap();
@@ -174,7 +174,7 @@ fn label_shows_role_and_fault() {
 }
 
 #[test]
-fn message_clears_endpoints_and_keeps_right() {
+fn messages_avoid_nodes_and_opposing_traffic() {
     let layout = desktop(&scene(2, 0));
     let (request, reply) = (packet(0, 1, ""), packet(1, 0, ""));
     let at = |packet, at_us| layout.packet(packet, at_us).unwrap().point;

@@ -93,13 +93,14 @@ struct TierNeeds<'a> {
     gutter: f64,
 }
 
-/// How far a grid gives way to a small stage. The text shrinks last.
+/// How much a grid is compressed for a small stage. The text shrinks last.
 #[derive(Clone, Copy)]
 struct Fit {
     zoom: f64,
     /// From 0 for cells of the preferred size to 1 for the smallest.
     compression: f64,
-    /// From 0 for gutters that hold the label of a message to 1 for the narrowest.
+    /// From 0 for gutters (the gaps between tiers) that hold the label of a message to 1 for the
+    /// narrowest.
     narrowing: f64,
     node_style: NodeStyle,
 }

@@ -23,8 +23,8 @@ const AREA_PER_PILL: f64 = 50_000.0;
 const PILLS_FEW: usize = 3;
 /// How far a dot may lag behind its true position, so that it does not cover the one before it.
 const LAG_MAX: f64 = 3.0 * QUEUE_PITCH;
-/// The minimum lead of a pill over that of the next message on its link.
-const LEAD_MIN: f64 = 14.0;
+/// The minimum distance from a pill to that of the next message on its link.
+const PILL_SPACING_MIN: f64 = 14.0;
 /// After this many broadcasts fail to get a pill, the stage is considered full.
 const FAILURES_MAX: usize = 3;
 /// The maximum number of copies of a broadcast that are tried as the anchor of its pill.
@@ -192,7 +192,7 @@ impl Traffic {
 
     /// Moves each tagged message behind the one before it on its link, unless it has overtaken it.
     fn separate(&mut self, scene: &Scene, layout: &Layout, time_of: &impl Fn(&Packet) -> u64) {
-        // The link of the last message, and how far it has travelled in truth and as it is drawn.
+        // The link of the last message, with its true position and its drawn position.
         let mut last = None;
         for marker in self.markers.iter_mut().filter(|marker| 0 < marker.label_count) {
             let (packet, travelled) = (&scene.packets[marker.packet], marker.pose.travelled);
@@ -379,7 +379,7 @@ impl Traffic {
         others.filter(|(_, pill)| (pill.key.0, pill.key.1) == (from, to)).all(|(_, pill)| {
             let other = pill.area.centre();
             let lead = (at.x - other.x) * direction.x + (at.y - other.y) * direction.y;
-            LEAD_MIN <= if marker.is_ahead_of(&pill.marker) { lead } else { -lead }
+            PILL_SPACING_MIN <= if marker.is_ahead_of(&pill.marker) { lead } else { -lead }
         })
     }
 

@@ -6,7 +6,7 @@ use std::rc::Rc;
 
 use scene::geometry::{Point, to_f64};
 
-use super::division::Division;
+use super::partition::PartitionLayout;
 use super::{Body, Label, Layout, Placement, Route};
 
 /// The number of straight segments of a link whose path changes.
@@ -29,12 +29,12 @@ impl Transition {
         Self { start, end, elapsed_ms: 0.0 }
     }
 
-    /// Replaces the end, because the run goes on while the nodes move.
+    /// Replaces the target layout, because playback continues while the nodes move.
     pub fn retarget(&mut self, end: Layout) {
         self.end = end;
     }
 
-    /// Lets real time pass.
+    /// Advances the animation by an interval of real time.
     pub fn advance(&mut self, elapsed_ms: f64) {
         self.elapsed_ms += elapsed_ms;
     }
@@ -53,7 +53,7 @@ impl Transition {
         Layout {
             zoom: self.zoom(),
             placements: placements.collect(),
-            division: self.division(),
+            partition: self.partition(),
             routes: Rc::new(self.routes()),
             titles: Vec::new(),
             link_notes: Vec::new(),
@@ -101,11 +101,11 @@ impl Transition {
     }
 
     /// The old regions fade out before the new ones fade in.
-    fn division(&self) -> Division {
+    fn partition(&self) -> PartitionLayout {
         let fade = 2.0 * self.progress() - 1.0;
         let layout = if fade < 0.0 { &self.start } else { &self.end };
-        let division = layout.division.clone().scaled(layout.zoom / self.zoom());
-        Division { opacity: division.opacity * fade.abs(), ..division }
+        let partition = layout.partition.clone().scaled(layout.zoom / self.zoom());
+        PartitionLayout { opacity: partition.opacity * fade.abs(), ..partition }
     }
 
     fn routes(&self) -> super::route::Routes {

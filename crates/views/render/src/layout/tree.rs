@@ -82,7 +82,7 @@ impl TreeText {
     }
 }
 
-/// The card of a node, or of the nodes that are folded.
+/// The card of a node, or a *fold*: one card for several nodes that do not fit.
 #[derive(Clone, Debug, PartialEq)]
 pub struct TreeCard {
     /// What the card stands for.

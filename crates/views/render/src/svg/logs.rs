@@ -101,8 +101,8 @@ fn slot(
             super::spotlight::ring(out, struck, theme);
         }
     } else if current.is_none() {
-        let fill = if index <= row.compacted { theme.hair } else { "none" };
-        write_box(out, rest, 5.0, &format!("fill=\"{fill}\" stroke=\"{}\"", theme.hair));
+        let fill = if index <= row.compacted { theme.shade } else { "none" };
+        write_box(out, rest, 5.0, &format!("fill=\"{fill}\" stroke=\"{}\"", theme.shade));
         let prominence = spotlight.prominence(&scene::Subject::Entry(log.header(index)));
         if index <= row.compacted && prominence == Prominence::Highlighted {
             super::spotlight::ring(out, rest, theme);

@@ -1,13 +1,14 @@
-//! The state of the network: the regions and walls of a partition, and the notes on links.
+//! Paints the state of the network: the sides of a partition with the walls between them, and the
+//! text on links.
 
 use scene::Tone;
 
 use super::{TextStyle, Theme, push, style, write_box, write_text};
-use crate::layout::{Anchor, Division, LinkNote, SideRegion};
+use crate::layout::{Anchor, LinkNote, PartitionLayout, SideRegion};
 use crate::measure::Face;
 
-pub(super) fn division(out: &mut String, division: &Division, theme: &Theme) {
-    for region in &division.regions {
+pub(super) fn partition(out: &mut String, partition: &PartitionLayout, theme: &Theme) {
+    for region in &partition.regions {
         let colour = theme.text(region.tone);
         write_box(
             out,
@@ -21,7 +22,7 @@ pub(super) fn division(out: &mut String, division: &Division, theme: &Theme) {
         }
     }
     let style = style("none", theme.bad, 3.0, "none") + " stroke-linejoin=\"round\"";
-    for wall in &division.walls {
+    for wall in &partition.walls {
         push(out, format_args!("<polyline points=\"{}\" {style}/>", wall.outline()));
     }
 }

@@ -60,7 +60,7 @@ fn frame_style(actor: &Actor, placement: &Placement, theme: &Theme) -> Option<St
         _ if !actor.alert.is_empty() => {
             style(theme.bad, theme.bad, 2.5, "none") + " fill-opacity=\"0.1\""
         }
-        _ if actor.lifecycle == Lifecycle::Paused => style(theme.hair, theme.soft, 1.5, "9 3"),
+        _ if actor.lifecycle == Lifecycle::Paused => style(theme.shade, theme.soft, 1.5, "9 3"),
         _ if !placement.is_framed => return None,
         _ if actor.lifecycle.is_down() => style(theme.paper, theme.faint, 1.5, "4 4"),
         Body::Card(_) => {
@@ -109,7 +109,7 @@ fn body(out: &mut String, actor: &Actor, placement: &Placement, radius: f64, the
 
 fn timer(out: &mut String, centre: Point, radius: f64, remaining: f64, theme: &Theme) {
     let (arc_radius, width) = (shapes::arc_radius(radius), shapes::arc_width(radius));
-    write_circle(out, centre, arc_radius, &style("none", theme.hair, width, "none"));
+    write_circle(out, centre, arc_radius, &style("none", theme.shade, width, "none"));
     let path = shapes::arc_path(centre, arc_radius, remaining);
     if !path.is_empty() {
         let attrs = style("none", theme.soft, width, "none");

@@ -1,4 +1,5 @@
-//! The colours of the spotlight: halos behind its subjects, and a pale theme for what recedes.
+//! The colours of the spotlight: halos behind the highlighted parts, and a pale theme that dims the
+//! rest.
 
 use scene::geometry::Rect;
 use scene::{Prominence, Tone};

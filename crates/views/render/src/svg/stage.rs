@@ -1,4 +1,5 @@
-//! The stage from back to front: shaded regions, titles, links, nodes and messages.
+//! Paints the stage, the picture of the cluster, from back to front: shaded regions, titles, links,
+//! nodes and messages.
 
 use scene::geometry::Point;
 use scene::{Connection, LinkState, Prominence, Scene, Usage};
@@ -10,7 +11,7 @@ use crate::spotlight::RECEDED_OPACITY;
 
 pub(super) fn paint(scene: &Scene, layout: &Layout, theme: &Theme) -> String {
     let mut out = format!("<g transform=\"{}\">\n", layout.camera().transform());
-    network::division(&mut out, &layout.division, theme);
+    network::partition(&mut out, &layout.partition, theme);
     if let Some(region) = &layout.quorum {
         shade(&mut out, region, theme.good);
     }
@@ -58,7 +59,7 @@ fn shade(out: &mut String, region: &Region, colour: &str) {
 fn link(out: &mut String, connection: Connection, layout: &Layout, theme: &Theme) {
     let Some(route) = layout.route(connection.from, connection.to) else { return };
     let (colour, width, dashes) = match connection.fault {
-        None if layout.division.is_divided() => (theme.faint, 0.6, "none"),
+        None if layout.partition.is_divided() => (theme.faint, 0.6, "none"),
         None => (theme.line, 1.2, "none"),
         Some(LinkState::Cut) => (theme.bad, 1.8, "2 6"),
         Some(LinkState::CutOneWay) => (theme.bad, 1.4, "12 4"),

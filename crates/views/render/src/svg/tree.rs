@@ -9,7 +9,7 @@ use crate::measure::Face;
 use crate::shapes::{number, points};
 
 pub(super) fn paint(out: &mut String, tree: &TreeLayout, at_us: u64, theme: &Theme) {
-    let fill = format!("fill=\"{}\" fill-opacity=\"0.7\"", theme.hair);
+    let fill = format!("fill=\"{}\" fill-opacity=\"0.7\"", theme.shade);
     push(out, format_args!("<path d=\"{}\" {fill}/>", tree.area));
     for mark in &tree.marks {
         let style = match mark.kind {

@@ -51,7 +51,7 @@ impl Painter<'_> {
         all.retain(|Phase { name, left, right }| {
             let left = left.max(self.area.x);
             let band = Rect::new(left + 1.0, 2.0, right - left - 2.0, self.area.bottom() - 2.0);
-            self.block(band, 6.0, Pen::fill(self.theme.hair, 0.6), None);
+            self.block(band, 6.0, Pen::fill(self.theme.shade, 0.6), None);
             let at = Point::new(band.centre().x - width(name, face) / 2.0, 17.0);
             self.label(at, face, self.theme.soft, name)
         });

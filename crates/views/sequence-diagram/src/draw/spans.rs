@@ -42,7 +42,7 @@ impl Painter<'_> {
                 }
                 SpanKind::Stopped(lifecycle) => {
                     let (area, edge) = (band((pitch * 0.6).min(26.0)), Pen::new(theme.soft, 1.0));
-                    self.block(area, 5.0, Pen::fill(theme.hair, 0.92), Some(edge.dashed()));
+                    self.block(area, 5.0, Pen::fill(theme.shade, 0.92), Some(edge.dashed()));
                     let label = if *lifecycle == Lifecycle::Paused { "paused" } else { "down" };
                     if 56.0 < area.width {
                         self.label(area.centre().offset(-18.0, 4.0), Face::Note, theme.ink, label);

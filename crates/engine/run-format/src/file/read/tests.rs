@@ -117,7 +117,7 @@ fn absent_fields_take_defaults() {
 }
 
 #[test]
-fn accepts_system_and_lab() {
+fn accepts_system_key_and_its_legacy_alias() {
     for text in ["system = 'raft'", "lab = 'raft'", "system = 'raft'\nlab = 'Raft'"] {
         assert!(!crate::is_link(&format!("{text}\n# s=1.AAAA")), "{text}");
         let run = read(text).unwrap();

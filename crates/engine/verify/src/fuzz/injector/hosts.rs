@@ -14,7 +14,7 @@ impl<S: Fuzzable> FaultInjector<'_, S> {
         target: Option<NodeId>,
     ) -> Option<FaultWithRepair> {
         let node = target.or_else(|| self.candidate())?;
-        let mut fault = self.paired(["power", "restart"], node)?;
+        let mut fault = self.node_fault(["power", "restart"], node)?;
         let campaign_us = fault.later[0].0 + self.rng.below(4 * self.rates.hop_us);
         fault.later.push((campaign_us, S::campaign(self.world, node)));
         Some(fault)
@@ -33,7 +33,7 @@ impl<S: Fuzzable> FaultInjector<'_, S> {
         let (first, nodes) = (S::servers(config), S::nodes(config));
         let nth = self.rng.below(u64::from(nodes - first).max(1));
         let client = NodeId(first + u8::try_from(nth).ok()?);
-        (client.0 < nodes).then(|| self.paired(["crash", "restart"], client))?
+        (client.0 < nodes).then(|| self.node_fault(["crash", "restart"], client))?
     }
 
     pub(super) fn fsync(&mut self, node: NodeId) -> Option<FaultWithRepair> {
@@ -124,7 +124,7 @@ pub(in crate::fuzz) fn heal<S: Fuzzable>(
             (host.can_restart(), format!("restart {name}")),
             (active.slow.contains(node), format!("normal {name}")),
             (active.disks.contains(node), format!("fsync {name} normal")),
-            (active.stalls.contains(node), format!("stall {name} normal")),
+            (active.disk_stalls.contains(node), format!("stall {name} normal")),
             (active.cpus.contains(node), format!("cpu {name} normal")),
             (host.clocks.drift_ppm != 0, format!("drift {name} normal")),
             (host.clocks.skew_us != 0, format!("skew {name} normal")),

@@ -43,7 +43,7 @@ impl<S: Fuzzable> FaultInjector<'_, S> {
     }
 
     /// Drops all or some messages of one kind, for one node or for all.
-    pub(super) fn lose_kind(&mut self, node: protocol::NodeId) -> Option<FaultWithRepair> {
+    pub(super) fn selective_loss(&mut self, node: protocol::NodeId) -> Option<FaultWithRepair> {
         let kind = self.rng.pick(S::params(self.world.config()).message_kinds)?;
         let permille = self.rng.choose([200, 500, 1_000]);
         let ends = match self.rng.below(3) {
@@ -54,7 +54,7 @@ impl<S: Fuzzable> FaultInjector<'_, S> {
         self.temporary(format!("lose {kind} {permille}{ends}"), format!("lose {kind} 0{ends}"))
     }
 
-    pub(super) fn duplicates(&mut self) -> Option<FaultWithRepair> {
+    pub(super) fn duplication(&mut self) -> Option<FaultWithRepair> {
         let permille = self.rng.between(20, 500);
         let scale_us = self.rng.log_uniform(2 * self.rates.hop_us, 7);
         let later = delay(self.rng, scale_us);
@@ -95,8 +95,8 @@ pub(super) fn heal<S: Fuzzable>(world: &World<S>) -> Vec<String> {
     let name = |node| world.name(node);
     let mut commands = Vec::new();
     for loss in &world.active_faults().losses {
-        let none = sim::KindLoss { permille: 0, ..loss.clone() };
-        commands.push(fault_syntax::show(&Fault::LoseKind(none), &name));
+        let none = sim::SelectiveLoss { permille: 0, ..loss.clone() };
+        commands.push(fault_syntax::show(&Fault::SelectiveLoss(none), &name));
     }
     if world.active_faults().duplicates.is_some() {
         commands.push("duplicate 0".to_owned());

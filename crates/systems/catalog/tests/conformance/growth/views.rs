@@ -212,7 +212,7 @@ fn held_message_stays_listed() {
 }
 
 #[test]
-fn inbox_counts_backlog() {
+fn inbox_summarises_long_backlog() {
     let mut sim = with_faults(&baseline("raft"), &["pause follower"]);
     sim.run_for(20 * SECOND);
     let resume = sim.frame().faults[0].heal.clone();
@@ -227,7 +227,7 @@ fn inbox_counts_backlog() {
 }
 
 #[test]
-fn diagram_counts_lost_backlog() {
+fn diagram_summarises_burst_of_lost_messages() {
     let mut sim = with_faults(&baseline("etcd"), &["pause follower"]);
     sim.run_for(60 * SECOND);
     let resume = sim.frame().faults[0].heal.clone();

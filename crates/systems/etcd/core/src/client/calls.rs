@@ -27,7 +27,7 @@ impl PendingCall {
         self.member = Some(member);
         out.note(ClientNote::Sent { call: self.call.clone(), member, is_retry: self.is_retry });
         let request = Rc::clone(&self.call.request);
-        out.send_at_once(member, Message::Request(self.call.serial, request));
+        out.send_immediately(member, Message::Request(self.call.serial, request));
     }
 
     fn may_retry(&self, failure: CallError) -> bool {

@@ -59,7 +59,7 @@ impl Client {
 
     pub(super) fn dial(&mut self, out: &mut impl Effects<Self>) {
         self.connection.state = State::Connecting;
-        out.send_at_once(self.endpoint(), Message::Connect);
+        out.send_immediately(self.endpoint(), Message::Connect);
         out.set_timer(ClientTimer::Connect, Span::exactly(self.config.failover_after));
     }
 

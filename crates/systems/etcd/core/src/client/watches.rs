@@ -45,7 +45,7 @@ impl Client {
     pub(super) fn cancel_watch(&mut self, id: CallId, out: &mut impl Effects<Self>) {
         for open in self.watches.extract_if(.., |open| open.id == id) {
             if let Some((member, serial)) = open.stream {
-                out.send_at_once(member, Message::CancelWatch(serial));
+                out.send_immediately(member, Message::CancelWatch(serial));
             }
         }
     }
@@ -70,7 +70,7 @@ impl Client {
         }
         let (keys, start) = (watch.keys.clone(), watch.start);
         out.note(ClientNote::WatchStarted { keys, start, member, is_resumed });
-        out.send_at_once(member, Message::Watch(serial, watch));
+        out.send_immediately(member, Message::Watch(serial, watch));
     }
 
     /// Handles a broken connection.

@@ -106,7 +106,7 @@ impl Member {
         for member in removed.iter().filter(|member| raft.is_leader() && *member != raft.id()) {
             let (term, entries) = (raft.term(), std::iter::empty().collect());
             let append = Append { term, previous: at, entries, commit: at.index };
-            out.send_at_once(member, Message::Raft(raft::Message::Append(append)));
+            out.send_immediately(member, Message::Raft(raft::Message::Append(append)));
         }
     }
 

@@ -43,7 +43,7 @@ impl Member {
         if let Some(waiting) = self.waiting_clients() {
             waiting.connections.insert(client);
         } else {
-            out.send_at_once(client, Message::Connected);
+            out.send_immediately(client, Message::Connected);
         }
     }
 
@@ -72,7 +72,7 @@ impl Member {
             out.note(MemberNote::Joined);
         }
         self.admit_requests(now, out);
-        connections.iter().for_each(|client| out.send_at_once(client, Message::Connected));
+        connections.iter().for_each(|client| out.send_immediately(client, Message::Connected));
         for (caller, watch) in watches {
             self.open_watch(caller, watch, out);
         }
@@ -93,7 +93,7 @@ impl Member {
         {
             let commit = progress.matched().min(self.raft().commit());
             if hint.index < commit {
-                out.send_at_once(follower, Message::Heartbeat { commit });
+                out.send_immediately(follower, Message::Heartbeat { commit });
             }
         }
     }

@@ -181,7 +181,7 @@ impl Member {
             Some(leader) => {
                 let (client, forwarded) = (caller.client, Rc::clone(request));
                 out.note(MemberNote::ForwardedRequest { client, request: forwarded, leader });
-                out.send_at_once(leader, Message::Forward(caller, Rc::clone(request)));
+                out.send_immediately(leader, Message::Forward(caller, Rc::clone(request)));
                 ServeResult::Pending(RequestState::Forwarded)
             }
         }
@@ -280,12 +280,13 @@ impl Member {
     ) {
         let Some(Pending { via, request, .. }) = self.take_pending(caller) else { return };
         if let Some(follower) = via {
-            return out.send_at_once(follower, Message::ForwardReply(caller, result.map(Rc::new)));
+            return out
+                .send_immediately(follower, Message::ForwardReply(caller, result.map(Rc::new)));
         }
         let (client, revision) = (caller.client, self.store().revision());
         out.note(MemberNote::Replied { client, request, result: result.clone(), revision });
         let header = Header { member: self.id(), revision, term: self.raft().term() };
         let reply = result.map(|response| Rc::new(Reply { header, response }));
-        out.send_at_once(client, Message::Reply(caller.serial, reply));
+        out.send_immediately(client, Message::Reply(caller.serial, reply));
     }
 }

@@ -22,7 +22,7 @@ impl Watcher {
     fn send(&self, response: WatchResponse, out: &mut impl Effects<Member>) {
         let (Caller { client, serial }, keys) = (self.caller, self.watch.keys.clone());
         out.note(MemberNote::Notified { client, keys, response: response.clone() });
-        out.send_at_once(client, Message::WatchReply(serial, response));
+        out.send_immediately(client, Message::WatchReply(serial, response));
     }
 
     /// Sends the outstanding events. Returns false if they are compacted, which ends the stream.
@@ -72,7 +72,7 @@ impl Member {
         let (client, keys) = (caller.client, watcher.watch.keys.clone());
         out.note(MemberNote::WatchOpened { client, keys, start: next });
         let created = WatchResponse::Created(revision);
-        out.send_at_once(client, Message::WatchReply(caller.serial, created));
+        out.send_immediately(client, Message::WatchReply(caller.serial, created));
         if watcher.watch.progress_notify && !self.has_watch(|watch| watch.progress_notify) {
             out.set_timer(MemberTimer::Progress, Span::exactly(self.config.progress_interval));
         }

@@ -165,7 +165,7 @@ impl NoStaleWrite {
     }
 }
 
-/// Checks that the key of a holder ends with its session.
+/// Checks that a holder's key is deleted when its session ends.
 #[derive(Clone, Debug, Default, Hash)]
 pub(super) struct NoOrphanedLock {
     committed: Committed,

@@ -56,7 +56,7 @@ pub(super) fn lease_integrity(world: &World<Cluster>, events: &Events) -> Vec<Se
     findings
 }
 
-/// Measures leases in true time. A renewal counts if no later leader had taken over.
+/// Measures leases in global simulated time. A renewal counts if no later leader had taken over.
 #[derive(Clone, Debug, Default, Hash)]
 pub(super) struct LeaseDuration {
     /// The last entry that any member has applied, and its term.

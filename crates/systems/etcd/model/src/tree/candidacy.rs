@@ -21,11 +21,11 @@ pub(super) fn command(world: &World<Cluster>, id: NodeId) -> Option<TreeCommand>
 
 /// Joins the other contenders. Without any, a run with a storage node uses the lock.
 fn join(world: &World<Cluster>, client: &str) -> String {
-    let Some((_, rival)) = world.contenders().next() else {
+    let Some((_, contender)) = world.contenders().next() else {
         return if world.etcd().storage.is_some() { "acquire" } else { "campaign" }.to_owned();
     };
-    let name = String::from_utf8_lossy(&rival.request().name);
-    match rival.request().primitive {
+    let name = String::from_utf8_lossy(&contender.request().name);
+    match contender.request().primitive {
         Primitive::Lock if name == AppConfig::LOCK => "acquire".to_owned(),
         Primitive::Election if name == AppConfig::ELECTION => "campaign".to_owned(),
         Primitive::Lock => format!("lock {}", quote(&name)),

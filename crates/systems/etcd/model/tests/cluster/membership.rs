@@ -33,7 +33,7 @@ fn rejects_change_soon_after_startup() {
 }
 
 #[test]
-fn rejects_add_without_leader() {
+fn rejects_member_add_without_leader() {
     for fault in ["crash s2; crash s3", "pause s2; pause s3", "cut s1 s2; cut s1 s3"] {
         let mut test = stable("spare=1");
         assert_eq!(test.act(fault).wait(5_000).member(1).raft().leader(), None);
@@ -42,7 +42,7 @@ fn rejects_add_without_leader() {
 }
 
 #[test]
-fn add_waits_five_seconds_after_repair() {
+fn member_add_waits_five_seconds_after_repair() {
     for (fault, repair) in
         [("crash s3", "restart s3"), ("pause s3", "resume s3"), ("isolate s3", "heal s3")]
     {
@@ -62,7 +62,7 @@ fn health_interval_is_configurable() {
 
 /// Followers exchange no messages, which must not count as a broken connection.
 #[test]
-fn add_accepted_after_leader_change() {
+fn member_add_accepted_after_leader_change() {
     let mut test = stable("spare=1");
     test.wait(10_000).act("c1 move-leader 2").wait(200);
     assert!(test.member(2).raft().is_leader() && succeeds(&mut test, ADD));

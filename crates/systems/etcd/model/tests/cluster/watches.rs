@@ -21,7 +21,7 @@ fn watch_resumes_without_gap() {
 }
 
 #[test]
-fn require_leader_moves_leaderless_watch() {
+fn require_leader_watch_leaves_isolated_member() {
     for (settings, expected) in [("require-leader=off", &[][..]), ("require-leader=on", &[2])] {
         let mut test = TestCluster::new(settings);
         test.act("c3 discover k; cut s3 s1; cut s3 s2; c1 put k 1").wait(3_500);

@@ -5,11 +5,10 @@ use protocol::{Input, Micros, NodeId};
 use synod_multipaxos::{Bug, Command, Config, LeaseConfig, Message, Slot, Value};
 
 use crate::checks::{chosen, violation};
-use crate::net::{Net, cluster, get, put, word};
+use crate::net::{Net, cluster, get, put, string};
 
-/// Asserts that a schedule is safe without the bug and unsafe with it. In `net.play`, `s1>s3`
-/// delivers a message from s1 to s3, and `!s3` restarts s3 after a power loss.
-fn compare(bug: Bug, config: &Config, schedule: impl Fn(&mut Net)) {
+/// Asserts that a schedule is safe without the bug and unsafe with it.
+fn assert_only_bug_violates(bug: Bug, config: &Config, schedule: impl Fn(&mut Net)) {
     for bug in [None, Some(bug)] {
         let mut net = Net::new(Config { bug, ..config.clone() });
         schedule(&mut net);
@@ -17,7 +16,7 @@ fn compare(bug: Bug, config: &Config, schedule: impl Fn(&mut Net)) {
         assert_eq!(violation.is_some(), bug.is_some(), "{bug:?}: {violation:?}");
         let two_values = chosen(&net).is_err();
         let expected =
-            bug.is_some_and(|bug| !matches!(bug, Bug::DuplicatesExecuted | Bug::LeaseBroken));
+            bug.is_some_and(|bug| !matches!(bug, Bug::DuplicatesExecuted | Bug::LeaseIgnored));
         assert_eq!(two_values, expected, "{bug:?}");
     }
 }
@@ -25,32 +24,34 @@ fn compare(bug: Bug, config: &Config, schedule: impl Fn(&mut Net)) {
 #[test]
 fn broken_promises_violate_agreement() {
     for bug in [Bug::PrepareNotPromised, Bug::BallotsCollide] {
-        compare(bug, &cluster(3), |net| {
-            net.ballot("s1");
-            net.play("s1>s3 s3>s1");
-            net.ballot("s2");
-            net.play("s2>s3 s3>s2");
+        assert_only_bug_violates(bug, &cluster(3), |net| {
+            net.start_ballot("s1");
+            net.deliver_in_order("s1>s3 s3>s1");
+            net.start_ballot("s2");
+            net.deliver_in_order("s2>s3 s3>s2");
             net.submit("c1", "s1", put("x", "1"));
-            net.play("s1>s3 s3>s1");
+            net.deliver_in_order("s1>s3 s3>s1");
             net.submit("c2", "s2", put("x", "2"));
-            net.play("s2>s3 s3>s2");
+            net.deliver_in_order("s2>s3 s3>s2");
         });
     }
 }
 
 #[test]
-fn missing_reports_violate_agreement() {
-    for (bug, restart) in [(Bug::ReportsIgnored, ""), (Bug::AcceptorForgets, "!s3")] {
-        compare(bug, &cluster(3), |net| {
-            net.ballot("s1");
-            net.play("s1>s3 s3>s1");
+fn forgetting_accepted_values_violates_agreement() {
+    for bug in [Bug::ReportsIgnored, Bug::AcceptorForgets] {
+        assert_only_bug_violates(bug, &cluster(3), |net| {
+            net.start_ballot("s1");
+            net.deliver_in_order("s1>s3 s3>s1");
             net.submit("c1", "s1", put("x", "1"));
-            net.play("s1>s3 s3>s1");
-            net.play(restart);
-            net.ballot("s2");
-            net.play("s2>s3 s3>s2");
+            net.deliver_in_order("s1>s3 s3>s1");
+            if bug == Bug::AcceptorForgets {
+                net.power_cycle("s3");
+            }
+            net.start_ballot("s2");
+            net.deliver_in_order("s2>s3 s3>s2");
             net.submit("c2", "s2", put("x", "2"));
-            net.play("s2>s3 s3>s2");
+            net.deliver_in_order("s2>s3 s3>s2");
         });
     }
 }
@@ -58,17 +59,17 @@ fn missing_reports_violate_agreement() {
 /// s1 accepts x=1 alone. Then x=2 is chosen by s2 and s3. The next ballot of s1 gets reports of
 /// both.
 #[test]
-fn lowest_report_violates_agreement() {
-    compare(Bug::LowestReport, &cluster(3), |net| {
-        net.ballot("s1");
-        net.play("s1>s3 s3>s1");
+fn adopting_lowest_ballot_violates_agreement() {
+    assert_only_bug_violates(Bug::LowestReport, &cluster(3), |net| {
+        net.start_ballot("s1");
+        net.deliver_in_order("s1>s3 s3>s1");
         net.submit("c1", "s1", put("x", "1"));
-        net.ballot("s2");
-        net.play("s2>s3 s3>s2");
+        net.start_ballot("s2");
+        net.deliver_in_order("s2>s3 s3>s2");
         net.submit("c2", "s2", put("x", "2"));
-        net.play("s2>s3 s3>s2");
-        net.ballot("s1");
-        net.play("s1>s3 s3>s1 s1>s3 s3>s1");
+        net.deliver_in_order("s2>s3 s3>s2");
+        net.start_ballot("s1");
+        net.deliver_in_order("s1>s3 s3>s1 s1>s3 s3>s1");
     });
 }
 
@@ -76,25 +77,25 @@ fn lowest_report_violates_agreement() {
 #[test]
 fn ignored_checkpoint_violates_agreement() {
     let config = Config { checkpoint_every: Some(2), ..cluster(3) };
-    compare(Bug::CheckpointIgnored, &config, |net| {
-        net.ballot("s1");
-        net.play("s1>s3 s3>s1");
+    assert_only_bug_violates(Bug::CheckpointIgnored, &config, |net| {
+        net.start_ballot("s1");
+        net.deliver_in_order("s1>s3 s3>s1");
         for client in ["c1", "c2"] {
             net.submit(client, "s1", put("x", client));
-            net.play("s1>s3 s3>s1 s1>s3");
+            net.deliver_in_order("s1>s3 s3>s1 s1>s3");
         }
-        net.ballot("s2");
-        net.play("s2>s3 s3>s2");
+        net.start_ballot("s2");
+        net.deliver_in_order("s2>s3 s3>s2");
         net.submit("c3", "s2", put("x", "2"));
-        net.play("s2>s3 s3>s2");
+        net.deliver_in_order("s2>s3 s3>s2");
     });
 }
 
 #[test]
 fn duplicate_execution_violates_linearizability() {
-    compare(Bug::DuplicatesExecuted, &cluster(3), |net| {
+    assert_only_bug_violates(Bug::DuplicatesExecuted, &cluster(3), |net| {
         net.elect("s1");
-        let append = Operation::Append { key: word("x"), value: word("a") };
+        let append = Operation::Append { key: string("x"), value: string("a") };
         net.submit("c1", "s1", append);
         let request = net.sent.iter().find(|packet| packet.from == net.id("c1")).cloned();
         net.deliver_all();
@@ -112,16 +113,16 @@ fn broken_lease_allows_stale_read() {
     let config = cluster(3);
     let workload = Workload { reads: ReadMode::Lease, ..(*config.workload).clone() };
     let config = Config { lease: Some(lease), workload: workload.into(), ..config };
-    compare(Bug::LeaseBroken, &config, |net| {
+    assert_only_bug_violates(Bug::LeaseIgnored, &config, |net| {
         net.run(lease.length);
         net.in_flight.clear();
         net.elect("s1");
-        net.ballot("s2");
-        net.play("s2>s3 s3>s2");
+        net.start_ballot("s2");
+        net.deliver_in_order("s2>s3 s3>s2");
         net.submit("c2", "s2", put("x", "2"));
-        net.play("s2>s3 s3>s2 s2>c2");
+        net.deliver_in_order("s2>s3 s3>s2 s2>c2");
         net.submit("c1", "s1", get("x"));
-        net.play("s1>c1");
+        net.deliver_in_order("s1>c1");
     });
 }
 
@@ -130,15 +131,15 @@ fn broken_lease_allows_stale_read() {
 #[test]
 fn immediate_reconfiguration_violates_agreement() {
     let config = Config { members: (0..3).map(NodeId).collect(), ..cluster(5) };
-    compare(Bug::MembersAtOnce, &config, |net| {
-        net.ballot("s1");
-        net.play("s1>s2 s2>s1");
+    assert_only_bug_violates(Bug::ImmediateReconfiguration, &config, |net| {
+        net.start_ballot("s1");
+        net.deliver_in_order("s1>s2 s2>s1");
         let members = (2..5).map(NodeId).collect();
         net.step("s1", Input::Command(Command::Members(members)));
         net.submit("c1", "s1", put("x", "1"));
-        net.play("s1>s2 s2>s1  s1>s2 s1>s2 s2>s1");
+        net.deliver_in_order("s1>s2 s2>s1  s1>s2 s1>s2 s2>s1");
         net.inject("s1", "s5", Message::Chosen([(Slot(1), Value::Members(members))].into()));
-        net.ballot("s5");
-        net.play("s5>s4 s4>s5 s5>s4 s4>s5");
+        net.start_ballot("s5");
+        net.deliver_in_order("s5>s4 s4>s5 s5>s4 s4>s5");
     });
 }

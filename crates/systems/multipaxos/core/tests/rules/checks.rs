@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use kv_store::{Answer, ClientOutput, Machine, Operation, Request, Serial, Word};
+use kv_store::{Answer, ClientOutput, Machine, Operation, Request, Serial, ShortString};
 use protocol::NodeId;
 use synod_multipaxos::{Output, Slot, Value};
 
@@ -130,7 +130,7 @@ impl History {
         None
     }
 
-    fn read_point(&self, before: u64, key: Word, value: Option<Word>) -> Option<u64> {
+    fn read_point(&self, before: u64, key: ShortString, value: Option<ShortString>) -> Option<u64> {
         let states = (0..).zip(&self.states).skip_while(|(slot, _)| *slot < before);
         let mut matching = states.filter(|(_, machine)| machine.read(key) == value);
         matching.next().map(|(slot, _)| slot)

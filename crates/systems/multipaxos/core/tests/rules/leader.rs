@@ -39,15 +39,15 @@ fn one_prepare_covers_all_slots() {
     for client in ["c1", "c2", "c3"] {
         net.submit(client, "s1", put("x", client));
         // s1 and s2 accept it, and s2 learns that it is chosen only for the first slot.
-        net.play("s1>s2 s2>s1");
+        net.deliver_in_order("s1>s2 s2>s1");
     }
     net.in_flight.truncate(0);
     let before = net.sent.len();
-    net.ballot("s2");
+    net.start_ballot("s2");
     let prepares = net.sent[before..].iter().map(|packet| packet.message.clone());
     let request = Message::Prepare { ballot: ballot(2, 1), from: Slot(1) };
     assert_eq!(prepares.collect::<Vec<_>>(), [request.clone(), request], "one for each peer");
-    net.play("s2>s1");
+    net.deliver_in_order("s2>s1");
     let Some(Message::Promise(promise)) = net.messages_between("s1", "s2").pop() else {
         panic!("s1 promises");
     };
@@ -65,9 +65,9 @@ fn one_prepare_covers_all_slots() {
 #[test]
 fn new_leader_reproposes_and_fills_gaps() {
     let mut net = Net::new(synod_multipaxos::Config { window: 10, ..cluster(5) });
-    net.ballot("s1");
-    net.ballot("s1");
-    net.ballot("s1");
+    net.start_ballot("s1");
+    net.start_ballot("s1");
+    net.start_ballot("s1");
     let current = ballot(3, 0);
     let report = |accepted: &[Proposal]| {
         Message::Promise(Promise {
@@ -101,8 +101,8 @@ fn new_leader_reproposes_and_fills_gaps() {
 fn leader_and_acceptor_ballots_are_separate() {
     let mut net = Net::new(cluster(3));
     net.elect("s1");
-    net.ballot("s2");
-    net.play("s2>s1");
+    net.start_ballot("s2");
+    net.deliver_in_order("s2>s1");
     assert_eq!(net.server("s1").acceptor().promised(), Some(ballot(2, 1)));
     assert_eq!(net.server("s1").role().ballot(), Some(ballot(1, 0)));
     net.submit("c1", "s1", put("x", "1"));
@@ -117,12 +117,12 @@ fn leader_and_acceptor_ballots_are_separate() {
 fn ballot_is_durable_and_never_reused() {
     let mut net = Net::new(cluster(3));
     let before = net.sent.len();
-    net.stall("s1");
-    net.ballot("s1");
+    net.stall_disk("s1");
+    net.start_ballot("s1");
     assert_eq!(net.sent.len(), before);
     net.sync("s1");
-    net.play("!s1");
-    net.ballot("s1");
+    net.power_cycle("s1");
+    net.start_ballot("s1");
     assert_eq!(net.server("s1").role().ballot(), Some(ballot(2, 0)));
 }
 

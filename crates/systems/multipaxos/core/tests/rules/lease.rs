@@ -44,8 +44,8 @@ fn only_lease_and_local_reads_skip_log() {
 #[test]
 fn lease_expires_first_at_leader() {
     let mut net = with_leases();
-    net.ballot("s1");
-    net.play("s1>s2 s2>s1");
+    net.start_ballot("s1");
+    net.deliver_in_order("s1>s2 s2>s1");
     let sent_at = net.now();
     assert!(net.is_leader("s1") && net.server("s1").lease_until().is_none());
     net.run(Micros::from_millis(25));
@@ -62,10 +62,12 @@ fn lease_expires_first_at_leader() {
 fn granted_lease_survives_restart() {
     let mut net = with_leases();
     net.elect("s1");
-    for restart in ["", "!s3"] {
-        net.play(restart);
-        net.ballot("s2");
-        net.play("s2>s3 s3>s2");
+    for restarts in [false, true] {
+        if restarts {
+            net.power_cycle("s3");
+        }
+        net.start_ballot("s2");
+        net.deliver_in_order("s2>s3 s3>s2");
         assert!(!net.is_leader("s2"), "s3 does not answer");
     }
     let kept = net.notes.iter().filter(|(.., note)| matches!(note, Note::KeptLease { .. }));
@@ -84,17 +86,17 @@ fn lease_read_waits_for_earlier_slots() {
     net.in_flight.clear();
     net.elect("s1");
     net.submit("c1", "s1", put("x", "1"));
-    net.play("s1>s3 s3>s1 s1>c1");
+    net.deliver_in_order("s1>s3 s3>s1 s1>c1");
     net.lose_power("s1");
     net.in_flight.clear();
     net.run(LEASE.length);
-    net.ballot("s2");
-    net.play("s2>s3 s3>s2");
+    net.start_ballot("s2");
+    net.deliver_in_order("s2>s3 s3>s2");
     // s3 acknowledges the heartbeat, but has not seen the proposal yet.
     let heartbeat = net.in_flight.iter().position(|packet| packet.to == net.id("s3"));
     let heartbeat = net.in_flight.remove(heartbeat.expect("the heartbeat is in flight"));
     net.deliver(heartbeat);
-    net.play("s3>s2");
+    net.deliver_in_order("s3>s2");
     assert!(net.is_leader("s2") && net.server("s2").lease_until().is_some());
     assert!(!net.server("s2").may_read(net.clocks("s2")));
     net.submit("c2", "s2", get("x"));
@@ -109,20 +111,20 @@ fn lease_read_waits_for_earlier_slots() {
 #[test]
 fn lease_read_needs_current_members_promises() {
     let mut net = with_leases();
-    net.ballot("s1");
-    net.play("s1>s2 s2>s1");
+    net.start_ballot("s1");
+    net.deliver_in_order("s1>s2 s2>s1");
     let s3: NodeSet = [net.id("s3")].into_iter().collect();
     net.step("s1", Input::Command(Command::Members(s3)));
-    net.play("s1>s2 s2>s1");
+    net.deliver_in_order("s1>s2 s2>s1");
     while net.server("s1").members() != s3 {
-        net.play("s1>s2 s2>s1");
+        net.deliver_in_order("s1>s2 s2>s1");
     }
     let is_heartbeat = |packet: &Packet| matches!(packet.message, Message::Heartbeat { .. });
     let heartbeat =
         net.in_flight.iter().position(|packet| packet.to == net.id("s3") && is_heartbeat(packet));
     let heartbeat = net.in_flight.remove(heartbeat.expect("the heartbeat is in flight"));
     net.deliver(heartbeat);
-    net.play("s3>s1");
+    net.deliver_in_order("s3>s1");
     assert!(net.is_leader("s1") && net.server("s1").lease_until().is_some());
     assert!(!net.server("s1").may_read(net.clocks("s1")));
 }

@@ -4,7 +4,7 @@ use protocol::{Input, Micros, NodeId, NodeSet};
 use synod_multipaxos::{Command, Config, Note, Slot};
 
 use crate::checks::violation;
-use crate::net::{Net, cluster, put, word};
+use crate::net::{Net, cluster, put, string};
 
 fn set(servers: &[u8]) -> NodeSet {
     servers.iter().copied().map(NodeId).collect()
@@ -15,7 +15,7 @@ fn change(net: &mut Net, leader: &str, members: NodeSet) {
 }
 
 #[test]
-fn members_change_after_one_window() {
+fn membership_changes_after_alpha_slots() {
     let mut net = Net::new(Config { members: set(&[0, 1, 2]), ..cluster(5) });
     net.elect("s1");
     change(&mut net, "s1", set(&[0, 3, 4]));
@@ -45,7 +45,7 @@ fn removed_leader_resigns() {
 
 /// All five decide slot 2, and then only s1 and s2. The others are gone when s2 starts again.
 #[test]
-fn leader_learns_slots_of_lost_members() {
+fn leader_catches_up_without_removed_members() {
     let mut net = Net::new(Config { members: set(&[0, 1, 2]), window: 1, ..cluster(5) });
     net.elect("s1");
     for members in [set(&[0, 1, 2, 3, 4]), set(&[0, 1])] {
@@ -60,7 +60,7 @@ fn leader_learns_slots_of_lost_members() {
     net.run(Micros::from_millis(500));
     net.submit("c1", "s2", put("x", "1"));
     net.deliver_all();
-    assert_eq!(net.server("s1").replica().state().machine().read(word("x")), Some(word("1")));
+    assert_eq!(net.server("s1").replica().state().machine().read(string("x")), Some(string("1")));
     assert_eq!(violation(&net), None);
 }
 
@@ -70,7 +70,7 @@ fn stale_candidate_learns_new_members() {
     let mut net = Net::new(Config { members: set(&[0, 1, 2]), window: 1, ..cluster(5) });
     net.elect("s1");
     change(&mut net, "s1", set(&[1, 3, 4]));
-    net.play("s1>s3 s3>s1");
+    net.deliver_in_order("s1>s3 s3>s1");
     net.in_flight.clear();
     net.lose_power("s3");
     let executed = |server| net.server(server).replica().executed();

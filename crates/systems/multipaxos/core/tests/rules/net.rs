@@ -3,7 +3,7 @@
 use std::ops::{Deref, DerefMut};
 use std::rc::Rc;
 
-use kv_store::{ClientCommand, ClientOutput, Operation, ReadMode, Word, Workload};
+use kv_store::{ClientCommand, ClientOutput, Operation, ReadMode, ShortString, Workload};
 use protocol::{Micros, NodeId, NodeSet, Span};
 use synod_multipaxos::{Command, Config, Message, Node, Output, Role, Server};
 use test_net::{Links, Network};
@@ -12,16 +12,16 @@ pub(crate) type Packet = test_net::Packet<Node>;
 
 pub(crate) struct Net(Network<Node>);
 
-pub(crate) fn word(text: &str) -> Word {
-    text.parse().expect("a valid word")
+pub(crate) fn string(text: &str) -> ShortString {
+    text.parse().expect("the string is short")
 }
 
 pub(crate) fn put(key: &str, value: &str) -> Operation {
-    Operation::Put { key: word(key), value: word(value) }
+    Operation::Put { key: string(key), value: string(value) }
 }
 
 pub(crate) fn get(key: &str) -> Operation {
-    Operation::Get { key: word(key) }
+    Operation::Get { key: string(key) }
 }
 
 pub(crate) fn servers(count: u8) -> NodeSet {
@@ -67,7 +67,7 @@ impl Net {
     }
 
     /// Makes a server start a ballot.
-    pub(crate) fn ballot(&mut self, server: &str) {
+    pub(crate) fn start_ballot(&mut self, server: &str) {
         self.command(server, Command::Ballot);
     }
 
@@ -75,12 +75,12 @@ impl Net {
     pub(crate) fn submit(&mut self, client: &str, server: &str, operation: Operation) {
         let command = ClientCommand { operation, server: Some(self.id(server)) };
         self.command(client, Command::Client(command));
-        self.play(&format!("{client}>{server}"));
+        self.deliver_in_order(&format!("{client}>{server}"));
     }
 
     /// Elects a server with the promises of all running servers.
     pub(crate) fn elect(&mut self, server: &str) {
-        self.ballot(server);
+        self.start_ballot(server);
         self.deliver_all();
         assert!(self.is_leader(server), "{server} does not lead");
     }

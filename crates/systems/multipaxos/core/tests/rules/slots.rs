@@ -5,7 +5,7 @@ use protocol::Micros;
 use synod_multipaxos::{Config, LostRequest, Message, Note, Slot, Value};
 
 use crate::checks::{chosen, violation};
-use crate::net::{Net, cluster, get, put, word};
+use crate::net::{Net, cluster, get, put, string};
 
 #[test]
 fn leader_pipelines_within_window() {
@@ -19,9 +19,9 @@ fn leader_pipelines_within_window() {
     assert_eq!(accepts(&net), 2, "slots 1 and 2");
     assert!(net.has_note("s1", |note| *note == Note::WindowFull { last: Slot(2), waiting: 1 }));
     // Slot 2 is chosen, but slot 1 is not, so the window stays.
-    net.play("s1>s2 s2>s1");
+    net.deliver_in_order("s1>s2 s2>s1");
     assert_eq!((accepts(&net), net.server("s1").replica().executed()), (2, Slot(0)));
-    net.play("s1>s2 s1>s2 s2>s1");
+    net.deliver_in_order("s1>s2 s1>s2 s2>s1");
     assert_eq!((accepts(&net), net.server("s1").replica().executed()), (3, Slot(2)));
     net.deliver_all();
     assert_eq!(net.replies(), 3);
@@ -37,7 +37,7 @@ fn new_leader_fills_gap_with_noop() {
         net.submit(client, "s1", put("x", client));
     }
     // Slots 3 and 2 are chosen. Only s1 has accepted slot 1.
-    net.play("s1>s2 s1>s2 s2>s1 s2>s1");
+    net.deliver_in_order("s1>s2 s1>s2 s2>s1 s2>s1");
     net.lose_power("s1");
     net.in_flight.clear();
     net.elect("s3");
@@ -51,24 +51,24 @@ fn new_leader_fills_gap_with_noop() {
 fn retried_request_executes_once() {
     let mut net = Net::new(cluster(3));
     net.elect("s1");
-    let append = Operation::Append { key: word("x"), value: word("a") };
+    let append = Operation::Append { key: string("x"), value: string("a") };
     net.submit("c1", "s1", append);
     net.submit("c2", "s1", put("y", "1"));
     net.deliver_all();
     // s1 crashes after s2 has accepted a third request, and the client asks the next leader too.
     net.submit("c1", "s1", append);
-    net.play("s1>s2");
+    net.deliver_in_order("s1>s2");
     let request = net.messages_between("c1", "s1").pop().expect("the request was sent");
     net.lose_power("s1");
-    net.ballot("s2");
+    net.start_ballot("s2");
     net.inject("c1", "s2", request.clone());
-    net.play("s2>s3 s3>s2");
+    net.deliver_in_order("s2>s3 s3>s2");
     net.inject("c1", "s2", request);
     net.deliver_all();
     let twice = net.notes.iter().any(|(.., note)| matches!(note, Note::SkippedDuplicate { .. }));
     assert!(twice, "slots 3 and 4 hold the same request");
     assert_eq!(net.server("s2").replica().executed(), Slot(4));
-    assert_eq!(net.server("s2").replica().state().machine().read(word("x")), Some(word("aa")));
+    assert_eq!(net.server("s2").replica().state().machine().read(string("x")), Some(string("aa")));
     assert_eq!(violation(&net), None);
 }
 
@@ -80,13 +80,13 @@ fn displaced_request_gets_new_slot() {
         // Only s1 accepts this.
         net.submit("c1", "s1", put("x", "1"));
         net.in_flight.clear();
-        net.ballot("s2");
-        net.play("s2>s3 s3>s2");
+        net.start_ballot("s2");
+        net.deliver_in_order("s2>s3 s3>s2");
         net.submit("c2", "s2", put("x", "2"));
-        net.play("s2>s3 s3>s2 s2>c2");
+        net.deliver_in_order("s2>s3 s3>s2 s2>c2");
         if leads_again {
             net.in_flight.clear();
-            net.ballot("s1");
+            net.start_ballot("s1");
             net.elect("s1");
         }
         net.deliver_all();
@@ -109,23 +109,23 @@ fn lagging_leader_installs_checkpoint_first() {
     net.elect("s1");
     for client in ["c1", "c2", "c3"] {
         net.submit(client, "s1", put("x", client));
-        net.play("s1>s3 s3>s1 s1>s3");
+        net.deliver_in_order("s1>s3 s3>s1 s1>s3");
     }
     net.in_flight.clear();
     assert_eq!(net.server("s3").acceptor().compacted(), Slot(2));
     assert_eq!(net.server("s3").acceptor().accepted().len(), 1, "the rest is dropped");
-    net.ballot("s2");
-    net.play("s2>s3 s3>s2");
+    net.start_ballot("s2");
+    net.deliver_in_order("s2>s3 s3>s2");
     assert!(net.is_leader("s2"));
     assert!(net.proposed_slots("s2", "s3").is_empty(), "slots 1 and 2 are chosen");
-    net.play("s2>s3");
+    net.deliver_in_order("s2>s3");
     net.deliver_all();
     let installed = Note::InstalledCheckpoint { slot: Slot(2), from: net.id("s3") };
     assert!(net.has_note("s2", |note| *note == installed));
     assert_eq!(net.proposed_slots("s2", "s3").first().copied().unwrap_or(3), 3);
     net.submit("c1", "s2", get("x"));
     net.deliver_all();
-    assert_eq!(net.server("s2").replica().state().machine().read(word("x")), Some(word("c3")));
+    assert_eq!(net.server("s2").replica().state().machine().read(string("x")), Some(string("c3")));
     assert_eq!(violation(&net), None);
 }
 
@@ -135,11 +135,11 @@ fn leader_retries_when_checkpoint_source_crashes() {
     net.elect("s1");
     net.submit("c1", "s1", put("x", "1"));
     // s1, s2 and s3 accept it, and only s3 learns that it is chosen.
-    net.play("s1>s2 s1>s3 s2>s1 s3>s1 s1>s3");
+    net.deliver_in_order("s1>s2 s1>s3 s2>s1 s3>s1 s1>s3");
     net.lose_power("s1");
     net.in_flight.clear();
-    net.ballot("s4");
-    net.play("s4>s5 s5>s4 s4>s3 s3>s4");
+    net.start_ballot("s4");
+    net.deliver_in_order("s4>s5 s5>s4 s4>s3 s3>s4");
     assert!(net.is_leader("s4"));
     net.lose_power("s3");
     net.in_flight.clear();
@@ -156,7 +156,7 @@ fn restart_resumes_from_checkpoint() {
         net.submit(client, "s1", put("x", client));
         net.deliver_all();
     }
-    net.play("!s2");
+    net.power_cycle("s2");
     assert_eq!(net.server("s2").replica().executed(), Slot(2));
     net.run(Micros::from_millis(200));
     assert_eq!(net.server("s2").replica().executed(), Slot(3));
@@ -167,13 +167,13 @@ fn restart_resumes_from_checkpoint() {
 fn acceptance_waits_for_fsync() {
     let mut net = Net::new(cluster(3));
     net.elect("s1");
-    net.stall("s1");
+    net.stall_disk("s1");
     net.submit("c1", "s1", put("x", "1"));
-    net.stall("s2");
-    net.play("s1>s2");
+    net.stall_disk("s2");
+    net.deliver_in_order("s1>s2");
     let replies = net.messages_between("s2", "s1");
     assert!(!replies.iter().any(|message| matches!(message, Message::Accepted { .. })));
-    net.play("s1>s3 s3>s1");
+    net.deliver_in_order("s1>s3 s3>s1");
     assert!(chosen(&net).expect("one value per slot").is_empty(), "one disk is no quorum of three");
     net.sync("s1");
     let chosen = chosen(&net).expect("one value per slot");

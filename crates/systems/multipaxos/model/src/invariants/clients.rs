@@ -7,7 +7,7 @@
 //! If a bug chooses a second value for a slot, that value is linearized next. Clients may not
 //! notice, and then their history is still linearizable.
 
-use kv_store::{Answer, Operation, Request, Serial, Word};
+use kv_store::{Answer, Operation, Request, Serial, ShortString};
 use multipaxos::{Config, Slot, State, Value};
 use protocol::{NodeId, SortedMap};
 use rpds::RedBlackTreeMap;
@@ -26,7 +26,7 @@ pub(super) struct Clients {
     /// The linearization point of the latest completed operation.
     latest: Slot,
     /// The values of each key, by the slot since which the key has them.
-    values: RedBlackTreeMap<(Word, Slot), Option<Word>>,
+    values: RedBlackTreeMap<(ShortString, Slot), Option<ShortString>>,
 }
 
 impl Clients {
@@ -75,7 +75,7 @@ impl Clients {
     }
 
     /// The value of a key after a slot.
-    fn value(&self, key: Word, after: Slot) -> Option<Word> {
+    fn value(&self, key: ShortString, after: Slot) -> Option<ShortString> {
         self.values.range((key, Slot(0))..=(key, after)).next_back().and_then(|(_, value)| *value)
     }
 
@@ -101,7 +101,7 @@ impl Clients {
     }
 
     /// The first slot, starting at `from`, after which a key has this value.
-    fn read_point(&self, from: Slot, key: Word, value: Option<Word>) -> Option<Slot> {
+    fn read_point(&self, from: Slot, key: ShortString, value: Option<ShortString>) -> Option<Slot> {
         if self.value(key, from) == value {
             return Some(from);
         }
@@ -110,7 +110,7 @@ impl Clients {
     }
 
     /// Forgets the values of a key that no pending or later read can return.
-    fn forget(&mut self, key: Word) {
+    fn forget(&mut self, key: ShortString) {
         let from = self.pending.values().copied().min().unwrap_or(self.latest);
         let replaced = self.values.range((key, Slot(0))..=(key, from)).rev().skip(1);
         for point in replaced.map(|(point, _)| *point).collect::<Vec<_>>() {

@@ -1,5 +1,5 @@
 //! Each bug lets two values be chosen, by a schedule that is safe without it. In a schedule,
-//! `p1>a1` delivers a message from p1 to a1, and `!a2` restarts a2 after a power loss.
+//! `p1>a1` delivers a message from p1 to a1, and `power-cycle:a2` restarts a2 after a power loss.
 
 use synod_paxos::{Bug, Config};
 
@@ -10,7 +10,12 @@ fn values_learned(bug: Option<Bug>, schedule: &str) -> usize {
     let mut net = Net::new(Config { bug, ..separate_roles() });
     net.propose("c1", "p1", "x");
     net.propose("c2", "p2", "y");
-    net.play(schedule);
+    for step in schedule.split_whitespace() {
+        match step.strip_prefix("power-cycle:") {
+            Some(node) => net.power_cycle(node),
+            None => net.deliver_in_order(step),
+        }
+    }
     net.deliver_all();
     net.learned().len()
 }
@@ -35,7 +40,8 @@ fn each_bug_violates_agreement() {
         // x is chosen by a1 and a2. Then a2 restarts, and replies to p2 together with a3.
         (
             Bug::AcceptorForgets,
-            "p1>a1 p1>a2 a1>p1 a2>p1 p1>a1 p1>a2 !a2  p2>a2 p2>a3 a2>p2 a3>p2 p2>a2 p2>a3",
+            "p1>a1 p1>a2 a1>p1 a2>p1 p1>a1 p1>a2  power-cycle:a2
+             p2>a2 p2>a3 a2>p2 a3>p2 p2>a2 p2>a3",
         ),
         // a1 accepts x. Then y is chosen by a2 and a3. The next ballot of p1 gets reports of both.
         (

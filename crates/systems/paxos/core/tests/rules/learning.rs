@@ -13,11 +13,11 @@ fn chosen_at(net: &Net, server: &str) -> Option<synod_paxos::Value> {
 fn learning_requires_quorum_in_one_ballot() {
     let mut net = Net::new(separate_roles());
     net.propose("c1", "p1", "x");
-    net.play("p1>a1 p1>a2 p1>a3 a1>p1 a2>p1 p1>a1 p1>a2");
+    net.deliver_in_order("p1>a1 p1>a2 p1>a3 a1>p1 a2>p1 p1>a1 p1>a2");
     assert!(net.server("a1").learner().is_none(), "an acceptor does not know what is chosen");
-    net.play("a1>l1");
+    net.deliver_in_order("a1>l1");
     assert_eq!(chosen_at(&net, "l1"), None);
-    net.play("a2>l1");
+    net.deliver_in_order("a2>l1");
     assert_eq!(chosen_at(&net, "l1"), Some(value("x")));
 }
 

@@ -4,7 +4,7 @@
 
 mod ballots;
 mod bugs;
-mod duel;
+mod dueling_proposers;
 mod learning;
 mod net;
 mod phases;

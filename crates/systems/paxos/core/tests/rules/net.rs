@@ -66,7 +66,7 @@ impl Net {
     /// Makes a client propose a value through this proposer, and delivers its request.
     pub(crate) fn propose(&mut self, client: &str, proposer: &str, text: &str) {
         self.command(client, Command::Propose { value: value(text), proposer: Some(id(proposer)) });
-        self.play(&format!("{client}>{proposer}"));
+        self.deliver_in_order(&format!("{client}>{proposer}"));
     }
 
     /// The values that any server or client knows as chosen.

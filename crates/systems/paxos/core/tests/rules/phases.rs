@@ -35,18 +35,18 @@ fn acceptor_replies_wait_for_fsync() {
     let mut net = Net::new(separate_roles());
     for request in [Message::Prepare(ballot(1, "p1")), Message::Accept(proposal(1, "p1", "x"))] {
         let before = net.sent.len();
-        net.stall(id("a1"));
+        net.stall_disk(id("a1"));
         net.inject("p1", "a1", request);
         assert_eq!(net.sent.len(), before, "the record of {request:?} is not on disk yet");
-        net.play("!a1");
+        net.power_cycle("a1");
         assert_eq!(net.sent.len(), before, "the power loss discards the reply");
         assert!(net.server("a1").acceptor().is_some_and(|acceptor| acceptor.accepted().is_none()));
-        net.stall(id("a1"));
+        net.stall_disk(id("a1"));
         net.inject("p1", "a1", request);
         net.sync(id("a1"));
         assert!(before < net.sent.len());
     }
-    net.play("!a1");
+    net.power_cycle("a1");
     let accepted = net.server("a1").acceptor().unwrap().accepted();
     assert_eq!(accepted, Some(proposal(1, "p1", "x")), "the acceptance survives a restart");
 }
@@ -122,7 +122,7 @@ fn accepting_implies_promising() {
         let refusal = Message::Refused { ballot: refused, promised };
         assert_eq!(net.messages_between("a1", "p1").last(), Some(&refusal));
     }
-    net.play("!a1");
+    net.power_cycle("a1");
     assert_eq!(net.server("a1").acceptor().unwrap().promised(), Some(promised));
 }
 
@@ -130,10 +130,10 @@ fn accepting_implies_promising() {
 fn phases_may_use_different_quorums() {
     let mut net = Net::new(separate_roles());
     net.propose("c1", "p1", "x");
-    net.play("p1>a1 p1>a2 a1>p1 a2>p1");
+    net.deliver_in_order("p1>a1 p1>a2 a1>p1 a2>p1");
     net.in_flight
         .retain(|packet| packet.to != id("a3") || matches!(packet.message, Message::Accept(_)));
-    net.play("p1>a2 p1>a3 a2>l1 a3>l1");
+    net.deliver_in_order("p1>a2 p1>a3 a2>l1 a3>l1");
     assert_eq!(net.server("l1").learner().unwrap().chosen(), Some(value("x")));
 }
 

@@ -68,7 +68,7 @@ fn committed_needs_quorum_of_commits() {
 }
 
 #[test]
-fn early_votes_count_later() {
+fn votes_before_pre_prepare_are_kept() {
     let mut net = Net::new(Config::with_defaults(4, 1));
     net.drop_filter = Box::new(|packet| {
         matches!(packet.message, Message::PrePrepare(_)) && packet.to == NodeId(3)

@@ -42,7 +42,7 @@ fn backups_replace_silent_primary() {
 }
 
 #[test]
-fn inactive_replica_only_follows_checkpoints() {
+fn replica_in_view_change_advances_only_by_checkpoints() {
     let mut net =
         Net::new(Config { checkpoint_interval: 2, window: 4, ..Config::with_defaults(4, 1) });
     start_view_change(&mut net, &[3]);

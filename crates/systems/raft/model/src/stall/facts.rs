@@ -1,4 +1,5 @@
 //! Observations of a healthy majority that commits nothing new, and the cause that they show.
+//! Servers that are not in this majority are called *outside* servers.
 
 use super::StallCause as Cause;
 
@@ -11,11 +12,11 @@ pub enum Leadership {
     Inside {
         /// Whether its no-op or a new client entry has been pending for the maximum election
         /// timeout.
-        has_new: bool,
+        has_overdue_entry: bool,
         /// Whether the match index of a follower in the majority advanced within that time.
         is_replicating: bool,
         /// Whether it has uncommitted entries of earlier terms.
-        has_old: bool,
+        has_old_term_entries: bool,
     },
     /// The leader is outside the majority.
     Outside {
@@ -65,11 +66,11 @@ impl StallFacts {
     pub const fn stall(self) -> Cause {
         match self.leadership {
             _ if !self.is_quorum => Cause::NoMajority,
-            Leadership::Inside { has_new: true, is_replicating: true, .. } => {
+            Leadership::Inside { has_overdue_entry: true, is_replicating: true, .. } => {
                 Cause::FollowersBehind
             }
-            Leadership::Inside { has_new: true, .. } => Cause::NotCommitted,
-            Leadership::Inside { has_old: true, .. } => Cause::OldEntriesWait,
+            Leadership::Inside { has_overdue_entry: true, .. } => Cause::NotCommitted,
+            Leadership::Inside { has_old_term_entries: true, .. } => Cause::OldEntriesWait,
             Leadership::Inside { .. } => Cause::NoRequests,
             Leadership::Outside { has_quorum_contact: false } => Cause::SendOnlyLeader,
             Leadership::Outside { has_quorum_contact: true } => Cause::PartlyConnectedLeader,
@@ -138,8 +139,8 @@ mod tests {
         };
         let followed = |has_contact, facts| StallFacts { followed: Some(has_contact), ..facts };
         let led = |leadership| StallFacts { leadership, ..disrupted(5, 0, refusals(5, 5, 5)) };
-        let inside = |has_new, is_replicating, has_old| {
-            led(Leadership::Inside { has_new, is_replicating, has_old })
+        let inside = |has_overdue_entry, is_replicating, has_old_term_entries| {
+            led(Leadership::Inside { has_overdue_entry, is_replicating, has_old_term_entries })
         };
         let (split, idle) = (refusals(3, 0, 0), Some(Cause::NoRequests));
         let stranded_entry = Some(Cause::LearnerAhead);

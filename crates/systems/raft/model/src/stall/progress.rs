@@ -1,4 +1,5 @@
-//! Observes a healthy majority, to find out why it commits nothing new.
+//! Observes a healthy majority, to find out why it commits nothing new. Servers that are not in
+//! this majority are called *outside* servers.
 
 #![expect(clippy::wildcard_enum_match_arm, reason = "only a few notes matter here")]
 
@@ -182,9 +183,13 @@ impl ProgressTracker {
         if self.won.is_some_and(|at| is_new(at) || (is_unstable && is_recent(at))) {
             return Leadership::Leaderless;
         }
-        let has_new = has_new || waits_for_noop(raft);
+        let has_overdue_entry = has_new || waits_for_noop(raft);
         let is_replicating = self.matched.is_some_and(is_new);
-        Leadership::Inside { has_new, is_replicating, has_old: has_old(raft) }
+        Leadership::Inside {
+            has_overdue_entry,
+            is_replicating,
+            has_old_term_entries: has_old(raft),
+        }
     }
 
     /// Whether this leader was in contact with a quorum at that time. With check-quorum, this
@@ -373,7 +378,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn disruptions_ignored_after_long_gap() {
+    fn disruptions_count_only_if_frequent() {
         for (adopted_term, count) in [
             (&[][..], 0),
             (&[(1, 3), (2, 5), (3, 8)][..], 3),

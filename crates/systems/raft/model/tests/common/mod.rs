@@ -41,12 +41,9 @@ pub(crate) fn settings<'a>(
     pairs.into_iter().map(setting).collect()
 }
 
-/// The stored key of the setting that injects a bug.
-pub(crate) const BUG_KEY: &str = "flaw";
-
 /// The same run without its injected bug.
 pub(crate) fn without_bug(mut run: SavedRun) -> SavedRun {
-    run.config.retain(|setting| setting.key != BUG_KEY);
+    run.config.retain(|setting| setting.key != run_format::BUG_KEY);
     run
 }
 

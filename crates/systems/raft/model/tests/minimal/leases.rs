@@ -8,7 +8,7 @@ use sim::delay::Delay;
 use synod_raft_model::ENTRY;
 
 use super::{first_violation, timed};
-use crate::common::{BUG_KEY, settings, without_bug};
+use crate::common::{settings, without_bug};
 
 const BUG: &str = "lease-without-drift";
 const INVARIANT: &str = "Fresh reads";
@@ -41,7 +41,7 @@ const INTERVENTIONS: &[(u64, &str)] = &[
 fn run() -> SavedRun {
     let interventions = timed(INTERVENTIONS);
     SavedRun {
-        config: settings(SETTINGS.iter().chain(&[(BUG_KEY, BUG)])),
+        config: settings(SETTINGS.iter().chain(&[(run_format::BUG_KEY, BUG)])),
         // Elections and writes take much less time than clocks drift apart in a second.
         network: Network { delay: Delay::Constant { us: 1_000 }, loss_permille: 0 },
         seed: SEED,

@@ -20,7 +20,7 @@ use synod_raft_model::{ENTRY, MODEL_CHECKER, RaftKv};
 use system_api::Cluster;
 use verify::{NamedSystem, SystemUnderTest};
 
-use crate::common::{BUG_KEY, open, settings, without_bug};
+use crate::common::{open, settings, without_bug};
 
 /// Runs with random faults: bug, invariant and link.
 const LONG_RUNS: &str = include_str!("../../../../../cli/tests/long_runs.tsv");
@@ -44,7 +44,7 @@ fn minimal_runs() -> Vec<MinimalRun> {
         MinimalRun { bug, invariant, run: with_steps(&run, &steps.concat()) }
     });
     let others = SCRIPTS.iter().map(|script| {
-        let config = settings(script.settings.iter().chain(&[(BUG_KEY, script.bug)]));
+        let config = settings(script.settings.iter().chain(&[(run_format::BUG_KEY, script.bug)]));
         let run = with_steps(&SavedRun { config, ..SavedRun::new("raft") }, &script.steps.concat());
         MinimalRun { bug: script.bug, invariant: script.invariant, run }
     });

@@ -8,7 +8,7 @@ use synod_raft_model::{ENTRY, FUZZER};
 use verify::fuzz::PROGRESS;
 
 use super::timed;
-use crate::common::{BUG_KEY, settings, without_bug};
+use crate::common::{settings, without_bug};
 
 /// A cluster with an injected bug, and interventions with their times in milliseconds.
 struct StallScript {
@@ -47,7 +47,7 @@ const SCRIPTS: &[StallScript] = &[
 impl StallScript {
     fn run(&self) -> SavedRun {
         SavedRun {
-            config: settings(self.settings.iter().chain(&[(BUG_KEY, self.bug)])),
+            config: settings(self.settings.iter().chain(&[(run_format::BUG_KEY, self.bug)])),
             interventions: timed(self.interventions),
             until_us: 40_000_000,
             ..SavedRun::new("raft")

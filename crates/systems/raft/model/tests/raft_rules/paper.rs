@@ -239,7 +239,7 @@ fn deposed_leader_notifies_caller() {
 }
 
 #[test]
-fn late_sync_ignores_replaced_entries() {
+fn late_fsync_does_not_cover_replaced_entries() {
     let mut server = TestServer::leader(3, Noop::Off, 1, &[1]);
     server.step(Input::Command(Micros(7)));
     let first = server.last_write;

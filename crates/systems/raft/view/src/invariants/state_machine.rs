@@ -158,7 +158,7 @@ mod tests {
     }
 
     #[test]
-    fn shared_storage_starts_empty() {
+    fn borrowing_log_memory_copies_no_entries() {
         let mut state = StateMachineSafety::<BareRaft>::default();
         state.share_storage(&log(&[1, 1]));
         assert_eq!(state.check_applied(Index(1), &entry(3, 1), Effect::Applied), None);

@@ -4,7 +4,7 @@ use protocol::{Effects, Micros, NodeId};
 
 use super::{Action, Client};
 use crate::bytes::Bytes;
-use crate::message::{Message, Purpose, Tag};
+use crate::message::{CommandId, Message, Purpose};
 use crate::node::Node;
 use crate::note::ClientNote;
 use crate::reply::Reply;
@@ -53,7 +53,10 @@ impl Client {
         out: &mut impl Effects<Node>,
     ) {
         let (server, serial) = (server.unwrap_or(self.master), self.next_serial());
-        out.send(server, Message::Command(Tag { purpose: Purpose::Console, serial }, args.clone()));
+        out.send(
+            server,
+            Message::Command(CommandId { purpose: Purpose::Console, serial }, args.clone()),
+        );
         self.console.push_back(Exchange { server, args, reply: None, serial });
         while SCROLLBACK < self.console.len()
             && let Some(oldest) = self.console.iter().position(|it| it.reply.is_some())

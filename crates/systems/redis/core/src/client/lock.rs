@@ -10,7 +10,7 @@ use super::{Attempt, Client, EndReason, Phase};
 use crate::bytes::Bytes;
 use crate::command::Script;
 use crate::config::{Bug, Deployment, FENCE_KEY, LOCK_KEY};
-use crate::message::{Message, Purpose, Tag};
+use crate::message::{CommandId, Message, Purpose};
 use crate::node::{Node, Timer};
 use crate::note::ClientNote;
 use crate::reply::Reply;
@@ -32,7 +32,7 @@ impl Client {
             failed: NodeSet::default(),
             renewals: 0,
             targets: self.masters(),
-            tag: Tag { purpose: Purpose::Acquire, serial: number },
+            command_id: CommandId { purpose: Purpose::Acquire, serial: number },
             started: Some(now),
         });
         let ttl = millis(self.config.ttl);
@@ -51,7 +51,8 @@ impl Client {
     pub(super) fn extend(&mut self, now: Micros, out: &mut impl Effects<Node>) {
         let (serial, masters) = (self.next_serial(), self.masters());
         let Some(attempt) = &mut self.attempt else { return };
-        (attempt.tag.serial, attempt.targets, attempt.started) = (serial, masters, Some(now));
+        (attempt.command_id.serial, attempt.targets, attempt.started) =
+            (serial, masters, Some(now));
         out.note(ClientNote::Extending.into());
         let (token, ttl) = (attempt.token.text(), millis(self.config.ttl));
         let script = Script::CompareAndExtend.source();
@@ -73,8 +74,8 @@ impl Client {
             Some(Bug::GetThenDel) => (Purpose::Check, &["GET", LOCK_KEY]),
             _ => (Purpose::Release, &["EVAL", script, "1", LOCK_KEY, &token]),
         };
-        let tag = Tag { purpose, serial: attempt.number };
-        self.send(attempt.targets.union(self.masters()), tag, args, out);
+        let command_id = CommandId { purpose, serial: attempt.number };
+        self.send(attempt.targets.union(self.masters()), command_id, args, out);
     }
 
     pub(super) fn connection_lost(
@@ -87,7 +88,7 @@ impl Client {
             self.find_master(out);
         }
         if let Some(attempt) = &self.attempt {
-            self.lock_reply(now, peer, attempt.tag, &Reply::Disconnected, out);
+            self.lock_reply(now, peer, attempt.command_id, &Reply::Disconnected, out);
         }
     }
 
@@ -95,14 +96,16 @@ impl Client {
         &mut self,
         now: Micros,
         from: NodeId,
-        tag: Tag,
+        command_id: CommandId,
         reply: &Reply,
         out: &mut impl Effects<Node>,
     ) {
-        if matches!(tag.purpose, Purpose::Check | Purpose::Release) {
-            return self.release_reply(from, tag, reply, out);
+        if matches!(command_id.purpose, Purpose::Check | Purpose::Release) {
+            return self.release_reply(from, command_id, reply, out);
         }
-        let Some(attempt) = self.attempt.as_mut().filter(|attempt| attempt.tag == tag) else {
+        let Some(attempt) =
+            self.attempt.as_mut().filter(|attempt| attempt.command_id == command_id)
+        else {
             return;
         };
         let answered = attempt.granted.union(attempt.denied).union(attempt.failed);
@@ -111,7 +114,7 @@ impl Client {
         }
         let replicas =
             if self.config.has_bug(Bug::WaitIgnored) { 0 } else { self.config.wait_replicas };
-        let replies = match (tag.purpose, reply) {
+        let replies = match (command_id.purpose, reply) {
             (Purpose::Acquire, Reply::Status(_)) | (Purpose::Extend, Reply::Integer(1)) => {
                 &mut attempt.granted
             }
@@ -132,29 +135,36 @@ impl Client {
 
     /// Continues once a majority has confirmed, or no longer can.
     fn decide(&mut self, now: Micros, out: &mut impl Effects<Node>) {
-        let Some(Attempt { started: Some(started), targets, granted, denied, failed, tag, .. }) =
-            self.attempt
+        let Some(Attempt {
+            started: Some(started),
+            targets,
+            granted,
+            denied,
+            failed,
+            command_id,
+            ..
+        }) = self.attempt
         else {
             return;
         };
         let needed = majority(targets.count());
         let prevents = |servers: NodeSet| targets.without(servers).count() < needed;
         if needed <= granted.count() {
-            if tag.purpose == Purpose::Acquire && self.config.fencing == Fencing::On {
+            if command_id.purpose == Purpose::Acquire && self.config.fencing == Fencing::On {
                 self.request(Purpose::Fence, &["INCR", FENCE_KEY], out);
-            } else if tag.purpose != Purpose::Wait && 0 < self.config.wait_replicas {
+            } else if command_id.purpose != Purpose::Wait && 0 < self.config.wait_replicas {
                 let timeout = millis(Micros(self.config.timeout.0 / 2));
                 let replicas = self.config.wait_replicas.to_string();
                 self.request(Purpose::Wait, &["WAIT", &replicas, &timeout], out);
             } else {
                 self.round_succeeded(now, started, out);
             }
-        } else if tag.purpose == Purpose::Extend && prevents(denied) {
+        } else if command_id.purpose == Purpose::Extend && prevents(denied) {
             self.finish(EndReason::Lost, out);
         } else if prevents(failed) {
             self.round_failed(EndReason::Unavailable, out);
         } else if prevents(denied.union(failed)) {
-            let is_wait = tag.purpose == Purpose::Wait;
+            let is_wait = command_id.purpose == Purpose::Wait;
             self.round_failed(if is_wait { EndReason::Unreplicated } else { EndReason::Busy }, out);
         }
     }
@@ -201,13 +211,15 @@ impl Client {
     fn release_reply(
         &mut self,
         from: NodeId,
-        tag: Tag,
+        command_id: CommandId,
         reply: &Reply,
         out: &mut impl Effects<Node>,
     ) {
-        if tag.purpose == Purpose::Check && *reply == Reply::Bulk(self.token(tag.serial).into()) {
-            let tag = Tag { purpose: Purpose::Release, ..tag };
-            self.send([from].into_iter().collect(), tag, &["DEL", LOCK_KEY], out);
+        if command_id.purpose == Purpose::Check
+            && *reply == Reply::Bulk(self.token(command_id.serial).into())
+        {
+            let command_id = CommandId { purpose: Purpose::Release, ..command_id };
+            self.send([from].into_iter().collect(), command_id, &["DEL", LOCK_KEY], out);
         } else if *reply == Reply::Integer(0)
             && self.end_reason == Some(EndReason::Released)
             && self.config.deployment != Deployment::Redlock
@@ -226,15 +238,21 @@ impl Client {
     /// Sends the next command of the round.
     fn request(&mut self, purpose: Purpose, args: &[&str], out: &mut impl Effects<Node>) {
         let Some(attempt) = &mut self.attempt else { return };
-        attempt.tag.purpose = purpose;
+        attempt.command_id.purpose = purpose;
         (attempt.granted, attempt.denied, attempt.failed) = Default::default();
-        let (servers, tag) = (attempt.targets, attempt.tag);
-        self.send(servers, tag, args, out);
+        let (servers, command_id) = (attempt.targets, attempt.command_id);
+        self.send(servers, command_id, args, out);
         out.set_timer(Timer::Reply, Span::exactly(self.config.timeout));
     }
 
-    fn send(&mut self, servers: NodeSet, tag: Tag, args: &[&str], out: &mut impl Effects<Node>) {
-        let command = Message::Command(tag, args.iter().copied().map(Bytes::from).collect());
+    fn send(
+        &mut self,
+        servers: NodeSet,
+        command_id: CommandId,
+        args: &[&str],
+        out: &mut impl Effects<Node>,
+    ) {
+        let command = Message::Command(command_id, args.iter().copied().map(Bytes::from).collect());
         servers.iter().for_each(|server| self.pending.send(server, command.clone(), out));
     }
 

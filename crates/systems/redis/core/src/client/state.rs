@@ -3,7 +3,7 @@
 use protocol::{Micros, NodeId, NodeSet};
 
 use crate::bytes::Bytes;
-use crate::message::Tag;
+use crate::message::CommandId;
 
 /// A command for a client.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -55,7 +55,7 @@ pub enum Phase {
     /// The worker waits for the storage, still under the lock.
     Writing {
         /// Whether the worker releases the lock afterwards.
-        is_last: bool,
+        then_release: bool,
     },
     /// The worker has stopped, but its attempt and watchdog continue. Only an injected bug causes
     /// this.
@@ -120,7 +120,7 @@ pub struct Attempt {
     pub renewals: u64,
     /// The receivers of the latest command.
     pub(super) targets: NodeSet,
-    pub(super) tag: Tag,
+    pub(super) command_id: CommandId,
     /// When the undecided `SET` or extension was sent.
     pub(super) started: Option<Micros>,
 }

@@ -67,7 +67,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn recognition_ignores_only_formatting() {
+    fn lua_script_matching_ignores_only_formatting() {
         let source = Script::CompareAndDelete.source();
         let loose =
             source.replace("'get',", "\"GET\", ").replace(" == ", "==").replace(" e", ";\ne");

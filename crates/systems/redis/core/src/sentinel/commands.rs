@@ -6,7 +6,7 @@ use super::{Failover, Sentinel};
 use crate::bytes::Bytes;
 use crate::command::{self, Command, Operation, Parsed, Subcommand};
 use crate::config::{MASTER_NAME, SENTINEL_PORT, SERVER_PORT};
-use crate::message::{Message, Tag};
+use crate::message::{CommandId, Message};
 use crate::node::{Node, Timer};
 use crate::reply::Reply;
 
@@ -14,7 +14,7 @@ impl Sentinel {
     pub(super) fn serve(
         &mut self,
         client: NodeId,
-        tag: Tag,
+        command_id: CommandId,
         args: &[Bytes],
         out: &mut impl Effects<Node>,
     ) {
@@ -33,7 +33,7 @@ impl Sentinel {
                 Reply::Error(command::unknown(&args[0], &args[1..]))
             }
         };
-        out.send(client, Message::Reply(tag, reply));
+        out.send(client, Message::Reply(command_id, reply));
     }
 
     fn run(

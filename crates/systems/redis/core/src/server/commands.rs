@@ -7,7 +7,7 @@ use crate::bytes::Bytes;
 use crate::command::{self, Command, Operation, Parsed};
 use crate::config::Deployment;
 use crate::keyspace::Execution;
-use crate::message::{Message, Purpose, Tag};
+use crate::message::{CommandId, Message, Purpose};
 use crate::node::Node;
 use crate::note::ServerNote;
 use crate::reply::Reply;
@@ -17,24 +17,26 @@ impl Server {
         &mut self,
         now: Now,
         client: NodeId,
-        tag: Tag,
+        command_id: CommandId,
         args: &[Bytes],
         out: &mut impl Effects<Node>,
     ) {
         self.expire(self.time_ms(now), out);
         let reply = match Command::parse(args).map(|command| command.0) {
             Err(error) => Reply::Error(error),
-            Ok(Parsed::Data(operation)) => self.execute(now, client, tag.purpose, &operation, out),
+            Ok(Parsed::Data(operation)) => {
+                self.execute(now, client, command_id.purpose, &operation, out)
+            }
             Ok(Parsed::ReplicaOf(host)) => self.replica_of(host.as_ref(), out),
             Ok(Parsed::Role) => self.role(),
             Ok(Parsed::Info { replication: true, .. }) => self.replication_info(now),
             Ok(Parsed::Info { .. }) => Reply::Verbatim(String::new()),
             Ok(Parsed::Sentinel(..)) => Reply::Error(command::unknown(&args[0], &args[1..])),
             Ok(Parsed::Wait { replicas, timeout_ms }) => {
-                return self.wait(now, client, tag, replicas, timeout_ms, out);
+                return self.wait(now, client, command_id, replicas, timeout_ms, out);
             }
         };
-        self.send(client, Message::Reply(tag, reply), out);
+        self.send(client, Message::Reply(command_id, reply), out);
     }
 
     /// The error that a write gets now, if any.
@@ -99,7 +101,7 @@ impl Server {
                 return Reply::Status("OK Already connected to specified master");
             }
         }
-        self.follow(master, out);
+        self.set_master(master, out);
         Reply::OK
     }
 }

@@ -56,7 +56,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn counts_writes_after_divergence() {
+    fn counts_writes_missing_from_other_history() {
         let history_of = |ids: &[u64]| {
             let mut history = History::default();
             ids.iter().for_each(|id| history.extend(*id));

@@ -46,7 +46,7 @@ impl Server {
     }
 
     /// `REPLICAOF`. The old data stays until the new master's arrives.
-    pub(super) fn follow(&mut self, master: Option<NodeId>, out: &mut impl Effects<Node>) {
+    pub(super) fn set_master(&mut self, master: Option<NodeId>, out: &mut impl Effects<Node>) {
         if master == self.master() {
             return;
         }
@@ -61,7 +61,7 @@ impl Server {
         self.connect(out);
     }
 
-    pub(super) fn closed(&mut self, peer: NodeId) {
+    pub(super) fn on_closed(&mut self, peer: NodeId) {
         self.replicas.remove(peer);
         if self.master() == Some(peer) {
             self.upstream = Some((peer, Upstream::Down));
@@ -70,7 +70,7 @@ impl Server {
     }
 
     pub(super) fn accept_replica(&mut self, replica: NodeId, out: &mut impl Effects<Node>) {
-        if self.is_delayed || self.upstream.is_some() {
+        if self.is_in_restart_delay || self.upstream.is_some() {
             return self.send(replica, Message::Disconnect, out);
         }
         self.replicas.insert(replica, Replica::default());
@@ -93,7 +93,7 @@ impl Server {
         }
     }
 
-    pub(super) fn acknowledged(
+    pub(super) fn on_ack(
         &mut self,
         now: Now,
         from: NodeId,

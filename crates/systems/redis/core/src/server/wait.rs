@@ -4,7 +4,7 @@
 use protocol::{Effects, Micros, NodeId, Now, Span};
 
 use super::{Server, TIMER_MS_MAX};
-use crate::message::{Message, Tag};
+use crate::message::{CommandId, Message};
 use crate::node::{Node, Timer};
 use crate::note::ServerNote;
 use crate::reply::Reply;
@@ -14,7 +14,7 @@ use crate::reply::Reply;
 pub(super) struct Waiter {
     /// `None` once the connection is closed.
     client: Option<NodeId>,
-    tag: Tag,
+    command_id: CommandId,
     offset: u64,
     replicas: i64,
     /// The deadline on the monotonic clock, or `None` to block indefinitely.
@@ -26,7 +26,7 @@ impl Server {
         &mut self,
         now: Now,
         client: NodeId,
-        tag: Tag,
+        command_id: CommandId,
         replicas: i64,
         timeout_ms: u64,
         out: &mut impl Effects<Node>,
@@ -41,10 +41,16 @@ impl Server {
             let deadline = Micros(now.monotonic.0 + timeout_ms.min(TIMER_MS_MAX) * 1_000);
             let deadline = (0 < timeout_ms).then_some(deadline);
             let offset = self.data.history.offset();
-            self.waiters.push(Waiter { client: Some(client), tag, offset, replicas, deadline });
+            self.waiters.push(Waiter {
+                client: Some(client),
+                command_id,
+                offset,
+                replicas,
+                deadline,
+            });
             return self.reply_to_waiters(now, None, out);
         };
-        self.send(client, Message::Reply(tag, Reply::Error(error.into())), out);
+        self.send(client, Message::Reply(command_id, Reply::Error(error.into())), out);
     }
 
     pub(super) fn wait_timed_out(&mut self, now: Now, out: &mut impl Effects<Node>) {
@@ -71,7 +77,7 @@ impl Server {
             {
                 out.note(ServerNote::Waited(client, count).into());
                 let reply = Reply::Integer(count.cast_signed());
-                self.send(client, Message::Reply(waiter.tag, reply), out);
+                self.send(client, Message::Reply(waiter.command_id, reply), out);
             } else {
                 self.waiters.push(waiter);
             }
@@ -95,7 +101,11 @@ impl Server {
                              changed (master -> replica?)";
         for waiter in std::mem::take(&mut self.waiters) {
             if let Some(client) = waiter.client {
-                self.send(client, Message::Reply(waiter.tag, Reply::Error(ERROR.into())), out);
+                self.send(
+                    client,
+                    Message::Reply(waiter.command_id, Reply::Error(ERROR.into())),
+                    out,
+                );
             }
         }
     }

@@ -8,7 +8,7 @@ use system_api::Cluster;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(crate) enum Cause {
     Paused(NodeId),
-    Overran(NodeId),
+    ValidityExceeded(NodeId),
     LateWrite(NodeId),
     SlowClock(NodeId),
     ClockJump(NodeId),
@@ -30,7 +30,9 @@ impl Cause {
         const CLOCKS: &str = "bounded clock drift";
         let (assumption, node, fact) = match self {
             Self::Paused(id) => ("bounded pauses", id, " was paused beyond its validity time"),
-            Self::Overran(id) => ("bounded delays", id, " did not finish within its validity time"),
+            Self::ValidityExceeded(id) => {
+                ("bounded delays", id, " did not finish within its validity time")
+            }
             Self::LateWrite(id) => {
                 ("bounded delays", id, "'s write arrived after its lock had ended")
             }

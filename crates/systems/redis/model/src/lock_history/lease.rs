@@ -110,7 +110,8 @@ impl Lease {
         let is_unaware = attempt.valid_until? <= world.clocks(self.client).monotonic
             && world.due(self.client, Timer::Validity).is_some();
         let is_over = attempt.is_overdue || is_unaware;
-        let cause = if world.host_of(self.client).paused { Cause::Paused } else { Cause::Overran };
+        let cause =
+            if world.host_of(self.client).paused { Cause::Paused } else { Cause::ValidityExceeded };
         is_over.then(|| cause(self.client))
     }
 

@@ -72,7 +72,7 @@ impl Member {
         {
             out.note(ServerNote::ReadRejected(*from).into());
             let rejection = etcd::Message::Reply(*serial, Err(Error::NoLeader));
-            return out.send_at_once(*from, Message::Etcd(rejection));
+            return out.send_immediately(*from, Message::Etcd(rejection));
         }
 
         let revision = self.etcd.store().revision();

@@ -5,13 +5,13 @@ use registry::InstancePhase;
 use sim::{World, sentence};
 use system_api::{Cluster, Events, Finding};
 
-use super::disturbance::Disturbances;
+use super::delay_cause::DelayCauses;
 use crate::nodes::Nodes;
 
 #[derive(Clone, Default, Hash)]
 pub(super) struct Completeness {
     dead_since: SortedMap<NodeId, Micros>,
-    disturbances: Disturbances,
+    delay_causes: DelayCauses,
     /// A violation lasts for many steps. After the first, only an unexpected one is reported.
     has_reported: bool,
 }
@@ -19,7 +19,7 @@ pub(super) struct Completeness {
 impl Completeness {
     pub(super) fn check(&mut self, world: &World<Cluster>, events: &Events) -> Option<Finding> {
         let (config, now) = (world.registry(), world.now());
-        self.disturbances.observe(world, events);
+        self.delay_causes.observe(world, events);
         for id in config.instance_ids().iter() {
             if world.instance(id).is_some_and(|it| it.phase() != InstancePhase::Stopped) {
                 self.dead_since.remove(id);
@@ -28,7 +28,7 @@ impl Completeness {
             }
         }
 
-        let window = config.failure_window(Disturbances::latency_limit(config));
+        let window = config.failure_window(DelayCauses::latency_limit(config));
         let overdue = self.dead_since.iter().filter(|(_, since)| since.0 + window.0 < now.0);
         let stale = overdue.flat_map(|(instance, _)| {
             let uses = move |id: &NodeId| {
@@ -37,7 +37,7 @@ impl Completeness {
             config.caller_ids().iter().filter(uses).map(move |caller| (instance, caller))
         });
         let explain =
-            |(id, caller)| (id, caller, self.disturbances.recent(world, window, id, caller));
+            |(id, caller)| (id, caller, self.delay_causes.recent(world, window, id, caller));
         let (id, caller, cause) = stale.map(explain).min_by_key(|(.., cause)| cause.is_some())?;
         if std::mem::replace(&mut self.has_reported, true) && cause.is_some() {
             return None;

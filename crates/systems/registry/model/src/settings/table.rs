@@ -286,7 +286,7 @@ pub(crate) const SETTINGS: &[SettingSpec] = &[
         "How long an instance takes to answer after the command slow",
     ),
     SettingSpec::new(
-        "flaw",
+        run_format::BUG_KEY,
         "Injected bug",
         SettingValues::Bug(BUGS),
         "none",

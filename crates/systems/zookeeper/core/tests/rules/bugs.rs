@@ -14,7 +14,7 @@ fn config_with(bug: Option<Bug>, servers: u8, clients: u8) -> Config {
 }
 
 #[test]
-fn global_sequence_numbers_across_parents() {
+fn global_counter_skips_sequence_numbers() {
     for (bug, second) in [(None, "/q/x0000000000"), (Some(Bug::GlobalSequence), "/q/x0000000001")] {
         let mut net = connected_ensemble(config_with(bug, 1, 1));
         net.call_all(0, &["create /p", "create /q", "create -s /p/x"]);

@@ -88,9 +88,9 @@ fn write_needs_only_quorum() {
     let leader = net.leader().unwrap();
     let laggard = (0..3).find(|id| *id != leader).unwrap();
     net.submit_and_run(0, &format!("connect s{}", leader + 1), 3_000);
-    net.stall(laggard);
+    net.stall_disk(laggard);
     net.call(0, "create /a").unwrap();
-    net.stall((0..3).find(|id| *id != leader && *id != laggard).unwrap());
+    net.stall_disk((0..3).find(|id| *id != leader && *id != laggard).unwrap());
     let from = net.outputs.len();
     net.submit_and_run(0, "create /b", 100);
     assert_eq!(net.first_result_since(0, from), None, "two of three disks are stalled");

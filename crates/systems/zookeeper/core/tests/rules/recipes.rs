@@ -89,7 +89,7 @@ fn suspended_leader_pauses_and_resumes() {
 }
 
 #[test]
-fn expired_client_rejoins_at_end() {
+fn expired_leader_rejoins_at_end_of_queue() {
     let mut net = with_contenders("elect /election", 3);
     let client = net.servers();
     net.isolate(client);
@@ -203,7 +203,7 @@ fn reconnect_awaits_in_flight_create() {
     // All disks stall, so the znode is created long after the request.
     net.submit(0, "lock /lock");
     run_until_create(&mut net, 0, "/lock");
-    (0..3).for_each(|id| net.stall(id));
+    (0..3).for_each(|id| net.stall_disk(id));
     net.run_ms(5);
     net.break_stream(client, follower);
     net.submit_and_run(0, &format!("connect s{}", follower + 1), 300);
@@ -283,7 +283,7 @@ fn early_unlock_leaves_no_znode() {
 }
 
 #[test]
-fn group_leave_is_not_a_dequeue() {
+fn leaving_group_is_not_reported_as_dequeue() {
     let mut net = connected_ensemble(config(3, 1));
     net.submit_and_run(0, "join /group one", 500);
     assert_eq!(net.paths(0), ["/group", "/group/one"]);
@@ -391,7 +391,7 @@ fn leave_keeps_other_sessions_znode() {
 }
 
 #[test]
-fn waiting_member_takes_over_name() {
+fn member_with_duplicate_name_joins_when_first_leaves() {
     let mut net = connected_ensemble(config(3, 2));
     net.submit_and_run(0, "join /group one", 500);
     net.submit_and_run(1, "join /group one", 500);

@@ -282,7 +282,7 @@ mod tests {
     }
 
     #[test]
-    fn unanimity_requires_same_round() {
+    fn election_is_unanimous_only_within_one_round() {
         let [a, b, c] = [0, 1, 2].map(NodeId);
         let healthy: NodeSet = [a, b].into_iter().collect();
         let mut tracker = StallTracker::default();
@@ -296,7 +296,7 @@ mod tests {
     }
 
     #[test]
-    fn internal_stalls_are_violations() {
+    fn stall_without_outside_cause_violates_liveness() {
         let all = [
             (StallCause::NoVote, StallExcuse::Never),
             (StallCause::VotesOutside, StallExcuse::DisruptiveServer),

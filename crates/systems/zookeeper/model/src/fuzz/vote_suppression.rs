@@ -101,7 +101,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn suppression_requires_reset_by_faulty_server() {
+    fn detects_vote_resend_blocked_by_faulty_server() {
         let suppressed = |was_reset, timeout: Option<u64>| {
             let mut resend = ResendTimer { last_vote: Micros(1_000), was_reset, suppressed: false };
             resend.on_healthy_vote(Micros(6_000), timeout.map(Micros));

@@ -44,13 +44,13 @@ impl LinearizableWrites {
         let violation = outputs(events).find_map(|(node, output)| {
             Some((node, self.on_output(node, output, last_seen(node))?))
         });
-        let (client, (zxid, floor)) = violation?;
+        let (client, (zxid, acked_before)) = violation?;
         Some(sentence!(
             world,
             "{}'s write got zxid {}, although {} was acknowledged before it was invoked",
             client,
             Reference::entry(zxid),
-            Reference::entry(floor)
+            Reference::entry(acked_before)
         ))
     }
 
@@ -67,10 +67,10 @@ impl LinearizableWrites {
             Rc::make_mut(&mut self.pending).insert((client, *cxid), (newest, Rc::clone(op)));
         }
         let Output::Completed { cxid, outcome } = output else { return None };
-        let (floor, op) = Rc::make_mut(&mut self.pending).remove(&(client, *cxid))?;
+        let (acked_before, op) = Rc::make_mut(&mut self.pending).remove(&(client, *cxid))?;
         let zxid = zxid_of(&op, outcome, last_seen)?;
         self.newest = self.newest.max(zxid);
-        (zxid <= floor).then_some((zxid, floor))
+        (zxid <= acked_before).then_some((zxid, acked_before))
     }
 }
 

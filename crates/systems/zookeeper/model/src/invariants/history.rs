@@ -59,7 +59,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn extends_and_detects_divergence() {
+    fn committed_history_grows_and_detects_divergence() {
         let mut history = History::default();
         let added = history.extend(&log(&[(1, 1), (1, 2), (1, 3)]), 2);
         assert_eq!(added, Ok(2), "only delivered entries count");

@@ -15,7 +15,7 @@ fn serving() -> Net {
 #[test]
 fn proposal_counts_only_when_durable() {
     let mut net = serving();
-    (0..3).for_each(|id| net.stall(id));
+    (0..3).for_each(|id| net.stall_disk(id));
     net.propose(2, 1);
     net.settle();
     assert_eq!(net.kinds(2, 0), ["proposal"], "sent before anything is durable");
@@ -30,7 +30,7 @@ fn proposal_counts_only_when_durable() {
 #[test]
 fn quorum_commits_without_leader_fsync() {
     let mut net = serving();
-    net.stall(2);
+    net.stall_disk(2);
     net.propose(2, 1);
     net.settle();
     assert_eq!(net.state(2), [1], "two followers are a quorum of three");

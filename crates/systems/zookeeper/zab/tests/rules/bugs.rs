@@ -15,7 +15,7 @@ fn config(bug: Option<Bug>) -> Config {
 fn acknowledged_and_lost(bug: Option<Bug>) -> (bool, Vec<u32>) {
     let mut net = Net::new(config(bug));
     net.run_ms(5_000);
-    (0..2).for_each(|id| net.stall(id));
+    (0..2).for_each(|id| net.stall_disk(id));
     net.propose(2, 1);
     net.settle();
     let committed = net.state(2) == [1];

@@ -89,7 +89,7 @@ fn receive_from_leader(net: &mut Net, connection: Connection, packet: FromLeader
 #[test]
 fn persists_epoch_before_ack() {
     let (mut net, connection) = connecting_follower(disk(1, &[(1, 1)]));
-    net.stall(0);
+    net.stall_disk(0);
     receive_from_leader(&mut net, connection, FromLeader::Info { epoch: Epoch(2) });
     assert_eq!(last_ack_epoch(&net, 0), None, "not yet");
     assert_eq!(net.disk(0).accepted, Epoch(1));

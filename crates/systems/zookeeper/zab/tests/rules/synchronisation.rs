@@ -114,12 +114,12 @@ fn newleader_ack_waits_for_fsync() {
         Net::with_disks(three_servers(), vec![disk(0, &[]), disk(1, &[(1, 1)]), disk(0, &[])]);
     net.boot(0);
     net.boot(1);
-    net.stall(0);
+    net.stall_disk(0);
     net.run_ms(1_500);
     // The epoch is not on the follower's disk yet, so the leader cannot proceed.
     assert!(!net.kinds(0, 1).contains(&"ackepoch"));
     net.sync(0);
-    net.stall(0);
+    net.stall_disk(0);
     net.run_ms(1_500);
     let acked = |net: &Net| {
         net.sent.iter().any(|Packet { from, message, .. }| match message {
@@ -168,7 +168,7 @@ fn late_joiner_misses_no_proposal() {
     net.crash(0);
     net.run_ms(100);
     // The other follower's disk stalls, so the proposal is still uncommitted when server 0 joins.
-    net.stall(1);
+    net.stall_disk(1);
     net.propose(2, 2);
     net.settle();
     assert_eq!(net.state(2), [1], "not committed");

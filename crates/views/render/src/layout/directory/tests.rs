@@ -92,7 +92,7 @@ fn large_directory_stays_legible() {
 }
 
 #[test]
-fn paints_used_links_and_lists() {
+fn draws_active_links_and_instance_lists() {
     let scene = scene(1, 1, 2);
     let links: Vec<_> = scene.connections().iter().map(|it| (it.to, it.usage)).collect();
     assert_eq!(links, [(1, Some(Usage::Control)), (2, Some(Usage::Failures))]);

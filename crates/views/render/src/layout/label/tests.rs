@@ -41,7 +41,7 @@ fn text_keeps_minimum_size_within_area() {
 }
 
 #[test]
-fn state_is_whole_or_omitted() {
+fn state_line_is_omitted_rather_than_truncated() {
     let mut shown = 0;
     for area in areas() {
         let lines: Vec<String> = label(area).lines.into_iter().map(|line| line.text).collect();

@@ -1,4 +1,4 @@
-//! A polygon of peers with its clients, who stand in lines outside it.
+//! One candidate arrangement (a *figure*): a polygon of peers, with clients in lines outside it.
 
 use std::rc::Rc;
 
@@ -143,12 +143,12 @@ impl Figure {
         self.lines.iter().map(|line| line.size().x + DISTANCE.0).sum()
     }
 
-    /// The figure expanded to fill an area, if it fits and its quality exceeds `quality_min`.
-    /// Links from outside the area arrive at the edge `entrance`, where labels are in their way.
+    /// The figure expanded to fill an area, if it fits and its quality exceeds `quality_min`. Links
+    /// from outside the area arrive at `entry_edge`, where labels would obstruct them.
     pub(super) fn fit(
         &self,
         area: Rect,
-        entrance: Option<Edge>,
+        entry_edge: Option<Edge>,
         quality_min: f64,
     ) -> Option<Fitted> {
         if area.width + 0.01 < self.min_size.x || area.height + 0.01 < self.min_size.y {
@@ -157,14 +157,14 @@ impl Figure {
         let (axis, area) = (self.axis(), self.axis().rect(area));
         let size = axis.point(Point::new(area.width - self.client_space(), area.height));
         let radius = self.polygon.radius_within(size);
-        let is_obstructed = entrance.is_some_and(|edge| self.polygon.has_label_at(edge));
+        let is_obstructed = entry_edge.is_some_and(|edge| self.polygon.has_label_at(edge));
         let preference = self.preference * if is_obstructed { 0.85 } else { 1.0 };
         let quality = preference * (0.5 + 0.5 * self.polygon.link_space(radius));
         if quality <= quality_min {
             return None;
         }
         let peers = self.polygon.slots(radius).count();
-        // Clients that stand a little off the middle may see past a label.
+        // Moving the clients a little off centre may let their links clear a label.
         let options = [0.0, 0.17].into_iter().map(|drop| {
             let slots = self.place(area, radius, drop);
             let (fill, blocked) = (fill(&slots, axis.rect(area)), blocked(&slots, peers));

@@ -20,7 +20,7 @@ const CLEARANCE: f64 = 8.0;
 const EDGE_MIN: f64 = 2.0;
 /// The visible length of a link that leaves ample space for the label of a message.
 const ROOMY_LINK: f64 = 235.0;
-/// The radius of the largest polygon of a few nodes. Larger ones are hard to take in at once.
+/// The radius of the largest polygon of a few nodes. Larger ones are hard to read at a glance.
 const RADIUS_MAX: f64 = 270.0;
 /// For each way to place the labels, the range of a vertex's distance from the vertical axis in
 /// which its label is beside it. The other labels are above or below their nodes.
@@ -80,7 +80,7 @@ impl Slot {
     }
 
     pub(super) fn cell(&self, id: ActorId, centre: Point) -> Cell {
-        // A short label in a raised area would float above its node.
+        // A short label at the top of a tall area would seem detached from its node.
         let beside = if self.text.centre().y < -6.0 { Align::Bottom } else { Align::Top };
         let (anchor, align) = match self.label_edge {
             Edge::Left => (Anchor::End, beside),

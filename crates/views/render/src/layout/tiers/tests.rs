@@ -111,7 +111,7 @@ fn essential_text_survives_scaling() {
 }
 
 #[test]
-fn wires_avoid_labels_and_nodes() {
+fn links_avoid_labels_and_nodes() {
     each_case(|scene, layout, stage, case| {
         let half_size = Point::new(DOT_RADIUS, DOT_RADIUS);
         for &(from, to) in &scene.channels {
@@ -140,7 +140,7 @@ fn desktop_uses_columns_phone_rows() {
 }
 
 #[test]
-fn lesson_sizes_are_not_scaled_down() {
+fn typical_clusters_are_not_scaled_down() {
     for (width, height) in [PHONE, (960.0, 404.0), (640.0, 404.0)] {
         for (monitors, servers, clients) in [(0, 1, 2), (3, 3, 2), (0, 5, 2)] {
             let layout = arrange(&scene(monitors, servers, clients), width, height);
@@ -164,7 +164,7 @@ fn crash_keeps_positions() {
 }
 
 #[test]
-fn connections_follow_wires_and_messages() {
+fn links_are_drawn_for_channels_faults_and_messages() {
     let mut scene = scene(0, 2, 1);
     scene.links = vec![Link { from: 0, to: 2, state: LinkState::Cut }];
     let lines: Vec<_> = scene.connections().iter().map(|it| (it.from, it.to, it.fault)).collect();
@@ -176,7 +176,7 @@ fn connections_follow_wires_and_messages() {
 }
 
 #[test]
-fn paints_headline_gauge_and_alert() {
+fn draws_headline_countdown_and_alert() {
     let scene = scene(0, 1, 2);
     let drawn = svg::paint(&scene, &arrange(&scene, DESKTOP.0, DESKTOP.1), &svg::Theme::LIGHT);
     for fact in ["lock = c2", "expires in 6.5 s", "thinks it holds the lock", "two holders"] {
@@ -203,11 +203,11 @@ fn partition_gives_each_side_its_tiers() {
                 scene::Partition::find(&scene, |a, b| inside.contains(&a) != inside.contains(&b));
             let layout = arrange(&scene, width, height);
             assert_eq!(
-                (layout.division.regions.len(), layout.placements.len()),
+                (layout.partition.regions.len(), layout.placements.len()),
                 (2, scene.actors.len())
             );
             for node in &layout.placements {
-                let region = &layout.division.regions[scene.partition.side_of(node.id).unwrap()];
+                let region = &layout.partition.regions[scene.partition.side_of(node.id).unwrap()];
                 assert!(region.area.encloses(&node.frame), "{inside:?}: {node:?}");
             }
         }
@@ -225,7 +225,7 @@ fn adjacent_quorum_members_share_shading() {
 }
 
 #[test]
-fn small_node_shows_mark_in_label() {
+fn small_node_shows_its_ballot_in_label() {
     let mut scene = scene(3, 3, 2);
     scene.actors[0].mark = "1.2".into();
     for ((width, height), text) in [(DESKTOP, "Monitor"), (PHONE, "Monitor · 1.2")] {

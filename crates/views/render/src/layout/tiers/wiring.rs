@@ -1,7 +1,7 @@
 //! Routes channels so that a message touches no text and no node other than its endpoints.
 //!
-//! Wires bend in the gutters and pass a tier through a gap between its cells. Routes are computed
-//! in column coordinates, and transposed at the end.
+//! Routes bend in the gutters (the gaps between tiers) and pass a tier through a gap between its
+//! cells. They are computed in column coordinates, and transposed at the end.
 
 use scene::ActorId;
 use scene::geometry::{Point, Rect, to_f64};
@@ -15,17 +15,17 @@ use crate::layout::{Body, Route};
 const CLEARANCE: f64 = 8.0;
 /// The width that a message needs to pass between two cells.
 pub(super) const LANE: f64 = 2.0 * CLEARANCE + 2.0;
-/// The maximum offset of the curve of a wire within a tier.
+/// The maximum offset of the curve of a link within a tier.
 pub(super) const CURVE_OFFSET: f64 = 20.0;
 const LEFT: f64 = -1.0;
 const RIGHT: f64 = 1.0;
 
-/// Routes between all pairs, since a message may travel where no wire is drawn while idle.
+/// Routes between all pairs, since a message may travel where no link is drawn while idle.
 pub(super) fn routes(grid: &Grid) -> Routes {
     let mut routes = Routes::new();
     for first in 0..grid.bands.len() {
         for last in first..grid.bands.len() {
-            // Wires between the same tiers share their slack, or they would cross needlessly.
+            // Links between the same tiers share their slack, or they would cross needlessly.
             let bundle = |slack| grid.bundle(first, last, slack);
             let mut bundles = [1.0, 0.75, 0.5, 0.25].into_iter().map(bundle);
             let smoothest = bundles
@@ -39,7 +39,7 @@ pub(super) fn routes(grid: &Grid) -> Routes {
     routes
 }
 
-/// The end of a wire.
+/// The end of a link.
 struct Port {
     on_outline: Point,
     /// Level with the point on the outline.
@@ -98,7 +98,7 @@ impl Grid {
     }
 
     fn across_tiers(&self, from: &Cell, to: &Cell, passed: &[Vec<Cell>], slack: f64) -> Vec<Point> {
-        // Wires fan out along a frame in the order of their other ends.
+        // Links fan out along a frame in the order of their other ends.
         let drop = self.frame(to).centre().y - self.frame(from).centre().y;
         let shift = 0.3 * drop / (drop.abs() + 150.0);
         let (start, end) = (self.port(from, RIGHT, shift), self.port(to, LEFT, -shift));

@@ -18,7 +18,7 @@ fn traffic(scene: &Scene) -> Traffic {
 }
 
 #[test]
-fn labels_follow_order_on_link() {
+fn labels_are_in_message_order() {
     for (to, at_us) in (1..4).flat_map(|to| [1_100, 1_500, 1_950].map(|at_us| (to, at_us))) {
         let traffic =
             traffic(&scene(["PROPOSAL 1:4", "COMMIT 1:4"].map(|it| packet(0, to, it)), at_us));
@@ -35,7 +35,7 @@ fn labels_follow_order_on_link() {
 }
 
 #[test]
-fn dots_follow_order_on_link() {
+fn markers_are_in_message_order() {
     for delivery in [Delivery::InFlight, Delivery::Held, Delivery::Queued] {
         let traffic =
             traffic(&scene(["A", "B"].map(|it| Packet { delivery, ..packet(0, 1, it) }), 1_500));
@@ -52,7 +52,7 @@ fn overtaking_message_is_drawn_ahead() {
 }
 
 #[test]
-fn broadcast_label_is_on_arriving_copy() {
+fn broadcast_label_avoids_lost_copies() {
     let mut scene = scene((1..4).map(|to| packet(0, to, "RequestVote")), 1_500);
     let layout = arrange(&scene, 640.0, 440.0);
     let mut traffic = Traffic::from_scene(&scene, &layout);
@@ -63,7 +63,7 @@ fn broadcast_label_is_on_arriving_copy() {
 }
 
 #[test]
-fn vanishing_message_is_labelled_lost() {
+fn dropped_message_is_labelled_lost() {
     for (at_us, text) in [(1_200, "SET"), (1_500, "SET · lost")] {
         let lost = Packet { delivery: Delivery::Lost, ..packet(0, 1, "SET") };
         assert_eq!(traffic(&scene([lost], at_us)).pills()[0].text, text);
@@ -71,7 +71,7 @@ fn vanishing_message_is_labelled_lost() {
 }
 
 #[test]
-fn crowded_stage_labels_each_tag_once() {
+fn crowded_picture_omits_duplicate_labels() {
     let pairs = (0..4).flat_map(|from| (0..4).map(move |to| (from, to))).filter(|(a, b)| a != b);
     let votes = pairs
         .map(|(a, b)| Packet { sent_us: b.into(), ..packet(a, b, if a == 0 { "A" } else { "B" }) });

@@ -15,7 +15,7 @@ use crate::tree::describe;
 
 /// The size of the names in a row, if all of them fit.
 const LARGE: f64 = 16.0;
-/// The padding at the sides of a card's text: the least, and the usual.
+/// The padding at the sides of a card's text: the minimum, and the default.
 const INSET_MIN: f64 = 4.0;
 const INSET: f64 = 13.0;
 /// The distance between two cards, and between a name and the note beside it.
@@ -70,18 +70,18 @@ pub(super) fn lay_out(
     items.iter().enumerate().map(card).collect()
 }
 
-/// A node recedes only if the spotlight is on another node, or on clients that neither own nor
+/// A node is dimmed only if the spotlight is on another node, or on clients that neither own nor
 /// watch it. A sentence about the servers is usually about what they store, too.
 fn prominence(scene: &Scene, panel: &TreePanel, index: usize) -> Prominence {
     let (node, spotlight) = (&panel.nodes[index], &scene.spotlight);
-    let is_lit =
+    let is_highlighted =
         |watcher: &TreeWatcher| spotlight.of_actor(watcher.actor) == Prominence::Highlighted;
     let watchers = panel.watches.iter().filter(|it| it.node as usize == index).map(|it| it.watcher);
     let mut related = watchers.chain(node.owner).filter_map(|it| panel.watchers.get(it as usize));
     let is_elsewhere = spotlight.subjects.iter().any(|it| matches!(it, Subject::Key(_)))
-        || (node.owner.is_some() && panel.watchers.iter().any(is_lit));
+        || (node.owner.is_some() && panel.watchers.iter().any(is_highlighted));
     match spotlight.prominence(&Subject::Key(node.path.clone())) {
-        Prominence::Receded if !is_elsewhere || related.any(is_lit) => Prominence::Normal,
+        Prominence::Receded if !is_elsewhere || related.any(is_highlighted) => Prominence::Normal,
         own @ (Prominence::Normal | Prominence::Highlighted | Prominence::Receded) => own,
     }
 }

@@ -13,19 +13,19 @@ use crate::layout::cell::Axis;
 const MARGIN: f64 = 8.0;
 /// The padding inside the tinted area.
 const PADDING: f64 = 12.0;
-/// The height of a card above the leaves, and the least distance between two rows of them.
+/// The height of a card above the leaves, and the minimum distance between two rows of them.
 pub(super) const UPPER_CARD: f64 = 28.0;
 const ROW_PITCH_MIN: f64 = 44.0;
 /// The height of the label below a client.
 const LABEL_HEIGHT: f64 = 60.0;
 /// The height of the heading of the servers, and of each line of their status.
 pub(super) const TEXT_LINE: f64 = 16.0;
-/// The width of a client's column: the least and the most.
+/// The width of a client's column: the minimum and the maximum.
 const COLUMN_MIN: f64 = 92.0;
 const COLUMN_MAX: f64 = 260.0;
 /// A wide stage, such as a thumbnail, keeps its columns down to this zoom.
 const WIDE_ZOOM_MIN: f64 = 0.8;
-/// The least height of a client's row.
+/// The minimum height of a client's row.
 const ROW_MIN: f64 = 40.0;
 /// The height above the rows of clients.
 const HEADER_HEIGHT: f64 = 132.0;

@@ -1,6 +1,7 @@
 //! The lines of a tree: branches, the lines to owners, watch arrows, and the links between actors.
 //!
-//! Whatever joins the leaves and the clients is computed for columns, and transposed for rows.
+//! The lines between the leaves and the clients are computed for a layout in columns, and
+//! transposed for rows.
 
 use scene::geometry::{Point, Rect, to_f64};
 use scene::{
@@ -311,7 +312,7 @@ impl Wiring<'_> {
     }
 }
 
-/// The word that explains the arrows, on one of those that have space for it.
+/// The label that explains the watch arrows. One arrow that has space for it gets it.
 pub(super) fn watch_label(
     arrows: &[TreeLine],
     cards: &[TreeCard],

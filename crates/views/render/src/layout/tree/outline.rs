@@ -8,7 +8,7 @@ use scene::{Prominence, Scene, Subject, TreeChange, TreePanel};
 
 use crate::tree::{in_order, parent};
 
-/// The most nodes that are tried for a card, which bounds the work for a huge tree.
+/// The maximum number of nodes that are tried for a card, which bounds the work for a huge tree.
 const CANDIDATES_MAX: usize = 96;
 
 /// How many cards fit.
@@ -131,8 +131,8 @@ fn items(
         let depth = anchor.map_or(0, |anchor| depths[anchor] + 1);
         anchors[node] = if shown[node] { Some(items.len()) } else { anchor };
         let is_folded = !leads_to_card[node] && depth <= capacity.upper_rows;
-        let is_its_fold = |item: &&mut Item| 0 < item.folded && item.parent == anchor;
-        let fold = if is_folded { items.iter_mut().find(is_its_fold) } else { None };
+        let is_fold_of_anchor = |item: &&mut Item| 0 < item.folded && item.parent == anchor;
+        let fold = if is_folded { items.iter_mut().find(is_fold_of_anchor) } else { None };
         if let Some(fold) = fold {
             fold.folded += 1;
             if selected.is_some_and(|selected| fold.node < selected && selected < node) {

@@ -42,7 +42,7 @@ fn large_tree(candidates: u8) -> TreeFixture {
 }
 
 #[test]
-fn nothing_overlaps_or_leaves_the_stage() {
+fn nothing_overlaps_or_leaves_the_viewport() {
     let fixtures = [0, 2, 5, 9].map(|count| [TreeFixture::election(count), large_tree(count)]);
     for (fixture, servers) in fixtures.iter().flatten().flat_map(|it| [1, 3, 5, 9].map(|n| (it, n)))
     {
@@ -91,7 +91,7 @@ fn owned_node_is_in_line_with_its_owner() {
 }
 
 #[test]
-fn actors_stay_while_the_tree_changes() {
+fn servers_and_clients_stay_put_when_tree_changes() {
     let mut empty = TreeFixture::election(5);
     empty.panel.nodes.truncate(1);
     empty.panel.watches.clear();
@@ -105,7 +105,7 @@ fn actors_stay_while_the_tree_changes() {
 }
 
 #[test]
-fn folding_keeps_owned_selected_and_subject_nodes() {
+fn collapsed_tree_keeps_owned_selected_and_highlighted_nodes() {
     let fixture = large_tree(5);
     let mut scene = scene(&fixture, 3);
     let (deepest, selected) = (fixture.panel.nodes.last().unwrap(), &fixture.panel.nodes[150]);

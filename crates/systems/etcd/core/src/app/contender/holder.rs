@@ -62,7 +62,7 @@ impl Contender {
         self.phase = ContenderPhase::Writing { then_release: false };
         cx.note(AppNote::Writing { fence });
         let write = Write { client: cx.id, acquisition: fence, fence: Some(fence) };
-        cx.out.send_at_once(storage, Message::Write(write));
+        cx.out.send_immediately(storage, Message::Write(write));
         cx.timer(AppTimer::Write, Some(cx.config.client.timeout));
     }
 

@@ -8,12 +8,12 @@ use zookeeper::{ClientCommand, Contender, LockKind, Path, RecipeSpec, command};
 
 use crate::system::client;
 
-/// The command that a running client accepts now. It joins the same queue as `example`, or else
-/// starts an election.
+/// The command that a running client accepts now. It joins the same queue as `other_contender`, or
+/// else starts an election.
 pub(super) fn command(
     world: &World<Cluster>,
     node: NodeId,
-    example: Option<&Contender>,
+    other_contender: Option<&Contender>,
 ) -> Option<TreeCommand> {
     let statement = |command: &ClientCommand| {
         format!("{} {}", world.name(node), command::show(command, &|node| world.name(node)))
@@ -21,9 +21,9 @@ pub(super) fn command(
     if let Some(recipe) = client(world, node)?.recipe().filter(|recipe| !recipe.is_over()) {
         return recipe.contender().map(|_| TreeCommand::Resign(statement(&ClientCommand::Release)));
     }
-    let (lock_kind, root) = example.map_or_else(
+    let (lock_kind, root) = other_contender.map_or_else(
         || (LockKind::Leader, Path::new("/election")),
-        |example| (example.lock_kind, example.root.clone()),
+        |other_contender| (other_contender.lock_kind, other_contender.root.clone()),
     );
     let join = ClientCommand::StartRecipe(RecipeSpec::Contend { lock_kind, root });
     Some(TreeCommand::Join(statement(&join)))

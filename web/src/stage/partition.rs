@@ -1,20 +1,20 @@
 //! Draws a partition: a tinted region with a heading for each side, and the walls between them.
 
-use render::layout::{Division, HeadingLine, SideRegion};
+use render::layout::{HeadingLine, PartitionLayout, SideRegion};
 use render::shapes::{decimal, number};
 use yew::{Html, classes, html};
 
 use super::tile::rounded;
 use crate::widgets::tone_class;
 
-pub(super) fn division(division: &Division) -> Html {
-    if !division.is_divided() {
+pub(super) fn partition(partition: &PartitionLayout) -> Html {
+    if !partition.is_divided() {
         return Html::default();
     }
     html! {
-        <g class="division" opacity={decimal(division.opacity, 2)}>
-            { for division.regions.iter().map(region) }
-            { for division.walls.iter().map(|wall| html! { <polyline class="wall" points={wall.outline()} /> }) }
+        <g class="division" opacity={decimal(partition.opacity, 2)}>
+            { for partition.regions.iter().map(region) }
+            { for partition.walls.iter().map(|wall| html! { <polyline class="wall" points={wall.outline()} /> }) }
         </g>
     }
 }

@@ -13,23 +13,24 @@ use crate::packet::PacketId;
 /// A scheduled event. At equal times the order is: starts, deliveries, syncs, timer expiries, and
 /// notifications of broken streams.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Due {
+pub(crate) enum Scheduled {
     Start(NodeId),
     Deliver(PacketId),
     Sync(NodeId),
     Expire(NodeId, u32),
-    Close(NodeId, NodeId),
+    DetectDisconnect(NodeId, NodeId),
 }
 
-impl Due {
+impl Scheduled {
     const KIND_SHIFT: u32 = 60;
 
     #[inline]
     pub(crate) const fn node(self) -> NodeId {
         match self {
-            Self::Start(node) | Self::Sync(node) | Self::Expire(node, _) | Self::Close(node, _) => {
-                node
-            }
+            Self::Start(node)
+            | Self::Sync(node)
+            | Self::Expire(node, _)
+            | Self::DetectDisconnect(node, _) => node,
             Self::Deliver(packet) => packet.to(),
         }
     }
@@ -40,8 +41,8 @@ impl Due {
             Self::Start(node) => u64::from(node.0),
             Self::Deliver(packet) => 1 << Self::KIND_SHIFT | packet.packed(),
             Self::Sync(node) => 2 << Self::KIND_SHIFT | u64::from(node.0),
-            Self::Close(end, peer) => {
-                4 << Self::KIND_SHIFT | u64::from(end.0) << 32 | u64::from(peer.0)
+            Self::DetectDisconnect(endpoint, peer) => {
+                4 << Self::KIND_SHIFT | u64::from(endpoint.0) << 32 | u64::from(peer.0)
             }
             Self::Expire(node, generation) => {
                 3 << Self::KIND_SHIFT | u64::from(node.0) << 32 | u64::from(generation)
@@ -57,7 +58,7 @@ impl Due {
             0 => Self::Start(NodeId(low as u8)),
             1 => Self::Deliver(PacketId::unpacked(low)),
             2 => Self::Sync(NodeId(low as u8)),
-            4 => Self::Close(NodeId((low >> 32) as u8), NodeId(low as u8)),
+            4 => Self::DetectDisconnect(NodeId((low >> 32) as u8), NodeId(low as u8)),
             _ => Self::Expire(NodeId((low >> 32) as u8), low as u32),
         }
     }
@@ -99,7 +100,7 @@ impl EventQueue {
     const HEAP_MAX: usize = 1_024;
 
     #[inline]
-    pub(crate) fn push(&mut self, at: Micros, due: Due) {
+    pub(crate) fn push(&mut self, at: Micros, due: Scheduled) {
         let entry = u128::from(at.0) << 64 | u128::from(due.packed());
         let mut index = self.sorted.len();
         if index == Self::SORTED_MAX {
@@ -126,14 +127,14 @@ impl EventQueue {
 
     #[inline]
     #[expect(clippy::cast_possible_truncation, reason = "each half is as wide as it was packed")]
-    pub(crate) fn peek(&self) -> Option<(Micros, Due)> {
+    pub(crate) fn peek(&self) -> Option<(Micros, Scheduled)> {
         let entry = self.first()?;
-        Some((Micros((entry >> 64) as u64), Due::unpacked(entry as u64)))
+        Some((Micros((entry >> 64) as u64), Scheduled::unpacked(entry as u64)))
     }
 
     #[inline]
     #[expect(clippy::cast_possible_truncation, reason = "the lower half is what was packed")]
-    pub(crate) fn is_next(&self, due: Due) -> bool {
+    pub(crate) fn is_next(&self, due: Scheduled) -> bool {
         self.first().is_some_and(|entry| entry as u64 == due.packed())
     }
 
@@ -175,17 +176,20 @@ mod tests {
     use crate::random::{Purpose, draw};
 
     #[test]
-    fn pops_in_order_despite_overflow() {
+    fn large_queue_pops_in_order() {
         let (mut queue, mut expected) = (EventQueue::default(), Vec::new());
         // The queue grows to twice `HEAP_MAX`, and then drains.
         for nth in 0..12_000 {
             let bits = draw(1, Purpose::Delay, nth, 0);
             if nth < 7_000 && !bits.is_multiple_of(3) {
                 let (at, node) = (Micros(bits % 500), NodeId(u8::from(bits.is_multiple_of(7))));
-                queue.push(at, Due::Sync(node));
+                queue.push(at, Scheduled::Sync(node));
                 expected.insert(expected.partition_point(|it| (at, node) < *it), (at, node));
             } else {
-                assert_eq!(queue.peek(), expected.pop().map(|(at, node)| (at, Due::Sync(node))));
+                assert_eq!(
+                    queue.peek(),
+                    expected.pop().map(|(at, node)| (at, Scheduled::Sync(node)))
+                );
                 queue.pop();
             }
         }

@@ -21,7 +21,7 @@ fn start(config: Config) -> Net {
     let mut net = Net::new(config);
     net.propose("c1", "p1", "x");
     net.propose("c2", "p2", "y");
-    net.play("p1>a1 p1>a2 a1>p1 a2>p1");
+    net.deliver_in_order("p1>a1 p1>a2 a1>p1 a2>p1");
     net
 }
 
@@ -29,7 +29,7 @@ fn start(config: Config) -> Net {
 fn livelock_without_backoff() {
     let mut net = start(separate_roles());
     for round in 1..=1_000 {
-        net.play(ROUND);
+        net.deliver_in_order(ROUND);
         let proposer = net.server("p2").proposer().unwrap();
         assert!(matches!(proposer.phase(), Phase::Preparing { .. }), "round {round}");
         assert!(round <= proposer.round(), "ballots grow");
@@ -41,8 +41,8 @@ fn livelock_without_backoff() {
 fn backoff_ends_livelock() {
     let backoff = Some(Micros::from_millis(50));
     let mut net = start(Config { backoff, ..separate_roles() });
-    net.play(ROUND);
-    net.play("p2>a2");
+    net.deliver_in_order(ROUND);
+    net.deliver_in_order("p2>a2");
     net.deliver_all();
     assert_eq!(net.learned().len(), 1);
 }
@@ -75,7 +75,7 @@ fn manual_ballots_cause_livelock() {
             [("p1", "p1>a1 p1>a2 a1>p1 a2>p1"), ("p2", "p2>a1 p2>a2 a1>p2 a2>p2")]
         {
             net.step(id(proposer), Input::Command(Command::Ballot));
-            net.play(phase_1);
+            net.deliver_in_order(phase_1);
         }
     }
     assert_eq!(accepted(&net), 0);

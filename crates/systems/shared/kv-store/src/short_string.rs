@@ -7,14 +7,14 @@ use protocol::{Canonical, Digest};
 
 /// A key or a value: 1 to 15 bytes of printable ASCII without spaces.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Word {
+pub struct ShortString {
     bytes: [u8; Self::BYTES_MAX],
     len: u8,
 }
 
-/// Why a string is not a valid [`Word`].
+/// Why a string is not a valid [`ShortString`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum WordError {
+pub enum ShortStringError {
     /// The string is empty.
     Empty,
     /// The string has more than 15 bytes.
@@ -23,15 +23,15 @@ pub enum WordError {
     InvalidCharacter,
 }
 
-impl Word {
+impl ShortString {
     const BYTES_MAX: usize = 15;
 
-    /// The word as text.
+    /// The string as text.
     pub fn as_str(&self) -> &str {
-        std::str::from_utf8(&self.bytes[..usize::from(self.len)]).expect("a word is ASCII")
+        std::str::from_utf8(&self.bytes[..usize::from(self.len)]).expect("the bytes are ASCII")
     }
 
-    /// Joins this word and another one, if the result is not too long.
+    /// Joins this string and another one, if the result is not too long.
     pub fn join(&self, other: Self) -> Option<Self> {
         let (at, len) = (usize::from(self.len), self.len + other.len);
         let mut bytes = self.bytes;
@@ -46,23 +46,26 @@ impl Word {
     }
 }
 
-impl FromStr for Word {
-    type Err = WordError;
+impl FromStr for ShortString {
+    type Err = ShortStringError;
 
-    fn from_str(text: &str) -> Result<Self, WordError> {
+    fn from_str(text: &str) -> Result<Self, ShortStringError> {
         if text.is_empty() {
-            return Err(WordError::Empty);
+            return Err(ShortStringError::Empty);
         }
         if !text.bytes().all(|byte| byte.is_ascii_graphic()) {
-            return Err(WordError::InvalidCharacter);
+            return Err(ShortStringError::InvalidCharacter);
         }
         let mut bytes = [0; Self::BYTES_MAX];
-        bytes.get_mut(..text.len()).ok_or(WordError::TooLong)?.copy_from_slice(text.as_bytes());
-        Ok(Self { bytes, len: u8::try_from(text.len()).map_err(|_| WordError::TooLong)? })
+        bytes
+            .get_mut(..text.len())
+            .ok_or(ShortStringError::TooLong)?
+            .copy_from_slice(text.as_bytes());
+        Ok(Self { bytes, len: u8::try_from(text.len()).map_err(|_| ShortStringError::TooLong)? })
     }
 }
 
-impl fmt::Display for WordError {
+impl fmt::Display for ShortStringError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(match self {
             Self::Empty => "is empty",
@@ -72,31 +75,31 @@ impl fmt::Display for WordError {
     }
 }
 
-impl fmt::Display for Word {
+impl fmt::Display for ShortString {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(self.as_str())
     }
 }
 
-impl fmt::Debug for Word {
+impl fmt::Debug for ShortString {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         fmt::Display::fmt(self, f)
     }
 }
 
-impl Canonical for Word {
+impl Canonical for ShortString {
     fn canonical(&self, digest: &mut Digest) {
         // Same digest as for its text, but eight bytes at a time.
         let (first, rest) = self.bytes.split_at(8);
-        let word = |part: &[u8]| {
+        let string = |part: &[u8]| {
             let mut bytes = [0; 8];
             bytes[..part.len()].copy_from_slice(part);
             u64::from_le_bytes(bytes)
         };
         digest.word(u64::from(self.len));
-        digest.word(word(first));
+        digest.word(string(first));
         if self.len > 8 {
-            digest.word(word(rest));
+            digest.word(string(rest));
         }
     }
 }
@@ -110,24 +113,28 @@ mod tests {
         for (text, expected) in [
             ("x", Ok("x")),
             ("fifteen-letters", Ok("fifteen-letters")),
-            ("sixteen-letters!", Err(WordError::TooLong)),
-            ("", Err(WordError::Empty)),
-            ("a b", Err(WordError::InvalidCharacter)),
-            ("é", Err(WordError::InvalidCharacter)),
-            ("a\n", Err(WordError::InvalidCharacter)),
+            ("sixteen-letters!", Err(ShortStringError::TooLong)),
+            ("", Err(ShortStringError::Empty)),
+            ("a b", Err(ShortStringError::InvalidCharacter)),
+            ("é", Err(ShortStringError::InvalidCharacter)),
+            ("a\n", Err(ShortStringError::InvalidCharacter)),
         ] {
-            let word: Result<Word, WordError> = text.parse();
-            assert_eq!(word.as_ref().map(Word::as_str).map_err(|error| *error), expected, "{text}");
+            let string: Result<ShortString, ShortStringError> = text.parse();
+            assert_eq!(
+                string.as_ref().map(ShortString::as_str).map_err(|error| *error),
+                expected,
+                "{text}"
+            );
         }
     }
 
     #[test]
     fn digest_equals_text_digest() {
         for text in ["x", "1234567", "12345678", "123456789", "fifteen-letters"] {
-            let (mut word_digest, mut text_digest) = (Digest::default(), Digest::default());
-            text.parse::<Word>().unwrap().canonical(&mut word_digest);
+            let (mut string_digest, mut text_digest) = (Digest::default(), Digest::default());
+            text.parse::<ShortString>().unwrap().canonical(&mut string_digest);
             text_digest.text(text);
-            assert_eq!(word_digest, text_digest, "{text}");
+            assert_eq!(string_digest, text_digest, "{text}");
         }
     }
 }

@@ -1,4 +1,4 @@
-//! Disturbances, which delay the removal of a dead instance beyond the computed window.
+//! The causes that can keep a dead instance in a caller's list for longer than the computed bound.
 //!
 //! They are effects, such as a lost message or a late timer, and not faults. So a fault without a
 //! relevant effect does not make a violation expected.
@@ -13,7 +13,7 @@ use crate::system::Registry;
 
 /// A broken assumption of Completeness.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub(super) enum Disturbance {
+pub(super) enum DelayCause {
     Preserved(NodeId),
     EvictionLimited(NodeId),
     Down(NodeId),
@@ -23,8 +23,8 @@ pub(super) enum Disturbance {
     NoLeader(NodeId),
 }
 
-impl Disturbance {
-    /// Whether it can delay this caller's list. A disturbance of another caller cannot.
+impl DelayCause {
+    /// Whether it can delay this caller's list. What only another caller suffers cannot.
     fn affects(self, config: &Config, caller: NodeId) -> bool {
         let is_other = |node| node != caller && config.caller_ids().contains(node);
         match self {
@@ -62,20 +62,20 @@ impl Disturbance {
     }
 }
 
-/// The last disturbances of a run.
+/// The latest causes of delay in a run.
 #[derive(Clone, Default, Hash)]
-pub(super) struct Disturbances {
+pub(super) struct DelayCauses {
     /// The last decision not to evict each instance. It takes precedence as an explanation.
-    suspensions: SortedMap<NodeId, (Micros, Disturbance)>,
-    /// The last other disturbance that affects the list of each caller.
-    others: SortedMap<NodeId, (Micros, Disturbance)>,
+    suspensions: SortedMap<NodeId, (Micros, DelayCause)>,
+    /// The last other cause that affects the list of each caller.
+    others: SortedMap<NodeId, (Micros, DelayCause)>,
     /// The next timer of each server and caller. A step after that time shows that it was late.
     /// The clock does not advance in a model check, so no timer is ever late there.
     next_timers: Unhashed<Vec<(Micros, NodeId)>>,
 }
 
-impl Disturbances {
-    /// The longest time that a message or a disk write may take without being a disturbance.
+impl DelayCauses {
+    /// The longest time that a message or a disk write may take without counting as late.
     pub(super) const fn latency_limit(config: &Config) -> Micros {
         Micros(config.registry_timeout.0 / 10)
     }
@@ -85,24 +85,24 @@ impl Disturbances {
         let mut failed_query = None;
         for (node, note) in system_api::notes::<Note>(events) {
             if let Note::Server(ServerNote::Preserved(kept, _)) = note {
-                self.suspend(now, *kept, Disturbance::Preserved(node));
+                self.suspend(now, *kept, DelayCause::Preserved(node));
             } else if let Note::Server(ServerNote::EvictionLimited(kept)) = note {
-                self.suspend(now, *kept, Disturbance::EvictionLimited(node));
+                self.suspend(now, *kept, DelayCause::EvictionLimited(node));
             } else if let Note::Caller(CallerNote::RegistryUnavailable(server)) = note {
-                failed_query = Some(Disturbance::Unreachable(node, *server));
+                failed_query = Some(DelayCause::Unreachable(node, *server));
             }
         }
         let late = self.next_timers.iter().filter(|(due, _)| *due < now);
-        let found: Vec<Disturbance> = machine_disturbances(world)
+        let found: Vec<DelayCause> = from_hosts(world)
             .chain(failed_query)
-            .chain(late.map(|(_, node)| Disturbance::SlowNode(*node)))
-            .chain(loss_disturbances(config, events))
-            .chain(world.arrival().and_then(|arrival| delay_disturbance(world, arrival)))
-            .chain(leader_disturbance(world))
+            .chain(late.map(|(_, node)| DelayCause::SlowNode(*node)))
+            .chain(from_losses(config, events))
+            .chain(world.arrival().and_then(|arrival| from_late_message(world, arrival)))
+            .chain(from_missing_leader(world))
             .collect();
         for caller in config.caller_ids().iter() {
-            if let Some(disturbance) = found.iter().find(|it| it.affects(config, caller)) {
-                self.others.insert(caller, (now, *disturbance));
+            if let Some(cause) = found.iter().find(|it| it.affects(config, caller)) {
+                self.others.insert(caller, (now, *cause));
             }
         }
 
@@ -113,13 +113,13 @@ impl Disturbances {
         );
     }
 
-    fn suspend(&mut self, now: Micros, instances: NodeSet, disturbance: Disturbance) {
+    fn suspend(&mut self, now: Micros, instances: NodeSet, cause: DelayCause) {
         for instance in instances.iter() {
-            self.suspensions.insert(instance, (now, disturbance));
+            self.suspensions.insert(instance, (now, cause));
         }
     }
 
-    /// A disturbance that can still keep this dead instance in this caller's list. After one, a
+    /// A cause that can still keep this dead instance in this caller's list. After one, a
     /// restarted server may refuse reads for a TTL, and a caller may wait for a lost watch and try
     /// every server.
     ///
@@ -130,7 +130,7 @@ impl Disturbances {
         window: Micros,
         instance: NodeId,
         caller: NodeId,
-    ) -> Option<Disturbance> {
+    ) -> Option<DelayCause> {
         let config = world.registry();
         let Config { ttl, poll_interval, registry_timeout, servers, .. } = *config;
         let recovery = ttl.0 + 2 * poll_interval.0 + u64::from(servers) * registry_timeout.0;
@@ -140,7 +140,7 @@ impl Disturbances {
         known.map(|(_, it)| *it).or_else(|| {
             let delayed = world
                 .packets()
-                .filter_map(|(id, packet)| delay_disturbance(world, (id, packet.sent)))
+                .filter_map(|(id, packet)| from_late_message(world, (id, packet.sent)))
                 .find(|it| it.affects(config, caller))?;
             self.others.insert(caller, (world.now(), delayed));
             Some(delayed)
@@ -148,17 +148,17 @@ impl Disturbances {
     }
 }
 
-fn machine_disturbances(world: &World<Cluster>) -> impl Iterator<Item = Disturbance> {
+fn from_hosts(world: &World<Cluster>) -> impl Iterator<Item = DelayCause> {
     let config = world.registry();
-    let limit = Disturbances::latency_limit(config);
+    let limit = DelayCauses::latency_limit(config);
     let nodes = config.server_ids().union(config.caller_ids());
     world.hosts().filter(move |(id, _)| nodes.contains(*id)).filter_map(move |(id, host)| {
         let is_disk_slow = host.syncing.is_some_and(|sync| limit.0 < sync.due.0 - sync.began.0);
         if !host.is_up() && host.boots > 0 && config.server_ids().contains(id) {
-            Some(Disturbance::Down(id))
+            Some(DelayCause::Down(id))
         } else {
             (host.paused || host.clocks.drift_ppm < 0 || is_disk_slow)
-                .then_some(Disturbance::SlowNode(id))
+                .then_some(DelayCause::SlowNode(id))
         }
     })
 }
@@ -171,26 +171,23 @@ fn concerns_lists(config: &Config, id: PacketId) -> bool {
 }
 
 /// A lost heartbeat cannot keep an instance in a list, but a late one can.
-fn loss_disturbances(config: &Config, events: &Events) -> impl Iterator<Item = Disturbance> {
+fn from_losses(config: &Config, events: &Events) -> impl Iterator<Item = DelayCause> {
     events.iter().filter_map(|event| {
         let Event::Lost { packet: id, .. } = event else { return None };
         let is_relevant = concerns_lists(config, *id) && !config.instance_ids().contains(id.from());
-        is_relevant.then(|| Disturbance::Unreachable(id.from(), id.to()))
+        is_relevant.then(|| DelayCause::Unreachable(id.from(), id.to()))
     })
 }
 
-fn delay_disturbance(
-    world: &World<Cluster>,
-    (id, sent): (PacketId, Micros),
-) -> Option<Disturbance> {
+fn from_late_message(world: &World<Cluster>, (id, sent): (PacketId, Micros)) -> Option<DelayCause> {
     let config = world.registry();
-    let is_late = sent.0 + Disturbances::latency_limit(config).0 < world.now().0;
-    (is_late && concerns_lists(config, id)).then(|| Disturbance::SlowLink(id.from(), id.to()))
+    let is_late = sent.0 + DelayCauses::latency_limit(config).0 < world.now().0;
+    (is_late && concerns_lists(config, id)).then(|| DelayCause::SlowLink(id.from(), id.to()))
 }
 
 /// An etcd member without a leader.
-fn leader_disturbance(world: &World<Cluster>) -> Option<Disturbance> {
+fn from_missing_leader(world: &World<Cluster>) -> Option<DelayCause> {
     let (member, _) =
         raft_view::servers::<Registry>(world).find(|(_, raft)| raft.leader().is_none())?;
-    Some(Disturbance::NoLeader(member))
+    Some(DelayCause::NoLeader(member))
 }

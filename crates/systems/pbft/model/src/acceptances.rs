@@ -1,4 +1,4 @@
-//! The requests that backups first accepted, so that the table can strike out one that a view
+//! The requests that backups accepted recently, so that the table can strike out one that a view
 //! change has replaced.
 
 use std::collections::VecDeque;
@@ -14,9 +14,9 @@ const ACCEPTED_MAX: usize = 64;
 
 /// The latest acceptances of a PRE-PREPARE, oldest first.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Replaced(VecDeque<(NodeId, SeqNo, Digest)>);
+pub(crate) struct RecentAcceptances(VecDeque<(NodeId, SeqNo, Digest)>);
 
-impl Replaced {
+impl RecentAcceptances {
     /// Records the acceptances of a step.
     pub(crate) fn observe(state: &mut AnyState, events: &Events) {
         for (node, note) in system_api::notes::<Note>(events) {

@@ -2,13 +2,13 @@
 
 use std::hash::Hasher;
 
-use kv_server::{ClientCommand, Config, Disk, Node, Operation, Word};
+use kv_server::{ClientCommand, Config, Disk, Node, Operation, ShortString};
 use protocol::{Micros, NodeId};
 use raft::Timer;
 use raft_model::ClusterConfig;
 use sim::{Choice, Event, Setup, Step, System, World};
 
-use crate::full_stack::job_a;
+use crate::full_stack::benchmark_run;
 use crate::{FIRST_REQUEST, REQUEST_EVERY};
 
 /// The key-value nodes without type erasure, for a fair comparison with the `raft` crate.
@@ -37,12 +37,12 @@ impl System for KvSystem {
 }
 
 /// A world that runs job A.
-pub struct Bare {
+pub struct SimulatorOnly {
     world: World<KvSystem>,
     events: Vec<Event<Node>>,
     client: NodeId,
     request_at: Micros,
-    key: Word,
+    key: ShortString,
     requests: u32,
 }
 
@@ -57,10 +57,10 @@ pub struct Work {
     pub term: u64,
 }
 
-impl Bare {
+impl SimulatorOnly {
     /// Job A with this many servers. The first server starts an election.
     pub fn new(servers: u8, seed: u64) -> Self {
-        let saved = job_a(seed);
+        let saved = benchmark_run(seed);
         let reference =
             ClusterConfig::read(&saved.config).expect("the settings of job A are valid");
         let config = ClusterConfig::new(servers, 1)
@@ -71,7 +71,7 @@ impl Bare {
             })
             .with_workload(|workload| workload.think = None);
         let setup = Setup { network: saved.network, fsync: saved.fsync, seed };
-        let mut bare = Self {
+        let mut simulator = Self {
             world: World::new(config.store, setup),
             events: Vec::new(),
             client: NodeId(servers),
@@ -79,10 +79,10 @@ impl Bare {
             key: "x".parse().expect("the key is valid"),
             requests: 0,
         };
-        bare.play_to(Micros(0), &mut |_| {});
+        simulator.play_to(Micros(0), &mut |_| {});
         let campaign = Choice::Expire(NodeId(0), kv_server::Timer::Raft(Timer::Election));
-        bare.apply(&Step { at: Micros(0), choice: campaign }, &mut |_| {});
-        bare
+        simulator.apply(&Step { at: Micros(0), choice: campaign }, &mut |_| {});
+        simulator
     }
 
     /// Plays until this time.
@@ -110,7 +110,7 @@ impl Bare {
     fn play_observed(&mut self, until: Micros, observe: &mut impl FnMut(&[Event<Node>])) {
         while self.request_at <= until {
             self.play_to(self.request_at, observe);
-            let value = Word::number(self.requests % 1_000);
+            let value = ShortString::number(self.requests % 1_000);
             let operation = Operation::Put { key: self.key, value };
             let command = ClientCommand { operation, server: None };
             let choice = Choice::Command(self.client, Box::new(command.into()));

@@ -16,7 +16,7 @@ const HEADING_SIZES: [f64; 3] = [16.0, 14.0, 13.0];
 
 /// The regions and the walls of a partition. Empty while the network is in one piece.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Division {
+pub struct PartitionLayout {
     /// A region for each side, in the order of [`scene::Partition::sides`].
     pub regions: Vec<SideRegion>,
     /// The zigzag lines between the regions.
@@ -98,7 +98,7 @@ impl SideRegion {
     }
 }
 
-impl Division {
+impl PartitionLayout {
     /// The regions and walls of tiled parts, without headings.
     pub(super) fn new(parts: &[Part], tiling: Tiling, areas: &[Rect]) -> Self {
         let sides = parts.iter().zip(areas).filter(|(part, _)| part.side.is_some());
@@ -112,16 +112,16 @@ impl Division {
         Self { walls: walls(&regions, tiling), regions, opacity: 1.0 }
     }
 
-    /// This division with the tones and headings for a scene that has the same sides.
+    /// This layout with the tones and headings for a scene that has the same sides.
     pub(super) fn described(&self, scene: &Scene) -> Self {
-        let mut division = self.clone();
-        for (region, side) in division.regions.iter_mut().zip(&scene.partition.sides) {
+        let mut layout = self.clone();
+        for (region, side) in layout.regions.iter_mut().zip(&scene.partition.sides) {
             region.describe(scene, side);
         }
-        division
+        layout
     }
 
-    /// This division enlarged about the origin.
+    /// This layout enlarged about the origin.
     pub(super) fn scaled(mut self, by: f64) -> Self {
         let scaled = |it: Rect| Rect::new(it.x * by, it.y * by, it.width * by, it.height * by);
         for region in &mut self.regions {
@@ -171,7 +171,12 @@ impl Division {
 
     /// Where a message to another side leaves its region, and where it then meets the wall. `None`
     /// if no wall separates the nodes.
-    pub(super) fn impact(&self, scene: &Scene, from: &Cell, to: &Cell) -> Option<[Point; 2]> {
+    pub(super) fn wall_crossing(
+        &self,
+        scene: &Scene,
+        from: &Cell,
+        to: &Cell,
+    ) -> Option<[Point; 2]> {
         let side_of = |id: ActorId| scene.partition.side_of(id);
         let side = side_of(from.id).filter(|_| scene.partition.separates(from.id, to.id))?;
         let area = self.regions.get(side)?.area.inflated(1.0);
