@@ -6,7 +6,7 @@ use crate::common::{Output, synod};
 const LARGE: &str = "system = 'multipaxos'\nuntil = '24h'\nconfig = { think = '1ms', clients = 4 }\n\
     action = [{ at = '3s', do = 'pause s1' }]\n";
 
-fn limited(line: &str, input: &str) -> Output {
+fn with_memory_limit(line: &str, input: &str) -> Output {
     synod(&line.split(' ').chain(["--max-memory", "1"]).collect::<Vec<_>>(), input)
 }
 
@@ -22,14 +22,16 @@ fn commands_stop_at_memory_limit() {
         ("fuzz etcd --bugs", ""),
         ("experiment servers --seeds 10000", ""),
     ] {
-        limited(line, input).assert_status(2).assert_stderr("Stopped at the 1 MB memory limit");
+        with_memory_limit(line, input)
+            .assert_status(2)
+            .assert_stderr("Stopped at the 1 MB memory limit");
     }
 }
 
 #[test]
 fn stopped_run_keeps_report_and_files() {
     for line in ["run - --trace -", "history -", "run - --seeds 4 --metrics -"] {
-        let output = limited(line, LARGE).assert_status(2);
+        let output = with_memory_limit(line, LARGE).assert_status(2);
         output.assert_stderr("stopped early at the 1 MB memory limit").assert_stderr("Digest");
         assert!(output.stdout.ends_with('\n'), "{line}");
     }
@@ -38,8 +40,10 @@ fn stopped_run_keeps_report_and_files() {
 #[test]
 fn model_check_reports_at_memory_limit() {
     let line = "model-check raft --servers 5 --timeouts 9";
-    limited(line, "").assert_status(2).assert_prints("up to the 1 MB memory limit");
-    limited(&format!("{line} --json"), "").assert_status(2).assert_prints("\"memory-limit\"");
+    with_memory_limit(line, "").assert_status(2).assert_prints("up to the 1 MB memory limit");
+    with_memory_limit(&format!("{line} --json"), "")
+        .assert_status(2)
+        .assert_prints("\"memory-limit\"");
 }
 
 #[test]

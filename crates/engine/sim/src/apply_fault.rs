@@ -83,7 +83,7 @@ impl<S: System> World<S> {
                     self.drain_cpu_queue(*node);
                 }
             }
-            Fault::DiskStall(node, _) => self.stall(fault, *node),
+            Fault::DiskStall(node, _) => self.set_disk_stall(fault, *node),
             Fault::Partition(_)
             | Fault::EndPartition
             | Fault::Bridge(_)
@@ -147,7 +147,7 @@ impl<S: System> World<S> {
     }
 
     /// Starts or ends blocking on the disk, and requeues the inputs that arrived meanwhile.
-    fn stall(&mut self, fault: &Fault, node: NodeId) {
+    fn set_disk_stall(&mut self, fault: &Fault, node: NodeId) {
         self.active_faults.apply(fault, self.now);
         if !self.hosts[node].paused {
             self.requeue_backlog(node);

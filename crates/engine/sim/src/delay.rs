@@ -87,7 +87,7 @@ impl Delay {
             }
             Self::Exponential { min_us, mean_us } => {
                 let excess = (u128::from(mean_us) * u128::from(quantile(random))) >> 32;
-                min_us.saturating_add(narrow(excess))
+                min_us.saturating_add(saturate_to_u64(excess))
             }
         };
         us.min(Self::MAX_US)
@@ -181,7 +181,7 @@ fn scale_to(random: u64, max: u64) -> u64 {
             let low = (random & u64::from(u32::MAX)) * choices;
             ((random >> 32) * choices + (low >> 32)) >> 32
         }
-        Ok(_) | Err(_) => narrow((u128::from(random) * choices) >> 64),
+        Ok(_) | Err(_) => saturate_to_u64((u128::from(random) * choices) >> 64),
     }
 }
 
@@ -273,7 +273,7 @@ fn quantile(random: u64) -> u64 {
     (u64::from(zeros) + 1) * LN_2 - ln
 }
 
-fn narrow(wide: u128) -> u64 {
+fn saturate_to_u64(wide: u128) -> u64 {
     u64::try_from(wide).unwrap_or(u64::MAX)
 }
 

@@ -71,7 +71,7 @@ pub fn parse(text: &str, node: Lookup<'_>) -> Result<Fault, ParseFaultError> {
         "flap" => network::flap(rest, node),
         "clog" => network::target("clog s1, clog s1 s2", rest, node).map(Fault::Clog),
         "unclog" => network::target("unclog s1, unclog s1 s2", rest, node).map(Fault::Unclog),
-        "lose" => network::lose(rest, node),
+        "lose" => network::selective_loss(rest, node),
         "skew" => host::skew(rest, node),
         "jump" => host::jump(rest, node),
         "drift" => host::drift(rest, node),
@@ -80,7 +80,7 @@ pub fn parse(text: &str, node: Lookup<'_>) -> Result<Fault, ParseFaultError> {
         "delay" => delay(rest, node),
         "loss" => loss(rest),
         "fsync" => fsync(rest, node),
-        "stall" => host::stall(rest, node),
+        "stall" => host::disk_stall(rest, node),
         other => Err(ParseFaultError::Verb(other.to_owned())),
     }
 }

@@ -294,6 +294,6 @@ fn pause(server: u64) -> [String; 2] {
 }
 
 /// The commands that begin and end a disk stall of this server, which blocks it at its next write.
-fn stall(server: u64, us: u64) -> [String; 2] {
+fn disk_stall(server: u64, us: u64) -> [String; 2] {
     [format!("stall s{server} constant {}", show_us(us)), format!("stall s{server} normal")]
 }

@@ -37,7 +37,7 @@ pub(super) fn cpu(rest: &[&str], node: Lookup<'_>) -> Result<Fault, ParseFaultEr
     }
 }
 
-pub(super) fn stall(rest: &[&str], node: Lookup<'_>) -> Result<Fault, ParseFaultError> {
+pub(super) fn disk_stall(rest: &[&str], node: Lookup<'_>) -> Result<Fault, ParseFaultError> {
     match rest {
         [name, "normal"] => Ok(Fault::DiskStall(parse_node(name, node)?, None)),
         [name, delay @ ..] => {

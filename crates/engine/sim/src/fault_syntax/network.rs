@@ -62,7 +62,7 @@ pub(super) fn target(
     }
 }
 
-pub(super) fn lose(rest: &[&str], node: Lookup<'_>) -> Result<Fault, ParseFaultError> {
+pub(super) fn selective_loss(rest: &[&str], node: Lookup<'_>) -> Result<Fault, ParseFaultError> {
     let usage = || ParseFaultError::Usage("lose append 1000, lose append 500 from s1 to s2");
     let [kind, permille, ends @ ..] = rest else { return Err(usage()) };
     let (from, to) = match ends {

@@ -6,7 +6,7 @@ use super::*;
 
 const MS: u64 = 1_000;
 
-fn lose(kind: &str, from: Option<NodeId>, to: Option<NodeId>, permille: u16) -> Fault {
+fn selective_loss(kind: &str, from: Option<NodeId>, to: Option<NodeId>, permille: u16) -> Fault {
     Fault::SelectiveLoss(SelectiveLoss { kind: kind.to_owned(), from, to, permille })
 }
 
@@ -125,26 +125,36 @@ fn unclog_keeps_in_flight_arrival_times() {
 
 #[test]
 fn loss_filters_by_kind_and_endpoint() {
-    assert_effect(&[(FAULT_US, |_| lose("reply", None, None, 1_000))], "all replies", |run| {
-        run.replies(A, B) + run.replies(C, D) == 0
-            && run.calls(A, B) > 20
-            && run.has_loss(LossReason::Random)
-    });
-    assert_effect(&[(FAULT_US, |_| lose("call", Some(A), None, 1_000))], "the calls of A", |run| {
-        run.calls(A, B) == 0 && run.calls(B, A) > 20
-    });
-    assert_effect(&[(FAULT_US, |_| lose("call", None, Some(B), 1_000))], "the calls to B", |run| {
-        run.calls(A, B) == 0 && run.calls(A, C) > 20
-    });
     assert_effect(
-        &[(FAULT_US, |_| lose("call", None, None, 500))],
+        &[(FAULT_US, |_| selective_loss("reply", None, None, 1_000))],
+        "all replies",
+        |run| {
+            run.replies(A, B) + run.replies(C, D) == 0
+                && run.calls(A, B) > 20
+                && run.has_loss(LossReason::Random)
+        },
+    );
+    assert_effect(
+        &[(FAULT_US, |_| selective_loss("call", Some(A), None, 1_000))],
+        "the calls of A",
+        |run| run.calls(A, B) == 0 && run.calls(B, A) > 20,
+    );
+    assert_effect(
+        &[(FAULT_US, |_| selective_loss("call", None, Some(B), 1_000))],
+        "the calls to B",
+        |run| run.calls(A, B) == 0 && run.calls(A, C) > 20,
+    );
+    assert_effect(
+        &[(FAULT_US, |_| selective_loss("call", None, None, 500))],
         "about half of the calls",
         |run| (40..260).contains(&run.lost.len()) && run.calls(A, B) > 5,
     );
-    let lost: TimedFault = (FAULT_US, |_| lose("call", Some(A), Some(B), 1_000));
-    assert_effect(&[lost, (LATER, |_| lose("call", Some(A), Some(B), 0))], "calls again", |run| {
-        run.receives(B, A, LATER) && run.between(A, B).filter(|x| x.at > LATER).count() > 20
-    });
+    let lost: TimedFault = (FAULT_US, |_| selective_loss("call", Some(A), Some(B), 1_000));
+    assert_effect(
+        &[lost, (LATER, |_| selective_loss("call", Some(A), Some(B), 0))],
+        "calls again",
+        |run| run.receives(B, A, LATER) && run.between(A, B).filter(|x| x.at > LATER).count() > 20,
+    );
 }
 
 #[test]

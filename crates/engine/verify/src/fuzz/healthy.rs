@@ -99,7 +99,7 @@ fn pairs(nodes: &[NodeId]) -> impl Iterator<Item = (NodeId, NodeId)> {
 }
 
 impl Boundary<'_> {
-    fn across(&self) -> impl Iterator<Item = (NodeId, NodeId)> {
+    fn healthy_faulty_pairs(&self) -> impl Iterator<Item = (NodeId, NodeId)> {
         self.healthy.iter().flat_map(|a| self.faulty.iter().map(|b| (*a, *b)))
     }
 
@@ -156,7 +156,7 @@ impl Boundary<'_> {
             let apart = |(a, b): &(NodeId, NodeId)| part.blocks(*a, *b, Micros(0));
             if pairs(&self.healthy).any(|pair| apart(&pair)) {
                 faults.push(endpoint);
-                let cut = self.across().chain(pairs(&self.faulty)).filter(apart);
+                let cut = self.healthy_faulty_pairs().chain(pairs(&self.faulty)).filter(apart);
                 faults.extend(cut.map(|(a, b)| Fault::Cut(a, b)));
             }
         }

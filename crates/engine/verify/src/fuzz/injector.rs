@@ -60,7 +60,7 @@ impl<S: Fuzzable> FaultInjector<'_, S> {
             FaultKind::Cpu => self.cpu(node),
             FaultKind::Drift => self.drift(node),
             FaultKind::Skew => self.skew(node),
-            FaultKind::Jump => Some(self.jump(node)),
+            FaultKind::Jump => Some(self.clock_jump(node)),
             FaultKind::PartitionLeader => self.partition_leader(target.node),
             FaultKind::Partition => self.partition(node),
             FaultKind::Bridge => self.bridge(node),
@@ -155,7 +155,7 @@ impl<S: Fuzzable> FaultInjector<'_, S> {
     fn late_reply(&mut self, target: Option<NodeId>) -> Option<FaultWithRepair> {
         let leaders: Vec<NodeId> = S::leaders(self.world).iter().collect();
         let leader = target.or_else(|| self.rng.pick(&leaders))?;
-        let follower = self.other(leader)?;
+        let follower = self.other_server(leader)?;
         let mut minority: NodeSet = [leader, follower].into_iter().collect();
         self.add_clients(&mut minority, 900);
         let [name, minority] = [self.world.name(leader), self.names(minority)];
@@ -251,7 +251,7 @@ impl<S: Fuzzable> FaultInjector<'_, S> {
         u8::try_from(self.rng.below(u64::from(candidates))).ok().map(NodeId)
     }
 
-    fn other(&mut self, node: NodeId) -> Option<NodeId> {
+    fn other_server(&mut self, node: NodeId) -> Option<NodeId> {
         self.server().filter(|other| *other != node)
     }
 

@@ -139,7 +139,7 @@ impl Search {
     /// invoked before the first pending one completed.
     fn expand(&mut self, from: &Configuration, end: Position, concurrent: &[u32]) {
         let mut next = Vec::new();
-        for number in concurrent.iter().filter(|number| !from.has(**number)) {
+        for number in concurrent.iter().filter(|number| !from.contains(**number)) {
             let effect = self.completed[*number as usize].effect;
             if from.last == LastLinearized::Crashed && effect.overwrites() {
                 continue;
@@ -154,8 +154,8 @@ impl Search {
         }
         for index in self.useful_crashed(from, end, concurrent) {
             let Crashed { effect, previous_equal, .. } = self.crashed[index as usize];
-            let waits =
-                previous_equal.is_some_and(|previous_equal| !from.has(self.number(previous_equal)));
+            let waits = previous_equal
+                .is_some_and(|previous_equal| !from.contains(self.number(previous_equal)));
             if waits || (from.last == LastLinearized::Crashed && effect.overwrites()) {
                 continue;
             }
@@ -176,8 +176,8 @@ impl Search {
     /// value, so then all of them may be useful.
     fn useful_crashed(&self, from: &Configuration, end: Position, concurrent: &[u32]) -> Vec<u32> {
         let invoked_count = self.crashed.partition_point(|crashed| crashed.invoked < end);
-        let is_free = |index: &u32| !from.has(self.number(*index));
-        let pending = concurrent.iter().filter(|number| !from.has(**number));
+        let is_free = |index: &u32| !from.contains(self.number(*index));
+        let pending = concurrent.iter().filter(|number| !from.contains(**number));
         let pending = pending.map(|number| self.completed[*number as usize].effect);
         let mut needed: Vec<ValueId> = pending.clone().filter_map(Effect::precondition).collect();
         if self.appends || pending.clone().any(|effect| matches!(effect, Effect::Append(_))) {
@@ -222,7 +222,7 @@ impl Search {
 }
 
 impl Configuration {
-    fn has(&self, taken: u32) -> bool {
+    fn contains(&self, taken: u32) -> bool {
         taken < self.first || self.others.binary_search(&taken).is_ok()
     }
 }

@@ -87,7 +87,7 @@ pub(super) fn mix(values: impl IntoIterator<Item = u64>) -> u64 {
     Digest::of(values).value()
 }
 
-fn sum(messages: &[CompactMessage]) -> u64 {
+fn fingerprint_sum(messages: &[CompactMessage]) -> u64 {
     messages.iter().map(|message| message.fingerprint).fold(0, u64::wrapping_add)
 }
 
@@ -99,7 +99,8 @@ impl CompactState {
         used: BoundUsage,
     ) -> Self {
         let all = hosts.iter().map(|host| host.fingerprint).fold(0, u64::wrapping_add);
-        let fingerprints = Fingerprints { hosts: all, messages: sum(&messages), monitors, used };
+        let fingerprints =
+            Fingerprints { hosts: all, messages: fingerprint_sum(&messages), monitors, used };
         Self { hosts, messages, fingerprints }
     }
 
@@ -174,7 +175,8 @@ impl CompactState {
     ) -> StepEffect {
         let before = self.hosts[usize::from(step.node.0)].fingerprint;
         let taken = step.consumed_message().map_or(0, |index| self.messages[index].fingerprint);
-        let deltas = (host.fingerprint.wrapping_sub(before), sum(&sent).wrapping_sub(taken));
+        let deltas =
+            (host.fingerprint.wrapping_sub(before), fingerprint_sum(&sent).wrapping_sub(taken));
         StepEffect { host, sent, deltas }
     }
 

@@ -124,7 +124,7 @@ fn random_register_histories_match_brute_force() {
     let mut rng = Rng::new(4);
     let mut count = Count::default();
     while count.all < test_tier::pick(50_000, 1_000_000) {
-        let shape = small(&mut rng, Model::Register, 1);
+        let shape = small_shape(&mut rng, Model::Register, 1);
         let history = generate(&mut rng, shape);
         assert_matches_by_subset(&history, count.check(&history));
     }
@@ -138,7 +138,7 @@ fn random_multi_key_histories_match_brute_force() {
         let mut count = Count::default();
         while count.all < 20_000 {
             let keys = rng.between(1, 3);
-            let shape = small(&mut rng, model, keys);
+            let shape = small_shape(&mut rng, model, keys);
             let history = generate(&mut rng, shape);
             assert_eq!(count.check(&history), by_permutation::check(&history), "{history:?}");
         }
@@ -147,7 +147,7 @@ fn random_multi_key_histories_match_brute_force() {
     }
 }
 
-fn small(rng: &mut Rng, model: Model, keys: u64) -> HistoryShape {
+fn small_shape(rng: &mut Rng, model: Model, keys: u64) -> HistoryShape {
     HistoryShape {
         model,
         calls: rng.between(1, 8),

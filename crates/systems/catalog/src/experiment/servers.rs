@@ -94,7 +94,7 @@ fn add_faults(run: &mut SavedRun, values: &[u64]) {
             let [fail, recover] = match rng.below(3) {
                 0 => [format!("crash s{server}"), format!("restart s{server}")],
                 1 => super::pause(server),
-                _ => super::stall(server, down_ms * 1_000),
+                _ => super::disk_stall(server, down_ms * 1_000),
             };
             for (at_ms, command) in [(from_ms, fail), (from_ms + down_ms, recover)] {
                 run.script.push(Action::new(Trigger::At(at_ms * 1_000), &command, ""));

@@ -91,7 +91,7 @@ pub(super) fn build(setup: &Setup) -> Result<Experiment, &'static str> {
 /// Pauses each server, then stalls the disk of each, then crashes the leader.
 fn with_faults(mut run: SavedRun, servers: u8, pause_us: u64) -> SavedRun {
     let servers = 1..=u64::from(servers);
-    let stalls = servers.clone().map(|server| super::stall(server, pause_us));
+    let stalls = servers.clone().map(|server| super::disk_stall(server, pause_us));
     let mut at_us = START_US;
     for [begin, end] in servers.map(super::pause).chain(stalls) {
         run.script.push(Action::new(Trigger::At(at_us), &begin, ""));

@@ -35,17 +35,25 @@ const CLAIMS: &[(&str, Predicate)] = &[
     ("@ wins term #", has_epoch),
     ("@ starts view #", has_epoch),
     ("@ enters view #", has_epoch),
-    ("@ commits entry #", |scene, node, words| reaches(scene, node, words, |row| row.commit)),
-    ("@ learns that entries up to #", |scene, node, words| {
-        reaches(scene, node, words, |row| row.commit)
+    ("@ commits entry #", |scene, node, words| {
+        log_reaches_claimed_index(scene, node, words, |row| row.commit)
     }),
-    ("@ applies entry #", |scene, node, words| reaches(scene, node, words, |row| row.applied)),
-    ("@ executes slot #", |scene, node, words| reaches(scene, node, words, |row| row.applied)),
-    ("@ has executed slot #", |scene, node, words| reaches(scene, node, words, |row| row.applied)),
+    ("@ learns that entries up to #", |scene, node, words| {
+        log_reaches_claimed_index(scene, node, words, |row| row.commit)
+    }),
+    ("@ applies entry #", |scene, node, words| {
+        log_reaches_claimed_index(scene, node, words, |row| row.applied)
+    }),
+    ("@ executes slot #", |scene, node, words| {
+        log_reaches_claimed_index(scene, node, words, |row| row.applied)
+    }),
+    ("@ has executed slot #", |scene, node, words| {
+        log_reaches_claimed_index(scene, node, words, |row| row.applied)
+    }),
     ("@ sends Accept for * in slot #", |scene, node, words| {
         // With one server a slot is executed in the step that proposes it.
         scene.actors.iter().filter(|it| it.group == node.group).count() == 1
-            || !reaches(scene, node, words, |row| row.applied)
+            || !log_reaches_claimed_index(scene, node, words, |row| row.applied)
     }),
 ];
 
@@ -57,7 +65,12 @@ fn has_epoch(_: &Scene, node: &Actor, words: &[&str]) -> bool {
     node.epoch.as_deref().is_none_or(|epoch| words.last() == Some(&epoch))
 }
 
-fn reaches(scene: &Scene, node: &Actor, words: &[&str], index: fn(&LogRow) -> u64) -> bool {
+fn log_reaches_claimed_index(
+    scene: &Scene,
+    node: &Actor,
+    words: &[&str],
+    index: fn(&LogRow) -> u64,
+) -> bool {
     let panels = scene.panels.iter();
     let logs = panels.filter_map(|it| if let Panel::Log(log) = it { Some(log) } else { None });
     let row = logs.flat_map(|log| &log.rows).find(|row| row.actor == node.id);

@@ -12,7 +12,7 @@ fn outputs(sim: &Sim) -> Vec<ConsoleOutput> {
 }
 
 /// The field `console` of all lines of the trace, up to the playhead.
-fn traced(sim: &Sim) -> Vec<Value> {
+fn console_lines_in_trace(sim: &Sim) -> Vec<Value> {
     let lines = trace(&sim.0.save(OpensAt::Start), sim.now());
     lines.iter().filter_map(|line| line["console"].as_array()).flatten().cloned().collect()
 }
@@ -37,7 +37,7 @@ fn check_console(deployment: &Deployment) -> Vec<String> {
         let missing = shown.filter(|output| !output.lines().all(|line| text.contains(line)));
         failures.extend(missing.map(|output| format!("{deployment}: “{output}” is missing")));
     }
-    if json!(printed) != json!(traced(&sim)) {
+    if json!(printed) != json!(console_lines_in_trace(&sim)) {
         failures.push(format!("{deployment}: the trace differs from {printed:?}"));
     }
     failures

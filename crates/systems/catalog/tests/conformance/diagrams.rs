@@ -43,7 +43,7 @@ fn random_run(entry: &SystemEntry, seed: u64) -> (Sim, Vec<Value>) {
     (sim, lines)
 }
 
-fn traced(line: &Value) -> Vec<MessageEvent> {
+fn events_in_trace_line(line: &Value) -> Vec<MessageEvent> {
     let step = line["n"].as_u64().expect("a step has a number");
     let event = |it: &Value, kind| (step, it["packet"].as_str().unwrap_or("").to_owned(), kind);
     let array = |key: &str| line[key].as_array().into_iter().flatten();
@@ -56,7 +56,7 @@ fn traced(line: &Value) -> Vec<MessageEvent> {
     array("sent").map(|it| event(it, "sent")).chain(lost).chain(received).collect()
 }
 
-fn drawn(diagram: &Diagram) -> BTreeSet<MessageEvent> {
+fn events_in_diagram(diagram: &Diagram) -> BTreeSet<MessageEvent> {
     let mut all = BTreeSet::new();
     for arrow in &diagram.arrows {
         let message = &arrow.message;
@@ -118,7 +118,10 @@ fn diagrams_match_traces() {
         let failures = seeds.flat_map(|seed| {
             let (mut sim, trace) = random_run(entry, seed);
             let (diagram, until) = (diagram(&mut sim), sim.now());
-            let (drawn, traced) = (drawn(&diagram), trace.iter().flat_map(traced).collect());
+            let (drawn, traced) = (
+                events_in_diagram(&diagram),
+                trace.iter().flat_map(events_in_trace_line).collect(),
+            );
             let has_content = !drawn.is_empty() && !diagram.marks.is_empty();
             assert!(has_content, "{} must send messages and mark a note", entry.name);
             let log = export(&mut sim, Format::ShiViz, 0..=until).expect("the range is small");

@@ -30,13 +30,13 @@ struct Case {
 }
 
 impl Case {
-    fn has(&self, prefixes: &[&str]) -> bool {
+    fn has_fault(&self, prefixes: &[&str]) -> bool {
         self.faults.iter().any(|command| prefixes.iter().any(|it| command.starts_with(it)))
     }
 
     /// Whether only clients and their messages are affected.
     fn affects_only_clients(&self) -> bool {
-        self.client.is_some() || self.has(&["lose request ", "lose reply ", "lose command "])
+        self.client.is_some() || self.has_fault(&["lose request ", "lose reply ", "lose command "])
     }
 }
 
@@ -211,7 +211,7 @@ impl Observed {
 /// The reported stalls match the gaps, apart from the time in which clients were idle.
 fn check_stalls(case: &Case, observed: &Observed, reported: &Reported) -> Vec<String> {
     let stalls = reported.metrics.stalls.unwrap_or_default();
-    let stopped = case.client.filter(|_| case.has(&["crash", "power", "pause"]));
+    let stopped = case.client.filter(|_| case.has_fault(&["crash", "power", "pause"]));
     let is_active = |client| Some(client) != stopped;
     let [active_us, any_us] = [observed.client_gap_us(is_active), observed.client_gap_us(|_| true)];
     let bounds = [
@@ -244,7 +244,7 @@ fn check_downtime(case: &Case, observed: &Observed, reported: &Reported) -> Vec<
     // Replies that come too late for the clients do not count as downtime.
     let gap_us = observed.gap_us(|_| true).min(observed.uncommitted_us);
     // These leave the leader in contact with a quorum, so only a missing commit reveals them.
-    let is_silent_fault = case.has(&["lose ", "ring", "s1 byzantine"]);
+    let is_silent_fault = case.has_fault(&["lose ", "ring", "s1 byzantine"]);
     let allowed_us = leader.downtime_us + RECOVERY_US + if is_silent_fault { SECOND } else { 0 };
     let checks = [
         (observed.successes.iter().any(is_leaderless), "a write succeeds without a leader"),
@@ -261,7 +261,7 @@ fn check_failure_window(case: &Case, observed: &Observed, reported: &Reported) -
     let mut counters = reported.metrics.counters.iter();
     let (_, window_us) = counters.find(|(counter, _)| counter.name == "failure_window")?;
     // The window is that of the latest outage, and a flapping link has one in every period.
-    let is_same_outage = |a: &u64, b: &u64| !case.has(&["flap "]) || b - a < SECOND / 2;
+    let is_same_outage = |a: &u64, b: &u64| !case.has_fault(&["flap "]) || b - a < SECOND / 2;
     let latest = observed.failures.chunk_by(is_same_outage).next_back().unwrap_or_default();
     let failing = latest.first().zip(latest.last());
     let failing_us = failing.map_or(0, |(first, last)| last - first);

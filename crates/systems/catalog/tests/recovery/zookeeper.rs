@@ -38,7 +38,7 @@ fn eligible(run: &FuzzRun) -> impl Iterator<Item = &Server> {
     servers(run).filter(move |server| epoch.is_none_or(|it| server.zab().accepted() <= it))
 }
 
-fn converges(run: &mut FuzzRun) {
+fn assert_converges(run: &mut FuzzRun) {
     run.eventually("all servers serve one tree, and all clients are connected", 20, |run| {
         eligible(run).all(|server| server.zab().established().is_some())
             && all_equal(eligible(run).map(Server::tree))
@@ -90,7 +90,7 @@ fn fuzzing_reaches_rare_cases_and_converges() {
     let seeds = test_tier::pick(80, 1_000);
     let (mut transactions, mut epochs, mut has_truncated) = (0, 0, false);
     let report = fuzz("zookeeper", &ZooKeeper, 0..seeds, |mut run| {
-        converges(&mut run);
+        assert_converges(&mut run);
         reads_are_monotonic(&run);
         transactions += creates_are_applied(&run) as u64;
         epochs += u64::from(servers(&run).next().unwrap().zab().current().0);

@@ -59,7 +59,7 @@ pub(crate) fn describe(it: &Proposal) -> String {
     format!("{} for slot {} in ballot {}", short(&it.value), it.slot.0, it.ballot)
 }
 
-fn higher(it: Ballot) -> Field {
+fn higher_ballot(it: Ballot) -> Field {
     ("higher", it.to_string().into())
 }
 
@@ -139,7 +139,7 @@ pub(crate) fn fields(roster: &Roster, note: &Note) -> (&'static str, Data) {
             ("found-chosen", fields)
         }
         Note::Preempted { ballot: it, acceptor, promised } => {
-            ("gave-up", vec![ballot(*it), node(*acceptor), higher(*promised)])
+            ("gave-up", vec![ballot(*it), node(*acceptor), higher_ballot(*promised)])
         }
         Note::Followed { leader, ballot: it } => ("followed", vec![node(*leader), ballot(*it)]),
         Note::Resigned { ballot: it, from } => ("resigned", vec![ballot(*it), slot(*from)]),
@@ -150,7 +150,7 @@ pub(crate) fn fields(roster: &Roster, note: &Note) -> (&'static str, Data) {
             (code, vec![ballot(*it), ("accepted", reports.into())])
         }
         Note::RefusedPrepare { ballot: it, promised } => {
-            ("refused-prepare", vec![ballot(*it), higher(*promised)])
+            ("refused-prepare", vec![ballot(*it), higher_ballot(*promised)])
         }
         Note::KeptLease { ballot: it, holder } => {
             let holder = holder.map_or("another leader".to_owned(), |it| roster.name(it));
@@ -161,7 +161,7 @@ pub(crate) fn fields(roster: &Roster, note: &Note) -> (&'static str, Data) {
         }
         Note::RefusedAccept { proposal: it, promised } => {
             let fields =
-                vec![slot(it.slot), ballot(it.ballot), value(&it.value), higher(*promised)];
+                vec![slot(it.slot), ballot(it.ballot), value(&it.value), higher_ballot(*promised)];
             ("refused-accept", fields)
         }
         Note::ReceivedChosen { slot: at, value: it, from } => {

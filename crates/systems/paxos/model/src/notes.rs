@@ -27,11 +27,11 @@ pub(crate) fn value<V: From<String>>(it: Value) -> Field<V> {
     ("value", format!("“{it}”").into())
 }
 
-fn own(it: Value) -> Field {
+fn own_value(it: Value) -> Field {
     ("own", format!("“{it}”").into())
 }
 
-fn higher(it: Ballot) -> Field {
+fn higher_ballot(it: Ballot) -> Field {
     ("higher", it.to_string().into())
 }
 
@@ -58,7 +58,9 @@ pub(crate) fn fields(roster: &Roster, note: &Note) -> (&'static str, Data) {
         Note::AdoptedClientValue { client, value: it } => {
             ("took-value", vec![node(client), value(it)])
         }
-        Note::KeptValue { client, own: it, .. } => ("kept-value", vec![node(client), own(it)]),
+        Note::KeptValue { client, own: it, .. } => {
+            ("kept-value", vec![node(client), own_value(it)])
+        }
         Note::Prepared { ballot: it, reason } => {
             let code = match reason {
                 BallotReason::Asked(_) | BallotReason::Manual => "prepared",
@@ -80,7 +82,7 @@ pub(crate) fn fields(roster: &Roster, note: &Note) -> (&'static str, Data) {
                 return ("proposed", fields);
             };
             fields.extend([node(acceptor), ("earlier", earlier.to_string().into())]);
-            fields.extend(instead_of.map(own));
+            fields.extend(instead_of.map(own_value));
             let is_other = instead_of.is_some();
             (if is_other { "proposed-instead" } else { "proposed-reported" }, fields)
         }
@@ -88,7 +90,7 @@ pub(crate) fn fields(roster: &Roster, note: &Note) -> (&'static str, Data) {
             ("found-nothing", vec![ballot(it), quorum(nodes)])
         }
         Note::Preempted { ballot: it, acceptor, promised } => {
-            ("gave-up", vec![ballot(it), node(acceptor), higher(promised)])
+            ("gave-up", vec![ballot(it), node(acceptor), higher_ballot(promised)])
         }
         Note::Answered { to, value: it } => ("answered", vec![node(to), value(it)]),
         Note::Promised { ballot: it, accepted: None } => ("promised", vec![ballot(it)]),
@@ -96,12 +98,12 @@ pub(crate) fn fields(roster: &Roster, note: &Note) -> (&'static str, Data) {
             ("promised-reporting", vec![ballot(it), accepted(report)])
         }
         Note::RefusedPrepare { ballot: it, promised } => {
-            ("refused-prepare", vec![ballot(it), higher(promised)])
+            ("refused-prepare", vec![ballot(it), higher_ballot(promised)])
         }
         Note::IgnoredPrepare { ballot: it } => ("ignored-prepare", vec![ballot(it)]),
         Note::Accepted { proposal: it } => ("accepted", vec![ballot(it.ballot), value(it.value)]),
         Note::RefusedAccept { proposal: it, promised } => {
-            ("refused-accept", vec![ballot(it.ballot), value(it.value), higher(promised)])
+            ("refused-accept", vec![ballot(it.ballot), value(it.value), higher_ballot(promised)])
         }
         Note::CountedAccepted { acceptor, proposal: it, have, need } => {
             let fields =
@@ -121,9 +123,9 @@ pub(crate) fn fields(roster: &Roster, note: &Note) -> (&'static str, Data) {
         }
         Note::ReceivedReply { own: proposed, chosen } => {
             let code = if proposed == chosen { "heard-own" } else { "heard-other" };
-            (code, vec![value(chosen), own(proposed)])
+            (code, vec![value(chosen), own_value(proposed)])
         }
-        Note::StillPending { own: it, .. } => ("still-waits", vec![own(it)]),
+        Note::StillPending { own: it, .. } => ("still-waits", vec![own_value(it)]),
     }
 }
 

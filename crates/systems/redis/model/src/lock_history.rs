@@ -66,7 +66,7 @@ impl LockHistory {
                 }
                 Note::Client(note) => self.on_client_note(world, node, note),
                 Note::Storage(write, Outcome::Accepted) => {
-                    let lease = self.leases.iter().find(|lease| lease.issued(write));
+                    let lease = self.leases.iter().find(|lease| lease.is_source_of(write));
                     let lease = lease.expect("a lease is kept while its write is in flight");
                     self.findings.extend(self.writes.accept(world, *write, lease));
                 }
@@ -107,7 +107,7 @@ impl LockHistory {
     fn start_lease(&mut self, world: &World<Cluster>, client: NodeId, number: u64, token: &Bytes) {
         let is_writing = |lease: &Lease| {
             world.packets().any(
-                |(_, it)| matches!(it.message.get(), Message::Write(write) if lease.issued(write)),
+                |(_, it)| matches!(it.message.get(), Message::Write(write) if lease.is_source_of(write)),
             )
         };
         self.leases.retain(|lease| lease.client != client || is_writing(lease));
@@ -166,7 +166,7 @@ impl LockHistory {
             }
             ServerNote::Waited(client, replicas) => {
                 if let Some(at) = self.latest(*client) {
-                    self.leases[at].replicated(*replicas);
+                    self.leases[at].record_replicas(*replicas);
                 }
             }
             _ => {}

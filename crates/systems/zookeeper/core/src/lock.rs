@@ -304,7 +304,7 @@ impl Contender {
                 });
                 self.watch(predecessor, bug, reaction);
             }
-            None if bug == Some(Bug::IgnoreOwner) => self.act(own_path, reaction),
+            None if bug == Some(Bug::IgnoreOwner) => self.become_holder(own_path, reaction),
             None => self.check_owner(own_path, reaction),
         }
     }
@@ -330,7 +330,9 @@ impl Contender {
     fn on_owner_checked(&mut self, result: &Outcome, reaction: &mut Reaction) {
         let Some(own_path) = self.own_path.clone() else { return };
         match result {
-            Ok(Response::Stat(stat)) if stat.owner == self.session => self.act(own_path, reaction),
+            Ok(Response::Stat(stat)) if stat.owner == self.session => {
+                self.become_holder(own_path, reaction)
+            }
             Ok(_) => {
                 reaction.notes.push(ClientNote::WrongOwner { path: own_path });
                 self.own_path = None;
@@ -341,7 +343,7 @@ impl Contender {
         }
     }
 
-    fn act(&mut self, path: Path, reaction: &mut Reaction) {
+    fn become_holder(&mut self, path: Path, reaction: &mut Reaction) {
         let Some(session) = self.session else { return };
         reaction.notes.push(ClientNote::BecameHolder { path, session });
         reaction.is_holder = Some(true);

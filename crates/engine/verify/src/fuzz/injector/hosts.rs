@@ -94,7 +94,7 @@ impl<S: Fuzzable> FaultInjector<'_, S> {
         self.with_value("skew", node, &format!("{sign}{ms}ms"))
     }
 
-    pub(super) fn jump(&mut self, node: NodeId) -> FaultWithRepair {
+    pub(super) fn clock_jump(&mut self, node: NodeId) -> FaultWithRepair {
         let (sign, ms) = (self.rng.choose(["", "-"]), self.rng.between(1, 900_000));
         FaultWithRepair::now(format!("jump {} {sign}{ms}ms", self.world.name(node)))
     }

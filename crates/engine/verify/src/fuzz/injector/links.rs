@@ -61,7 +61,7 @@ impl<S: Fuzzable> FaultInjector<'_, S> {
     /// Cuts the link to another server. The `separator` between the two names selects one direction
     /// or both.
     pub(super) fn cut(&mut self, node: NodeId, separator: &str) -> Option<FaultWithRepair> {
-        let (name, other) = (self.world.name(node), self.world.name(self.other(node)?));
+        let (name, other) = (self.world.name(node), self.world.name(self.other_server(node)?));
         self.temporary(format!("cut {name}{separator}{other}"), format!("heal {name} {other}"))
     }
 
@@ -81,7 +81,7 @@ impl<S: Fuzzable> FaultInjector<'_, S> {
         if self.rng.permille(500) {
             return Some(name);
         }
-        let other = self.other(node)?;
+        let other = self.other_server(node)?;
         Some(format!("{name} {}", self.world.name(other)))
     }
 

@@ -67,7 +67,8 @@ impl<S: Fuzzable> FaultInjector<'_, S> {
     }
 
     pub(super) fn link_delay(&mut self, node: protocol::NodeId) -> Option<FaultWithRepair> {
-        let link = format!("{} {}", self.world.name(node), self.world.name(self.other(node)?));
+        let link =
+            format!("{} {}", self.world.name(node), self.world.name(self.other_server(node)?));
         let scale_us = self.rng.log_uniform(20_000, 6);
         let longer = delay(self.rng, scale_us);
         self.temporary(format!("delay {link} {longer}"), format!("delay {link} normal"))

@@ -47,7 +47,7 @@ const fn operation(name: &'static str, copies: u64, replays: u64, run: fn(&mut S
 const OPERATIONS: [Operation; 11] = [
     operation("frame", 0, 0, frame),
     operation("timeline", 0, 0, |sim| drop(sim.0.timeline(16))),
-    operation("menus", 0, 0, menus),
+    operation("menus", 0, 0, inspect_packets),
     operation("event log", 1, 1, |sim| drop(sim.0.event_log(80))),
     operation("look ahead", 1, 0, |sim| _ = sim.0.next_narration(1)),
     operation("step", 1, 0, |sim| sim.seek(Seek::Step)),
@@ -65,7 +65,7 @@ fn frame(sim: &mut Sim) {
     svg::paint_with_logs(&scene, &arrange(&scene, 960.0, 600.0), &Theme::LIGHT);
 }
 
-fn menus(sim: &mut Sim) {
+fn inspect_packets(sim: &mut Sim) {
     let scene = sim.frame().scene;
     sim.0.inbox();
     for packet in scene.packets.first().into_iter().chain(scene.packets.last()) {

@@ -80,7 +80,7 @@ mod tests {
     use super::super::tests::{BareRaft, log};
     use super::*;
 
-    fn numbered(
+    fn with_node_ids(
         disks: Vec<ServerLog<BareRaft>>,
     ) -> impl Iterator<Item = (NodeId, ServerLog<BareRaft>)> {
         (0..u8::MAX).map(NodeId).zip(disks)
@@ -102,7 +102,7 @@ mod tests {
             let disks: Vec<ServerLog<BareRaft>> = terms.iter().map(|terms| log(terms)).collect();
             let mut state = DurableOnMajority::<BareRaft>::default();
             let all = Configuration::from_voters((0..u8::MAX).take(disks.len()).map(NodeId));
-            let found = state.check_commit(commit, &log(&[1, 2, 2]), &all, numbered(disks));
+            let found = state.check_commit(commit, &log(&[1, 2, 2]), &all, with_node_ids(disks));
             assert_eq!(found.map(|found| found.copies), copies, "{terms:?}");
         }
     }
@@ -113,7 +113,7 @@ mod tests {
         let (short, long) = (log(&[1]), log(&[1, 1, 2]));
         let all = Configuration::from_voters([0, 1, 2].map(NodeId));
         let mut check = |commit: u64, disks: [&ServerLog<BareRaft>; 3]| {
-            state.check_commit(commit, &long, &all, numbered(disks.map(Clone::clone).into()))
+            state.check_commit(commit, &long, &all, with_node_ids(disks.map(Clone::clone).into()))
         };
         assert_eq!(check(1, [&short, &long, &long]), None);
         assert_eq!(check(1, [&log(&[]), &short, &long]), None);

@@ -56,7 +56,7 @@ impl Lease {
         }
     }
 
-    pub(super) fn issued(&self, write: &Write) -> bool {
+    pub(super) fn is_source_of(&self, write: &Write) -> bool {
         (self.client, self.number) == (write.client, write.acquisition)
     }
 
@@ -64,7 +64,7 @@ impl Lease {
         self.round = Round { drift_us: world.drift_us(self.client), replicas: 0 };
     }
 
-    pub(super) fn replicated(&mut self, replicas: u64) {
+    pub(super) fn record_replicas(&mut self, replicas: u64) {
         self.round.replicas = self.round.replicas.max(replicas);
     }
 
