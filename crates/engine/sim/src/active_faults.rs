@@ -23,17 +23,17 @@ pub struct ActiveFaults {
     /// The nodes and links whose messages are held back.
     pub clogs: Vec<FaultTarget>,
     /// Kinds of messages that are lost.
-    pub losses: Vec<SelectiveLoss>,
+    pub selective_losses: Vec<SelectiveLoss>,
     /// The per-mille rate of duplicated messages, and the extra delay of the copy.
-    pub duplicates: Option<(u16, Delay)>,
+    pub duplication: Option<(u16, Delay)>,
     /// Slow nodes and their factors.
-    pub slow: SortedMap<NodeId, u32>,
+    pub slow_nodes: SortedMap<NodeId, u32>,
     /// Slow CPUs and their factors.
-    pub cpus: SortedMap<NodeId, u32>,
+    pub slow_cpus: SortedMap<NodeId, u32>,
     /// Per-link delays, keyed with the lower node ID first.
     pub delays: SortedMap<(NodeId, NodeId), Delay>,
     /// Per-node fsync latencies.
-    pub disks: SortedMap<NodeId, Delay>,
+    pub slow_disks: SortedMap<NodeId, Delay>,
     /// The nodes that handle no input during an fsync, each with the latency of that fsync.
     pub disk_stalls: SortedMap<NodeId, Delay>,
 }
@@ -69,7 +69,7 @@ impl ActiveFaults {
 
     /// The per-mille loss rate of this message kind on a link.
     pub(crate) fn loss_permille(&self, kind: &str, from: NodeId, to: NodeId) -> u16 {
-        let matching = self.losses.iter().filter(|loss| {
+        let matching = self.selective_losses.iter().filter(|loss| {
             let sender_matches = loss.from.is_none_or(|node| node == from);
             loss.kind == kind && sender_matches && loss.to.is_none_or(|node| node == to)
         });
@@ -78,7 +78,7 @@ impl ActiveFaults {
 
     /// The factor by which slow nodes multiply the latency of a link.
     pub fn slowdown(&self, a: NodeId, b: NodeId) -> u32 {
-        let factor_of = |node| self.slow.get(node).copied().unwrap_or(1);
+        let factor_of = |node| self.slow_nodes.get(node).copied().unwrap_or(1);
         factor_of(a).max(factor_of(b))
     }
 
@@ -158,16 +158,16 @@ impl ActiveFaults {
     fn apply_other(&mut self, fault: &Fault) {
         match fault {
             Fault::SelectiveLoss(loss) => self.set_loss(loss),
-            Fault::Duplication(0, _) => self.duplicates = None,
-            Fault::Duplication(permille, delay) => self.duplicates = Some((*permille, *delay)),
-            Fault::Slow(node, factor) => set(&mut self.slow, *node, Some(*factor)),
-            Fault::NormalSpeed(node) => set(&mut self.slow, *node, None),
+            Fault::Duplication(0, _) => self.duplication = None,
+            Fault::Duplication(permille, delay) => self.duplication = Some((*permille, *delay)),
+            Fault::Slow(node, factor) => set(&mut self.slow_nodes, *node, Some(*factor)),
+            Fault::NormalSpeed(node) => set(&mut self.slow_nodes, *node, None),
             Fault::Delay(Some((a, b)), delay) => {
                 set(&mut self.delays, ordered(*a, *b), Some(*delay));
             }
             Fault::ResetDelay(a, b) => set(&mut self.delays, ordered(*a, *b), None),
-            Fault::Cpu(node, factor) => set(&mut self.cpus, *node, *factor),
-            Fault::Fsync(node, delay) => set(&mut self.disks, *node, *delay),
+            Fault::Cpu(node, factor) => set(&mut self.slow_cpus, *node, *factor),
+            Fault::Fsync(node, delay) => set(&mut self.slow_disks, *node, *delay),
             Fault::DiskStall(node, delay) => set(&mut self.disk_stalls, *node, *delay),
             _ => unreachable!("the world passes only faults of links, speed and reliability"),
         }
@@ -177,9 +177,9 @@ impl ActiveFaults {
     /// the loss.
     pub(crate) fn set_loss(&mut self, loss: &SelectiveLoss) {
         let ends = (&loss.kind, loss.from, loss.to);
-        self.losses.retain(|other| (&other.kind, other.from, other.to) != ends);
+        self.selective_losses.retain(|other| (&other.kind, other.from, other.to) != ends);
         if loss.permille > 0 {
-            self.losses.push(loss.clone());
+            self.selective_losses.push(loss.clone());
         }
     }
 
@@ -231,8 +231,8 @@ mod tests {
 
     #[test]
     fn slower_endpoint_determines_slowdown() {
-        let slow = [(NodeId(0), 10), (NodeId(1), 3)].into_iter().collect();
-        let active_faults = ActiveFaults { slow, ..ActiveFaults::default() };
+        let slow_nodes = [(NodeId(0), 10), (NodeId(1), 3)].into_iter().collect();
+        let active_faults = ActiveFaults { slow_nodes, ..ActiveFaults::default() };
         assert_eq!(active_faults.slowdown(NodeId(0), NodeId(1)), 10);
         assert_eq!(active_faults.slowdown(NodeId(2), NodeId(1)), 3);
         assert_eq!(active_faults.slowdown(NodeId(2), NodeId(3)), 1);

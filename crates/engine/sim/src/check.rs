@@ -159,7 +159,7 @@ impl<S: System> World<S> {
             }
             Fault::NormalSpeed(node) => {
                 self.host_status(*node)?;
-                require!(self.active_faults.slow.contains(*node), NothingToHeal)
+                require!(self.active_faults.slow_nodes.contains(*node), NothingToHeal)
             }
             Fault::Delay(link, delay) => {
                 link.map_or(Ok(()), |(a, b)| self.check_link(a, b))?;

@@ -79,7 +79,7 @@ impl CpuQueue {
 impl<S: System> World<S> {
     /// Queues an input if the node has a slow CPU, which postpones it. Returns whether it did.
     pub(crate) fn enqueue_for_cpu(&mut self, node: NodeId, at: Micros, due: Scheduled) -> bool {
-        let Some(factor) = self.active_faults.cpus.get(node).copied() else { return false };
+        let Some(factor) = self.active_faults.slow_cpus.get(node).copied() else { return false };
         let host = &mut self.hosts[node];
         if !host.is_up() || host.cpu_queue.arrival_of(due, at).is_some() {
             return false;
@@ -96,7 +96,7 @@ impl<S: System> World<S> {
     /// Removes the inputs that arrive after `now` from all CPU queues. They were queued by looking
     /// ahead, and another step now comes first.
     pub(crate) fn undo_cpu_lookahead(&mut self, now: Micros) {
-        if self.active_faults.cpus.is_empty() {
+        if self.active_faults.slow_cpus.is_empty() {
             return;
         }
         for node in self.hosts.ids() {

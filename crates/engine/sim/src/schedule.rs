@@ -300,8 +300,12 @@ impl<S: System> World<S> {
         }
         let default = self.setup.fsync;
         let faults = &self.active_faults;
-        let delay =
-            faults.disk_stalls.get(node).or(faults.disks.get(node)).copied().unwrap_or(default);
+        let delay = faults
+            .disk_stalls
+            .get(node)
+            .or(faults.slow_disks.get(node))
+            .copied()
+            .unwrap_or(default);
         let bits = draw(self.setup.seed, Purpose::Sync, u64::from(node.0), last.cause);
         let due = Micros(self.now.0 + delay.draw(bits));
         let (write, cause) = (last.write, last.cause);

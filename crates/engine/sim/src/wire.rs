@@ -49,7 +49,7 @@ impl<S: System> World<S> {
 
     /// How much later a copy of this message arrives, if there is one.
     fn draw_duplicate(&self, id: PacketId) -> Option<Micros> {
-        let (permille, extra) = self.active_faults.duplicates?;
+        let (permille, extra) = self.active_faults.duplication?;
         let bits = |purpose| draw(self.setup.seed, purpose, id.packed(), 0);
         let duplicate = up_to(999, bits(Purpose::Duplicate)) < u64::from(permille);
         duplicate.then(|| Micros(extra.draw(bits(Purpose::DuplicateDelay))))
@@ -88,7 +88,7 @@ impl<S: System> World<S> {
     }
 
     fn is_selectively_lost(&self, id: PacketId, message: &MessageOf<S>) -> bool {
-        if self.active_faults.losses.is_empty() {
+        if self.active_faults.selective_losses.is_empty() {
             return false;
         }
         let permille = self.active_faults.loss_permille(S::kind(message), id.from(), id.to());

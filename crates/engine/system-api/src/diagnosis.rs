@@ -94,7 +94,11 @@ impl Quorum {
         };
         let fsync_us = for_quorum(&|node| {
             mean_us(
-                *faults.disk_stalls.get(node).or(faults.disks.get(node)).unwrap_or(&setup.fsync),
+                *faults
+                    .disk_stalls
+                    .get(node)
+                    .or(faults.slow_disks.get(node))
+                    .unwrap_or(&setup.fsync),
             )
         })?;
         let collectors = self.collectors.iter().filter(|node| is_running(world, *node));

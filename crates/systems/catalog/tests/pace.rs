@@ -91,7 +91,7 @@ fn first_election_playback_is_bounded() {
 }
 
 #[test]
-fn idle_minute_takes_few_seconds() {
+fn automatic_pace_speeds_through_idle_time() {
     let mut run = (SYSTEMS[0].default_run)();
     run.config.retain(|setting| setting.key != "clients");
     run.config.push(Setting { key: "clients".to_owned(), value: "0".to_owned() });

@@ -63,9 +63,9 @@ impl Scene {
             && neighbours.all(|other| self.is_cut(actor.id, other.id))
     }
 
-    /// The lines to draw: those in use, those between neighbours except in a directory, those with a
-    /// fault, and wherever a message is in flight. Faulty ones are last, so that no other line hides
-    /// them.
+    /// The lines to draw: those in use, those between neighbours except in a service directory,
+    /// those with a fault, and wherever a message is in flight. Faulty ones are last, so that no
+    /// other line hides them.
     pub fn connections(&self) -> Vec<Connection> {
         let (mut connections, is_directory) = (Vec::new(), self.is_directory());
         for (index, a) in self.actors.iter().enumerate() {

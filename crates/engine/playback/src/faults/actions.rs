@@ -71,7 +71,7 @@ impl FaultContext<'_> {
             let help = "Restarts the process, which recovers its state from disk";
             self.heal_action("crash", format!("Restart {name}"), Fault::Restart(node), help)
         };
-        let slow = if self.active_faults().slow.contains(node) {
+        let slow = if self.active_faults().slow_nodes.contains(node) {
             let help = "Restores its normal network latency";
             self.heal_action("slow", format!("Speed up {name}"), Fault::NormalSpeed(node), help)
         } else {
@@ -98,7 +98,7 @@ impl FaultContext<'_> {
     pub(super) fn slow_disk_action(&self, node: NodeId) -> MenuAction {
         let name = self.name(node);
         let slow = Delay::Constant { us: 100_000 };
-        if self.active_faults().disks.contains(node) {
+        if self.active_faults().slow_disks.contains(node) {
             let help = "Restores the normal fsync latency";
             let label = format!("Speed up {name}'s disk");
             self.heal_action("fsync", label, Fault::Fsync(node, None), help)

@@ -54,7 +54,7 @@ impl FaultContext<'_> {
                 faults.push((text, Some(Fault::Drift(node, 0))));
             }
         }
-        for (node, factor) in self.active_faults().cpus.iter() {
+        for (node, factor) in self.active_faults().slow_cpus.iter() {
             let text =
                 format!("{} has a slow CPU: {} per event", name(node), cpu_time_text(*factor));
             faults.push((text, Some(Fault::Cpu(node, None))));
@@ -107,7 +107,7 @@ impl FaultContext<'_> {
         let active_faults = self.active_faults();
         let name = |node: NodeId| self.name(node);
         let mut faults = Vec::new();
-        for (node, factor) in active_faults.slow.iter() {
+        for (node, factor) in active_faults.slow_nodes.iter() {
             let text = format!("{} has {factor}× network latency", name(node));
             faults.push((text, Some(Fault::NormalSpeed(node))));
         }
@@ -116,7 +116,7 @@ impl FaultContext<'_> {
                 format!("Link {} – {} has a latency of {}", name(a), name(b), delay.describe());
             faults.push((text, Some(Fault::ResetDelay(a, b))));
         }
-        for (node, delay) in active_faults.disks.iter() {
+        for (node, delay) in active_faults.slow_disks.iter() {
             let text = format!("{} has an fsync latency of {}", name(node), delay.describe());
             faults.push((text, Some(Fault::Fsync(node, None))));
         }
@@ -132,11 +132,11 @@ impl FaultContext<'_> {
         if network.delay != initial.delay {
             faults.push((format!("Network latency is {}", network.delay.describe()), Some(delay)));
         }
-        for loss in &active_faults.losses {
+        for loss in &active_faults.selective_losses {
             let heal = Fault::SelectiveLoss(SelectiveLoss { permille: 0, ..loss.clone() });
             faults.push((format!("Dropping {}", self.loss_text(loss)), Some(heal)));
         }
-        if let Some((permille, _)) = active_faults.duplicates {
+        if let Some((permille, _)) = active_faults.duplication {
             let text = format!("{} of messages are duplicated", percent(permille));
             faults.push((text, Some(Fault::Duplication(0, Delay::Constant { us: 0 }))));
         }

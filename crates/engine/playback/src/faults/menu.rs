@@ -116,7 +116,7 @@ impl FaultContext<'_> {
 
     fn cpu_action(&self, node: NodeId) -> MenuAction {
         let name = self.name(node);
-        if self.active_faults().cpus.contains(node) {
+        if self.active_faults().slow_cpus.contains(node) {
             let help = "Removes the processing delay";
             let label = format!("Restore {name}'s CPU");
             return self.heal_action("cpu", label, Fault::Cpu(node, None), help);
@@ -128,14 +128,14 @@ impl FaultContext<'_> {
         self.with_variants(action, variants)
     }
 
-    fn bridge_action(&self, over: NodeId) -> MenuAction {
+    fn bridge_action(&self, via: NodeId) -> MenuAction {
         if self.active_faults().bridge.is_some() {
             let help = "Reconnects the two sides";
             return self.heal_action("bridge", "Heal the bridge partition", Fault::EndBridge, help);
         }
-        let bridge = Fault::Bridge(Bridge::between_halves(&self.servers(), over));
+        let bridge = Fault::Bridge(Bridge::between_halves(&self.servers(), via));
         let help = "Splits the other servers into two halves, both of which still reach this one";
-        let label = format!("Partition with {} as the bridge", self.name(over));
+        let label = format!("Partition with {} as the bridge", self.name(via));
         self.action("bridge", label, bridge, help)
     }
 
@@ -159,7 +159,7 @@ impl FaultContext<'_> {
                     permille,
                 })
             };
-            let mut losses = self.active_faults().losses.iter();
+            let mut losses = self.active_faults().selective_losses.iter();
             if losses.any(|loss| loss.kind == *kind && loss.from == from && loss.to.is_none()) {
                 let help = "Delivers messages of this type again";
                 return self.heal_action("lose", format!("Stop dropping {kind}"), lose(0), help);
@@ -250,7 +250,7 @@ impl FaultContext<'_> {
 
     fn duplicates_action(&self) -> MenuAction {
         let duplicates = |n, ms: u64| Fault::Duplication(n, Delay::Constant { us: ms * 1_000 });
-        if self.active_faults().duplicates.is_some() {
+        if self.active_faults().duplication.is_some() {
             let help = "Delivers each message at most once";
             let label = "Stop duplicating messages";
             return self.heal_action("duplicates", label, duplicates(0, 0), help);

@@ -153,7 +153,7 @@ impl Leaders {
         let nodes = world.hosts().map(|(node, _)| node);
         self.slow_disks = nodes.filter(|node| long_sync(world, *node).is_some()).collect();
         self.reevaluate_at = next_change(world, self.slow_disks);
-        if world.setup().network.loss_permille == 0 && faults.losses.is_empty() {
+        if world.setup().network.loss_permille == 0 && faults.selective_losses.is_empty() {
             self.clear_losses();
         }
         let leaders = world.config().roster.servers().filter_map(|node| {

@@ -32,8 +32,8 @@ fn line(view: &NodeView, world: &World<Cluster>, node: NodeId) -> Option<StateLi
     match host.syncing {
         Some(_) if stalls || view.is_blocked => waiting("blocked on fsync"),
         Some(sync) if LONG_FSYNC_US <= sync.due.0 - sync.began.0 => waiting("waits for fsync"),
-        _ if stalls || faults.disks.contains(node) => slow("slow disk"),
-        _ if faults.cpus.contains(node) => slow("slow CPU"),
+        _ if stalls || faults.slow_disks.contains(node) => slow("slow disk"),
+        _ if faults.slow_cpus.contains(node) => slow("slow CPU"),
         _ => None,
     }
 }

@@ -70,7 +70,7 @@ impl Simulation {
         let timers = host.timers.iter().map(|armed| (armed.timer.name(), armed.due));
         let (written, held) = (host.written.len(), host.pending_send_count());
         let mut facts = disk_facts(host.syncing, written, held);
-        facts.extend(clock_facts(host.clocks, world.active_faults().cpus.get(node).copied()));
+        facts.extend(clock_facts(host.clocks, world.active_faults().slow_cpus.get(node).copied()));
         facts.extend(timers.map(|(name, due)| timer_fact(name, due)));
         FactGroup { title: "Machine".to_owned(), facts }
     }

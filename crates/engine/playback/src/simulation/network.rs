@@ -37,7 +37,7 @@ impl Simulation {
 
     fn latencies(&self, scene: &Scene) -> Vec<Latency> {
         let (world, faults) = (self.world(), self.world().active_faults());
-        let has_delay = !faults.slow.is_empty() || !faults.delays.is_empty();
+        let has_delay = !faults.slow_nodes.is_empty() || !faults.delays.is_empty();
         let latency = |&(from, to): &(ActorId, ActorId)| {
             let (a, b) = (NodeId(from), NodeId(to));
             let delay_us = (!faults.clogs(a, b)).then(|| round_trip_us(world, a, b) / 2);

@@ -61,7 +61,7 @@ pub(super) fn heal<S: Fuzzable>(
     faults.extend(boundary.losses());
     let kinds = S::params(world.config()).message_kinds;
     faults.extend(boundary.all_losses(kinds, world.setup().network.loss_permille));
-    faults.extend(world.active_faults().duplicates.map(|(_, delay)| Fault::Duplication(0, delay)));
+    faults.extend(world.active_faults().duplication.map(|(_, delay)| Fault::Duplication(0, delay)));
     let links = pairs(&boundary.healthy).filter(|(a, _)| majority.contains(*a));
     faults.extend(links.map(|link| Fault::Delay(Some(link), healthy_delay)));
     let held = world.packets().filter(|(id, packet)| {
@@ -169,7 +169,7 @@ impl Boundary<'_> {
             |endpoint: Option<NodeId>| endpoint.is_none_or(|node| self.healthy.contains(&node));
         let mut faults = Vec::new();
         let matches = |loss: &&SelectiveLoss| is_healthy(loss.from) && is_healthy(loss.to);
-        for loss in self.active.losses.iter().filter(matches) {
+        for loss in self.active.selective_losses.iter().filter(matches) {
             faults.push(Fault::SelectiveLoss(SelectiveLoss { permille: 0, ..loss.clone() }));
             for other in self.faulty.iter().copied() {
                 if loss.from.is_none() {
@@ -203,7 +203,7 @@ impl Boundary<'_> {
                         && (loss.from, loss.to) == (from, to)
                         && permille < loss.permille
                 };
-                if !self.active.losses.iter().any(is_higher) {
+                if !self.active.selective_losses.iter().any(is_higher) {
                     let kind = kind.to_owned();
                     faults.push(Fault::SelectiveLoss(SelectiveLoss { kind, from, to, permille }));
                 }
@@ -240,9 +240,9 @@ pub(super) fn find<S: Fuzzable>(world: &World<S>, max_delay: Micros) -> Option<N
 
 fn is_healthy<S: Fuzzable>(world: &World<S>, node: NodeId) -> bool {
     let active = world.active_faults();
-    let slow = active.slow.contains(node)
-        || active.cpus.contains(node)
-        || active.disks.contains(node)
+    let slow = active.slow_nodes.contains(node)
+        || active.slow_cpus.contains(node)
+        || active.slow_disks.contains(node)
         || active.disk_stalls.contains(node);
     let Some(host) = world.host(node) else { return false };
     !slow && host.is_up() && !host.paused && host.clocks.drift_ppm == 0
@@ -257,14 +257,17 @@ fn is_link_healthy<S: Fuzzable>(world: &World<S>, a: NodeId, b: NodeId, max_dela
         active.blocks(from, to, world.now())
             || active.clogs(from, to)
             || active.flaps.iter().any(|(target, ..)| target.covers(from, to))
-            || active.losses.iter().any(|loss| matches(loss.from, from) && matches(loss.to, to))
+            || active
+                .selective_losses
+                .iter()
+                .any(|loss| matches(loss.from, from) && matches(loss.to, to))
     });
     let longest = match active.delay(a, b).unwrap_or(network.delay) {
         Delay::Constant { us } => Some(us),
         Delay::Uniform { max_us, .. } => Some(max_us),
         Delay::Exponential { .. } => None,
     };
-    let duplicates = active.duplicates.is_some();
+    let duplicates = active.duplication.is_some();
     !cut && !duplicates
         && network.loss_permille == 0
         && longest.is_some_and(|us| us <= max_delay.0)

@@ -85,16 +85,16 @@ impl Fuzzing for MultiPaxos {
         state.get::<Observations>().copied().unwrap_or_default().diagnose(world, majority)
     }
 
-    /// Proposes all servers that still have their disks, except a random one. It draws no deferred
-    /// command, because more disks may be lost by then.
+    /// Proposes all servers that still have their disks, except a random one. A command for a
+    /// given `target` would run later, when more disks may be lost, so there is none.
     fn admin_command(
         &self,
         world: &World<Cluster>,
         rng: &mut Rng,
-        later: Option<NodeId>,
+        target: Option<NodeId>,
     ) -> Option<String> {
         let config = core_config(world.config());
-        let (leader, _) = highest_proposer(world).filter(|_| later.is_none())?;
+        let (leader, _) = highest_proposer(world).filter(|_| target.is_none())?;
         let has_disk =
             |node: &NodeId| world.host(*node).is_some_and(|host| host.lost_disk.is_none());
         let all: Vec<NodeId> = config.servers.iter().filter(has_disk).collect();

@@ -212,7 +212,7 @@ fn event_log_filters_by_node() {
 }
 
 #[test]
-fn seek_to_action_stops_at_question() {
+fn seek_stops_early_at_a_question() {
     // In a scenario file, `ask` is a question and `say` a caption.
     let text = "system = \"raft\"\n\
         [[action]]\nwhen = \"leader elected\"\ndo = \"crash leader\"\n\

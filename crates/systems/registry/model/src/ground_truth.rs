@@ -39,7 +39,7 @@ pub(crate) fn request_fault(
 /// Whether network faults make a running instance unreachable for this caller or registry node.
 pub(crate) fn is_unreachable(world: &World<Cluster>, node: NodeId, id: NodeId) -> bool {
     let loses = |kind: &str, from, to| {
-        world.active_faults().losses.iter().any(|loss| {
+        world.active_faults().selective_losses.iter().any(|loss| {
             loss.permille == Fault::LOSS_PERMILLE_MAX
                 && loss.kind == kind
                 && loss.from.is_none_or(|it| it == from)

@@ -44,7 +44,9 @@ impl Outages {
         let is_faulty = |id: &NodeId| ground_truth::instance_fault(world, *id).is_some();
         let faulty: NodeSet = instances.iter().filter(is_faulty).collect();
         let has_network_fault = faults.has_link_faults()
-            || !(faults.losses.is_empty() && faults.slow.is_empty() && faults.delays.is_empty())
+            || !(faults.selective_losses.is_empty()
+                && faults.slow_nodes.is_empty()
+                && faults.delays.is_empty())
             || world.setup().network.loss_permille == sim::Fault::LOSS_PERMILLE_MAX;
         if faulty == self.faulty && !has_network_fault && !self.has_network_fault {
             return;

@@ -331,7 +331,7 @@ impl Contender {
         let Some(own_path) = self.own_path.clone() else { return };
         match result {
             Ok(Response::Stat(stat)) if stat.owner == self.session => {
-                self.become_holder(own_path, reaction)
+                self.become_holder(own_path, reaction);
             }
             Ok(_) => {
                 reaction.notes.push(ClientNote::WrongOwner { path: own_path });

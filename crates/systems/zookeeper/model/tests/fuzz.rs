@@ -94,8 +94,11 @@ fn faults_are_tolerable_and_healed() {
             assert_eq!(host.is_up(), host.lost_disk.is_none(), "seed {seed}, {node:?}");
             assert!(!host.paused && host.clocks.drift_ppm == 0 && host.clocks.skew_us == 0);
         }
-        assert!(!faults.has_link_faults() && faults.losses.is_empty(), "seed {seed}: {faults:?}");
-        assert!(faults.duplicates.is_none() && faults.slow.iter().next().is_none());
+        assert!(
+            !faults.has_link_faults() && faults.selective_losses.is_empty(),
+            "seed {seed}: {faults:?}"
+        );
+        assert!(faults.duplication.is_none() && faults.slow_nodes.iter().next().is_none());
         assert_eq!(world.setup().network.loss_permille, 0, "seed {seed}");
     }
     assert!(lost_disks > 0, "some disks are lost permanently");

@@ -16,7 +16,7 @@ const STAGES: [(f64, f64, f64); 6] = [
 ];
 
 /// A ring whose nodes are cut off from those in other groups. The rest form one more group.
-fn divided(servers: u8, clients: u8, groups: &[&[ActorId]]) -> Scene {
+fn partitioned(servers: u8, clients: u8, groups: &[&[ActorId]]) -> Scene {
     let mut scene = scene(servers, clients);
     scene.channels =
         (0..servers).flat_map(|a| (a + 1..servers + clients).map(move |b| (a, b))).collect();
@@ -64,7 +64,8 @@ fn partition_regions_enclose_their_nodes() {
         [&[&[0, 4, 5]], &[&[2]], &[&[6]], &[&[0, 1, 5], &[2, 3]], &[&[0], &[1], &[2], &[3], &[4]]];
     for (width, height, _) in STAGES {
         for groups in cases {
-            let (scene, case) = (divided(5, 2, groups), format!("{groups:?} on {width}x{height}"));
+            let (scene, case) =
+                (partitioned(5, 2, groups), format!("{groups:?} on {width}x{height}"));
             let layout = arrange(&scene, width, height);
             let regions = &layout.partition.regions;
             assert_eq!(
@@ -93,7 +94,7 @@ fn partition_regions_enclose_their_nodes() {
 
 #[test]
 fn partition_boundary_stops_links_and_messages() {
-    let scene = divided(5, 2, &[&[0, 4, 5]]);
+    let scene = partitioned(5, 2, &[&[0, 4, 5]]);
     let layout = arrange(&scene, 960.0, 420.0);
     let headings: Vec<&str> = layout.partition.headings().map(|line| &*line.text).collect();
     assert_eq!(headings, ["2 of 5: no quorum", "3 of 5: quorum"]);
@@ -105,7 +106,7 @@ fn partition_boundary_stops_links_and_messages() {
 
 #[test]
 fn nodes_links_and_messages_move_smoothly() {
-    let (whole, split) = (divided(5, 2, &[]), divided(5, 2, &[&[0, 4, 5]]));
+    let (whole, split) = (partitioned(5, 2, &[]), partitioned(5, 2, &[&[0, 4, 5]]));
     let at_rest = |scene| arrange(scene, 1280.0, 450.0);
     let pixels = |layout: &Layout| -> Vec<scene::Point> {
         let messages =
@@ -129,7 +130,7 @@ fn nodes_links_and_messages_move_smoothly() {
 
 #[test]
 fn client_reaching_both_sides_keeps_its_links() {
-    let mut scene = divided(3, 3, &[]);
+    let mut scene = partitioned(3, 3, &[]);
     scene.partition = Partition::find(&scene, |a, b| a.max(b) == 2);
     for (width, height, _) in STAGES {
         let layout = arrange(&scene, width, height);

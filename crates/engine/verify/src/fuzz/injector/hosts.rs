@@ -122,10 +122,10 @@ pub(in crate::fuzz) fn heal<S: Fuzzable>(
         for (is_faulty, repair) in [
             (host.paused, format!("resume {name}")),
             (host.can_restart(), format!("restart {name}")),
-            (active.slow.contains(node), format!("normal {name}")),
-            (active.disks.contains(node), format!("fsync {name} normal")),
+            (active.slow_nodes.contains(node), format!("normal {name}")),
+            (active.slow_disks.contains(node), format!("fsync {name} normal")),
             (active.disk_stalls.contains(node), format!("stall {name} normal")),
-            (active.cpus.contains(node), format!("cpu {name} normal")),
+            (active.slow_cpus.contains(node), format!("cpu {name} normal")),
             (host.clocks.drift_ppm != 0, format!("drift {name} normal")),
             (host.clocks.skew_us != 0, format!("skew {name} normal")),
         ] {

@@ -31,10 +31,10 @@ impl<S: Fuzzable> FaultInjector<'_, S> {
     }
 
     /// Splits the servers into two sides that reach each other through one server only.
-    pub(super) fn bridge(&mut self, over: NodeId) -> Option<FaultWithRepair> {
+    pub(super) fn bridge(&mut self, via: NodeId) -> Option<FaultWithRepair> {
         let mut sides = [NodeSet::default(); 2];
         for server in (0..S::servers(self.world.config())).map(NodeId) {
-            if server != over {
+            if server != via {
                 sides[usize::from(self.rng.permille(500))].insert(server);
             }
         }
@@ -42,8 +42,8 @@ impl<S: Fuzzable> FaultInjector<'_, S> {
         if one.is_empty() || other.is_empty() {
             return None;
         }
-        let over = self.world.name(over);
-        self.temporary(format!("bridge {one} | {other} over {over}"), "heal bridge".to_owned())
+        let via = self.world.name(via);
+        self.temporary(format!("bridge {one} | {other} over {via}"), "heal bridge".to_owned())
     }
 
     /// All servers on a ring, starting with this one.

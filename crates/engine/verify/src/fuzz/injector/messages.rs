@@ -95,11 +95,11 @@ impl<S: Fuzzable> FaultInjector<'_, S> {
 pub(super) fn heal<S: Fuzzable>(world: &World<S>) -> Vec<String> {
     let name = |node| world.name(node);
     let mut commands = Vec::new();
-    for loss in &world.active_faults().losses {
+    for loss in &world.active_faults().selective_losses {
         let none = sim::SelectiveLoss { permille: 0, ..loss.clone() };
         commands.push(fault_syntax::show(&Fault::SelectiveLoss(none), &name));
     }
-    if world.active_faults().duplicates.is_some() {
+    if world.active_faults().duplication.is_some() {
         commands.push("duplicate 0".to_owned());
     }
     let held = world.packets().filter(|(_, packet)| matches!(packet.state, PacketState::Held(_)));
