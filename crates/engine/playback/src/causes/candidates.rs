@@ -62,7 +62,9 @@ pub(super) fn action_kind(config: &Config, choice: &Choice<Node>) -> Option<Caus
             None => Some(CauseKind::Command),
         },
         Choice::Expire(..) => Some(CauseKind::Command),
-        Choice::Start(_) | Choice::Deliver(_) | Choice::Sync(_) | Choice::Close(..) => None,
+        Choice::Start(_) | Choice::Deliver(_) | Choice::Sync(_) | Choice::DetectDisconnect(..) => {
+            None
+        }
     }
 }
 

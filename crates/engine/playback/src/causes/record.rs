@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, VecDeque};
 
 use protocol::Micros;
 use run_format::{Action, Intervention, SavedRun, Trigger};
-use sim::{Choice, Event, Fault, KindLoss, LossReason, PacketId, Step};
+use sim::{Choice, Event, Fault, LossReason, PacketId, SelectiveLoss, Step};
 use system_api::{Cluster, Message, Node, command_text};
 use verify::{ActionState, Run};
 
@@ -209,7 +209,10 @@ impl Recorder {
             removal: Removal::Action(record.actions.len()),
             is_lossy: matches!(
                 fault,
-                Some(Fault::Loss(..1_000) | Fault::LoseKind(KindLoss { permille: ..1_000, .. }))
+                Some(
+                    Fault::Loss(..1_000)
+                        | Fault::SelectiveLoss(SelectiveLoss { permille: ..1_000, .. })
+                )
             ),
         })
     }

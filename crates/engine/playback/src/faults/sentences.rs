@@ -18,8 +18,8 @@ impl FaultContext<'_> {
             Choice::Fault(fault) => self.fault_sentence(fault),
             Choice::Start(node) => sentence!(world, "{} starts.", node),
             Choice::Sync(node) => sentence!(world, "{} completes its fsync now.", node),
-            Choice::Close(end, peer) => {
-                sentence!(world, "{} detects that its connection to {} is broken.", end, peer)
+            Choice::DetectDisconnect(endpoint, peer) => {
+                sentence!(world, "{} detects that its connection to {} is broken.", endpoint, peer)
             }
             Choice::Deliver(id) => sentence!(world, "Message {} arrives.", id),
             Choice::Expire(node, timer) => {
