@@ -45,7 +45,7 @@ impl fmt::Display for Pseudocode {
             let (mark, indent) = (if *is_taken { '>' } else { ' ' }, "  ".repeat(*depth));
             match bug {
                 Some(bug) => {
-                    writeln!(f, "{mark} {indent}{bug}  // injected bug, instead of: {code}")?
+                    writeln!(f, "{mark} {indent}{bug}  // injected bug, instead of: {code}")?;
                 }
                 None => writeln!(f, "{mark} {indent}{code}")?,
             }

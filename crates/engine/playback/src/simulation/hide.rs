@@ -11,9 +11,6 @@ impl Simulation {
     /// the open question is added.
     /// A suspended script hides nothing, because the consequences may concern any detail.
     pub fn hidden_details(&self) -> impl Iterator<Item = &Detail> {
-        if self.run.is_suspended() {
-            return;
-        }
         let actions = self.saved.script.iter().zip(self.run.actions());
         let set = actions.filter(|(it, _)| it.question.is_empty()).filter_map(|(action, state)| {
             let ActionState::Done(at) = state else { return None };
@@ -21,7 +18,8 @@ impl Simulation {
         });
         let last = set.max_by_key(|(at, _)| *at).map(|(_, details)| details);
         let asked = self.open_question().and_then(|action| action.presentation.hide.as_ref());
-        last.or(self.saved.presentation.hide.as_ref()).into_iter().chain(asked).flatten()
+        let lists = last.or(self.saved.presentation.hide.as_ref()).into_iter().chain(asked);
+        lists.filter(|_| !self.run.is_suspended()).flatten()
     }
 
     pub(super) fn hide_details(&self, scene: &mut Scene) {

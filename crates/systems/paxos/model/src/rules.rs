@@ -5,7 +5,7 @@ use protocol::NodeId;
 use sim::World;
 use system_api::{Cluster, Data, data};
 
-use crate::facts::or_nothing;
+use crate::notes::or_nothing;
 
 /// The values for the rules of a node, from the world before its step.
 pub(crate) fn values(before: &World<Cluster>, node: NodeId) -> Data {

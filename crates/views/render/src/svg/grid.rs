@@ -39,10 +39,10 @@ impl Columns {
         let words = grid.rows.iter().flat_map(|row| row.name.split_whitespace());
         let names = words.map(|word| measure::width(word, Face::Role) + GAP);
         let left = GAP + names.fold(longest_word(&grid.title), f64::max);
-        let narrowest = |(nth, name): (usize, &String)| {
+        let narrowest = |(nth, column): (usize, &scene::GridColumn)| {
             let cells = grid.rows.iter().filter_map(|row| row.cells.get(nth));
             let needs = cells.map(|it| longest_word(&it.text) + indent(it) + GAP);
-            needs.fold(longest_word(name), f64::max)
+            needs.fold(longest_word(&column.name), f64::max)
         };
         let widths: Vec<f64> = grid.columns.iter().enumerate().map(narrowest).collect();
         let stretch = ((width - left - GAP) / widths.iter().sum::<f64>()).max(1.0);
