@@ -53,7 +53,7 @@ pub(super) fn steps<'a>(
     let guessed = links.iter().map(|it| it.cause).chain(faults.into_iter().filter_map(Item::main));
     match tested {
         Some(steps) => {
-            selection.add_causes(steps.iter().filter_map(|it| history.cause(*it)), event)
+            selection.add_causes(steps.iter().filter_map(|it| history.cause(*it)), event);
         }
         None => selection.add_causes(guessed, event),
     }
