@@ -25,8 +25,10 @@ fn history_entry_restores_interventions() {
 fn suspension_keeps_added_pause_point() {
     let (mut workspace, fx) = (workspace("#deck=raft&slide=3&pause=9"), &mut Effects::default());
     let (question, answer) = ("Who wins?".to_owned(), "Mine".to_owned());
+    let (caption, choices, correct, goal, hint) = Default::default();
+    let answer_after = "5ms".to_owned();
     let pause =
-        NewPausePoint { caption: String::new(), question, answer, answer_after: "5ms".to_owned() };
+        NewPausePoint { caption, question, answer, answer_after, choices, correct, goal, hint };
     workspace.add_pause(&pause, fx);
     workspace.session.inject("crash s1", fx);
     workspace.session.seek(Seek::NextPausePoint, fx);
