@@ -100,7 +100,6 @@ fn try_random_fault(entry: &SystemEntry, seed: u64) -> Option<String> {
     let injected: Vec<&str> = saved.interventions.iter().map(|it| it.command.as_str()).collect();
     let captions: Vec<&str> = stops.iter().map(|it| it.caption.as_str()).collect();
     let case = format!("{slug}, pause point {number}, {injected:?}:\n  {}", captions.join("\n  "));
-    println!("{case}");
     let problem = problem(&saved, first_step, &stops).or_else(|| {
         let mut scenario = Sim::open(&sim.0.to_scenario().unwrap().run);
         scenario.seek(Seek::To(sim.now()));
