@@ -19,8 +19,8 @@ export default [
       "prefer-const": ["error", { destructuring: "all" }],
     },
   },
-  { files: ["web/shell/boot.js"], languageOptions: { globals: globals.browser } },
-  { files: ["web/shell/search.js"], languageOptions: { globals: globals.worker } },
+  { files: ["web/shell/{boot,downloads}.js"], languageOptions: { globals: globals.browser } },
+  { files: ["web/shell/{parts,search}.js"], languageOptions: { globals: globals.worker } },
   // What a test hands to the page runs there.
   { files: ["e2e/**", "crates/tools/bench/node/**"], languageOptions: { globals: { ...globals.node, ...globals.browser } } },
 ];

@@ -104,10 +104,15 @@ async function openPage(browser, server, options = {}) {
   return page;
 }
 
-/** Waits until the program offers `window.synod`. Fails if it does not, or if the shell shows a failure. */
+/**
+ * Waits until the program offers `window.synod` and has stopped fetching its parts, so that no test races those
+ * downloads. Fails if that does not happen, or if the shell shows a failure.
+ */
 export async function isReady(page) {
-  const settled = () =>
-    (window.synod !== undefined && !window.synod.state().travelling) || document.documentElement.dataset.synod === "failed";
+  const settled = () => {
+    const { synod, parts } = document.documentElement.dataset;
+    return (parts !== undefined && window.synod !== undefined && !window.synod.state().travelling) || synod === "failed";
+  };
   await page.waitForFunction(settled, null, { timeout: TIMEOUT_MS, polling: 50 }).catch(() => {
     throw new Error(`the page did not become ready: ${page.complaints.join("; ") || "no complaint"}`);
   });

@@ -37,6 +37,15 @@ window.synodShell = {
       button: fragment ? "Reopen the run" : "Try again",
     });
   },
+  /** Downloads the code of more systems: see `Downloads.load`. */
+  loadParts: (parts, titles, requester) => downloads.load(parts, titles, requester),
+  /** The page has all that it needs for its first run. */
+  started() {
+    document.documentElement.dataset.synod = "running";
+    workerScript = Promise.all([own.glue, own.search].map(text));
+    workerScript.catch(() => {});
+    downloads.prefetch();
+  },
   /** Runs a model check or an experiment in a worker, and reports to `onProgress`. Returns a function that stops it. */
   startJob,
   /** Where a reopened run should pause, once, or null. */
@@ -71,6 +80,10 @@ if (window.parent !== window) {
 // The compiled program, and the script of the worker that runs it too. Both are kept, so that a model check needs
 // no network.
 let [program, workerScript] = [];
+/** @type {import("./downloads.js").Downloads} */
+let downloads;
+/** The addresses whose download has failed. A cache may have kept the failure. */
+const failedUrls = new Set();
 
 start();
 
@@ -86,13 +99,17 @@ async function start() {
   }
   const slow = setTimeout(() => say("Still loading. Once loaded, the page works offline."), SLOW_AFTER_MS);
   try {
-    const [glue, compiled] = await Promise.all([import(address(own.glue)), compile(), loadFont()]);
+    showLinkTitle();
+    const [glue, { Downloads }, compiled] = await Promise.all([
+      import(address(own.glue)),
+      import(address(own.downloads)),
+      compile(own.wasm, Number(own.wasmBytes), (received) => (bar.value = received / own.wasmBytes)),
+      loadFont(),
+    ]);
     program = compiled;
+    downloads = new Downloads(JSON.parse(own.parts), compile, glue.addPart);
     say("Starting the cluster…");
     await glue.default({ module_or_path: program });
-    document.documentElement.dataset.synod = "running";
-    workerScript = Promise.all([own.glue, own.search].map(text));
-    workerScript.catch(() => {});
   } catch (error) {
     showLoadFailure(error);
   } finally {
@@ -100,15 +117,31 @@ async function start() {
   }
 }
 
-/** Compiles the program while it arrives, and shows how much of it is there. */
-async function compile() {
-  const response = await arrive(address(own.wasm));
-  const bytes = Number(own.wasmBytes);
+/**
+ * Shows the title of the built-in scenario or deck that the address names.
+ * @returns {Promise<void>}
+ */
+async function showLinkTitle() {
+  const parameter = /[#?&]((?:scenario|deck)=[\w-]+)/.exec(location.hash + location.search)?.[1].toLowerCase();
+  // The link opens without its title, too.
+  const title = parameter && (await text(own.titles).then(JSON.parse).catch(() => ({})))[parameter];
+  const line = document.getElementById("shell-link-title");
+  if (title && line) {
+    [line.textContent, line.hidden, document.title] = [title, false, `${title} · Synod`];
+  }
+}
+
+/**
+ * Compiles a module while it arrives, and reports how much of it is there.
+ * @type {import("./downloads.js").Compile}
+ */
+async function compile(relative, bytes, onProgress) {
+  const response = await arrive(address(relative));
   let received = 0;
   const counted = new TransformStream({
     transform(part, stream) {
       received += part.length;
-      bar.value = received / bytes;
+      onProgress(received);
       stream.enqueue(part);
     },
     flush(stream) {
@@ -123,6 +156,7 @@ async function compile() {
   try {
     return await (WebAssembly.compileStreaming?.(typed) ?? WebAssembly.compile(await typed.arrayBuffer()));
   } catch (error) {
+    failedUrls.add(address(relative));
     throw received === bytes ? error : new TypeError(`${response.url}: received ${received} of ${bytes} bytes`);
   }
 }
@@ -152,7 +186,7 @@ function startJob(request, onProgress) {
       worker = new Worker(source);
       worker.onmessage = ({ data }) => onProgress(data);
       worker.onerror = (event) => onProgress({ Failed: event.message ?? "The background worker failed" });
-      worker.postMessage({ program, request });
+      worker.postMessage({ program, parts: downloads.ready, request });
     })
     .catch((error) => onProgress({ Failed: error.message }));
   return () => {
@@ -183,10 +217,19 @@ async function text(relative) {
   return (await arrive(address(relative))).text();
 }
 
+/**
+ * Fetches a file. The error has `isMissing` set if the site no longer has the file, as after a new deployment.
+ * @param {string} url
+ * @returns {Promise<Response>}
+ */
 async function arrive(url) {
-  const response = await fetch(url);
-  if (!response.ok) {
-    throw new TypeError(`${url} returned HTTP ${response.status}`);
+  const response = await fetch(url, failedUrls.has(url) ? { cache: "reload" } : {});
+  // Some hosts answer with their start page in place of a missing file.
+  const isPage = response.ok && response.headers.get("Content-Type")?.startsWith("text/html");
+  if (!response.ok || isPage) {
+    failedUrls.add(url);
+    const error = new TypeError(`${url} returned ${isPage ? "a web page" : `HTTP ${response.status}`}`);
+    throw Object.assign(error, { isMissing: isPage || [403, 404, 410].includes(response.status) });
   }
   return response;
 }

@@ -1,13 +1,16 @@
-// The worker around a model check. It runs behind the page's glue in one script, so `initSync`, `begin` and `advance`
-// are there. After each slice it reports the progress; the page stops it by ending the worker.
-/* global initSync, begin, advance */
+// The worker around a model check. It runs behind the page's glue in one script, so `initSync`, `begin`, `advance`
+// and `addPart` are there. After each slice it reports the progress; the page stops it by ending the worker.
+/* global initSync, begin, advance, addPart */
 
 const SLICE_MS = 100;
 
-/** The page sends its compiled program and the request; the messages are the types of `catalog::job`. */
-onmessage = ({ data: { program, request } }) => {
+/** The page sends its compiled program and parts, and the request; the messages are the types of `catalog::job`. */
+onmessage = async ({ data: { program, parts, request } }) => {
   try {
     initSync({ module: program });
+    for (const [name, modules] of parts) {
+      await addPart(name, modules);
+    }
     begin(request);
     search(500);
   } catch (why) {

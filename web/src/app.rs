@@ -33,6 +33,7 @@ mod history;
 mod keys;
 mod lesson;
 mod link_options;
+mod loading;
 mod log_room;
 mod notice;
 mod open_runs;
@@ -59,6 +60,8 @@ use catalog::job::JobProgress;
 use effect::Derived;
 pub(crate) use effect::{Effect, Effects, JobKind};
 use history::History;
+use loading::Loading;
+pub(crate) use loading::when_ready;
 pub(crate) use notice::Notice;
 use player::PLAY_BUDGET_MS;
 pub(crate) use player::{SPEEDS, timeline_end_us};
@@ -72,6 +75,7 @@ pub(crate) use workspace::Workspace;
 use yew::{Component, Context, Html};
 
 use crate::dialogs::{CopyResult, Dialogs};
+use crate::header::SYSTEM_FIELD;
 use crate::intent::Intent;
 use crate::ports::api::{Reply, Request};
 use crate::ports::frames::AnimationFrame;
@@ -111,6 +115,8 @@ pub(crate) enum Msg {
     Printing(bool),
     /// The clock of the speaker window is due.
     SpeakerTick,
+    /// The download that a message waits for has succeeded (true), or failed or was cancelled.
+    PartsLoaded(bool),
 }
 
 /// The page.
@@ -122,6 +128,7 @@ pub(crate) struct App {
     notice: Option<Notice>,
     preferences: Preferences,
     history: History,
+    loading: Loading,
     browser: Browser,
     callbacks: Callbacks,
 }
@@ -144,6 +151,7 @@ impl Component for App {
             notice: None,
             preferences,
             history,
+            loading: Loading::default(),
             browser: Browser::new(ctx.link()),
             callbacks: Callbacks::new(ctx.link()),
         };
@@ -151,7 +159,8 @@ impl Component for App {
         app
     }
 
-    fn update(&mut self, _ctx: &Context<Self>, msg: Msg) -> bool {
+    fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
+        let Some(msg) = self.loading.admit(msg, &self.workspace, ctx.link()) else { return false };
         let (had_dialog, mut fx) = (self.dialogs.open.is_some(), Effects::default());
         self.browser.focus.remember();
         let is_frame = matches!(msg, Msg::Frame(_));
@@ -242,6 +251,11 @@ impl App {
             }
             Msg::Printing(true) => presenter.prepare_handout(workspace, fx),
             Msg::Printing(false) => presenter.handout = None,
+            Msg::PartsLoaded(true) => browser.link.send_message_batch(self.loading.resume()),
+            Msg::PartsLoaded(false) => {
+                browser.link.send_message_batch(self.loading.give_up(workspace));
+                document::select_option(SYSTEM_FIELD, workspace.pane().run.system.name);
+            }
             Msg::SpeakerTick => {
                 presenter.update_speaker_window(workspace);
                 return false;

@@ -3,15 +3,14 @@
 mod active_faults;
 mod invariants;
 
-use catalog::SYSTEMS;
-use system_api::SystemEntry;
+use catalog::{LISTINGS, Listing};
 use view_model::{Frame, SettingForm};
 use yew::{AttrValue, Callback, Event, Html, Properties, function_component, html};
 
-use crate::app::format_setting;
+use crate::app::{format_setting};
 use crate::intent::{Action, ComparisonIntent, Intent, action_info};
 use crate::menu::{checkbox_item, item, use_menu};
-use crate::ports::events;
+use crate::ports::{events};
 use crate::widgets::{ByAddress, button};
 
 /// The id of the system selector.
@@ -82,12 +81,12 @@ fn settings_badge(changed: &[SettingForm], intent: &Callback<Intent>) -> Html {
 
 fn systems(current: &str, intent: &Callback<Intent>) -> Html {
     let onchange = intent.reform(|event: Event| Intent::System(events::input_value(&event)));
-    let option = |system: &SystemEntry| {
+    let option = |system: &Listing| {
         html! { <option value={system.name} selected={system.name == current}>{ system.title }</option> }
     };
     html! {
         <select class="crumb-lab" id={SYSTEM_FIELD} aria-label="System" title={action_info(Action::System).title()} {onchange}>
-            { for SYSTEMS.iter().map(option) }
+            { for LISTINGS.iter().map(option) }
         </select>
     }
 }

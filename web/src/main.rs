@@ -33,6 +33,9 @@ fn main() {
         return;
     }
     ports::shell::report_panics();
-    let root = ports::document::root().expect("index.html has a root element");
-    yew::Renderer::<app::App>::with_root(root).render();
+    app::when_ready(|| {
+        let root = ports::document::root().expect("index.html has a root element");
+        yew::Renderer::<app::App>::with_root(root).render();
+        ports::shell::started();
+    });
 }

@@ -29,8 +29,7 @@ use crate::ports::job::Job;
 use crate::ports::listener::Listener;
 use crate::ports::media::{self, Theme};
 use crate::ports::pointing::Pointing;
-use crate::ports::storage::{self, StorageArea, Store};
-use crate::ports::{address, clipboard, frames, gauges, keyboard};
+use crate::ports::{address, clipboard, frames, gauges, keyboard, storage};
 use crate::stage::{LASSO, PointerInput, Slot};
 
 /// The id of the hidden input that opens files.
@@ -264,7 +263,7 @@ pub(super) fn environment() -> Environment {
         base_url: address::base(),
         is_embedded: address::is_embedded(),
         is_narrow: media::is_narrow,
-        legacy_deck: || StorageArea::Session.read("synod.open-deck"),
+        legacy_deck: super::history::legacy_deck,
     }
 }
 

@@ -69,9 +69,16 @@ impl History {
     }
 
     fn mark_current(&self) {
-        // If storage is unavailable, there is no entry to find either.
-        let _is_stored =
-            address::is_embedded() || StorageArea::Session.write(CURRENT_KEY, &self.id);
+        if address::is_embedded() {
+            return;
+        }
+        if self.address.is_current_entry() {
+            // If storage is unavailable, there is no entry to find either.
+            let _is_stored = StorageArea::Session.write(CURRENT_KEY, &self.id);
+        } else {
+            // A link is waiting for its system, and a reload must open that link.
+            StorageArea::Session.remove(CURRENT_KEY);
+        }
     }
 
     fn key(&self) -> String {
@@ -154,6 +161,30 @@ impl History {
         }
         true
     }
+}
+
+/// The links and files that the page may open when it starts.
+pub(super) fn launch_texts() -> Vec<String> {
+    let mut texts = stored_texts(address::entry_id().or_else(id_before_reload));
+    texts.extend(address::shared_run().into_iter().chain(StorageArea::Session.read(LEGACY_KEY)));
+    texts
+}
+
+/// The links and files that [`History::navigate`] may open.
+pub(super) fn navigation_texts() -> Vec<String> {
+    let mut texts = stored_texts(address::entry_id());
+    texts.extend(address::fragment());
+    texts
+}
+
+fn stored_texts(id: Option<String>) -> Vec<String> {
+    let entry = id.and_then(|id| StorageArea::Session.read_json(&format!("{KEY_PREFIX}{id}")));
+    entry.into_iter().flat_map(HistoryEntry::into_texts).chain(legacy_deck()).collect()
+}
+
+/// The deck that releases without history ids stored in the tab's storage.
+pub(super) fn legacy_deck() -> Option<String> {
+    StorageArea::Session.read("synod.open-deck")
 }
 
 /// The id of an entry that has lost its history state.

@@ -1,7 +1,6 @@
 //! The compare dialog: chooses a second run to show beside this one.
 
-use catalog::SYSTEMS;
-use system_api::SystemEntry;
+use catalog::{LISTINGS, Listing};
 use view_model::{SettingForm, SettingKind};
 use yew::{
     AttrValue, Callback, Event, Html, InputEvent, Properties, SubmitEvent, function_component,
@@ -25,8 +24,8 @@ pub(crate) struct CompareProps {
 /// A button for each other system, and a form to change one setting.
 #[function_component]
 pub(crate) fn Compare(props: &CompareProps) -> Html {
-    let others = SYSTEMS.iter().filter(|system| system.name != props.system);
-    let button = |system: &SystemEntry| {
+    let others = LISTINGS.iter().filter(|system| system.name != props.system);
+    let button = |system: &Listing| {
         let compare = ComparisonIntent::Compare(Variation::System(system.name.to_owned()));
         let onclick = props.intent.reform(move |_| Intent::Comparison(compare.clone()));
         html! { <button type="button" class="button" id={format!("rival-{}", system.name)} {onclick}>{ system.title }</button> }

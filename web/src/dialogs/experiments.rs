@@ -2,7 +2,6 @@
 
 mod results;
 
-use catalog::SYSTEMS;
 use catalog::experiment::{Experiment, ExperimentRequest, QUESTIONS, Results, TOPOLOGIES};
 use catalog::job::{JobProgress, Request};
 use results::Tables;
@@ -150,7 +149,8 @@ fn Experiments(props: &ExperimentsProps) -> Html {
 fn unavailable(system: System) -> Html {
     let feature = QUESTIONS[0].missing_feature(system).unwrap_or_default();
     let reason = format!("An experiment needs {feature}, which {} does not have", system.title);
-    let others = SYSTEMS.iter().filter(|other| QUESTIONS[0].missing_feature(other).is_none());
+    let others =
+        catalog::loaded_systems().filter(|other| QUESTIONS[0].missing_feature(other).is_none());
     let others: Vec<&str> = others.map(|other| other.title).collect();
     html! { <p class="about" id="try-unavailable">{ format!("{reason}. Switch to one of these systems: {}.", others.join(", ")) }</p> }
 }

@@ -27,7 +27,7 @@ impl Card {
     /// Reads the scenarios of all systems, and then the comparisons.
     pub(crate) fn all() -> Vec<Self> {
         let cards =
-            catalog::SYSTEMS.iter().flat_map(catalog::gallery).chain(catalog::comparisons());
+            catalog::loaded_systems().flat_map(catalog::gallery).chain(catalog::comparisons());
         cards.map(Self::new).collect()
     }
 

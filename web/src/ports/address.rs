@@ -101,17 +101,21 @@ impl AddressBar {
         self.last_written
     }
 
+    /// False if the user has navigated to another entry, and that event is still pending.
+    pub(crate) fn is_current_entry(&self) -> bool {
+        entry_id() == self.id
+    }
+
     /// Whether the last write is too recent to allow another.
     pub(crate) fn is_throttled(&self) -> bool {
         self.written_ms.is_some_and(|written_ms| now_ms() - written_ms < WRITE_INTERVAL_MS)
     }
 
-    /// Writes a run into the URL, unless the user has navigated to another entry and that event is
-    /// still pending.
+    /// Writes a run into the URL, unless the user has left this entry.
     pub(crate) fn write(&mut self, fragment: &str, state: AddressState) {
         self.last_written = Some(state);
         let is_current = window().location().hash().is_ok_and(|hash| hash == fragment);
-        if is_current || entry_id() != self.id {
+        if is_current || !self.is_current_entry() {
             return;
         }
         self.written_ms = Some(now_ms());

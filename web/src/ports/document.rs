@@ -26,6 +26,13 @@ pub(crate) fn blur_select() -> bool {
     active.is_some_and(|select| select.blur().is_ok())
 }
 
+/// Selects an option of the `<select>` with this id, whatever the user has chosen there.
+pub(crate) fn select_option(id: &str, value: &str) {
+    if let Some(select) = page().get_element_by_id(id).and_then(|found| found.dyn_into().ok()) {
+        HtmlSelectElement::set_value(&select, value);
+    }
+}
+
 fn focus_element(element: &Element) {
     let focused = match element.dyn_ref::<HtmlElement>() {
         Some(element) => element.focus(),

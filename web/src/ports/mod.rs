@@ -20,6 +20,7 @@ pub(crate) mod job;
 pub(crate) mod keyboard;
 pub(crate) mod listener;
 pub(crate) mod media;
+pub(crate) mod parts;
 pub(crate) mod pointing;
 pub(crate) mod popup;
 mod promise;

@@ -9,6 +9,11 @@ use wasm_bindgen::{JsCast, JsValue};
 use super::window;
 use crate::widgets::{round_to_u64, to_f64};
 
+/// Tells the shell that the page has started, so that it can fetch the rest of the program.
+pub(crate) fn started() {
+    call("started", &JsValue::UNDEFINED);
+}
+
 /// Passes the current run to the shell, which offers to reopen it after a crash.
 pub(crate) fn run(fragment: &str) {
     call("run", &JsValue::from_str(fragment));

@@ -6,7 +6,7 @@ use run_format::{SavedRun, Setting};
 use system_api::SystemEntry;
 use system_api::config_file::{ConfigFile, Recognised};
 
-use crate::SYSTEMS;
+use crate::{DEFAULT_SYSTEM, loaded_systems};
 
 /// Reads a run like [`run_format::read`]. If the text is a configuration file of a real server, the
 /// error names its format and, after an empty line, suggests a scenario with the same settings.
@@ -41,11 +41,11 @@ fn explain(text: &str) -> Option<ReadError> {
         return None;
     }
     let file = ConfigFile::new(text);
-    let found = SYSTEMS.iter().find_map(|entry| Some((entry, (entry.config_file?)(&file)?)));
+    let found = loaded_systems().find_map(|entry| Some((entry, (entry.config_file?)(&file)?)));
     let Some((entry, Recognised { description, settings })) = found else {
         let message = "This is a Compose file, not a scenario, and Synod simulates none of its \
                        images. A scenario begins like this:";
-        let suggestion = Some(scenario(&SYSTEMS[0], &[]));
+        let suggestion = Some(scenario(&DEFAULT_SYSTEM, &[]));
         return file.is_compose().then(|| ReadError { message: message.to_owned(), suggestion });
     };
     let description = if file.is_compose() { "a Compose file" } else { description };

@@ -53,7 +53,7 @@ pub const COURSE: &[BuiltIn] = course![
 
 /// The deck of this name, or the deck about the system of this name.
 pub fn built_in(name: &str) -> Option<&'static BuiltIn> {
-    let name = crate::find(name).map_or(name, |entry| entry.name);
+    let name = crate::listing(name).map_or(name, |entry| entry.name);
     COURSE.iter().find(|it| it.name.eq_ignore_ascii_case(name))
 }
 

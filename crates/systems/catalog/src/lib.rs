@@ -1,8 +1,8 @@
 //! The list of all systems, and the features that work for any of them: gallery, glossary, model
 //! checks, comparisons and experiments.
 //!
-//! To register a system, add its entry to [`SYSTEMS`]. The page, the command line, the fuzzer and
-//! the shared tests find it there. A deck ([`decks::COURSE`]) is optional.
+//! To register a system, add its model to the list in `systems.rs`. The page, the command line, the
+//! fuzzer and the shared tests find it there. A deck ([`decks::COURSE`]) is optional.
 
 pub mod batch;
 mod config_file;
@@ -15,55 +15,42 @@ pub mod glossary;
 pub mod job;
 pub mod links;
 pub mod model_check;
+mod needs;
 mod seeds;
 mod settings;
+mod systems;
 
 pub use config_file::{ReadError, read_run};
 pub use counterpart::{Counterpart, counterpart, names_message, without_target};
 pub use differences::differences;
 pub use gallery::{COMPARISONS, Card, comparisons, gallery, search, slide_card, thumbnail};
+pub use needs::{systems_of_deck, systems_of_text};
 use playback::Simulation;
 use run_format::SavedRun;
 use scene::Window;
 pub use seeds::{MetricSpread, Seeds, SeedsRequest};
 pub use settings::{change_setting, size_key};
 use system_api::{Scenario, SystemEntry};
+pub use systems::{DEFAULT_SYSTEM, LISTINGS, Listing, SYSTEMS, loaded_systems};
 use view_model::Metrics;
 
-/// Every system, in the order of the page. The page opens with the first one.
-pub static SYSTEMS: &[SystemEntry] = &[
-    strip_tools(&raft_model::ENTRY),
-    strip_tools(&zookeeper_model::ENTRY),
-    strip_tools(&etcd_model::ENTRY),
-    strip_tools(&paxos_model::ENTRY),
-    strip_tools(&multipaxos_model::ENTRY),
-    strip_tools(&pbft_model::ENTRY),
-    strip_tools(&redis_model::ENTRY),
-    strip_tools(&registry_model::ENTRY),
-];
-
-/// Removes the functions that only the command line uses, unless the feature `tools` is on. This
-/// keeps the page small.
-const fn strip_tools(entry: &SystemEntry) -> SystemEntry {
-    if cfg!(feature = "tools") {
-        *entry
-    } else {
-        SystemEntry { fuzz: None, tracer: None, replay: None, ..*entry }
-    }
-}
-
 /// The system with this name or title, however it is spelled: `multipaxos`, `Multi-Paxos`.
-pub fn find(name: &str) -> Option<&'static SystemEntry> {
+pub fn listing(name: &str) -> Option<&'static Listing> {
     let key = |text: &str| {
         normalize_name(text).trim_start_matches("basic").trim_end_matches('s').to_owned()
     };
-    let matches = |entry: &&SystemEntry| [entry.name, entry.title].map(key).contains(&key(name));
-    SYSTEMS.iter().find(|entry| entry.name == name).or_else(|| SYSTEMS.iter().find(matches))
+    let matches = |it: &&Listing| [it.name, it.title].map(key).contains(&key(name));
+    LISTINGS.iter().find(|it| it.name == name).or_else(|| LISTINGS.iter().find(matches))
+}
+
+/// The entry of the system that [`listing`] finds, if it has loaded.
+pub fn find(name: &str) -> Option<&'static SystemEntry> {
+    listing(name)?.entry()
 }
 
 /// All built-in scenarios and comparisons.
 pub fn scenarios() -> impl Iterator<Item = &'static Scenario> {
-    SYSTEMS.iter().flat_map(|entry| entry.scenarios).chain(COMPARISONS)
+    LISTINGS.iter().flat_map(|it| it.scenarios).chain(COMPARISONS)
 }
 
 /// The scenario or comparison with this name or title, in any letter case.
@@ -77,10 +64,11 @@ pub fn scenario(name: &str) -> Option<&'static Scenario> {
 
 /// Like [`find`], with an error message for the user.
 pub fn require_system(name: &str) -> Result<&'static SystemEntry, String> {
-    find(name).ok_or_else(|| {
-        let known: Vec<&str> = SYSTEMS.iter().map(|entry| entry.name).collect();
+    let listing = listing(name).ok_or_else(|| {
+        let known: Vec<&str> = LISTINGS.iter().map(|it| it.name).collect();
         format!("Unknown system “{name}” (choose from {})", known.join(", "))
-    })
+    })?;
+    listing.entry().ok_or_else(|| format!("{} has not loaded yet", listing.title))
 }
 
 /// Like [`scenario`], with an error message for the user.

@@ -21,6 +21,7 @@ mod links;
 mod model_check;
 mod model_checker;
 mod narration;
+mod needs;
 mod pace;
 mod picture;
 mod recovery;

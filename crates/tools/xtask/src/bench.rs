@@ -24,7 +24,12 @@ const MANUAL: Measurement =
 
 /// To add a row, add a line here and the function that measures it.
 const ROWS: &[Row] = &[
-    ("download size, gzipped, all systems", "3 MB", download_size),
+    ("download before the first movement, gzipped, home page", "2.1 MB", || {
+        download_size(size::Sizes::home, size::HOME_MAX)
+    }),
+    ("download before the first movement, gzipped, any system", "2.6 MB", || {
+        download_size(size::Sizes::link, size::LINK_MAX)
+    }),
     ("time to first animation, cold cache, 20 Mbit/s, 4x slower CPU", "2.5 s", || {
         load_time("fast_ms", 2500)
     }),
@@ -98,10 +103,10 @@ fn engine_rows() -> TaskResult<Vec<String>> {
     }
 }
 
-fn download_size() -> TaskResult<Measurement> {
-    let (bytes, _) = size::gzipped_sizes(&root().join("dist"))?;
+fn download_size(measure: fn(&size::Sizes) -> usize, limit: usize) -> TaskResult<Measurement> {
+    let bytes = measure(&size::Sizes::of(&root().join("dist"))?);
     let value = format!("{:.0} kB", size::kilobytes(bytes));
-    Ok(Measurement::Value(value, bytes <= size::SITE_MAX))
+    Ok(Measurement::Value(value, bytes <= limit))
 }
 
 /// Runs a browser script, and returns a lookup for its output: lines of a name and an integer.

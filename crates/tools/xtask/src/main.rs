@@ -13,6 +13,7 @@ mod serve;
 mod shell;
 mod site;
 mod size;
+mod titles;
 mod tools;
 
 use std::env;

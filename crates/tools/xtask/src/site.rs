@@ -1,7 +1,9 @@
 //! Builds the page: cargo compiles the Wasm module, `synod-bindgen` generates its JavaScript
 //! bindings, and the site is assembled from `index.html` and the files that it references.
+//! The release page is split into a main module and parts: see `catalog/src/systems.rs`.
 //!
-//! Trunk builds the same page (`Trunk.toml`): it does the first two steps, and its hook calls [`finish_staged`].
+//! Trunk builds the page without parts (`Trunk.toml`): it does the first two steps, and its hook
+//! calls [`finish_staged`].
 
 use std::collections::hash_map::DefaultHasher;
 use std::hash::Hasher;
@@ -11,12 +13,12 @@ use std::{env, fs};
 
 use data_encoding::BASE64;
 
-use crate::font;
 use crate::progress::run_with_progress;
 use crate::shell::{
-    Background, Failure, TaskResult, capture, cargo, clear, command, read, read_bytes, root,
-    target_folder, write,
+    Background, Failure, TaskResult, capture, cargo, clear, command, files_below, read, read_bytes,
+    root, target_folder, write,
 };
+use crate::{font, titles};
 
 /// The build profile of the page.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -41,21 +43,29 @@ const TARGET: &str = "wasm32-unknown-unknown";
 /// The Wasm module and its bindings, as `index.html` names them.
 const WASM: &str = "synod-web_bg.wasm";
 const GLUE: &str = "synod-web.js";
-/// The font, as `index.html` names it.
+/// The font and the table of titles, as `index.html` names them.
 const FONT: &str = "inter.woff";
+const TITLES: &str = "titles.json";
 /// The page as a single file, which works without a server.
 pub(crate) const SINGLE_FILE: &str = "synod.html";
 
 /// Builds the page, and replaces the content of a folder with it.
 pub(crate) fn build(profile: Profile, folder: &Path) -> TaskResult {
-    // The last crates of the page compile one after another, which leaves a core free for this.
-    let _bindgen = Background::start(&mut cargo(&["build", "--package", "synod-bindgen"]))?;
+    let _tools = build_tools(profile)?;
     let bindings = generate_bindings(profile, &compile(profile)?)?;
     // Only trunk uses the `data-trunk` lines.
     let page = read(&root().join("index.html"))?;
     let page: Vec<&str> = page.lines().filter(|line| !line.contains("data-trunk")).collect();
     clear(folder)?;
     finish(&(page.join("\n") + "\n"), &bindings, folder)
+}
+
+/// Starts to compile the tools that process the module. The last crates of the page compile one
+/// after another, which leaves a core free for this.
+fn build_tools(profile: Profile) -> TaskResult<Vec<Background>> {
+    let split = (profile == Profile::Release).then_some("synod-split");
+    let start = |tool| Background::start(&mut cargo(&["build", "--package", tool]));
+    ["synod-bindgen"].into_iter().chain(split).map(start).collect()
 }
 
 /// Builds the release page for `synod` to embed, and returns the path of its single file.
@@ -70,8 +80,7 @@ pub(crate) fn finish_staged() -> TaskResult {
     let staged = env::var_os("TRUNK_STAGING_DIR").map(PathBuf::from);
     let staged =
         staged.ok_or_else(|| Failure("`finish` is for trunk's post_build hook only".to_owned()))?;
-    let bindings =
-        Bindings { glue: read(&staged.join(GLUE))?, wasm: read_bytes(&staged.join(WASM))? };
+    let bindings = Bindings::read(&staged)?;
     let page = read(&staged.join("index.html"))?;
     clear(&staged)?;
     finish(&page, &bindings, &staged)
@@ -79,10 +88,12 @@ pub(crate) fn finish_staged() -> TaskResult {
 
 /// The cargo command that compiles the Wasm module.
 pub(crate) fn compile_command(profile: Profile) -> Command {
-    let mut build = cargo(&["build", "--profile", profile.name()]);
+    let mut build = cargo(&["rustc", "--profile", profile.name()]);
     build.args(["--package", "synod-web", "--target", TARGET]).env("SYNOD_BUILD", build_id());
     if profile == Profile::Release {
         build.env("CARGO_ENCODED_RUSTFLAGS", remap_path_flags());
+        // The splitter reads the relocations. Only the last crate gets this flag.
+        build.args(["--features", "split", "--", "-Clink-arg=--emit-relocs"]);
     }
     build
 }
@@ -101,15 +112,62 @@ fn compile(profile: Profile) -> TaskResult<PathBuf> {
 struct Bindings {
     glue: String,
     wasm: Vec<u8>,
+    /// The name and content of each file of the parts.
+    part_files: Vec<(String, Vec<u8>)>,
+}
+
+impl Bindings {
+    fn read(folder: &Path) -> TaskResult<Self> {
+        let mut part_files = Vec::new();
+        for file in files_below(folder)? {
+            let name = file.file_name().unwrap_or_default().to_string_lossy();
+            if !parts_of(&name).is_empty() {
+                part_files.push((name.into_owned(), read_bytes(&file)?));
+            }
+        }
+        part_files.sort();
+        let (glue, wasm) = (read(&folder.join(GLUE))?, read_bytes(&folder.join(WASM))?);
+        Ok(Self { glue, wasm, part_files })
+    }
+}
+
+/// The parts that need a file, by its name with or without a hash: `part.etcd.redis-1a2b.wasm`.
+pub(crate) fn parts_of(file: &str) -> Vec<&str> {
+    let stem = file.strip_prefix("part.").and_then(|it| it.strip_suffix(".wasm"));
+    let parts = stem.and_then(|stem| stem.split('-').next());
+    parts.into_iter().flat_map(|parts| parts.split('.')).collect()
 }
 
 fn generate_bindings(profile: Profile, wasm: &Path) -> TaskResult<Bindings> {
     let folder = target_folder().join("bound");
+    clear(&folder)?;
     let mut bindgen = cargo(&["run", "--package", "synod-bindgen", "--"]);
-    bindgen.args([wasm, &folder]).args((profile == Profile::Release).then_some("--no-names"));
     let estimate = "a minute the first time, then seconds";
+    if profile == Profile::Release {
+        let main = folder.join(wasm.file_name().expect("the path names a file"));
+        let mut split = cargo(&["run", "--package", "synod-split", "--"]);
+        run_with_progress(split.args([wasm, &main, &folder]), "Splitting the page", estimate)?;
+        bindgen.args([&main, &folder]).arg("--split");
+    } else {
+        bindgen.args([wasm, &folder]);
+    }
     run_with_progress(&mut bindgen, "Generating the JavaScript bindings", estimate)?;
-    Ok(Bindings { glue: read(&folder.join(GLUE))?, wasm: read_bytes(&folder.join(WASM))? })
+    let bindings = Bindings::read(&folder)?;
+    Ok(Bindings { glue: with_part_loaders(&bindings.glue)?, ..bindings })
+}
+
+/// Replaces the splitter's loaders, if the bindings import them, by `web/shell/parts.js`. They fetch
+/// files under fixed names, which suits neither hashed names, nor the single file, nor the worker.
+fn with_part_loaders(glue: &str) -> TaskResult<String> {
+    let replace_import = |line: &str| {
+        let import = line.strip_prefix("import * as ");
+        match import.and_then(|it| it.split_once(" from \"./__wasm_split.js\"")) {
+            Some((name, _)) => format!("const {name} = partLoaders();\n"),
+            None => format!("{line}\n"),
+        }
+    };
+    let glue: String = glue.lines().map(replace_import).collect();
+    Ok(glue + &read(&root().join("web/shell/parts.js"))?)
 }
 
 /// Writes the page with its assets, and the single-file version.
@@ -134,6 +192,7 @@ fn finish(page: &str, bindings: &Bindings, folder: &Path) -> TaskResult {
             Some((_, "js")) => "text/javascript",
             Some((_, "css")) => "text/css",
             Some((_, "woff")) => "font/woff",
+            Some((_, "json")) => "application/json",
             Some((_, "txt")) => "text/plain",
             _ => "application/wasm",
         };
@@ -152,11 +211,15 @@ fn assemble(
     let glue = emit(GLUE, bindings.glue.as_bytes())?;
     let wasm = emit(WASM, &bindings.wasm)?;
     let font = emit(FONT, &font::woff())?;
+    let titles = emit(TITLES, titles::json()?.as_bytes())?;
+    let parts = format!("data-parts='{}'", list_parts(bindings, &mut emit)?);
     let bytes = format!("data-wasm-bytes=\"{}\"", bindings.wasm.len());
     let mut page = bundle_styles(page, &mut emit)?
         .replace(&format!("\"{GLUE}\""), &format!("\"{glue}\""))
         .replace(&format!("\"{WASM}\""), &format!("\"{wasm}\""))
         .replace(&format!("\"{FONT}\""), &format!("\"{font}\""))
+        .replace(&format!("\"{TITLES}\""), &format!("\"{titles}\""))
+        .replace("data-parts=\"\"", &parts)
         .replace("data-wasm-bytes=\"\"", &bytes);
     while let Some((_, rest)) = page.split_once("\"web/") {
         let path = rest.split('"').next().unwrap_or_default();
@@ -165,6 +228,19 @@ fn assemble(
         page = page.replace(&format!("\"web/{path}\""), &format!("\"{url}\""));
     }
     Ok(page)
+}
+
+/// Emits the files of the parts, and returns their list as JSON, for `web/shell/downloads.js`.
+fn list_parts(
+    bindings: &Bindings,
+    emit: &mut impl FnMut(&str, &[u8]) -> TaskResult<String>,
+) -> TaskResult<String> {
+    let mut files = Vec::new();
+    for (name, content) in &bindings.part_files {
+        let (url, bytes, parts) = (emit(name, content)?, content.len(), parts_of(name));
+        files.push(format!(r#"{{"url":"{url}","bytes":{bytes},"parts":{parts:?}}}"#));
+    }
+    Ok(format!("[{}]", files.join(",")))
 }
 
 /// The page with one style sheet in place of all of them, because each request delays the start.
@@ -218,7 +294,8 @@ mod tests {
     #[test]
     fn every_asset_gets_one_url() {
         let page = read(&root().join("index.html")).unwrap();
-        let bindings = Bindings { glue: "glue".to_owned(), wasm: vec![1, 2, 3] };
+        let part_files = vec![("part.a.b.wasm".to_owned(), vec![4, 5])];
+        let bindings = Bindings { glue: "glue".to_owned(), wasm: vec![1, 2, 3], part_files };
         let mut names = Vec::new();
         let page = assemble(&page, &bindings, |name, content| {
             assert!(!content.is_empty(), "{name}");
@@ -233,6 +310,8 @@ mod tests {
         let attributes = "data-wasm=\"./at/synod-web_bg.wasm\" data-wasm-bytes=\"3\"";
         assert!(page.contains(attributes), "{page}");
         assert!(page.contains("href=\"./at/style.css\"") && !page.contains("\"web/"), "{page}");
+        let parts = r#"data-parts='[{"url":"./at/part.a.b.wasm","bytes":2,"parts":["a", "b"]}]'"#;
+        assert!(page.contains(parts), "{page}");
         let count = names.len();
         names.sort();
         names.dedup();

@@ -1,45 +1,76 @@
 //! The download size of the page, gzipped as common hosts serve it.
 
+use std::collections::BTreeSet;
 use std::path::Path;
 
 use miniz_oxide::deflate::compress_to_vec;
 
 use crate::shell::{TaskResult, failure, files_below, read_bytes};
-use crate::site::SINGLE_FILE;
+use crate::site::{SINGLE_FILE, parts_of};
 
-/// The size budget of the site, in bytes.
-pub(crate) const SITE_MAX: usize = 3_000_000;
+/// The budget for the download before the home page moves, in bytes.
+pub(crate) const HOME_MAX: usize = 2_100_000;
+/// The same for a link to a run of any system.
+pub(crate) const LINK_MAX: usize = 2_600_000;
 
 /// The header and the checksum that gzip puts around a deflated file.
 const GZIP_FRAME: usize = 18;
 /// The highest compression level that hosts use.
 const LEVEL: u8 = 9;
 
-/// The gzipped size of a built site in total and by file, largest first. The single-file page is
-/// excluded, because visitors do not download it.
-pub(crate) fn gzipped_sizes(site: &Path) -> TaskResult<(usize, Vec<(String, usize)>)> {
-    let mut files = Vec::new();
-    for file in files_below(site)? {
-        let name = file.strip_prefix(site).expect("the file is below the site");
-        if name != Path::new(SINGLE_FILE) {
-            let bytes = compress_to_vec(&read_bytes(&file)?, LEVEL).len() + GZIP_FRAME;
-            files.push((name.display().to_string(), bytes));
+/// The name and gzipped size of each file of a built site, largest first.
+pub(crate) struct Sizes(Vec<(String, usize)>);
+
+impl Sizes {
+    /// Measures a site without the single-file page, which visitors do not download.
+    pub(crate) fn of(site: &Path) -> TaskResult<Self> {
+        let mut files = Vec::new();
+        for file in files_below(site)? {
+            let name = file.strip_prefix(site).expect("the file is below the site");
+            if name != Path::new(SINGLE_FILE) {
+                let bytes = compress_to_vec(&read_bytes(&file)?, LEVEL).len() + GZIP_FRAME;
+                files.push((name.display().to_string(), bytes));
+            }
         }
+        files.sort_by_key(|(_, bytes)| std::cmp::Reverse(*bytes));
+        Ok(Self(files))
     }
-    files.sort_by_key(|(_, bytes)| std::cmp::Reverse(*bytes));
-    Ok((files.iter().map(|(_, bytes)| bytes).sum(), files))
+
+    /// The download before the home page moves: every file that belongs to no part.
+    pub(crate) fn home(&self) -> usize {
+        self.sum(<[&str]>::is_empty)
+    }
+
+    /// The largest download before a run of one system moves.
+    pub(crate) fn link(&self) -> usize {
+        let parts: BTreeSet<&str> = self.0.iter().flat_map(|(name, _)| parts_of(name)).collect();
+        let sizes = parts.iter().map(|part| self.sum(|parts| parts.contains(part)));
+        self.home() + sizes.max().unwrap_or(0)
+    }
+
+    /// The total size of the files that are chosen by the parts that need them.
+    fn sum<'a>(&'a self, is_chosen: impl Fn(&[&'a str]) -> bool) -> usize {
+        self.0.iter().filter(|(name, _)| is_chosen(&parts_of(name))).map(|(_, bytes)| bytes).sum()
+    }
 }
 
-/// Prints the size of each file of a built site. Fails if the total exceeds the budget.
+/// Prints the size of each file of a built site. Fails if a first download exceeds its budget.
 pub(crate) fn check(site: &Path) -> TaskResult {
-    let (total, files) = gzipped_sizes(site)?;
-    for (name, bytes) in &files {
+    let sizes = Sizes::of(site)?;
+    for (name, bytes) in &sizes.0 {
         println!("  {:>7.1} kB  {name}", kilobytes(*bytes));
     }
-    let [total_kb, limit_kb] = [total, SITE_MAX].map(kilobytes);
-    println!("  {total_kb:>7.1} kB  total (gzip); the limit is {limit_kb:.0} kB");
-    if SITE_MAX < total {
-        return failure(format!("the gzipped site is {total} bytes; the limit is {SITE_MAX}"));
+    println!("  {:>7.1} kB  total (gzip)", kilobytes(sizes.sum(|_| true)));
+    let budgets = [
+        ("the home page", sizes.home(), HOME_MAX),
+        ("a run of any system", sizes.link(), LINK_MAX),
+    ];
+    for (what, bytes, limit) in budgets {
+        let [size_kb, limit_kb] = [bytes, limit].map(kilobytes);
+        println!("  {size_kb:>7.1} kB  before {what} moves; the limit is {limit_kb:.0} kB");
+        if limit < bytes {
+            return failure(format!("{what} needs {bytes} bytes, gzipped; the limit is {limit}"));
+        }
     }
     Ok(())
 }
@@ -48,4 +79,22 @@ pub(crate) fn check(site: &Path) -> TaskResult {
 #[expect(clippy::cast_precision_loss, reason = "shown with one decimal")]
 pub(crate) fn kilobytes(bytes: usize) -> f64 {
     bytes as f64 / 1000.0
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn link_needs_largest_part_with_shared_files() {
+        let files = [
+            ("index.html", 1000),
+            ("part.a-0f.wasm", 100),
+            ("part.b-0f.wasm", 90),
+            ("part.b.c-0f.wasm", 20),
+            ("part.c-0f.wasm", 5),
+        ];
+        let sizes = Sizes(files.map(|(name, bytes)| (name.to_owned(), bytes)).into());
+        assert_eq!((sizes.home(), sizes.link()), (1000, 1110));
+    }
 }

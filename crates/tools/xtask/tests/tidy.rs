@@ -61,6 +61,7 @@ const DEPENDENCIES: &[(&str, &[&str])] = &[
     ),
     ("bindgen", &[]),
     ("page-server", &[]),
+    ("split", &[]),
     ("test-net", &["protocol"]),
     ("test-tier", &[]),
     ("xtask", &["page-server"]),
@@ -324,6 +325,25 @@ fn generic_code_names_no_system() {
                     errors.push(format!("{}:{number}: {name} belongs to its crates", file.path));
                 }
             }
+        }
+    }
+    assert_no_errors(&errors);
+}
+
+/// One use of `SYSTEMS` would link every system into the main module of the page.
+#[test]
+fn page_does_not_link_all_systems() {
+    let mut errors = Vec::new();
+    for file in sources().iter().filter(|file| file.ends_with(&[".rs"])) {
+        let is_page = file.path.starts_with("web/") || file.is_in("systems/catalog");
+        let (code, _) = file.text.split_once("#[cfg(test)]").unwrap_or((&file.text, ""));
+        let uses_list = |line: &str| line.contains("SYSTEMS") && !line.starts_with("pub use");
+        if is_page
+            && !file.ends_with(&["tests.rs", "src/systems.rs"])
+            && code.lines().any(uses_list)
+        {
+            errors
+                .push(format!("{}: use `LISTINGS` or `loaded_systems`, not `SYSTEMS`", file.path));
         }
     }
     assert_no_errors(&errors);

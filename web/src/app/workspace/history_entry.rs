@@ -30,6 +30,11 @@ impl HistoryEntry {
     pub(crate) fn of_fragment(fragment: String) -> Self {
         Self { fragment, ..Self::default() }
     }
+
+    /// Its link and its files.
+    pub(crate) fn into_texts(self) -> impl Iterator<Item = String> {
+        [Some(self.fragment), self.deck, self.runs].into_iter().flatten()
+    }
 }
 
 impl Workspace {

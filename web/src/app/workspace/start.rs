@@ -1,6 +1,6 @@
 //! Builds the workspace with which the page starts.
 
-use catalog::SYSTEMS;
+use catalog::DEFAULT_SYSTEM;
 use catalog::links::Links;
 use playback::Seek;
 use run_format::deck::link::parameter;
@@ -101,7 +101,7 @@ fn linked_run(fragment: &str, fx: &mut Effects) -> Option<Run> {
 /// The default run at its first message, so that a visitor sees movement at once.
 fn default_run() -> Run {
     let mut run =
-        Run::open((SYSTEMS[0].default_run)(), Origin::Page).expect("the default run is valid");
+        Run::open((DEFAULT_SYSTEM.default_run)(), Origin::Page).expect("the default run is valid");
     for _ in 0..SKIPPED_STEPS_MAX {
         if !run.simulation.frame(Window::default()).scene.packets.is_empty() {
             break;

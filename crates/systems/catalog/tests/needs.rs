@@ -1,0 +1,52 @@
+//! The systems that the page loads before it opens a link or a file.
+
+use run_format::{deck, pair};
+use synod_catalog::decks::{COURSE, Runs};
+use synod_catalog::{LISTINGS, SYSTEMS, scenarios, systems_of_text};
+
+fn names(text: &str) -> Vec<&'static str> {
+    systems_of_text(text).iter().map(|system| system.name).collect()
+}
+
+/// The systems of these runs, in the order of the catalog.
+fn systems(runs: &[Runs]) -> Vec<&'static str> {
+    let all = || runs.iter().flat_map(|runs| std::iter::once(&runs.first).chain(&runs.second));
+    SYSTEMS.iter().map(|it| it.name).filter(|name| all().any(|run| run.system == *name)).collect()
+}
+
+#[test]
+fn scenario_needs_its_systems_in_every_form() {
+    for scenario in scenarios() {
+        let runs = Runs::of_scenario(scenario);
+        let link = format!("#{}", pair::encode_optional(&runs.first, runs.second.as_ref()));
+        let expected = systems(&[runs]);
+        for text in [scenario.toml, &link, &format!("#scenario={}&lecture=on", scenario.slug)] {
+            assert_eq!(names(text), expected, "{}", scenario.slug);
+        }
+    }
+}
+
+#[test]
+fn deck_needs_systems_of_all_slides() {
+    for built_in in COURSE {
+        let deck = built_in.deck();
+        let runs: Vec<Runs> = deck.slides.iter().filter_map(|it| Runs::of(it).unwrap()).collect();
+        let named = format!("#deck={}&slide=2", built_in.name);
+        let link = deck::link::encode(&deck).map(|link| format!("#{link}"));
+        for text in [built_in.toml, &named].into_iter().chain(link.as_deref()) {
+            assert_eq!(names(text), systems(&runs), "{}", built_in.name);
+        }
+    }
+}
+
+#[test]
+fn broken_link_needs_nothing() {
+    for text in ["", "#s=1.broken", "#scenario=unknown", "#deck=unknown"] {
+        assert_eq!(names(text), [""; 0], "{text}");
+    }
+}
+
+#[test]
+fn unknown_file_needs_every_recogniser() {
+    assert_eq!(names("tickTime=2000\ninitLimit=10\n").len(), LISTINGS.len());
+}

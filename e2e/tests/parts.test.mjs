@@ -1,0 +1,156 @@
+// The split page: a link loads only its own systems, the others follow, and a failed download loses nothing.
+
+import assert from "node:assert/strict";
+import { after, before, test } from "node:test";
+import { api, axe, isReady, start } from "../lib/synod.mjs";
+import { eventually } from "../lib/wait.mjs";
+
+const PART_FILES = "**/part.*.wasm";
+const SYSTEMS = ["zookeeper", "etcd", "paxos", "multipaxos", "pbft", "redis", "registry"];
+
+let synod;
+before(async () => {
+  synod = await start();
+});
+after(() => synod.stop());
+
+/** Opens the page with Save-Data, so that it fetches a part only when it needs one. `page.parts` lists those files. */
+function openSaving({ prepare, ...options } = {}) {
+  const saveData = () => Object.defineProperty(navigator, "connection", { value: { saveData: true } });
+  return synod.openPage({
+    ...options,
+    prepare: async (page) => {
+      page.parts = [];
+      page.on("request", (request) => page.parts.push(...(request.url().match(/part\.[a-z.]+/) ?? [])));
+      await page.addInitScript(saveData);
+      await prepare?.(page);
+    },
+  });
+}
+
+/** Holds back the matching requests until the returned function is called. */
+async function hold(page, pattern) {
+  let resolve;
+  const promise = new Promise((done) => (resolve = done));
+  await page.route(pattern, (route) => promise.then(() => route.continue()));
+  return resolve;
+}
+
+const dialog = (page) => page.locator("dialog.download");
+const system = (page) => page.locator("#system-field");
+const file = (name) => `system = "${name}"\ntitle = "A run of ${name}"\n`;
+
+test("with Save-Data, the home page fetches no part, and a link only its own", async () => {
+  const home = await openSaving();
+  assert.deepEqual(home.parts, []);
+  await home.done();
+  const page = await openSaving({ hash: "scenario=first-put" });
+  assert.equal(await system(page).inputValue(), "etcd");
+  assert.ok(page.parts.includes("part.etcd"), `${page.parts}`);
+  assert.deepEqual(page.parts.filter((name) => !name.includes(".etcd")), []);
+  await page.done();
+});
+
+test("after the idle download, every system and the gallery work offline", async () => {
+  const page = await synod.openPage();
+  assert.equal(await page.locator("html").getAttribute("data-parts"), "all");
+  await page.context().setOffline(true);
+  for (const name of SYSTEMS) {
+    await system(page).selectOption(name);
+    await eventually.equal(() => system(page).inputValue(), name);
+    assert.equal((await api(page).step()).ok, true);
+  }
+  await page.keyboard.press("Escape");
+  await page.keyboard.press("g");
+  await page.waitForSelector(".gallery-card");
+  await page.done();
+});
+
+test("the calls of a script wait for a part, and keep their order", async () => {
+  const [page, whole] = [await openSaving(), await synod.openPage()];
+  const play = async (text) => {
+    const [opened] = await Promise.all([window.synod.open(text), window.synod.pause(), window.synod.seek(900000)]);
+    return [opened.ok, window.synod.state().at_us, window.synod.digest()];
+  };
+  for (const name of SYSTEMS) {
+    const result = await page.evaluate(play, file(name));
+    assert.deepEqual(result, [true, 900000, (await whole.evaluate(play, file(name)))[2]], name);
+  }
+  await Promise.all([page.done(), whole.done()]);
+});
+
+test("the gallery, a comparison and a link in the address bar wait for their parts", async () => {
+  const page = await openSaving();
+  await page.evaluate(() => (location.hash = "scenario=first-put"));
+  await eventually.equal(() => system(page).inputValue(), "etcd");
+  await page.keyboard.press("g");
+  await page.locator(".gallery-section").last().locator("summary").click();
+  await page.locator(".gallery-card", { hasText: /ZooKeeper/ }).last().click();
+  await eventually.ok(async () => (await api(page).state()).beside);
+  await page.done();
+});
+
+test("a failed part keeps the run, and can be cancelled or tried again", async () => {
+  const page = await openSaving({ prepare: (page) => page.route(PART_FILES, (route) => route.abort()) });
+  await api(page).pause();
+  await api(page).inject("crash s1");
+  const digest = await api(page).digest();
+  assert.deepEqual(await api(page).open(file("redis")), { ok: false, error: "Redis did not load. Check your connection" });
+
+  await system(page).selectOption("redis");
+  await eventually.match(() => dialog(page).innerText(), /Could not load Redis\. Check your connection/);
+  assert.deepEqual(await dialog(page).getByRole("button").allInnerTexts(), ["Try again", "Cancel"]);
+  assert.deepEqual(await axe(page), []);
+  await page.keyboard.press("Escape");
+  await eventually.equal(() => system(page).inputValue(), "raft");
+  assert.equal(await api(page).digest(), digest);
+
+  await system(page).selectOption("redis");
+  await dialog(page).getByText("Try again", { exact: true }).waitFor();
+  await page.unroute(PART_FILES);
+  await page.keyboard.press("Enter");
+  await eventually.notEqual(() => api(page).digest(), digest);
+  assert.equal(await dialog(page).count(), 0);
+  await page.abandon();
+});
+
+test("after a new deployment, a reload keeps the run and opens a waiting link", async () => {
+  const page = await openSaving();
+  const reloadAfter = async (request) => {
+    await page.route(PART_FILES, (route) => route.fulfill({ status: 404 }));
+    await request();
+    await eventually.match(() => dialog(page).innerText(), /has probably been updated/);
+    await page.unroute(PART_FILES);
+    await Promise.all([page.waitForEvent("load"), dialog(page).getByRole("button", { name: "Reload" }).dispatchEvent("click")]);
+    await isReady(page);
+  };
+  await api(page).pause();
+  await api(page).inject("crash s1");
+  const digest = await api(page).digest();
+  await reloadAfter(() => system(page).selectOption("redis"));
+  assert.equal(await api(page).digest(), digest);
+  await reloadAfter(() => page.evaluate(() => (location.hash = "scenario=first-put")));
+  assert.equal(await system(page).inputValue(), "etcd");
+  await page.abandon();
+});
+
+test("the loading screen shows a link's title, and tries a failed part again", async () => {
+  let release;
+  const prepare = async (page) => {
+    release = await hold(page, "**/synod-web_bg*");
+    await page.route(PART_FILES, (route) => route.abort());
+  };
+  const page = await openSaving({ hash: "deck=pbft", ready: false, prepare });
+  await eventually.match(() => page.locator("#shell-link-title").innerText(), /^PBFT/);
+  release();
+  await eventually.match(() => page.locator("#shell-progress").innerText(), /Could not load .*PBFT/);
+  await page.unroute(PART_FILES);
+  release = await hold(page, "**/part.consensus-*");
+  await page.getByRole("button", { name: "Try again" }).click();
+  await eventually.match(() => page.locator("#shell-progress").innerText(), /^Loading .*PBFT/);
+  assert.ok((await page.locator("#shell-bar").evaluate((bar) => bar.value)) < 1);
+  release();
+  await isReady(page);
+  await eventually.match(() => page.title(), /^PBFT/);
+  await page.abandon();
+});

@@ -1,0 +1,199 @@
+// Downloads the parts of the release page: at once when the program needs one, and the others when the page is idle.
+
+/** The longest that a busy page delays the download of the other parts. */
+const IDLE_MS_MAX = 300;
+/** A download that takes less than this shows no dialog. */
+const DIALOG_AFTER_MS = 200;
+/** A list of more systems than this is not spelled out. */
+const TITLES_MAX = 3;
+
+/**
+ * @typedef {object} PartFile
+ * @property {string} url
+ * @property {number} bytes its size without compression
+ * @property {string[]} parts the parts that need it
+ * @property {number} [received] how many bytes have arrived
+ * @property {Promise<WebAssembly.Module>} [module] set unless the last attempt failed
+ */
+
+/**
+ * @typedef {(url: string, bytes: number, onProgress: (received: number) => void) => Promise<WebAssembly.Module>} Compile
+ * @typedef {(name: string, modules: WebAssembly.Module[]) => Promise<void>} AddPart
+ */
+
+export class Downloads {
+  /**
+   * The modules of each part that is ready, for the worker.
+   * @type {Map<string, WebAssembly.Module[]>}
+   */
+  ready = new Map();
+  #files;
+  #compile;
+  #addPart;
+  #onProgress = () => {};
+
+  /**
+   * @param {PartFile[]} files none if the page is not split
+   * @param {Compile} compile
+   * @param {AddPart} addPart
+   */
+  constructor(files, compile, addPart) {
+    [this.#files, this.#compile, this.#addPart] = [files, compile, addPart];
+  }
+
+  /** Fetches all parts when the page is idle, so that it works offline, unless the user has asked to save data. */
+  prefetch() {
+    const parts = new Set(this.#files.flatMap((file) => file.parts));
+    const loadAll = async () => {
+      // One at a time, which leaves bandwidth for a part that the user waits for.
+      for (const part of parts) {
+        // A failure is reported if the part is ever needed.
+        await this.#loadPart(part).catch(() => {});
+      }
+      document.documentElement.dataset.parts = this.ready.size === parts.size ? "all" : "some";
+    };
+    if (navigator.connection?.saveData && this.ready.size < parts.size) {
+      document.documentElement.dataset.parts = "some";
+      return;
+    }
+    addEventListener("online", loadAll);
+    // Safari has no idle callbacks.
+    const whenIdle = window.requestIdleCallback ?? ((callback) => setTimeout(callback, IDLE_MS_MAX));
+    whenIdle(loadAll, { timeout: IDLE_MS_MAX });
+  }
+
+  /**
+   * Loads parts for the program. Rejects if the user cancels, or for a script if the download fails.
+   * @param {string[]} parts
+   * @param {string[]} titles the systems that are needed
+   * @param {"launch" | "user" | "script"} requester see `web/src/ports/parts.rs`
+   * @returns {Promise<void>}
+   */
+  async load(parts, titles, requester) {
+    const loadAll = () => Promise.all(parts.map((part) => this.#loadPart(part)));
+    if (requester === "script") {
+      await loadAll();
+      return;
+    }
+    const view = requester === "launch" ? launchView() : dialogView();
+    const files = this.#files.filter((file) => file.parts.some((part) => parts.includes(part)));
+    const total = (size) => files.reduce((sum, file) => sum + (file[size] ?? 0), 0);
+    this.#onProgress = () => view.showProgress(total("received") / total("bytes"));
+    try {
+      for (;;) {
+        view.showLoading(`Loading ${describe(titles)}…`);
+        this.#onProgress();
+        const error = await Promise.race([loadAll().then(() => null, (error) => error), view.cancelled]);
+        if (!error) {
+          return;
+        }
+        await Promise.race([view.showFailure(`Could not load ${describe(titles)}.`, error), view.cancelled]);
+      }
+    } finally {
+      this.#onProgress = () => {};
+      view.close();
+    }
+  }
+
+  async #loadPart(part) {
+    const files = this.#files.filter((file) => file.parts.includes(part));
+    const modules = await Promise.all(files.map((file) => this.#fetch(file)));
+    await this.#addPart(part, modules);
+    this.ready.set(part, modules);
+  }
+
+  /** @param {PartFile} file */
+  #fetch(file) {
+    const onProgress = (received) => {
+      file.received = received;
+      this.#onProgress();
+    };
+    file.module ??= this.#compile(file.url, file.bytes, onProgress).catch((error) => {
+      [file.module, file.received] = [undefined, 0];
+      throw error;
+    });
+    return file.module;
+  }
+}
+
+/** @param {string[]} titles */
+function describe(titles) {
+  const unique = [...new Set(titles)];
+  return unique.length <= TITLES_MAX ? new Intl.ListFormat("en-GB").format(unique) : `${unique.length} more systems`;
+}
+
+/** The loading screen, before the page has started. There is nothing to return to, so it cannot be cancelled. */
+function launchView() {
+  const part = (id) => document.getElementById(id);
+  const view = downloadView({ status: part("shell-progress"), bar: part("shell-bar"), buttons: part("shell-buttons") });
+  return { ...view, cancelled: new Promise(() => {}), close() {} };
+}
+
+/** A modal dialog above the page and its own dialogs. */
+function dialogView() {
+  const dialog = document.getElementById("shell-download").content.firstElementChild.cloneNode(true);
+  const [status, bar, buttons, cancel] = ["p", "progress", "span", "button"].map((name) => dialog.querySelector(name));
+  const view = downloadView({ status, bar, buttons });
+  const cancelled = new Promise((_, reject) => dialog.addEventListener("close", () => reject(new Error("cancelled"))));
+  cancelled.catch(() => {});
+  cancel.addEventListener("click", () => dialog.close());
+  // The page's shortcuts must not act behind the dialog.
+  dialog.addEventListener("keydown", (event) => event.stopPropagation());
+  const open = () => {
+    if (!dialog.isConnected) {
+      document.getElementById("shell").append(dialog);
+      dialog.showModal();
+    }
+  };
+  const timer = setTimeout(open, DIALOG_AFTER_MS);
+  return {
+    ...view,
+    cancelled,
+    showFailure(text, error) {
+      open();
+      return view.showFailure(text, error).then(() => cancel.focus());
+    },
+    close() {
+      clearTimeout(timer);
+      dialog.close();
+      dialog.remove();
+    },
+  };
+}
+
+/**
+ * Shows a download in these elements.
+ * @param {{ status: HTMLElement, bar: HTMLProgressElement, buttons: HTMLElement }} elements
+ */
+function downloadView({ status, bar, buttons }) {
+  const addButton = (label, onClick) => {
+    const button = Object.assign(document.createElement("button"), { type: "button", className: "button" });
+    button.append(label);
+    button.addEventListener("click", onClick);
+    return buttons.appendChild(button);
+  };
+  return {
+    showLoading(text) {
+      [status.textContent, bar.hidden] = [text, false];
+      buttons.replaceChildren();
+    },
+    showProgress(fraction) {
+      bar.value = fraction;
+    },
+    /** Resolves when the user asks for another attempt. */
+    showFailure(text, error) {
+      // A reload without a connection would lose the page, so it is offered only if the site has answered.
+      const advice = error.isMissing
+        ? "The site has probably been updated. Reload the page; your work is kept."
+        : "Check your connection and try again.";
+      [status.textContent, bar.hidden] = [`${text} ${advice}`, true];
+      return new Promise((retry) => {
+        if (error.isMissing) {
+          addButton("Reload", () => location.reload());
+        }
+        addButton("Try again", retry);
+        buttons.firstElementChild.focus();
+      });
+    },
+  };
+}

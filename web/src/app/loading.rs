@@ -1,0 +1,142 @@
+//! Holds a message back until the systems that it may open have loaded.
+//!
+//! The release page fetches most systems after it has started: see [`catalog::Listing`].
+//!
+//! Invariant: the systems of the open runs and of the open deck have loaded. Only a message that
+//! leads to other runs has to wait, and [`needed_systems`] lists those.
+
+use catalog::{LISTINGS, Listing, systems_of_deck, systems_of_text};
+use yew::html::Scope;
+
+use super::deck::enclosing_deck;
+use super::{App, Msg, Workspace, api, history};
+use crate::intent::{Action, ComparisonIntent, Intent, Variation};
+use crate::ports::api::Request;
+use crate::ports::parts::{self, Requester};
+
+type Systems = Vec<&'static Listing>;
+
+/// Calls `start` once the systems that the page's address and history entry name have loaded.
+pub(crate) fn when_ready(start: fn()) {
+    let missing = missing(|| systems_of_texts(&history::launch_texts()));
+    if missing.is_empty() {
+        start();
+    } else {
+        // The address may change in the meantime. If the download fails, the shell reports that.
+        let on_done = move |has_loaded| {
+            if has_loaded {
+                when_ready(start);
+            }
+        };
+        parts::load(&missing, Requester::Launch, &on_done.into());
+    }
+}
+
+/// The messages that wait for a download.
+#[derive(Default)]
+pub(super) struct Loading {
+    /// The message that needs the download, and the calls of `window.synod` that came after it.
+    waiting: Vec<Msg>,
+}
+
+impl Loading {
+    /// Returns the message if it can be handled now, and otherwise keeps it for later.
+    pub(super) fn admit(
+        &mut self,
+        msg: Msg,
+        workspace: &Workspace,
+        link: &Scope<App>,
+    ) -> Option<Msg> {
+        let is_call = matches!(msg, Msg::ApiCall(..));
+        let missing = missing(|| needed_systems(&msg, workspace));
+        // The calls of a script keep their order.
+        let is_ready = missing.is_empty() && (self.waiting.is_empty() || !is_call);
+        if is_ready {
+            return Some(msg);
+        }
+        if self.waiting.is_empty() {
+            let requester = if is_call { Requester::Script } else { Requester::User };
+            parts::load(&missing, requester, &link.callback(Msg::PartsLoaded));
+        }
+        self.waiting.push(msg);
+        None
+    }
+
+    /// Returns the waiting messages, after the download has succeeded.
+    pub(super) fn resume(&mut self) -> Vec<Msg> {
+        std::mem::take(&mut self.waiting)
+    }
+
+    /// Drops the waiting messages that still lack a system, and returns the others.
+    pub(super) fn give_up(&mut self, workspace: &Workspace) -> Vec<Msg> {
+        let mut waiting = self.resume();
+        waiting.retain(|msg| {
+            let missing = missing(|| needed_systems(msg, workspace));
+            if let (Msg::ApiCall(_, reply), [system, ..]) = (msg, missing.as_slice()) {
+                let error = format!("{} did not load. Check your connection", system.title);
+                api::resolve(reply, Err(error));
+            }
+            missing.is_empty()
+        });
+        waiting
+    }
+}
+
+/// Those of the needed systems that have not loaded.
+fn missing(needed: impl FnOnce() -> Systems) -> Systems {
+    // Finding the needed systems may parse a whole deck.
+    if catalog::loaded_systems().count() == LISTINGS.len() {
+        return Vec::new();
+    }
+    needed().into_iter().filter(|system| system.entry().is_none()).collect()
+}
+
+/// The systems that handling a message may open.
+fn needed_systems(msg: &Msg, workspace: &Workspace) -> Systems {
+    if let Msg::Intent(intent) | Msg::PaneIntent(_, intent) = msg {
+        systems_of_intent(intent, workspace)
+    } else if let Msg::ApiCall(Request::Open(text), _) | Msg::FileRead(Ok(text)) = msg {
+        systems_of_text(text)
+    } else if matches!(msg, Msg::Navigated) {
+        systems_of_texts(&history::navigation_texts())
+    } else {
+        Vec::new()
+    }
+}
+
+fn systems_of_intent(intent: &Intent, workspace: &Workspace) -> Systems {
+    if let Intent::System(name)
+    | Intent::Comparison(ComparisonIntent::Compare(Variation::System(name))) = intent
+    {
+        catalog::listing(name).into_iter().collect()
+    } else if let Intent::Open(text) = intent {
+        systems_of_text(text)
+    } else if let Intent::Do(action) = intent {
+        systems_of_action(*action, workspace)
+    } else {
+        Vec::new()
+    }
+}
+
+fn systems_of_action(action: Action, workspace: &Workspace) -> Systems {
+    use Action::{AddToDeck, Bugs, DeckEditor, EditOpenDeck, Editor, Experiments, Gallery};
+    // These dialogs show or open the runs of any system.
+    if matches!(
+        action,
+        Gallery | Bugs | Experiments | Editor | DeckEditor | AddToDeck | EditOpenDeck
+    ) || action == Action::Overview && workspace.deck.is_none()
+    {
+        LISTINGS.iter().collect()
+    } else if workspace.view.is_lecture
+        && workspace.deck.is_none()
+        && let Some((deck, _)) = enclosing_deck(action, &workspace.session)
+    {
+        systems_of_deck(&deck)
+    } else {
+        Vec::new()
+    }
+}
+
+fn systems_of_texts(texts: &[String]) -> Systems {
+    texts.iter().flat_map(|text| systems_of_text(text)).collect()
+}
