@@ -12,7 +12,7 @@ const server = await serve();
 const browser = await launch();
 const page = await browser.newPage({ viewport: { width: 1280, height: 800 } });
 await page.goto(server.url);
-await page.waitForFunction(() => window.synod?.state);
+await page.waitForFunction(() => document.documentElement.dataset.parts);
 const times = await page.evaluate(
   async ([servers, packets, frames]) => {
     const { synod } = window;

@@ -44,7 +44,7 @@ try {
     const run = [...head, "[network]", `delay = "${delay}"`, "[config]", ...config].join("\n");
     const page = await browser.newPage({ viewport: { width: 1280, height: 800 } });
     await page.goto(server.url);
-    await page.waitForFunction(() => window.synod?.state);
+    await page.waitForFunction(() => document.documentElement.dataset.parts);
     const { packets, times } = await page.evaluate(
       async ([run, beginUs, playMs]) => {
         const { synod } = window;
@@ -86,7 +86,7 @@ try {
 async function longestOpening() {
   const page = await browser.newPage({ viewport: { width: 1280, height: 800 } });
   await page.goto(server.url);
-  await page.waitForFunction(() => window.synod?.state);
+  await page.waitForFunction(() => document.documentElement.dataset.parts);
   return page.evaluate(async () => {
     const { synod } = window;
     await synod.open('lab = "raft"\n[config]\nservers = 5\nclients = 2\n');

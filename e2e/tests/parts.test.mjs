@@ -79,13 +79,14 @@ test("the calls of a script wait for a part, and keep their order", async () => 
   await Promise.all([page.done(), whole.done()]);
 });
 
-test("the gallery, a comparison and a link in the address bar wait for their parts", async () => {
+test("a link in the address bar and the gallery wait for their parts", async () => {
   const page = await openSaving();
   await page.evaluate(() => (location.hash = "scenario=first-put"));
   await eventually.equal(() => system(page).inputValue(), "etcd");
   await page.keyboard.press("g");
-  await page.locator(".gallery-section").last().locator("summary").click();
-  await page.locator(".gallery-card", { hasText: /ZooKeeper/ }).last().click();
+  const comparisons = page.locator(".gallery-section", { hasText: "Side by side" });
+  await comparisons.locator("summary").click();
+  await comparisons.locator(".gallery-card").first().click();
   await eventually.ok(async () => (await api(page).state()).beside);
   await page.done();
 });
@@ -95,10 +96,10 @@ test("a failed part keeps the run, and can be cancelled or tried again", async (
   await api(page).pause();
   await api(page).inject("crash s1");
   const digest = await api(page).digest();
-  assert.deepEqual(await api(page).open(file("redis")), { ok: false, error: "Redis did not load. Check your connection" });
+  assert.deepEqual(await api(page).open(file("redis")), { ok: false, error: "Redis locks did not load. Check your connection" });
 
   await system(page).selectOption("redis");
-  await eventually.match(() => dialog(page).innerText(), /Could not load Redis\. Check your connection/);
+  await eventually.match(() => dialog(page).innerText(), /Could not load Redis locks\. Check your connection/);
   assert.deepEqual(await dialog(page).getByRole("button").allInnerTexts(), ["Try again", "Cancel"]);
   assert.deepEqual(await axe(page), []);
   await page.keyboard.press("Escape");

@@ -91,7 +91,7 @@ fn format(_: &mut Context) -> TaskResult {
 }
 
 fn clippy_wasm(_: &mut Context) -> TaskResult {
-    clippy(&["--package", "synod-web", "--target", "wasm32-unknown-unknown"])
+    clippy(&["--package", "synod-web", "--features", "split", "--target", "wasm32-unknown-unknown"])
 }
 
 fn clippy(targets: &[&str]) -> TaskResult {
