@@ -105,7 +105,7 @@ test("a reload keeps the run", async () => {
   const there = await digest();
   await eventually.equal(() => page.evaluate(() => location.hash), await api(page).link(true));
   await page.reload();
-  await page.waitForFunction(() => window.synod !== undefined && !window.synod.state().travelling);
+  await isReady(page);
   assert.equal(await api(page).digest(), there);
   assert.deepEqual(await faults(page), ["s2 is down"]);
   await page.done();

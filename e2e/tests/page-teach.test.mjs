@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { inMenu, openTab } from "../lib/controls.mjs";
 import { QUESTION_DEBOUNCE_MS, betweenFrames, stopped } from "../lib/playback.mjs";
-import { api, start } from "../lib/synod.mjs";
+import { api, isReady, start } from "../lib/synod.mjs";
 import { eventually } from "../lib/wait.mjs";
 
 let synod;
@@ -126,7 +126,7 @@ test("stopping at pause points can be switched on and off, and does not change t
   const jumped = await api(page).digest();
   await page.waitForFunction(() => location.hash.length > 2);
   await page.reload();
-  await page.waitForFunction(() => window.synod !== undefined && !window.synod.state().travelling);
+  await isReady(page);
   await eventually.equal(() => pauses(), true, "the switch is remembered");
   await page.keyboard.press("b");
   await api(page).seek(0);
