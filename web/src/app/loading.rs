@@ -35,7 +35,7 @@ pub(crate) fn when_ready(start: fn()) {
 /// The messages that wait for a download.
 #[derive(Default)]
 pub(super) struct Loading {
-    /// The message that needs the download, and the calls of `window.synod` that came after it.
+    /// The user's latest message that needs a download, and all pending calls of `window.synod`.
     waiting: Vec<Msg>,
 }
 
@@ -57,6 +57,10 @@ impl Loading {
         if self.waiting.is_empty() {
             let requester = if is_call { Requester::Script } else { Requester::User };
             parts::load(&missing, requester, &link.callback(Msg::PartsLoaded));
+        }
+        if !is_call {
+            // An impatient user repeats a key, which must not turn several slides afterwards.
+            self.waiting.retain(|earlier| matches!(earlier, Msg::ApiCall(..)));
         }
         self.waiting.push(msg);
         None
