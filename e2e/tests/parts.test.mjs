@@ -91,6 +91,18 @@ test("a link in the address bar and the gallery wait for their parts", async () 
   await page.done();
 });
 
+test("a key that is repeated during a download acts once", async () => {
+  const page = await openSaving();
+  await page.evaluate(() => {
+    for (let presses = 0; presses < 3; presses += 1) {
+      document.body.dispatchEvent(new KeyboardEvent("keydown", { key: "A", shiftKey: true, bubbles: true }));
+    }
+    return window.synod.settled();
+  });
+  await eventually.match(() => page.locator("#app").innerText(), /Added as slide 1\b/);
+  await page.done();
+});
+
 test("a failed part keeps the run, and can be cancelled or tried again", async () => {
   const page = await openSaving({ prepare: (page) => page.route(PART_FILES, (route) => route.abort()) });
   await api(page).pause();
