@@ -7,10 +7,10 @@ use catalog::{LISTINGS, Listing};
 use view_model::{Frame, SettingForm};
 use yew::{AttrValue, Callback, Event, Html, Properties, function_component, html};
 
-use crate::app::{format_setting};
+use crate::app::format_setting;
 use crate::intent::{Action, ComparisonIntent, Intent, action_info};
 use crate::menu::{checkbox_item, item, use_menu};
-use crate::ports::{events};
+use crate::ports::events;
 use crate::widgets::{ByAddress, button};
 
 /// The id of the system selector.

@@ -181,7 +181,7 @@ mod tests {
     }
 
     #[test]
-    fn replace_swaps_versions() {
+    fn replaced_draft_becomes_other_version() {
         let (store, mut draft) = (MemoryStore::default(), tab());
         store.write("draft.replaced", "old");
         draft.save(&store, "new");

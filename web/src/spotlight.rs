@@ -1,14 +1,14 @@
-//! The spotlight in the DOM: the classes of subjects, their halos, and the tinted names of a sentence.
+//! The spotlight in the DOM: the classes of subjects, their halos, and coloured names in text.
 //!
 //! Whatever can be a subject has `data-subject`, and a name lists its subjects in `data-mentions`.
-//! [`crate::ports::pointing`] links the two.
+//! [`crate::ports::hover_highlight`] links the two.
 
 use playback::spotlight::{Mention, names, references};
 use scene::{Prominence, Scene, Subject};
 use view_model::Sentence;
 use yew::{Html, KeyboardEvent, classes, html};
 
-use crate::ports::pointing;
+use crate::ports::hover_highlight;
 use crate::stage::Slot;
 use crate::widgets::tone_class;
 
@@ -51,7 +51,7 @@ impl Layer {
     }
 }
 
-/// An author's text with its names tinted. They share one tab stop, and arrow keys move among them.
+/// An author's text with coloured names. They share one tab stop, and arrow keys move among them.
 pub(crate) fn caption(text: &str, scenes: &[&Scene]) -> Html {
     let mut mentions: Vec<(Mention, &Scene)> = Vec::new();
     for scene in scenes.iter().copied().filter(|scene| !scene.spotlight.is_empty()) {
@@ -65,16 +65,16 @@ pub(crate) fn caption(text: &str, scenes: &[&Scene]) -> Html {
         }
     }
     mentions.sort_by_key(|(mention, _)| mention.range.start);
-    tinted(text, &mentions, |index| Some(if index == 0 { "0" } else { "-1" }))
+    with_coloured_names(text, &mentions, |index| Some(if index == 0 { "0" } else { "-1" }))
 }
 
-/// A generated sentence with its references tinted. They are no tab stops: the focus on the element
+/// A generated sentence with coloured references. They are no tab stops: the focus on the element
 /// around them points at all of them.
 pub(crate) fn sentence(sentence: &Sentence, scene: &Scene) -> Html {
     let mentions =
         if scene.spotlight.is_empty() { Vec::new() } else { references(sentence, scene) };
     let mentions: Vec<_> = mentions.into_iter().map(|mention| (mention, scene)).collect();
-    tinted(sentence, &mentions, |_| None)
+    with_coloured_names(sentence, &mentions, |_| None)
 }
 
 /// Whether all that a name stands for is in the spotlight. Tints on its context would dilute it.
@@ -82,7 +82,7 @@ fn is_highlighted(mention: &Mention, scene: &Scene) -> bool {
     mention.subjects.iter().all(|it| scene.spotlight.prominence(it) == Prominence::Highlighted)
 }
 
-fn tinted(
+fn with_coloured_names(
     text: &str,
     mentions: &[(Mention, &Scene)],
     tab_index: fn(usize) -> Option<&'static str>,
@@ -90,10 +90,10 @@ fn tinted(
     let (mut parts, mut end) = (Vec::new(), 0);
     for (index, (mention, scene)) in mentions.iter().enumerate() {
         let subjects: Vec<String> = mention.subjects.iter().map(Subject::to_string).collect();
-        let onkeydown = |event: KeyboardEvent| pointing::focus_adjacent_name(&event);
+        let onkeydown = |event: KeyboardEvent| hover_highlight::focus_adjacent_name(&event);
         parts.push(html! { { text[end..mention.range.start].to_owned() } });
         parts.push(html! {
-            <span class={classes!("mention", tone_class(mention.tone(scene)))} data-mentions={subjects.join(pointing::SEPARATOR)}
+            <span class={classes!("mention", tone_class(mention.tone(scene)))} data-mentions={subjects.join(hover_highlight::SEPARATOR)}
                 tabindex={tab_index(index)} {onkeydown}>{ text[mention.range.clone()].to_owned() }</span>
         });
         end = mention.range.end;

@@ -12,7 +12,7 @@ use yew::{Callback, NodeRef};
 use self::frame_loop::FrameLoop;
 use self::scroll::ScrollSync;
 use super::effect::{Derived, Effect, Effects, JobKind};
-use super::paint::Measured;
+use super::paint::MeasuredElement;
 use super::pane_data::Size;
 use super::player::{Motion, Player};
 use super::workspace::Environment;
@@ -25,10 +25,10 @@ use crate::ports::delayed::Delayed;
 use crate::ports::document::{self, OpenDialog};
 use crate::ports::files::{self, FileRead, PngExport};
 use crate::ports::focus::{self, FocusKeeper};
+use crate::ports::hover_highlight::HoverHighlight;
 use crate::ports::job::Job;
 use crate::ports::listener::Listener;
 use crate::ports::media::{self, Theme};
-use crate::ports::pointing::Pointing;
 use crate::ports::{address, clipboard, frames, gauges, keyboard, storage};
 use crate::stage::{LASSO, PointerInput, Slot};
 
@@ -57,10 +57,10 @@ pub(crate) struct Browser {
     pub(super) frames: FrameLoop,
     pub(super) focus: FocusKeeper,
     pub(super) scroll: ScrollSync,
-    pub(super) timeline: Measured,
+    pub(super) timeline: MeasuredElement,
     pub(super) dialog_node: NodeRef,
     pub(super) modal: Option<OpenDialog>,
-    pointing: Pointing,
+    hover_highlight: HoverHighlight,
     jobs: Vec<(JobKind, Job)>,
     notice_timer: Option<Delayed>,
     long_press_timer: Option<Delayed>,
@@ -76,10 +76,10 @@ impl Browser {
             frames: FrameLoop::new(link.callback(Msg::Frame)),
             focus: FocusKeeper::default(),
             scroll: ScrollSync::default(),
-            timeline: Measured::new(TIMELINE_SIZE),
+            timeline: MeasuredElement::new(TIMELINE_SIZE),
             dialog_node: NodeRef::default(),
             modal: None,
-            pointing: Pointing::new(),
+            hover_highlight: HoverHighlight::new(),
             jobs: Vec::new(),
             notice_timer: None,
             long_press_timer: None,
@@ -157,7 +157,7 @@ impl Browser {
     ) {
         self.observe_sizes(workspace);
         self.focus.restore(&FOCUS_FALLBACKS);
-        self.pointing.refresh();
+        self.hover_highlight.refresh();
         if !notice.is_some_and(Notice::expires) {
             self.notice_timer = None;
         } else if self.notice_timer.is_none() {

@@ -11,7 +11,7 @@ use sequence_diagram::{Diagram, Drawing, Heartbeats, Scale, SpanKind, Target, Vi
 use view_model::{Selection, StepInput};
 use yew::NodeRef;
 
-use super::paint::Measured;
+use super::paint::MeasuredElement;
 use super::pane_data::Size;
 use crate::intent::{DiagramIntent, DiagramOption, Direction};
 use crate::ports::diagram_canvas::DiagramCanvas;
@@ -41,7 +41,7 @@ pub(crate) struct DiagramState {
     pub(super) drawing: Drawing,
     /// The checkboxes of the filter.
     pub(super) options: Rc<[FilterOption]>,
-    pub(super) container: Measured,
+    pub(super) container: MeasuredElement,
     pub(super) canvas_node: NodeRef,
     /// The first step of the request to which the messages are limited.
     request: Option<u64>,
@@ -59,7 +59,7 @@ impl DiagramState {
             view: View::new(size, 0, saved),
             drawing: Drawing::default(),
             options: Rc::default(),
-            container: Measured::new(size),
+            container: MeasuredElement::new(size),
             canvas_node: NodeRef::default(),
             request: None,
             window: WINDOW,
@@ -79,7 +79,7 @@ impl DiagramState {
     /// Releases the DOM elements, which are about to be removed or replaced.
     pub(super) fn unmount(&mut self) {
         (self.container, self.canvas, self.painted) =
-            (Measured::new(self.container.size), None, None);
+            (MeasuredElement::new(self.container.size), None, None);
     }
 
     /// Makes the diagram end at the playhead, by appending steps if possible.

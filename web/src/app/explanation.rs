@@ -157,7 +157,7 @@ mod tests {
     }
 
     #[test]
-    fn playing_abandons_test() {
+    fn playing_cancels_cause_test() {
         let (mut page, fx) = (explaining(), &mut Effects::default());
         page.session.play();
         fx.invalidate(Derived::Panels);

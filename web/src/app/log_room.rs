@@ -33,7 +33,7 @@ mod tests {
     use crate::app::test_support::workspace;
 
     #[test]
-    fn room_follows_longest_log() {
+    fn log_panel_width_follows_longest_log() {
         let room = |link| workspace(link).pane().log_room;
         let [election, partition] = ["#deck=raft&slide=3", "#deck=raft&slide=7"].map(room);
         assert!(election.unwrap() < partition.unwrap(), "{election:?} {partition:?}");

@@ -21,13 +21,13 @@ use crate::timeline::{CLOCK_ID, PLAYHEAD_ID, Scale};
 use crate::widgets::seconds;
 
 /// An element whose size is observed.
-pub(crate) struct Measured {
+pub(crate) struct MeasuredElement {
     pub(super) size: Size,
     pub(super) node: NodeRef,
     observer: Option<SizeObserver>,
 }
 
-impl Measured {
+impl MeasuredElement {
     /// An element that is yet to be rendered, with an estimate of its size.
     pub(super) fn new(size: Size) -> Self {
         Self { size, node: NodeRef::default(), observer: None }
@@ -53,8 +53,8 @@ impl Measured {
 
 /// The DOM elements of a pane.
 pub(crate) struct Surface {
-    pub(super) stage: Measured,
-    pub(super) table: Measured,
+    pub(super) stage: MeasuredElement,
+    pub(super) table: MeasuredElement,
     pub(super) canvas_node: NodeRef,
     pub(super) canvas: Option<Canvas>,
     /// The positions of the messages as they were last painted.
@@ -65,8 +65,8 @@ impl Surface {
     pub(super) fn new(stage: Size, table: Size) -> Self {
         let (canvas_node, canvas, traffic) = Default::default();
         Self {
-            stage: Measured::new(stage),
-            table: Measured::new(table),
+            stage: MeasuredElement::new(stage),
+            table: MeasuredElement::new(table),
             canvas_node,
             canvas,
             traffic,

@@ -136,8 +136,9 @@ impl Pane {
 
     fn server_in_spotlight(&self) -> Option<ActorId> {
         let servers = render::tree::panel(&self.data.frame.scene)?.servers.iter().copied();
-        let mut lit = servers.filter(|id| self.spotlight.of_actor(*id) == Prominence::Highlighted);
-        lit.next().filter(|_| lit.next().is_none())
+        let mut highlighted =
+            servers.filter(|id| self.spotlight.of_actor(*id) == Prominence::Highlighted);
+        highlighted.next().filter(|_| highlighted.next().is_none())
     }
 
     pub(super) fn refresh_table(&mut self) {

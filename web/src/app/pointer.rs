@@ -169,7 +169,7 @@ mod tests {
     }
 
     #[test]
-    fn open_stroke_cuts_in_either_direction() {
+    fn straight_drag_partitions_in_either_direction() {
         let (workspace, mut pointer) = (workspace(""), Pointer::default());
         let pane = workspace.pane();
         let nodes = &pane.data.layout.placements;

@@ -12,7 +12,7 @@ pub(super) fn partition(partition: &PartitionLayout) -> Html {
         return Html::default();
     }
     html! {
-        <g class="division" opacity={decimal(partition.opacity, 2)}>
+        <g class="partition-sides" opacity={decimal(partition.opacity, 2)}>
             { for partition.regions.iter().map(region) }
             { for partition.walls.iter().map(|wall| html! { <polyline class="wall" points={wall.outline()} /> }) }
         </g>

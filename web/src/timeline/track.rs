@@ -50,7 +50,7 @@ pub(super) fn track(footer: &FooterProps) -> Html {
             { for scale.breaks().filter_map(|(from, to)| axis_break(from * width, (to * width).min(x(tip_us)))) }
             { for footer.series.alerts.iter().filter(|it| it.from_us <= horizon_us).map(|it| alert(it, &up_to_horizon)) }
             { for timeline.branches.iter().map(|it| branch(it, &x, &footer.intent)) }
-            { for thin_out(marks, &x).into_iter().map(|(at, it)| mark(at, it)) }
+            { for without_overlaps(marks, &x).into_iter().map(|(at, it)| mark(at, it)) }
             { for footer.pause_points_us.iter().map(|at_us| pause_point(x(*at_us))) }
             <g id={PLAYHEAD_ID} class="playhead">
                 <circle cx="0" cy={number(BAND_TOP + BAND_HEIGHT / 2.0)} r="7" />
@@ -111,7 +111,7 @@ fn alert(alert: &Alert, x: &impl Fn(u64) -> f64) -> Html {
 }
 
 /// Selects the marks to draw. Of two that would overlap, the more important one is kept.
-fn thin_out<'a>(marks: &'a [Mark], x: &impl Fn(u64) -> f64) -> Vec<(f64, &'a Mark)> {
+fn without_overlaps<'a>(marks: &'a [Mark], x: &impl Fn(u64) -> f64) -> Vec<(f64, &'a Mark)> {
     let mut kept: Vec<(f64, &Mark)> = Vec::new();
     for mark in marks {
         let at = x(mark.at_us);
@@ -176,7 +176,7 @@ fn branch(branch: &Branch, x: &impl Fn(u64) -> f64, intent: &Callback<Intent>) -
 mod tests {
     use view_model::{Mark, MarkKind};
 
-    use super::thin_out;
+    use super::without_overlaps;
 
     #[test]
     fn keeps_more_important_overlapping_mark() {
@@ -187,7 +187,7 @@ mod tests {
             mark(14, MarkKind::Commit),
             mark(40, MarkKind::Commit),
         ];
-        let kept = thin_out(&marks, &|at_us| crate::widgets::to_f64(at_us));
+        let kept = without_overlaps(&marks, &|at_us| crate::widgets::to_f64(at_us));
         let kinds: Vec<MarkKind> = kept.iter().map(|(_, mark)| mark.kind).collect();
         assert_eq!(kinds, [MarkKind::Violation, MarkKind::Commit]);
     }

@@ -171,7 +171,7 @@ fn stall_without_diagnosis_has_cause() {
 }
 
 #[test]
-fn result_is_independent_of_slices() {
+fn result_is_independent_of_time_slicing() {
     let sim = at_violation(&scenario("double-vote"), SECOND).unwrap();
     let mut sliced = test_of(&sim);
     while !sliced.advance(7) {

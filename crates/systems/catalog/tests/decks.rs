@@ -66,7 +66,7 @@ fn slider_values_change_outcome() {
 }
 
 #[test]
-fn replay_drops_sentences_and_keeps_run() {
+fn slider_replay_drops_captions_and_keeps_digest() {
     for scenario in SYSTEMS.iter().flat_map(|entry| entry.scenarios.iter().take(3)) {
         let runs = Runs::of_scenario(scenario);
         let mut slide: deck::Slide = Content::Run(Box::new((runs.first.clone(), None))).into();

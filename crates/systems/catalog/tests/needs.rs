@@ -47,6 +47,6 @@ fn broken_link_needs_nothing() {
 }
 
 #[test]
-fn unknown_file_needs_every_recogniser() {
+fn config_file_needs_every_system() {
     assert_eq!(names("tickTime=2000\ninitLimit=10\n").len(), LISTINGS.len());
 }

@@ -70,7 +70,7 @@ fn link_and_reload_keep_slider_value() {
 }
 
 #[test]
-fn unknown_place_is_reported() {
+fn unknown_slide_or_slider_value_is_reported() {
     for (link, notice) in [
         ("#deck=raft&slide=gone", "no slide “gone”"),
         ("#deck=raft&slide=summary&value=7s", "no slider with the value “7s”"),

@@ -133,7 +133,7 @@ mod tests {
     }
 
     #[test]
-    fn cuts_and_moves_change_sides() {
+    fn cutting_and_moving_nodes_updates_partition() {
         let (mut session, fx) = (workspace("").session, &mut Effects::default());
         session.cut(&[0, 1], fx);
         assert_eq!(headings(&session), ["2 of 5: no quorum", "3 of 5: quorum"]);

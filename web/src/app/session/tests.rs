@@ -118,7 +118,7 @@ fn baseline_gets_no_interventions() {
 }
 
 #[test]
-fn baseline_returns_displaced_run() {
+fn closing_baseline_restores_previous_comparison() {
     let (mut session, mut fx) = what_if();
     let settings = Variation::Settings(vec![("seed".to_owned(), "77".to_owned())]);
     session.handle_comparison(&ComparisonIntent::Compare(settings), &mut fx);

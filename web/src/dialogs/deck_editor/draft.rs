@@ -341,7 +341,7 @@ mod tests {
     }
 
     #[test]
-    fn cleared_deck_is_kept_as_version() {
+    fn cleared_deck_can_be_restored() {
         let mut draft = DeckDraft::new(MemoryStore::default());
         apply(&mut draft, [Edit::AddCard, Edit::Clear]);
         assert!(draft.deck.slides.is_empty());

@@ -133,8 +133,8 @@ mod tests {
 
     #[test]
     fn label_uses_title_or_first_line() {
-        assert_eq!(label("lab = \"raft\"\ntitle = \"Mine\"\n"), "“Mine”, 2 lines");
-        assert_eq!(label("  lab = \"et"), "“lab = \"et”, 1 line");
+        assert_eq!(label("system = \"raft\"\ntitle = \"Mine\"\n"), "“Mine”, 2 lines");
+        assert_eq!(label("  system = \"et"), "“system = \"et”, 1 line");
     }
 
     #[test]

@@ -21,24 +21,24 @@ impl Simulation {
 
     /// The spotlight in the scene at the playhead. `cue` is that of this run, or of a compared one.
     pub fn spotlight(&self, cue: Option<&Cue>, scene: &Scene) -> Spotlight {
-        let mut cued = cue.map(|cue| cue.spotlight(scene)).unwrap_or_default();
+        let mut chosen = cue.map(|cue| cue.spotlight(scene)).unwrap_or_default();
         if matches!(cue, Some(Cue::Question(_) | Cue::Focus(_))) {
-            return cued;
+            return chosen;
         }
         let violations = self.run.violations().iter().filter(|it| it.step == self.step_count());
         let evidence = violations.flat_map(|it| spotlight::subjects(&it.message, scene));
-        cued.subjects.extend(evidence);
+        chosen.subjects.extend(evidence);
         if let Some(narration) = self.stop_narration() {
-            cued.subjects.extend(spotlight::subjects(&narration.headline, scene));
+            chosen.subjects.extend(spotlight::subjects(&narration.headline, scene));
         }
-        if cued.is_empty()
+        if chosen.is_empty()
             && let Some(since) = self.previous_pause_time()
             && let Some((_, event)) = self.latest_event().filter(|(at, _)| since <= *at)
         {
-            cued.subjects = spotlight::subjects(&event.headline, scene);
+            chosen.subjects = spotlight::subjects(&event.headline, scene);
         }
-        let mut all = spotlight::of_subjects(cued.subjects, scene);
-        all.context.extend(cued.context);
+        let mut all = spotlight::of_subjects(chosen.subjects, scene);
+        all.context.extend(chosen.context);
         all
     }
 }

@@ -25,13 +25,13 @@ enum Obstacle {
     /// The node has not sent the reply.
     NoReply,
     /// The request or the reply is in this state: `in flight`.
-    Pending(Leg, &'static str),
+    Pending(Direction, &'static str),
     /// The request or the reply was lost.
-    Lost(Leg, LossReason),
+    Lost(Direction, LossReason),
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Leg {
+enum Direction {
     Request,
     Reply,
 }
@@ -48,7 +48,7 @@ struct PeerExchange<'a> {
 /// The delivery or the loss of a message.
 struct MessageOutcome<'a> {
     step: u64,
-    leg: Leg,
+    direction: Direction,
     message: &'a Transmission,
     loss: Option<LossReason>,
 }
@@ -103,7 +103,7 @@ fn need(
     for peer in from.iter() {
         let with_peer = PeerExchange { world, records, exchange: *exchange, node, peer };
         if have.contains(peer) {
-            let mut replies = with_peer.outcomes().filter(|it| it.leg == Leg::Reply);
+            let mut replies = with_peer.outcomes().filter(|it| it.direction == Direction::Reply);
             steps.extend(replies.find(|it| it.loss.is_none()).map(|it| it.step));
         } else if !is_met {
             let known = obstacles.iter().find(|(other, _)| *other == peer);
@@ -132,15 +132,15 @@ impl Obstacle {
     fn sentence(&self, names: &str, peers: NodeSet, exchange: Exchange) -> String {
         let is_one = peers.count() == 1;
         let (is, was) = if is_one { ("is", "was") } else { ("are", "were") };
-        let subject = |leg: &Leg| {
-            let (name, direction) = match leg {
-                Leg::Request => (exchange.request.0, "to"),
-                Leg::Reply => (exchange.reply.0, "from"),
+        let subject = |direction: &Direction| {
+            let (name, preposition) = match direction {
+                Direction::Request => (exchange.request.0, "to"),
+                Direction::Reply => (exchange.reply.0, "from"),
             };
             match name.strip_suffix('y') {
-                _ if is_one || name.ends_with('s') => format!("The {name} {direction} {names}"),
-                Some(stem) => format!("The {stem}ies {direction} {names}"),
-                None => format!("The {name}s {direction} {names}"),
+                _ if is_one || name.ends_with('s') => format!("The {name} {preposition} {names}"),
+                Some(stem) => format!("The {stem}ies {preposition} {names}"),
+                None => format!("The {name}s {preposition} {names}"),
             }
         };
         match self {
@@ -150,8 +150,10 @@ impl Obstacle {
                 format!("{names} {has} not sent the {} yet.", exchange.reply.0)
             }
             Self::Text(text) => format!("{names} {text}."),
-            Self::Pending(leg, state) => format!("{} {is} {state}.", subject(leg)),
-            Self::Lost(leg, loss) => format!("{} {was} {}.", subject(leg), loss_text(*loss)),
+            Self::Pending(direction, state) => format!("{} {is} {state}.", subject(direction)),
+            Self::Lost(direction, loss) => {
+                format!("{} {was} {}.", subject(direction), loss_text(*loss))
+            }
         }
     }
 }
@@ -173,9 +175,11 @@ impl<'a> PeerExchange<'a> {
             return obstacle;
         }
         match self.outcomes().next() {
-            Some(MessageOutcome { leg, loss: Some(loss), .. }) => Obstacle::Lost(leg, loss),
+            Some(MessageOutcome { direction, loss: Some(loss), .. }) => {
+                Obstacle::Lost(direction, loss)
+            }
             _ if host.syncing.is_some() => is("waiting for an fsync"),
-            Some(MessageOutcome { leg: Leg::Request, .. }) => {
+            Some(MessageOutcome { direction: Direction::Request, .. }) => {
                 Obstacle::Text(format!("has received the {request}, and has sent no {reply} since"))
             }
             Some(MessageOutcome { message, .. }) if message.view.kind == PacketKind::Refused => {
@@ -195,18 +199,19 @@ impl<'a> PeerExchange<'a> {
         }
         let cut = self.outcomes().next().filter(|it| it.loss == Some(LossReason::Cut));
         let state = format!("cut off from {} by the partition", self.world.name(self.node));
-        Some(cut.map_or(Obstacle::State(state), |it| Obstacle::Lost(it.leg, LossReason::Cut)))
+        Some(cut.map_or(Obstacle::State(state), |it| Obstacle::Lost(it.direction, LossReason::Cut)))
     }
 
     /// The reply, or else the request, if it is in flight or waits for an fsync.
     fn pending(&self) -> Option<Obstacle> {
         let faults = self.world.active_faults();
-        let legs = [(Leg::Reply, self.peer, self.node), (Leg::Request, self.node, self.peer)];
-        legs.into_iter().find_map(|(leg, from, to)| {
-            let is_leg = |from, to, kind| self.leg(from, to, kind) == Some(leg);
+        let directions =
+            [(Direction::Reply, self.peer, self.node), (Direction::Request, self.node, self.peer)];
+        directions.into_iter().find_map(|(direction, from, to)| {
+            let is_awaited = |from, to, kind| self.direction(from, to, kind) == Some(direction);
             let mut packets = self.world.packets_on_link(from, to);
             let packet = packets.find(|(id, it)| {
-                is_leg(id.from(), id.to(), self.world.config().system.message_kind(&it.message))
+                is_awaited(id.from(), id.to(), self.world.config().system.message_kind(&it.message))
             });
             let is_slow = 1 < faults.slowdown(from, to) || faults.delay(from, to).is_some();
             let state = match packet.map(|(_, it)| it.state) {
@@ -218,21 +223,21 @@ impl<'a> PeerExchange<'a> {
                 None => {
                     let mut held = self.world.host(from)?.pending_sends();
                     held.find(|(to, message, _)| {
-                        is_leg(from, *to, self.world.config().system.message_kind(message))
+                        is_awaited(from, *to, self.world.config().system.message_kind(message))
                     })?;
                     "waiting for an fsync"
                 }
             };
-            Some(Obstacle::Pending(leg, state))
+            Some(Obstacle::Pending(direction, state))
         })
     }
 
-    fn leg(&self, from: NodeId, to: NodeId, kind: &'static str) -> Option<Leg> {
+    fn direction(&self, from: NodeId, to: NodeId, kind: &'static str) -> Option<Direction> {
         if (from, to) == (self.peer, self.node) && self.exchange.reply.1.contains(&kind) {
-            return Some(Leg::Reply);
+            return Some(Direction::Reply);
         }
         let is_request = (from, to) == (self.node, self.peer);
-        (is_request && self.exchange.request.1.contains(&kind)).then_some(Leg::Request)
+        (is_request && self.exchange.request.1.contains(&kind)).then_some(Direction::Request)
     }
 
     /// The deliveries and losses of requests and replies, latest first.
@@ -241,8 +246,9 @@ impl<'a> PeerExchange<'a> {
             let lost = record.losses.iter().map(|(message, loss)| (message, Some(*loss)));
             let all = lost.chain(record.delivered().map(|message| (message, None)));
             all.filter_map(move |(message, loss)| {
-                let leg = self.leg(NodeId(message.from), NodeId(message.to), message.kind)?;
-                Some(MessageOutcome { step: record.step, leg, message, loss })
+                let direction =
+                    self.direction(NodeId(message.from), NodeId(message.to), message.kind)?;
+                Some(MessageOutcome { step: record.step, direction, message, loss })
             })
         })
     }

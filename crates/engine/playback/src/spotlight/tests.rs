@@ -93,7 +93,7 @@ fn captions_name_their_subjects() {
 }
 
 #[test]
-fn mentions_cover_whole_names() {
+fn finds_text_range_of_each_name() {
     let text = "“s1's” COMMIT(A) has entries 1 and 2.";
     let mentions = names(text, &scene());
     let phrases = mentions.iter().map(|mention| &text[mention.range.clone()]);
@@ -101,7 +101,7 @@ fn mentions_cover_whole_names() {
 }
 
 #[test]
-fn compacted_entry_is_subject() {
+fn caption_can_highlight_compacted_entry() {
     let mut scene = scene();
     let Panel::Log(log) = &mut scene.panels[0] else { panic!("the scene has logs") };
     (log.rows[0].cells, log.rows[0].compacted) = (Vec::new(), 3);
@@ -110,14 +110,14 @@ fn compacted_entry_is_subject() {
 }
 
 #[test]
-fn question_implies_nothing() {
+fn question_highlights_only_what_it_names() {
     let question = |text: &str| subjects_of(&Cue::Question(text.to_owned()));
     assert_eq!(question("What will s1 reply?"), "node:0");
     assert_eq!(question("Who will become leader?"), "");
 }
 
 #[test]
-fn group_is_context_of_specific_name() {
+fn named_node_stands_out_from_named_group() {
     let spotlight = Cue::Caption("The followers obey s1.".to_owned()).spotlight(&scene());
     let expected = [Prominence::Highlighted, Prominence::Normal, Prominence::Receded];
     assert_eq!([0, 1, 3].map(|id| spotlight.of_actor(id)), expected);

@@ -169,7 +169,7 @@ fn falsified_narration_is_detected() {
 }
 
 #[test]
-fn links_and_files_narrate_alike() {
+fn narration_survives_link_and_file() {
     let mut sim = crashed_leader();
     let (saved, stops) = (sim.0.save(OpensAt::Playhead), sim.page_down());
     for saved in
@@ -231,7 +231,7 @@ fn only_faults_and_writes_suspend() {
 }
 
 #[test]
-fn requests_outlive_their_conditions() {
+fn suspended_script_still_sends_its_requests() {
     let mut sim = Sim::at_pause_point(&scenario("one-phase"), 1);
     sim.what_if("crash s1");
     sim.page_down();

@@ -74,7 +74,7 @@ fn linear_axis_has_round_ticks_and_brackets() {
 }
 
 #[test]
-fn compressed_axis_warns_of_breaks() {
+fn axis_with_skipped_time_says_not_to_scale() {
     for (sent_us, has_break) in [(10 * MS, false), (900 * MS, true)] {
         let diagram =
             diagram([arrow(1, 0, Tag::new("A"), None), arrow(1, sent_us, Tag::new("B"), None)]);

@@ -1,4 +1,4 @@
-//! Links each tinted name to its objects in the picture. Pointing at one or focusing it marks both
+//! Links each name in a text to its objects in the picture. Hovering or focusing one marks both
 //! with `data-pointed`, without the virtual DOM.
 
 use std::cell::RefCell;
@@ -18,13 +18,13 @@ const MENTIONS: &str = "data-mentions";
 const POINTED: &str = "data-pointed";
 
 /// Follows the pointer and the focus until it is dropped.
-pub(crate) struct Pointing {
+pub(crate) struct HoverHighlight {
     /// The element that is pointed at or focused, if it has subjects.
     source: Rc<RefCell<Option<Element>>>,
     _listeners: [Listener; 4],
 }
 
-impl Pointing {
+impl HoverHighlight {
     pub(crate) fn new() -> Self {
         let source = Rc::<RefCell<Option<Element>>>::default();
         let listen = |name: &'static str, find: fn(&Event) -> Option<Element>| {
