@@ -47,45 +47,47 @@ impl Session {
     /// Moves a node to the side with this index, and heals the cuts that would keep it apart.
     pub(crate) fn move_to_side(&mut self, id: ActorId, side: usize, fx: &mut Effects) {
         let partition = &self.scene().partition;
-        let Some(hosts) = partition.sides.get(side).map(|side| side.actors.clone()) else { return };
+        let Some(members) = partition.sides.get(side).map(|side| side.actors.clone()) else {
+            return;
+        };
         let mut wanted = groups(self.scene());
         wanted.iter_mut().for_each(|group| group.retain(|other| *other != id));
         wanted[side].push(id);
         wanted.retain(|group| !group.is_empty());
         let is_apart =
-            |scene: &Scene| scene.partition.side_of(id) != scene.partition.side_of(hosts[0]);
+            |scene: &Scene| scene.partition.side_of(id) != scene.partition.side_of(members[0]);
         // Sides that no partition command has made come from isolations and cuts.
-        let healing = self.partition_healing();
-        if healing.is_none() {
-            self.reconnect_while(id, &hosts, is_apart, fx);
+        let heal = self.heal_partition_command();
+        if heal.is_none() {
+            self.reconnect_while(id, &members, is_apart, fx);
         }
         if 1 < wanted.len() && !has_groups(self.scene(), &wanted) {
             self.inject(&command(self.scene(), &wanted), fx);
-        } else if let Some(healing) = healing.filter(|_| wanted.len() == 1) {
-            self.inject(&healing, fx);
+        } else if let Some(heal) = heal.filter(|_| wanted.len() == 1) {
+            self.inject(&heal, fx);
         }
-        self.reconnect_while(id, &hosts, is_apart, fx);
+        self.reconnect_while(id, &members, is_apart, fx);
     }
 
     fn reconnect_while(
         &mut self,
         id: ActorId,
-        hosts: &[ActorId],
+        members: &[ActorId],
         is_apart: impl Fn(&Scene) -> bool,
         fx: &mut Effects,
     ) {
-        for node in std::iter::once(&id).chain(hosts) {
+        for node in std::iter::once(&id).chain(members) {
             let actions = self.runs.active.run.simulation.actions(Some(&Selection::Actor(*node)));
-            if let Some(command) = healing(actions, "cut").filter(|_| is_apart(self.scene())) {
+            if let Some(command) = heal_command(actions, "cut").filter(|_| is_apart(self.scene())) {
                 self.inject(&command, fx);
             }
         }
     }
 
     /// The command that ends the partition, if a command has made one.
-    fn partition_healing(&self) -> Option<String> {
+    fn heal_partition_command(&self) -> Option<String> {
         let menu = self.runs.active.run.simulation.fault_menu(None);
-        healing(menu.into_iter().flat_map(|group| group.actions), "partition")
+        heal_command(menu.into_iter().flat_map(|group| group.actions), "partition")
     }
 
     fn scene(&self) -> &Scene {
@@ -94,7 +96,7 @@ impl Session {
 }
 
 /// The command that heals the fault with this verb, if the fault is active.
-fn healing(actions: impl IntoIterator<Item = MenuAction>, verb: &str) -> Option<String> {
+fn heal_command(actions: impl IntoIterator<Item = MenuAction>, verb: &str) -> Option<String> {
     actions.into_iter().find(|it| it.verb == verb && it.active).map(|it| it.command)
 }
 
