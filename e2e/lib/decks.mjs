@@ -11,7 +11,7 @@ export const place = (page) =>
     return {
       slide: text("#do-overview"),
       pause: text(".pause-number").replace("Pause point ", ""),
-      text: text(".slide-title") || text(".opening h2") || text(".headline"),
+      text: text(".slide-title") || text(".slide-intro h2") || text(".headline"),
       button: text("#do-continue"),
     };
   });

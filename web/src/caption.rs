@@ -158,7 +158,7 @@ fn content(content: &CaptionText, scenes: &[&Scene], intent: &Callback<Intent>) 
             html! { <>{ headline(text, spotlight::caption(text, scenes)) }{ detail("", source, intent) }</> }
         }
         CaptionText::SlideIntro(title, description) => html! {
-            <div class="opening"><h2>{ title.clone() }</h2><p title={description.clone()}>{ description.clone() }</p></div>
+            <div class="slide-intro"><h2>{ title.clone() }</h2><p title={description.clone()}>{ description.clone() }</p></div>
         },
         CaptionText::Question(text) => headline(text, spotlight::caption(text, scenes)),
         CaptionText::Verdict(verdict) => verdict.view(scenes),
