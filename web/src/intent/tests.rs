@@ -27,7 +27,7 @@ fn every_action_is_documented() {
 }
 
 #[test]
-fn focused_element_keeps_its_keys() {
+fn shortcuts_yield_to_focused_element() {
     for (key, focus, expected) in [
         (" ", Focus::Page, Some(Action::PlayPause)),
         (" ", Focus::Button, None),

@@ -233,7 +233,7 @@ hide = []
 "#;
 
     #[test]
-    fn survives_files_and_links() {
+    fn round_trips_through_file_and_link() {
         let run = file::read(RUN).unwrap();
         let details = vec![Detail::Logs, Detail::Terms, Detail::StateOf("db1".into())];
         assert_eq!(run.presentation.hide, Some(details));

@@ -81,7 +81,7 @@ hint = "A leader needs a majority."
 "#;
 
     #[test]
-    fn survives_files_and_links() {
+    fn round_trips_through_file_and_link() {
         let run = file::read(RUN).unwrap();
         assert_eq!(run.script[0].solution.correct_choice(), Some("s2"));
         assert_eq!(run.script[1].solution.hint, "A leader needs a majority.");

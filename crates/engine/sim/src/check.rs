@@ -27,7 +27,7 @@ impl<S: System> World<S> {
         self.packet(id).map(|packet| (packet.due, packet.state)).ok_or(StepError::NoPacket)
     }
 
-    /// Like [`Self::check`], for a time before which nothing else is due. Messages that reach a
+    /// Like [`Self::check`] at a later time, with no event due before it. Messages that reach a
     /// clog, a CPU queue or a paused host by then count as arrived.
     pub fn check_at(&self, at: Micros, choice: &Choice<S::Node>) -> Result<(), StepError> {
         self.check(choice)?;
@@ -39,8 +39,8 @@ impl<S: System> World<S> {
         })
     }
 
-    /// Only messages that have not arrived can be held or swapped. A message that the look-ahead
-    /// had queued early is back in flight at this point.
+    /// Only messages that have not arrived can be held or swapped. A message that was queued at
+    /// its receiver before its arrival time has been put back in flight before this call.
     pub(crate) fn check_in_flight(&self, choice: &Choice<S::Node>) -> Result<(), StepError> {
         required_in_flight(choice).into_iter().flatten().try_for_each(|id| {
             match self.packet_status(id)?.1 {
@@ -110,7 +110,7 @@ impl<S: System> World<S> {
             | Fault::Drift(..)
             | Fault::Cpu(..)
             | Fault::Fsync(..)
-            | Fault::DiskStall(..) => self.check_speed_fault(fault),
+            | Fault::DiskStall(..) => self.check_fault_parameters(fault),
             Fault::Drop(_)
             | Fault::Duplicate(_)
             | Fault::Replay(..)
@@ -150,8 +150,8 @@ impl<S: System> World<S> {
         }
     }
 
-    #[expect(clippy::wildcard_enum_match_arm, reason = "check_fault sends only faults of speed")]
-    fn check_speed_fault(&self, fault: &Fault) -> Result<(), StepError> {
+    #[expect(clippy::wildcard_enum_match_arm, reason = "check_fault handles the other faults")]
+    fn check_fault_parameters(&self, fault: &Fault) -> Result<(), StepError> {
         match fault {
             Fault::Slow(node, factor) => {
                 self.host_status(*node)?;
@@ -192,7 +192,7 @@ impl<S: System> World<S> {
                 self.host_status(*node)?;
                 delay.map_or(Ok(()), |delay| delay.check().map_err(|_| StepError::OutOfRange))
             }
-            _ => unreachable!("check_fault sends only faults of speed and reliability here"),
+            _ => unreachable!("check_fault handles the other faults and reliability here"),
         }
     }
 

@@ -78,7 +78,9 @@ fn percentage_limits(entry: &SystemEntry) -> (u64, u64) {
         "multipaxos" => (11, 6),
         "redis" => (36, 5),
         "registry" => (42, 1),
-        other => panic!("add a cap for {other} to `caps` in {}, such as (0, 0)", file!()),
+        other => {
+            panic!("add a limit for {other} to `percentage_limits` in {}, such as (0, 0)", file!())
+        }
     }
 }
 
