@@ -5,7 +5,7 @@ import { after, before, test } from "node:test";
 import jsQR from "jsqr";
 import { PNG } from "pngjs";
 import { forward, place } from "../lib/decks.mjs";
-import { betweenFrames, jumpToPausePoint } from "../lib/playback.mjs";
+import { jumpToPausePoint } from "../lib/playback.mjs";
 import { SIZES, api, axe, isReady, screenshot, start, variants } from "../lib/synod.mjs";
 import { eventually } from "../lib/wait.mjs";
 
@@ -101,19 +101,18 @@ test("a fault from the audience is narrated up to its outcome, and compared", as
   await page.done();
 });
 
-test("PageDown plays and pauses a task that is begun but not solved", async () => {
+test("PageDown narrates a task that is begun but not solved, and stays on its slide", async () => {
   const page = await synod.openPage({ hash: "deck=raft&slide=8&pause=1" });
+  const { slide } = await place(page);
   await page.keyboard.press("x");
-  await api(page).pause();
-  // At the task's own pause point the button would read "Start".
-  await api(page).seek(400_000);
-  await betweenFrames(page, async () => {
-    for (const button of ["Pause", "Continue", "Pause"]) {
-      await page.keyboard.press("PageDown");
-      await eventually.equal(async () => (await place(page)).button, button);
-    }
-  });
-  assert.equal((await place(page)).slide, "8 of 10");
+  const stops = [];
+  do {
+    await jumpToPausePoint(page);
+    stops.push(await place(page));
+  } while (stops.at(-1).button === "Continue");
+  assert.match(stops.map((stop) => stop.text).join(" "), /times out .* wins term .* took over from/);
+  assert.deepEqual([stops.at(-1).slide, stops.at(-1).button], [slide, "Check"]);
+  assert.equal(await page.locator(".suspended").count(), 0);
   await page.done();
 });
 

@@ -101,8 +101,8 @@ impl OpenRuns {
         if let Some(slot) = self.comparison.as_ref().and_then(|it| it.replay) {
             return if slot == pane.slot { pane.run.title() } else { "As it happened" }.to_owned();
         }
-        if let Some(changed) = self.beside_baseline()
-            && let Some(cause) = changed.run.simulation.cause()
+        if let Some(changed) = self.changed_run()
+            && let Some(cause) = changed.run.simulation.interventions_text()
         {
             return format!(
                 "{} {cause}",

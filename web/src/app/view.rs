@@ -163,7 +163,7 @@ impl App {
             off_script: workspace.is_off_script(),
             question_action: workspace.question_action(),
             has_answer: workspace.is_answer_next(),
-            shows_baseline: session.runs.beside_baseline().is_some(),
+            shows_baseline: session.runs.changed_run().is_some(),
             next: session
                 .lesson
                 .as_ref()

@@ -1,9 +1,11 @@
 //! The speaker window: notes, the answer, the next step with its picture, and a clock.
 
 use catalog::decks::pause_points_reached;
+use playback::NextPausePoint;
 use run_format::SavedRun;
 use run_format::deck::Slide;
 use run_format::solution::{last_question, reveal_point};
+use view_model::{ActionStatus, ScriptAction};
 use yew::html::Scope;
 
 use super::slide_player::{Picture, SlidePlayer};
@@ -111,6 +113,10 @@ impl SpeakerWindow {
 fn answer(workspace: &Workspace) -> Option<String> {
     let pane = workspace.pane();
     let (script, frame) = (pane.run.simulation.script(), &pane.data.frame);
+    // The script's answer is about another run.
+    if frame.what_if.is_some_and(|it| it.is_suspended) {
+        return None;
+    }
     let mut points = (0..script.len()).filter(|index| script[*index].is_pause_point());
     let reached = points.nth(pane.pause_points_passed().checked_sub(1)?)?;
     let question = last_question(script, reached)?;
@@ -132,6 +138,12 @@ enum Next {
     Answer,
     /// The pause point with this number, counted from 1.
     PausePoint(usize),
+    /// The stop of what-if mode at this time, in microseconds.
+    Stop(u64),
+    /// The verdict on a task that is not solved yet.
+    Check,
+    /// Nothing, because only a return to the script goes on from the outcome.
+    Return,
     /// The slide with this index.
     Slide(usize),
     End,
@@ -141,11 +153,26 @@ impl Next {
     fn of(workspace: &Workspace) -> Self {
         let (deck, frame) = (workspace.deck.as_ref(), &workspace.pane().data.frame);
         let (reached, count) = pause_points_reached(frame);
+        let count =
+            count - frame.script.iter().filter(|it| it.pause_point && is_suspended(it)).count();
         let skips_task = deck.is_some() && open_task(frame).is_some() && !frame.can_undo;
         let slide = deck
             .and_then(|deck| Some(deck.index + 1).filter(|index| *index < deck.deck.slides.len()));
+        let session = &workspace.session;
+        let stop_us = workspace.pane().run.simulation.upcoming_stop().map(|(at_us, _)| at_us);
         if workspace.is_answer_next() {
             Self::Answer
+        } else if let Some(at_us) =
+            stop_us.filter(|it| session.find_next_pause_point() == NextPausePoint::At(*it))
+        {
+            Self::Stop(at_us)
+        } else if workspace.question_action() == Some(Action::CheckTask) {
+            Self::Check
+        } else if session.has_suspended_pause_point()
+            && workspace.is_off_script()
+            && reached == count
+        {
+            Self::Return
         } else if reached < count && !skips_task && !has_card(workspace) {
             Self::PausePoint(reached + 1)
         } else {
@@ -154,9 +181,19 @@ impl Next {
     }
 
     fn text(self, workspace: &Workspace) -> String {
-        let mut points = workspace.pane().data.frame.script.iter().filter(|it| it.pause_point);
+        let script = workspace.pane().data.frame.script.iter();
+        let mut points = script.filter(|it| it.pause_point && !is_suspended(it));
         let text = match self {
             Self::Answer => None,
+            Self::Stop(at_us) => {
+                let panes = workspace.session.runs.in_order();
+                let stops = panes.iter().filter_map(|pane| pane.run.simulation.upcoming_stop());
+                stops
+                    .filter(|(it, _)| *it == at_us)
+                    .find_map(|(_, caption)| Some(caption?.headline.into()))
+            }
+            Self::Check => Some("The verdict on the task".to_owned()),
+            Self::Return => Some("This is the outcome. Go back to the script".to_owned()),
             Self::PausePoint(number) => points.nth(number - 1).and_then(|it| {
                 [&it.question, &it.caption].into_iter().find(|text| !text.is_empty()).cloned()
             }),
@@ -171,7 +208,8 @@ impl Next {
     /// The pictures of the next stop. An answer has those of the playhead, and a card has none.
     fn pictures(self, workspace: &mut Workspace) -> Option<Vec<Picture>> {
         let (slide, number) = match self {
-            Self::End => return None,
+            Self::Check | Self::Return | Self::End => return None,
+            Self::Stop(at_us) => (Slide { start_us: at_us, ..open_slide(workspace) }, 0),
             Self::Slide(index) => (workspace.deck.as_ref()?.deck.slides[index].clone(), 0),
             Self::Answer => (open_slide(workspace), workspace.pane().pause_points_passed()),
             Self::PausePoint(number) => (open_slide(workspace), number),
@@ -180,6 +218,10 @@ impl Next {
         player.seek_time(slide.start_us);
         (number == 0 || player.seek_pause_point(number).is_some()).then(|| player.pictures())
     }
+}
+
+fn is_suspended(action: &ScriptAction) -> bool {
+    action.state == ActionStatus::Suspended
 }
 
 fn has_card(workspace: &Workspace) -> bool {

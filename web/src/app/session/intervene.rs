@@ -48,7 +48,7 @@ impl Session {
         fx: &mut Effects,
     ) -> Result<(), String> {
         self.player.pending_seek = None;
-        let (is_mirrored, had_baseline) = (self.runs.is_mirrored(), self.leave_baseline(fx));
+        let (is_mirrored, had_baseline) = (self.runs.is_mirrored(), self.activate_changed_run(fx));
         intervene(&mut self.runs.active.run.simulation, command)
             .map_err(|error| error.to_string())?;
         if had_baseline {
@@ -66,7 +66,7 @@ impl Session {
 
     /// Undoes, redoes, heals all faults, or switches to another branch.
     pub(crate) fn change(&mut self, change: RunEdit, fx: &mut Effects) {
-        let (is_mirrored, had_baseline) = (self.runs.is_mirrored(), self.leave_baseline(fx));
+        let (is_mirrored, had_baseline) = (self.runs.is_mirrored(), self.activate_changed_run(fx));
         let latest_us = latest_intervention_us(&mut self.runs.active);
         if let Err(error) = self.runs.active.run.simulation.change(change) {
             return fx.notify(error.to_string());

@@ -13,7 +13,7 @@ use crate::intent::{Action, action_info};
 
 impl OpenRuns {
     /// In a comparison of a run with its baseline, the run that has the interventions.
-    pub(crate) fn beside_baseline(&self) -> Option<&Pane> {
+    pub(crate) fn changed_run(&self) -> Option<&Pane> {
         let (active, other) = (&self.active, self.other()?);
         let mut orders = [(active, other), (other, active)].into_iter();
         orders.find(|(a, b)| a.run.simulation.has_baseline(&b.run.simulation)).map(|(pane, _)| pane)
@@ -21,7 +21,7 @@ impl OpenRuns {
 
     /// Whether the user's faults and commands apply to both runs. A baseline never gets them.
     pub(crate) fn is_mirrored(&self) -> bool {
-        self.mirrors_interventions && self.beside_baseline().is_none()
+        self.mirrors_interventions && self.changed_run().is_none()
     }
 }
 
@@ -54,7 +54,7 @@ impl Session {
 
     /// Shows the baseline beside the run, or removes it.
     pub(crate) fn toggle_baseline(&mut self, fx: &mut Effects) {
-        if self.leave_baseline(fx) {
+        if self.activate_changed_run(fx) {
             return self.remove_baseline(fx);
         }
         let Some(baseline) = self.runs.active.run.simulation.baseline() else {
@@ -67,8 +67,8 @@ impl Session {
     }
 
     /// Makes the run beside the baseline the active one. Returns whether there is a baseline.
-    pub(super) fn leave_baseline(&mut self, fx: &mut Effects) -> bool {
-        let slot = self.runs.beside_baseline().map(|pane| pane.slot);
+    pub(super) fn activate_changed_run(&mut self, fx: &mut Effects) -> bool {
+        let slot = self.runs.changed_run().map(|pane| pane.slot);
         slot.inspect(|slot| _ = self.activate(*slot, fx)).is_some()
     }
 
@@ -76,7 +76,7 @@ impl Session {
     pub(super) fn renew_baseline(&mut self, fx: &mut Effects) {
         self.plan_consequences();
         match self.runs.active.run.simulation.baseline() {
-            Some(_) if self.runs.beside_baseline().is_some() => {}
+            Some(_) if self.runs.changed_run().is_some() => {}
             Some(baseline) => {
                 let displaced = self.runs.comparison.as_mut().and_then(|it| it.displaced.take());
                 self.open_baseline(baseline, displaced, fx);
@@ -107,7 +107,7 @@ impl Session {
     /// Undoes the user's changes in both runs, and pauses where they began. Those that came with a
     /// link or a file stay, unless they have suspended the script.
     pub(crate) fn return_to_script(&mut self, fx: &mut Effects) {
-        if self.leave_baseline(fx) {
+        if self.activate_changed_run(fx) {
             self.remove_baseline(fx);
         }
         for pane in self.runs.iter_mut() {

@@ -101,6 +101,9 @@ fn insert(simulation: &mut Simulation, actions: Vec<(u64, Action)>) -> Result<Sa
             .iter()
             .take_while(|it| matches!(it.state, ActionStatus::Done(_) | ActionStatus::Refused(_)));
         let past = past.count();
+        if action.is_task() && saved.suspension.is_some() {
+            return Err("A task cannot be added while the script is suspended".to_owned());
+        }
         // An action with a condition waits for all above it, and holds up the conditions below it.
         if matches!(action.trigger, Trigger::When(_)) && past < script.len() {
             return Err("A task must come after the last action of the script".to_owned());

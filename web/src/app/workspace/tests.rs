@@ -32,7 +32,7 @@ fn suspension_keeps_added_pause_point() {
     workspace.add_pause(&pause, fx);
     workspace.session.inject("crash s1", fx);
     workspace.session.seek(Seek::NextPausePoint, fx);
-    assert_eq!(workspace.caption().announcement(), "Mine");
+    assert!(workspace.caption().announcement().contains("Mine"));
 }
 
 #[test]

@@ -13,7 +13,7 @@ impl Workspace {
         let runs = &self.session.runs;
         let is_at_stop = |pane: &&Pane| pane.data.frame.what_if.is_some_and(|it| it.is_at_stop);
         let stopped: Vec<&Pane> = runs.in_order().into_iter().filter(is_at_stop).collect();
-        let (pane, label) = match (runs.beside_baseline(), runs.other(), &stopped[..]) {
+        let (pane, label) = match (runs.changed_run(), runs.other(), &stopped[..]) {
             (Some(pane), ..) => (pane, None),
             (None, None, _) => (&runs.active, None),
             (None, Some(_), [pane]) => (*pane, Some(runs.label(pane))),

@@ -7,7 +7,7 @@ use sim::{Choice, Step, World};
 use system_api::{Cluster, Config, Node, command_text, read_commands};
 use verify::SystemUnderTest;
 
-use super::suspension::OnScript;
+use super::suspension::ScriptEffect;
 use super::{SavedBranch, Simulation, StopCondition};
 use crate::{Refused, RunEdit};
 
@@ -27,16 +27,16 @@ impl Simulation {
     /// Runs a command at the playhead: `crash s1`, `c1 put x 7`, `drop s1>s2#3`. If the playhead is
     /// in the past, this starts a new branch, and the old one is kept.
     pub fn intervene(&mut self, text: &str) -> Result<(), Refused> {
-        self.run_commands(text, OnScript::Continue)
+        self.run_commands(text, ScriptEffect::Continue)
     }
 
     /// Like [`Self::intervene`], but a fault or a write also suspends the script: its remaining
     /// faults and captions are left out, and only its client requests go on.
     pub fn what_if(&mut self, text: &str) -> Result<(), Refused> {
-        self.run_commands(text, OnScript::Suspend)
+        self.run_commands(text, ScriptEffect::Suspend)
     }
 
-    fn run_commands(&mut self, text: &str, on_script: OnScript) -> Result<(), Refused> {
+    fn run_commands(&mut self, text: &str, effect: ScriptEffect) -> Result<(), Refused> {
         let commands =
             read_commands(self.world(), text).map_err(|error| Refused(error.into_reason()))?;
         if ACTIONS_MAX < self.run.interventions_done() + commands.len() {
@@ -48,7 +48,8 @@ impl Simulation {
         }
         for command in &commands {
             let choice = self.checked_choice(self.world(), command).map_err(Refused)?;
-            let suspension = self.suspension_by(&choice).filter(|_| on_script == OnScript::Suspend);
+            let suspension =
+                self.suspension_by(&choice).filter(|_| effect == ScriptEffect::Suspend);
             self.add_intervention(command_text(self.config(), &choice), suspension);
         }
         Ok(())

@@ -11,7 +11,7 @@ use super::Simulation;
 
 /// What a fault or a write does to the rest of the script.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum OnScript {
+pub(super) enum ScriptEffect {
     Continue,
     Suspend,
 }
@@ -43,7 +43,7 @@ impl Simulation {
     pub(super) fn suspension_by(&self, choice: &Choice<Node>) -> Option<Suspension> {
         let is_read = matches!(choice, Choice::Command(_, command)
             if self.system.command_line().is_some_and(|it| it.is_read(command)));
-        if is_read || self.open_task().is_some() || !self.has_script_to_suspend() {
+        if is_read || self.expects_intervention() || !self.has_script_to_suspend() {
             return None;
         }
         let here = self.saved();
@@ -54,6 +54,13 @@ impl Simulation {
                 .expect("a script has few actions"),
             kept_us: self.added_pause_points.clone(),
         })
+    }
+
+    /// Whether a task is open, or is the next pause point.
+    fn expects_intervention(&self) -> bool {
+        let mut actions = self.saved.script.iter().zip(self.run.actions());
+        let next = actions.find(|(action, state)| action.is_pause_point() && state.is_open());
+        self.open_task().is_some() || next.is_some_and(|(action, _)| action.is_task())
     }
 
     /// Whether the script tells a story of its author's, or has a fault left.

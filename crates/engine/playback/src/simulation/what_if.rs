@@ -7,8 +7,8 @@
 //! Invariant: a stop changes nothing in the run, and its caption is about the step at which it is.
 
 mod consequences;
+mod look_ahead;
 mod outcome;
-mod probe;
 mod requests;
 
 use protocol::Micros;
@@ -18,7 +18,7 @@ use system_api::Node;
 use verify::{ActionState, Script};
 use view_model::{Narration, WhatIf};
 
-use self::probe::Probe;
+use self::look_ahead::LookAhead;
 use super::Simulation;
 use crate::{OpensAt, SeekResult, StopReason};
 
@@ -51,14 +51,14 @@ pub(super) struct Episode {
 
 /// A position at which playback pauses.
 #[derive(Clone, Copy)]
-pub(super) struct Place {
+pub(super) struct StopPosition {
     pub(super) at: Micros,
     /// The number of steps up to there. None for the stop of a compared run, which has only a time.
     pub(super) step: Option<u64>,
 }
 
 struct Stop {
-    place: Place,
+    position: StopPosition,
     caption: Caption,
 }
 
@@ -89,9 +89,9 @@ impl Simulation {
         let stops = &mut self.plan.stops;
         stops.retain(is_own);
         for stop in other.iter().flat_map(|it| &it.plan.stops).filter(|stop| is_own(stop)) {
-            let place = Place { at: stop.place.at, step: None };
-            if let Err(index) = stops.binary_search_by_key(&place.at, |it| it.place.at) {
-                stops.insert(index, Stop { place, caption: Caption::Other });
+            let position = StopPosition { at: stop.position.at, step: None };
+            if let Err(index) = stops.binary_search_by_key(&position.at, |it| it.position.at) {
+                stops.insert(index, Stop { position, caption: Caption::Other });
             }
         }
     }
@@ -115,7 +115,7 @@ impl Simulation {
     }
 
     /// The narrated interventions in a few words: `“crash s1”`.
-    pub fn cause(&self) -> Option<String> {
+    pub fn interventions_text(&self) -> Option<String> {
         Some(match &self.script.interventions[self.plan.episode?.narrated..] {
             [only] => format!("“{}”", only.command),
             several => format!("the {} interventions", several.len()),
@@ -140,10 +140,10 @@ impl Simulation {
     /// Returns `None` if the interventions are too far beyond the tip.
     fn find_stops(&self, episode: Episode) -> Option<Vec<Stop>> {
         let interventions = &self.script.interventions;
-        let origin = Probe::before(self, &interventions[episode.narrated])?;
+        let origin = LookAhead::before(self, &interventions[episode.narrated])?;
         let last_us = interventions.last()?.at_us;
         let horizon = match episode.task {
-            Some(_) => self.look_ahead_end().max(Micros(last_us)),
+            Some(_) => Micros(self.task().map_or(0, |it| it.deadline_us).max(last_us)),
             None => Micros(last_us + HORIZON_US.max(3 * self.look_ahead_end().0)),
         };
         let actual = origin.clone().play(&self.script, horizon, episode.task)?;
@@ -151,7 +151,7 @@ impl Simulation {
         script.interventions.truncate(episode.narrated);
         let baseline = origin.clone().play(&script, actual.end, None)?;
         let mut stops = consequences::stops(&actual, &baseline);
-        let last = stops.last()?.place.at;
+        let last = stops.last()?.position.at;
         if !actual.is_solved && last < horizon && self.saved.clock == ClockMode::Running {
             let runs = [(&actual, &self.script), (&baseline, &script)];
             stops.push(outcome::stop(&origin, runs, last, self.look_ahead_end()));
@@ -159,37 +159,37 @@ impl Simulation {
         Some(stops)
     }
 
-    pub(super) fn has_reached(&self, place: Place) -> bool {
-        place.at <= self.at && place.step.is_none_or(|step| step <= self.step_count())
+    pub(super) fn has_reached(&self, position: StopPosition) -> bool {
+        position.at <= self.at && position.step.is_none_or(|step| step <= self.step_count())
     }
 
-    fn is_at(&self, place: Place) -> bool {
-        place.at == self.at && place.step.is_none_or(|step| step == self.step_count())
+    fn is_at(&self, position: StopPosition) -> bool {
+        position.at == self.at && position.step.is_none_or(|step| step == self.step_count())
     }
 
     fn stops_reached(&self) -> usize {
-        self.plan.stops.partition_point(|stop| self.has_reached(stop.place))
+        self.plan.stops.partition_point(|stop| self.has_reached(stop.position))
     }
 
     /// The first stop after the playhead.
-    pub(super) fn next_stop(&self) -> Option<Place> {
-        self.plan.stops.get(self.stops_reached()).map(|stop| stop.place)
+    pub(super) fn next_stop(&self) -> Option<StopPosition> {
+        self.plan.stops.get(self.stops_reached()).map(|stop| stop.position)
     }
 
     /// The last stop before the playhead.
-    pub(super) fn previous_stop(&self) -> Option<Place> {
-        let reached = self.plan.stops[..self.stops_reached()].iter().map(|stop| stop.place);
-        reached.rev().find(|place| !self.is_at(*place))
+    pub(super) fn previous_stop(&self) -> Option<StopPosition> {
+        let reached = self.plan.stops[..self.stops_reached()].iter().map(|stop| stop.position);
+        reached.rev().find(|position| !self.is_at(*position))
     }
 
     /// The next stop, once the first has been reached. Until the last, nothing else is narrated.
-    pub(super) fn awaited_stop(&self) -> Option<Place> {
+    pub(super) fn awaited_stop(&self) -> Option<StopPosition> {
         self.next_stop().filter(|_| 0 < self.stops_reached())
     }
 
     /// Whether playback has just reached this stop. The script's captions of that time are shown.
-    pub(super) fn arrives_at(&mut self, stop: Option<Place>) -> bool {
-        let has_arrived = stop.is_some_and(|place| self.has_reached(place));
+    pub(super) fn arrives_at(&mut self, stop: Option<StopPosition>) -> bool {
+        let has_arrived = stop.is_some_and(|position| self.has_reached(position));
         if has_arrived {
             self.run_captions();
             self.version += 1;
@@ -198,20 +198,30 @@ impl Simulation {
     }
 
     /// Goes to a stop that was reached before.
-    pub(super) fn seek_stop(&mut self, place: Place) -> SeekResult {
-        self.rewind(place.step.unwrap_or_else(|| self.history.until(place.at)));
-        self.at = place.at;
-        self.arrives_at(Some(place));
+    pub(super) fn seek_stop(&mut self, position: StopPosition) -> SeekResult {
+        self.rewind(position.step.unwrap_or_else(|| self.history.until(position.at)));
+        self.at = position.at;
+        self.arrives_at(Some(position));
         self.result(StopReason::PausePoint)
     }
 
     /// The caption of the stop at the playhead. That of a pause point takes precedence.
     pub(super) fn stop_narration(&self) -> Option<Narration> {
         let stop =
-            self.plan.stops[..self.stops_reached()].last().filter(|it| self.is_at(it.place))?;
+            self.plan.stops[..self.stops_reached()].last().filter(|it| self.is_at(it.position))?;
         if self.pause_point_here().is_some_and(|action| !self.saved.script[action].is_task()) {
             return None;
         }
+        self.narration_of(stop)
+    }
+
+    /// The time of the next stop in microseconds, and its caption unless a compared run has it.
+    pub fn upcoming_stop(&self) -> Option<(u64, Option<Narration>)> {
+        let stop = self.plan.stops.get(self.stops_reached())?;
+        Some((stop.position.at.0, self.narration_of(stop)))
+    }
+
+    fn narration_of(&self, stop: &Stop) -> Option<Narration> {
         match &stop.caption {
             Caption::Intervention(Choice::Fault(fault)) => {
                 let (summary, effect) = self.faults().fault_summary(fault);

@@ -23,6 +23,8 @@ pub(super) struct Record {
     end_us: u64,
     /// The invariants that are violated by the end of the script, if that is later.
     violated_later: Vec<&'static str>,
+    /// The leaders and lock holders just before the suspension.
+    was_privileged: Vec<String>,
 }
 
 struct Request {
@@ -43,6 +45,7 @@ impl Record {
     fn of(saved: &SavedRun, interventions_us: Vec<u64>, end_us: u64) -> Self {
         let system = synod_catalog::find(&saved.system).unwrap().system;
         let (mut run, script) = Run::<Cluster>::open(system, saved).unwrap();
+        let mut was_privileged = Vec::new();
         let (mut requests, mut events) = (Vec::<Request>::new(), Vec::new());
         while let Some(step) = run.step(&script, Micros(end_us), &mut events) {
             for event in &events {
@@ -57,13 +60,14 @@ impl Record {
             }
             if !run.is_suspended() {
                 requests.retain(|it| it.end.is_none());
+                was_privileged = privileged(&run);
             }
         }
         let steps = trace(saved, end_us).into_iter().filter(|it| it["n"].is_u64()).collect();
         let mut later = run.clone();
         while later.step(&script, Micros(saved.until_us), &mut events).is_some() {}
         let violated_later = later.violations().iter().map(|it| it.invariant.name).collect();
-        Self { steps, run, requests, interventions_us, end_us, violated_later }
+        Self { steps, run, requests, interventions_us, end_us, violated_later, was_privileged }
     }
 
     /// The faults, and the commands for other nodes than clients, after this step.
@@ -116,11 +120,7 @@ impl Record {
 
     /// Whether a node leads, or holds a lock, at the end.
     fn is_privileged(&self, name: &str) -> bool {
-        let (world, config) = (self.run.world(), self.run.world().config());
-        config.roster.node(name).is_some_and(|node| {
-            config.system.status(world, node).role == Role::Leader
-                || config.system.is_holder(world, node)
-        })
+        privileged(&self.run).iter().any(|it| it == name)
     }
 
     fn took_over(&self, node: &str, elapsed: &str) -> bool {
@@ -141,6 +141,9 @@ impl Record {
         let ends = counted().flat_map(|it| [it.invoked_us, it.end.map_or(self.end_us, |it| it.0)]);
         Service {
             failed: counted().filter(|it| it.end.is_some()).count() - successes_us.len(),
+            unknown: counted()
+                .filter(|it| matches!(it.end, Some((_, RequestEvent::Indeterminate))))
+                .count(),
             pending: counted().filter(|it| it.end.is_none()).count(),
             slowest_us: latencies_us.into_iter().max().unwrap_or(0),
             times_us: ends.map(|it| it.max(self.interventions_us[0])).collect(),
@@ -149,10 +152,21 @@ impl Record {
     }
 }
 
+/// The names of the nodes that lead, or hold a lock.
+fn privileged(run: &Run<Cluster>) -> Vec<String> {
+    let (world, config) = (run.world(), run.world().config());
+    let leaders =
+        config.roster.servers().filter(|it| config.system.status(world, *it).role == Role::Leader);
+    let holders = config.roster.clients().filter(|it| config.system.is_holder(world, *it));
+    leaders.chain(holders).map(|node| world.name(node)).collect()
+}
+
 /// The writes, or all requests.
 struct Service {
     successes_us: Vec<u64>,
     failed: usize,
+    /// How many of the failures leave the outcome unknown.
+    unknown: usize,
     pending: usize,
     slowest_us: u64,
     /// The times at which a request began or ended.
@@ -167,8 +181,18 @@ impl Service {
             && (self.failed..=self.failed + self.pending).contains(&unserved)
     }
 
-    fn has_unserved(&self, unserved: &str, all: &str) -> bool {
-        number(all).checked_sub(number(unserved)).is_some_and(|it| self.has(it, number(unserved)))
+    /// Whether a phrase such as `1 of 2 writes is still waiting` is true.
+    fn confirms(&self, phrase: &str) -> bool {
+        let Some([unserved, all, fate]) = fields("{} of {} {}", phrase) else { return false };
+        let unserved = number(unserved);
+        let fate = fate.trim_start_matches("writes ").trim_start_matches("requests ");
+        let is_exact = match fate {
+            "has an unknown outcome" | "have an unknown outcome" => self.unknown == unserved,
+            "ended with an error" => self.failed == unserved,
+            "is still waiting" | "are still waiting" => self.failed == 0,
+            other => other == "got an error or no reply",
+        };
+        is_exact && number(all).checked_sub(unserved).is_some_and(|it| self.has(it, unserved))
     }
 
     fn stalled_for(&self, duration: &str) -> bool {
@@ -196,7 +220,11 @@ pub(super) fn confirms_outcome([actual, baseline]: &[Record; 2], caption: &str) 
     let contrast = contrast.trim_start_matches(char::is_alphabetic);
     sentences.all(|it| confirms_effect(actual, scope, it))
         && (same.is_empty() || actual.state() == baseline.state())
-        && (contrast.is_empty() || confirms_contrast(baseline, scope, effects, contrast))
+        && match contrast {
+            "" => !same.is_empty(),
+            ", the result differs." => actual.steps != baseline.steps,
+            _ => confirms_contrast(baseline, scope, effects, contrast),
+        }
 }
 
 fn confirms_effect(run: &Record, scope: &str, text: &str) -> bool {
@@ -211,19 +239,18 @@ fn confirms_effect(run: &Record, scope: &str, text: &str) -> bool {
         let last_us = service.successes_us.iter().max().unwrap_or(&run.interventions_us[0]);
         is_about(duration, run.end_us - last_us) && 0 < service.failed + service.pending
     } else if let Some([_, duration, ending]) = fields("{} stopped for {}, and {}.", text) {
+        let is_safe = run.run.violations().iter().all(|it| it.at.0 <= run.interventions_us[0]);
         service.stalled_for(duration)
-            && match fields("{} of {} got an error or no reply", ending) {
-                Some([unserved, all]) => service.has_unserved(unserved, all),
-                None if ending == "none was lost" => {
-                    all_succeeded()
-                        && run.run.violations().iter().all(|it| it.at.0 <= run.interventions_us[0])
-                }
-                None => ending == "none failed" && all_succeeded(),
+            && match ending {
+                "none was lost" => all_succeeded() && is_safe,
+                "none failed" => all_succeeded(),
+                phrase => service.confirms(phrase),
             }
-    } else if let Some([unserved, all, _]) = fields("{} of {} {} got an error or no reply.", text) {
-        service.has_unserved(unserved, all)
-    } else if let Some([_]) = fields("The {} ended with an error.", text) {
-        service.has(0, 1) && service.failed == 1
+    } else if text.starts_with(|it: char| it.is_ascii_digit()) {
+        service.confirms(text.trim_end_matches('.'))
+    } else if let Some([_, fate]) = fields("The {} {}.", text).filter(|[_, it]| *it != "succeeded")
+    {
+        service.confirms(&format!("1 of 1 {fate}"))
     } else if let Some([amount]) = fields("{} succeeded.", text) {
         match amount.split(' ').collect::<Vec<_>>()[..] {
             ["The", _] => service.has(1, 0),
@@ -231,6 +258,8 @@ fn confirms_effect(run: &Record, scope: &str, text: &str) -> bool {
             ["All", count, _] => service.has(number(count), 0),
             _ => false,
         }
+    } else if let Some([node, previous, elapsed]) = fields("{} took over from {} after {}.", text) {
+        run.took_over(node, elapsed) && run.was_privileged.iter().any(|it| it == previous)
     } else if let Some([node, _, elapsed]) = fields("{} {} after {}.", text) {
         run.took_over(node, elapsed)
     } else {

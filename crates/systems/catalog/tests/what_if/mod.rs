@@ -154,9 +154,7 @@ fn falsified_narration_is_detected() {
     assert_eq!(problem(&saved, first_step, &stops), None);
     for index in 1..stops.len() {
         let caption = &stops[index].caption;
-        // The predecessor in “took over from” is not checked.
-        let digits = caption.match_indices(|it: char| it.is_ascii_digit());
-        for (at, digit) in digits.filter(|(at, _)| !caption[..*at].ends_with("from s")) {
+        for (at, digit) in caption.match_indices(|it: char| it.is_ascii_digit()) {
             let mut falsified = stops.clone();
             falsified[index].caption.replace_range(at..=at, if digit == "9" { "5" } else { "9" });
             assert!(problem(&saved, first_step, &falsified).is_some(), "{:?}", falsified[index]);
@@ -239,6 +237,15 @@ fn suspended_script_still_sends_its_requests() {
     let requests: Vec<_> = script.iter().filter(|it| it.command.starts_with("c1 ")).collect();
     assert!(!requests.is_empty());
     assert!(requests.iter().all(|it| matches!(it.state, ActionStatus::Done(_))), "{requests:?}");
+}
+
+#[test]
+fn fault_before_task_keeps_it() {
+    let mut sim = Sim::open(&scenario("task-leader-returns"));
+    sim.run_for(1_000);
+    sim.what_if("crash s1");
+    sim.seek(Seek::NextPausePoint);
+    assert!(sim.0.task().is_some());
 }
 
 #[test]

@@ -7,8 +7,8 @@ use sim::sentence;
 use verify::Violation;
 use view_model::{MarkKind, Narration, Weight};
 
-use super::probe::{KeyEvent, Probe};
-use super::{Caption, Place, Stop};
+use super::look_ahead::{KeyEvent, LookAhead};
+use super::{Caption, Stop, StopPosition};
 
 /// The most consequences of one intervention, apart from a violation.
 const CONSEQUENCES_MAX: usize = 4;
@@ -19,7 +19,7 @@ const ROUTINE_COUNT: usize = 3;
 type Kind = (NodeId, &'static str, String);
 
 /// The stops at the interventions and at their consequences, in order.
-pub(super) fn stops(actual: &Probe, baseline: &Probe) -> Vec<Stop> {
+pub(super) fn stops(actual: &LookAhead, baseline: &LookAhead) -> Vec<Stop> {
     let mut expected: BTreeMap<Kind, Vec<Micros>> = BTreeMap::new();
     for event in &baseline.events {
         expected.entry(kind(event)).or_default().push(event.at);
@@ -36,8 +36,8 @@ pub(super) fn stops(actual: &Probe, baseline: &Probe) -> Vec<Stop> {
         if next.is_some_and(|(_, next)| next.at == step.at) {
             continue;
         }
-        let place = Place { at: step.at, step: Some(*first) };
-        stops.push(Stop { place, caption: Caption::Intervention(step.choice.clone()) });
+        let position = StopPosition { at: step.at, step: Some(*first) };
+        stops.push(Stop { position, caption: Caption::Intervention(step.choice.clone()) });
         let steps = first + 1..next.map_or(u64::MAX, |(next, _)| *next);
         let violations = || actual.run.violations().iter().filter(|it| steps.contains(&it.step));
         let violation = violations().next();
@@ -90,23 +90,26 @@ fn choose<'a>(events: &[&'a KeyEvent], is_new: &dyn Fn(&KeyEvent) -> bool) -> Ve
     chosen
 }
 
-fn violation_stop(actual: &Probe, violation: &Violation) -> Stop {
+fn violation_stop(actual: &LookAhead, violation: &Violation) -> Stop {
     let Violation { invariant, message, at, step, .. } = violation;
-    let headline = format!("{}, {} is violated.", actual.opening(*at), invariant.name);
+    let headline = format!("{}, {} is violated.", actual.elapsed_phrase(*at), invariant.name);
     let narration = Narration { detail: message.clone(), ..Narration::new(headline, "") };
-    Stop { place: Place { at: *at, step: Some(*step) }, caption: Caption::Text(narration) }
+    Stop {
+        position: StopPosition { at: *at, step: Some(*step) },
+        caption: Caption::Text(narration),
+    }
 }
 
-fn event_stop(actual: &Probe, event: &KeyEvent) -> Stop {
+fn event_stop(actual: &LookAhead, event: &KeyEvent) -> Stop {
     const TIMES_OUT: &str = "times out";
     let KeyEvent { node, note, .. } = event;
-    let (world, opening) = (actual.run.world(), actual.opening(event.at));
+    let (world, opening) = (actual.run.world(), actual.elapsed_phrase(event.at));
     // Some sentences say so themselves.
     let headline = if event.is_timeout && !note.text.starts_with(TIMES_OUT) {
         sentence!(world, "{opening}, {} {TIMES_OUT} and {}", node, note.text)
     } else {
         sentence!(world, "{opening}, {} {}", node, note.text)
     };
-    let place = Place { at: event.at, step: Some(event.step) };
-    Stop { place, caption: Caption::Text(Narration::new(headline, note.rule.clone())) }
+    let position = StopPosition { at: event.at, step: Some(event.step) };
+    Stop { position, caption: Caption::Text(Narration::new(headline, note.rule.clone())) }
 }

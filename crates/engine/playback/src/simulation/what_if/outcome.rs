@@ -6,21 +6,21 @@ use system_api::Cluster;
 use verify::{Run, Script, Violation};
 use view_model::Narration;
 
-use super::probe::{Privilege, Probe, Takeover, duration};
+use super::look_ahead::{ExclusiveRole, LookAhead, Takeover, duration};
 use super::requests::{Scope, Summary};
-use super::{Caption, Place, Stop};
+use super::{Caption, Stop, StopPosition};
 
 /// The most characters that a caption has room for.
 const LENGTH_MAX: usize = 130;
 
 /// A run at the time of the outcome.
 struct Ending<'a> {
-    probe: &'a Probe,
+    ahead: &'a LookAhead,
     run: Run<Cluster>,
 }
 
 struct Outcome<'a> {
-    origin: &'a Probe,
+    origin: &'a LookAhead,
     actual: Ending<'a>,
     baseline: Ending<'a>,
     at: Micros,
@@ -29,7 +29,7 @@ struct Outcome<'a> {
 }
 
 /// A difference between the runs.
-struct Finding {
+struct Difference {
     /// What the actual run does.
     effect: Sentence,
     /// What the baseline does, as the end of a sentence that begins `Without the fault`.
@@ -39,24 +39,24 @@ struct Finding {
 /// The last stop. `runs` are the actual run and the baseline, and `last` is the time of the stop
 /// before it.
 pub(super) fn stop(
-    origin: &Probe,
-    runs: [(&Probe, &Script<Cluster>); 2],
+    origin: &LookAhead,
+    runs: [(&LookAhead, &Script<Cluster>); 2],
     last: Micros,
     script_end: Micros,
 ) -> Stop {
-    let at = settled(origin, runs.map(|(probe, _)| probe), last, script_end);
-    let [actual, baseline] = runs.map(|(probe, script)| {
+    let at = settled(origin, runs.map(|(ahead, _)| ahead), last, script_end);
+    let [actual, baseline] = runs.map(|(ahead, script)| {
         let (mut run, mut events) = (origin.run.clone(), Vec::new());
         while run.step(script, at, &mut events).is_some() {}
-        Ending { probe, run }
+        Ending { ahead, run }
     });
-    let place = Place { at, step: Some(actual.run.world().steps()) };
+    let position = StopPosition { at, step: Some(actual.run.world().steps()) };
     let outcome = Outcome { origin, actual, baseline, at, script_end };
-    Stop { place, caption: Caption::Text(Narration::new(outcome.sentence(), "")) }
+    Stop { position, caption: Caption::Text(Narration::new(outcome.sentence(), "")) }
 }
 
 /// When the requests so far are answered, and a timeout would have shown.
-fn settled(origin: &Probe, runs: [&Probe; 2], last: Micros, script_end: Micros) -> Micros {
+fn settled(origin: &LookAhead, runs: [&LookAhead; 2], last: Micros, script_end: Micros) -> Micros {
     let ([actual, baseline], config) = (runs, origin.run.world().config());
     let next = Micros(last.0 + 1);
     if actual.run.violations().iter().any(|it| it.at == last) {
@@ -74,7 +74,7 @@ fn settled(origin: &Probe, runs: [&Probe; 2], last: Micros, script_end: Micros) 
 }
 
 /// The first violation since the origin.
-fn new_violation<'a>(origin: &Probe, run: &'a Run<Cluster>) -> Option<&'a Violation> {
+fn new_violation<'a>(origin: &LookAhead, run: &'a Run<Cluster>) -> Option<&'a Violation> {
     run.violations().get(origin.run.violations().len())
 }
 
@@ -86,14 +86,14 @@ impl Outcome<'_> {
     /// The first difference with its contrast, and as many others as fit.
     fn sentence(&self) -> Sentence {
         let (world, cause) = (self.world(), self.cause());
-        if let Some(Finding { effect, contrast }) = self.violation() {
+        if let Some(Difference { effect, contrast }) = self.violation() {
             return sentence!(world, "{} Without {cause}{}", effect, contrast);
         }
         let (scope, requests) = self.requests();
         let service = self.service(scope, &requests);
         let [mut served, usual] =
             requests.each_ref().map(|it| served(scope, it).filter(|_| service.is_none()));
-        let mut others: Vec<Finding> = Privilege::ALL
+        let mut others: Vec<Difference> = ExclusiveRole::ALL
             .into_iter()
             .filter_map(|it| self.takeover(it))
             .chain(self.diagnosis())
@@ -101,16 +101,19 @@ impl Outcome<'_> {
         if others.is_empty() {
             others.extend(self.state());
         }
-        let mut findings = service.into_iter().chain(others);
-        let (mut text, ending) = if let Some(Finding { effect, contrast }) = findings.next() {
-            (effect, sentence!(world, " Without {cause}{}", contrast))
+        let mut differences = service.into_iter().chain(others);
+        let (mut text, ending) = if let Some(Difference { effect, contrast }) = differences.next() {
+            let ending = sentence!(world, " Without {cause}{}", contrast);
+            let short = || format!(" Without {cause}, the result differs.").into();
+            let ending = if fits(&[&effect, &ending]) { ending } else { short() };
+            (effect, ending)
         } else {
             served.take_if(|it| Some(&*it) != usual.as_ref());
             let state = world.config().system.narrate(world).headline;
             (state, format!(" The same is true without {cause}.").into())
         };
-        let ending = if fits(&[&text, &ending]) { ending } else { Sentence::default() };
-        for effect in findings.map(|it| it.effect) {
+
+        for effect in differences.map(|it| it.effect) {
             if fits(&[&text, &effect, &ending]) {
                 text = Sentence::join([text, effect], " ");
             }
@@ -124,7 +127,7 @@ impl Outcome<'_> {
 
     /// What the baseline lacks.
     fn cause(&self) -> &'static str {
-        let choices = || self.actual.probe.interventions.iter().map(|(_, step)| &step.choice);
+        let choices = || self.actual.ahead.interventions.iter().map(|(_, step)| &step.choice);
         let is_fault = |it: &Choice<_>| matches!(it, Choice::Fault(fault) if !fault.is_repair());
         let is_repair = |it: &Choice<_>| matches!(it, Choice::Fault(fault) if fault.is_repair());
         let [one, many] = if choices().all(is_fault) {
@@ -137,67 +140,70 @@ impl Outcome<'_> {
         if choices().count() == 1 { one } else { many }
     }
 
-    fn violation(&self) -> Option<Finding> {
+    fn violation(&self) -> Option<Difference> {
         let of = |run: &Run<Cluster>, name| {
             run.violations().iter().find(|it| it.invariant.name == name).map(|it| it.at)
         };
-        let (effect, contrast) =
-            if let Some(violation) = new_violation(self.origin, &self.actual.run) {
-                let name = violation.invariant.name;
-                let contrast = match of(&self.baseline.probe.run, name) {
-                    None => ", it holds.",
-                    Some(at) if at <= self.at.max(self.script_end) => ", it is violated too.",
-                    Some(_) => ", it holds for longer.",
-                };
-                (format!("{name} is violated."), contrast)
-            } else {
-                let name = new_violation(self.origin, &self.baseline.run)?.invariant.name;
-                (
-                    of(&self.actual.run, name).is_none().then(|| format!("{name} holds."))?,
-                    ", it is violated.",
-                )
-            };
-        Some(Finding { effect: effect.into(), contrast: contrast.into() })
+        let Some(violation) = new_violation(self.origin, &self.actual.run) else {
+            let name = new_violation(self.origin, &self.baseline.run)?.invariant.name;
+            let effect = of(&self.actual.run, name).is_none().then(|| format!("{name} holds."))?;
+            return Some(Difference {
+                effect: effect.into(),
+                contrast: ", it is violated.".into(),
+            });
+        };
+        let name = violation.invariant.name;
+        let contrast = match of(&self.baseline.ahead.run, name) {
+            None => ", it holds.",
+            Some(at) if at <= self.at.max(self.script_end) => ", it is violated too.",
+            Some(_) => ", it holds for longer.",
+        };
+        Some(Difference {
+            effect: format!("{name} is violated.").into(),
+            contrast: contrast.into(),
+        })
     }
 
     /// The requests that count, and how they fared in the actual run and in the baseline.
     fn requests(&self) -> (Scope, [Summary; 2]) {
-        let (config, runs) = (self.world().config(), [self.actual.probe, self.baseline.probe]);
+        let (config, runs) = (self.world().config(), [self.actual.ahead, self.baseline.ahead]);
         // Only the invariants of a replicated log show that no write was lost.
         let has_log =
             config.system.log().is_some() && config.election().is_some_and(|it| !it.is_embedded());
         let has_write = runs.iter().any(|it| it.requests.has_write(self.at));
         let scope = if has_log && has_write { Scope::Writes } else { Scope::All };
         let interval = [self.origin.end, self.at];
-        let usual_us = self.baseline.probe.requests.summary(scope, interval, u64::MAX).slowest_us;
-        let patience_us = usual_us.max(self.origin.tolerance_us()) + self.origin.tolerance_us();
-        (scope, runs.map(|it| it.requests.summary(scope, interval, patience_us)))
+        let usual_us = self.baseline.ahead.requests.summary(scope, interval, u64::MAX).slowest_us;
+        let timeout_us = usual_us.max(self.origin.tolerance_us()) + self.origin.tolerance_us();
+        (scope, runs.map(|it| it.requests.summary(scope, interval, timeout_us)))
     }
 
     /// How the clients fare, if that differs.
-    fn service(&self, scope: Scope, both: &[Summary; 2]) -> Option<Finding> {
+    fn service(&self, scope: Scope, both: &[Summary; 2]) -> Option<Difference> {
         let ([actual, baseline], [one, many, title]) = (both, nouns(scope));
         let unserved = |it: &Summary| format!("{} of {}", it.unserved, it.unserved + it.succeeded);
-        let stall = duration(actual.stall_us);
+        let (stall, fate) = (duration(actual.stall_us), fate(scope, actual));
+        // With an injected bug, a loss may show only after a later repair.
+        let is_safe = self.world().config().settings.bug().is_none()
+            && new_violation(self.origin, &self.actual.ahead.run).is_none();
         let effect = match actual.stopped_us {
             _ if (actual.succeeded, actual.unserved, actual.failed, baseline.unserved)
                 == (0, 1, 1, 0) =>
             {
-                format!("The {one} ended with an error.")
+                format!("The {one} {fate}.")
             }
             Some(us) if baseline.stopped_us.is_none() || actual.succeeded < baseline.succeeded => {
                 format!("{title} have stopped: none has succeeded for {}.", duration(us))
             }
             None if is_slowed(both, self.origin) => match (actual.unserved, scope) {
-                (0, Scope::Writes) => format!("Writes stopped for {stall}, and none was lost."),
-                (0, Scope::All) => format!("Requests stopped for {stall}, and none failed."),
-                _ => format!(
-                    "{title} stopped for {stall}, and {} got an error or no reply.",
-                    unserved(actual)
-                ),
+                (0, Scope::Writes) if is_safe => {
+                    format!("Writes stopped for {stall}, and none was lost.")
+                }
+                (0, _) => format!("{title} stopped for {stall}, and none failed."),
+                _ => format!("{title} stopped for {stall}, and {} {fate}.", unserved(actual)),
             },
             _ if baseline.unserved < actual.unserved => {
-                format!("{} {many} got an error or no reply.", unserved(actual))
+                format!("{} {many} {fate}.", unserved(actual))
             }
             None if baseline.stopped_us.is_some() && actual.unserved == 0 => {
                 served(scope, actual)?.into()
@@ -213,71 +219,72 @@ impl Outcome<'_> {
             (1, _) => format!(", 1 of {} succeeds.", baseline.unserved + 1),
             (succeeded, unserved) => format!(", {succeeded} of {} succeed.", succeeded + unserved),
         };
-        Some(Finding { effect: effect.into(), contrast: contrast.into() })
+        Some(Difference { effect: effect.into(), contrast: contrast.into() })
     }
 
-    /// Who has gained a privilege and still has it, if that differs.
-    fn takeover(&self, privilege: Privilege) -> Option<Finding> {
+    /// Who has gained a role and still has it, if that differs.
+    fn takeover(&self, role: ExclusiveRole) -> Option<Difference> {
         let world = self.world();
         let [actual, baseline] = [&self.actual, &self.baseline].map(|ending| {
-            let nodes = privilege.nodes(ending.run.world());
-            let lasts = |it: &&Takeover| {
-                it.privilege == privilege && it.at <= self.at && nodes.contains(it.node)
-            };
-            ending.probe.takeovers.iter().rfind(lasts)
+            let nodes = role.nodes(ending.run.world());
+            let lasts =
+                |it: &&Takeover| it.role == role && it.at <= self.at && nodes.contains(it.node);
+            ending.ahead.takeovers.iter().rfind(lasts)
         });
         let is_same = actual.zip(baseline).is_some_and(|(a, b)| {
             a.node == b.node && a.at.0.abs_diff(b.at.0) <= self.origin.tolerance_us()
         });
         let Takeover { at, node, .. } = actual.filter(|_| !is_same)?;
         let (before, elapsed) =
-            (privilege.nodes(self.origin.run.world()), self.actual.probe.elapsed(*at));
-        let effect = match (before.first(), privilege) {
-            (Some(previous), Privilege::Leader) if previous == *node => {
+            (role.nodes(self.origin.run.world()), self.actual.ahead.elapsed(*at));
+        let effect = match (before.first(), role) {
+            (Some(previous), ExclusiveRole::Leader) if previous == *node => {
                 sentence!(world, "{} became the leader again after {elapsed}.", node)
             }
-            (Some(previous), Privilege::Holder) if previous == *node => {
+            (Some(previous), ExclusiveRole::Holder) if previous == *node => {
                 sentence!(world, "{} got another turn after {elapsed}.", node)
             }
             (Some(previous), _) => {
                 sentence!(world, "{} took over from {} after {elapsed}.", node, previous)
             }
-            (None, Privilege::Leader) => {
+            (None, ExclusiveRole::Leader) => {
                 sentence!(world, "{} became the leader after {elapsed}.", node)
             }
-            (None, Privilege::Holder) => sentence!(world, "{} got its turn after {elapsed}.", node),
+            (None, ExclusiveRole::Holder) => {
+                sentence!(world, "{} got its turn after {elapsed}.", node)
+            }
         };
         // Plain names, so that the spotlight stays on the actual run.
-        let names = privilege.nodes(self.baseline.run.world()).first().map(|it| world.name(it));
-        let contrast = match (baseline, names, privilege) {
+        let names = role.nodes(self.baseline.run.world()).first().map(|it| world.name(it));
+        let contrast = match (baseline, names, role) {
             (Some(it), ..) => format!(
                 ", {} takes over after {}.",
                 world.name(it.node),
-                self.actual.probe.elapsed(it.at)
+                self.actual.ahead.elapsed(it.at)
             ),
-            (None, Some(name), Privilege::Leader) => format!(", {name} still leads."),
-            (None, Some(name), Privilege::Holder) => format!(", it is still {name}'s turn."),
-            (None, None, Privilege::Leader) => ", there is no leader.".to_owned(),
-            (None, None, Privilege::Holder) => ", it is no client's turn.".to_owned(),
+            (None, Some(name), ExclusiveRole::Leader) => format!(", {name} still leads."),
+            (None, Some(name), ExclusiveRole::Holder) => format!(", it is still {name}'s turn."),
+            (None, None, ExclusiveRole::Leader) => ", there is no leader.".to_owned(),
+            (None, None, ExclusiveRole::Holder) => ", it is no client's turn.".to_owned(),
         };
-        Some(Finding { effect, contrast: contrast.into() })
+        Some(Difference { effect, contrast: contrast.into() })
     }
 
     /// Why the system is stalled, if that differs.
-    fn diagnosis(&self) -> Option<Finding> {
+    fn diagnosis(&self) -> Option<Difference> {
         let system = self.world().config().system;
         let [actual, baseline] =
             [&self.actual, &self.baseline].map(|it| system.diagnosis(it.run.world()));
         let effect = format!("{}.", actual.filter(|it| Some(it) != baseline.as_ref())?);
-        Some(Finding { effect: effect.into(), contrast: self.baseline_state() })
+        Some(Difference { effect: effect.into(), contrast: self.baseline_state() })
     }
 
     /// The system's own summary of its state, if that differs.
-    fn state(&self) -> Option<Finding> {
+    fn state(&self) -> Option<Difference> {
         let system = self.world().config().system;
         let [effect, baseline] =
             [&self.actual, &self.baseline].map(|it| system.narrate(it.run.world()).headline);
-        (effect != baseline).then(|| Finding { effect, contrast: self.baseline_state() })
+        (effect != baseline).then(|| Difference { effect, contrast: self.baseline_state() })
     }
 
     fn baseline_state(&self) -> Sentence {
@@ -291,9 +298,23 @@ fn fits(parts: &[&Sentence]) -> bool {
 }
 
 /// Whether the clients of the actual run waited much longer than those of the baseline.
-fn is_slowed([actual, baseline]: &[Summary; 2], origin: &Probe) -> bool {
+fn is_slowed([actual, baseline]: &[Summary; 2], origin: &LookAhead) -> bool {
     let usual_us = baseline.stall_us.max(baseline.slowest_us).max(origin.tolerance_us());
     0 < actual.succeeded && usual_us + origin.tolerance_us() < actual.stall_us
+}
+
+/// What became of the unserved requests, as the rest of a sentence about them.
+fn fate(scope: Scope, Summary { unserved, failed, unknown, .. }: &Summary) -> &'static str {
+    let [one, many] = if scope == Scope::Writes && unknown == unserved {
+        ["has an unknown outcome", "have an unknown outcome"]
+    } else if failed == unserved {
+        ["ended with an error"; 2]
+    } else if *failed == 0 {
+        ["is still waiting", "are still waiting"]
+    } else {
+        ["got an error or no reply"; 2]
+    };
+    if *unserved == 1 { one } else { many }
 }
 
 /// Says that all requests succeeded, if there are any and they did.

@@ -35,6 +35,8 @@ pub(super) struct Summary {
     pub(super) unserved: usize,
     /// How many of those got an error.
     pub(super) failed: usize,
+    /// How many of the errors leave the outcome unknown.
+    pub(super) unknown: usize,
     pub(super) slowest_us: u64,
     /// The longest time in which clients tried without success.
     pub(super) stall_us: u64,
@@ -79,12 +81,12 @@ impl RequestLog {
     }
 
     /// Sums up an interval. A request that is pending at its end counts only if it is older than
-    /// `patience_us`.
+    /// `timeout_us`.
     pub(super) fn summary(
         &self,
         scope: Scope,
         [from, to]: [Micros; 2],
-        patience_us: u64,
+        timeout_us: u64,
     ) -> Summary {
         let (mut summary, mut changes) = (Summary::default(), Vec::new());
         let (mut last_success, mut last_unserved) = (from, None);
@@ -100,10 +102,12 @@ impl RequestLog {
                     summary.slowest_us = summary.slowest_us.max(at.0 - request.invoked.0);
                     last_success = last_success.max(at);
                 }
-                None if to.0 - request.invoked.0 <= patience_us => {}
+                None if to.0 - request.invoked.0 <= timeout_us => {}
                 Some(_) | None => {
                     summary.unserved += 1;
                     summary.failed += usize::from(end.is_some());
+                    summary.unknown +=
+                        usize::from(matches!(end, Some((_, RequestEvent::Indeterminate))));
                     last_unserved = last_unserved.max(Some(end.map_or(to, |(at, _)| at)));
                 }
             }
@@ -121,7 +125,7 @@ impl RequestLog {
             |it: &Request| matches!(it.end, Some((at, RequestEvent::Succeeded)) if to < at);
         let has_stopped = last_unserved.is_some_and(|at| last_success <= at)
             && !self.0.iter().filter(|it| scope.covers(it)).any(resumes);
-        let stopped_us = Some(to.0 - last_success.0).filter(|us| has_stopped && patience_us < *us);
+        let stopped_us = Some(to.0 - last_success.0).filter(|us| has_stopped && timeout_us < *us);
         Summary { stall_us: stalls.longest(to).all_clients_us, stopped_us, ..summary }
     }
 }

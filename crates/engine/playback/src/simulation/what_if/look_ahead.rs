@@ -18,7 +18,7 @@ const LOOK_BACK_STEPS: u64 = 1_024;
 
 /// A copy of a run, with its record since the *origin*: the first narrated intervention.
 #[derive(Clone)]
-pub(super) struct Probe {
+pub(super) struct LookAhead {
     pub(super) run: Run<Cluster>,
     /// The time up to which the record is complete.
     pub(super) end: Micros,
@@ -33,8 +33,8 @@ pub(super) struct Probe {
     pub(super) last_command: Micros,
     /// Whether the run has reached the pause point after its task.
     pub(super) is_solved: bool,
-    /// The nodes that have each of [`Privilege::ALL`].
-    privileged: [NodeSet; 2],
+    /// The nodes that have each of [`ExclusiveRole::ALL`].
+    holders: [NodeSet; 2],
 }
 
 /// The most important note of a step.
@@ -52,21 +52,21 @@ pub(super) struct KeyEvent {
 
 /// What at most one node should be at a time.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Privilege {
+pub(super) enum ExclusiveRole {
     /// A client that holds a lock, or has won an election among clients.
     Holder,
     Leader,
 }
 
-/// A node gains a privilege.
+/// A node gains a role.
 #[derive(Clone, Copy)]
 pub(super) struct Takeover {
     pub(super) at: Micros,
     pub(super) node: NodeId,
-    pub(super) privilege: Privilege,
+    pub(super) role: ExclusiveRole,
 }
 
-impl Privilege {
+impl ExclusiveRole {
     pub(super) const ALL: [Self; 2] = [Self::Holder, Self::Leader];
 
     /// The nodes that act with it.
@@ -85,7 +85,7 @@ impl Privilege {
     }
 }
 
-impl Probe {
+impl LookAhead {
     /// The run just before an intervention. None if that is too far beyond the tip.
     pub(super) fn before(simulation: &Simulation, intervention: &Intervention) -> Option<Self> {
         let (at, nth) = (Micros(intervention.at_us), intervention.nth);
@@ -112,7 +112,7 @@ impl Probe {
             requests,
             last_command: at,
             is_solved: false,
-            privileged: Privilege::ALL.map(|it| it.nodes(run.world())),
+            holders: ExclusiveRole::ALL.map(|it| it.nodes(run.world())),
             run,
         })
     }
@@ -164,10 +164,10 @@ impl Probe {
             return;
         }
         let takeovers = self.takeovers.len();
-        for (privilege, before) in Privilege::ALL.into_iter().zip(&mut self.privileged) {
-            let now = privilege.nodes(world);
+        for (role, before) in ExclusiveRole::ALL.into_iter().zip(&mut self.holders) {
+            let now = role.nodes(world);
             let new = now.without(std::mem::replace(before, now));
-            self.takeovers.extend(new.iter().map(|node| Takeover { at: step.at, node, privilege }));
+            self.takeovers.extend(new.iter().map(|node| Takeover { at: step.at, node, role }));
         }
         let notes = events.iter().filter_map(|event| {
             let Event::Note { node, note } = event else { return None };
@@ -207,7 +207,7 @@ impl Probe {
     }
 
     /// The same at the start of a sentence: `After 160 ms`.
-    pub(super) fn opening(&self, at: Micros) -> String {
+    pub(super) fn elapsed_phrase(&self, at: Micros) -> String {
         match self.elapsed_us(at) {
             0..50 => "At once".to_owned(),
             us => format!("After {}", duration(us)),
