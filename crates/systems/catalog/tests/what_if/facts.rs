@@ -223,7 +223,7 @@ pub(super) fn confirms_outcome([actual, baseline]: &[Record; 2], caption: &str) 
         && match contrast {
             "" => !same.is_empty(),
             ", the result differs." => actual.steps != baseline.steps,
-            _ => confirms_contrast(baseline, scope, effects, contrast),
+            _ => confirms_contrast(baseline, scope, rest.trim(), contrast),
         }
 }
 
@@ -285,7 +285,7 @@ fn confirms_contrast(run: &Record, scope: &str, effects: &str, text: &str) -> bo
         _ if let Some([_, duration]) = fields(", the {} takes {}.", text) => {
             service.has(1, 0) && is_about(duration, service.slowest_us)
         }
-        _ if let Some([duration]) = fields(", each takes at most {}.", text) => {
+        _ if let Some([_, duration]) = fields(", each {} takes at most {}.", text) => {
             service.failed == 0 && is_about(duration, service.slowest_us)
         }
         _ if let Some([node, elapsed]) = fields(", {} takes over after {}.", text) => {

@@ -87,7 +87,10 @@ impl Outcome<'_> {
     fn sentence(&self) -> Sentence {
         let (world, cause) = (self.world(), self.cause());
         if let Some(Difference { effect, contrast }) = self.violation() {
-            return sentence!(world, "{} Without {cause}{}", effect, contrast);
+            let text = sentence!(world, "{} Without {cause}{}", effect, contrast);
+            // An invariant may hold only because nothing happens any more.
+            let stall = self.diagnosis().map(|it| it.effect).filter(|it| fits(&[it, &text]));
+            return Sentence::join(stall.into_iter().chain([text]), " ");
         }
         let (scope, requests) = self.requests();
         let service = self.service(scope, &requests);
@@ -214,7 +217,7 @@ impl Outcome<'_> {
         let contrast = match (baseline.succeeded, baseline.unserved) {
             (0, 0) => format!(", there is no {one}."),
             (1, 0) => format!(", the {one} takes {slowest}."),
-            (_, 0) => format!(", each takes at most {slowest}."),
+            (_, 0) => format!(", each {one} takes at most {slowest}."),
             (0, _) => ", none succeeds.".to_owned(),
             (1, _) => format!(", 1 of {} succeeds.", baseline.unserved + 1),
             (succeeded, unserved) => format!(", {succeeded} of {} succeed.", succeeded + unserved),
@@ -241,9 +244,7 @@ impl Outcome<'_> {
             (Some(previous), ExclusiveRole::Leader) if previous == *node => {
                 sentence!(world, "{} became the leader again after {elapsed}.", node)
             }
-            (Some(previous), ExclusiveRole::Holder) if previous == *node => {
-                sentence!(world, "{} got another turn after {elapsed}.", node)
-            }
+            (Some(previous), ExclusiveRole::Holder) if previous == *node => return None,
             (Some(previous), _) => {
                 sentence!(world, "{} took over from {} after {elapsed}.", node, previous)
             }
