@@ -114,7 +114,7 @@ fn tasks_have_solution_and_failure() {
 #[test]
 fn failure_names_its_reason() {
     for (name, reason) in [
-        ("task-leader-returns", "s5 is crashed."),
+        ("task-leader-returns", "s5 is down."),
         ("task-lose-a-write", "Every invariant still holds."),
         ("task-third-in-line", "c3 still waits for the deletion of /"),
     ] {
