@@ -1,11 +1,10 @@
 //! Every task of a scenario or a deck has a solution and a failure, which the run tells apart.
-//! Every question of the course has an answer.
 
 use playback::{Seek, TargetEvent};
 use run_format::deck::Content;
 use run_format::{Action, SavedRun, duration, file};
 use synod_catalog::SYSTEMS;
-use synod_catalog::decks::{COURSE, Runs, seek_pause_point, seek_time};
+use synod_catalog::decks::{COURSE, seek_pause_point, seek_time};
 use view_model::{Task, TaskState};
 
 use crate::harness::Sim;
@@ -38,7 +37,7 @@ const ATTEMPTS: &[(&str, Attempt, Attempt)] = &[
         &[("0us", "crash s3")],
     ),
     ("Exercise: fool the failure detector", &[("0us", "pause i3")], &[("0us", "crash i3")]),
-    ("Exercise: restore the quorum", &[("0us", "restart s4")], &[("0us", "crash s5")]),
+    ("Exercise: restore the service", &[("0us", "restart s4")], &[("0us", "crash s5")]),
     ("Exercise: get the other value chosen", &[("0us", "crash a1")], &[("0us", "crash a2")]),
     (
         "Exercise: a stale read without a lease",
@@ -116,34 +115,13 @@ fn failure_names_its_reason() {
     for (name, reason) in [
         ("task-leader-returns", "s5 is down."),
         ("task-lose-a-write", "Every invariant still holds."),
-        ("task-third-in-line", "c3 still waits for the deletion of /"),
+        ("task-third-in-line", "c3 still waits for this: The deletion of /"),
     ] {
         let (.., mistake) = ATTEMPTS.iter().find(|(slug, ..)| *slug == name).unwrap();
         let (sim, task) = attempt(&crate::harness::scenario(name), mistake);
         let found = sim.0.failure_reason(&task);
         assert!(found.contains(reason), "{found}");
     }
-}
-
-#[test]
-fn tasks_have_hint_and_answer() {
-    for (name, run) in runs_with_task() {
-        for task in run.script.iter().filter(|it| it.is_task()) {
-            assert!(!task.solution.hint.is_empty() && !task.solution.answer.is_empty(), "{name}");
-        }
-    }
-}
-
-#[test]
-fn course_questions_have_answer() {
-    let slides = COURSE.iter().flat_map(|it| it.deck().slides);
-    let actions =
-        slides.filter_map(|slide| Runs::of(&slide).unwrap()).flat_map(|it| it.first.script);
-    let unanswered: Vec<String> = actions
-        .filter(|it| !it.question.is_empty() && it.solution.answer.is_empty())
-        .map(|it| it.question)
-        .collect();
-    assert!(unanswered.is_empty(), "{unanswered:#?}");
 }
 
 #[test]

@@ -36,9 +36,14 @@ impl Simulation {
         is_task.then_some(Task { action, goal, deadline_us, state })
     }
 
+    /// Whether the reader has intervened since the open task was set.
+    pub fn has_attempt(&self) -> bool {
+        self.episode().is_some_and(|it| it.first < self.run.interventions_done())
+    }
+
     /// Why a task has failed, in a few short sentences.
     pub fn failure_reason(&self, task: &Task) -> String {
-        if self.run.interventions_done() == 0 {
+        if !self.has_attempt() {
             let end = format_duration(task.deadline_us);
             return format!("The run ended at {end}, before you changed anything.");
         }
@@ -53,7 +58,7 @@ impl Simulation {
             .or_else(|| holds.then(|| "Every invariant still holds.".to_owned()))
             .or_else(|| self.unmet_need(condition))
             .unwrap_or_else(|| self.final_state());
-        format!("The run ended before the goal. {state}")
+        format!("The goal was not reached in time. {state}")
     }
 
     /// What the node that a condition is about still waits for: `c3` in `c3 acts`.
@@ -62,10 +67,7 @@ impl Simulation {
         let node = self.config().roster.node(name)?;
         self.world().process(node)?;
         let label = self.system.wait(self.world(), node)?.requirements.into_iter().next()?.label;
-        let (initial, rest) = label.split_at_checked(1)?;
-        let is_acronym = rest.starts_with(char::is_uppercase);
-        let initial = if is_acronym { initial.to_owned() } else { initial.to_lowercase() };
-        Some(format!("{name} still waits for {initial}{rest}."))
+        Some(format!("{name} still waits for this: {label}."))
     }
 
     /// The state of the system, and its active fault if it has just one.
@@ -96,7 +98,7 @@ impl Simulation {
     /// and for a task until the reader has acted.
     pub fn withholds_diagnosis(&self) -> bool {
         self.open_question().is_some_and(|action| match action.is_task() {
-            true => self.run.interventions_done() == 0,
+            true => !self.has_attempt(),
             false => self.pause_point_here().is_some(),
         })
     }
