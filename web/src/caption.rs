@@ -3,12 +3,12 @@
 //! Invariant: its height and its font size are fixed within a run, so the picture keeps its size
 //! whatever the row shows. A sentence that does not fit scrolls.
 
-mod guide;
+mod navigation;
 mod question;
 mod what_if;
 
-pub(crate) use guide::{Guide, open_task, question};
-pub(crate) use question::{Choices, Outcome, Verdict, has_long_answer, has_long_choices};
+pub(crate) use navigation::{Navigation, open_task, question};
+pub(crate) use question::{Choices, Verdict, VerdictKind, has_long_answer, has_long_choices};
 use run_format::Arrangement;
 use scene::Scene;
 use view_model::{Frame, Narration, ViolationReport};
@@ -37,6 +37,8 @@ pub(crate) enum CaptionText {
     SlideIntro(AttrValue, AttrValue),
     /// A question or a task of the scenario.
     Question(AttrValue),
+    /// A task, and what follows from the reader's attempt at it.
+    Attempt(AttrValue, Narration),
     /// The answer to a question, or the end of a task.
     Verdict(Verdict),
     /// The name and the latest event of each compared run.
@@ -47,7 +49,7 @@ impl CaptionText {
     /// The text for screen readers.
     pub(crate) fn announcement(&self) -> String {
         match self {
-            Self::Event(narration) => narration.headline.to_string(),
+            Self::Event(narration) | Self::Attempt(_, narration) => narration.headline.to_string(),
             Self::Scripted(text, _) | Self::Question(text) => text.to_string(),
             Self::Verdict(verdict) => verdict.announcement(),
             Self::SlideIntro(title, description) => format!("{title}. {description}"),
@@ -55,6 +57,25 @@ impl CaptionText {
                 both.each_ref().map(|(name, text)| format!("{name}: {text}")).join(" ")
             }
         }
+    }
+}
+
+/// What the reader is asked to do.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Instruction {
+    ActOnNode,
+    PickChoice,
+}
+
+impl Instruction {
+    fn view(self) -> Html {
+        let text = match self {
+            Self::ActOnNode => html! {
+                <><span class="wide-only">{ "Click" }</span><span class="narrow-only">{ "Tap" }</span>{ " a node to act on it." }</>
+            },
+            Self::PickChoice => "Pick an answer below the picture.".into(),
+        };
+        html! { <p class="task-hint">{ text }</p> }
     }
 }
 
@@ -84,10 +105,7 @@ pub(crate) struct CaptionProps {
     pub(crate) diagnosis: Option<String>,
     /// Whether to say that the script is suspended.
     pub(crate) is_suspended: bool,
-    /// Whether the user is solving a task.
-    pub(crate) has_task: bool,
-    /// Whether the user can pick a choice.
-    pub(crate) has_choices: bool,
+    pub(crate) instruction: Option<Instruction>,
     /// Whether the script has a long sentence, for which the row is higher throughout the run.
     pub(crate) is_tall: bool,
     /// The [`Controls`], unless they are in the footer.
@@ -97,22 +115,19 @@ pub(crate) struct CaptionProps {
 
 #[function_component]
 pub(crate) fn Caption(props: &CaptionProps) -> Html {
-    let is_question = matches!(props.content, CaptionText::Question(_));
+    let is_question = matches!(props.content, CaptionText::Question(_) | CaptionText::Attempt(..));
     let is_scripted = is_question || matches!(props.content, CaptionText::Scripted(..));
-    let outcome =
-        if let CaptionText::Verdict(it) = &props.content { Some(it.outcome) } else { None };
+    let kind = if let CaptionText::Verdict(it) = &props.content { Some(it.kind) } else { None };
     let scenes: Vec<&Scene> = props.frames.iter().map(|frame| &frame.scene).collect();
     html! {
-        <div class={classes!("caption-row", outcome.map(Outcome::class), is_question.then_some("question"), is_scripted.then_some("is-scripted"), props.is_tall.then_some("is-tall"), props.violation.is_some().then_some("has-violation"))}>
+        <div class={classes!("caption-row", kind.map(VerdictKind::class), is_question.then_some("question"), is_scripted.then_some("is-scripted"), props.is_tall.then_some("is-tall"), props.violation.is_some().then_some("has-violation"))}>
             <div class="narration">
                 { content(&props.content, &scenes, &props.intent) }
                 if props.is_suspended { { suspension_badge() } }
                 if let Some(text) = &props.diagnosis {
                     { diagnosis(text, &props.intent) }
-                } else if props.has_task {
-                    <p class="task-hint"><span class="wide-only">{ "Click" }</span><span class="narrow-only">{ "Tap" }</span>{ " a node to act on it." }</p>
-                } else if props.has_choices {
-                    <p class="task-hint">{ "Pick an answer below the picture." }</p>
+                } else if let Some(instruction) = props.instruction {
+                    { instruction.view() }
                 }
             </div>
             if let Some(report) = &props.violation { { violation(report, &props.intent) } }
@@ -123,19 +138,19 @@ pub(crate) fn Caption(props: &CaptionProps) -> Html {
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct ControlsProps {
-    pub(crate) guide: Guide,
+    pub(crate) navigation: Navigation,
     pub(crate) arrangement: Arrangement,
     pub(crate) intent: Callback<Intent>,
 }
 
-/// The view switch and the buttons of the guide. A phone also has "Why?" here.
+/// The view switch and the navigation buttons. A phone also has "Why?" here.
 #[function_component]
-pub(crate) fn Controls(ControlsProps { guide, arrangement, intent }: &ControlsProps) -> Html {
+pub(crate) fn Controls(ControlsProps { navigation, arrangement, intent }: &ControlsProps) -> Html {
     html! {
         <div class="caption-side">
             <button type="button" id="narrow-why" class="why-link narrow-only" onclick={on_action(Action::Why, intent)}>{ "Why?" }</button>
             { crate::sequence_view::switch(*arrangement, intent) }
-            { guide.buttons(intent) }
+            { navigation.buttons(intent) }
         </div>
     }
 }
@@ -161,6 +176,12 @@ fn content(content: &CaptionText, scenes: &[&Scene], intent: &Callback<Intent>) 
             <div class="slide-intro"><h2>{ title.clone() }</h2><p title={description.clone()}>{ description.clone() }</p></div>
         },
         CaptionText::Question(text) => headline(text, spotlight::caption(text, scenes)),
+        CaptionText::Attempt(task, Narration { headline: text, .. }) => html! {
+            <div class="attempt" tabindex="0">
+                <p class="attempt-task">{ task.clone() }</p>
+                <p class="headline">{ spotlight::sentence(text, scenes[0]) }</p>
+            </div>
+        },
         CaptionText::Verdict(verdict) => verdict.view(scenes),
         CaptionText::Pair(both) => html! {
             <div class="headlines" tabindex="0">
@@ -173,8 +194,8 @@ fn content(content: &CaptionText, scenes: &[&Scene], intent: &Callback<Intent>) 
 }
 
 /// The main sentence. A long one can be scrolled by keyboard.
-fn headline(text: &str, tinted: Html) -> Html {
-    html! { <p class="headline" tabindex={is_long(text).then_some("0")}>{ tinted }</p> }
+fn headline(text: &str, with_highlights: Html) -> Html {
+    html! { <p class="headline" tabindex={is_long(text).then_some("0")}>{ with_highlights }</p> }
 }
 
 fn detail(reason: &str, source: &str, intent: &Callback<Intent>) -> Html {

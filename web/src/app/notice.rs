@@ -1,5 +1,7 @@
 //! The notice: the one message to the user that is on screen at a time.
 
+use run_format::{SavedRun, file};
+use system_api::Scenario;
 use yew::AttrValue;
 
 use super::run::{LoadError, Run};
@@ -20,10 +22,17 @@ pub(crate) enum Notice {
 }
 
 impl Notice {
-    /// The description of a run, or else its title.
+    /// The description of a run, or else its title. The description of a built-in scenario states
+    /// its outcome, so it is left out if the run asks a question.
     pub(super) fn author_note(run: &Run) -> Option<Self> {
-        let note = [&run.saved.about, &run.saved.title].into_iter().find(|it| !it.is_empty())?;
-        Some(Self::AuthorNote(note.clone().into()))
+        let SavedRun { about, title, script, .. } = &*run.saved;
+        let is_built_in = |it: &Scenario| {
+            it.toml.contains(about) && file::read(it.toml).is_ok_and(|it| it.about == *about)
+        };
+        let gives_answer = script.iter().any(|action| !action.question.is_empty())
+            && run.system.scenarios.iter().any(is_built_in);
+        let note = if about.is_empty() || gives_answer { title } else { about };
+        (!note.is_empty()).then(|| Self::AuthorNote(note.clone().into()))
     }
 
     /// Whether the user's next action dismisses the notice.

@@ -1,24 +1,21 @@
 //! The page as a function of its state.
 
-use yew::html::Scope;
 use yew::{AttrValue, Callback, Event, Html, classes, html};
+use yew::html::{Scope};
 
-use super::browser::FILE_FIELD;
-use super::deck::OpenDeck;
-use super::pane::Pane;
-use super::run::Origin;
-use super::{App, Msg, Notice, picture};
-use crate::caption::{
-    Caption, CaptionText, Controls, Guide, Violation, diagnosis, has_long_answer, has_long_choices,
-    is_long, open_task, suspension_badge,
-};
+use crate::{slide, slider};
+use crate::caption::{Caption, CaptionText, Controls, Instruction, Navigation, Violation, diagnosis, has_long_answer, has_long_choices, is_long, open_task, suspension_badge};
 use crate::dialogs::{DialogContext, frame};
-use crate::header::Header;
+use crate::header::{Header};
 use crate::intent::{Action, Intent, Tab};
 use crate::panels::{Drawer, Notices, Warnings};
 use crate::stage::{PointerInput, Slot};
 use crate::timeline::{Footer, Playback};
-use crate::{slide, slider};
+use super::{App, Msg, Notice, picture};
+use super::browser::{FILE_FIELD};
+use super::deck::{OpenDeck};
+use super::pane::{Pane};
+use super::run::{Origin};
 
 /// The callbacks that components get. They are created once, so that unchanged props compare equal.
 pub(crate) struct Callbacks {
@@ -91,7 +88,7 @@ impl App {
         html! {
             <Header system={pane.run.system.name} title={self.workspace.title().to_owned()} frame={pane.data.panel_frame.clone()}
                 changed={(session.lesson.is_none() && !is_comparison && !has_moved_slider).then(|| pane.run.changed_settings.clone())}
-                is_mirrored={is_comparison.then(||session.runs.is_mirrored())} is_drawer_open={self.workspace.view.drawer.is_open}
+                is_mirrored={is_comparison.then(|| session.runs.is_mirrored())} is_drawer_open={self.workspace.view.drawer.is_open}
                 intent={self.callbacks.intent.clone()} />
         }
     }
@@ -121,6 +118,12 @@ impl App {
         let panes = workspace.session.runs.in_order();
         let content = workspace.caption();
         let is_verdict = matches!(content, CaptionText::Verdict(_));
+        let has_second_line = is_verdict || matches!(content, CaptionText::Attempt(..));
+        let instruction = match workspace.choices() {
+            _ if has_second_line => None,
+            Some(_) => Some(Instruction::PickChoice),
+            None => open_task(frame).map(|_| Instruction::ActOnNode),
+        };
         // A report could give the answer away, and a verdict needs the whole row.
         let shows_report = !is_verdict && !workspace.is_asking();
         let violation = panes.iter().find_map(|pane| self.violation(pane)).filter(|_| shows_report);
@@ -129,9 +132,8 @@ impl App {
         let is_alone = self.has_controls_in_footer();
         let frames: Vec<_> = panes.iter().map(|it| it.data.panel_frame.clone()).collect();
         html! {
-            <Caption { content} {frames} {violation} diagnosis={self.diagnosis().filter(|_| !is_alone && !is_verdict)}
-                is_suspended={is_suspended(frame) && !is_alone}
-                has_task={open_task(frame).is_some() && frame.what_if.is_none() && !is_verdict} has_choices={workspace.choices().is_some_and(|it| it.is_open())} {is_tall} intent={self.callbacks.intent.clone()}>
+            <Caption {content} {frames} {violation} diagnosis={self.diagnosis().filter(|_| !is_alone && !has_second_line)}
+                is_suspended={is_suspended(frame) && !is_alone} {instruction} {is_tall} intent={self.callbacks.intent.clone()}>
                 if !is_alone { { self.controls() } }
             </Caption>
         }
@@ -156,13 +158,18 @@ impl App {
         let suggests_introduction =
             is_free_run && !workspace.view.is_lecture && !workspace.environment.is_embedded;
         let suggests_inspector = !workspace.view.drawer.is_open && !workspace.view.is_lecture;
-        let guide = Guide {
+        let question_action = workspace.question_action();
+        let side_action = match question_action == Some(Action::RetryTask) {
+            true => workspace.is_answer_next().then_some(Action::ShowAnswer),
+            false => workspace.is_off_script().then_some(Action::BackToScript),
+        };
+        let navigation = Navigation {
             frame: pane.data.panel_frame.clone(),
             playing: session.player.is_playing(),
             skipped: deck.map_or(0, |deck| deck.skipped_pause_points),
             off_script: workspace.is_off_script(),
-            question_action: workspace.question_action(),
-            has_answer: workspace.is_answer_next(),
+            question_action,
+            side_action,
             shows_baseline: session.runs.changed_run().is_some(),
             next: session
                 .lesson
@@ -178,7 +185,7 @@ impl App {
                 .filter(|_| suggests_inspector)
                 .map(|it| it.title.clone().into()),
         };
-        html! { <Controls {guide} arrangement={workspace.arrangement()} intent={self.callbacks.intent.clone()} /> }
+        html! { <Controls {navigation} arrangement={workspace.arrangement()} intent={self.callbacks.intent.clone()} /> }
     }
 
     /// The violation of a run, unless the user has closed its report.

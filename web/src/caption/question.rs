@@ -31,7 +31,7 @@ pub(crate) fn has_long_choices(script: &[ScriptAction]) -> bool {
 
 /// How a question or a task has ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Outcome {
+pub(crate) enum VerdictKind {
     /// The answer is shown, and there is no choice to judge.
     Answer,
     Correct,
@@ -40,7 +40,7 @@ pub(crate) enum Outcome {
     NotSolved,
 }
 
-impl Outcome {
+impl VerdictKind {
     /// The sign, the label and the CSS class.
     const fn appearance(self) -> (&'static str, &'static str, &'static str) {
         match self {
@@ -60,7 +60,7 @@ impl Outcome {
 /// The text at the end of a question or a task.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Verdict {
-    pub(crate) outcome: Outcome,
+    pub(crate) kind: VerdictKind,
     /// The question or the task.
     pub(crate) question: AttrValue,
     /// The answer, or why the task is solved or not.
@@ -72,11 +72,11 @@ pub(crate) struct Verdict {
 impl Verdict {
     pub(super) fn announcement(&self) -> String {
         let hint = self.hint.as_ref().map(|hint| format!(" Hint: {hint}")).unwrap_or_default();
-        format!("{} {}{hint}", self.outcome.appearance().1, self.reason)
+        format!("{} {}{hint}", self.kind.appearance().1, self.reason)
     }
 
     pub(super) fn view(&self, scenes: &[&Scene]) -> Html {
-        let (sign, label, _) = self.outcome.appearance();
+        let (sign, label, _) = self.kind.appearance();
         html! {
             <div class={classes!("verdict", self.hint.is_some().then_some("has-hint"))} tabindex="0">
                 if self.hint.is_none() { <p class="verdict-question">{ self.question.clone() }</p> }
@@ -125,7 +125,7 @@ impl Choices {
         let key = (index + 1).to_string();
         html! {
             <button type="button" id={format!("choice-{key}")} class="choice" aria-keyshortcuts={key.clone()}
-                aria-pressed={(self.picked == Some(index)).to_string()} onclick={intent.reform(move |_| Intent::Pick(index))}>
+                onclick={intent.reform(move |_| Intent::Pick(index))}>
                 <span class="choice-key" aria-hidden="true">{ key }</span><span>{ self.texts[index].clone() }</span>
             </button>
         }

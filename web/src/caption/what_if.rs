@@ -3,7 +3,7 @@
 use view_model::{ActionStatus, WhatIf};
 use yew::{Callback, Html, classes, html};
 
-use super::Guide;
+use super::Navigation;
 use crate::intent::{Action, Intent, action_info};
 use crate::widgets::{icon_button, on_action};
 
@@ -12,7 +12,7 @@ pub(crate) fn suspension_badge() -> Html {
     html! { <span class="suspended" title="The script's remaining faults and captions are left out. Its clients go on">{ "Script suspended" }</span> }
 }
 
-impl Guide {
+impl Navigation {
     pub(super) fn what_if_buttons(&self, what_if: WhatIf, intent: &Callback<Intent>) -> Html {
         let WhatIf { reached, count, .. } = what_if;
         let is_finished = what_if.is_finished() && !self.has_pause_point_left();

@@ -42,7 +42,7 @@ pub(super) fn render(deck: &Deck) -> Html {
     html! {
         <article class="handout">
             if !deck.title.is_empty() { <h1>{ deck.title.clone() }</h1> }
-            { for rounds(&questions).into_iter().enumerate().map(page) }
+            { for question_pages(&questions).into_iter().enumerate().map(page) }
             { for slides.iter().map(|(slide, number, figures)| section(slide, *number, figures)) }
             if !answers.is_empty() {
                 <section class="handout-answers"><header><h2>{ "Answers" }</h2></header><dl>{ for answers }</dl></section>
@@ -51,9 +51,9 @@ pub(super) fn render(deck: &Deck) -> Html {
     }
 }
 
-/// The first question of each slide, then the second of each, and so on. Each round ends its page,
+/// The first question of each slide, then the second of each, and so on. Each group ends its page,
 /// because the picture of a later question shows the answer to an earlier one.
-fn rounds<T: Copy>(slides: &[Vec<T>]) -> Vec<Vec<T>> {
+fn question_pages<T: Copy>(slides: &[Vec<T>]) -> Vec<Vec<T>> {
     let count = slides.iter().map(Vec::len).max().unwrap_or(0);
     (0..count).map(|nth| slides.iter().filter_map(|it| it.get(nth).copied()).collect()).collect()
 }
@@ -110,7 +110,7 @@ fn section(slide: &Slide, number: usize, figures: &[Figure]) -> Html {
     html! {
         <section>
             <header>{ number }<h2>{ decks::title(slide) }</h2><p>{ decks::subtitle(slide) }</p></header>
-            { for figures.iter().enumerate().filter(|(_, it)| ! it.is_question()).map(figure) }
+            { for figures.iter().enumerate().filter(|(_, it)| !it.is_question()).map(figure) }
             { crate::slider::printed(slide) }
         </section>
     }
@@ -142,8 +142,8 @@ fn side_by_side(pictures: &[Picture]) -> Html {
 #[cfg(test)]
 mod tests {
     #[test]
-    fn questions_of_one_slide_are_in_different_rounds() {
+    fn questions_of_one_slide_are_on_different_pages() {
         let slides = [vec!["1.1", "1.4"], vec![], vec!["3.2"]];
-        assert_eq!(super::rounds(&slides), [vec!["1.1", "3.2"], vec!["1.4"]]);
+        assert_eq!(super::question_pages(&slides), [vec!["1.1", "3.2"], vec!["1.4"]]);
     }
 }

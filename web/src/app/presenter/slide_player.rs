@@ -17,8 +17,8 @@ use crate::intent::MainView;
 /// The width of a picture, in CSS pixels.
 const WIDTH: f64 = 840.0;
 /// The heights of pictures that, with their captions, take a third and half of a page.
-const THIRD_HEIGHT: f64 = 340.0;
-const HALF_HEIGHT: f64 = 480.0;
+const THIRD_PAGE_HEIGHT: f64 = 340.0;
+const HALF_PAGE_HEIGHT: f64 = 480.0;
 /// The height of a stage above a sequence diagram.
 const ABOVE_DIAGRAM_HEIGHT: f64 = 270.0;
 /// The height of a lane of a sequence diagram, and of its headings and times.
@@ -47,7 +47,7 @@ pub(super) struct Picture {
 
 /// What the page shows of a run.
 #[derive(Clone, Copy)]
-struct Shown {
+struct ViewChoice {
     arrangement: Arrangement,
     main_view: MainView,
 }
@@ -77,9 +77,9 @@ impl SlidePlayer {
         let Self { runs, view, first, second } = self;
         let frame = first.frame(Window::default());
         let arrangement = view.unwrap_or_else(|| scripted_view(&runs.first, &frame));
-        let shown = Shown { arrangement, main_view: runs.view.into() };
+        let shown = ViewChoice { arrangement, main_view: runs.view.into() };
         let Some((second, second_run)) = second.as_mut().zip(runs.second.as_ref()) else {
-            let images = images(first, &runs.first, shown, (WIDTH, THIRD_HEIGHT));
+            let images = images(first, &runs.first, shown, (WIDTH, THIRD_PAGE_HEIGHT));
             return vec![Picture { label: String::new(), images }];
         };
         seek_time(second, frame.position.at_us);
@@ -88,7 +88,7 @@ impl SlidePlayer {
         let halves =
             [(first, one, other), (second, other, one)].map(|(simulation, own, other)| Picture {
                 label: run_label(simulation, own, other),
-                images: images(simulation, own.0, shown, (WIDTH / 2.0 - 6.0, HALF_HEIGHT)),
+                images: images(simulation, own.0, shown, (WIDTH / 2.0 - 6.0, HALF_PAGE_HEIGHT)),
             });
         halves.into()
     }
@@ -106,7 +106,7 @@ fn scripted_view(run: &SavedRun, frame: &Frame) -> Arrangement {
 fn images(
     simulation: &mut Simulation,
     run: &SavedRun,
-    shown: Shown,
+    shown: ViewChoice,
     size: (f64, f64),
 ) -> Vec<String> {
     let (scene, width) = (simulation.frame(Window::default()).scene, size.0);

@@ -21,16 +21,16 @@ impl Workspace {
         };
         let frame = &pane.data.frame;
         let task = if frame.what_if?.is_suspended { None } else { open_task(frame) };
-        if frame.narration.is_caption || task.is_none() && question(frame).is_some() {
+        if task.is_none() && (frame.narration.is_caption || question(frame).is_some()) {
             return None;
         }
         let mut narration = frame.narration.clone();
         if let Some(label) = label {
             narration.headline = Sentence::join([label.into(), narration.headline], ": ");
         }
-        if let Some(task) = task {
-            (narration.detail, narration.rule) = (task.into(), String::new());
-        }
-        Some(CaptionText::Event(narration))
+        Some(match task {
+            Some(task) => CaptionText::Attempt(task.to_owned().into(), narration),
+            None => CaptionText::Event(narration),
+        })
     }
 }

@@ -1,11 +1,12 @@
 //! Tests of choices, answers and the verdict on a task.
 
 use playback::Seek;
-use run_format::{file, link};
+use run_format::{Intervention, SavedRun, file, link};
 
+use crate::app::run::{Origin, Run};
 use crate::app::test_support::workspace;
-use crate::app::{Effects, Workspace};
-use crate::caption::Outcome;
+use crate::app::{Effects, Notice, Workspace};
+use crate::caption::{CaptionText, VerdictKind};
 use crate::intent::Action;
 use crate::ports::frames::AnimationFrame;
 
@@ -44,25 +45,27 @@ fn at_pause_point(number: usize) -> (Workspace, Effects) {
     (workspace, fx)
 }
 
-fn outcome(workspace: &mut Workspace) -> Option<Outcome> {
+fn verdict_kind(workspace: &mut Workspace) -> Option<VerdictKind> {
     workspace.refresh(&mut Effects::default());
-    workspace.verdict().map(|verdict| verdict.outcome)
+    workspace.verdict().map(|verdict| verdict.kind)
 }
 
 #[test]
 fn choice_is_judged_after_outcome() {
-    for (pick, expected) in
-        [(Some(0), Outcome::Correct), (Some(1), Outcome::Incorrect), (None, Outcome::Answer)]
-    {
+    for (pick, expected) in [
+        (Some(0), VerdictKind::Correct),
+        (Some(1), VerdictKind::Incorrect),
+        (None, VerdictKind::Answer),
+    ] {
         let (mut workspace, mut fx) = at_pause_point(1);
         assert!(workspace.choices().unwrap().is_open());
         assert!(!workspace.handle_in_question(Action::NextPausePoint, &mut fx));
         pick.into_iter().for_each(|choice| workspace.pick(choice, &mut fx));
         assert_eq!(workspace.session.player.is_playing(), pick.is_some());
         workspace.session.seek(Seek::NextPausePoint, &mut fx);
-        assert_eq!((outcome(&mut workspace), workspace.choices()), (None, None));
+        assert_eq!((verdict_kind(&mut workspace), workspace.choices()), (None, None));
         assert!(workspace.handle_in_question(Action::NextPausePoint, &mut fx));
-        assert_eq!(outcome(&mut workspace), Some(expected));
+        assert_eq!(verdict_kind(&mut workspace), Some(expected));
         assert_eq!(workspace.choices().unwrap().correct, Some(0));
     }
 }
@@ -72,12 +75,40 @@ fn answer_ends_when_playhead_moves() {
     let (mut workspace, mut fx) = at_pause_point(2);
     workspace.show_answer(&mut fx);
     assert!(workspace.handle_in_question(Action::PreviousPausePoint, &mut fx));
-    assert_eq!(outcome(&mut workspace), None);
+    assert_eq!(verdict_kind(&mut workspace), None);
     workspace.show_answer(&mut fx);
     for target in [Seek::NextPausePoint, Seek::PreviousPausePoint] {
         workspace.session.seek(target, &mut fx);
-        assert_eq!(outcome(&mut workspace), None);
+        assert_eq!(verdict_kind(&mut workspace), None);
     }
+}
+
+#[test]
+fn question_asked_again_forgets_pick() {
+    let (mut workspace, mut fx) = at_pause_point(1);
+    workspace.pick(0, &mut fx);
+    for target in [Seek::NextPausePoint, Seek::PreviousPausePoint, Seek::NextPausePoint] {
+        workspace.session.seek(target, &mut fx);
+        workspace.refresh(&mut fx);
+    }
+    workspace.show_answer(&mut fx);
+    assert_eq!(verdict_kind(&mut workspace), Some(VerdictKind::Answer));
+}
+
+#[test]
+fn retry_keeps_earlier_interventions() {
+    let mut run = file::read(RUN).unwrap();
+    let command = "crash follower".to_owned();
+    run.interventions.push(Intervention { at_us: 1_500_000, nth: 0, command });
+    let (mut workspace, mut fx) =
+        (workspace(&format!("#{}", link::encode(&run))), Effects::default());
+    (0..3).for_each(|_| workspace.session.seek(Seek::NextPausePoint, &mut fx));
+    let start = workspace.pane().position().digest;
+    assert_eq!(workspace.question_action(), None);
+    workspace.session.inject("slow leader", &mut fx);
+    workspace.retry_task(&mut fx);
+    assert_eq!((workspace.pane().position().digest, workspace.question_action()), (start, None));
+    assert_eq!(workspace.pane().data.frame.pause_point, Some(2));
 }
 
 #[test]
@@ -89,10 +120,41 @@ fn failed_task_can_be_retried() {
     assert_eq!(workspace.verdict().unwrap().hint.unwrap(), "Followers wait for heartbeats.");
     assert_eq!(workspace.question_action(), Some(Action::RetryTask));
     workspace.retry_task(&mut fx);
-    assert_eq!((outcome(&mut workspace), workspace.pane().position().digest), (None, start));
+    assert_eq!((verdict_kind(&mut workspace), workspace.pane().position().digest), (None, start));
     workspace.session.inject("crash leader", &mut fx);
     workspace.check_task(&mut fx);
-    assert_eq!(outcome(&mut workspace), Some(Outcome::Solved));
+    assert_eq!(verdict_kind(&mut workspace), Some(VerdictKind::Solved));
+}
+
+#[test]
+fn attempt_is_narrated_until_verdict() {
+    for (command, expected) in
+        [("crash follower", VerdictKind::NotSolved), ("crash leader", VerdictKind::Solved)]
+    {
+        let (mut workspace, mut fx) = at_pause_point(3);
+        workspace.session.inject(command, &mut fx);
+        let mut stops = 0;
+        while verdict_kind(&mut workspace).is_none() {
+            assert!(matches!(workspace.caption(), CaptionText::Attempt(..)), "{command}");
+            if !workspace.handle_in_question(Action::NextPausePoint, &mut fx) {
+                workspace.session.seek(Seek::NextPausePoint, &mut fx);
+            }
+            stops += 1;
+            assert!(stops < 10, "{command}");
+        }
+        assert!(1 < stops, "{command}");
+        assert_eq!(verdict_kind(&mut workspace), Some(expected));
+    }
+}
+
+#[test]
+fn author_note_omits_built_in_outcome() {
+    let built_in = file::read(catalog::scenario("log-repair").unwrap().toml).unwrap();
+    for (about, expected) in [(&*built_in.about, &*built_in.title), ("For Ada", "For Ada")] {
+        let saved = SavedRun { about: about.to_owned(), ..built_in.clone() };
+        let note = Notice::author_note(&Run::open(saved, Origin::Link).unwrap());
+        assert!(note == Some(Notice::AuthorNote(expected.to_owned().into())), "{expected}");
+    }
 }
 
 #[test]
@@ -105,5 +167,5 @@ fn playback_stops_at_deadline() {
         workspace.session.tick(frame, &mut fx);
     }
     assert_eq!(workspace.session.at_us(), 3_000_000);
-    assert_eq!(outcome(&mut workspace), Some(Outcome::NotSolved));
+    assert_eq!(verdict_kind(&mut workspace), Some(VerdictKind::NotSolved));
 }

@@ -10,7 +10,7 @@ use crate::widgets::{ByAddress, button, icon_button};
 
 /// The state that determines which buttons are shown.
 #[derive(Clone, PartialEq)]
-pub(crate) struct Guide {
+pub(crate) struct Navigation {
     pub(crate) frame: ByAddress<Frame>,
     pub(crate) playing: bool,
     /// How many pause points lie before the start of the slide. The counter leaves them out.
@@ -19,9 +19,9 @@ pub(crate) struct Guide {
     pub(crate) off_script: bool,
     /// The action of the main button, if an answer or the end of a task comes next.
     pub(crate) question_action: Option<Action>,
-    /// Whether an answer can be shown.
-    pub(crate) has_answer: bool,
-    /// Whether the same run without those changes is beside it.
+    /// The action of the button beside the main one, if there is one.
+    pub(crate) side_action: Option<Action>,
+    /// Whether the same run without the user's changes is beside it.
     pub(crate) shows_baseline: bool,
     /// The title of the next scenario in the gallery.
     pub(crate) next: Option<AttrValue>,
@@ -33,7 +33,7 @@ pub(crate) struct Guide {
     pub(crate) selected: Option<AttrValue>,
 }
 
-impl Guide {
+impl Navigation {
     pub(super) fn buttons(&self, intent: &Callback<Intent>) -> Html {
         if let Some(what_if) = self.frame.what_if.filter(|it| it.is_suspended) {
             return self.what_if_buttons(what_if, intent);
@@ -46,10 +46,8 @@ impl Guide {
                     <button type="button" id="do-inspect" class="button wide-only" title={action_info(Action::Inspect).title()}
                         onclick={intent.reform(|_| Intent::Do(Action::Inspect))}>{ format!("Inspect {name}") }</button>
                 }
-                if self.question_action == Some(Action::RetryTask) {
-                    if self.has_answer { { button(Action::ShowAnswer, "", intent) } }
-                } else if self.off_script {
-                    { button(Action::BackToScript, "", intent) }
+                if let Some(action) = self.side_action {
+                    { button(action, "", intent) }
                 } else if self.frame.can_undo && count == 0 {
                     { button(Action::Undo, "", intent) }
                 }
@@ -76,7 +74,9 @@ impl Guide {
         let is_asking = question(&self.frame).is_some() && !self.playing;
         let (action, label) = match (open_task(&self.frame), 0 < pause_points_left || is_asking) {
             (Some(_), _) if self.playing => (Action::PlayPause, "Pause"),
-            (Some(_), _) if is_asking => (Action::Continue, "Start"),
+            (Some(_), _) if is_asking && self.frame.what_if.is_none() => {
+                (Action::Continue, "Start")
+            }
             (_, true) if self.playing => (Action::Continue, "Skip ahead"),
             (_, true) => (Action::Continue, "Continue"),
             (_, false) if self.after_slide == Some(Action::NextSlide) => {
