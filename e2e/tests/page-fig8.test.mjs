@@ -3,7 +3,7 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { QUESTION_DEBOUNCE_MS, betweenFrames, jumpToPausePoint } from "../lib/playback.mjs";
+import { QUESTION_DEBOUNCE_MS, betweenFrames, jumpToPausePoint, showAnswer } from "../lib/playback.mjs";
 import { SIZES, api, start } from "../lib/synod.mjs";
 import { eventually } from "../lib/wait.mjs";
 
@@ -98,6 +98,7 @@ test("with a bug: the page names the bug, stops at the violation, and names the 
       break;
     }
     if ((await question(page)) === "") {
+      await showAnswer(page);
       // Unlike Continue, Play uses the selected speed.
       await page.press("#do-play", "Space");
     } else {

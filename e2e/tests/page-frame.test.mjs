@@ -122,8 +122,13 @@ test("Enter on Continue walks a scenario and opens the next one, and the focus s
   await stopped(page);
   const title = await page.textContent("h1");
   let asked = false;
-  while ((await page.textContent("#do-continue")) === "Continue") {
+  while (["Continue", "Show answer"].includes(await page.textContent("#do-continue"))) {
     assert.equal(await focused(page), "do-continue");
+    if ((await page.textContent("#do-continue")) === "Show answer") {
+      await page.keyboard.press("Enter");
+      await page.waitForSelector(".verdict");
+      continue;
+    }
     if ((await page.locator(".question").count()) > 0) {
       asked = true;
       // A press right after a question has appeared is ignored.

@@ -93,6 +93,10 @@ for (const name of SCENARIOS.filter((_, place) => place % EVERY === 0)) {
         before = step;
         // The page ignores a press that comes right after a question has appeared.
         await page.evaluate(() => window.pass(1000));
+        if ((await page.textContent("#do-continue")) === "Show answer") {
+          await page.keyboard.press(key);
+          await page.evaluate(() => window.pass(1000));
+        }
         await page.keyboard.press(key);
         await rests(page, untilUs);
         ({ step, at_us: at } = await api(page).state());

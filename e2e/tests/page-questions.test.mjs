@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { forward, place } from "../lib/decks.mjs";
-import { betweenFrames, stopped } from "../lib/playback.mjs";
+import { betweenFrames, jumpToPausePoint, stopped } from "../lib/playback.mjs";
 import { SIZES, api, axe, start } from "../lib/synod.mjs";
 import { eventually } from "../lib/wait.mjs";
 
@@ -22,7 +22,7 @@ action = [
   { at = "900ms", ask = "Can s3 commit?", choices = ["<b>Yes</b>", "No"], correct = "No", answer = "${ANSWER}" },
   { at = "1s", say = "s3 keeps waiting.", pause = true },
   { at = "1100ms", ask = "Task: Restore the service.", hint = "Count the servers.", answer = "Restart s1." },
-  { when = "leader elected", say = "Two servers are a majority.", pause = true },
+  { when = "committed 7", say = "Two servers are a majority.", pause = true },
 ]
 `;
 
@@ -79,9 +79,9 @@ test("a task ends as not solved with a hint, and as solved on the next try", asy
   ]) {
     await eventually.deepEqual(() => place(page), task);
     await api(page).inject(command);
-    for (let presses = 0; presses < 20 && (await verdict(page)) === ""; presses += 1) {
-      await page.click("#do-continue");
-      await place(page);
+    for (let stops = 0; stops < 8 && (await verdict(page)) === ""; stops += 1) {
+      await ((await place(page)).button === "Check" ? page.click("#do-continue") : jumpToPausePoint(page));
+      await stopped(page);
     }
     assert.match(await verdict(page), expected);
     if ((await place(page)).button === "Try again") {

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { inMenu, openTab } from "../lib/controls.mjs";
-import { QUESTION_DEBOUNCE_MS, betweenFrames, stopped } from "../lib/playback.mjs";
+import { QUESTION_DEBOUNCE_MS, betweenFrames, jumpToPausePoint, stopped } from "../lib/playback.mjs";
 import { api, isReady, start } from "../lib/synod.mjs";
 import { eventually } from "../lib/wait.mjs";
 
@@ -287,9 +287,14 @@ test("a task stays in the caption until it is done, and a pause announces the ev
     await page.keyboard.press("PageDown");
   });
   await stopped(page);
-  assert.equal(await pausePoint(page), 1);
-  await eventually.match(() => page.textContent(".headline"), /Done: another server leads/);
+  const announcements = [];
+  while ((await pausePoint(page)) !== 1 && announcements.length < 6) {
+    await eventually.match(() => page.textContent(".question"), /Make another server lead/);
+    announcements.push(await page.textContent(".page > [role=status]"));
+    await jumpToPausePoint(page);
+  }
+  await eventually.match(() => page.textContent(".verdict"), /Solved\. Done: another server leads/);
   await eventually.equal(() => page.locator(".question").count(), 0);
-  await eventually.match(() => page.textContent(".page > [role=status]"), /Since the last pause: .*requests votes/);
+  assert.match(announcements.join("\n"), /Since the last pause: .*requests votes/);
   await page.done();
 });
