@@ -34,8 +34,7 @@ pub(crate) struct Options {
 /// The explanation of one moment.
 struct Answer {
     at_us: u64,
-    /// The event in a sentence.
-    title: String,
+
     /// None if the event is not a violation, a stall or a change of leader.
     tested: Option<(CauseTest, Causes)>,
     steps: Explanation,
@@ -88,34 +87,30 @@ impl Answer {
         for record in simulation.step_records(now.step.saturating_sub(STEPS_MAX) + 1..=now.step) {
             diagram.push(record);
         }
-        let event = sequence_diagram::why(&diagram, now.step, None).event;
-        let test = simulation.cause_test(event.map_or(0, |it| it.step));
-        let tested = test.map(|mut test| {
+        let tested = sequence_diagram::cause_test(&diagram, simulation).map(|mut test| {
             let causes = test.finish();
             (test, causes)
         });
-        let stall = tested.as_ref().and_then(|(test, _)| test.stall());
-        let causes = tested.as_ref().and_then(|(_, causes)| causes.steps());
-        let mut steps =
-            sequence_diagram::why(&diagram, now.step, causes.as_deref()).with_rules(simulation);
-        // Tested causes have a list of their own.
-        steps.reasons.retain(|it| !it.is_cause || causes.is_none());
-        if stall.is_some() {
-            // The last event is then one more step.
-            steps.reasons.extend(steps.event.take());
-        }
-        let stalled = scene.actors.iter().filter(|_| stall.is_some());
+        let test = tested.as_ref().map(|(test, _)| test);
+        let steps = sequence_diagram::explain(&diagram, simulation, test);
+        let is_stalled = test.and_then(CauseTest::stall).is_some();
+        let stalled = scene.actors.iter().filter(|_| is_stalled);
         Self {
             at_us: now.at_us,
             waiting: stalled.filter_map(|actor| simulation.waiting(actor.id)).collect(),
-            title: stall.unwrap_or_else(|| steps.title.to_string()),
+
             tested,
             steps,
         }
     }
 
+    /// The event in a sentence, if there is one.
+    fn title(&self) -> Option<&str> {
+        Some(self.steps.title.as_str()).filter(|it| !it.is_empty())
+    }
+
     fn write(&self, out: &mut dyn Write) -> io::Result<()> {
-        let title = if self.title.is_empty() { "Nothing has happened yet." } else { &self.title };
+        let title = self.title().unwrap_or("Nothing has happened yet.");
         writeln!(out, "At {}: {title}", format_duration(self.at_us))?;
         if let Some(event) = &self.steps.event {
             write!(out, "{}", event.rule_text(2))?;
@@ -149,7 +144,7 @@ impl Answer {
             let findings: Vec<_> = causes.findings.iter().map(|it| finding_json(test, it)).collect();
             json!({ "complete": causes.is_complete, "replays": causes.replays, "summary": causes.summary, "findings": findings })
         });
-        let steps = self.steps.reasons.iter().chain(&self.steps.event).map(Reason::to_json);
+        let steps = self.steps.reasons.iter().map(Reason::to_json);
         let waiting = self.waiting.iter().map(|Waiting { question, needs, .. }| {
             let needs = needs.iter();
             let needs =
@@ -158,7 +153,8 @@ impl Answer {
         });
         json!({
             "at_us": self.at_us,
-            "event": Some(&self.title).filter(|it| !it.is_empty()),
+            "event": self.title(),
+            "event_step": self.steps.event.as_ref().map(Reason::to_json),
             "tested": tested,
             "steps": steps.collect::<Vec<_>>(),
             "waiting": waiting.collect::<Vec<_>>(),

@@ -20,6 +20,9 @@ fn explains_first_violation() {
     let output = synod(&["why", "failover-loses-lock"], "").assert_status(1);
     output.assert_starts_with("At 6.708 s: Mutual Exclusion violated");
     output.assert_prints("s1 crashes; its disk survives.").assert_prints("\nSteps\n");
+    let steps = output.stdout.split_once("\nSteps\n").unwrap().1;
+    assert!(steps.contains("from s1 to s2 is lost") && steps.contains("promot"), "{steps}");
+    assert!(!steps.contains("“DEL"), "{steps}");
 }
 
 #[test]

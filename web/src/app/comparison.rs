@@ -32,7 +32,7 @@ pub(crate) struct Comparison {
     pub(super) divergence: Option<Difference>,
     /// The slot of the run that replays the other without a cause, if "Why?" opened it.
     pub(super) replay: Option<Slot>,
-    /// The run that was compared before the baseline of a what-if run took its place.
+    /// The run that was compared before a replay or the baseline of a what-if run took its place.
     pub(super) displaced: Option<SavedRun>,
     analysis: Option<Analysis>,
 }

@@ -106,21 +106,18 @@ impl ExplanationPanel {
         let selected = waiting.iter().position(|(node, ..)| Some(*node) == pane.selected_actor());
         pane.sync_diagram();
         let (position, simulation) = (pane.position(), &pane.run.simulation);
-        let why = |tested| sequence_diagram::why(&pane.diagram.diagram, position.step, tested);
-        let moment = Some(Moment(pane.run.saved.clone(), position.at_us, position.digest.clone()));
+        let diagram = &pane.diagram.diagram;
+        let moment = Some(Moment(pane.run.saved.clone(), position.at_us, position.digest));
         if self.moment != moment {
-            let event = why(None).event.map_or(0, |it| it.step);
-            (self.moment, self.test) = (moment, simulation.cause_test(event));
+            (self.moment, self.test) = (moment, sequence_diagram::cause_test(diagram, simulation));
         }
-        let causes = self.test.as_ref().and_then(CauseTest::causes);
-        let tested_steps = causes.as_ref().and_then(playback::Causes::steps);
-        let why = why(tested_steps.as_deref()).with_rules(simulation);
+        let why = sequence_diagram::explain(diagram, simulation, self.test.as_ref());
         let steps = selected.map_or(&why.steps, |index| &waiting[index].2.steps);
         pane.diagram.view.highlight = (!steps.is_empty()).then(|| steps.clone());
         WhyContent {
             why: Some(why),
-            stall: self.test.as_ref().and_then(CauseTest::stall),
-            tested: self.test.as_ref().map(|_| causes.map_or(Tested::Pending, Tested::Done)),
+
+            tested: self.test.as_ref().map(|it| it.causes().map_or(Tested::Pending, Tested::Done)),
             waiting,
             selected,
         }
@@ -174,5 +171,8 @@ mod tests {
         let labels: Vec<_> = runs.in_order().iter().map(|pane| runs.label(pane)).collect();
         assert_eq!(labels, ["As it happened", "Without the injected bug"]);
         assert!(page.view.explanation.content.is_none());
+        page.session.activate_other(fx);
+        page.session.return_to_script(fx);
+        assert!(page.session.runs.comparison.is_none() && page.pane().has_pause_points());
     }
 }

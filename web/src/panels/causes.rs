@@ -16,7 +16,7 @@ pub(crate) enum Tested {
 
 pub(super) fn section(tested: &Tested, scene: &Scene, intent: &Callback<Intent>) -> Html {
     html! {
-        <div class="causes"   aria-busy={matches!(tested, Tested::Pending).to_string()}>
+        <div class="causes" aria-busy={matches!(tested, Tested::Pending).to_string()}>
             <h3 class="unseen">{ "Causes" }</h3>
             if let Tested::Done(causes) = tested {
                 { findings(causes, scene, intent) }

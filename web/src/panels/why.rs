@@ -14,10 +14,9 @@ use crate::widgets::ByAddress;
 
 #[derive(Default)]
 pub(crate) struct WhyContent {
-    /// The steps that led to the last event. `None` while the run plays.
+    /// The steps that led to the last event or to a stall. `None` while the run plays.
     pub(crate) why: Option<Explanation>,
-    /// The stall that is explained instead of that event, in a sentence.
-    pub(crate) stall: Option<String>,
+
     /// `None` unless a violation, a stall or a change of leader is explained.
     pub(crate) tested: Option<Tested>,
     /// The nodes that wait, with their names.
@@ -39,7 +38,7 @@ pub(crate) struct WhyProps {
 /// The card. If a waiting node is selected, its needs replace the causes.
 #[function_component]
 pub(crate) fn Why(props: &WhyProps) -> Html {
-    let (WhyContent { why, waiting, selected, .. }, intent) = (&*props.content, &props.intent);
+    let (WhyContent { why, tested, waiting, selected }, intent) = (&*props.content, &props.intent);
     let node = |(at, (id, name, _)): (usize, &(ActorId, String, Waiting))| {
         let (id, is_shown) = (*id, *selected == Some(at));
         let onclick =
@@ -52,7 +51,10 @@ pub(crate) fn Why(props: &WhyProps) -> Html {
             html! { <><h2>{ it.question.clone() }</h2><ul class="needs">{ for it.needs.iter().map(need) }</ul></> }
         }
         (None, None) => html! { <h2>{ "Pause the run for an explanation." }</h2> },
-        (None, Some(it)) => explanation(it, &props.content, scene, intent),
+        (None, Some(it)) if it.title.is_empty() => {
+            html! { <h2>{ "Nothing has happened yet." }</h2> }
+        }
+        (None, Some(it)) => explanation(it, tested.as_ref(), scene, intent),
     };
     html! {
         <aside class="why" aria-label="Explanation" tabindex="0">
@@ -73,38 +75,18 @@ pub(crate) fn Why(props: &WhyProps) -> Html {
 
 fn explanation(
     why: &Explanation,
-    content: &WhyContent,
+    tested: Option<&Tested>,
     scene: &Scene,
     intent: &Callback<Intent>,
 ) -> Html {
-    let title = match (&content.stall, &why.event) {
-        (Some(stall), _) => html! { { stall.clone() } },
-        (None, Some(_)) => sentence(&why.title, scene),
-        (None, None) => html! { "Nothing has happened yet." },
-    };
-    // Below the title of a stall, the last event is one more step.
-    let (last_step, explained) = if content.stall.is_some() {
-        (why.event.as_ref(), None)
-    } else {
-        (None, why.event.as_ref())
-    };
-    // Tested causes have a list of their own.
-    let is_tested = matches!(&content.tested, Some(Tested::Done(it)) if it.is_complete);
-    let steps: Vec<_> = why
-        .reasons
-        .iter()
-        .filter(|it| !(it.is_cause && is_tested))
-        .chain(last_step)
-        .map(|it| reason(it, scene, intent))
-        .collect();
     html! {
         <>
-            <h2>{ title }</h2>
-            if let Some(event) = explained { <StepRule reason={event.clone()} /> }
-            if let Some(tested) = &content.tested { { causes::section(tested, scene, intent) } }
-            if !steps.is_empty() {
+            <h2>{ sentence(&why.title, scene) }</h2>
+            if let Some(event) = &why.event { <StepRule reason={event.clone()} /> }
+            if let Some(tested) = tested { { causes::section(tested, scene, intent) } }
+            if !why.reasons.is_empty() {
                 <h3>{ "How it happened" }</h3>
-                <ol class="reasons">{ for steps }</ol>
+                <ol class="reasons">{ for why.reasons.iter().map(|it| reason(it, scene, intent)) }</ol>
             }
         </>
     }

@@ -2,12 +2,19 @@
 
 use std::rc::Rc;
 
-use playback::{CauseKind, CauseTest, Causes, Necessity, Seek, StopReason, TargetEvent};
+use playback::{
+    CauseKind, CauseTest, Causes, Necessity, Refused, Seek, Simulation, StopReason, TargetEvent,
+};
 use run_format::{Action, Expect, SavedRun, Trigger};
 use scene::Group;
 use view_model::{InvariantState, StepInput, StepRecord};
 
 use crate::harness::{MS, SECOND, Sim, assert_all_systems, scenario, scripted};
+
+type Intervene = fn(&mut Simulation, &str) -> Result<(), Refused>;
+
+/// Faults may leave the script running, or suspend it.
+const WAYS: [Intervene; 2] = [Simulation::intervene, Simulation::what_if];
 
 /// The run at its first violation, if it has one by this time.
 fn at_violation(run: &SavedRun, until_us: u64) -> Option<Sim> {
@@ -110,22 +117,36 @@ fn redis_failover_needs_lost_replication_and_crash() {
 
 #[test]
 fn zookeeper_election_needs_crash() {
-    let mut sim = Sim::open(&scenario("first-write"));
-    sim.seek(Seek::To(300 * MS));
-    sim.intervene("crash s3");
-    sim.seek(Seek::Until(TargetEvent::Leader, SECOND));
-    assert_eq!(texts(&test_of(&sim).finish()), [["s3 crashes; its disk survives."]]);
+    for intervene in WAYS {
+        let mut sim = Sim::open(&scenario("first-write"));
+        sim.seek(Seek::To(415 * MS));
+        intervene(&mut sim.0, "crash s3").unwrap();
+        sim.seek(Seek::Until(TargetEvent::Leader, SECOND));
+        assert_eq!(texts(&test_of(&sim).finish()), [["s3 crashes; its disk survives."]]);
+    }
 }
 
 #[test]
 fn paxos_stall_needs_both_crashes() {
-    let mut sim = Sim::open(&scenario("two-phases"));
-    sim.seek(Seek::To(57 * MS));
-    sim.intervene("crash a2");
-    sim.intervene("crash a3");
-    sim.run_for(SECOND);
-    let expected = [["a2 crashes; its disk survives."], ["a3 crashes; its disk survives."]];
-    assert_eq!(texts(&test_of(&sim).finish()), expected);
+    for intervene in WAYS {
+        let mut sim = Sim::open(&scenario("two-phases"));
+        sim.seek(Seek::To(57 * MS));
+        intervene(&mut sim.0, "crash a2").unwrap();
+        intervene(&mut sim.0, "crash a3").unwrap();
+        sim.run_for(SECOND);
+        let expected = [["a2 crashes; its disk survives."], ["a3 crashes; its disk survives."]];
+        assert_eq!(texts(&test_of(&sim).finish()), expected);
+    }
+}
+
+#[test]
+fn small_cluster_is_cause_unless_it_only_stages_bug() {
+    let names = |slug, text: &str| {
+        let causes = test_of(&at_violation(&scenario(slug), SECOND).unwrap()).finish();
+        texts(&causes).concat().iter().any(|it| it.starts_with(text))
+    };
+    assert!(names("three-replicas", "Replicas: 3, instead of 4."));
+    assert!(!names("double-vote", "Servers"));
 }
 
 #[test]

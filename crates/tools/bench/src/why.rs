@@ -39,10 +39,12 @@ impl Question {
         for record in self.simulation.step_records(step.saturating_sub(STEPS) + 1..=step) {
             diagram.push(record);
         }
-        std::hint::black_box(
-            sequence_diagram::why(&diagram, step, None).with_rules(&self.simulation),
-        );
-        self.test = self.simulation.cause_test(step);
+        self.test = sequence_diagram::cause_test(&diagram, &self.simulation);
+        std::hint::black_box(sequence_diagram::explain(
+            &diagram,
+            &self.simulation,
+            self.test.as_ref(),
+        ));
     }
 
     /// Finishes that test. Returns whether it tested every candidate.

@@ -7,6 +7,7 @@ mod causes;
 mod links;
 mod reason;
 mod select;
+mod tested;
 mod trail;
 
 use std::collections::BTreeSet;
@@ -18,6 +19,7 @@ use view_model::{StepInput, StepRecord, Weight};
 use self::causes::History;
 use self::reason::Item;
 pub use self::reason::Reason;
+pub use self::tested::{cause_test, explain};
 use crate::diagram::Diagram;
 
 /// How many messages are highlighted on the way to an event.

@@ -86,12 +86,30 @@ impl Session {
 
     /// Opens a replay without a cause beside the active run. Returns whether it opened.
     pub(crate) fn compare_with_replay(&mut self, saved: SavedRun, fx: &mut Effects) -> bool {
+        let displaced = self.runs.comparison.as_ref().and_then(|it| {
+            let is_temporary =
+                it.replay == Some(it.other.slot) || self.runs.beside_baseline().is_some();
+            if is_temporary {
+                it.displaced.clone()
+            } else {
+                Some(it.other.run.simulation.save(OpensAt::Start))
+            }
+        });
         let result = self.compare_with(saved, fx);
         let Some(((), comparison)) = fx.report(result).zip(self.runs.comparison.as_mut()) else {
             return false;
         };
-        comparison.replay = Some(comparison.other.slot);
+        (comparison.replay, comparison.displaced) = (Some(comparison.other.slot), displaced);
         true
+    }
+
+    /// Makes the run beside a replay the active one. Returns whether there is a replay.
+    pub(super) fn leave_replay(&mut self, fx: &mut Effects) -> bool {
+        let replay = self.runs.comparison.as_ref().and_then(|it| it.replay);
+        if replay == Some(self.runs.active.slot) {
+            self.activate_other(fx);
+        }
+        replay.is_some()
     }
 
     /// Opens the second run of a link or file, if it has one.

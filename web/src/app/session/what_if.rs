@@ -2,14 +2,14 @@
 //! without the user's interventions), and the return to the script.
 
 use playback::{OpensAt, RunEdit};
-use run_format::SavedRun;
-use view_model::ActionStatus;
+use run_format::{SavedRun};
+use view_model::{ActionStatus};
 
-use super::Session;
 use crate::app::effect::{Derived, Effects};
-use crate::app::open_runs::OpenRuns;
-use crate::app::pane::Pane;
+use crate::app::open_runs::{OpenRuns};
+use crate::app::pane::{Pane};
 use crate::intent::{Action, action_info};
+use super::{Session};
 
 impl OpenRuns {
     /// In a comparison of a run with its baseline, the run that has the interventions.
@@ -107,7 +107,7 @@ impl Session {
     /// Undoes the user's changes in both runs, and pauses where they began. Those that came with a
     /// link or a file stay, unless they have suspended the script.
     pub(crate) fn return_to_script(&mut self, fx: &mut Effects) {
-        if self.activate_changed_run(fx) {
+        if self.leave_replay(fx) || self.activate_changed_run(fx) {
             self.remove_baseline(fx);
         }
         for pane in self.runs.iter_mut() {

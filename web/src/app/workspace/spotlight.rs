@@ -64,10 +64,9 @@ fn explained(content: &WhyContent, scene: &Scene) -> Spotlight {
     let findings =
         if let Some(Tested::Done(it)) = &content.tested { &it.findings[..] } else { &[] };
     let causes = findings.iter().flat_map(|it| &it.causes).flat_map(|it| subjects(&it.text, scene));
-    if content.stall.is_some() {
+    let Some(why) = content.why.as_ref().filter(|it| it.event.is_some()) else {
         return of_subjects(causes, scene);
-    }
-    let Some(why) = &content.why else { return Spotlight::default() };
+    };
     // The title of a violation is its evidence, and the last reason says who caused it.
     let event = std::iter::once(&why.title).chain(why.reasons.last().map(|it| &it.text));
     let mut spotlight = of_subjects(event.flat_map(|it| subjects(it, scene)), scene);

@@ -1,5 +1,6 @@
 //! The candidates for a cause: what each is called, and what its removal changes in a run.
 
+use protocol::NodeId;
 use run_format::alias::standard_key;
 use run_format::{Intervention, SavedRun};
 use sim::delay::Delay;
@@ -96,9 +97,10 @@ pub(super) fn of_settings(saved: &SavedRun, config: &Config) -> Vec<Candidate> {
         if let Some(bug) = config.settings.bug().filter(|bug| bug.name == form.value) {
             return Some(of_bug(bug, form, without.as_ref()));
         }
-        // With other nodes, the actions of the run would mean something else.
-        let without =
-            without.filter(|it| it.roster == config.roster && form.key != WORKLOAD_KEY)?;
+        let without = without.filter(|it| {
+            form.key != WORKLOAD_KEY
+                && (it.roster == config.roster || is_too_small(config, it, &form.key))
+        })?;
         let default = without.settings.form().into_iter().find(|it| it.key == form.key)?;
         (default.effective != form.effective).then(|| {
             let (value, default) = (value_label(form), value_label(&default));
@@ -114,6 +116,17 @@ pub(super) fn of_settings(saved: &SavedRun, config: &Config) -> Vec<Candidate> {
     };
     let set = forms.iter().filter(|form| saved.config.iter().any(|it| it.key == form.key));
     set.filter_map(setting).chain(of_network(saved)).collect()
+}
+
+/// Whether the run has only some of the default's servers, and that may be the cause. With any other
+/// change of its nodes, its actions would mean something else.
+fn is_too_small(config: &Config, default: &Config, key: &str) -> bool {
+    let (few, all) = (&config.roster, &default.roster);
+    // A larger cluster would only hide a bug from faults that were chosen for a small one.
+    let may_matter = config.settings.bug().is_none_or(|bug| bug.needs.iter().any(|it| it.0 == key));
+    may_matter
+        && few.voters().count() < all.voters().count()
+        && (0..few.count()).all(|node| all.node(&few.name(NodeId(node))).is_some())
 }
 
 /// Settings that are valid only with the bug are removed with it.

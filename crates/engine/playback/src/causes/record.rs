@@ -31,7 +31,7 @@ pub(super) struct Record {
 struct RecordedAction {
     /// Its exact moment and its command, with node names in place of roles.
     intervention: Intervention,
-    /// Its index in the script. None for an intervention.
+    /// Its index in the script. None for an intervention, and after a suspension.
     scripted: Option<usize>,
 }
 
@@ -147,6 +147,8 @@ impl Recorder {
         if is_intervention || scripted.is_some() {
             let intervention = intervention(run, &step.choice);
             record.candidates.extend(self.candidate(run, step, record));
+            // A suspended script sends its requests at fixed times.
+            let scripted = scripted.filter(|index| run.rescheduled(*index).is_none());
             record.actions.push(RecordedAction { intervention, scripted });
         }
         for event in events {

@@ -140,9 +140,11 @@ impl Finding {
     pub const fn heading(&self) -> Option<&'static str> {
         match self.necessity {
             Necessity::Necessary => None,
-            Necessity::AnyOne if self.causes.len() == 2 => Some("Either of these is enough:"),
-            Necessity::AnyOne => Some("Any one of these is enough:"),
-            Necessity::Several => Some("Some of these are needed, but no particular one:"),
+            Necessity::AnyOne if self.causes.len() == 2 => {
+                Some("Either of these causes it, so remove both:")
+            }
+            Necessity::AnyOne => Some("Any of these causes it, so remove all:"),
+            Necessity::Several => Some("Several of these cause it, but no particular one:"),
         }
     }
 
