@@ -10,9 +10,6 @@ use view_model::{Waiting, format_duration};
 
 use crate::{Failure, draw, output, play, source, values};
 
-/// How many steps before the event are searched for the protocol's steps.
-const STEPS_MAX: u64 = 1_024;
-
 /// Explain a violation, a stall or a change of leader
 ///
 /// Replays the run without each fault, lost message, command, injected bug and unusual setting, and
@@ -83,10 +80,7 @@ impl Answer {
     fn new(simulation: &mut Simulation) -> Self {
         let (scene, now) =
             (simulation.frame(scene::Window::default()).scene, simulation.position());
-        let mut diagram = Diagram::new(&scene);
-        for record in simulation.step_records(now.step.saturating_sub(STEPS_MAX) + 1..=now.step) {
-            diagram.push(record);
-        }
+        let diagram = Diagram::of_last_steps(simulation, &scene, Diagram::EXPLAINED_STEPS);
         let tested = sequence_diagram::cause_test(&diagram, simulation).map(|mut test| {
             let causes = test.finish();
             (test, causes)

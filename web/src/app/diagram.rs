@@ -19,7 +19,7 @@ use crate::sequence_view::FilterOption;
 use crate::widgets::seconds;
 
 /// How many steps before the playhead a diagram covers at first, and at most after scrolling back.
-const WINDOW: u64 = 1_024;
+const WINDOW: u64 = Diagram::EXPLAINED_STEPS;
 const WINDOW_MAX: u64 = 16_384;
 /// How many events the text alternative lists.
 const EVENTS_MAX: usize = 40;

@@ -27,7 +27,7 @@ pub use full_stack::{FullStack, benchmark_run};
 pub use hour::Hour;
 use protocol::Micros;
 pub use simulator_only::{SimulatorOnly, Work};
-pub use why::Question;
+pub use why::WhyBenchmark;
 
 /// The time of the client's first request, and the interval between requests.
 const FIRST_REQUEST: Micros = Micros::from_millis(1_000);

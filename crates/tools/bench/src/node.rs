@@ -2,7 +2,7 @@
 
 use wasm_bindgen::prelude::wasm_bindgen;
 
-use crate::{FullStack, Hour, Question};
+use crate::{FullStack, Hour, WhyBenchmark};
 
 /// Plays job A for this many seconds and returns the digest.
 #[wasm_bindgen]
@@ -53,21 +53,21 @@ impl LongRun {
 
 /// "Why?" in a built-in scenario.
 #[wasm_bindgen]
-pub struct Why(Question);
+pub struct Why(WhyBenchmark);
 
 #[wasm_bindgen]
 impl Why {
-    /// See [`Question::new`].
+    /// See [`WhyBenchmark::new`].
     pub fn open(index: usize) -> Option<Self> {
-        Question::new(index).map(Self)
+        WhyBenchmark::new(index).map(Self)
     }
 
-    /// See [`Question::answer`].
+    /// See [`WhyBenchmark::answer`].
     pub fn answer(&mut self) {
         self.0.answer();
     }
 
-    /// See [`Question::test_causes`].
+    /// See [`WhyBenchmark::test_causes`].
     pub fn test_causes(&mut self) -> bool {
         self.0.test_causes()
     }

@@ -3,16 +3,13 @@
 use playback::{CauseTest, Seek, Simulation, StopReason, TargetEvent};
 use sequence_diagram::Diagram;
 
-/// How many steps the page's sequence diagram covers.
-const STEPS: u64 = 1_024;
-
 /// A scenario at its first violation, or else at its last change of leader, or else at its end.
-pub struct Question {
+pub struct WhyBenchmark {
     simulation: Simulation,
     test: Option<CauseTest>,
 }
 
-impl Question {
+impl WhyBenchmark {
     /// Plays the built-in scenario with this index. None if there is no such scenario.
     pub fn new(index: usize) -> Option<Self> {
         let saved = run_format::read(catalog::scenarios().nth(index)?.toml).ok()?;
@@ -34,11 +31,9 @@ impl Question {
 
     /// Finds the steps that led to the event, and starts the test of its causes.
     pub fn answer(&mut self) {
-        let step = self.simulation.position().step;
-        let mut diagram = Diagram::new(&self.simulation.frame(scene::Window::default()).scene);
-        for record in self.simulation.step_records(step.saturating_sub(STEPS) + 1..=step) {
-            diagram.push(record);
-        }
+        let scene = self.simulation.frame(scene::Window::default()).scene;
+        let diagram =
+            Diagram::of_last_steps(&mut self.simulation, &scene, Diagram::EXPLAINED_STEPS);
         self.test = sequence_diagram::cause_test(&diagram, &self.simulation);
         std::hint::black_box(sequence_diagram::explain(
             &diagram,

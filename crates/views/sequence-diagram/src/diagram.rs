@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
+use playback::Simulation;
 use scene::{ActorId, Group, Lifecycle, PacketKind, Scene};
 use sim::LossReason;
 use view_model::{
@@ -142,6 +143,18 @@ impl Diagram {
         actors.sort_by_key(|actor| (tier(actor.id), actor.group != Group::Client));
         let lanes = actors.iter().map(|actor| Lane { node: actor.id, name: actor.name.clone() });
         Self { lanes: lanes.collect(), ..Self::default() }
+    }
+
+    /// How many steps before the playhead an explanation covers.
+    pub const EXPLAINED_STEPS: u64 = 1_024;
+
+    /// The diagram of at most this many steps, up to the playhead.
+    pub fn of_last_steps(simulation: &mut Simulation, scene: &Scene, steps: u64) -> Self {
+        let (mut diagram, last) = (Self::new(scene), simulation.position().step);
+        for record in simulation.step_records(last.saturating_sub(steps) + 1..=last) {
+            diagram.push(record);
+        }
+        diagram
     }
 
     /// The name of a node.

@@ -125,10 +125,7 @@ fn images(
 
 /// The end of the sequence diagram, as the page shows it.
 fn diagram(simulation: &mut Simulation, run: &SavedRun, scene: &Scene, width: f64) -> String {
-    let (mut diagram, last) = (Diagram::new(scene), simulation.position().step);
-    for record in simulation.step_records(last.saturating_sub(STEPS) + 1..=last) {
-        diagram.push(record);
-    }
+    let diagram = Diagram::of_last_steps(simulation, scene, STEPS);
     let height = to_f64(diagram.lanes.len()) * LANE_HEIGHT + MARGINS_HEIGHT;
     let view =
         View { spotlight: scene.spotlight.clone(), ..View::new((width, height), scene.at_us, run) };

@@ -92,7 +92,7 @@ impl Causes {
         let mut findings: Vec<Finding> = found.sets.iter().map(finding).collect();
         findings.sort_by_key(|it| (it.rank(), it.causes[0].step));
         let summary = match &findings[..] {
-            [] => without_findings(found, candidates).to_owned(),
+            [] => summary_without_findings(found, candidates).to_owned(),
             [only] if only.causes.len() == 1 => format!("Remove this, and {absence}:"),
             [_] => format!("Remove all of these, and {absence}:"),
             _ => format!("These acted together. Remove any one, and {absence}:"),
@@ -106,13 +106,13 @@ impl Causes {
     }
 
     /// The steps of all causes. None if some are untested.
-    pub fn steps(&self) -> Option<Vec<u64>> {
+    pub fn step_numbers(&self) -> Option<Vec<u64>> {
         let causes = self.findings.iter().flat_map(|it| &it.causes);
         self.is_complete.then(|| causes.filter_map(|it| it.step).collect())
     }
 }
 
-const fn without_findings(found: &Conclusions, candidates: &[Candidate]) -> &'static str {
+const fn summary_without_findings(found: &Conclusions, candidates: &[Candidate]) -> &'static str {
     if !found.is_complete {
         "The causes are untested: this run is too long to replay that often."
     } else if candidates.is_empty() {

@@ -58,17 +58,17 @@ pub(super) struct Search<'a> {
 }
 
 /// A result, or the trial that it needs first.
-type Tested<T> = Result<T, Trial>;
+type NeedsTrial<T> = Result<T, Trial>;
 
 impl Search<'_> {
     /// Adds to `found` until it is complete, or until a trial is missing.
-    pub(super) fn run(&self, found: &mut Conclusions) -> Tested<()> {
+    pub(super) fn run(&self, found: &mut Conclusions) -> NeedsTrial<()> {
         let (losses, mut others): (Vec<usize>, Vec<usize>) = (0..self.candidates.len())
             .partition(|it| matches!(self.candidates[*it].removal, Removal::Delivery(_)));
         // The most informative ones come first, in case the work runs out.
         others.sort_by_key(|it| self.candidates[*it].kind);
         self.find_necessary(&others, found)?;
-        others.retain(|it| found.is_open(*it));
+        others.retain(|it| found.is_undecided(*it));
         if !found.sets.is_empty() {
             // All defaults at once would make a different run, with different timing.
             others.retain(|it| self.candidates[*it].kind != CauseKind::Setting);
@@ -78,9 +78,9 @@ impl Search<'_> {
             matches!(self.candidates[*it].kind, CauseKind::Fault | CauseKind::LostMessage)
         };
         self.find_redundant(others.iter().copied().filter(is_fault).collect(), found)?;
-        others.retain(|it| found.is_open(*it));
+        others.retain(|it| found.is_undecided(*it));
         self.find_redundant(others, found)?;
-        if (0..self.candidates.len()).any(|it| self.candidates[it].is_lossy && found.names(it)) {
+        if (0..self.candidates.len()).any(|it| self.candidates[it].is_lossy && found.is_cause(it)) {
             self.find_losses(&losses, found)?;
         }
         found.is_complete = true;
@@ -88,7 +88,7 @@ impl Search<'_> {
     }
 
     /// Finds the candidates whose removal alone removes the event.
-    fn find_necessary(&self, candidates: &[usize], found: &mut Conclusions) -> Tested<()> {
+    fn find_necessary(&self, candidates: &[usize], found: &mut Conclusions) -> NeedsTrial<()> {
         if SINGLES_MAX < candidates.len() {
             for half in candidates.chunks(candidates.len().div_ceil(2)) {
                 if !self.occurs_without(half)? {
@@ -110,7 +110,7 @@ impl Search<'_> {
     }
 
     /// Finds sets whose members replace each other, until the event needs none of the rest.
-    fn find_redundant(&self, mut rest: Vec<usize>, found: &mut Conclusions) -> Tested<()> {
+    fn find_redundant(&self, mut rest: Vec<usize>, found: &mut Conclusions) -> NeedsTrial<()> {
         for _ in 0..SETS_MAX {
             if rest.is_empty() || self.occurs_without(&rest)? {
                 break;
@@ -136,7 +136,7 @@ impl Search<'_> {
     }
 
     /// Restores as many of these candidates as possible without restoring the event.
-    fn minimal_removal(&self, mut removed: Vec<usize>) -> Tested<Vec<usize>> {
+    fn minimal_removal(&self, mut removed: Vec<usize>) -> NeedsTrial<Vec<usize>> {
         let mut size = removed.len();
         while 1 < size {
             size = size.div_ceil(4);
@@ -156,7 +156,7 @@ impl Search<'_> {
 
     /// The faults that can be removed in place of a member of the set, like a third crash where two
     /// suffice.
-    fn substitutes(&self, set: &[usize], rest: &[usize]) -> Tested<Vec<usize>> {
+    fn substitutes(&self, set: &[usize], rest: &[usize]) -> NeedsTrial<Vec<usize>> {
         let mut substitutes = Vec::new();
         for &other in rest.iter().filter(|it| self.candidates[**it].kind == CauseKind::Fault) {
             for position in 0..set.len() {
@@ -173,7 +173,7 @@ impl Search<'_> {
 
     /// Finds the randomly lost messages whose delivery removes the event. Another seed would lose
     /// other messages, so it cannot confirm them.
-    fn find_losses(&self, losses: &[usize], found: &mut Conclusions) -> Tested<()> {
+    fn find_losses(&self, losses: &[usize], found: &mut Conclusions) -> NeedsTrial<()> {
         let mut needed = Vec::new();
         for &loss in losses {
             if !self.occurs_without(&[loss])? {
@@ -186,21 +186,21 @@ impl Search<'_> {
         Ok(())
     }
 
-    fn occurs_without(&self, removed: &[usize]) -> Tested<bool> {
+    fn occurs_without(&self, removed: &[usize]) -> NeedsTrial<bool> {
         Ok(0 < self.count(removed, Timing::Scripted, 0)?
             || self.has_conditions && 0 < self.count(removed, Timing::Recorded, 0)?)
     }
 
     /// Whether, with other seeds, the event is more than half as frequent without the candidates as
     /// with them.
-    fn is_coincidence(&self, removed: &[usize]) -> Tested<bool> {
-        let total = |removed: &[usize], seeds: u64| -> Tested<u32> {
+    fn is_coincidence(&self, removed: &[usize]) -> NeedsTrial<bool> {
+        let total = |removed: &[usize], seeds: u64| -> NeedsTrial<u32> {
             (1..=seeds).map(|seed| self.count(removed, Timing::Scripted, seed)).sum()
         };
         Ok(0 < total(removed, SEEDS / 2)? && total(&[], SEEDS)? < 2 * total(removed, SEEDS)?)
     }
 
-    fn count(&self, removed: &[usize], timing: Timing, seed_offset: u64) -> Tested<u32> {
+    fn count(&self, removed: &[usize], timing: Timing, seed_offset: u64) -> NeedsTrial<u32> {
         let mut trial = Trial { removed: removed.to_vec(), timing, seed_offset };
         trial.removed.sort_unstable();
         self.counts.get(&trial).copied().ok_or(trial)
@@ -209,11 +209,11 @@ impl Search<'_> {
 
 impl Conclusions {
     /// Whether a candidate may still belong to a set.
-    fn is_open(&self, candidate: usize) -> bool {
-        !self.names(candidate) && !self.coincidences.contains(&candidate)
+    fn is_undecided(&self, candidate: usize) -> bool {
+        !self.is_cause(candidate) && !self.coincidences.contains(&candidate)
     }
 
-    fn names(&self, candidate: usize) -> bool {
+    fn is_cause(&self, candidate: usize) -> bool {
         self.sets.iter().any(|(set, _)| set.contains(&candidate))
     }
 }
