@@ -36,7 +36,9 @@ impl Workspace {
             self.view.explanation.content = None;
             // A phone shows only the active run.
             if (self.environment.is_narrow)() {
+                let at_us = self.session.at_us();
                 self.session.activate_other(fx);
+                self.session.seek(Seek::To(at_us), fx);
             }
         }
     }
@@ -160,6 +162,16 @@ mod tests {
         fx.invalidate(Derived::Panels);
         page.refresh(fx);
         assert!(!page.view.explanation.is_testing() && tested(&page).is_none());
+    }
+
+    #[test]
+    fn phone_shows_replay_at_same_moment() {
+        let (mut page, fx) = (explaining(), &mut Effects::default());
+        page.environment.is_narrow = || true;
+        let at_us = page.session.at_us();
+        page.view.explanation.tick(&page.session, fx);
+        page.replay_without(0, fx);
+        assert_eq!((page.title(), page.session.at_us()), ("Without the injected bug", at_us));
     }
 
     #[test]
