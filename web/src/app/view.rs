@@ -1,21 +1,24 @@
 //! The page as a function of its state.
 
+use yew::html::Scope;
 use yew::{AttrValue, Callback, Event, Html, classes, html};
-use yew::html::{Scope};
 
-use crate::{slide, slider};
-use crate::caption::{Caption, CaptionText, Controls, Instruction, Navigation, Violation, diagnosis, has_long_answer, has_long_choices, is_long, open_task, suspension_badge};
+use super::browser::FILE_FIELD;
+use super::deck::OpenDeck;
+use super::pane::Pane;
+use super::run::Origin;
+use super::{App, Msg, Notice, picture};
+use crate::caption::{
+    Caption, CaptionText, Controls, Instruction, Navigation, Violation, diagnosis, has_long_answer,
+    has_long_choices, is_long, open_task, suspension_badge,
+};
 use crate::dialogs::{DialogContext, frame};
-use crate::header::{Header};
+use crate::header::Header;
 use crate::intent::{Action, Intent, Tab};
 use crate::panels::{Drawer, Notices, Warnings};
 use crate::stage::{PointerInput, Slot};
 use crate::timeline::{Footer, Playback};
-use super::{App, Msg, Notice, picture};
-use super::browser::{FILE_FIELD};
-use super::deck::{OpenDeck};
-use super::pane::{Pane};
-use super::run::{Origin};
+use crate::{slide, slider};
 
 /// The callbacks that components get. They are created once, so that unchanged props compare equal.
 pub(crate) struct Callbacks {

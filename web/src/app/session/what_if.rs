@@ -2,14 +2,14 @@
 //! without the user's interventions), and the return to the script.
 
 use playback::{OpensAt, RunEdit};
-use run_format::{SavedRun};
-use view_model::{ActionStatus};
+use run_format::SavedRun;
+use view_model::ActionStatus;
 
+use super::Session;
 use crate::app::effect::{Derived, Effects};
-use crate::app::open_runs::{OpenRuns};
-use crate::app::pane::{Pane};
+use crate::app::open_runs::OpenRuns;
+use crate::app::pane::Pane;
 use crate::intent::{Action, action_info};
-use super::{Session};
 
 impl OpenRuns {
     /// In a comparison of a run with its baseline, the run that has the interventions.

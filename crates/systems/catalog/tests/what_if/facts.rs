@@ -100,7 +100,7 @@ impl Record {
             let text = note["text"].as_str().unwrap();
             let text = text.strip_prefix(&format!("{node} ")).unwrap_or(text);
             event == format!("{node} {text}")
-                || line["kind"] == "timer" && event == format!("{node} times out and {text}")
+                || line["kind"] == "timer" && event == format!("a timer expires: {node} {text}")
         });
         (is_violation || is_note) && self.is_after(elapsed, line["at_us"].as_u64().unwrap())
     }

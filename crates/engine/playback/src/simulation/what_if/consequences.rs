@@ -101,15 +101,10 @@ fn violation_stop(actual: &LookAhead, violation: &Violation) -> Stop {
 }
 
 fn event_stop(actual: &LookAhead, event: &KeyEvent) -> Stop {
-    const TIMES_OUT: &str = "times out";
     let KeyEvent { node, note, .. } = event;
     let (world, opening) = (actual.run.world(), actual.elapsed_phrase(event.at));
-    // Some sentences say so themselves.
-    let headline = if event.is_timeout && !note.text.starts_with(TIMES_OUT) {
-        sentence!(world, "{opening}, {} {TIMES_OUT} and {}", node, note.text)
-    } else {
-        sentence!(world, "{opening}, {} {}", node, note.text)
-    };
+    let trigger = if event.is_timeout { "a timer expires: " } else { "" };
+    let headline = sentence!(world, "{opening}, {trigger}{} {}", node, note.text);
     let position = StopPosition { at: event.at, step: Some(event.step) };
     Stop { position, caption: Caption::Text(Narration::new(headline, note.rule.clone())) }
 }
