@@ -9,31 +9,25 @@ use crate::widgets::citation;
 #[derive(Properties, PartialEq, Eq)]
 pub(crate) struct StepRuleProps {
     pub(crate) reason: Reason,
-    /// Whether the pseudocode is expanded at first.
-    #[prop_or_default]
-    pub(crate) is_open: bool,
 }
 
-/// What decided an election replaces the general rule. Nothing is shown for a step that no
-/// node decided, such as a fault.
+/// The rule is folded, but what decided an election is not. Nothing is shown for a step that no node
+/// decided, such as a fault.
 #[function_component]
 pub(crate) fn StepRule(props: &StepRuleProps) -> Html {
     let Reason { rule, pseudocode, .. } = &props.reason;
-    let rationale = pseudocode.as_ref().map_or("", |it| &it.rationale);
+    let hint = html! { if !rule.is_empty() { <p class="hint" title={citation(rule)}>{ rule.clone() }</p> } };
+    let Some(Pseudocode { title, source, rationale, lines }) = pseudocode else { return hint };
+    let has_bug = lines.iter().any(|it| it.bug.is_some());
     html! {
         <>
-            if !rationale.is_empty() {
-                <p class="rationale">{ rationale.to_owned() }</p>
-            } else if !rule.is_empty() {
-                <p class="hint" title={citation(rule)}>{ rule.clone() }</p>
-            }
-            if let Some(Pseudocode { title, source, lines, .. }) = pseudocode {
-                <details class="pseudocode" open={props.is_open}>
-                    <summary>{ format!("Rule: {title}") }</summary>
-                    <ul class="code-lines">{ for lines.iter().map(line) }</ul>
-                    <p class="code-source" title={citation(source)}>{ format!("Source: {source}") }</p>
-                </details>
-            }
+            if !rationale.is_empty() { <p class="rationale">{ rationale.clone() }</p> }
+            <details class="pseudocode">
+                <summary>{ format!("Rule: {title}") }if has_bug { <span class="has-bug">{ " (with the bug)" }</span> }</summary>
+                <ul class="code-lines">{ for lines.iter().map(line) }</ul>
+                { hint }
+                <p class="code-source" title={citation(source)}>{ format!("Source: {source}") }</p>
+            </details>
         </>
     }
 }

@@ -95,7 +95,8 @@ impl Rules {
         };
         let mut lines: Vec<CodeLine> = rule.lines.iter().map(fill).collect();
         take_enclosing(&mut lines);
-        let rationale = note.fill_text(chosen.rationale, names);
+        let cases = rule.cases().filter(is_active).filter(|it| it.pattern == chosen.pattern);
+        let rationale = cases.map(|it| note.fill_text(it.rationale, names)).collect();
         Some(Pseudocode { title: rule.title, source: rule.source, rationale, lines })
     }
 

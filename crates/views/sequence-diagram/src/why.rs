@@ -1,26 +1,26 @@
 //! "Why?": the protocol's steps from the causes of an event to the event.
 //!
-//! [`causes`] finds what directly precedes a step, [`trail`] follows that backwards, [`links`] finds
-//! where the causes meet it, and [`select`] keeps the few steps that explain the event best.
+//! [`causes`] finds what directly precedes a step, [`causal_past`] follows that backwards,
+//! [`influence`] finds where the causes meet it, and [`select`] keeps the steps that explain most.
 
+mod causal_past;
 mod causes;
-mod links;
+mod influence;
 mod reason;
 mod select;
 mod tested;
-mod trail;
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeSet};
 
-use playback::Simulation;
-use sim::Sentence;
+use playback::{Simulation};
+use sim::{Sentence};
 use view_model::{StepInput, StepRecord, Weight};
 
-use self::causes::History;
-use self::reason::Item;
+use self::causes::{History};
 pub use self::reason::Reason;
 pub use self::tested::{cause_test, explain};
-use crate::diagram::Diagram;
+use crate::diagram::{Diagram};
+use self::reason::{PartKind, StepPart};
 
 /// How many messages are highlighted on the way to an event.
 const HOPS_MAX: usize = 6;
@@ -55,8 +55,11 @@ pub fn why(diagram: &Diagram, step: u64, tested: Option<&[u64]>) -> Explanation 
     for decision in conflicts.iter().copied().chain([event]) {
         history.trace(decision, HOPS_MAX, &mut steps);
     }
-    let describe = |item: &Item<'_>| Reason {
-        is_cause: selection.causes.contains(item),
+    let is_tested = |item: &StepPart<'_>| {
+        item.kind == PartKind::Input && tested.is_some_and(|it| it.contains(&item.record.step))
+    };
+    let describe = |item: &StepPart<'_>| Reason {
+        is_cause: selection.causes.contains(item) || is_tested(item),
         ..item.reason(diagram)
     };
     let mut items = [&selection.causes[..], &selection.steps].concat();
@@ -67,7 +70,7 @@ pub fn why(diagram: &Diagram, step: u64, tested: Option<&[u64]>) -> Explanation 
     let mut last = selection.last.as_ref().map(describe);
     match Reason::violation(diagram, event) {
         Some(violation) => reasons.extend(last.replace(violation)),
-        None => reasons.extend(Reason::tally(diagram, event, &history.quorum(event))),
+        None => reasons.extend(Reason::quorum(diagram, event, &history.quorum(event))),
     }
     let title = last.as_ref().map(|it| it.text.clone()).unwrap_or_default();
     Explanation { title, reasons, event: last, steps }

@@ -148,7 +148,7 @@ fn elections_say_why_candidate_won() {
             "system = 'pbft'\n[config]\nthink = '500ms'",
             "crash s1",
             " starts view ",
-            &["times out", "view 1 mod 4 replicas selects s2"],
+            &["times out", "view 1 mod 4 = 1, which is s2"],
         ),
         (
             "system = 'redis'\n[config]\ndeployment = 'sentinel'",

@@ -258,8 +258,8 @@ impl Presentation for Pbft {
         NoteData { code, fields, context }
     }
 
-    fn rule_values(&self, before: &World<Cluster>, _: NodeId, _: &system_api::Note) -> Data {
-        crate::rules::values(before.config())
+    fn rule_values(&self, before: &World<Cluster>, _: NodeId, note: &system_api::Note) -> Data {
+        crate::rules::values(before.config(), note.get())
     }
 
     fn mark(&self, note: &system_api::Note) -> Option<MarkKind> {

@@ -11,7 +11,7 @@ use scene::{ActorId, Lifecycle, PacketKind};
 use sim::{LossReason, Reference, Sentence};
 use view_model::{MarkKind, NoteText, RequestEvent, StepInput, StepRecord, Transmission, Weight};
 
-use super::reason::{Item, Part};
+use super::reason::{PartKind, StepPart};
 use super::{is_decision, is_fault};
 use crate::diagram::Diagram;
 
@@ -25,20 +25,20 @@ pub(super) struct History<'a>(pub(super) &'a Diagram);
 /// Something from outside the protocol that affected a step: a fault or command, a lost message, or
 /// a message that a fault made the network lose.
 #[derive(Clone, Copy)]
-pub(super) struct Obstacle<'a> {
+pub(super) struct Interference<'a> {
     origin: Option<&'a StepRecord>,
-    pub(super) loss: Option<Item<'a>>,
+    pub(super) loss: Option<StepPart<'a>>,
 }
 
-impl<'a> Obstacle<'a> {
+impl<'a> Interference<'a> {
     /// The fault or the command of a step.
     pub(super) const fn at(record: &'a StepRecord) -> Self {
         Self { origin: Some(record), loss: None }
     }
 
     /// The fault, or else the loss.
-    pub(super) fn cause(self) -> Option<Item<'a>> {
-        self.origin.and_then(Item::main).or(self.loss)
+    pub(super) fn cause(self) -> Option<StepPart<'a>> {
+        self.origin.and_then(StepPart::main).or(self.loss)
     }
 
     /// The fault alone, if there is one.
@@ -85,7 +85,7 @@ impl<'a> History<'a> {
 
     /// The decision on a timer that began the exchange of messages which ends in this step, even if
     /// that spans several requests.
-    pub(super) fn timer_root(self, record: &StepRecord) -> Option<&'a StepRecord> {
+    pub(super) fn initiating_timeout(self, record: &StepRecord) -> Option<&'a StepRecord> {
         let chain = std::iter::successors(self.producer(record), |it| self.producer(it));
         let mut timers =
             chain.take(EXCHANGE_MAX).filter(|it| matches!(it.input, StepInput::Timer { .. }));
@@ -93,14 +93,20 @@ impl<'a> History<'a> {
     }
 
     /// For a fault of one node, the first decision from then on that is by or about that node.
-    pub(super) fn first_effect(self, fault: &StepRecord, event: &StepRecord) -> Option<Item<'a>> {
+    pub(super) fn first_effect(
+        self,
+        fault: &StepRecord,
+        event: &StepRecord,
+    ) -> Option<StepPart<'a>> {
         let StepInput::Fault { sentence, .. } = &fault.input else { return None };
         let nodes = Some(sentence.nodes()).filter(|it| it.count() == 1)?;
-        let is_about = |item: &Item<'a>| {
+        let is_about = |item: &StepPart<'a>| {
             item.is_by(sentence) || item.note().is_some_and(|it| it.text.nodes() == nodes)
         };
         let since = self.before(event.step).take_while(|it| fault.step <= it.step);
-        since.filter_map(|it| Item::notes(it).find(|it| it.is_key_event() && is_about(it))).last()
+        since
+            .filter_map(|it| StepPart::notes(it).find(|it| it.is_key_event() && is_about(it)))
+            .last()
     }
 
     /// Whether a step is a decision that changes the role, epoch or lock of its node.
@@ -121,11 +127,15 @@ impl<'a> History<'a> {
     }
 
     /// The fault, command or loss of a step that was a cause.
-    pub(super) fn cause(self, step: u64) -> Option<Item<'a>> {
+    pub(super) fn cause(self, step: u64) -> Option<StepPart<'a>> {
         let record = self.get(step)?;
         let is_input = is_fault(record) || matches!(record.input, StepInput::Command(_));
         let is_loss = !is_input && !record.losses.is_empty();
-        if is_loss { Some(Item { record, part: Part::Loss(0) }) } else { Item::main(record) }
+        if is_loss {
+            Some(StepPart { record, kind: PartKind::Loss(0) })
+        } else {
+            StepPart::main(record)
+        }
     }
 
     /// The origin of a step, the origin of that one, and so on.
@@ -200,7 +210,7 @@ impl<'a> History<'a> {
 
     /// The faults and losses behind a timeout or a broken connection, and the pause that delayed a
     /// step.
-    pub(super) fn obstacles(self, record: &StepRecord) -> Vec<Obstacle<'a>> {
+    pub(super) fn interferences(self, record: &StepRecord) -> Vec<Interference<'a>> {
         let Some(node) = record.node else { return Vec::new() };
         let since = || self.before(record.step).take_while(|it| record.parent < Some(it.step));
         let (mut faults, mut losses) = (Vec::new(), Vec::new());
@@ -217,17 +227,17 @@ impl<'a> History<'a> {
             losses = self.losses(&mut since(), &|it| it.to == node || it.from == node);
             // Only a request that set the timer, or a message that would have reset it, is listed.
             let request = self.timer_decision(record).map(|it| it.step);
-            let is_awaited = |loss: &Item<'a>| {
+            let is_awaited = |loss: &StepPart<'a>| {
                 loss.lost().is_some_and(|lost| {
                     request.is_some() && lost.produced_in == request
                         || last_message.is_some_and(|it| it.from == lost.from)
                 })
             };
-            for obstacle in losses.iter_mut().filter(|it| it.origin.is_some()) {
-                obstacle.loss = obstacle.loss.filter(is_awaited);
+            for interference in losses.iter_mut().filter(|it| it.origin.is_some()) {
+                interference.loss = interference.loss.filter(is_awaited);
             }
         }
-        faults.into_iter().map(Obstacle::at).chain(losses).collect()
+        faults.into_iter().map(Interference::at).chain(losses).collect()
     }
 
     /// The messages that a step produced for these nodes, and that were lost up to the step `until`.
@@ -236,7 +246,7 @@ impl<'a> History<'a> {
         record: &StepRecord,
         to: NodeSet,
         until: u64,
-    ) -> Vec<Obstacle<'a>> {
+    ) -> Vec<Interference<'a>> {
         let mut since = self.before(until + 1).take_while(|it| record.step <= it.step);
         self.losses(&mut since, &|it| {
             it.produced_in == Some(record.step) && to.contains(NodeId(it.to))
@@ -248,25 +258,29 @@ impl<'a> History<'a> {
         self,
         steps: &mut dyn Iterator<Item = &'a StepRecord>,
         matches: &dyn Fn(&Transmission) -> bool,
-    ) -> Vec<Obstacle<'a>> {
+    ) -> Vec<Interference<'a>> {
         let all =
             steps.flat_map(|record| record.losses.iter().enumerate().map(move |it| (record, it)));
         let mut links = BTreeSet::new();
         let first = all.filter(|(_, (_, (it, _)))| matches(it) && links.insert((it.from, it.to)));
-        let obstacle = |(record, (index, (message, reason))): (_, (_, &(Rc<Transmission>, _)))| {
-            let cut = || self.cut(record, (message.from, message.to));
-            let origin = match reason {
-                LossReason::Cut => cut(),
-                LossReason::Down => self.stop(record, message.to),
-                LossReason::Broken => cut().or_else(|| {
-                    [message.to, message.from].into_iter().find_map(|it| self.stop(record, it))
-                }),
-                LossReason::Dropped => Some(record).filter(|it| is_fault(it)),
-                LossReason::Random | LossReason::Overflow => None,
+        let interference =
+            |(record, (index, (message, reason))): (_, (_, &(Rc<Transmission>, _)))| {
+                let cut = || self.cut(record, (message.from, message.to));
+                let origin = match reason {
+                    LossReason::Cut => cut(),
+                    LossReason::Down => self.stop(record, message.to),
+                    LossReason::Broken => cut().or_else(|| {
+                        [message.to, message.from].into_iter().find_map(|it| self.stop(record, it))
+                    }),
+                    LossReason::Dropped => Some(record).filter(|it| is_fault(it)),
+                    LossReason::Random | LossReason::Overflow => None,
+                };
+                Interference {
+                    origin,
+                    loss: Some(StepPart { record, kind: PartKind::Loss(index) }),
+                }
             };
-            Obstacle { origin, loss: Some(Item { record, part: Part::Loss(index) }) }
-        };
-        first.map(obstacle).collect()
+        first.map(interference).collect()
     }
 
     /// The fault that stopped a node, if it is not running after this step.
@@ -293,19 +307,24 @@ impl<'a> History<'a> {
 
     /// For each entry and epoch in the evidence of a violation, the earlier decision about it that
     /// fits the evidence best. For one that the step mentions itself, only another node's commit.
-    pub(super) fn about_subjects(self, record: &StepRecord, evidence: &Sentence) -> Vec<Item<'a>> {
-        let mentions = |it: &Item<'_>, subject: &Reference| {
+    pub(super) fn about_subjects(
+        self,
+        record: &StepRecord,
+        evidence: &Sentence,
+    ) -> Vec<StepPart<'a>> {
+        let mentions = |it: &StepPart<'_>, subject: &Reference| {
             it.note().is_some_and(|it| it.text.subjects().any(|it| it == subject))
         };
         let subjects = evidence
             .subjects()
             .filter(|it| matches!(it, Reference::Entry(_) | Reference::Epoch(_)));
         let best = |subject: &Reference| {
-            let is_own = Item::notes(record).any(|it| it.is_key_event() && mentions(&it, subject));
+            let is_own =
+                StepPart::notes(record).any(|it| it.is_key_event() && mentions(&it, subject));
             let is_rival =
                 |it: &StepRecord| commits(record) && commits(it) && it.node != record.node;
             let steps = self.before(record.step).filter(|it| !is_own || is_rival(it));
-            let decisions = steps.flat_map(Item::notes).filter(|it| it.is_key_event());
+            let decisions = steps.flat_map(StepPart::notes).filter(|it| it.is_key_event());
             decisions.filter(|it| mentions(it, subject)).min_by_key(|it| {
                 Reverse((
                     it.shows_bug() && it.is_by(evidence),
@@ -370,7 +389,7 @@ impl<'a> History<'a> {
             .filter(|it| it.node.is_some_and(|node| !named.contains(NodeId(node))))
             .filter(|it| note_about_key(it, evidence).is_some())
             .min_by_key(|it| {
-                let note = note_about_key(it, evidence).and_then(Item::note);
+                let note = note_about_key(it, evidence).and_then(StepPart::note);
                 Reverse(shared_subjects(note, evidence).count())
             });
         decisions.take(2).chain(about_key).chain(fault).collect()
@@ -385,15 +404,18 @@ fn is_equal(one: &Transmission, other: &Transmission) -> bool {
 }
 
 /// The decision of a step that names a key of the evidence, and shares the most subjects with it.
-pub(super) fn note_about_key<'a>(record: &'a StepRecord, evidence: &Sentence) -> Option<Item<'a>> {
-    let shared = |item: &Item<'a>| shared_subjects(item.note(), evidence);
-    let decisions = Item::notes(record).filter(|it| it.is_key_event());
+pub(super) fn note_about_key<'a>(
+    record: &'a StepRecord,
+    evidence: &Sentence,
+) -> Option<StepPart<'a>> {
+    let shared = |item: &StepPart<'a>| shared_subjects(item.note(), evidence);
+    let decisions = StepPart::notes(record).filter(|it| it.is_key_event());
     let about_key = decisions.filter(|it| shared(it).any(|it| matches!(it, Reference::Key(_))));
     about_key.min_by_key(|it| Reverse(shared(it).count()))
 }
 
 fn main_note(record: &StepRecord) -> Option<&NoteText> {
-    Item::outcome(record)?.note()
+    StepPart::outcome(record)?.note()
 }
 
 /// The subjects that a note shares with the evidence of a violation.

@@ -34,14 +34,14 @@ pub struct Reason {
 
 /// Something that happened in a step.
 #[derive(Clone, Copy)]
-pub(super) struct Item<'a> {
+pub(super) struct StepPart<'a> {
     pub(super) record: &'a StepRecord,
-    pub(super) part: Part,
+    pub(super) kind: PartKind,
 }
 
 /// The parts of a step, in the order in which they are listed.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Part {
+pub(super) enum PartKind {
     /// Its fault or command.
     Input,
     /// The note with this index.
@@ -50,20 +50,20 @@ pub(super) enum Part {
     Loss(usize),
 }
 
-impl PartialEq for Item<'_> {
+impl PartialEq for StepPart<'_> {
     fn eq(&self, other: &Self) -> bool {
         self.position() == other.position()
     }
 }
 
-impl<'a> Item<'a> {
+impl<'a> StepPart<'a> {
     /// The most important part of a step. None if it has nothing to tell.
     pub(super) fn main(record: &'a StepRecord) -> Option<Self> {
-        let input = Self { record, part: Part::Input };
+        let input = Self { record, kind: PartKind::Input };
         if is_fault(record) {
             return Some(input);
         }
-        let loss = (!record.losses.is_empty()).then_some(Self { record, part: Part::Loss(0) });
+        let loss = (!record.losses.is_empty()).then_some(Self { record, kind: PartKind::Loss(0) });
         let command = matches!(record.input, StepInput::Command(_)).then_some(input);
         Self::main_note(record).or(command).or(loss)
     }
@@ -74,7 +74,7 @@ impl<'a> Item<'a> {
         let key_event = notes().position(|(note, _)| note.weight == Weight::KeyEvent);
         let main = key_event.or_else(|| notes().position(|(_, mark)| mark.is_some()));
         let index = main.or_else(|| record.notes.len().checked_sub(1))?;
-        Some(Self { record, part: Part::Note(index) })
+        Some(Self { record, kind: PartKind::Note(index) })
     }
 
     /// The note that best tells what a step led to. That is the last of several key events, unless
@@ -100,21 +100,21 @@ impl<'a> Item<'a> {
 
     /// Each note of a step.
     pub(super) fn notes(record: &'a StepRecord) -> impl Iterator<Item = Self> {
-        (0..record.notes.len()).map(move |index| Self { record, part: Part::Note(index) })
+        (0..record.notes.len()).map(move |index| Self { record, kind: PartKind::Note(index) })
     }
 
     pub(super) fn note(self) -> Option<&'a NoteText> {
-        let Part::Note(index) = self.part else { return None };
+        let PartKind::Note(index) = self.kind else { return None };
         Some(&self.record.notes[index].0)
     }
 
     pub(super) fn lost(self) -> Option<&'a Transmission> {
-        let Part::Loss(index) = self.part else { return None };
+        let PartKind::Loss(index) = self.kind else { return None };
         Some(&self.record.losses[index].0)
     }
 
     fn mark(self) -> Option<MarkKind> {
-        let Part::Note(index) = self.part else { return None };
+        let PartKind::Note(index) = self.kind else { return None };
         self.record.notes[index].1
     }
 
@@ -131,33 +131,37 @@ impl<'a> Item<'a> {
         self.record.node.is_some_and(|node| sentence.nodes().contains(NodeId(node)))
     }
 
-    pub(super) const fn position(self) -> (u64, Part) {
-        (self.record.step, self.part)
+    pub(super) const fn position(self) -> (u64, PartKind) {
+        (self.record.step, self.kind)
     }
 
     pub(super) fn reason(self, diagram: &Diagram) -> Reason {
-        let (record, lanes) = (self.record, Lanes(diagram));
-        match (self.part, &record.input) {
-            (Part::Note(index), _) => {
+        let (record, lanes) = (self.record, NodeNames(diagram));
+        match (self.kind, &record.input) {
+            (PartKind::Note(index), _) => {
                 let (note, _) = &record.notes[index];
                 let node = NodeId(record.node.expect("a note has a node"));
                 let text = sentence!(lanes, "{} {}", node, note.text);
                 Reason { rule: note.rule.clone(), note: Some(index), ..Reason::plain(record, text) }
             }
-            (Part::Loss(index), _) => {
+            (PartKind::Loss(index), _) => {
                 let (message, loss) = &record.losses[index];
                 let (label, outcome) = (&message.view.label, loss_text(*loss));
                 let [from, to] = [message.from, message.to].map(NodeId);
                 let text = sentence!(lanes, "“{label}” from {} to {} is {outcome}.", from, to);
                 Reason::plain(record, text)
             }
-            (Part::Input, StepInput::Fault { sentence, .. }) => {
+            (PartKind::Input, StepInput::Fault { sentence, .. }) => {
                 Reason::plain(record, sentence.clone())
             }
-            (Part::Input, StepInput::Command(command)) => {
-                Reason::plain(record, format!("The command “{command}” is given.").into())
+            (PartKind::Input, StepInput::Command(command)) => {
+                let node = NodeId(record.node.expect("a command has a node"));
+                Reason::plain(
+                    record,
+                    sentence!(lanes, "{} receives the command “{command}”.", node),
+                )
             }
-            (Part::Input, _) => unreachable!("only a fault or a command is listed as an input"),
+            (PartKind::Input, _) => unreachable!("only a fault or a command is listed as an input"),
         }
     }
 }
@@ -170,11 +174,11 @@ impl Reason {
     /// The first violation of a step.
     pub(super) fn violation(diagram: &Diagram, record: &StepRecord) -> Option<Self> {
         let (name, evidence) = record.violations.first()?;
-        Some(Self::plain(record, sentence!(Lanes(diagram), "{name} violated: {}.", evidence)))
+        Some(Self::plain(record, sentence!(NodeNames(diagram), "{name} violated: {}.", evidence)))
     }
 
     /// Names all senders of a quorum, if there are several.
-    pub(super) fn tally(
+    pub(super) fn quorum(
         diagram: &Diagram,
         event: &StepRecord,
         quorum: &[&StepRecord],
@@ -182,7 +186,7 @@ impl Reason {
         let senders: NodeSet =
             quorum.iter().filter_map(|it| Some(NodeId(it.delivered()?.from))).collect();
         let (last, lanes) =
-            (senders.iter().last().filter(|_| 1 < senders.count())?, Lanes(diagram));
+            (senders.iter().last().filter(|_| 1 < senders.count())?, NodeNames(diagram));
         let others: NodeSet = senders.iter().filter(|node| *node != last).collect();
         let senders =
             sentence!(lanes, "{} and {}", others, last).referring_to(Reference::Quorum(senders));
@@ -216,9 +220,9 @@ impl Reason {
 }
 
 /// Names the nodes in a sentence.
-struct Lanes<'a>(&'a Diagram);
+struct NodeNames<'a>(&'a Diagram);
 
-impl Lanes<'_> {
+impl NodeNames<'_> {
     fn name(&self, node: NodeId) -> String {
         self.0.name(node.0).to_owned()
     }

@@ -2,10 +2,10 @@
 
 use view_model::{StepRecord, Weight};
 
+use super::causal_past::{CausalPast, NEAR};
 use super::causes::History;
-use super::links::{self, Link};
-use super::reason::Item;
-use super::trail::{NEAR, Trail};
+use super::influence::{self, Influence};
+use super::reason::StepPart;
 use super::{HOPS_MAX, is_decision, is_fault};
 
 /// The most causes that are listed.
@@ -20,12 +20,12 @@ const SIMILAR_MAX: usize = 2;
 
 /// The chosen steps.
 pub(super) struct Selection<'a> {
-    /// The faults, losses and commands that the explanation starts from.
-    pub(super) causes: Vec<Item<'a>>,
+    /// The faults and losses that the explanation starts from.
+    pub(super) causes: Vec<StepPart<'a>>,
     /// The steps in between, the most important first.
-    pub(super) steps: Vec<Item<'a>>,
+    pub(super) steps: Vec<StepPart<'a>>,
     /// The event, or what violated the invariant.
-    pub(super) last: Option<Item<'a>>,
+    pub(super) last: Option<StepPart<'a>>,
 }
 
 /// The steps that led to an event. For a violation, `conflicts` are the steps that it contradicts.
@@ -36,9 +36,9 @@ pub(super) fn steps<'a>(
     tested: Option<&[u64]>,
 ) -> Selection<'a> {
     let evidence = event.violations.first().map(|(_, evidence)| evidence);
-    let item = |record| Item::most_relevant(record, evidence);
+    let item = |record| StepPart::most_relevant(record, evidence);
     let decision = evidence.filter(|_| !is_fault(event)).and_then(|_| item(event));
-    let last = decision.or_else(|| Item::main(event));
+    let last = decision.or_else(|| StepPart::main(event));
     let mut selection = Selection { causes: Vec::new(), steps: Vec::new(), last };
     if is_fault(event) && evidence.is_none() {
         return selection;
@@ -48,9 +48,10 @@ pub(super) fn steps<'a>(
     let subjects = evidence.map_or(Vec::new(), |it| history.about_subjects(event, it));
     let starts = [event].into_iter().chain(conflicts.iter().copied());
     let starts: Vec<_> = starts.chain(subjects.iter().map(|it| it.record)).collect();
-    let (trail, links) = links::search(history, &starts, tested);
+    let (past, influences) = influence::search(history, &starts, tested);
 
-    let guessed = links.iter().map(|it| it.cause).chain(faults.into_iter().filter_map(Item::main));
+    let guessed =
+        influences.iter().map(|it| it.cause).chain(faults.into_iter().filter_map(StepPart::main));
     match tested {
         Some(steps) => {
             selection.add_causes(steps.iter().filter_map(|it| history.cause(*it)), event);
@@ -62,32 +63,33 @@ pub(super) fn steps<'a>(
     written.into_iter().chain(conflicts).filter_map(item).for_each(|it| selection.push(it));
     subjects.into_iter().for_each(|it| selection.push(it));
     if let Some(evidence) = evidence {
-        let shows_bug = |record| Item::notes(record).find(|it| it.shows_bug());
-        let near = || trail.within(HOPS_MAX).filter_map(shows_bug);
+        let shows_bug = |record| StepPart::notes(record).find(|it| it.shows_bug());
+        let near = || past.within(HOPS_MAX).filter_map(shows_bug);
         selection.extend(near().find(|it| it.is_key_event() && Some(*it) != last), STEPS_MAX);
         if !selection.shows_bug() {
             let latest = || history.before(event.step).find_map(shows_bug);
             selection
                 .extend(near().min_by_key(|it| !it.is_by(evidence)).or_else(latest), STEPS_MAX);
         }
-        selection.extend(history.timer_root(event).and_then(item), STEPS_MAX);
+        selection.extend(history.initiating_timeout(event).and_then(item), STEPS_MAX);
     }
-    let mut losses: Vec<Item<'a>> = links.iter().filter_map(|it| it.loss).collect();
+    let mut losses: Vec<StepPart<'a>> = influences.iter().filter_map(|it| it.loss).collect();
     if evidence.is_some() {
         // A timeout needs the loss of each request, but a violation only one of a broadcast.
         losses.dedup_by_key(|it| it.lost().map(|it| it.produced_in));
     }
     selection.extend(losses.into_iter().take(SIMILAR_MAX), STEPS_MAX);
-    let is_linked = |cause| links.iter().any(|it| it.cause == cause && it.visit.is_some());
+    let has_visit = |cause| influences.iter().any(|it| it.cause == cause && it.visit.is_some());
     let effects = selection.causes.iter().filter_map(|cause| {
-        let is_told = is_linked(*cause) && !is_decision(cause.record);
+        let is_told = has_visit(*cause) && !is_decision(cause.record);
         history.first_effect(cause.record, event).filter(|_| !is_told)
     });
     selection.extend(effects.collect::<Vec<_>>(), STEPS_MAX);
-    selection.extend(consequences(history, &trail, &links).into_iter().filter_map(item), STEPS_MAX);
+    selection
+        .extend(consequences(history, &past, &influences).into_iter().filter_map(item), STEPS_MAX);
 
     let chain = history.chain(event, HOPS_MAX);
-    let decisions = trail.within(HOPS_MAX).filter(|it| is_decision(it));
+    let decisions = past.within(HOPS_MAX).filter(|it| is_decision(it));
     let rest = chain.last().copied().into_iter().chain(decisions).chain(chain.iter().copied());
     selection.extend(rest.filter_map(item), STEPS_MIN);
     selection
@@ -97,46 +99,47 @@ pub(super) fn steps<'a>(
 /// way come first.
 fn consequences<'a>(
     history: History<'a>,
-    trail: &Trail<'a>,
-    links: &[Link<'a>],
+    past: &CausalPast<'a>,
+    influences: &[Influence<'a>],
 ) -> Vec<&'a StepRecord> {
-    let paths = links.iter().filter_map(|it| it.visit).flat_map(|visit| trail.path(visit));
+    let paths = influences.iter().filter_map(|it| it.visit).flat_map(|visit| past.path(visit));
     let on_path: Vec<u64> = paths.map(|it| it.step).collect();
-    let from_causes = || trail.within(usize::MAX).filter(|it| on_path.contains(&it.step));
+    let from_causes = || past.within(usize::MAX).filter(|it| on_path.contains(&it.step));
     let roles = from_causes().filter(|it| history.changes_role(it)).take(SIMILAR_MAX);
-    let all = roles.chain(trail.within(1)).chain(from_causes()).chain(trail.within(NEAR));
+    let all = roles.chain(past.within(1)).chain(from_causes()).chain(past.within(NEAR));
     all.filter(|it| is_decision(it)).collect()
 }
 
 impl<'a> Selection<'a> {
-    fn add_causes(&mut self, causes: impl Iterator<Item = Item<'a>>, event: &StepRecord) {
-        for cause in causes.filter(|it| it.record.step <= event.step) {
+    /// The note of a command is left out: it follows a rule, and so is one of the steps.
+    fn add_causes(&mut self, causes: impl Iterator<Item = StepPart<'a>>, event: &StepRecord) {
+        for cause in causes.filter(|it| it.note().is_none() && it.record.step <= event.step) {
             if self.causes.len() < CAUSES_MAX && !self.contains(cause) {
                 self.causes.push(cause);
             }
         }
     }
 
-    fn all(&self) -> impl Iterator<Item = Item<'a>> {
+    fn all(&self) -> impl Iterator<Item = StepPart<'a>> {
         self.causes.iter().chain(&self.steps).chain(&self.last).copied()
     }
 
-    fn contains(&self, item: Item<'a>) -> bool {
+    fn contains(&self, item: StepPart<'a>) -> bool {
         self.all().any(|it| it == item)
     }
 
     fn shows_bug(&self) -> bool {
-        self.all().any(Item::shows_bug)
+        self.all().any(StepPart::shows_bug)
     }
 
-    fn push(&mut self, item: Item<'a>) {
+    fn push(&mut self, item: StepPart<'a>) {
         if self.steps.len() < STEPS_MAX && !self.contains(item) {
             self.steps.push(item);
         }
     }
 
     /// Adds steps while the list is shorter than `length`, except those that only repeat others.
-    fn extend(&mut self, items: impl IntoIterator<Item = Item<'a>>, length: usize) {
+    fn extend(&mut self, items: impl IntoIterator<Item = StepPart<'a>>, length: usize) {
         for item in items {
             if self.steps.len() < length && !self.repeats(item) {
                 self.push(item);
@@ -145,9 +148,9 @@ impl<'a> Selection<'a> {
     }
 
     /// Whether a note says what a listed one says, or there are enough of its kind.
-    fn repeats(&self, item: Item<'a>) -> bool {
+    fn repeats(&self, item: StepPart<'a>) -> bool {
         let Some(note) = item.note() else { return false };
-        let listed = self.all().filter_map(Item::note);
+        let listed = self.all().filter_map(StepPart::note);
         let similar: Vec<_> = listed.filter(|it| it.pattern == note.pattern).collect();
         let limit = if note.weight == Weight::KeyEvent || note.shows_bug { SIMILAR_MAX } else { 1 };
         limit <= similar.len() || similar.iter().any(|it| it.values == note.values)

@@ -13,7 +13,7 @@ use super::is_decision;
 const VISITS_MAX: usize = 128;
 /// The distance of a vote from its quorum, and of a step from the role in which its node made it. A
 /// message or a timer has the distance 1, and an fsync 0.
-const DETOUR: usize = 2;
+const INDIRECT_DISTANCE: usize = 2;
 
 /// The distance up to which a step is near the event.
 pub(super) const NEAR: usize = 2;
@@ -27,9 +27,9 @@ pub(super) struct Visit<'a> {
 }
 
 /// The visited steps, in the order of their distances.
-pub(super) struct Trail<'a>(pub(super) Vec<Visit<'a>>);
+pub(super) struct CausalPast<'a>(pub(super) Vec<Visit<'a>>);
 
-impl<'a> Trail<'a> {
+impl<'a> CausalPast<'a> {
     /// Searches back from these steps. Changes of role before the step `roles_from` are ignored.
     pub(super) fn search(history: History<'a>, starts: &[&'a StepRecord], roles_from: u64) -> Self {
         let mut queue: BinaryHeap<_> =
@@ -42,9 +42,11 @@ impl<'a> Trail<'a> {
             let hop = usize::from(!matches!(record.input, StepInput::Synced(_)));
             let direct = history.origin(record).or_else(|| history.timer_decision(record));
             let quorum = if is_decision(record) { history.quorum(record) } else { Vec::new() };
-            let detours = quorum.into_iter().chain(history.role_change(record, roles_from));
-            let edges =
-                direct.map(|it| (it, hop)).into_iter().chain(detours.map(|it| (it, DETOUR)));
+            let indirect = quorum.into_iter().chain(history.role_change(record, roles_from));
+            let edges = direct
+                .map(|it| (it, hop))
+                .into_iter()
+                .chain(indirect.map(|it| (it, INDIRECT_DISTANCE)));
             let here = Some(visits.len());
             queue.extend(edges.map(|(it, length)| (Reverse(distance + length), it.step, here)));
             visits.push(Visit { record, distance, next });

@@ -1,0 +1,114 @@
+//! Where each fault, loss or command took effect in the causal past of an event.
+
+use protocol::NodeId;
+use view_model::StepRecord;
+
+use super::causal_past::{CausalPast, NEAR};
+use super::causes::{History, Interference};
+use super::reason::StepPart;
+use super::{is_decision, is_fault};
+
+/// A cause with its effect.
+pub(super) struct Influence<'a> {
+    pub(super) cause: StepPart<'a>,
+    /// The index of the visit that it affected. Of several, the one from which the most changes of
+    /// role lead to the event, so that a failover is preferred to a client's retry.
+    pub(super) visit: Option<usize>,
+    /// A message that was lost because of it.
+    pub(super) loss: Option<StepPart<'a>>,
+}
+
+/// The causal past of an event, which is the first of `starts`, and the causes that it reaches.
+/// Without tested causes, the nearest interferences are taken for the causes.
+pub(super) fn search<'a>(
+    history: History<'a>,
+    starts: &[&'a StepRecord],
+    tested: Option<&[u64]>,
+) -> (CausalPast<'a>, Vec<Influence<'a>>) {
+    let event = starts[0];
+    let is_violation = !event.violations.is_empty();
+    // The changes of role before the causes are history.
+    let first_cause = match tested.and_then(|steps| steps.iter().min()) {
+        Some(step) => Some(*step),
+        None if is_violation => {
+            history.before(event.step).filter(|it| is_fault(it)).last().map(|it| it.step)
+        }
+        None => history.changes_role(event).then_some(0),
+    };
+    let past = CausalPast::search(history, starts, first_cause.unwrap_or(u64::MAX));
+    let interferences = |index: usize| interferences(history, &past, index, event);
+    let Some(tested) = tested else {
+        let near = if is_violation { past.within(NEAR).count() } else { 0 };
+        let mut guessed: Vec<Interference<'a>> = (0..near).flat_map(interferences).collect();
+        if guessed.is_empty() {
+            guessed.extend(
+                (near..past.0.len())
+                    .map(interferences)
+                    .find(|it| !it.is_empty())
+                    .into_iter()
+                    .flatten(),
+            );
+        }
+        let steps: Vec<u64> =
+            guessed.iter().filter_map(|it| it.cause()).map(|it| it.record.step).collect();
+        return if steps.is_empty() {
+            (past, Vec::new())
+        } else {
+            search(history, starts, Some(&steps))
+        };
+    };
+
+    let role_changes = |visit| past.path(visit).filter(|it| history.changes_role(it)).count();
+    let unvisited =
+        |step: &u64| Some(Influence { cause: history.cause(*step)?, visit: None, loss: None });
+    let mut influences: Vec<Influence<'a>> = tested.iter().filter_map(unvisited).collect();
+    let mut unexplained = None;
+    for (index, visit) in past.0.iter().enumerate() {
+        for interference in interferences(index).into_iter().chain([Interference::at(visit.record)])
+        {
+            let is_its_cause = |it: &&mut Influence<'a>| {
+                interference.steps().any(|step| step == it.cause.record.step)
+            };
+            if let Some(influence) = influences.iter_mut().find(is_its_cause) {
+                influence.loss = influence.loss.or(interference.loss);
+                if influence.visit.is_none_or(|best| role_changes(best) < role_changes(index)) {
+                    influence.visit = Some(index);
+                }
+            } else if interference.cause() == interference.loss {
+                unexplained = unexplained.or(interference.loss);
+            }
+        }
+    }
+    // A fault that makes the network lose messages leaves no trace in the losses themselves.
+    let is_lossy = |it: &&mut Influence<'a>| {
+        let fault = it.cause.record;
+        it.visit.is_none()
+            && is_fault(fault)
+            && unexplained.is_some_and(|it| fault.step < it.record.step)
+    };
+    if let Some(influence) = influences.iter_mut().find(is_lossy) {
+        influence.loss = unexplained;
+    }
+    (past, influences)
+}
+
+/// What affected a visit. For a violation, the losses that count are the messages of the decisions
+/// near it, if they were meant for a node that takes part.
+fn interferences<'a>(
+    history: History<'a>,
+    past: &CausalPast<'a>,
+    index: usize,
+    event: &StepRecord,
+) -> Vec<Interference<'a>> {
+    let visit = &past.0[index];
+    let found = history.interferences(visit.record);
+    if event.violations.is_empty() {
+        return found;
+    }
+    let mut found: Vec<_> = found.into_iter().filter_map(Interference::without_loss).collect();
+    if visit.distance <= NEAR && is_decision(visit.record) {
+        let nodes = past.within(NEAR).filter_map(|it| it.node.map(NodeId)).collect();
+        found.extend(history.lost_sends(visit.record, nodes, event.step));
+    }
+    found
+}
