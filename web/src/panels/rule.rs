@@ -1,4 +1,4 @@
-//! The rule behind a step of an explanation: a sentence, and pseudocode with the branch taken.
+//! The rule behind a step of an explanation: pseudocode with the branch taken, or else a sentence.
 
 use sequence_diagram::Reason;
 use view_model::{CodeLine, Pseudocode};
@@ -16,8 +16,9 @@ pub(crate) struct StepRuleProps {
 #[function_component]
 pub(crate) fn StepRule(props: &StepRuleProps) -> Html {
     let Reason { rule, pseudocode, .. } = &props.reason;
-    let hint = html! { if !rule.is_empty() { <p class="hint" title={citation(rule)}>{ rule.clone() }</p> } };
-    let Some(Pseudocode { title, source, rationale, lines }) = pseudocode else { return hint };
+    let Some(Pseudocode { title, source, rationale, lines }) = pseudocode else {
+        return html! { if !rule.is_empty() { <p class="hint" title={citation(rule)}>{ rule.clone() }</p> } };
+    };
     let has_bug = lines.iter().any(|it| it.bug.is_some());
     html! {
         <>
@@ -25,7 +26,6 @@ pub(crate) fn StepRule(props: &StepRuleProps) -> Html {
             <details class="pseudocode">
                 <summary>{ format!("Rule: {title}") }if has_bug { <span class="has-bug">{ " (with the bug)" }</span> }</summary>
                 <ul class="code-lines">{ for lines.iter().map(line) }</ul>
-                { hint }
                 <p class="code-source" title={citation(source)}>{ format!("Source: {source}") }</p>
             </details>
         </>

@@ -27,9 +27,10 @@ pub(super) fn search<'a>(
 ) -> (CausalPast<'a>, Vec<Influence<'a>>) {
     let event = starts[0];
     let is_violation = !event.violations.is_empty();
-    // The changes of role before the causes are history.
-    let first_cause = match tested.and_then(|steps| steps.iter().min()) {
-        Some(step) => Some(*step),
+    // The changes of role before the faults are history. Commands only set the situation up.
+    let causes = tested.unwrap_or_default().iter().filter_map(|step| history.cause(*step));
+    let first_cause = match causes.filter(|it| it.note().is_none()).map(|it| it.record.step).min() {
+        Some(step) => Some(step),
         None if is_violation => {
             history.before(event.step).filter(|it| is_fault(it)).last().map(|it| it.step)
         }

@@ -196,12 +196,14 @@ impl Reason {
         Some(Self::plain(event, text))
     }
 
-    /// Its rule as indented lines of text: what decided, the rule in a sentence, and the pseudocode.
+    /// Its rule as indented lines of text: what decided and the pseudocode, or else a sentence.
     pub fn rule_text(&self, indent: usize) -> String {
-        let rationale = self.pseudocode.as_ref().map_or("", |it| &it.rationale);
-        let code = self.pseudocode.as_ref().map(ToString::to_string).unwrap_or_default();
+        let parts = match &self.pseudocode {
+            Some(pseudocode) => [pseudocode.rationale.clone(), pseudocode.to_string()],
+            None => [self.rule.clone(), String::new()],
+        };
         let mut text = String::new();
-        for line in [rationale, &self.rule, &code].into_iter().flat_map(str::lines) {
+        for line in parts.iter().flat_map(|it| it.lines()) {
             writeln!(text, "{:indent$}{line}", "").expect("writing to a string cannot fail");
         }
         text
