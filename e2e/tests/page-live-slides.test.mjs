@@ -64,6 +64,20 @@ test("a slider replays the run, survives a reload, and leaves PageDown to the de
   await page.done();
 });
 
+test("the speaker window and the overview draw a figure", async () => {
+  const page = await openDeck();
+  await page.keyboard.press("PageDown");
+  await page.locator("#slide-slider").press("ArrowRight");
+  const [speaker] = await Promise.all([page.waitForEvent("popup"), page.keyboard.press("Shift+S")]);
+  await speaker.keyboard.press("PageDown");
+  await eventually.equal(() => speaker.textContent("#speaker-next"), "Next slide: Liars");
+  const preview = async () => decodeURIComponent(await speaker.getAttribute("#speaker-preview img", "src"));
+  await eventually.match(preview, /A: 3 of 4, a quorum/);
+  await page.keyboard.press("o");
+  await eventually.equal(() => page.locator(".overview .figure-picture").count(), 2);
+  await page.done();
+});
+
 test("a numbered link keeps its moment, and the address then names the slide", async () => {
   const page = await synod.openPage({ hash: "deck=pbft&slide=6&pause=4" });
   assert.equal((await api(page).state()).at_us, 106_000);

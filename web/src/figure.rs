@@ -1,12 +1,12 @@
 //! The figures of title cards: two sets of servers and their overlap, with controls to change them.
 
-mod model;
 mod picture;
+mod state;
 
 use run_format::deck::Figure;
 use yew::{Callback, Html, Properties, classes, function_component, html, use_reducer};
 
-use self::model::{Change, Diagram, Model, Quantity, SET_NAMES};
+use self::state::{Change, Diagram, FigureState, Quantity, SET_NAMES};
 use crate::ports::files::image_url;
 
 #[derive(Properties, PartialEq)]
@@ -17,10 +17,10 @@ pub(crate) struct LiveFigureProps {
 /// A figure with its sentence, followed by its controls.
 #[function_component]
 pub(crate) fn LiveFigure(props: &LiveFigureProps) -> Html {
-    let model = use_reducer(|| Model::new(props.figure));
-    let dispatcher = model.dispatcher();
+    let state = use_reducer(|| FigureState::new(props.figure));
+    let dispatcher = state.dispatcher();
     let change = Callback::from(move |change| dispatcher.dispatch(change));
-    let diagram = model.diagram();
+    let diagram = state.diagram();
     html! {
         <>
             <figure class="live-figure">
@@ -28,8 +28,8 @@ pub(crate) fn LiveFigure(props: &LiveFigureProps) -> Html {
                 <figcaption class={classes!(diagram.is_safe.then_some("is-safe"))} aria-live="polite">{ sentences(&diagram) }</figcaption>
             </figure>
             <div class="figure-controls">
-                { for model.chosen_sets().iter().enumerate().map(|(set, members)| set_row(set, members, &change)) }
-                { for model.quantities().iter().map(|quantity| stepper(quantity, &change)) }
+                { for state.chosen_sets().iter().enumerate().map(|(set, members)| set_row(set, members, &change)) }
+                { for state.quantities().iter().map(|quantity| stepper(quantity, &change)) }
             </div>
         </>
     }
@@ -45,7 +45,7 @@ fn set_row(set: usize, members: &[bool], change: &Callback<Change>) -> Html {
     let button = |(server, is_member): (usize, &bool)| {
         html! {
             <button type="button" aria-pressed={is_member.to_string()}
-                onclick={change.reform(move |_| Change::Toggle { set, server })}>{ model::name(server) }</button>
+                onclick={change.reform(move |_| Change::Toggle { set, server })}>{ state::name(server) }</button>
         }
     };
     html! {
@@ -77,13 +77,18 @@ fn stepper(quantity: &Quantity, change: &Callback<Change>) -> Html {
 
 /// The picture with which a figure opens, in the colours of the page.
 pub(crate) fn thumbnail(figure: Figure) -> Html {
-    picture::live(&Model::new(figure).diagram())
+    picture::live(&FigureState::new(figure).diagram())
+}
+
+/// The picture with which a figure opens, as an SVG document.
+pub(crate) fn document(figure: Figure) -> String {
+    picture::document(&FigureState::new(figure).diagram())
 }
 
 /// A figure for paper: the case that is safe, beside one that is not.
 pub(crate) fn printed(figure: Figure) -> Html {
-    let case = |model: Model| {
-        let diagram = model.diagram();
+    let case = |state: FigureState| {
+        let diagram = state.diagram();
         html! {
             <div>
                 <img src={image_url(&picture::document(&diagram))} alt="" />
@@ -91,5 +96,5 @@ pub(crate) fn printed(figure: Figure) -> Html {
             </div>
         }
     };
-    html! { <div class="printed-figure">{ for [Model::new(figure), Model::counterexample(figure)].map(case) }</div> }
+    html! { <div class="printed-figure">{ for [FigureState::new(figure), FigureState::counterexample(figure)].map(case) }</div> }
 }

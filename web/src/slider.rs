@@ -1,6 +1,6 @@
 //! The slider of a slide: a row below the picture, with the outcome of the chosen value.
 
-use catalog::decks::slider::{Outcome, Scale};
+use catalog::decks::slider::{Outcome, SliderRuns};
 use run_format::deck::Slide;
 use yew::{Callback, Html, InputEvent, KeyboardEvent, html};
 
@@ -10,7 +10,7 @@ use crate::widgets::forward;
 
 /// The slider at the value with this index.
 pub(crate) fn row(
-    scale: &Scale,
+    runs: &SliderRuns,
     index: usize,
     outcome: Option<&Outcome>,
     intent: &Callback<Intent>,
@@ -25,22 +25,26 @@ pub(crate) fn row(
             event.prevent_default();
         }
     };
-    let (scripted, value) = (scale.scripted, scale.values[index].label.clone());
-    let text = outcome.map_or("Move the slider to replay the run.", |it| &it.text);
+    let (scripted, value) = (runs.scripted, runs.values[index].label.clone());
+    let sentence = |text: &String| html! { <><span>{ text.clone() }</span>{ " " }</> };
+    let text = match outcome {
+        Some(outcome) => outcome.sentences.iter().map(sentence).collect(),
+        None => html! { "Move the slider to replay the run." },
+    };
     html! {
         <div class="slider-row">
-            <label for="slide-slider">{ scale.label.clone() }</label>
+            <label for="slide-slider">{ runs.label.clone() }</label>
             <span class="slider-track">
                 <span class="slider-ticks" aria-hidden="true">
-                    { for (0..scale.values.len()).map(|it| html! { <i class={(it == scripted).then_some("is-scripted")} /> }) }
+                    { for (0..runs.values.len()).map(|it| html! { <i class={(it == scripted).then_some("is-scripted")} /> }) }
                 </span>
-                <input type="range" id="slide-slider" min="0" max={(scale.values.len() - 1).to_string()} value={index.to_string()}
+                <input type="range" id="slide-slider" min="0" max={(runs.values.len() - 1).to_string()} value={index.to_string()}
                     aria-valuetext={value.clone()} {oninput} {onkeydown} />
             </span>
             <b class="slider-value" aria-hidden="true">{ value }</b>
-            <p class="slider-outcome" aria-live="polite">{ text.to_owned() }</p>
+            <p class="slider-outcome" aria-live="polite">{ text }</p>
             <button type="button" id="reset-slider" class="button small" disabled={index == scripted}
-                title={format!("Return to {}, with the captions of the slide (J)", scale.values[scripted].label)}
+                title={format!("Return to {}, with the captions of the slide (J)", runs.values[scripted].label)}
                 onclick={intent.reform(move |_| move_to(scripted))}>{ "Reset" }</button>
         </div>
     }
@@ -48,9 +52,9 @@ pub(crate) fn row(
 
 /// The slider of a slide for paper: the outcome of each value.
 pub(crate) fn printed(slide: &Slide) -> Html {
-    let Ok(Some(scale)) = Scale::of(slide) else { return Html::default() };
+    let Ok(Some(runs)) = SliderRuns::of(slide) else { return Html::default() };
     let item = |(index, outcome): (usize, Outcome)| {
-        html! { <li><b>{ scale.title(index) }{ ". " }</b>{ outcome.text }</li> }
+        html! { <li><b>{ runs.title(index) }{ ". " }</b>{ outcome.text() }</li> }
     };
-    html! { <ul class="printed-slider">{ for scale.outcomes().into_iter().enumerate().map(item) }</ul> }
+    html! { <ul class="printed-slider">{ for runs.outcomes().into_iter().enumerate().map(item) }</ul> }
 }

@@ -2,7 +2,7 @@
 
 use std::io::{self, Write};
 
-use catalog::decks::slider::Scale;
+use catalog::decks::slider::SliderRuns;
 use catalog::decks::{self, DryRun, Runs, SlideStep};
 use run_format::deck::{Deck, Slide};
 use run_format::duration::show_us;
@@ -88,7 +88,7 @@ impl<'a> DeckReport<'a> {
 
 /// Each value of a slide's slider, with the outcome of its run.
 fn slider_outcomes(slide: &Slide) -> Vec<(String, String)> {
-    let Ok(Some(scale)) = Scale::of(slide) else { return Vec::new() };
-    let outcomes = scale.outcomes().into_iter().enumerate();
-    outcomes.map(|(index, outcome)| (scale.title(index), outcome.text)).collect()
+    let Ok(Some(slider)) = SliderRuns::of(slide) else { return Vec::new() };
+    let outcomes = slider.outcomes().into_iter().enumerate();
+    outcomes.map(|(index, outcome)| (slider.title(index), outcome.text())).collect()
 }

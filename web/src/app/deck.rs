@@ -108,7 +108,7 @@ impl OpenDeck {
         let pause_point = if self.card().is_some() { 0 } else { passed };
         let deck = self.link.as_deref().unwrap_or(DECK_IN_STORAGE);
         let value =
-            self.moved_slider().map(|it| format!("&value={}", it.scale.values[it.index].name));
+            self.moved_slider().map(|it| format!("&value={}", it.runs.values[it.index].name));
         format!(
             "#{deck}&slide={}{}&pause={pause_point}",
             self.ids[self.index],
@@ -163,7 +163,7 @@ impl OpenDeck {
     ) -> Result<(), String> {
         let (before, after) = self.deck.slides.split_at(self.index);
         let mut by_distance = after.iter().chain(before.iter().rev()).map(Runs::of);
-        let replay = self.moved_slider().and_then(SliderState::runs).map(Ok);
+        let replay = self.moved_slider().and_then(SliderState::replay).map(Ok);
         let nearest = replay.or_else(|| by_distance.find_map(Result::transpose)).transpose()?;
         let Some(Runs { first, second, view: shows }) = nearest else { return Ok(()) };
         let run = Run::open(SavedRun { position: None, ..first }, Origin::Scenario)?;

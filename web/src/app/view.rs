@@ -64,7 +64,7 @@ impl App {
                     if let Some((card, next)) = card { { slide::card(card, next, intent) } } else { { self.caption() } }
                     { picture::view(workspace, self.dialogs.open.as_ref(), &self.callbacks) }
                     if let Some(it) = workspace.deck.as_ref().and_then(|deck| deck.slider.as_ref()) {
-                        { slider::row(&it.scale, it.index, it.outcome(), intent) }
+                        { slider::row(&it.runs, it.index, it.shown_outcome(&workspace.pane().data.frame), intent) }
                     }
                 </main>
                 { self.footer() }

@@ -7,7 +7,7 @@ use render::svg::{self, Theme};
 use scene::geometry::{Point, to_f64};
 use yew::{Html, classes, html};
 
-use super::model::{Diagram, SET_NAMES, name};
+use super::state::{Diagram, SET_NAMES, name};
 
 pub(super) const SET_CLASSES: [&str; 2] = ["set-a", "set-b"];
 
@@ -25,7 +25,7 @@ const EMPTY_WIDTH: f64 = 16.0;
 const LABEL_Y: [f64; 2] = [14.0, 182.0];
 const BELOW_Y: f64 = 222.0;
 /// Half the width of the longest label.
-const LABEL_REACH: f64 = 100.0;
+const LABEL_HALF_WIDTH: f64 = 100.0;
 const LEGEND: &str = "Squares are faulty.";
 
 /// The outline of a set.
@@ -37,7 +37,7 @@ struct Outline {
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Look {
+enum ServerStyle {
     Plain,
     Shared,
     Faulty,
@@ -46,16 +46,16 @@ enum Look {
 
 struct Layout {
     outlines: [Outline; 2],
-    servers: Vec<(Point, Look)>,
+    servers: Vec<(Point, ServerStyle)>,
 }
 
 impl Outline {
     fn label_x(&self) -> f64 {
-        (self.x + self.width / 2.0).clamp(LABEL_REACH, SIZE.0 - LABEL_REACH)
+        (self.x + self.width / 2.0).clamp(LABEL_HALF_WIDTH, SIZE.0 - LABEL_HALF_WIDTH)
     }
 }
 
-impl Look {
+impl ServerStyle {
     const fn corner_radius(self) -> f64 {
         if matches!(self, Self::Faulty) { 6.0 } else { SIDE / 2.0 }
     }
@@ -71,7 +71,7 @@ impl Layout {
         let left = (SIZE.0 - widths.iter().sum::<f64>()) / 2.0;
         let starts = [left, left + widths[0], left + widths[0] + widths[1]];
 
-        let mut servers = vec![(Point::new(0.0, 0.0), Look::Outside); all.len()];
+        let mut servers = vec![(Point::new(0.0, 0.0), ServerStyle::Outside); all.len()];
         let outside = members([false; 2]);
         for (position, index) in outside.iter().enumerate() {
             servers[*index].0 = Point::new(SIZE.0 / 2.0 + offset(position, outside.len()), BELOW_Y);
@@ -81,10 +81,10 @@ impl Layout {
                 let x =
                     starts[part] + widths[part] / 2.0 + offset(column, indices.len().div_ceil(2));
                 for (row, &index) in pair.iter().enumerate() {
-                    let look = if part == 1 { Look::Shared } else { Look::Plain };
-                    let look = if all[index].is_faulty { Look::Faulty } else { look };
+                    let style = if part == 1 { ServerStyle::Shared } else { ServerStyle::Plain };
+                    let style = if all[index].is_faulty { ServerStyle::Faulty } else { style };
                     servers[index] =
-                        (Point::new(x, TOP + HEIGHT / 2.0 + offset(row, pair.len())), look);
+                        (Point::new(x, TOP + HEIGHT / 2.0 + offset(row, pair.len())), style);
                 }
             }
         }
@@ -100,7 +100,7 @@ impl Layout {
     }
 
     fn has_faulty(&self) -> bool {
-        self.servers.iter().any(|(_, look)| *look == Look::Faulty)
+        self.servers.iter().any(|(_, style)| *style == ServerStyle::Faulty)
     }
 }
 
@@ -133,17 +133,17 @@ pub(super) fn live(diagram: &Diagram) -> Html {
             </g>
         }
     };
-    let server = |(index, &(at, look)): (usize, &(Point, Look))| {
-        let class = match look {
-            Look::Plain => None,
-            Look::Shared => Some("is-shared"),
-            Look::Faulty => Some("is-faulty"),
-            Look::Outside => Some("is-outside"),
+    let server = |(index, &(at, style)): (usize, &(Point, ServerStyle))| {
+        let class = match style {
+            ServerStyle::Plain => None,
+            ServerStyle::Shared => Some("is-shared"),
+            ServerStyle::Faulty => Some("is-faulty"),
+            ServerStyle::Outside => Some("is-outside"),
         };
         let (corner, side) = (number(-SIDE / 2.0), number(SIDE));
         html! {
             <g class={classes!("figure-server", class)} transform={translate(at.x, at.y)}>
-                <rect x={corner.clone()} y={corner} width={side.clone()} height={side} rx={number(look.corner_radius())} />
+                <rect x={corner.clone()} y={corner} width={side.clone()} height={side} rx={number(style.corner_radius())} />
                 <text>{ name(index) }</text>
             </g>
         }
@@ -178,13 +178,13 @@ pub(super) fn document(diagram: &Diagram) -> String {
         );
         add(&shape, (it.label_x(), LABEL_Y[set]), ink, &it.label);
     }
-    for (index, &(at, look)) in layout.servers.iter().enumerate() {
-        let (fill, stroke, ink) = match look {
-            Look::Plain | Look::Outside => (theme.panel, theme.ink, theme.ink),
-            Look::Shared => (theme.good, theme.good, theme.panel),
-            Look::Faulty => (theme.bad, theme.bad, theme.panel),
+    for (index, &(at, style)) in layout.servers.iter().enumerate() {
+        let (fill, stroke, ink) = match style {
+            ServerStyle::Plain | ServerStyle::Outside => (theme.panel, theme.ink, theme.ink),
+            ServerStyle::Shared => (theme.good, theme.good, theme.panel),
+            ServerStyle::Faulty => (theme.bad, theme.bad, theme.panel),
         };
-        let (x, y, radius) = (at.x - SIDE / 2.0, at.y - SIDE / 2.0, look.corner_radius());
+        let (x, y, radius) = (at.x - SIDE / 2.0, at.y - SIDE / 2.0, style.corner_radius());
         let shape = format!(
             r#"<rect x="{x}" y="{y}" width="{SIDE}" height="{SIDE}" rx="{radius}" fill="{fill}" stroke="{stroke}"/>"#
         );
@@ -199,32 +199,32 @@ pub(super) fn document(diagram: &Diagram) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::figure::model::Model;
+    use crate::figure::state::FigureState;
 
     /// Every way to divide up to seven servers, and every Byzantine cluster.
-    fn models() -> impl Iterator<Item = Model> {
+    fn states() -> impl Iterator<Item = FigureState> {
         let chosen = (0..1_usize << 14).map(|bits| {
-            Model::Chosen(
+            FigureState::ChosenSets(
                 [0, 7].map(|shift| (0..7).map(|it| bits >> (shift + it) & 1 == 1).collect()),
             )
         });
         let byzantine = (1..=3).flat_map(|faults| {
-            (2 * faults..=10).map(move |replicas| Model::Byzantine { faults, replicas })
+            (2 * faults..=10).map(move |replicas| FigureState::Byzantine { faults, replicas })
         });
         chosen.chain(byzantine)
     }
 
     #[test]
     fn outlines_enclose_exactly_their_members() {
-        for model in models() {
-            let diagram = model.diagram();
+        for state in states() {
+            let diagram = state.diagram();
             let layout = Layout::of(&diagram);
             for (set, Outline { x, width, .. }) in layout.outlines.iter().enumerate() {
-                assert!(0.0 < *x && x + width < SIZE.0, "{model:?}");
+                assert!(0.0 < *x && x + width < SIZE.0, "{state:?}");
                 for (server, (at, _)) in diagram.servers.iter().zip(&layout.servers) {
                     let margin = (at.x - x).min(x + width - at.x).min(TOP + HEIGHT - at.y);
                     let margin = if server.sets[set] { margin } else { -margin };
-                    assert!(SIDE / 2.0 < margin, "{model:?}");
+                    assert!(SIDE / 2.0 < margin, "{state:?}");
                 }
             }
         }

@@ -60,18 +60,26 @@ pub fn built_in(name: &str) -> Option<&'static BuiltIn> {
 /// Parses a deck from a file or a link, if the text contains one. Opens each run once, so that all
 /// errors are reported here. The error is a message for the user.
 pub fn read(text: &str) -> Option<Result<Deck, String>> {
-    let deck = if deck::is_deck(text) && text.contains(['\n', '\r']) {
-        deck::read(text).map_err(|error| error.to_string())
+    let is_built_in = !text.contains(['\n', '\r']) && deck::link::parameter(text, "deck").is_some();
+    Some(
+        parse(text)?
+            .and_then(|deck| if is_built_in { Ok(deck) } else { check(&deck).map(|()| deck) }),
+    )
+}
+
+/// Like [`read`], without opening any run.
+pub(crate) fn parse(text: &str) -> Option<Result<Deck, String>> {
+    if deck::is_deck(text) && text.contains(['\n', '\r']) {
+        Some(deck::read(text).map_err(|error| error.to_string()))
     } else if text.trim().contains(['\n', '\r']) {
-        return None;
+        None
     } else if let Some(name) = deck::link::parameter(text, "deck") {
         let names = || COURSE.iter().map(|it| it.name).collect::<Vec<_>>().join(", ");
         let unknown = || format!("Unknown deck “{name}” (choose from {})", names());
-        return Some(built_in(name).map(BuiltIn::deck).ok_or_else(unknown));
+        Some(built_in(name).map(BuiltIn::deck).ok_or_else(unknown))
     } else {
-        deck::link::decode(text)?
-    };
-    Some(deck.and_then(|deck| check(&deck).map(|()| deck)))
+        deck::link::decode(text)
+    }
 }
 
 /// The name of the built-in deck that equals this one.
@@ -87,7 +95,7 @@ pub fn check(deck: &Deck) -> Result<(), String> {
     }
     deck.slides.iter().zip(1..).try_for_each(|(slide, number)| {
         let opens = Runs::of(slide).and_then(|runs| runs.map_or(Ok(()), |it| it.open().map(drop)));
-        let opens = opens.and_then(|()| slider::Scale::of(slide).map(drop));
+        let opens = opens.and_then(|()| slider::SliderRuns::of(slide).map(drop));
         opens.map_err(|error| format!("Slide {number}: {error}"))
     })
 }

@@ -1,6 +1,6 @@
 //! The systems that a link, a file or a deck needs, found without opening any run.
 
-use run_format::deck::{self, Deck};
+use run_format::deck::Deck;
 use run_format::{SavedRun, link, pair};
 
 use crate::decks::{self, Runs};
@@ -9,7 +9,7 @@ use crate::{LISTINGS, Listing};
 /// The systems that are needed to open a link or a file, or to report what is wrong with it.
 pub fn systems_of_text(text: &str) -> Vec<&'static Listing> {
     let is_file = text.trim().contains(['\n', '\r']);
-    if let Some(deck) = parse_deck(text) {
+    if let Some(Ok(deck)) = decks::parse(text) {
         return systems_of_deck(&deck);
     }
     if let Some(Ok(runs)) = crate::linked_scenario(text) {
@@ -27,16 +27,6 @@ pub fn systems_of_text(text: &str) -> Vec<&'static Listing> {
 pub fn systems_of_deck(deck: &Deck) -> Vec<&'static Listing> {
     let runs = deck.slides.iter().filter_map(|slide| Runs::of(slide).ok().flatten());
     systems_of(runs.flat_map(|runs| [runs.first].into_iter().chain(runs.second)))
-}
-
-fn parse_deck(text: &str) -> Option<Deck> {
-    if deck::is_deck(text) && text.contains(['\n', '\r']) {
-        deck::read(text).ok()
-    } else if let Some(built_in) = deck::link::parameter(text, "deck").and_then(decks::built_in) {
-        Some(built_in.deck()).filter(|_| !text.trim().contains(['\n', '\r']))
-    } else {
-        deck::link::decode(text)?.ok()
-    }
 }
 
 /// The system of each run, once, in the order of the catalog.

@@ -3,7 +3,7 @@
 use run_format::Action;
 use run_format::deck::{self, Content};
 use synod_catalog::SYSTEMS;
-use synod_catalog::decks::slider::{self, Scale};
+use synod_catalog::decks::slider::{self, SliderRuns};
 use synod_catalog::decks::{self, COURSE, Runs, dry_run};
 
 const STEP_MS_MAX: u32 = 15_000;
@@ -59,8 +59,8 @@ fn slides_state_their_ids() {
 #[test]
 fn slider_values_change_outcome() {
     for slide in COURSE.iter().flat_map(|it| it.deck().slides) {
-        let Some(scale) = Scale::of(&slide).unwrap() else { continue };
-        let outcomes = scale.outcomes();
+        let Some(slider) = SliderRuns::of(&slide).unwrap() else { continue };
+        let outcomes = slider.outcomes();
         assert!(outcomes.iter().any(|it| *it != outcomes[0]), "{}", slide.id);
     }
 }
@@ -71,12 +71,16 @@ fn slider_replay_drops_captions_and_keeps_digest() {
         let runs = Runs::of_scenario(scenario);
         let mut slide: deck::Slide = Content::Run(Box::new((runs.first.clone(), None))).into();
         slide.slider = Some(slider::suggest(&slide, "seed").unwrap());
-        let scale = Scale::of(&slide).unwrap().unwrap();
-        let (index, outcomes) = (usize::from(scale.scripted == 0), scale.outcomes());
-        let replay = scale.replay(index, &outcomes[index]).first;
+        let slider = SliderRuns::of(&slide).unwrap().unwrap();
+        let (index, outcomes) = (usize::from(slider.scripted == 0), slider.outcomes());
+        let replay = slider.replay(index, &outcomes[index]).first;
         run_format::validate(&replay).unwrap();
         let texts = replay.script.iter().flat_map(|it| [&it.caption, &it.question]);
-        assert!(texts.filter(|it| !it.is_empty()).eq([&outcomes[index].text]), "{}", scenario.slug);
+        assert!(
+            texts.filter(|it| !it.is_empty()).eq([&outcomes[index].text()]),
+            "{}",
+            scenario.slug
+        );
 
         let end = |run| {
             let mut sim = synod_catalog::open(run).unwrap();

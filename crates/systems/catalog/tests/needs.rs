@@ -50,3 +50,10 @@ fn broken_link_needs_nothing() {
 fn config_file_needs_every_system() {
     assert_eq!(names("tickTime=2000\ninitLimit=10\n").len(), LISTINGS.len());
 }
+
+#[test]
+fn file_that_cites_deck_needs_own_system() {
+    let cited = deck::read("deck = 1\n[[slide]]\nscenario = \"duel\"").unwrap();
+    let link = deck::link::encode(&cited).unwrap();
+    assert_eq!(names(&format!("system = \"redis\"\nsource = \"#{link}\"")), ["redis"]);
+}

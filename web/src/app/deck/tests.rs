@@ -80,3 +80,13 @@ fn unknown_slide_or_slider_value_is_reported() {
         assert!(last_notice(&fx).unwrap().contains(notice), "{link}");
     }
 }
+
+#[test]
+fn outcome_does_not_answer_question() {
+    let (workspace, fx) = (&mut open("&slide=holder"), &mut Effects::default());
+    for (index, is_shown) in [(2, true), (1, false)] {
+        workspace.move_slider(index, fx);
+        let slider = workspace.deck.as_ref().unwrap().slider.as_ref().unwrap();
+        assert_eq!(slider.shown_outcome(&workspace.pane().data.frame).is_some(), is_shown);
+    }
+}

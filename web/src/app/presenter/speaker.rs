@@ -3,7 +3,7 @@
 use catalog::decks::pause_points_reached;
 use playback::NextPausePoint;
 use run_format::SavedRun;
-use run_format::deck::Slide;
+use run_format::deck::{Card, Content, Slide};
 use run_format::solution::{last_question, reveal_point};
 use view_model::{ActionStatus, ScriptAction};
 use yew::html::Scope;
@@ -205,7 +205,7 @@ impl Next {
         text.unwrap_or_else(|| "The answer".to_owned())
     }
 
-    /// The pictures of the next stop. An answer has those of the playhead, and a card has none.
+    /// The pictures of the next stop. An answer has those of the playhead, and a card its figure.
     fn pictures(self, workspace: &mut Workspace) -> Option<Vec<Picture>> {
         let (slide, number) = match self {
             Self::Check | Self::Return | Self::End => return None,
@@ -214,6 +214,10 @@ impl Next {
             Self::Answer => (open_slide(workspace), workspace.pane().pause_points_passed()),
             Self::PausePoint(number) => (open_slide(workspace), number),
         };
+        if let Content::Card(Card { figure, .. }) = slide.content {
+            let images = vec![crate::figure::document(figure?)];
+            return Some(vec![Picture { label: String::new(), images }]);
+        }
         let mut player = SlidePlayer::open(&slide)?;
         player.seek_time(slide.start_us);
         (number == 0 || player.seek_pause_point(number).is_some()).then(|| player.pictures())
@@ -231,7 +235,9 @@ fn has_card(workspace: &Workspace) -> bool {
 /// The open runs as a slide, with the presenter's changes.
 fn open_slide(workspace: &mut Workspace) -> Slide {
     match &workspace.deck {
-        Some(deck) if !workspace.is_off_script() => deck.slide().clone(),
+        Some(deck) if !workspace.is_off_script() && deck.moved_slider().is_none() => {
+            deck.slide().clone()
+        }
         Some(_) | None => workspace.current_slide(),
     }
 }

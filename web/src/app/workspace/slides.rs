@@ -90,7 +90,7 @@ impl Workspace {
             && !self.is_off_script()
             && let Some(slider) = self.deck.as_ref().and_then(OpenDeck::moved_slider)
         {
-            self.move_slider(slider.scale.scripted, fx);
+            self.move_slider(slider.runs.scripted, fx);
             return true;
         }
         if self.view.is_lecture

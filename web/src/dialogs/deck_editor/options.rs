@@ -1,6 +1,6 @@
 //! The fields of a slide that are checked as a whole: its id, its figure and its slider.
 
-use catalog::decks::slider::{self, Scale};
+use catalog::decks::slider::{self, SliderRuns};
 use run_format::deck::{Card, Figure, ID_MAX, Slide, Slider};
 use yew::{Callback, Event, Html, html};
 
@@ -80,5 +80,5 @@ pub(super) fn set_slider_values(slide: &mut Slide, text: &str) -> Result<(), Str
         let values = text.split([',', ';']).map(str::trim).filter(|value| !value.is_empty());
         slider.values = values.map(str::to_owned).collect();
     }
-    Scale::of(slide).map(drop)
+    SliderRuns::of(slide).map(drop)
 }

@@ -16,9 +16,9 @@ use view_model::{SettingForm, SettingKind, format_duration};
 pub use self::outcome::Outcome;
 use super::Runs;
 
-/// A slider whose values are all valid for its slide.
+/// The run of a slide with each value of its slider.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Scale {
+pub struct SliderRuns {
     /// The label of the setting: `Election timeout`.
     pub label: String,
     /// The values, from left to right.
@@ -38,8 +38,8 @@ pub struct Value {
     runs: Runs,
 }
 
-impl Scale {
-    /// The scale of a slide, if it has a slider. The error is a message for the user.
+impl SliderRuns {
+    /// The runs of a slide's slider, if it has one. The error is a message for the user.
     pub fn of(slide: &Slide) -> Result<Option<Self>, String> {
         let Some(slider) = &slide.slider else { return Ok(None) };
         let Some(runs) = Runs::of(slide)? else { return Ok(None) };
@@ -52,20 +52,20 @@ impl Scale {
         start_us: u64,
     ) -> Result<Self, String> {
         let own = form(runs, setting)?;
-        let mut scale = Self { label: own.label, values: Vec::new(), scripted: 0, start_us };
+        let mut all = Self { label: own.label, values: Vec::new(), scripted: 0, start_us };
         for text in values {
             let value = Value::new(runs, setting, text)
                 .map_err(|error| format!("the value “{text}” is invalid. {error}"))?;
-            if scale.position(&value.name).is_some() {
+            if all.position(&value.name).is_some() {
                 return Err(format!("the value “{text}” is listed twice"));
             }
-            scale.values.push(value);
+            all.values.push(value);
         }
-        scale.scripted = scale
+        all.scripted = all
             .position(&link_name(&own.effective))
             .ok_or_else(|| format!("`values` must include the run's own, “{}”", own.effective))?;
-        scale.values[scale.scripted].runs = runs.clone();
-        Ok(scale)
+        all.values[all.scripted].runs = runs.clone();
+        Ok(all)
     }
 
     /// The index of the value that has this name in a link.
@@ -92,7 +92,7 @@ impl Scale {
         if runs.second.is_none() {
             runs.first.title = shorten(self.title(index), TITLE_MAX);
         }
-        let caption = shorten(outcome.text.clone(), TEXT_MAX);
+        let caption = shorten(outcome.text(), TEXT_MAX);
         if runs.first.script.len() < ACTIONS_MAX {
             let end = Action::new(Trigger::At(outcome.end_us), "", &caption);
             // The outcome is about the whole picture.

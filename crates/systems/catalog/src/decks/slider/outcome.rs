@@ -1,69 +1,116 @@
 //! How a run ends with each value of a slider.
 
 use playback::{Seek, Simulation, StopReason};
+use run_format::{SavedRun, Trigger};
 use scene::Window;
-use view_model::{Frame, InvariantState, format_duration};
+use view_model::{ActionStatus, Frame, InvariantState, MetricRow, Unit, format_duration};
 
 use crate::decks::{Runs, seek_time};
 use crate::links::end_us;
 
 /// The steps that all values of a slider share, so that moving it never freezes the page.
 const STEPS_MAX: u64 = 60_000;
-/// The most metrics in an outcome.
-const METRICS_MAX: usize = 2;
+/// The most sentences in an outcome: the verdict on the invariants, and two metrics.
+const SENTENCES_MAX: usize = 3;
+/// A metric is worth stating if its largest value exceeds its smallest by this many percent.
+const SPREAD_PERCENT: u64 = 20;
 
 /// The end of the run with one value.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Outcome {
     /// How far the run was played, in microseconds.
     pub end_us: u64,
-    /// `After 3 s, no invariant is violated. Elections: 2. Time without a leader: 204 ms.`
-    pub text: String,
+    /// `After 3 s, no invariant is violated.` and `Elections: 2.`
+    pub sentences: Vec<String>,
+}
+
+impl Outcome {
+    /// All sentences as one text.
+    pub fn text(&self) -> String {
+        self.sentences.join(" ")
+    }
 }
 
 /// The last frame of a run, and of the one that it is compared with.
 struct End {
     at_us: u64,
     frames: Vec<Frame>,
+    /// The metrics of each frame, in the order of preference.
+    metrics: Vec<Vec<MetricRow>>,
 }
 
-/// Describes all runs by the same metrics: the first ones that tell any two of them apart.
+/// Describes all runs by the same metrics: the first ones that differ much, or else at all.
 pub(super) fn compare(all: &[&Runs], start_us: u64) -> Vec<Outcome> {
     let steps_max = STEPS_MAX / all.len() as u64;
     let ends: Vec<End> = all.iter().map(|runs| End::of(runs, start_us, steps_max)).collect();
-    let mut labels: Vec<String> = Vec::new();
-    for (label, _) in metrics(&ends[0].frames[0]) {
-        let first = ends[0].metric(&label);
-        let varies = ends.iter().any(|end| end.metric(&label) != first);
-        if varies && labels.len() < METRICS_MAX && !labels.contains(&label) {
-            labels.push(label);
-        }
+    let mut labels = differing_metrics(&ends, SPREAD_PERCENT);
+    if labels.is_empty() {
+        labels = differing_metrics(&ends, 0);
     }
     let outcome = |end: &End| {
-        let mut sentences =
-            vec![format!("After {}, {}.", format_duration(end.at_us), end.verdict())];
-        sentences.extend(labels.iter().map(|label| format!("{label}: {}.", end.metric(label))));
-        Outcome { end_us: end.at_us, text: sentences.join(" ") }
+        let violations = end.violations();
+        let verdict = violations.as_deref().unwrap_or("no invariant is violated");
+        let mut sentences = vec![format!("After {}, {verdict}.", format_duration(end.at_us))];
+        sentences.extend(labels.iter().map(|label| end.sentence(label)));
+        // The names of invariants take the room of a metric.
+        sentences.truncate(SENTENCES_MAX - usize::from(violations.is_some()));
+        Outcome { end_us: end.at_us, sentences }
     };
     ends.iter().map(outcome).collect()
 }
 
-/// The label and value of each metric, with those of leadership first.
-fn metrics(frame: &Frame) -> Vec<(String, String)> {
-    let leadership = frame.metrics.leader.into_iter().flat_map(|leader| {
-        [
-            ("Elections".to_owned(), leader.elections.to_string()),
-            ("Time without a leader".to_owned(), format_duration(leader.leaderless_us)),
+/// The labels of the metrics that differ by more than this, except those that repeat an earlier one.
+fn differing_metrics(ends: &[End], percent: u64) -> Vec<&str> {
+    let (mut labels, mut seen) = (Vec::new(), Vec::new());
+    for MetricRow { label, .. } in &ends[0].metrics[0] {
+        let numbers = |end: &End| end.rows(label).map(|row| row?.number).collect::<Vec<_>>();
+        let all: Vec<Vec<Option<u64>>> = ends.iter().map(numbers).collect();
+        let differs = |run: usize| {
+            let column = || all.iter().map(|numbers| numbers[run]);
+            match (column().min().flatten(), column().max().flatten()) {
+                (Some(min), Some(max)) => min + min * percent / 100 < max,
+                (min, max) => min != max,
+            }
+        };
+        if (0..all[0].len()).any(differs) && !seen.contains(&all) {
+            labels.push(label.as_str());
+            seen.push(all);
+        }
+    }
+    labels
+}
+
+/// The metrics of a run. Those of leadership come first, and then the time of the script's last
+/// condition, because that is what the script leads to.
+fn metrics(run: &SavedRun, frame: &Frame) -> Vec<MetricRow> {
+    let time = |label: String, us: Option<u64>, prefix: &str| {
+        let value = us.map_or("never".to_owned(), |us| format!("{prefix}{}", format_duration(us)));
+        MetricRow { label, value, number: us, unit: Unit::Time, help: None }
+    };
+    let condition = run.script.iter().zip(&frame.script).rev().find_map(|(action, status)| {
+        let Trigger::When(text) = &action.trigger else { return None };
+        let at_us = if let ActionStatus::Done(us) = status.state { Some(us) } else { None };
+        (![Trigger::IMMEDIATELY, Trigger::VIOLATION].contains(&text.as_str()))
+            .then(|| time(format!("“{text}”"), at_us, "at "))
+    });
+    let first = frame.metrics.leader.map_or(Vec::new(), |leader| {
+        let (label, number) = ("Elections".to_owned(), Some(leader.elections.into()));
+        let value = leader.elections.to_string();
+        vec![
+            MetricRow { label, value, number, unit: Unit::Total, help: None },
+            time("Time without a leader".to_owned(), Some(leader.leaderless_us), ""),
         ]
     });
-    let rows = frame.metrics.rows().into_iter();
-    let rows = rows.map(|row| (row.label, row.number.map_or("none".to_owned(), |_| row.value)));
-    leadership.chain(rows).collect()
+    let rows = frame.metrics.rows().into_iter().map(|row| match row.number {
+        Some(_) => row,
+        None => MetricRow { value: "none".to_owned(), ..row },
+    });
+    first.into_iter().chain(condition).chain(rows).collect()
 }
 
 impl End {
     fn of(runs: &Runs, start_us: u64, steps_max: u64) -> Self {
-        let (mut first, mut second) = runs.open().expect("a scale has opened all of its runs");
+        let (mut first, mut second) = runs.open().expect("every run of a slider has opened before");
         let until_us = Some(end_us(&runs.first)).filter(|until_us| start_us < *until_us);
         let mut at_us = until_us.unwrap_or(start_us + 1_000_000);
         for sim in std::iter::once(&mut first).chain(&mut second) {
@@ -74,18 +121,24 @@ impl End {
             seek_time(&mut sim, at_us);
             sim.frame(Window::default())
         };
-        Self { at_us, frames: std::iter::once(first).chain(second).map(frame).collect() }
+        let frames: Vec<Frame> = std::iter::once(first).chain(second).map(frame).collect();
+        let saved = std::iter::once(&runs.first).chain(&runs.second);
+        let metrics = saved.zip(&frames).map(|(run, frame)| metrics(run, frame)).collect();
+        Self { at_us, frames, metrics }
     }
 
-    fn metric(&self, label: &str) -> String {
-        let value = |frame| {
-            let found = metrics(frame).into_iter().find(|(known, _)| known == label);
-            found.map_or("none".to_owned(), |(_, value)| value)
-        };
-        self.frames.iter().map(value).collect::<Vec<_>>().join(" and ")
+    /// One metric of each run that has it.
+    fn rows(&self, label: &str) -> impl Iterator<Item = Option<&MetricRow>> {
+        self.metrics.iter().map(move |rows| rows.iter().find(|row| row.label == label))
     }
 
-    fn verdict(&self) -> String {
+    fn sentence(&self, label: &str) -> String {
+        let values: Vec<&str> =
+            self.rows(label).map(|row| row.map_or("none", |it| &it.value)).collect();
+        format!("{label}: {}.", values.join(" and "))
+    }
+
+    fn violations(&self) -> Option<String> {
         let places: &[&str] = if self.frames.len() == 1 {
             &[""]
         } else {
@@ -105,11 +158,7 @@ impl End {
         };
         let violations: Vec<String> =
             self.frames.iter().zip(places).filter_map(violation).collect();
-        if violations.is_empty() {
-            "no invariant is violated".to_owned()
-        } else {
-            violations.join(", and ")
-        }
+        (!violations.is_empty()).then(|| violations.join(", and "))
     }
 }
 

@@ -13,9 +13,9 @@ const REPLICAS_MAX: usize = 10;
 
 /// The state of a figure.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) enum Model {
+pub(super) enum FigureState {
     /// For each of two sets, whether each server is in it.
-    Chosen([Vec<bool>; 2]),
+    ChosenSets([Vec<bool>; 2]),
     /// Two quorums of `replicas - faults` that overlap as little as they can.
     Byzantine { faults: usize, replicas: usize },
 }
@@ -59,10 +59,10 @@ pub(super) fn name(server: usize) -> String {
     format!("s{}", server + 1)
 }
 
-impl Model {
+impl FigureState {
     pub(super) fn new(figure: Figure) -> Self {
         match figure {
-            Figure::QuorumIntersection => Self::at_both_ends(5, [3, 3]),
+            Figure::QuorumIntersection => Self::with_least_overlap(5, [3, 3]),
             Figure::ByzantineQuorums => Self::Byzantine { faults: 1, replicas: 4 },
         }
     }
@@ -70,15 +70,15 @@ impl Model {
     /// The opening state with one server fewer where it matters.
     pub(super) fn counterexample(figure: Figure) -> Self {
         match figure {
-            Figure::QuorumIntersection => Self::at_both_ends(5, [3, 2]),
+            Figure::QuorumIntersection => Self::with_least_overlap(5, [3, 2]),
             Figure::ByzantineQuorums => Self::Byzantine { faults: 1, replicas: 3 },
         }
     }
 
     /// The first servers and the last servers, as sets of these sizes.
-    fn at_both_ends(count: usize, [first, last]: [usize; 2]) -> Self {
+    fn with_least_overlap(count: usize, [first, last]: [usize; 2]) -> Self {
         let all = || 0..count;
-        Self::Chosen([
+        Self::ChosenSets([
             all().map(|it| it < first).collect(),
             all().map(|it| count - last <= it).collect(),
         ])
@@ -87,7 +87,7 @@ impl Model {
     /// The sets whose members the reader chooses.
     pub(super) fn chosen_sets(&self) -> &[Vec<bool>] {
         match self {
-            Self::Chosen(sets) => sets,
+            Self::ChosenSets(sets) => sets,
             Self::Byzantine { .. } => &[],
         }
     }
@@ -96,7 +96,7 @@ impl Model {
         let quantity = |label, value, range, change| Quantity { label, value, range, change };
         let size: fn(usize) -> Change = Change::Size;
         match *self {
-            Self::Chosen(ref sets) => vec![quantity("Servers", sets[0].len(), SERVERS, size)],
+            Self::ChosenSets(ref sets) => vec![quantity("Servers", sets[0].len(), SERVERS, size)],
             Self::Byzantine { faults, replicas } => vec![
                 quantity("Replicas, n", replicas, replica_range(faults), size),
                 quantity("Faulty, f", faults, FAULTS, Change::Faults),
@@ -106,9 +106,9 @@ impl Model {
 
     fn apply(&mut self, change: Change) {
         match (&mut *self, change) {
-            (Self::Chosen(sets), Change::Toggle { set, server }) => sets[set][server] ^= true,
-            (Self::Chosen(_), Change::Size(count)) if SERVERS.contains(&count) => {
-                *self = Self::at_both_ends(count, [count / 2 + 1; 2]);
+            (Self::ChosenSets(sets), Change::Toggle { set, server }) => sets[set][server] ^= true,
+            (Self::ChosenSets(_), Change::Size(count)) if SERVERS.contains(&count) => {
+                *self = Self::with_least_overlap(count, [count / 2 + 1; 2]);
             }
             (Self::Byzantine { faults, replicas }, Change::Size(count))
                 if replica_range(*faults).contains(&count) =>
@@ -126,13 +126,13 @@ impl Model {
 
     pub(super) fn diagram(&self) -> Diagram {
         match *self {
-            Self::Chosen(ref sets) => chosen(sets),
+            Self::ChosenSets(ref sets) => chosen(sets),
             Self::Byzantine { faults, replicas } => byzantine(faults, replicas),
         }
     }
 }
 
-impl Reducible for Model {
+impl Reducible for FigureState {
     type Action = Change;
 
     fn reduce(mut self: Rc<Self>, change: Change) -> Rc<Self> {
@@ -229,7 +229,7 @@ mod tests {
             for bits in 0..1_usize << (2 * count) {
                 let set =
                     |shift: usize| (0..count).map(|it| bits >> (shift + it) & 1 == 1).collect();
-                let diagram = Model::Chosen([set(0), set(count)]).diagram();
+                let diagram = FigureState::ChosenSets([set(0), set(count)]).diagram();
                 assert!(!diagram.is_safe || has_correct_shared(&diagram), "{count} {bits:b}");
             }
         }
@@ -237,11 +237,11 @@ mod tests {
 
     #[test]
     fn smaller_set_can_miss_majority() {
-        let mut model = Model::new(Figure::QuorumIntersection);
-        assert_eq!(model.diagram().conclusion, "Both majorities contain s3.");
-        model.apply(Change::Toggle { set: 1, server: 2 });
-        assert_eq!(model, Model::counterexample(Figure::QuorumIntersection));
-        assert!(model.diagram().conclusion.starts_with("A and B share no server"));
+        let mut state = FigureState::new(Figure::QuorumIntersection);
+        assert_eq!(state.diagram().conclusion, "Both majorities contain s3.");
+        state.apply(Change::Toggle { set: 1, server: 2 });
+        assert_eq!(state, FigureState::counterexample(Figure::QuorumIntersection));
+        assert!(state.diagram().conclusion.starts_with("A and B share no server"));
     }
 
     #[test]
@@ -258,10 +258,10 @@ mod tests {
 
     #[test]
     fn numbers_stay_in_range() {
-        let mut model = Model::new(Figure::ByzantineQuorums);
+        let mut state = FigureState::new(Figure::ByzantineQuorums);
         for change in [Change::Faults(0), Change::Faults(3), Change::Size(5), Change::Size(11)] {
-            model.apply(change);
+            state.apply(change);
         }
-        assert_eq!(model, Model::Byzantine { faults: 3, replicas: 6 });
+        assert_eq!(state, FigureState::Byzantine { faults: 3, replicas: 6 });
     }
 }
