@@ -1,9 +1,8 @@
 //! How a run ends with each value of a slider.
 
 use playback::{Seek, Simulation, StopReason};
-use run_format::{SavedRun, Trigger};
 use scene::Window;
-use view_model::{ActionStatus, Frame, InvariantState, MetricRow, Unit, format_duration};
+use view_model::{Frame, InvariantState, Leadership, MetricRow, Unit, format_duration};
 
 use crate::decks::{Runs, seek_time};
 use crate::links::end_us;
@@ -80,32 +79,33 @@ fn differing_metrics(ends: &[End], percent: u64) -> Vec<&str> {
     labels
 }
 
-/// The metrics of a run. Those of leadership come first, and then the time of the script's last
-/// condition, because that is what the script leads to.
-fn metrics(run: &SavedRun, frame: &Frame) -> Vec<MetricRow> {
-    let time = |label: String, us: Option<u64>, prefix: &str| {
-        let value = us.map_or("never".to_owned(), |us| format!("{prefix}{}", format_duration(us)));
-        MetricRow { label, value, number: us, unit: Unit::Time, help: None }
+/// The metrics of a run, with those of leadership first.
+fn metrics(frame: &Frame) -> Vec<MetricRow> {
+    let row = |label: &str, number, value, unit| MetricRow {
+        label: label.to_owned(),
+        value,
+        number: Some(number),
+        unit,
+        help: None,
     };
-    let condition = run.script.iter().zip(&frame.script).rev().find_map(|(action, status)| {
-        let Trigger::When(text) = &action.trigger else { return None };
-        let at_us = if let ActionStatus::Done(us) = status.state { Some(us) } else { None };
-        (![Trigger::IMMEDIATELY, Trigger::VIOLATION].contains(&text.as_str()))
-            .then(|| time(format!("“{text}”"), at_us, "at "))
-    });
-    let first = frame.metrics.leader.map_or(Vec::new(), |leader| {
-        let (label, number) = ("Elections".to_owned(), Some(leader.elections.into()));
-        let value = leader.elections.to_string();
-        vec![
-            MetricRow { label, value, number, unit: Unit::Total, help: None },
-            time("Time without a leader".to_owned(), Some(leader.leaderless_us), ""),
-        ]
-    });
+    let leadership = frame.metrics.leader.into_iter().flat_map(
+        |Leadership { elections, leaderless_us, .. }| {
+            [
+                row("Elections", elections.into(), elections.to_string(), Unit::Total),
+                row(
+                    "Time without a leader",
+                    leaderless_us,
+                    format_duration(leaderless_us),
+                    Unit::Time,
+                ),
+            ]
+        },
+    );
     let rows = frame.metrics.rows().into_iter().map(|row| match row.number {
         Some(_) => row,
         None => MetricRow { value: "none".to_owned(), ..row },
     });
-    first.into_iter().chain(condition).chain(rows).collect()
+    leadership.chain(rows).collect()
 }
 
 impl End {
@@ -122,8 +122,7 @@ impl End {
             sim.frame(Window::default())
         };
         let frames: Vec<Frame> = std::iter::once(first).chain(second).map(frame).collect();
-        let saved = std::iter::once(&runs.first).chain(&runs.second);
-        let metrics = saved.zip(&frames).map(|(run, frame)| metrics(run, frame)).collect();
+        let metrics = frames.iter().map(metrics).collect();
         Self { at_us, frames, metrics }
     }
 
