@@ -77,6 +77,8 @@ async function walkLegibly(page, sizesMin) {
     }
     await page.waitForFunction(() => document.querySelector(".is-moving") === null);
     await page.evaluate(() => window.laidOut());
+    // A znode slides to its new place when the tree gains a level.
+    await page.waitForFunction(() => document.getAnimations().every((it) => it.transitionProperty !== "transform"));
     const sizeMin = (await page.locator(".is-pair").count()) === 0 ? sizesMin.single : sizesMin.comparison;
     const found = [...(await illegibleTexts(page, sizeMin)), ...(await page.evaluate(unseenSubjects))];
     problems.push(...found.map((problem) => `slide ${slide}, pause point ${pause}: ${problem}`));
