@@ -19,6 +19,7 @@ const TITLES_MAX = 3;
 /**
  * @typedef {(url: string, bytes: number, onProgress: (received: number) => void) => Promise<WebAssembly.Module>} Compile
  * @typedef {(name: string, modules: WebAssembly.Module[]) => Promise<void>} AddPart
+ * @typedef {Error & { isMissing?: boolean }} DownloadError `isMissing` means that the site no longer has the file
  */
 
 export class Downloads {
@@ -38,7 +39,9 @@ export class Downloads {
    * @param {AddPart} addPart
    */
   constructor(files, compile, addPart) {
-    [this.#files, this.#compile, this.#addPart] = [files, compile, addPart];
+    this.#files = files;
+    this.#compile = compile;
+    this.#addPart = addPart;
   }
 
   /** Fetches all parts when the page is idle, so that it works offline, unless the user has asked to save data. */
@@ -77,6 +80,7 @@ export class Downloads {
     }
     const view = requester === "launch" ? launchView() : dialogView();
     const files = this.#files.filter((file) => file.parts.some((part) => parts.includes(part)));
+    /** @param {"received" | "bytes"} size */
     const total = (size) => files.reduce((sum, file) => sum + (file[size] ?? 0), 0);
     this.#onProgress = () => view.showProgress(total("received") / total("bytes"));
     try {
@@ -95,6 +99,7 @@ export class Downloads {
     }
   }
 
+  /** @param {string} part */
   async #loadPart(part) {
     const files = this.#files.filter((file) => file.parts.includes(part));
     const modules = await Promise.all(files.map((file) => this.#fetch(file)));
@@ -104,6 +109,7 @@ export class Downloads {
 
   /** @param {PartFile} file */
   #fetch(file) {
+    /** @param {number} received */
     const onProgress = (received) => {
       file.received = received;
       this.#onProgress();
@@ -122,18 +128,41 @@ function describe(titles) {
   return unique.length <= TITLES_MAX ? new Intl.ListFormat("en-GB").format(unique) : `${unique.length} more systems`;
 }
 
+/**
+ * An element that `index.html` is known to have.
+ * @template {Element} T
+ * @param {ParentNode} parent
+ * @param {string} selector
+ * @param {new () => T} type
+ */
+function find(parent, selector, type) {
+  const element = parent.querySelector(selector);
+  if (!(element instanceof type)) {
+    throw new Error(`The page has no ${selector}`);
+  }
+  return element;
+}
+
 /** The loading screen, before the page has started. There is nothing to return to, so it cannot be cancelled. */
 function launchView() {
-  const part = (id) => document.getElementById(id);
-  const view = downloadView({ status: part("shell-progress"), bar: part("shell-bar"), buttons: part("shell-buttons") });
+  const view = downloadView({
+    status: find(document, "#shell-progress", HTMLElement),
+    bar: find(document, "#shell-bar", HTMLProgressElement),
+    buttons: find(document, "#shell-buttons", HTMLElement),
+  });
   return { ...view, cancelled: new Promise(() => {}), close() {} };
 }
 
 /** A modal dialog above the page and its own dialogs. */
 function dialogView() {
-  const dialog = document.getElementById("shell-download").content.firstElementChild.cloneNode(true);
-  const [status, bar, buttons, cancel] = ["p", "progress", "span", "button"].map((name) => dialog.querySelector(name));
-  const view = downloadView({ status, bar, buttons });
+  const template = find(document, "#shell-download", HTMLTemplateElement);
+  const dialog = find(document.importNode(template.content, true), "dialog", HTMLDialogElement);
+  const cancel = find(dialog, "button", HTMLElement);
+  const view = downloadView({
+    status: find(dialog, "p", HTMLElement),
+    bar: find(dialog, "progress", HTMLProgressElement),
+    buttons: find(dialog, "span", HTMLElement),
+  });
   const cancelled = new Promise((_, reject) => dialog.addEventListener("close", () => reject(new Error("cancelled"))));
   cancelled.catch(() => {});
   cancel.addEventListener("click", () => dialog.close());
@@ -141,7 +170,7 @@ function dialogView() {
   dialog.addEventListener("keydown", (event) => event.stopPropagation());
   const open = () => {
     if (!dialog.isConnected) {
-      document.getElementById("shell").append(dialog);
+      find(document, "#shell", HTMLElement).append(dialog);
       dialog.showModal();
     }
   };
@@ -149,6 +178,7 @@ function dialogView() {
   return {
     ...view,
     cancelled,
+    /** @type {typeof view.showFailure} */
     showFailure(text, error) {
       open();
       return view.showFailure(text, error).then(() => cancel.focus());
@@ -166,6 +196,7 @@ function dialogView() {
  * @param {{ status: HTMLElement, bar: HTMLProgressElement, buttons: HTMLElement }} elements
  */
 function downloadView({ status, bar, buttons }) {
+  /** @type {(label: string, onClick: () => void) => HTMLButtonElement} */
   const addButton = (label, onClick) => {
     const button = Object.assign(document.createElement("button"), { type: "button", className: "button" });
     button.append(label);
@@ -173,14 +204,19 @@ function downloadView({ status, bar, buttons }) {
     return buttons.appendChild(button);
   };
   return {
+    /** @param {string} text */
     showLoading(text) {
       [status.textContent, bar.hidden] = [text, false];
       buttons.replaceChildren();
     },
+    /** @param {number} fraction */
     showProgress(fraction) {
       bar.value = fraction;
     },
-    /** Resolves when the user asks for another attempt. */
+    /**
+     * Resolves when the user asks for another attempt.
+     * @type {(text: string, error: DownloadError) => Promise<void>}
+     */
     showFailure(text, error) {
       // A reload without a connection would lose the page, so it is offered only if the site has answered.
       const advice = error.isMissing
@@ -192,7 +228,7 @@ function downloadView({ status, bar, buttons }) {
           addButton("Reload", () => location.reload());
         }
         addButton("Try again", retry);
-        buttons.firstElementChild.focus();
+        find(buttons, "button", HTMLElement).focus();
       });
     },
   };

@@ -29,6 +29,7 @@ export async function addPart(name, modules) {
  * @returns {Record<string, (callback: number, data: number) => void>}
  */
 export function partLoaders() {
+  /** @type {(part: string) => (callback: number, data: number) => void} */
   const loader = (part) => (callback, data) => wasm.__indirect_function_table.get(callback)(data, readyParts.has(part));
   return new Proxy({}, { get: (_, name) => loader(String(name).replace(LOADER_PREFIX, "")) });
 }

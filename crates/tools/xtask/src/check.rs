@@ -53,6 +53,7 @@ const STEPS: &[Step] = &[
     Step { name: "documentation", tier: Tier::Quick, run: documentation },
     Step { name: "browser test tools", tier: Tier::Default, run: browser_tools },
     Step { name: "JavaScript lint", tier: Tier::Default, run: lint_javascript },
+    Step { name: "JavaScript types", tier: Tier::Default, run: check_javascript_types },
     Step { name: "tests and tidy", tier: Tier::Quick, run: tests },
     Step { name: "page build", tier: Tier::Default, run: page },
     Step { name: "size budget", tier: Tier::Default, run: |_| size::check(&root().join("dist")) },
@@ -127,6 +128,10 @@ fn browser_tools(_: &mut Context) -> TaskResult {
 fn lint_javascript(_: &mut Context) -> TaskResult {
     let config = ["--config", "e2e/eslint.config.mjs", "--max-warnings", "0"];
     run(command("eslint", &config).args(["web/shell", "e2e", "crates/tools/bench/node"]))
+}
+
+fn check_javascript_types(_: &mut Context) -> TaskResult {
+    run(&mut command("tsc", &["--project", "web/shell"]))
 }
 
 /// Link-time optimisation keeps only one core busy, so it overlaps with the next steps.

@@ -1,0 +1,7 @@
+/** The exports of the main module, which the glue defines before `parts.js`. */
+declare const wasm: WebAssembly.Exports & { __indirect_function_table: WebAssembly.Table };
+
+interface Navigator {
+  /** Only Chromium has it. */
+  readonly connection?: { readonly saveData: boolean };
+}
