@@ -1,4 +1,8 @@
-//! Where each fault, loss or command took effect in the causal past of an event.
+//! Finds the step at which each cause began to affect the protocol.
+//!
+//! The [`CausalPast`] of an event is the set of earlier steps that it depends on, and a *visit* is
+//! one of them. An [`Interference`] is a fault or a lost message that affected such a step: for
+//! example, the crash of the leader behind an election timeout.
 
 use protocol::NodeId;
 use view_model::StepRecord;
@@ -8,18 +12,20 @@ use super::causes::{History, Interference};
 use super::reason::StepPart;
 use super::{is_decision, is_fault};
 
-/// A cause with its effect.
+/// A cause, and the step through which it led to the event.
 pub(super) struct Influence<'a> {
     pub(super) cause: StepPart<'a>,
-    /// The index of the visit that it affected. Of several, the one from which the most changes of
-    /// role lead to the event, so that a failover is preferred to a client's retry.
+    /// The index of that step in the causal past. If the cause affected several steps, this is the
+    /// one with the most changes of role between it and the event. A crash is then explained by the
+    /// failover that follows it, rather than by a client's retry.
     pub(super) visit: Option<usize>,
     /// A message that was lost because of it.
     pub(super) loss: Option<StepPart<'a>>,
 }
 
-/// The causal past of an event, which is the first of `starts`, and the causes that it reaches.
-/// Without tested causes, the nearest interferences are taken for the causes.
+/// Searches back from `starts`, whose first step is the event. Returns the causal past, and the
+/// influence of each cause. If no causes were tested, the interferences nearest to the event are
+/// used as causes.
 pub(super) fn search<'a>(
     history: History<'a>,
     starts: &[&'a StepRecord],
@@ -27,7 +33,8 @@ pub(super) fn search<'a>(
 ) -> (CausalPast<'a>, Vec<Influence<'a>>) {
     let event = starts[0];
     let is_violation = !event.violations.is_empty();
-    // The changes of role before the faults are history. Commands only set the situation up.
+    // An election before the first fault does not explain the event, so the search stops there.
+    // Commands do not count as faults: a script often begins with one that forces an election.
     let causes = tested.unwrap_or_default().iter().filter_map(|step| history.cause(*step));
     let first_cause = match causes.filter(|it| it.note().is_none()).map(|it| it.record.step).min() {
         Some(step) => Some(step),
@@ -93,8 +100,8 @@ pub(super) fn search<'a>(
     (past, influences)
 }
 
-/// What affected a visit. For a violation, the losses that count are the messages of the decisions
-/// near it, if they were meant for a node that takes part.
+/// The faults and losses that affected the step with this index in the causal past. For a violation,
+/// a loss counts only if a decision near the event sent the message to a node that is also involved.
 fn interferences<'a>(
     history: History<'a>,
     past: &CausalPast<'a>,
