@@ -10,17 +10,17 @@ mod reason;
 mod select;
 mod tested;
 
-use std::collections::{BTreeSet};
+use std::collections::BTreeSet;
 
-use playback::{Simulation};
-use sim::{Sentence};
+use playback::Simulation;
+use sim::Sentence;
 use view_model::{StepInput, StepRecord, Weight};
 
-use self::causes::{History};
+use self::causes::History;
 pub use self::reason::Reason;
-pub use self::tested::{cause_test, explain};
-use crate::diagram::{Diagram};
 use self::reason::{PartKind, StepPart};
+pub use self::tested::{cause_test, explain};
+use crate::diagram::Diagram;
 
 /// How many messages are highlighted on the way to an event.
 const HOPS_MAX: usize = 6;
