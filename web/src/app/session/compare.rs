@@ -88,7 +88,7 @@ impl Session {
     pub(crate) fn compare_with_replay(&mut self, saved: SavedRun, fx: &mut Effects) -> bool {
         let displaced = self.runs.comparison.as_ref().and_then(|it| {
             let is_temporary =
-                it.replay == Some(it.other.slot) || self.runs.beside_baseline().is_some();
+                it.replay == Some(it.other.slot) || self.runs.changed_run().is_some();
             if is_temporary {
                 it.displaced.clone()
             } else {
