@@ -113,9 +113,10 @@ pub(crate) const fn event_type(kind: EventKind) -> &'static str {
     }
 }
 
-/// A watch event as a clause, such as "/a was deleted".
+/// A watch event as a clause, such as "/election/n-0 was deleted".
 pub(crate) fn event(event: &WatchEvent) -> String {
-    let path = &event.path;
+    let (parent, name) = event.path.as_str().rsplit_once('/').expect("a path starts with a slash");
+    let path = format!("{parent}/{}", short_name(name));
     match event.kind {
         EventKind::Created => format!("{path} was created"),
         EventKind::Deleted => format!("{path} was deleted"),

@@ -321,9 +321,9 @@ fn client_data(note: &ClientNote) -> NoteParts {
     (code, fields, Data::new())
 }
 
-/// The name of a znode, which refers to its whole path.
+/// The name of a znode as the tree shows it, which refers to its whole path.
 fn znode(path: &zookeeper::Path) -> sim::Sentence {
-    sim::Sentence::from(path.name()).referring_to(sim::Reference::key(path))
+    sim::Sentence::from(format::short_name(path.name())).referring_to(sim::Reference::key(path))
 }
 
 /// The verb phrase for a client whose znode with this name has become the lowest.
