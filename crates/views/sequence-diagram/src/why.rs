@@ -1,13 +1,15 @@
 //! "Why?": the protocol's steps from the causes of an event to the event.
 //!
 //! [`causes`] finds what directly precedes a step, [`causal_past`] follows that backwards,
-//! [`influence`] finds where the causes meet it, and [`select`] keeps the steps that explain most.
+//! [`influence`] finds where the causes meet it, [`side_effects`] finds what that misses, and
+//! [`select`] keeps the steps that explain most.
 
 mod causal_past;
 mod causes;
 mod influence;
 mod reason;
 mod select;
+mod side_effects;
 mod tested;
 
 use std::collections::BTreeSet;

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 
 use playback::Seek;
 use run_format::SavedRun;
-use sequence_diagram::{Explanation, MarkShape, why};
+use sequence_diagram::{Explanation, MarkShape, cause_test, why};
 use synod_catalog::SYSTEMS;
 use view_model::{Pseudocode, StepInput};
 
@@ -55,6 +55,48 @@ fn assert_in_order(text: &str, phrases: &[&str]) {
     let mut rest = text;
     for phrase in phrases {
         rest = rest.split_once(phrase).unwrap_or_else(|| panic!("“{phrase}” in:\n{text}")).1;
+    }
+}
+
+/// The steps from the tested causes to the first violation, or else to this time, as one text.
+fn tested_steps(run: &SavedRun, until_us: u64) -> String {
+    let mut sim = Sim::open(run);
+    sim.0.seek(Seek::To(until_us), u32::MAX);
+    let diagram = diagram(&mut sim);
+    let mut test = cause_test(&diagram, &sim.0).expect("the event has causes to test");
+    test.finish();
+    let reasons = sequence_diagram::explain(&diagram, &sim.0, Some(&test)).reasons;
+    reasons.iter().map(|it| it.text.as_str()).collect::<Vec<_>>().join("\n")
+}
+
+#[test]
+fn violations_list_decisive_steps() {
+    let expiry = &["c1 releases", "s1 expires c1's lock", "s1 grants the lock to c2"][..];
+    for (slug, phrases) in [
+        ("redlock-restart", &["c1 acquires", "s3 restarts with 0 keys", "c2 acquires"][..]),
+        ("lowest-view", &["s2 commits B", "s3 starts view 2", "s4 commits A"]),
+        ("plain-del", expiry),
+        ("get-then-del", expiry),
+        ("broken-lease", &["s2 becomes the leader", "x=2 is chosen", "get x returned 1"]),
+        ("serve-without-quorum", &["s3 disconnects its learner", "s2 is elected"]),
+    ] {
+        let run = scenario(slug);
+        let text = tested_steps(&run, run.until_us);
+        assert_in_order(&text, phrases);
+        assert!(!text.contains("the receiver was down"), "{slug}: {text}");
+    }
+}
+
+#[test]
+fn stalls_list_failed_attempts() {
+    for (first, until_ms, phrases) in [
+        ("crash leader", 4_000, &["requests votes", "RequestVote", "the receiver was down"][..]),
+        ("crash leader", 4_700, &["requests votes", "RequestVote", "gives up"]),
+        ("crash follower", 7_000, &["AppendEntries", "the receiver was down", "gives up"]),
+    ] {
+        let crashes = [first, "crash follower", "crash follower"].map(|it| (1_000, it));
+        let text = tested_steps(&scripted("system = 'raft'", &crashes), until_ms * MS);
+        assert_in_order(&text, phrases);
     }
 }
 

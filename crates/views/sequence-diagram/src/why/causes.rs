@@ -254,7 +254,7 @@ impl<'a> History<'a> {
     }
 
     /// The latest loss on each link among those of these steps and messages, each with its fault.
-    fn losses(
+    pub(super) fn losses(
         self,
         steps: &mut dyn Iterator<Item = &'a StepRecord>,
         matches: &dyn Fn(&Transmission) -> bool,
@@ -431,7 +431,7 @@ fn lifecycle(record: &StepRecord, node: ActorId) -> Lifecycle {
     record.lanes[usize::from(node)].lifecycle
 }
 
-fn commits(record: &StepRecord) -> bool {
+pub(super) fn commits(record: &StepRecord) -> bool {
     record.notes.iter().any(|(_, mark)| *mark == Some(MarkKind::Commit))
 }
 

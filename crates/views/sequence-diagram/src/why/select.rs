@@ -6,7 +6,7 @@ use super::causal_past::{CausalPast, NEAR};
 use super::causes::History;
 use super::influence::{self, Influence};
 use super::reason::StepPart;
-use super::{HOPS_MAX, is_decision, is_fault};
+use super::{HOPS_MAX, is_decision, is_fault, side_effects};
 
 /// The most causes that are listed.
 pub(super) const CAUSES_MAX: usize = 4;
@@ -58,6 +58,7 @@ pub(super) fn steps<'a>(
         }
         None => selection.add_causes(guessed, event),
     }
+    let first_side = conflicts.iter().map(|it| it.step).min();
     // A violation may show only when the write of a decision reaches the disk.
     let written = history.origin(event).filter(|_| event.notes.is_empty());
     written.into_iter().chain(conflicts).filter_map(item).for_each(|it| selection.push(it));
@@ -65,7 +66,10 @@ pub(super) fn steps<'a>(
     if let Some(evidence) = evidence {
         let shows_bug = |record| StepPart::notes(record).find(|it| it.shows_bug());
         let near = || past.within(HOPS_MAX).filter_map(shows_bug);
-        selection.extend(near().find(|it| it.is_key_event() && Some(*it) != last), STEPS_MAX);
+        let decisions = near().filter(|it| it.is_key_event() && Some(*it) != last);
+        // What the bug did between the two sides of a conflict matters more than what it did before.
+        let is_earlier = |it: &StepPart<'a>| Some(it.record.step) < first_side;
+        selection.extend(decisions.min_by_key(is_earlier), STEPS_MAX);
         if !selection.shows_bug() {
             let latest = || history.before(event.step).find_map(shows_bug);
             selection
@@ -73,12 +77,7 @@ pub(super) fn steps<'a>(
         }
         selection.extend(history.initiating_timeout(event).and_then(item), STEPS_MAX);
     }
-    let mut losses: Vec<StepPart<'a>> = influences.iter().filter_map(|it| it.loss).collect();
-    if evidence.is_some() {
-        // A timeout needs the loss of each request, but a violation only one of a broadcast.
-        losses.dedup_by_key(|it| it.lost().map(|it| it.produced_in));
-    }
-    selection.extend(losses.into_iter().take(SIMILAR_MAX), STEPS_MAX);
+    selection.extend(losses(history, event, &influences).into_iter().take(SIMILAR_MAX), STEPS_MAX);
     let has_visit = |cause| influences.iter().any(|it| it.cause == cause && it.visit.is_some());
     let effects = selection.causes.iter().filter_map(|cause| {
         let is_told = has_visit(*cause) && !is_decision(cause.record);
@@ -92,7 +91,25 @@ pub(super) fn steps<'a>(
     let decisions = past.within(HOPS_MAX).filter(|it| is_decision(it));
     let rest = chain.last().copied().into_iter().chain(decisions).chain(chain.iter().copied());
     selection.extend(rest.filter_map(item), STEPS_MIN);
+    selection.add_side_effects(history, event, tested.unwrap_or_default());
     selection
+}
+
+/// A message that each cause made the network lose. For a violation, a restart takes its place: the
+/// state in which a node restarts matters more than the messages that it missed.
+fn losses<'a>(
+    history: History<'a>,
+    event: &StepRecord,
+    influences: &[Influence<'a>],
+) -> Vec<StepPart<'a>> {
+    if event.violations.is_empty() {
+        return influences.iter().filter_map(|it| it.loss).collect();
+    }
+    let effect = |it: &Influence<'a>| side_effects::restart(history, event, it.cause).or(it.loss);
+    let mut losses: Vec<_> = influences.iter().filter_map(effect).collect();
+    // A timeout needs the loss of each request, but a violation only one of a broadcast.
+    losses.dedup_by_key(|it| it.lost().map_or(Some(it.record.step), |it| it.produced_in));
+    losses
 }
 
 /// The decisions on the way from the causes, and those near the event. The changes of role on the
@@ -118,6 +135,25 @@ impl<'a> Selection<'a> {
                 self.causes.push(cause);
             }
         }
+    }
+
+    /// Uses the remaining room for steps that are not in the causal past.
+    fn add_side_effects(&mut self, history: History<'a>, event: &'a StepRecord, tested: &[u64]) {
+        let evidence = event.violations.first().map(|(_, evidence)| evidence);
+        let item = |record| StepPart::most_relevant(record, evidence);
+        // An event with tested causes that is neither a violation nor an election is in a stall.
+        let is_stall = evidence.is_none() && !history.changes_role(event);
+        if is_stall || self.steps.is_empty() && event.notes.is_empty() {
+            let reactions = side_effects::reactions(history, event, tested);
+            self.extend(reactions.into_iter().filter_map(item), STEPS_MAX);
+            let losses = side_effects::losses(history, event, tested, &self.steps);
+            let listed = self.steps.iter().filter(|it| it.lost().is_some()).count();
+            self.extend(losses.into_iter().take(SIMILAR_MAX.saturating_sub(listed)), STEPS_MAX);
+        }
+        let Some(evidence) = evidence else { return };
+        self.extend(side_effects::expiry(history, event, evidence), STEPS_MAX);
+        let writes = side_effects::writes(history, event, tested);
+        self.extend(writes.into_iter().filter_map(item), STEPS_MAX);
     }
 
     fn all(&self) -> impl Iterator<Item = StepPart<'a>> {
