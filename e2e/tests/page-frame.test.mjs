@@ -231,8 +231,11 @@ test("narrow logs scroll to the entry that the caption names", async () => {
 test("a phone shows the picture and a one-row player without scrolling, and an action bar when a node is tapped", async () => {
   const page = await open("leader-crash.toml", { size: SIZES.phone, touch: true });
   await eventually.match(() => page.textContent(".is-note q"), /leader/i, "the author's note");
-  await jumpToPausePoint(page);
-  assert.ok(await page.evaluate(() => document.documentElement.scrollHeight <= innerHeight));
+  // At a question, its choices replace the player.
+  do {
+    await jumpToPausePoint(page);
+    assert.ok(await page.evaluate(() => document.documentElement.scrollHeight <= innerHeight));
+  } while (await page.isVisible(".question"));
   assert.ok((await page.locator(".footer").boundingBox()).height < 60);
   for (const selector of ["#do-continue", "#do-play", ".key-table"]) {
     const { y, height } = await page.locator(selector).boundingBox();

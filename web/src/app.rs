@@ -34,7 +34,6 @@ mod keys;
 mod lesson;
 mod link_options;
 mod loading;
-mod log_room;
 mod notice;
 mod open_runs;
 mod paint;
@@ -49,6 +48,7 @@ mod presenter;
 pub(crate) mod run;
 mod session;
 mod stress_scene;
+mod table_room;
 #[cfg(test)]
 pub(crate) mod test_support;
 mod view;

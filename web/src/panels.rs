@@ -25,6 +25,7 @@ pub(crate) use causes::Tested;
 pub(crate) use console::PARTITION_FIELD;
 pub(crate) use drawer::{Drawer, DrawerProps, PANEL_ID, tab_id};
 pub(crate) use event_log::EVENT_LOG_ID;
+pub(crate) use grid::reserve_grid;
 pub(crate) use logs::{Logs, full_log_width, reserve_logs};
 pub(crate) use metrics::{ComparisonResults, SeedResults};
 pub(crate) use notices::{Notices, Warnings};

@@ -6,11 +6,11 @@ use scene::{ActorId, Group, Point, Prominence, Spotlight, Window};
 use view_model::{ActionStatus, Frame, Narration, Position, Selection};
 
 use super::diagram::DiagramState;
-use super::log_room::plan_log_room;
 use super::paint::Surface;
 use super::pane_data::{MainPicture, PaneData, Size};
 use super::pause_summary::PauseSummary;
 use super::run::Run;
+use super::table_room::TableRoom;
 use crate::intent::{Direction, MainView};
 use crate::panels::inspect_tree_node;
 use crate::stage::Slot;
@@ -37,8 +37,7 @@ pub(crate) struct Pane {
     pub(super) diagram: DiagramState,
     /// Why the cluster is stalled, if it is.
     pub(super) diagnosis: Option<String>,
-    /// The width of the logs throughout the run, if they fit beside the cluster.
-    pub(super) log_room: Option<u16>,
+    pub(super) table_room: TableRoom,
     /// The visible log columns, and the server whose tree is shown.
     pub(super) window: Window,
     /// The step of the violation whose report the user has closed.
@@ -54,7 +53,7 @@ impl Pane {
     pub(super) fn new(slot: Slot, mut run: Run, view: Option<MainView>, size: Size) -> Self {
         Self {
             slot,
-            log_room: plan_log_room(&mut run.simulation),
+            table_room: TableRoom::plan(&mut run.simulation),
             data: PaneData::new(&mut run.simulation, size),
             diagram: DiagramState::new(&run.saved, size),
             run,
@@ -76,7 +75,7 @@ impl Pane {
     pub(super) fn load(&mut self, mut run: Run) {
         self.select(None);
         self.diagram.reset(&run.saved);
-        self.log_room = plan_log_room(&mut run.simulation);
+        self.table_room = TableRoom::plan(&mut run.simulation);
         (self.window, self.dismissed_violation, self.pause_summary) = Default::default();
         self.data = PaneData::new(&mut run.simulation, self.surface.stage.size);
         self.run = run;

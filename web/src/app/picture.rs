@@ -15,7 +15,7 @@ use super::view::Callbacks;
 use crate::caption::diagnosis;
 use crate::dialogs::Dialog;
 use crate::intent::{Action, ComparisonIntent, Intent, MainView, action_info};
-use crate::panels::{Logs, Why, candidate_buttons, reserve_logs};
+use crate::panels::{Logs, Why, candidate_buttons, reserve_grid, reserve_logs};
 use crate::sequence_view::Sequence;
 use crate::stage::{Picture, Slot, Stage};
 use crate::widgets::{icon_button, violation_heading};
@@ -71,7 +71,7 @@ fn pane(pane: &Pane, workspace: &Workspace, callbacks: &Callbacks) -> Html {
         html! { <Logs slot={*slot} frame={data.panel_frame.clone()} width={surface.table.size.0} first={pane.window.log_first} intent={intent.clone()} /> }
     };
     html! {
-        <div key={slot.id("pane")} class={classes!("pane", has_tree.then_some("has-tree"), data.is_moving().then_some("is-moving"), format!("shows-{}", arrangement.name()))} data-log-room={pane.log_room.map(|it| it.to_string())}>
+        <div key={slot.id("pane")} class={classes!("pane", has_tree.then_some("has-tree"), data.is_moving().then_some("is-moving"), format!("shows-{}", arrangement.name()))} data-log-room={pane.table_room.log_width.map(|it| it.to_string())}>
             if is_comparison { { title(pane, &session.runs, callbacks) } }
             <div class="stage-room" ref={surface.stage.node.clone()}>
                 <Stage {picture} description={data.alt_text.clone()} canvas={surface.canvas_node.clone()} on_pointer={on_pointer} intent={intent.clone()} />
@@ -79,7 +79,8 @@ fn pane(pane: &Pane, workspace: &Workspace, callbacks: &Callbacks) -> Html {
             <div class="key-table" ref={surface.table.node.clone()}>
                 if let Some(view) = main_view.filter(|_| !has_tree) { { main_view_switch(view, &intent) } }
                 if !has_tree { { logs() } }
-                if !has_tree && pane.log_room.is_some() { { reserve_logs(&data.panel_frame.scene) } }
+                if !has_tree && pane.table_room.log_width.is_some() { { reserve_logs(&data.panel_frame.scene) } }
+                if let Some(grid) = &pane.table_room.grid { { reserve_grid(grid, &data.panel_frame.scene) } }
             </div>
             if has_tree && arrangement != Arrangement::Sequence {
                 <div class="tree-tools">{ candidate_buttons(&data.frame.scene, pane.selected_actor(), &intent) }{ main_view_switch(MainView::Tree, &intent) }</div>

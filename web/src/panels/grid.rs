@@ -1,7 +1,7 @@
 //! A table below the stage whose rows are not nodes. Decided cells are solid, and tentative ones
 //! dashed.
 
-use scene::{GridCell, GridPanel, GridRow, Spotlight};
+use scene::{GridCell, GridPanel, GridRow, Panel, Scene, Spotlight};
 use yew::{Html, classes, html};
 
 use crate::spotlight::prominence_class;
@@ -29,6 +29,21 @@ pub(super) fn grid(panel: &GridPanel, label: String, spotlight: &Spotlight) -> H
             </table>
             if let Some(footnote) = &panel.footnote { <p class="grid-remark" title={footnote.clone()}>{ footnote.clone() }</p> }
         </section>
+    }
+}
+
+/// While a lesson hides this table, keeps its room, so that no node moves when it appears.
+pub(crate) fn reserve_grid(panel: &GridPanel, scene: &Scene) -> Html {
+    html! {
+        if !scene.panels.iter().any(|it| matches!(it, Panel::Grid(_))) {
+            <div class={classes!("logs", "grid", "is-reserved", panel.has_bands.then_some("has-bands"))} aria-hidden="true">
+                <table>
+                    <thead><tr class="log-head"><td></td></tr></thead>
+                    <tbody>{ for (0..panel.rows_max).map(|_| html! { <tr><td></td></tr> }) }</tbody>
+                </table>
+                if panel.footnote.is_some() { <p class="grid-remark"></p> }
+            </div>
+        }
     }
 }
 

@@ -35,7 +35,13 @@ impl Simulation {
             panels.extend(copy.scene(Window::default()).panels);
         }
         if let Some(Panel::Grid(grid)) = copy.panels(Window::default()).first() {
-            self.planned_rows = Some(grid.rows.len().max(ROWS_MIN).min(grid.rows_max));
+            let rows = grid.rows.len().max(ROWS_MIN).min(grid.rows_max);
+            self.planned_rows = Some(rows);
+            for panel in &mut panels {
+                if let Panel::Grid(grid) = panel {
+                    grid.rows_max = rows;
+                }
+            }
         }
         Some(panels)
     }
