@@ -132,7 +132,8 @@ for (const [theme, size] of variants(2)) {
 
 test("a link keeps the chosen view, and whether the run stops at pause points", async () => {
   // A run with a question would stop without the option.
-  const page = await election(LED_US, {}, ELECTION.replaceAll(/^ask = /gm, "pause = true\nsay = "));
+  const withoutAnswers = ELECTION.replaceAll(/^(answer|choices|correct|reveal) = .*\n/gm, "");
+  const page = await election(LED_US, {}, withoutAnswers.replaceAll(/^ask = /gm, "pause = true\nsay = "));
   const plain = await api(page).link(true);
   await page.keyboard.press("t");
   await page.keyboard.press("b");
