@@ -52,6 +52,13 @@ impl Sentences {
         self.lines().filter(move |line| weight(line) != Some(Weight::Silent)).map(pattern)
     }
 
+    /// The codes of the notes that can be key events.
+    pub fn key_event_codes(self) -> Vec<&'static str> {
+        let weight = |line: &str| line.split('\t').nth(1).and_then(parse_weight);
+        let lines = self.lines().filter(|line| weight(line) == Some(Weight::KeyEvent));
+        lines.map(pattern).map(code).collect()
+    }
+
     fn lines(self) -> impl Iterator<Item = &'static str> {
         self.files.iter().flat_map(|file| file.lines())
     }

@@ -171,7 +171,11 @@ impl Simulation {
     /// The last key event, action or violation, with its time.
     pub(super) fn latest_event(&self) -> Option<(Micros, Narration)> {
         let recent = self.events.newest_first().filter(|logged| logged.at <= self.at);
+        // Every frame calls this, and most notes are routine, so their sentences are not built.
+        let codes = self.system.spec().sentences.key_event_codes();
+        let is_routine = |note| !codes.contains(&self.system.note(self.config(), note).code);
         recent.take(400).find_map(|logged| match &logged.kind {
+            EventKind::Note(_, note) if is_routine(note) => None,
             EventKind::Note(node, note) => {
                 let event = note_text(self.world(), *node, note);
                 (event.weight == Weight::KeyEvent).then(|| {
