@@ -31,7 +31,6 @@ pub(crate) struct Options {
 /// The explanation of one moment.
 struct Answer {
     at_us: u64,
-
     /// None if the event is not a violation, a stall or a change of leader.
     tested: Option<(CauseTest, Causes)>,
     steps: Explanation,
@@ -92,7 +91,6 @@ impl Answer {
         Self {
             at_us: now.at_us,
             waiting: stalled.filter_map(|actor| simulation.waiting(actor.id)).collect(),
-
             tested,
             steps,
         }

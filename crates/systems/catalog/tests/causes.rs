@@ -1,7 +1,5 @@
 //! The tested causes of violations, stalls and changes of leader.
 
-use std::rc::Rc;
-
 use playback::{
     CauseKind, CauseTest, Causes, Necessity, Refused, Seek, Simulation, StopReason, TargetEvent,
 };
@@ -77,6 +75,10 @@ fn removing_any_finding_removes_violation() {
     });
 }
 
+fn is_fault(record: &StepRecord, fault: &str) -> bool {
+    matches!(&record.input, StepInput::Fault { command, .. } if command == fault)
+}
+
 #[test]
 fn harmless_fault_is_not_named() {
     const LOSS: &str = "loss 1";
@@ -89,13 +91,19 @@ fn harmless_fault_is_not_named() {
             let mut run = run.clone();
             run.script.insert(0, Action::new(Trigger::At(0), fault, ""));
             let mut sim = at_violation(&run, run.until_us)?;
-let is_fault = |it: &&Rc<StepRecord>| matches!(&it.input, StepInput::Fault { command, .. } if command == fault);
-let step = sim.0.step_records(1..=100).iter().find(is_fault).expect(fault).step;
-let causes = test_of(&sim).finish();
+            let step = sim
+                .0
+                .step_records(1..=100)
+                .iter()
+                .find(|it| is_fault(it, fault))
+                .expect(fault)
+                .step;
+            let causes = test_of(&sim).finish();
             tried += 1;
             // A lost message can really do the work of a command, by moving a client to another server.
-let findings = causes.findings.iter().filter(|it| *fault != LOSS || it.causes.len() == 1);
-let is_named = findings.flat_map(|it| &it.causes).any(|it| it.step == Some(step));
+            let findings =
+                causes.findings.iter().filter(|it| *fault != LOSS || it.causes.len() == 1);
+            let is_named = findings.flat_map(|it| &it.causes).any(|it| it.step == Some(step));
             is_named.then(|| format!("“{fault}” is named"))
         });
         let mut failures: Vec<_> = named.collect();

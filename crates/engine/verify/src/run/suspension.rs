@@ -1,4 +1,4 @@
-//! Suspends the script of a run: its faults and captions are left out, and its clients go on.
+//! Suspends the script of a run: its faults and captions are left out, and its clients continue.
 //!
 //! The condition of a request may never hold once the run has left its script. So each request is
 //! sent at the time at which the script would have sent it, which a copy of the run finds out.
