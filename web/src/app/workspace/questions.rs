@@ -169,6 +169,8 @@ impl Workspace {
             fx.invalidate(Derived::Panels);
         } else if is_forward && has_failed && self.deck.is_some() {
             self.handle_in_deck(Action::NextSlide, fx);
+        } else if is_forward && self.is_checking_task() {
+            // A second press of the clicker must not replace the check by playback.
         } else if is_forward && self.question_action() == Some(Action::CheckTask) {
             self.check_task(fx);
         } else {
@@ -197,6 +199,11 @@ impl Workspace {
         if let Some(Task { goal, deadline_us, .. }) = self.paused_task(TaskState::Open) {
             self.session.seek(Seek::Until(TargetEvent::Action(goal), deadline_us), fx);
         }
+    }
+
+    fn is_checking_task(&self) -> bool {
+        let seek = self.session.player.pending_seek.as_ref();
+        seek.is_some_and(|it| matches!(it.target, Seek::Until(TargetEvent::Action(_), _)))
     }
 
     /// Returns to the start of the task, without the reader's changes.

@@ -1,5 +1,7 @@
 //! Tests of choices, answers and the verdict on a task.
 
+use std::cell::Cell;
+
 use playback::Seek;
 use run_format::{Intervention, SavedRun, file, link};
 
@@ -168,4 +170,17 @@ fn playback_stops_at_deadline() {
     }
     assert_eq!(workspace.session.at_us(), 3_000_000);
     assert_eq!(verdict_kind(&mut workspace), Some(VerdictKind::NotSolved));
+}
+
+#[test]
+fn second_press_does_not_interrupt_check() {
+    thread_local!(static NOW_MS: Cell<f64> = const { Cell::new(0.0) });
+    let mut workspace = workspace("#deck=raft&slide=task-leader-returns&pause=1");
+    let fx = &mut Effects::default();
+    // Every slice of the seek uses up the time of a frame.
+    workspace.session.player.clock = || NOW_MS.replace(NOW_MS.get() + 1_000.0);
+    workspace.check_task(fx);
+    assert!(workspace.session.player.pending_seek.is_some());
+    assert!(workspace.handle_in_question(Action::NextPausePoint, fx));
+    assert!(workspace.session.player.pending_seek.is_some());
 }
