@@ -86,6 +86,8 @@ fn harmless_fault_is_not_named() {
         // These shift the timing of the whole run, which the scenario may not survive.
         let server = sim.nodes(Group::Server).pop().unwrap().name;
         let faults = [format!("cpu {server} 1"), format!("drift {server} 1"), LOSS.to_owned()];
+        // Here a lost message does the work of a command: it moves a client to another server.
+        let loss_moves_client = ["no-trunc", "counter-only"].map(scenario).contains(run);
         let mut tried = 0;
         let named = faults.iter().filter_map(|fault| {
             let mut run = run.clone();
@@ -100,9 +102,8 @@ fn harmless_fault_is_not_named() {
                 .step;
             let causes = test_of(&sim).finish();
             tried += 1;
-            // A lost message can really do the work of a command, by moving a client to another server.
-            let findings =
-                causes.findings.iter().filter(|it| *fault != LOSS || it.causes.len() == 1);
+            let is_exempt = *fault == LOSS && loss_moves_client;
+            let findings = causes.findings.iter().filter(|it| !is_exempt || it.causes.len() == 1);
             let is_named = findings.flat_map(|it| &it.causes).any(|it| it.step == Some(step));
             is_named.then(|| format!("“{fault}” is named"))
         });
