@@ -1,0 +1,1 @@
+//! The JavaScript engine as a Wasm module of its own, for the page.

@@ -1,0 +1,1 @@
+//! Runs a user's JavaScript in a sandbox, natively and in WebAssembly.

@@ -1,0 +1,1 @@
+//! A user's node as people see it: its workloads, invariants and pictures.
