@@ -15,6 +15,7 @@ pub mod link;
 pub mod normalize;
 pub mod pair;
 pub mod presentation;
+pub mod program;
 pub mod solution;
 pub mod text;
 mod varint;
@@ -27,6 +28,7 @@ pub use self::check::{ValidationError, validate};
 pub use self::file::FileError;
 pub use self::link::LinkError;
 pub use self::presentation::{Detail, Focus, Presentation};
+pub use self::program::{Program, SourceFile};
 pub use self::solution::Solution;
 
 /// Everything that is needed to reproduce a run.
@@ -48,6 +50,8 @@ pub struct SavedRun {
     pub presentation: Presentation,
     /// The settings that differ from the system's defaults, in the system's order.
     pub config: Vec<Setting>,
+    /// The code of the servers, if a user wrote it.
+    pub program: Option<Program>,
     /// The network between all nodes.
     pub network: Network,
     /// The fsync latency.
@@ -89,6 +93,7 @@ impl SavedRun {
             expect: None,
             presentation: Presentation::default(),
             config: Vec::new(),
+            program: None,
             network,
             fsync: Delay::Uniform { min_us: 1_000, max_us: 2_000 },
             seed: 1,

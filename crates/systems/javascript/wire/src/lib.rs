@@ -1,0 +1,176 @@
+//! The requests to the JavaScript engine, and its responses.
+//!
+//! In the page the engine is a Wasm module of its own, so both cross the boundary as JSON text. A
+//! *context* is one running copy of a program: one node, from its start to its crash.
+
+use serde::{Deserialize, Serialize};
+
+/// Sends a [`Request`] to an engine, and returns its [`Response`]. Both are JSON.
+pub type Execute = fn(&str) -> String;
+
+/// The JSON text of one value.
+pub type Json = String;
+
+/// A request to the engine.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Request {
+    /// Creates a context, runs the main file in it, and starts the node.
+    Start {
+        /// A number that identifies the context from now on.
+        context: u32,
+        /// The node's clocks.
+        now: Clocks,
+        /// The program, and the node that it is.
+        boot: Boot,
+    },
+    /// Gives one input to a context.
+    Step {
+        /// The context.
+        context: u32,
+        /// The node's clocks.
+        now: Clocks,
+        /// The input.
+        input: Input,
+    },
+    /// Frees a context.
+    Drop {
+        /// The context.
+        context: u32,
+    },
+}
+
+/// Everything that a node starts with.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Boot {
+    /// The name and text of each file. The first is the main file.
+    pub files: Vec<(String, String)>,
+    /// The node's name: `s1`.
+    pub id: String,
+    /// The names of all servers, including this one.
+    pub all: Vec<String>,
+    /// The seed of its random numbers.
+    pub seed: u64,
+    /// The keys and values on its disk.
+    pub disk: Vec<(String, Json)>,
+}
+
+/// The readings of a node's clocks.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+pub struct Clocks {
+    /// The monotonic clock.
+    pub monotonic_us: u64,
+    /// The wall clock.
+    pub wall_us: u64,
+}
+
+/// An input of a running node.
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+pub enum Input {
+    /// A message from a server, or a request from a client, whose name starts with `c`.
+    Message {
+        /// The sender.
+        src: String,
+        /// The body, a JSON object.
+        body: Json,
+    },
+    /// The timer with this name has expired.
+    Timer(String),
+}
+
+/// The engine's response to a request.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Response {
+    /// The code has returned, with these effects in order.
+    Done(Vec<Effect>),
+    /// The code has failed after these effects, and its context is gone.
+    Failed(Vec<Effect>, Failure),
+    /// The context does not exist, because the engine has been restarted.
+    UnknownContext,
+}
+
+/// Something that the code did.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Effect {
+    /// It reads Maelstrom's messages from standard input, so it does not expect to be restarted.
+    UsesMaelstrom,
+    /// It sent a message to a server or a client. The message waits for the preceding `Sync`.
+    Send {
+        /// The receiver.
+        dest: String,
+        /// The body, a JSON object with a `type`.
+        body: Json,
+        /// The line that sent it.
+        location: Option<Location>,
+    },
+    /// It set a timer, which replaces any other of that name.
+    SetTimer {
+        /// The name. [`CALLBACK_TIMER`] stands for the next `setTimeout` or `setInterval`.
+        name: String,
+        /// The shortest duration.
+        min_us: u64,
+        /// The longest duration.
+        max_us: u64,
+    },
+    /// It cancelled the timer with this name.
+    ClearTimer(String),
+    /// It changed a key on its disk.
+    Write(String, Change),
+    /// It asked for all its writes to become durable.
+    Sync,
+    /// One of the values that it reports has changed.
+    Report(String, Change),
+    /// It printed a line on its console.
+    Print(String),
+}
+
+/// The name of the timer that runs the earliest callback of `setTimeout` and `setInterval`.
+pub const CALLBACK_TIMER: &str = "setTimeout";
+
+/// A change of a value. That of an array is relative, so that a growing log takes linear space.
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+pub enum Change {
+    /// The value is now this, which is not an array.
+    Set(Json),
+    /// The value is now an array.
+    Splice {
+        /// The number of elements that it keeps from the previous value.
+        keep: u32,
+        /// The elements that follow them.
+        append: Vec<Json>,
+    },
+    /// The key no longer has a value.
+    Remove,
+}
+
+/// A line of a program.
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+pub struct Location {
+    /// The name of the file.
+    pub file: String,
+    /// The line, from 1.
+    pub line: u32,
+}
+
+/// Why the code has stopped.
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+pub struct Failure {
+    /// The kind of cause.
+    pub kind: FailureKind,
+    /// The cause for the user, without the node, the line or a full stop.
+    pub message: String,
+    /// The line, if it is known.
+    pub location: Option<Location>,
+}
+
+/// The kind of a [`Failure`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+pub enum FailureKind {
+    /// A file is not valid JavaScript.
+    Syntax,
+    /// An exception was not caught, or an interface was misused or is not supported.
+    Exception,
+    /// A limit on counted work was reached. This is reproducible.
+    Limit,
+    /// The limit on memory or real time was reached, which may differ between machines.
+    Backstop,
+}
