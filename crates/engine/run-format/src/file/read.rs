@@ -11,7 +11,7 @@ use std::str::FromStr;
 
 use toml::de::{DeTable, DeValue};
 
-pub(crate) use self::fields::Fields;
+pub use self::fields::Fields;
 use crate::alias::{standard_invariant, stored_condition, stored_key};
 use crate::check::{ACTIONS_MAX, RunField, clean_text, collapse_spaces, validate};
 use crate::duration::parse_us;
@@ -131,6 +131,18 @@ fn read_run(root: &Fields<'_>, names: &[&'static str]) -> Result<SavedRun, FileE
     run.source = root.string("source")?.map(clean_text).unwrap_or_default();
     run.expect = read_expect(root)?;
     run.presentation = read_presentation(root)?;
+    read_setup_and_script(root, &mut run)?;
+    let interventions = root.tables("intervention")?;
+    run.interventions = interventions.iter().map(read_intervention).collect::<Result<_, _>>()?;
+    run.suspension = root.table("suspension")?.as_ref().map(read_suspension).transpose()?;
+    run.digests = root.tables("landmark")?.iter().map(read_digest).collect::<Result<_, _>>()?;
+    run.position = root.table("moment")?.as_ref().map(read_position).transpose()?;
+    Ok(run)
+}
+
+/// Reads `seed`, `clock`, `until`, `fsync`, `network`, `config` and `action` into a run. The
+/// settings and the script are replaced; any other field that is absent keeps its value.
+pub fn read_setup_and_script(root: &Fields<'_>, run: &mut SavedRun) -> Result<(), FileError> {
     run.seed = root.integer("seed")?.unwrap_or(run.seed);
     run.clock = read_clock(root)?.unwrap_or(run.clock);
     run.until_us = read_until(root)?.unwrap_or(run.until_us);
@@ -143,12 +155,7 @@ fn read_run(root: &Fields<'_>, names: &[&'static str]) -> Result<SavedRun, FileE
     }
     run.config = read_config(root)?;
     run.script = root.tables("action")?.iter().map(read_action).collect::<Result<_, _>>()?;
-    let interventions = root.tables("intervention")?;
-    run.interventions = interventions.iter().map(read_intervention).collect::<Result<_, _>>()?;
-    run.suspension = root.table("suspension")?.as_ref().map(read_suspension).transpose()?;
-    run.digests = root.tables("landmark")?.iter().map(read_digest).collect::<Result<_, _>>()?;
-    run.position = root.table("moment")?.as_ref().map(read_position).transpose()?;
-    Ok(run)
+    Ok(())
 }
 
 /// Reads `system`, or its stored form `lab`. A file may have both if they agree.
@@ -342,7 +349,7 @@ fn read_position(position: &Fields<'_>) -> Result<SavedPosition, FileError> {
 
 impl Fields<'_> {
     /// The line of a field of the run, or of the nearest enclosing table that the file has.
-    fn line_of(&self, field: RunField) -> usize {
+    pub fn line_of(&self, field: RunField) -> usize {
         match field {
             RunField::System => self.line(if self.has("system") { "system" } else { "lab" }),
             RunField::Title => self.line("title"),
@@ -381,7 +388,8 @@ impl Fields<'_> {
     }
 }
 
-pub(crate) fn syntax_error(text: &str, error: &toml::de::Error) -> FileError {
+/// The error for text that is not TOML.
+pub fn syntax_error(text: &str, error: &toml::de::Error) -> FileError {
     let offset = error.span().map_or(0, |span| span.start);
     let message: String = clean_text(error.message()).chars().take(200).collect();
     invalid(fields::line_at(text, offset), format_args!("invalid TOML: {message}"))

@@ -7,7 +7,7 @@ use toml::de::DeTable;
 use crate::text::normalize_newlines;
 
 /// Restores mangled text to TOML. Valid TOML is unchanged, and line numbers are preserved.
-pub(crate) fn repair(text: &str) -> Cow<'_, str> {
+pub fn repair(text: &str) -> Cow<'_, str> {
     let text = normalize_newlines(text);
     if DeTable::parse(&text).is_ok() {
         return text;

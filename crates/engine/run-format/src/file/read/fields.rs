@@ -9,7 +9,9 @@ use super::{FileError, invalid};
 use crate::check::clean_text;
 use crate::duration::parse_us;
 
-pub(crate) struct Fields<'t> {
+/// One table of a TOML file. Names match in any letter case, and an absent field is `None`.
+#[derive(Debug)]
+pub struct Fields<'t> {
     text: &'t str,
     offset: usize,
     table: &'t DeTable<'t>,
@@ -21,12 +23,13 @@ pub(crate) fn line_at(text: &str, offset: usize) -> usize {
 }
 
 impl<'t> Fields<'t> {
-    pub(crate) fn new(text: &'t str, offset: usize, table: &'t DeTable<'t>) -> Self {
+    /// The table that starts at this byte offset of the text.
+    pub fn new(text: &'t str, offset: usize, table: &'t DeTable<'t>) -> Self {
         Self { text, offset, table }
     }
 
     /// Rejects unknown and duplicate fields, ignoring letter case.
-    pub(crate) fn deny_unknown(&self, names: &[&'static str]) -> Result<(), FileError> {
+    pub fn deny_unknown(&self, names: &[&'static str]) -> Result<(), FileError> {
         let mut seen: Vec<&str> = Vec::new();
         let mut keys: Vec<_> = self.table.keys().collect();
         keys.sort_unstable_by_key(|key| key.span().start);
@@ -47,7 +50,8 @@ impl<'t> Fields<'t> {
         Ok(())
     }
 
-    pub(crate) fn has(&self, name: &str) -> bool {
+    /// Whether the table has this field.
+    pub fn has(&self, name: &str) -> bool {
         self.entry(name).is_some()
     }
 
@@ -57,7 +61,8 @@ impl<'t> Fields<'t> {
         fields.into_iter().map(|(key, value)| (key.get_ref().as_ref(), value.get_ref())).collect()
     }
 
-    pub(crate) fn string(&self, name: &str) -> Result<Option<&'t str>, FileError> {
+    /// A quoted string.
+    pub fn string(&self, name: &str) -> Result<Option<&'t str>, FileError> {
         match self.value(name) {
             None => Ok(None),
             Some(DeValue::String(string)) => Ok(Some(string.as_ref())),
@@ -66,7 +71,7 @@ impl<'t> Fields<'t> {
     }
 
     /// An array of strings; empty if the field is absent.
-    pub(crate) fn strings(&self, name: &str) -> Result<Vec<&'t str>, FileError> {
+    pub fn strings(&self, name: &str) -> Result<Vec<&'t str>, FileError> {
         let type_error = || self.wrong_type(name, "an array of quoted strings");
         let text =
             |item: &'t toml::Spanned<DeValue<'t>>| item.get_ref().as_str().ok_or_else(type_error);
@@ -77,7 +82,8 @@ impl<'t> Fields<'t> {
         }
     }
 
-    pub(crate) fn boolean(&self, name: &str) -> Result<Option<bool>, FileError> {
+    /// `true` or `false`.
+    pub fn boolean(&self, name: &str) -> Result<Option<bool>, FileError> {
         let type_error = || self.wrong_type(name, "true or false");
         match self.value(name) {
             None => Ok(None),
@@ -89,7 +95,8 @@ impl<'t> Fields<'t> {
         }
     }
 
-    pub(crate) fn integer(&self, name: &str) -> Result<Option<u64>, FileError> {
+    /// A non-negative whole number.
+    pub fn integer(&self, name: &str) -> Result<Option<u64>, FileError> {
         let type_error = || self.wrong_type(name, "a non-negative whole number");
         match self.value(name) {
             None => Ok(None),
@@ -100,17 +107,15 @@ impl<'t> Fields<'t> {
     }
 
     /// An integer that must fit into `T`.
-    pub(crate) fn narrow_integer<T: TryFrom<u64>>(
-        &self,
-        name: &str,
-    ) -> Result<Option<T>, FileError> {
+    pub fn narrow_integer<T: TryFrom<u64>>(&self, name: &str) -> Result<Option<T>, FileError> {
         let narrow = |number| {
             T::try_from(number).map_err(|_| self.wrong_type(name, "a smaller whole number"))
         };
         self.integer(name)?.map(narrow).transpose()
     }
 
-    pub(crate) fn duration(&self, name: &str) -> Result<Option<u64>, FileError> {
+    /// A duration, in microseconds.
+    pub fn duration(&self, name: &str) -> Result<Option<u64>, FileError> {
         let error = |cause| self.error(name, cause);
         self.duration_text(name)?.map(|text| parse_us(text.trim()).map_err(error)).transpose()
     }
@@ -134,7 +139,8 @@ impl<'t> Fields<'t> {
         digest.ok_or_else(|| self.wrong_type(name, "four hexadecimal digits in quotes"))
     }
 
-    pub(crate) fn table(&self, name: &str) -> Result<Option<Self>, FileError> {
+    /// A nested table.
+    pub fn table(&self, name: &str) -> Result<Option<Self>, FileError> {
         match self.value(name) {
             None => Ok(None),
             Some(DeValue::Table(table)) => {
@@ -144,7 +150,8 @@ impl<'t> Fields<'t> {
         }
     }
 
-    pub(crate) fn tables(&self, name: &str) -> Result<Vec<Self>, FileError> {
+    /// An array of tables; empty if the field is absent.
+    pub fn tables(&self, name: &str) -> Result<Vec<Self>, FileError> {
         let type_error = || self.wrong_type(name, "an array of tables");
         let items = match self.value(name) {
             None => return Ok(Vec::new()),
@@ -158,24 +165,28 @@ impl<'t> Fields<'t> {
         items.iter().map(table).collect()
     }
 
-    pub(crate) fn missing(&self, name: &'static str) -> FileError {
+    /// The error for a required field that is absent.
+    pub fn missing(&self, name: &'static str) -> FileError {
         self.error(name, format!("missing field `{name}`"))
     }
 
-    pub(crate) fn wrong_type(&self, name: &str, expected: &'static str) -> FileError {
+    /// The error for a field whose value is not what is `expected`.
+    pub fn wrong_type(&self, name: &str, expected: &'static str) -> FileError {
         self.error(name, format!("`{}` must be {expected}", abbreviate(name)))
     }
 
-    pub(crate) fn unsupported_format(&self, name: &str, n: u64) -> FileError {
+    /// The error for a file of format `n`.
+    pub fn unsupported_format(&self, name: &str, n: u64) -> FileError {
         self.error(name, format!("unsupported format {n}; this version of Synod reads format 1"))
     }
 
-    pub(crate) fn error(&self, name: &str, message: impl Display) -> FileError {
+    /// An error at the line of a field.
+    pub fn error(&self, name: &str, message: impl Display) -> FileError {
         invalid(self.line(name), message)
     }
 
     /// The line of a field, or of the table if the field is absent.
-    pub(crate) fn line(&self, name: &str) -> usize {
+    pub fn line(&self, name: &str) -> usize {
         line_at(self.text, self.offset_of(name))
     }
 
@@ -187,7 +198,8 @@ impl<'t> Fields<'t> {
         table.or_else(item).map_or_else(|| self.line(list), |table| table.line(name))
     }
 
-    pub(crate) fn line_of_item(&self, list: &str, index: usize) -> usize {
+    /// The line of an element of an array.
+    pub fn line_of_item(&self, list: &str, index: usize) -> usize {
         let items = self.value(list).and_then(DeValue::as_array);
         let item = items.and_then(|items| items.get(index));
         item.map_or_else(|| self.line(list), |item| line_at(self.text, item.span().start))
