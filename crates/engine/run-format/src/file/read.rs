@@ -131,7 +131,7 @@ fn read_run(root: &Fields<'_>, names: &[&'static str]) -> Result<SavedRun, FileE
     run.source = root.string("source")?.map(clean_text).unwrap_or_default();
     run.expect = read_expect(root)?;
     run.presentation = read_presentation(root)?;
-    read_setup_and_script(root, &mut run)?;
+    read_setup_and_script(root, &[], &mut run)?;
     let interventions = root.tables("intervention")?;
     run.interventions = interventions.iter().map(read_intervention).collect::<Result<_, _>>()?;
     run.suspension = root.table("suspension")?.as_ref().map(read_suspension).transpose()?;
@@ -141,8 +141,13 @@ fn read_run(root: &Fields<'_>, names: &[&'static str]) -> Result<SavedRun, FileE
 }
 
 /// Reads `seed`, `clock`, `until`, `fsync`, `network`, `config` and `action` into a run. The
-/// settings and the script are replaced; any other field that is absent keeps its value.
-pub fn read_setup_and_script(root: &Fields<'_>, run: &mut SavedRun) -> Result<(), FileError> {
+/// settings and the script are replaced; any other field that is absent keeps its value. An
+/// action may also have the fields in `extra`, which the caller reads.
+pub fn read_setup_and_script(
+    root: &Fields<'_>,
+    extra: &[&'static str],
+    run: &mut SavedRun,
+) -> Result<(), FileError> {
     run.seed = root.integer("seed")?.unwrap_or(run.seed);
     run.clock = read_clock(root)?.unwrap_or(run.clock);
     run.until_us = read_until(root)?.unwrap_or(run.until_us);
@@ -154,7 +159,8 @@ pub fn read_setup_and_script(root: &Fields<'_>, run: &mut SavedRun) -> Result<()
             network.narrow_integer("loss")?.unwrap_or(run.network.loss_permille);
     }
     run.config = read_config(root)?;
-    run.script = root.tables("action")?.iter().map(read_action).collect::<Result<_, _>>()?;
+    run.script =
+        root.tables("action")?.iter().map(|it| read_action(it, extra)).collect::<Result<_, _>>()?;
     Ok(())
 }
 
@@ -230,11 +236,12 @@ pub(crate) fn setting_text(value: &DeValue<'_>) -> Option<String> {
     }
 }
 
-fn read_action(action: &Fields<'_>) -> Result<Action, FileError> {
-    action.deny_unknown(&[
+fn read_action(action: &Fields<'_>, extra: &[&'static str]) -> Result<Action, FileError> {
+    let names = [
         "at", "when", "do", "say", "pause", "beat", "ask", "answer", "choices", "correct", "hint",
         "reveal", "focus", "hide",
-    ])?;
+    ];
+    action.deny_unknown(&[&names[..], extra].concat())?;
     let trigger = match (action.duration("at")?, action.string("when")?) {
         (Some(us), None) => Trigger::At(us),
         (None, Some(condition)) => {
