@@ -134,5 +134,7 @@ pub(super) fn parse(text: &str) -> Result<(SavedRun, Origin), LoadError> {
 /// Parses the text of a file, which may hold a link.
 pub(crate) fn parse_file(text: &str) -> Result<SavedRun, ReadError> {
     let saved = catalog::read_run(text)?;
-    if link::is_too_large(&saved) { Err(TOO_LARGE.to_owned().into()) } else { Ok(saved) }
+    // Code has a limit of its own, and a file is how it travels when a link is too short.
+    let without_code = SavedRun { program: None, ..saved.clone() };
+    if link::is_too_large(&without_code) { Err(TOO_LARGE.to_owned().into()) } else { Ok(saved) }
 }

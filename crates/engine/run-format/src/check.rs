@@ -8,7 +8,9 @@ use std::fmt;
 use sim::delay::{Delay, DelayError};
 
 use super::solution::{ANSWER_MAX, CHOICE_MAX, CHOICES_MAX, CHOICES_MIN};
-use super::{Action, Expect, Intervention, RecordedDigest, SavedRun, Setting, Suspension, Trigger};
+use super::{
+    Action, Expect, Intervention, Program, RecordedDigest, SavedRun, Setting, Suspension, Trigger,
+};
 
 /// The maximum length of a title, in characters.
 pub const TITLE_MAX: usize = 80;
@@ -61,6 +63,12 @@ pub enum RunField {
     SettingKey(usize),
     /// The value of a setting.
     SettingValue(usize),
+    /// The files of the program as a whole.
+    Program,
+    /// The name of a file of the program.
+    FileName(usize),
+    /// The exercise step of the program.
+    Step,
     /// The network latency.
     NetworkDelay,
     /// The message loss rate.
@@ -124,11 +132,15 @@ pub enum Problem {
         /// The maximum number.
         max: usize,
     },
+    /// More code than [`Program::BYTES_MAX`]. The number is its size in bytes.
+    TooMuchCode(usize),
+    /// The name of a file is not a path within the folder of the main file.
+    NotRelativePath,
     /// Characters that are invisible, or that reverse the direction of the text.
     Unprintable,
     /// White space that is not a single space between two words, or any at all in a name.
     Spaces,
-    /// A setting or a choice appears twice.
+    /// A setting, a choice or a file appears twice.
     Duplicate,
     /// A rate above 1000 per mille.
     TooHigh,
@@ -163,6 +175,7 @@ pub fn validate(run: &SavedRun) -> Result<(), ValidationError> {
     check_text(RunField::About, &run.about, TEXT_MAX)?;
     check_teaching_fields(run)?;
     check_settings(&run.config)?;
+    run.program.iter().try_for_each(check_program)?;
     check_delay(RunField::NetworkDelay, run.network.delay)?;
     RunField::Loss.require(run.network.loss_permille <= 1_000, Problem::TooHigh)?;
     check_delay(RunField::Fsync, run.fsync)?;
@@ -239,6 +252,23 @@ fn check_settings(settings: &[Setting]) -> Result<(), ValidationError> {
         check_identifier_text(RunField::SettingValue(index), &setting.value)?;
     }
     Ok(())
+}
+
+/// The text of a file may hold any character.
+pub(super) fn check_program(program: &Program) -> Result<(), ValidationError> {
+    let (files, bytes) = (&program.files, program.bytes());
+    RunField::Program.require(!files.is_empty(), Problem::Empty)?;
+    check_count(RunField::Program, files.len(), Program::FILES_MAX)?;
+    RunField::Program.require(bytes <= Program::BYTES_MAX, Problem::TooMuchCode(bytes))?;
+    for (index, file) in files.iter().enumerate() {
+        let (field, name) = (RunField::FileName(index), &file.name);
+        field.require(!name.is_empty(), Problem::Empty)?;
+        check_text(field, name, Program::NAME_MAX)?;
+        let is_entry = |part: &str| !(matches!(part, "" | "." | "..") || part.contains('\\'));
+        field.require(name.split('/').all(is_entry), Problem::NotRelativePath)?;
+        field.require(files[..index].iter().all(|it| it.name != *name), Problem::Duplicate)?;
+    }
+    check_text(RunField::Step, &program.step, Program::NAME_MAX)
 }
 
 fn check_action(index: usize, action: &Action) -> Result<(), ValidationError> {
@@ -394,6 +424,9 @@ impl fmt::Display for RunField {
             Self::Settings => f.write_str("settings"),
             Self::SettingKey(index) => write!(f, "name of setting {}", index + 1),
             Self::SettingValue(index) => write!(f, "value of setting {}", index + 1),
+            Self::Program => f.write_str("program"),
+            Self::FileName(index) => write!(f, "name of file {}", index + 1),
+            Self::Step => f.write_str("step"),
             Self::NetworkDelay => f.write_str("network delay"),
             Self::Loss => f.write_str("network loss"),
             Self::Fsync => f.write_str("fsync"),
@@ -427,6 +460,13 @@ impl fmt::Display for Problem {
                 write!(f, "has {length} characters; enter at most {max}")
             }
             Self::TooMany { count, max } => write!(f, "{count} entries; the maximum is {max}"),
+            Self::TooMuchCode(bytes) => {
+                let (size, max) = (bytes.div_ceil(1_024), Program::BYTES_MAX / 1_024);
+                write!(f, "has {size} KiB of code; the maximum is {max} KiB")
+            }
+            Self::NotRelativePath => {
+                f.write_str("must be a path within the program's folder, such as lib/log.js")
+            }
             Self::Unprintable => f.write_str("contains unprintable characters; remove them"),
             Self::Spaces => f.write_str("contains extra spaces; remove them"),
             Self::Duplicate => f.write_str("appears twice; remove one"),

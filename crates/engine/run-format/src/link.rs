@@ -4,8 +4,10 @@
 //! (postcard, `body.rs`) and a CRC-32 over flag and body. A run with questions, a source, pause
 //! points or an expectation uses version 2, `#s=2.`: its body ends with these fields, and
 //! its flags are 2 and 3, so that the checksum covers the version too. Version 3, with the flags 6
-//! and 7, appends `focus` and `hide` (`presentation.rs`), and then any answers (`solutions.rs`).
-//! Every run uses the first version that can hold it.
+//! and 7, appends `focus` and `hide` (`presentation.rs`), and then any answers (`solutions.rs`),
+//! suspension (`suspension.rs`) and code (`program.rs`). Every run uses the first version that can
+//! hold it.
+//!
 //! The length distinguishes a truncated link from a corrupted one, and the number before the dot
 //! identifies a newer version. Nothing is silently replaced, and every limit is checked before
 //! memory is allocated.
@@ -15,6 +17,7 @@
 mod body;
 mod extract;
 mod presentation;
+mod program;
 mod solutions;
 mod suspension;
 mod teaching_fields;
@@ -84,6 +87,29 @@ fn terminated(link: String) -> String {
 /// Whether the body of this run exceeds [`BODY_MAX`].
 pub fn is_too_large(run: &SavedRun) -> bool {
     BODY_MAX < body::to_bytes(run).1.len()
+}
+
+/// Whether a link can hold a run.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Fit {
+    /// It can.
+    Fits,
+    /// It could without the code. A file can hold both.
+    CodeTooLong,
+    /// The rest of the run is too long already.
+    RunTooLong,
+}
+
+/// Whether the link to a valid run is within [`LINK_MAX`] and [`BODY_MAX`].
+pub fn fit(run: &SavedRun) -> Fit {
+    let fits = |run: &SavedRun| !is_too_large(run) && encode(run).len() <= LINK_MAX;
+    if fits(run) {
+        Fit::Fits
+    } else if run.program.is_some() && fits(&SavedRun { program: None, ..run.clone() }) {
+        Fit::CodeTooLong
+    } else {
+        Fit::RunTooLong
+    }
 }
 
 fn fragment(version: Version, compression: u8, body: &[u8]) -> String {

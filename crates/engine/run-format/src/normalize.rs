@@ -13,7 +13,8 @@ const TEXT_SETTINGS: [&str; 2] = ["services", "metadata"];
 /// Represents a line break in an action, because links and input fields hold a single line.
 pub const LINE_BREAK: char = '⏎';
 
-/// Normalises the system name, settings, conditions and commands of a run. Prose is unchanged.
+/// Normalises the system name, settings, conditions and commands of a run, and the line endings of
+/// its code. Prose is unchanged.
 pub fn run(input: &SavedRun) -> SavedRun {
     let mut run = input.clone();
     run.system = run.system.to_lowercase();
@@ -31,6 +32,9 @@ pub fn run(input: &SavedRun) -> SavedRun {
     }
     for intervention in &mut run.interventions {
         intervention.command = action(&intervention.command);
+    }
+    if let Some(program) = &mut run.program {
+        program.normalize();
     }
     run
 }

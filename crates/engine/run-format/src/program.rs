@@ -1,5 +1,8 @@
 //! The source code of a user's node, which a run carries with it.
 
+use crate::check::{ValidationError, check_program};
+use crate::text::{BOM, normalize_newlines};
+
 /// The code that the servers of a run execute.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Program {
@@ -21,10 +24,34 @@ pub struct SourceFile {
 impl Program {
     /// The name of a main file that has no other.
     pub const MAIN: &str = "node.js";
+    /// The maximum number of files.
+    pub const FILES_MAX: usize = 32;
+    /// The maximum length of a file's name, and of the id of a step, in characters.
+    pub const NAME_MAX: usize = 100;
+    /// The maximum size of all files together, in bytes.
+    pub const BYTES_MAX: usize = 128 << 10;
 
     /// A program of one file, for no exercise.
     pub fn new(text: &str) -> Self {
         let main = SourceFile { name: Self::MAIN.to_owned(), text: text.to_owned() };
         Self { files: vec![main], step: String::new() }
+    }
+
+    /// The size of all files together, in bytes.
+    pub fn bytes(&self) -> usize {
+        self.files.iter().map(|file| file.text.len()).sum()
+    }
+
+    /// Checks the limits and the names, as [`validate`](crate::validate) does for a whole run.
+    pub fn validate(&self) -> Result<(), ValidationError> {
+        check_program(self)
+    }
+
+    /// Removes byte order marks and makes `\n` the line ending, so that a run does not depend on
+    /// the editor that saved its code.
+    pub fn normalize(&mut self) {
+        for file in &mut self.files {
+            file.text = normalize_newlines(file.text.trim_start_matches(BOM)).into_owned();
+        }
     }
 }

@@ -93,6 +93,22 @@ fn interventions() -> impl Strategy<Value = Vec<Intervention>> {
     })
 }
 
+/// Any text, with many of the characters and lines that mean something in TOML.
+fn code() -> impl Strategy<Value = String> {
+    let lines = r#"('|'''|"|"""|\\|\n|\r|\t|\[with\]|\n\[\[slide\]\]\n|text = |a| ){0,24}"#;
+    proptest::prop_oneof![lines, "(?s).{0,40}"]
+}
+
+fn program() -> impl Strategy<Value = synod_run_format::Program> {
+    (vec(code(), 1..4), "[a-z-]{0,12}").prop_map(|(texts, step)| {
+        let file = |(index, text): (usize, String)| synod_run_format::SourceFile {
+            name: format!("lib/{index}.js"),
+            text,
+        };
+        synod_run_format::Program { files: texts.into_iter().enumerate().map(file).collect(), step }
+    })
+}
+
 prop_compose! {
     fn runs()(
         (system, title, about) in ("[a-z]{1,12}", text(80), text(200)),
@@ -103,6 +119,7 @@ prop_compose! {
         digests in vec(any::<u16>(), 0..8),
         position in option::of((time_us(), any::<u32>(), any::<u16>())),
         suspension in option::of((time_us(), any::<u32>(), any::<u16>(), vec(time_us(), 0..3))),
+        program in option::of(program()),
     ) -> SavedRun {
         let recorded_digests = (0_u16..).zip(digests).take(interventions.len());
         SavedRun {
@@ -114,6 +131,7 @@ prop_compose! {
             interventions,
             suspension: suspension.map(|(at_us, nth, pause_points, kept_us)| synod_run_format::Suspension { at_us, nth, pause_points, kept_us }),
             presentation: synod_run_format::Presentation::default(),
+            program,
         }
     }
 }

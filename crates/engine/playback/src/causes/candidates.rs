@@ -163,7 +163,9 @@ fn of_network(saved: &SavedRun) -> Vec<Candidate> {
 
 fn config_without(saved: &SavedRun, config: &Config, key: &str) -> Option<Config> {
     let others = saved.config.iter().filter(|it| it.key != key).cloned().collect();
-    Config::read(config.system, &SavedRun { config: others, ..SavedRun::new(&saved.system) }).ok()
+    let program = saved.program.clone();
+    let run = SavedRun { config: others, program, ..SavedRun::new(&saved.system) };
+    Config::read(config.system, &run).ok()
 }
 
 fn value_label(form: &SettingForm) -> String {

@@ -67,10 +67,11 @@ impl Record {
 
     /// The run of a trial. It has no captions, and no action that followed the event.
     pub(super) fn variant(&self, trial: &Trial) -> SavedRun {
-        let SavedRun { system, config, network, fsync, seed, clock, .. } = &self.saved;
+        let SavedRun { system, config, program, network, fsync, seed, clock, .. } = &self.saved;
         let default = SavedRun::new(system);
         let mut run = SavedRun {
             config: config.clone(),
+            program: program.clone(),
             network: *network,
             fsync: *fsync,
             seed: seed.wrapping_add(trial.seed_offset),

@@ -11,7 +11,8 @@ use super::{
 use crate::alias::stored_key;
 use crate::check::{NAME_MAX, TEXT_MAX, TITLE_MAX, clean_text};
 use crate::file::{
-    FILE_MAX, Fields, FileError, read_pair, read_presentation, repair, setting_text, syntax_error,
+    FILE_MAX, Fields, FileError, StringTracker, read_pair, read_presentation, repair, setting_text,
+    syntax_error,
 };
 use crate::{Arrangement, normalize};
 
@@ -46,17 +47,20 @@ pub fn is_deck(text: &str) -> bool {
 
 /// The line on which a slide starts. Lines and slides are numbered from 1.
 pub fn line_of_slide(text: &str, slide: usize) -> Option<usize> {
-    let lines = text.lines().zip(1..);
+    let mut strings = StringTracker::default();
+    let lines = text.lines().zip(1..).filter(|(line, _)| !strings.is_within(line));
     let mut headers = lines.filter(|(line, _)| line_prefixes(line).any(|it| it == "[[slide]]"));
     headers.nth(slide.checked_sub(1)?).map(|(_, number)| number)
 }
 
-/// The prefix of each line, in lower case and without spaces or email quote markers.
+/// The prefix of each line outside strings, in lower case and without spaces or quote markers.
 fn line_prefixes(text: &str) -> impl Iterator<Item = String> {
     let is_noise = |c: &char| c.is_whitespace() || matches!(c, '>' | '\u{feff}');
     let prefix =
         move |line: &str| line.chars().filter(|c| !is_noise(c)).take(9).collect::<String>();
-    text.split(['\n', '\r']).map(move |line| prefix(line).to_lowercase())
+    let mut strings = StringTracker::default();
+    let lines = text.split(['\n', '\r']).filter(move |line| !strings.is_within(line));
+    lines.map(move |line| prefix(line).to_lowercase())
 }
 
 /// Reads a deck. The catalog checks the scenario names and the commands of its runs.

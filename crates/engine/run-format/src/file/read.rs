@@ -6,22 +6,19 @@
 
 mod fields;
 
-use std::fmt;
-use std::str::FromStr;
+use std::{fmt};
+use std::str::{FromStr};
 
 use toml::de::{DeTable, DeValue};
 
 pub use self::fields::Fields;
+use crate::{Action, ClockMode, Expect, Intervention, Program, RecordedDigest, SavedPosition, SavedRun, Setting, Solution, SourceFile, Suspension, Trigger};
 use crate::alias::{standard_invariant, stored_condition, stored_key};
 use crate::check::{ACTIONS_MAX, RunField, clean_text, collapse_spaces, validate};
-use crate::duration::parse_us;
-use crate::file::repair::repair;
+use crate::duration::{parse_us};
+use crate::file::repair::{repair};
 use crate::presentation::{NAMES_MAX, Presentation};
-use crate::solution::{CHOICE_MAX, CHOICES_MAX};
-use crate::{
-    Action, ClockMode, Expect, Intervention, RecordedDigest, SavedPosition, SavedRun, Setting,
-    Solution, Suspension, Trigger,
-};
+use crate::solution::{CHOICES_MAX, CHOICE_MAX};
 
 /// The maximum size of a file, in bytes.
 pub const FILE_MAX: usize = 1 << 20;
@@ -87,7 +84,7 @@ pub fn line_of(text: &str, field: &str) -> usize {
         [RunField::SettingKey, RunField::SettingValue, RunField::Condition, RunField::Action];
     let numbered = (0..ACTIONS_MAX).flat_map(|index| numbered.map(|field| field(index)));
     let interventions = (0..ACTIONS_MAX).map(RunField::Intervention);
-    let unnumbered = [RunField::Expect, RunField::Settings, RunField::System];
+    let unnumbered = [RunField::Expect, RunField::Settings, RunField::Program, RunField::System];
     let mut fields = numbered.chain(interventions).chain(unnumbered);
     fields.find(|candidate| candidate.to_string() == field).map_or(1, |field| root.line_of(field))
 }
@@ -110,6 +107,7 @@ const ROOT: &[&str] = &[
     "fsync",
     "network",
     "config",
+    "program",
     "action",
     "intervention",
     "suspension",
@@ -159,8 +157,7 @@ pub fn read_setup_and_script(
             network.narrow_integer("loss")?.unwrap_or(run.network.loss_permille);
     }
     run.config = read_config(root)?;
-    run.script =
-        root.tables("action")?.iter().map(|it| read_action(it, extra)).collect::<Result<_, _>>()?;
+    run.program = root.table("program")?.as_ref().map(read_program).transpose()?;    run.script = root.tables("action")?.iter().map(|it|read_action(it, extra)).collect::<Result<_, _>>()?;
     Ok(())
 }
 
@@ -236,8 +233,22 @@ pub(crate) fn setting_text(value: &DeValue<'_>) -> Option<String> {
     }
 }
 
-fn read_action(action: &Fields<'_>, extra: &[&'static str]) -> Result<Action, FileError> {
-    let names = [
+fn read_program(program: &Fields<'_>) -> Result<Program, FileError> {
+    program.deny_unknown(&["step", "file"])?;
+    Ok(Program {
+        files: program.tables("file")?.iter().map(read_source_file).collect::<Result<_, _>>()?,
+        step: program.string("step")?.map(clean_text).unwrap_or_default()
+    })
+}
+
+fn read_source_file(file: &Fields<'_>) -> Result<SourceFile, FileError> {
+    file.deny_unknown(&["name", "text"])?;
+    Ok(SourceFile {
+        name: clean_text(file.string("name")?.unwrap_or(Program::MAIN)),
+        text: file.string("text")?.ok_or_else(|| file.missing("text"))?.to_owned()
+    })
+}fn read_action(action: &Fields<'_>, extra: &[&'static str]) -> Result<Action, FileError> {
+    let names =[
         "at", "when", "do", "say", "pause", "beat", "ask", "answer", "choices", "correct", "hint",
         "reveal", "focus", "hide",
     ];
@@ -369,6 +380,12 @@ impl Fields<'_> {
             RunField::SettingKey(index) | RunField::SettingValue(index) => {
                 self.line_of_setting(index)
             }
+            RunField::Program => self.line("program"),
+            RunField::FileName(index) => match self.table("program") {
+                Ok(Some(program)) => program.line_within("file", index, "name"),
+                Ok(None) | Err(_) => self.line("program"),
+            },
+            RunField::Step => self.line_within("program", 0, "step"),
             RunField::NetworkDelay => self.line_within("network", 0, "delay"),
             RunField::Loss => self.line_within("network", 0, "loss"),
             RunField::Fsync => self.line("fsync"),

@@ -1,37 +1,48 @@
 //! Repairs the damage that word processors, chat programs and email do to a file.
 
-use std::borrow::Cow;
+use std::borrow::{Cow};
 
-use toml::de::DeTable;
+use toml::de::{DeTable};
 
-use crate::text::normalize_newlines;
+use crate::text::{normalize_newlines};
+use super::{StringTracker};
 
-/// Restores mangled text to TOML. Valid TOML is unchanged, and line numbers are preserved.
+/// Restores mangled text to TOML. Valid TOML and the lines of a multi-line string are unchanged,
+/// and line numbers are preserved.
 pub fn repair(text: &str) -> Cow<'_, str> {
     let text = normalize_newlines(text);
     if DeTable::parse(&text).is_ok() {
         return text;
     }
-    let text = text.replace(is_unicode_space, " ").replace(is_hidden, "");
-    let lines: Vec<&str> = text.split('\n').collect();
-    let quoted = lines.iter().all(|line| line.is_empty() || line.starts_with('>'));
-    let unquoted = |line: &&'_ str| {
-        let line = if quoted { line.trim_start_matches('>') } else { *line };
-        straighten_quotes(line)
+    let clean = |line: &str| line.replace(is_unicode_space, " ").replace(is_hidden, "");
+    let quoted = text.split('\n').map(clean).all(|line| line.is_empty() || line.starts_with('>'));
+    let mut strings = StringTracker::default();
+    let repaired = |line: &str| {
+        let cleaned = clean(line);
+        match (strings.is_within(&cleaned), quoted) {
+            (true, true) => {
+                let line = line.trim_start_matches('>');
+                line.strip_prefix(' ').unwrap_or(line).to_owned()
+            }
+            (true, false) => line.to_owned(),
+            (false, true) => straighten_quotes(cleaned.trim_start_matches('>')),
+            (false, false) => straighten_quotes(&cleaned),
+        }
     };
-    let lines: Vec<String> = lines.iter().map(unquoted).collect();
+    let lines: Vec<String> = text.split('\n').map(repaired).collect();
     Cow::Owned(without_fence(lines).join("\n"))
 }
 
 /// Blanks all lines outside Markdown code fences, if there are any.
 fn without_fence(mut lines: Vec<String>) -> Vec<String> {
-    let is_fence = |line: &String| line.trim_start().starts_with("```");
-    if !lines.iter().any(is_fence) {
+    let mut strings = StringTracker::default();
+    let is_fence = |line: &String| !strings.is_within(line) && line.trim_start().starts_with("```");
+    let fences: Vec<bool> = lines.iter().map(is_fence).collect();
+    if !fences.contains(&true) {
         return lines;
     }
     let mut is_inside = false;
-    for line in &mut lines {
-        let is_delimiter = is_fence(line);
+    for (line, is_delimiter) in lines.iter_mut().zip(fences) {
         is_inside ^= is_delimiter;
         if is_delimiter || !is_inside {
             line.clear();

@@ -4,9 +4,10 @@
 
 use std::fmt::{self, Write};
 
+use super::multiline::{Multiline, StringTracker};
 use crate::alias::stored_invariant;
 use crate::duration::show_us;
-use crate::{Action, ClockMode, Expect, Presentation, SavedRun, Trigger};
+use crate::{Action, ClockMode, Expect, Presentation, Program, SavedRun, Trigger};
 
 /// Writes a run as a file.
 pub fn write(run: &SavedRun) -> String {
@@ -18,9 +19,13 @@ pub fn write(run: &SavedRun) -> String {
 /// Nests the output of [`write()`] under a table.
 pub(crate) fn nested(table: &str, file: &str) -> String {
     let mut text = format!("[{table}]\n");
+    let mut strings = StringTracker::default();
     for line in file.lines() {
-        // Only table headers start a line with `[`, because strings never span lines.
-        match ["[[", "["].into_iter().find_map(|open| Some((open, line.strip_prefix(open)?))) {
+        // Outside strings, only table headers start a line with `[`.
+        let is_code = strings.is_within(line);
+        let header =
+            ["[[", "["].into_iter().find_map(|open| Some((open, line.strip_prefix(open)?)));
+        match header.filter(|_| !is_code) {
             Some((open, name)) => text.extend([open, table, ".", name]),
             None => text.push_str(line),
         }
@@ -58,7 +63,17 @@ fn write_run(run: &SavedRun, text: &mut String) -> fmt::Result {
         writeln!(text, "\n[moment]\nat = \"{}\"", show_us(position.at_us))?;
         writeln!(text, "nth = {}\ndigest = \"{:04x}\"", position.nth, position.digest)?;
     }
-    Ok(())
+    run.program.iter().try_for_each(|program| write_program(program, text))
+}
+
+fn write_program(program: &Program, text: &mut String) -> fmt::Result {
+    if !program.step.is_empty() {
+        writeln!(text, "\n[program]\nstep = {}", Quoted(&program.step))?;
+    }
+    program.files.iter().try_for_each(|file| {
+        writeln!(text, "\n[[program.file]]\nname = {}", Quoted(&file.name))?;
+        writeln!(text, "text = {}", Multiline(&file.text))
+    })
 }
 
 fn write_head(run: &SavedRun, text: &mut String) -> fmt::Result {

@@ -13,6 +13,7 @@ use serde::{Deserialize, Serialize};
 use sim::delay::Delay;
 
 use super::presentation::Presentations;
+use super::program::StoredProgram;
 use super::solutions::Solutions;
 use super::suspension::StoredSuspension;
 use super::teaching_fields::TeachingFields;
@@ -32,6 +33,7 @@ pub(super) fn to_bytes(run: &SavedRun) -> (Version, Vec<u8>) {
     let (teaching_fields, presentations) = (TeachingFields::of(run), Presentations::of(run));
     let solutions = Solutions::of(run);
     let suspension = run.suspension.clone().map(StoredSuspension::from);
+    let program = run.program.as_ref().map(StoredProgram::from);
     // The sections in order, each with its version and whether it is empty.
     let sections = [
         (Version::Plain, false, serialize(&Body::of(run))),
@@ -39,6 +41,7 @@ pub(super) fn to_bytes(run: &SavedRun) -> (Version, Vec<u8>) {
         (Version::Presentation, presentations.is_empty(), serialize(&presentations)),
         (Version::Presentation, solutions.is_empty(), serialize(&solutions)),
         (Version::Presentation, suspension.is_none(), serialize(&suspension)),
+        (Version::Presentation, program.is_none(), serialize(&program)),
     ];
     let last = sections.iter().rposition(|(_, is_empty, _)| !is_empty).unwrap_or(0);
     (sections[last].0, sections.into_iter().take(last + 1).flat_map(|(.., bytes)| bytes).collect())
@@ -69,6 +72,9 @@ pub(super) fn from_bytes(version: Version, bytes: &[u8]) -> Result<SavedRun, Lin
         }
         if !rest.is_empty() {
             run.suspension = take::<Option<StoredSuspension>>(&mut rest)?.map(Into::into);
+        }
+        if !rest.is_empty() {
+            run.program = take::<Option<StoredProgram<'_>>>(&mut rest)?.map(Into::into);
         }
     }
     if !rest.is_empty() {

@@ -1,4 +1,4 @@
-//! The suspension of the script, which may end a version 3 link.
+//! The suspension of the script, which may follow the answers in a version 3 link.
 //!
 //! Invariant: the order and meaning of these fields never change. A new field needs a new format
 //! version.

@@ -73,7 +73,8 @@ pub fn shrink<S: Shrinkable>(system: S::SystemRef, run: &SavedRun) -> Option<Shr
 /// stopped.
 fn settings_only(run: &SavedRun) -> SavedRun {
     let new = SavedRun::new(&run.system);
-    SavedRun { config: run.config.clone(), title: run.title.clone(), ..new }
+    let program = run.program.clone();
+    SavedRun { config: run.config.clone(), program, title: run.title.clone(), ..new }
 }
 
 fn at_time_zero<S: Shrinkable>(trace: &[RecordedStep<S>]) -> Vec<RecordedStep<S>> {
