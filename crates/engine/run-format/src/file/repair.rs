@@ -1,11 +1,11 @@
 //! Repairs the damage that word processors, chat programs and email do to a file.
 
-use std::borrow::{Cow};
+use std::borrow::Cow;
 
-use toml::de::{DeTable};
+use toml::de::DeTable;
 
-use crate::text::{normalize_newlines};
-use super::{StringTracker};
+use super::StringTracker;
+use crate::text::normalize_newlines;
 
 /// Restores mangled text to TOML. Valid TOML and the lines of a multi-line string are unchanged,
 /// and line numbers are preserved.
