@@ -253,6 +253,7 @@ fn read_source_file(file: &Fields<'_>) -> Result<SourceFile, FileError> {
         text: file.string("text")?.ok_or_else(|| file.missing("text"))?.to_owned(),
     })
 }
+
 fn read_action(action: &Fields<'_>, extra: &[&'static str]) -> Result<Action, FileError> {
     let names = [
         "at", "when", "do", "say", "pause", "beat", "ask", "answer", "choices", "correct", "hint",
