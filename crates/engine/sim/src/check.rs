@@ -269,9 +269,8 @@ impl<S: System> World<S> {
 
     fn check_kind(&self, loss: &SelectiveLoss) -> Result<(), StepError> {
         self.check_nodes(loss.from.into_iter().chain(loss.to))?;
-        let kinds = S::kinds(&self.config);
-        if !kinds.contains(&loss.kind.as_str()) {
-            return Err(StepError::UnknownKind(kinds));
+        if !S::has_kind(&self.config, &loss.kind) {
+            return Err(StepError::UnknownKind(S::kinds(&self.config)));
         }
         require!(loss.permille <= Fault::LOSS_PERMILLE_MAX, OutOfRange)
     }

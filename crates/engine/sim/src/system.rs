@@ -31,7 +31,12 @@ pub trait System: Clone + Debug + 'static {
     fn kinds(_config: &Self::Config) -> &'static [&'static str] {
         &["message"]
     }
-    /// The kind of a message: one of [`Self::kinds`].
+    /// Whether a fault may name this kind: by default, if it is one of [`Self::kinds`].
+    fn has_kind(config: &Self::Config, kind: &str) -> bool {
+        Self::kinds(config).contains(&kind)
+    }
+
+    /// The kind of a message: see [`Self::has_kind`].
     fn kind(_message: &<Self::Node as Process>::Message) -> &'static str {
         "message"
     }

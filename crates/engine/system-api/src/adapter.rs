@@ -1,6 +1,8 @@
 //! The adapter between the types of a protocol core and type-erased [`Value`]s.
 
 use std::any::Any;
+use std::cell::RefCell;
+use std::collections::BTreeMap;
 use std::hash::{Hash, Hasher};
 use std::marker::PhantomData;
 use std::rc::Rc;
@@ -31,6 +33,12 @@ pub trait Protocol: 'static {
         disk: &<Self::Node as Process>::Disk,
         incarnation: u32,
     ) -> Self::Node;
+    /// The name that a user's program gave to a timer, in place of that in [`Self::TIMERS`]. Each
+    /// name is kept for ever, so their number must be bounded.
+    fn timer_name(_: <Self::Node as Process>::Timer) -> Option<&'static str> {
+        None
+    }
+
     /// Hashes the part of a node that a model check compares: all but counters and timestamps.
     /// By default that is the whole node.
     fn fingerprint(node: &Self::Node, mut hasher: &mut dyn Hasher) {
@@ -121,6 +129,16 @@ fn timer<T: Protocol>(index: usize) -> Timer {
     Timer { index, label }
 }
 
+/// The label of a routine timer with this name.
+fn named_label(name: &'static str) -> &'static TimerLabel {
+    thread_local! {
+        static LABELS: RefCell<BTreeMap<&'static str, &'static TimerLabel>> =
+            const { RefCell::new(BTreeMap::new()) };
+    }
+    let create = || &*Box::leak(Box::new(TimerLabel { name, code: &[], shows_countdown: false }));
+    LABELS.with_borrow_mut(|labels| *labels.entry(name).or_insert_with(create))
+}
+
 /// Downcasts an input to the types of its protocol.
 fn typed<T: Protocol>(input: Input<Node>) -> Input<T::Node> {
     match input {
@@ -143,7 +161,8 @@ struct TypedEffects<'a, T> {
 impl<T: Protocol> TypedEffects<'_, T> {
     fn timer(typed: TimerOf<T>) -> Timer {
         let index = T::TIMERS.iter().position(|spec| spec.timer == typed);
-        timer::<T>(index.expect("every timer has a name"))
+        let listed = timer::<T>(index.expect("every timer has a name"));
+        Timer { label: T::timer_name(typed).map_or(listed.label, named_label), ..listed }
     }
 }
 

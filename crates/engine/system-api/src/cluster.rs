@@ -52,7 +52,7 @@ impl Config {
 
     /// The configuration of a saved run.
     pub fn read(system: SystemRef, run: &SavedRun) -> Result<Self, SettingError> {
-        let mut settings = system.read_settings(&run.config)?;
+        let mut settings = system.read_settings(&run.config)?.of_run(run);
         let (roster, nodes) = system.build_nodes(&mut settings)?;
         Ok(Self { settings, roster, nodes, system })
     }
@@ -98,7 +98,11 @@ impl System for Cluster {
     }
 
     fn kinds(config: &Config) -> &'static [&'static str] {
-        config.system.spec().message_kinds
+        config.system.message_kinds(config)
+    }
+
+    fn has_kind(config: &Config, kind: &str) -> bool {
+        config.system.has_message_kind(config, kind)
     }
 
     fn kind(message: &Message) -> &'static str {

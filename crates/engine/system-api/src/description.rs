@@ -84,7 +84,22 @@ pub trait Description: Adapter + Presentation + Debug + Sync {
         config.roster.voters().collect()
     }
 
-    /// The kind of a message, for metrics and drop faults: one of [`Spec::message_kinds`].
+    /// Whether its servers run the program of the run, which names their timers.
+    fn runs_program(&self) -> bool {
+        false
+    }
+
+    /// The kinds of messages that are known before the run starts, for menus and the fuzzer.
+    fn message_kinds(&self, _: &Config) -> &'static [&'static str] {
+        self.spec().message_kinds
+    }
+
+    /// Whether a fault may name this kind of message. A user's program can compute further kinds.
+    fn has_message_kind(&self, config: &Config, kind: &str) -> bool {
+        self.message_kinds(config).contains(&kind)
+    }
+
+    /// The kind of a message, for metrics and drop faults: see [`Self::has_message_kind`].
     fn message_kind(&self, message: &Message) -> &'static str;
     /// Whether a node ever sends this kind of message, so that its fault menu can drop them.
     fn sends(&self, _: &Config, _: NodeId, _kind: &str) -> bool {

@@ -70,7 +70,7 @@ pub trait Fuzzing {
     fn draw_optional(&self, _: &mut Rng, _: &mut SavedRun) {}
     /// The message kinds that a fault can drop by name.
     fn fuzzed_kinds(&self, config: &Config) -> &'static [&'static str] {
-        config.system.spec().message_kinds
+        config.system.message_kinds(config)
     }
     /// A predicate that tests whether a set of servers is a quorum in every active configuration.
     fn quorum_test(&self, world: &World<Cluster>) -> Box<dyn Fn(NodeSet) -> bool> {

@@ -7,7 +7,8 @@ use protocol::{Micros, NodeId, NodeSet};
 use scene::{Gauge, Panel, Tone, Window};
 use sim::{Event, World};
 use view_model::{
-    ConsoleOutput, Fact, FactGroup, MarkKind, MenuGroup, MessageView, Narration, NodeView, NoteText,
+    ConsoleOutput, Fact, FactGroup, MarkKind, MenuGroup, MessageView, Narration, NodeView,
+    NoteText, SourceLine,
 };
 
 use super::script;
@@ -36,6 +37,21 @@ pub trait Presentation {
             field.expect("a message has this field").1 = text.into();
         }
         data_facts(&data, &|node| config.roster.name(node))
+    }
+
+    /// The line of the run's program that sent a message.
+    fn message_source(&self, _: &Message) -> Option<SourceLine> {
+        None
+    }
+
+    /// The line of the run's program that a step with these events is about.
+    fn step_source(&self, _: &[Event<Node>]) -> Option<SourceLine> {
+        None
+    }
+
+    /// The line of the run's program to show now: see [`view_model::Frame::source`].
+    fn current_source(&self, _: &Observed) -> Option<SourceLine> {
+        None
     }
 
     /// The code and the fields of a note. The code selects a template in

@@ -86,7 +86,8 @@ fn is_leader_elected(world: &World<Cluster>, event: &Event<Node>) -> bool {
 }
 
 /// Parses an action that every system has: for timers, disks, connections and faults.
-fn parse_common(config: &Config, text: &str) -> Result<Choice<Node>, ActionError> {
+fn parse_common(world: &World<Cluster>, text: &str) -> Result<Choice<Node>, ActionError> {
+    let config = world.config();
     let Config { roster, system, .. } = config;
     let servers = || system.members(config).iter().collect::<Vec<NodeId>>();
     let node = |name: &str| roster.node(name).ok_or_else(|| ActionError::unknown_node(name));
@@ -97,6 +98,8 @@ fn parse_common(config: &Config, text: &str) -> Result<Choice<Node>, ActionError
         ["close", endpoint, peer] => Ok(Choice::DetectDisconnect(node(endpoint)?, node(peer)?)),
         ["bridge", over] => fault(Fault::Bridge(Bridge::between_halves(&servers(), node(over)?))),
         ["ring"] => fault(Fault::Ring(servers())),
+        ["timeout", name] if system.runs_program() => expiry(world, node(name)?, "election"),
+        ["timeout", name, timer] if system.runs_program() => expiry(world, node(name)?, timer),
         ["timeout", name, timer] => {
             let timers = system.timers();
             let known = timers.iter().find(|known| known.name() == timer);
@@ -112,6 +115,15 @@ fn parse_common(config: &Config, text: &str) -> Result<Choice<Node>, ActionError
                 .map_err(|error| ActionError::from_parse_error(&error))?,
         ),
     }
+}
+
+/// The expiry of a timer that a user's program has named. It is known only while it is set.
+fn expiry(world: &World<Cluster>, node: NodeId, timer: &str) -> Result<Choice<Node>, ActionError> {
+    let mut timers = world.host(node).into_iter().flat_map(|host| &host.timers);
+    let armed = timers.find(|armed| armed.timer.name() == timer).ok_or_else(|| {
+        ActionError::NotYet(format!("{} has not set the timer “{timer}”", world.name(node)))
+    })?;
+    Ok(Choice::Expire(node, armed.timer))
 }
 
 /// The command for a choice, with node names in place of roles. It parses back to that choice.
@@ -160,7 +172,7 @@ pub(super) fn parse(world: &World<Cluster>, line: &str) -> Result<Choice<Node>, 
     if let Some(action) = command_line.and_then(|command_line| command_line.action(world, &line)) {
         return action.map(|(node, command)| Choice::Command(node, command));
     }
-    parse_common(config, &line)
+    parse_common(world, &line)
 }
 
 /// The first word, and the rest.

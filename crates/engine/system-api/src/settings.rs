@@ -1,10 +1,11 @@
 //! The settings of a system. Files, links, the form and its help all read one table.
 
 use std::fmt;
+use std::rc::Rc;
 
-use run_format::Setting;
 use run_format::alias::standard_key;
 use run_format::duration::{DurationError, parse_us, show_us};
+use run_format::{Program, SavedRun, Setting};
 use view_model::{Bug, SettingForm, SettingKind, format_duration};
 
 /// Why the settings of a run are rejected.
@@ -86,6 +87,8 @@ pub struct Settings {
     is_set: Vec<bool>,
     /// The effective values of the settings that refer to a preset, by key.
     resolved: Vec<(&'static str, String)>,
+    /// The program of the run, if it has one, and the seed of the run.
+    program: Option<Rc<(Program, u64)>>,
 }
 
 impl SettingSpec {
@@ -157,7 +160,17 @@ impl Settings {
             values[index] = read.ok_or_else(error)?;
             is_set[index] = true;
         }
-        Ok(Self { specs, values, is_set, resolved: Vec::new() })
+        Ok(Self { specs, values, is_set, resolved: Vec::new(), program: None })
+    }
+
+    /// Adds the program of the run that has these settings.
+    pub(crate) fn of_run(self, run: &SavedRun) -> Self {
+        Self { program: run.program.clone().map(|program| Rc::new((program, run.seed))), ..self }
+    }
+
+    /// The program of the run, if it has one, and the seed of its random numbers.
+    pub fn program(&self) -> Option<(&Program, u64)> {
+        self.program.as_deref().map(|(program, seed)| (program, *seed))
     }
 
     /// A message for each setting that the run sets but does not use. A value of `off` is exempt,

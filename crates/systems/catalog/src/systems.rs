@@ -21,7 +21,7 @@ pub struct Listing {
 }
 
 impl Listing {
-    const fn new(
+    pub(crate) const fn new(
         SystemEntry { name, title, scenarios, .. }: SystemEntry,
         part: Option<&'static str>,
         entry: fn() -> Option<&'static SystemEntry>,
@@ -85,7 +85,7 @@ pub fn loaded_systems() -> impl Iterator<Item = &'static SystemEntry> {
 
 /// Removes the functions that only the command line uses, unless the feature `tools` is on. This
 /// keeps the page small.
-const fn strip_tools(entry: &SystemEntry) -> SystemEntry {
+pub(crate) const fn strip_tools(entry: &SystemEntry) -> SystemEntry {
     if cfg!(feature = "tools") {
         *entry
     } else {
@@ -96,7 +96,7 @@ const fn strip_tools(entry: &SystemEntry) -> SystemEntry {
 /// The result of a split function. The page's loader (`web/shell/parts.js`) fetches nothing, and
 /// reports at once whether the part is there: the first poll asks it, and the second has the reply.
 #[cfg(feature = "split")]
-fn without_waiting<T>(call: impl Future<Output = T>) -> Option<T> {
+pub(crate) fn without_waiting<T>(call: impl Future<Output = T>) -> Option<T> {
     use std::task::{Context, Poll, Waker};
 
     let (mut call, mut context) = (std::pin::pin!(call), Context::from_waker(Waker::noop()));

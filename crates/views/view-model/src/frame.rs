@@ -6,7 +6,7 @@ use scene::Scene;
 use serde::{Serialize, Serializer};
 use sim::Sentence;
 
-use crate::{Bug, Metrics};
+use crate::{Bug, Metrics, SourceLine};
 
 /// The position of the playhead.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
@@ -74,6 +74,9 @@ pub struct Frame {
     pub can_undo: bool,
     /// Whether an intervention can be redone.
     pub can_redo: bool,
+    /// The line of the run's program that the latest step is about, or at which a node has failed.
+    #[serde(skip)]
+    pub source: Option<SourceLine>,
 }
 
 /// The progress through the *stops* of what-if mode: the user's interventions, their consequences,

@@ -2,6 +2,8 @@
 
 use scene::ActorId;
 
+use crate::SourceLine;
+
 /// What the user has selected.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Selection {
@@ -26,6 +28,8 @@ pub struct Inspection {
     pub actions: Vec<MenuAction>,
     /// For a client: how the user enters its commands.
     pub command_input: Option<CommandInput>,
+    /// For a message of a user's program: the line that sent it.
+    pub source: Option<SourceLine>,
 }
 
 /// How the user enters the commands of a client.

@@ -13,6 +13,7 @@ mod frame;
 mod inspector;
 mod metrics;
 mod pseudocode;
+mod source_line;
 mod steps;
 mod tag;
 mod task;
@@ -38,6 +39,7 @@ pub use metrics::{
 };
 pub use pseudocode::{CodeLine, Pseudocode};
 pub use sim::{Reference, Sentence};
+pub use source_line::{SourceKind, SourceLine};
 pub use steps::{LaneBar, LaneState, StepInput, StepRecord, Transmission, loss_text};
 pub use tag::Tag;
 pub use task::{Task, TaskState};

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use scene::{ActorId, Lifecycle, Tally, Tone};
 use sim::{LossReason, Sentence};
 
-use crate::{MarkKind, MessageView, NoteText, RequestEvent};
+use crate::{MarkKind, MessageView, NoteText, RequestEvent, SourceLine};
 
 /// One step: its input, the step that caused it, and its effects.
 #[derive(Clone, Debug, PartialEq)]
@@ -31,6 +31,8 @@ pub struct StepRecord {
     pub requests: Vec<(u64, RequestEvent)>,
     /// The phase that the node has reached in this step: `prepared`.
     pub milestone: Option<String>,
+    /// The line of the run's program that failed in this step, or else that first sent a message.
+    pub source: Option<SourceLine>,
     /// The quorum that the node is collecting after this step. Its count ends at the quorum.
     pub tally: Option<Tally>,
     /// The invariants that this step violated: name and evidence.
@@ -93,6 +95,8 @@ pub struct Transmission {
     pub kind: &'static str,
     /// Its appearance.
     pub view: MessageView,
+    /// The line of the run's program that sent it.
+    pub source: Option<SourceLine>,
 }
 
 /// The state of a node that its lane shows.

@@ -173,7 +173,7 @@ impl FaultContext<'_> {
             self.nodes().map(|(node, _)| node).filter(|it| from.is_none_or(|from| from == *it));
         let mut kinds = Vec::new();
         for sender in senders {
-            for kind in config.system.spec().message_kinds {
+            for kind in config.system.message_kinds(config) {
                 if config.system.sends(config, sender, kind) && !kinds.contains(kind) {
                     kinds.push(*kind);
                 }

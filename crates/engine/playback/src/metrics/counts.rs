@@ -23,9 +23,8 @@ pub(crate) struct Counts {
     /// How many nodes are not clients.
     servers: usize,
     clients: NodeSet,
-    kinds: &'static [&'static str],
-    /// By kind, in the order of `kinds`.
-    sent: Vec<u32>,
+    /// The number of messages of each kind.
+    sent: Vec<(&'static str, u32)>,
     lost: u32,
     disk_writes: u32,
     requests: Requests,
@@ -57,9 +56,8 @@ impl Counts {
         Self {
             cluster,
             clients: config.roster.clients().collect(),
-            kinds: config.system.spec().message_kinds,
             has_leader: config.election().is_some(),
-            sent: vec![0; config.system.spec().message_kinds.len()],
+            sent: config.system.message_kinds(config).iter().map(|kind| (*kind, 0)).collect(),
             last_latencies: vec![None; nodes * nodes],
             totals: vec![0; config.system.counters(config).len()],
             servers: nodes,
@@ -174,9 +172,13 @@ impl Counts {
 
     fn record_send(&mut self, kind: &'static str) {
         // Equal constants mostly have one address, which is quicker to compare than their text.
-        let index = self.kinds.iter().position(|known| std::ptr::eq(*known, kind));
-        let index = index.or_else(|| self.kinds.iter().position(|known| *known == kind));
-        index.into_iter().for_each(|index| self.sent[index] += 1);
+        let index = self.sent.iter().position(|(known, _)| std::ptr::eq(*known, kind));
+        let index = index.or_else(|| self.sent.iter().position(|(known, _)| *known == kind));
+        match index {
+            Some(index) => self.sent[index].1 += 1,
+            // A user's program may compute a kind. The number of its kinds is limited.
+            None => self.sent.push((kind, 1)),
+        }
     }
 
     fn record_request(&mut self, request_id: (NodeId, u64), event: RequestEvent, now: Micros) {
@@ -239,14 +241,13 @@ impl Counts {
 
     /// How many messages were sent, and how many were lost.
     pub(super) fn messages(&self) -> [u32; 2] {
-        [self.sent.iter().sum(), self.lost]
+        [self.sent.iter().map(|(_, count)| count).sum(), self.lost]
     }
 
     /// The metrics up to this time.
     pub(crate) fn metrics(&self, now: Micros) -> Metrics {
-        let sent = self.kinds.iter().copied().zip(self.sent.iter().copied());
         Metrics {
-            sent: sent.filter(|(_, count)| 0 < *count).collect(),
+            sent: self.sent.iter().copied().filter(|(_, count)| 0 < *count).collect(),
             lost: self.lost,
             disk_writes: self.disk_writes,
             requests: Requests {

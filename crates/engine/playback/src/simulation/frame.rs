@@ -46,6 +46,7 @@ impl Simulation {
             divergence: self.divergence.clone(),
             can_undo: !self.script.interventions.is_empty(),
             can_redo: !self.redo.is_empty(),
+            source: self.system.current_source(self.run.observed()),
         }
     }
 

@@ -61,7 +61,7 @@ impl Simulation {
             commands => Some(CommandInput::CommandLine(commands)),
         };
         let (title, actions) = (world.name(node), Vec::new());
-        Inspection { title, subtitle, groups, actions, command_input }
+        Inspection { title, subtitle, groups, actions, command_input, source: None }
     }
 
     /// Facts that every machine has: its disk, sends that wait for it, clocks and timers.
@@ -102,6 +102,7 @@ impl Simulation {
             title: name.to_owned(),
             subtitle: view.label,
             groups: vec![FactGroup { title: "Contents".to_owned(), facts: contents }, delivery],
+            source: self.system.message_source(&packet.message),
             ..Inspection::default()
         }
     }

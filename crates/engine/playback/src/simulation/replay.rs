@@ -125,6 +125,7 @@ impl Simulation {
             produced_in,
             kind: packet.map_or("", |it| self.system.message_kind(&it.message)),
             view: packet.map_or_else(unsent, |it| self.system.message_view(&it.message)),
+            source: packet.and_then(|it| self.system.message_source(&it.message)),
         })
     }
 }
@@ -158,6 +159,7 @@ impl Replay {
             notes: Vec::new(),
             requests: Vec::new(),
             milestone: None,
+            source: simulation.system.step_source(events),
             tally: None,
             violations: violations.map(|it| (it.invariant.name, it.message.clone())).collect(),
             lanes: Rc::clone(&self.lanes),

@@ -27,9 +27,19 @@ fn arrow(to: u8, sent_us: u64, tag: Tag, loss: Option<LossReason>) -> Arrow {
     let (label, due_us) = (String::new(), sent_us + 10 * MS);
     let view =
         MessageView { letter: 'A', kind: PacketKind::Request, tone: Tone::Plain, label, tag };
-    let (id, sent_in, produced_in) = Default::default();
-    let message =
-        Transmission { id, from: 0, to, sent_us, due_us, sent_in, produced_in, kind: "a", view };
+    let (id, sent_in, produced_in, source) = Default::default();
+    let message = Transmission {
+        id,
+        from: 0,
+        to,
+        sent_us,
+        due_us,
+        sent_in,
+        produced_in,
+        kind: "a",
+        view,
+        source,
+    };
     Arrow {
         message: Rc::new(message),
         end: Some(End { step: 1, at_us: due_us, loss }),
