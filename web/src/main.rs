@@ -11,6 +11,7 @@
 mod app;
 mod batch;
 mod caption;
+mod code_editor;
 mod dialogs;
 mod faults;
 mod figure;

@@ -27,6 +27,7 @@ mod promise;
 pub(crate) mod shell;
 pub(crate) mod size;
 pub(crate) mod storage;
+pub(crate) mod text_area;
 pub(crate) mod visibility;
 mod worker;
 

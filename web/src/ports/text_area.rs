@@ -1,0 +1,128 @@
+//! Edits a text area so that the browser can undo the edit. Offsets are in bytes of UTF-8.
+
+use std::ops::Range;
+
+use js_sys::{Function, Object, Reflect};
+use wasm_bindgen::{JsCast, JsValue};
+use web_sys::{Event, HtmlElement, HtmlTextAreaElement};
+use yew::NodeRef;
+
+use super::page;
+
+/// A rendered text area.
+#[derive(Clone, PartialEq)]
+pub(crate) struct TextArea(pub(crate) NodeRef);
+
+impl TextArea {
+    fn element(&self) -> HtmlTextAreaElement {
+        self.0.cast().expect("the text area has been rendered")
+    }
+
+    pub(crate) fn text(&self) -> String {
+        self.element().value()
+    }
+
+    pub(crate) fn has_focus(&self) -> bool {
+        page().active_element().is_some_and(|it| it == **self.element())
+    }
+
+    pub(crate) fn selection(&self) -> Range<usize> {
+        let (element, text) = (self.element(), self.text());
+        let offset = |units: Result<Option<u32>, _>| byte_offset(&text, units.ok().flatten());
+        offset(element.selection_start())..offset(element.selection_end())
+    }
+
+    /// Shows this text, and keeps the focus where it is.
+    pub(crate) fn show(&self, text: &str) {
+        let (element, current) = (self.element(), self.text());
+        if current.is_empty() && !self.has_focus() {
+            element.set_value(text);
+            self.select(0..0);
+        } else if current != text {
+            let focused = page().active_element().and_then(|it| it.dyn_into::<HtmlElement>().ok());
+            focus_in_place(&element);
+            self.replace(0..current.len(), text, 0..0);
+            element.blur().expect("blur() does not throw");
+            focused.iter().for_each(focus_in_place);
+        }
+        // The area scrolls by itself until its parent has grown to fit a new line.
+        element.set_scroll_top(0);
+    }
+
+    /// Replaces a range as if the user had typed the text, and then selects a range.
+    pub(crate) fn replace(&self, range: Range<usize>, text: &str, selection: Range<usize>) {
+        let element = self.element();
+        if self.text()[range.clone()] != *text {
+            self.select(range);
+            // Only this deprecated command adds to the undo history. It needs the focus.
+            let arguments = ["insertText".into(), false.into(), text.into()];
+            if !(self.has_focus() && call(&page(), "execCommand", &arguments).is_truthy()) {
+                element.set_range_text(text).expect("a text area has a selection");
+                drop(Event::new("input").and_then(|event| element.dispatch_event(&event)));
+            }
+        }
+        self.select(selection);
+    }
+
+    /// Moves the focus and the caret to an offset.
+    pub(crate) fn focus_at(&self, offset: usize) {
+        self.select(offset..offset);
+        focus_in_place(&self.element());
+        self.reveal_sibling(".is-marked");
+    }
+
+    /// Scrolls the area's container so that the match of a selector is visible. The page stays put.
+    pub(crate) fn reveal_sibling(&self, selector: &str) {
+        let Some(sheet) = self.element().parent_element() else { return };
+        let target = sheet.query_selector(selector).ok().flatten();
+        let Some((target, scroller)) = target.zip(sheet.parent_element()) else { return };
+        let target: &HtmlElement = target.unchecked_ref();
+        let (top, height) = (target.offset_top(), scroller.client_height());
+        let room = 0..height - target.offset_height();
+        if !room.contains(&(top - scroller.scroll_top())) {
+            scroller.set_scroll_top(top - height / 2);
+        }
+    }
+
+    fn select(&self, range: Range<usize>) {
+        let text = self.text();
+        let units = |offset: usize| {
+            let count = text.get(..offset).unwrap_or(&text).encode_utf16().count();
+            u32::try_from(count).unwrap_or(u32::MAX)
+        };
+        let selected = self.element().set_selection_range(units(range.start), units(range.end));
+        selected.expect("a text area has a selection");
+    }
+}
+
+/// The offset in bytes that corresponds to one in UTF-16 code units.
+fn byte_offset(text: &str, units: Option<u32>) -> usize {
+    let mut left = units.unwrap_or(0) as usize;
+    let is_at =
+        |(_, it): &(usize, char)| left.checked_sub(it.len_utf16()).map(|it| left = it).is_none();
+    text.char_indices().find(is_at).map_or(text.len(), |(at, _)| at)
+}
+
+/// Focuses an element without scrolling.
+fn focus_in_place(element: &HtmlElement) {
+    let options = Object::new();
+    drop(Reflect::set(&options, &"preventScroll".into(), &true.into()));
+    call(element, "focus", &[options.into()]);
+}
+
+/// Calls a method, and returns `undefined` if it is missing or throws.
+fn call(object: &JsValue, method: &str, arguments: &[JsValue]) -> JsValue {
+    let method = Reflect::get(object, &method.into()).and_then(JsCast::dyn_into::<Function>);
+    method.and_then(|it| it.apply(object, &arguments.iter().collect())).unwrap_or_default()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn converts_utf16_offsets() {
+        let offsets = [0, 1, 3, 4, 9].map(|units| byte_offset("é😀a", Some(units)));
+        assert_eq!(offsets, [0, 2, 6, 7, 7]);
+    }
+}
