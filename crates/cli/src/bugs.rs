@@ -1,5 +1,5 @@
 //! `synod fuzz --bugs`: finds a violation for each injected bug, and writes the report that is kept
-//! in `docs/results/bugs/SYSTEM.md`.
+//! in `crates/cli/tests/bugs/SYSTEM.md`.
 
 use std::fmt::Write as _;
 use std::io::Write;

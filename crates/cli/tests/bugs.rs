@@ -1,4 +1,4 @@
-//! The reports in `docs/results/bugs` are correct: every injected bug has a row, its seed finds the
+//! The reports in `crates/cli/tests/bugs` are correct: every injected bug has a row, its seed finds the
 //! listed violation, and its link reproduces it.
 
 use playback::{Seek, StopReason};
@@ -13,7 +13,7 @@ const RARE: [&str; 2] = ["change-without-own-commit", "accept-without-promise"];
 
 /// The report of a system, and a hint on how to regenerate it.
 fn report(system: &str) -> (String, String) {
-    let path = format!("docs/results/bugs/{system}.md");
+    let path = format!("crates/cli/tests/bugs/{system}.md");
     let hint = format!("run `synod fuzz {system} --bugs --write {path}`");
     (read_file(&path, &hint), format!("; {hint}"))
 }

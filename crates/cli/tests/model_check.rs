@@ -75,9 +75,9 @@ fn shrinks_long_runs() {
     }
 }
 
-/// The link of a bug in `docs/results/bugs/raft.md`.
+/// The link of a bug in `crates/cli/tests/bugs/raft.md`.
 fn documented(bug: &str) -> String {
-    let document = read_file("docs/results/bugs/raft.md", "`synod fuzz raft --bugs` writes it");
+    let document = read_file("crates/cli/tests/bugs/raft.md", "`synod fuzz raft --bugs` writes it");
     let (_, section) = document.split_once(&format!("\n## {bug}\n")).unwrap();
     link_in(section).to_owned()
 }

@@ -3,7 +3,7 @@
 
 use view_model::Bug;
 
-/// All bugs, in the order of the menu; `docs/results/bugs/raft.md` has a row for each.
+/// All bugs, in the order of the menu; `crates/cli/tests/bugs/raft.md` has a row for each.
 pub(crate) const BUGS: &[Bug] = &[
     Bug {
         name: "vote-not-durable",

@@ -1,5 +1,5 @@
 //! A hand-written minimal script for each injected bug. A shrunk fuzz run
-//! (`docs/results/bugs/zookeeper.md`) has at most a fifth more interventions. The scripts with a
+//! (`crates/cli/tests/bugs/zookeeper.md`) has at most a fifth more interventions. The scripts with a
 //! stopped clock are in `model_check.rs`.
 
 use playback::{Seek, Simulation, StopReason};
@@ -187,7 +187,7 @@ fn scripts_are_minimal() {
 
 #[test]
 fn shrunk_runs_are_nearly_minimal() {
-    let document = include_str!("../../../../../docs/results/bugs/zookeeper.md");
+    let document = include_str!("../../../../cli/tests/bugs/zookeeper.md");
     for case in SCRIPTS {
         let (_, section) =
             document.split_once(&format!("\n## {}\n", case.bug)).expect("the bug has a section");

@@ -1,5 +1,5 @@
 //! A violation is marked as expected only if the run breaks an assumption. Unexpected violations
-//! come from the injected bugs, which `docs/results/bugs/etcd.md` lists.
+//! come from the injected bugs, which `crates/cli/tests/bugs/etcd.md` lists.
 
 use super::TestCluster;
 

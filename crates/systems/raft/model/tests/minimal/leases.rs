@@ -65,7 +65,8 @@ fn stale_lease_script_is_minimal() {
 
 #[test]
 fn shrunk_run_is_near_minimal() {
-    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../../docs/results/bugs/raft.md");
+    let path =
+        Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../../crates/cli/tests/bugs/raft.md");
     let document = std::fs::read_to_string(path).unwrap();
     let (_, part) = document.split_once(&format!("\n## {BUG}\n")).unwrap();
     let text = part.lines().find(|line| line.starts_with("#s=")).unwrap();

@@ -70,7 +70,8 @@ fn stall_scripts_are_minimal() {
 
 #[test]
 fn shrunk_stalls_are_near_minimal() {
-    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../../docs/results/bugs/raft.md");
+    let path =
+        Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../../crates/cli/tests/bugs/raft.md");
     let document = std::fs::read_to_string(path).unwrap();
     for stall in SCRIPTS {
         let prefix = format!("| `{}` |", stall.bug);
