@@ -25,6 +25,7 @@ pub(crate) use self::outcome::{Outcome, OutcomeKind};
 use self::record::{Record, Recorder};
 pub use self::report::{Cause, CauseKind, Causes, Finding, Necessity};
 use self::search::{Conclusions, Search, Timing, Trial};
+use crate::host::Deadline;
 
 /// The work of opening a run, in steps.
 const OPENING_WORK: u64 = 200;
@@ -79,12 +80,16 @@ impl CauseTest {
     /// Replays about this many steps, and returns whether the test has ended.
     pub fn advance(&mut self, work: u64) -> bool {
         let until = self.work.saturating_add(work).min(Self::WORK_MAX);
+        let deadline = Deadline::new(&self.record.saved, work);
         while let Some(replay) = self.replay.as_mut().filter(|_| self.work < until) {
             let has_stepped = replay.step(&self.outcome, &mut self.record);
             // A broadcast in a large cluster costs as much as several steps.
             self.work += 1 + replay.events.len() as u64 / 8;
             if !has_stepped {
                 self.finish_replay();
+            }
+            if deadline.has_passed() {
+                break;
             }
         }
         self.replay.take_if(|_| Self::WORK_MAX <= self.work);
@@ -93,7 +98,7 @@ impl CauseTest {
 
     /// Runs the test to its end.
     pub fn finish(&mut self) -> Causes {
-        self.advance(Self::WORK_MAX);
+        while !self.advance(Self::WORK_MAX) {}
         self.causes().expect("the test ends at its limit")
     }
 

@@ -15,6 +15,7 @@
 //! - [`spotlight`] finds the parts of a scene that a sentence is about.
 //! - [`trace`] and [`history`] write a run for external tools.
 //! - [`CauseTest`] replays a run without each fault, to find the causes of an event.
+//! - [`Host`] lets the page hold back a user's program.
 //! - [`first_difference`] finds where two runs diverge.
 //!
 //! Invariant: nothing here names a protocol or a browser.
@@ -25,6 +26,7 @@ mod difference;
 mod error;
 mod faults;
 pub mod history;
+mod host;
 mod metrics;
 mod pace;
 mod simulation;
@@ -39,5 +41,6 @@ pub use control::{
 };
 pub use difference::{Difference, first_difference};
 pub use error::{OpenError, Refused};
+pub use host::Host;
 pub use pace::{AtPausePoints, Pace, PairedRun};
 pub use simulation::Simulation;

@@ -14,7 +14,7 @@ use view_model::{MarkKind, Position, Transcript};
 use crate::faults::FaultContext;
 use crate::metrics::{Counts, Recorder};
 use crate::split::split_actions;
-use crate::{OpenError, OpensAt, Seek, SeekResult, StopReason, TargetEvent};
+use crate::{OpenError, OpensAt, Seek, SeekResult, StopReason, TargetEvent, host};
 
 mod bottleneck;
 mod captions;
@@ -133,14 +133,27 @@ impl Simulation {
         }
     }
 
+    /// Whether the run waits for the user to allow its program: see [`crate::Host`]. It stays at its
+    /// start, and refuses all changes. To play it, allow the program and open the run again.
+    pub const fn is_held(&self) -> bool {
+        self.run.is_held()
+    }
+
     /// Plays the run until the given time. Stops earlier after `steps_max` steps, at a violation or
     /// at a pause point. Cheap to call again: the page calls it many times a frame.
     pub fn advance(&mut self, until_us: u64, steps_max: u32) -> SeekResult {
+        if self.is_held() {
+            return self.result(StopReason::Idle);
+        }
         self.play(Micros(until_us), steps_max, StopCondition::PausePoint)
     }
 
     /// The run in its saved form, with all interventions.
     pub fn save(&self, opens_at: OpensAt) -> SavedRun {
+        if self.is_held() {
+            let position = self.saved.position.filter(|_| opens_at == OpensAt::Playhead);
+            return SavedRun { position, ..self.saved.clone() };
+        }
         let position = (opens_at == OpensAt::Playhead).then(|| self.saved());
         SavedRun {
             interventions: self.script.interventions.clone(),
@@ -192,6 +205,7 @@ impl Simulation {
             return Err(error_at(message, RunField::Intervention(at)));
         }
         let run = Run::new(world, &parsed);
+        let run = if host::must_hold(saved) { run.held() } else { run };
         if let Some(Expect::Violates(name)) = &saved.expect
             && run.monitors().all(|monitor| monitor.property().name != name)
         {
@@ -438,7 +452,7 @@ impl Simulation {
     fn play(&mut self, until: Micros, steps_max: u32, end: StopCondition) -> SeekResult {
         let stop = self.next_stop().filter(|_| end == StopCondition::PausePoint);
         let until = until.min(stop.map_or(World::<Cluster>::TIME_MAX, |it| it.at));
-        for _ in 0..steps_max {
+        for _ in host::steps(&self.saved, steps_max) {
             let pause_points = self.run.pause_points().len();
             let Some(advance) = self.step_or_pause(until) else {
                 self.move_playhead(self.at.max(until));
@@ -516,7 +530,7 @@ impl Simulation {
     }
 
     fn seek_next_mark(&mut self, steps_max: u32) -> SeekResult {
-        for _ in 0..steps_max {
+        for _ in host::steps(&self.saved, steps_max) {
             let result = self.one_step();
             let marked = self.history.get(self.step_count()).is_some_and(|it| it.mark != 0)
                 || self.pause_point_here().is_some();
@@ -551,7 +565,7 @@ impl Simulation {
             self.rewind(step);
             return self.result(StopReason::Reached);
         }
-        for _ in 0..steps_max {
+        for _ in host::steps(&self.saved, steps_max) {
             let result = self.one_step();
             if result.stop != StopReason::Reached || self.step_count() >= step {
                 return result;
@@ -566,7 +580,7 @@ impl Simulation {
         let has_arrived =
             |run: &Run<Cluster>| run.world().now() == to && run.world().nth() >= saved.nth;
         let until = if saved.nth == 0 { Micros(to.0.saturating_sub(1)) } else { to };
-        for _ in 0..steps_max {
+        for _ in host::steps(&self.saved, steps_max) {
             if has_arrived(&self.run) || self.step(until).is_none() {
                 self.move_playhead(self.at.max(to));
                 if self.step_count() == self.history.len() {
@@ -624,6 +638,9 @@ impl Simulation {
     /// Moves the playhead. A long seek takes several calls: while it returns
     /// [`StopReason::StepLimit`], call it again with the same target.
     pub fn seek(&mut self, target: Seek, steps_max: u32) -> SeekResult {
+        if self.is_held() {
+            return self.result(StopReason::Idle);
+        }
         match target {
             Seek::Step => self.one_step(),
             Seek::Back => {

@@ -39,6 +39,8 @@ pub struct Run<S: SystemUnderTest> {
     /// See [`Self::has_idled`].
     idled: bool,
     is_suspended: bool,
+    /// See [`Self::held`].
+    is_held: bool,
     /// See [`Self::rescheduled`]. Empty before the suspension.
     rescheduled: Vec<Option<Micros>>,
 }
@@ -159,8 +161,20 @@ impl<S: SystemUnderTest> Run<S> {
             captions: 0,
             idled: false,
             is_suspended: false,
+            is_held: false,
             rescheduled: Vec::new(),
         }
+    }
+
+    /// The same run, in which nothing is ever due.
+    #[must_use]
+    pub fn held(self) -> Self {
+        Self { is_held: true, ..self }
+    }
+
+    /// Whether the run is [`Self::held`].
+    pub const fn is_held(&self) -> bool {
+        self.is_held
     }
 
     /// See [`SystemUnderTest::ObservedState`].
@@ -319,6 +333,9 @@ impl<S: SystemUnderTest> Run<S> {
     /// reached its step within that instant, then the script, then the clock. An action waits for
     /// its node to start.
     fn next(&mut self, script: &Script<S>, until: Micros) -> Option<Next<S>> {
+        if self.is_held {
+            return None;
+        }
         let clock = self.world.next_due().filter(|step| match script.clock {
             ClockMode::Running => true,
             ClockMode::Stopped => matches!(step.choice, Choice::Start(_)),

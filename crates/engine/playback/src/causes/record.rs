@@ -20,7 +20,7 @@ const LOSSES_MAX: usize = 12;
 
 /// A run up to the event.
 pub(super) struct Record {
-    saved: SavedRun,
+    pub(super) saved: SavedRun,
     /// The faults, repairs and commands that made a step, in order.
     actions: Vec<RecordedAction>,
     /// The indices of the script's actions that had finished by then.

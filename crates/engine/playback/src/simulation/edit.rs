@@ -16,6 +16,7 @@ impl Simulation {
 
     /// Undoes or redoes interventions, switches to another branch, or heals all faults.
     pub fn change(&mut self, change: RunEdit) -> Result<(), Refused> {
+        self.require_playable()?;
         match change {
             RunEdit::Undo => self.undo(),
             RunEdit::Redo => self.redo(),
@@ -36,7 +37,15 @@ impl Simulation {
         self.run_commands(text, ScriptEffect::Suspend)
     }
 
+    fn require_playable(&self) -> Result<(), Refused> {
+        if self.is_held() {
+            return Err(Refused("The code has not run yet. Press Run first".to_owned()));
+        }
+        Ok(())
+    }
+
     fn run_commands(&mut self, text: &str, effect: ScriptEffect) -> Result<(), Refused> {
+        self.require_playable()?;
         let commands =
             read_commands(self.world(), text).map_err(|error| Refused(error.into_reason()))?;
         if ACTIONS_MAX < self.run.interventions_done() + commands.len() {

@@ -10,7 +10,7 @@ use verify::{ActionState, Advance, Run};
 use view_model::{Narration, NoteText, Weight};
 
 use super::Simulation;
-use crate::{NarratedAdvance, NextNarration, Novelty, StopReason};
+use crate::{NarratedAdvance, NextNarration, Novelty, StopReason, host};
 
 /// Remembers what has been narrated.
 #[derive(Clone, Default)]
@@ -125,9 +125,12 @@ impl Simulation {
 
     /// Like [`Self::advance`], but also stops after each narrated event.
     pub fn advance_narrated(&mut self, until_us: u64, steps_max: u32) -> NarratedAdvance {
+        if self.is_held() {
+            return self.narrated_advance(StopReason::Idle, Novelty::None);
+        }
         let (stop, is_quiet) = (self.next_stop(), self.awaited_stop().is_some());
         let until = Micros(until_us).min(stop.map_or(World::<Cluster>::TIME_MAX, |it| it.at));
-        for _ in 0..steps_max {
+        for _ in host::steps(&self.saved, steps_max) {
             let pause_points = self.run.pause_points().len();
             let Some(advance) = self.step_or_caption(until) else {
                 self.move_playhead(self.at.max(until));
@@ -181,7 +184,7 @@ impl Simulation {
             return next(stop.at.0, stop.at.0.saturating_sub(hop_us), Novelty::Scripted);
         }
         let mut at_us = self.at.0;
-        for _ in 0..steps_max {
+        for _ in host::steps(&self.saved, steps_max) {
             events.clear();
             let Some(advance) = run.advance(&self.script, World::<Cluster>::TIME_MAX, &mut events)
             else {

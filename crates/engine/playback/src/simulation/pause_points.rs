@@ -8,7 +8,7 @@ use protocol::Micros;
 use verify::ActionState;
 
 use super::{Simulation, StopCondition};
-use crate::{NextPausePoint, SeekResult, StopReason};
+use crate::{NextPausePoint, SeekResult, StopReason, host};
 
 /// A pause point that the run has reached.
 pub(super) struct PausePoint {
@@ -101,7 +101,7 @@ impl Simulation {
             return NextPausePoint::NoneLeft;
         }
         let (mut run, end, mut events) = (self.run.clone(), self.look_ahead_end(), Vec::new());
-        for _ in 0..steps_max {
+        for _ in host::steps(&self.saved, steps_max) {
             events.clear();
             let Some(advance) = run.advance(&self.script, end, &mut events) else {
                 return NextPausePoint::Never;

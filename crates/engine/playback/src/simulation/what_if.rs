@@ -146,10 +146,10 @@ impl Simulation {
             Some(_) => Micros(self.task().map_or(0, |it| it.deadline_us).max(last_us)),
             None => Micros(last_us + HORIZON_US.max(3 * self.look_ahead_end().0)),
         };
-        let actual = origin.clone().play(&self.script, horizon, episode.task)?;
+        let actual = origin.clone().play(&self.saved, &self.script, horizon, episode.task)?;
         let mut script = Script::clone(&self.script);
         script.interventions.truncate(episode.narrated);
-        let baseline = origin.clone().play(&script, actual.end, None)?;
+        let baseline = origin.clone().play(&self.saved, &script, actual.end, None)?;
         let mut stops = consequences::stops(&actual, &baseline);
         let last = stops.last()?.position.at;
         if !actual.is_solved && last < horizon && self.saved.clock == ClockMode::Running {

@@ -3,7 +3,7 @@
 use std::cmp::Reverse;
 
 use protocol::{Micros, NodeId, NodeSet};
-use run_format::Intervention;
+use run_format::{Intervention, SavedRun};
 use sim::{Choice, Event, Step, World};
 use system_api::{Cluster, Node, Role, note_text};
 use verify::{Run, Script};
@@ -12,6 +12,7 @@ use view_model::{MarkKind, NoteText, Weight};
 use super::STEPS_MAX;
 use super::requests::RequestLog;
 use crate::Simulation;
+use crate::host::Deadline;
 
 /// The requests that are pending at an intervention are looked for in this many steps before it.
 const LOOK_BACK_STEPS: u64 = 1_024;
@@ -93,12 +94,13 @@ impl LookAhead {
         let (_, (run, _)) = simulation.checkpoints.before(earlier)?;
         let (mut run, mut requests, mut events) = (run.clone(), RequestLog::default(), Vec::new());
         let until = if nth == 0 { at.0.checked_sub(1).map(Micros) } else { Some(at) };
+        let deadline = Deadline::new(&simulation.saved, STEPS_MAX);
         while let Some(until) = until
             && (run.world().now() < at || run.world().nth() < nth)
             && run.step(&simulation.script, until, &mut events).is_some()
         {
             requests.record(run.world(), &events);
-            if earlier + 2 * STEPS_MAX < run.world().steps() {
+            if earlier + 2 * STEPS_MAX < run.world().steps() || deadline.has_passed() {
                 return None;
             }
         }
@@ -121,11 +123,13 @@ impl LookAhead {
     /// used up before the last intervention.
     pub(super) fn play(
         mut self,
+        saved: &SavedRun,
         script: &Script<Cluster>,
         until: Micros,
         task: Option<usize>,
     ) -> Option<Self> {
         let (mut events, mut limit) = (Vec::new(), self.run.world().steps() + 2 * STEPS_MAX);
+        let deadline = Deadline::new(saved, STEPS_MAX);
         self.end = until;
         loop {
             let done = self.run.interventions_done();
@@ -140,7 +144,7 @@ impl LookAhead {
                 }
             }
             self.is_solved = task.is_some_and(|task| self.run.pause_points().last() > Some(&task));
-            if self.is_solved || limit <= steps {
+            if self.is_solved || limit <= steps || deadline.has_passed() {
                 self.end = advance.at();
                 self.events.retain(|event| event.step < steps);
                 break;
