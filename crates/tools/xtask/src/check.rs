@@ -104,8 +104,15 @@ fn clippy(targets: &[&str]) -> TaskResult {
 fn tests(context: &mut Context) -> TaskResult {
     // Without a target option, this includes the doctests.
     let mut tests = command("cargo", &["test", "--workspace", "--no-fail-fast"]);
-    // These two have no tests, and take minutes to compile for them.
-    tests.args(["--exclude", "synod-bindgen", "--exclude", "synod-split"]);
+    // These three have no tests, and take minutes to compile for them.
+    tests.args([
+        "--exclude",
+        "synod-bindgen",
+        "--exclude",
+        "synod-split",
+        "--exclude",
+        "synod-confine",
+    ]);
     if context.tier < Tier::Long {
         // The benchmark is not shipped, and compiles two other engines to compare with.
         tests.args(["--exclude", "synod-bench"]);

@@ -60,6 +60,7 @@ const DEPENDENCIES: &[(&str, &[&str])] = &[
         ],
     ),
     ("bindgen", &[]),
+    ("confine", &[]),
     ("page-server", &[]),
     ("split", &[]),
     ("test-net", &["protocol"]),
