@@ -56,7 +56,7 @@ pub(crate) fn CodeEditor(props: &CodeEditorProps) -> Html {
     let oninput = {
         let (area, text, on_change) = (area.clone(), text.clone(), on_change.clone());
         move |_| {
-            Some(area.text())
+            Some(area.text());
                 .filter(|it| *it != *text)
                 .into_iter()
                 .for_each(|it| on_change.emit(it))
