@@ -23,7 +23,6 @@ fn fuzz_without_violations(system: &str, seeds: Range<u64>) -> String {
     output.stdout
 }
 
-/// `docs/results/fuzzing.md` has the command for a hundred thousand seeds.
 #[test]
 fn raft_passes_fuzzing_with_full_coverage() {
     let seeds = pick(500, 5_000);
@@ -80,7 +79,7 @@ const ADMIN_FAULTS: [&str; 2] =
 /// Coverage goals that 1,500 seeds may miss; 20,000 reach them.
 const RARE_IN_ZOOKEEPER: [&str; 1] = ["back to election: stale leader epoch"];
 
-/// Coverage goals that 5,000 seeds may miss; 20,000 reach them (`docs/results/fuzzing.md`).
+/// Coverage goals that 5,000 seeds may miss; 20,000 reach them.
 const RARE_IN_RAFT: [&str; 2] = ["client rejected by every server", "session expired"];
 
 /// The rows of a table, each with the number of runs in which it happened.

@@ -1,4 +1,4 @@
-//! Model checks of all systems. `docs/results/model-checking.md` has the complete state counts.
+//! Model checks of all systems. `docs/results/model-checking.md` has the state counts of the defaults.
 
 use playback::{Seek, Simulation, StopReason};
 use scene::Window;
