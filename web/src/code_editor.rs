@@ -56,10 +56,10 @@ pub(crate) fn CodeEditor(props: &CodeEditorProps) -> Html {
     let oninput = {
         let (area, text, on_change) = (area.clone(), text.clone(), on_change.clone());
         move |_| {
-            Some(area.text());
-                .filter(|it| *it != *text)
-                .into_iter()
-                .for_each(|it| on_change.emit(it))
+            let typed = area.text();
+            if typed != *text {
+                on_change.emit(typed);
+            }
         }
     };
     let onkeydown = {
