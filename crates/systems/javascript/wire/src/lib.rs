@@ -3,6 +3,8 @@
 //! In the page the engine is a Wasm module of its own, so both cross the boundary as JSON text. A
 //! *context* is one running copy of a program: one node, from its start to its crash.
 
+pub mod limits;
+
 use serde::{Deserialize, Serialize};
 
 /// Sends a [`Request`] to an engine, and returns its [`Response`]. Both are JSON.

@@ -1,0 +1,94 @@
+//! Turns an exception that nothing caught into a failure with a line.
+
+use boa_engine::builtins::error::Error;
+use boa_engine::builtins::promise::PromiseState;
+use boa_engine::{Context, EngineError, JsError, JsResult, JsValue, RuntimeLimitError};
+use javascript_wire::{Failure, FailureKind, Location, limits};
+
+use crate::host::Host;
+use crate::inspect::describe;
+use crate::native::{as_text, key};
+use crate::text::grouped;
+use crate::{json, source, work};
+
+/// Runs the queued promise jobs. As in Node.js, a rejection that is then unhandled is fatal.
+pub(crate) fn settle(context: &mut Context) -> JsResult<()> {
+    context.run_jobs()?;
+    let host = Host::of(context);
+    let Some((promise, location)) = host.rejections.take().into_iter().next() else {
+        return Ok(());
+    };
+    let state = JsValue::from(promise).as_promise().map(|promise| promise.state());
+    let Some(PromiseState::Rejected(reason)) = state else { return Ok(()) };
+    let mut failure = error_failure(&reason, context).unwrap_or_else(|| {
+        let reason = describe(&reason, context);
+        let message = format!("nothing handled a promise that was rejected with {reason}");
+        Failure { kind: FailureKind::Exception, message, location: None }
+    });
+    failure.location = failure.location.or(location);
+    Err(host.stop(failure))
+}
+
+pub(crate) fn failure(error: &JsError, context: &mut Context) -> Failure {
+    let host = Host::of(context);
+    let Ok(thrown) = error.clone().into_opaque(context) else {
+        return engine_failure(error, &host);
+    };
+    error_failure(&thrown, context).unwrap_or_else(|| {
+        // Boa tells where the value was thrown only together with its own, unbounded, rendering.
+        let is_small = json::strict(&thrown, "", limits::MESSAGE_BYTES, context).is_ok();
+        let place = is_small.then(|| innermost(&error.to_string(), &host)).flatten();
+        let message = format!("nothing caught the exception {}", describe(&thrown, context));
+        Failure { kind: FailureKind::Exception, message, location: place.map(|it| it.0) }
+    })
+}
+
+fn engine_failure(error: &JsError, host: &Host) -> Failure {
+    let (kind, message) = match error.as_engine() {
+        Some(EngineError::RuntimeLimit(limit)) => {
+            let message = match limit {
+                RuntimeLimitError::LoopIteration => work::too_much(),
+                RuntimeLimitError::Recursion => work::too_deep(),
+                RuntimeLimitError::StackSize => {
+                    let limit = grouped(limits::WORK);
+                    format!("the calls in progress have more than {limit} arguments and variables")
+                }
+            };
+            (FailureKind::Limit, message)
+        }
+        Some(EngineError::Panic(panic)) => {
+            (FailureKind::Exception, format!("the JavaScript engine failed: {}", panic.message()))
+        }
+        None => (FailureKind::Exception, "the JavaScript engine failed".to_owned()),
+    };
+    Failure { kind, message, location: innermost(&error.to_string(), host).map(|it| it.0) }
+}
+
+/// The failure for a thrown value that is an `Error`.
+fn error_failure(thrown: &JsValue, context: &mut Context) -> Option<Failure> {
+    let error = thrown.as_object().filter(boa_engine::JsObject::is::<Error>)?;
+    let host = Host::of(context);
+    let mut text = |name| error.get(key(name), context).ok().as_ref().and_then(as_text);
+    let (name, message) = (text("name")?, text("message").unwrap_or_default());
+    let place = text("stack").and_then(|stack| innermost(&stack, &host));
+    let clearer = place.as_ref().and_then(|(location, column)| {
+        let code = host.modules.borrow().code(&location.file)?;
+        source::clarify(&message, &code, location.line, *column)
+    });
+    let message = clearer.unwrap_or(message);
+    let message = if message.is_empty() { name } else { format!("{name}: {message}") };
+    Some(Failure { kind: FailureKind::Exception, message, location: place.map(|it| it.0) })
+}
+
+/// The first line and column of the program in a stack trace, which boa offers only as text:
+/// `    at onStart (node.js:3:7)`.
+fn innermost(trace: &str, host: &Host) -> Option<(Location, u32)> {
+    trace.lines().find_map(|frame| {
+        let mut parts = frame.strip_prefix("    at ")?.strip_suffix(')')?.rsplitn(3, ':');
+        let (column, line) = (parts.next()?.parse().ok()?, parts.next()?.parse().ok()?);
+        let start = parts.next()?;
+        let mut files = host.boot.files.iter().map(|(name, _)| name);
+        let file = files.find(|name| start.ends_with(&format!("({name}")))?.clone();
+        Some((Location { file, line }, column))
+    })
+}

@@ -1,0 +1,37 @@
+//! Everything that a program can call, besides the language itself.
+
+pub(crate) mod callbacks;
+mod clone;
+mod console;
+pub(crate) mod disk;
+pub(crate) mod maelstrom;
+pub(crate) mod modules;
+pub(crate) mod node;
+mod report;
+mod unavailable;
+
+use boa_engine::{Context, JsResult};
+
+pub(crate) use self::callbacks::Callbacks;
+pub(crate) use self::disk::Disk;
+pub(crate) use self::maelstrom::Stdio;
+pub(crate) use self::modules::Modules;
+pub(crate) use self::node::Timers;
+pub(crate) use self::report::Report;
+use crate::native::{methods, put};
+
+/// Defines the global names.
+pub(crate) fn install(context: &mut Context) -> JsResult<()> {
+    let global = context.global_object();
+    put(&global, "global", global.clone());
+    put(&global, "console", console::create(context)?);
+    put(&global, "process", maelstrom::process(context)?);
+    put(
+        &global,
+        "performance",
+        unavailable::except("performance", &[("now", node::now)], context)?,
+    );
+    methods(&global, &[("structuredClone", clone::structured_clone)], context);
+    callbacks::install(context);
+    unavailable::install(context)
+}

@@ -1,0 +1,86 @@
+//! Refuses, by name, the interfaces that Node.js has and the sandbox lacks.
+
+use boa_engine::object::builtins::JsProxy;
+use boa_engine::property::PropertyDescriptor;
+use boa_engine::{Context, JsArgs, JsError, JsObject, JsResult, JsValue, NativeFunction};
+
+use crate::host::Host;
+use crate::native::{Native, as_text, function, key, methods, object, put, string};
+
+/// Globals of Node.js, and those of the language that expose the garbage collector or threads.
+const GLOBALS: &[&str] = &[
+    "AbortController",
+    "Atomics",
+    "Buffer",
+    "EventTarget",
+    "FinalizationRegistry",
+    "Intl",
+    "SharedArrayBuffer",
+    "TextDecoder",
+    "TextEncoder",
+    "URL",
+    "WeakRef",
+    "WebAssembly",
+    "WebSocket",
+    "atob",
+    "btoa",
+    "crypto",
+    "fetch",
+];
+
+/// Properties that the language looks for on any object.
+const PROBED: &[&str] = &["then", "toJSON"];
+
+pub(super) fn refuse(name: &str, context: &Context) -> JsError {
+    Host::of(context).refuse(format!("{name} is not available in Synod"), context)
+}
+
+pub(super) fn install(context: &mut Context) -> JsResult<()> {
+    for &name in GLOBALS {
+        let get =
+            NativeFunction::from_copy_closure(move |_, _, context| Err(refuse(name, context)));
+        // A program may still define a global of this name.
+        let set = NativeFunction::from_copy_closure(move |_, args, context| {
+            let global = context.global_object();
+            global.delete_property_or_throw(key(name), context)?;
+            put(&global, name, args.get_or_undefined(0).clone());
+            Ok(JsValue::undefined())
+        });
+        let accessor = PropertyDescriptor::builder()
+            .get(function(name, get, context))
+            .set(function(name, set, context))
+            .enumerable(false)
+            .configurable(true);
+        context.global_object().delete_property_or_throw(key(name), context)?;
+        context.global_object().insert_property(key(name), accessor);
+    }
+    Ok(())
+}
+
+/// An object with these methods, which refuses every other property as `name.property`.
+pub(super) fn except(
+    name: &str,
+    available: &[(&str, Native)],
+    context: &mut Context,
+) -> JsResult<JsObject> {
+    let target = object(context);
+    put(&target, "name", string(name));
+    let fallback = JsProxy::builder(target).get(missing_property).build(context)?;
+    let result = JsObject::with_null_proto();
+    result.set_prototype(Some(fallback.into()));
+    methods(&result, available, context);
+    Ok(result)
+}
+
+fn missing_property(_: &JsValue, args: &[JsValue], context: &mut Context) -> JsResult<JsValue> {
+    let property = as_text(args.get_or_undefined(1));
+    let Some(property) = property.filter(|name| !PROBED.contains(&name.as_str())) else {
+        return Ok(JsValue::undefined());
+    };
+    let inherited = object(context).get(key(&property), context)?;
+    if !inherited.is_undefined() {
+        return Ok(inherited);
+    }
+    let owner = args.get_or_undefined(0).to_object(context)?.get(key("name"), context)?;
+    Err(refuse(&format!("{}.{property}", as_text(&owner).unwrap_or_default()), context))
+}

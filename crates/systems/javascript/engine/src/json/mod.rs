@@ -1,0 +1,10 @@
+//! Converts between JSON text and JavaScript values.
+//!
+//! Boa's `JSON.parse` compiles its input as a script, which is slow, and neither direction bounds
+//! its recursion.
+
+mod parse;
+mod write;
+
+pub(crate) use parse::parse;
+pub(crate) use write::{Unwritable, lenient, strict};

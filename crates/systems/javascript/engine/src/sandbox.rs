@@ -1,0 +1,166 @@
+//! One running copy of a program: its context, its handlers, and the course of a step.
+
+use std::rc::Rc;
+
+use boa_engine::module::IdleModuleLoader;
+use boa_engine::optimizer::OptimizerOptions;
+use boa_engine::{Context, JsObject, JsResult, JsValue};
+use javascript_wire::{Boot, CALLBACK_TIMER, Clocks, Input, Json, Location, Response};
+
+use crate::host::Host;
+use crate::inspect::describe;
+use crate::interface::{self, Report, callbacks, disk, maelstrom, modules, node};
+use crate::native::{put, string, type_error};
+use crate::source::{self, HANDLERS};
+use crate::text::printable;
+use crate::{builtins, exception, json, work};
+
+/// The length of the message of a failure.
+const MESSAGE_CHARS: usize = 300;
+
+pub(crate) struct Sandbox {
+    context: Context,
+    host: Rc<Host>,
+    /// The first argument of every handler.
+    node: JsValue,
+    /// The functions that the program defines, in the order of [`HANDLERS`].
+    handlers: Vec<Option<JsObject>>,
+    report: Report,
+}
+
+/// An index into [`HANDLERS`].
+#[derive(Clone, Copy)]
+enum Handler {
+    Start,
+    Message,
+    Timer,
+    Request,
+    Report,
+}
+
+impl Sandbox {
+    pub(crate) fn new(boot: Boot) -> Self {
+        let host = Rc::new(Host::new(boot));
+        let mut context = Context::builder()
+            .host_hooks(Rc::clone(&host))
+            .clock(Rc::clone(&host))
+            .job_executor(Rc::clone(&host))
+            .module_loader(Rc::new(IdleModuleLoader))
+            .build()
+            .expect("a context that cannot block can always be built");
+        context.set_optimizer_options(OptimizerOptions::empty());
+        context.insert_data(Rc::clone(&host));
+        builtins::install(&mut context).expect("the built-in objects are as the standard says");
+        interface::install(&mut context).expect("the global object is extensible");
+        work::install(&mut context);
+        let node = node::create(&mut context).into();
+        Self { context, host, node, handlers: Vec::new(), report: Report::default() }
+    }
+
+    pub(crate) fn start(&mut self, now: Clocks, disk: &[(String, Json)]) -> Response {
+        self.run(now, |this| {
+            disk::restore(disk, &mut this.context)?;
+            let declared = modules::run_main(&mut this.context)?;
+            exception::settle(&mut this.context)?;
+            if maelstrom::is_listening(&this.host) {
+                return maelstrom::start(&mut this.context);
+            }
+            this.find_handlers(&declared)?;
+            this.call(Handler::Start, &[]).map(drop)
+        })
+    }
+
+    pub(crate) fn step(&mut self, now: Clocks, input: &Input) -> Response {
+        self.run(now, |this| match input {
+            Input::Timer(name) if name == CALLBACK_TIMER => callbacks::run_due(&mut this.context),
+            Input::Timer(name) => {
+                this.host.timers.borrow_mut().remove(name);
+                this.call(Handler::Timer, &[string(name)]).map(drop)
+            }
+            Input::Message { src, body } if maelstrom::is_listening(&this.host) => {
+                maelstrom::deliver(src, body, &mut this.context)
+            }
+            Input::Message { src, body } => this.receive(src, body),
+        })
+    }
+
+    /// Runs the code for one input, then the promise jobs that it causes, and then the report.
+    fn run(&mut self, now: Clocks, handle: impl FnOnce(&mut Self) -> JsResult<()>) -> Response {
+        self.host.now.set(now);
+        let result = handle(self)
+            .and_then(|()| exception::settle(&mut self.context))
+            .map(|()| callbacks::schedule(&self.host))
+            .and_then(|()| self.update_report());
+        if let Err(error) = result
+            && self.host.check().is_ok()
+        {
+            let failure = exception::failure(&error, &mut self.context);
+            self.host.stop(failure);
+        }
+        let step = self.host.step.take();
+        let Some(mut failure) = step.failure else { return Response::Done(step.effects) };
+        failure.message = printable(failure.message.trim_end_matches('.'), MESSAGE_CHARS);
+        Response::Failed(step.effects, failure)
+    }
+
+    fn find_handlers(&mut self, declared: &[JsValue]) -> JsResult<()> {
+        for (name, value) in HANDLERS.iter().zip(declared) {
+            if !value.is_undefined() && !value.is_callable() {
+                let found = describe(value, &mut self.context);
+                return Err(type_error(format!("{name} must be a function, but it is {found}")));
+            }
+            self.handlers.push(value.as_callable());
+        }
+        if self.handlers.iter().all(Option::is_none) {
+            let message = "the program has no handler: define a function onStart, onMessage, \
+                onTimer or onRequest, or read Maelstrom's messages with readline";
+            return Err(self.host.refuse(message.to_owned(), &self.context));
+        }
+        Ok(())
+    }
+
+    fn handler(&self, handler: Handler) -> Option<JsObject> {
+        self.handlers.get(handler as usize)?.clone()
+    }
+
+    fn call(&mut self, handler: Handler, arguments: &[JsValue]) -> JsResult<JsValue> {
+        let Some(function) = self.handler(handler) else { return Ok(JsValue::undefined()) };
+        let arguments = [std::slice::from_ref(&self.node), arguments].concat();
+        function.call(&JsValue::undefined(), &arguments, &mut self.context)
+    }
+
+    fn receive(&mut self, src: &str, body: &str) -> JsResult<()> {
+        let body = json::parse(body, &mut self.context)?;
+        if !node::is_client(src) {
+            return self.call(Handler::Message, &[string(src), body]).map(drop);
+        }
+        if let Some(request) = body.as_object() {
+            put(&request, "client", string(src));
+        }
+        self.call(Handler::Request, &[body]).map(drop)
+    }
+
+    fn update_report(&mut self) -> JsResult<()> {
+        if self.handler(Handler::Report).is_none() {
+            return Ok(());
+        }
+        self.host.step.borrow_mut().is_reporting = true;
+        let values = self.call(Handler::Report, &[])?;
+        exception::settle(&mut self.context)?;
+        // No code is running while the values are read, so blame the line that declares `report`.
+        self.report.update(&values, &mut self.context).map_err(|error| {
+            let failure = exception::failure(&error, &mut self.context);
+            let stop = self.host.stop(failure);
+            if let Some(failure) = &mut self.host.step.borrow_mut().failure {
+                failure.location = failure.location.take().or(declaration(&self.host, "report"));
+            }
+            stop
+        })
+    }
+}
+
+/// The line of the main file that declares this name.
+fn declaration(host: &Host, name: &str) -> Option<Location> {
+    let (file, text) = host.boot.files.first()?;
+    Some(Location { file: file.clone(), line: source::declaration_line(text, name)? })
+}
