@@ -19,6 +19,7 @@ mod needs;
 mod seeds;
 mod settings;
 mod systems;
+pub mod user_node;
 
 pub use config_file::{ReadError, read_run};
 pub use counterpart::{Counterpart, counterpart, names_message, without_target};
@@ -40,7 +41,12 @@ pub fn listing(name: &str) -> Option<&'static Listing> {
         normalize_name(text).trim_start_matches("basic").trim_end_matches('s').to_owned()
     };
     let matches = |it: &&Listing| [it.name, it.title].map(key).contains(&key(name));
-    LISTINGS.iter().find(|it| it.name == name).or_else(|| LISTINGS.iter().find(matches))
+    all_listings().find(|it| it.name == name).or_else(|| all_listings().find(matches))
+}
+
+/// The built-in systems, and then that of a user's node.
+fn all_listings() -> impl Iterator<Item = &'static Listing> {
+    LISTINGS.iter().chain([&user_node::LISTING])
 }
 
 /// The entry of the system that [`listing`] finds, if it has loaded.

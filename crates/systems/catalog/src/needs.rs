@@ -32,5 +32,5 @@ pub fn systems_of_deck(deck: &Deck) -> Vec<&'static Listing> {
 /// The system of each run, once, in the order of the catalog.
 fn systems_of(runs: impl Iterator<Item = SavedRun>) -> Vec<&'static Listing> {
     let names: Vec<_> = runs.filter_map(|run| Some(crate::listing(&run.system)?.name)).collect();
-    LISTINGS.iter().filter(|listing| names.contains(&listing.name)).collect()
+    crate::all_listings().filter(|listing| names.contains(&listing.name)).collect()
 }

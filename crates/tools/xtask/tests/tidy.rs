@@ -43,6 +43,9 @@ const DEPENDENCIES: &[(&str, &[&str])] = &[
             "sequence-diagram",
             "catalog",
             "page-server",
+            "exercises",
+            "javascript-engine",
+            "javascript-wire",
         ],
     ),
     (
@@ -57,6 +60,25 @@ const DEPENDENCIES: &[(&str, &[&str])] = &[
             "playback",
             "sequence-diagram",
             "catalog",
+            "exercises",
+        ],
+    ),
+    // The sandbox knows nothing of the simulator, so that the page can load it separately.
+    ("javascript-engine", &["javascript-wire"]),
+    ("javascript-engine-wasm", &["javascript-engine"]),
+    // The checks of an exercise play runs of a user's node, as the catalog does for any system.
+    (
+        "exercises",
+        &[
+            "protocol",
+            "javascript",
+            "javascript-model",
+            "sim",
+            "run-format",
+            "verify",
+            "view-model",
+            "system-api",
+            "playback",
         ],
     ),
     ("bindgen", &[]),
@@ -109,6 +131,9 @@ impl Layer {
     fn of(path: &str) -> Self {
         match path.split('/').collect::<Vec<_>>()[..] {
             ["crates", "systems", "catalog", ..] => Self::Catalog,
+            ["crates", "systems", "javascript", "engine" | "engine-wasm" | "exercises", ..] => {
+                Self::Listed
+            }
             ["crates", "systems", _, "model" | "view" | "kv-history", ..]
             | ["crates", "tutorial", ..] => Self::Model,
             ["crates", "systems", ..] | ["crates", "engine", "protocol", ..] => Self::Core,
@@ -354,14 +379,16 @@ fn page_does_not_link_all_systems() {
 fn may_depend(layers: &BTreeMap<&str, Layer>, name: &str, dependency: &str) -> bool {
     let Some(other) = layers.get(dependency).copied() else {
         return layers[name] != Layer::Core
-            || name != "protocol" && CORE_LIBRARIES.contains(&dependency);
+            || name != "protocol" && CORE_LIBRARIES.contains(&dependency)
+            // The messages of a user's node are JSON.
+            || (name, dependency) == ("javascript", "serde_json");
     };
     match layers[name] {
         Layer::Core => other == Layer::Core,
         Layer::Model => matches!(other, Layer::Core | Layer::Model) || ENGINE.contains(&dependency),
         Layer::Catalog => {
             dependency.ends_with("-model")
-                || dependency == "playback"
+                || matches!(dependency, "playback" | "exercises")
                 || ENGINE.contains(&dependency)
         }
         Layer::Bench => true,
@@ -398,6 +425,12 @@ fn dependencies_follow_layers() {
         ("view-model", "system-api"),
         ("raft-model", "playback"),
         ("web", "raft-model"),
+        // Otherwise everybody would download the JavaScript engine.
+        ("web", "javascript-engine"),
+        ("catalog", "javascript-engine"),
+        ("exercises", "javascript-engine"),
+        ("javascript-model", "javascript-engine"),
+        ("javascript", "javascript-engine"),
     ] {
         assert!(!may_depend(&layers, name, dependency), "{name} on {dependency}");
     }
@@ -412,7 +445,11 @@ fn models_have_standard_files() {
     let required = models.iter().flat_map(|system| {
         MODEL_FILES.iter().map(move |file| format!("{system}/model/src/{file}"))
     });
-    let missing = required.filter(|path| !paths.contains(path));
+    // A user's node has no injected bugs, its random runs are those of the exercises, and its
+    // states are histories, which a model check could never merge.
+    let exempt = ["bugs.rs", "fuzz.rs", "model_check.rs"]
+        .map(|file| format!("crates/systems/javascript/model/src/{file}"));
+    let missing = required.filter(|path| !paths.contains(path) && !exempt.contains(path));
     assert_no_errors(&missing.map(|path| format!("{path} is missing")).collect::<Vec<_>>());
 }
 

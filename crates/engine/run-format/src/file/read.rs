@@ -6,19 +6,22 @@
 
 mod fields;
 
-use std::{fmt};
-use std::str::{FromStr};
+use std::fmt;
+use std::str::FromStr;
 
 use toml::de::{DeTable, DeValue};
 
 pub use self::fields::Fields;
-use crate::{Action, ClockMode, Expect, Intervention, Program, RecordedDigest, SavedPosition, SavedRun, Setting, Solution, SourceFile, Suspension, Trigger};
 use crate::alias::{standard_invariant, stored_condition, stored_key};
 use crate::check::{ACTIONS_MAX, RunField, clean_text, collapse_spaces, validate};
-use crate::duration::{parse_us};
-use crate::file::repair::{repair};
+use crate::duration::parse_us;
+use crate::file::repair::repair;
 use crate::presentation::{NAMES_MAX, Presentation};
-use crate::solution::{CHOICES_MAX, CHOICE_MAX};
+use crate::solution::{CHOICE_MAX, CHOICES_MAX};
+use crate::{
+    Action, ClockMode, Expect, Intervention, Program, RecordedDigest, SavedPosition, SavedRun,
+    Setting, Solution, SourceFile, Suspension, Trigger,
+};
 
 /// The maximum size of a file, in bytes.
 pub const FILE_MAX: usize = 1 << 20;
@@ -249,8 +252,9 @@ fn read_source_file(file: &Fields<'_>) -> Result<SourceFile, FileError> {
         name: clean_text(file.string("name")?.unwrap_or(Program::MAIN)),
         text: file.string("text")?.ok_or_else(|| file.missing("text"))?.to_owned(),
     })
-}fn read_action(action: &Fields<'_>, extra: &[&'static str]) -> Result<Action, FileError> {
-    let names =[
+}
+fn read_action(action: &Fields<'_>, extra: &[&'static str]) -> Result<Action, FileError> {
+    let names = [
         "at", "when", "do", "say", "pause", "beat", "ask", "answer", "choices", "correct", "hint",
         "reveal", "focus", "hide",
     ];

@@ -1,1 +1,30 @@
-//! A user's node as people see it: its workloads, invariants and pictures.
+//! A user's node as people see it: its settings, workloads, invariants and pictures.
+//!
+//! Synod knows nothing about the user's protocol. All that it shows follows from the JSON of the
+//! messages and from what the function `report` returns, so every text here may contain the user's,
+//! and is shortened and made printable. Start with `system.rs`.
+
+mod clients;
+mod commands;
+mod conditions;
+mod facts;
+mod failure;
+mod invariants;
+mod messages;
+mod narration;
+mod node_view;
+mod nodes;
+mod notes;
+mod observations;
+mod panels;
+mod presentation;
+mod scenarios;
+mod settings;
+mod system;
+mod trace;
+
+pub use failure::NO_ERRORS;
+pub use invariants::recovery_us;
+pub use javascript::{Workload, install_engine};
+pub use nodes::uses_maelstrom;
+pub use scenarios::{ENTRY, run};

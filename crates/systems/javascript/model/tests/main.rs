@@ -1,1 +1,6 @@
 //! The integration tests of this crate.
+
+mod harness;
+mod history;
+mod interface;
+mod views;

@@ -1,0 +1,28 @@
+//! The system that runs a user's own code.
+//!
+//! It is not among the built-in systems, because it has no scenarios and does nothing without a
+//! program. [`listing`](crate::listing) finds it all the same, so its runs open like any other.
+
+pub use javascript_model::{NO_ERRORS, Workload, install_engine, recovery_us, run, uses_maelstrom};
+use system_api::SystemEntry;
+
+use crate::systems::{Listing, strip_tools};
+
+/// Its name in files and links.
+pub const NAME: &str = javascript_model::ENTRY.name;
+
+/// The system, which the release page has in a part of its own.
+pub static LISTING: Listing = Listing::new(javascript_model::ENTRY, Some("javascript"), || {
+    static ENTRY: SystemEntry = strip_tools(&javascript_model::ENTRY);
+    #[cfg(feature = "split")]
+    {
+        #[wasm_split_helpers::wasm_split(javascript, fallible)]
+        fn javascript_model() -> Result<&'static SystemEntry, wasm_split_helpers::SplitLoaderError>
+        {
+            Ok(&ENTRY)
+        }
+        crate::systems::without_waiting(javascript_model()).and_then(Result::ok)
+    }
+    #[cfg(not(feature = "split"))]
+    Some(&ENTRY)
+});

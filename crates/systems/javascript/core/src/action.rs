@@ -1,0 +1,65 @@
+//! What the code did in a step, in the form in which a history keeps it.
+
+use std::rc::Rc;
+
+use javascript_wire::{Change, Effect, Failure};
+use protocol::{Micros, NodeId, Span};
+
+use crate::config::node_id;
+use crate::message::Message;
+use crate::values::Edit;
+
+/// An [`Effect`] or a failure, with shared texts. Following a history again copies none of them.
+#[derive(Debug)]
+pub(crate) enum Action {
+    UsesMaelstrom,
+    Send(NodeId, Message),
+    SetTimer(Rc<str>, Span),
+    ClearTimer(Rc<str>),
+    Write(Rc<str>, Edit),
+    Sync,
+    Report(Rc<str>, Edit),
+    Print(Rc<str>),
+    Fail(Rc<Failure>),
+}
+
+impl Action {
+    /// The action for an effect. `None` for a message to a name that no node can have.
+    pub(crate) fn of(effect: Effect, servers: u8) -> Option<Self> {
+        Some(match effect {
+            Effect::UsesMaelstrom => Self::UsesMaelstrom,
+            Effect::Send { dest, body, location } => {
+                Self::Send(node_id(&dest, servers)?, Message::sent_from(&body, location))
+            }
+            Effect::SetTimer { name, min_us, max_us } => {
+                let span = Span { min: Micros(min_us), max: Micros(max_us) };
+                Self::SetTimer(name.into(), span)
+            }
+            Effect::ClearTimer(name) => Self::ClearTimer(name.into()),
+            Effect::Write(key, change) => Self::Write(key.into(), change.into()),
+            Effect::Sync => Self::Sync,
+            Effect::Report(key, change) => Self::Report(key.into(), change.into()),
+            Effect::Print(line) => Self::Print(line.into()),
+        })
+    }
+}
+
+/// Roughly the memory that an effect takes in a history. It is the same on every platform, and does
+/// not depend on lines.
+pub(crate) fn bytes(effect: &Effect) -> u64 {
+    let text = match effect {
+        Effect::UsesMaelstrom | Effect::Sync => 0,
+        Effect::Send { body, .. } => 128 + body.len(),
+        Effect::SetTimer { name, .. } | Effect::ClearTimer(name) | Effect::Print(name) => {
+            name.len()
+        }
+        Effect::Write(key, change) | Effect::Report(key, change) => match change {
+            Change::Set(json) => key.len() + json.len(),
+            Change::Splice { append, .. } => {
+                key.len() + append.iter().map(|json| 64 + json.len()).sum::<usize>()
+            }
+            Change::Remove => key.len(),
+        },
+    };
+    80 + text as u64
+}

@@ -1,0 +1,78 @@
+//! Chooses the operations that a client requests by itself.
+
+use protocol::{Digest, Micros, SortedMap};
+
+use super::{Completion, Operation, Outcome};
+use crate::{Json, Workload};
+
+/// The keys of the store. They are few, so that operations meet.
+const KEYS: [&str; 2] = [r#""x""#, r#""y""#];
+
+/// The source of one client's operations.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub(super) struct Load {
+    /// The index of the client among the clients.
+    client: u8,
+    clients: u8,
+    /// The number of values that it has used.
+    used: u64,
+    /// The latest value that it has seen of each of [`KEYS`], by index.
+    seen: SortedMap<u8, Json>,
+}
+
+impl Load {
+    /// The load of a client. A restarted one must start at a number that it has not used.
+    pub(super) fn new(client: u8, clients: u8, used: u64) -> Self {
+        Self { client, clients, used, seen: SortedMap::default() }
+    }
+
+    /// The next operation. The simulator draws the pauses from the seed, so the time is random.
+    pub(super) fn next(&mut self, workload: Workload, now: Micros) -> Option<Operation> {
+        let client = u64::from(self.client);
+        let draw = |purpose, count| Digest::of([now.0, client, purpose]).value() % count;
+        if workload.converges() && draw(0, 4) == 0 {
+            return Some(Operation::ReadAll);
+        }
+        let delta = 1 + i32::try_from(draw(1, 5)).expect("it is below 5");
+        Some(match workload {
+            Workload::Election => return None,
+            Workload::Consensus => {
+                Operation::Propose(Json::new(&format!(r#""{}""#, char::from(b'A' + self.client))))
+            }
+            Workload::Echo => Operation::Echo(Json::new(&format!(r#""hi{}""#, self.fresh()))),
+            Workload::UniqueIds => Operation::Generate,
+            Workload::Broadcast => Operation::Broadcast(self.fresh()),
+            Workload::GSet => Operation::AddElement(self.fresh()),
+            Workload::PnCounter if draw(2, 3) == 0 => Operation::AddDelta(-delta),
+            Workload::PnCounter | Workload::GCounter => Operation::AddDelta(delta),
+            Workload::LinKv => {
+                // Two of three operations go to the first key.
+                let index = u8::from(draw(1, 3) == 0);
+                let key = Json::new(KEYS[usize::from(index)]);
+                match (draw(2, 5), self.seen.get(index).cloned()) {
+                    (0 | 1, _) => Operation::Read(key),
+                    (2, Some(from)) => Operation::CompareAndSet { key, from, to: self.fresh() },
+                    _ => Operation::Write { key, value: self.fresh() },
+                }
+            }
+        })
+    }
+
+    /// Remembers the value of a key, so that a later `cas` may succeed.
+    pub(super) fn observe(&mut self, completion: &Completion) {
+        let operation = &completion.call.operation;
+        let key = (0..).zip(KEYS).find(|(_, key)| operation.key().map(Json::as_str) == Some(key));
+        if let (Some((index, _)), Outcome::Ok(_)) = (key, &completion.outcome)
+            && let Some(value) = completion.value_after().filter(|value| !value.is_null())
+        {
+            self.seen.insert(index, value);
+        }
+    }
+
+    /// A number that no client has used, so that a value identifies its request.
+    fn fresh(&mut self) -> Json {
+        let number = self.used * u64::from(self.clients) + u64::from(self.client) + 1;
+        self.used += 1;
+        Json::new(&number.to_string())
+    }
+}

@@ -1,0 +1,299 @@
+//! A server: gives its inputs to the user's code, and turns what the code did into effects.
+
+use std::hash::{Hash, Hasher};
+use std::rc::Rc;
+
+use javascript_wire::{Clocks, Failure};
+use protocol::{Effects, Input, Micros, NodeId, NodeSet, Now, Span, WriteId};
+
+use crate::action::Action;
+use crate::config::{Config, ElectionTimer, node_name};
+use crate::history::{self, Cause, History, Start};
+use crate::json::Json;
+use crate::limits::{self, Allowance};
+use crate::message::{Message, Verdict};
+use crate::node::Node;
+use crate::note::{Note, RoleChange, ServerNote};
+use crate::report::Report;
+use crate::timers::{Pending, Timer, Timers};
+use crate::values::{Record, Values};
+use crate::{Edit, engine};
+
+const TICK: Span = Span::exactly(Micros::from_millis(250));
+
+/// The duration of the timer `election` while it is [scripted](ElectionTimer::Scripted).
+const SCRIPTED: Span = Span::exactly(Micros::from_millis(3_600_000));
+
+/// The most discarded entries that are remembered: as many as a picture has columns.
+const DISCARDED_MAX: usize = 64;
+
+/// A server that runs the user's code.
+///
+/// Its value is its history. Every other field follows from that.
+#[derive(Clone, Debug)]
+pub struct Server {
+    config: Config,
+    id: NodeId,
+    incarnation: u32,
+    /// `None` until the code has started.
+    history: Option<History>,
+    report: Report,
+    disk: Values,
+    /// The last write that asked for a sync. Messages wait for it.
+    last_sync: WriteId,
+    timers: Timers,
+    allowance: Allowance,
+    votes: NodeSet,
+    discarded: Option<Rc<(u64, Vec<Json>)>>,
+    uses_maelstrom: bool,
+}
+
+/// What began the current step, and what it has to tell once the report is up to date.
+#[derive(Default)]
+struct Turn {
+    received: Option<(NodeId, Message)>,
+    expired: Option<Pending>,
+    printed: Vec<Rc<str>>,
+    sent: Vec<(Message, NodeSet)>,
+    edits: Vec<(Rc<str>, Edit)>,
+}
+
+impl Server {
+    pub(crate) fn new(config: &Config, id: NodeId, disk: &Values, incarnation: u32) -> Self {
+        Self {
+            config: config.clone(),
+            id,
+            incarnation,
+            history: None,
+            report: Report::default(),
+            disk: disk.clone(),
+            last_sync: WriteId(0),
+            timers: Timers::default(),
+            allowance: Allowance::new(),
+            votes: NodeSet::default(),
+            discarded: None,
+            uses_maelstrom: false,
+        }
+    }
+
+    /// What the code reported after its last step.
+    pub const fn report(&self) -> &Report {
+        &self.report
+    }
+
+    /// The disk as the code sees it, with the writes that are not durable yet.
+    pub const fn disk(&self) -> &Values {
+        &self.disk
+    }
+
+    /// Whether the code is written for Maelstrom, and so does not expect to be restarted.
+    pub const fn uses_maelstrom(&self) -> bool {
+        self.uses_maelstrom
+    }
+
+    /// The servers whose votes have reached it as a candidate in its term, including its own. They
+    /// are read from the messages, so they are right even if the code miscounts.
+    pub const fn votes(&self) -> NodeSet {
+        self.votes
+    }
+
+    /// The first entries that the last step removed from the reported log, each with its index.
+    pub fn discarded(&self) -> impl Iterator<Item = (u64, &Json)> {
+        self.discarded.iter().flat_map(|it| (it.0 + 1..).zip(&it.1))
+    }
+
+    pub(crate) fn step(&mut self, now: Now, input: Input<Node>, out: &mut impl Effects<Node>) {
+        let mut turn = Turn::default();
+        let Some(cause) = self.begin(input, &mut turn, out) else { return };
+        if self.config.source.is_blank() {
+            return;
+        }
+        let clocks = Clocks { monotonic_us: now.monotonic.0, wall_us: now.wall.0 };
+        let input = history::Input { now: clocks, cause };
+        let history = engine::extend(&self.config, self.history.as_ref(), input);
+        let before = self.report.clone();
+        self.allowance.refill(now.monotonic);
+        let result = history.actions().iter().try_for_each(|it| self.perform(it, &mut turn, out));
+        let result = result.and_then(|()| check_size(&history, &turn));
+        self.count_votes(&before, &turn);
+        self.tell(&before, turn, out);
+        self.history = Some(history);
+        if let Err(failure) = result {
+            out.note(Note::Server(ServerNote::Failed(failure)));
+            out.exit();
+        }
+    }
+
+    /// Handles the part of an input that needs no code. Returns the rest, if there is any.
+    fn begin(
+        &mut self,
+        input: Input<Node>,
+        turn: &mut Turn,
+        out: &mut impl Effects<Node>,
+    ) -> Option<Cause> {
+        match input {
+            Input::Start => {
+                if self.config.clients.clients == 0 {
+                    out.set_timer(Timer::Tick, TICK);
+                }
+                if 0 < self.incarnation {
+                    out.note(Note::Server(ServerNote::Restored));
+                }
+                Some(Cause::Start(Box::new(Start {
+                    source: Rc::clone(&self.config.source),
+                    servers: self.config.servers,
+                    node: self.id,
+                    incarnation: self.incarnation,
+                    disk: self.disk.clone(),
+                })))
+            }
+            Input::Message { from, message } => {
+                let cause = Cause::Message(from, message.json().clone());
+                turn.received = Some((from, message.clone()));
+                out.note(Note::Server(ServerNote::Received { from, message }));
+                Some(cause)
+            }
+            Input::Timer(Timer::Tick) => {
+                out.set_timer(Timer::Tick, TICK);
+                None
+            }
+            Input::Timer(timer) => {
+                let expired = turn.expired.insert(self.timers.expire(timer)?);
+                if timer == Timer::Election {
+                    out.note(Note::Server(ServerNote::TimedOut));
+                }
+                Some(Cause::Timer(Rc::clone(&expired.name)))
+            }
+            Input::Command(_) | Input::Synced(_) | Input::Closed { .. } => None,
+        }
+    }
+
+    fn perform(
+        &mut self,
+        action: &Action,
+        turn: &mut Turn,
+        out: &mut impl Effects<Node>,
+    ) -> Result<(), Rc<Failure>> {
+        match action {
+            Action::UsesMaelstrom => self.uses_maelstrom = true,
+            Action::Send(to, message) => {
+                self.allowance.spend(message)?;
+                if to.0 < self.config.nodes() {
+                    out.send_after(self.last_sync, *to, turn.record_send(*to, message));
+                }
+            }
+            Action::SetTimer(name, span) => {
+                let timer = self.timers.set(name, *span, turn.expired.as_ref())?;
+                let is_scripted = self.config.election_timer == ElectionTimer::Scripted;
+                let is_stretched = is_scripted && timer == Timer::Election;
+                out.set_timer(timer, if is_stretched { SCRIPTED } else { *span });
+            }
+            Action::ClearTimer(name) => {
+                self.timers.clear(name).into_iter().for_each(|timer| out.cancel_timer(timer));
+            }
+            Action::Write(key, edit) => {
+                self.disk.apply(key, edit);
+                out.write_buffered(Record::Write(Rc::clone(key), edit.clone()));
+            }
+            Action::Sync if self.last_sync == out.last_write() => {}
+            Action::Sync => self.last_sync = out.persist(Record::Sync),
+            Action::Report(key, edit) => {
+                self.report.apply(key, edit);
+                turn.edits.push((Rc::clone(key), edit.clone()));
+            }
+            Action::Print(line) => turn.printed.push(Rc::clone(line)),
+            Action::Fail(failure) => return Err(Rc::clone(failure)),
+        }
+        Ok(())
+    }
+
+    fn count_votes(&mut self, before: &Report, turn: &Turn) {
+        let term = self.report.term();
+        if term != before.term() || self.report.is_candidate() && !before.is_candidate() {
+            let own = node_name(self.id, self.config.servers);
+            let is_running = self.report.is_candidate() || self.report.is_leader();
+            let has_own = is_running && self.report.voted_for().is_none_or(|name| name == own);
+            self.votes = has_own.then_some(self.id).into_iter().collect();
+        } else if let Some((from, message)) = &turn.received
+            && before.is_candidate()
+            && message.verdict() == Some(Verdict::Granted)
+            && message.term().is_none_or(|it| Some(it) == term)
+        {
+            self.votes.insert(*from);
+        }
+    }
+
+    /// Emits the notes of a step.
+    fn tell(&mut self, before: &Report, turn: Turn, out: &mut impl Effects<Node>) {
+        self.discarded = None;
+        let role = RoleChange::between(before, &self.report, self.votes).map(ServerNote::Role);
+        let reports = (before, &self.report);
+        let edits = turn.edits.iter().filter_map(|(key, it)| ServerNote::of_edit(reports, key, it));
+        // At a start every value is new.
+        let is_news =
+            |it: &ServerNote| self.history.is_some() || !matches!(it, ServerNote::Changed { .. });
+        let printed = turn.printed.into_iter().map(ServerNote::Printed);
+        let sent = turn.sent.into_iter().map(|(message, to)| ServerNote::Sent { message, to });
+        for note in role.into_iter().chain(edits.filter(is_news)).chain(printed).chain(sent) {
+            if let ServerNote::Log { kept, removed: 1.., .. } = note {
+                self.discarded = Some(Rc::new((kept, entries_after(before, kept))));
+            }
+            out.note(Note::Server(note));
+        }
+    }
+}
+
+impl Turn {
+    /// Adds a message to the note of its line, and returns it as it is sent.
+    fn record_send(&mut self, to: NodeId, message: &Message) -> Message {
+        let message = match &self.received {
+            Some((from, received)) if *from == to => message.in_response_to(received),
+            Some(_) | None => message.clone(),
+        };
+        let is_alike = |other: &Message| {
+            (other.type_digest(), other.location(), other.is_background(), other.verdict())
+                == (
+                    message.type_digest(),
+                    message.location(),
+                    message.is_background(),
+                    message.verdict(),
+                )
+        };
+        match self.sent.iter_mut().find(|(first, _)| is_alike(first)) {
+            Some((_, receivers)) => _ = receivers.insert(to),
+            None => self.sent.push((message.clone(), [to].into_iter().collect())),
+        }
+        message
+    }
+}
+
+fn entries_after(report: &Report, kept: u64) -> Vec<Json> {
+    let indexes = usize::try_from(kept).unwrap_or(usize::MAX)..;
+    indexes.map_while(|index| report.log()?.get(index).cloned()).take(DISCARDED_MAX).collect()
+}
+
+fn check_size(history: &History, turn: &Turn) -> Result<(), Rc<Failure>> {
+    if history.bytes() <= limits::HISTORY_BYTES {
+        return Ok(());
+    }
+    let megabytes = limits::HISTORY_BYTES / 1_000_000;
+    let text = format!(
+        "the record of its messages, writes and reports, which rewinding needs, has reached \
+         {megabytes} MB"
+    );
+    Err(limits::exceeded(text, turn.sent.first().and_then(|(message, _)| message.location())))
+}
+
+impl PartialEq for Server {
+    fn eq(&self, other: &Self) -> bool {
+        (self.id, &self.history) == (other.id, &other.history)
+    }
+}
+
+impl Eq for Server {}
+
+impl Hash for Server {
+    fn hash<H: Hasher>(&self, hasher: &mut H) {
+        (self.id, &self.history).hash(hasher);
+    }
+}

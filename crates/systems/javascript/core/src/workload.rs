@@ -1,0 +1,84 @@
+//! The workloads: what clients ask of the servers. All but the first two are Maelstrom's.
+
+/// The problem that the servers of a run have to solve.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum Workload {
+    /// The servers elect a leader. There are no clients.
+    Election,
+    /// The servers decide on one of the values that clients propose.
+    Consensus,
+    /// A server returns what it is sent.
+    Echo,
+    /// The servers generate ids that are all distinct.
+    UniqueIds,
+    /// Each message reaches every server.
+    Broadcast,
+    /// A replicated set that only grows.
+    GSet,
+    /// A replicated counter that goes up and down.
+    PnCounter,
+    /// A replicated counter that only grows.
+    GCounter,
+    /// A linearizable key-value store.
+    LinKv,
+}
+
+impl Workload {
+    /// All workloads.
+    pub const ALL: [Self; 9] = [
+        Self::Election,
+        Self::Consensus,
+        Self::Echo,
+        Self::UniqueIds,
+        Self::Broadcast,
+        Self::GSet,
+        Self::PnCounter,
+        Self::GCounter,
+        Self::LinKv,
+    ];
+
+    /// Their names, in the same order.
+    pub const NAMES: [&str; 9] = [
+        "election",
+        "consensus",
+        "echo",
+        "unique-ids",
+        "broadcast",
+        "g-set",
+        "pn-counter",
+        "g-counter",
+        "lin-kv",
+    ];
+
+    /// Its name in files and on the command line.
+    pub const fn name(self) -> &'static str {
+        Self::NAMES[self as usize]
+    }
+
+    /// The workload with this name.
+    pub fn from_name(name: &str) -> Option<Self> {
+        Self::ALL.into_iter().find(|workload| workload.name() == name)
+    }
+
+    /// Whether it needs agreement, so that a server may refuse a request or leave it to a leader. In
+    /// the other workloads every server has to answer.
+    pub const fn needs_agreement(self) -> bool {
+        matches!(self, Self::Election | Self::Consensus | Self::LinKv)
+    }
+
+    /// Whether reads may be stale for a while, but must converge.
+    pub const fn converges(self) -> bool {
+        matches!(self, Self::Broadcast | Self::GSet | Self::PnCounter | Self::GCounter)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn names_round_trip() {
+        assert_eq!(Workload::NAMES.map(Workload::from_name), Workload::ALL.map(Some));
+        assert_eq!(Workload::PnCounter.name(), "pn-counter");
+    }
+}

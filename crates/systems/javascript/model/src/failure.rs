@@ -1,0 +1,44 @@
+//! Failures of the user's code: their invariant, and their place in the source.
+
+use javascript::{Failure, Location, ServerNote, printable};
+use sim::sentence;
+use system_api::Invariant;
+use view_model::{SourceKind, SourceLine};
+
+use crate::nodes::server_notes;
+
+/// The name of the invariant that a failure of the code violates.
+pub const NO_ERRORS: &str = "No Errors";
+
+pub(crate) fn invariant() -> Invariant {
+    let statement = "The code throws no exception and reaches no limit";
+    system_api::invariant(NO_ERRORS, statement, "Synod's interface for nodes").stateless(
+        |world, events| {
+            server_notes(events).find_map(|(node, note)| {
+                let ServerNote::Failed(failure) = note else { return None };
+                let (at, cause) = (at(failure), cause(failure));
+                Some(sentence!(world, "{} stopped{at}: {cause}", node))
+            })
+        },
+    )
+}
+
+/// Why the code has failed, without a full stop.
+pub(crate) fn cause(failure: &Failure) -> String {
+    printable(failure.message.trim_end_matches('.'), 300)
+}
+
+/// Where it has failed, as a part of a sentence: ` at node.js:12`. Empty if that is unknown.
+pub(crate) fn at(failure: &Failure) -> String {
+    failure.location.as_ref().map_or_else(String::new, |it| format!(" at {}", place(it)))
+}
+
+/// A line in a text: `node.js:12`.
+pub(crate) fn place(location: &Location) -> String {
+    format!("{}:{}", printable(&location.file, 80), location.line)
+}
+
+pub(crate) fn source(failure: &Failure) -> Option<SourceLine> {
+    let Location { file, line } = failure.location.clone()?;
+    Some(SourceLine { file, line, kind: SourceKind::Failed, label: cause(failure) })
+}

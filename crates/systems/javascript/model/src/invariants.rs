@@ -1,0 +1,107 @@
+//! The invariants of a user's node. They read only what servers report and what clients see.
+//!
+//! Liveness is checked by invariants too, so that every failure has a step which a link replays.
+//! They count time only while the cluster is [healthy](health), so they hold for a correct node
+//! under any faults, repaired or not.
+
+mod availability;
+mod calls;
+mod consensus;
+mod convergence;
+mod election;
+mod health;
+mod leadership;
+mod linearizability;
+mod logs;
+mod replies;
+
+use javascript::{ClientConfig, ElectionTimer, Json, Workload};
+use sim::{Sentence, World};
+use system_api::{Cluster, Config, Events, Invariant, InvariantBuilder, Unhashed};
+use verify::ChangeSet;
+
+use self::health::Progress;
+use crate::clients::config_of;
+use crate::failure;
+
+/// The time for the steps at which a missed deadline shows: a timer, a request and its reply.
+const MARGIN_US: u64 = 500_000;
+
+/// All invariants of a run, in display order. Causes come before their effects.
+pub(crate) fn all(config: &Config) -> Vec<Invariant> {
+    let ClientConfig { workload, servers, requests, .. } = config_of(config);
+    let needs_progress = Progress::of(config) != Progress::Off;
+    let mut all = vec![failure::invariant(), election::safety()];
+    match workload {
+        Workload::Election => {
+            let timer = config.nodes::<javascript::Config>().election_timer;
+            if needs_progress && timer == ElectionTimer::Automatic {
+                all.extend([leadership::stable(), leadership::elected()]);
+            }
+        }
+        Workload::Consensus => all.extend([consensus::agreement(), consensus::validity()]),
+        Workload::Echo => all.push(replies::echo()),
+        Workload::UniqueIds => all.push(replies::unique_ids()),
+        Workload::Broadcast | Workload::GSet => {
+            all.push(convergence::no_invented_values());
+            all.extend(needs_progress.then(convergence::of_set));
+        }
+        Workload::PnCounter | Workload::GCounter => {
+            all.extend(needs_progress.then(convergence::of_counter));
+        }
+        Workload::LinKv => all.push(linearizability::linearizability()),
+    }
+    if workload != Workload::Election {
+        all.push(replies::valid());
+        all.extend((needs_progress && requests > 0).then(|| availability::availability(workload)));
+    }
+    // A lone server reports an entry as committed before it is durable, and may then lose it.
+    if servers > 1 {
+        all.extend(logs::all());
+    }
+    all
+}
+
+/// How long a run must go on after its last fault is repaired, or from its start, until every
+/// liveness check has had its turn.
+pub fn recovery_us(config: &Config) -> u64 {
+    let clients = config_of(config);
+    let (settle_us, pause_us) = (health::limit(config).0, ClientConfig::PAUSE.max.0);
+    let attempts = u64::from(availability::attempts_needed(clients));
+    let round_us = u64::from(clients.servers) * pause_us;
+    let checks_us = match clients.workload {
+        Workload::Election => settle_us,
+        Workload::Consensus => {
+            let attempt_us = clients.timeout().0 + pause_us;
+            settle_us.max(attempts * attempt_us) + attempt_us
+        }
+        // Two of five requests are reads, and as many are writes.
+        Workload::LinKv => settle_us.max(3 * attempts * pause_us) + 2 * pause_us,
+        Workload::Echo | Workload::UniqueIds => settle_us.max(attempts * round_us) + round_us,
+        Workload::Broadcast | Workload::GSet | Workload::PnCounter | Workload::GCounter => {
+            let load_us = 3 * u64::from(clients.requests) * pause_us / 2;
+            load_us.max(attempts * round_us) + settle_us + clients.final_pause().0
+        }
+    };
+    checks_us + MARGIN_US
+}
+
+/// An invariant that checks every step up to its first violation. Its state is not hashed, because
+/// a user's node is never model checked.
+fn monitor<S: Clone + Default + 'static>(
+    declaration: InvariantBuilder,
+    check: fn(&mut S, &World<Cluster>, &Events) -> Option<Sentence>,
+) -> Invariant {
+    let declaration = declaration.depends_on(ChangeSet::STEP);
+    declaration.stateful(Unhashed(Some(S::default())), move |state, world, events| {
+        let violation = check(state.as_mut()?, world, events)?;
+        state.0 = None;
+        Some(violation)
+    })
+}
+
+/// Whether two values are equal, whatever the order of their keys.
+fn is_same(one: &Json, other: &Json) -> bool {
+    let parse = |json: &Json| serde_json::from_str::<serde_json::Value>(json.as_str()).ok();
+    one == other || parse(one).is_some_and(|value| Some(value) == parse(other))
+}

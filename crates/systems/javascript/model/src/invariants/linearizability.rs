@@ -1,0 +1,227 @@
+//! The linearizability of the key-value store, checked at each reply.
+//!
+//! An operation that overlaps no other, and whose reply shows the value of its key, settles that
+//! value. Each check starts from the latest such operation, so a long run takes linear time.
+
+use std::collections::BTreeMap;
+
+use javascript::{Completion, Json, Operation, Outcome};
+use rpds::{RedBlackTreeMap, Vector};
+use sim::{Reference, Sentence, World, sentence};
+use system_api::{Cluster, Events, Invariant, invariant};
+use verify::linearizability::{self as checker, History, Model, Process, StateLimit, Verdict};
+
+use super::calls::{OpenCalls, Record};
+use super::monitor;
+use crate::clients::{completion, error_text, history_value, invocation, quote};
+use crate::nodes::report;
+
+pub(super) fn linearizability() -> Invariant {
+    let statement = "Each operation takes effect at one instant between its request and its reply";
+    monitor(invariant("Linearizability", statement, "Herlihy and Wing 1990"), Store::check)
+}
+
+#[derive(Clone, Default)]
+struct Store {
+    open: OpenCalls,
+    /// All operations that have ended, in that order.
+    ended: Vector<Record>,
+    keys: RedBlackTreeMap<Json, Register>,
+}
+
+/// The part of a key's history that still matters.
+#[derive(Clone, Default)]
+struct Register {
+    /// The settled value. None if the key does not exist.
+    value: Option<Json>,
+    /// The operations that have succeeded since, and the updates with an unknown outcome.
+    records: Vector<Record>,
+}
+
+/// The value that an operation writes.
+const fn written(record: &Record) -> Option<&Json> {
+    if let Operation::Write { value, .. } | Operation::CompareAndSet { to: value, .. } =
+        &record.call.operation
+    {
+        Some(value)
+    } else {
+        None
+    }
+}
+
+/// The value of the key after an operation that succeeded.
+fn value_after(record: &Record) -> Option<Json> {
+    record.completion().and_then(Completion::value_after)
+}
+
+/// The value that a successful read or `cas` found.
+fn found(record: &Record) -> Option<Json> {
+    let after = value_after(record)?;
+    if let Operation::CompareAndSet { from, .. } = &record.call.operation {
+        return Some(from.clone());
+    }
+    record.call.operation.is_read().then_some(after)
+}
+
+impl Store {
+    fn check(&mut self, world: &World<Cluster>, events: &Events) -> Option<Sentence> {
+        let ended = self.open.observe(world, events, &self.ended);
+        ended.iter().find_map(|record| self.add(world, record))
+    }
+
+    fn add(&mut self, world: &World<Cluster>, record: &Record) -> Option<Sentence> {
+        let key = record.call.operation.key()?;
+        let has_succeeded = value_after(record).is_some();
+        if !has_succeeded && record.call.operation.is_read() {
+            return None;
+        }
+        self.ended.push_back_mut(record.clone());
+        let mut register = self.keys.get(key).cloned().unwrap_or_default();
+        if !record.is_refused() {
+            register.records.push_back_mut(record.clone());
+        }
+        let open: Vec<&Record> =
+            self.open.iter().filter(|it| it.call.operation.key() == Some(key)).collect();
+        // A refusal matters if an operation has seen its value while it was open.
+        let is_seen = || register.records.iter().any(|it| found(it).as_ref() == written(record));
+        if (has_succeeded || record.is_refused() && is_seen())
+            && let Err(culprit) = register.check(key, &open)
+        {
+            return Some(match culprit {
+                Some(culprit) => explain(world, &culprit, key, &self.ended),
+                None => format!("Too many operations on {key} overlap to be checked").into(),
+            });
+        }
+        if has_succeeded && open.is_empty() {
+            register.settle(record);
+        }
+        self.keys.insert_mut(key.clone(), register);
+        None
+    }
+}
+
+impl Register {
+    /// Fails with the operation that no order explains, or with none if the search is too long.
+    fn check(&self, key: &Json, open: &[&Record]) -> Result<(), Option<Box<Record>>> {
+        const VALID: &str = "each operation has a process of its own";
+        let records: Vec<&Record> = self.records.iter().chain(open.iter().copied()).collect();
+        let mut history = History::new(Model::Register);
+        if let Some(value) = &self.value {
+            let (key, process) = (checker::Key(history_value(key)), Process(u64::MAX));
+            let write = checker::Operation::Write(history_value(value));
+            history.invoke(process, key, write).expect(VALID);
+            history.complete(process, checker::Completion::Ok(None)).expect(VALID);
+        }
+        let mut events = Vec::new();
+        for (process, record) in (0..).map(Process).zip(&records) {
+            events.push((record.invoked, process, *record, None));
+            events.extend(record.end.iter().map(|(at, end)| (*at, process, *record, Some(end))));
+        }
+        events.sort_by_key(|(moment, ..)| *moment);
+        let mut calls = BTreeMap::new();
+        for (_, process, record, end) in events {
+            if let Some(end) = end {
+                history.complete(process, completion(end)).expect(VALID);
+            } else if let Some((key, operation)) = invocation(&record.call.operation) {
+                calls.insert(history.invoke(process, key, operation).expect(VALID), record);
+            }
+        }
+        match checker::check(&history, StateLimit::DEFAULT) {
+            Verdict::Linearizable => Ok(()),
+            Verdict::NotLinearizable(id) => Err(Some(Box::new(calls[&id].clone()))),
+            Verdict::Unknown => Err(None),
+        }
+    }
+
+    /// Forgets the past, if the latest operation began after all other successful ones had ended.
+    fn settle(&mut self, latest: &Record) {
+        let (succeeded, unknown): (Vec<&Record>, Vec<&Record>) =
+            self.records.iter().partition(|record| value_after(record).is_some());
+        let overlaps = |it: &&&Record| it.end.as_ref().is_some_and(|end| latest.invoked < end.0);
+        if succeeded.iter().filter(overlaps).count() > 1 {
+            return;
+        }
+        // An update has happened, and cannot happen again, if only it explains a value that was seen.
+        let seen: Vec<Json> = succeeded.iter().filter_map(|record| found(record)).collect();
+        let has_happened = |update: &Record| {
+            let value = written(update);
+            value.is_some_and(|value| seen.contains(value))
+                && self.value.as_ref() != value
+                && self.records.iter().filter(|other| written(other) == value).count() == 1
+        };
+        let records = unknown.into_iter().filter(|it| !has_happened(it)).cloned().collect();
+        *self = Self { value: value_after(latest).filter(|value| !value.is_null()), records };
+    }
+}
+
+/// Why no order explains this operation. `ended` has the operations on all keys.
+fn explain(
+    world: &World<Cluster>,
+    culprit: &Record,
+    key: &Json,
+    ended: &Vector<Record>,
+) -> Sentence {
+    let (client, server, name) = (culprit.client, culprit.server(), Reference::key(key));
+    let request = &culprit.call.operation;
+    let Some(value) = found(culprit) else {
+        return sentence!(world, "No order of the operations on {} explains “{request}”", name);
+    };
+    let event = if !request.is_read() {
+        sentence!(world, "{} accepted “{request}” from {}", server, client)
+    } else if value.is_null() {
+        sentence!(world, "{} told {} that {} does not exist", server, client, name)
+    } else {
+        sentence!(world, "{} read {} = {} from {}", client, name, quote(&value), server)
+    };
+    let others = || ended.iter().rev().filter(|it| it.call.operation.key() == Some(key));
+    let writers = || others().filter(|it| written(it) == Some(&value));
+    let is_before = |it: &&Record| it.end.as_ref().is_some_and(|end| end.0 < culprit.invoked);
+    let previous = others().filter(is_before).find(|it| value_after(it).is_some());
+    let cause = if let Some(refused) =
+        writers().next().filter(|_| writers().all(Record::is_refused))
+        && let Some(Completion { outcome: Outcome::Error(code), call, .. }) = refused.completion()
+    {
+        let (request, error) = (&call.operation, error_text(*code));
+        sentence!(world, "although {} refused “{request}” with {error}", refused.server())
+    } else if !value.is_null() && writers().next().is_none() && previous.is_none() {
+        sentence!(world, "although no client had written {}", quote(&value))
+    } else if let Some(previous) = previous.filter(|it| value_after(it).as_ref() != Some(&value)) {
+        let acknowledged = others().filter(is_before).find(|it| {
+            it.acknowledged_at().is_some() && written(it) == value_after(previous).as_ref()
+        });
+        contradiction(world, acknowledged.unwrap_or(previous), culprit)
+    } else {
+        "which no order of the overlapping operations explains".into()
+    };
+    sentence!(world, "{}, {}", event, cause)
+}
+
+/// `although s2 had already acknowledged “write x 2”`, and whether the culprit's server is out of date.
+fn contradiction(world: &World<Cluster>, previous: &Record, culprit: &Record) -> Sentence {
+    let request = &previous.call.operation;
+    let fact = match value_after(previous).filter(|_| request.is_read()) {
+        Some(value) => {
+            let (client, server) = (previous.client, previous.server());
+            sentence!(
+                world,
+                "although {} had already read {} from {}",
+                client,
+                quote(&value),
+                server
+            )
+        }
+        None => {
+            sentence!(world, "although {} had already acknowledged “{request}”", previous.server())
+        }
+    };
+    let server = culprit.server();
+    let terms = world.config().roster.servers().filter_map(|it| report(world, it)?.term());
+    let old_term = report(world, server).filter(|it| it.is_leader()).and_then(|it| it.term());
+    match old_term.filter(|term| Some(*term) < terms.max()) {
+        Some(term) => {
+            let term = Reference::epoch(term);
+            sentence!(world, "{}: {} still acts as the leader of term {}", fact, server, term)
+        }
+        None => fact,
+    }
+}

@@ -1,0 +1,100 @@
+//! How a server looks on the stage.
+
+use javascript::{Report, Server, Value, printable};
+use protocol::{NodeId, majority};
+use scene::{StateLine, Tally, Tone, VoteMark};
+use sim::World;
+use system_api::{Cluster, Observed};
+use view_model::NodeView;
+
+use crate::nodes::{disk, server, term};
+use crate::observations::Observations;
+
+/// The most characters in a line beside a node.
+const LINE_MAX: usize = 20;
+
+pub(crate) fn of_server(world: &World<Cluster>, observed: &Observed, node: NodeId) -> NodeView {
+    let view = match server(world, node) {
+        Some(server) => running(world, server),
+        None => stopped(world, observed, node),
+    };
+    let caption = view.state.iter().map(|line| &line.text).collect();
+    NodeView { mark: term(world, node).map(|term| format!("t{term}")), caption, ..view }
+}
+
+/// The reported role, as the first word of a sentence.
+pub(crate) fn role(report: &Report) -> String {
+    let mut letters = report.role().map_or("server", |role| role).chars();
+    letters.next().into_iter().flat_map(char::to_uppercase).chain(letters).collect()
+}
+
+fn running(world: &World<Cluster>, server: &Server) -> NodeView {
+    let view =
+        NodeView { state: state(server.report()), ..NodeView::plain(&role(server.report())) };
+    if !server.report().is_candidate() {
+        return view;
+    }
+    let (roster, votes) = (&world.config().roster, server.votes());
+    let mark = |node| if votes.contains(node) { VoteMark::Granted } else { VoteMark::Pending };
+    let all = roster.servers().count() as u64;
+    let tally = Tally::new("votes", votes.count(), all, majority(all));
+    NodeView { votes: roster.servers().map(mark).collect(), tally: Some(tally), ..view }
+}
+
+/// The two most telling values of a report.
+fn state(report: &Report) -> Vec<StateLine> {
+    let line = |text: String| printable(&text, LINE_MAX);
+    let decided = report.decided().map(|it| line(format!("decided {it}")));
+    let decided = decided.map(|text| StateLine::strong(text, Tone::Good));
+    let commit = report.commit_index().filter(|_| report.log().is_none_or(|log| !log.is_empty()));
+    let commit = commit.map(|index| StateLine::commit_index(format!("commit {index}")));
+    let is_following = !report.is_leader() && !report.is_candidate();
+    let election = match (report.leader(), report.voted_for()) {
+        (Some(leader), _) => Some(format!("follows {leader}")),
+        (None, vote) => vote.map(|candidate| format!("voted for {candidate}")),
+    };
+    let is_other = |(key, value): &(&str, &Value)| {
+        !report.understands(key) && !matches!(*key, "leader" | "votedFor") && !value.is_null()
+    };
+    let others = report.iter().filter(is_other).map(|(key, value)| {
+        let room = LINE_MAX.saturating_sub(key.chars().count() + 1);
+        format!("{key} {}", brief(value, room))
+    });
+    let plain = election.filter(|_| is_following).into_iter().chain(others);
+    let plain = plain.map(|text| StateLine::plain(line(text)));
+    decided.into_iter().chain(commit).chain(plain).take(2).collect()
+}
+
+/// A value, or the length of a list that does not fit into this many characters.
+pub(crate) fn brief(value: &Value, room: usize) -> String {
+    let text = value.to_string();
+    match value {
+        Value::List(items) if room < text.chars().count() => {
+            format!("{} {}", items.len(), if items.len() == 1 { "item" } else { "items" })
+        }
+        Value::List(_) | Value::One(_) => text,
+    }
+}
+
+/// A server that is down shows its failure, or else what is on its disk.
+fn stopped(world: &World<Cluster>, observed: &Observed, node: NodeId) -> NodeView {
+    let host = world.host(node).expect("every node has a host");
+    if host.boots == 0 {
+        return NodeView::plain("Starting");
+    }
+    if let Some(failure) = Observations::of(observed).and_then(|it| it.failure(node)) {
+        let line = failure.location.as_ref().map(|it| format!("error in line {}", it.line));
+        let state = vec![StateLine::strong(line.unwrap_or_else(|| "error".to_owned()), Tone::Bad)];
+        return NodeView { state, ..NodeView::plain("Down") };
+    }
+    if host.lost_disk.is_some() {
+        return NodeView::plain("Disk lost");
+    }
+    let text = match disk(world, node).filter(|disk| !disk.is_empty()) {
+        None => Some("nothing on disk".to_owned()),
+        Some(disk) => disk.list("log").map(|log| {
+            format!("{} {} on disk", log.len(), if log.len() == 1 { "entry" } else { "entries" })
+        }),
+    };
+    NodeView { state: text.map(StateLine::plain).into_iter().collect(), ..NodeView::plain("Down") }
+}

@@ -1,0 +1,69 @@
+//! Typed access to the nodes, disks and notes of a run.
+
+use javascript::{Node, Note, Report, Server, ServerNote, Values};
+use protocol::NodeId;
+use sim::World;
+use system_api::{Cluster, Config, Epoch, Events, Role, Status};
+
+pub(crate) fn core_config(config: &Config) -> &javascript::Config {
+    config.nodes()
+}
+
+/// A server that is up.
+pub(crate) fn server(world: &World<Cluster>, node: NodeId) -> Option<&Server> {
+    world.process(node)?.get::<Node>().server()
+}
+
+/// The report of a server that is up.
+pub(crate) fn report(world: &World<Cluster>, node: NodeId) -> Option<&Report> {
+    server(world, node).map(Server::report)
+}
+
+/// The servers that are up, with their reports.
+pub(crate) fn reports(world: &World<Cluster>) -> impl Iterator<Item = (NodeId, &Report)> {
+    world.config().roster.servers().filter_map(|node| Some((node, report(world, node)?)))
+}
+
+/// The durable content of a server's disk. None before its first write.
+pub(crate) fn disk(world: &World<Cluster>, node: NodeId) -> Option<&Values> {
+    world.host(node)?.disk.content()
+}
+
+/// The notes of servers among these events.
+pub(crate) fn server_notes(events: &Events) -> impl Iterator<Item = (NodeId, &ServerNote)> {
+    system_api::notes(events).filter_map(|(node, note)| match note {
+        Note::Server(note) => Some((node, note)),
+        Note::Client(_) => None,
+    })
+}
+
+/// Whether a server that is up runs a program written for Maelstrom.
+pub fn uses_maelstrom(world: &World<Cluster>) -> bool {
+    let mut servers = world.config().roster.servers().filter_map(|node| server(world, node));
+    servers.any(Server::uses_maelstrom)
+}
+
+/// The term that a server reports or, while it is down, has stored under one of the usual keys.
+pub(crate) fn term(world: &World<Cluster>, node: NodeId) -> Option<u64> {
+    let stored = |key| disk(world, node)?.json(key)?.as_u64();
+    match report(world, node) {
+        Some(report) => report.term(),
+        None => stored("currentTerm").or_else(|| stored("term")),
+    }
+}
+
+pub(crate) fn status(world: &World<Cluster>, node: NodeId) -> Status {
+    let roster = &world.config().roster;
+    if roster.is_client(node) {
+        return Status::new(Role::Client);
+    }
+    let role =
+        report(world, node).map_or(Role::Down, |report| match report.role().map(|it| &**it) {
+            Some("leader") => Role::Leader,
+            Some("candidate") => Role::Candidate,
+            Some("follower") => Role::Follower,
+            _ => Role::Other,
+        });
+    let (epoch, voters) = (term(world, node).map(Epoch::new), roster.voters().collect());
+    Status { epoch, voters, ..Status::new(role) }
+}

@@ -1,0 +1,152 @@
+//! The notes of a server as data for `notes.txt`, and their marks.
+
+use javascript::{Json, Message, RoleChange, ServerNote, Value, printable};
+use protocol::{NodeSet, majority};
+use system_api::{Config, Data, Datum, NoteData, data};
+use view_model::MarkKind;
+
+use crate::{facts, failure, messages, panels};
+
+/// The most characters of a value in a sentence.
+const VALUE_MAX: usize = 60;
+
+/// Whether a server becomes leader, or leader of another term.
+pub(crate) fn elects(change: &RoleChange) -> bool {
+    change.role.as_deref() == Some("leader")
+}
+
+pub(crate) fn data(config: &Config, note: &ServerNote) -> NoteData {
+    match note {
+        ServerNote::Restored => NoteData::new("restarted", Data::new()),
+        ServerNote::TimedOut => NoteData::new("timed_out", Data::new()),
+        ServerNote::Received { from, message } => {
+            NoteData::new("received", data! { from: *from, type: message.kind() })
+        }
+        ServerNote::Role(change) => role(config, change),
+        ServerNote::Log { kept, removed, added, last } => NoteData {
+            code: "changed_log",
+            fields: data! { kept: *kept, removed: *removed, added: *added },
+            context: data! {
+                first: kept + 1,
+                last_removed: kept + removed,
+                last_added: kept + added,
+                entry: last.as_ref().map(entry),
+            },
+        },
+        ServerNote::Committed { from, to, is_leader } => NoteData {
+            code: if from < to { "committed" } else { "uncommitted" },
+            fields: data! { from: *from, to: *to },
+            context: data! { first: from + 1, leads: *is_leader },
+        },
+        ServerNote::Decided(value) => NoteData::new("decided", data! { value: short(value) }),
+        ServerNote::Changed { key, from, to } => changed(config, key, from.as_ref(), to.as_ref()),
+        ServerNote::Printed(line) => {
+            NoteData::new("printed", data! { text: facts::console_line(line) })
+        }
+        ServerNote::Sent { message, to } => sent(config, message, *to),
+        ServerNote::Failed(it) => NoteData {
+            code: "failed",
+            fields: data! { error: failure::cause(it), at: it.location.as_ref().map(failure::place) },
+            context: Data::new(),
+        },
+    }
+}
+
+fn short(value: &impl ToString) -> String {
+    printable(&value.to_string(), VALUE_MAX)
+}
+
+fn entry(entry: &Json) -> String {
+    let text = panels::entry_text(entry);
+    match entry.field("term").and_then(|term| term.as_u64()) {
+        Some(term) => format!("{text}, term {term}"),
+        None => text,
+    }
+}
+
+fn role(config: &Config, change: &RoleChange) -> NoteData {
+    let RoleChange { role, term, previous_role, previous_term, votes } = change;
+    let code = if elects(change) {
+        "became_leader"
+    } else if role.as_deref() == Some("candidate") {
+        "became_candidate"
+    } else if previous_role.is_none() && previous_term.is_none() {
+        "began"
+    } else if role == previous_role {
+        "changed_term"
+    } else {
+        "changed_role"
+    };
+    let servers = config.roster.servers().count() as u64;
+    // Its own vote alone may only mean that Synod does not recognise the code's votes.
+    let voters = (elects(change) && 1 < votes.count()).then(|| config.roster.list(votes.iter()));
+    NoteData {
+        code,
+        fields: data! { role: role.as_deref(), term: *term },
+        context: data! {
+            previous_role: previous_role.as_deref(),
+            previous_term: *previous_term,
+            voters: voters,
+            count: votes.count(),
+            servers: servers,
+            majority: majority(servers),
+        },
+    }
+}
+
+fn changed(config: &Config, key: &str, from: Option<&Value>, to: Option<&Value>) -> NoteData {
+    // The name of a node becomes a reference, which the page highlights.
+    let datum = |value: Option<&Value>| match value.filter(|it| !it.is_null()).map(short) {
+        Some(text) => config.roster.node(&text).map_or(Datum::Text(text), Datum::Node),
+        None => Datum::Absent,
+    };
+    let added = match (from, to) {
+        (Some(Value::List(from)), Some(Value::List(to)))
+            if from.len() + 1 == to.len() && from.iter().zip(to).all(|(a, b)| a == b) =>
+        {
+            to.last().map(short)
+        }
+        _ => None,
+    };
+    NoteData {
+        code: "changed",
+        fields: data! { key: printable(key, 40), from: datum(from), to: datum(to) },
+        context: data! { added: added },
+    }
+}
+
+fn sent(config: &Config, message: &Message, to: NodeSet) -> NoteData {
+    let name = messages::name(message);
+    NoteData {
+        code: if message.is_background() { "sent_heartbeat" } else { "sent" },
+        fields: data! { type: message.kind(), to: to, at: message.location().map(failure::place) },
+        context: data! {
+            message: String::from(messages::tag(&name, message)),
+            receivers: config.roster.list(to.iter()),
+        },
+    }
+}
+
+pub(crate) fn mark(note: &ServerNote) -> Option<MarkKind> {
+    match note {
+        ServerNote::Role(_) => Some(MarkKind::Role),
+        ServerNote::Committed { .. } | ServerNote::Decided(_) => Some(MarkKind::Commit),
+        ServerNote::Restored
+        | ServerNote::TimedOut
+        | ServerNote::Received { .. }
+        | ServerNote::Log { .. }
+        | ServerNote::Changed { .. }
+        | ServerNote::Printed(_)
+        | ServerNote::Sent { .. }
+        | ServerNote::Failed(_) => None,
+    }
+}
+
+/// What the sequence diagram writes at the lane of the server.
+pub(crate) fn milestone(note: &ServerNote) -> Option<String> {
+    if let ServerNote::Decided(value) = note {
+        Some(format!("decided {}", printable(&value.to_string(), 12)))
+    } else {
+        matches!(note, ServerNote::Failed(_)).then(|| "error".to_owned())
+    }
+}

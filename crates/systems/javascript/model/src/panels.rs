@@ -1,0 +1,167 @@
+//! The tables beside the stage: the reported logs, and the other reported values.
+
+use javascript::{Json, Report, Value, printable};
+use protocol::NodeId;
+use rpds::Vector;
+use scene::{
+    FollowerProgress, GridCell, GridColumn, GridPanel, GridRow, LogCell, LogPanel, LogRow, Subject,
+    Tone,
+};
+use sim::World;
+use system_api::Cluster;
+
+use crate::node_view::brief;
+use crate::nodes::{core_config, disk, report, reports};
+
+/// The most columns of reported values. The inspector has the others.
+const COLUMNS_MAX: usize = 5;
+
+/// The most characters in a heading or a cell.
+const CELL_MAX: usize = 14;
+
+/// The logs of all servers. `first` is the first column; none for the newest columns.
+pub(crate) fn logs(world: &World<Cluster>, first: Option<u64>) -> Option<LogPanel> {
+    let servers = || world.config().roster.servers();
+    let longest = servers().filter_map(|node| log(world, node)).map(|log| log.len() as u64).max();
+    // Before the first report, the text of the code tells whether to leave room.
+    let is_expected = core_config(world.config()).outline.reports_log
+        && reports(world).all(|(_, report)| report.is_empty());
+    let last = longest.or(is_expected.then_some(0))?;
+    let first = LogPanel::first_column(first, last);
+    let rows = servers().map(|node| log_row(world, node, first)).collect();
+    Some(LogPanel { title: "Logs".to_owned(), first, last, wide: false, headers: Vec::new(), rows })
+}
+
+/// The log that a server reports or, while it is down, has stored under that name.
+fn log(world: &World<Cluster>, node: NodeId) -> Option<&Vector<Json>> {
+    report(world, node).map_or_else(|| disk(world, node)?.list("log"), Report::log)
+}
+
+fn log_row(world: &World<Cluster>, node: NodeId, first: u64) -> LogRow {
+    let log = log(world, node);
+    let length = log.map_or(0, |log| log.len() as u64);
+    let commit = report(world, node).and_then(Report::commit_index).unwrap_or(0).min(length);
+    let cell =
+        |index: u64| Some(log_cell(index, log?.get(usize::try_from(index - 1).ok()?)?, commit));
+    let stored = disk(world, node).and_then(|disk| disk.list("log"));
+    LogRow {
+        actor: node.0,
+        cells: (first..first + LogPanel::COLUMNS_MAX).map_while(cell).collect(),
+        compacted: 0,
+        length,
+        commit,
+        applied: commit,
+        applied_name: commit.to_string(),
+        durable: stored.map_or(length, |stored| length.min(stored.len() as u64)),
+        progress: progress(world, node),
+        discarded: Vec::new(),
+    }
+}
+
+/// What the latest leader reports as `matchIndex` and `nextIndex` of a server.
+fn progress(world: &World<Cluster>, node: NodeId) -> Option<FollowerProgress> {
+    let leaders = reports(world).filter(|(_, report)| report.is_leader());
+    let (_, leader) = leaders.max_by_key(|(_, it)| it.term()).filter(|(it, _)| *it != node)?;
+    let end = leader.log()?.len() as u64 + 1;
+    let index = |key| Some(leader.json(key)?.field(&world.name(node))?.as_u64()?.min(end));
+    Some(FollowerProgress { matched: index("matchIndex")?, next: index("nextIndex") })
+}
+
+pub(crate) fn log_cell(index: u64, entry: &Json, commit: u64) -> LogCell {
+    let term = entry.field("term").and_then(|term| term.as_u64());
+    LogCell {
+        index,
+        term: term.unwrap_or(0),
+        term_name: term.map_or_else(String::new, |term| printable(&term.to_string(), 4)),
+        name: index.to_string(),
+        text: entry_text(entry),
+        committed: index <= commit,
+    }
+}
+
+/// What an entry contains apart from its term: `x=7`, `no-op`.
+pub(crate) fn entry_text(entry: &Json) -> String {
+    let mut fields = entry.fields();
+    let is_bookkeeping = |name: &str| matches!(name, "term" | "index" | "client" | "msg_id");
+    fields.retain(|(name, value)| !is_bookkeeping(name) && !value.is_null());
+    let mut parts = std::iter::once(entry).chain(fields.iter().map(|(_, value)| value));
+    let text = parts.find_map(operation).unwrap_or_else(|| match &fields[..] {
+        _ if !entry.is_object() => entry.to_string(),
+        [] => "no-op".to_owned(),
+        _ => fields.iter().take(4).map(|(_, it)| it.to_string()).collect::<Vec<_>>().join(" "),
+    });
+    printable(&text, 24)
+}
+
+/// A request to a key-value store, in short.
+fn operation(request: &Json) -> Option<String> {
+    let field = |name| request.field(name);
+    let (kind, key) = (field("type")?.as_text()?, field("key")?);
+    Some(match kind.as_str() {
+        "write" => format!("{key}={}", field("value")?),
+        "cas" => format!("{key}:{}→{}", field("from")?, field("to")?),
+        _ => format!("{kind} {key}"),
+    })
+}
+
+/// The values that the servers report, side by side. None if they report none.
+pub(crate) fn reported(world: &World<Cluster>) -> Option<GridPanel> {
+    let mut keys: Vec<&str> = Vec::new();
+    for (_, report) in reports(world) {
+        let is_listed = |key: &&str| *key != "log" || report.log().is_none();
+        for key in report.iter().map(|(key, _)| key).filter(is_listed) {
+            if keys.len() < COLUMNS_MAX && !keys.contains(&key) {
+                keys.push(key);
+            }
+        }
+    }
+    let row = |node: NodeId| {
+        let cell = |key: &&str| report(world, node).and_then(|it| Some(cell(key, it.get(key)?)));
+        GridRow {
+            name: world.name(node),
+            subject: Subject::Actor(node.0),
+            tone: Tone::Plain,
+            cells: keys.iter().map(|key| cell(key).unwrap_or_default()).collect(),
+        }
+    };
+    let rows: Vec<GridRow> = world.config().roster.servers().map(row).collect();
+    (!keys.is_empty()).then(|| GridPanel {
+        title: "Reported state".to_owned(),
+        columns: keys.iter().map(|key| GridColumn::new(printable(key, CELL_MAX))).collect(),
+        rows_max: rows.len(),
+        rows,
+        has_bands: false,
+        footnote: None,
+    })
+}
+
+fn cell(key: &str, value: &Value) -> GridCell {
+    let tone = match (key, value) {
+        _ if value.is_null() => return GridCell::default(),
+        ("decided", _) => Tone::Good,
+        ("term", Value::One(term)) => {
+            term.as_u64().filter(|term| 0 < *term).map_or(Tone::Plain, Tone::Term)
+        }
+        _ => Tone::Plain,
+    };
+    let text = printable(&brief(value, CELL_MAX), CELL_MAX);
+    GridCell { text, tone, is_solid: true, ..GridCell::default() }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn entries_show_their_operation() {
+        for (entry, text) in [
+            (r#"{"term":1}"#, "no-op"),
+            (r#"{"term":1,"request":{"type":"write","key":"x","value":7,"client":"c1"}}"#, "x=7"),
+            (r#"{"term":1,"type":"cas","key":0,"from":1,"to":2}"#, "0:1→2"),
+            (r#"{"term":1,"command":"stop"}"#, "stop"),
+            ("5", "5"),
+        ] {
+            assert_eq!(entry_text(&Json::new(entry)), text);
+        }
+    }
+}

@@ -1,0 +1,122 @@
+//! The views and inspector texts of servers, clients and messages.
+
+use javascript::{Note, ServerNote};
+use protocol::NodeId;
+use scene::{Panel, Window};
+use sim::World;
+use system_api::{
+    AnyState, Cluster, Config, Events, Message, NoteData, Observed, Presentation, diagnose_election,
+};
+use view_model::{
+    ConsoleOutput, Fact, FactGroup, MarkKind, MenuGroup, MessageView, Narration, NodeView,
+    SourceLine,
+};
+
+use crate::nodes::server_notes;
+use crate::observations::{Observations, Subject};
+use crate::system::UserNode;
+use crate::{clients, facts, messages, narration, node_view, notes, panels};
+
+impl Presentation for UserNode {
+    fn message_view(&self, message: &Message) -> MessageView {
+        messages::view(message.get())
+    }
+
+    fn message_facts(&self, _: &Config, _: NodeId, message: &Message) -> Vec<Fact> {
+        facts::of_message(message.get())
+    }
+
+    fn message_source(&self, message: &Message) -> Option<SourceLine> {
+        messages::source(message.get())
+    }
+
+    fn step_source(&self, events: &Events) -> Option<SourceLine> {
+        Subject::of_step(events)?.source()
+    }
+
+    fn current_source(&self, observed: &Observed) -> Option<SourceLine> {
+        Observations::of(observed)?.source()
+    }
+
+    fn note(&self, config: &Config, note: &system_api::Note) -> NoteData {
+        match note.get() {
+            Note::Server(note) => notes::data(config, note),
+            Note::Client(note) => clients::note(config, note),
+        }
+    }
+
+    fn mark(&self, note: &system_api::Note) -> Option<MarkKind> {
+        match note.get() {
+            Note::Server(note) => notes::mark(note),
+            Note::Client(note) => clients::mark(note),
+        }
+    }
+
+    fn milestone(&self, note: &system_api::Note) -> Option<String> {
+        let Note::Server(note) = note.get() else { return None };
+        notes::milestone(note)
+    }
+
+    fn observe(&self, custom: &mut AnyState, world: &World<Cluster>, events: &Events) {
+        custom.get_mut::<Observations>().observe(world.now(), events);
+    }
+
+    fn node_view(&self, world: &World<Cluster>, observed: &Observed, node: NodeId) -> NodeView {
+        match world.config().roster.is_client(node) {
+            true => clients::node_view(world, node),
+            false => node_view::of_server(world, observed, node),
+        }
+    }
+
+    fn facts(
+        &self,
+        world: &World<Cluster>,
+        observed: &Observed,
+        node: NodeId,
+    ) -> (String, Vec<FactGroup>) {
+        match world.config().roster.is_client(node) {
+            true => clients::facts(world, node),
+            false => facts::of_server(world, observed, node),
+        }
+    }
+
+    fn panels(&self, world: &World<Cluster>, _: &Observed, window: Window) -> Vec<Panel> {
+        let logs = panels::logs(world, window.log_first).map(Panel::Log);
+        logs.into_iter().chain(panels::reported(world).map(Panel::Grid)).collect()
+    }
+
+    fn console_output(
+        &self,
+        world: &World<Cluster>,
+        _: &Observed,
+        events: &Events,
+    ) -> Vec<ConsoleOutput> {
+        let output = |(node, note): (NodeId, &ServerNote)| {
+            let ServerNote::Printed(line) = note else { return None };
+            let (command, output) = (String::new(), facts::console_line(line));
+            Some(ConsoleOutput { node: world.name(node), command, output })
+        };
+        server_notes(events).filter_map(output).collect()
+    }
+
+    fn narrate(&self, world: &World<Cluster>) -> Narration {
+        narration::summary(world)
+    }
+
+    /// Without a leader, nothing says that the code needs a quorum.
+    fn diagnosis(&self, world: &World<Cluster>) -> Option<String> {
+        world.config().election().and_then(|_| diagnose_election(world, "election timeout"))
+    }
+
+    fn node_actions(&self, world: &World<Cluster>, node: NodeId) -> Vec<MenuGroup> {
+        if world.config().roster.is_client(node) {
+            return vec![system_api::buttons(world, node)];
+        }
+        let name = world.name(node);
+        let (command, label) = (format!("timeout {name} election"), format!("Time out {name} now"));
+        let help = "Expires its timer “election” immediately";
+        let action = system_api::menu_action(world, "timeout", command, label, help);
+        let timers = MenuGroup { title: "Timers".to_owned(), actions: vec![action] };
+        world.config().election().map(|_| timers).into_iter().collect()
+    }
+}

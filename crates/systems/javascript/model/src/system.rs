@@ -1,0 +1,173 @@
+//! A user's node as a system that the engine can run.
+
+use javascript::{
+    ClientTimer, Message, NamedTimer, Node, Note, Server, ServerNote, Timer, Values, Workload,
+    limits,
+};
+use protocol::NodeId;
+use scene::LogCell;
+use sim::World;
+use system_api::{
+    Cluster, CommandLine, Config, Description, Invariant, LeaderElection, Predicate, Protocol,
+    ReplicatedLog, RoleAlias, Roster, Sentences, SettingError, Settings, Spec, Status, Texts,
+    TimerSpec,
+};
+use verify::linearizability::HistoryEvent;
+use view_model::RequestEvent;
+
+use crate::nodes::{self, core_config};
+use crate::{clients, conditions, invariants, messages, notes, panels, settings};
+
+/// Servers that run the user's code, and the clients of a workload.
+#[derive(Debug)]
+pub(crate) struct UserNode;
+
+pub(crate) const SPEC: Spec = Spec {
+    texts: Texts {
+        epoch_name: "term",
+        roles: Texts::LEADER_ROLES,
+        wall_clock: "Date.now() reads the wall clock. Timers and node.now() do not",
+        slow_disk: "Only the messages that are sent after node.disk.sync() wait for it",
+        ..Texts::DEFAULT
+    },
+    lost_disk: "The code may rely on what a server has stored",
+    settings: settings::SETTINGS,
+    role_aliases: &[RoleAlias {
+        name: "candidate",
+        find: |world| nodes::reports(world).find(|(_, it)| it.is_candidate()).map(|(node, _)| node),
+    }],
+    sentences: Sentences {
+        files: &[include_str!("notes.txt"), include_str!("client_notes.txt")],
+        bug_notes: &[],
+    },
+    ..Spec::new("javascript", "Your node")
+};
+
+const FIXED_TIMERS: [TimerSpec<Timer>; 4] = [
+    TimerSpec::countdown("election", Timer::Election),
+    TimerSpec::hidden("invariant-check", Timer::Tick),
+    TimerSpec::hidden("request", Timer::Client(ClientTimer::Next)),
+    TimerSpec::hidden("request-timeout", Timer::Client(ClientTimer::Timeout)),
+];
+
+/// The fixed timers, and then a slot for each that the code can name.
+const TIMERS: [TimerSpec<Timer>; FIXED_TIMERS.len() + limits::TIMERS as usize] = {
+    let mut timers = [FIXED_TIMERS[0]; _];
+    let (fixed, named) = timers.split_at_mut(FIXED_TIMERS.len());
+    fixed.copy_from_slice(&FIXED_TIMERS);
+    let mut slot = 0;
+    while slot < limits::TIMERS {
+        named[slot as usize] = TimerSpec::hidden("other", Timer::Named(NamedTimer::slot(slot)));
+        slot += 1;
+    }
+    timers
+};
+
+impl Protocol for UserNode {
+    type Node = Node;
+    type Config = javascript::Config;
+
+    const TIMERS: &'static [TimerSpec<Timer>] = &TIMERS;
+
+    fn build(settings: &mut Settings) -> Result<(Roster, Self::Config), SettingError> {
+        settings::build(settings)
+    }
+
+    fn boot(config: &Self::Config, node: NodeId, disk: &Values, incarnation: u32) -> Node {
+        Node::boot(config, node, disk, incarnation)
+    }
+
+    fn timer_name(timer: Timer) -> Option<&'static str> {
+        if let Timer::Named(timer) = timer { timer.name() } else { None }
+    }
+}
+
+impl Description for UserNode {
+    fn spec(&self) -> &'static Spec {
+        &SPEC
+    }
+
+    fn invariants(&self, config: &Config) -> Vec<Invariant> {
+        invariants::all(config)
+    }
+
+    fn status(&self, world: &World<Cluster>, node: NodeId) -> Status {
+        nodes::status(world, node)
+    }
+
+    fn runs_program(&self) -> bool {
+        true
+    }
+
+    fn message_kinds(&self, config: &Config) -> &'static [&'static str] {
+        core_config(config).outline.kinds
+    }
+
+    fn has_message_kind(&self, config: &Config, kind: &str) -> bool {
+        messages::is_possible_kind(core_config(config), kind)
+    }
+
+    fn message_kind(&self, message: &system_api::Message) -> &'static str {
+        message.get::<Message>().kind()
+    }
+
+    fn sends(&self, config: &Config, node: NodeId, kind: &str) -> bool {
+        !config.roster.is_client(node) && kind != Message::OTHER
+    }
+
+    fn condition(&self, config: &Config, text: &str) -> Option<Result<Predicate, String>> {
+        conditions::parse(config, text).map(Ok)
+    }
+
+    fn request_event(&self, output: &system_api::Message) -> Option<(u64, RequestEvent)> {
+        clients::request_event(output.get())
+    }
+
+    fn begins_read(&self, output: &system_api::Message) -> bool {
+        clients::begins_read(output.get())
+    }
+
+    fn history_event(&self, output: &system_api::Message) -> Option<HistoryEvent> {
+        clients::history_event(output.get())
+    }
+
+    fn leader_election(&self, config: &Config) -> Option<&dyn LeaderElection> {
+        let config = core_config(config);
+        (config.workload == Workload::Election || config.outline.reports_leader).then_some(self)
+    }
+
+    fn log(&self) -> Option<&dyn ReplicatedLog> {
+        Some(self)
+    }
+
+    fn command_line(&self) -> Option<&dyn CommandLine> {
+        Some(self)
+    }
+}
+
+impl LeaderElection for UserNode {
+    fn elects_leader(&self, note: &system_api::Note) -> bool {
+        matches!(note.get(), Note::Server(ServerNote::Role(change)) if notes::elects(change))
+    }
+
+    fn may_start_with_leader(&self) -> bool {
+        false
+    }
+}
+
+impl ReplicatedLog for UserNode {
+    fn committed(&self, node: &system_api::Node) -> Option<u64> {
+        node.get::<Node>().server()?.report().commit_index()
+    }
+
+    fn has_uncommitted(&self, node: &system_api::Node) -> bool {
+        let report = node.get::<Node>().server().map(Server::report);
+        let counts = report.and_then(|it| it.commit_index().zip(it.log()));
+        counts.is_some_and(|(committed, log)| committed < log.len() as u64)
+    }
+
+    fn discarded(&self, world: &World<Cluster>, node: NodeId) -> Vec<LogCell> {
+        let entries = nodes::server(world, node).into_iter().flat_map(Server::discarded);
+        entries.map(|(index, entry)| panels::log_cell(index, entry, 0)).collect()
+    }
+}

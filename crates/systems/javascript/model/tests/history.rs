@@ -1,0 +1,114 @@
+//! A run has one digest however a moment is reached, and the engine runs no step needlessly.
+
+use javascript_wire::Request;
+use playback::{OpensAt, RunEdit, Simulation};
+use run_format::SavedRun;
+use synod_javascript_model::Workload;
+
+use crate::harness::{CALLS, RAFT, bare, frame, open, played, run, seek, violation, with_commands};
+
+fn raft() -> SavedRun {
+    with_commands(
+        run(RAFT, Workload::LinKv, &[]),
+        &[(600, "crash leader"), (900, "restart crashed")],
+    )
+}
+
+fn digest(sim: &Simulation) -> String {
+    sim.position().digest
+}
+
+/// The digest of a run on a thread of its own, whose cache is empty.
+fn fresh_digest(run: SavedRun, ms: u64) -> String {
+    std::thread::spawn(move || digest(&played(&run, ms))).join().expect("the run is played")
+}
+
+#[test]
+fn rewinding_and_explaining_run_no_code() {
+    let mut sim = played(&raft(), 1_500);
+    let (end, calls) = (sim.position(), CALLS.get());
+    for ms in [0, 700, 300, 1_500] {
+        seek(&mut sim, ms);
+        frame(&mut sim);
+    }
+    assert_eq!(sim.step_records(1..=end.step).len() as u64, end.step);
+    assert_eq!((digest(&sim), CALLS.get()), (end.digest, calls));
+}
+
+#[test]
+fn equal_runs_share_their_steps() {
+    let first = digest(&played(&raft(), 1_200));
+    let calls = CALLS.get();
+    assert_eq!((digest(&played(&raft(), 1_200)), CALLS.get()), (first, calls));
+}
+
+#[test]
+fn branch_has_the_digest_of_a_fresh_run() {
+    let mut sim = played(&raft(), 1_500);
+    let original = digest(&sim);
+    seek(&mut sim, 400);
+    sim.intervene("partition s1").unwrap();
+    seek(&mut sim, 1_500);
+    assert_ne!(digest(&sim), original);
+    assert_eq!(digest(&sim), fresh_digest(sim.save(OpensAt::Start), 1_500));
+    sim.change(RunEdit::Undo).unwrap();
+    seek(&mut sim, 1_500);
+    assert_eq!(digest(&sim), original);
+}
+
+#[test]
+fn lost_contexts_are_rebuilt() {
+    let mut sim = played(&raft(), 1_000);
+    let calls = CALLS.get();
+    for context in 0..=calls.context {
+        javascript_engine::execute(&serde_json::to_string(&Request::Drop { context }).unwrap());
+    }
+    seek(&mut sim, 1_500);
+    assert_eq!(CALLS.get().starts, calls.starts + 3);
+    assert_eq!(digest(&sim), fresh_digest(raft(), 1_500));
+}
+
+#[test]
+fn digest_ignores_comments_and_lines() {
+    let code = format!("// type: 'Other'\n\n{}", RAFT.replace(";\n", ";\n\n"));
+    let moved = SavedRun { program: Some(run_format::Program::new(&code)), ..raft() };
+    assert_eq!(digest(&played(&moved, 1_200)), digest(&played(&raft(), 1_200)));
+}
+
+#[test]
+fn contexts_are_bounded_and_freed() {
+    let restarts = (1..=40).flat_map(|it| [(10 * it, "crash s1"), (10 * it + 5, "restart s1")]);
+    let live = || CALLS.get().starts - CALLS.get().drops;
+    drop(played(&bare("let a;", &restarts.collect::<Vec<_>>()), 500));
+    assert_eq!((CALLS.get().starts, live()), (43, 32));
+    let _other = played(&bare("let b;", &[]), 1);
+    assert_eq!(live(), 3);
+}
+
+#[test]
+fn no_code_runs_before_the_first_step() {
+    frame(&mut open(&raft()));
+    frame(&mut played(&bare(" \n", &[]), 1_000));
+    assert_eq!(CALLS.get().starts, 0);
+}
+
+/// The memory of everything but the engine's heaps, whose collector frees them at odd times.
+#[test]
+fn memory_grows_linearly() {
+    let seconds = if test_tier::is_long() { 60 } else { 8 };
+    let raft = run(RAFT, Workload::LinKv, &[("servers", "5"), ("requests", "1000")]);
+    let [short, long] = [seconds / 4, seconds].map(|seconds| {
+        let raft = raft.clone();
+        let measure = move || {
+            let mut sim = played(&raft, seconds * 1_000);
+            assert_eq!(violation(&mut sim), None);
+            -allocation_counter::measure(|| {
+                drop(sim);
+                drop(played(&bare("let other;", &[]), 0));
+            })
+            .bytes_current
+        };
+        std::thread::spawn(measure).join().unwrap().unsigned_abs()
+    });
+    assert!(long < 5 * short && long < seconds * 1_000_000, "{short} and {long} bytes");
+}

@@ -1,0 +1,166 @@
+//! Pictures, sentences, explanations and traces of a user's node.
+
+use playback::trace::{RunEnd, TraceOptions};
+use playback::{Seek, TargetEvent};
+use render::svg::Theme;
+use scene::Panel;
+use sequence_diagram::Diagram;
+use synod_javascript_model::{ENTRY, Workload};
+use view_model::{Selection, SourceKind};
+
+use crate::harness::{
+    RAFT, bare, frame, install, open, played, run, seek, sentences, violation, with_commands,
+};
+
+#[test]
+fn sentences_are_well_formed() {
+    assert_eq!(ENTRY.sentences.errors(&[]), Vec::<String>::new());
+}
+
+#[test]
+fn election_is_told_and_explained() {
+    let scripted = run(RAFT, Workload::Election, &[("election-timer", "scripted")]);
+    let mut sim = played(&with_commands(scripted, &[(5, "crash s3"), (10, "timeout s1")]), 11);
+    assert_eq!(frame(&mut sim).scene.actors[0].tally.unwrap().describe(), "votes: 1 of 3, needs 2");
+    sim.seek(Seek::Until(TargetEvent::Leader, 1_000_000), u32::MAX);
+    let told = sentences(&mut sim);
+    for expected in [
+        "s1 becomes a candidate in term 1.",
+        "s1 sends RequestVote t1 to s2 and s3.",
+        "s2 sets votedFor to s1.",
+        "s2 sends Vote granted to s1.",
+        "s1 becomes leader of term 1 with the votes of s1 and s2.",
+        "s1 appends entry 1 (no-op, term 1).",
+    ] {
+        assert!(told.iter().any(|it| it == expected), "{expected} is not in {told:#?}");
+    }
+    let shown = frame(&mut sim);
+    assert!(shown.scene.actors[0].is_leader && !shown.scene.spotlight.is_empty());
+    let diagram = Diagram::of_last_steps(&mut sim, &shown.scene, 100);
+    let why = sequence_diagram::why(&diagram, shown.position.step, None);
+    assert!(why.title.contains("becomes leader"), "{}", why.title);
+    assert!(why.reasons.iter().any(|it| it.text.contains("s2")), "{:#?}", why.reasons);
+}
+
+#[test]
+fn message_shows_its_fields_and_line() {
+    let code = "function onStart(node) {\n  node.send('s2', { type: 'Hi', z: [1], a: 'b' });\n}";
+    let mut sim = played(&bare(code, &[]), 1);
+    let inspection = sim.inspect(&Selection::Packet("s1>s2#1".to_owned()));
+    let facts = inspection.groups[0].facts.iter().map(|it| format!("{} {}", it.label, it.value));
+    assert!(facts.eq(["type Hi", "z [1]", "a b", "Sent by node.js:2"]));
+    let source = inspection.source.unwrap();
+    assert_eq!((source.line, source.kind, &*source.label), (2, SourceKind::Sent, "sends Hi"));
+    assert_eq!(frame(&mut sim).source.as_ref(), Some(&source));
+    assert_eq!(sim.step_records(1..=1)[0].source, Some(source));
+}
+
+#[test]
+fn inspector_keeps_the_console_after_a_crash() {
+    let code = "function onStart(node) { console.log('up'); node.disk.write('k', [1]); }
+    function report() { return { mood: 'fine' }; }";
+    let mut sim = played(&bare(code, &[(5, "crash s1")]), 1);
+    for (ms, expected) in [(1, ["fine", "up", "[1]"].as_slice()), (9, &["up", "[1]"])] {
+        seek(&mut sim, ms);
+        let groups = sim.inspect(&Selection::Actor(0)).groups;
+        let facts = groups.iter().filter(|it| it.title != "Machine").flat_map(|it| &it.facts);
+        assert_eq!(facts.map(|it| it.value.as_str()).collect::<Vec<_>>(), expected);
+    }
+}
+
+#[test]
+fn overwritten_entries_are_struck_out() {
+    let code = "let log = [{ term: 1, value: 'a' }];
+    function onStart(node) { node.setTimer('change', 5); }
+    function onTimer(node) { log = [{ term: 2, value: 'b' }]; node.disk.write('log', log); }
+    function report() { return { log }; }";
+    let shown = frame(&mut played(&bare(code, &[]), 9));
+    let Panel::Log(logs) = &shown.scene.panels[0] else { panic!("the logs come first") };
+    assert_eq!([&logs.rows[0].cells[0].text, &logs.rows[0].discarded[0].text], ["b", "a"]);
+}
+
+#[test]
+fn every_offered_fault_can_be_played() {
+    let raft = run(RAFT, Workload::LinKv, &[("requests", "2")]);
+    let mut sim = played(&raft, 450);
+    let packet = frame(&mut sim).scene.packets.first().map(|it| Selection::Packet(it.id.clone()));
+    let selections = [None, Some(Selection::Actor(0)), Some(Selection::Link(0, 1)), packet];
+    let menus = selections.iter().flat_map(|it| sim.fault_menu(it.as_ref()));
+    let actions = menus.flat_map(|group| group.actions).filter(|it| it.disabled.is_none());
+    let commands: Vec<String> = actions.map(|it| it.command).collect();
+    assert!(30 < commands.len(), "{commands:?}");
+    for command in commands {
+        let mut sim = played(&raft, 450);
+        sim.intervene(&command).expect(&command);
+        seek(&mut sim, 700);
+        assert_eq!(violation(&mut sim), None, "{command}");
+    }
+}
+
+#[test]
+fn what_if_narrates_the_next_election() {
+    let mut sim = played(&run(RAFT, Workload::Election, &[]), 500);
+    sim.what_if("crash leader").unwrap();
+    sim.plan_consequences();
+    let mut told = Vec::new();
+    while frame(&mut sim).what_if.is_some_and(|it| !it.is_finished()) {
+        sim.seek(Seek::NextPausePoint, u32::MAX);
+        told.push(sim.narration().headline.to_string());
+    }
+    assert!(told.iter().any(|it| it.contains("becomes leader of term")), "{told:#?}");
+}
+
+#[test]
+fn odd_values_stay_short_printable_text() {
+    let code = r"const odd = '<b>\u001b[2J\u202e{self}\n' + 'W'.repeat(50);
+    let count = 0;
+    function onStart(node) { onTimer(node); }
+    function onTimer(node) {
+        count += 1; console.log(odd); node.disk.write(odd, odd); node.setTimer(odd, 4);
+        node.send('s2', { type: odd, [odd]: odd.repeat(99), term: -1.5 });
+    }
+    function report(node) {
+        const values = [odd, [odd], { [odd]: 1 }, 2 ** 53 - 1, 1e300, -1, null, true, []];
+        const it = values[count % values.length];
+        return { [odd]: it, role: it, term: it, leader: it, log: it, commitIndex: it, decided: it };
+    }";
+    let mut sim = open(&bare(code, &[]));
+    while sim.position().at_us < 40_000 {
+        sim.seek(Seek::Step, u32::MAX);
+        let scene = frame(&mut sim).scene;
+        let layout = render::layout::arrange(&scene, 900.0, 600.0);
+        let svg = render::svg::paint_with_logs(&scene, &layout, &Theme::named("light").unwrap());
+        assert!(!svg.contains("<b>"));
+        assert!(
+            scene.actors.iter().flat_map(|it| &it.state).all(|it| it.text.chars().count() <= 20)
+        );
+        let facts = sim.inspect(&Selection::Actor(0)).groups.into_iter().flat_map(|it| it.facts);
+        let texts = facts
+            .map(|it| it.label + &it.value)
+            .chain(scene.packets.into_iter().map(|it| it.label));
+        for text in texts.chain([sim.step_narration().headline.into()]) {
+            assert!(
+                text.chars().count() < 300 && !text.contains(['\u{1b}', '\u{202e}', '\n']),
+                "{text:?}"
+            );
+        }
+    }
+    assert!(sentences(&mut sim).iter().all(|it| !it.starts_with("s1 stops")));
+}
+
+#[test]
+fn trace_has_messages_and_changes_of_reports() {
+    install();
+    let options = TraceOptions { end: RunEnd::Time(600_000), build: "", link: None };
+    let mut bytes = Vec::new();
+    playback::trace::write(&ENTRY, &run(RAFT, Workload::LinKv, &[]), &options, &mut bytes).unwrap();
+    let text = String::from_utf8(bytes).unwrap();
+    for part in [
+        r#"{"type":"RequestVote","term":1,"#,
+        r#""log":{"keep":0,"append":[{"term":1}]}"#,
+        r#""name":"heartbeat""#,
+        "became_leader",
+    ] {
+        assert!(text.contains(part), "{part}");
+    }
+}
