@@ -1,1 +1,33 @@
 //! Exercises for a user's node: their file format, their checks, and the built-in ones.
+//!
+//! An [`Exercise`] is a list of [`Step`]s, each with a task, starter code and [`Check`]s. [`read()`]
+//! reads one from a file, which `docs/reference/exercises.md` describes. [`Step::for_workload`]
+//! gives the default checks of a workload that has no exercise.
+//!
+//! A check is either a *schedule*, which is one scripted run, or a group of runs with random faults.
+//! A [`Checker`] plays them one run at a time, and keeps a [`Report`]. It shrinks the first
+//! [`Failure`] of each group by removing the faults that it does not need.
+//!
+//! Invariant: a report depends only on its [`CheckRequest`]. The run of a failure replays to that
+//! failure, because only the workload's invariants judge it, and every fault is an intervention.
+
+mod built_in;
+mod checker;
+mod exercise;
+mod fault_class;
+mod player;
+mod random;
+mod read;
+mod report;
+mod schedule;
+mod shrink;
+mod transport;
+
+pub use built_in::{BUILT_IN, BuiltIn, built_in, built_in_step};
+pub use checker::{CheckRequest, Checker, Crashes, Options, ParallelMap, check, start_job};
+pub use exercise::{Check, CheckKind, Exercise, SEEDS_MAX, Step};
+pub use fault_class::FaultClass;
+pub use player::Trial;
+pub use read::{is_exercise, read, read_alone};
+pub use report::{CheckReport, Failure, Report, Status};
+pub use schedule::Schedule;

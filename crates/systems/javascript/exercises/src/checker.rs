@@ -1,0 +1,210 @@
+//! Runs the checks of a step in order, in slices that are short enough to report progress.
+
+use std::ops::Range;
+
+use javascript_model::uses_maelstrom;
+use run_format::{Program, SavedRun};
+use serde::{Deserialize, Serialize};
+
+use crate::player::{Player, Verdict};
+use crate::shrink::Shrinker;
+use crate::{Check, CheckKind, Report, SEEDS_MAX, Status, Step, Trial, random, transport};
+
+/// How the checks are run.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Options {
+    /// The number of seeds in every random group, instead of its own.
+    pub seeds: Option<u32>,
+    /// The first seed of every random group.
+    pub first_seed: u64,
+    /// Whether Maelstrom programs are crashed.
+    pub crashes: Crashes,
+    /// The number of steps that shrinking one failure may take. With 0 it is not shrunk.
+    pub shrink_steps: u64,
+}
+
+impl Default for Options {
+    fn default() -> Self {
+        Self { seeds: None, first_seed: 1, crashes: Crashes::Default, shrink_steps: 40_000 }
+    }
+}
+
+/// Whether the default checks crash a Maelstrom program, which has no disk to recover from.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Crashes {
+    /// They do not. The checks that an exercise lists always run.
+    Default,
+    /// They do.
+    Always,
+}
+
+/// Everything that determines a [`Report`].
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct CheckRequest {
+    /// The checks, in order.
+    pub checks: Vec<Check>,
+    /// The code to check.
+    #[serde(with = "transport::program")]
+    pub program: Program,
+    /// How to run them.
+    pub options: Options,
+}
+
+impl CheckRequest {
+    /// The checks of a step, with the default options.
+    pub fn new(step: &Step, program: &Program) -> Self {
+        Self { checks: step.checks.clone(), program: program.clone(), options: Options::default() }
+    }
+
+    /// The request as [`start_job`] takes it.
+    pub fn to_json(&self) -> String {
+        serde_json::to_string(self).expect("a request is plain data")
+    }
+
+    fn run_of(&self, check: &Check) -> SavedRun {
+        SavedRun { program: Some(self.program.clone()), ..check.run.clone() }
+    }
+
+    /// Plays the run of a check that has this index.
+    fn play(&self, check: &Check, index: u32) -> Trial {
+        let run = self.run_of(check);
+        match &check.kind {
+            CheckKind::Schedule(schedule) => schedule.play(run),
+            CheckKind::Random { faults, duration_us, .. } => {
+                let seed = self.options.first_seed.wrapping_add(index.into());
+                let title = format!("{}, seed {seed}", check.title);
+                random::play(SavedRun { title, seed, ..run }, faults, *duration_us)
+            }
+        }
+    }
+
+    /// Whether the check is left out for this program. To find out, it starts the servers.
+    fn skips(&self, check: &Check) -> bool {
+        check.is_opt_in && self.options.crashes == Crashes::Default && {
+            let mut player = Player::reopen(self.run_of(check));
+            while player.advance(0).is_some() {}
+            uses_maelstrom(player.world())
+        }
+    }
+}
+
+/// Calls a function with each index, on any threads, and returns the results in order.
+pub type ParallelMap<'a> = dyn Fn(Range<u32>, &(dyn Fn(u32) -> Trial + Sync)) -> Vec<Trial> + 'a;
+
+/// The checks of a program, in progress. Every check runs, up to its first failure.
+pub struct Checker {
+    request: CheckRequest,
+    report: Report,
+    /// The shrinker of the current check, once that has failed.
+    shrinker: Option<Shrinker>,
+}
+
+impl Checker {
+    /// Prepares the checks, and runs no code yet. The error is a message for the user.
+    pub fn new(mut request: CheckRequest) -> Result<Self, String> {
+        for check in &mut request.checks {
+            if let CheckKind::Random { seeds, .. } = &mut check.kind {
+                *seeds = request.options.seeds.unwrap_or(*seeds);
+                if !(1..=SEEDS_MAX).contains(seeds) {
+                    return Err(format!("Enter a number of seeds from 1 to {SEEDS_MAX}"));
+                }
+            }
+        }
+        for check in &request.checks {
+            let run = request.run_of(check);
+            run_format::validate(&run).map_err(|error| error.to_string())?;
+            Player::open(run)?;
+        }
+        let report = Report::waiting(&request.checks);
+        let mut checker = Self { request, report, shrinker: None };
+        checker.start_next();
+        Ok(checker)
+    }
+
+    /// The state of the checks.
+    pub const fn report(&self) -> &Report {
+        &self.report
+    }
+
+    /// Plays one run, or makes one attempt to shrink a failure. Returns whether there is more to do.
+    pub fn advance(&mut self) -> bool {
+        self.advance_with(1, &|indices, play| indices.map(play).collect())
+    }
+
+    /// Like [`Self::advance`], but plays up to `runs` runs through `map`. The results do not depend
+    /// on `runs`.
+    pub fn advance_with(&mut self, runs: u32, map: &ParallelMap<'_>) -> bool {
+        let Some(current) = self.current() else { return false };
+        match &mut self.shrinker {
+            Some(shrinker) => shrinker.attempt(),
+            None => self.play(current, runs.max(1), map),
+        }
+        if let Some(shrinker) = &self.shrinker {
+            let status = if shrinker.is_finished() { Status::Failed } else { Status::Shrinking };
+            self.report.checks[current].status = status(Box::new(shrinker.best().clone()));
+        }
+        if self.report.checks[current].status.is_final() {
+            self.start_next();
+        }
+        !self.report.is_finished()
+    }
+
+    /// Runs the remaining checks.
+    pub fn finish(mut self) -> Report {
+        while self.advance() {}
+        self.report
+    }
+
+    fn current(&self) -> Option<usize> {
+        self.report.checks.iter().position(|check| !check.status.is_final())
+    }
+
+    fn start_next(&mut self) {
+        self.shrinker = None;
+        if let Some(next) = self.current() {
+            self.report.checks[next].status = Status::Running;
+        }
+    }
+
+    fn play(&mut self, current: usize, runs: u32, map: &ParallelMap<'_>) {
+        let (request, report) = (&self.request, &mut self.report.checks[current]);
+        let check = &request.checks[current];
+        if report.passed == 0 && request.skips(check) {
+            let reason = "A Maelstrom program has no disk, so it is crashed only on request.";
+            report.status = Status::Skipped(reason.to_owned());
+            return;
+        }
+        let indices = report.passed..report.runs().min(report.passed.saturating_add(runs));
+        for Trial { steps, verdict } in map(indices, &|index| request.play(check, index)) {
+            report.steps += steps;
+            match verdict {
+                Verdict::Passed => report.passed += 1,
+                Verdict::Skipped(reason) => report.status = Status::Skipped(reason),
+                Verdict::Failed(found) => {
+                    self.shrinker = Some(Shrinker::new(*found, request.options.shrink_steps));
+                    return;
+                }
+            }
+        }
+        if report.passed == report.runs() {
+            report.status = Status::Passed;
+        }
+    }
+}
+
+/// Runs all checks of a step. The error is a message for the user.
+pub fn check(step: &Step, program: &Program, options: Options) -> Result<Report, String> {
+    Checker::new(CheckRequest { options, ..CheckRequest::new(step, program) }).map(Checker::finish)
+}
+
+/// Starts the checks of a [`CheckRequest::to_json`]. Each item advances them once, and is the
+/// [`Report::to_json`] after that. The error is a message for the user.
+pub fn start_job(request: &str) -> Result<Box<dyn Iterator<Item = String>>, String> {
+    let request = serde_json::from_str(request).map_err(|error| error.to_string())?;
+    let mut checker = Checker::new(request)?;
+    Ok(Box::new(std::iter::from_fn(move || {
+        checker.current()?;
+        checker.advance();
+        Some(checker.report().to_json())
+    })))
+}

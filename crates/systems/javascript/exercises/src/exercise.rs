@@ -1,0 +1,184 @@
+//! An exercise as plain data, and the default checks of a workload.
+
+use javascript_model::{ENTRY, Workload, recovery_us};
+use run_format::{Program, SavedRun, Setting, normalize};
+use serde::{Deserialize, Serialize};
+
+use crate::fault_class::unknown_name;
+use crate::player::Player;
+use crate::{FaultClass, Schedule, transport};
+
+/// The maximum number of seeds in a group of random runs.
+pub const SEEDS_MAX: u32 = 10_000;
+/// The number of seeds in a group that states none.
+pub(crate) const DEFAULT_SEEDS: u32 = 20;
+/// The time with faults in a group that states none.
+pub(crate) const DEFAULT_DURATION_US: u64 = 1_500_000;
+/// The length of a scripted run that states none.
+pub(crate) const DEFAULT_UNTIL_US: u64 = 3_000_000;
+/// The key of the setting that selects the workload.
+pub(crate) const WORKLOAD_KEY: &str = "workload";
+
+/// An exercise.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Exercise {
+    /// Its name in links and drafts: `raft`.
+    pub id: String,
+    /// Its title.
+    pub title: String,
+    /// A description; may be empty.
+    pub about: String,
+    /// Its steps, in order. There is at least one.
+    pub steps: Vec<Step>,
+}
+
+/// One step of an exercise.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Step {
+    /// The ids of the exercise and the step: `raft/election`. Empty if there is no exercise.
+    pub key: String,
+    /// Its name within the exercise: `election`.
+    pub id: String,
+    /// Its title.
+    pub title: String,
+    /// What to do, as plain text with line breaks.
+    pub task: String,
+    /// Hints, to be shown one at a time.
+    pub hints: Vec<String>,
+    /// What to show once the checks have passed; may be empty.
+    pub explanation: String,
+    /// The name of the workload.
+    pub workload: String,
+    /// The code to start from.
+    pub starter: String,
+    /// The reference solution, if there is one.
+    pub solution: Option<String>,
+    /// The run that is shown while editing, without a program.
+    pub run: SavedRun,
+    /// The checks, with the schedules first. There is at least one.
+    pub checks: Vec<Check>,
+}
+
+/// One row of the checks.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Check {
+    /// Its title.
+    pub title: String,
+    /// What to show if it fails; may be empty.
+    pub hint: String,
+    /// Its settings and network, and for a schedule its script. It has no program.
+    #[serde(with = "transport::run")]
+    pub run: SavedRun,
+    /// How its runs are made.
+    pub kind: CheckKind,
+    /// Whether it is skipped for a Maelstrom program, unless the user asks for crashes.
+    pub is_opt_in: bool,
+}
+
+/// How the runs of a check are made.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum CheckKind {
+    /// One scripted run.
+    Schedule(Schedule),
+    /// One run with random faults for each seed.
+    Random {
+        /// The classes of faults.
+        faults: Vec<FaultClass>,
+        /// The number of seeds.
+        seeds: u32,
+        /// The time by which every fault is repaired.
+        duration_us: u64,
+    },
+}
+
+impl Exercise {
+    /// The step with this id, key or number, counted from 1. The error is a message for the user.
+    pub fn step(&self, name: &str) -> Result<&Step, String> {
+        let name = name.trim().to_lowercase();
+        let named = self.steps.iter().find(|step| step.id == name || step.key == name);
+        let numbered = || self.steps.get(name.parse::<usize>().ok()?.checked_sub(1)?);
+        named.or_else(numbered).ok_or_else(|| {
+            let ids: Vec<&str> = self.steps.iter().map(|step| step.id.as_str()).collect();
+            unknown_name("step", &name, &ids)
+        })
+    }
+}
+
+impl Step {
+    /// A step without a task or code that has the default checks of a workload. The error is a
+    /// message for the user.
+    pub fn for_workload(workload: &str, settings: &[Setting]) -> Result<Self, String> {
+        let workload = parse_workload(workload)?;
+        let mut base = workload_run(workload);
+        base.config.extend(settings.iter().filter(|it| it.key != WORKLOAD_KEY).cloned());
+        let base = normalize::run(&base);
+        let until_us = recovery_us(Player::open(base.clone())?.world().config());
+        Ok(Self {
+            key: String::new(),
+            id: String::new(),
+            title: workload.name().to_owned(),
+            task: String::new(),
+            hints: Vec::new(),
+            explanation: String::new(),
+            workload: workload.name().to_owned(),
+            starter: String::new(),
+            solution: None,
+            checks: default_checks(&base),
+            run: SavedRun { until_us: until_us.max(DEFAULT_UNTIL_US), ..base },
+        })
+    }
+
+    /// This code as a program for the step.
+    pub fn program(&self, code: &str) -> Program {
+        Program { step: self.key.clone(), ..Program::new(code) }
+    }
+
+    /// The run that is shown while this program is edited.
+    pub fn run_with(&self, program: &Program) -> SavedRun {
+        SavedRun { program: Some(program.clone()), ..self.run.clone() }
+    }
+}
+
+impl Check {
+    /// The number of seeds; `None` for a schedule.
+    pub const fn seeds(&self) -> Option<u32> {
+        match self.kind {
+            CheckKind::Schedule(_) => None,
+            CheckKind::Random { seeds, .. } => Some(seeds),
+        }
+    }
+}
+
+pub(crate) fn parse_workload(name: &str) -> Result<Workload, String> {
+    let found = Workload::from_name(&name.trim().to_lowercase());
+    found.ok_or_else(|| unknown_name("workload", name, &Workload::NAMES))
+}
+
+/// A run whose only setting is the workload.
+pub(crate) fn workload_run(workload: Workload) -> SavedRun {
+    let setting = Setting { key: WORKLOAD_KEY.to_owned(), value: workload.name().to_owned() };
+    SavedRun { config: vec![setting], ..SavedRun::new(ENTRY.name) }
+}
+
+/// The checks of a step that lists none. Like Maelstrom's network, they duplicate no message.
+pub(crate) fn default_checks(base: &SavedRun) -> Vec<Check> {
+    use FaultClass::{Crashes, Delays, Loss, Partitions, Pauses, Timeouts};
+
+    let groups: [&[FaultClass]; 4] =
+        [&[], &[Loss, Delays], &[Partitions, Pauses, Timeouts], &[Crashes, Timeouts]];
+    let check = |faults: &[FaultClass]| {
+        let title = FaultClass::title(faults.get(..1).unwrap_or_default()).to_owned();
+        Check {
+            run: SavedRun { title: title.clone(), ..base.clone() },
+            title,
+            hint: String::new(),
+            is_opt_in: faults.contains(&Crashes),
+            kind: CheckKind::Random {
+                faults: faults.to_vec(),
+                seeds: DEFAULT_SEEDS,
+                duration_us: DEFAULT_DURATION_US,
+            },
+        }
+    };
+    groups.into_iter().map(check).collect()
+}

@@ -1,0 +1,168 @@
+//! Plays one run until it fails, and turns it into a [`Failure`] that replays.
+
+use javascript_model::ENTRY;
+use protocol::Micros;
+use run_format::check::TEXT_MAX;
+use run_format::{Action, SavedPosition, SavedRun, Trigger};
+use sim::{Event, World};
+use system_api::{Cluster, Node};
+use verify::{Advance, Run, Script};
+
+use crate::Failure;
+use crate::report::at_time;
+
+/// A run may take this many steps, and [`STEPS_PER_SECOND`] more for each simulated second. The
+/// limit ends a storm of messages, which no single handler is to blame for.
+const STEPS_BASE: u64 = 10_000;
+const STEPS_PER_SECOND: u64 = 5_000;
+
+/// The result of one run of a check.
+#[derive(Clone, Debug)]
+pub struct Trial {
+    pub(crate) steps: u64,
+    pub(crate) verdict: Verdict,
+}
+
+#[derive(Clone, Debug)]
+pub(crate) enum Verdict {
+    Passed,
+    /// The check does not apply, for the reason in this sentence.
+    Skipped(String),
+    Failed(Box<Counterexample>),
+}
+
+/// A failure, with what the shrinker needs to know about its faults.
+#[derive(Clone, Debug)]
+pub(crate) struct Counterexample {
+    pub(crate) failure: Failure,
+    /// For each intervention of the run, the number of its fault. A repair has that of its fault.
+    pub(crate) faults: Vec<usize>,
+}
+
+/// A run in progress.
+pub(crate) struct Player {
+    /// The run, whose interventions are in `script`.
+    pub(crate) saved: SavedRun,
+    pub(crate) run: Run<Cluster>,
+    pub(crate) script: Script<Cluster>,
+    /// The events of the last step.
+    pub(crate) events: Vec<Event<Node>>,
+}
+
+impl Player {
+    /// Opens a run at its start. No code runs yet. The error is a message for the user.
+    pub(crate) fn open(saved: SavedRun) -> Result<Self, String> {
+        let (run, script) = Run::open(ENTRY.system, &saved)?;
+        Ok(Self { saved, run, script, events: Vec::new() })
+    }
+
+    /// Opens a run whose settings and script have opened before.
+    pub(crate) fn reopen(saved: SavedRun) -> Self {
+        Self::open(saved).expect("the checker has opened this run before")
+    }
+
+    pub(crate) const fn world(&self) -> &World<Cluster> {
+        self.run.world()
+    }
+
+    /// Makes the next step or shows the next caption, unless the run has failed or nothing is due.
+    pub(crate) fn advance(&mut self, until_us: u64) -> Option<Advance<Cluster>> {
+        if self.has_failed() {
+            return None;
+        }
+        self.events.clear();
+        self.run.advance(&self.script, Micros(until_us), &mut self.events)
+    }
+
+    pub(crate) fn has_failed(&self) -> bool {
+        self.run.unexpected().is_some() || self.exceeds_step_limit()
+    }
+
+    fn exceeds_step_limit(&self) -> bool {
+        STEPS_BASE + self.world().now().0 * STEPS_PER_SECOND / 1_000_000 < self.world().steps()
+    }
+
+    /// The violation or the excess of steps that has ended the run.
+    pub(crate) fn failure(&self) -> Option<Failure> {
+        if let Some(violation) = self.run.unexpected() {
+            let invariant = Some(violation.invariant.name.to_owned());
+            return Some(Failure { invariant, ..self.failure_here(&violation.message) });
+        }
+        self.exceeds_step_limit().then(|| {
+            let world = self.world();
+            self.captioned_failure(&format!(
+                "The servers never calm down: {} the run has taken {} steps, which is the limit, \
+                 and has {} messages in flight.",
+                at_time(world.now().0),
+                world.steps() - 1,
+                world.packets().count(),
+            ))
+        })
+    }
+
+    /// A failure that no invariant reports, so the run explains it in a caption.
+    pub(crate) fn captioned_failure(&self, explanation: &str) -> Failure {
+        let mut failure = self.failure_here(explanation);
+        let caption: String = failure.explanation.chars().take(TEXT_MAX).collect();
+        let action = Action::new(Trigger::At(failure.at_us), "", caption.trim_end());
+        failure.run.script.push(Action { pause_point: true, ..action });
+        failure
+    }
+
+    fn failure_here(&self, explanation: &str) -> Failure {
+        let world = self.world();
+        let at_us = world.now().0;
+        let applied = self.applied().map(|index| self.script.interventions[index].clone());
+        let run = SavedRun {
+            interventions: applied.collect(),
+            until_us: self.saved.until_us.max(at_us),
+            position: Some(SavedPosition {
+                at_us,
+                nth: world.nth(),
+                digest: world.digest().short(),
+            }),
+            ..self.saved.clone()
+        };
+        Failure {
+            invariant: None,
+            explanation: as_sentence(explanation),
+            seed: None,
+            at_us,
+            steps: world.steps(),
+            faults: 0,
+            is_shrunk: false,
+            run,
+        }
+    }
+
+    /// The failure of a random run, given the number of the fault of each intervention.
+    pub(crate) fn counterexample(&self, faults: &[usize]) -> Option<Counterexample> {
+        let failure = self.failure()?;
+        let mut numbers: Vec<usize> = Vec::new();
+        let mut renumber = |fault: usize| {
+            numbers.iter().position(|it| *it == fault).unwrap_or_else(|| {
+                numbers.push(fault);
+                numbers.len() - 1
+            })
+        };
+        let faults = self.applied().map(|index| renumber(faults[index])).collect();
+        let failure = Failure { seed: Some(self.saved.seed), faults: numbers.len(), ..failure };
+        Some(Counterexample { failure, faults })
+    }
+
+    /// The indices of the interventions that have been applied.
+    fn applied(&self) -> impl Iterator<Item = usize> {
+        let is_applied = |index: &usize| self.run.skipped().iter().all(|it| it.index != *index);
+        (0..self.run.interventions_done()).filter(is_applied)
+    }
+
+    pub(crate) const fn trial(&self, verdict: Verdict) -> Trial {
+        Trial { steps: self.world().steps(), verdict }
+    }
+}
+
+/// Adds a full stop, unless the text ends as a sentence does.
+pub(crate) fn as_sentence(text: &str) -> String {
+    let stop = if text.ends_with(['.', '?', '!', '…']) { "" } else { "." };
+    format!("{text}{stop}")
+}

@@ -1,0 +1,165 @@
+//! Plays the random run of a seed: faults for a while, each with its repair, and then enough time
+//! for the workload's checks of progress.
+//!
+//! The seed also decides which classes of faults occur and how often, since a few at a time find
+//! more than all at once (swarm testing, Groce et al. 2012). Some faults come at random times. The
+//! others follow a message, and the rarer its type the more likely: votes matter more than
+//! heartbeats, and that holds for code whose messages mean nothing to us.
+
+mod injector;
+
+use std::collections::BTreeMap;
+
+use javascript_model::recovery_us;
+use run_format::{Intervention, SavedRun};
+use sim::{Event, PacketId};
+use system_api::Cluster;
+use verify::{Rng, SystemUnderTest};
+
+use self::injector::{Commands, Injector};
+use crate::player::{Player, Verdict};
+use crate::{FaultClass, Trial};
+
+/// The maximum number of faults in a run, which keeps its link short.
+const FAULTS_MAX: usize = 100;
+/// The number of messages of one type after which a fault is half as likely to follow one.
+const FAMILIAR_AFTER: u64 = 6;
+
+/// A command that is not due yet.
+struct Planned {
+    at_us: u64,
+    command: String,
+    /// The number of its fault.
+    fault: usize,
+}
+
+struct Driver {
+    player: Player,
+    rng: Rng,
+    classes: Vec<FaultClass>,
+    /// The time by which every fault is repaired.
+    duration_us: u64,
+    /// The mean time between the faults that come at random times.
+    interval_us: u64,
+    /// The per-mille probability that a fault follows the first message of a type.
+    aim_permille: u64,
+    /// The number of messages of each type so far.
+    sent: BTreeMap<&'static str, u64>,
+    planned: Vec<Planned>,
+    fault_count: usize,
+    /// The number of the fault of each intervention.
+    faults: Vec<usize>,
+}
+
+/// Plays a run with the random faults of its seed.
+pub(crate) fn play(saved: SavedRun, classes: &[FaultClass], duration_us: u64) -> Trial {
+    // The simulator uses the plain seed.
+    let mut rng = Rng::new(saved.seed ^ 0xfa_0175);
+    let mut chosen: Vec<FaultClass> =
+        classes.iter().copied().filter(|_| rng.permille(800)).collect();
+    chosen.extend(rng.pick(classes));
+    let mut driver = Driver {
+        player: Player::reopen(saved),
+        classes: chosen,
+        duration_us,
+        interval_us: (duration_us / rng.choose([3, 6, 12])).max(1),
+        aim_permille: rng.choose([0, 100, 300, 600]),
+        rng,
+        sent: BTreeMap::new(),
+        planned: Vec::new(),
+        fault_count: 0,
+        faults: Vec::new(),
+    };
+    driver.inject_faults();
+    driver.recover();
+    let found = driver.player.counterexample(&driver.faults);
+    driver.player.trial(found.map_or(Verdict::Passed, |it| Verdict::Failed(Box::new(it))))
+}
+
+impl Driver {
+    fn inject_faults(&mut self) {
+        let mut next_fault_us = self.gap_us();
+        while !self.player.has_failed() {
+            let planned = self.planned.iter().enumerate().min_by_key(|(_, it)| it.at_us);
+            let planned = planned.map(|(index, it)| (index, it.at_us));
+            let until_us = next_fault_us.min(self.duration_us);
+            let planned = planned.filter(|(_, at_us)| *at_us <= until_us);
+            // A fault that follows a step comes before any other step of that instant.
+            let is_due = planned.is_some_and(|(_, at_us)| at_us <= self.player.world().now().0);
+            if !is_due && self.player.advance(planned.map_or(until_us, |it| it.1)).is_some() {
+                self.aim_at_message();
+            } else if let Some((index, _)) = planned {
+                self.execute(index);
+            } else if next_fault_us < self.duration_us {
+                self.plan(next_fault_us, None);
+                next_fault_us += self.gap_us();
+            } else {
+                return;
+            }
+        }
+    }
+
+    /// Plays on until the workload's checks of progress have had their time.
+    fn recover(&mut self) {
+        let until_us = self.duration_us + recovery_us(self.player.world().config());
+        while self.player.advance(until_us).is_some() {}
+    }
+
+    const fn gap_us(&mut self) -> u64 {
+        self.rng.between(1, 2 * self.interval_us)
+    }
+
+    /// Sometimes plans a fault right after the last step, if a server sent a message in it.
+    fn aim_at_message(&mut self) {
+        let world = self.player.world();
+        let sent = self.player.events.iter().filter_map(|event| {
+            let Event::Sent(id) = event else { return None };
+            (!world.config().roster.is_client(id.from())).then_some(*id)
+        });
+        let Some(id) = self.rng.pick(&sent.collect::<Vec<PacketId>>()) else { return };
+        let Some(packet) = world.packet(id) else { return };
+        let kind = world.config().system.message_kind(&packet.message);
+        let count = self.sent.entry(kind).or_default();
+        let permille = self.aim_permille * FAMILIAR_AFTER / (FAMILIAR_AFTER + *count);
+        *count += 1;
+        if self.rng.permille(permille) {
+            self.plan(world.now().0, Some(id));
+        }
+    }
+
+    /// Plans a random fault and its repair, unless the same repair is planned already.
+    fn plan(&mut self, at_us: u64, message: Option<PacketId>) {
+        let Some(class) = self.rng.pick(&self.classes) else { return };
+        let mut injector = Injector { world: self.player.world(), rng: &mut self.rng, message };
+        let commands: Commands = injector.fault(class).unwrap_or_default();
+        let is_planned =
+            |(_, command): &(u64, String)| self.planned.iter().any(|it| it.command == *command);
+        if commands.is_empty() || commands.iter().any(is_planned) || FAULTS_MAX <= self.fault_count
+        {
+            return;
+        }
+        let (fault, end_us) = (self.fault_count, self.duration_us);
+        self.fault_count += 1;
+        self.planned.extend(commands.into_iter().map(|(after_us, command)| Planned {
+            at_us: (at_us + after_us).min(end_us),
+            command,
+            fault,
+        }));
+    }
+
+    /// Runs a planned command as an intervention. If it is not possible, its fault is abandoned.
+    fn execute(&mut self, index: usize) {
+        let Planned { at_us, command, fault } = self.planned.remove(index);
+        let world = self.player.world();
+        if !Cluster::choice(world, &command).is_ok_and(|choice| world.check(&choice).is_ok()) {
+            self.planned.retain(|it| it.fault != fault);
+            return;
+        }
+        let nth = if world.now().0 == at_us { world.nth() } else { 0 };
+        self.player.script.interventions.push(Intervention { at_us, nth, command });
+        self.faults.push(fault);
+        if self.player.advance(at_us).is_some() {
+            self.aim_at_message();
+        }
+    }
+}

@@ -1,0 +1,139 @@
+//! Reads an exercise from TOML. `docs/reference/exercises.md` describes the format.
+//!
+//! An unknown field is an error, and every error names its line. Reading runs no code.
+
+mod checks;
+mod code;
+mod runs;
+mod text;
+
+use run_format::check::{TEXT_MAX, TITLE_MAX};
+use run_format::file::{FILE_MAX, Fields, StringTracker, repair, syntax_error};
+use run_format::{FileError, SavedRun};
+use toml::de::DeTable;
+
+use self::code::{Code, Files};
+use self::text::{at_most, read_hints, read_id, read_line, read_paragraphs, read_title};
+use crate::exercise::{DEFAULT_UNTIL_US, parse_workload, workload_run};
+use crate::{Exercise, Step};
+
+/// The field that marks an exercise file, and holds the version of its format.
+const FORMAT_FIELD: &str = "exercise";
+const FORMAT: u64 = 1;
+const STEPS_MAX: usize = 20;
+/// The maximum length of the title of a step or a check, in characters.
+const LABEL_MAX: usize = 40;
+
+const STEP_FIELDS: &[&str] = &[
+    "id",
+    "title",
+    "task",
+    "hints",
+    "explanation",
+    "workload",
+    "config",
+    "network",
+    "fsync",
+    "starter",
+    "starter_file",
+    "solution",
+    "solution_file",
+    "code",
+    "code_file",
+    "edits",
+    "run",
+    "schedule",
+    "random",
+];
+
+/// Whether the text looks like an exercise, even an invalid one.
+pub fn is_exercise(text: &str) -> bool {
+    let is_noise = |c: &char| c.is_whitespace() || matches!(c, '>' | '\u{feff}');
+    let marks_exercise = |line: &str| {
+        let start: String = line.chars().filter(|c| !is_noise(c)).take(9).collect();
+        let start = start.to_lowercase();
+        start == "exercise=" || start.starts_with("[[step]]")
+    };
+    let mut strings = StringTracker::default();
+    text.split(['\n', '\r']).any(|line| !strings.is_within(line) && marks_exercise(line))
+}
+
+/// Reads an exercise that must have all its code in the file itself.
+pub fn read_alone(text: &str) -> Result<Exercise, FileError> {
+    read(text, &|_| {
+        Err("only the exercise file was opened. Put the code into it, between ''' and ''', and \
+             remove `_file` from the name of the field"
+            .to_owned())
+    })
+}
+
+/// Reads an exercise. `files` returns the text of a file beside it, or else the reason why not. It
+/// is only given relative paths that stay within the folder.
+pub fn read(text: &str, files: &Files<'_>) -> Result<Exercise, FileError> {
+    if FILE_MAX < text.len() {
+        return Err(FileError::TooLong);
+    }
+    let text = &*repair(text);
+    let mut document = DeTable::parse(text).map_err(|it| syntax_error(text, &it))?.into_inner();
+    checks::complete_delayed_actions(&mut document);
+    let root = Fields::new(text, 0, &document);
+    match root.integer(FORMAT_FIELD)? {
+        Some(FORMAT) => {}
+        Some(format) => return Err(root.unsupported_format(FORMAT_FIELD, format)),
+        None => return Err(root.error(FORMAT_FIELD, "an exercise file starts with `exercise = 1`")),
+    }
+    root.deny_unknown(&[FORMAT_FIELD, "id", "title", "about", "step"])?;
+    let title = read_title(&root, TITLE_MAX)?;
+    let mut exercise = Exercise {
+        id: read_id(&root, &title)?,
+        title,
+        about: read_line(&root, "about", TEXT_MAX)?,
+        steps: Vec::new(),
+    };
+    for table in at_most(&root, "step", STEPS_MAX)? {
+        let step = read_step(&table, &exercise, files)?;
+        exercise.steps.push(step);
+    }
+    if exercise.steps.is_empty() {
+        return Err(root.error("step", "an exercise needs at least one `[[step]]`"));
+    }
+    Ok(exercise)
+}
+
+fn read_step(step: &Fields<'_>, exercise: &Exercise, files: &Files<'_>) -> Result<Step, FileError> {
+    step.deny_unknown(STEP_FIELDS)?;
+    let title = read_title(step, LABEL_MAX)?;
+    let id = read_id(step, &title)?;
+    if let Some(index) = exercise.steps.iter().position(|it| it.id == id) {
+        return Err(step.error("id", format!("step {} already has the id “{id}”", index + 1)));
+    }
+    let task = read_paragraphs(step, "task")?;
+    if task.is_empty() {
+        return Err(step.missing("task"));
+    }
+    let workload = step.string("workload")?.ok_or_else(|| step.missing("workload"))?;
+    let workload = parse_workload(workload).map_err(|message| step.error("workload", message))?;
+    let base = runs::read(step, workload_run(workload), &[])?;
+    let previous = exercise.steps.last().and_then(|it| it.solution.as_deref());
+    let Code { starter, solution } = code::read(step, previous, files)?;
+    Ok(Step {
+        key: format!("{}/{id}", exercise.id),
+        id,
+        task,
+        hints: read_hints(step)?,
+        explanation: read_paragraphs(step, "explanation")?,
+        workload: workload.name().to_owned(),
+        starter,
+        solution,
+        run: read_shown_run(step, SavedRun { title: exercise.title.clone(), ..base.clone() })?,
+        checks: checks::read(step, &base)?,
+        title,
+    })
+}
+
+fn read_shown_run(step: &Fields<'_>, base: SavedRun) -> Result<SavedRun, FileError> {
+    let base = SavedRun { until_us: DEFAULT_UNTIL_US, ..base };
+    let Some(run) = step.table("run")? else { return Ok(base) };
+    run.deny_unknown(&["about", "seed", "until", "config", "network", "fsync", "action"])?;
+    runs::read(&run, SavedRun { about: read_line(&run, "about", TEXT_MAX)?, ..base }, &[])
+}

@@ -1,0 +1,180 @@
+//! The state and the results of the checks, as plain data.
+
+use run_format::SavedRun;
+use serde::{Deserialize, Serialize};
+use view_model::format_duration;
+
+use crate::{Check, transport};
+
+/// The state of all checks of a step.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Report {
+    /// One for each check, in order.
+    pub checks: Vec<CheckReport>,
+}
+
+/// The state of one check.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct CheckReport {
+    /// The title of the check.
+    pub title: String,
+    /// What to show if it fails; may be empty.
+    pub hint: String,
+    /// The number of seeds; `None` for a schedule.
+    pub seeds: Option<u32>,
+    /// The number of runs that have passed.
+    pub passed: u32,
+    /// The number of steps in its runs so far, without those of shrinking.
+    pub steps: u64,
+    /// How far it has come.
+    pub status: Status,
+}
+
+/// How far a check has come.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Status {
+    /// An earlier check is still running.
+    Waiting,
+    /// Its runs have passed so far.
+    Running,
+    /// All its runs have passed.
+    Passed,
+    /// It does not apply to this code, for the reason in this sentence.
+    Skipped(String),
+    /// A run has failed. This is the smallest version of it so far.
+    Shrinking(Box<Failure>),
+    /// A run has failed.
+    Failed(Box<Failure>),
+}
+
+/// A run that fails a check.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Failure {
+    /// The violated invariant. `None` if the run broke a rule of its schedule, or the step limit.
+    pub invariant: Option<String>,
+    /// What went wrong, in a sentence.
+    pub explanation: String,
+    /// The seed of a random run; `None` for a schedule.
+    pub seed: Option<u64>,
+    /// The time of the failure.
+    pub at_us: u64,
+    /// The number of steps up to then.
+    pub steps: u64,
+    /// The number of random faults up to then. A fault and its repair count as one.
+    pub faults: usize,
+    /// Whether shrinking has made the run smaller.
+    pub is_shrunk: bool,
+    /// The run with its program. Its saved position is the failure.
+    #[serde(with = "transport::run")]
+    pub run: SavedRun,
+}
+
+impl Report {
+    /// The report of checks that have not started.
+    pub fn waiting(checks: &[Check]) -> Self {
+        let waiting = |check: &Check| CheckReport {
+            title: check.title.clone(),
+            hint: check.hint.clone(),
+            seeds: check.seeds(),
+            passed: 0,
+            steps: 0,
+            status: Status::Waiting,
+        };
+        Self { checks: checks.iter().map(waiting).collect() }
+    }
+
+    /// Whether every check has its final status.
+    pub fn is_finished(&self) -> bool {
+        self.checks.iter().all(|check| check.status.is_final())
+    }
+
+    /// Whether the checks have finished, none has failed, and at least one has passed.
+    pub fn has_passed(&self) -> bool {
+        self.is_finished()
+            && self.first_failure().is_none()
+            && self.checks.iter().any(|check| check.status == Status::Passed)
+    }
+
+    /// The first check that has failed, and its failure.
+    pub fn first_failure(&self) -> Option<(&CheckReport, &Failure)> {
+        self.checks.iter().find_map(|check| Some((check, check.status.failure()?)))
+    }
+
+    /// The number of runs that are done or no longer needed, and the number of all runs.
+    pub fn progress(&self) -> (u32, u32) {
+        let done = |it: &CheckReport| if it.status.is_final() { it.runs() } else { it.passed };
+        (self.checks.iter().map(done).sum(), self.checks.iter().map(CheckReport::runs).sum())
+    }
+
+    /// The report as a worker sends it.
+    pub fn to_json(&self) -> String {
+        serde_json::to_string(self).expect("a report is plain data")
+    }
+
+    /// The inverse of [`Self::to_json`].
+    pub fn from_json(text: &str) -> Result<Self, String> {
+        serde_json::from_str(text).map_err(|error| error.to_string())
+    }
+}
+
+impl CheckReport {
+    /// The state in a few words: `200 of 200 seeds`, `seed 41, shrunk to 2 faults and 37 steps`.
+    pub fn summary(&self) -> String {
+        match (&self.status, self.seeds) {
+            (Status::Skipped(_), _) => "not applicable".to_owned(),
+            (Status::Failed(failure), _) => failure.summary(),
+            (Status::Shrinking(failure), _) => format!("seed {}, shrinking…", failure.run.seed),
+            (Status::Waiting, Some(seeds)) => counted(seeds.into(), "seed"),
+            (Status::Running | Status::Passed, Some(seeds)) => {
+                format!("{} of {}", self.passed, counted(seeds.into(), "seed"))
+            }
+            (Status::Waiting, None) => "scripted".to_owned(),
+            (Status::Running, None) => "running…".to_owned(),
+            (Status::Passed, None) => "passed".to_owned(),
+        }
+    }
+
+    pub(crate) fn runs(&self) -> u32 {
+        self.seeds.unwrap_or(1)
+    }
+}
+
+impl Status {
+    /// The failure, if there is one.
+    pub fn failure(&self) -> Option<&Failure> {
+        match self {
+            Self::Shrinking(failure) | Self::Failed(failure) => Some(failure),
+            Self::Waiting | Self::Running | Self::Passed | Self::Skipped(_) => None,
+        }
+    }
+
+    /// Whether it no longer changes.
+    pub const fn is_final(&self) -> bool {
+        matches!(self, Self::Passed | Self::Skipped(_) | Self::Failed(_))
+    }
+}
+
+impl Failure {
+    fn summary(&self) -> String {
+        let Some(seed) = self.seed else { return format!("fails {}", at_time(self.at_us)) };
+        let (faults, steps) = (counted(self.faults as u64, "fault"), counted(self.steps, "step"));
+        match (self.faults, self.is_shrunk) {
+            (0, false) => format!("seed {seed}, after {steps}"),
+            (0, true) => format!("seed {seed}, shrunk to {steps}"),
+            (_, false) => format!("seed {seed}, after {faults} and {steps}"),
+            (_, true) => format!("seed {seed}, shrunk to {faults} and {steps}"),
+        }
+    }
+}
+
+/// `at 320 ms`, to the millisecond.
+pub(crate) fn at_time(us: u64) -> String {
+    match us / 1_000 {
+        0 => "at the start".to_owned(),
+        ms => format!("at {}", format_duration(ms * 1_000)),
+    }
+}
+
+fn counted(count: u64, noun: &str) -> String {
+    format!("{count} {noun}{}", if count == 1 { "" } else { "s" })
+}

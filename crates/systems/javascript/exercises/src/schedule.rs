@@ -1,0 +1,142 @@
+//! Plays a schedule: a scripted run with goals that it must reach, and states that it must not.
+
+use run_format::{SavedRun, Trigger};
+use serde::{Deserialize, Serialize};
+use sim::World;
+use system_api::Cluster;
+use verify::{ActionState, Advance, Script, SystemUnderTest};
+
+use crate::player::{Counterexample, Player, Verdict, as_sentence};
+use crate::{Failure, Trial};
+
+/// The time of an action whose predecessor has not happened yet.
+const UNSCHEDULED: Trigger = Trigger::At(World::<Cluster>::TIME_MAX.0);
+
+/// What a schedule adds to the script of its run.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Schedule {
+    /// One for each action of the script.
+    pub(crate) actions: Vec<ActionRule>,
+    pub(crate) never: Vec<Forbidden>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct ActionRule {
+    /// The time after the previous action, which replaces the action's trigger.
+    pub(crate) after_us: Option<u64>,
+    /// If the action is a goal, the explanation for missing it.
+    pub(crate) otherwise: Option<String>,
+}
+
+/// A condition that must not hold after any step.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Forbidden {
+    pub(crate) condition: String,
+    pub(crate) explanation: String,
+}
+
+impl Schedule {
+    /// Plays the run to its end, or to its first failure.
+    pub(crate) fn play(&self, mut saved: SavedRun) -> Trial {
+        for (action, rule) in saved.script.iter_mut().zip(&self.actions) {
+            if rule.after_us.is_some() {
+                action.trigger = UNSCHEDULED;
+            }
+        }
+        let mut player = Player::reopen(saved);
+        let verdict = match self.first_failure(&mut player) {
+            Some(failure) => failed(failure),
+            None => self.verdict_at_end(&player),
+        };
+        player.trial(verdict)
+    }
+
+    fn first_failure(&self, player: &mut Player) -> Option<Failure> {
+        let parse = |it: &Forbidden| {
+            let condition = Cluster::condition(player.world().config(), &it.condition);
+            condition.expect("the reader has parsed the condition")
+        };
+        let conditions: Vec<_> = self.never.iter().map(parse).collect();
+        self.schedule_due(player);
+        while let Some(advance) = player.advance(player.saved.until_us) {
+            let holds = |it| Cluster::holds(it, player.world(), &player.events);
+            if matches!(advance, Advance::Step(_))
+                && !player.has_failed()
+                && let Some(index) = conditions.iter().position(holds)
+            {
+                return Some(player.captioned_failure(&self.never[index].explanation));
+            }
+            self.schedule_due(player);
+        }
+        player.failure()
+    }
+
+    /// Gives a time to each action whose predecessor is over. That time is in the future, so the
+    /// run is the same as if the script had had it from the start.
+    fn schedule_due(&self, player: &mut Player) {
+        for (index, rule) in self.actions.iter().enumerate() {
+            let Some(after_us) = rule.after_us else { continue };
+            let from = match index.checked_sub(1).map(|previous| &player.run.actions()[previous]) {
+                Some(ActionState::Done(at)) => *at,
+                Some(state) if state.is_open() => continue,
+                Some(_) | None => player.world().now(),
+            };
+            if player.saved.script[index].trigger == UNSCHEDULED {
+                player.saved.script[index].trigger = Trigger::At(from.0 + after_us);
+                player.script = Script::read(&player.saved, player.world().config())
+                    .expect("only a time has changed");
+            }
+        }
+    }
+
+    /// Judges the actions that have not happened. A goal counts only if the run got as far as it.
+    fn verdict_at_end(&self, player: &Player) -> Verdict {
+        let mut first_reason = None;
+        for (index, rule) in self.actions.iter().enumerate() {
+            let Some(reason) = missed(player, index) else { continue };
+            if let Some(explanation) = &rule.otherwise {
+                return failed(player.captioned_failure(explanation));
+            }
+            first_reason.get_or_insert(reason);
+            if player.run.actions()[index].is_open() {
+                break;
+            }
+        }
+        first_reason.map_or(Verdict::Passed, |reason| {
+            Verdict::Skipped(as_sentence(&format!("This code leaves the schedule: {reason}")))
+        })
+    }
+}
+
+/// Why an action has not happened, unless it has.
+fn missed(player: &Player, index: usize) -> Option<String> {
+    let action = &player.saved.script[index];
+    let command = &action.statement;
+    match (&player.run.actions()[index], &action.trigger) {
+        (ActionState::Done(_), _) => {
+            let is_ignored = player.run.ignored().iter().any(|it| it.action == Some(index));
+            is_ignored.then(|| format!("“{command}” has no effect"))
+        }
+        (ActionState::Waiting(reason) | ActionState::Refused(reason), _) => {
+            Some(format!("“{command}” is not possible ({})", reason.trim_end_matches('.')))
+        }
+        (ActionState::Pending | ActionState::Suspended, Trigger::When(condition)) => {
+            Some(format!("the condition “{condition}” never holds"))
+        }
+        (ActionState::Pending | ActionState::Suspended, Trigger::At(_)) => {
+            Some(format!("the run ends before action {}", index + 1))
+        }
+    }
+}
+
+/// A schedule is not shrunk, because its captions explain it.
+fn failed(mut failure: Failure) -> Verdict {
+    // The replay cannot give these actions a time, so it ends with the first of them. The actions
+    // that have a time stay, and so does the caption of the failure.
+    let mut is_blocked = false;
+    failure.run.script.retain(|action| {
+        is_blocked |= action.trigger == UNSCHEDULED;
+        !is_blocked || matches!(action.trigger, Trigger::At(_)) && action.trigger != UNSCHEDULED
+    });
+    Verdict::Failed(Box::new(Counterexample { failure, faults: Vec::new() }))
+}
