@@ -30,7 +30,9 @@ impl<B: Batch> BatchProgress<B> {
         match update {
             JobProgress::Batch(outcomes) => next.outcomes.extend(outcomes),
             JobProgress::Failed(error) => return Err(error),
-            JobProgress::ModelCheck(_) => unreachable!("the worker of a batch checks no model"),
+            JobProgress::ModelCheck(_) | JobProgress::Checks(_) => {
+                unreachable!("the worker of a batch runs no other job")
+            }
         }
         Ok(Self { running: next.outcomes.len() < next.batch.runs(), ..next })
     }

@@ -22,6 +22,9 @@ pub enum Request {
     Experiment(ExperimentRequest),
     /// Plays a run or a comparison with many seeds.
     Seeds(SeedsRequest),
+    /// Checks a user's node, given [`exercises::CheckRequest::to_json`]. As text, the request and
+    /// its reports keep their types out of the page's main module.
+    Checks(String),
 }
 
 /// A message from a worker to the page.
@@ -31,6 +34,8 @@ pub enum JobProgress {
     ModelCheck(ModelCheckProgress),
     /// The index and outcome of each run that has finished since the previous message.
     Batch(Vec<(usize, Outcome)>),
+    /// The state of the checks of a user's node, for [`exercises::Report::from_json`].
+    Checks(String),
     /// An error message for the user. The scripts in `web/shell` also send this variant.
     Failed(String),
 }
@@ -42,8 +47,12 @@ pub struct Job(State);
 enum State {
     ModelCheck(Box<ModelCheck>),
     Batch { batch: Box<dyn Batch>, next: usize },
+    Checks(Reports),
     Finished,
 }
+
+/// The reports of the checks of a user's node, one after each run.
+type Reports = Box<dyn Iterator<Item = String>>;
 
 impl Job {
     /// Starts a job. The error is a message for the user.
@@ -53,11 +62,13 @@ impl Job {
             Request::ModelCheck(request) => State::ModelCheck(Box::new(ModelCheck::new(request)?)),
             Request::Experiment(request) => batch(Box::new(Experiment::new(request)?)),
             Request::Seeds(request) => batch(Box::new(Seeds::from_request(request)?)),
+            Request::Checks(request) => State::Checks(start_checks(request)?),
         }))
     }
 
-    /// Visits about `budget` states, or plays a corresponding number of runs. `elapsed_ms` reads
-    /// the real time since the job started. Returns `None` once the job has finished.
+    /// Visits about `budget` states, or plays a corresponding number of runs. Checks play one run.
+    /// `elapsed_ms` reads the real time since the job started. Returns `None` once the job has
+    /// finished.
     pub fn advance(
         &mut self,
         budget: u32,
@@ -75,6 +86,7 @@ impl Job {
                 let outcomes = slice.map(|index| (index, batch.play(index))).collect();
                 (*next == batch.runs(), JobProgress::Batch(outcomes))
             }
+            State::Checks(reports) => return reports.next().map(JobProgress::Checks),
             State::Finished => return None,
         };
         if is_finished {
@@ -82,4 +94,22 @@ impl Job {
         }
         Some(progress)
     }
+}
+
+/// Starts the checks through a split point, which keeps their code in the part `javascript`.
+#[cfg(feature = "split")]
+fn start_checks(request: &str) -> Result<Reports, String> {
+    type Start = fn(&str) -> Result<Reports, String>;
+
+    #[wasm_split_helpers::wasm_split(javascript, fallible)]
+    fn checks_job() -> Result<Start, wasm_split_helpers::SplitLoaderError> {
+        Ok(exercises::start_job)
+    }
+    let start = crate::systems::without_waiting(checks_job()).and_then(Result::ok);
+    start.ok_or("The checks have not loaded yet")?(request)
+}
+
+#[cfg(not(feature = "split"))]
+fn start_checks(request: &str) -> Result<Reports, String> {
+    exercises::start_job(request)
 }

@@ -24,6 +24,7 @@ pub mod user_node;
 pub use config_file::{ReadError, read_run};
 pub use counterpart::{Counterpart, counterpart, names_message, without_target};
 pub use differences::differences;
+pub use exercises;
 pub use gallery::{COMPARISONS, Card, comparisons, gallery, search, slide_card, thumbnail};
 pub use needs::{systems_of_deck, systems_of_text};
 use playback::Simulation;
