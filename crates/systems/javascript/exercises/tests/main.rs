@@ -1,1 +1,6 @@
-//! The integration tests of this crate.
+//! Tests of the exercises, in one binary.
+
+mod checker;
+mod common;
+mod file;
+mod schedules;

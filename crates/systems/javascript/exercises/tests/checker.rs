@@ -1,0 +1,194 @@
+//! Tests of random checks: what they find, shrinking, slicing and the worker's messages.
+
+use std::ops::Range;
+
+use expect_test::expect;
+use run_format::Setting;
+use synod_exercises::{
+    CheckKind, CheckRequest, Checker, Crashes, FaultClass, Options, Report, Status, Step, Trial,
+    start_job,
+};
+
+use crate::common::{assert_replays, election, report_of, rows, solution};
+
+const MAELSTROM_ECHO: &str = r#"
+require("readline").createInterface({ input: process.stdin }).on("line", (line) => {
+  const { src, dest, body } = JSON.parse(line);
+  const reply = { ...body, type: body.type + "_ok", in_reply_to: body.msg_id };
+  console.log(JSON.stringify({ src: dest, dest: src, body: reply }));
+});"#;
+
+fn bare(workload: &str) -> Step {
+    let settle = Setting { key: "settle".to_owned(), value: "1s".to_owned() };
+    Step::for_workload(workload, &[settle]).expect("the workload exists")
+}
+
+fn seeds(count: u32) -> Options {
+    Options { seeds: Some(count), ..Options::default() }
+}
+
+/// A step whose only check has these faults.
+fn group(faults: &[FaultClass]) -> Step {
+    let mut step = bare("election");
+    step.checks.drain(..3);
+    let CheckKind::Random { faults: own, .. } = &mut step.checks[0].kind else { unreachable!() };
+    *own = faults.to_vec();
+    step
+}
+
+/// The request for the code that does not save its vote, with enough seeds to find that.
+fn unsaved_vote() -> CheckRequest {
+    javascript_model::install_engine(javascript_engine::execute);
+    let step = group(&[FaultClass::Crashes, FaultClass::Timeouts]);
+    CheckRequest {
+        options: seeds(200),
+        ..CheckRequest::new(&step, &step.program(&election().starter))
+    }
+}
+
+#[test]
+fn correct_code_survives_every_fault_class() {
+    let report =
+        report_of(&group(&FaultClass::ALL), &solution(), seeds(test_tier::pick(30, 1_000)));
+    assert!(report.has_passed(), "{}", rows(&report));
+}
+
+/// Each program fails only if a fault of its class has an effect.
+#[test]
+fn every_fault_class_takes_effect() {
+    let program = |check: &str| {
+        format!(
+            "let sent = 0, last = {{}}, seen = new Set(), tick = 0, offset;
+            function onStart(node) {{
+              if (node.disk.read('started')) throw Error('crashes');
+              node.disk.write('started', true); node.disk.sync();
+              offset = Date.now() - node.now();
+              node.setTimer('tick', 20); node.setTimer('election', 60000);
+            }}
+            function onTimer(node, name) {{
+              if (name === 'election') throw Error('timeouts');
+              if (node.now() - tick > 25) throw Error('pauses');
+              if (Math.abs(Date.now() - node.now() - offset) > 500) throw Error('clocks');
+              tick = node.now(); sent += 1; node.setTimer('tick', 20);
+              for (const peer of node.peers) node.send(peer, {{ type: 'Tick', sent }});
+            }}
+            function onMessage(node, from, message) {{
+              if (seen.has(from + message.sent)) throw Error('duplicates');
+              if (message.sent !== (last[from] ?? 0) + 1) throw Error('{check}');
+              seen.add(from + message.sent); last[from] = message.sent;
+            }}"
+        )
+    };
+    for class in FaultClass::ALL {
+        let mut step = group(&[class]);
+        step.checks[0]
+            .run
+            .config
+            .push(Setting { key: "progress".to_owned(), value: "off".to_owned() });
+        let is_network =
+            matches!(class, FaultClass::Loss | FaultClass::Delays | FaultClass::Partitions);
+        let code = program(if is_network { class.name() } else { "a gap" });
+        let report = report_of(&step, &code, seeds(10));
+        let (_, failure) =
+            report.first_failure().unwrap_or_else(|| panic!("{class:?} has no effect"));
+        assert!(failure.explanation.contains(class.name()), "{}", rows(&report));
+        assert_eq!(failure.faults, 1, "{}", rows(&report));
+    }
+}
+
+#[test]
+fn reports_failure_before_shrinking_it() {
+    let mut checker = Checker::new(unsaved_vote()).unwrap();
+    while checker.report().first_failure().is_none() {
+        assert!(checker.advance());
+    }
+    let Status::Shrinking(first) = checker.report().checks[0].status.clone() else {
+        panic!("{}", rows(checker.report()))
+    };
+    let report = checker.finish();
+    let (_, shrunk) = report.first_failure().unwrap();
+    [&*first, shrunk].into_iter().for_each(assert_replays);
+    assert!(shrunk.is_shrunk && shrunk.faults < first.faults);
+    assert_eq!((&shrunk.invariant, shrunk.seed), (&first.invariant, first.seed));
+    let commands: Vec<&str> = shrunk.run.interventions.iter().map(|it| &*it.command).collect();
+    expect![[r#"
+        Crashes (seed 137, shrunk to 11 faults and 57 steps): s1 voted for itself, restarted, and then voted for s3, so both won term 2.
+        ["crash s1", "restart s1", "crash s2", "power s3", "restart s3", "power s3", "timeout s1 election", "restart s2", "crash s2", "restart s2", "power s1", "restart s1", "restart s3", "power s1", "power s2", "restart s2", "power s2", "restart s2", "power s3", "restart s1", "restart s3"]"#]].assert_eq(&format!("{}{commands:?}", rows(&report)));
+}
+
+#[test]
+fn shrinking_keeps_to_its_budget() {
+    let attempts = |shrink_steps| {
+        let mut request = unsaved_vote();
+        request.options.shrink_steps = shrink_steps;
+        let mut checker = Checker::new(request).unwrap();
+        let is_shrinking =
+            |it: &Checker| matches!(it.report().checks[0].status, Status::Shrinking(_));
+        std::iter::from_fn(|| checker.advance().then(|| is_shrinking(&checker)))
+            .filter(|it| *it)
+            .count()
+    };
+    assert_eq!([attempts(0), attempts(1)], [0, 1]);
+}
+
+#[test]
+fn threads_and_worker_give_same_report() {
+    let in_threads = |indices: Range<u32>, play: &(dyn Fn(u32) -> Trial + Sync)| {
+        std::thread::scope(|scope| {
+            let threads: Vec<_> = indices.map(|index| scope.spawn(move || play(index))).collect();
+            threads.into_iter().map(|it| it.join().unwrap()).collect()
+        })
+    };
+    let mut request = unsaved_vote();
+    request.checks.insert(0, election().checks.remove(0));
+    let mut checker = Checker::new(request.clone()).unwrap();
+    while checker.advance_with(4, &in_threads) {}
+
+    let reports = start_job(&request.to_json()).unwrap().map(|it| Report::from_json(&it).unwrap());
+    let reports: Vec<Report> = reports.collect();
+    assert_eq!(reports.last(), Some(checker.report()));
+    assert!(reports.iter().map(Report::progress).is_sorted());
+    assert_eq!(checker.report().progress(), (201, 201));
+}
+
+#[test]
+fn broken_code_fails_with_a_reason() {
+    let storm = "function onStart(node) { onMessage(node); }
+        function onMessage(node) { for (const peer of node.peers) node.send(peer, { type: 'A' }); }";
+    let mut step = bare("election");
+    step.checks.truncate(1);
+    let rows =
+        ["", "function onStart( {", storm].map(|code| rows(&report_of(&step, code, seeds(2))));
+    expect![[r#"
+        No faults (seed 1, after 13 steps): There is no leader after 1 s without faults: no server reports a role.
+        No faults (seed 1, after 1 step): s1 stopped at node.js:1: SyntaxError: this { is never closed.
+        No faults (seed 1, after 6516 steps): s3 stopped at node.js:2: the code sent more than 4,000 messages in one simulated second.
+    "#]].assert_eq(&rows.concat());
+}
+
+#[test]
+fn crashes_are_opt_in_for_maelstrom() {
+    let step = bare("echo");
+    let report = report_of(&step, MAELSTROM_ECHO, seeds(2));
+    expect![[r#"
+        No faults (2 of 2 seeds)
+        Lost messages (2 of 2 seeds)
+        Partitions (2 of 2 seeds)
+        Crashes (not applicable): A Maelstrom program has no disk, so it is crashed only on request.
+    "#]].assert_eq(&rows(&report));
+    assert!(report.has_passed());
+
+    let options = Options { crashes: Crashes::Always, ..seeds(2) };
+    assert_eq!(report_of(&step, MAELSTROM_ECHO, options).checks[3].passed, 2);
+    let native = "function onRequest(node, it) { node.reply(it, { echo: it.echo }); }";
+    assert_eq!(report_of(&step, native, seeds(2)).checks[3].passed, 2);
+}
+
+#[test]
+fn rejects_invalid_requests() {
+    let error = Step::for_workload("lin_kv", &[]).unwrap_err();
+    assert!(error.ends_with("Did you mean “lin-kv”?"), "{error}");
+    let request = CheckRequest { options: seeds(0), ..unsaved_vote() };
+    assert_eq!(Checker::new(request).err().unwrap(), "Enter a number of seeds from 1 to 10000");
+    assert!(start_job("{").is_err());
+}

@@ -1,0 +1,57 @@
+//! The pinned exercise file, and a replay of a failure as the page makes it.
+
+use playback::{Seek, Simulation, StopReason};
+use scene::Window;
+use synod_exercises::{Exercise, Failure, Options, Report, Step, check, read};
+
+pub(crate) const FORMAT_1: &str = include_str!("fixtures/format-1.toml");
+
+/// Reads an exercise, in which the code of each file is a comment with its name.
+pub(crate) fn read_with_files(text: &str) -> Result<Exercise, String> {
+    read(text, &|name| Ok(format!("\u{feff}// {name}\r\n"))).map_err(|error| error.to_string())
+}
+
+/// The election step of the pinned file. Its starter does not save its vote.
+pub(crate) fn election() -> Step {
+    read_with_files(FORMAT_1).expect("the fixture is valid").steps.remove(0)
+}
+
+pub(crate) fn solution() -> String {
+    election().solution.expect("the step has a solution")
+}
+
+/// Checks code, and asserts that every failure replays.
+pub(crate) fn report_of(step: &Step, code: &str, options: Options) -> Report {
+    javascript_model::install_engine(javascript_engine::execute);
+    let report = check(step, &step.program(code), options).expect("the request is valid");
+    report.checks.iter().filter_map(|it| it.status.failure()).for_each(assert_replays);
+    report
+}
+
+/// Asserts that the link of a failure opens at that failure.
+pub(crate) fn assert_replays(failure: &Failure) {
+    let link = run_format::link::encode(&failure.run);
+    let run = run_format::read(&format!("#s={link}")).expect("the link is valid");
+    let mut simulation =
+        Simulation::open(javascript_model::ENTRY.system, &run).expect("the run opens");
+    while simulation.seek(Seek::SavedPosition, 1_000).stop == StopReason::StepLimit {}
+    let position = simulation.position();
+    assert_eq!((position.at_us, position.step), (failure.at_us, failure.steps), "{failure:?}");
+    let frame = simulation.frame(Window::default());
+    assert_eq!(frame.divergence, None);
+    let violation = frame.violation.map(|it| it.invariant);
+    assert_eq!(violation, failure.invariant);
+}
+
+/// One line for each check, with the explanation of a failure or the reason for skipping it.
+pub(crate) fn rows(report: &Report) -> String {
+    let row = |check: &synod_exercises::CheckReport| {
+        let detail = match (&check.status, check.status.failure()) {
+            (synod_exercises::Status::Skipped(reason), _) => format!(": {reason}"),
+            (_, Some(failure)) => format!(": {}", failure.explanation),
+            (_, None) => String::new(),
+        };
+        format!("{} ({}){detail}\n", check.title, check.summary())
+    };
+    report.checks.iter().map(row).collect()
+}
