@@ -1,12 +1,16 @@
-// The linter of all JavaScript here: the shell around the page, the browser tests, the bench. It runs from the root:
+// The linter of all JavaScript here: the shell around the page, the browser tests, the bench, and the
+// exercises. It runs from the root:
 //
-//   e2e/node_modules/.bin/eslint --config e2e/eslint.config.mjs --max-warnings 0 web/shell e2e crates/tools/bench/node
+//   e2e/node_modules/.bin/eslint --config e2e/eslint.config.mjs --max-warnings 0 web/shell e2e crates
 
 import js from "@eslint/js";
 import globals from "globals";
 
+const HANDLERS = "^(onStart|onMessage|onTimer|onRequest|report)$";
+const SANDBOX_GLOBALS = ["console", "structuredClone", "setTimeout", "setInterval", "clearTimeout", "clearInterval"];
+
 export default [
-  { ignores: ["**/node_modules/", "e2e/out/"] },
+  { ignores: ["**/node_modules/", "e2e/out/", "crates/**/tests/"] },
   js.configs.recommended,
   {
     rules: {
@@ -20,7 +24,16 @@ export default [
     },
   },
   { files: ["web/shell/{boot,downloads}.js"], languageOptions: { globals: globals.browser } },
-  { files: ["web/shell/{parts,search}.js"], languageOptions: { globals: globals.worker } },
+  { files: ["web/shell/{engine,parts,search}.js"], languageOptions: { globals: globals.worker } },
+  // A node is a script whose handlers the sandbox calls.
+  {
+    files: ["crates/systems/javascript/exercises/**/*.js"],
+    languageOptions: {
+      sourceType: "script",
+      globals: Object.fromEntries(SANDBOX_GLOBALS.map((name) => [name, "readonly"])),
+    },
+    rules: { "no-implicit-globals": "off", "no-unused-vars": ["error", { varsIgnorePattern: HANDLERS }] },
+  },
   // What a test hands to the page runs there.
   { files: ["e2e/**", "crates/tools/bench/node/**"], languageOptions: { globals: { ...globals.node, ...globals.browser } } },
 ];

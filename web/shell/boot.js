@@ -79,7 +79,7 @@ if (window.parent !== window) {
 
 // The compiled program, and the script of the worker that runs it too. Both are kept, so that a model check needs
 // no network.
-let [program, workerScript] = [];
+let [program, workerScript, allowedPrograms] = [];
 /** @type {import("./downloads.js").Downloads} */
 let downloads;
 /** The addresses whose download has failed. A cache may have kept the failure. */
@@ -103,10 +103,10 @@ async function start() {
     const [glue, { Downloads }, compiled] = await Promise.all([
       import(address(own.glue)),
       import(address(own.downloads)),
-      compile(own.wasm, Number(own.wasmBytes), (received) => (bar.value = received / own.wasmBytes)),
+      compile({ url: own.wasm, bytes: Number(own.wasmBytes) }, (received) => (bar.value = received / own.wasmBytes)),
       loadFont(),
     ]);
-    program = compiled;
+    [program, allowedPrograms] = [compiled, glue.allowedPrograms];
     downloads = new Downloads(JSON.parse(own.parts), compile, glue.addPart);
     say("Starting the cluster…");
     await glue.default({ module_or_path: program });
@@ -135,9 +135,10 @@ async function showLinkTitle() {
  * Compiles a module while it arrives, and reports how much of it is there.
  * @type {import("./downloads.js").Compile}
  */
-async function compile(relative, bytes, onProgress) {
+async function compile({ url: relative, bytes, isDeflated }, onProgress) {
   const response = await arrive(address(relative));
   let received = 0;
+  const isComplete = () => received === bytes || bytes === 0;
   const counted = new TransformStream({
     transform(part, stream) {
       received += part.length;
@@ -145,19 +146,20 @@ async function compile(relative, bytes, onProgress) {
       stream.enqueue(part);
     },
     flush(stream) {
-      if (received !== bytes) {
+      if (!isComplete()) {
         stream.error();
       }
     },
   });
   // Some hosts send another type, with which a browser compiles nothing while it arrives.
   const headers = { "Content-Type": "application/wasm" };
-  const typed = new Response(response.body.pipeThrough(counted), { headers });
+  const body = response.body.pipeThrough(counted);
+  const typed = new Response(isDeflated ? body.pipeThrough(new DecompressionStream("deflate")) : body, { headers });
   try {
     return await (WebAssembly.compileStreaming?.(typed) ?? WebAssembly.compile(await typed.arrayBuffer()));
   } catch (error) {
     failedUrls.add(address(relative));
-    throw received === bytes ? error : new TypeError(`${response.url}: received ${received} of ${bytes} bytes`);
+    throw isComplete() ? error : new TypeError(`${response.url}: received ${received} of ${bytes} bytes`);
   }
 }
 
@@ -186,7 +188,7 @@ function startJob(request, onProgress) {
       worker = new Worker(source);
       worker.onmessage = ({ data }) => onProgress(data);
       worker.onerror = (event) => onProgress({ Failed: event.message ?? "The background worker failed" });
-      worker.postMessage({ program, parts: downloads.ready, request });
+      worker.postMessage({ program, parts: downloads.ready, allowed: allowedPrograms(), request });
     })
     .catch((error) => onProgress({ Failed: error.message }));
   return () => {

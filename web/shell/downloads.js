@@ -1,4 +1,5 @@
 // Downloads the parts of the release page: at once when the program needs one, and the others when the page is idle.
+// The JavaScript engine counts as a part, in every kind of page.
 
 /** The longest that a busy page delays the download of the other parts. */
 const IDLE_MS_MAX = 300;
@@ -6,18 +7,23 @@ const IDLE_MS_MAX = 300;
 const DIALOG_AFTER_MS = 200;
 /** A list of more systems than this is not spelled out. */
 const TITLES_MAX = 3;
+/** The time between two requests for a file that `cargo xtask serve` is still building. */
+const BUILD_POLL_MS = 2000;
+const STILL_BUILDING = "The JavaScript engine is still being built. The page continues by itself when it is ready.";
 
 /**
  * @typedef {object} PartFile
  * @property {string} url
- * @property {number} bytes its size without compression
+ * @property {number} bytes its size without the host's compression, or 0 if it was still being built
+ * @property {boolean} [isDeflated] whether it is a module in the zlib format
  * @property {string[]} parts the parts that need it
  * @property {number} [received] how many bytes have arrived
  * @property {Promise<WebAssembly.Module>} [module] set unless the last attempt failed
  */
 
 /**
- * @typedef {(url: string, bytes: number, onProgress: (received: number) => void) => Promise<WebAssembly.Module>} Compile
+ * @typedef {Pick<PartFile, "url" | "bytes" | "isDeflated">} ModuleFile
+ * @typedef {(file: ModuleFile, onProgress: (received: number) => void) => Promise<WebAssembly.Module>} Compile
  * @typedef {(name: string, modules: WebAssembly.Module[]) => Promise<void>} AddPart
  * @typedef {Error & { isMissing?: boolean }} DownloadError `isMissing` means that the site no longer has the file
  */
@@ -34,7 +40,7 @@ export class Downloads {
   #onProgress = () => {};
 
   /**
-   * @param {PartFile[]} files none if the page is not split
+   * @param {PartFile[]} files only the engine if the page is not split
    * @param {Compile} compile
    * @param {AddPart} addPart
    */
@@ -44,18 +50,22 @@ export class Downloads {
     this.#addPart = addPart;
   }
 
-  /** Fetches all parts when the page is idle, so that it works offline, unless the user has asked to save data. */
+  /**
+   * Fetches all parts but the engine when the page is idle, so that it works offline, unless the user has asked to
+   * save data.
+   */
   prefetch() {
-    const parts = new Set(this.#files.flatMap((file) => file.parts));
+    const parts = new Set(this.#files.flatMap((file) => file.parts).filter((part) => part !== "engine"));
+    const hasAll = () => [...parts].every((part) => this.ready.has(part));
     const loadAll = async () => {
       // One at a time, which leaves bandwidth for a part that the user waits for.
       for (const part of parts) {
         // A failure is reported if the part is ever needed.
         await this.#loadPart(part).catch(() => {});
       }
-      document.documentElement.dataset.parts = this.ready.size === parts.size ? "all" : "some";
+      document.documentElement.dataset.parts = hasAll() ? "all" : "some";
     };
-    if (navigator.connection?.saveData && this.ready.size < parts.size) {
+    if (navigator.connection?.saveData && !hasAll()) {
       document.documentElement.dataset.parts = "some";
       return;
     }
@@ -83,15 +93,23 @@ export class Downloads {
     /** @param {"received" | "bytes"} size */
     const total = (size) => files.reduce((sum, file) => sum + (file[size] ?? 0), 0);
     this.#onProgress = () => view.showProgress(total("received") / total("bytes"));
+    let isBuilding = false;
     try {
       for (;;) {
-        view.showLoading(`Loading ${describe(titles)}…`);
+        view.showLoading(isBuilding ? STILL_BUILDING : `Loading ${describe(titles)}…`);
         this.#onProgress();
         const error = await Promise.race([loadAll().then(() => null, (error) => error), view.cancelled]);
         if (!error) {
           return;
         }
-        await Promise.race([view.showFailure(`Could not load ${describe(titles)}.`, error), view.cancelled]);
+        isBuilding = error.isMissing && files.some((file) => file.bytes === 0 && !file.module);
+        if (isBuilding) {
+          view.showLoading(STILL_BUILDING);
+        }
+        const nextAttempt = isBuilding
+          ? new Promise((resolve) => setTimeout(resolve, BUILD_POLL_MS))
+          : view.showFailure(`Could not load ${describe(titles)}.`, error);
+        await Promise.race([nextAttempt, view.cancelled]);
       }
     } finally {
       this.#onProgress = () => {};
@@ -114,7 +132,7 @@ export class Downloads {
       file.received = received;
       this.#onProgress();
     };
-    file.module ??= this.#compile(file.url, file.bytes, onProgress).catch((error) => {
+    file.module ??= this.#compile(file, onProgress).catch((error) => {
       [file.module, file.received] = [undefined, 0];
       throw error;
     });
@@ -209,9 +227,11 @@ function downloadView({ status, bar, buttons }) {
       [status.textContent, bar.hidden] = [text, false];
       buttons.replaceChildren();
     },
-    /** @param {number} fraction */
+    /** @param {number} fraction not finite if the size is unknown */
     showProgress(fraction) {
-      bar.value = fraction;
+      if (Number.isFinite(fraction)) {
+        bar.value = fraction;
+      }
     },
     /**
      * Resolves when the user asks for another attempt.

@@ -1,6 +1,6 @@
 // Adds parts to the running program. `cargo xtask` appends this file to the glue, so `wasm`,
 // the exports of the main module, is there. It runs in the page and in the worker, and fetches nothing.
-/* global wasm */
+/* global wasm, codeEngine */
 
 const LOADER_PREFIX = "__wasm_split_load_";
 /** @type {Set<string>} */
@@ -9,12 +9,16 @@ const readyParts = new Set();
 const partInstances = new Map();
 
 /**
- * Makes a part ready. A module that several parts share is instantiated once, because that initialises its data.
+ * Makes a part or the engine ready. A module that several parts share is instantiated once, because that initialises its data.
  * @param {string} name
  * @param {WebAssembly.Module[]} modules all files of the part
  * @returns {Promise<void>}
  */
 export async function addPart(name, modules) {
+  if (name === "engine") {
+    [codeEngine.module] = modules;
+    return;
+  }
   for (const module of modules) {
     if (!partInstances.has(module)) {
       partInstances.set(module, WebAssembly.instantiate(module, { __wasm_split: wasm }));

@@ -1,16 +1,17 @@
-// The worker around a model check. It runs behind the page's glue in one script, so `initSync`, `begin`, `advance`
-// and `addPart` are there. After each slice it reports the progress; the page stops it by ending the worker.
-/* global initSync, begin, advance, addPart */
+// The worker around a model check. It runs behind the page's glue in one script, so `initSync`, `begin`, `advance`,
+// `addPart` and `codeEngine` are there. After each slice it reports the progress; the page stops it by ending the worker.
+/* global initSync, begin, advance, addPart, codeEngine */
 
 const SLICE_MS = 100;
 
-/** The page sends its compiled program and parts, and the request; the messages are the types of `catalog::job`. */
-onmessage = async ({ data: { program, parts, request } }) => {
+/** The page sends its compiled program and parts, the code that may run, and a request of `catalog::job`. */
+onmessage = async ({ data: { program, parts, allowed, request } }) => {
   try {
     initSync({ module: program });
     for (const [name, modules] of parts) {
       await addPart(name, modules);
     }
+    codeEngine.allowed = allowed;
     begin(request);
     search(500);
   } catch (why) {

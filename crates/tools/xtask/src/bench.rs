@@ -3,7 +3,7 @@
 use std::sync::OnceLock;
 
 use crate::shell::{Failure, TaskResult, capture, command, failure, root, run_with_lines};
-use crate::site::{Profile, build};
+use crate::site::build;
 use crate::{size, tools};
 
 /// The result of measuring a row.
@@ -30,6 +30,9 @@ const ROWS: &[Row] = &[
     ("download before the first movement, gzipped, any system", "2.6 MB", || {
         download_size(size::Sizes::link, size::LINK_MAX)
     }),
+    ("download of the JavaScript engine, on demand", "1.5 MB", || {
+        download_size(size::Sizes::engine, size::ENGINE_MAX)
+    }),
     ("time to first animation, cold cache, 20 Mbit/s, 4x slower CPU", "2.5 s", || {
         load_time("fast_ms", 2500)
     }),
@@ -45,6 +48,14 @@ const ROWS: &[Row] = &[
     ("script time per frame, Redlock", "8 ms", || frame_time("redlock")),
     ("script time per frame, service registry", "8 ms", || frame_time("registry")),
     ("script time per frame, 101 nodes and 10,000 packets", "16 ms", large_cluster_time),
+    ("your node: from an edit to its run", "300 ms", || user_node("edit_ms", "ms", 300)),
+    ("your node: 100 seeds of the election exercise", "10 s", || {
+        user_node("seeds_ms", "ms", 10_000)
+    }),
+    ("your node: memory for one minute of Raft", "200 MB", || user_node("minute_mb", "MB", 200)),
+    ("your node: memory of that minute's second half, against its first", "120%", || {
+        user_node("growth_percent", "%", 120)
+    }),
     ("same run at 4 speeds and 4 frame rates", "one digest", || {
         Ok(Measurement::Elsewhere("checked by the end-to-end tests"))
     }),
@@ -63,7 +74,7 @@ const HOSTS: Row =
 pub(crate) fn bench() -> TaskResult {
     tools::wasm_target()?;
     tools::npm_tools()?;
-    build(Profile::Release, &root().join("dist"))?;
+    build(&root().join("dist"))?;
     println!("\n| what | budget | measured |\n| --- | --- | --- |");
     let mut missed = Vec::new();
     for row in ROWS {
@@ -173,14 +184,28 @@ fn hosts() -> TaskResult<Measurement> {
 /// One of the load times. All of them are measured by a single run of the script.
 fn load_time(name: &str, limit_ms: u32) -> TaskResult<Measurement> {
     static OUTPUT: OnceLock<Option<String>> = OnceLock::new();
-    let mut node = tools::node_with_browsers("e2e/bench/cold-load.mjs")?;
-    let output = OUTPUT.get_or_init(|| capture(&mut node));
-    let ms = output
-        .iter()
-        .flat_map(|output| output.lines())
-        .find_map(|line| line.strip_prefix(name)?.trim().parse::<u32>().ok());
-    Ok(match ms {
+    Ok(match shared_value(&OUTPUT, "e2e/bench/cold-load.mjs", name)? {
         Some(ms) => Measurement::Value(format!("{ms} ms"), ms <= limit_ms),
         None => Measurement::Failed("no message moved"),
     })
+}
+
+/// One of the figures of a user's node, which also come from a single run of their script.
+fn user_node(name: &str, unit: &str, limit: u32) -> TaskResult<Measurement> {
+    static OUTPUT: OnceLock<Option<String>> = OnceLock::new();
+    Ok(match shared_value(&OUTPUT, "e2e/bench/user-node.mjs", name)? {
+        Some(value) => Measurement::Value(format!("{value} {unit}"), value <= limit),
+        None => Measurement::Failed("the page reported no result"),
+    })
+}
+
+/// A value from the output of a script, which runs only if the output is not known yet.
+fn shared_value(
+    output: &OnceLock<Option<String>>,
+    script: &str,
+    name: &str,
+) -> TaskResult<Option<u32>> {
+    let mut node = tools::node_with_browsers(script)?;
+    let mut lines = output.get_or_init(|| capture(&mut node)).iter().flat_map(|it| it.lines());
+    Ok(lines.find_map(|line| line.strip_prefix(name)?.trim().parse().ok()))
 }

@@ -4,7 +4,7 @@ use std::time::Instant;
 
 use crate::shell::{Background, Failure, TaskResult, command, failure, root, run, run_with_lines};
 use crate::site::{Profile, build, compile_command};
-use crate::{size, tools};
+use crate::{engine, size, tools};
 
 /// How much to run. Each tier includes the ones before it.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -21,7 +21,7 @@ pub(crate) enum Tier {
 struct Context {
     tier: Tier,
     counts: TestCounts,
-    page_build: Option<Background>,
+    page_build: Vec<Background>,
 }
 
 impl Context {
@@ -64,7 +64,7 @@ const STEPS: &[Step] = &[
 /// Runs the steps in order and stops at the first that fails.
 pub(crate) fn check(tier: Tier) -> TaskResult {
     let start = Instant::now();
-    let mut context = Context { tier, counts: TestCounts::default(), page_build: None };
+    let mut context = Context { tier, counts: TestCounts::default(), page_build: Vec::new() };
     let steps = || STEPS.iter().filter(|step| step.tier <= tier);
     for (index, step) in steps().enumerate() {
         println!("\n== {} of {}: {}", index + 1, steps().count(), step.name);
@@ -134,22 +134,25 @@ fn browser_tools(_: &mut Context) -> TaskResult {
 
 fn lint_javascript(_: &mut Context) -> TaskResult {
     let config = ["--config", "e2e/eslint.config.mjs", "--max-warnings", "0"];
-    run(command("eslint", &config).args(["web/shell", "e2e", "crates/tools/bench/node"]))
+    run(command("eslint", &config).args(["web/shell", "e2e", "crates"]))
 }
 
 fn check_javascript_types(_: &mut Context) -> TaskResult {
-    run(&mut command("tsc", &["--project", "web/shell"]))
+    let projects = ["web/shell", "crates/systems/javascript/exercises"];
+    projects.into_iter().try_for_each(|project| run(&mut command("tsc", &["--project", project])))
 }
 
 /// Link-time optimisation keeps only one core busy, so it overlaps with the next steps.
 fn start_page_build(context: &mut Context) -> TaskResult {
-    context.page_build = Some(Background::start(&mut compile_command(Profile::Release))?);
+    for mut command in [compile_command(Profile::Release), engine::compile_command()] {
+        context.page_build.push(Background::start(&mut command)?);
+    }
     Ok(())
 }
 
 /// Cargo waits for the background build and reuses its output, or repeats and reports its errors.
 fn page(_: &mut Context) -> TaskResult {
-    build(Profile::Release, &root().join("dist"))
+    build(&root().join("dist"))
 }
 
 /// Builds the engine as a Wasm module, and records the native digests. It uses the test profile, in

@@ -7,6 +7,7 @@
 mod archive;
 mod bench;
 mod check;
+mod engine;
 mod font;
 mod progress;
 mod serve;
@@ -69,7 +70,7 @@ fn dispatch(args: &[&str]) -> TaskResult {
 fn build() -> TaskResult {
     let site = root().join("dist");
     tools::wasm_target()?;
-    site::build(site::Profile::Release, &site)?;
+    site::build(&site)?;
     size::check(&site)?;
     println!("Built the site in dist/. It can be served from any host and path.");
     println!("dist/synod.html is a self-contained copy that needs no server.");

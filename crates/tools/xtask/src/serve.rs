@@ -9,7 +9,7 @@ use std::time::{Duration, Instant, SystemTime};
 use page_server::{PageServer, Site};
 
 use crate::shell::{Failure, TaskResult, file_error, files_below, root, target_folder, write};
-use crate::site::{Profile, build};
+use crate::site::SiteWithoutEngine;
 use crate::tools;
 
 /// How often the source files are checked for changes.
@@ -42,26 +42,33 @@ pub(crate) fn serve(port: Option<u16>) -> TaskResult {
     );
     tools::wasm_target()?;
     let mut last_change = newest_source();
-    rebuild(&site)?;
-    println!("Synod is at http://{address}/ (Ctrl+C stops it).");
+    rebuild(&site, &format!("Synod is at http://{address}/ (Ctrl+C stops it)."))?;
     loop {
         thread::sleep(POLL_INTERVAL);
         let newest = newest_source();
         if newest != last_change {
             last_change = newest;
             println!("A source file changed; rebuilding.");
-            match rebuild(&site) {
-                Ok(()) => println!("Reload the page."),
-                Err(failure) => println!("{failure}. Still serving the last successful build."),
+            if let Err(failure) = rebuild(&site, "Reload the page.") {
+                println!("{failure}. Still serving the last successful build.");
             }
         }
     }
 }
 
-fn rebuild(site: &Path) -> TaskResult {
+/// Prints the announcement as soon as the page works. The engine takes as long again, and only the
+/// workbench needs it, so it follows afterwards.
+fn rebuild(folder: &Path, announcement: &str) -> TaskResult {
     let start = Instant::now();
-    build(Profile::Serve, site)?;
-    println!("Built in {:.1} s.", start.elapsed().as_secs_f32());
+    let site = SiteWithoutEngine::build(folder)?;
+    println!("Built in {:.1} s.\n{announcement}", start.elapsed().as_secs_f32());
+    println!("Only running your own node has to wait for the next step.");
+    match site.add_engine(folder) {
+        Ok(()) => println!("The JavaScript engine is ready. {announcement}"),
+        Err(failure) => {
+            println!("{failure}. Still serving the page, which cannot run your own node.");
+        }
+    }
     Ok(())
 }
 

@@ -15,10 +15,10 @@ use data_encoding::BASE64;
 
 use crate::progress::run_with_progress;
 use crate::shell::{
-    Background, Failure, TaskResult, capture, cargo, clear, command, files_below, read, read_bytes,
-    root, target_folder, write,
+    Background, Failure, TaskResult, capture, cargo, clear, command, file_error, files_below, read,
+    read_bytes, root, target_folder, write,
 };
-use crate::{font, titles};
+use crate::{engine, font, titles};
 
 /// The build profile of the page.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -39,7 +39,7 @@ impl Profile {
     }
 }
 
-const TARGET: &str = "wasm32-unknown-unknown";
+pub(crate) const TARGET: &str = "wasm32-unknown-unknown";
 /// The Wasm module and its bindings, as `index.html` names them.
 const WASM: &str = "synod-web_bg.wasm";
 const GLUE: &str = "synod-web.js";
@@ -49,15 +49,48 @@ const TITLES: &str = "titles.json";
 /// The page as a single file, which works without a server.
 pub(crate) const SINGLE_FILE: &str = "synod.html";
 
-/// Builds the page, and replaces the content of a folder with it.
-pub(crate) fn build(profile: Profile, folder: &Path) -> TaskResult {
+/// Builds the release page, and replaces the content of a folder with it.
+pub(crate) fn build(folder: &Path) -> TaskResult {
+    let _engine = Background::start(&mut engine::compile_command())?;
+    let bindings = build_program(Profile::Release)?;
+    let bindings = Bindings { engine: Some(engine::build()?), ..bindings };
+    clear(folder)?;
+    finish(&template()?, &bindings, folder)
+}
+
+/// A site of `cargo xtask serve` that works, except for running a user's node.
+pub(crate) struct SiteWithoutEngine(Bindings);
+
+impl SiteWithoutEngine {
+    /// Builds the page, and replaces the content of a folder with it.
+    pub(crate) fn build(folder: &Path) -> TaskResult<Self> {
+        let bindings = build_program(Profile::Serve)?;
+        clear(folder)?;
+        finish(&template()?, &bindings, folder)?;
+        Ok(Self(bindings))
+    }
+
+    /// Builds the engine, and completes the site in that folder.
+    pub(crate) fn add_engine(self, folder: &Path) -> TaskResult {
+        let engine = engine::build()?;
+        // A page that was opened in the meantime waits for this file, and must not read half of it.
+        let (partial, awaited) = (folder.join("partial"), folder.join(engine::FILE));
+        write(&partial, &engine)?;
+        fs::rename(&partial, &awaited).map_err(|error| file_error(&awaited, &error))?;
+        finish(&template()?, &Bindings { engine: Some(engine), ..self.0 }, folder)
+    }
+}
+
+fn build_program(profile: Profile) -> TaskResult<Bindings> {
     let _tools = build_tools(profile)?;
-    let bindings = generate_bindings(profile, &compile(profile)?)?;
-    // Only trunk uses the `data-trunk` lines.
+    generate_bindings(profile, &compile(profile)?)
+}
+
+/// `index.html` without the lines that only trunk uses.
+fn template() -> TaskResult<String> {
     let page = read(&root().join("index.html"))?;
     let page: Vec<&str> = page.lines().filter(|line| !line.contains("data-trunk")).collect();
-    clear(folder)?;
-    finish(&(page.join("\n") + "\n"), &bindings, folder)
+    Ok(page.join("\n") + "\n")
 }
 
 /// Starts to compile the tools that process the module. The last crates of the page compile one
@@ -71,7 +104,7 @@ fn build_tools(profile: Profile) -> TaskResult<Vec<Background>> {
 /// Builds the release page for `synod` to embed, and returns the path of its single file.
 pub(crate) fn build_single_file() -> TaskResult<PathBuf> {
     let folder = target_folder().join("page");
-    build(Profile::Release, &folder)?;
+    build(&folder)?;
     Ok(folder.join(SINGLE_FILE))
 }
 
@@ -80,7 +113,7 @@ pub(crate) fn finish_staged() -> TaskResult {
     let staged = env::var_os("TRUNK_STAGING_DIR").map(PathBuf::from);
     let staged =
         staged.ok_or_else(|| Failure("`finish` is for trunk's post_build hook only".to_owned()))?;
-    let bindings = Bindings::read(&staged)?;
+    let bindings = Bindings { engine: Some(engine::build()?), ..Bindings::read(&staged)? };
     let page = read(&staged.join("index.html"))?;
     clear(&staged)?;
     finish(&page, &bindings, &staged)
@@ -108,12 +141,14 @@ fn compile(profile: Profile) -> TaskResult<PathBuf> {
     Ok(target_folder().join(TARGET).join(profile.name()).join("synod-web.wasm"))
 }
 
-/// The output of `synod-bindgen`.
+/// The output of `synod-bindgen`, and the other Wasm modules.
 struct Bindings {
     glue: String,
     wasm: Vec<u8>,
     /// The name and content of each file of the parts.
     part_files: Vec<(String, Vec<u8>)>,
+    /// `None` while it is being built.
+    engine: Option<Vec<u8>>,
 }
 
 impl Bindings {
@@ -127,7 +162,7 @@ impl Bindings {
         }
         part_files.sort();
         let (glue, wasm) = (read(&folder.join(GLUE))?, read_bytes(&folder.join(WASM))?);
-        Ok(Self { glue, wasm, part_files })
+        Ok(Self { glue: with_shell(&glue)?, wasm, part_files, engine: None })
     }
 }
 
@@ -152,13 +187,14 @@ fn generate_bindings(profile: Profile, wasm: &Path) -> TaskResult<Bindings> {
         bindgen.args([wasm, &folder]);
     }
     run_with_progress(&mut bindgen, "Generating the JavaScript bindings", estimate)?;
-    let bindings = Bindings::read(&folder)?;
-    Ok(Bindings { glue: with_part_loaders(&bindings.glue)?, ..bindings })
+    Bindings::read(&folder)
 }
 
-/// Replaces the splitter's loaders, if the bindings import them, by `web/shell/parts.js`. They fetch
+/// Appends the files of the shell that the worker needs too.
+///
+/// `web/shell/parts.js` replaces the splitter's loaders, if the bindings import them. They fetch
 /// files under fixed names, which suits neither hashed names, nor the single file, nor the worker.
-fn with_part_loaders(glue: &str) -> TaskResult<String> {
+fn with_shell(glue: &str) -> TaskResult<String> {
     let replace_import = |line: &str| {
         let import = line.strip_prefix("import * as ");
         match import.and_then(|it| it.split_once(" from \"./__wasm_split.js\"")) {
@@ -167,7 +203,8 @@ fn with_part_loaders(glue: &str) -> TaskResult<String> {
         }
     };
     let glue: String = glue.lines().map(replace_import).collect();
-    Ok(glue + &read(&root().join("web/shell/parts.js"))?)
+    let shell = |name| read(&root().join("web/shell").join(name));
+    Ok(glue + &shell("engine.js")? + &shell("parts.js")?)
 }
 
 /// Writes the page with its assets, and the single-file version.
@@ -178,7 +215,10 @@ fn finish(page: &str, bindings: &Bindings, folder: &Path) -> TaskResult {
         let mut hash = DefaultHasher::new();
         hash.write(content);
         let name = format!("{stem}-{:016x}.{extension}", hash.finish());
-        write(&folder.join(&name), content)?;
+        // A file that is being served must not be written again when the engine is added.
+        if !folder.join(&name).exists() {
+            write(&folder.join(&name), content)?;
+        }
         Ok(format!("./{name}"))
     })?;
     write(&folder.join("index.html"), site.as_bytes())?;
@@ -194,6 +234,7 @@ fn finish(page: &str, bindings: &Bindings, folder: &Path) -> TaskResult {
             Some((_, "woff")) => "font/woff",
             Some((_, "json")) => "application/json",
             Some((_, "txt")) => "text/plain",
+            Some((_, "bin")) => "application/octet-stream",
             _ => "application/wasm",
         };
         Ok(format!("data:{mime_type};base64,{}", BASE64.encode(content)))
@@ -230,7 +271,7 @@ fn assemble(
     Ok(page)
 }
 
-/// Emits the files of the parts, and returns their list as JSON, for `web/shell/downloads.js`.
+/// Emits the files of the parts and the engine, and returns their list as JSON, for `web/shell/downloads.js`.
 fn list_parts(
     bindings: &Bindings,
     emit: &mut impl FnMut(&str, &[u8]) -> TaskResult<String>,
@@ -240,6 +281,12 @@ fn list_parts(
         let (url, bytes, parts) = (emit(name, content)?, content.len(), parts_of(name));
         files.push(format!(r#"{{"url":"{url}","bytes":{bytes},"parts":{parts:?}}}"#));
     }
+    let (url, bytes) = match &bindings.engine {
+        Some(content) => (emit(engine::FILE, content)?, content.len()),
+        None => (format!("./{}", engine::FILE), 0),
+    };
+    files
+        .push(format!(r#"{{"url":"{url}","bytes":{bytes},"parts":["engine"],"isDeflated":true}}"#));
     Ok(format!("[{}]", files.join(",")))
 }
 
@@ -264,7 +311,7 @@ fn bundle_styles(
 
 /// Compiler flags that keep paths of the build machine out of the page. Panic messages name their
 /// source file, and those of dependencies and of the standard library are in a home directory.
-fn remap_path_flags() -> String {
+pub(crate) fn remap_path_flags() -> String {
     let home = env::home_dir().map(|home| home.join(".cargo"));
     let home = env::var_os("CARGO_HOME").map(PathBuf::from).or(home).unwrap_or_default();
     let registries = fs::read_dir(home.join("registry/src")).into_iter().flatten().flatten();
@@ -295,7 +342,12 @@ mod tests {
     fn every_asset_gets_one_url() {
         let page = read(&root().join("index.html")).unwrap();
         let part_files = vec![("part.a.b.wasm".to_owned(), vec![4, 5])];
-        let bindings = Bindings { glue: "glue".to_owned(), wasm: vec![1, 2, 3], part_files };
+        let bindings = Bindings {
+            glue: "glue".to_owned(),
+            wasm: vec![1, 2, 3],
+            part_files,
+            engine: Some(vec![6]),
+        };
         let mut names = Vec::new();
         let page = assemble(&page, &bindings, |name, content| {
             assert!(!content.is_empty(), "{name}");
@@ -310,8 +362,10 @@ mod tests {
         let attributes = "data-wasm=\"./at/synod-web_bg.wasm\" data-wasm-bytes=\"3\"";
         assert!(page.contains(attributes), "{page}");
         assert!(page.contains("href=\"./at/style.css\"") && !page.contains("\"web/"), "{page}");
-        let parts = r#"data-parts='[{"url":"./at/part.a.b.wasm","bytes":2,"parts":["a", "b"]}]'"#;
-        assert!(page.contains(parts), "{page}");
+        let parts = r#"data-parts='[{"url":"./at/part.a.b.wasm","bytes":2,"parts":["a", "b"]},"#;
+        let engine =
+            r#"{"url":"./at/engine.bin","bytes":1,"parts":["engine"],"isDeflated":true}]'"#;
+        assert!(page.contains(&format!("{parts}{engine}")), "{page}");
         let count = names.len();
         names.sort();
         names.dedup();

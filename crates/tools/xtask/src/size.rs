@@ -5,6 +5,7 @@ use std::path::Path;
 
 use miniz_oxide::deflate::compress_to_vec;
 
+use crate::engine;
 use crate::shell::{TaskResult, failure, files_below, read_bytes};
 use crate::site::{SINGLE_FILE, parts_of};
 
@@ -12,6 +13,8 @@ use crate::site::{SINGLE_FILE, parts_of};
 pub(crate) const HOME_MAX: usize = 2_100_000;
 /// The same for a link to a run of any system.
 pub(crate) const LINK_MAX: usize = 2_600_000;
+/// The budget for the JavaScript engine, which is fetched when code is first run.
+pub(crate) const ENGINE_MAX: usize = 1_500_000;
 
 /// The header and the checksum that gzip puts around a deflated file.
 const GZIP_FRAME: usize = 18;
@@ -36,9 +39,14 @@ impl Sizes {
         Ok(Self(files))
     }
 
-    /// The download before the home page moves: every file that belongs to no part.
+    /// The download before the home page moves: every file that belongs to no part, but the engine.
     pub(crate) fn home(&self) -> usize {
-        self.sum(<[&str]>::is_empty)
+        self.sum(<[&str]>::is_empty) - self.engine()
+    }
+
+    /// The download of the JavaScript engine.
+    pub(crate) fn engine(&self) -> usize {
+        self.0.iter().filter(|(name, _)| engine::is_file(name)).map(|(_, bytes)| bytes).sum()
     }
 
     /// The largest download before a run of one system moves.
@@ -62,14 +70,15 @@ pub(crate) fn check(site: &Path) -> TaskResult {
     }
     println!("  {:>7.1} kB  total (gzip)", kilobytes(sizes.sum(|_| true)));
     let budgets = [
-        ("the home page", sizes.home(), HOME_MAX),
-        ("a run of any system", sizes.link(), LINK_MAX),
+        ("the download before the home page moves", sizes.home(), HOME_MAX),
+        ("the download before a run of any system moves", sizes.link(), LINK_MAX),
+        ("the JavaScript engine", sizes.engine(), ENGINE_MAX),
     ];
     for (what, bytes, limit) in budgets {
         let [size_kb, limit_kb] = [bytes, limit].map(kilobytes);
-        println!("  {size_kb:>7.1} kB  before {what} moves; the limit is {limit_kb:.0} kB");
+        println!("  {size_kb:>7.1} kB  {what}; the limit is {limit_kb:.0} kB");
         if limit < bytes {
-            return failure(format!("{what} needs {bytes} bytes, gzipped; the limit is {limit}"));
+            return failure(format!("{what} has {bytes} bytes, gzipped; the limit is {limit}"));
         }
     }
     Ok(())
@@ -89,12 +98,13 @@ mod tests {
     fn link_needs_largest_part_with_shared_files() {
         let files = [
             ("index.html", 1000),
+            ("engine-0f.bin", 500),
             ("part.a-0f.wasm", 100),
             ("part.b-0f.wasm", 90),
             ("part.b.c-0f.wasm", 20),
             ("part.c-0f.wasm", 5),
         ];
         let sizes = Sizes(files.map(|(name, bytes)| (name.to_owned(), bytes)).into());
-        assert_eq!((sizes.home(), sizes.link()), (1000, 1110));
+        assert_eq!((sizes.home(), sizes.link(), sizes.engine()), (1000, 1110, 500));
     }
 }

@@ -1,0 +1,74 @@
+// The interface that a user's node is written against. See docs/reference/node-interface.md.
+
+/** A JSON object that one node sends to another. */
+interface Message {
+  type: string;
+  [field: string]: any;
+}
+
+/** The request of a client. */
+interface ClientRequest extends Message {
+  client: string;
+  msg_id: number;
+}
+
+interface SynodNode {
+  /** The node's name, such as `s1`. */
+  readonly id: string;
+  /** The names of all servers, including this one. */
+  readonly all: readonly string[];
+  /** The names of the other servers. */
+  readonly peers: readonly string[];
+  /** An empty object at each start. */
+  state: Record<string, any>;
+  readonly disk: Disk;
+  send(to: string, message: Message): void;
+  /** Any server may reply. The `type` defaults to that of the request, followed by `_ok`. */
+  reply(request: ClientRequest, body?: Partial<Message>): void;
+  /** Replaces the timer of this name. With `maxMs`, its duration is random. */
+  setTimer(name: string, ms: number, maxMs?: number): void;
+  clearTimer(name: string): void;
+  /** A seeded random number from 0 to below 1. */
+  random(): number;
+  /** The monotonic clock, in milliseconds. */
+  now(): number;
+}
+
+interface Disk {
+  /** `undefined` if the key has no value. */
+  read(key: string): any;
+  /** A crash may lose the write until `sync` has finished. `undefined` removes the key. */
+  write(key: string, value: unknown): void;
+  /** Messages that are sent after this call leave once all writes are durable. */
+  sync(): void;
+}
+
+interface LogEntry {
+  term: number;
+  [field: string]: any;
+}
+
+/** What `report` returns. Other keys are shown as they are. */
+interface Report {
+  role?: string;
+  term?: number;
+  leader?: string | null;
+  votedFor?: string | null;
+  log?: LogEntry[];
+  /** The number of committed entries. */
+  commitIndex?: number;
+  decided?: unknown;
+  [key: string]: unknown;
+}
+
+type OnStart = (node: SynodNode) => void;
+type OnMessage = (node: SynodNode, from: string, message: Message) => void;
+type OnTimer = (node: SynodNode, name: string) => void;
+type OnRequest = (node: SynodNode, request: ClientRequest) => void;
+
+declare const console: Record<"log" | "info" | "warn" | "error" | "debug", (...values: unknown[]) => void>;
+declare function structuredClone<T>(value: T): T;
+declare function setTimeout(callback: () => void, ms?: number): number;
+declare function setInterval(callback: () => void, ms?: number): number;
+declare function clearTimeout(timer: number | undefined): void;
+declare function clearInterval(timer: number | undefined): void;

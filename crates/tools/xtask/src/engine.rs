@@ -1,0 +1,46 @@
+//! Builds the JavaScript engine of the page, which runs a user's node. It is a Wasm module of its
+//! own, and the same for every kind of page.
+
+use std::path::Path;
+use std::process::Command;
+
+use crate::progress::run_with_progress;
+use crate::shell::{TaskResult, cargo, read_bytes, target_folder};
+use crate::site::{TARGET, remap_path_flags};
+
+/// The name of its file, before a hash is added.
+pub(crate) const FILE: &str = "engine.bin";
+/// The size of the stack in its memory. The default is too small for deeply nested code.
+const STACK_BYTES: usize = 4 << 20;
+
+/// Whether this is the name of its file, with or without a hash.
+pub(crate) fn is_file(name: &str) -> bool {
+    name.starts_with("engine") && Path::new(name).extension() == Path::new(FILE).extension()
+}
+
+/// The cargo command that compiles the module.
+pub(crate) fn compile_command() -> Command {
+    let mut build = cargo(&["rustc", "--profile", "engine", "--target", TARGET]);
+    build.args(["--package", "synod-javascript-engine-wasm", "--"]);
+    build.arg(format!("-Clink-arg=-zstack-size={STACK_BYTES}"));
+    build.env("CARGO_ENCODED_RUSTFLAGS", remap_path_flags());
+    build
+}
+
+/// Builds the file, and returns its content.
+pub(crate) fn build() -> TaskResult<Vec<u8>> {
+    let estimate = "several minutes the first time, then seconds";
+    run_with_progress(&mut compile_command(), "Compiling the JavaScript engine", estimate)?;
+    let mut build_tool = cargo(&["build", "--package", "synod-confine"]);
+    run_with_progress(&mut build_tool, "Compiling synod-confine", "a minute the first time")?;
+    let folder = target_folder().join(TARGET).join("engine");
+    let (module, output) = (folder.join("synod_javascript_engine_wasm.wasm"), folder.join(FILE));
+    let tool = target_folder().join(format!("debug/synod-confine{}", std::env::consts::EXE_SUFFIX));
+    let modified = |file: &Path| file.metadata().and_then(|it| it.modified()).ok();
+    if modified(&output) <= modified(&module).max(modified(&tool)) {
+        let mut confine = Command::new(tool);
+        let label = "Confining the JavaScript engine";
+        run_with_progress(confine.args([&module, &output]), label, "under a minute")?;
+    }
+    read_bytes(&output)
+}

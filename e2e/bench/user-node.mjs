@@ -1,0 +1,87 @@
+// The speed and memory of a user's node in the page, with the reference solutions of the Raft exercise.
+//
+// `edit_ms` is the median time from a change in the editor until its run is on screen. `seeds_ms` is the time for
+// the checks of 100 seeds. `minute_mb` is the size of both Wasm memories after one simulated minute, and
+// `growth_percent` what its second half adds, against its first.
+
+import { readFileSync } from "node:fs";
+import { api, start } from "../lib/synod.mjs";
+import { openAndRun, runFile } from "../lib/user-node.mjs";
+
+const EDITS = 9;
+const SEEDS = 100;
+const TIMEOUT_MS = 120000;
+
+const synod = await start();
+for (const measure of [edits, seeds, memory]) {
+  const page = await synod.openPage({ prepare: (page) => page.addInitScript(trackMemories) });
+  await measure(page);
+  await page.done();
+}
+await synod.stop();
+
+/** The starter's lines in such a file are comments, so it is the solution as it stands. */
+function solution(step) {
+  return readFileSync(new URL(`../../crates/systems/javascript/exercises/content/raft-${step}.js`, import.meta.url), "utf8");
+}
+
+async function edits(page) {
+  await openAndRun(page, runFile(solution("election")));
+  const times = [];
+  for (let edit = 1; edit <= EDITS; edit += 1) {
+    await api(page).seek(1_000_000);
+    times.push(await page.evaluate(editHeartbeat, 50 + edit));
+  }
+  console.log(`edit_ms ${Math.round(times.sort((a, b) => a - b)[EDITS >> 1])}`);
+}
+
+/** Runs in the page, and returns the milliseconds until a frame shows another run. */
+async function editHeartbeat(intervalMs) {
+  const [editor, before] = [document.querySelector(".code-editor textarea"), window.synod.digest()];
+  editor.value = editor.value.replace(/HEARTBEAT_MS = \d+/, `HEARTBEAT_MS = ${intervalMs}`);
+  const startedMs = performance.now();
+  editor.dispatchEvent(new Event("input", { bubbles: true }));
+  const isShown = ({ digest, travelling, step }) => digest !== before && !travelling && step > 0;
+  do {
+    await new Promise(requestAnimationFrame);
+  } while (!isShown(window.synod.state()));
+  return performance.now() - startedMs;
+}
+
+async function seeds(page) {
+  const step = `title = "Election"\ntask = "Elect a leader."\nworkload = "election"\nstarter = '''\n${solution("election")}'''`;
+  const random = `faults = ["crashes", "loss", "partitions"]\nseeds = ${SEEDS}`;
+  await openAndRun(page, `exercise = 1\ntitle = "Benchmark"\n[[step]]\n${step}\n[[step.random]]\n${random}\n`);
+  const startedMs = performance.now();
+  await page.getByRole("button", { name: "Run checks" }).dispatchEvent("click");
+  await page.getByText(`${SEEDS} of ${SEEDS} seeds`).first().waitFor({ timeout: TIMEOUT_MS });
+  console.log(`seeds_ms ${Math.round(performance.now() - startedMs)}`);
+}
+
+async function memory(page) {
+  await openAndRun(page, runFile(solution("reads"), "lin-kv"));
+  const megabytesAt = async (seconds) => {
+    await api(page).seek(seconds * 1e6);
+    const { at_us: atUs } = await api(page).state();
+    if (atUs !== seconds * 1e6) {
+      throw new Error(`the run stopped at ${atUs} µs`);
+    }
+    return page.evaluate(() => window.memories.reduce((sum, memory) => sum + memory.buffer.byteLength, 0) / 1e6);
+  };
+  const [first, half, whole] = [await megabytesAt(0), await megabytesAt(30), await megabytesAt(60)];
+  console.log(`minute_mb ${Math.round(whole)}`);
+  console.log(`growth_percent ${Math.round((100 * (whole - half)) / (half - first))}`);
+}
+
+/** An init script that lists the memories of the main module and of the engine in `window.memories`. */
+function trackMemories() {
+  window.memories = [];
+  const track = (instance) => {
+    const { memory } = (instance.instance ?? instance).exports;
+    window.memories = [...new Set(window.memories.concat(memory ?? []))];
+    return instance;
+  };
+  const { instantiate, Instance } = WebAssembly;
+  WebAssembly.instantiate = (...words) => instantiate(...words).then(track);
+  WebAssembly.Instance = new Proxy(Instance, { construct: (_, words) => track(new Instance(...words)) });
+}

@@ -1,0 +1,44 @@
+// Runs of a user's node, in any of the browsers.
+
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { api } from "./synod.mjs";
+import { TIMEOUT_MS } from "./wait.mjs";
+
+const PORTABLE = new URL("../../crates/systems/javascript/model/tests/portable/", import.meta.url);
+
+/** The file of a run with this code. */
+export function runFile(code, workload = "election") {
+  return `system = "javascript"\n[config]\nworkload = "${workload}"\n[[program.file]]\ntext = '''\n${code}\n'''\n`;
+}
+
+/** Presses Run on a held run, and waits until the engine has loaded. */
+export async function pressRun(page) {
+  await page.waitForFunction(() => document.querySelector(".run-code") !== null, null, { timeout: TIMEOUT_MS });
+  await page.evaluate(() => document.querySelector(".run-code").click());
+  await page.waitForFunction(() => document.querySelector(".run-code") === null, null, { timeout: TIMEOUT_MS });
+}
+
+/** Opens a run, allows its code, and pauses it. */
+export async function openAndRun(page, text) {
+  assert.deepEqual(await api(page).open(text), { ok: true, error: null });
+  await pressRun(page);
+  await api(page).pause();
+}
+
+/** Plays, rewinds and branches a run as `portable.rs` does natively, and compares the digests. */
+export async function assertNativeDigests(page) {
+  const read = (name) => readFileSync(new URL(name, PORTABLE), "utf8");
+  const { seek, inject, digest } = api(page);
+  const digestAt = (us) => seek(us).then(() => digest());
+  await openAndRun(page, read("run.toml"));
+  const played = await digestAt(2_000_000);
+  const rewound = await digestAt(700_000);
+  assert.equal(await digestAt(2_000_000), played, "after a rewind");
+  await seek(700_000);
+  await inject("crash s2");
+  await seek(1_200_000);
+  await inject("restart s2");
+  const branched = await digestAt(2_000_000);
+  assert.equal(`played ${played}\nrewound ${rewound}\nbranched ${branched}\n`, read("digests.txt"));
+}

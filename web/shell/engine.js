@@ -1,0 +1,158 @@
+// Calls the JavaScript engine, which runs a user's code. `cargo xtask` appends this file to the glue, so it is there
+// in the page and in the worker. See `web/src/ports/engine.rs` for the caller, and `crates/tools/confine` for the module.
+//
+// Invariant: the engine starts no files that the user has not allowed.
+
+const MEMORY_MB_MAX = 256;
+/** The longest real time for one request. */
+const REQUEST_MS_MAX = 2000;
+/** The longest that requests of more than `SLOW_MS` may together keep the page from responding. */
+const BLOCKING_MS_MAX = 10000;
+const SLOW_MS = 5;
+/** The loop iterations between two readings of the clock: about a millisecond. */
+const FUEL = 100000;
+const PAGE_BYTES = 65536;
+
+/**
+ * @typedef {object} EngineExports see `crates/systems/javascript/engine-wasm`
+ * @property {WebAssembly.Memory} memory
+ * @property {(bytes: number) => number} reserve
+ * @property {() => number} execute
+ * @property {() => number} address
+ */
+
+/** Stops the engine. The message is a clause for the user. */
+class Backstop extends Error {}
+
+class CodeEngine {
+  /**
+   * The programs that the user has allowed, each as the JSON of its files.
+   * @type {Set<string>}
+   */
+  allowed = new Set();
+  /** @type {WebAssembly.Module | undefined} */
+  module;
+  /** @type {EngineExports | undefined} */
+  #exports;
+  #deadlineMs = 0;
+  #totalMs = 0;
+  /** The time of the slow requests since the browser last had control. */
+  #blockingMs = 0;
+  #encoder = new TextEncoder();
+  #decoder = new TextDecoder();
+
+  isReady() {
+    return this.module !== undefined;
+  }
+
+  /** @param {[name: string, text: string][]} files */
+  allow(files) {
+    this.allowed.add(JSON.stringify(files));
+  }
+
+  /** The real time of all requests so far. */
+  totalMs() {
+    return this.#totalMs;
+  }
+
+  /**
+   * Answers a request; both are the JSON of `javascript_wire`. After a trap, the state of the module is unknown, so the
+   * next request gets a new instance, without contexts.
+   * @param {string} request
+   * @returns {string}
+   */
+  execute(request) {
+    if (!/^\{"(Step|Drop)"/.test(request) && !this.allowed.has(JSON.stringify(JSON.parse(request).Start.boot.files))) {
+      return backstopResponse("the code may not run until you press Run");
+    }
+    if (BLOCKING_MS_MAX < this.#blockingMs && !request.startsWith('{"Drop"')) {
+      return backstopResponse(`the code is too slow, and has blocked the page for ${BLOCKING_MS_MAX / 1000} s`);
+    }
+    const startedMs = performance.now();
+    this.#deadlineMs = startedMs + REQUEST_MS_MAX;
+    try {
+      return this.#call(request);
+    } catch (error) {
+      this.#exports = undefined;
+      return backstopResponse(describeTrap(error));
+    } finally {
+      this.#countTime(performance.now() - startedMs);
+    }
+  }
+
+  /** @param {string} request */
+  #call(request) {
+    const { memory, reserve, execute, address } = (this.#exports ??= this.#instantiate());
+    const bytes = this.#encoder.encode(request);
+    // Each call may grow the memory, which replaces its buffer.
+    const start = reserve(bytes.length);
+    new Uint8Array(memory.buffer).set(bytes, start);
+    const length = execute();
+    return this.#decoder.decode(new Uint8Array(memory.buffer, address(), length));
+  }
+
+  #instantiate() {
+    if (!this.module) {
+      throw new Backstop("the JavaScript engine has not loaded");
+    }
+    const host = {
+      /** @param {number} pages */
+      grow: (pages) => {
+        if (MEMORY_MB_MAX * 2 ** 20 < exports.memory.buffer.byteLength + (pages >>> 0) * PAGE_BYTES) {
+          throw new Backstop(`the code needs more than ${MEMORY_MB_MAX} MB of memory for all nodes`);
+        }
+        try {
+          return exports.memory.grow(pages);
+        } catch {
+          throw new Backstop("the code needs more memory than the browser has");
+        }
+      },
+      refuel: () => {
+        if (this.#deadlineMs < performance.now()) {
+          throw new Backstop(`the code ran for more than ${REQUEST_MS_MAX / 1000} s of real time in one step`);
+        }
+        return FUEL;
+      },
+    };
+    const exports = /** @type {EngineExports} */ (new WebAssembly.Instance(this.module, { host }).exports);
+    return exports;
+  }
+
+  /** @param {number} elapsedMs */
+  #countTime(elapsedMs) {
+    this.#totalMs += elapsedMs;
+    // A worker blocks nothing, and the page can end it.
+    if (SLOW_MS < elapsedMs && "document" in globalThis) {
+      this.#blockingMs += elapsedMs;
+      queueMicrotask(() => (this.#blockingMs = 0));
+    }
+  }
+}
+
+/** @param {unknown} error */
+function describeTrap(error) {
+  if (error instanceof Backstop) {
+    return error.message;
+  }
+  // The browser's stack overflows with one of the first two, and that in the module's memory with the last.
+  if (/call stack|recursion|out of bounds/i.test(String(error))) {
+    return "the code or its data is nested too deeply";
+  }
+  // The engine panics if it is asked for more bytes than an address can count.
+  return `the JavaScript engine crashed, probably because a value is too large (${error})`;
+}
+
+/** @param {string} message */
+function backstopResponse(message) {
+  return JSON.stringify({ Failed: [[], { kind: "Backstop", message, location: null }] });
+}
+
+const codeEngine = new CodeEngine();
+
+/**
+ * The programs that the user has allowed, for the worker.
+ * @returns {Set<string>}
+ */
+export function allowedPrograms() {
+  return codeEngine.allowed;
+}
