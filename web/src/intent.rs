@@ -88,6 +88,8 @@ pub(crate) enum Intent {
     /// Filters the gallery or the glossary.
     SetQuery(String),
     Deck(DeckIntent),
+    /// Allows the code of the held runs, and starts them.
+    RunCode,
     /// Dismisses the notice.
     Dismiss,
     /// Closes the report of a violation.

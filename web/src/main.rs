@@ -16,6 +16,7 @@ mod dialogs;
 mod faults;
 mod figure;
 mod header;
+mod held_run;
 mod intent;
 mod menu;
 mod panels;
@@ -30,10 +31,12 @@ mod timeline;
 mod widgets;
 
 fn main() {
+    ports::engine::install();
     if !ports::is_page() {
         return;
     }
     ports::shell::report_panics();
+    ports::engine::require_consent();
     app::when_ready(|| {
         let root = ports::document::root().expect("index.html has a root element");
         yew::Renderer::<app::App>::with_root(root).render();

@@ -61,6 +61,9 @@ impl Comparison {
     /// Moves the other run towards a time for one frame, and returns whether it arrived.
     pub(super) fn sync(&mut self, at_us: u64, clock: Clock) -> bool {
         let (other, deadline_ms) = (&mut self.other, clock() + SEEK_BUDGET_MS);
+        if other.run.simulation.is_held() {
+            return true;
+        }
         while other.is_restoring || other.position().at_us != at_us {
             // Unlike a time, a saved position includes the steps taken within that instant.
             let target = if other.is_restoring { Seek::SavedPosition } else { Seek::To(at_us) };

@@ -145,6 +145,18 @@ impl OpenDeck {
         Self::seek(Moment::PausePoint(cursor.pause_point), session, fx);
     }
 
+    /// Shows the start of the current slide with new runs, and plays to its first pause point.
+    pub(super) fn restart_slide(
+        &mut self,
+        session: &mut Session,
+        view: &mut ViewState,
+        fx: &mut Effects,
+    ) {
+        self.slider = SliderState::of(self.slide());
+        self.show(Cursor::start_of(self.index), session, view, fx);
+        session.continue_lesson(fx);
+    }
+
     /// Moves on from the start of the current slide.
     pub(super) fn seek(moment: Moment, session: &mut Session, fx: &mut Effects) {
         moment.seek(&mut session.runs.active.run.simulation);

@@ -93,6 +93,7 @@ impl App {
             Intent::LookUp(term) => dialogs.open = Some(Dialog::glossary(&term)),
             Intent::SetQuery(query) => dialogs.set_query(query),
             Intent::Deck(intent) => self.route_deck(intent, fx),
+            Intent::RunCode => workspace.run_code(fx),
             Intent::Dismiss => self.notice = None,
             Intent::CloseViolation => session.runs.dismiss_violations(),
         }

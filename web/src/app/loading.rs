@@ -1,24 +1,25 @@
-//! Holds a message back until the systems that it may open have loaded.
+//! Holds a message back until the systems that it may open have loaded, and the JavaScript
+//! engine if it may run code.
 //!
 //! The release page fetches most systems after it has started: see [`catalog::Listing`].
 //!
 //! Invariant: the systems of the open runs and of the open deck have loaded. Only a message that
 //! leads to other runs has to wait, and [`needed_systems`] lists those.
 
-use catalog::{LISTINGS, Listing, systems_of_deck, systems_of_text};
+use catalog::{LISTINGS, Listing, systems_of_deck, systems_of_text, user_node};
 use yew::html::Scope;
 
 use super::deck::enclosing_deck;
 use super::{App, Msg, Workspace, api, history};
 use crate::intent::{Action, ComparisonIntent, Intent, Variation};
 use crate::ports::api::Request;
-use crate::ports::parts::{self, Requester};
+use crate::ports::parts::{self, Download, Requester};
 
 type Systems = Vec<&'static Listing>;
 
 /// Calls `start` once the systems that the page's address and history entry name have loaded.
 pub(crate) fn when_ready(start: fn()) {
-    let missing = missing(|| systems_of_texts(&history::launch_texts()));
+    let missing = missing_systems(|| systems_of_texts(&history::launch_texts()));
     if missing.is_empty() {
         start();
     } else {
@@ -48,7 +49,7 @@ impl Loading {
         link: &Scope<App>,
     ) -> Option<Msg> {
         let is_call = matches!(msg, Msg::ApiCall(..));
-        let missing = missing(|| needed_systems(&msg, workspace));
+        let missing = missing(&msg, workspace);
         // The calls of a script keep their order.
         let is_ready = missing.is_empty() && (self.waiting.is_empty() || !is_call);
         if is_ready {
@@ -75,9 +76,9 @@ impl Loading {
     pub(super) fn give_up(&mut self, workspace: &Workspace) -> Vec<Msg> {
         let mut waiting = self.resume();
         waiting.retain(|msg| {
-            let missing = missing(|| needed_systems(msg, workspace));
+            let missing = missing(msg, workspace);
             if let (Msg::ApiCall(_, reply), [system, ..]) = (msg, missing.as_slice()) {
-                let error = format!("{} did not load. Check your connection", system.title);
+                let error = format!("{} did not load. Check your connection", system.title());
                 api::resolve(reply, Err(error));
             }
             missing.is_empty()
@@ -86,13 +87,28 @@ impl Loading {
     }
 }
 
+/// What a message has to wait for.
+fn missing(msg: &Msg, workspace: &Workspace) -> Vec<Download> {
+    let mut missing = missing_systems(|| needed_systems(msg, workspace));
+    if matches!(msg, Msg::Intent(intent) | Msg::PaneIntent(_, intent) if needs_engine(intent)) {
+        let downloads = [Download::System(&user_node::LISTING), Download::Engine];
+        missing.extend(downloads.into_iter().filter(|it| !it.has_loaded()));
+    }
+    missing
+}
+
 /// Those of the needed systems that have not loaded.
-fn missing(needed: impl FnOnce() -> Systems) -> Systems {
+fn missing_systems(needed: impl FnOnce() -> Systems) -> Vec<Download> {
     // Finding the needed systems may parse a whole deck.
-    if catalog::loaded_systems().count() == LISTINGS.len() {
+    if LISTINGS.iter().chain([&user_node::LISTING]).all(|system| system.entry().is_some()) {
         return Vec::new();
     }
-    needed().into_iter().filter(|system| system.entry().is_none()).collect()
+    needed().into_iter().map(Download::System).filter(|it| !it.has_loaded()).collect()
+}
+
+/// Whether an intent may allow code to run.
+const fn needs_engine(intent: &Intent) -> bool {
+    matches!(intent, Intent::RunCode)
 }
 
 /// The systems that handling a message may open.

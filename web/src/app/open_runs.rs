@@ -64,9 +64,9 @@ impl OpenRuns {
         true
     }
 
-    /// Whether the other run is at a different time than the active one.
+    /// Whether the other run is at a different time than the active one, and can catch up.
     pub(super) fn is_out_of_sync(&self) -> bool {
-        self.other().is_some_and(|other| {
+        self.other().filter(|other| !other.run.simulation.is_held()).is_some_and(|other| {
             other.is_restoring || other.position().at_us != self.active.position().at_us
         })
     }

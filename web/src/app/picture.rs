@@ -14,6 +14,7 @@ use super::player::Player;
 use super::view::Callbacks;
 use crate::caption::diagnosis;
 use crate::dialogs::Dialog;
+use crate::held_run::{self, Code};
 use crate::intent::{Action, ComparisonIntent, Intent, MainView, action_info};
 use crate::panels::{Logs, Why, candidate_buttons, reserve_grid, reserve_logs};
 use crate::sequence_view::Sequence;
@@ -75,6 +76,7 @@ fn pane(pane: &Pane, workspace: &Workspace, callbacks: &Callbacks) -> Html {
             if is_comparison { { title(pane, &session.runs, callbacks) } }
             <div class="stage-room" ref={surface.stage.node.clone()}>
                 <Stage {picture} description={data.alt_text.clone()} canvas={surface.canvas_node.clone()} on_pointer={on_pointer} intent={intent.clone()} />
+                { consent(pane, workspace, callbacks) }
             </div>
             <div class="key-table" ref={surface.table.node.clone()}>
                 if let Some(view) = main_view.filter(|_| !has_tree) { { main_view_switch(view, &intent) } }
@@ -90,6 +92,14 @@ fn pane(pane: &Pane, workspace: &Workspace, callbacks: &Callbacks) -> Html {
             if !is_comparison { { explanation(workspace, callbacks) } }
         </div>
     }
+}
+
+/// The request to run the code of a held run.
+fn consent(pane: &Pane, workspace: &Workspace, callbacks: &Callbacks) -> Html {
+    let program = pane.run.saved.program.as_ref().filter(|_| pane.run.simulation.is_held());
+    let has_editor = !workspace.view.is_lecture && workspace.session.runs.comparison.is_none();
+    let code = if has_editor { Code::InEditor } else { Code::Hidden };
+    program.map(|it| held_run::view(it, code, &callbacks.intent)).unwrap_or_default()
 }
 
 /// The label of a compared run, as a button that makes it active.

@@ -5,6 +5,7 @@
 
 mod add_pause_point;
 mod caption;
+mod consent;
 mod history_entry;
 mod links;
 mod open;

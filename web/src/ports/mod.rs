@@ -11,6 +11,7 @@ pub(crate) mod clipboard;
 pub(crate) mod delayed;
 pub(crate) mod diagram_canvas;
 pub(crate) mod document;
+pub(crate) mod engine;
 pub(crate) mod events;
 pub(crate) mod files;
 pub(crate) mod focus;

@@ -1,11 +1,42 @@
-//! Asks the shell for the parts of the program that have the code of some systems.
+//! Asks the shell for the parts of the program that have the code of some systems, and for the
+//! JavaScript engine.
 
 use catalog::Listing;
 use js_sys::Array;
 use wasm_bindgen::JsValue;
 use yew::Callback;
 
-use super::{promise, shell};
+use super::{engine, promise, shell};
+
+/// Something that the page downloads when it needs it.
+#[derive(Clone, Copy)]
+pub(crate) enum Download {
+    System(&'static Listing),
+    Engine,
+}
+
+impl Download {
+    pub(crate) fn has_loaded(self) -> bool {
+        match self {
+            Self::System(listing) => listing.entry().is_some(),
+            Self::Engine => engine::is_ready(),
+        }
+    }
+
+    pub(crate) const fn title(self) -> &'static str {
+        match self {
+            Self::System(listing) => listing.title,
+            Self::Engine => "the JavaScript engine",
+        }
+    }
+
+    const fn part(self) -> Option<&'static str> {
+        match self {
+            Self::System(listing) => listing.part,
+            Self::Engine => Some(engine::PART),
+        }
+    }
+}
 
 /// Who waits for a download, which decides how the shell shows its progress and its failure.
 #[derive(Clone, Copy)]
@@ -18,11 +49,11 @@ pub(crate) enum Requester {
     Script,
 }
 
-/// Loads the code of these systems, and then calls `done` with whether that succeeded.
-pub(crate) fn load(systems: &[&Listing], requester: Requester, done: &Callback<bool>) {
+/// Loads these, and then calls `done` with whether that succeeded.
+pub(crate) fn load(downloads: &[Download], requester: Requester, done: &Callback<bool>) {
     let Some((shell, _)) = shell::find("loadParts") else { return done.emit(false) };
-    let parts: Array = systems.iter().filter_map(|it| it.part).map(JsValue::from).collect();
-    let titles: Array = systems.iter().map(|it| JsValue::from(it.title)).collect();
+    let parts: Array = downloads.iter().filter_map(|it| it.part()).map(JsValue::from).collect();
+    let titles: Array = downloads.iter().map(|it| JsValue::from(it.title())).collect();
     let requester = match requester {
         Requester::Launch => "launch",
         Requester::User => "user",

@@ -76,8 +76,12 @@ impl Links {
         digests.map(|digests| format!("&{KEY}={digests}")).unwrap_or_default()
     }
 
-    /// The last digits of a run's final digest; `None` if the run does not open.
+    /// The last digits of a run's final digest; `None` if the run does not open, or has a program:
+    /// making or opening a link must not execute code.
     fn digest(&self, run: &SavedRun) -> Option<String> {
+        if run.program.is_some() {
+            return None;
+        }
         let (title, about, digests) = Default::default();
         let run = SavedRun { title, about, digests, position: None, ..normalize::run(run) };
         let mut cache = self.cache.borrow_mut();

@@ -1,0 +1,66 @@
+//! The JavaScript engine that runs a user's code, and the user's consent to that.
+//!
+//! A run whose program was not passed to [`allow`] is [held](playback::Simulation::is_held),
+//! however it is opened. Should anything call the engine regardless, `web/shell/engine.js` refuses.
+
+use std::cell::RefCell;
+
+use js_sys::Array;
+use run_format::{Program, SourceFile};
+use wasm_bindgen::prelude::wasm_bindgen;
+
+use crate::widgets::round_to_u64;
+
+/// The name under which the shell downloads the engine, as it does a part.
+pub(super) const PART: &str = "engine";
+/// Only unit tests are built natively. They have no shell, and no download to wait for.
+const HAS_SHELL: bool = cfg!(target_arch = "wasm32");
+
+thread_local! {
+    static ALLOWED: RefCell<Vec<Vec<SourceFile>>> = const { RefCell::new(Vec::new()) };
+}
+
+#[wasm_bindgen(js_namespace = codeEngine)]
+extern "C" {
+    #[wasm_bindgen(js_name = execute)]
+    fn shell_execute(request: &str) -> String;
+    #[wasm_bindgen(js_name = allow)]
+    fn shell_allow(files: &Array);
+    #[wasm_bindgen(js_name = isReady)]
+    fn shell_is_ready() -> bool;
+    #[wasm_bindgen(js_name = totalMs)]
+    fn shell_total_ms() -> f64;
+}
+
+/// Connects the system of a user's node to the engine, in the page or in a worker.
+pub(crate) fn install() {
+    catalog::user_node::install_engine(shell_execute);
+}
+
+/// From now on, runs are held until their program is allowed and the engine has loaded.
+pub(crate) fn require_consent() {
+    let allows = |program: &Program| is_allowed(program) && is_ready();
+    let program_time_us = || if HAS_SHELL { round_to_u64(shell_total_ms() * 1000.0) } else { 0 };
+    playback::Host { allows, program_time_us }.install();
+}
+
+/// Whether the engine has been downloaded.
+pub(crate) fn is_ready() -> bool {
+    !HAS_SHELL || shell_is_ready()
+}
+
+/// Lets these files run until the page is reloaded. Only an act of the user may lead here.
+pub(crate) fn allow(program: &Program) {
+    if is_allowed(program) {
+        return;
+    }
+    ALLOWED.with_borrow_mut(|allowed| allowed.push(program.files.clone()));
+    if HAS_SHELL {
+        let pair = |file: &SourceFile| Array::of2(&(&file.name).into(), &(&file.text).into());
+        shell_allow(&program.files.iter().map(pair).collect());
+    }
+}
+
+fn is_allowed(program: &Program) -> bool {
+    ALLOWED.with_borrow(|allowed| allowed.contains(&program.files))
+}
