@@ -2,5 +2,6 @@
 
 mod links;
 mod million_links;
+mod programs;
 mod round_trip;
 mod runs;

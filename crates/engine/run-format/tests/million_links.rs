@@ -3,9 +3,9 @@
 
 use data_encoding::BASE64URL_NOPAD;
 use synod_run_format::check::validate;
-use synod_run_format::{LinkError, SavedRun, link};
+use synod_run_format::{LinkError, Program, SavedRun, link};
 
-use crate::runs::{Rng, scenario, teaching_fields};
+use crate::runs::{Rng, scenario, teaching_fields, with_code};
 
 const HEAP_MAX: u64 = 4 << 20;
 
@@ -62,20 +62,21 @@ fn link_with(flag: u8, body: &[u8]) -> String {
     let low = u8::try_from(body.len() % 128).expect("seven bits") | 0x80;
     let high = u8::try_from(body.len() / 128).expect("a body is short");
     let bytes = [&[flag, low, high], body, &hasher.finalize().to_le_bytes()].concat();
-    format!("s={}.{}", 1 + flag / 2, BASE64URL_NOPAD.encode(&bytes))
+    let version = if flag / 2 == 3 { 3 } else { 1 + flag / 2 };
+    format!("s={version}.{}", BASE64URL_NOPAD.encode(&bytes))
 }
 
 fn flag_and_body(link: &str) -> (u8, Vec<u8>) {
-    let bytes = BASE64URL_NOPAD
-        .decode(&link.as_bytes()["s=1.".len()..])
-        .expect("the link was just encoded");
+    let payload = &link.trim_end_matches("&end")["s=1.".len()..];
+    let bytes = BASE64URL_NOPAD.decode(payload.as_bytes()).expect("the link was just encoded");
     let start = if bytes[1] < 0x80 { 2 } else { 3 };
     (bytes[0], bytes[start..bytes.len() - 4].to_vec())
 }
 
 /// Decodes corrupted links. Any that is accepted must be the original run.
 fn decode_corrupted(decoder: &mut Decoder) {
-    let runs = [SavedRun::new("raft"), scenario(10), scenario(50), teaching_fields(10)];
+    let runs =
+        [SavedRun::new("raft"), scenario(10), scenario(50), teaching_fields(10), with_code()];
     let links = runs.each_ref().map(|run| format!("#{}", link::encode(run)));
     let mut rng = Rng(7);
     for _ in 0..link_count() / 2 {
@@ -90,7 +91,8 @@ fn decode_corrupted(decoder: &mut Decoder) {
 /// Decodes corrupted bodies with a correct length and checksum. Any that is accepted must be valid.
 fn decode_forged(decoder: &mut Decoder) {
     let runs = [scenario(0), scenario(10), scenario(50), teaching_fields(2), teaching_fields(10)];
-    let links = runs.map(|run| flag_and_body(&link::encode(&run)));
+    let runs = runs.into_iter().chain([with_code()]);
+    let links: Vec<_> = runs.map(|run| flag_and_body(&link::encode(&run))).collect();
     let mut rng = Rng(11);
     let mut accepted = 0;
     for _ in 0..link_count() / 2 {
@@ -112,6 +114,9 @@ fn decode_bombs(decoder: &mut Decoder) {
     }
     let packed = flag_and_body(&link::encode(&scenario(50))).0;
     assert!(matches!(decoder.decode(&link_with(packed, &bomb)), Err(LinkError::TooLarge)));
+    let program = Some(Program::new(&" ".repeat(link::BODY_MAX - 100)));
+    let largest = SavedRun { program, ..SavedRun::new("javascript") };
+    assert_eq!(decoder.decode(&link::encode(&largest)), Ok(largest));
 }
 
 #[test]

@@ -1,6 +1,6 @@
 //! Sample runs for the link tests, and a random number generator to mutate them.
 
-use synod_run_format::{Action, Expect, SavedRun, Trigger};
+use synod_run_format::{Action, Expect, Program, SavedRun, SourceFile, Trigger};
 
 /// A deterministic pseudorandom generator (xorshift64*).
 pub(super) struct Rng(pub(super) u64);
@@ -63,4 +63,14 @@ pub(super) fn teaching_fields(count: usize) -> SavedRun {
     let question = "What becomes of it?".to_owned();
     run.script.insert(0, Action { question, ..Action::new(Trigger::At(0), "", "") });
     run
+}
+
+/// A run with two files of code. Some of their lines look like parts of a run, a deck or a chat.
+pub(super) fn with_code() -> SavedRun {
+    let main = "const slides =\n[[slide]];\ndeck = require(\"./lib/deck\");\n/*\n```\n*/\nsay = “a\u{a0}b”\n\tdone = True\n";
+    let library = "[with]\ntext = '''\nx = \"\"\"\\n\u{1b}[2J\"";
+    let file = |name: &str, text: &str| SourceFile { name: name.to_owned(), text: text.to_owned() };
+    let files = vec![file("main.js", main), file("lib/deck.js", library)];
+    let program = Some(Program { files, step: "raft/election".to_owned() });
+    SavedRun { program, ..SavedRun::new("javascript") }
 }
