@@ -3,18 +3,24 @@
 //!
 //! It listens only on the loopback address, and is not meant for remote clients.
 
+mod feed;
+mod request;
+
 use std::borrow::Cow;
-use std::io::{self, BufRead, BufReader, Read, Write};
+use std::io::{self, Write};
 use std::net::{Ipv4Addr, SocketAddr, TcpListener, TcpStream};
 use std::path::{Component, Path, PathBuf};
 use std::thread;
 use std::time::Duration;
 
+pub use self::feed::Feed;
+use self::request::Request;
+
 const PORT: u16 = 8080;
 /// How many ports are tried if none is specified.
 const PORTS_TRIED: u16 = 20;
-/// The size limit of a request line with its headers.
-const REQUEST_BYTES_MAX: u64 = 16 * 1024;
+const JAVASCRIPT: &str = "text/javascript; charset=utf-8";
+const TEXT: &str = "text/plain; charset=utf-8";
 const HTML: &str = "text/html; charset=utf-8";
 
 /// The content to serve.
@@ -65,33 +71,48 @@ impl PageServer {
 
     /// Serves this site until the process exits.
     pub fn serve(&self, site: &Site) {
-        for stream in self.listener.incoming().flatten() {
-            let site = site.clone();
-            // Errors are ignored, because a client may disconnect before the response.
-            thread::spawn(move || drop(respond(stream, &site)));
-        }
+        self.serve_with(site, None);
+    }
+
+    /// Serves this site, and a feed if there is one, until the process exits.
+    pub fn serve_with(&self, site: &Site, feed: Option<&Feed>) {
+        thread::scope(|scope| {
+            for stream in self.listener.incoming().flatten() {
+                // Errors are ignored, because a client may disconnect before the response.
+                scope.spawn(move || drop(respond(stream, site, feed)));
+            }
+        });
     }
 }
 
-fn respond(mut stream: TcpStream, site: &Site) -> io::Result<()> {
-    stream.set_read_timeout(Some(Duration::from_secs(10)))?;
-    let mut reader = BufReader::new(stream.try_clone()?.take(REQUEST_BYTES_MAX));
-    let mut request = String::new();
-    reader.read_line(&mut request)?;
-    let mut header = String::new();
-    while 2 < reader.read_line(&mut header)? {
-        header.clear();
-    }
-    let mut parts = request.split(' ');
-    let (method, target) = (parts.next().unwrap_or_default(), parts.next().unwrap_or_default());
-    let found = match method {
-        "GET" | "HEAD" => site.content(target),
-        _ => None,
+/// The status, the content type and the body for a request.
+fn response(
+    request: &Request,
+    site: &Site,
+    feed: Option<&Feed>,
+) -> (&'static str, &'static str, Cow<'static, [u8]>) {
+    let found = match (feed, path_of(&request.target)) {
+        _ if !matches!(request.method.as_str(), "GET" | "HEAD") => None,
+        (Some(_), Some(feed::DATA_PATH)) if !feed::is_same_origin(request) => {
+            return ("403 Forbidden", TEXT, b"Only the page on localhost may read this.\n".into());
+        }
+        (Some(feed), Some(feed::DATA_PATH)) => {
+            Some(("application/json", (feed.read)().into_bytes().into()))
+        }
+        (Some(feed), Some(feed::SCRIPT_PATH)) => Some((JAVASCRIPT, feed.script.as_bytes().into())),
+        _ => site.content(&request.target),
     };
-    let (status, mime_type, body) = match found {
+    match found {
+        Some((HTML, page)) if feed.is_some() => ("200 OK", HTML, feed::with_script(&page).into()),
         Some((mime_type, body)) => ("200 OK", mime_type, body),
-        None => ("404 Not Found", "text/plain; charset=utf-8", b"File not found.\n".into()),
-    };
+        None => ("404 Not Found", TEXT, b"File not found.\n".into()),
+    }
+}
+
+fn respond(mut stream: TcpStream, site: &Site, feed: Option<&Feed>) -> io::Result<()> {
+    stream.set_read_timeout(Some(Duration::from_secs(10)))?;
+    let request = Request::read(&stream)?;
+    let (status, mime_type, body) = response(&request, site, feed);
     write!(
         stream,
         "HTTP/1.1 {status}\r\nContent-Type: {mime_type}\r\nContent-Length: {}\r\nCache-Control: no-cache\r\n\
@@ -99,7 +120,7 @@ fn respond(mut stream: TcpStream, site: &Site) -> io::Result<()> {
          Cross-Origin-Opener-Policy: same-origin\r\nConnection: close\r\n\r\n",
         body.len()
     )?;
-    if method != "HEAD" {
+    if request.method != "HEAD" {
         stream.write_all(&body)?;
     }
     stream.flush()
@@ -129,7 +150,7 @@ fn file_for(target: &str, site: &Path) -> Option<PathBuf> {
 fn content_type(file: &Path) -> &'static str {
     match file.extension().and_then(|extension| extension.to_str()) {
         Some("html") => HTML,
-        Some("js") => "text/javascript; charset=utf-8",
+        Some("js") => JAVASCRIPT,
         Some("css") => "text/css; charset=utf-8",
         Some("wasm") => "application/wasm",
         _ => "application/octet-stream",
