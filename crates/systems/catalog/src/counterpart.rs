@@ -32,6 +32,7 @@ pub fn counterpart(saved: &SavedRun, entry: &SystemEntry) -> Result<Counterpart,
     let source = crate::find(&saved.system).expect("an open run has a system");
     let mut original = Simulation::open(source.system, saved)?;
     let mut run = with_common_settings(&original.settings(), entry);
+    run.program = saved.program.clone().filter(|_| entry.name == source.name);
     run.title.clone_from(&saved.title);
     (run.network, run.fsync, run.seed) = (saved.network, saved.fsync, saved.seed);
     (run.clock, run.until_us) = (saved.clock, saved.until_us);

@@ -1,6 +1,7 @@
 //! What differs between two compared runs, apart from their systems.
 
-use run_format::{SavedRun, Trigger};
+use run_format::check::clean_text;
+use run_format::{Program, SavedRun, Trigger};
 use view_model::{SettingForm, format_duration};
 
 use crate::settings::{defaults, is_equivalent};
@@ -9,16 +10,20 @@ use crate::{open_valid, without_target};
 /// The key of the timer preset. The settings that it supplies are compared instead.
 const PRESET: &str = "timers";
 const ABSENT: &str = "–";
+/// A line of code is cut after this many characters.
+const CODE_MAX: usize = 60;
 
 /// A label, and its value in each of the two runs.
 type Difference = (String, [String; 2]);
 
-/// The differences between two valid runs: shared settings with different values, non-default
-/// settings that only one system has, and faults and commands that only one run has.
+/// The differences between two valid runs: their code, shared settings with different values,
+/// non-default settings that only one system has, and faults and commands that only one run has.
 pub fn differences(runs: [&SavedRun; 2]) -> Vec<Difference> {
     let forms = runs.map(|run| open_valid(run).settings());
     let actions = runs.map(actions);
-    let mut rows = Vec::new();
+    let programs = runs[0].program.as_ref().zip(runs[1].program.as_ref());
+    let mut rows =
+        Vec::from_iter(programs.and_then(|(one, other)| first_different_line([one, other])));
     for one in forms[0].iter().filter(|form| form.key != PRESET) {
         let other = forms[1].iter().find(|other| is_equivalent(one, other));
         if let Some(other) = other.filter(|other| other.effective != one.effective) {
@@ -35,6 +40,25 @@ pub fn differences(runs: [&SavedRun; 2]) -> Vec<Difference> {
         }
     }
     rows
+}
+
+/// The first line in which two programs differ. Their main files are compared whatever their names.
+fn first_different_line(programs: [&Program; 2]) -> Option<Difference> {
+    let main = programs.map(|it| it.files.first());
+    let others = programs.into_iter().flat_map(|it| it.files.iter().skip(1));
+    let others = others
+        .map(|file| programs.map(|it| it.files.iter().skip(1).find(|it| it.name == file.name)));
+    std::iter::once(main).chain(others).find_map(|files| {
+        let name = &files[0].or(files[1])?.name;
+        let mut lines = files.map(|file| file.map_or("", |it| &it.text).lines());
+        let pairs = std::iter::repeat_with(|| lines.each_mut().map(Iterator::next));
+        let mut pairs = pairs.take_while(|pair| *pair != [None, None]).zip(1_usize..);
+        let (pair, number) = pairs.find(|([one, other], _)| one != other)?;
+        let shown = |line: Option<&str>| {
+            clean_text(line.unwrap_or(ABSENT)).chars().take(CODE_MAX).collect()
+        };
+        Some((format!("Code, from {name}:{number} on"), pair.map(shown)))
+    })
 }
 
 /// The changed settings of a run that the other system lacks, as label and value.
@@ -80,4 +104,20 @@ fn exclusive_actions(actions: &[TimedCommand], others: &[TimedCommand]) -> Vec<(
         at_us.map_or("planned".to_owned(), |us| format!("at {}", format_duration(us)))
     };
     exclusive.map(|(command, at_us)| (command.clone(), when(*at_us))).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn finds_first_different_line() {
+        let difference =
+            |one, other| first_different_line([&Program::new(one), &Program::new(other)]);
+        let row =
+            |values: [&str; 2]| Some(("Code, from node.js:2 on".into(), values.map(Into::into)));
+        assert_eq!(difference("a\nb\n", "a\nb\n"), None);
+        assert_eq!(difference("a\n  b\nc", "a\nx\ny"), row(["b", "x"]));
+        assert_eq!(difference("a\n", "a\nb"), row([ABSENT, "b"]));
+    }
 }
