@@ -2,10 +2,14 @@
 
 use std::ffi::OsString;
 
-use clap::{Arg, CommandFactory, FromArgMatches, Parser};
+use clap::{Arg, ArgMatches, CommandFactory, FromArgMatches, Parser};
 
 use crate::memory::MemoryLimit;
-use crate::{BUILD, check_history, draw, experiment, fuzz, model_check, play, replay, serve, why};
+use crate::source::Source;
+use crate::{
+    BUILD, backstop, check_history, draw, experiment, fuzz, model_check, node, play, replay, serve,
+    values, why,
+};
 
 const TEMPLATE: &str = "{usage-heading} {usage}\n\n{about-with-newline}\n{all-args}{after-help}";
 
@@ -14,9 +18,12 @@ A run is the name of a built-in scenario, a scenario file, a link, or the part o
 Use - to read it from standard input.
 Exit status: 0 on success, 1 if an invariant was violated, 2 if the arguments or input are invalid.";
 
-/// The commands that simulate nothing, and so have no memory limit.
-const UNLIMITED: [&str; 5] = ["link", "show", "scenarios", "serve", "completions"];
+/// The commands that simulate nothing, and so have no limits.
+const UNLIMITED: [&str; 6] = ["link", "show", "scenarios", "exercises", "serve", "completions"];
+/// The commands that play a user's code.
+const RUN_CODE: [&str; 5] = ["run", "why", "draw", "fuzz", "history"];
 const MAX_MEMORY: &str = "max-memory";
+const MAX_STEP_TIME: &str = "max-step-time";
 
 /// Simulate, check and draw consensus clusters
 #[derive(Parser)]
@@ -26,16 +33,16 @@ pub(crate) enum Command {
     Why(why::Options),
     /// Convert a run or a deck to a link
     Link {
-        /// A scenario name, a file or a link
-        run: OsString,
+        #[command(flatten)]
+        source: Source,
         /// Print a full URL that begins with this one, not only the fragment from #s= on
         #[arg(long, value_name = "URL")]
         base: Option<String>,
     },
     /// Convert a link to a scenario file or a deck file
     Show {
-        /// A link, a scenario name or a file
-        run: OsString,
+        #[command(flatten)]
+        source: Source,
     },
     Draw(Box<draw::Options>),
     /// List the built-in scenarios, or print the file of one
@@ -43,6 +50,7 @@ pub(crate) enum Command {
         /// The scenario to print
         name: Option<String>,
     },
+    Exercises(node::exercise::Options),
     #[command(alias = "sweep")]
     Fuzz(fuzz::Options),
     History(play::History),
@@ -75,24 +83,48 @@ pub(crate) enum Command {
 /// All commands, with their help.
 pub(crate) fn definition() -> clap::Command {
     let style = |command: clap::Command| command.help_template(TEMPLATE).term_width(100);
-    style(Command::command()).mut_subcommands(style).mut_subcommands(with_memory_limit)
+    style(Command::command()).mut_subcommands(style).mut_subcommands(with_limits)
 }
 
-fn with_memory_limit(command: clap::Command) -> clap::Command {
+fn with_limits(command: clap::Command) -> clap::Command {
     if UNLIMITED.contains(&command.get_name()) {
         return command;
     }
     let help = "Stop with exit status 2 at this much memory [default: 2048]";
     let option = Arg::new(MAX_MEMORY).long(MAX_MEMORY).value_name("MB").help(help);
-    command.arg(option.value_parser(str::parse::<MemoryLimit>).help_heading(None))
+    let command = command.arg(option.value_parser(str::parse::<MemoryLimit>).help_heading(None));
+    if !RUN_CODE.contains(&command.get_name()) {
+        return command;
+    }
+    let help =
+        "Stop with exit status 2 if one step of the code takes this much real time [default: 10s]";
+    let option = Arg::new(MAX_STEP_TIME).long(MAX_STEP_TIME).value_name("TIME").help(help);
+    command.arg(option.value_parser(values::time).help_heading(node::HEADING))
 }
 
-/// Reads the command and its memory limit, if it has one. Exits after the help, the version or an
-/// error.
-pub(crate) fn read() -> (Command, Option<MemoryLimit>) {
+/// The limits of a command.
+pub(crate) struct Limits {
+    pub(crate) memory: MemoryLimit,
+    /// The real time for one step of a user's code.
+    pub(crate) step_us: u64,
+}
+
+/// Reads the command and its limits, if it has any. Exits after the help, the version or an error.
+pub(crate) fn read() -> (Command, Option<Limits>) {
     let matches = definition().get_matches();
-    let limited = matches.subcommand().filter(|(name, _)| !UNLIMITED.contains(name));
-    let limit = limited
-        .map(|(_, options)| options.get_one(MAX_MEMORY).copied().unwrap_or(MemoryLimit::DEFAULT));
-    (Command::from_arg_matches(&matches).unwrap_or_else(|error| error.exit()), limit)
+    let (name, options) = matches.subcommand().expect("a command is required");
+    if value(options, "json") == Some(true) {
+        backstop::promise_json();
+    }
+    let limits = Limits {
+        memory: value(options, MAX_MEMORY).unwrap_or(MemoryLimit::DEFAULT),
+        step_us: value(options, MAX_STEP_TIME).unwrap_or(backstop::STEP_US_DEFAULT),
+    };
+    let limits = (!UNLIMITED.contains(&name)).then_some(limits);
+    (Command::from_arg_matches(&matches).unwrap_or_else(|error| error.exit()), limits)
+}
+
+/// The value of an option, if the command has that option and it is set.
+fn value<T: Copy + Send + Sync + 'static>(options: &ArgMatches, id: &str) -> Option<T> {
+    options.try_get_one(id).ok().flatten().copied()
 }

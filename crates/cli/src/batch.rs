@@ -20,6 +20,14 @@ pub(crate) struct Jobs {
 }
 
 impl Jobs {
+    /// The threads, each with enough stack for the JavaScript engine.
+    pub(crate) fn pool(self) -> rayon::ThreadPool {
+        let pool = rayon::ThreadPoolBuilder::new().num_threads(self.jobs.unwrap_or(0));
+        pool.stack_size(javascript_engine::STACK_BYTES)
+            .build()
+            .expect("the system can start threads")
+    }
+
     /// Passes the result for each index to `consume`, until that breaks.
     pub(crate) fn for_each<T: Send, B>(
         self,
@@ -27,8 +35,7 @@ impl Jobs {
         play: impl Fn(u64) -> T + Sync,
         mut consume: impl FnMut(T) -> ControlFlow<B>,
     ) -> ControlFlow<B> {
-        let pool = rayon::ThreadPoolBuilder::new().num_threads(self.jobs.unwrap_or(0)).build();
-        let pool = pool.expect("the system can start threads");
+        let pool = self.pool();
         let size = CHUNK * pool.current_num_threads();
         for start in indices.clone().step_by(size) {
             let chunk = start..indices.end.min(start.saturating_add(size as u64));

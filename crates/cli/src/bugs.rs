@@ -43,7 +43,7 @@ pub(crate) fn find_all(
 ) -> Result<bool, Failure> {
     let mut progress = Progress::new(None);
     let mut results = Vec::new();
-    for bug in options.system.bugs {
+    for bug in options.system().bugs {
         let finding = find_violation(options, fuzzer, bug, &mut progress);
         progress.print(&match &finding {
             Some(it) => format!("{}: seed {}, {}", bug.name, it.seed, it.violation.invariant),
@@ -62,7 +62,7 @@ pub(crate) fn find_all(
         let to_json = |it: &Finding| violation_json(it.seed, &it.violation, Some(&it.link));
         let bug_json = |it: &BugResult| json!({ "name": it.bug.name, "violation": it.finding.as_ref().map(to_json) });
         let bugs: Vec<_> = results.iter().map(bug_json).collect();
-        output::json(&json!({ "system": options.system.name, "bugs": bugs }), out)?;
+        output::json(&json!({ "system": options.system().name, "bugs": bugs }), out)?;
     }
     Ok(results.iter().any(|result| result.finding.is_none()))
 }
@@ -106,7 +106,7 @@ fn variation_footnote(fuzzer: &Fuzzer, results: &[BugResult]) -> String {
 }
 
 fn report(options: &Options, fuzzer: &Fuzzer, results: &[BugResult]) -> String {
-    let (name, title) = (options.system.name, options.system.title);
+    let (name, title) = (options.system().name, options.system().title);
     let seeds = options.seeds();
     let path = options.write.as_deref().map_or("FILE".into(), |path| path.to_string_lossy());
     let footnote = variation_footnote(fuzzer, results);

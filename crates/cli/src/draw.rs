@@ -11,15 +11,16 @@ use run_format::SavedRun;
 use sequence_diagram::{Export, Filter, Format};
 use system_api::ThumbnailView;
 
-use crate::{Failure, output, play, source, values};
+use crate::source::Source;
+use crate::{Failure, output, play, values};
 
 /// Draw the cluster at a given time, or a sequence diagram
 ///
 /// Draws as the page does, into a self-contained file.
 #[derive(clap::Args)]
 pub(crate) struct Options {
-    /// A scenario name, a file or a link
-    run: OsString,
+    #[command(flatten)]
+    source: Source,
     /// What to draw [default: the tree of a run about keys or znodes, else the cluster]
     #[arg(long, value_enum, ignore_case = true)]
     view: Option<View>,
@@ -78,7 +79,7 @@ fn read_size(text: &str) -> Result<(u16, u16), &'static str> {
 /// Draws a run.
 pub(crate) fn draw(options: &Options) -> Result<(), Failure> {
     let out_path = options.out.as_os_str();
-    output::check_distinct(&options.run, &[("--out", Some(out_path))])?;
+    options.source.check_outputs(&[("--out", Some(out_path))])?;
     let conflict = match options.view {
         Some(View::Sequence) => options.logs.then_some("--logs needs --view cluster"),
         _ if options.format != Format::Svg => Some("This --format needs --view sequence"),
@@ -98,7 +99,7 @@ pub(crate) fn draw(options: &Options) -> Result<(), Failure> {
             other.display()
         )));
     }
-    let saved = source::open(&options.run)?;
+    let saved = options.source.open()?;
     let image = render(&saved, options).map_err(Failure::Input)?;
     output::write(out_path, &image)
 }

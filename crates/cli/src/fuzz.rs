@@ -14,6 +14,8 @@ use verify::fuzz::{Count, FuzzFailure, Fuzzer, Outcome, Report};
 
 use self::excused::ExcusedRuns;
 use crate::batch::Jobs;
+use crate::node::check::CheckOptions;
+use crate::node::{self, NodeOptions};
 use crate::progress::Progress;
 use crate::{Failure, bugs, model_check, output, source};
 
@@ -24,19 +26,23 @@ const NO_LINK: &str = "The run is too long for a link.";
 /// Generates a cluster, settings, a network, clients and faults from each seed, and runs it. Prints
 /// each violation with a link to its run, then how often each fault was injected and each coverage
 /// goal was reached, and a link to the first run with each expected violation or stall.
+///
+/// With --node, runs the checks of a workload or an exercise on your own code instead. Each check
+/// ends at its first failure, which is shrunk.
 #[derive(clap::Args)]
 pub(crate) struct Options {
     /// The system, such as raft
-    #[arg(value_name = "SYSTEM", value_parser = catalog::require_system)]
-    pub(crate) system: &'static SystemEntry,
-    /// Seeds from A up to, but not including, B [default: 0..1000, or 0..20000 with --bugs]
+    #[arg(value_name = "SYSTEM", value_parser = read_system)]
+    #[arg(required_unless_present = "node", conflicts_with = "node")]
+    system: Option<&'static SystemEntry>,
+    /// Seeds from A up to, but not including, B [default: 0..1000, or 0..20000 with --bugs; with --node, those of each check]
     #[arg(long, value_name = "A..B", value_parser = read_seeds)]
-    seeds: Option<Range<u64>>,
+    pub(crate) seeds: Option<Range<u64>>,
     /// Inject this bug
-    #[arg(long, alias = "flaw", value_name = "NAME", conflicts_with = "bugs")]
+    #[arg(long, alias = "flaw", value_name = "NAME", conflicts_with_all = ["bugs", "node"])]
     bug: Option<String>,
     /// Inject each bug in turn and fuzz until it violates an invariant; exit status 1 if one is not found
-    #[arg(long, alias = "flaws")]
+    #[arg(long, alias = "flaws", conflicts_with = "node")]
     bugs: bool,
     /// Write the report of --bugs to this file
     #[arg(long, value_name = "FILE", requires = "bugs")]
@@ -46,12 +52,29 @@ pub(crate) struct Options {
     /// Print the result as JSON
     #[arg(long)]
     pub(crate) json: bool,
+    #[command(flatten)]
+    pub(crate) node: NodeOptions,
+    #[command(flatten)]
+    pub(crate) check: CheckOptions,
 }
 
 impl Options {
+    pub(crate) fn system(&self) -> &'static SystemEntry {
+        self.system.expect("a system is required without --node")
+    }
+
     pub(crate) fn seeds(&self) -> Range<u64> {
         self.seeds.clone().unwrap_or(if self.bugs { 0..20_000 } else { 0..1_000 })
     }
+}
+
+fn read_system(name: &str) -> Result<&'static SystemEntry, String> {
+    node::refuse_code(name.as_ref())?;
+    let entry = catalog::require_system(name)?;
+    if entry.name == catalog::user_node::NAME {
+        return Err("enter --node FILE.js and --workload NAME instead".to_owned());
+    }
+    Ok(entry)
 }
 
 fn read_seeds(text: &str) -> Result<Range<u64>, &'static str> {
@@ -65,7 +88,10 @@ fn read_seeds(text: &str) -> Result<Range<u64>, &'static str> {
 /// Fuzzes the seeds and writes the result. Returns true if an invariant was violated, or if
 /// `--bugs` did not find a bug.
 pub(crate) fn fuzz(options: &Options, out: &mut dyn Write) -> Result<bool, Failure> {
-    let (entry, bug) = (options.system, &options.bug);
+    if let Some(main) = options.node.main_file() {
+        return node::check::check(main, options, out);
+    }
+    let (entry, bug) = (options.system(), &options.bug);
     let unsupported = || Failure::Input(format!("Fuzzing is not supported for {}", entry.title));
     let fuzzer = entry.fuzz.ok_or_else(unsupported)?;
     if options.bugs {

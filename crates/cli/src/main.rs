@@ -3,7 +3,7 @@
 //! It runs scenarios, converts between files and links, draws and explains runs, writes traces, fuzzes,
 //! model-checks, checks histories, and replays recordings of real servers. Exit status: 0 on
 //! success, 1 if an invariant was violated, 2 if the arguments or the input are invalid, or the
-//! command exceeds its memory limit.
+//! command exceeds a limit on memory or real time.
 
 use std::io::{self, Write};
 use std::process::ExitCode;
@@ -12,18 +12,21 @@ use crate::args::Command;
 use crate::source::Input;
 
 mod args;
+mod backstop;
 mod batch;
 mod bugs;
 mod check_history;
 mod deck;
 mod draw;
 mod edn;
+mod engine;
 mod experiment;
 mod fuzz;
 mod jepsen_text;
 mod memory;
 mod metrics;
 mod model_check;
+mod node;
 mod output;
 mod play;
 mod progress;
@@ -50,20 +53,25 @@ enum Failure {
 }
 
 fn main() -> ExitCode {
-    let (command, memory_limit) = args::read();
-    if let Some(limit) = memory_limit {
+    let (command, limits) = args::read();
+    if let Some(limits) = limits {
         let reports =
             matches!(command, Command::Run(_) | Command::History(_) | Command::ModelCheck(_));
-        limit.enforce(if reports { memory::RESERVE_MB } else { 0 });
+        limits.memory.enforce(if reports { memory::RESERVE_MB } else { 0 }, limits.step_us);
     }
-    match execute(command) {
+    catalog::user_node::install_engine(engine::execute);
+    // The stack of the main thread is too small for the JavaScript engine on some platforms.
+    let thread = std::thread::Builder::new().stack_size(javascript_engine::STACK_BYTES);
+    let thread = thread.spawn(|| execute(command)).expect("the system can start threads");
+    match thread.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic)) {
         Ok(status) => ExitCode::from(status),
         Err(failure) => report_failure(&failure),
     }
 }
 
 fn execute(command: Command) -> Result<u8, Failure> {
-    let mut out = io::stdout().lock();
+    // Not locked, because the watchdog may have to write the result.
+    let mut out = io::stdout();
     match command {
         Command::Run(options) => return play::run(&options, &mut out),
         Command::History(options) => return play::run(&options.into(), &mut out),
@@ -72,14 +80,14 @@ fn execute(command: Command) -> Result<u8, Failure> {
             clap_complete::generate(shell, &mut args::definition(), "synod", &mut script);
             out.write_all(&script)?;
         }
-        Command::Link { run, base } => {
-            let link = source::open_any(&run)?.link()?;
+        Command::Link { source, base } => {
+            let link = source.open_any()?.link()?;
             let base = base.as_deref().unwrap_or_default();
             let base = base.split_once('#').map_or(base, |(base, _)| base);
             writeln!(out, "{base}{link}")?;
         }
-        Command::Show { run } => {
-            let text = match source::open_any(&run)? {
+        Command::Show { source } => {
+            let text = match source.open_any()? {
                 Input::Runs(runs) => run_format::pair::write_optional(&runs.0, runs.1.as_ref()),
                 Input::Deck(deck) => run_format::deck::write(&deck),
             };
@@ -94,6 +102,7 @@ fn execute(command: Command) -> Result<u8, Failure> {
         Command::Replay(options) => return replay::replay(&options, &mut out),
         Command::Experiment(options) => experiment::experiment(&options, &mut out)?,
         Command::Serve(options) => serve::serve(&options, &mut out)?,
+        Command::Exercises(options) => node::exercise::exercises(&options, &mut out)?,
         Command::Scenarios { name: None } => report::list_scenarios(&mut out)?,
         Command::Scenarios { name: Some(name) } => {
             out.write_all(source::scenario(&name)?.as_bytes())?;

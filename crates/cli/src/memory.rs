@@ -2,12 +2,14 @@
 //!
 //! A watchdog thread terminates the process at the limit, so no command needs code for it. A
 //! command that can report a partial result holds a [`MemoryGuard`] instead, and stops by itself.
+//! The same thread limits the real time of a user's code.
 
 use std::fmt;
-use std::io::{self, IsTerminal, Write};
 use std::str::FromStr;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
+
+use crate::backstop::{CodeSampler, Stop};
 
 /// The time between two measurements of the watchdog.
 const POLL: Duration = Duration::from_millis(20);
@@ -34,31 +36,27 @@ impl MemoryLimit {
     pub(crate) const DEFAULT: Self = Self(2_048);
 
     /// Starts the watchdog. A command that will use a [`MemoryGuard`] needs a reserve, so that it
-    /// gets that far under any limit.
-    pub(crate) fn enforce(self, reserve_mb: usize) {
-        let ceiling_mb = self.0.saturating_add(resident_mb() + reserve_mb);
+    /// gets that far under any limit. `step_us_max` limits one step of a user's code.
+    pub(crate) fn enforce(self, reserve_mb: usize, step_us_max: u64) {
+        let mut peak_mb = resident_mb();
+        let ceiling_mb = self.0.saturating_add(peak_mb + reserve_mb);
         *watchdog() = Watchdog { limit: self, ceiling_mb, guards: 0 };
         std::thread::spawn(move || {
+            let mut code = CodeSampler::default();
             loop {
                 std::thread::sleep(POLL);
                 let state = watchdog();
-                if state.guards == 0 && state.ceiling_mb < resident_mb() {
-                    self.exit();
+                let now_mb = resident_mb();
+                code.sample(POLL, now_mb.saturating_sub(peak_mb));
+                peak_mb = peak_mb.max(now_mb);
+                if state.guards == 0 && state.ceiling_mb < now_mb {
+                    Stop::Memory(self, code.largest()).exit();
+                }
+                if let Some(node) = code.slower_than(Duration::from_micros(step_us_max)) {
+                    Stop::Time(step_us_max, node).exit();
                 }
             }
         });
-    }
-
-    fn exit(self) -> ! {
-        let mut stderr = io::stderr().lock();
-        // A terminal may show a progress bar.
-        let erase = if stderr.is_terminal() { "\r\x1b[2K" } else { "" };
-        drop(writeln!(
-            stderr,
-            "{erase}synod: Stopped at the {self} memory limit, so any output is incomplete. Raise \
-             the limit with --max-memory"
-        ));
-        std::process::exit(2)
     }
 }
 

@@ -4,7 +4,7 @@
 use std::ffi::{OsStr, OsString};
 use std::io::{self, Write};
 
-use run_format::alias::{standard_invariant, standard_key, stored_key};
+use run_format::alias::{standard_invariant, standard_key};
 use run_format::{ClockMode, SavedRun, Setting};
 use serde_json::json;
 use system_api::SystemEntry;
@@ -36,7 +36,7 @@ pub(crate) struct Options {
     #[arg(long = "bug", alias = "flaw", value_name = "NAME")]
     bug: Option<String>,
     /// Any other setting; repeatable
-    #[arg(long = "set", value_name = "KEY=VALUE", value_parser = read_setting)]
+    #[arg(long = "set", value_name = "KEY=VALUE", value_parser = values::setting)]
     settings: Vec<Setting>,
     /// Check only this invariant, such as "Election Safety"
     #[arg(long, alias = "promise", value_name = "NAME")]
@@ -91,7 +91,8 @@ impl Options {
         let unsupported =
             || invalid(format!("Model checking is not supported for {}", entry.title));
         let checker = entry.model_check.ok_or_else(unsupported)?;
-        self.settings.extend(self.servers.as_deref().map(|size| setting("servers", size)));
+        self.settings
+            .extend(self.servers.as_deref().map(|size| values::new_setting("servers", size)));
         self.workload.iter_mut().for_each(|workload| workload.retain(|command| command != "-"));
         let start = self.from.as_deref().map(source::open).transpose()?;
         let bug = match &start {
@@ -151,15 +152,6 @@ pub(crate) fn find_bug(entry: &'static SystemEntry, name: &str) -> Result<&'stat
     let names = || entry.bugs.iter().map(|bug| bug.name).collect::<Vec<_>>().join(", ");
     let found = entry.bugs.iter().find(|bug| bug.name.eq_ignore_ascii_case(name));
     found.ok_or_else(|| format!("Unknown bug “{name}” (choose from {})", names()))
-}
-
-fn setting(key: &str, value: &str) -> Setting {
-    Setting { key: key.to_owned(), value: value.to_owned() }
-}
-
-fn read_setting(text: &str) -> Result<Setting, String> {
-    let parts = text.split_once('=').map(|(key, value)| setting(stored_key(key), value));
-    parts.ok_or_else(|| "enter KEY=VALUE, such as noop=off".to_owned())
 }
 
 fn read_count(text: &str) -> Result<u8, String> {
@@ -357,6 +349,11 @@ fn write_steps(run: &SavedRun, out: &mut dyn Write) -> io::Result<()> {
 /// Shrinks a run and writes the result.
 pub(crate) fn shrink(name: &OsStr, out: &mut dyn Write) -> Result<(), Failure> {
     let run = source::open(name)?;
+    if run.program.is_some() {
+        let message = "Shrinking is not supported for a run with code. `synod fuzz --node` shrinks \
+                       the failures that it finds";
+        return Err(Failure::Input(message.to_owned()));
+    }
     let checker = catalog::find(&run.system)
         .and_then(|entry| entry.model_check)
         .ok_or_else(|| Failure::Input(format!("Shrinking is not supported for {}", run.system)))?;

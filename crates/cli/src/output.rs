@@ -7,8 +7,8 @@ use std::path::{Path, PathBuf};
 
 use same_file::Handle;
 
-use crate::Failure;
 use crate::source::is_dash;
+use crate::{Failure, backstop};
 
 /// Refuses outputs that would overwrite the input or each other. Each output comes with its option.
 pub(crate) fn check_distinct(
@@ -87,7 +87,27 @@ pub(crate) fn write(path: &OsStr, text: &str) -> Result<(), Failure> {
 
 /// Writes a result for `--json`.
 pub(crate) fn json(value: &serde_json::Value, out: &mut dyn Write) -> io::Result<()> {
-    writeln!(out, "{value:#}")
+    let mut text = String::new();
+    for c in format!("{value:#}").chars() {
+        // JSON allows these control characters in strings, but a terminal interprets them.
+        match c {
+            '\u{7f}'..='\u{9f}' => text.extend(["\\u00", &format!("{:x}", u32::from(c))]),
+            c => text.push(c),
+        }
+    }
+    let _stdout = io::stdout().lock();
+    backstop::settle_json();
+    writeln!(out, "{text}")
+}
+
+/// Writes a report that may quote a user's text, without its control characters.
+pub(crate) fn write_printable(
+    out: &mut dyn Write,
+    write: impl FnOnce(&mut dyn Write) -> io::Result<()>,
+) -> io::Result<()> {
+    let mut text = Vec::new();
+    write(&mut text)?;
+    out.write_all(printable(&String::from_utf8_lossy(&text)).as_bytes())
 }
 
 /// The text without control characters, which a terminal would interpret.

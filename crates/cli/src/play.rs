@@ -8,21 +8,22 @@ use playback::trace::{RunEnd, TraceError, TraceOptions};
 use playback::{OpensAt, Seek, Simulation, StopReason};
 use run_format::SavedRun;
 use run_format::deck::Deck;
-use view_model::{Alert, Frame, Transcript, Warning};
+use view_model::{Alert, Frame, SourceLine, Transcript, Warning};
 
 use crate::batch::Jobs;
 use crate::deck::DeckReport;
 use crate::memory::{MemoryGuard, MemoryLimit};
 use crate::metrics::MetricsFormat;
+use crate::node::report::{Console, source_at};
 use crate::output::{self, create};
-use crate::source::Input;
+use crate::source::{Input, Source};
 use crate::{BUILD, Failure, report, report_json, source, values};
 
 /// The options that `run` and `history` share.
 #[derive(Clone, clap::Args)]
 struct CommonOptions {
-    /// A scenario name, a file or a link
-    run: OsString,
+    #[command(flatten)]
+    source: Source,
     /// Simulated time to run, such as 500ms, 2min or 1h [default: the scenario's `until`, else the shared moment, else 10s]
     #[arg(long = "until", value_name = "TIME", value_parser = values::time)]
     until_us: Option<u64>,
@@ -61,6 +62,8 @@ pub(crate) struct Run {
     /// Print the report as JSON
     #[arg(long)]
     json: bool,
+    #[command(flatten)]
+    console: Console,
 }
 
 const METRICS: &str = "Write metrics over time, with etcd's names: as CSV, or if OUT ends in .prom \
@@ -82,7 +85,8 @@ pub(crate) struct History {
 
 impl From<History> for Run {
     fn from(History { common, out }: History) -> Self {
-        Self { common, seeds: None, trace: None, history: Some(out), metrics: None, json: false }
+        let (seeds, trace, metrics, console) = Default::default();
+        Self { common, seeds, trace, history: Some(out), metrics, json: false, console }
     }
 }
 
@@ -101,6 +105,10 @@ pub(crate) struct RunResult {
     pub(crate) warnings: Vec<Warning>,
     /// The output of the consoles.
     pub(crate) transcript: Transcript,
+    /// Whether the report shows that output, in a run with code.
+    pub(crate) console: Console,
+    /// The line of code behind the first violation.
+    pub(crate) source: Option<SourceLine>,
     /// The run with all overrides applied.
     pub(crate) saved: SavedRun,
     /// With `--seeds`, the number of seeds and the percentiles of the metrics.
@@ -137,8 +145,8 @@ pub(crate) fn run(options: &Run, out: &mut dyn Write) -> Result<u8, Failure> {
         ("--metrics", options.metrics.as_deref()),
         ("--json", options.json.then_some(OsStr::new("-"))),
     ];
-    output::check_distinct(&options.common.run, &outputs)?;
-    let (opened, divergence) = source::open_with_divergence(&options.common.run)?;
+    options.common.source.check_outputs(&outputs)?;
+    let (opened, divergence) = options.common.source.open_with_divergence()?;
     let (saved, second) = match opened {
         Input::Runs(runs) => *runs,
         Input::Deck(deck) => return run_deck(&deck, divergence.as_deref(), options, out),
@@ -167,7 +175,7 @@ fn run_deck(
     options: &Run,
     out: &mut dyn Write,
 ) -> Result<u8, Failure> {
-    let Run { common, seeds, trace, history, metrics, json } = options;
+    let Run { common, seeds, trace, history, metrics, json, .. } = options;
     let has_overrides = common.until_us.or(common.seed).is_some();
     if has_overrides || seeds.is_some() || [trace, history, metrics].iter().any(|it| it.is_some()) {
         let error = "A deck is played as it is written, and has no output files: only --json and --max-memory apply";
@@ -180,7 +188,7 @@ fn run_deck(
         report["diverges"] = divergence.into();
         output::json(&report, out)?;
     } else {
-        deck_report.report(out)?;
+        output::write_printable(out, |out| deck_report.report(out))?;
     }
     Ok(u8::from(0 < deck_report.failed()))
 }
@@ -202,15 +210,16 @@ fn play_one(mut saved: SavedRun, options: &Run) -> Result<RunResult, Failure> {
     // The digest recorded at the saved position reveals whether this version diverges.
     let shared = saved.position.filter(|it| matches!(end, RunEnd::Time(us) if it.at_us <= us));
     let mut stages = shared.map(RunEnd::SavedPosition).into_iter().chain([end]);
-    let guard = MemoryGuard::start();
-    let stopped_at = stages.find_map(|end| play_to(&mut sim, end, &guard));
+    // A user's code can exhaust the memory within one step, so the watchdog must stay on.
+    let guard = saved.program.is_none().then(MemoryGuard::start);
+    let stopped_at = stages.find_map(|end| play_to(&mut sim, end, guard.as_ref()));
     drop(guard);
     // The other seeds would exceed the limit too.
     let seeds = options.seeds.filter(|_| stopped_at.is_none());
     let final_run = sim.save(OpensAt::Playhead);
     let until_us = sim.position().at_us;
     let end = stopped_at.and(final_run.position).map_or(end, RunEnd::SavedPosition);
-    let result = RunResult {
+    let mut result = RunResult {
         title: saved.title.clone(),
         system: entry.title,
         seed: saved.seed,
@@ -218,6 +227,8 @@ fn play_one(mut saved: SavedRun, options: &Run) -> Result<RunResult, Failure> {
         alerts: sim.series().alerts,
         warnings: sim.warnings(),
         transcript: sim.transcript(),
+        console: options.console,
+        source: None,
         spreads: seeds.map(|seeds| (seeds, spreads(&saved, until_us, seeds))),
         link: source::link(&final_run),
         saved: final_run,
@@ -226,6 +237,9 @@ fn play_one(mut saved: SavedRun, options: &Run) -> Result<RunResult, Failure> {
     if let Some((mut out, format)) = metrics {
         format.write(&sim, &mut out)?;
         out.flush()?;
+    }
+    if let Some(violation) = result.frame.violation.as_ref().filter(|_| saved.program.is_some()) {
+        result.source = source_at(&mut sim, Seek::AfterStep(violation.step));
     }
     // The trace and the history replay the run, in the memory that this frees.
     drop(sim);
@@ -268,7 +282,7 @@ fn apply_overrides(saved: &mut SavedRun, options: &CommonOptions) -> RunEnd {
 }
 
 /// Returns the memory limit if the run stops there before its end.
-fn play_to(sim: &mut Simulation, end: RunEnd, guard: &MemoryGuard) -> Option<MemoryLimit> {
+fn play_to(sim: &mut Simulation, end: RunEnd, guard: Option<&MemoryGuard>) -> Option<MemoryLimit> {
     loop {
         let progress = match end {
             RunEnd::Time(us) => sim.advance(us, STEPS),
@@ -276,7 +290,9 @@ fn play_to(sim: &mut Simulation, end: RunEnd, guard: &MemoryGuard) -> Option<Mem
         };
         match progress.stop {
             StopReason::Reached | StopReason::Idle | StopReason::TimedOut => return None,
-            StopReason::StepLimit if let Some(limit) = guard.exceeded() => return Some(limit),
+            StopReason::StepLimit if let Some(limit) = guard.and_then(MemoryGuard::exceeded) => {
+                return Some(limit);
+            }
             StopReason::StepLimit | StopReason::Violation | StopReason::PausePoint => {}
         }
     }

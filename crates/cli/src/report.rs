@@ -3,11 +3,13 @@
 use std::io::{self, Write};
 
 use run_format::duration::show_us;
+use run_format::link::{self, Fit};
 use view_model::{
     ActionStatus, Alert, ConsoleOutput, InvariantState, InvariantStatus, Transcript,
     ViolationReport,
 };
 
+use crate::node::report::write_source;
 use crate::play::RunResult;
 use crate::{output, source};
 
@@ -17,12 +19,17 @@ pub(crate) fn write_all(
     second: Option<&RunResult>,
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    report(result, out)?;
-    second.into_iter().try_for_each(|second| report_second(result, second, out))?;
-    match source::comparison_link(&result.saved, second.map(|it| &it.saved)) {
-        Some(link) => writeln!(out, "\nLink\n  {link}"),
-        None => writeln!(out, "\nThe run is too long for a link."),
-    }
+    output::write_printable(out, |out| {
+        report(result, out)?;
+        second.into_iter().try_for_each(|second| report_second(result, second, out))?;
+        match source::comparison_link(&result.saved, second.map(|it| &it.saved)) {
+            Some(link) => writeln!(out, "\nLink\n  {link}"),
+            None if link::fit(&result.saved) == Fit::CodeTooLong => {
+                writeln!(out, "\n{}.", source::CODE_TOO_LONG)
+            }
+            None => writeln!(out, "\nThe run is too long for a link."),
+        }
+    })
 }
 
 fn report_second(result: &RunResult, second: &RunResult, out: &mut dyn Write) -> io::Result<()> {
@@ -79,7 +86,10 @@ fn report(result: &RunResult, out: &mut dyn Write) -> io::Result<()> {
     }
     report_invariants(result, out)?;
     report_script(result, out)?;
-    report_console(&result.transcript, out)?;
+    match result.saved.program {
+        Some(_) => result.console.write(&result.transcript, out)?,
+        None => report_console(&result.transcript, out)?,
+    }
     report_alerts(&result.alerts, out)?;
     report_metrics(result, out)
 }
@@ -113,6 +123,7 @@ fn report_invariants(result: &RunResult, out: &mut dyn Write) -> io::Result<()> 
         let at = show_us(violation.at_us);
         let ViolationReport { invariant, step, evidence, .. } = violation;
         writeln!(out, "\n{invariant} at {at}, step {step}: {evidence}")?;
+        result.source.iter().try_for_each(|source| write_source(source, &result.saved, out))?;
         if let Some(broken_assumption) = &violation.broken_assumption {
             writeln!(out, "This violation is expected, because an assumption does not hold.")?;
             writeln!(out, "{broken_assumption}")?;

@@ -1,8 +1,9 @@
 //! The report of a run for `--json`.
 
 use serde_json::{Value, json};
-use view_model::{InvariantState, InvariantStatus, ViolationReport};
+use view_model::{InvariantState, InvariantStatus, SourceLine, Transcript, ViolationReport};
 
+use crate::node::report::source_json;
 use crate::play::RunResult;
 use crate::source;
 
@@ -20,9 +21,6 @@ fn run_json(result: &RunResult) -> Value {
         let spread = it.spread;
         json!({ "metric": it.label, "p10": spread.low, "median": spread.median, "p90": spread.high })
     });
-    let console = result.transcript.outputs.iter().map(|(at_us, it)| {
-        json!({ "at_us": at_us, "node": it.node, "command": it.command, "output": it.output })
-    });
     json!({
         "title": result.title,
         "system": result.saved.system,
@@ -34,14 +32,22 @@ fn run_json(result: &RunResult) -> Value {
         "complete": result.stopped_at.is_none(),
         "diverges": frame.divergence,
         "invariants": frame.invariants.iter().map(invariant).collect::<Vec<_>>(),
-        "violation": frame.violation.as_ref().map(violation),
+        "violation": frame.violation.as_ref().map(|it| violation(it, result.source.as_ref())),
         "warnings": result.warnings,
-        "console": console.collect::<Vec<_>>(),
+        "console": console(&result.transcript),
         "console_truncated": result.transcript.is_truncated,
         "alerts": result.alerts,
         "metrics": frame.metrics,
         "spreads": spreads.collect::<Vec<_>>(),
     })
+}
+
+/// What the consoles printed.
+pub(crate) fn console(transcript: &Transcript) -> Value {
+    let outputs = transcript.outputs.iter().map(|(at_us, it)| {
+        json!({ "at_us": at_us, "node": it.node, "command": it.command, "output": it.output })
+    });
+    outputs.collect()
 }
 
 fn invariant(status: &InvariantStatus) -> Value {
@@ -52,12 +58,13 @@ fn invariant(status: &InvariantStatus) -> Value {
     json!({ "name": status.name, "statement": status.statement, "state": state, "assumptions": status.assumptions })
 }
 
-fn violation(report: &ViolationReport) -> Value {
+fn violation(report: &ViolationReport, source: Option<&SourceLine>) -> Value {
     json!({
         "invariant": report.invariant,
         "evidence": report.evidence.as_str(),
         "at_us": report.at_us,
         "step": report.step,
         "broken_assumption": report.broken_assumption,
+        "source": source.map(source_json),
     })
 }

@@ -6,6 +6,7 @@ use std::path::Path;
 
 use page_server::{PageServer, Site};
 
+use crate::node::{self, NodeOptions};
 use crate::{Failure, source};
 
 /// The single-file page; empty unless `build.rs` has embedded it.
@@ -14,6 +15,9 @@ static EMBEDDED: &[u8] = include_bytes!(concat!(env!("OUT_DIR"), "/synod.html"))
 /// Serve the page on localhost
 ///
 /// Prints its URL. Press Ctrl+C to stop.
+///
+/// With --node, the page opens the workbench with that code, and loads it again whenever one of its
+/// files changes.
 #[derive(clap::Args)]
 #[command(
     override_usage = "synod serve [OPTIONS] [RUN]\n       synod serve [OPTIONS] <PAGE> [RUN]"
@@ -29,6 +33,8 @@ pub(crate) struct Options {
     /// The port to listen on [default: the first free port from 8080]
     #[arg(long, value_name = "NUMBER")]
     port: Option<u16>,
+    #[command(flatten)]
+    node: NodeOptions,
 }
 
 impl Options {
@@ -44,7 +50,12 @@ impl Options {
 /// Serves until the program is stopped.
 pub(crate) fn serve(options: &Options, out: &mut dyn Write) -> Result<(), Failure> {
     let (page, run) = options.page_and_run();
-    let link = match run {
+    let feed = options.node.main_file().map(|main| {
+        let run = options.node.run(main, run.map(source::open).transpose()?)?;
+        Ok::<_, Failure>(node::watch::feed(main.to_owned(), run))
+    });
+    let feed = feed.transpose()?;
+    let link = match run.filter(|_| feed.is_none()) {
         None => String::new(),
         Some(run) => match source::open_any(run) {
             Err(_) if Path::new(run).is_dir() => return Err(not_a_page(Path::new(run))),
@@ -59,7 +70,7 @@ pub(crate) fn serve(options: &Options, out: &mut dyn Write) -> Result<(), Failur
     let server = PageServer::listen(options.port).map_err(Failure::Input)?;
     writeln!(out, "Synod is at http://{}/{link} (Ctrl+C stops it).", server.address()?)?;
     out.flush()?;
-    server.serve(&site);
+    server.serve_with(&site, feed.as_ref());
     Ok(())
 }
 
@@ -114,7 +125,8 @@ mod tests {
         let unbuilt = in_checkout(&checkout);
         std::fs::write(dist.join("index.html"), "<!DOCTYPE html>").unwrap();
         let built = in_checkout(&checkout);
-        let page_only = Options { first: Some(dist.clone().into()), second: None, port: None };
+        let (first, node) = (Some(dist.clone().into()), NodeOptions::default());
+        let page_only = Options { first, second: None, port: None, node };
         assert_eq!(page_only.page_and_run(), (Some(dist.as_path()), None));
         std::fs::remove_dir_all(&checkout).unwrap();
         assert!(

@@ -1,6 +1,6 @@
 //! Sources of runs: files, links, standard input, and the built-in scenarios.
 
-use std::ffi::OsStr;
+use std::ffi::{OsStr, OsString};
 use std::fmt::Display;
 use std::fs;
 use std::io::{self, Read, Write};
@@ -9,10 +9,52 @@ use std::path::Path;
 use catalog::decks;
 use catalog::links::Links;
 use run_format::deck::Deck;
+use run_format::link::Fit;
 use run_format::{FileError, SavedRun, file, is_link, link, pair, text};
 use view_model::Warning;
 
+use crate::node::{self, NodeOptions};
 use crate::{Failure, output};
+
+/// The arguments that name a run: a run, a user's code, or a run whose code is replaced.
+#[derive(Clone, clap::Args)]
+pub(crate) struct Source {
+    /// A scenario name, a file or a link. With --node, the run whose code is replaced
+    #[arg(required_unless_present = "node")]
+    run: Option<OsString>,
+    #[command(flatten)]
+    node: NodeOptions,
+}
+
+impl Source {
+    /// Like [`open`].
+    pub(crate) fn open(&self) -> Result<SavedRun, Failure> {
+        let base = self.run.as_deref().map(open).transpose()?;
+        match self.node.main_file() {
+            Some(main) => self.node.run(main, base),
+            None => Ok(base.expect("a run is required without --node")),
+        }
+    }
+
+    /// Like [`open_any`].
+    pub(crate) fn open_any(&self) -> Result<Input, Failure> {
+        self.open_with_divergence().map(|(opened, _)| opened)
+    }
+
+    /// Like [`open_any`], and also returns a message if the digests in a link differ in this version.
+    pub(crate) fn open_with_divergence(&self) -> Result<(Input, Option<String>), Failure> {
+        match (&self.run, self.node.main_file()) {
+            (Some(run), None) => open_with_divergence(run),
+            _ => Ok((Input::Runs(Box::new((self.open()?, None))), None)),
+        }
+    }
+
+    /// Refuses outputs that would overwrite an input or each other.
+    pub(crate) fn check_outputs(&self, outputs: &[(&str, Option<&OsStr>)]) -> Result<(), Failure> {
+        let mut inputs = self.run.clone().into_iter().chain(self.node.inputs());
+        inputs.try_for_each(|input| output::check_distinct(&input, outputs))
+    }
+}
 
 /// Reads a run from a name, a file or a link. The run is opened once, so that all its errors are
 /// reported here. A comparison gives its first run.
@@ -25,6 +67,10 @@ pub(crate) fn open(name: &OsStr) -> Result<SavedRun, Failure> {
         ))),
     }
 }
+
+/// What to do if only the code keeps a run from fitting into a link.
+pub(crate) const CODE_TOO_LONG: &str =
+    "The code is too long for a link. `synod show` writes the run as a file";
 
 /// The content of a file, a link or a built-in name.
 pub(crate) enum Input {
@@ -40,7 +86,14 @@ impl Input {
             Self::Runs(runs) => (comparison_link(&runs.0, runs.1.as_ref()), "run"),
             Self::Deck(deck) => (deck_link(deck), "deck"),
         };
-        link.ok_or_else(|| Failure::Input(format!("The {kind} is too long for a link")))
+        link.ok_or_else(|| match self {
+            Self::Runs(runs) if link::fit(&runs.0) == Fit::CodeTooLong => {
+                Failure::Input(CODE_TOO_LONG.to_owned())
+            }
+            Self::Runs(_) | Self::Deck(_) => {
+                Failure::Input(format!("The {kind} is too long for a link"))
+            }
+        })
     }
 }
 
@@ -54,8 +107,7 @@ pub(crate) fn open_any(name: &OsStr) -> Result<Input, Failure> {
     open_with_divergence(name).map(|(opened, _)| opened)
 }
 
-/// Like [`open_any`], and also returns a message if the digests in a link differ in this version.
-pub(crate) fn open_with_divergence(name: &OsStr) -> Result<(Input, Option<String>), Failure> {
+fn open_with_divergence(name: &OsStr) -> Result<(Input, Option<String>), Failure> {
     let (text, prefix) = load(name)?;
     let opened = parse(&text, &prefix)?;
     let divergence = Links::default().divergence(&text);
@@ -71,6 +123,9 @@ fn parse(text: &str, prefix: &str) -> Result<Input, Failure> {
         let deck = deck.map_err(|error| failure(&error))?;
         warn(prefix, &decks::warnings(&deck));
         return Ok(Input::Deck(deck));
+    }
+    if exercises::is_exercise(text) {
+        return Err(failure(&"This is an exercise. Enter it as --exercise, with --node FILE.js"));
     }
     let text = match catalog::linked_scenario(text) {
         Some(runs) => {
@@ -114,9 +169,8 @@ pub(crate) fn link(saved: &SavedRun) -> Option<String> {
 
 /// The link to a run or a comparison. A comparison may be twice as long.
 pub(crate) fn comparison_link(saved: &SavedRun, second: Option<&SavedRun>) -> Option<String> {
-    let link = format!("#{}", pair::encode_optional(saved, second));
-    let is_short = link.len() <= link::LINK_MAX * (1 + usize::from(second.is_some()));
-    is_short.then(|| link + &Links::default().digest_part(saved, second))
+    let fits = std::iter::once(saved).chain(second).all(|run| link::fit(run) == Fit::Fits);
+    fits.then(|| format!("#{}", Links::default().to_runs(saved, second)))
 }
 
 /// The file of a built-in scenario.
@@ -139,6 +193,7 @@ fn suggestion(name: &str) -> String {
 /// The text of a run, and the prefix for error messages about it.
 fn load(name: &OsStr) -> Result<(String, String), Failure> {
     if is_dash(name) || Path::new(name).is_file() {
+        node::refuse_code(name).map_err(Failure::Input)?;
         let bytes = read_bytes(name, file::FILE_MAX as u64 + 1);
         let bytes = bytes.map_err(|error| unreadable(name, &error))?;
         if file::FILE_MAX < bytes.len() {

@@ -1,5 +1,7 @@
 //! Parsers for the values of options that several commands share.
 
+use run_format::Setting;
+use run_format::alias::stored_key;
 use run_format::check::TIME_US_MAX;
 use run_format::duration::parse_us;
 
@@ -7,6 +9,16 @@ use run_format::duration::parse_us;
 pub(crate) fn time(text: &str) -> Result<u64, String> {
     let us = parse_us(text).map_err(|error| error.to_string())?;
     if us <= TIME_US_MAX { Ok(us) } else { Err("enter a time of at most 24 hours".to_owned()) }
+}
+
+/// A setting, as `KEY=VALUE`.
+pub(crate) fn setting(text: &str) -> Result<Setting, String> {
+    let parts = text.split_once('=').map(|(key, value)| new_setting(stored_key(key), value));
+    parts.ok_or_else(|| "enter KEY=VALUE, such as servers=5".to_owned())
+}
+
+pub(crate) fn new_setting(key: &str, value: &str) -> Setting {
+    Setting { key: key.to_owned(), value: value.to_owned() }
 }
 
 /// A positive whole number.

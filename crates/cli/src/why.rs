@@ -1,6 +1,5 @@
 //! `synod why`: explains an event of a run, as the page's "Why?" does.
 
-use std::ffi::OsString;
 use std::io::{self, Write};
 
 use playback::{CauseKind, CauseTest, Causes, Finding, Necessity, Seek, Simulation, StopReason};
@@ -8,6 +7,7 @@ use sequence_diagram::{Diagram, Explanation, Reason};
 use serde_json::{Value, json};
 use view_model::{Waiting, format_duration};
 
+use crate::source::Source;
 use crate::{Failure, draw, output, play, source, values};
 
 /// Explain a violation, a stall or a change of leader
@@ -18,8 +18,8 @@ use crate::{Failure, draw, output, play, source, values};
 /// The exit status is 1 if an invariant was violated by then.
 #[derive(clap::Args)]
 pub(crate) struct Options {
-    /// A scenario name, a file or a link
-    run: OsString,
+    #[command(flatten)]
+    source: Source,
     /// The moment to explain, such as 583ms [default: the first violation, else the shared moment, else the end of the run]
     #[arg(long = "at", value_name = "TIME", value_parser = values::time)]
     at_us: Option<u64>,
@@ -40,7 +40,7 @@ struct Answer {
 
 /// Prints the explanation, and returns the exit status.
 pub(crate) fn why(options: &Options, out: &mut dyn Write) -> Result<u8, Failure> {
-    let saved = source::open(&options.run)?;
+    let saved = options.source.open()?;
     let mut simulation = catalog::open(&saved).map_err(Failure::Input)?;
     let (target, end_us) = draw::destination(&saved, options.at_us);
     if options.at_us.is_none() {
@@ -54,9 +54,7 @@ pub(crate) fn why(options: &Options, out: &mut dyn Write) -> Result<u8, Failure>
     if options.json {
         output::json(&answer.json(), out)?;
     } else {
-        let mut text = Vec::new();
-        answer.write(&mut text)?;
-        out.write_all(output::printable(&String::from_utf8_lossy(&text)).as_bytes())?;
+        output::write_printable(out, |out| answer.write(out))?;
     }
     Ok(u8::from(has_violation(&mut simulation)))
 }

@@ -22,6 +22,7 @@ mod limits;
 mod manual;
 mod metrics;
 mod model_check;
+mod node;
 mod parser_fuzz;
 mod replay;
 mod serve;

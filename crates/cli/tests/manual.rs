@@ -114,8 +114,9 @@ fn guide_commands_run() {
         let mut stdout = String::new();
         for (language, text) in Page::read(&path).blocks {
             match language.as_str() {
-                "toml" => {
-                    let comment = text.lines().next().and_then(|line| line.strip_prefix("# "));
+                "toml" | "js" => {
+                    let marker = if language == "js" { "// " } else { "# " };
+                    let comment = text.lines().next().and_then(|line| line.strip_prefix(marker));
                     if let Some(file) = comment.filter(|comment| !comment.contains(' ')) {
                         fs::write(folder.join(file), &text).unwrap();
                     }

@@ -1,0 +1,134 @@
+//! A user's own node on the command line: `--node` and the options that say what it is for.
+
+pub(crate) mod check;
+pub(crate) mod exercise;
+mod files;
+pub(crate) mod report;
+mod requires;
+pub(crate) mod watch;
+
+use std::ffi::{OsStr, OsString};
+use std::path::{Path, PathBuf};
+
+use catalog::user_node::{self, Workload};
+use exercises::Step;
+use run_format::{Program, SavedRun, Setting};
+use system_api::Config;
+
+use crate::{Failure, values};
+
+/// The section of the help for the options that concern code.
+pub(crate) const HEADING: &str = "Your node";
+
+/// The code, and its workload or exercise.
+#[derive(Clone, Default, clap::Args)]
+pub(crate) struct NodeOptions {
+    /// The servers run this JavaScript file, which may require other files in its folder
+    #[arg(long, value_name = "FILE.js", help_heading = HEADING)]
+    node: Option<PathBuf>,
+    #[arg(long, value_name = "NAME", requires = "node", value_parser = read_workload, help_heading = HEADING)]
+    #[arg(help = format!("The clients and the invariants: {}", Workload::NAMES.join(", ")))]
+    workload: Option<&'static str>,
+    /// Instead of a workload, an exercise file, or a step that `synod exercises` lists
+    #[arg(long, value_name = "ID|FILE", requires = "node", conflicts_with = "workload", help_heading = HEADING)]
+    exercise: Option<OsString>,
+    /// The id or the number of a step of the exercise
+    #[arg(long, value_name = "STEP", requires = "exercise", help_heading = HEADING)]
+    step: Option<String>,
+    /// A setting, such as servers=5; repeatable
+    #[arg(long = "set", value_name = "KEY=VALUE", requires = "node", conflicts_with = "exercise")]
+    #[arg(value_parser = values::setting, help_heading = HEADING)]
+    settings: Vec<Setting>,
+}
+
+impl NodeOptions {
+    /// The main file, if there is code.
+    pub(crate) fn main_file(&self) -> Option<&Path> {
+        self.node.as_deref()
+    }
+
+    /// The files that these options read, as far as they can be found.
+    pub(crate) fn inputs(&self) -> Vec<OsString> {
+        let Some(main) = self.main_file() else { return Vec::new() };
+        let files = files::read(main).map(|program| program.files).unwrap_or_default();
+        let paths = files.iter().map(|file| main.with_file_name(&file.name).into_os_string());
+        paths.chain(self.exercise.clone()).collect()
+    }
+
+    /// A run of the code in this file: `base` with that code, or else the run of the workload or
+    /// the exercise.
+    pub(crate) fn run(&self, main: &Path, base: Option<SavedRun>) -> Result<SavedRun, Failure> {
+        let program = files::read(main).map_err(Failure::Input)?;
+        let run = match base {
+            Some(base) => self.with_code(base, program)?,
+            None => self.new_run(program)?,
+        };
+        catalog::open(&run).map_err(Failure::Input)?;
+        Ok(run)
+    }
+
+    /// The run lasts long enough for a node that makes no progress to fail.
+    fn new_run(&self, program: Program) -> Result<SavedRun, Failure> {
+        let step = self.step()?;
+        let mut run = step.run_with(&Program { step: step.key.clone(), ..program });
+        let entry = catalog::require_system(&run.system).map_err(Failure::Input)?;
+        let config =
+            Config::read(entry.system, &run).map_err(|it| Failure::Input(it.to_string()))?;
+        run.until_us = run.until_us.max(user_node::recovery_us(&config));
+        Ok(run)
+    }
+
+    /// The digests of the run belong to its old code, so only the time of its position is kept.
+    fn with_code(&self, mut run: SavedRun, program: Program) -> Result<SavedRun, Failure> {
+        if run.system != user_node::NAME {
+            let (system, name) = (&run.system, user_node::NAME);
+            let message = format!("--node needs a run with system = \"{name}\", not \"{system}\"");
+            return Err(Failure::Input(message));
+        }
+        if self.exercise.is_some() {
+            let message = "An exercise has its own run. Enter either a run or --exercise";
+            return Err(Failure::Input(message.to_owned()));
+        }
+        let workload = self.workload.map(|name| values::new_setting("workload", name));
+        for setting in workload.into_iter().chain(self.settings.iter().cloned()) {
+            run.config.retain(|other| other.key != setting.key);
+            run.config.push(setting);
+        }
+        let step = run.program.take().map(|old| old.step).unwrap_or_default();
+        run.program = Some(Program { step, ..program });
+        run.digests.clear();
+        if let (0, Some(position)) = (run.until_us, run.position.take()) {
+            run.until_us = position.at_us;
+        }
+        Ok(run)
+    }
+
+    /// The step of the exercise, or the workload with its default checks.
+    fn step(&self) -> Result<Step, Failure> {
+        let step = match (&self.exercise, self.workload) {
+            (Some(name), _) => exercise::step(name, self.step.as_deref()),
+            (None, Some(workload)) => Step::for_workload(workload, &self.settings),
+            (None, None) => Err(format!(
+                "--node needs --exercise, or --workload with one of {}",
+                Workload::NAMES.join(", ")
+            )),
+        };
+        step.map_err(Failure::Input)
+    }
+}
+
+fn read_workload(text: &str) -> Result<&'static str, String> {
+    let letters = |name: &str| name.replace([' ', '-', '_'], "").to_ascii_lowercase();
+    let found = Workload::NAMES.into_iter().find(|name| letters(name) == letters(text));
+    found.ok_or_else(|| format!("choose from {}", Workload::NAMES.join(", ")))
+}
+
+/// Refuses the name of a JavaScript file where a run or a system belongs.
+pub(crate) fn refuse_code(name: &OsStr) -> Result<(), String> {
+    let extension = Path::new(name).extension().unwrap_or_default();
+    if ["js", "cjs", "mjs"].iter().any(|it| extension.eq_ignore_ascii_case(it)) {
+        let name = name.display();
+        return Err(format!("“{name}” is code. Enter it as --node {name} --workload NAME"));
+    }
+    Ok(())
+}

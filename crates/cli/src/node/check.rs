@@ -1,0 +1,226 @@
+//! `synod fuzz --node`: runs the checks of a workload or an exercise on a user's code.
+
+use std::io::{self, Write};
+use std::ops::Range;
+use std::path::{Path, PathBuf};
+
+use exercises::{CheckReport, CheckRequest, Checker, Crashes, Report, Status, Step, Trial};
+use playback::Seek;
+use rayon::prelude::{IntoParallelIterator, ParallelIterator};
+use run_format::duration::show_us;
+use run_format::{Program, file};
+use serde_json::{Value, json};
+use view_model::{SourceLine, Transcript};
+
+use super::report::{Console, source_at, source_json, write_source};
+use super::{HEADING, files};
+use crate::batch::Jobs;
+use crate::progress::Progress;
+use crate::report::write_columns;
+use crate::{Failure, fuzz, output, report_json, source};
+
+/// Runs for each thread between two progress reports.
+const CHUNK: u32 = 4;
+
+/// The options of `fuzz` that only apply to code.
+#[derive(clap::Args)]
+pub(crate) struct CheckOptions {
+    /// Also crash and restart a program written for Maelstrom, which has no disk
+    #[arg(long, requires = "node", help_heading = HEADING)]
+    crashes: bool,
+    /// Write the run of the first failure as a scenario file
+    #[arg(long, value_name = "OUT.toml", requires = "node", help_heading = HEADING)]
+    save: Option<PathBuf>,
+    #[command(flatten)]
+    console: Console,
+}
+
+/// Runs the checks on the code in this file, and writes the report. Returns true if one failed.
+pub(crate) fn check(
+    main: &Path,
+    options: &fuzz::Options,
+    out: &mut dyn Write,
+) -> Result<bool, Failure> {
+    let save = options.check.save.as_deref().map(Path::as_os_str);
+    if save.is_some_and(source::is_dash) {
+        return Err(Failure::Input("--save needs the name of a file".to_owned()));
+    }
+    let inputs = options.node.inputs();
+    inputs.iter().try_for_each(|input| output::check_distinct(input, &[("--save", save)]))?;
+    let step = options.node.step()?;
+    let program = Program { step: step.key.clone(), ..files::read(main).map_err(Failure::Input)? };
+    let mut request = CheckRequest::new(&step, &program);
+    if let Some(seeds) = &options.seeds {
+        let count = u32::try_from(seeds.end - seeds.start).unwrap_or(u32::MAX);
+        (request.options.first_seed, request.options.seeds) = (seeds.start, Some(count));
+    }
+    if options.check.crashes {
+        request.options.crashes = Crashes::Always;
+    }
+    let report = play(Checker::new(request).map_err(Failure::Input)?, options.jobs);
+    let checks: Vec<Checked<'_>> = report.checks.iter().map(Checked::new).collect();
+    if options.json {
+        output::json(&to_json(main, &step, &report, &checks), out)?;
+    } else {
+        output::write_printable(out, |out| write(main, &step, &checks, &options.check, out))?;
+    }
+    if let Some((path, (_, failure))) = save.zip(report.first_failure()) {
+        output::write(path, &file::write(&failure.run))?;
+    }
+    Ok(!report.has_passed())
+}
+
+fn play(mut checker: Checker, jobs: Jobs) -> Report {
+    let pool = jobs.pool();
+    let runs = CHUNK * u32::try_from(pool.current_num_threads()).unwrap_or(1);
+    let mut progress = Progress::new(Some(checker.report().progress().1.into()));
+    let map = move |indices: Range<u32>, play: &(dyn Fn(u32) -> Trial + Sync)| -> Vec<Trial> {
+        pool.install(|| indices.into_par_iter().map(play).collect())
+    };
+    while checker.advance_with(runs, &map) {
+        let (done, total) = checker.report().progress();
+        progress.set(done.into(), format!("{done} of {total} runs"));
+    }
+    checker.finish()
+}
+
+/// The result of a check, with what a replay of its failure shows.
+struct Checked<'a> {
+    report: &'a CheckReport,
+    source: Option<SourceLine>,
+    transcript: Transcript,
+}
+
+impl<'a> Checked<'a> {
+    fn new(report: &'a CheckReport) -> Self {
+        let Some(failure) = report.status.failure() else {
+            return Self { report, source: None, transcript: Transcript::default() };
+        };
+        let mut simulation = catalog::open(&failure.run).expect("the check has played this run");
+        let source = source_at(&mut simulation, Seek::SavedPosition);
+        // A schedule that was not followed ends at a step that has no part in that.
+        let source = source.filter(|_| failure.invariant.is_some());
+        Self { report, source, transcript: simulation.transcript() }
+    }
+
+    fn verdict(&self) -> &'static str {
+        match self.report.status {
+            Status::Passed => "passed",
+            Status::Skipped(_) => "skipped",
+            Status::Failed(_) => "failed",
+            Status::Waiting | Status::Running | Status::Shrinking(_) => {
+                unreachable!("every check has finished")
+            }
+        }
+    }
+
+    fn row(&self) -> Vec<String> {
+        let CheckReport { title, status, .. } = self.report;
+        let verdict = if status.failure().is_some() { "FAILED" } else { self.verdict() };
+        let summary = match (status, self.report.seeds) {
+            (Status::Skipped(reason), _) => reason.clone(),
+            (Status::Passed, None) => String::new(),
+            _ => self.report.summary(),
+        };
+        vec![format!("  {verdict}"), title.clone(), summary]
+    }
+
+    fn write_failure(&self, out: &mut dyn Write) -> io::Result<()> {
+        let CheckReport { title, hint, status, .. } = self.report;
+        let Some(failure) = status.failure() else { return Ok(()) };
+        let at = show_us(failure.at_us);
+        match &failure.invariant {
+            Some(invariant) => writeln!(out, "\n{title}: {invariant} is violated at {at}")?,
+            None => writeln!(out, "\n{title}")?,
+        }
+        writeln!(out, "  {}", failure.explanation)?;
+        self.source.iter().try_for_each(|source| write_source(source, &failure.run, out))?;
+        if hint.is_empty() { Ok(()) } else { writeln!(out, "  Hint: {hint}") }
+    }
+
+    fn json(&self) -> Value {
+        let CheckReport { title, hint, seeds, passed, status, .. } = self.report;
+        let failure = status.failure().map(|failure| {
+            json!({
+                "invariant": failure.invariant,
+                "evidence": failure.explanation,
+                "source": self.source.as_ref().map(source_json),
+                "hint": Some(hint).filter(|hint| !hint.is_empty()),
+                "seed": failure.seed,
+                "at_us": failure.at_us,
+                "step": failure.steps,
+                "faults": failure.faults,
+                "console": report_json::console(&self.transcript),
+                "link": source::link(&failure.run),
+            })
+        });
+        let reason = if let Status::Skipped(reason) = status { Some(reason) } else { None };
+        json!({
+            "title": title,
+            "status": self.verdict(),
+            "seeds": seeds,
+            "runs_passed": passed,
+            "skipped_because": reason,
+            "failure": failure,
+        })
+    }
+}
+
+fn to_json(main: &Path, step: &Step, report: &Report, checks: &[Checked<'_>]) -> Value {
+    json!({
+        "node": main.to_string_lossy(),
+        "workload": step.workload,
+        "exercise": Some(&step.key).filter(|key| !key.is_empty()),
+        "complete": true,
+        "passed": report.has_passed(),
+        "failed": checks.iter().filter(|it| it.report.status.failure().is_some()).count(),
+        "checks": checks.iter().map(Checked::json).collect::<Vec<_>>(),
+    })
+}
+
+fn write(
+    main: &Path,
+    step: &Step,
+    checks: &[Checked<'_>],
+    options: &CheckOptions,
+    out: &mut dyn Write,
+) -> io::Result<()> {
+    match step.key.as_str() {
+        "" => writeln!(out, "{}, workload {}\n", main.display(), step.workload)?,
+        key => writeln!(out, "{}, exercise {key}\n", main.display())?,
+    }
+    write_columns(&checks.iter().map(Checked::row).collect::<Vec<_>>(), out)?;
+    let failed: Vec<_> =
+        checks.iter().filter_map(|it| Some((it, it.report.status.failure()?))).collect();
+    for (index, (check, failure)) in failed.iter().enumerate() {
+        // A mistake such as a syntax error fails every check alike.
+        if failed[..index].iter().all(|(_, other)| other.explanation != failure.explanation) {
+            check.write_failure(out)?;
+        }
+    }
+    let is_skipped = |it: &Checked<'_>| matches!(it.report.status, Status::Skipped(_));
+    if step.checks.iter().zip(checks).any(|(check, result)| check.is_opt_in && is_skipped(result)) {
+        writeln!(out, "\nAdd --crashes to crash the program all the same.")?;
+    }
+    let passed = checks.iter().filter(|it| it.report.status == Status::Passed).count();
+    let skipped = match checks.len() - passed - failed.len() {
+        0 => String::new(),
+        skipped => format!(", {skipped} skipped"),
+    };
+    let summary = format!("Checks: {passed} passed, {} failed{skipped}.", failed.len());
+    let Some((first, failure)) = failed.first() else { return writeln!(out, "\n{summary}") };
+    options.console.write(&first.transcript, out)?;
+    match (&options.save, source::link(&failure.run)) {
+        (Some(path), _) => {
+            writeln!(out, "\nThe run of the first failure is in {}.", path.display())?;
+        }
+        (None, Some(link)) => writeln!(out, "\nLink to the first failure\n  {link}")?,
+        (None, None) => {
+            writeln!(
+                out,
+                "\nThe first failure is too long for a link. --save writes it as a file."
+            )?;
+        }
+    }
+    writeln!(out, "\n{summary}")
+}

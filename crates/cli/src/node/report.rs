@@ -1,0 +1,88 @@
+//! The parts of a report that only a run with code has: the line behind a violation, and what the
+//! code printed.
+
+use std::io::{self, Write};
+
+use playback::{Seek, Simulation, StopReason};
+use run_format::SavedRun;
+use run_format::duration::show_us;
+use serde_json::{Value, json};
+use view_model::{SourceKind, SourceLine, Transcript};
+
+use crate::play::STEPS;
+
+/// A line of minified code is cut after this many characters.
+const QUOTE_MAX: usize = 160;
+
+/// The line of code behind the step at this position.
+pub(crate) fn source_at(simulation: &mut Simulation, position: Seek) -> Option<SourceLine> {
+    while matches!(
+        simulation.seek(position, STEPS).stop,
+        StopReason::StepLimit | StopReason::Violation | StopReason::PausePoint
+    ) {}
+    simulation.frame(scene::Window::default()).source
+}
+
+/// Writes the place of a line, and quotes it.
+pub(crate) fn write_source(
+    source: &SourceLine,
+    run: &SavedRun,
+    out: &mut dyn Write,
+) -> io::Result<()> {
+    let SourceLine { file, line, kind, label } = source;
+    match kind {
+        SourceKind::Sent => writeln!(out, "  {file}:{line} {label}")?,
+        SourceKind::Failed => writeln!(out, "  {file}:{line}")?,
+    }
+    let file = run.program.iter().flat_map(|it| &it.files).find(|it| it.name == *file);
+    let code = file.and_then(|it| it.text.lines().zip(1..).find(|(_, number)| number == line));
+    let Some((code, _)) = code else { return Ok(()) };
+    let mut code = code.trim().chars();
+    let quote: String = code.by_ref().take(QUOTE_MAX).collect();
+    writeln!(out, "    {quote}{}", if code.next().is_some() { "…" } else { "" })
+}
+
+/// A line for `--json`.
+pub(crate) fn source_json(source: &SourceLine) -> Value {
+    let kind = match source.kind {
+        SourceKind::Sent => "sent",
+        SourceKind::Failed => "failed",
+    };
+    json!({ "file": source.file, "line": source.line, "kind": kind })
+}
+
+/// Whether a report shows what the code printed.
+#[derive(Clone, Copy, Default, clap::Args)]
+pub(crate) struct Console {
+    /// Show what the code printed with console.log
+    #[arg(long, help_heading = super::HEADING)]
+    console: bool,
+}
+
+impl Console {
+    /// Writes the lines that the code printed, or says that there are some.
+    pub(crate) fn write(self, transcript: &Transcript, out: &mut dyn Write) -> io::Result<()> {
+        if transcript.outputs.is_empty() {
+            return Ok(());
+        }
+        if !self.console {
+            return writeln!(out, "\nAdd --console to see what the code printed.");
+        }
+        writeln!(out, "\nConsole")?;
+        for (at_us, printed) in &transcript.outputs {
+            let (at, node) = (show_us(*at_us), &printed.node);
+            printed
+                .output
+                .lines()
+                .try_for_each(|line| writeln!(out, "  {at:>10}  {node}  {line}"))?;
+        }
+        if transcript.is_truncated {
+            let limit = Transcript::OUTPUTS_MAX;
+            writeln!(
+                out,
+                "  These are the first {limit} outputs; `synod run --trace` writes all."
+            )?;
+        }
+        Ok(())
+    }
+}

@@ -1,0 +1,291 @@
+//! A user's own node on the command line: running, checking, grading and serving it.
+
+use std::fs;
+use std::io::{BufRead, BufReader, Read, Write};
+use std::net::TcpStream;
+use std::path::{Path, PathBuf};
+use std::process::{Command, Stdio};
+
+use serde_json::{Value, json};
+
+use crate::common::{Output, synod};
+
+const ECHO: &str =
+    "function onRequest(node, request) {\n  node.reply(request, { echo: request.echo });\n}\n";
+/// Repeats its ids after a restart.
+const IDS: &str = "let count = 0;\nfunction onRequest(node, request) {\n  \
+    node.reply(request, { id: node.id + count++ });\n}\n";
+/// The same for Maelstrom, in two files.
+const MAELSTROM: [(&str, &str); 2] = [
+    (
+        "node.js",
+        "#!/usr/bin/env node\nconst reply = require('./lib/reply');\nlet count = 0;\n\
+         require('readline').createInterface({ input: process.stdin }).on('line', (line) => {\n  \
+         const request = JSON.parse(line);\n  reply(request, { id: request.dest + count++ });\n});\n",
+    ),
+    (
+        "lib/reply.js",
+        "module.exports = ({ src, dest, body }, fields) => console.log(JSON.stringify({ src: dest, \
+         dest: src, body: { type: body.type + '_ok', in_reply_to: body.msg_id, ...fields } }));\n",
+    ),
+];
+
+/// A folder with the files of one test.
+struct Folder(PathBuf);
+
+impl Folder {
+    fn new(test: &str, files: &[(&str, &str)]) -> Self {
+        let folder = Self(Path::new(env!("CARGO_TARGET_TMPDIR")).join("node").join(test));
+        if folder.0.exists() {
+            fs::remove_dir_all(&folder.0).unwrap();
+        }
+        files.iter().for_each(|(name, text)| folder.write(name, text));
+        folder
+    }
+
+    fn write(&self, name: &str, content: impl AsRef<[u8]>) {
+        let path = self.0.join(name);
+        fs::create_dir_all(path.parent().unwrap()).unwrap();
+        fs::write(path, content).unwrap();
+    }
+
+    fn command(&self, line: &str) -> Command {
+        let mut command = Command::new(env!("CARGO_BIN_EXE_synod"));
+        command.args(line.split(' ')).current_dir(&self.0);
+        command
+    }
+
+    /// Runs `synod` in the folder.
+    fn synod(&self, line: &str) -> Output {
+        let output = self.command(line).output().unwrap();
+        let [stdout, stderr] =
+            [output.stdout, output.stderr].map(|it| String::from_utf8(it).unwrap());
+        Output { status: output.status.code().unwrap(), stdout, stderr }
+    }
+}
+
+fn statuses(report: &Value) -> Vec<&str> {
+    report["checks"].as_array().unwrap().iter().map(|it| it["status"].as_str().unwrap()).collect()
+}
+
+#[test]
+fn link_reproduces_run() {
+    let folder = Folder::new("link", &[("node.js", ECHO)]);
+    let report = folder.synod("run --node node.js --workload echo --json").assert_status(0).json();
+    let again = synod(&["run", report["link"].as_str().unwrap(), "--json"], "").json();
+    assert_eq!((&again["digest"], &again["diverges"]), (&report["digest"], &Value::Null));
+}
+
+#[test]
+fn idle_node_fails_every_workload() {
+    let folder = Folder::new("idle", &[("node.js", "// Nothing yet.\n")]);
+    for workload in catalog::user_node::Workload::NAMES {
+        folder.synod(&format!("run --node node.js --workload {workload}")).assert_status(1);
+    }
+}
+
+#[test]
+fn failure_names_node_file_and_line() {
+    let files = [("node.js", "const f = require('./lib');\nf();"), ("lib/index.js", "\nnull.x;")];
+    let folder = Folder::new("failure", &files);
+    for command in ["run", "fuzz"] {
+        let output =
+            folder.synod(&format!("{command} --node node.js --workload echo")).assert_status(1);
+        output.assert_prints(" stopped at lib/index.js:2").assert_prints("    null.x;");
+    }
+    let report = folder.synod("run --node node.js --workload echo --json").json();
+    let source = json!({ "file": "lib/index.js", "line": 2, "kind": "failed" });
+    assert_eq!(report["violation"]["source"], source);
+}
+
+#[test]
+fn checks_do_not_depend_on_threads() {
+    let folder = Folder::new("threads", &[("node.js", IDS)]);
+    let [one, two] = [1, 2].map(|jobs| {
+        let line =
+            format!("fuzz --node node.js --workload unique-ids --seeds 1..5 --json --jobs {jobs}");
+        folder.synod(&line).assert_status(1).json()
+    });
+    assert_eq!(one, two);
+    assert_eq!(statuses(&one), ["passed", "passed", "passed", "failed"]);
+    let failure = &one["checks"][3]["failure"];
+    let replay = synod(&["run", failure["link"].as_str().unwrap(), "--json"], "").assert_status(1);
+    assert_eq!(replay.json()["violation"]["invariant"], failure["invariant"]);
+}
+
+#[test]
+fn crashes_are_opt_in_for_maelstrom() {
+    let folder = Folder::new("maelstrom", &MAELSTROM);
+    let line = "fuzz --node node.js --workload unique-ids --seeds 1..5 --json";
+    assert_eq!(statuses(&folder.synod(line).assert_status(0).json())[3], "skipped");
+    let with_crashes = folder.synod(&format!("{line} --crashes")).assert_status(1);
+    assert_eq!(statuses(&with_crashes.json())[3], "failed");
+}
+
+#[test]
+fn checks_exercise_file() {
+    let exercise = "exercise = 1\ntitle = 'Echo'\n[[step]]\ntitle = 'Reply'\ntask = 'Reply.'\n\
+        workload = 'echo'\nstarter_file = 'starter.js'\n[[step.random]]\nfaults = ['loss']\nseeds = 2\n";
+    let files = [("echo.toml", exercise), ("starter.js", "// Start here.\n"), ("node.js", ECHO)];
+    let folder = Folder::new("exercise", &files);
+    folder.synod("exercises echo.toml").assert_prints("// Reply.\n\n// Start here.\n");
+    folder.synod("fuzz --node starter.js --exercise echo.toml").assert_status(1);
+    let report = folder.synod("fuzz --node node.js --exercise echo.toml --json").assert_status(0);
+    assert_eq!(report.json()["exercise"], "echo/reply");
+    folder.synod("run echo.toml").assert_error("This is an exercise");
+}
+
+#[test]
+fn other_commands_take_code() {
+    let folder = Folder::new("commands", &[("node.js", ECHO)]);
+    let run = folder.synod("show --node node.js --workload echo --set servers=2").stdout;
+    let in_deck = run.replace("\n[[", "\n[[slide.run.").replace("\n[c", "\n[slide.run.c");
+    let in_deck = in_deck.replace("\n[n", "\n[slide.run.n");
+    folder.write("deck.toml", format!("deck = 1\n[[slide]]\n[slide.run]\n{in_deck}"));
+    folder.write("run.toml", run);
+    for (line, text) in [
+        ("why run.toml", "At "),
+        ("draw run.toml", "<svg"),
+        ("draw run.toml --view sequence --format mermaid --to 1s", "echo_ok"),
+        ("run run.toml --trace -", "echo_ok"),
+        ("run run.toml --metrics -", "time"),
+        ("run run.toml --seeds 2", "Median of 2 seeds"),
+        ("run deck.toml", "Failed: 0"),
+        ("link run.toml", "#s=3."),
+    ] {
+        folder.synod(line).assert_status(0).assert_prints(text);
+    }
+    folder.synod("model-check javascript").assert_error("Model checking is not supported");
+    folder.synod("shrink run.toml").assert_error("`synod fuzz --node` shrinks");
+}
+
+#[test]
+fn reads_code_as_editors_save_it() {
+    let folder = Folder::new("encodings", &[("node.js", ECHO)]);
+    let line = "show --node node.js --workload echo";
+    let expected = folder.synod(line).assert_status(0).stdout;
+    let windows = format!("\u{feff}{}", ECHO.replace('\n', "\r\n"));
+    for bytes in [windows.encode_utf16().flat_map(u16::to_le_bytes).collect(), windows.into_bytes()]
+    {
+        folder.write("node.js", bytes);
+        assert_eq!(folder.synod(line).stdout, expected);
+    }
+    folder.write("node.js", format!("\n```js\n{ECHO}```\n"));
+    folder.synod(line).assert_prints(&format!("'''\n\n\n{ECHO}'''"));
+    folder.write("node.js", b"\n// Pr\xfcfung");
+    folder.synod(line).assert_error("node.js: Line 2 is not UTF-8");
+}
+
+#[test]
+fn refuses_files_outside_folder() {
+    let folder = Folder::new("outside", &[("solution.js", ECHO)]);
+    let line = "run --node work/node.js --workload echo";
+    for (path, message) in [
+        ("../solution", "node.js:2: “../solution” is outside the folder"),
+        ("./a/../../solution.js", "is outside the folder"),
+        ("/solution.js", "is an absolute path"),
+    ] {
+        folder.write("work/node.js", format!("\nrequire('{path}');"));
+        folder.synod(line).assert_error(message);
+    }
+    #[cfg(unix)]
+    {
+        std::os::unix::fs::symlink("../solution.js", folder.0.join("work/link.js")).unwrap();
+        folder.write("work/node.js", "require('./link');");
+        for line in [line, "run --node work/link.js --workload echo"] {
+            folder.synod(line).assert_error("link.js is a link to a file outside its folder");
+        }
+    }
+}
+
+#[test]
+fn mistakes_get_messages() {
+    let large = " ".repeat(130 << 10);
+    let folder = Folder::new("mistakes", &[MAELSTROM[0], MAELSTROM[1], ("large.js", &large)]);
+    for (line, message) in [
+        ("run node.js", "Enter it as --node node.js"),
+        ("fuzz node.js", "Enter it as --node node.js"),
+        ("run --node node.js", "--node needs --exercise, or --workload with one of election"),
+        ("run --node node.js --workload raft", "choose from election"),
+        ("run --node none.js --workload echo", "Cannot read none.js"),
+        ("run --node lib --workload echo", "lib is a folder"),
+        ("run --node large.js --workload echo", "large.js has 130 KiB of code; the maximum is 128"),
+        ("run duel --node node.js", "--node needs a run with system = \"javascript\""),
+        ("fuzz --node node.js --exercise raft", "has several steps. Add --step"),
+        ("fuzz --node node.js --exercise none", "is not a file or a built-in exercise"),
+        ("run --node node.js --workload echo --trace lib/reply.js", "would overwrite the input"),
+        ("fuzz --node node.js --workload echo --save node.js", "would overwrite the input"),
+    ] {
+        folder.synod(line).assert_error(message);
+    }
+}
+
+#[test]
+fn output_has_no_terminal_escapes() {
+    let code = "function onStart(node) {\n  console.log('hello \\x1b[2J \\x9b');\n  \
+        node.send('s2', { type: 'a\\x1b[2J\\x9b' });\n}\nfunction onMessage() { throw '\u{1b}[2J\u{9b}'; }";
+    let folder = Folder::new("escapes", &[("node.js", code)]);
+    let run = |command: &str| folder.synod(&format!("{command} --node node.js --workload echo"));
+    assert!(!run("run").stdout.contains("hello"));
+    run("run --console").assert_prints("s1  hello");
+    for command in ["run --console", "run --json", "run --trace -", "fuzz --console", "why", "show"]
+    {
+        let Output { stdout, stderr, .. } = run(command);
+        assert!(!(stdout + &stderr).contains(['\u{1b}', '\u{9b}']), "{command}");
+    }
+}
+
+#[test]
+fn backstops_name_node() {
+    let memory = "const kept = []; for (;;) kept.push(new Uint8Array(1e6).fill(1));";
+    let time = "/(a+)+$/.test('a'.repeat(60) + 'b');";
+    for (code, limit, option) in
+        [(memory, "memory", "--max-memory 100"), (time, "time", "--max-step-time 300ms")]
+    {
+        let code = format!("function onStart(node) {{ if (node.id === 's2') {{ {code} }} }}");
+        let folder = Folder::new(limit, &[("node.js", &code)]);
+        for command in ["run", "fuzz --jobs 1"] {
+            let line = format!("{command} --node node.js --workload echo --json {option}");
+            let output = folder.synod(&line).assert_status(2);
+            let stopped = &output.assert_stderr("the code of s2").json()["stopped"];
+            assert_eq!((&stopped["limit"], &stopped["node"]), (&json!(limit), &json!("s2")));
+        }
+    }
+}
+
+#[test]
+fn serves_current_code() {
+    let page = ("page.html", "<!DOCTYPE html><head></head>");
+    let folder = Folder::new("serve", &[page, MAELSTROM[0], MAELSTROM[1]]);
+    let mut command = folder.command("serve page.html --node node.js --workload echo --port 0");
+    let mut server = command.stdout(Stdio::piped()).stderr(Stdio::null()).spawn().unwrap();
+    let mut line = String::new();
+    BufReader::new(server.stdout.take().unwrap()).read_line(&mut line).unwrap();
+    let host = line.split('/').nth(2).unwrap();
+    let get = |path: &str, header: &str| {
+        let mut stream = TcpStream::connect(host).unwrap();
+        write!(stream, "GET {path} HTTP/1.1\r\nHost: {host}\r\n{header}\r\n").unwrap();
+        let mut reply = String::new();
+        stream.read_to_string(&mut reply).unwrap();
+        reply
+    };
+    let mut replies = vec![get("/", ""), get("/feed.js", ""), get("/feed.json", "")];
+    folder.write("lib/reply.js", "// Changed.");
+    replies.extend([get("/feed.json", ""), get("/feed.json", "Sec-Fetch-Site: cross-site\r\n")]);
+    folder.write("lib/reply.js", "require('../../other');");
+    replies.extend([get("/feed.json", ""), get("/node.js", "")]);
+    server.kill().unwrap();
+    server.wait().unwrap();
+    let expected = [
+        "src=\"/feed.js\"",
+        "page.load(",
+        "in_reply_to",
+        "// Changed.",
+        "403",
+        "is outside",
+        "404",
+    ];
+    for (reply, text) in replies.iter().zip(expected) {
+        assert!(reply.contains(text), "“{text}” is missing in:\n{reply}");
+    }
+}
