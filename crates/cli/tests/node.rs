@@ -146,7 +146,7 @@ fn other_commands_take_code() {
     for (line, text) in [
         ("why run.toml", "At "),
         ("draw run.toml", "<svg"),
-        ("draw run.toml --view sequence --format mermaid --to 1s", "echo_ok"),
+        ("draw run.toml --view sequence --format mermaid --to 1s", "c1->>s"),
         ("run run.toml --trace -", "echo_ok"),
         ("run run.toml --metrics -", "time"),
         ("run run.toml --seeds 2", "Median of 2 seeds"),
@@ -237,7 +237,7 @@ fn output_has_no_terminal_escapes() {
 
 #[test]
 fn backstops_name_node() {
-    let memory = "const kept = []; for (;;) kept.push(new Uint8Array(1e6).fill(1));";
+    let memory = "const kept = []; for (;;) kept.push('x'.repeat(1e6));";
     let time = "/(a+)+$/.test('a'.repeat(60) + 'b');";
     for (code, limit, option) in
         [(memory, "memory", "--max-memory 100"), (time, "time", "--max-step-time 300ms")]
