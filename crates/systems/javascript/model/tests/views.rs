@@ -125,7 +125,7 @@ fn odd_values_stay_short_printable_text() {
         return { [odd]: it, role: it, term: it, leader: it, log: it, commitIndex: it, decided: it };
     }";
     let mut sim = open(&bare(code, &[]));
-    while sim.position().at_us < 40_000 {
+    for _ in 0..60 {
         sim.seek(Seek::Step, u32::MAX);
         let scene = frame(&mut sim).scene;
         let layout = render::layout::arrange(&scene, 900.0, 600.0);
@@ -145,7 +145,7 @@ fn odd_values_stay_short_printable_text() {
             );
         }
     }
-    assert!(sentences(&mut sim).iter().all(|it| !it.starts_with("s1 stops")));
+    assert_eq!(sentences(&mut sim).iter().find(|it| it.starts_with("s1 stops")), None);
 }
 
 #[test]
