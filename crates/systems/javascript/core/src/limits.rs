@@ -26,6 +26,9 @@ pub const HISTORY_BYTES: u64 = 64_000_000;
 
 const SECOND_US: u64 = 1_000_000;
 
+/// Steps that follow each other within this time work off one backlog.
+const BACKLOG_GAP_US: u64 = 100;
+
 /// The failure of code that has reached a limit.
 pub(crate) fn exceeded(message: String, location: Option<&Location>) -> Rc<Failure> {
     Rc::new(Failure { kind: FailureKind::Limit, message, location: location.cloned() })
@@ -59,9 +62,10 @@ impl Allowance {
     /// all the messages that have waited for it.
     pub(crate) fn refill(&mut self, now: Micros) {
         let elapsed_us = self.updated.replace(now).map_or(0, |then| now.0.saturating_sub(then.0));
-        if 0 < elapsed_us {
-            self.credit = self.credit.min(Self::FULL) + elapsed_us * MESSAGES_PER_SECOND;
+        if BACKLOG_GAP_US < elapsed_us {
+            self.credit = self.credit.min(Self::FULL);
         }
+        self.credit += elapsed_us * MESSAGES_PER_SECOND;
     }
 
     /// Counts a message that is about to be sent.

@@ -42,8 +42,8 @@ pub(crate) fn kind_list(kinds: Vec<&'static str>) -> &'static [&'static str] {
 }
 
 fn intern(names: &Names, text: &str) -> Option<&'static str> {
-    let is_word = text.chars().all(|it| it.is_alphanumeric() || "_-.:/".contains(it));
-    if !is_word || text.is_empty() || LENGTH_MAX < text.chars().count() {
+    let is_word = text.chars().all(|it| it.is_ascii_alphanumeric() || "_-.:/".contains(it));
+    if !is_word || text.is_empty() || LENGTH_MAX < text.len() {
         return None;
     }
     let mut names = names.lock().unwrap_or_else(PoisonError::into_inner);

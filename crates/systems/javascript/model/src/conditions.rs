@@ -1,6 +1,7 @@
 //! The conditions that a script can wait for: comparisons of reported values, joined by `and`.
 //!
 //! `s1 term >= 2`, `any role = candidate`, `all log = 3`, `s1 leads`, `s2 decided`, `c1 ok 2`.
+//! Letter case does not matter, because a file or a link does not keep it.
 
 use std::cmp::Ordering;
 use std::rc::Rc;
@@ -93,7 +94,8 @@ impl Test {
 
     /// A list compares by its length. Values that are not both numbers are only equal or unequal.
     fn passes(&self, report: &Report) -> bool {
-        let value = match (report.role(), report.get(&self.key)) {
+        let found = report.iter().find(|(key, _)| key.eq_ignore_ascii_case(&self.key));
+        let value = match (report.role(), found.map(|(_, value)| value)) {
             (Some(role), _) if self.key == "role" => role.to_string(),
             (_, Some(Value::List(items))) => items.len().to_string(),
             (_, Some(Value::One(json))) => json.as_text().unwrap_or_else(|| json.to_string()),
@@ -102,7 +104,7 @@ impl Test {
         if let (Ok(value), Ok(operand)) = (value.parse::<i64>(), self.operand.parse::<i64>()) {
             return self.accepted.contains(&value.cmp(&operand));
         }
-        let wanted: &[Ordering] = match value == self.operand {
+        let wanted: &[Ordering] = match value.to_lowercase() == self.operand.to_lowercase() {
             true => &[Ordering::Equal],
             false => &[Ordering::Less, Ordering::Greater],
         };

@@ -24,10 +24,11 @@ const CLIENT_TYPES: [&str; 10] = [
 /// Whether a run may have messages of this kind. The code may compute a type, so it is enough that
 /// the word occurs in it. That still catches a misspelling.
 pub(crate) fn is_possible_kind(config: &Config, kind: &str) -> bool {
-    let stem = kind.strip_suffix("_ok").unwrap_or(kind);
+    let kind = kind.to_ascii_lowercase();
+    let stem = kind.strip_suffix("_ok").unwrap_or(&kind);
     kind == Message::OTHER
         || CLIENT_TYPES.contains(&stem)
-        || config.source.files().iter().any(|(_, text)| text.contains(stem))
+        || config.source.files().iter().any(|(_, text)| text.to_ascii_lowercase().contains(stem))
 }
 
 /// The `type` of a message, for people.
