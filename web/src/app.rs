@@ -15,6 +15,7 @@
 //! | [`deck::OpenDeck`] | the current slide |
 //! | [`view_state::ViewState`] | the lecture view, the drawer, the explanation |
 //! | [`Workspace`] | a session, a deck and a view: what a link describes |
+//! | [`Workbench`](crate::workbench::Workbench) | the code of a run, its exercise and its checks |
 //! | [`Dialogs`] | the open dialog, and the state of each dialog |
 //!
 //! A frame in which no event happens skips the virtual DOM and calls only [`paint`].
@@ -69,7 +70,8 @@ use pointer::Pointer;
 use preferences::Preferences;
 use presenter::Presenter;
 pub(crate) use run::{InputKind, LoadError, System, format_setting};
-pub(crate) use session::Session;
+use run_format::SourceFile;
+pub(crate) use session::{CodeError, OnFailure, Session};
 use view::Callbacks;
 pub(crate) use workspace::Workspace;
 use yew::{Component, Context, Html};
@@ -82,6 +84,7 @@ use crate::ports::frames::AnimationFrame;
 use crate::ports::storage::StorageArea;
 use crate::ports::{document, media, memory_used_mb, shell};
 use crate::stage::{PointerInput, Slot};
+use crate::workbench::{self, WorkbenchIntent};
 
 /// An input of the page.
 pub(crate) enum Msg {
@@ -117,6 +120,20 @@ pub(crate) enum Msg {
     SpeakerTick,
     /// The download that a message waits for has succeeded (true), or failed or was cancelled.
     PartsLoaded(bool),
+}
+
+impl Msg {
+    /// The message for files that the user chose or dropped. Only the workbench takes several.
+    fn of_files(files: Result<Vec<SourceFile>, String>) -> Self {
+        let is_for_workbench =
+            |file: &SourceFile| workbench::is_code(file) || workbench::is_exercise(file);
+        match files {
+            Ok(files) if files.iter().any(is_for_workbench) => {
+                Self::Intent(WorkbenchIntent::OpenFiles(files).into())
+            }
+            _ => Self::FileRead(files.map(|mut files| files.swap_remove(0).text)),
+        }
+    }
 }
 
 /// The page.
@@ -231,7 +248,10 @@ impl App {
             }
             Msg::Resized(region, size) => return browser.resize(region, size, workspace, fx),
             Msg::Navigated => return history.navigate(workspace, fx),
-            Msg::StorageChanged => return dialogs.reload_drafts(fx),
+            Msg::StorageChanged => {
+                workspace.workbench.iter_mut().for_each(|it| it.reload_storage());
+                return dialogs.reload_drafts(fx) || workspace.program().is_some();
+            }
             Msg::WriteAddress => {
                 history.write_address(workspace);
                 return false;
@@ -310,6 +330,7 @@ fn is_job_running(kind: JobKind, workspace: &Workspace, dialogs: &Dialogs) -> bo
     match kind {
         JobKind::ModelCheck => dialogs.model_check.is_running(),
         JobKind::Experiment => dialogs.experiment.is_running(),
+        JobKind::Checks => workspace.workbench.as_ref().is_some_and(|it| it.is_checking()),
         JobKind::Seeds => {
             workspace.session.runs.comparison.iter().any(comparison::Comparison::is_running_seeds)
         }

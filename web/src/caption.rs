@@ -11,7 +11,7 @@ pub(crate) use navigation::{Navigation, open_task, question};
 pub(crate) use question::{Choices, Verdict, VerdictKind, has_long_answer, has_long_choices};
 use run_format::Arrangement;
 use scene::Scene;
-use view_model::{Frame, Narration, ViolationReport};
+use view_model::{Frame, Narration, SourceKind, ViolationReport};
 pub(crate) use what_if::suspension_badge;
 use yew::{AttrValue, Callback, Html, Properties, classes, function_component, html};
 
@@ -217,6 +217,7 @@ fn violation(violation: &Violation, intent: &Callback<Intent>) -> Html {
     let evidence = spotlight::sentence(&report.evidence, &violation.frame.scene);
     let jump = violation.intent.reform(move |_| Intent::AfterStep(step));
     let why = violation.intent.reform(move |_| Intent::Explain(step));
+    let sent = violation.frame.source.as_ref().filter(|it| *is_now && it.kind == SourceKind::Sent);
     let close = intent.reform(|_| Intent::CloseViolation);
     let run = run.as_ref().map(|name| format!(" in {name}")).unwrap_or_default();
     html! {
@@ -226,6 +227,7 @@ fn violation(violation: &Violation, intent: &Callback<Intent>) -> Html {
                 <span class="evidence">{ evidence } if !report.evidence.ends_with('.') { { "." } }</span>
                 if let Some(assumption) = &report.broken_assumption { { " " }<span class="broken-assumption">{ assumption }</span> }
                 { " " }<button type="button" id="why-violation" class="why-link" onclick={why}>{ "Why?" }</button>
+                if let Some(source) = sent { { " " }<span class="sent-from" title={source.file.clone()}>{ format!("Sent from line {}", source.line) }</span> }
             </p>
             <div class="violation-buttons">
                 <button type="button" id="close-violation" class="button quiet small" aria-label="Close the report" title="Close the report" onclick={close}>{ "✕" }</button>

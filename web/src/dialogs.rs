@@ -48,12 +48,20 @@ use self::playback_options::PlaybackOptions;
 pub(crate) use self::settings::Settings;
 pub(crate) use self::share::CopyResult;
 use self::share::{Share, ShareState};
+pub(crate) use self::versions::{Version, version_list};
 use crate::app::export::{self, Image};
 use crate::app::{Effect, Effects, Session, Workspace};
 use crate::intent::{Intent, SingleKeys};
 use crate::ports::storage::StorageArea;
 use crate::stage::Slot;
 use crate::widgets::ByAddress;
+
+const NO_BUGS: &str = "Only the built-in systems have bugs to inject. This run executes the code in \
+    the editor, so break a rule there. Learn also has exercises with a bug to find.";
+const NO_MODEL_CHECK: &str = "A model check has to compare the states of nodes, and cannot see all \
+    the state of JavaScript code. “Run checks” tests that code with faults and many seeds instead.";
+const NO_EXPERIMENTS: &str = "Experiments measure the built-in systems. To measure your own code, \
+    compare it with another setting, and repeat that with many seeds in the Metrics tab.";
 
 /// A dialog, with the state that lasts only while it is open.
 #[derive(PartialEq)]
@@ -152,6 +160,11 @@ impl Dialogs {
         self.cards.get_or_init(|| ByAddress::new(Card::all())).clone()
     }
 
+    pub(crate) fn open_gallery(&mut self, workspace: &mut Workspace) {
+        workspace.with_workbench(|workbench, _| workbench.reload_storage());
+        self.open = Some(Dialog::Gallery { query: String::new() });
+    }
+
     /// Opens a scenario by its index in the gallery.
     pub(crate) fn open_scenario(&self, index: usize, workspace: &mut Workspace, fx: &mut Effects) {
         if let Some(Card { scenario, .. }) = self.cards().get(index) {
@@ -223,7 +236,17 @@ impl Dialogs {
         let DialogContext { workspace, notice, single_keys, intent } = context;
         let (run, data) = (&workspace.pane().run, &workspace.pane().data);
         let (system, injected) = (run.system, data.frame.bug);
+        let has_code = workspace.program().is_some();
         let (title, class, body): (&str, _, Html) = match self.open.as_ref()? {
+            Dialog::Bugs if has_code => {
+                ("Inject a bug", "", html! { <p class="about">{ NO_BUGS }</p> })
+            }
+            Dialog::ModelCheck if has_code => {
+                ("Model check", "", html! { <p class="about">{ NO_MODEL_CHECK }</p> })
+            }
+            Dialog::Experiments if has_code => {
+                ("Experiments", "", html! { <p class="about">{ NO_EXPERIMENTS }</p> })
+            }
             Dialog::Bugs => {
                 let (bugs, system, cards) = (system.bugs, system.title, self.cards());
                 let body = html! { <Bugs {bugs} {injected} {system} {cards} {intent} /> };
@@ -238,7 +261,10 @@ impl Dialogs {
             Dialog::Experiments => ("Experiments", "wide", self.experiment.view(system, intent)),
             Dialog::Gallery { query } => {
                 let (cards, system, query) = (self.cards(), system.title, query.clone());
-                let body = html! { <Gallery {cards} {system} {query} {notice} {intent} /> };
+                let exercises =
+                    workspace.workbench.as_ref().and_then(|it| it.exercises(&query, &intent));
+                let body =
+                    html! { <Gallery {cards} {exercises} {system} {query} {notice} {intent} /> };
                 ("Lessons and scenarios", "wide", body)
             }
             Dialog::Glossary { query } => {

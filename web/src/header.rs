@@ -84,9 +84,10 @@ fn systems(current: &str, intent: &Callback<Intent>) -> Html {
     let option = |system: &Listing| {
         html! { <option value={system.name} selected={system.name == current}>{ system.title }</option> }
     };
+    let unlisted = Some(&catalog::user_node::LISTING).filter(|it| it.name == current);
     html! {
         <select class="crumb-lab" id={SYSTEM_FIELD} aria-label="System" title={action_info(Action::System).title()} {onchange}>
-            { for LISTINGS.iter().map(option) }
+            { for LISTINGS.iter().chain(unlisted).map(option) }
         </select>
     }
 }

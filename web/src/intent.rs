@@ -17,6 +17,7 @@ use view_model::{Bug, Selection};
 
 use crate::ports::keyboard::{Focus, KeyPress};
 use crate::stage::Slot;
+use crate::workbench::WorkbenchIntent;
 
 /// A user input.
 #[derive(Clone, Debug, PartialEq)]
@@ -90,6 +91,7 @@ pub(crate) enum Intent {
     Deck(DeckIntent),
     /// Allows the code of the held runs, and starts them.
     RunCode,
+    Workbench(WorkbenchIntent),
     /// Dismisses the notice.
     Dismiss,
     /// Closes the report of a violation.

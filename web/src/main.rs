@@ -29,6 +29,7 @@ mod spotlight;
 mod stage;
 mod timeline;
 mod widgets;
+mod workbench;
 
 fn main() {
     ports::engine::install();

@@ -10,7 +10,7 @@ use crate::ports::storage::Store;
 
 /// One tab's handle on a draft.
 pub(crate) struct SharedDraft {
-    key: &'static str,
+    key: String,
     /// The text that this tab last read or wrote.
     base: String,
 }
@@ -27,13 +27,13 @@ pub(crate) enum SaveResult {
 
 impl SharedDraft {
     /// A handle that has read this text.
-    pub(crate) const fn new(key: &'static str, base: String) -> Self {
-        Self { key, base }
+    pub(crate) fn new(key: &str, base: String) -> Self {
+        Self { key: key.to_owned(), base }
     }
 
     /// The current version, if it differs from what this tab last read.
     pub(crate) fn load(&mut self, store: &impl Store) -> Option<String> {
-        self.base = store.read(self.key).filter(|text| *text != self.base)?;
+        self.base = store.read(&self.key).filter(|text| *text != self.base)?;
         Some(self.base.clone())
     }
 
@@ -63,15 +63,15 @@ impl SharedDraft {
 
     /// Makes sure that the storage has this text, as the current version or another one.
     pub(crate) fn preserve(&self, store: &impl Store, text: &str) -> bool {
-        store.read(self.key).is_some_and(|current| current == text)
+        store.read(&self.key).is_some_and(|current| current == text)
             || self.store_version(store, text)
     }
 
     /// Deletes every version with this text.
     pub(crate) fn discard(&self, store: &impl Store, text: &str) {
         self.remove_version(store, text);
-        if store.read(self.key).is_some_and(|current| current == text) {
-            store.remove(self.key);
+        if store.read(&self.key).is_some_and(|current| current == text) {
+            store.remove(&self.key);
         }
     }
 
@@ -83,7 +83,7 @@ impl SharedDraft {
 
     /// The stored versions that differ from what this tab last read.
     pub(crate) fn other_versions(&self, store: &impl Store) -> Vec<String> {
-        let keys = std::iter::once(self.key.to_owned()).chain(self.version_keys(store));
+        let keys = std::iter::once(self.key.clone()).chain(self.version_keys(store));
         let mut versions = Vec::new();
         for text in keys.filter_map(|key| store.read(&key)) {
             if !text.is_empty() && text != self.base && !versions.contains(&text) {
@@ -95,10 +95,10 @@ impl SharedDraft {
 
     fn overwrite(&mut self, store: &impl Store, text: &str) -> SaveResult {
         let is_conflicting = |it: &String| !it.is_empty() && *it != self.base && it != text;
-        let conflicting = store.read(self.key).filter(is_conflicting);
+        let conflicting = store.read(&self.key).filter(is_conflicting);
         let is_kept =
             conflicting.as_ref().is_none_or(|conflicting| self.store_version(store, conflicting));
-        if !is_kept || !store.write(self.key, text) {
+        if !is_kept || !store.write(&self.key, text) {
             return SaveResult::Failed;
         }
         text.clone_into(&mut self.base);

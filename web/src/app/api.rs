@@ -88,6 +88,7 @@ impl App {
         let session = &mut workspace.session;
         match request {
             Request::Open(text) => open(workspace, &text, reply, fx),
+            Request::Load(text) => resolve(&reply, workspace.load_code(&text, fx)),
             Request::Settled => resolve(&reply, Ok(())),
             Request::Play => {
                 session.play();

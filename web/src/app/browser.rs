@@ -64,6 +64,7 @@ pub(crate) struct Browser {
     jobs: Vec<(JobKind, Job)>,
     notice_timer: Option<Delayed>,
     long_press_timer: Option<Delayed>,
+    intent_timer: Option<Delayed>,
     file_reader: Option<FileRead>,
     png_export: Option<PngExport>,
     _subscriptions: (Vec<Listener>, Api),
@@ -83,6 +84,7 @@ impl Browser {
             jobs: Vec::new(),
             notice_timer: None,
             long_press_timer: None,
+            intent_timer: None,
             file_reader: None,
             png_export: None,
             _subscriptions: (listeners(link), api::install(link)),
@@ -122,6 +124,10 @@ impl Browser {
                 self.png_export = PngExport::start(name.clone(), &svg);
                 *notice = Some(download_notice(self.png_export.is_some().then_some(&name)));
             }
+            Effect::SendLater(ms, intent) => {
+                let elapsed = self.link.callback(move |()| Msg::Intent(intent.clone()));
+                self.intent_timer = Some(Delayed::after(ms, elapsed));
+            }
             Effect::StartJob(kind, request) => {
                 self.retain_jobs(|other| other != kind);
                 match Job::start(&request, self.link.callback(move |it| Msg::Job(kind, it))) {
@@ -140,7 +146,7 @@ impl Browser {
     }
 
     pub(super) fn read_chosen_file(&mut self) {
-        self.file_reader = FileRead::start(FILE_FIELD, self.link.callback(Msg::FileRead));
+        self.file_reader = FileRead::start(FILE_FIELD, &self.link.callback(Msg::of_files));
     }
 
     pub(super) fn toggle_full_screen(&self) {
@@ -227,7 +233,7 @@ fn listeners(link: &Scope<App>) -> Vec<Listener> {
     listeners.extend(address::on_navigation(&link.callback(|()| Msg::Navigated)));
     listeners.push(storage::on_change(link.callback(|()| Msg::StorageChanged)));
     listeners.extend(document::on_print(&link.callback(Msg::Printing)));
-    listeners.extend(FileRead::on_drop(link.callback(Msg::FileRead)));
+    listeners.extend(FileRead::on_drop(link.callback(Msg::of_files)));
     listeners.push(keyboard::listen(keys::handler(link)));
     listeners.push(keyboard::blur_after_click());
     listeners.push(keyboard::blur_after_select());
@@ -264,6 +270,7 @@ pub(super) fn environment() -> Environment {
         is_embedded: address::is_embedded(),
         is_narrow: media::is_narrow,
         legacy_deck: super::history::legacy_deck,
+        create_workbench: crate::workbench::create,
     }
 }
 

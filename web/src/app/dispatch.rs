@@ -94,6 +94,7 @@ impl App {
             Intent::SetQuery(query) => dialogs.set_query(query),
             Intent::Deck(intent) => self.route_deck(intent, fx),
             Intent::RunCode => workspace.run_code(fx),
+            Intent::Workbench(intent) => _ = workspace.update_workbench(intent, fx),
             Intent::Dismiss => self.notice = None,
             Intent::CloseViolation => session.runs.dismiss_violations(),
         }
@@ -170,7 +171,7 @@ impl App {
             Action::Compare => dialogs.open = Some(Dialog::Compare),
             Action::Help => dialogs.open = Some(Dialog::Help),
             Action::Glossary => dialogs.open = Some(Dialog::glossary("")),
-            Action::Gallery => dialogs.open = Some(Dialog::Gallery { query: String::new() }),
+            Action::Gallery => dialogs.open_gallery(workspace),
             Action::Bugs => dialogs.open = Some(Dialog::Bugs),
             Action::Overview if workspace.deck.is_some() => dialogs.open = Some(Dialog::Overview),
             Action::Overview | Action::DeckEditor => dialogs.open_deck_editor(fx),
@@ -290,6 +291,10 @@ impl App {
             (JobKind::Experiment, _) if is_running => self.dialogs.experiment.update(progress),
             (JobKind::Seeds, Some(comparison)) if is_running => {
                 comparison.update_seeds(progress, fx);
+            }
+            (JobKind::Checks, _) if is_running => {
+                let workspace = &mut self.workspace;
+                workspace.with_workbench(|it, workspace| it.update_checks(progress, workspace, fx));
             }
             _ => {}
         }

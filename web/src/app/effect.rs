@@ -5,6 +5,7 @@ use scene::Point;
 use yew::AttrValue;
 
 use super::Notice;
+use crate::intent::Intent;
 use crate::ports::api::Reply;
 use crate::stage::Slot;
 
@@ -43,6 +44,8 @@ pub(crate) enum Effect {
         name: String,
         svg: String,
     },
+    /// Sends an intent after this many milliseconds, instead of any that is still waiting.
+    SendLater(u32, Intent),
     /// Starts a worker, and terminates an earlier one of the same kind.
     StartJob(JobKind, job::Request),
 }
@@ -53,6 +56,7 @@ pub(crate) enum JobKind {
     ModelCheck,
     Experiment,
     Seeds,
+    Checks,
 }
 
 /// Derived data. It is recomputed once per message, however many reducers invalidate it.

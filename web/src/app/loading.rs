@@ -6,7 +6,7 @@
 //! Invariant: the systems of the open runs and of the open deck have loaded. Only a message that
 //! leads to other runs has to wait, and [`needed_systems`] lists those.
 
-use catalog::{LISTINGS, Listing, systems_of_deck, systems_of_text, user_node};
+use catalog::{LISTINGS, Listing, systems_of_deck, user_node};
 use yew::html::Scope;
 
 use super::deck::enclosing_deck;
@@ -14,6 +14,7 @@ use super::{App, Msg, Workspace, api, history};
 use crate::intent::{Action, ComparisonIntent, Intent, Variation};
 use crate::ports::api::Request;
 use crate::ports::parts::{self, Download, Requester};
+use crate::workbench::WorkbenchIntent;
 
 type Systems = Vec<&'static Listing>;
 
@@ -109,13 +110,16 @@ fn missing_systems(needed: impl FnOnce() -> Systems) -> Vec<Download> {
 /// Whether an intent may allow code to run.
 const fn needs_engine(intent: &Intent) -> bool {
     matches!(intent, Intent::RunCode)
+        || matches!(intent, Intent::Workbench(it) if it.needs_engine())
 }
 
 /// The systems that handling a message may open.
 fn needed_systems(msg: &Msg, workspace: &Workspace) -> Systems {
     if let Msg::Intent(intent) | Msg::PaneIntent(_, intent) = msg {
         systems_of_intent(intent, workspace)
-    } else if let Msg::ApiCall(Request::Open(text), _) | Msg::FileRead(Ok(text)) = msg {
+    } else if let Msg::ApiCall(Request::Open(text) | Request::Load(text), _)
+    | Msg::FileRead(Ok(text)) = msg
+    {
         systems_of_text(text)
     } else if matches!(msg, Msg::Navigated) {
         systems_of_texts(&history::navigation_texts())
@@ -131,6 +135,8 @@ fn systems_of_intent(intent: &Intent, workspace: &Workspace) -> Systems {
         catalog::listing(name).into_iter().collect()
     } else if let Intent::Open(text) = intent {
         systems_of_text(text)
+    } else if matches!(intent, Intent::Workbench(_)) {
+        vec![&user_node::LISTING]
     } else if let Intent::Do(action) = intent {
         systems_of_action(*action, workspace)
     } else {
@@ -146,7 +152,7 @@ fn systems_of_action(action: Action, workspace: &Workspace) -> Systems {
         Gallery | Bugs | Experiments | Editor | DeckEditor | AddToDeck | EditOpenDeck
     ) || action == Action::Overview && workspace.deck.is_none()
     {
-        LISTINGS.iter().collect()
+        LISTINGS.iter().chain([&user_node::LISTING]).collect()
     } else if workspace.view.is_lecture
         && workspace.deck.is_none()
         && let Some((deck, _)) = enclosing_deck(action, &workspace.session)
@@ -154,6 +160,13 @@ fn systems_of_action(action: Action, workspace: &Workspace) -> Systems {
         systems_of_deck(&deck)
     } else {
         Vec::new()
+    }
+}
+
+fn systems_of_text(text: &str) -> Systems {
+    match WorkbenchIntent::of_text(text) {
+        Some(_) => vec![&user_node::LISTING],
+        None => catalog::systems_of_text(text),
     }
 }
 

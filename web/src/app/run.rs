@@ -1,12 +1,13 @@
 //! A simulation with its origin, and the parsing of links and files.
 
 use catalog::ReadError;
-use playback::Simulation;
-use run_format::{ClockMode, SavedRun, is_link, link, normalize};
+use playback::{OpensAt, Simulation};
+use run_format::{ClockMode, Program, SavedRun, is_link, link, normalize};
 use system_api::SystemEntry;
 use view_model::{SettingForm, SettingKind, Warning};
 
 use super::link_options::LinkOptions;
+use super::session::with_program;
 use crate::widgets::ByAddress;
 
 const TOO_LARGE: &str =
@@ -21,6 +22,8 @@ pub(crate) struct Run {
     pub(crate) system: System,
     /// The run as it was opened, without later interventions.
     pub(crate) saved: ByAddress<SavedRun>,
+    /// The code in the editor, while it differs from the code that is simulated.
+    pub(crate) edited: Option<Program>,
     pub(crate) origin: Origin,
     /// The settings that differ from the defaults.
     pub(crate) changed_settings: ByAddress<Vec<SettingForm>>,
@@ -67,15 +70,21 @@ impl Run {
             warnings: simulation.warnings(),
             changed_settings: ByAddress::new(changed),
             saved: ByAddress::new(saved),
+            edited: None,
             simulation,
             system,
             origin,
         })
     }
 
+    /// The run in its saved form, with the latest code.
+    pub(crate) fn save(&self, opens_at: OpensAt) -> SavedRun {
+        self.edited.iter().fold(self.simulation.save(opens_at), with_program)
+    }
+
     /// The same script from the start, without the user's interventions.
     pub(crate) fn without_interventions(&self) -> SavedRun {
-        let saved = SavedRun::clone(&self.saved);
+        let saved = self.edited.iter().fold(SavedRun::clone(&self.saved), with_program);
         SavedRun {
             interventions: Vec::new(),
             suspension: None,
@@ -118,7 +127,7 @@ pub(crate) fn format_setting(form: &SettingForm) -> String {
 }
 
 /// Parses a link, a fragment or the text of a file.
-pub(super) fn parse(text: &str) -> Result<(SavedRun, Origin), LoadError> {
+pub(crate) fn parse(text: &str) -> Result<(SavedRun, Origin), LoadError> {
     if text.contains('\n') && !is_link(text) {
         return parse_file(text)
             .map(|saved| (saved, Origin::File))

@@ -6,6 +6,7 @@ mod intervene;
 mod partition;
 mod pause_points;
 mod play;
+mod rerun;
 #[cfg(test)]
 mod tests;
 mod what_if;
@@ -13,6 +14,8 @@ mod what_if;
 use playback::{OpensAt, Seek};
 use run_format::SavedRun;
 
+pub(super) use self::rerun::with_program;
+pub(crate) use self::rerun::{CodeError, OnFailure};
 use super::Notice;
 use super::effect::{Derived, Effect, Effects};
 use super::lesson::ScenarioInfo;
@@ -66,7 +69,7 @@ impl Session {
         if self.previous_runs.len() == PREVIOUS_RUNS_MAX {
             self.previous_runs.remove(0);
         }
-        self.previous_runs.push(self.runs.active.run.simulation.save(OpensAt::Playhead));
+        self.previous_runs.push(self.runs.active.run.save(OpensAt::Playhead));
     }
 
     /// Replaces all open runs by this one.
@@ -110,7 +113,7 @@ impl Session {
         let seek = self.player.pending_seek.as_ref();
         let is_opening = seek.is_some_and(|seek| seek.target == Seek::SavedPosition);
         let mut saved = self.runs.iter_mut().map(|pane| {
-            let mut saved = pane.run.simulation.save(opens_at);
+            let mut saved = pane.run.save(opens_at);
             // A run keeps its saved position until it has reached it.
             if opens_at == OpensAt::Playhead && (is_opening || pane.is_restoring) {
                 saved.position = pane.run.saved.position;

@@ -48,6 +48,7 @@ pub(crate) fn workspace(fragment: &str) -> Workspace {
         is_embedded: false,
         is_narrow: || false,
         legacy_deck: || None,
+        create_workbench: || Some(crate::workbench::in_memory()),
     };
     let (launch, fx) =
         (Launch { fragment: fragment.to_owned(), ..Launch::default() }, &mut Effects::default());
@@ -73,4 +74,14 @@ pub(crate) fn run_job(fx: &mut Effects, on_progress: impl FnMut(JobProgress)) {
     let Some(Effect::StartJob(_, request)) = fx.queue.pop() else { panic!("no job was started") };
     let mut job = Job::new(&request).expect("the request is valid");
     std::iter::from_fn(|| job.advance(1_000, || 1)).for_each(on_progress);
+}
+
+/// Requires consent to code, and installs an engine in which all code does nothing, except that the
+/// word `BROKEN` is a syntax error on line 2.
+pub(crate) fn install_engine() {
+    const FAILED: &str = r#"{"Failed":[[],{"kind":"Syntax","message":"SyntaxError","location":{"file":"node.js","line":2}}]}"#;
+    catalog::user_node::install_engine(|request| {
+        if request.contains("BROKEN") { FAILED } else { r#"{"Done":[]}"# }.to_owned()
+    });
+    crate::ports::engine::require_consent();
 }

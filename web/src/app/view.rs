@@ -54,14 +54,19 @@ impl App {
             .and_then(|deck| Some((deck.card()?, deck.action_after_slide())));
         let long_choices =
             has_long_choices(&workspace.pane().run.saved.script).then_some("has-long-choices");
+        let workbench = workspace
+            .workbench
+            .as_ref()
+            .filter(|_| workspace.program().is_some() && card.is_none());
         html! {
             <>
             <div class={classes!("page", workspace.view.is_lecture.then_some("is-lecture"), card.map(|_| "has-card"), long_choices)}>
                 <a class="skip" href="#stage">{ "Skip to the picture" }</a>
                 if !workspace.view.is_lecture { { self.header() } }
                 { self.notices() }
-                <main class="main">
+                <main class={classes!("main", workbench.is_some().then_some("has-workbench"))}>
                     if let Some((card, next)) = card { { slide::card(card, next, intent) } } else { { self.caption() } }
+                    { workbench.map(|it| it.view(workspace, intent)) }
                     { picture::view(workspace, self.dialogs.open.as_ref(), &self.callbacks) }
                     if let Some(it) = workspace.deck.as_ref().and_then(|deck| deck.slider.as_ref()) {
                         { slider::row(&it.runs, it.index, it.shown_outcome(&workspace.pane().data.frame), intent) }
@@ -71,7 +76,7 @@ impl App {
                 if workspace.view.shows_drawer() { { self.drawer() } }
                 { self.dialog() }
                 <input class="unseen" type="file" id={FILE_FIELD} tabindex="-1" aria-hidden="true" aria-label="Saved run"
-                    accept=".toml,.yml,.yaml,.conf,.cfg,.properties,text/plain" onchange={self.browser.link.callback(|_: Event| Msg::FileChosen)} />
+                    multiple=true accept=".toml,.js,.cjs,.mjs,.json,.yml,.yaml,.conf,.cfg,.properties,text/plain" onchange={self.browser.link.callback(|_: Event| Msg::FileChosen)} />
                 <p class="unseen" role="status" aria-live="polite">{ workspace.announcer.text.clone() }</p>
                 if self.presenter.is_blank {
                     <button type="button" class="blank" aria-label="Show the page again" onclick={intent.reform(|_| Intent::Do(Action::Blank))} />
@@ -90,7 +95,7 @@ impl App {
             self.workspace.deck.as_ref().and_then(OpenDeck::moved_slider).is_some();
         html! {
             <Header system={pane.run.system.name} title={self.workspace.title().to_owned()} frame={pane.data.panel_frame.clone()}
-                changed={(session.lesson.is_none() && !is_comparison && !has_moved_slider).then(|| pane.run.changed_settings.clone())}
+                changed={(session.lesson.is_none() && self.workspace.program().is_none() && !is_comparison && !has_moved_slider).then(|| pane.run.changed_settings.clone())}
                 is_mirrored={is_comparison.then(|| session.runs.is_mirrored())} is_drawer_open={self.workspace.view.drawer.is_open}
                 intent={self.callbacks.intent.clone()} />
         }
@@ -158,8 +163,10 @@ impl App {
         let (session, deck, pane) = (&workspace.session, workspace.deck.as_ref(), workspace.pane());
         let is_free_run =
             pane.run.origin == Origin::Page && session.runs.comparison.is_none() && deck.is_none();
-        let suggests_introduction =
-            is_free_run && !workspace.view.is_lecture && !workspace.environment.is_embedded;
+        let suggests_introduction = is_free_run
+            && workspace.program().is_none()
+            && !workspace.view.is_lecture
+            && !workspace.environment.is_embedded;
         let suggests_inspector = !workspace.view.drawer.is_open && !workspace.view.is_lecture;
         let question_action = workspace.question_action();
         let side_action = match question_action == Some(Action::RetryTask) {

@@ -5,6 +5,7 @@
 
 mod add_pause_point;
 mod caption;
+mod code;
 mod consent;
 mod history_entry;
 mod links;
@@ -32,6 +33,7 @@ use super::session::Session;
 use super::view_state::ViewState;
 use crate::intent::{Direction, Tab};
 use crate::stage::actor_id;
+use crate::workbench::Workbench;
 
 /// What the workspace needs to know about the browser. Tests substitute their own values.
 pub(crate) struct Environment {
@@ -43,12 +45,16 @@ pub(crate) struct Environment {
     pub(super) is_narrow: fn() -> bool,
     /// Reads the deck that older versions stored in the tab's storage.
     pub(super) legacy_deck: fn() -> Option<String>,
+    /// Returns `None` until the code of the workbench has loaded.
+    pub(super) create_workbench: fn() -> Option<Box<dyn Workbench>>,
 }
 
 /// Everything on the page except the dialogs.
 pub(crate) struct Workspace {
     pub(crate) session: Session,
     pub(crate) deck: Option<OpenDeck>,
+    /// `None` until it is first needed.
+    pub(crate) workbench: Option<Box<dyn Workbench>>,
     pub(super) view: ViewState,
     pub(super) announcer: Announcer,
     pub(super) environment: Environment,
@@ -87,8 +93,10 @@ impl Workspace {
         if let Some(selection) = &selection {
             self.view.show_inspector(fx);
             // The picture shows the state of a node, but not that of a link or a message.
-            self.view.drawer.is_open |=
-                !self.view.is_lecture && !matches!(selection, Selection::Actor(_));
+            // Beside the editor, a message first shows the line that sent it.
+            let is_shown = matches!(selection, Selection::Actor(_))
+                || matches!(selection, Selection::Packet(_)) && self.program().is_some();
+            self.view.drawer.is_open |= !self.view.is_lecture && !is_shown;
         }
         self.session.runs.active.select(selection);
         fx.invalidate(Derived::Panels);
@@ -219,6 +227,7 @@ impl Workspace {
         if fx.take_stale(Derived::AltText) {
             self.session.runs.iter_mut().for_each(|pane| pane.data.refresh_alt_text());
         }
+        self.refresh_workbench();
     }
 
     fn refresh_panels(&mut self) {

@@ -24,6 +24,7 @@ pub(crate) struct CompareProps {
 /// A button for each other system, and a form to change one setting.
 #[function_component]
 pub(crate) fn Compare(props: &CompareProps) -> Html {
+    let is_built_in = LISTINGS.iter().any(|system| system.name == props.system);
     let others = LISTINGS.iter().filter(|system| system.name != props.system);
     let button = |system: &Listing| {
         let compare = ComparisonIntent::Compare(Variation::System(system.name.to_owned()));
@@ -34,8 +35,12 @@ pub(crate) fn Compare(props: &CompareProps) -> Html {
         <>
             if let Some(notice) = &props.notice { <p class="dialog-notice" role="alert">{ notice.clone() }</p> }
             <h3 class="panel-title">{ "Another system" }</h3>
-            <p>{ "The second system gets the same network, faults and common settings. The Metrics tab lists what still differs." }</p>
-            <p class="button-row">{ for others.map(button) }</p>
+            if is_built_in {
+                <p>{ "The second system gets the same network, faults and common settings. The Metrics tab lists what still differs." }</p>
+                <p class="button-row">{ for others.map(button) }</p>
+            } else {
+                <p>{ "The built-in systems have other clients than your code, so they cannot repeat this run." }</p>
+            }
             <h3 class="panel-title">{ "Same system, one setting changed" }</h3>
             <SettingPicker forms={props.forms.clone()} intent={props.intent.clone()} />
             <h3 class="panel-title">{ "Many runs" }</h3>

@@ -57,6 +57,8 @@ impl Section<'_> {
 #[derive(Properties, PartialEq)]
 pub(crate) struct GalleryProps {
     pub(crate) cards: ByAddress<Vec<Card>>,
+    /// The tiles of the exercises that match the query, if any do.
+    pub(crate) exercises: Option<Html>,
     /// The title of the current system, whose scenarios come first.
     pub(crate) system: &'static str,
     pub(crate) query: String,
@@ -82,10 +84,10 @@ pub(crate) fn Gallery(props: &GalleryProps) -> Html {
             if let Some(notice) = &props.notice { <p class="dialog-notice" role="alert">{ notice.clone() }</p> }
             { match matches {
                 None => props.overview(),
-                Some(matches) if matches.is_empty() => html! {
+                Some(matches) if matches.is_empty() && props.exercises.is_none() => html! {
                     <p class="gallery-empty">{ format!("No scenario matches “{query}”. Try fewer words, or a term such as partition or quorum.") }</p>
                 },
-                Some(matches) => props.grid(matches.into_iter(), Overline::System),
+                Some(matches) => html! { <>{ props.grid(matches.into_iter(), Overline::System) }{ props.exercises() }</> },
             } }
         </div>
     }
@@ -113,6 +115,7 @@ impl GalleryProps {
             <>
                 <h3 class="gallery-heading">{ "Lessons" }</h3>
                 <Lessons intent={self.intent.clone()} />
+                { self.exercises() }
                 <h3 class="gallery-heading">{ current.first().heading() }</h3>
                 { self.grid(current.indices(), Overline::Step) }
                 <h3 class="gallery-heading">{ "More scenarios" }</h3>
@@ -120,6 +123,15 @@ impl GalleryProps {
                 <h3 class="gallery-heading">{ "Your own scenarios and decks" }</h3>
                 { import_controls(&self.intent) }
             </>
+        }
+    }
+
+    fn exercises(&self) -> Html {
+        html! {
+            if let Some(tiles) = &self.exercises {
+                <h3 class="gallery-heading">{ "Exercises: write your own node" }</h3>
+                { tiles.clone() }
+            }
         }
     }
 

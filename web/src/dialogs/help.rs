@@ -35,6 +35,13 @@ pub(crate) fn Help(props: &HelpProps) -> Html {
                 <div><dt>{ "Drag across" }</dt><dd>{ "Cut the network along the line, or around a loop (Shift+X)" }</dd></div>
                 <div><dt>{ "Drag a node" }</dt><dd>{ "Move it to another side of the partition (Shift+M)" }</dd></div>
             </dl>
+            <h3 class="panel-title">{ "Workbench, for the exercises under Learn" }</h3>
+            <dl class="keys">
+                <div><dt><kbd>{ "Ctrl+Enter" }</kbd></dt><dd>{ "Run the checks" }</dd></div>
+                <div><dt><kbd>{ "Ctrl+S" }</kbd></dt><dd>{ "Save the code as a file" }</dd></div>
+                <div><dt><kbd>{ "Tab" }</kbd>{ " " }<kbd>{ "Shift+Tab" }</kbd></dt><dd>{ "Indent or outdent" }</dd></div>
+                <div><dt><kbd>{ "Esc" }</kbd>{ ", then " }<kbd>{ "Tab" }</kbd></dt><dd>{ "Leave the editor, in which the other shortcuts are off" }</dd></div>
+            </dl>
         </>
     }
 }

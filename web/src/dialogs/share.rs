@@ -37,6 +37,8 @@ pub(crate) struct ShareState {
     /// Whether exported pictures include the logs.
     includes_logs: bool,
     link: String,
+    /// Whether the code is too long for a link, so that only a file can carry the run.
+    needs_file: bool,
     /// The label and URL of the link to the deck, or to the scenario by name.
     short_link: Option<(&'static str, String)>,
 }
@@ -65,6 +67,7 @@ impl ShareState {
     fn refresh_link(&mut self, workspace: &mut Workspace) {
         let opens_at = if self.opens_at_playhead { OpensAt::Playhead } else { OpensAt::Start };
         let runs = self.runs(opens_at, workspace);
+        self.needs_file = workspace.is_code_too_long_for_link();
         (self.link, self.copy_result) = (workspace.url(&workspace.fragment_of(&runs)), None);
     }
 
@@ -96,7 +99,7 @@ pub(super) struct ShareProps {
 
 #[function_component]
 pub(super) fn Share(ShareProps { state, intent }: &ShareProps) -> Html {
-    let ShareState { title, note, link, short_link, opens_at_playhead, includes_logs, copy_result } =
+    let ShareState { title, note, link, needs_file, opens_at_playhead, includes_logs, .. } =
         state.clone();
     let on_text = |wrap: fn(String) -> ShareIntent| {
         intent.reform(move |event: InputEvent| Intent::Share(wrap(events::input_value(&event))))
@@ -116,6 +119,42 @@ pub(super) fn Share(ShareProps { state, intent }: &ShareProps) -> Html {
                 <input type="checkbox" id="share-moment" checked={opens_at_playhead} onchange={on_toggle(ShareIntent::OpenAtPlayhead)} />
                 { "Open at the current time" }
             </label>
+            if needs_file {
+                <p class="dialog-notice" id="share-too-long">{ "This code is too long for a link. Share the run as a file, which Synod opens with the code." }</p>
+                <div class="button-row">{ button(Action::SaveFile, "primary", intent) }</div>
+            } else {
+                { link_controls(state, intent) }
+            }
+            <div class="button-row">
+                { button(Action::SavePng, "", intent) }
+                { button(Action::SaveSvg, "", intent) }
+                <label class="switch">
+                    <input type="checkbox" id="picture-logs" checked={includes_logs} onchange={on_toggle(ShareIntent::IncludeLogs)} />
+                    { "Include the logs" }
+                </label>
+            </div>
+            { diagram_files(intent) }
+            if !needs_file {
+                <details class="embed">
+                    <summary>{ "Embed code" }</summary>
+                    <textarea class="field link-text" id="share-embed" readonly=true rows="3" aria-label="Embed code"
+                        value={format!("<iframe src=\"{}\" width=\"640\" height=\"400\" title=\"Synod\" allow=\"fullscreen; clipboard-write\" loading=\"lazy\"></iframe>", escape(&link))} />
+                </details>
+                <p class="hint">{ if link.starts_with("file:") {
+                    "This link points to a file, so it works on this machine only. To share the run, save it as a file."
+                } else {
+                    "The link contains the whole run. Nothing is uploaded."
+                } }</p>
+            }
+            <p class="hint build">{ "Build " }<code>{ BUILD.unwrap_or("development") }</code></p>
+        </>
+    }
+}
+
+fn link_controls(state: &ShareState, intent: &Callback<Intent>) -> Html {
+    let ShareState { link, short_link, copy_result, .. } = state.clone();
+    html! {
+        <>
             <label class="form-field wide">{ "Link" }
                 <textarea class="field link-text" id="share-link" readonly=true rows="4" value={link.clone()} />
             </label>
@@ -133,26 +172,6 @@ pub(super) fn Share(ShareProps { state, intent }: &ShareProps) -> Html {
                     Some(CopyResult::Denied) => "The browser blocked copying. Select the link and copy it manually.",
                 } }</span>
             </div>
-            <div class="button-row">
-                { button(Action::SavePng, "", intent) }
-                { button(Action::SaveSvg, "", intent) }
-                <label class="switch">
-                    <input type="checkbox" id="picture-logs" checked={includes_logs} onchange={on_toggle(ShareIntent::IncludeLogs)} />
-                    { "Include the logs" }
-                </label>
-            </div>
-            { diagram_files(intent) }
-            <details class="embed">
-                <summary>{ "Embed code" }</summary>
-                <textarea class="field link-text" id="share-embed" readonly=true rows="3" aria-label="Embed code"
-                    value={format!("<iframe src=\"{}\" width=\"640\" height=\"400\" title=\"Synod\" allow=\"fullscreen; clipboard-write\" loading=\"lazy\"></iframe>", escape(&link))} />
-            </details>
-            <p class="hint">{ if link.starts_with("file:") {
-                "This link points to a file, so it works on this machine only. To share the run, save it as a file."
-            } else {
-                "The link contains the whole run. Nothing is uploaded."
-            } }</p>
-            <p class="hint build">{ "Build " }<code>{ BUILD.unwrap_or("development") }</code></p>
         </>
     }
 }

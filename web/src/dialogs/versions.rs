@@ -7,6 +7,7 @@ use crate::intent::{Intent, VersionIntent};
 use crate::shared_draft::SaveResult;
 
 /// Another version of a draft.
+#[derive(PartialEq)]
 pub(crate) struct Version {
     /// A short description, such as its title and size.
     pub(crate) label: String,
@@ -21,7 +22,7 @@ pub(super) fn report_conflict(result: SaveResult, fx: &mut Effects) {
 }
 
 /// Lists the versions, with buttons to switch to each or discard it.
-pub(super) fn version_list(
+pub(crate) fn version_list(
     id_prefix: &str,
     versions: &[Version],
     intent: &Callback<Intent>,

@@ -30,7 +30,9 @@ pub(crate) fn fragment() -> Option<String> {
 
 fn holds_run(part: &str) -> bool {
     part.split(['#', '?', '&']).any(|parameter| {
-        ["s=", "d=1.", "deck=", "scenario="].iter().any(|key| parameter.starts_with(key))
+        ["s=", "d=1.", "deck=", "scenario=", "exercise="]
+            .iter()
+            .any(|key| parameter.starts_with(key))
     })
 }
 

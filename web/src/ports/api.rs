@@ -17,6 +17,8 @@ use super::window;
 pub(crate) enum Request {
     /// Opens a link, a fragment or the text of a file.
     Open(String),
+    /// Opens a run with a program. From then on, takes only the code of such runs.
+    Load(String),
     /// Resolves once all earlier input has been handled.
     Settled,
     Play,
@@ -116,9 +118,10 @@ impl Api {
 type ParseArgs = fn(&JsValue, &JsValue, &JsValue) -> Request;
 
 /// The name of each asynchronous method, and the parser of its arguments.
-const REQUESTS: [(&str, ParseArgs); 11] = [
+const REQUESTS: [(&str, ParseArgs); 12] = [
     ("settled", |_, _, _| Request::Settled),
     ("open", |text, _, _| Request::Open(text.as_string().unwrap_or_default())),
+    ("load", |text, _, _| Request::Load(text.as_string().unwrap_or_default())),
     ("play", |_, _, _| Request::Play),
     ("pause", |_, _, _| Request::Pause),
     ("step", |_, _, _| Request::Step),

@@ -15,11 +15,16 @@ pub(crate) fn input_value(event: &Event) -> String {
     text_of(event.target_dyn_into::<Element>())
 }
 
+/// The text of a `paste` event.
+pub(crate) fn pasted_text(event: &Event) -> Option<String> {
+    let clipboard = js_sys::Reflect::get(event, &"clipboardData".into()).ok()?;
+    clipboard.dyn_ref::<DataTransfer>()?.get_data("text/plain").ok()
+}
+
 /// Pastes the clipboard's text as transformed by `convert`, and returns the field's new value. If
 /// `convert` returns `None`, the browser pastes normally.
 pub(crate) fn paste(event: &Event, convert: fn(&str) -> Option<String>) -> Option<String> {
-    let clipboard = js_sys::Reflect::get(event, &"clipboardData".into()).ok()?;
-    let text = convert(&clipboard.dyn_ref::<DataTransfer>()?.get_data("text/plain").ok()?)?;
+    let text = convert(&pasted_text(event)?)?;
     let field = event.target_dyn_into::<HtmlInputElement>()?;
     let (start, end) = (field.selection_start().ok()??, field.selection_end().ok()??);
     let caret = start + u32::try_from(text.encode_utf16().count()).ok()?;

@@ -1,13 +1,14 @@
-//! Saves text or a picture as a file, and reads a file that the user chose.
+//! Saves text or a picture as a file, and reads the files that the user chose.
 
 use std::cell::Cell;
+use std::rc::Rc;
 
 use gloo_events::EventListenerOptions;
 use js_sys::{Array, Uint8Array};
-use run_format::text;
+use run_format::{SourceFile, text};
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{
-    Blob, BlobPropertyBag, CanvasRenderingContext2d, DragEvent, File, FileReader,
+    Blob, BlobPropertyBag, CanvasRenderingContext2d, DragEvent, File, FileList, FileReader,
     HtmlAnchorElement, HtmlCanvasElement, HtmlImageElement, HtmlInputElement, Url,
 };
 use yew::Callback;
@@ -83,7 +84,10 @@ fn save_png(name: &str, image: &HtmlImageElement) -> Result<(), JsValue> {
     download(name, &canvas.to_data_url()?)
 }
 
-/// A pending read of a file that the user chose or dropped.
+/// Receives at least one file, or an error message.
+type OnRead = Callback<Result<Vec<SourceFile>, String>>;
+
+/// A pending read of the files that the user chose or dropped.
 pub(crate) struct FileRead {
     _listeners: Vec<Listener>,
 }
@@ -91,17 +95,17 @@ pub(crate) struct FileRead {
 impl FileRead {
     const READ_ERROR: &str = "The browser could not read this file";
 
-    /// Starts to read the file chosen in the field with this id, and clears the field. `done`
-    /// receives the text or an error message. `None` if no file is chosen, or it cannot be read.
-    pub(crate) fn start(field_id: &str, done: Callback<Result<String, String>>) -> Option<Self> {
+    /// Starts to read the files chosen in the field with this id, and clears the field. `None` if
+    /// no file is chosen, or they cannot be read.
+    pub(crate) fn start(field_id: &str, done: &OnRead) -> Option<Self> {
         let field: HtmlInputElement = page().get_element_by_id(field_id)?.dyn_into().ok()?;
-        let file: File = field.files()?.get(0)?;
+        let read = Self::read(&field.files()?, done);
         field.set_value("");
-        Self::read(&file, done)
+        read
     }
 
-    /// Calls `done` with the text of each file that is dropped on the page.
-    pub(crate) fn on_drop(done: Callback<Result<String, String>>) -> [Listener; 2] {
+    /// Calls `done` whenever files are dropped on the page.
+    pub(crate) fn on_drop(done: OnRead) -> [Listener; 2] {
         let has_files = |event: &DragEvent| {
             event.data_transfer().is_some_and(|data| data.types().includes(&"Files".into(), 0))
         };
@@ -114,36 +118,45 @@ impl FileRead {
         let reading = Cell::new(None);
         let dropped = Listener::new_with_options(&page(), "drop", options, move |event| {
             let data = event.unchecked_ref::<DragEvent>().data_transfer();
-            if let Some(file) = data.and_then(|data| data.files()?.get(0)) {
+            if let Some(files) = data.and_then(|data| data.files()).filter(|it| 0 < it.length()) {
                 event.prevent_default();
-                reading.set(Self::read(&file, done.clone()));
+                reading.set(Self::read(&files, &done));
             }
         });
         [over, dropped]
     }
 
-    fn read(file: &File, done: Callback<Result<String, String>>) -> Option<Self> {
-        if BYTES_MAX < file.size() {
+    fn read(list: &FileList, done: &OnRead) -> Option<Self> {
+        let files: Vec<File> = (0..list.length()).filter_map(|index| list.get(index)).collect();
+        if BYTES_MAX < files.iter().map(|file| file.size()).sum() {
             done.emit(Err(
                 "This file is too large for a run or a deck; the maximum is 1 MB".to_owned()
             ));
             return None;
         }
-        let started = FileReader::new().and_then(|it| it.read_as_array_buffer(file).map(|()| it));
-        let Ok(reader) = started else {
+        let start = |file: &File| {
+            let reader = FileReader::new().ok()?;
+            reader.read_as_array_buffer(file).ok().map(|()| (file.name(), reader))
+        };
+        let Some(readers) = files.iter().map(start).collect::<Option<Rc<[_]>>>() else {
             done.emit(Err(Self::READ_ERROR.to_owned()));
             return None;
         };
-        let (finished, failed) = (done.clone(), done);
-        let source = reader.clone();
-        let loaded = Listener::new(&reader, "load", move |_| {
-            let bytes = source.result().map(|buffer| Uint8Array::new(&buffer).to_vec());
-            finished
-                .emit(text::decode(bytes.unwrap_or_default()).map_err(|error| error.to_string()));
-        });
-        let errored = Listener::new(&reader, "error", move |_| {
-            failed.emit(Err(Self::READ_ERROR.to_owned()));
-        });
-        Some(Self { _listeners: vec![loaded, errored] })
+        let left = Rc::new(Cell::new(readers.len()));
+        let listen = |(_, reader): &(String, FileReader)| {
+            let (readers, left, done) = (Rc::clone(&readers), Rc::clone(&left), done.clone());
+            Listener::new(reader, "loadend", move |_| {
+                if left.replace(left.get() - 1) == 1 {
+                    done.emit(readers.iter().map(Self::result).collect());
+                }
+            })
+        };
+        Some(Self { _listeners: readers.iter().map(listen).collect() })
+    }
+
+    fn result((name, reader): &(String, FileReader)) -> Result<SourceFile, String> {
+        let buffer = reader.result().ok().filter(|it| !it.is_null()).ok_or(Self::READ_ERROR)?;
+        let text = text::decode(Uint8Array::new(&buffer).to_vec()).map_err(|it| it.to_string())?;
+        Ok(SourceFile { name: name.clone(), text })
     }
 }

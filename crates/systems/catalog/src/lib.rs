@@ -33,6 +33,8 @@ use scene::Window;
 pub use seeds::{MetricSpread, Seeds, SeedsRequest};
 pub use settings::{change_setting, size_key};
 use system_api::{Scenario, SystemEntry};
+#[cfg(feature = "split")]
+pub use systems::without_waiting;
 pub use systems::{DEFAULT_SYSTEM, LISTINGS, Listing, SYSTEMS, loaded_systems};
 use view_model::Metrics;
 

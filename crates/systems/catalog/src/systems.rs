@@ -96,7 +96,7 @@ pub(crate) const fn strip_tools(entry: &SystemEntry) -> SystemEntry {
 /// The result of a split function. The page's loader (`web/shell/parts.js`) fetches nothing, and
 /// reports at once whether the part is there: the first poll asks it, and the second has the reply.
 #[cfg(feature = "split")]
-pub(crate) fn without_waiting<T>(call: impl Future<Output = T>) -> Option<T> {
+pub fn without_waiting<T>(call: impl Future<Output = T>) -> Option<T> {
     use std::task::{Context, Poll, Waker};
 
     let (mut call, mut context) = (std::pin::pin!(call), Context::from_waker(Waker::noop()));

@@ -34,11 +34,10 @@ mod tests {
     use run_format::{Program, SavedRun, link, pair};
 
     use super::*;
-    use crate::app::test_support::workspace;
+    use crate::app::test_support::{install_engine, workspace};
 
     fn run_with(code: &str) -> SavedRun {
-        catalog::user_node::install_engine(|_| r#"{"Done":[]}"#.to_owned());
-        engine::require_consent();
+        install_engine();
         SavedRun { program: Some(Program::new(code)), ..SavedRun::new(catalog::user_node::NAME) }
     }
 

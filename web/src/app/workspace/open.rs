@@ -14,6 +14,7 @@ use crate::app::link_options::LinkOptions;
 use crate::app::pane::Pane;
 use crate::app::run::{self, InputKind, LoadError, Origin, Run};
 use crate::intent::{MainView, Tab};
+use crate::workbench::WorkbenchIntent;
 
 /// An error to show at a field of the settings form.
 struct FieldError {
@@ -205,12 +206,16 @@ impl Workspace {
         self.session.runs.suggest_main_view(options.main_view);
     }
 
-    /// Opens a deck, or a link that names a built-in scenario. `None` if the text is neither.
+    /// Opens a deck, an exercise, or a link that names a built-in scenario. `None` for other text.
     pub(super) fn open_deck_or_named(
         &mut self,
         text: &str,
         fx: &mut Effects,
     ) -> Option<Result<(), String>> {
+        if let Some(intent) = WorkbenchIntent::of_text(text) {
+            self.view.is_lecture |= LinkOptions::parse(text).lecture;
+            return Some(self.update_workbench(intent, fx));
+        }
         let is_file = text.trim().contains(['\n', '\r']);
         let (link, kind) = if is_file { ("", InputKind::File) } else { (text, InputKind::Link) };
         let result = match self.parse_deck(text) {

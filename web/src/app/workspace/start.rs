@@ -67,7 +67,8 @@ impl Workspace {
         }
 
         let (announcer, links) = (Announcer::default(), Links::default());
-        let mut workspace = Self { session, deck: None, view, announcer, environment, links };
+        let mut workspace =
+            Self { session, deck: None, workbench: None, view, announcer, environment, links };
         if let Some(history_entry) = &launch.history_entry {
             workspace.restore(history_entry, fx);
         } else if !fragment.is_empty() {
@@ -84,10 +85,12 @@ impl Workspace {
     }
 }
 
-/// Opens the run that a fragment encodes. Decks and named scenarios are opened later.
+/// Opens the run that a fragment encodes. Decks, exercises and named scenarios are opened later.
 fn linked_run(fragment: &str, fx: &mut Effects) -> Option<Run> {
     if fragment.is_empty()
-        || ["d", "deck", "scenario"].iter().any(|key| parameter(fragment, key).is_some())
+        || ["d", "deck", "scenario", "exercise"]
+            .iter()
+            .any(|key| parameter(fragment, key).is_some())
     {
         return None;
     }

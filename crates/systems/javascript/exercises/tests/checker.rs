@@ -175,7 +175,8 @@ fn crashes_are_opt_in_for_maelstrom() {
         Lost messages (2 of 2 seeds)
         Partitions (2 of 2 seeds)
         Crashes (not applicable): A Maelstrom program has no disk, so it is crashed only on request.
-    "#]].assert_eq(&rows(&report));
+    "#]]
+    .assert_eq(&rows(&report));
     assert!(report.has_passed());
 
     let options = Options { crashes: Crashes::Always, ..seeds(2) };

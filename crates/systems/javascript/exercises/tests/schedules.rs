@@ -48,7 +48,8 @@ fn missed_goal_or_forbidden_state_fails() {
         Refused (fails at 500 ms): Still up.
         Delayed (fails at 500 ms): No leader.
         Never (fails at 35 ms): s1 leads.
-    "#]].assert_eq(&rows(&report));
+    "#]]
+    .assert_eq(&rows(&report));
     let (_, failure) = report.first_failure().unwrap();
     assert_eq!(failure.run.script.last().unwrap().caption, "No leader.");
 }

@@ -1,0 +1,107 @@
+//! The exercises that the page knows: the built-in ones, and those that the user has opened.
+
+use std::rc::Rc;
+
+use catalog::exercises::{self, BUILT_IN, Exercise, Step};
+use run_format::SourceFile;
+
+use super::files::{decode, encode};
+use super::is_exercise;
+use crate::ports::storage::Store;
+
+const KEY_PREFIX: &str = "synod.exercise/";
+
+/// An exercise with its origin.
+pub(super) struct Entry {
+    pub(super) exercise: Exercise,
+    /// Whether it is part of the page. Only then does its code run without asking.
+    pub(super) is_built_in: bool,
+}
+
+/// A step of an exercise.
+#[derive(Clone)]
+pub(super) struct Place {
+    pub(super) entry: Rc<Entry>,
+    pub(super) index: usize,
+}
+
+impl Place {
+    pub(super) fn step(&self) -> &Step {
+        &self.entry.exercise.steps[self.index]
+    }
+
+    pub(super) fn previous(&self) -> Option<&Step> {
+        self.entry.exercise.steps.get(self.index.checked_sub(1)?)
+    }
+
+    pub(super) fn next(&self) -> Option<&Step> {
+        self.entry.exercise.steps.get(self.index + 1)
+    }
+}
+
+impl PartialEq for Place {
+    fn eq(&self, other: &Self) -> bool {
+        Rc::ptr_eq(&self.entry, &other.entry) && self.index == other.index
+    }
+}
+
+/// All exercises. One from a file precedes, and so hides, a built-in one with the same id.
+pub(super) struct Library(pub(super) Vec<Rc<Entry>>);
+
+impl Library {
+    pub(super) fn load(store: &impl Store) -> Self {
+        let stored = store.keys(KEY_PREFIX).into_iter();
+        let opened = stored.filter_map(|key| read(&decode(&store.read(&key)?)?).ok());
+        let opened = opened.map(|exercise| Entry { exercise, is_built_in: false });
+        let built_in = BUILT_IN.iter().map(|it| Entry { exercise: it.read(), is_built_in: true });
+        Self(opened.chain(built_in).map(Rc::new).collect())
+    }
+
+    /// Adds the exercise among these files, and returns its id.
+    pub(super) fn add(
+        &mut self,
+        files: &[SourceFile],
+        store: &impl Store,
+    ) -> Result<String, String> {
+        let exercise = read(files)?;
+        let id = exercise.id.clone();
+        self.remove(&id, store);
+        store.write(&format!("{KEY_PREFIX}{id}"), &encode(files));
+        self.0.insert(0, Rc::new(Entry { exercise, is_built_in: false }));
+        Ok(id)
+    }
+
+    /// Removes an exercise that came from a file. The drafts for it stay.
+    pub(super) fn remove(&mut self, id: &str, store: &impl Store) {
+        store.remove(&format!("{KEY_PREFIX}{id}"));
+        self.0.retain(|it| it.is_built_in || it.exercise.id != id);
+    }
+
+    /// The step with this key. For the id of an exercise, its first step that is not yet passed.
+    pub(super) fn find(&self, key: &str, passed: &[String]) -> Result<Place, String> {
+        let (id, step) = key.split_once('/').unwrap_or((key, ""));
+        let entry = self.0.iter().find(|it| it.exercise.id == id).ok_or_else(|| {
+            format!("Unknown exercise “{id}”. Choose one under Learn, or open its file")
+        })?;
+        let steps = &entry.exercise.steps;
+        let index = if step.is_empty() {
+            steps.iter().position(|it| !passed.contains(&it.key))
+        } else {
+            let step = entry.exercise.step(step)?;
+            steps.iter().position(|it| it.key == step.key)
+        };
+        Ok(Place { entry: Rc::clone(entry), index: index.unwrap_or(0) })
+    }
+}
+
+/// Reads the exercise among these files. The others hold the code that it names.
+fn read(files: &[SourceFile]) -> Result<Exercise, String> {
+    let text = files.iter().find(|it| is_exercise(it)).map(|it| it.text.as_str());
+    let named = |name: &str| {
+        let file = files.iter().find(|it| name.rsplit('/').next() == Some(&it.name));
+        let missing = || "select or drop it together with the exercise".to_owned();
+        file.map(|it| it.text.clone()).ok_or_else(missing)
+    };
+    exercises::read(text.unwrap_or_default(), &named)
+        .map_err(|error| format!("This exercise could not be opened. {error}"))
+}
