@@ -5,6 +5,7 @@ use std::ops::{ControlFlow, Range};
 use catalog::batch::{Batch, Outcome};
 use rayon::prelude::{IntoParallelIterator, ParallelIterator};
 
+use crate::engine;
 use crate::progress::Progress;
 
 /// Runs per thread between two progress reports. Larger chunks keep the threads busier, but waste
@@ -22,10 +23,8 @@ pub(crate) struct Jobs {
 impl Jobs {
     /// The threads, each with enough stack for the JavaScript engine.
     pub(crate) fn pool(self) -> rayon::ThreadPool {
-        let pool = rayon::ThreadPoolBuilder::new().num_threads(self.jobs.unwrap_or(0));
-        pool.stack_size(javascript_engine::STACK_BYTES)
-            .build()
-            .expect("the system can start threads")
+        let pool = || rayon::ThreadPoolBuilder::new().num_threads(self.jobs.unwrap_or(0));
+        engine::start_threads(|bytes| pool().stack_size(bytes).build())
     }
 
     /// Passes the result for each index to `consume`, until that breaks.

@@ -1,10 +1,32 @@
-//! Calls the JavaScript engine, and lets other threads see whose code is running.
+//! Calls the JavaScript engine, on threads with enough stack, and shows the watchdog whose code
+//! is running.
 
 use std::cell::RefCell;
 use std::collections::BTreeMap;
+use std::fmt::Debug;
+use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
+use javascript_engine::STACK_BYTES;
 use javascript_wire::Request;
+
+/// The stack that a thread gets, if the system grants it.
+static WANTED_STACK_BYTES: AtomicUsize = AtomicUsize::new(STACK_BYTES);
+
+/// Makes stacks larger than this limit on memory. A built-in function that recurses through deeply
+/// nested data then reaches that limit, and does not abort the process. Unused stack costs nothing.
+pub(crate) fn reserve_stack(limit_mb: usize) {
+    /// For the growth between two measurements of the watchdog.
+    const MARGIN_MB: usize = 512;
+    let bytes = limit_mb.saturating_add(MARGIN_MB).checked_mul(1 << 20);
+    WANTED_STACK_BYTES.store(bytes.unwrap_or(STACK_BYTES), Ordering::Relaxed);
+}
+
+/// Starts threads that can run the engine. `start` takes the size of their stack.
+pub(crate) fn start_threads<T, E: Debug>(start: impl Fn(usize) -> Result<T, E>) -> T {
+    let started = start(WANTED_STACK_BYTES.load(Ordering::Relaxed)).or_else(|_| start(STACK_BYTES));
+    started.expect("the system can start threads")
+}
 
 /// One step of a node's code.
 #[derive(Clone, PartialEq, Eq)]

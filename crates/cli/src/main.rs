@@ -7,6 +7,7 @@
 
 use std::io::{self, Write};
 use std::process::ExitCode;
+use std::thread;
 
 use crate::args::Command;
 use crate::source::Input;
@@ -58,26 +59,32 @@ fn main() -> ExitCode {
         let reports =
             matches!(command, Command::Run(_) | Command::History(_) | Command::ModelCheck(_));
         limits.memory.enforce(if reports { memory::RESERVE_MB } else { 0 }, limits.step_us);
+        if limits.has_node {
+            engine::reserve_stack(limits.memory.megabytes());
+        }
     }
     catalog::user_node::install_engine(engine::execute);
-    // The stack of the main thread is too small for the JavaScript engine on some platforms.
-    let thread = std::thread::Builder::new().stack_size(javascript_engine::STACK_BYTES);
-    let thread = thread.spawn(|| execute(command)).expect("the system can start threads");
-    match thread.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic)) {
+    let result = thread::scope(|scope| {
+        let spawn = |bytes| {
+            thread::Builder::new().stack_size(bytes).spawn_scoped(scope, || execute(&command))
+        };
+        engine::start_threads(spawn).join()
+    });
+    match result.unwrap_or_else(|panic| std::panic::resume_unwind(panic)) {
         Ok(status) => ExitCode::from(status),
         Err(failure) => report_failure(&failure),
     }
 }
 
-fn execute(command: Command) -> Result<u8, Failure> {
+fn execute(command: &Command) -> Result<u8, Failure> {
     // Not locked, because the watchdog may have to write the result.
     let mut out = io::stdout();
     match command {
-        Command::Run(options) => return play::run(&options, &mut out),
-        Command::History(options) => return play::run(&options.into(), &mut out),
+        Command::Run(options) => return play::run(options, &mut out),
+        Command::History(options) => return play::run(&options.clone().into(), &mut out),
         Command::Completions { shell } => {
             let mut script = Vec::new();
-            clap_complete::generate(shell, &mut args::definition(), "synod", &mut script);
+            clap_complete::generate(*shell, &mut args::definition(), "synod", &mut script);
             out.write_all(&script)?;
         }
         Command::Link { source, base } => {
@@ -93,19 +100,19 @@ fn execute(command: Command) -> Result<u8, Failure> {
             };
             write!(out, "{text}")?;
         }
-        Command::Draw(options) => draw::draw(&options)?,
-        Command::Why(options) => return why::why(&options, &mut out),
-        Command::ModelCheck(options) => return model_check::check(&options, &mut out),
-        Command::Shrink { run } => model_check::shrink(&run, &mut out)?,
-        Command::Fuzz(options) => return fuzz::fuzz(&options, &mut out).map(u8::from),
-        Command::CheckHistory(options) => return check_history::check_history(&options, &mut out),
-        Command::Replay(options) => return replay::replay(&options, &mut out),
-        Command::Experiment(options) => experiment::experiment(&options, &mut out)?,
-        Command::Serve(options) => serve::serve(&options, &mut out)?,
-        Command::Exercises(options) => node::exercise::exercises(&options, &mut out)?,
+        Command::Draw(options) => draw::draw(options)?,
+        Command::Why(options) => return why::why(options, &mut out),
+        Command::ModelCheck(options) => return model_check::check(options, &mut out),
+        Command::Shrink { run } => model_check::shrink(run, &mut out)?,
+        Command::Fuzz(options) => return fuzz::fuzz(options, &mut out).map(u8::from),
+        Command::CheckHistory(options) => return check_history::check_history(options, &mut out),
+        Command::Replay(options) => return replay::replay(options, &mut out),
+        Command::Experiment(options) => experiment::experiment(options, &mut out)?,
+        Command::Serve(options) => serve::serve(options, &mut out)?,
+        Command::Exercises(options) => node::exercise::exercises(options, &mut out)?,
         Command::Scenarios { name: None } => report::list_scenarios(&mut out)?,
         Command::Scenarios { name: Some(name) } => {
-            out.write_all(source::scenario(&name)?.as_bytes())?;
+            out.write_all(source::scenario(name)?.as_bytes())?;
         }
     }
     Ok(0)

@@ -35,6 +35,10 @@ impl MemoryLimit {
     /// The same limit as on the page.
     pub(crate) const DEFAULT: Self = Self(2_048);
 
+    pub(crate) const fn megabytes(self) -> usize {
+        self.0
+    }
+
     /// Starts the watchdog. A command that will use a [`MemoryGuard`] needs a reserve, so that it
     /// gets that far under any limit. `step_us_max` limits one step of a user's code.
     pub(crate) fn enforce(self, reserve_mb: usize, step_us_max: u64) {

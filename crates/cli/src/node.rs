@@ -12,7 +12,8 @@ use std::path::{Path, PathBuf};
 
 use catalog::user_node::{self, Workload};
 use exercises::Step;
-use run_format::{Program, SavedRun, Setting};
+use run_format::check::{TIME_US_MAX, TITLE_MAX, clean_text};
+use run_format::{Program, SavedRun, Setting, Trigger, normalize};
 use system_api::Config;
 
 use crate::{Failure, values};
@@ -61,24 +62,23 @@ impl NodeOptions {
         let program = files::read(main).map_err(Failure::Input)?;
         let run = match base {
             Some(base) => self.with_code(base, program)?,
-            None => self.new_run(program)?,
+            None => {
+                let step = self.step()?;
+                let title = title(&program.files[0].name, &step)
+                    .chars()
+                    .take(TITLE_MAX)
+                    .collect::<String>();
+                let run = step.run_with(&Program { step: step.key.clone(), ..program });
+                let until_us = run.until_us.max(recovery_us(&run)?);
+                SavedRun { title: clean_text(&title), until_us, ..run }
+            }
         };
         catalog::open(&run).map_err(Failure::Input)?;
         Ok(run)
     }
 
-    /// The run lasts long enough for a node that makes no progress to fail.
-    fn new_run(&self, program: Program) -> Result<SavedRun, Failure> {
-        let step = self.step()?;
-        let mut run = step.run_with(&Program { step: step.key.clone(), ..program });
-        let entry = catalog::require_system(&run.system).map_err(Failure::Input)?;
-        let config =
-            Config::read(entry.system, &run).map_err(|it| Failure::Input(it.to_string()))?;
-        run.until_us = run.until_us.max(user_node::recovery_us(&config));
-        Ok(run)
-    }
-
-    /// The digests of the run belong to its old code, so only the time of its position is kept.
+    /// A run that was shared at a moment, such as a failure, goes on beyond it, because other code
+    /// may fail a little later.
     fn with_code(&self, mut run: SavedRun, program: Program) -> Result<SavedRun, Failure> {
         if run.system != user_node::NAME {
             let (system, name) = (&run.system, user_node::NAME);
@@ -97,8 +97,15 @@ impl NodeOptions {
         let step = run.program.take().map(|old| old.step).unwrap_or_default();
         run.program = Some(Program { step, ..program });
         run.digests.clear();
-        if let (0, Some(position)) = (run.until_us, run.position.take()) {
-            run.until_us = position.at_us;
+        let mut run = normalize::run(&run);
+        if run.until_us == 0 || run.position.is_some() {
+            let timed = run.script.iter().filter_map(|action| match action.trigger {
+                Trigger::At(us) => Some(us),
+                Trigger::When(_) => None,
+            });
+            let times = timed.chain(run.interventions.iter().map(|it| it.at_us));
+            let last_us = times.chain(run.position.take().map(|it| it.at_us)).max().unwrap_or(0);
+            run.until_us = run.until_us.max(last_us + recovery_us(&run)?).min(TIME_US_MAX);
         }
         Ok(run)
     }
@@ -114,6 +121,21 @@ impl NodeOptions {
             )),
         };
         step.map_err(Failure::Input)
+    }
+}
+
+/// The time after which a node that makes no progress in a healthy cluster has failed.
+fn recovery_us(run: &SavedRun) -> Result<u64, Failure> {
+    let entry = catalog::require_system(&run.system).map_err(Failure::Input)?;
+    let config = Config::read(entry.system, run).map_err(|it| Failure::Input(it.to_string()))?;
+    Ok(user_node::recovery_us(&config))
+}
+
+/// Names a file, and what it is checked against.
+fn title(file: &str, step: &Step) -> String {
+    match step.key.as_str() {
+        "" => format!("{file}, workload {}", step.workload),
+        key => format!("{file}, exercise {key}"),
     }
 }
 

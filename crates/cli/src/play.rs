@@ -74,7 +74,7 @@ const METRICS: &str = "Write metrics over time, with etcd's names: as CSV, or if
 ///
 /// The history is the input of check-history. If it goes to standard output, the report goes to
 /// standard error.
-#[derive(clap::Args)]
+#[derive(Clone, clap::Args)]
 pub(crate) struct History {
     #[command(flatten)]
     common: CommonOptions,

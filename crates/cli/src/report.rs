@@ -210,8 +210,11 @@ fn report_metrics(result: &RunResult, out: &mut dyn Write) -> io::Result<()> {
         let line = format!("{:<26} {:<12} {}", row.label, row.value, spread.unwrap_or_default());
         writeln!(out, "  {}", line.trim_end())?;
     }
-    writeln!(out, "\nMessages by type")?;
-    for row in metrics.kinds() {
+    let kinds = metrics.kinds();
+    if !kinds.is_empty() {
+        writeln!(out, "\nMessages by type")?;
+    }
+    for row in kinds {
         writeln!(out, "  {:<26} {}", row.label, row.value)?;
     }
     Ok(())

@@ -114,6 +114,32 @@ fn checks_do_not_depend_on_threads() {
 }
 
 #[test]
+fn new_code_runs_beyond_old_failure() {
+    let fixed = IDS.replace("count++", "Math.random()");
+    let folder = Folder::new("replay", &[("node.js", IDS), ("fixed.js", &fixed)]);
+    folder
+        .synod("fuzz --node node.js --workload unique-ids --seeds 1..5 --save run.toml")
+        .assert_status(1);
+    folder
+        .synod("run run.toml --node node.js")
+        .assert_status(1)
+        .assert_prints("VIOLATED Unique Ids");
+    let old = folder.synod("run run.toml --json").json();
+    let new = folder.synod("run run.toml --node fixed.js --json").assert_status(0).json();
+    assert!(old["at_us"].as_u64() < new["at_us"].as_u64() && new["diverges"].is_null(), "{new}");
+}
+
+/// The engine's `join` recurses once for each level.
+#[test]
+fn nested_data_does_not_abort() {
+    let code = "let a = []; for (let i = 0; i < 100000; i++) a = [a]; String(a); null.x;";
+    let folder = Folder::new("nested", &[("node.js", code)]);
+    let output =
+        folder.synod("run --node node.js --workload echo --set servers=1 --max-memory 64 --json");
+    assert!(matches!(output.status, 1 | 2) && output.json().to_string().contains("s1"));
+}
+
+#[test]
 fn crashes_are_opt_in_for_maelstrom() {
     let folder = Folder::new("maelstrom", &MAELSTROM);
     let line = "fuzz --node node.js --workload unique-ids --seeds 1..5 --json";

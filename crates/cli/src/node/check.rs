@@ -13,7 +13,7 @@ use serde_json::{Value, json};
 use view_model::{SourceLine, Transcript};
 
 use super::report::{Console, source_at, source_json, write_source};
-use super::{HEADING, files};
+use super::{HEADING, files, title};
 use crate::batch::Jobs;
 use crate::progress::Progress;
 use crate::report::write_columns;
@@ -185,10 +185,7 @@ fn write(
     options: &CheckOptions,
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    match step.key.as_str() {
-        "" => writeln!(out, "{}, workload {}\n", main.display(), step.workload)?,
-        key => writeln!(out, "{}, exercise {key}\n", main.display())?,
-    }
+    writeln!(out, "{}\n", title(&main.to_string_lossy(), step))?;
     write_columns(&checks.iter().map(Checked::row).collect::<Vec<_>>(), out)?;
     let failed: Vec<_> =
         checks.iter().filter_map(|it| Some((it, it.report.status.failure()?))).collect();

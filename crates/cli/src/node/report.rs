@@ -30,9 +30,9 @@ pub(crate) fn write_source(
     out: &mut dyn Write,
 ) -> io::Result<()> {
     let SourceLine { file, line, kind, label } = source;
-    match kind {
-        SourceKind::Sent => writeln!(out, "  {file}:{line} {label}")?,
-        SourceKind::Failed => writeln!(out, "  {file}:{line}")?,
+    // The sentence about a failure names its place already.
+    if *kind == SourceKind::Sent {
+        writeln!(out, "  {file}:{line} {label}:")?;
     }
     let file = run.program.iter().flat_map(|it| &it.files).find(|it| it.name == *file);
     let code = file.and_then(|it| it.text.lines().zip(1..).find(|(_, number)| number == line));
