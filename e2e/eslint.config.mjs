@@ -23,7 +23,7 @@ export default [
       "prefer-const": ["error", { destructuring: "all" }],
     },
   },
-  { files: ["web/shell/{boot,downloads}.js"], languageOptions: { globals: globals.browser } },
+  { files: ["web/shell/{boot,downloads,watch}.js"], languageOptions: { globals: globals.browser } },
   { files: ["web/shell/{engine,parts,search}.js"], languageOptions: { globals: globals.worker } },
   // A node is a script whose handlers the sandbox calls.
   {
