@@ -79,7 +79,8 @@ pub fn recovery_us(config: &Config) -> u64 {
         Workload::LinKv => settle_us.max(3 * attempts * pause_us) + 2 * pause_us,
         Workload::Echo | Workload::UniqueIds => settle_us.max(attempts * round_us) + round_us,
         Workload::Broadcast | Workload::GSet | Workload::PnCounter | Workload::GCounter => {
-            let load_us = 3 * u64::from(clients.requests) * pause_us / 2;
+            // One of four requests is a read, on average.
+            let load_us = 2 * u64::from(clients.requests) * pause_us;
             load_us.max(attempts * round_us) + settle_us + clients.final_pause().0
         }
     };

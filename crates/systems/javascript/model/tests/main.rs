@@ -4,3 +4,4 @@ mod harness;
 mod history;
 mod interface;
 mod views;
+mod workloads;

@@ -76,7 +76,7 @@ impl Availability {
             let unanswered = self.unanswered.entry(class(call)).or_insert(new);
             let is_overdue = unanswered.since.0 + health::limit(world.config()).0 <= world.now().0;
             if is_overdue && attempts_needed(config) <= unanswered.count {
-                return Some(explain(world, period, call, *unanswered));
+                return Some(explain(world, period, call, unanswered.last_error));
             }
             unanswered.count += 1;
         }
@@ -88,18 +88,18 @@ fn explain(
     world: &World<Cluster>,
     period: Healthy,
     call: &Call,
-    Unanswered { count, last_error, .. }: Unanswered,
+    last_error: Option<(NodeId, ErrorCode)>,
 ) -> Sentence {
-    let (kind, after) = (call.operation.kind(), period.after_limit(world));
+    let (kind, time) = (call.operation.kind(), period.describe(world));
     if !config_of(world.config()).workload.needs_agreement() {
-        let requests = format!("{count} {kind} requests in a row");
-        return match last_error {
-            Some((_, code)) => {
-                let error = error_text(code);
-                sentence!(world, "{} has failed {requests} with {error}, {after}", call.server)
-            }
-            None => sentence!(world, "{} has not answered {requests}, {after}", call.server),
+        let Some(error) = last_error.map(|(_, code)| error_text(code)) else {
+            return sentence!(world, "{} has answered no “{kind}” in {time}", call.server);
         };
+        return sentence!(
+            world,
+            "{} still answers “{kind}” with {error} after {time}",
+            call.server
+        );
     }
     let reports = || period.servers.iter().filter_map(|id| Some((id, report(world, id)?)));
     let cause = match (reports().find(|(_, report)| report.is_leader()), last_error) {
@@ -112,5 +112,5 @@ fn explain(
         }
         (None, None) => ": no server replies".into(),
     };
-    sentence!(world, "None of the last {count} {kind} requests has succeeded {after}{}", cause)
+    sentence!(world, "No “{kind}” has succeeded in {time}{}", cause)
 }

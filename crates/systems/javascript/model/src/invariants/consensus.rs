@@ -64,19 +64,18 @@ fn check_agreement(
     let starts = roster.servers().zip(boots()).zip(&first.boots);
     let restarted: Vec<NodeId> =
         starts.filter(|((_, now), then)| *then < now).map(|((id, _), _)| id).collect();
-    let between = if restarted.is_empty() {
+    let (old, new) = (quote(&first.value), quote(value));
+    if first.server == server {
+        let restart = if restarted.contains(&server) { ", restarted," } else { "" };
+        return Some(sentence!(world, "{} decided {old}{restart} and then decided {new}", server));
+    }
+    let restarts = if restarted.is_empty() {
         Sentence::default()
     } else {
         sentence!(world, ", {} restarted,", roster.list(restarted))
     };
-    let (old, new) = (quote(&first.value), quote(value));
-    Some(sentence!(
-        world,
-        "{} decided {old}{} and then {} decided {new}",
-        first.server,
-        between,
-        server
-    ))
+    let earlier = sentence!(world, "{} decided {old}{}", first.server, restarts);
+    Some(sentence!(world, "{} and then {} decided {new}", earlier, server))
 }
 
 fn check_validity(

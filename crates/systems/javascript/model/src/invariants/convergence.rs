@@ -141,9 +141,9 @@ impl Set {
         let mut required = required.filter_map(|it| Some((element(&it.call.operation)?, it)));
         if let Some((value, update)) = required.find(|(value, _)| !present.contains(*value)) {
             let witness = if update.server() == read.server {
-                "it acknowledged itself".into()
+                "it acknowledged the value itself".into()
             } else {
-                sentence!(world, "{} acknowledged", update.server())
+                sentence!(world, "{} acknowledged it", update.server())
             };
             return Some(self.explain(world, &read, value, &witness));
         }
@@ -154,7 +154,7 @@ impl Set {
         let ((value, other), _) = self.returned.iter().find(|((value, server), at)| {
             read.must_show(*server, **at) && !present.contains(value)
         })?;
-        Some(self.explain(world, &read, value, &sentence!(world, "{} has returned", other)))
+        Some(self.explain(world, &read, value, &sentence!(world, "{} has it", other)))
     }
 
     fn explain(
@@ -166,14 +166,19 @@ impl Set {
     ) -> Sentence {
         let had_it = self.returned.contains_key(&(value.clone(), read.server));
         let has_restarted = world.host(read.server).is_some_and(|host| host.boots > 1);
-        let (value, after) = (quote(value), read.period.after_limit(world));
+        let (value, time) = (quote(value), read.period.describe(world));
         let verb = match (had_it, has_restarted) {
             (true, true) => "has restarted and lost",
             (true, false) => "has lost",
             (false, true) => "has restarted and still lacks",
             (false, false) => "still lacks",
         };
-        sentence!(world, "{} {verb} {value}, which {}, {after}", read.server, witness)
+        sentence!(
+            world,
+            "{} {verb} the value {value} after {time}, although {}",
+            read.server,
+            witness
+        )
     }
 }
 
@@ -183,6 +188,10 @@ fn check_counter(
     events: &Events,
 ) -> Option<Sentence> {
     let read = updates.observe(world, events)?;
+    // Recent adds may be missing, which could hide the loss of others.
+    if updates.ended.iter().filter_map(Record::acknowledged_at).any(|at| read.cutoff < at) {
+        return None;
+    }
     let (mut certain, mut optional) = (0, Vec::new());
     for update in updates.ended.iter().chain(updates.open.iter()).filter(|it| !it.is_refused()) {
         let Operation::AddDelta(delta) = update.call.operation else { continue };
@@ -198,13 +207,13 @@ fn check_counter(
     }
     let others = match optional.len() {
         0 => String::new(),
-        1 => ", and the one uncertain add does not explain that".to_owned(),
-        count => format!(", and the {count} uncertain adds do not explain that"),
+        1 => ", and the one unconfirmed add does not explain that".to_owned(),
+        count => format!(", and the {count} unconfirmed adds do not explain that"),
     };
-    let after = read.period.after_limit(world);
+    let time = read.period.describe(world);
     Some(sentence!(
         world,
-        "{} returned {value} {after}, but the acknowledged adds total {certain}{others}",
+        "{} returned {value} after {time}, but the acknowledged adds total {certain}{others}",
         read.server
     ))
 }

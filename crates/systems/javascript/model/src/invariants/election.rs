@@ -67,7 +67,7 @@ impl Term {
     }
 
     fn explain(&self, world: &World<Cluster>, term: Option<u64>, leaders: [NodeId; 2]) -> Sentence {
-        let (roster, both) = (&world.config().roster, world.config().roster.list(leaders));
+        let both = world.config().roster.list(leaders);
         let Some(term) = term.map(Reference::epoch) else {
             return sentence!(world, "{} both became leader, and neither reports a term", both);
         };
@@ -81,18 +81,11 @@ impl Term {
         }
         let servers = u64::from(config_of(world.config()).servers);
         let is_short = |it: &NodeId| (1..majority(servers)).contains(&self.voters(*it).count());
-        match leaders.into_iter().rfind(is_short) {
-            Some(leader) => {
-                let others = self.voters(leader).iter().filter(|voter| *voter != leader);
-                let cause = match others.collect::<Vec<_>>() {
-                    others if others.is_empty() => "no other server".into(),
-                    others => sentence!(world, "of the others only {}", roster.list(others)),
-                };
-                let cause = sentence!(world, "although {} voted for {}", cause, leader);
-                sentence!(world, "{} both became leader of term {}, {}", both, term, cause)
-            }
-            None => sentence!(world, "{} both became leader of term {}", both, term),
-        }
+        let cause = leaders.into_iter().rfind(is_short).map(|leader| {
+            let votes = self.voters(leader).count();
+            sentence!(world, ", although {} had only {votes} of the {servers} votes", leader)
+        });
+        sentence!(world, "{} both won term {}{}", both, term, cause.unwrap_or_default())
     }
 
     /// The votes of a server that voted for both leaders.

@@ -53,12 +53,12 @@ pub(super) struct Healthy {
 }
 
 impl Healthy {
-    /// `after 1.5 s without faults`.
-    pub(super) fn after_limit(self, world: &World<Cluster>) -> String {
+    /// Its time limit, for a sentence: `1.5 s without faults`.
+    pub(super) fn describe(self, world: &World<Cluster>) -> String {
         let config = world.config();
         let is_all = self.servers.count() == u64::from(config_of(config).servers);
         let state = if is_all { "without faults" } else { "with a healthy majority" };
-        format!("after {} {state}", format_duration(limit(config).0))
+        format!("{} {state}", format_duration(limit(config).0))
     }
 }
 

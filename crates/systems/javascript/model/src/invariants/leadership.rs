@@ -39,8 +39,8 @@ fn check_elected(health: &mut Health, world: &World<Cluster>, events: &Events) -
         return None;
     }
     let Some((leader, term)) = leader(world, period) else {
-        let (after, cause) = (period.after_limit(world), why_no_leader(world, period));
-        return Some(sentence!(world, "There is no leader {after}: {}", cause));
+        let (time, cause) = (period.describe(world), why_no_leader(world, period));
+        return Some(sentence!(world, "There is no leader after {time}: {}", cause));
     };
     let mut others = reports(world, period).filter(|(server, _)| *server != leader);
     let (server, state) = others.find_map(|(server, report)| {
@@ -58,8 +58,8 @@ fn check_elected(health: &mut Health, world: &World<Cluster>, events: &Events) -
         Some((server, state))
     })?;
     let term = term.map(|term| sentence!(world, " term {}", Reference::epoch(term)));
-    let (term, after) = (term.unwrap_or_default(), period.after_limit(world));
-    Some(sentence!(world, "{} leads{}, but {after} {} {}", leader, term, server, state))
+    let (term, time) = (term.unwrap_or_default(), period.describe(world));
+    Some(sentence!(world, "{} leads{}, but after {time} {} {}", leader, term, server, state))
 }
 
 fn why_no_leader(world: &World<Cluster>, period: Healthy) -> Sentence {
@@ -95,7 +95,7 @@ impl Tenure {
         let is_same_period = std::mem::replace(&mut self.period, period) == period;
         let current = leader(world, period?);
         if std::mem::replace(&mut self.leader, current) != current || !is_same_period {
-            self.elected_at = is_same_period.then_some(world.now());
+            self.elected_at = (is_same_period || world.now() == Micros(0)).then_some(world.now());
             self.heard.clear();
         }
         let ((leader, term), now) = (current?, world.now());
@@ -130,6 +130,6 @@ impl Tenure {
                 )
             }
         };
-        Some(sentence!(world, "{} started an election in a healthy cluster: {}", server, cause))
+        Some(sentence!(world, "{} started a needless election: {}", server, cause))
     }
 }

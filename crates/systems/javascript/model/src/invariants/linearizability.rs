@@ -5,7 +5,7 @@
 
 use std::collections::BTreeMap;
 
-use javascript::{Completion, Json, Operation, Outcome};
+use javascript::{Completion, ErrorCode, Json, Operation, Outcome, Report};
 use rpds::{RedBlackTreeMap, Vector};
 use sim::{Reference, Sentence, World, sentence};
 use system_api::{Cluster, Events, Invariant, invariant};
@@ -77,11 +77,21 @@ impl Store {
         }
         self.ended.push_back_mut(record.clone());
         let mut register = self.keys.get(key).cloned().unwrap_or_default();
-        if !record.is_refused() {
+        if has_succeeded || !record.is_refused() {
             register.records.push_back_mut(record.clone());
         }
         let open: Vec<&Record> =
             self.open.iter().filter(|it| it.call.operation.key() == Some(key)).collect();
+        if open.is_empty() && register.contradicts_refusal(record) {
+            let (request, value) = (&record.call.operation, quote(register.value.as_ref()?));
+            let (server, key) = (record.server(), Reference::key(key));
+            return Some(sentence!(
+                world,
+                "{} let “{request}” fail, although {} was {value}",
+                server,
+                key
+            ));
+        }
         // A refusal matters if an operation has seen its value while it was open.
         let is_seen = || register.records.iter().any(|it| found(it).as_ref() == written(record));
         if (has_succeeded || record.is_refused() && is_seen())
@@ -131,6 +141,19 @@ impl Register {
             Verdict::NotLinearizable(id) => Err(Some(Box::new(calls[&id].clone()))),
             Verdict::Unknown => Err(None),
         }
+    }
+
+    /// Whether a `cas` failed for a reason that the settled value rules out. The checker has no
+    /// operation for such a failure.
+    fn contradicts_refusal(&self, record: &Record) -> bool {
+        let outcome = record.completion().map(|completion| &completion.outcome);
+        let (Operation::CompareAndSet { from, .. }, Some(Outcome::Error(code)), Some(value)) =
+            (&record.call.operation, outcome, &self.value)
+        else {
+            return false;
+        };
+        self.records.is_empty()
+            && (*code == ErrorCode::NO_SUCH_KEY || *code == ErrorCode::MISMATCH && from == value)
     }
 
     /// Forgets the past, if the latest operation began after all other successful ones had ended.
@@ -216,7 +239,7 @@ fn contradiction(world: &World<Cluster>, previous: &Record, culprit: &Record) ->
     };
     let server = culprit.server();
     let terms = world.config().roster.servers().filter_map(|it| report(world, it)?.term());
-    let old_term = report(world, server).filter(|it| it.is_leader()).and_then(|it| it.term());
+    let old_term = report(world, server).filter(|it| it.is_leader()).and_then(Report::term);
     match old_term.filter(|term| Some(*term) < terms.max()) {
         Some(term) => {
             let term = Reference::epoch(term);

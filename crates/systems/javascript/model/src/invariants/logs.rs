@@ -72,10 +72,8 @@ fn term_of(entry: &Json) -> Option<u64> {
 /// `entry 3 of term 2`, for the entry at this position.
 fn describe(world: &World<Cluster>, position: usize, entry: &Json) -> Sentence {
     let index = Reference::entry(position + 1);
-    match term_of(entry) {
-        Some(term) => sentence!(world, "entry {} of term {}", index, Reference::epoch(term)),
-        None => sentence!(world, "entry {}", index),
-    }
+    let term = term_of(entry).map(|term| sentence!(world, " of term {}", Reference::epoch(term)));
+    sentence!(world, "entry {}{}", index, term.unwrap_or_default())
 }
 
 fn has(log: &Vector<Json>, position: usize, entry: &Json) -> bool {
@@ -144,15 +142,11 @@ impl Logs {
     /// `which s1 committed`, with the mistake of Raft's figure 8 if it made that.
     fn commit_of(&self, world: &World<Cluster>, position: usize) -> Sentence {
         let Committed { server, term, last_term, .. } = self.committed[position];
-        match term.filter(|term| last_term.is_some_and(|last| last < *term)) {
-            Some(term) => sentence!(
-                world,
-                "which {} committed in term {} before a majority had an entry of that term",
-                server,
-                Reference::epoch(term)
-            ),
-            None => sentence!(world, "which {} has committed", server),
-        }
+        let Some(term) = term.filter(|term| last_term.is_some_and(|last| last < *term)) else {
+            return sentence!(world, "which {} has committed", server);
+        };
+        let mistake = "before a majority had an entry of that term";
+        sentence!(world, "which {} committed in term {} {mistake}", server, Reference::epoch(term))
     }
 }
 

@@ -38,7 +38,7 @@ fn check_shape((): &mut (), world: &World<Cluster>, events: &Events) -> Option<S
     };
     let flaw = match flaw {
         InvalidReply::Type(found) => {
-            format!("with the type {} instead of \"{}_ok\"", quote(found), call.operation.kind())
+            format!("with the type “{}” instead of “{}_ok”", quote(found), call.operation.kind())
         }
         InvalidReply::Field { name, found: None, .. } => format!("without the field {name}"),
         InvalidReply::Field { name, expected, found: Some(found) } => {
