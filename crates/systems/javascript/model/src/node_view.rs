@@ -47,7 +47,7 @@ fn state(report: &Report) -> Vec<StateLine> {
     let decided = report.decided().map(|it| line(format!("decided {it}")));
     let decided = decided.map(|text| StateLine::strong(text, Tone::Good));
     let commit = report.commit_index().filter(|_| report.log().is_none_or(|log| !log.is_empty()));
-    let commit = commit.map(|index| StateLine::commit_index(format!("commit {index}")));
+    let commit = commit.map(|index| StateLine::commit_index(line(format!("commit {index}"))));
     let is_following = !report.is_leader() && !report.is_candidate();
     let election = match (report.leader(), report.voted_for()) {
         (Some(leader), _) => Some(format!("follows {leader}")),

@@ -79,9 +79,9 @@ fn digest_ignores_comments_and_lines() {
 fn contexts_are_bounded_and_freed() {
     let restarts = (1..=40).flat_map(|it| [(10 * it, "crash s1"), (10 * it + 5, "restart s1")]);
     let live = || CALLS.get().starts - CALLS.get().drops;
-    drop(played(&bare("let a;", &restarts.collect::<Vec<_>>()), 500));
+    drop(played(&bare("function onStart() {}", &restarts.collect::<Vec<_>>()), 500));
     assert_eq!((CALLS.get().starts, live()), (43, 32));
-    let _other = played(&bare("let b;", &[]), 1);
+    let _other = played(&bare("function onTimer() {}", &[]), 1);
     assert_eq!(live(), 3);
 }
 
@@ -92,23 +92,19 @@ fn no_code_runs_before_the_first_step() {
     assert_eq!(CALLS.get().starts, 0);
 }
 
-/// The memory of everything but the engine's heaps, whose collector frees them at odd times.
+/// The memory that closing a run frees. The engine's collector adds a few megabytes at odd times.
 #[test]
 fn memory_grows_linearly() {
-    let seconds = if test_tier::is_long() { 60 } else { 8 };
     let raft = run(RAFT, Workload::LinKv, &[("servers", "5"), ("requests", "1000")]);
-    let [short, long] = [seconds / 4, seconds].map(|seconds| {
-        let raft = raft.clone();
-        let measure = move || {
-            let mut sim = played(&raft, seconds * 1_000);
-            assert_eq!(violation(&mut sim), None);
-            -allocation_counter::measure(|| {
-                drop(sim);
-                drop(played(&bare("let other;", &[]), 0));
-            })
-            .bytes_current
+    for seconds in test_tier::pick([2, 10], [60, 240]) {
+        let mut sim = played(&raft, seconds * 1_000);
+        assert_eq!(violation(&mut sim), None);
+        let close = || {
+            drop(sim);
+            drop(played(&bare("function onStart() {}", &[]), 1));
         };
-        std::thread::spawn(measure).join().unwrap().unsigned_abs()
-    });
-    assert!(long < 5 * short && long < seconds * 1_000_000, "{short} and {long} bytes");
+        let freed = u64::try_from(-allocation_counter::measure(close).bytes_current).unwrap_or(0);
+        let expected = 100_000 * (seconds - 2)..5_000_000 + 400_000 * seconds;
+        assert!(expected.contains(&freed), "{freed} bytes after {seconds} s");
+    }
 }

@@ -63,12 +63,12 @@ fn random_numbers_depend_on_seed_node_and_start() {
 fn timers_are_replaced_cleared_and_forced_by_name() {
     let code = "function onStart(node) {
         node.setTimer('a', 10); node.setTimer('b', 20); node.setTimer('a', 30);
-        node.clearTimer('b'); node.setTimer('c', 1000); node.setTimer('election', 5);
+        node.clearTimer('b'); node.setTimer('Cc', 1000); node.setTimer('election', 5);
     }
     function onTimer(node, name) { console.log(name, node.now()); }";
     let scripted = run(code, Workload::Election, &[("election-timer", "scripted")]);
-    let sim = played(&with_commands(scripted, &[(40, "timeout s1 c"), (50, "timeout s1")]), 2_000);
-    assert_eq!(printed(&sim, "s1"), ["a 30", "c 40", "election 50"]);
+    let sim = played(&with_commands(scripted, &[(40, "timeout s1 Cc"), (50, "timeout s1")]), 2_000);
+    assert_eq!(printed(&sim, "s1"), ["a 30", "Cc 40", "election 50"]);
 }
 
 #[test]
@@ -91,7 +91,7 @@ fn scripts_wait_for_reported_values() {
         ("leader elected", true),
         ("any role = leader and all term >= 1", true),
         ("all log >= 2 and all leader != none", true),
-        ("s1 commitIndex > 1", true),
+        ("s1 commitindex > 1", true),
         ("c1 ok 2", true),
         ("s1 term 1", true),
         ("s1 decided", false),
@@ -136,7 +136,7 @@ fn growing_flood_stops_at_its_line() {
 #[test]
 fn timers_without_delay_stop() {
     let expected = "stopped: the code set a timer of at most 1 ms 1,000 times in a row";
-    assert_eq!(&failure("function again() { setTimeout(again); } again();", 2_000)[3..], expected);
+    assert_eq!(&failure("function onStart() { setTimeout(onStart); }", 2_000)[3..], expected);
 }
 
 #[test]
@@ -151,8 +151,9 @@ fn computed_types_are_limited() {
 #[test]
 fn history_is_limited() {
     let code = "const text = 'x'.repeat(900000);
-    function onStart(node) { if (node.id === 's1') setInterval(() => node.send('c9', { type: 'a', text }), 5); }";
-    assert!(failure(code, 1_000).ends_with("has reached 64 MB"));
+    function onStart(node) { if (node.id === 's1') setInterval(() => node.send('s1', { type: 'a', text }), 5); }";
+    let sentence = failure(code, 1_000);
+    assert!(sentence.ends_with("has reached 64 MB"), "{sentence}");
 }
 
 #[test]
@@ -163,7 +164,7 @@ fn paused_server_may_answer_its_backlog() {
         node.setTimer('send', 100);
     }
     function onMessage(node, from) { if (from === 's1') node.send(from, { type: 'Answer' }); }";
-    let mut sim = played(&bare(code, &[(1, "pause s2"), (2_950, "resume s2")]), 2_951);
+    let mut sim = played(&bare(code, &[(1, "pause s2"), (2_950, "resume s2")]), 2_960);
     let shown = frame(&mut sim);
     assert_eq!((shown.violation, shown.metrics.sent[1]), (None, ("Answer", 4_350)));
 }

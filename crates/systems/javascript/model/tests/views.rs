@@ -3,7 +3,7 @@
 use playback::trace::{RunEnd, TraceOptions};
 use playback::{Seek, TargetEvent};
 use render::svg::Theme;
-use scene::Panel;
+use scene::{Panel, Subject};
 use sequence_diagram::Diagram;
 use synod_javascript_model::{ENTRY, Workload};
 use view_model::{Selection, SourceKind};
@@ -35,11 +35,19 @@ fn election_is_told_and_explained() {
         assert!(told.iter().any(|it| it == expected), "{expected} is not in {told:#?}");
     }
     let shown = frame(&mut sim);
-    assert!(shown.scene.actors[0].is_leader && !shown.scene.spotlight.is_empty());
+    assert!(shown.scene.actors[0].is_leader);
     let diagram = Diagram::of_last_steps(&mut sim, &shown.scene, 100);
     let why = sequence_diagram::why(&diagram, shown.position.step, None);
     assert!(why.title.contains("becomes leader"), "{}", why.title);
     assert!(why.reasons.iter().any(|it| it.text.contains("s2")), "{:#?}", why.reasons);
+}
+
+#[test]
+fn violation_highlights_its_servers() {
+    let code = "function onStart() {}
+    function report(node) { return { role: node.id === 's2' ? 'follower' : 'leader', term: 1 }; }";
+    let subjects = frame(&mut played(&bare(code, &[]), 1)).scene.spotlight.subjects;
+    assert!([0, 2].iter().all(|id| subjects.contains(&Subject::Actor(*id))), "{subjects:?}");
 }
 
 #[test]
@@ -99,11 +107,13 @@ fn every_offered_fault_can_be_played() {
 
 #[test]
 fn what_if_narrates_the_next_election() {
-    let mut sim = played(&run(RAFT, Workload::Election, &[]), 500);
+    let mut lesson = with_commands(run(RAFT, Workload::Election, &[]), &[(2_000, "crash s2")]);
+    lesson.script[0].pause_point = true;
+    let mut sim = played(&lesson, 500);
     sim.what_if("crash leader").unwrap();
     sim.plan_consequences();
     let mut told = Vec::new();
-    while frame(&mut sim).what_if.is_some_and(|it| !it.is_finished()) {
+    for _ in 0..frame(&mut sim).what_if.unwrap().count {
         sim.seek(Seek::NextPausePoint, u32::MAX);
         told.push(sim.narration().headline.to_string());
     }
@@ -113,16 +123,17 @@ fn what_if_narrates_the_next_election() {
 #[test]
 fn odd_values_stay_short_printable_text() {
     let code = r"const odd = '<b>\u001b[2J\u202e{self}\n' + 'W'.repeat(50);
+    const name = '<b>{self} ' + 'W'.repeat(80);
     let count = 0;
     function onStart(node) { onTimer(node); }
     function onTimer(node) {
-        count += 1; console.log(odd); node.disk.write(odd, odd); node.setTimer(odd, 4);
-        node.send('s2', { type: odd, [odd]: odd.repeat(99), term: -1.5 });
+        count += 1; console.log(odd); node.disk.write(name, odd); node.setTimer(name, 4);
+        node.send('s2', { type: name, [odd]: odd.repeat(99), term: -1.5 });
     }
     function report(node) {
         const values = [odd, [odd], { [odd]: 1 }, 2 ** 53 - 1, 1e300, -1, null, true, []];
         const it = values[count % values.length];
-        return { [odd]: it, role: it, term: it, leader: it, log: it, commitIndex: it, decided: it };
+        return { [name]: it, role: it, term: it, leader: it, log: it, commitIndex: it, decided: it };
     }";
     let mut sim = open(&bare(code, &[]));
     for _ in 0..60 {
