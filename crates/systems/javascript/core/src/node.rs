@@ -49,6 +49,9 @@ impl Process for Node {
     type Note = Note;
 
     fn step(&mut self, now: Now, input: Input<Self>, out: &mut impl Effects<Self>) {
+        if let Input::Message { from, message } = &input {
+            out.note(Note::Received { from: *from, message: message.clone() });
+        }
         let client = match self {
             Self::Server(server) => return server.step(now, input, out),
             Self::Client(client) => client,

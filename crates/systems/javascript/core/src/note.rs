@@ -14,6 +14,13 @@ use crate::values::{Edit, Value};
 /// A note of any node.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Note {
+    /// Any node received a message. This is the first note of its step.
+    Received {
+        /// The sender.
+        from: NodeId,
+        /// The message.
+        message: Message,
+    },
     /// That of a server.
     Server(ServerNote),
     /// That of a client.
@@ -34,13 +41,6 @@ pub enum ServerNote {
     Restored,
     /// Its timer `election` expired.
     TimedOut,
-    /// It received a message.
-    Received {
-        /// The sender.
-        from: NodeId,
-        /// The message.
-        message: Message,
-    },
     /// Its role or its term changed.
     Role(RoleChange),
     /// Its log changed.
@@ -73,14 +73,16 @@ pub enum ServerNote {
         from: Option<Value>,
         /// The value now.
         to: Option<Value>,
+        /// The term, unless that changed too.
+        within_term: Option<u64>,
     },
     /// It printed a line.
     Printed(Rc<str>),
-    /// One line sent messages of one type.
+    /// One line sent a message.
     Sent {
-        /// The first of them.
+        /// The message.
         message: Message,
-        /// Their receivers.
+        /// Its receivers.
         to: NodeSet,
     },
     /// Its code failed, and it stops.
@@ -100,6 +102,8 @@ pub struct RoleChange {
     pub previous_term: Option<u64>,
     /// The [votes](crate::Server::votes) that it has received in this term.
     pub votes: NodeSet,
+    /// The server that it has voted for in the same step.
+    pub voted_for: Option<String>,
 }
 
 impl RoleChange {
@@ -112,6 +116,9 @@ impl RoleChange {
             previous_role: before.role().cloned(),
             previous_term,
             votes,
+            voted_for: after
+                .voted_for()
+                .filter(|_| previous_term.is_some() && term != previous_term),
         })
     }
 }
@@ -146,6 +153,7 @@ impl ServerNote {
                 key: Rc::clone(key),
                 from: from.cloned(),
                 to: to.cloned(),
+                within_term: after.term().filter(|_| after.term() == before.term()),
             }),
         }
     }

@@ -149,8 +149,7 @@ impl Server {
             }
             Input::Message { from, message } => {
                 let cause = Cause::Message(from, message.json().clone());
-                turn.received = Some((from, message.clone()));
-                out.note(Note::Server(ServerNote::Received { from, message }));
+                turn.received = Some((from, message));
                 Some(cause)
             }
             Input::Timer(Timer::Tick) => {
@@ -250,16 +249,10 @@ impl Turn {
             Some((from, received)) if *from == to => message.in_response_to(received),
             Some(_) | None => message.clone(),
         };
-        let is_alike = |other: &Message| {
-            (other.type_digest(), other.location(), other.is_background(), other.verdict())
-                == (
-                    message.type_digest(),
-                    message.location(),
-                    message.is_background(),
-                    message.verdict(),
-                )
-        };
-        match self.sent.iter_mut().find(|(first, _)| is_alike(first)) {
+        let is_alike =
+            |other: &Message| *other == message && other.location() == message.location();
+        // A loop over the peers sends few different messages, and a flood must not take long.
+        match self.sent.iter_mut().rev().take(8).find(|(first, _)| is_alike(first)) {
             Some((_, receivers)) => _ = receivers.insert(to),
             None => self.sent.push((message.clone(), [to].into_iter().collect())),
         }

@@ -7,19 +7,30 @@ use sim::World;
 use system_api::{Cluster, Observed};
 use view_model::NodeView;
 
-use crate::nodes::{disk, server, term};
+use crate::nodes::{disk, reports, server, term};
 use crate::observations::Observations;
 
 /// The most characters in a line beside a node.
 const LINE_MAX: usize = 20;
 
 pub(crate) fn of_server(world: &World<Cluster>, observed: &Observed, node: NodeId) -> NodeView {
-    let view = match server(world, node) {
+    let mut view = match server(world, node) {
         Some(server) => running(world, server),
         None => stopped(world, observed, node),
     };
+    if let Some(line) = double_vote(world, observed, node) {
+        view.state.truncate(1);
+        view.state.insert(0, line);
+    }
     let caption = view.state.iter().map(|line| &line.text).collect();
     NodeView { mark: term(world, node).map(|term| format!("t{term}")), caption, ..view }
+}
+
+/// The line of a server that has voted for two candidates in its term, even across a restart.
+fn double_vote(world: &World<Cluster>, observed: &Observed, node: NodeId) -> Option<StateLine> {
+    let votes = Observations::of(observed)?.double_vote(node, term(world, node)?)?;
+    let [first, latest] = votes.map(|candidate| world.name(candidate));
+    Some(StateLine::strong(format!("voted {first}, then {latest}"), Tone::Bad))
 }
 
 /// The reported role, as the first word of a sentence.
@@ -31,6 +42,12 @@ pub(crate) fn role(report: &Report) -> String {
 fn running(world: &World<Cluster>, server: &Server) -> NodeView {
     let view =
         NodeView { state: state(server.report()), ..NodeView::plain(&role(server.report())) };
+    let is_rival = |(_, it): &(NodeId, &Report)| {
+        it.is_leader() && it.term().is_some() && it.term() == server.report().term()
+    };
+    if server.report().is_leader() && 1 < reports(world).filter(is_rival).count() {
+        return NodeView { tone: Some(Tone::Bad), ..view };
+    }
     if !server.report().is_candidate() {
         return view;
     }
@@ -57,8 +74,8 @@ fn state(report: &Report) -> Vec<StateLine> {
         !report.understands(key) && !matches!(*key, "leader" | "votedFor") && !value.is_null()
     };
     let others = report.iter().filter(is_other).map(|(key, value)| {
-        let room = LINE_MAX.saturating_sub(key.chars().count() + 1);
-        format!("{key} {}", brief(value, room))
+        let room = LINE_MAX.saturating_sub(key.chars().count() + 2);
+        format!("{key}: {}", brief(value, room))
     });
     let plain = election.filter(|_| is_following).into_iter().chain(others);
     let plain = plain.map(|text| StateLine::plain(line(text)));

@@ -1,7 +1,7 @@
 //! The notes of a server as data for `notes.txt`, and their marks.
 
 use javascript::{Json, Message, RoleChange, ServerNote, Value, printable};
-use protocol::{NodeSet, majority};
+use protocol::{NodeId, NodeSet, majority};
 use system_api::{Config, Data, Datum, NoteData, data};
 use view_model::MarkKind;
 
@@ -15,13 +15,14 @@ pub(crate) fn elects(change: &RoleChange) -> bool {
     change.role.as_deref() == Some("leader")
 }
 
+pub(crate) fn received(from: NodeId, message: &Message) -> NoteData {
+    NoteData::new("received", data! { from: from, type: message.kind() })
+}
+
 pub(crate) fn data(config: &Config, note: &ServerNote) -> NoteData {
     match note {
         ServerNote::Restored => NoteData::new("restarted", Data::new()),
         ServerNote::TimedOut => NoteData::new("timed_out", Data::new()),
-        ServerNote::Received { from, message } => {
-            NoteData::new("received", data! { from: *from, type: message.kind() })
-        }
         ServerNote::Role(change) => role(config, change),
         ServerNote::Log { kept, removed, added, last } => NoteData {
             code: "changed_log",
@@ -39,7 +40,11 @@ pub(crate) fn data(config: &Config, note: &ServerNote) -> NoteData {
             context: data! { first: from + 1, leads: *is_leader },
         },
         ServerNote::Decided(value) => NoteData::new("decided", data! { value: short(value) }),
-        ServerNote::Changed { key, from, to } => changed(config, key, from.as_ref(), to.as_ref()),
+        ServerNote::Changed { key, from, to, within_term } => {
+            let mut note = changed(config, key, from.as_ref(), to.as_ref());
+            note.context.extend(data! { term: *within_term });
+            note
+        }
         ServerNote::Printed(line) => {
             NoteData::new("printed", data! { text: facts::console_line(line) })
         }
@@ -65,7 +70,7 @@ fn entry(entry: &Json) -> String {
 }
 
 fn role(config: &Config, change: &RoleChange) -> NoteData {
-    let RoleChange { role, term, previous_role, previous_term, votes } = change;
+    let RoleChange { role, term, previous_role, previous_term, votes, voted_for } = change;
     let code = if elects(change) {
         "became_leader"
     } else if role.as_deref() == Some("candidate") {
@@ -87,6 +92,7 @@ fn role(config: &Config, change: &RoleChange) -> NoteData {
             previous_role: previous_role.as_deref(),
             previous_term: *previous_term,
             voters: voters,
+            voted_for: voted_for.as_deref().map(|name| node_or_text(config, name)),
             count: votes.count(),
             servers: servers,
             majority: majority(servers),
@@ -94,10 +100,14 @@ fn role(config: &Config, change: &RoleChange) -> NoteData {
     }
 }
 
+/// The name of a node becomes a reference, which the page highlights.
+fn node_or_text(config: &Config, text: &str) -> Datum {
+    config.roster.node(text).map_or_else(|| Datum::Text(short(&text)), Datum::Node)
+}
+
 fn changed(config: &Config, key: &str, from: Option<&Value>, to: Option<&Value>) -> NoteData {
-    // The name of a node becomes a reference, which the page highlights.
     let datum = |value: Option<&Value>| match value.filter(|it| !it.is_null()).map(short) {
-        Some(text) => config.roster.node(&text).map_or(Datum::Text(text), Datum::Node),
+        Some(text) => node_or_text(config, &text),
         None => Datum::Absent,
     };
     let added = match (from, to) {
@@ -133,7 +143,6 @@ pub(crate) fn mark(note: &ServerNote) -> Option<MarkKind> {
         ServerNote::Committed { .. } | ServerNote::Decided(_) => Some(MarkKind::Commit),
         ServerNote::Restored
         | ServerNote::TimedOut
-        | ServerNote::Received { .. }
         | ServerNote::Log { .. }
         | ServerNote::Changed { .. }
         | ServerNote::Printed(_)

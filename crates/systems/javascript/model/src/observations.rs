@@ -1,16 +1,17 @@
-//! What the views remember beyond a crash: each server's console and failure, and the line of code
-//! that the latest step was about.
+//! What the views remember beyond a crash: each server's console, failure and votes, and the line
+//! of code that the latest step was about.
 
 use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
 
-use javascript::{Failure, Message, ServerNote};
+use javascript::{Failure, Message, Note, ServerNote};
 use protocol::{Micros, NodeId};
-use system_api::{Events, Observed};
+use sim::World;
+use system_api::{Cluster, Events, Observed};
 use view_model::SourceLine;
 
-use crate::nodes::server_notes;
-use crate::{failure, messages};
+use crate::nodes::{report, server_notes};
+use crate::{failure, messages, notes};
 
 /// The number of lines that a console keeps.
 const CONSOLE_LINES: usize = 30;
@@ -21,7 +22,16 @@ pub(crate) struct Observations {
     consoles: BTreeMap<NodeId, Rc<Console>>,
     /// Why each server has stopped, until it restarts.
     failures: BTreeMap<NodeId, Rc<Failure>>,
+    votes: BTreeMap<NodeId, Votes>,
     latest: Option<Subject>,
+}
+
+/// The first and the latest candidate for which a server has voted in one term.
+#[derive(Clone)]
+struct Votes {
+    term: u64,
+    first: NodeId,
+    latest: NodeId,
 }
 
 /// The latest lines that a server has printed, oldest first.
@@ -39,22 +49,38 @@ impl Observations {
         observed.custom.get()
     }
 
-    pub(crate) fn observe(&mut self, now: Micros, events: &Events) {
+    pub(crate) fn observe(&mut self, world: &World<Cluster>, events: &Events) {
         for (node, note) in server_notes(events) {
-            self.latest = None;
             if let ServerNote::Printed(line) = note {
                 let console = Rc::make_mut(self.consoles.entry(node).or_default());
                 if console.len() == CONSOLE_LINES {
                     console.pop_front();
                 }
-                console.push_back((now, Rc::clone(line)));
+                console.push_back((world.now(), Rc::clone(line)));
             } else if let ServerNote::Failed(failure) = note {
                 self.failures.insert(node, Rc::clone(failure));
             } else if *note == ServerNote::Restored {
                 self.failures.remove(&node);
+            } else if matches!(note, ServerNote::Role(_) | ServerNote::Changed { .. }) {
+                self.record_vote(world, node);
             }
         }
-        self.latest = Subject::of_step(events).or(self.latest.take());
+        self.latest = Subject::of_step(events);
+    }
+
+    fn record_vote(&mut self, world: &World<Cluster>, node: NodeId) -> Option<()> {
+        let report = report(world, node)?;
+        let (term, latest) = (report.term()?, world.config().roster.node(&report.voted_for()?)?);
+        let earlier = self.votes.get(&node).filter(|votes| votes.term == term);
+        let first = earlier.map_or(latest, |votes| votes.first);
+        self.votes.insert(node, Votes { term, first, latest });
+        Some(())
+    }
+
+    /// The two candidates for which a server has voted in this term, if it has voted twice.
+    pub(crate) fn double_vote(&self, node: NodeId, term: u64) -> Option<[NodeId; 2]> {
+        let votes = self.votes.get(&node)?;
+        (votes.term == term && votes.first != votes.latest).then_some([votes.first, votes.latest])
     }
 
     pub(crate) fn console(&self, node: NodeId) -> Option<&Console> {
@@ -76,20 +102,25 @@ impl Observations {
 }
 
 impl Subject {
-    /// The failure of a step, or else the first message that it sent, or else the one it received.
+    /// The failure of a step, or else the first message that it sent, or else the one that it
+    /// received. A step that wins an election is about the vote. Heartbeats do not count.
     pub(crate) fn of_step(events: &Events) -> Option<Self> {
-        let ranked = server_notes(events).filter_map(|(_, note)| {
-            if let ServerNote::Failed(failure) = note {
-                Some((0, Self::Failure(Rc::clone(failure))))
-            } else if let ServerNote::Sent { message, .. } = note {
-                Some((1, Self::Message(message.clone())))
-            } else if let ServerNote::Received { message, .. } = note {
-                Some((2, Self::Message(message.clone())))
-            } else {
-                None
+        let (mut received, mut sent, mut is_election) = (None, None, false);
+        for (_, note) in system_api::notes::<Note>(events) {
+            match note {
+                Note::Server(ServerNote::Failed(it)) => return Some(Self::Failure(Rc::clone(it))),
+                Note::Server(ServerNote::Role(change)) => is_election = notes::elects(change),
+                Note::Server(ServerNote::Sent { message, .. }) if !message.is_background() => {
+                    sent = sent.or(Some(message));
+                }
+                Note::Received { message, .. } if !message.is_background() => {
+                    received = Some(message);
+                }
+                Note::Received { .. } | Note::Server(_) | Note::Client(_) => {}
             }
-        });
-        ranked.min_by_key(|(rank, _)| *rank).map(|(_, subject)| subject)
+        }
+        let message = if is_election { received.or(sent) } else { sent.or(received) };
+        message.cloned().map(Self::Message)
     }
 
     pub(crate) fn source(&self) -> Option<SourceLine> {

@@ -16,8 +16,8 @@ use crate::nodes::{core_config, disk, report, reports};
 /// The most columns of reported values. The inspector has the others.
 const COLUMNS_MAX: usize = 5;
 
-/// The most characters in a heading or a cell.
-const CELL_MAX: usize = 14;
+/// The most characters in a row, which its cells share.
+const ROW_MAX: usize = 60;
 
 /// The logs of all servers. `first` is the first column; none for the newest columns.
 pub(crate) fn logs(world: &World<Cluster>, first: Option<u64>) -> Option<LogPanel> {
@@ -108,15 +108,18 @@ fn operation(request: &Json) -> Option<String> {
 pub(crate) fn reported(world: &World<Cluster>) -> Option<GridPanel> {
     let mut keys: Vec<&str> = Vec::new();
     for (_, report) in reports(world) {
-        let is_listed = |key: &&str| *key != "log" || report.log().is_none();
+        // The stage has the role.
+        let is_listed = |key: &&str| !(matches!(*key, "role" | "log") && report.understands(key));
         for key in report.iter().map(|(key, _)| key).filter(is_listed) {
             if keys.len() < COLUMNS_MAX && !keys.contains(&key) {
                 keys.push(key);
             }
         }
     }
+    let width = ROW_MAX / keys.len().max(2);
     let row = |node: NodeId| {
-        let cell = |key: &&str| report(world, node).and_then(|it| Some(cell(key, it.get(key)?)));
+        let cell =
+            |key: &&str| report(world, node).and_then(|it| Some(cell(key, it.get(key)?, width)));
         GridRow {
             name: world.name(node),
             subject: Subject::Actor(node.0),
@@ -127,7 +130,7 @@ pub(crate) fn reported(world: &World<Cluster>) -> Option<GridPanel> {
     let rows: Vec<GridRow> = world.config().roster.servers().map(row).collect();
     (!keys.is_empty()).then(|| GridPanel {
         title: "Reported state".to_owned(),
-        columns: keys.iter().map(|key| GridColumn::new(printable(key, CELL_MAX))).collect(),
+        columns: keys.iter().map(|key| GridColumn::new(printable(key, width))).collect(),
         rows_max: rows.len(),
         rows,
         has_bands: false,
@@ -135,7 +138,7 @@ pub(crate) fn reported(world: &World<Cluster>) -> Option<GridPanel> {
     })
 }
 
-fn cell(key: &str, value: &Value) -> GridCell {
+fn cell(key: &str, value: &Value, width: usize) -> GridCell {
     let tone = match (key, value) {
         _ if value.is_null() => return GridCell::default(),
         ("decided", _) => Tone::Good,
@@ -144,7 +147,7 @@ fn cell(key: &str, value: &Value) -> GridCell {
         }
         _ => Tone::Plain,
     };
-    let text = printable(&brief(value, CELL_MAX), CELL_MAX);
+    let text = printable(&brief(value, width), width);
     GridCell { text, tone, is_solid: true, ..GridCell::default() }
 }
 

@@ -40,6 +40,7 @@ impl Presentation for UserNode {
 
     fn note(&self, config: &Config, note: &system_api::Note) -> NoteData {
         match note.get() {
+            Note::Received { from, message } => notes::received(*from, message),
             Note::Server(note) => notes::data(config, note),
             Note::Client(note) => clients::note(config, note),
         }
@@ -47,6 +48,7 @@ impl Presentation for UserNode {
 
     fn mark(&self, note: &system_api::Note) -> Option<MarkKind> {
         match note.get() {
+            Note::Received { .. } => None,
             Note::Server(note) => notes::mark(note),
             Note::Client(note) => clients::mark(note),
         }
@@ -58,7 +60,7 @@ impl Presentation for UserNode {
     }
 
     fn observe(&self, custom: &mut AnyState, world: &World<Cluster>, events: &Events) {
-        custom.get_mut::<Observations>().observe(world.now(), events);
+        custom.get_mut::<Observations>().observe(world, events);
     }
 
     fn node_view(&self, world: &World<Cluster>, observed: &Observed, node: NodeId) -> NodeView {

@@ -10,6 +10,7 @@ use crate::trace::ReportTracer;
 /// This system in the catalog.
 pub const ENTRY: SystemEntry = SystemEntry {
     tracer: Some(system_api::tracer::<ReportTracer>),
+    has_leader: true,
     has_history: true,
     ..SystemEntry::new(&UserNode, &SPEC, || run(Program::new(""), Workload::Election))
 };

@@ -67,6 +67,16 @@ mod tests {
     use super::*;
 
     #[test]
+    fn code_needs_an_engine() {
+        let read = |code| {
+            let run = crate::run(run_format::Program::new(code), Workload::Echo);
+            system_api::Config::read(crate::ENTRY.system, &run).err().map(|it| it.to_string())
+        };
+        assert_eq!(read(""), None);
+        assert_eq!(read("let a;"), Some(javascript::NoEngine.to_string()));
+    }
+
+    #[test]
     fn every_workload_is_a_choice() {
         assert!(WORKLOADS.iter().map(|(name, _)| *name).eq(Workload::ALL.map(Workload::name)));
     }

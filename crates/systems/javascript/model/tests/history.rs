@@ -57,6 +57,20 @@ fn branch_has_the_digest_of_a_fresh_run() {
 }
 
 #[test]
+fn compared_runs_keep_their_contexts() {
+    let other = with_commands(raft(), &[(700, "crash follower")]);
+    let [mut first, mut second] = [open(&raft()), open(&other)];
+    for ms in (50..=1_500).step_by(50) {
+        seek(&mut first, ms);
+        seek(&mut second, ms);
+    }
+    // Three servers, a restart, and at most three more where the runs part.
+    assert!(CALLS.get().starts <= 7, "{:?}", CALLS.get());
+    let difference = playback::first_difference([&mut first, &mut second], 10_000);
+    assert_eq!(difference.map(|it| it.at_us), Some(600_000));
+}
+
+#[test]
 fn lost_contexts_are_rebuilt() {
     let mut sim = played(&raft(), 1_000);
     let calls = CALLS.get();

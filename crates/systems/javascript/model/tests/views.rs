@@ -3,7 +3,7 @@
 use playback::trace::{RunEnd, TraceOptions};
 use playback::{Seek, TargetEvent};
 use render::svg::Theme;
-use scene::{Panel, Subject};
+use scene::{Panel, Subject, Tone};
 use sequence_diagram::Diagram;
 use synod_javascript_model::{ENTRY, Workload};
 use view_model::{Selection, SourceKind};
@@ -39,7 +39,7 @@ fn election_is_told_and_explained() {
     let diagram = Diagram::of_last_steps(&mut sim, &shown.scene, 100);
     let why = sequence_diagram::why(&diagram, shown.position.step, None);
     assert!(why.title.contains("becomes leader"), "{}", why.title);
-    assert!(why.reasons.iter().any(|it| it.text.contains("s2")), "{:#?}", why.reasons);
+    assert!(why.reasons.iter().any(|it| it.text.contains("votes for s1")), "{:#?}", why.reasons);
 }
 
 #[test]
@@ -48,6 +48,32 @@ fn violation_highlights_its_servers() {
     function report(node) { return { role: node.id === 's2' ? 'follower' : 'leader', term: 1 }; }";
     let subjects = frame(&mut played(&bare(code, &[]), 1)).scene.spotlight.subjects;
     assert!([0, 2].iter().all(|id| subjects.contains(&Subject::Actor(*id))), "{subjects:?}");
+}
+
+#[test]
+fn double_vote_shows_its_voter_and_line() {
+    let code = RAFT.replace(r#"node.disk.write("votedFor", votedFor);"#, "");
+    let scripted = run(&code, Workload::Election, &[("election-timer", "scripted")]);
+    let script = [
+        (1, "cut s1 s3"),
+        (1, "lose AppendEntries 1000"),
+        (2, "timeout s1"),
+        (50, "crash s2"),
+        (51, "restart s2"),
+        (52, "timeout s3"),
+    ];
+    let shown = frame(&mut played(&with_commands(scripted, &script), 200));
+    assert_eq!(shown.scene.actors[1].state[0].text, "voted s1, then s3");
+    assert_eq!([0, 2].map(|id| shown.scene.actors[id].tone), [Tone::Bad; 2]);
+    assert_eq!(shown.source.unwrap().label, "sends Vote");
+}
+
+#[test]
+fn wrong_reply_shows_its_line() {
+    let code = "function onRequest(node, request) {\n  node.reply(request, { echo: 0 });\n}";
+    let shown = frame(&mut played(&run(code, Workload::Echo, &[]), 500));
+    assert!(shown.violation.is_some());
+    assert_eq!(shown.source.map(|it| it.line), Some(2));
 }
 
 #[test]
