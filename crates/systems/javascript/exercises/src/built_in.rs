@@ -9,12 +9,42 @@ pub struct BuiltIn {
     pub id: &'static str,
     /// The exercise file.
     pub toml: &'static str,
-    /// The name and the text of each file that it refers to.
+    /// The name and the text of each file that it may refer to.
     pub files: &'static [(&'static str, &'static str)],
 }
 
+/// The code of all built-in exercises, some of which share a file.
+static CODE: &[(&str, &str)] = &[
+    ("broadcast.js", include_str!("../content/broadcast.js")),
+    ("paxos.js", include_str!("../content/paxos.js")),
+    ("raft-heartbeats.js", include_str!("../content/raft-heartbeats.js")),
+    ("raft-election.js", include_str!("../content/raft-election.js")),
+    ("raft-replication.js", include_str!("../content/raft-replication.js")),
+    ("raft-commit.js", include_str!("../content/raft-commit.js")),
+    ("raft-reads.js", include_str!("../content/raft-reads.js")),
+];
+
 /// The built-in exercises, in the order of the page.
-pub static BUILT_IN: &[BuiltIn] = &[];
+pub static BUILT_IN: &[BuiltIn] = &[
+    BuiltIn { id: "broadcast", toml: include_str!("../content/broadcast.toml"), files: CODE },
+    BuiltIn { id: "paxos", toml: include_str!("../content/paxos.toml"), files: CODE },
+    BuiltIn { id: "raft", toml: include_str!("../content/raft.toml"), files: CODE },
+    BuiltIn {
+        id: "bug-two-leaders",
+        toml: include_str!("../content/bug-two-leaders.toml"),
+        files: CODE,
+    },
+    BuiltIn {
+        id: "bug-lost-write",
+        toml: include_str!("../content/bug-lost-write.toml"),
+        files: CODE,
+    },
+    BuiltIn {
+        id: "bug-two-decisions",
+        toml: include_str!("../content/bug-two-decisions.toml"),
+        files: CODE,
+    },
+];
 
 impl BuiltIn {
     /// Reads the exercise.

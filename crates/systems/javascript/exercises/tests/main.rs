@@ -1,5 +1,6 @@
 //! Tests of the exercises, in one binary.
 
+mod built_in;
 mod checker;
 mod common;
 mod file;

@@ -1,0 +1,182 @@
+//! The built-in exercises: solutions pass their checks, and starters and mistakes fail them.
+
+mod mistakes;
+
+use synod_exercises::{BUILT_IN, BuiltIn, CheckKind, CheckReport, Options, Status, Step};
+
+use self::mistakes::{MISTAKES, Mistake};
+
+const OTHER_RAFT: &str = include_str!("built_in/other_raft.js");
+
+/// The longest line that fits the workbench's editor.
+const COLUMNS_MAX: usize = 60;
+
+fn steps() -> impl Iterator<Item = Step> {
+    BUILT_IN.iter().map(BuiltIn::read).flat_map(|exercise| exercise.steps)
+}
+
+fn step(key: &str) -> Step {
+    steps().find(|step| step.key == key).unwrap_or_else(|| panic!("no step {key}"))
+}
+
+fn solution(step: &Step) -> &str {
+    step.solution.as_deref().expect("every built-in step has a solution")
+}
+
+fn edit(code: &str, find: &str, replace: &str) -> String {
+    assert_eq!(code.matches(find).count(), 1, "occurrences of {find:?}");
+    code.replace(find, replace)
+}
+
+/// Runs the checks of `step`, with `seeds` in each random group.
+fn check(step: &Step, code: &str, seeds: u32) -> Vec<CheckReport> {
+    javascript_model::install_engine(javascript_engine::execute);
+    let options = Options { seeds: Some(seeds), shrink_steps: 0, ..Options::default() };
+    let run =
+        || synod_exercises::check(step, &step.program(code), options).expect("the checks start");
+    std::thread::scope(|scope| {
+        let thread = std::thread::Builder::new().stack_size(javascript_engine::STACK_BYTES);
+        thread.spawn_scoped(scope, run).expect("a thread starts").join().expect("no panic").checks
+    })
+}
+
+/// Runs one schedule of `step`.
+fn play(step: &Step, code: &str, title: &str) -> Status {
+    let mut step = step.clone();
+    step.checks.retain(|check| check.title == title);
+    check(&step, code, 1).pop().unwrap_or_else(|| panic!("no check {title}")).status
+}
+
+/// Asserts that `code` passes every schedule, and at least `seeds` random runs in all.
+fn assert_passes(step: &Step, code: &str, seeds: u32) {
+    let groups = step.checks.iter().filter(|check| matches!(check.kind, CheckKind::Random { .. }));
+    let groups = u32::try_from(groups.count()).expect("there are few groups");
+    for report in check(step, code, seeds.div_ceil(groups)) {
+        let outcome = match &report.status {
+            Status::Passed => continue,
+            Status::Failed(failure) => format!("{} {}", report.summary(), failure.explanation),
+            other => format!("{other:?}"),
+        };
+        panic!("{}, {}: {outcome}", step.key, report.title);
+    }
+}
+
+fn assert_solution_passes(key: &str) {
+    let step = step(key);
+    assert_passes(&step, solution(&step), test_tier::pick(10, 1000));
+}
+
+#[test]
+fn broadcast_solution_passes() {
+    assert_solution_passes("broadcast/broadcast");
+}
+
+#[test]
+fn paxos_solution_passes() {
+    assert_solution_passes("paxos/paxos");
+}
+
+#[test]
+fn heartbeats_solution_passes() {
+    assert_solution_passes("raft/heartbeats");
+}
+
+#[test]
+fn election_solution_passes() {
+    assert_solution_passes("raft/election");
+}
+
+#[test]
+fn replication_solution_passes() {
+    assert_solution_passes("raft/replication");
+}
+
+#[test]
+fn commit_solution_passes() {
+    assert_solution_passes("raft/commit");
+}
+
+#[test]
+fn reads_solution_passes() {
+    assert_solution_passes("raft/reads");
+}
+
+#[test]
+fn repaired_bugs_pass() {
+    for step in steps().filter(|step| step.key.starts_with("bug-")) {
+        assert_solution_passes(&step.key);
+    }
+}
+
+#[test]
+fn other_rafts_pass() {
+    let without_no_op = edit(OTHER_RAFT, "HAS_NO_OP = true", "HAS_NO_OP = false");
+    let with_batches = edit(OTHER_RAFT, "BATCH = 1;", "BATCH = 100;");
+    for key in ["raft/election", "raft/replication", "raft/commit", "raft/reads"] {
+        for code in [OTHER_RAFT, &without_no_op, &with_batches] {
+            assert_passes(&step(key), code, test_tier::pick(2, 100));
+        }
+    }
+}
+
+#[test]
+fn starters_fail_for_their_task() {
+    let expected = [
+        ("broadcast/broadcast", "Packets are lost", None),
+        ("paxos/paxos", "One proposer", None),
+        ("raft/heartbeats", "A healthy leader", Some("Leader Elected")),
+        ("raft/election", "Two candidates", None),
+        ("raft/replication", "One write", None),
+        ("raft/commit", "A server is down", None),
+        ("raft/reads", "Reads leave the log alone", None),
+        ("bug-two-leaders/two-leaders", "The cluster splits in half", Some("Election Safety")),
+        ("bug-lost-write/lost-write", "A slow link fails", Some("Majority Commit")),
+        ("bug-two-decisions/two-decisions", "Both at once", Some("Agreement")),
+    ];
+    assert_eq!(steps().count(), expected.len());
+    for (key, title, invariant) in expected {
+        let step = step(key);
+        let reports = check(&step, &step.starter, 1);
+        let first = reports.iter().find_map(|report| Some((report, report.status.failure()?)));
+        let (report, failure) = first.unwrap_or_else(|| panic!("the starter of {key} passes"));
+        assert_eq!((report.title.as_str(), failure.invariant.as_deref()), (title, invariant));
+    }
+}
+
+#[test]
+fn mistakes_are_caught() {
+    for Mistake { name, step: key, edits, schedule, violates } in MISTAKES {
+        let step = step(key);
+        let correct = solution(&step).to_owned();
+        let code = edits.iter().fold(correct, |code, (find, replace)| edit(&code, find, replace));
+        let status = play(&step, &code, schedule);
+        let failure = status.failure().unwrap_or_else(|| panic!("{name}: {status:?}"));
+        assert_eq!(failure.invariant.as_deref(), *violates, "{name}: {}", failure.explanation);
+    }
+}
+
+#[test]
+fn figure_8_catches_another_raft() {
+    let code = edit(OTHER_RAFT, "this.termOf(agreed) === this.term", "true");
+    let status = play(&step("raft/commit"), &code, "Figure 8");
+    let invariant = status.failure().and_then(|failure| failure.invariant.as_deref());
+    assert_eq!(invariant, Some("Leader Completeness"));
+}
+
+#[test]
+fn steps_have_hints_and_two_mistakes() {
+    for step in steps() {
+        assert!(step.hints.len() >= 3 && !step.explanation.is_empty(), "{}", step.key);
+        let count = MISTAKES.iter().filter(|mistake| mistake.step == step.key).count();
+        assert!(count >= 2 || step.key.starts_with("bug-"), "{}", step.key);
+    }
+}
+
+#[test]
+fn code_fits_the_editor() {
+    for step in steps() {
+        for line in step.starter.lines().chain(solution(&step).lines()) {
+            assert!(line.chars().count() <= COLUMNS_MAX, "{}: {line}", step.key);
+        }
+    }
+}
