@@ -48,7 +48,7 @@ function onRequestVote(node, from, msg) {
   }
   node.send(from, {
     type: "Vote",
-    term: msg.term,
+    term: currentTerm,
     granted,
   });
   // STARTER

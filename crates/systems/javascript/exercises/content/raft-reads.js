@@ -120,8 +120,9 @@ function commit(node, index) {
 /** @type {OnRequest} */
 function onRequest(node, request) {
   if (role !== "leader") {
-    const text = "not the leader";
-    node.reply(request, { type: "error", code: 11, text });
+    // Code 11 tells the client to try another server.
+    const error = { type: "error", code: 11, leader };
+    node.reply(request, error);
   } else if (request.type === "read") {
     onRead(node, request);
   } else {
@@ -195,7 +196,7 @@ function storeEntries(node, msg) {
     // Only a conflict may shorten the log: this message
     // can be older than the entries that follow.
     if (termAt(index) !== entry.term) {
-      log.length = index - 1;
+      log.splice(index - 1);
       log.push(entry);
     }
   }
@@ -261,7 +262,7 @@ function onRequestVote(node, from, msg) {
   }
   node.send(from, {
     type: "Vote",
-    term: msg.term,
+    term: currentTerm,
     granted,
   });
 }

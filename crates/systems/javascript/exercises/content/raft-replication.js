@@ -29,8 +29,9 @@ const matchIndex = {};
 /** @type {OnRequest} */
 function onRequest(node, request) {
   if (role !== "leader") {
-    const text = "not the leader";
-    node.reply(request, { type: "error", code: 11, text });
+    // Code 11 tells the client to try another server.
+    const error = { type: "error", code: 11, leader };
+    node.reply(request, error);
     return;
   }
   log.push({ term: currentTerm, request });
@@ -101,7 +102,7 @@ function storeEntries(node, msg) {
     // Only a conflict may shorten the log: this message
     // can be older than the entries that follow.
     if (termAt(index) !== entry.term) {
-      log.length = index - 1;
+      log.splice(index - 1);
       log.push(entry);
     }
   }
@@ -191,7 +192,7 @@ function onRequestVote(node, from, msg) {
   }
   node.send(from, {
     type: "Vote",
-    term: msg.term,
+    term: currentTerm,
     granted,
   });
 }

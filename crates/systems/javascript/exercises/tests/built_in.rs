@@ -2,9 +2,10 @@
 
 mod mistakes;
 
-use synod_exercises::{BUILT_IN, BuiltIn, CheckKind, CheckReport, Options, Status, Step};
+use synod_exercises::{BUILT_IN, BuiltIn, CheckKind, Options, Report, Status, Step};
 
 use self::mistakes::{MISTAKES, Mistake};
+use crate::common::{report_of, rows};
 
 const OTHER_RAFT: &str = include_str!("built_in/other_raft.js");
 
@@ -29,36 +30,24 @@ fn edit(code: &str, find: &str, replace: &str) -> String {
 }
 
 /// Runs the checks of `step`, with `seeds` in each random group.
-fn check(step: &Step, code: &str, seeds: u32) -> Vec<CheckReport> {
-    javascript_model::install_engine(javascript_engine::execute);
-    let options = Options { seeds: Some(seeds), shrink_steps: 0, ..Options::default() };
-    let run =
-        || synod_exercises::check(step, &step.program(code), options).expect("the checks start");
-    std::thread::scope(|scope| {
-        let thread = std::thread::Builder::new().stack_size(javascript_engine::STACK_BYTES);
-        thread.spawn_scoped(scope, run).expect("a thread starts").join().expect("no panic").checks
-    })
+fn check(step: &Step, code: &str, seeds: u32) -> Report {
+    report_of(step, code, Options { seeds: Some(seeds), shrink_steps: 0, ..Options::default() })
 }
 
 /// Runs one schedule of `step`.
 fn play(step: &Step, code: &str, title: &str) -> Status {
     let mut step = step.clone();
     step.checks.retain(|check| check.title == title);
-    check(&step, code, 1).pop().unwrap_or_else(|| panic!("no check {title}")).status
+    check(&step, code, 1).checks.pop().unwrap_or_else(|| panic!("no check {title}")).status
 }
 
 /// Asserts that `code` passes every schedule, and at least `seeds` random runs in all.
 fn assert_passes(step: &Step, code: &str, seeds: u32) {
     let groups = step.checks.iter().filter(|check| matches!(check.kind, CheckKind::Random { .. }));
     let groups = u32::try_from(groups.count()).expect("there are few groups");
-    for report in check(step, code, seeds.div_ceil(groups)) {
-        let outcome = match &report.status {
-            Status::Passed => continue,
-            Status::Failed(failure) => format!("{} {}", report.summary(), failure.explanation),
-            other => format!("{other:?}"),
-        };
-        panic!("{}, {}: {outcome}", step.key, report.title);
-    }
+    let report = check(step, code, seeds.div_ceil(groups));
+    let has_passed = report.checks.iter().all(|check| check.status == Status::Passed);
+    assert!(has_passed, "{}:\n{}", step.key, rows(&report));
 }
 
 fn assert_solution_passes(key: &str) {
@@ -136,10 +125,9 @@ fn starters_fail_for_their_task() {
     assert_eq!(steps().count(), expected.len());
     for (key, title, invariant) in expected {
         let step = step(key);
-        let reports = check(&step, &step.starter, 1);
-        let first = reports.iter().find_map(|report| Some((report, report.status.failure()?)));
-        let (report, failure) = first.unwrap_or_else(|| panic!("the starter of {key} passes"));
-        assert_eq!((report.title.as_str(), failure.invariant.as_deref()), (title, invariant));
+        let report = check(&step, &step.starter, 1);
+        let (first, failure) = report.first_failure().unwrap_or_else(|| panic!("{key} passes"));
+        assert_eq!((first.title.as_str(), failure.invariant.as_deref()), (title, invariant));
     }
 }
 

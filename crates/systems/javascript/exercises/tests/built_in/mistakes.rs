@@ -70,7 +70,7 @@ pub(super) const MISTAKES: &[Mistake] = &[
         name: "adopts the first reported value",
         step: "paxos/paxos",
         edits: &[("proposal.ballot > highest.ballot", "highest.ballot === 0")],
-        schedule: "Two accepted values",
+        schedule: "Two values, seen from s1",
         violates: Some("Agreement"),
     },
     Mistake {
@@ -125,7 +125,7 @@ pub(super) const MISTAKES: &[Mistake] = &[
     Mistake {
         name: "sends a vote without its term",
         step: "raft/election",
-        edits: &[("term: msg.term,", "")],
+        edits: &[("term: currentTerm,\n    granted,", "granted,")],
         schedule: "A vote arrives late",
         violates: Some("Election Safety"),
     },
