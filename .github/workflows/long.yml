@@ -39,7 +39,7 @@ jobs:
         if: always()
         with:
           name: results
-          path: target/tmp/results
+          path: target/results
           if-no-files-found: ignore
       - uses: actions/upload-artifact@v7
         if: failure()

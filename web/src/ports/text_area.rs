@@ -122,7 +122,7 @@ mod tests {
 
     #[test]
     fn converts_utf16_offsets() {
-        let offsets = [0, 1, 3, 4, 9].map(|units| byte_offset("é😀a", Some(units)));
+        let offsets = [0, 1, 3, 4, 9].map(|units| byte_offset("é\u{1d11e}a", Some(units)));
         assert_eq!(offsets, [0, 2, 6, 7, 7]);
     }
 }

@@ -532,7 +532,7 @@ fn publishing_requires_passed_checks() {
     };
     let (check, pages) = (workflow("check.yml"), workflow("pages.yml"));
     assert!(check.starts_with("name: check "));
-    assert!(check.contains("run: .ci/run - uses: actions/upload-artifact@v4 with: name: site "));
+    assert!(check.contains("run: .ci/run - uses: actions/upload-artifact@v7 with: name: site "));
     for needed in [
         "on: workflow_run: workflows: [check] types: [completed] branches: [main] permissions:",
         "publish: if: github.event.workflow_run.conclusion == 'success' \
