@@ -6,7 +6,11 @@ const POLL_MS = 250;
 /** @typedef {{ run: string | null, error: string | null }} Reading The run as a file, or why its code cannot be read. */
 /** @typedef {{ load(text: string): Promise<{ ok: boolean, error?: string | null }> }} Page */
 
-const notice = Object.assign(document.createElement("p"), { className: "watch-notice", role: "alert", hidden: true });
+const message = Object.assign(document.createElement("p"), { role: "alert" });
+const dismiss = Object.assign(document.createElement("button"), { type: "button", className: "button", textContent: "Dismiss" });
+const notice = Object.assign(document.createElement("div"), { className: "watch-notice", hidden: true });
+dismiss.addEventListener("click", () => (notice.hidden = true));
+notice.append(message, dismiss);
 document.body.append(notice);
 
 /** @returns {Promise<Reading>} */
@@ -22,9 +26,9 @@ async function read() {
 /** @param {string | null | undefined} error */
 function showError(error) {
   const text = error ? `Changes on disk are not loaded. ${error}.` : "";
-  if (notice.textContent !== text) {
-    notice.textContent = text;
+  if (message.textContent !== text) {
     notice.hidden = !error;
+    message.textContent = text;
   }
 }
 
