@@ -6,6 +6,8 @@ use std::net::TcpStream;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
+use catalog::user_node::{self, Workload};
+use run_format::Program;
 use serde_json::{Value, json};
 
 use crate::common::{Output, synod};
@@ -79,7 +81,7 @@ fn link_reproduces_run() {
 #[test]
 fn idle_node_fails_every_workload() {
     let folder = Folder::new("idle", &[("node.js", "// Nothing yet.\n")]);
-    for workload in catalog::user_node::Workload::NAMES {
+    for workload in Workload::NAMES {
         folder.synod(&format!("run --node node.js --workload {workload}")).assert_status(1);
     }
 }
@@ -183,6 +185,21 @@ fn other_commands_take_code() {
     }
     folder.synod("model-check javascript").assert_error("Model checking is not supported");
     folder.synod("shrink run.toml").assert_error("`synod fuzz --node` shrinks");
+}
+
+#[test]
+fn comparison_shows_first_different_line() {
+    user_node::install_engine(javascript_engine::execute);
+    let run = |code| user_node::run(Program::new(code), Workload::Echo);
+    let row =
+        |values: [&str; 2]| vec![("Code, from node.js:2 on".to_owned(), values.map(str::to_owned))];
+    for (codes, expected) in [
+        (["a\nb\n", "a\nb\n"], Vec::new()),
+        (["a\n  b\nc", "a\nx\ny"], row(["b", "x"])),
+        (["a\n", "a\nb"], row(["–", "b"])),
+    ] {
+        assert_eq!(catalog::differences(codes.map(run).each_ref()), expected);
+    }
 }
 
 #[test]

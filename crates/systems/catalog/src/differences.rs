@@ -105,19 +105,3 @@ fn exclusive_actions(actions: &[TimedCommand], others: &[TimedCommand]) -> Vec<(
     };
     exclusive.map(|(command, at_us)| (command.clone(), when(*at_us))).collect()
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn finds_first_different_line() {
-        let difference =
-            |one, other| first_different_line([&Program::new(one), &Program::new(other)]);
-        let row =
-            |values: [&str; 2]| Some(("Code, from node.js:2 on".into(), values.map(Into::into)));
-        assert_eq!(difference("a\nb\n", "a\nb\n"), None);
-        assert_eq!(difference("a\n  b\nc", "a\nx\ny"), row(["b", "x"]));
-        assert_eq!(difference("a\n", "a\nb"), row([ABSENT, "b"]));
-    }
-}
