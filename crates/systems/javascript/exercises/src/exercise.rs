@@ -164,8 +164,13 @@ pub(crate) fn workload_run(workload: Workload) -> SavedRun {
 pub(crate) fn default_checks(base: &SavedRun) -> Vec<Check> {
     use FaultClass::{Crashes, Delays, Loss, Partitions, Pauses, Timeouts};
 
-    let groups: [&[FaultClass]; 4] =
-        [&[], &[Loss, Delays], &[Partitions, Pauses, Timeouts], &[Crashes, Timeouts]];
+    let groups: [&[FaultClass]; 5] = [
+        &[],
+        &[Loss, Delays],
+        &[Partitions],
+        &[Pauses, Timeouts],
+        &[Crashes, Partitions, Timeouts],
+    ];
     let check = |faults: &[FaultClass]| {
         let title = FaultClass::title(faults.get(..1).unwrap_or_default()).to_owned();
         Check {

@@ -1,10 +1,10 @@
 //! Plays one run until it fails, and turns it into a [`Failure`] that replays.
 
 use javascript_model::ENTRY;
-use protocol::Micros;
+use protocol::{Micros, NodeId};
 use run_format::check::TEXT_MAX;
-use run_format::{Action, SavedPosition, SavedRun, Trigger};
-use sim::{Event, World};
+use run_format::{Action, Intervention, SavedPosition, SavedRun, Trigger};
+use sim::{Choice, Event, Step, World};
 use system_api::{Cluster, Node};
 use verify::{Advance, Run, Script};
 
@@ -15,6 +15,8 @@ use crate::report::at_time;
 /// limit ends a storm of messages, which no single handler is to blame for.
 const STEPS_BASE: u64 = 10_000;
 const STEPS_PER_SECOND: u64 = 5_000;
+/// The name of the timer that a fault can force.
+const ELECTION_TIMER: &str = "election";
 
 /// The result of one run of a check.
 #[derive(Clone, Debug)]
@@ -37,6 +39,8 @@ pub(crate) struct Counterexample {
     pub(crate) failure: Failure,
     /// For each intervention of the run, the number of its fault. A repair has that of its fault.
     pub(crate) faults: Vec<usize>,
+    /// Every expiry of an election timer, forced or not, as the intervention that would force it.
+    pub(crate) timeouts: Vec<Intervention>,
 }
 
 /// A run in progress.
@@ -47,13 +51,15 @@ pub(crate) struct Player {
     pub(crate) script: Script<Cluster>,
     /// The events of the last step.
     pub(crate) events: Vec<Event<Node>>,
+    /// See [`Counterexample::timeouts`].
+    timeouts: Vec<Intervention>,
 }
 
 impl Player {
     /// Opens a run at its start. No code runs yet. The error is a message for the user.
     pub(crate) fn open(saved: SavedRun) -> Result<Self, String> {
         let (run, script) = Run::open(ENTRY.system, &saved)?;
-        Ok(Self { saved, run, script, events: Vec::new() })
+        Ok(Self { saved, run, script, events: Vec::new(), timeouts: Vec::new() })
     }
 
     /// Opens a run whose settings and script have opened before.
@@ -71,7 +77,14 @@ impl Player {
             return None;
         }
         self.events.clear();
-        self.run.advance(&self.script, Micros(until_us), &mut self.events)
+        let advance = self.run.advance(&self.script, Micros(until_us), &mut self.events)?;
+        if let Advance::Step(Step { at, choice: Choice::Expire(node, timer) }) = &advance
+            && timer.name() == ELECTION_TIMER
+        {
+            let command = timeout_command(self.world(), *node);
+            self.timeouts.push(Intervention { at_us: at.0, nth: 0, command });
+        }
+        Some(advance)
     }
 
     pub(crate) fn has_failed(&self) -> bool {
@@ -91,10 +104,9 @@ impl Player {
         self.exceeds_step_limit().then(|| {
             let world = self.world();
             self.captioned_failure(&format!(
-                "The servers never calm down: {} the run has taken {} steps, which is the limit, \
-                 and has {} messages in flight.",
+                "The servers do too much: the run reaches its limit on steps {}, with {} \
+                 messages in flight.",
                 at_time(world.now().0),
-                world.steps() - 1,
                 world.packets().count(),
             ))
         })
@@ -147,7 +159,7 @@ impl Player {
         };
         let faults = self.applied().map(|index| renumber(faults[index])).collect();
         let failure = Failure { seed: Some(self.saved.seed), faults: numbers.len(), ..failure };
-        Some(Counterexample { failure, faults })
+        Some(Counterexample { failure, faults, timeouts: self.timeouts.clone() })
     }
 
     /// The indices of the interventions that have been applied.
@@ -159,6 +171,11 @@ impl Player {
     pub(crate) const fn trial(&self, verdict: Verdict) -> Trial {
         Trial { steps: self.world().steps(), verdict }
     }
+}
+
+/// The command that makes the election timer of a server expire.
+pub(crate) fn timeout_command(world: &World<Cluster>, server: NodeId) -> String {
+    format!("timeout {} {ELECTION_TIMER}", world.name(server))
 }
 
 /// Adds a full stop, unless the text ends as a sentence does.

@@ -4,7 +4,7 @@
 //! The seed also decides which classes of faults occur and how often, since a few at a time find
 //! more than all at once (swarm testing, Groce et al. 2012). Some faults come at random times. The
 //! others follow a message, and the rarer its type the more likely: votes matter more than
-//! heartbeats, and that holds for code whose messages mean nothing to us.
+//! heartbeats, and that holds even though we do not know what the messages mean.
 
 mod injector;
 
@@ -16,7 +16,7 @@ use sim::{Event, PacketId};
 use system_api::Cluster;
 use verify::{Rng, SystemUnderTest};
 
-use self::injector::{Commands, Injector};
+use self::injector::Injector;
 use crate::player::{Player, Verdict};
 use crate::{FaultClass, Trial};
 
@@ -24,6 +24,25 @@ use crate::{FaultClass, Trial};
 const FAULTS_MAX: usize = 100;
 /// The number of messages of one type after which a fault is half as likely to follow one.
 const FAMILIAR_AFTER: u64 = 6;
+/// How long a burst lasts: about two round trips.
+const BURST_US: u64 = 60_000;
+const BURST_FAULTS_MAX: u64 = 4;
+/// Replaces [`Driver::aim_permille`] during a burst.
+const BURST_PERMILLE: u64 = 700;
+
+/// The time after a fault in which more are likely, since most bugs need several at once.
+#[derive(Default)]
+struct Burst {
+    until_us: u64,
+    /// The number of faults that it may still have.
+    left: u64,
+}
+
+impl Burst {
+    const fn is_open(&self, at_us: u64) -> bool {
+        at_us <= self.until_us && 0 < self.left
+    }
+}
 
 /// A command that is not due yet.
 struct Planned {
@@ -37,6 +56,8 @@ struct Driver {
     player: Player,
     rng: Rng,
     classes: Vec<FaultClass>,
+    /// The time before which there is no fault, so that the cluster can get to work.
+    start_us: u64,
     /// The time by which every fault is repaired.
     duration_us: u64,
     /// The mean time between the faults that come at random times.
@@ -45,6 +66,7 @@ struct Driver {
     aim_permille: u64,
     /// The number of messages of each type so far.
     sent: BTreeMap<&'static str, u64>,
+    burst: Burst,
     planned: Vec<Planned>,
     fault_count: usize,
     /// The number of the fault of each intervention.
@@ -61,11 +83,13 @@ pub(crate) fn play(saved: SavedRun, classes: &[FaultClass], duration_us: u64) ->
     let mut driver = Driver {
         player: Player::reopen(saved),
         classes: chosen,
+        start_us: rng.choose([0, duration_us / 4]),
         duration_us,
-        interval_us: (duration_us / rng.choose([3, 6, 12])).max(1),
-        aim_permille: rng.choose([0, 100, 300, 600]),
+        interval_us: (duration_us / rng.choose([2, 3, 6])).max(1),
+        aim_permille: rng.choose([50, 200]),
         rng,
         sent: BTreeMap::new(),
+        burst: Burst::default(),
         planned: Vec::new(),
         fault_count: 0,
         faults: Vec::new(),
@@ -78,7 +102,7 @@ pub(crate) fn play(saved: SavedRun, classes: &[FaultClass], duration_us: u64) ->
 
 impl Driver {
     fn inject_faults(&mut self) {
-        let mut next_fault_us = self.gap_us();
+        let mut next_fault_us = self.start_us + self.gap_us() / 2;
         while !self.player.has_failed() {
             let planned = self.planned.iter().enumerate().min_by_key(|(_, it)| it.at_us);
             let planned = planned.map(|(index, it)| (index, it.at_us));
@@ -120,18 +144,31 @@ impl Driver {
         let Some(packet) = world.packet(id) else { return };
         let kind = world.config().system.message_kind(&packet.message);
         let count = self.sent.entry(kind).or_default();
-        let permille = self.aim_permille * FAMILIAR_AFTER / (FAMILIAR_AFTER + *count);
+        let in_burst = self.burst.is_open(world.now().0);
+        let permille = if in_burst { BURST_PERMILLE } else { self.aim_permille };
+        let permille = permille * FAMILIAR_AFTER / (FAMILIAR_AFTER + *count);
         *count += 1;
-        if self.rng.permille(permille) {
+        if self.start_us <= world.now().0 && self.rng.permille(permille) {
             self.plan(world.now().0, Some(id));
         }
     }
 
-    /// Plans a random fault and its repair, unless the same repair is planned already.
+    /// Plans a random fault and its repair, unless it overlaps one that has the same repair.
     fn plan(&mut self, at_us: u64, message: Option<PacketId>) {
         let Some(class) = self.rng.pick(&self.classes) else { return };
-        let mut injector = Injector { world: self.player.world(), rng: &mut self.rng, message };
-        let commands: Commands = injector.fault(class).unwrap_or_default();
+        // Several partitions at once mostly stop the cluster, which then does nothing wrong.
+        let is_partitioned = self.player.world().active_faults().has_link_faults();
+        if class == FaultClass::Partitions && is_partitioned && self.rng.permille(900) {
+            return;
+        }
+        let mut injector = Injector {
+            world: self.player.world(),
+            rng: &mut self.rng,
+            classes: &self.classes,
+            left_us: self.duration_us.saturating_sub(at_us),
+            message,
+        };
+        let commands = injector.fault(class).unwrap_or_default();
         let is_planned =
             |(_, command): &(u64, String)| self.planned.iter().any(|it| it.command == *command);
         if commands.is_empty() || commands.iter().any(is_planned) || FAULTS_MAX <= self.fault_count
@@ -140,6 +177,11 @@ impl Driver {
         }
         let (fault, end_us) = (self.fault_count, self.duration_us);
         self.fault_count += 1;
+        if !self.burst.is_open(at_us) {
+            self.burst =
+                Burst { until_us: at_us + BURST_US, left: self.rng.between(1, BURST_FAULTS_MAX) };
+        }
+        self.burst.left -= 1;
         self.planned.extend(commands.into_iter().map(|(after_us, command)| Planned {
             at_us: (at_us + after_us).min(end_us),
             command,
@@ -147,12 +189,15 @@ impl Driver {
         }));
     }
 
-    /// Runs a planned command as an intervention. If it is not possible, its fault is abandoned.
+    /// Runs a planned command as an intervention, if it is possible. A fault that cannot begin
+    /// needs no repair.
     fn execute(&mut self, index: usize) {
         let Planned { at_us, command, fault } = self.planned.remove(index);
         let world = self.player.world();
         if !Cluster::choice(world, &command).is_ok_and(|choice| world.check(&choice).is_ok()) {
-            self.planned.retain(|it| it.fault != fault);
+            if !self.faults.contains(&fault) {
+                self.planned.retain(|it| it.fault != fault);
+            }
             return;
         }
         let nth = if world.now().0 == at_us { world.nth() } else { 0 };

@@ -54,7 +54,7 @@ pub struct Failure {
     pub invariant: Option<String>,
     /// What went wrong, in a sentence.
     pub explanation: String,
-    /// The seed of a random run; `None` for a schedule.
+    /// The seed that found it, which a shrunk run may have replaced; `None` for a schedule.
     pub seed: Option<u64>,
     /// The time of the failure.
     pub at_us: u64,
@@ -123,7 +123,9 @@ impl CheckReport {
         match (&self.status, self.seeds) {
             (Status::Skipped(_), _) => "not applicable".to_owned(),
             (Status::Failed(failure), _) => failure.summary(),
-            (Status::Shrinking(failure), _) => format!("seed {}, shrinking…", failure.run.seed),
+            (Status::Shrinking(failure), _) => {
+                format!("seed {}, shrinking…", failure.seed.unwrap_or(failure.run.seed))
+            }
             (Status::Waiting, Some(seeds)) => counted(seeds.into(), "seed"),
             (Status::Running | Status::Passed, Some(seeds)) => {
                 format!("{} of {}", self.passed, counted(seeds.into(), "seed"))

@@ -66,9 +66,21 @@ impl Schedule {
             {
                 return Some(player.captioned_failure(&self.never[index].explanation));
             }
+            if let Some(explanation) = self.refused_goal(player).filter(|_| !player.has_failed()) {
+                return Some(player.captioned_failure(explanation));
+            }
             self.schedule_due(player);
         }
         player.failure()
+    }
+
+    /// The explanation of a goal that the run has got to, and that can no longer happen.
+    fn refused_goal(&self, player: &Player) -> Option<&str> {
+        let mut over =
+            player.run.actions().iter().zip(&self.actions).take_while(|it| !it.0.is_open());
+        over.find_map(|(state, rule)| {
+            rule.otherwise.as_deref().filter(|_| matches!(state, ActionState::Refused(_)))
+        })
     }
 
     /// Gives a time to each action whose predecessor is over. That time is in the future, so the
@@ -117,9 +129,10 @@ fn missed(player: &Player, index: usize) -> Option<String> {
             let is_ignored = player.run.ignored().iter().any(|it| it.action == Some(index));
             is_ignored.then(|| format!("“{command}” has no effect"))
         }
-        (ActionState::Waiting(reason) | ActionState::Refused(reason), _) => {
-            Some(format!("“{command}” is not possible ({})", reason.trim_end_matches('.')))
-        }
+        (ActionState::Waiting(reason) | ActionState::Refused(reason), _) => Some(format!(
+            "“{command}” is not possible ({})",
+            reason.trim_end_matches('.').to_lowercase()
+        )),
         (ActionState::Pending | ActionState::Suspended, Trigger::When(condition)) => {
             Some(format!("the condition “{condition}” never holds"))
         }
@@ -138,5 +151,5 @@ fn failed(mut failure: Failure) -> Verdict {
         is_blocked |= action.trigger == UNSCHEDULED;
         !is_blocked || matches!(action.trigger, Trigger::At(_)) && action.trigger != UNSCHEDULED
     });
-    Verdict::Failed(Box::new(Counterexample { failure, faults: Vec::new() }))
+    Verdict::Failed(Box::new(Counterexample { failure, faults: Vec::new(), timeouts: Vec::new() }))
 }

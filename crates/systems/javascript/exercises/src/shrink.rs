@@ -1,9 +1,11 @@
 //! Shrinks a random run that violates an invariant, one attempt at a time and within a budget.
 //!
 //! It removes faults with their repairs, many at a time and then singly (delta debugging, Zeller
-//! and Hildebrandt 2002), and then the waits between them. An attempt is kept if the same invariant
-//! is violated first. The fuzzer's shrinker cannot be paused, and makes too many attempts for code
-//! that is interpreted.
+//! and Hildebrandt 2002). Early faults often matter only because they decide when timers expire, so
+//! it then tries the end of the run alone, with its timeouts forced. Last it shortens the waits.
+//! An attempt is kept if the same invariant is violated first, with fewer faults or else fewer steps.
+//!
+//! The fuzzer's shrinker cannot be paused, and makes too many attempts for interpreted code.
 
 use std::collections::VecDeque;
 use std::ops::Range;
@@ -19,6 +21,11 @@ const SLACK_US: u64 = 300_000;
 const ATTEMPT_STEPS_MIN: u64 = 200;
 /// A shorter wait between two commands is left alone.
 const WAIT_US_MIN: u64 = 40_000;
+/// The time of the first timeout in a run that starts with it.
+const START_US: u64 = 10_000;
+/// The number of last timeouts with which a run is started, and the number of seeds for each.
+const STARTS: usize = 3;
+const SEEDS_PER_START: u64 = 8;
 
 /// A change that may keep the violation.
 enum Edit {
@@ -26,6 +33,9 @@ enum Edit {
     Remove(Range<usize>),
     /// Makes the intervention with this index, and all after it, this much earlier.
     Hasten { from: usize, by_us: u64 },
+    /// Starts the run with the timeout at this time. The messages then take other times, so several
+    /// seeds are worth trying.
+    StartAt { from_us: u64, seed: u64 },
 }
 
 pub(crate) struct Shrinker {
@@ -55,11 +65,10 @@ impl Shrinker {
     /// Tries the next edit.
     pub(crate) fn attempt(&mut self) {
         let Some(edit) = self.edits.pop_front() else { return };
-        let (interventions, faults) = edit.apply(&self.best).unzip::<_, _, _, Vec<usize>>();
-        let best = &self.best.failure;
-        let mut player =
-            Player::reopen(SavedRun { interventions, until_us: 0, ..best.run.clone() });
-        while player.advance(best.at_us + SLACK_US).is_some() {}
+        let (run, faults) = edit.apply(&self.best);
+        let (best, until_us) = (&self.best.failure, run.until_us + SLACK_US);
+        let mut player = Player::reopen(SavedRun { until_us: 0, ..run });
+        while player.advance(until_us).is_some() {}
         self.budget = self.budget.saturating_sub(player.world().steps().max(ATTEMPT_STEPS_MIN));
 
         let size = |it: &Failure| (it.faults, it.steps);
@@ -67,8 +76,8 @@ impl Shrinker {
             it.failure.invariant == best.invariant && size(&it.failure) < size(best)
         };
         if let Some(better) = player.counterexample(&faults).filter(is_better) {
-            self.best = better;
-            self.best.failure.is_shrunk = true;
+            let failure = Failure { seed: best.seed, is_shrunk: true, ..better.failure };
+            self.best = Counterexample { failure, ..better };
             let count = if let Edit::Remove(faults) = edit { faults.len() } else { 1 };
             self.edits = edits(&self.best, count);
         }
@@ -79,11 +88,18 @@ impl Shrinker {
 fn edits(found: &Counterexample, count_max: usize) -> VecDeque<Edit> {
     let (faults, interventions) = (found.failure.faults, &found.failure.run.interventions);
     let mut edits = VecDeque::new();
+    if faults == 0 {
+        return edits;
+    }
     let mut count = faults.min(count_max);
     while 0 < count {
         let starts = (0..faults).step_by(count);
         edits.extend(starts.map(|start| Edit::Remove(start..faults.min(start + count))));
         count = if count == 1 { 0 } else { count.div_ceil(2) };
+    }
+    let starts = found.timeouts.iter().rev().take(STARTS).filter(|it| WAIT_US_MIN <= it.at_us);
+    for seed in 1..=SEEDS_PER_START {
+        edits.extend(starts.clone().map(|it| Edit::StartAt { from_us: it.at_us, seed }));
     }
     let mut previous_us = 0;
     for (from, intervention) in interventions.iter().enumerate() {
@@ -98,16 +114,45 @@ fn edits(found: &Counterexample, count_max: usize) -> VecDeque<Edit> {
 }
 
 impl Edit {
-    /// The edited interventions, each with the number of its fault.
-    fn apply(&self, found: &Counterexample) -> impl Iterator<Item = (Intervention, usize)> {
-        let all = found.failure.run.interventions.iter().cloned().zip(found.faults.iter().copied());
-        all.enumerate().filter_map(move |(index, (mut intervention, fault))| {
-            match self {
-                Self::Remove(faults) if faults.contains(&fault) => return None,
-                Self::Hasten { from, by_us } if *from <= index => intervention.at_us -= by_us,
-                Self::Remove(_) | Self::Hasten { .. } => {}
+    /// The edited run up to its failure, and the number of the fault of each intervention.
+    fn apply(&self, found: &Counterexample) -> (SavedRun, Vec<usize>) {
+        let Failure { run, at_us, .. } = &found.failure;
+        let mut all: Vec<(Intervention, usize)> =
+            run.interventions.iter().cloned().zip(found.faults.iter().copied()).collect();
+        let (mut seed, mut until_us) = (run.seed, *at_us);
+        match *self {
+            Self::Remove(ref faults) => all.retain(|(_, fault)| !faults.contains(fault)),
+            Self::Hasten { from, by_us } => {
+                all[from..].iter_mut().for_each(|(it, _)| it.at_us -= by_us);
             }
-            Some((intervention, fault))
-        })
+            Self::StartAt { from_us, seed: other } => {
+                all = ending(found, &all, from_us);
+                (seed, until_us) = (other, at_us - from_us + START_US);
+            }
+        }
+        let (interventions, faults) = all.into_iter().unzip();
+        (SavedRun { interventions, seed, until_us, ..run.clone() }, faults)
     }
+}
+
+/// The interventions from a time on, moved to the start of a run. They begin with the faults that
+/// last at that time, and force every timeout that followed.
+fn ending(
+    found: &Counterexample,
+    all: &[(Intervention, usize)],
+    from_us: u64,
+) -> Vec<(Intervention, usize)> {
+    let is_timeout = |it: &Intervention| found.timeouts.iter().any(|own| own.command == it.command);
+    let is_repaired = |fault: usize| {
+        let commands = all.iter().filter(|(_, own)| *own == fault);
+        commands.skip(1).last().is_some_and(|(repair, _)| repair.at_us < from_us)
+    };
+    let lasting = all.iter().filter(|(it, fault)| !is_timeout(it) && !is_repaired(*fault)).cloned();
+    let timeouts = found.timeouts.iter().filter(|it| from_us <= it.at_us).cloned();
+    let mut ending: Vec<_> = lasting.chain(timeouts.zip(found.failure.faults..)).collect();
+    for (it, _) in &mut ending {
+        (it.at_us, it.nth) = (it.at_us.saturating_sub(from_us) + START_US, 0);
+    }
+    ending.sort_by_key(|(it, _)| it.at_us);
+    ending
 }

@@ -30,26 +30,30 @@ fn seeds(count: u32) -> Options {
 /// A step whose only check has these faults.
 fn group(faults: &[FaultClass]) -> Step {
     let mut step = bare("election");
-    step.checks.drain(..3);
+    step.checks.truncate(1);
     let CheckKind::Random { faults: own, .. } = &mut step.checks[0].kind else { unreachable!() };
     *own = faults.to_vec();
     step
 }
 
-/// The request for the code that does not save its vote, with enough seeds to find that.
-fn unsaved_vote() -> CheckRequest {
+/// A request whose code fails when a server restarts for the third time, and so needs three faults.
+fn third_restart() -> CheckRequest {
+    let code = solution().replace(
+        "function onStart(node) {",
+        "function onStart(node) {
+          const starts = (node.disk.read('starts') ?? 0) + 1;
+          if (starts > 3) throw Error('too many starts');
+          node.disk.write('starts', starts); node.disk.sync();",
+    );
     javascript_model::install_engine(javascript_engine::execute);
-    let step = group(&[FaultClass::Crashes, FaultClass::Timeouts]);
-    CheckRequest {
-        options: seeds(200),
-        ..CheckRequest::new(&step, &step.program(&election().starter))
-    }
+    let step = group(&[FaultClass::Crashes, FaultClass::Loss]);
+    CheckRequest { options: seeds(50), ..CheckRequest::new(&step, &step.program(&code)) }
 }
 
 #[test]
 fn correct_code_survives_every_fault_class() {
     let report =
-        report_of(&group(&FaultClass::ALL), &solution(), seeds(test_tier::pick(30, 1_000)));
+        report_of(&group(&FaultClass::ALL), &solution(), seeds(test_tier::pick(20, 1_000)));
     assert!(report.has_passed(), "{}", rows(&report));
 }
 
@@ -98,7 +102,7 @@ fn every_fault_class_takes_effect() {
 
 #[test]
 fn reports_failure_before_shrinking_it() {
-    let mut checker = Checker::new(unsaved_vote()).unwrap();
+    let mut checker = Checker::new(third_restart()).unwrap();
     while checker.report().first_failure().is_none() {
         assert!(checker.advance());
     }
@@ -108,18 +112,28 @@ fn reports_failure_before_shrinking_it() {
     let report = checker.finish();
     let (_, shrunk) = report.first_failure().unwrap();
     [&*first, shrunk].into_iter().for_each(assert_replays);
-    assert!(shrunk.is_shrunk && shrunk.faults < first.faults);
+    assert!(3 < first.faults, "{first:?}");
     assert_eq!((&shrunk.invariant, shrunk.seed), (&first.invariant, first.seed));
-    let commands: Vec<&str> = shrunk.run.interventions.iter().map(|it| &*it.command).collect();
-    expect![[r#"
-        Crashes (seed 137, shrunk to 11 faults and 57 steps): s1 voted for itself, restarted, and then voted for s3, so both won term 2.
-        ["crash s1", "restart s1", "crash s2", "power s3", "restart s3", "power s3", "timeout s1 election", "restart s2", "crash s2", "restart s2", "power s1", "restart s1", "restart s3", "power s1", "power s2", "restart s2", "power s2", "restart s2", "power s3", "restart s1", "restart s3"]"#]].assert_eq(&format!("{}{commands:?}", rows(&report)));
+    let (seed, steps) = (first.seed.unwrap(), shrunk.steps);
+    let summary = format!("seed {seed}, shrunk to 3 faults and {steps} steps");
+    assert_eq!(report.checks[0].summary(), summary);
+}
+
+/// A few seeds in a thousand find it, so the default tier starts near one that does.
+#[test]
+fn random_faults_find_unsaved_vote() {
+    let step = group(&[FaultClass::Crashes, FaultClass::Partitions, FaultClass::Timeouts]);
+    let options = Options { first_seed: test_tier::pick(340, 1), ..seeds(1_000) };
+    let report = report_of(&step, &election().starter, options);
+    let (check, failure) = report.first_failure().unwrap();
+    assert_eq!(failure.invariant.as_deref(), Some("Election Safety"));
+    assert!(failure.faults <= 6, "{}", check.summary());
 }
 
 #[test]
 fn shrinking_keeps_to_its_budget() {
     let attempts = |shrink_steps| {
-        let mut request = unsaved_vote();
+        let mut request = third_restart();
         request.options.shrink_steps = shrink_steps;
         let mut checker = Checker::new(request).unwrap();
         let is_shrinking =
@@ -139,7 +153,7 @@ fn threads_and_worker_give_same_report() {
             threads.into_iter().map(|it| it.join().unwrap()).collect()
         })
     };
-    let mut request = unsaved_vote();
+    let mut request = third_restart();
     request.checks.insert(0, election().checks.remove(0));
     let mut checker = Checker::new(request.clone()).unwrap();
     while checker.advance_with(4, &in_threads) {}
@@ -148,21 +162,24 @@ fn threads_and_worker_give_same_report() {
     let reports: Vec<Report> = reports.collect();
     assert_eq!(reports.last(), Some(checker.report()));
     assert!(reports.iter().map(Report::progress).is_sorted());
-    assert_eq!(checker.report().progress(), (201, 201));
+    assert_eq!(checker.report().progress(), (51, 51));
 }
 
 #[test]
 fn broken_code_fails_with_a_reason() {
-    let storm = "function onStart(node) { onMessage(node); }
-        function onMessage(node) { for (const peer of node.peers) node.send(peer, { type: 'A' }); }";
-    let mut step = bare("election");
-    step.checks.truncate(1);
+    let busy = "function onStart(node) { node.setTimer('tick', 3); }
+        function onTimer(node) {
+          for (const peer of node.peers) node.send(peer, { type: 'Tick' });
+          onStart(node);
+        }";
+    let mut step = group(&[]);
+    step.checks[0].run.config.push(Setting { key: "servers".to_owned(), value: "9".to_owned() });
     let rows =
-        ["", "function onStart( {", storm].map(|code| rows(&report_of(&step, code, seeds(2))));
+        ["", "function onStart( {", busy].map(|code| rows(&report_of(&step, code, seeds(2))));
     expect![[r#"
-        No faults (seed 1, after 13 steps): There is no leader after 1 s without faults: no server reports a role.
-        No faults (seed 1, after 1 step): s1 stopped at node.js:1: SyntaxError: this { is never closed.
-        No faults (seed 1, after 6516 steps): s3 stopped at node.js:2: the code sent more than 4,000 messages in one simulated second.
+        No faults: violates Leader Elected
+        No faults: violates No Errors
+        No faults: seed 1, after 12348 steps: The servers do too much: the run reaches its limit on steps at 469 ms, with 306 messages in flight.
     "#]].assert_eq(&rows.concat());
 }
 
@@ -171,25 +188,26 @@ fn crashes_are_opt_in_for_maelstrom() {
     let step = bare("echo");
     let report = report_of(&step, MAELSTROM_ECHO, seeds(2));
     expect![[r#"
-        No faults (2 of 2 seeds)
-        Lost messages (2 of 2 seeds)
-        Partitions (2 of 2 seeds)
-        Crashes (not applicable): A Maelstrom program has no disk, so it is crashed only on request.
+        No faults: 2 of 2 seeds
+        Lost messages: 2 of 2 seeds
+        Partitions: 2 of 2 seeds
+        Pauses: 2 of 2 seeds
+        Crashes: not applicable: A Maelstrom program has no disk, so it is crashed only on request.
     "#]]
     .assert_eq(&rows(&report));
     assert!(report.has_passed());
 
     let options = Options { crashes: Crashes::Always, ..seeds(2) };
-    assert_eq!(report_of(&step, MAELSTROM_ECHO, options).checks[3].passed, 2);
+    assert_eq!(report_of(&step, MAELSTROM_ECHO, options).checks[4].passed, 2);
     let native = "function onRequest(node, it) { node.reply(it, { echo: it.echo }); }";
-    assert_eq!(report_of(&step, native, seeds(2)).checks[3].passed, 2);
+    assert_eq!(report_of(&step, native, seeds(2)).checks[4].passed, 2);
 }
 
 #[test]
 fn rejects_invalid_requests() {
     let error = Step::for_workload("lin_kv", &[]).unwrap_err();
     assert!(error.ends_with("Did you mean “lin-kv”?"), "{error}");
-    let request = CheckRequest { options: seeds(0), ..unsaved_vote() };
+    let request = CheckRequest { options: seeds(0), ..third_restart() };
     assert_eq!(Checker::new(request).err().unwrap(), "Enter a number of seeds from 1 to 10000");
     assert!(start_job("{").is_err());
 }

@@ -2,7 +2,7 @@
 
 use playback::{Seek, Simulation, StopReason};
 use scene::Window;
-use synod_exercises::{Exercise, Failure, Options, Report, Step, check, read};
+use synod_exercises::{CheckReport, Exercise, Failure, Options, Report, Status, Step, check, read};
 
 pub(crate) const FORMAT_1: &str = include_str!("fixtures/format-1.toml");
 
@@ -43,15 +43,16 @@ pub(crate) fn assert_replays(failure: &Failure) {
     assert_eq!(violation, failure.invariant);
 }
 
-/// One line for each check, with the explanation of a failure or the reason for skipping it.
+/// One line for each check: the invariant that it violates, or else the sentence that explains it.
 pub(crate) fn rows(report: &Report) -> String {
-    let row = |check: &synod_exercises::CheckReport| {
-        let detail = match (&check.status, check.status.failure()) {
-            (synod_exercises::Status::Skipped(reason), _) => format!(": {reason}"),
-            (_, Some(failure)) => format!(": {}", failure.explanation),
-            (_, None) => String::new(),
+    let row = |check: &CheckReport| {
+        let result = match (&check.status, check.status.failure()) {
+            (Status::Skipped(reason), _) => format!("{}: {reason}", check.summary()),
+            (_, Some(Failure { invariant: Some(name), .. })) => format!("violates {name}"),
+            (_, Some(failure)) => format!("{}: {}", check.summary(), failure.explanation),
+            (_, None) => check.summary(),
         };
-        format!("{} ({}){detail}\n", check.title, check.summary())
+        format!("{}: {result}\n", check.title)
     };
     report.checks.iter().map(row).collect()
 }

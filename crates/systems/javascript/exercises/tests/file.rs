@@ -49,10 +49,11 @@ fn manual_example_behaves_as_described() {
     let step = exercise.step("1").unwrap();
     let options = Options { seeds: Some(5), ..Options::default() };
     expect![[r#"
-        A server restarts (fails at 120 ms): s1 generated the id s1-1, restarted, and generated it again.
-        No faults (5 of 5 seeds)
-        Crashes (seed 1, shrunk to 1 fault and 18 steps): s2 generated the id s2-1, restarted, and generated it again.
-    "#]].assert_eq(&rows(&report_of(step, &step.starter, options)));
+        A server restarts: violates Unique Ids
+        No faults: 5 of 5 seeds
+        Crashes: violates Unique Ids
+    "#]]
+    .assert_eq(&rows(&report_of(step, &step.starter, options)));
     let report = report_of(step, step.solution.as_deref().unwrap(), options);
     assert_eq!(report.checks.iter().map(|it| it.passed).collect::<Vec<_>>(), [1, 5, 5]);
     assert!(report.has_passed());

@@ -22,8 +22,9 @@ fn schedule_finds_unsaved_vote() {
     let mut step = election();
     step.checks.truncate(1);
     expect![[r#"
-        A voter restarts (fails at 89 ms): s2 voted for s1, restarted, and then voted for s3, so both won term 1.
-    "#]].assert_eq(&rows(&report_of(&step, &step.starter, Options::default())));
+        A voter restarts: violates Election Safety
+    "#]]
+    .assert_eq(&rows(&report_of(&step, &step.starter, Options::default())));
     assert!(report_of(&step, &solution(), Options::default()).has_passed());
 }
 
@@ -44,10 +45,10 @@ fn missed_goal_or_forbidden_state_fails() {
         ),
     ]);
     expect![[r#"
-        Condition (fails at 500 ms): No leader.
-        Refused (fails at 500 ms): Still up.
-        Delayed (fails at 500 ms): No leader.
-        Never (fails at 35 ms): s1 leads.
+        Condition: fails at 500 ms: No leader.
+        Refused: fails at 250 ms: Still up.
+        Delayed: fails at 500 ms: No leader.
+        Never: fails at 35 ms: s1 leads.
     "#]]
     .assert_eq(&rows(&report));
     let (_, failure) = report.first_failure().unwrap();
@@ -67,10 +68,10 @@ fn unfollowed_schedule_never_passes() {
         ("Late", "action = [{ after = '1s', do = 'crash s1' }]"),
     ]);
     expect![[r#"
-        Condition (not applicable): This code leaves the schedule: the condition “s1 leads” never holds.
-        Role (not applicable): This code leaves the schedule: “crash leader” is not possible (waits for a leader).
-        Refused (not applicable): This code leaves the schedule: “restart s1” is not possible (The node is already running).
-        Late (not applicable): This code leaves the schedule: the run ends before action 1.
+        Condition: not applicable: This code leaves the schedule: the condition “s1 leads” never holds.
+        Role: not applicable: This code leaves the schedule: “crash leader” is not possible (waits for a leader).
+        Refused: not applicable: This code leaves the schedule: “restart s1” is not possible (the node is already running).
+        Late: not applicable: This code leaves the schedule: the run ends before action 1.
     "#]].assert_eq(&rows(&report));
     assert!(report.is_finished() && !report.has_passed());
 }

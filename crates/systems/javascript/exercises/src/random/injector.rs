@@ -1,5 +1,6 @@
 //! Draws one random fault of a class, with its repair.
 
+use javascript_model::Workload;
 use protocol::{Micros, NodeId, NodeSet};
 use sim::delay::Delay;
 use sim::{Bridge, Fault, PacketId, World, fault_syntax};
@@ -7,20 +8,29 @@ use system_api::{Cluster, Role};
 use verify::Rng;
 
 use crate::FaultClass;
+use crate::exercise::WORKLOAD_KEY;
+use crate::player::timeout_command;
 
 /// The commands of a fault in order, each with its time from now in microseconds.
 pub(super) type Commands = Vec<(u64, String)>;
 
 /// The lengths of an outage, in milliseconds: from less than a message takes, to several of the
 /// usual election timeouts.
-const CRASH_MS: [u64; 6] = [2, 4, 10, 100, 400, 800];
+const CRASH_MS: [u64; 6] = [2, 10, 30, 60, 400, 800];
 const OUTAGE_MS: [u64; 4] = [60, 300, 600, 1_200];
+const PARTITION_MS: [u64; 4] = [100, 600, 1_200, 1_200];
+/// Enough time for a request that is replicated.
+const REQUEST_US: u64 = 100_000;
 /// The times by which a message is late, in milliseconds.
 const LATE_MS: [u64; 4] = [20, 60, 200, 600];
 
 pub(super) struct Injector<'a> {
     pub(super) world: &'a World<Cluster>,
     pub(super) rng: &'a mut Rng,
+    /// The classes of the run.
+    pub(super) classes: &'a [FaultClass],
+    /// The time until everything must be repaired.
+    pub(super) left_us: u64,
     /// The message to aim at, which a server has just sent.
     pub(super) message: Option<PacketId>,
 }
@@ -37,11 +47,7 @@ impl Injector<'_> {
                 let server = self.victim()?;
                 Some(self.temporary(&Fault::Pause(server), &Fault::Resume(server), OUTAGE_MS))
             }
-            FaultClass::Crashes => {
-                let server = self.victim()?;
-                let stop = self.rng.choose([Fault::Crash, Fault::PowerLoss, Fault::PowerLoss]);
-                Some(self.temporary(&stop(server), &Fault::Restart(server), CRASH_MS))
-            }
+            FaultClass::Crashes => self.crash(),
             FaultClass::Clocks => self.clock(),
             FaultClass::Timeouts => self.timeout(),
         }
@@ -80,10 +86,11 @@ impl Injector<'_> {
 
     /// Cuts one link, or separates a minority of the servers from the rest.
     fn partition(&mut self) -> Option<Commands> {
-        let victim = self.victim()?;
+        let victim = self.leader().filter(|_| self.rng.permille(500)).or_else(|| self.victim())?;
         let roster = &self.world.config().roster;
         let others: Vec<NodeId> = roster.servers().filter(|it| *it != victim).collect();
-        let other = self.rng.pick(&others)?;
+        let receiver = self.message.map(PacketId::to).filter(|it| others.contains(it));
+        let other = receiver.or_else(|| self.rng.pick(&others))?;
         let mut side: NodeSet = [victim].into_iter().collect();
         for _ in 0..self.rng.below((others.len() as u64 / 2).max(1)) {
             side.insert(self.rng.pick(&others)?);
@@ -91,6 +98,9 @@ impl Injector<'_> {
         let rest = roster.servers().collect::<NodeSet>().without(side);
         let (fault, repair) = match (self.rng.below(8), roster.clients().next()) {
             (0, _) => (Fault::Cut(victim, other), Fault::HealLink(victim, other)),
+            (1..=3, _) if receiver.is_some() => {
+                (Fault::Cut(victim, other), Fault::HealLink(victim, other))
+            }
             (1, _) => (Fault::CutOneWay(victim, other), Fault::HealLink(victim, other)),
             // The clients still reach both sides, so they can see the sides disagree.
             (2..=6, Some(via)) => {
@@ -98,7 +108,50 @@ impl Injector<'_> {
             }
             _ => (Fault::Partition(vec![side]), Fault::EndPartition),
         };
-        Some(self.temporary(&fault, &repair, OUTAGE_MS))
+        let mut commands = self.temporary(&fault, &repair, PARTITION_MS);
+        if let Fault::Bridge(bridge) = fault {
+            let requests = self.write_then_read(bridge, victim, commands[1].0);
+            commands.splice(1..1, requests);
+        }
+        Some(commands)
+    }
+
+    /// In a store, a write to the larger side and then a read from the victim, just before a long
+    /// partition ends. The clients' own requests follow one leader, and so rarely do that.
+    fn write_then_read(&self, bridge: Bridge, victim: NodeId, length_us: u64) -> Commands {
+        let settings = &self.world.config().settings;
+        let is_store = settings.text(WORKLOAD_KEY) == Workload::LinKv.name();
+        if !is_store || settings.number("requests") == 0 || length_us < 4 * REQUEST_US {
+            return Vec::new();
+        }
+        let (client, name) = (self.world.name(bridge.via), |server| self.world.name(server));
+        // The clients count their own values from 1.
+        let value = 1_000 + self.world.now().0 / 1_000;
+        let write =
+            |to| (length_us - 2 * REQUEST_US, format!("{client} write x {value} to {}", name(to)));
+        let read = (length_us - REQUEST_US, format!("{client} read x to {}", name(victim)));
+        bridge.sides[1].iter().map(write).chain([read]).collect()
+    }
+
+    /// Stops one server or all, and restarts them.
+    fn crash(&mut self) -> Option<Commands> {
+        let stop = self.rng.choose([Fault::Crash, Fault::PowerLoss, Fault::PowerLoss]);
+        let roster = &self.world.config().roster;
+        let receiver = self.message.map(PacketId::to).filter(|it| !roster.is_client(*it));
+        let servers: Vec<NodeId> = match (self.rng.below(8), receiver) {
+            (0, _) => roster.servers().collect(),
+            (1..=3, Some(receiver)) => vec![receiver],
+            _ => vec![self.victim()?],
+        };
+        let down_us = self.length_us(CRASH_MS);
+        let stops = servers.iter().map(|it| (0, self.show(&stop(*it))));
+        let restarts = servers.iter().map(|it| (down_us, self.show(&Fault::Restart(*it))));
+        let mut commands: Commands = stops.chain(restarts).collect();
+        // A server that campaigns at once acts on its disk alone, before it hears what it missed.
+        if self.classes.contains(&FaultClass::Timeouts) && self.rng.permille(500) {
+            commands.push((down_us + 1_000, timeout_command(self.world, self.rng.pick(&servers)?)));
+        }
+        Some(commands)
     }
 
     fn clock(&mut self) -> Option<Commands> {
@@ -120,7 +173,7 @@ impl Injector<'_> {
             Some((id.to(), self.rng.below(flight_us.max(1))))
         });
         let (server, after_us) = aimed.or_else(|| Some((self.any_server()?, 0)))?;
-        Some(vec![(after_us, format!("timeout {} election", self.world.name(server)))])
+        Some(vec![(after_us, timeout_command(self.world, server))])
     }
 
     /// The sender of the message to aim at; otherwise often a leader.
@@ -128,10 +181,13 @@ impl Injector<'_> {
         if let Some(id) = self.message {
             return Some(id.from());
         }
+        self.leader().filter(|_| self.rng.permille(500)).or_else(|| self.any_server())
+    }
+
+    fn leader(&mut self) -> Option<NodeId> {
         let config = self.world.config();
         let leads = |it: &NodeId| config.system.status(self.world, *it).role == Role::Leader;
-        let leaders: Vec<NodeId> = config.roster.servers().filter(leads).collect();
-        self.rng.pick(&leaders).filter(|_| self.rng.permille(500)).or_else(|| self.any_server())
+        self.rng.pick(&config.roster.servers().filter(leads).collect::<Vec<_>>())
     }
 
     fn any_server(&mut self) -> Option<NodeId> {
@@ -150,7 +206,7 @@ impl Injector<'_> {
     /// A whole number of milliseconds between half of one of these lengths and all of it.
     fn length_us<const N: usize>(&mut self, lengths_ms: [u64; N]) -> u64 {
         let ms = self.rng.choose(lengths_ms);
-        1_000 * self.rng.between(ms / 2, ms)
+        self.left_us.min(1_000 * self.rng.between(ms / 2, ms))
     }
 
     fn show(&self, fault: &Fault) -> String {

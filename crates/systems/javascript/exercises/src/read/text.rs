@@ -69,8 +69,8 @@ pub(super) fn at_most<'t>(
     max: usize,
 ) -> Result<Vec<Fields<'t>>, FileError> {
     let tables = table.tables(name).map_err(|_| {
-        let advice = format!("write its header with two brackets, as in [[…{name}]]");
-        table.error(name, format!("`{name}` must be an array of tables; {advice}"))
+        table
+            .error(name, format!("`{name}` must be an array of tables; its header needs [[ and ]]"))
     })?;
     check_limit(table, name, tables.len(), (max, "entries"))?;
     Ok(tables)
