@@ -6,7 +6,7 @@ use expect_test::expect;
 use run_format::Setting;
 use synod_exercises::{
     CheckKind, CheckRequest, Checker, Crashes, FaultClass, Options, Report, Status, Step, Trial,
-    start_job,
+    built_in_step, start_job,
 };
 
 use crate::common::{assert_replays, election, report_of, rows, solution};
@@ -131,6 +131,18 @@ fn random_faults_find_unsaved_vote() {
 }
 
 #[test]
+fn default_checks_find_local_read() {
+    let (raft, index) = built_in_step("raft/reads").unwrap();
+    let correct = raft.steps[index].solution.as_deref().unwrap();
+    let code = correct.replace("onRead(node, request);", "node.reply(request, execute(request));");
+    let mut step = bare("lin-kv");
+    step.checks.retain(|check| check.title == "Partitions");
+    let report = report_of(&step, &code, Options::default());
+    let (_, failure) = report.first_failure().unwrap();
+    assert_eq!((failure.invariant.as_deref(), failure.faults), (Some("Linearizability"), 1));
+}
+
+#[test]
 fn shrinking_keeps_to_its_budget() {
     let attempts = |shrink_steps| {
         let mut request = third_restart();
@@ -176,24 +188,24 @@ fn broken_code_fails_with_a_reason() {
     step.checks[0].run.config.push(Setting { key: "servers".to_owned(), value: "9".to_owned() });
     let rows =
         ["", "function onStart( {", busy].map(|code| rows(&report_of(&step, code, seeds(2))));
-    expect![[r#"
+    expect![[r"
         No faults: violates Leader Elected
         No faults: violates No Errors
         No faults: seed 1, after 12348 steps: The servers do too much: the run reaches its limit on steps at 469 ms, with 306 messages in flight.
-    "#]].assert_eq(&rows.concat());
+    "]].assert_eq(&rows.concat());
 }
 
 #[test]
 fn crashes_are_opt_in_for_maelstrom() {
     let step = bare("echo");
     let report = report_of(&step, MAELSTROM_ECHO, seeds(2));
-    expect![[r#"
+    expect![[r"
         No faults: 2 of 2 seeds
         Lost messages: 2 of 2 seeds
         Partitions: 2 of 2 seeds
         Pauses: 2 of 2 seeds
         Crashes: not applicable: A Maelstrom program has no disk, so it is crashed only on request.
-    "#]]
+    "]]
     .assert_eq(&rows(&report));
     assert!(report.has_passed());
 

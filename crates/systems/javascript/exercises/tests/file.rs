@@ -48,11 +48,11 @@ fn manual_example_behaves_as_described() {
     let exercise = read_alone(manual_example()).unwrap();
     let step = exercise.step("1").unwrap();
     let options = Options { seeds: Some(5), ..Options::default() };
-    expect![[r#"
+    expect![[r"
         A server restarts: violates Unique Ids
         No faults: 5 of 5 seeds
         Crashes: violates Unique Ids
-    "#]]
+    "]]
     .assert_eq(&rows(&report_of(step, &step.starter, options)));
     let report = report_of(step, step.solution.as_deref().unwrap(), options);
     assert_eq!(report.checks.iter().map(|it| it.passed).collect::<Vec<_>>(), [1, 5, 5]);

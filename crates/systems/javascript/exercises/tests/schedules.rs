@@ -21,9 +21,9 @@ fn report(schedules: &[(&str, &str)]) -> Report {
 fn schedule_finds_unsaved_vote() {
     let mut step = election();
     step.checks.truncate(1);
-    expect![[r#"
+    expect![[r"
         A voter restarts: violates Election Safety
-    "#]]
+    "]]
     .assert_eq(&rows(&report_of(&step, &step.starter, Options::default())));
     assert!(report_of(&step, &solution(), Options::default()).has_passed());
 }
@@ -44,12 +44,12 @@ fn missed_goal_or_forbidden_state_fails() {
              action = [{ after = '7ms', do = 'timeout s1 election' }]",
         ),
     ]);
-    expect![[r#"
+    expect![[r"
         Condition: fails at 500 ms: No leader.
         Refused: fails at 250 ms: Still up.
         Delayed: fails at 500 ms: No leader.
         Never: fails at 35 ms: s1 leads.
-    "#]]
+    "]]
     .assert_eq(&rows(&report));
     let (_, failure) = report.first_failure().unwrap();
     assert_eq!(failure.run.script.last().unwrap().caption, "No leader.");
@@ -67,11 +67,11 @@ fn unfollowed_schedule_never_passes() {
         ("Refused", "action = [{ at = '5ms', do = 'restart s1' }]"),
         ("Late", "action = [{ after = '1s', do = 'crash s1' }]"),
     ]);
-    expect![[r#"
+    expect![[r"
         Condition: not applicable: This code leaves the schedule: the condition “s1 leads” never holds.
         Role: not applicable: This code leaves the schedule: “crash leader” is not possible (waits for a leader).
         Refused: not applicable: This code leaves the schedule: “restart s1” is not possible (the node is already running).
         Late: not applicable: This code leaves the schedule: the run ends before action 1.
-    "#]].assert_eq(&rows(&report));
+    "]].assert_eq(&rows(&report));
     assert!(report.is_finished() && !report.has_passed());
 }
