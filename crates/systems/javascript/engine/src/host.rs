@@ -10,7 +10,7 @@ use boa_engine::context::{Clock, HostHooks};
 use boa_engine::job::{Job, JobExecutor, PromiseJob};
 use boa_engine::realm::Realm;
 use boa_engine::vm::{CallFrame, SourcePath};
-use boa_engine::{Context, JsError, JsObject, JsResult, JsString, RuntimeLimitError};
+use boa_engine::{Context, JsError, JsNativeError, JsObject, JsResult, JsString};
 use javascript_wire::{Boot, Clocks, Effect, Failure, FailureKind, Location, limits};
 
 use crate::interface::{Callbacks, Disk, Modules, Stdio, Timers};
@@ -112,10 +112,13 @@ impl Host {
         }
     }
 
-    /// Records the failure, and returns an error that JavaScript cannot catch.
+    /// Records the failure, and returns an error to throw.
+    ///
+    /// Catching it is of no use: from now on the code has no effects, and each of its iterations
+    /// and calls throws again. Boa's uncatchable errors would make it panic in an async generator.
     pub(crate) fn stop(&self, failure: Failure) -> JsError {
         self.step.borrow_mut().failure.get_or_insert(failure);
-        RuntimeLimitError::LoopIteration.into()
+        stopped()
     }
 
     /// Stops the code at the current line, because it has reached a limit.
@@ -128,10 +131,10 @@ impl Host {
         self.stop(Failure { kind: FailureKind::Exception, message, location: location(context) })
     }
 
-    /// Fails if the code has been stopped. Some of boa's promise jobs discard the error.
+    /// Fails if the code has been stopped.
     pub(crate) fn check(&self) -> JsResult<()> {
         match self.step.borrow().failure {
-            Some(_) => Err(RuntimeLimitError::LoopIteration.into()),
+            Some(_) => Err(stopped()),
             None => Ok(()),
         }
     }
@@ -153,6 +156,10 @@ impl Host {
         bits ^= bits >> 31;
         f64::from_bits(1.0_f64.to_bits() | (bits >> 12)) - 1.0
     }
+}
+
+fn stopped() -> JsError {
+    JsNativeError::error().with_message("the node has been stopped").into()
 }
 
 /// The lines that are being executed, from the innermost call outwards.

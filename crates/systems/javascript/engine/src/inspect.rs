@@ -5,11 +5,12 @@ use boa_engine::builtins::error::Error;
 use boa_engine::builtins::regexp::RegExp;
 use boa_engine::object::builtins::{JsMap, JsSet};
 use boa_engine::property::{PropertyDescriptor, PropertyKey};
-use boa_engine::{Context, JsObject, JsValue, JsVariant};
+use boa_engine::{Context, JsObject, JsResult, JsValue, JsVariant};
 use javascript_wire::limits;
 
 use crate::native::{as_text, enumerable_keys, key, key_text, length};
 use crate::text::{printable, quoted};
+use crate::work;
 
 /// Objects that are nested more deeply are abbreviated.
 const DEPTH: usize = 5;
@@ -25,9 +26,12 @@ pub(crate) fn inspect(value: &JsValue, context: &mut Context) -> String {
 }
 
 fn render(value: &JsValue, limit: usize, context: &mut Context) -> String {
-    let mut inspector = Inspector { context, limit, out: String::new(), outer: Vec::new() };
-    inspector.value(value);
-    printable(&inspector.out, limit)
+    let text = work::recursive(context, |context| {
+        let mut inspector = Inspector { context, limit, out: String::new(), outer: Vec::new() };
+        inspector.value(value);
+        JsResult::Ok(inspector.out)
+    });
+    printable(&text.unwrap_or_default(), limit)
 }
 
 /// The contents of a `Set` or a `Map`.

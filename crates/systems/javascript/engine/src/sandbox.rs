@@ -52,7 +52,8 @@ impl Sandbox {
         context.insert_data(Rc::clone(&host));
         builtins::install(&mut context).expect("the built-in objects are as the standard says");
         interface::install(&mut context).expect("the global object is extensible");
-        work::install(&mut context);
+        source::install(&context);
+        work::set_limits(&mut context);
         let node = node::create(&mut context).into();
         Self { context, host, node, handlers: Vec::new(), report: Report::default() }
     }

@@ -7,7 +7,7 @@ use boa_engine::object::IndexPropertyValues;
 use boa_engine::object::builtins::JsArray;
 use boa_engine::object::shape::Shape;
 use boa_engine::property::PropertyKey;
-use boa_engine::{Context, JsObject, JsResult, JsValue, js_string};
+use boa_engine::{Context, JsObject, JsResult, JsValue, JsVariant, js_string};
 use javascript_wire::{Change, Json, limits};
 
 use crate::host::{Host, Quota};
@@ -25,7 +25,7 @@ pub(crate) enum Tracked {
 
 pub(crate) struct Element {
     json: Json,
-    value: JsValue,
+    value: JsVariant,
     /// Every object in the value, unless it has parts such as a getter or a `Set`.
     snapshots: Option<Vec<Snapshot>>,
 }
@@ -140,7 +140,7 @@ fn splice(
     for (index, value) in values.iter().enumerate() {
         let previous = old.get_mut(index).filter(|_| appended.is_empty());
         if let Some(previous) = &previous
-            && JsValue::same_value(&previous.value, value)
+            && previous.value == value.variant()
             && (!purpose.looks_inside(index, values.len()) || previous.is_unchanged())
         {
             keep += 1;
@@ -148,7 +148,7 @@ fn splice(
         }
         let json = purpose.write(value, &format!("{name}[{index}]"), context)?;
         let snapshots = Snapshot::all(value, json.len(), context);
-        let element = Element { json, value: value.clone(), snapshots };
+        let element = Element { json, value: value.variant(), snapshots };
         match previous {
             Some(previous) if previous.json == element.json => {
                 *previous = element;
@@ -178,7 +178,7 @@ struct Snapshot {
     /// Boa gives an object another shape when it gains or loses a named property.
     shape: Shape,
     indices: usize,
-    properties: Vec<(PropertyKey, JsValue)>,
+    properties: Vec<(PropertyKey, JsVariant)>,
 }
 
 impl Snapshot {
@@ -193,7 +193,11 @@ impl Snapshot {
                 return None;
             }
             let snapshot = Self::new(object)?;
-            pending.extend(snapshot.properties.iter().filter_map(|(_, value)| value.as_object()));
+            for (_, value) in &snapshot.properties {
+                if let JsVariant::Object(inner) = value {
+                    pending.push(inner.clone());
+                }
+            }
             all.push(snapshot);
         }
         all.shrink_to_fit();
@@ -207,7 +211,7 @@ impl Snapshot {
         let table = inner.properties();
         let indices = table.index_property_keys().len();
         let keys = table.index_property_keys().map(PropertyKey::from).chain(shape.keys());
-        let properties = keys.map(|key| Some((key.clone(), table.get(&key)?.value()?.clone())));
+        let properties = keys.map(|key| Some((key.clone(), table.get(&key)?.value()?.variant())));
         let properties = properties.collect::<Option<_>>()?;
         drop(inner);
         Some(Self { object, shape, indices, properties })
@@ -219,9 +223,7 @@ impl Snapshot {
         object.shape().to_addr_usize() == self.shape.to_addr_usize()
             && table.index_property_keys().len() == self.indices
             && self.properties.iter().all(|(key, old)| {
-                table
-                    .get(key)
-                    .is_some_and(|it| it.value().is_some_and(|new| JsValue::same_value(old, new)))
+                table.get(key).is_some_and(|new| new.value().is_some_and(|it| it.variant() == *old))
             })
     }
 }

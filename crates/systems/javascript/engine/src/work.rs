@@ -3,13 +3,10 @@
 //! Boa's own limit counts the iterations of each call separately, so it misses loops that call
 //! loops, and exponential recursion.
 
-use boa_engine::property::PropertyDescriptor;
-use boa_engine::{Context, JsResult, JsValue, NativeFunction};
+use boa_engine::{Context, JsError, JsResult, JsValue};
 use javascript_wire::{Failure, FailureKind, Location, limits};
 
-use crate::host::{Host, location};
-use crate::native::{Native, function, key};
-use crate::source::{COUNT_CALL, COUNT_ITERATION, POWER};
+use crate::host::{Host, location, locations};
 use crate::text::grouped;
 
 /// The last part of the allowed work, in which the loop to blame is sought.
@@ -18,22 +15,13 @@ const OBSERVED: usize = 20_000;
 #[derive(Default)]
 pub(crate) struct Work {
     done: usize,
+    builtin_depth: usize,
     /// The outermost loop that ran shortly before the limit, and its depth of calls.
     outer_loop: Option<(usize, Location)>,
 }
 
-pub(crate) fn install(context: &mut Context) {
-    let functions: [(&str, Native); 3] = [
-        (COUNT_CALL, count_call),
-        (COUNT_ITERATION, count_iteration),
-        (POWER, crate::builtins::power),
-    ];
-    for (name, body) in functions {
-        let value = function(name, NativeFunction::from_fn_ptr(body), context);
-        let fixed = PropertyDescriptor::builder().writable(false).configurable(false);
-        context.global_object().insert_property(key(name), fixed.enumerable(false).value(value));
-    }
-    // Boa also counts calls from built-in functions, which can recurse without the user's code.
+pub(crate) fn set_limits(context: &mut Context) {
+    // Boa counts a call from a built-in function twice.
     context.runtime_limits_mut().set_recursion_limit(2 * limits::CALL_DEPTH + 10);
     context.runtime_limits_mut().set_stack_size_limit(limits::WORK);
 }
@@ -63,19 +51,41 @@ pub(crate) fn count(host: &Host, context: &Context) -> JsResult<()> {
     host.check()
 }
 
+/// Runs a built-in function that needs much stack, or can recurse without the user's code.
+pub(crate) fn recursive<T, E: From<JsError>>(
+    context: &mut Context,
+    run: impl FnOnce(&mut Context) -> Result<T, E>,
+) -> Result<T, E> {
+    let host = Host::of(context);
+    let depth = host.step.borrow().work.builtin_depth;
+    if depth == limits::BUILTIN_DEPTH {
+        let message = format!("the code nested more than {depth} conversions or copies of a value");
+        return Err(host.stop_at_limit(message, context).into());
+    }
+    host.step.borrow_mut().work.builtin_depth = depth + 1;
+    let result = run(context);
+    host.step.borrow_mut().work.builtin_depth = depth;
+    result
+}
+
 fn depth(context: &Context) -> usize {
     context.stack_trace().size_hint().0
 }
 
-fn count_call(_: &JsValue, _: &[JsValue], context: &mut Context) -> JsResult<JsValue> {
+pub(crate) fn count_call(_: &JsValue, _: &[JsValue], context: &mut Context) -> JsResult<JsValue> {
     let host = Host::of(context);
     if depth(context) > limits::CALL_DEPTH {
-        return Err(host.stop_at_limit(too_deep(), context));
+        let (message, caller) = (too_deep(), locations(context).nth(1));
+        return Err(host.stop(Failure { kind: FailureKind::Limit, message, location: caller }));
     }
     count(&host, context).map(|()| JsValue::undefined())
 }
 
-fn count_iteration(_: &JsValue, _: &[JsValue], context: &mut Context) -> JsResult<JsValue> {
+pub(crate) fn count_iteration(
+    _: &JsValue,
+    _: &[JsValue],
+    context: &mut Context,
+) -> JsResult<JsValue> {
     let host = Host::of(context);
     host.step.borrow_mut().work.observe_loop(context);
     count(&host, context).map(|()| JsValue::undefined())

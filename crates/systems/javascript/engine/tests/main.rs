@@ -1,1 +1,11 @@
-//! The integration tests of this crate.
+//! Tests of the engine through its requests and responses.
+
+mod determinism;
+mod errors;
+mod harness;
+mod interface;
+mod limits;
+mod maelstrom;
+mod manual;
+mod rewriting;
+mod storage;

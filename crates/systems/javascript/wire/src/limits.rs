@@ -6,6 +6,8 @@
 pub const WORK: usize = 250_000;
 /// Function calls that are in progress at the same time.
 pub const CALL_DEPTH: usize = 400;
+/// Calls of recursive built-in functions, such as `join`, that are in progress at the same time.
+pub const BUILTIN_DEPTH: usize = 16;
 /// Promise jobs in one step.
 pub const PROMISE_JOBS: usize = 10_000;
 /// Messages in one step.

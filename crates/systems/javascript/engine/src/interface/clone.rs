@@ -17,7 +17,9 @@ pub(super) fn structured_clone(
     args: &[JsValue],
     context: &mut Context,
 ) -> JsResult<JsValue> {
-    Cloner { copies: JsMap::new(context), context }.copy(args.get_or_undefined(0), 0)
+    work::recursive(context, |context| {
+        Cloner { copies: JsMap::new(context), context }.copy(args.get_or_undefined(0), 0)
+    })
 }
 
 struct Cloner<'a> {

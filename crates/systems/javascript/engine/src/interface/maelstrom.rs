@@ -148,7 +148,7 @@ fn send(line: &str, context: &mut Context) -> JsResult<()> {
             return Err(misuse(&need, &to, context));
         }
     };
-    let body = node::body("the key body", &message.get(key("body"), context)?, context)?;
+    let body = node::body("a line of output", &message.get(key("body"), context)?, context)?;
     // The innermost line is usually in a library that sends every message.
     let main = host.boot.files.first().map(|(name, _)| name);
     let location = locations(context).find(|it| Some(&it.file) == main);

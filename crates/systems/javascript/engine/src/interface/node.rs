@@ -50,11 +50,11 @@ pub(super) fn misuse(need: &str, found: &JsValue, context: &mut Context) -> boa_
 
 /// Reads a message's type, a timer's name or a key. `need` begins the error.
 pub(super) fn name(need: &str, value: &JsValue, context: &mut Context) -> JsResult<String> {
-    let Some(name) = as_text(value).filter(|name| !name.is_empty()) else {
+    let Some(name) = as_text(value) else {
         return Err(misuse(&format!("{need} that is a string"), value, context));
     };
-    if printable(&name, limits::NAME_CHARS) != name {
-        let need = format!("{need} of at most {} printable characters", limits::NAME_CHARS);
+    if name.is_empty() || printable(&name, limits::NAME_CHARS) != name {
+        let need = format!("{need} of 1 to {} printable characters", limits::NAME_CHARS);
         return Err(misuse(&need, value, context));
     }
     Ok(name)

@@ -37,18 +37,12 @@ pub(super) fn refuse(name: &str, context: &Context) -> JsError {
 
 pub(super) fn install(context: &mut Context) -> JsResult<()> {
     for &name in GLOBALS {
-        let get =
+        let body =
             NativeFunction::from_copy_closure(move |_, _, context| Err(refuse(name, context)));
-        // A program may still define a global of this name.
-        let set = NativeFunction::from_copy_closure(move |_, args, context| {
-            let global = context.global_object();
-            global.delete_property_or_throw(key(name), context)?;
-            put(&global, name, args.get_or_undefined(0).clone());
-            Ok(JsValue::undefined())
-        });
+        let refuse = function(name, body, context);
         let accessor = PropertyDescriptor::builder()
-            .get(function(name, get, context))
-            .set(function(name, set, context))
+            .get(refuse.clone())
+            .set(refuse)
             .enumerable(false)
             .configurable(true);
         context.global_object().delete_property_or_throw(key(name), context)?;

@@ -11,6 +11,7 @@ use crate::host::Host;
 use crate::inspect::{Collection, class_name, describe};
 use crate::native::{enumerable_keys, key_text, length, type_error};
 use crate::text::printable;
+use crate::work;
 
 /// Why a value has no JSON text.
 pub(crate) enum Unwritable {
@@ -45,7 +46,9 @@ pub(crate) fn strict(
     limit: usize,
     context: &mut Context,
 ) -> Result<Json, Unwritable> {
-    Writer::new(Mode::Strict, name, limit, context).finish(value)
+    work::recursive(context, |context| {
+        Writer::new(Mode::Strict, name, limit, context).finish(value)
+    })
 }
 
 /// Writes a value that is only shown: a `Set` as an array, a `Map` as an object, and anything else
@@ -56,7 +59,9 @@ pub(crate) fn lenient(
     limit: usize,
     context: &mut Context,
 ) -> Result<Json, Unwritable> {
-    Writer::new(Mode::Lenient, name, limit, context).finish(value)
+    work::recursive(context, |context| {
+        Writer::new(Mode::Lenient, name, limit, context).finish(value)
+    })
 }
 
 #[derive(Clone, Copy, PartialEq)]

@@ -1,6 +1,6 @@
 //! Names the expression in those errors of boa that name none.
 
-use super::MARK;
+use super::runtime::MARK;
 use super::tokens::{Kind, Tokens};
 
 const NOT_CALLABLE: &str = "not a callable function";
@@ -35,9 +35,19 @@ fn missing_object<'a>(tokens: &Tokens<'a>, index: usize) -> Option<&'a str> {
         let is_whole = next.kind != Kind::Operator || next.text == ";";
         method.checked_sub(2).filter(|_| is_whole && tokens.all[method].kind == Kind::Property)?
     } else {
-        return None;
+        // The position is that of an assignment, in which only a call could also fail.
+        let last = tokens.chain_end(index)?;
+        let line = tokens.all[last].position.0;
+        let mut rest = tokens.all[last + 1..].iter().take_while(|it| it.position.0 == line);
+        let field = tokens.all[last].partner.unwrap_or(last - 1);
+        let is_plain = last > index
+            && matches!(tokens.text(last + 1), "=" | "+" | "-" | "++" | "--")
+            && !rest.any(|it| it.text == "(");
+        field.checked_sub(1).filter(|_| is_plain)?
     };
-    chain(tokens, last).filter(|text| !text.contains('('))
+    // Before a call, the missing object could also be the one whose method is called.
+    chain(tokens, last)
+        .filter(|text| text.split_once('(').is_none_or(|(callee, _)| !callee.contains('.')))
 }
 
 /// The text of the chain that ends with this token, if it is short, and as the user wrote it.

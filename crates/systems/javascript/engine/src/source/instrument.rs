@@ -1,16 +1,17 @@
 //! Rewrites a valid file so that it counts its work, without moving anything to another line.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::convert::Infallible;
 use std::ops::ControlFlow;
 
-use boa_engine::ast::declaration::Variable;
+use boa_engine::ast::declaration::{Binding, Variable};
 use boa_engine::ast::expression::access::PropertyAccess;
+use boa_engine::ast::pattern::Pattern;
 use boa_engine::ast::visitor::{VisitWith, Visitor};
 use boa_engine::ast::{Expression, Script, Spanned, Statement};
 
-use super::tokens::{Kind, Tokens};
-use super::{COUNT_CALL, COUNT_ITERATION, MARK, POWER};
+use super::runtime::{COUNT_CALL, COUNT_ITERATION, ITERABLE, MARK, OBJECT, POWER};
+use super::tokens::{Kind, Token, Tokens};
 
 /// Replaces a range of the source, which is usually empty.
 struct Edit {
@@ -21,6 +22,10 @@ struct Edit {
 
 fn insert(offset: usize, text: String) -> Edit {
     Edit { start: offset, end: offset, text }
+}
+
+fn replace(token: &Token<'_>, text: &str) -> Edit {
+    Edit { start: token.offset, end: token.end(), text: text.to_owned() }
 }
 
 /// `script` is the same code, after `lines_before` other lines.
@@ -34,6 +39,7 @@ pub(super) fn instrument(tokens: &Tokens<'_>, script: &Script, lines_before: u32
     edits.extend(counters(tokens));
     edits.extend(marks(tokens, script, lines_before));
     edits.append(&mut last_edits);
+    edits.extend((0..tokens.all.len()).filter_map(|it| length_target(tokens, it)).flatten());
     edits.sort_by_key(|edit| edit.start);
 
     let (mut code, mut copied) = (String::new(), 0);
@@ -110,29 +116,47 @@ fn power(tokens: &Tokens<'_>, index: usize) -> Option<[Edit; 3]> {
     }
     Some([
         insert(tokens.all[first].offset, format!(" {POWER}(")),
-        Edit { start: operator.offset, end: operator.end(), text: ",".to_owned() },
+        replace(operator, ","),
         insert(tokens.all[next - 1].end(), ")".to_owned()),
     ])
+}
+
+/// Turns `a.length = n` into an assignment to a computed key. Boa caches where a named property is
+/// stored, and from the second time on would change the length without removing any elements.
+fn length_target(tokens: &Tokens<'_>, index: usize) -> Option<[Edit; 2]> {
+    let name =
+        Some(&tokens.all[index]).filter(|it| it.text == "length" && tokens.before(index) == ".")?;
+    let is_target = match (tokens.text(index + 1), tokens.text(index + 2)) {
+        ("=" | "++" | "--" | "**=", _) | ("+" | "-" | "*" | "/" | "%" | "&&" | "||", "=") => true,
+        (">" | "<", second) => matches!(second, ">" | "<"),
+        _ => false,
+    };
+    let has_prefix =
+        || tokens.chain_start(index).is_some_and(|it| matches!(tokens.before(it), "++" | "--"));
+    (is_target || has_prefix())
+        .then(|| [replace(&tokens.all[index - 1], "["), replace(name, "(0,'length')]")])
 }
 
 /// An assignment before the expression of each statement. Boa records the line of an assignment,
 /// but not that of a statement, so it would blame most errors on the first line of the function.
 fn marks(tokens: &Tokens<'_>, script: &Script, lines_before: u32) -> Vec<Edit> {
-    let mut starts = Starts(BTreeSet::new());
+    let mut starts = Starts(BTreeMap::new());
     let ControlFlow::Continue(()) = starts.visit_script(script);
-    let mark = |(line, column): (u32, u32)| {
+    let mark = |((line, column), name): ((u32, u32), &str)| {
         let index = tokens.at((line.checked_sub(lines_before)?, column))?;
-        Some(insert(tokens.all[index].offset, format!(" {MARK}=")))
+        Some(insert(tokens.all[index].offset, format!(" {name}=")))
     };
     starts.0.into_iter().filter_map(mark).collect()
 }
 
-/// Collects the line and the column at which the expression of each statement starts.
-struct Starts(BTreeSet<(u32, u32)>);
+/// Collects the line and column at which each statement's expression starts, and the name to assign.
+struct Starts(BTreeMap<(u32, u32), &'static str>);
 
 impl Starts {
     #[expect(clippy::wildcard_enum_match_arm, reason = "the others have a line, or need none")]
-    fn add(&mut self, mut expression: &Expression) {
+    fn add(&mut self, name: &'static str, expression: &Expression) {
+        // Before the parentheses of `(function () {})`, the mark would give the function its name.
+        let mut expression = expression.flatten();
         loop {
             expression = match expression {
                 Expression::Call(call) => call.function(),
@@ -141,12 +165,6 @@ impl Starts {
                 Expression::Optional(optional) => optional.target(),
                 Expression::Binary(binary) => binary.lhs(),
                 Expression::Conditional(conditional) => conditional.condition(),
-                // An anonymous function would be named after the mark.
-                Expression::Parenthesized(inner)
-                    if inner.expression().is_anonymous_function_definition() =>
-                {
-                    return;
-                }
                 Expression::Identifier(_)
                 | Expression::This(_)
                 | Expression::Literal(_)
@@ -161,7 +179,7 @@ impl Starts {
             };
         }
         let start = expression.span().start();
-        self.0.insert((start.line_number(), start.column_number()));
+        self.0.insert((start.line_number(), start.column_number()), name);
     }
 }
 
@@ -184,15 +202,23 @@ impl<'ast> Visitor<'ast> for Starts {
             Statement::DoWhileLoop(it) => Some(it.cond()),
             Statement::ForLoop(it) => it.condition(),
             Statement::ForInLoop(it) => Some(it.target()),
-            Statement::ForOfLoop(it) => Some(it.iterable()),
+            Statement::ForOfLoop(it) if !it.r#await() => {
+                self.add(ITERABLE, it.iterable());
+                None
+            }
             _ => None,
         };
-        expression.into_iter().for_each(|it| self.add(it));
+        expression.into_iter().for_each(|it| self.add(MARK, it));
         statement.visit_with(self)
     }
 
     fn visit_variable(&mut self, variable: &'ast Variable) -> ControlFlow<Infallible> {
-        variable.init().into_iter().for_each(|it| self.add(it));
+        let name = match variable.binding() {
+            Binding::Identifier(_) => MARK,
+            Binding::Pattern(Pattern::Object(_)) => OBJECT,
+            Binding::Pattern(Pattern::Array(_)) => ITERABLE,
+        };
+        variable.init().into_iter().for_each(|it| self.add(name, it));
         variable.visit_with(self)
     }
 }

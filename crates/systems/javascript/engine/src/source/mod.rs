@@ -1,8 +1,10 @@
 //! Turns the text of a file into a function that counts its own work.
 
 mod clarify;
+mod duplicates;
 mod instrument;
 mod nesting;
+mod runtime;
 mod syntax;
 mod tokens;
 
@@ -15,18 +17,14 @@ use boa_engine::{Context, JsObject, JsResult, Script, Source};
 use javascript_wire::{Failure, FailureKind, Location, limits};
 
 pub(crate) use self::clarify::clarify;
+use self::runtime::MARK;
+pub(crate) use self::runtime::install;
 use self::syntax::SyntaxError;
 use self::tokens::Tokens;
 use crate::host::Host;
 
 /// The functions that a program may declare.
 pub(crate) const HANDLERS: [&str; 5] = ["onStart", "onMessage", "onTimer", "onRequest", "report"];
-
-// The names that the rewritten code uses.
-pub(crate) const COUNT_CALL: &str = "$call$";
-pub(crate) const COUNT_ITERATION: &str = "$loop$";
-pub(crate) const POWER: &str = "$power$";
-const MARK: &str = "$line$";
 
 /// What Node.js gives to a module.
 const PARAMETERS: &str = "exports,require,module,__filename,__dirname";

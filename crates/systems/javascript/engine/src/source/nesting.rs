@@ -1,6 +1,6 @@
 //! Bounds the depth of a file's syntax tree before boa, which recurses over it, sees the file.
 //!
-//! A bracket adds [`BRACKET`] to the depth, and each operator or keyword of a statement adds one.
+//! A bracket adds [`BRACKET`] to the depth, and each operator or keyword of a statement adds its [`weight`].
 
 use super::tokens::{Kind, Tokens};
 
@@ -10,7 +10,7 @@ const LIMIT: usize = 400;
 
 pub(super) fn too_deep() -> String {
     let brackets = LIMIT / BRACKET;
-    format!("the code nests more than {brackets} brackets, or chains more than {LIMIT} operators")
+    format!("the code is nested too deeply: the limit is {brackets} brackets or {LIMIT} operators")
 }
 
 /// The tokens between a pair of brackets.
@@ -59,8 +59,8 @@ pub(super) fn first_excess(tokens: &Tokens<'_>) -> Option<u32> {
                 level.commas += 1;
                 level.inner = level.inner.max(std::mem::take(&mut level.operators));
             }
-            Kind::Operator => level.operators += usize::from(token.text != ";"),
-            Kind::Word => level.operators += usize::from(!tokens.ends_operand(index)),
+            Kind::Word if tokens.ends_operand(index) => {}
+            Kind::Operator | Kind::Word => level.operators += weight(token.text),
             Kind::Property | Kind::Literal | Kind::Close => {}
         }
         level.peak = level.peak.max(level.commas + level.operators + level.inner);
@@ -69,6 +69,17 @@ pub(super) fn first_excess(tokens: &Tokens<'_>) -> Option<u32> {
         }
     }
     None
+}
+
+fn weight(operator: &str) -> usize {
+    match operator {
+        ";" => 0,
+        // These take more of boa's stack.
+        "=>" | "for" | "while" => 3,
+        // It will become a call.
+        "**" => BRACKET,
+        _ => 1,
+    }
 }
 
 fn begins_statement(tokens: &Tokens<'_>, index: usize) -> bool {

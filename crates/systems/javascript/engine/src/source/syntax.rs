@@ -5,8 +5,8 @@ use boa_engine::ast::scope::Scope;
 use boa_engine::interner::Interner;
 use boa_engine::parser::{Error, Parser, Source, lexer};
 
-use super::tokens::{Kind, Tokens};
-use super::{COUNT_CALL, COUNT_ITERATION, MARK, PARAMETERS, POWER, nesting};
+use super::tokens::{Kind, Token, Tokens};
+use super::{PARAMETERS, duplicates, nesting, runtime};
 
 /// The number of lines that [`parse`] puts before the file.
 pub(super) const LINES_BEFORE: u32 = 1;
@@ -17,29 +17,43 @@ pub(super) struct SyntaxError {
     pub(super) line: u32,
 }
 
+impl SyntaxError {
+    fn at(token: &Token<'_>, message: String) -> Self {
+        Self { message, line: token.position.0 }
+    }
+}
+
 /// Parses the file as the body of a function.
 pub(super) fn parse(tokens: &Tokens<'_>) -> Result<Script, SyntaxError> {
     if let Some(line) = nesting::first_excess(tokens) {
         return Err(SyntaxError { message: nesting::too_deep(), line });
     }
-    for (index, token) in tokens.all.iter().enumerate() {
-        if let Some(message) = mistake(tokens, index) {
-            return Err(SyntaxError { message, line: token.position.0 });
-        }
+    if let Some(error) = tokens.all.iter().find_map(|token| forbidden(token, tokens.source)) {
+        return Err(error);
     }
-    let unpaired =
-        |kind| tokens.all.iter().filter(move |it| it.kind == kind && it.partner.is_none());
-    let unclosed = unpaired(Kind::Open).next_back();
-    if unclosed.is_some() || unpaired(Kind::Close).next().is_some() {
-        // Within a function, the error would be found at a bracket that the user has not written.
-        match (parse_script(tokens.source), unclosed) {
-            (Err(Error::AbruptEnd), Some(open)) => {
-                let message = format!("this {} is never closed", open.text);
-                return Err(SyntaxError { message, line: open.position.0 });
+    let script = parse_body(tokens).map_err(|error| {
+        (0..tokens.all.len()).find_map(|index| mistake(tokens, index)).unwrap_or(error)
+    })?;
+    let duplicate = duplicates::first(&script)
+        .and_then(|(line, column)| tokens.at((line - LINES_BEFORE, column)));
+    match duplicate.map(|index| &tokens.all[index]) {
+        Some(name) => Err(SyntaxError::at(name, format!("{} is already declared", name.text))),
+        None => Ok(script),
+    }
+}
+
+fn parse_body(tokens: &Tokens<'_>) -> Result<Script, SyntaxError> {
+    let mut brackets = tokens.all.iter().filter(|it| matches!(it.kind, Kind::Open | Kind::Close));
+    // Within a function, boa would blame a bracket that the user has not written.
+    if brackets.any(|bracket| bracket.partner.is_none())
+        && let Err(error) = parse_script(tokens.source)
+    {
+        return Err(match unclosed(tokens) {
+            Some(open) if matches!(error, Error::AbruptEnd) => {
+                SyntaxError::at(open, format!("the {} on this line is never closed", open.text))
             }
-            (Err(error), _) => return Err(explain(&error, tokens, 0)),
-            (Ok(_), _) => {}
-        }
+            _ => explain(&error, tokens, 0),
+        });
     }
     parse_script(&format!("(function({PARAMETERS}){{\n{}\n}})", tokens.source))
         .map_err(|error| explain(&error, tokens, LINES_BEFORE))
@@ -49,28 +63,58 @@ fn parse_script(text: &str) -> Result<Script, Error> {
     Parser::new(Source::from_bytes(text)).parse_script(&Scope::new_global(), &mut Interner::new())
 }
 
-/// Recognises the mistakes for which boa's message would not help.
-fn mistake(tokens: &Tokens<'_>, index: usize) -> Option<String> {
-    let (token, next) = (&tokens.all[index], tokens.all.get(index + 1));
-    let is_declaration = next.is_some_and(|next| {
-        matches!(next.kind, Kind::Word | Kind::Literal) || matches!(next.text, "{" | "*")
+/// The bracket that lacks its partner. Judging by indentation, it may have taken an outer one's.
+fn unclosed<'a>(tokens: &'a Tokens<'a>) -> Option<&'a Token<'a>> {
+    let last = tokens.all.iter().rposition(|it| it.kind == Kind::Open && it.partner.is_none())?;
+    let indentation = |index| {
+        let first = (0..=index).rfind(|index| tokens.begins_line(*index)).unwrap_or(0);
+        tokens.all[first].position.1
+    };
+    let misplaced = (last..tokens.all.len()).find_map(|close| {
+        let open = tokens.all[close].partner.filter(|_| tokens.text(close) == "}")?;
+        // The header of a block may have several lines.
+        let header = tokens.all.get(open.wrapping_sub(1)).and_then(|it| it.partner).unwrap_or(open);
+        (tokens.begins_line(close) && indentation(close) < indentation(header)).then_some(open)
     });
-    Some(match tokens.text(index) {
-        "import" if is_declaration => "import is not available; use require(\"./file\")".to_owned(),
-        "export" if is_declaration => {
-            "export is not available; leave it out, or use module.exports".to_owned()
-        }
-        "`" if token.position.1 == 1 && tokens.source[token.offset..].starts_with("```") => {
+    Some(&tokens.all[misplaced.unwrap_or(last)])
+}
+
+/// Recognises what boa would accept, but cannot have been meant.
+fn forbidden(token: &Token<'_>, source: &str) -> Option<SyntaxError> {
+    let message = match token.kind {
+        Kind::Open if token.position.1 == 1 && source[token.offset..].starts_with("```") => {
             "``` is Markdown, not JavaScript; remove this line".to_owned()
         }
-        COUNT_CALL | COUNT_ITERATION | MARK | POWER => {
+        Kind::Word if runtime::NAMES.contains(&token.text) => {
             format!("the name {} is reserved", token.text)
         }
+        Kind::Word | Kind::Open | Kind::Property | Kind::Literal | Kind::Close | Kind::Operator => {
+            return None;
+        }
+    };
+    Some(SyntaxError::at(token, message))
+}
+
+/// Recognises the mistakes for which boa's message would not help.
+fn mistake(tokens: &Tokens<'_>, index: usize) -> Option<SyntaxError> {
+    let token = &tokens.all[index];
+    let is_declaration = tokens.all.get(index + 1).is_some_and(|next| {
+        matches!(next.kind, Kind::Word | Kind::Literal) || matches!(next.text, "{" | "*")
+    });
+    let is_open_string =
+        |quote| token.text.strip_prefix(quote).is_some_and(|it| !it.ends_with(quote));
+    let message = match tokens.text(index) {
+        "import" if is_declaration => "import is not available; use require(\"./file\")",
+        "export" if is_declaration => {
+            "export is not available; leave it out, or use module.exports"
+        }
+        _ if is_open_string('"') || is_open_string('\'') => "a string on this line is never closed",
         word if token.kind == Kind::Word && word.contains(['‘', '’', '“', '”']) => {
-            "a string needs straight quotes (\" or '), not curly ones".to_owned()
+            "a string needs straight quotes (\" or '), not curly ones"
         }
         _ => return None,
-    })
+    };
+    Some(SyntaxError::at(token, message.to_owned()))
 }
 
 fn explain(error: &Error, tokens: &Tokens<'_>, lines_before: u32) -> SyntaxError {

@@ -1,0 +1,65 @@
+//! The global names that the rewritten code uses.
+
+use boa_engine::property::{PropertyDescriptor, PropertyDescriptorBuilder};
+use boa_engine::{Context, JsArgs, JsResult, JsSymbol, JsValue, NativeFunction};
+
+use crate::inspect::describe;
+use crate::native::{Native, function, key, type_error};
+use crate::{builtins, work};
+
+pub(super) const COUNT_CALL: &str = "$call$";
+pub(super) const COUNT_ITERATION: &str = "$loop$";
+pub(super) const POWER: &str = "$power$";
+/// A variable that is assigned only so that boa records a line.
+pub(super) const MARK: &str = "$line$";
+/// Like [`MARK`], but the assignment fails if the value cannot be iterated.
+pub(super) const ITERABLE: &str = "$iterable$";
+/// Like [`MARK`], but the assignment fails if the value cannot be destructured.
+pub(super) const OBJECT: &str = "$object$";
+
+pub(super) const NAMES: [&str; 6] = [COUNT_CALL, COUNT_ITERATION, POWER, MARK, ITERABLE, OBJECT];
+
+pub(crate) fn install(context: &Context) {
+    let native = |name, body: Native| function(name, NativeFunction::from_fn_ptr(body), context);
+    let define = |name, property: PropertyDescriptorBuilder| {
+        let fixed = property.configurable(false).enumerable(false);
+        context.global_object().insert_property(key(name), fixed);
+    };
+    let constant = |name, body| {
+        define(name, PropertyDescriptor::builder().value(native(name, body)).writable(false));
+    };
+    let setter = |name, body| {
+        define(
+            name,
+            PropertyDescriptor::builder().get(JsValue::undefined()).set(native(name, body)),
+        );
+    };
+    constant(COUNT_CALL, work::count_call);
+    constant(COUNT_ITERATION, work::count_iteration);
+    constant(POWER, builtins::power);
+    setter(ITERABLE, check_iterable);
+    setter(OBJECT, check_object);
+}
+
+fn check_iterable(_: &JsValue, args: &[JsValue], context: &mut Context) -> JsResult<JsValue> {
+    let value = args.get_or_undefined(0);
+    let is_iterable = match value.as_object() {
+        Some(object) => {
+            !object.is_ordinary() || object.has_property(JsSymbol::iterator(), context)?
+        }
+        None => value.is_string(),
+    };
+    if is_iterable {
+        return Ok(JsValue::undefined());
+    }
+    let advice = if value.is_object() { "; use Object.keys, values or entries" } else { "" };
+    Err(type_error(format!("{} is not iterable{advice}", describe(value, context))))
+}
+
+fn check_object(_: &JsValue, args: &[JsValue], context: &mut Context) -> JsResult<JsValue> {
+    let value = args.get_or_undefined(0);
+    if value.is_null_or_undefined() {
+        return Err(type_error(format!("cannot destructure {}", describe(value, context))));
+    }
+    Ok(JsValue::undefined())
+}

@@ -1,0 +1,144 @@
+//! Programs that are written for Maelstrom and Node.js.
+
+use javascript_wire::CALLBACK_TIMER;
+
+use crate::harness::{Node, assert_all, boot, failure, lines};
+
+const LIBRARY: &str = r#"const input = require("node:readline").createInterface({ input: process.stdin });
+const waiting = new Map();
+let self, count = 0;
+const post = (dest, body) => console.log(JSON.stringify({ src: self, dest, body }));
+exports.ask = (dest, body) => new Promise((resolve, reject) => {
+  waiting.set(++count, resolve);
+  setTimeout(reject, 1000, { code: 0 });
+  post(dest, { ...body, msg_id: count });
+});
+exports.serve = (handle) => input.on("line", async (line) => {
+  const { src, dest, body } = JSON.parse(line);
+  self = dest;
+  if (waiting.has(body.in_reply_to)) return waiting.get(body.in_reply_to)(body);
+  post(src, { ...(await handle(body)), type: body.type + "_ok", in_reply_to: body.msg_id });
+});
+"#;
+
+const MAIN: &str = r#"#!/usr/bin/env node
+const { ask, serve } = require("./lib/rpc");
+serve(async (body) => {
+  if (body.type === "init") return console.error(body.node_id, "of", body.node_ids.join());
+  const { value } = await ask("s2", { type: "get" });
+  return { value };
+});
+"#;
+
+const READ: &str = r#"{"type":"read","msg_id":5}"#;
+
+fn start() -> (Node, Vec<String>) {
+    let (node, started) = Node::boot(boot(&[("main.js", MAIN), ("lib/rpc.js", LIBRARY)]));
+    (node, lines(&started))
+}
+
+#[test]
+fn init_is_sent_and_its_reply_swallowed() {
+    assert_eq!(start().1, ["maelstrom", "s1 of s1,s2,s3"]);
+}
+
+#[test]
+fn request_is_answered_through_library() {
+    let (mut node, _) = start();
+    let asked =
+        [r#"main.js:5 send s2 {"type":"get","msg_id":1}"#, "set setTimeout 1000000..1000000"];
+    assert_eq!(lines(&node.receive("c1", READ)), asked);
+    let answer = node.receive("s2", r#"{"type":"get_ok","value":9,"in_reply_to":1}"#);
+    let reply = r#"lib/rpc.js:4 send c1 {"value":9,"type":"read_ok","in_reply_to":5}"#;
+    assert_eq!(lines(&answer), [reply]);
+    // Rejecting a settled promise does nothing.
+    node.now_us = 1_000_000;
+    assert_eq!(lines(&node.expire(CALLBACK_TIMER)), [""; 0]);
+}
+
+#[test]
+fn unhandled_timeout_is_fatal() {
+    let (mut node, _) = start();
+    node.receive("c1", READ);
+    node.now_us = 1_000_000;
+    let failure = failure(&node.expire(CALLBACK_TIMER));
+    assert!(failure.ends_with("nothing handled a promise that was rejected with { code: 0 }"));
+}
+
+#[test]
+fn standard_output_carries_messages() {
+    let cases = [
+        (
+            r#"process.stdout.write('{"dest":"s2",'); process.stdout.write('"body":{"type":"x"}}\n')"#,
+            r#"node.js:1 send s2 {"type":"x"}"#,
+        ),
+        (r"process.stderr.write('note\n')", "note"),
+        (
+            "console.log('got', 1)",
+            r#"Exception node.js:1: the output "got 1" is not a JSON message; standard output is for messages, so log with console.error"#,
+        ),
+        (
+            r#"console.log('{"dest":"n9"}')"#,
+            r#"Exception node.js:1: a message needs a client or a server (s1, s2, s3) as its dest, but got "n9""#,
+        ),
+        (
+            r#"console.log('{"dest":"s2","body":{}}')"#,
+            "Exception node.js:1: a line of output needs a message with a type, but got {}",
+        ),
+        (
+            r#"console.log('{"dest":"lin-kv"}')"#,
+            "Exception node.js:1: Maelstrom's service lin-kv is not available in Synod",
+        ),
+        (
+            "input.once('line')",
+            "Exception node.js:1: readline.Interface.once is not available in Synod",
+        ),
+        (
+            "input.on('SIGINT', Date)",
+            r#"Exception node.js:1: the event "SIGINT" is not available in Synod"#,
+        ),
+    ];
+    assert_all(&cases, |statement| {
+        let code = format!(
+            "const input = require('readline').createInterface({{}}); \
+            input.on('close', Date).on('line', () => {{ try {{ {statement}; }} catch {{}} }});"
+        );
+        lines(&Node::start(&code).1)[1..].join("\n")
+    });
+}
+
+#[test]
+fn require_resolves_like_node() {
+    let files = [
+        (
+            "main.js",
+            "exports.name = 'main';
+            console.log(require('./lib'), require('./lib/index.js') === require('./lib/'));
+            console.log(require('../up'), require.main === module, this === exports);
+            function onStart() {}",
+        ),
+        (
+            "lib/index.js",
+            "module.exports = [require('../main').name, require('./data'), require.main === module];",
+        ),
+        ("lib/data.json", "{ \"n\": 1 }"),
+        ("../up.js", "exports.file = __filename; return; exports.file = 0;"),
+    ];
+    let expected = [r#"[ "main", { n: 1 }, false ] true"#, r#"{ file: "../up.js" } true true"#];
+    assert_eq!(lines(&Node::boot(boot(&files)).1), expected);
+}
+
+#[test]
+fn errors_name_the_required_file() {
+    let cases = [
+        ("\n\nlet = = 1;", "Syntax lib.js:3: SyntaxError: unexpected '='"),
+        ("\nmissing();", "Exception lib.js:2: ReferenceError: missing is not defined"),
+        (
+            "require('./other');",
+            r#"Exception lib.js:1: Error: cannot find the module "./other"; the program has main.js, lib.js"#,
+        ),
+    ];
+    assert_all(&cases, |library| {
+        failure(&Node::boot(boot(&[("main.js", "require('./lib');"), ("lib.js", library)])).1)
+    });
+}
