@@ -1,6 +1,6 @@
 //! What the inspector lists for a server and for a message.
 
-use javascript::{Failure, Message, Values, printable};
+use javascript::{Failure, Message, Value, Values, printable};
 use protocol::NodeId;
 use sim::World;
 use system_api::{Cluster, Observed};
@@ -8,7 +8,7 @@ use view_model::{Fact, FactGroup, format_duration};
 
 use crate::nodes::{disk, server};
 use crate::observations::{Console, Observations};
-use crate::{failure, node_view};
+use crate::{failure, node_view, notes};
 
 /// The most values in a group. A further row counts the rest.
 const ROWS_MAX: usize = 24;
@@ -24,6 +24,18 @@ fn rows<V: ToString>(mut values: impl Iterator<Item = (impl AsRef<str>, V)>) -> 
     let rest = values.count();
     facts.extend((0 < rest).then(|| fact("…", format!("{rest} more"))));
     facts
+}
+
+/// A key with its value. A log shows only its end, because the table of logs has the rest.
+fn shown<'a>((key, value): (&'a str, &Value)) -> (&'a str, String) {
+    let text = match value {
+        Value::List(log) if let ("log", Some(last)) = (key, log.last()) => match log.len() {
+            1 => format!("1 entry: {}", notes::entry(last)),
+            length => format!("{length} entries; last: {}", notes::entry(last)),
+        },
+        Value::List(_) | Value::One(_) => value.to_string(),
+    };
+    (key, text)
 }
 
 pub(crate) fn of_message(message: &Message) -> Vec<Fact> {
@@ -42,9 +54,9 @@ pub(crate) fn of_server(
     let (durable, failed) = (disk(world, node), observations.and_then(|it| it.failure(node)));
     let groups = [
         ("Error", failed.map(error)),
-        ("Reported state: lost in a crash", server.map(|it| rows(it.report().iter()))),
+        ("Reported state: lost in a crash", server.map(|it| rows(it.report().iter().map(shown)))),
         ("Console", observations.and_then(|it| it.console(node)).map(console)),
-        ("On disk: survives a crash", durable.map(|disk| rows(disk.iter()))),
+        ("On disk: survives a crash", durable.map(|disk| rows(disk.iter().map(shown)))),
         ("Not synced: lost in a power failure", server.map(|it| unsynced(it.disk(), durable))),
     ];
     let groups = groups.into_iter().filter_map(|(title, facts)| {
@@ -68,7 +80,12 @@ fn error(it: &Failure) -> Vec<Fact> {
 }
 
 fn unsynced(current: &Values, durable: Option<&Values>) -> Vec<Fact> {
-    rows(current.iter().filter(|(key, value)| durable.and_then(|it| it.get(key)) != Some(value)))
+    rows(
+        current
+            .iter()
+            .filter(|(key, value)| durable.and_then(|it| it.get(key)) != Some(value))
+            .map(shown),
+    )
 }
 
 /// The lines of a console, the latest first, so that it is visible without scrolling.

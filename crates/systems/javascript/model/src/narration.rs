@@ -31,10 +31,10 @@ fn leadership(world: &World<Cluster>) -> Option<Sentence> {
         };
         return Some(sentence!(world, "{} leads term {}{commit}.", node, term));
     }
-    world.config().election().and(reports(world).next())?;
+    world.config().election()?;
     let candidates = matching(world, Report::is_candidate);
     let are = match candidates.len() {
-        0 => return Some("No server reports that it is the leader.".into()),
+        0 => return Some("There is no leader.".into()),
         1 => "is a candidate",
         _ => "are candidates",
     };
@@ -45,14 +45,16 @@ fn matching(world: &World<Cluster>, is_wanted: impl Fn(&Report) -> bool) -> Vec<
     reports(world).filter(|(_, report)| is_wanted(report)).map(|(node, _)| node).collect()
 }
 
+/// It is the same before and after the start, because the page keeps it until the next key event.
 fn running(world: &World<Cluster>) -> Sentence {
-    let (up, all) = (reports(world).count(), world.config().roster.servers().count());
-    let servers = if all == 1 { "1 server is".to_owned() } else { format!("{all} servers are") };
-    Sentence::from(match up {
-        _ if world.hosts().all(|(_, host)| host.boots == 0) => format!("{servers} about to start."),
-        0 => "No server is running.".to_owned(),
-        _ if up == all => format!("{servers} running."),
-        1 => format!("1 of {all} servers is running."),
-        _ => format!("{up} of {all} servers are running."),
+    let servers = || world.config().roster.servers();
+    let is_down = |node: &NodeId| world.host(*node).is_some_and(|it| 0 < it.boots && !it.is_up());
+    let all = servers().count();
+    Sentence::from(match all - servers().filter(is_down).count() {
+        0 => "All servers are down.".to_owned(),
+        1 if all == 1 => "One server runs the code.".to_owned(),
+        1 => format!("1 of {all} servers is up."),
+        up if up == all => format!("{all} servers run the code."),
+        up => format!("{up} of {all} servers are up."),
     })
 }

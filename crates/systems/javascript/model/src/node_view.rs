@@ -82,12 +82,18 @@ fn state(report: &Report) -> Vec<StateLine> {
     decided.into_iter().chain(commit).chain(plain).take(2).collect()
 }
 
-/// A value, or the length of a list that does not fit into this many characters.
+/// A value. If it does not fit into this many characters, a list shows only its length, and an
+/// object only its values: `(22, B)`.
 pub(crate) fn brief(value: &Value, room: usize) -> String {
     let text = value.to_string();
     match value {
         Value::List(items) if room < text.chars().count() => {
             format!("{} {}", items.len(), if items.len() == 1 { "item" } else { "items" })
+        }
+        Value::One(json) if json.is_object() && room < text.chars().count() => {
+            let values: Vec<String> =
+                json.fields().iter().take(4).map(|(_, it)| it.to_string()).collect();
+            format!("({})", values.join(", "))
         }
         Value::List(_) | Value::One(_) => text,
     }

@@ -61,7 +61,8 @@ fn short(value: &impl ToString) -> String {
     printable(&value.to_string(), VALUE_MAX)
 }
 
-fn entry(entry: &Json) -> String {
+/// An entry in a sentence: `x=7, term 2`.
+pub(crate) fn entry(entry: &Json) -> String {
     let text = panels::entry_text(entry);
     match entry.field("term").and_then(|term| term.as_u64()) {
         Some(term) => format!("{text}, term {term}"),
