@@ -71,7 +71,10 @@ impl ActiveFaults {
     pub(crate) fn loss_permille(&self, kind: &str, from: NodeId, to: NodeId) -> u16 {
         let matching = self.selective_losses.iter().filter(|loss| {
             let sender_matches = loss.from.is_none_or(|node| node == from);
-            loss.kind == kind && sender_matches && loss.to.is_none_or(|node| node == to)
+            // Commands are in lower case, but the types of a user's messages need not be.
+            loss.kind.eq_ignore_ascii_case(kind)
+                && sender_matches
+                && loss.to.is_none_or(|node| node == to)
         });
         matching.map(|loss| loss.permille).max().unwrap_or(0)
     }

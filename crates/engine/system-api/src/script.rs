@@ -120,9 +120,10 @@ fn parse_common(world: &World<Cluster>, text: &str) -> Result<Choice<Node>, Acti
 /// The expiry of a timer that a user's program has named. It is known only while it is set.
 fn expiry(world: &World<Cluster>, node: NodeId, timer: &str) -> Result<Choice<Node>, ActionError> {
     let mut timers = world.host(node).into_iter().flat_map(|host| &host.timers);
-    let armed = timers.find(|armed| armed.timer.name() == timer).ok_or_else(|| {
-        ActionError::NotYet(format!("{} has not set the timer “{timer}”", world.name(node)))
-    })?;
+    let armed =
+        timers.find(|armed| armed.timer.name().eq_ignore_ascii_case(timer)).ok_or_else(|| {
+            ActionError::NotYet(format!("{} has not set the timer “{timer}”", world.name(node)))
+        })?;
     Ok(Choice::Expire(node, armed.timer))
 }
 

@@ -160,7 +160,9 @@ impl FaultContext<'_> {
                 })
             };
             let mut losses = self.active_faults().selective_losses.iter();
-            if losses.any(|loss| loss.kind == *kind && loss.from == from && loss.to.is_none()) {
+            if losses.any(|loss| {
+                loss.kind.eq_ignore_ascii_case(kind) && loss.from == from && loss.to.is_none()
+            }) {
                 let help = "Delivers messages of this type again";
                 return self.heal_action("lose", format!("Stop dropping {kind}"), lose(0), help);
             }
