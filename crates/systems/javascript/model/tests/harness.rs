@@ -10,7 +10,7 @@ use synod_javascript_model::{ENTRY, Workload, install_engine};
 use view_model::{Frame, ViolationReport};
 
 /// The reference solution of the last exercise on Raft.
-pub(crate) const RAFT: &str = include_str!("raft.js");
+pub(crate) const RAFT: &str = include_str!("../../exercises/content/raft-reads.js");
 
 /// The requests that the engine of this thread has had.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
