@@ -137,6 +137,11 @@ impl Player {
         self.mode != Mode::Paused
     }
 
+    /// Whether the playhead last moved by a single step.
+    pub(super) const fn has_stepped(&self) -> bool {
+        self.step_narration.is_some()
+    }
+
     /// Whether the player needs animation frames.
     pub(super) fn is_busy(&self) -> bool {
         self.is_playing() || self.pending_seek.is_some()

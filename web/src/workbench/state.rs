@@ -14,7 +14,7 @@ use std::collections::BTreeMap;
 
 use catalog::job::JobProgress;
 use run_format::{Program, SourceFile};
-use view_model::{SourceKind, SourceLine};
+use view_model::SourceLine;
 use yew::{Callback, Html};
 
 use super::checks::{Checks, Phase};
@@ -63,8 +63,10 @@ pub(super) struct State<S> {
     pub(super) is_too_long_for_link: bool,
     /// The line that the picture is about.
     pub(super) source: Option<SourceLine>,
-    /// The time of the playhead at the last edit. The user is then reading their own line.
+    /// The time of the playhead at the last edit. Until it moves, the visible file stays.
     edited_at_us: Option<u64>,
+    /// Whether the page was in the lecture view, which starts without a text above the editor.
+    was_lecture: bool,
     /// The code that [`Workbench::load`] has shown last.
     pub(super) loaded: Option<Program>,
 }
@@ -88,6 +90,7 @@ impl<S: Store> State<S> {
             is_too_long_for_link: false,
             source: None,
             edited_at_us: None,
+            was_lecture: false,
             loaded: None,
             storage,
         }
@@ -127,9 +130,7 @@ impl<S: Store> State<S> {
     /// Marks the line that the picture is about, and shows its file if that line is new.
     fn follow_source(&mut self, workspace: &Workspace) {
         let is_editing = self.edited_at_us == Some(workspace.session.at_us());
-        let of_step = workspace.source_of_step();
-        let of_step = of_step.filter(|it| it.kind == SourceKind::Failed || !is_editing);
-        let source = workspace.source_of_selection().or(of_step);
+        let source = workspace.source_of_selection().or_else(|| workspace.source_of_step());
         if source == self.source.as_ref() {
             return;
         }
@@ -194,6 +195,9 @@ impl<S: Store> Workbench for State<S> {
         if *program != self.program {
             self.adopt(program.clone());
             self.is_too_long_for_link = workspace.is_code_too_long_for_link();
+        }
+        if !std::mem::replace(&mut self.was_lecture, workspace.is_lecture()) && self.was_lecture {
+            self.panel = None;
         }
         self.error.take_if(|_| !workspace.has_edited_code());
         self.follow_source(workspace);

@@ -11,6 +11,7 @@ use yew::{Callback, Event, Html, KeyboardEvent, classes, html};
 
 use self::code_menu::CodeMenu;
 use self::interface::Interface;
+pub(super) use self::task::TASK_ID;
 use self::task::Task;
 pub(super) use self::tiles::tiles;
 use super::library::Place;
@@ -191,6 +192,7 @@ fn editor<S: Store>(state: &State<S>, intent: &Callback<Intent>) -> Html {
     let Some(file) = state.program.files.get(state.file) else { return Html::default() };
     let error = if let Some(CodeError::At(line)) = &state.error { Some(line) } else { None };
     let marker = error.or(state.source.as_ref()).filter(|it| it.file == file.name).map(marker);
+    let marker = marker.or_else(|| first_gap(&file.text).filter(|_| state.shows(Code::Starter)));
     let key = format!("{} {}", state.generation, file.name);
     html! { <Editor {key} name={file.name.clone()} text={file.text.clone()} {marker} intent={intent.clone()} /> }
 }
@@ -201,6 +203,12 @@ fn marker(SourceLine { line, kind, label, .. }: &SourceLine) -> Marker {
         SourceKind::Failed => MarkerKind::Error,
     };
     Marker { line: *line, kind, text: label.clone() }
+}
+
+/// The first place in a starter that is left to the user.
+fn first_gap(starter: &str) -> Option<Marker> {
+    let (line, _) = (1..).zip(starter.lines()).find(|(_, text)| text.contains("// TODO"))?;
+    Some(Marker { line, kind: MarkerKind::Source, text: "Start here.".to_owned() })
 }
 
 #[derive(yew::Properties, PartialEq)]

@@ -1,5 +1,6 @@
 //! Connects the workbench to a run that carries a program.
 
+use catalog::user_node::Workload;
 use playback::{OpensAt, Seek};
 use run_format::link::{self, Fit};
 use run_format::{Arrangement, Program, SavedRun};
@@ -91,11 +92,11 @@ impl Workspace {
         Ok(())
     }
 
-    /// Arranges the picture beside the editor. A phone has room for the cluster alone.
-    pub(crate) fn show_beside_code(&mut self, arrangement: Arrangement) {
-        if !(self.environment.is_narrow)() && self.view.custom_arrangement(self.pane()).is_none() {
-            self.view.pin_arrangement(Some(arrangement));
-        }
+    /// Adds the sequence diagram to the cluster, unless the logs need its room, or a phone has none.
+    pub(crate) fn arrange_beside_code(&mut self) {
+        let has_logs = Workload::from_name(self.workload()) == Some(Workload::LinKv);
+        let has_room = !has_logs && !(self.environment.is_narrow)();
+        self.view.pin_arrangement(has_room.then_some(Arrangement::Both));
     }
 
     pub(crate) fn is_code_too_long_for_link(&self) -> bool {
@@ -122,10 +123,17 @@ impl Workspace {
         in_cluster.or_else(in_diagram).filter(|_| !self.has_edited_code())
     }
 
-    /// The line at which the code has failed, or while paused that of the latest step.
+    /// The line at which the code has failed, or that of a violation or a single step.
     pub(crate) fn source_of_step(&self) -> Option<&SourceLine> {
-        let source = self.pane().data.frame.source.as_ref().filter(|_| !self.has_edited_code());
-        source.filter(|it| it.kind == SourceKind::Failed || !self.session.player.is_busy())
+        let frame = &self.pane().data.frame;
+        let is_violation = frame.reported.as_ref().is_some_and(|it| it.step == frame.position.step);
+        let is_of_interest = is_violation || self.session.player.has_stepped();
+        let source = frame.source.as_ref().filter(|_| !self.has_edited_code());
+        source.filter(|it| it.kind == SourceKind::Failed || is_of_interest)
+    }
+
+    pub(crate) const fn is_lecture(&self) -> bool {
+        self.view.is_lecture
     }
 }
 

@@ -2,7 +2,7 @@
 
 use catalog::exercises::Step;
 use catalog::job::JobProgress;
-use run_format::{Arrangement, SavedRun};
+use run_format::SavedRun;
 
 use super::State;
 use crate::app::run::Origin;
@@ -93,11 +93,9 @@ impl<S: Store> State<S> {
         let saved = SavedRun { title, ..failure.run.clone() };
         (checks.replayed, self.edited_at_us) = (Some(index), None);
         if checks.program == self.program {
-            workspace.open(saved, Origin::Page, fx)?;
+            workspace.open(saved, Origin::Page, fx)
         } else {
-            workspace.open_with_program(saved, &self.program, failure.at_us, fx)?;
+            workspace.open_with_program(saved, &self.program, failure.at_us, fx)
         }
-        workspace.show_beside_code(Arrangement::Both);
-        Ok(())
     }
 }

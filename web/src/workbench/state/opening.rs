@@ -1,7 +1,7 @@
 //! Opens steps, files and the code of a watched file.
 
 use catalog::exercises::Step;
-use run_format::{Arrangement, Program, SavedRun, SourceFile};
+use run_format::{Program, SavedRun, SourceFile};
 
 use super::{FREE, FREE_STARTER, State};
 use crate::app::run::{self, Origin};
@@ -9,7 +9,7 @@ use crate::app::{Effect, Effects, Workspace};
 use crate::ports::engine;
 use crate::ports::storage::Store;
 use crate::workbench::drafts::Draft;
-use crate::workbench::{Code, EXERCISE_PARAMETER, WorkbenchIntent, files, is_exercise};
+use crate::workbench::{Code, EXERCISE_PARAMETER, WorkbenchIntent, files, is_exercise, view};
 
 /// The workload that [`FREE_STARTER`] passes.
 const FREE_WORKLOAD: &str = "echo";
@@ -41,8 +41,15 @@ impl<S: Store> State<S> {
             Err(error) => return Err(error),
         };
         let program = saved.program.clone().expect("the run was made for a program");
+        let is_next = workspace.program().is_some_and(|it| it.step != program.step);
+        let workload = workspace.workload().to_owned();
         workspace.open(saved, Origin::Page, fx)?;
-        workspace.show_beside_code(Arrangement::Both);
+        if workspace.workload() != workload {
+            workspace.arrange_beside_code();
+        }
+        if is_next && !program.step.is_empty() {
+            fx.push(Effect::FocusAfterRender(view::TASK_ID));
+        }
         fx.push(Effect::CloseDialog);
         self.adopt(program);
         self.is_too_long_for_link = workspace.is_code_too_long_for_link();
@@ -121,7 +128,7 @@ impl<S: Store> State<S> {
         let is_restored = workspace.pane().run.saved.config == saved.config;
         if !is_open || is_first && !is_restored {
             workspace.open(saved, Origin::Page, fx)?;
-            workspace.show_beside_code(Arrangement::Both);
+            workspace.arrange_beside_code();
         } else if program != self.program {
             let file = self.file.min(program.files.len() - 1);
             self.adopt(program);

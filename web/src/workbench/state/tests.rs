@@ -3,6 +3,7 @@
 use catalog::exercises::{Report, Status};
 use playback::{OpensAt, Seek};
 use run_format::{SavedRun, file, link};
+use view_model::SourceKind;
 
 use super::*;
 use crate::app::test_support::{self, MemoryStore, install_engine, run_job};

@@ -24,8 +24,8 @@ pub(super) fn panel<S: Store>(
         !is_stale && checks.is_some_and(|it| it.phase == Phase::Finished && it.report.has_passed());
     let place = state.place.as_ref();
     let status = match checks {
-        None => "Faults and many seeds try to break your code.".to_owned(),
-        Some(_) if is_stale && !is_running => "Changed since these results.".to_owned(),
+        None => "Will it survive faults?".to_owned(),
+        Some(_) if is_stale && !is_running => "These results are out of date.".to_owned(),
         Some(checks) => summary(checks),
     };
     let (label, sent) = match is_running {

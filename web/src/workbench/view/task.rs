@@ -8,7 +8,7 @@ use crate::ports::document;
 use crate::workbench::library::Place;
 use crate::workbench::{Code, WorkbenchIntent};
 
-const ID: &str = "task";
+pub(crate) const TASK_ID: &str = "task";
 const LAST_HINT_ID: &str = "last-hint";
 
 #[derive(Properties, PartialEq)]
@@ -22,8 +22,8 @@ pub(super) struct TaskProps {
 #[function_component]
 pub(super) fn Task(TaskProps { place, hints, intent }: &TaskProps) -> Html {
     use_effect_with((place.clone(), *hints), |(_, hints)| match hints {
-        0 => document::scroll_to_top(&[ID]),
-        _ => document::scroll_into_view(ID, LAST_HINT_ID),
+        0 => document::scroll_to_top(&[TASK_ID]),
+        _ => document::scroll_into_view(TASK_ID, LAST_HINT_ID),
     });
     let step = place.step();
     let hint = |(number, text): (usize, &String)| {
@@ -43,7 +43,7 @@ pub(super) fn Task(TaskProps { place, hints, intent }: &TaskProps) -> Html {
         Html::default()
     };
     html! {
-        <section class="workbench-text" id={ID} aria-label="Task" tabindex="0">
+        <section class="workbench-text" id={TASK_ID} aria-label="Task" tabindex="0">
             { paragraphs(&step.task) }
             <div aria-live="polite">{ for (1..).zip(&step.hints).take(*hints).map(hint) }</div>
             { next }

@@ -1,0 +1,190 @@
+// The workbench: an exercise from its starter code to a shared solution, drafts, files, and other windows.
+
+import assert from "node:assert/strict";
+import { after, before, test } from "node:test";
+import { api, axe, isReady, SIZES, start } from "../lib/synod.mjs";
+import { pressRun } from "../lib/user-node.mjs";
+import { eventually, settleAfterInput, TIMEOUT_MS } from "../lib/wait.mjs";
+
+const EDITOR = ".code-editor textarea";
+const ON_DISK = new URL("../../dist/synod.html", import.meta.url).href;
+/** The checks take many runs. */
+const CHECKS_MS = 6 * TIMEOUT_MS;
+
+let synod;
+before(async () => {
+  synod = await start();
+});
+after(() => synod.stop());
+
+const code = (page) => page.inputValue(EDITOR);
+const text = (page, selector) => () => page.locator(selector).first().innerText();
+const file = (name, content) => ({ name, mimeType: "text/plain", buffer: Buffer.from(content) });
+
+/** Waits until built-in code has started by itself. */
+async function started(page) {
+  await page.waitForSelector(EDITOR);
+  await page.waitForSelector(".held-run", { state: "detached" });
+}
+
+async function choose(page, item) {
+  await page.click("#code-menu-button");
+  await page.click(item);
+}
+
+async function runChecks(page) {
+  await page.click("#run-checks");
+  await page.waitForSelector("#checks-status:text-matches('passed|failed|could not')", { timeout: CHECKS_MS });
+  return page.innerText("#checks-status");
+}
+
+/** Opens an address in a new profile, which has no network if the address is a file. */
+async function visit(t, url) {
+  const context = await synod.browser.newContext({ viewport: SIZES.desktop, offline: url.startsWith("file:") });
+  t.after(() => context.close());
+  const page = Object.assign(await context.newPage(), { complaints: [] });
+  page.setDefaultTimeout(TIMEOUT_MS);
+  settleAfterInput(page);
+  await page.goto(url);
+  await isReady(page);
+  return page;
+}
+
+/** From Learn to a failure of the starter, its replay, a fix, passing checks, and a link in a fresh profile. */
+async function solveAndShare(t, url) {
+  const page = await visit(t, url);
+  await page.click("#do-gallery");
+  await page.click("#exercise-raft");
+  await started(page);
+  const starter = await code(page);
+  assert.match(starter, /TODO/);
+
+  assert.match(await runChecks(page), /checks failed/);
+  await page.waitForSelector(".check-detail");
+  await api(page).seek(0);
+  await page.locator(".replay").first().click();
+  assert.ok((await api(page).state()).at_us > 0, "Replay opens at the failure");
+
+  await choose(page, "#show-solution");
+  const fix = `// Mine\n${await code(page)}`;
+  await page.click("#back-to-draft");
+  assert.equal(await code(page), starter);
+  await page.fill(EDITOR, fix);
+  await page.waitForSelector(".checks.is-stale");
+  assert.match(await runChecks(page), /All checks passed/);
+  assert.match(await page.innerText(".step-tab[aria-current]"), /passed/);
+
+  await api(page).seek(600_000);
+  await page.click("#do-share");
+  const reader = await visit(t, await page.inputValue("#share-link"));
+  assert.equal(await code(reader), fix);
+  assert.equal((await api(reader).state()).step, 0, "the code of a link waits for Run");
+  await pressRun(reader);
+  await eventually.equal(() => api(reader).digest(), await api(page).digest());
+
+  await page.keyboard.press("Escape");
+  await page.click("#next-step");
+  assert.match(await page.innerText(".step-tab[aria-current]"), /Election/);
+}
+
+test("an exercise goes from its starter to a shared solution", (t) => solveAndShare(t, synod.server.url));
+
+test("the same works offline in synod.html", (t) => solveAndShare(t, ON_DISK));
+
+test("an edit keeps the faults and the playhead, and an error keeps the picture and the draft", async () => {
+  const page = await synod.openPage({ hash: "exercise=free" });
+  await started(page);
+  const { pause, seek, inject, digest, state } = api(page);
+  await pause();
+  await seek(20_000);
+  await inject("crash s2");
+  await seek(400_000);
+  const [before, entries] = [await digest(), await page.evaluate(() => history.length)];
+  const edited = (await code(page)).replace("Hello", "Hi");
+  await page.fill(EDITOR, edited);
+  await eventually.notEqual(digest, before);
+  const [good, { at_us, frame }] = [await digest(), await state()];
+  assert.deepEqual([at_us, frame.faults.length], [400_000, 1]);
+
+  await page.keyboard.press("Control+Home");
+  await page.keyboard.type("x g)");
+  await eventually.match(text(page, ".code-marker"), /Line 1 SyntaxError/);
+  assert.equal(await digest(), good, "X and G are no shortcuts in the editor");
+  assert.equal(await page.evaluate(() => history.length), entries);
+
+  await page.reload();
+  await isReady(page);
+  assert.equal(await code(page), `x g)${edited}`);
+  await page.waitForSelector(".run-code");
+  await page.done();
+});
+
+test("a selected message shows the line that sent it", async () => {
+  const page = await synod.openPage({ hash: "exercise=free" });
+  await started(page);
+  await api(page).pause();
+  await api(page).seek(0);
+  while ((await api(page).state()).frame.scene.packets.every((packet) => !packet.label.includes("Hello"))) {
+    await api(page).step();
+  }
+  await page.click("#do-details");
+  await page.click("#tab-inspect");
+  await page.locator(".choice-list button", { hasText: "Hello" }).first().click();
+  assert.match(await page.innerText(".code-lines .is-marked"), /node\.send/);
+  await page.done();
+});
+
+test("files open as a program, and code that is too long for a link is shared as a file", async () => {
+  const page = await synod.openPage();
+  const noise = Array.from({ length: 6000 }, (_, index) => (Math.sin(index) * 1e15).toString(36)).join("\n// ");
+  const main = '\ufeffconst { answer } = require("./lib/answer");\r\nfunction onRequest(node, request) { answer(node, request); }\r\n';
+  const library = `exports.answer = (node, request) => node.reply(request, { echo: request.echo });\n// ${noise}`;
+  await page.setInputFiles("#file-field", [file("answer.js", library), file("echo.js", main)]);
+  await eventually.deepEqual(() => page.locator(".file-tab").allInnerTexts(), ["echo.js", "lib/answer.js"]);
+  await page.waitForSelector(".remark:has-text('too long for a link')");
+  await eventually.match(() => page.url(), /#run=file/);
+
+  await page.click("#do-share");
+  assert.equal(await page.locator("#share-link").count(), 0);
+  const [download] = await Promise.all([page.waitForEvent("download"), page.click("#do-save")]);
+  const reader = await synod.openPage();
+  await reader.setInputFiles("#file-field", await download.path());
+  await reader.click(".file-tab:has-text('lib/answer.js')");
+  assert.equal(await code(reader), library);
+  await reader.done();
+  await page.done();
+});
+
+test("a teacher's exercise waits for Run, and stays under Learn", async () => {
+  const page = await synod.openPage();
+  const exercise = 'exercise = 1\ntitle = "Quiz"\n[[step]]\ntitle = "Echo"\ntask = "Return <b>it</b>."\nworkload = "echo"\nstarter_file = "start.js"\n';
+  await page.setInputFiles("#file-field", [file("quiz.toml", exercise), file("start.js", "// Begin\n")]);
+  await eventually.match(text(page, "#task"), /Return <b>it<\/b>\./);
+  await page.waitForSelector(".run-code");
+  await page.reload();
+  await isReady(page);
+  await page.click("#do-gallery");
+  await page.click("#exercise-quiz");
+  assert.equal(await code(page), "// Begin\n");
+  await page.done();
+});
+
+test("a phone has the whole workbench, and blocked storage is reported", async () => {
+  const blockStorage = () => {
+    Storage.prototype.setItem = () => {
+      throw new DOMException("full", "QuotaExceededError");
+    };
+  };
+  const prepare = (page) => page.addInitScript(blockStorage);
+  const page = await synod.openPage({ hash: "exercise=raft/election", size: SIZES.phone, theme: "dark", prepare });
+  await started(page);
+  await api(page).pause();
+  await page.click("#next-hint");
+  await page.fill(EDITOR, "// Mine");
+  await page.waitForSelector(".remark:has-text('storage is full or blocked')");
+  assert.deepEqual(await axe(page), []);
+  await page.click(".step-tab:has-text('Commit')");
+  await page.click(".step-tab:has-text('Election')");
+  assert.equal(await code(page), "// Mine");
+  await page.done();
+});
