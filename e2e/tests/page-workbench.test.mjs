@@ -130,7 +130,7 @@ test("a selected message shows the line that sent it", async () => {
   await page.click("#do-details");
   await page.click("#tab-inspect");
   await page.locator(".choice-list button", { hasText: "Hello" }).first().click();
-  assert.match(await page.innerText(".code-lines .is-marked"), /node\.send/);
+  assert.match(await page.innerText(".source-lines .is-marked"), /node\.send/);
   await page.done();
 });
 

@@ -90,7 +90,7 @@ pub(crate) fn CodeEditor(props: &CodeEditorProps) -> Html {
         <div class={classes!("code-editor", is_invalid.then_some("has-error"), shows_keys.then_some("shows-keys"))}>
             <div class="code-scroller">
                 <div class="code-sheet">
-                    <ol class="code-lines" aria-hidden="true">{ lines(text, marker.as_ref()) }</ol>
+                    <ol class="source-lines" aria-hidden="true">{ lines(text, marker.as_ref()) }</ol>
                     <textarea ref={area.0} spellcheck="false" autocomplete="off" autocapitalize="off" autocorrect="off"
                         aria-label={label} aria-invalid={is_invalid.to_string()} aria-describedby="code-marker code-keys"
                         {oninput} {onkeydown} />
