@@ -1,5 +1,5 @@
-// Every server runs this code. Change it, and the same run plays again.
-// "Interface" lists what a node can do, and what each workload asks of it.
+// Every server runs this code. Change it, and the same
+// run plays again. "Interface" says what a node can do.
 
 function onStart(node) {
   node.state.heard = [];

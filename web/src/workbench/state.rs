@@ -197,7 +197,8 @@ impl<S: Store> Workbench for State<S> {
             self.is_too_long_for_link = workspace.is_code_too_long_for_link();
         }
         if !std::mem::replace(&mut self.was_lecture, workspace.is_lecture()) && self.was_lecture {
-            self.panel = None;
+            // A new editor scrolls to the marked line, which the larger text has moved.
+            (self.panel, self.generation) = (None, self.generation + 1);
         }
         self.error.take_if(|_| !workspace.has_edited_code());
         self.follow_source(workspace);

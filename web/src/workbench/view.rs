@@ -53,7 +53,7 @@ pub(super) fn workbench<S: Store>(
                 (Some(Panel::Interface), _) => html! { <Interface workload={workspace.workload().to_owned()} /> },
                 (Some(Panel::Task) | None, _) => Html::default(),
             } }
-            <div class="workbench-remarks" role="status">{ remarks(state, intent) }</div>
+            <div class="workbench-remarks" role="status">{ remarks(state, workspace, intent) }</div>
             { file_tabs(state, intent) }
             <div class="workbench-code">{ editor(state, intent) }</div>
             <div class="workbench-remarks" role="status">{ error(state, intent) }</div>
@@ -135,7 +135,7 @@ fn remark(class: &'static str, text: &str, action: Html) -> Html {
 }
 
 /// Says whose code this is, and where it is not kept.
-fn remarks<S: Store>(state: &State<S>, intent: &Callback<Intent>) -> Html {
+fn remarks<S: Store>(state: &State<S>, workspace: &Workspace, intent: &Callback<Intent>) -> Html {
     let back = |label, code| button("back-to-draft", label, WorkbenchIntent::Show(code), intent);
     let save = || button("save-unsaved", "Save file", WorkbenchIntent::SaveFile, intent);
     let is_draft = state.shows(Code::Draft);
@@ -147,7 +147,8 @@ fn remarks<S: Store>(state: &State<S>, intent: &Callback<Intent>) -> Html {
         Some(DraftEvent::Conflict) => {
             remark("", "Another tab has a different draft. It is kept under Code.", html! {})
         }
-        None if is_draft => Html::default(),
+        // The code of a slide is for the audience.
+        None if is_draft || workspace.deck.is_some() => Html::default(),
         None if state.shows(Code::Solution) => {
             let code = if has_draft { Code::Draft } else { Code::Starter };
             remark("", "This is the reference solution.", back("Back to my code", code))

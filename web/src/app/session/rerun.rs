@@ -51,6 +51,7 @@ impl Session {
             Some(Seek::To(target_us)) => target_us,
             _ => self.at_us(),
         };
+        self.record_change();
         let current = &mut self.runs.active.run;
         current.edited = Some(program.clone());
         fx.invalidate(Derived::SavedRun);

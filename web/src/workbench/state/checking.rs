@@ -88,7 +88,7 @@ impl<S: Store> State<S> {
         let Some(check) = checks.report.checks.get(index) else { return Ok(()) };
         let Some(failure) = check.status.failure() else { return Ok(()) };
         let title = self.place.as_ref().map_or("Free mode", |it| &it.entry.exercise.title);
-        let title = format!("{title}: {}", check.title);
+        let title = format!("{title} · {}", check.title);
         let title = title.chars().take(run_format::check::TITLE_MAX).collect();
         let saved = SavedRun { title, ..failure.run.clone() };
         (checks.replayed, self.edited_at_us) = (Some(index), None);

@@ -11,7 +11,7 @@ use crate::shared_draft::SaveResult;
 use crate::workbench::{Code, WorkbenchIntent, files, is_code};
 
 /// The pause in typing after which the run plays again.
-const PAUSE_MS: u32 = 120;
+const PAUSE_MS: u32 = 100;
 
 impl<S: Store> State<S> {
     pub(super) fn edit(&mut self, text: String, workspace: &mut Workspace, fx: &mut Effects) {
