@@ -12,6 +12,7 @@ mod tests;
 
 use std::collections::BTreeMap;
 
+use catalog::exercises::FREE_STARTER;
 use catalog::job::JobProgress;
 use run_format::{Program, SourceFile};
 use view_model::SourceLine;
@@ -27,8 +28,6 @@ use crate::ports::storage::Store;
 
 /// Takes the place of an exercise's id in the address of the workbench without an exercise.
 pub(super) const FREE: &str = "free";
-/// The code with which the workbench starts without an exercise.
-const FREE_STARTER: &str = include_str!("starter.js");
 
 /// Something that has happened to the user's draft.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -1,9 +1,9 @@
 //! Opens steps, files and the code of a watched file.
 
-use catalog::exercises::Step;
+use catalog::exercises::{FREE_STARTER, Step};
 use run_format::{Program, SavedRun, SourceFile};
 
-use super::{FREE, FREE_STARTER, State};
+use super::{FREE, State};
 use crate::app::run::{self, Origin};
 use crate::app::{Effect, Effects, Workspace};
 use crate::ports::engine;

@@ -2,6 +2,9 @@
 
 use crate::{Exercise, read};
 
+/// The code with which the workbench starts without an exercise. It passes the workload `echo`.
+pub const FREE_STARTER: &str = include_str!("../content/free-mode.js");
+
 /// The files of a built-in exercise.
 #[derive(Clone, Copy, Debug)]
 pub struct BuiltIn {

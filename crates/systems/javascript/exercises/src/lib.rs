@@ -23,7 +23,7 @@ mod schedule;
 mod shrink;
 mod transport;
 
-pub use built_in::{BUILT_IN, BuiltIn, built_in, built_in_step};
+pub use built_in::{BUILT_IN, BuiltIn, FREE_STARTER, built_in, built_in_step};
 pub use checker::{CheckRequest, Checker, Crashes, Options, ParallelMap, check, start_job};
 pub use exercise::{Check, CheckKind, Exercise, SEEDS_MAX, Step};
 pub use fault_class::FaultClass;
