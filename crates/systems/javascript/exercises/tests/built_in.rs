@@ -2,6 +2,8 @@
 
 mod mistakes;
 
+use std::ops::RangeInclusive;
+
 use synod_exercises::{BUILT_IN, BuiltIn, CheckKind, Options, Report, Status, Step};
 
 use self::mistakes::{MISTAKES, Mistake};
@@ -34,20 +36,40 @@ fn check(step: &Step, code: &str, seeds: u32) -> Report {
     report_of(step, code, Options { seeds: Some(seeds), shrink_steps: 0, ..Options::default() })
 }
 
-/// Runs one schedule of `step`.
-fn play(step: &Step, code: &str, title: &str) -> Status {
+/// Runs the schedules of `step` that `is_wanted`, with the latencies and timeouts of `seed`.
+fn play(step: &Step, code: &str, seed: u64, is_wanted: impl Fn(&str) -> bool) -> Report {
     let mut step = step.clone();
-    step.checks.retain(|check| check.title == title);
-    check(&step, code, 1).checks.pop().unwrap_or_else(|| panic!("no check {title}")).status
+    step.checks.retain(|it| matches!(it.kind, CheckKind::Schedule(_)) && is_wanted(&it.title));
+    step.checks.iter_mut().for_each(|check| check.run.seed = seed);
+    check(&step, code, 1)
+}
+
+/// A schedule always has seed 1. Other seeds stand for the different timing of other code.
+fn schedule_seeds() -> RangeInclusive<u64> {
+    1..=test_tier::pick(2, 20)
+}
+
+/// Asserts that `code` fails this schedule, by violating this invariant or else by a condition.
+fn assert_fails(name: &str, step: &Step, code: &str, schedule: &str, violates: Option<&str>) {
+    for seed in schedule_seeds() {
+        let report = play(step, code, seed, |title| title == schedule);
+        let invariant = report.first_failure().map(|(_, failure)| failure.invariant.as_deref());
+        assert_eq!(invariant, Some(violates), "{name}, seed {seed}: {}", rows(&report));
+    }
 }
 
 /// Asserts that `code` passes every schedule, and at least `seeds` random runs in all.
 fn assert_passes(step: &Step, code: &str, seeds: u32) {
     let groups = step.checks.iter().filter(|check| matches!(check.kind, CheckKind::Random { .. }));
     let groups = u32::try_from(groups.count()).expect("there are few groups");
-    let report = check(step, code, seeds.div_ceil(groups));
-    let has_passed = report.checks.iter().all(|check| check.status == Status::Passed);
-    assert!(has_passed, "{}:\n{}", step.key, rows(&report));
+    let assert_passed = |report: Report, seed: u64| {
+        let has_passed = report.checks.iter().all(|check| check.status == Status::Passed);
+        assert!(has_passed, "{}, schedules with seed {seed}:\n{}", step.key, rows(&report));
+    };
+    assert_passed(check(step, code, seeds.div_ceil(groups)), 1);
+    for seed in schedule_seeds().skip(1) {
+        assert_passed(play(step, code, seed, |_| true), seed);
+    }
 }
 
 fn assert_solution_passes(key: &str) {
@@ -109,6 +131,16 @@ fn other_rafts_pass() {
 }
 
 #[test]
+fn paxos_without_messages_to_itself_passes() {
+    let step = step("paxos/paxos");
+    let code = solution(&step).replace("node.send(", "post(node, ")
+        + "function post(node, to, msg) {
+             to === node.id ? onMessage(node, to, msg) : node.send(to, msg);
+           }";
+    assert_passes(&step, &code, test_tier::pick(2, 100));
+}
+
+#[test]
 fn starters_fail_for_their_task() {
     let expected = [
         ("broadcast/broadcast", "Packets are lost", None),
@@ -137,18 +169,20 @@ fn mistakes_are_caught() {
         let step = step(key);
         let correct = solution(&step).to_owned();
         let code = edits.iter().fold(correct, |code, (find, replace)| edit(&code, find, replace));
-        let status = play(&step, &code, schedule);
-        let failure = status.failure().unwrap_or_else(|| panic!("{name}: {status:?}"));
-        assert_eq!(failure.invariant.as_deref(), *violates, "{name}: {}", failure.explanation);
+        assert_fails(name, &step, &code, schedule, *violates);
     }
 }
 
 #[test]
 fn figure_8_catches_another_raft() {
     let code = edit(OTHER_RAFT, "this.termOf(agreed) === this.term", "true");
-    let status = play(&step("raft/commit"), &code, "Figure 8");
-    let invariant = status.failure().and_then(|failure| failure.invariant.as_deref());
-    assert_eq!(invariant, Some("Leader Completeness"));
+    assert_fails(
+        "another Raft",
+        &step("raft/commit"),
+        &code,
+        "Figure 8",
+        Some("Leader Completeness"),
+    );
 }
 
 #[test]

@@ -46,6 +46,13 @@ pub(super) const MISTAKES: &[Mistake] = &[
         violates: None,
     },
     Mistake {
+        name: "saves only its own clients' messages",
+        step: "broadcast/broadcast",
+        edits: &[("node.disk.sync();", "if (from === node.id) node.disk.sync();")],
+        schedule: "A receiver restarts",
+        violates: None,
+    },
+    Mistake {
         name: "always proposes its client's value",
         step: "paxos/paxos",
         edits: &[("const value = chooseValue();", "const value = waiting[0].value;")],
@@ -71,6 +78,34 @@ pub(super) const MISTAKES: &[Mistake] = &[
         step: "paxos/paxos",
         edits: &[("proposal.ballot > highest.ballot", "highest.ballot === 0")],
         schedule: "Two values, seen from s1",
+        violates: Some("Agreement"),
+    },
+    Mistake {
+        name: "adopts the last reported value",
+        step: "paxos/paxos",
+        edits: &[("proposal && proposal.ballot > highest.ballot", "proposal")],
+        schedule: "Two values, seen from s2",
+        violates: Some("Agreement"),
+    },
+    Mistake {
+        name: "does not save its promise",
+        step: "paxos/paxos",
+        edits: &[("promised = msg.ballot;\n    persist(node);", "promised = msg.ballot;")],
+        schedule: "A promise and a restart",
+        violates: Some("Agreement"),
+    },
+    Mistake {
+        name: "counts the promises of an old ballot",
+        step: "paxos/paxos",
+        edits: &[("msg.ballot !== ballot\n    || isMaj", "ballot === 0\n    || isMaj")],
+        schedule: "A Promise for an old ballot",
+        violates: Some("Agreement"),
+    },
+    Mistake {
+        name: "sends Accept for every promise",
+        step: "paxos/paxos",
+        edits: &[("\n    || isMajority(node, promises.size)", "")],
+        schedule: "A late Promise",
         violates: Some("Agreement"),
     },
     Mistake {
@@ -144,6 +179,13 @@ pub(super) const MISTAKES: &[Mistake] = &[
         violates: Some("Leader Elected"),
     },
     Mistake {
+        name: "keeps the votes of an earlier term",
+        step: "raft/election",
+        edits: &[("votedFor = node.id;\n  votes = new Set();", "votedFor = node.id;")],
+        schedule: "A second campaign",
+        violates: Some("Election Safety"),
+    },
+    Mistake {
         name: "never tries an earlier entry",
         step: "raft/replication",
         edits: &[(
@@ -183,6 +225,20 @@ pub(super) const MISTAKES: &[Mistake] = &[
         edits: &[("msg.entries.length > 0", "false")],
         schedule: "A follower restarts",
         violates: Some("Leader Completeness"),
+    },
+    Mistake {
+        name: "keeps the entries after a conflict",
+        step: "raft/replication",
+        edits: &[("log.splice(index - 1);\n      log.push(entry);", "log[index - 1] = entry;")],
+        schedule: "A follower has extra entries",
+        violates: Some("Log Matching"),
+    },
+    Mistake {
+        name: "confirms its whole log",
+        step: "raft/replication",
+        edits: &[("? prevLogIndex + entries.length", "? log.length")],
+        schedule: "A follower has extra entries",
+        violates: None,
     },
     Mistake {
         name: "does not count its own copy",
@@ -246,5 +302,12 @@ pub(super) const MISTAKES: &[Mistake] = &[
         edits: &[("append(node); //", "replicate(node); //")],
         schedule: "A new leader",
         violates: None,
+    },
+    Mistake {
+        name: "takes one reply for a majority",
+        step: "raft/reads",
+        edits: &[("!isMajority(node, acks.length + 1)", "acks.length < 1")],
+        schedule: "A leader with one follower",
+        violates: Some("Linearizability"),
     },
 ];
