@@ -222,6 +222,9 @@ fn check_counter(
 fn is_subset_sum(target: i64, numbers: &[i64]) -> bool {
     let mut sums = BTreeSet::from([0]);
     for number in numbers {
+        if sums.contains(&target) {
+            return true;
+        }
         let more: Vec<i64> = sums.iter().map(|sum| sum + number).collect();
         sums.extend(more);
         if SUMS_MAX < sums.len() {

@@ -3,15 +3,17 @@
 //! An operation that overlaps no other, and whose reply shows the value of its key, settles that
 //! value. Each check starts from the latest such operation, so a long run takes linear time.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
-use javascript::{Completion, ErrorCode, Json, Operation, Outcome, Report};
+use javascript::{Completion, ErrorCode, Json, Operation, Outcome};
+use protocol::NodeId;
 use rpds::{RedBlackTreeMap, Vector};
 use sim::{Reference, Sentence, World, sentence};
 use system_api::{Cluster, Events, Invariant, invariant};
 use verify::linearizability::{self as checker, History, Model, Process, StateLimit, Verdict};
 
 use super::calls::{OpenCalls, Record};
+use super::logs::term_of;
 use super::monitor;
 use crate::clients::{completion, error_text, history_value, invocation, quote};
 use crate::nodes::report;
@@ -34,8 +36,10 @@ struct Store {
 struct Register {
     /// The settled value. None if the key does not exist.
     value: Option<Json>,
-    /// The operations that have succeeded since, and the updates with an unknown outcome.
-    records: Vector<Record>,
+    /// The operations that have succeeded since.
+    succeeded: Vector<Record>,
+    /// The updates with an unknown outcome, by the value that they write. They may happen at any time.
+    unknown: RedBlackTreeMap<Json, Vector<Record>>,
 }
 
 /// The value that an operation writes.
@@ -54,13 +58,19 @@ fn value_after(record: &Record) -> Option<Json> {
     record.completion().and_then(Completion::value_after)
 }
 
+/// The value that a `cas` expects.
+const fn expected(record: &Record) -> Option<&Json> {
+    if let Operation::CompareAndSet { from, .. } = &record.call.operation {
+        Some(from)
+    } else {
+        None
+    }
+}
+
 /// The value that a successful read or `cas` found.
 fn found(record: &Record) -> Option<Json> {
     let after = value_after(record)?;
-    if let Operation::CompareAndSet { from, .. } = &record.call.operation {
-        return Some(from.clone());
-    }
-    record.call.operation.is_read().then_some(after)
+    if record.call.operation.is_read() { Some(after) } else { expected(record).cloned() }
 }
 
 impl Store {
@@ -77,8 +87,11 @@ impl Store {
         }
         self.ended.push_back_mut(record.clone());
         let mut register = self.keys.get(key).cloned().unwrap_or_default();
-        if has_succeeded || !record.is_refused() {
-            register.records.push_back_mut(record.clone());
+        if has_succeeded {
+            register.succeeded.push_back_mut(record.clone());
+        } else if let Some(value) = written(record).filter(|_| !record.is_refused()) {
+            let others = register.unknown.get(value).cloned().unwrap_or_default();
+            register.unknown.insert_mut(value.clone(), others.push_back(record.clone()));
         }
         let open: Vec<&Record> =
             self.open.iter().filter(|it| it.call.operation.key() == Some(key)).collect();
@@ -93,7 +106,7 @@ impl Store {
             ));
         }
         // A refusal matters if an operation has seen its value while it was open.
-        let is_seen = || register.records.iter().any(|it| found(it).as_ref() == written(record));
+        let is_seen = || register.succeeded.iter().any(|it| found(it).as_ref() == written(record));
         if (has_succeeded || record.is_refused() && is_seen())
             && let Err(culprit) = register.check(key, &open)
         {
@@ -114,7 +127,7 @@ impl Register {
     /// Fails with the operation that no order explains, or with none if the search is too long.
     fn check(&self, key: &Json, open: &[&Record]) -> Result<(), Option<Box<Record>>> {
         const VALID: &str = "each operation has a process of its own";
-        let records: Vec<&Record> = self.records.iter().chain(open.iter().copied()).collect();
+        let records = self.relevant(open);
         let mut history = History::new(Model::Register);
         if let Some(value) = &self.value {
             let (key, process) = (checker::Key(history_value(key)), Process(u64::MAX));
@@ -143,6 +156,20 @@ impl Register {
         }
     }
 
+    /// These open operations, the successful ones, and the unknown updates that they may have seen.
+    fn relevant<'a>(&'a self, open: &[&'a Record]) -> Vec<&'a Record> {
+        let mut records: Vec<&Record> = self.succeeded.iter().chain(open.iter().copied()).collect();
+        let (mut needed, mut next) = (BTreeSet::new(), 0);
+        while let Some(record) = records.get(next) {
+            let value = expected(record).cloned().or_else(|| found(record));
+            if let Some(value) = value.filter(|value| needed.insert(value.clone())) {
+                records.extend(self.unknown.get(&value).into_iter().flatten());
+            }
+            next += 1;
+        }
+        records
+    }
+
     /// Whether a `cas` failed for a reason that the settled value rules out. The checker has no
     /// operation for such a failure.
     fn contradicts_refusal(&self, record: &Record) -> bool {
@@ -152,28 +179,28 @@ impl Register {
         else {
             return false;
         };
-        self.records.is_empty()
+        self.succeeded.is_empty()
+            && self.unknown.is_empty()
             && (*code == ErrorCode::NO_SUCH_KEY || *code == ErrorCode::MISMATCH && from == value)
     }
 
     /// Forgets the past, if the latest operation began after all other successful ones had ended.
     fn settle(&mut self, latest: &Record) {
-        let (succeeded, unknown): (Vec<&Record>, Vec<&Record>) =
-            self.records.iter().partition(|record| value_after(record).is_some());
-        let overlaps = |it: &&&Record| it.end.as_ref().is_some_and(|end| latest.invoked < end.0);
-        if succeeded.iter().filter(overlaps).count() > 1 {
+        let overlaps = |it: &&Record| it.end.as_ref().is_some_and(|end| latest.invoked < end.0);
+        if self.succeeded.iter().filter(overlaps).count() > 1 {
             return;
         }
         // An update has happened, and cannot happen again, if only it explains a value that was seen.
-        let seen: Vec<Json> = succeeded.iter().filter_map(|record| found(record)).collect();
-        let has_happened = |update: &Record| {
-            let value = written(update);
-            value.is_some_and(|value| seen.contains(value))
-                && self.value.as_ref() != value
-                && self.records.iter().filter(|other| written(other) == value).count() == 1
-        };
-        let records = unknown.into_iter().filter(|it| !has_happened(it)).cloned().collect();
-        *self = Self { value: value_after(latest).filter(|value| !value.is_null()), records };
+        let succeeded = std::mem::take(&mut self.succeeded);
+        for value in succeeded.iter().filter_map(found) {
+            if self.unknown.get(&value).is_some_and(|updates| updates.len() == 1)
+                && self.value.as_ref() != Some(&value)
+                && succeeded.iter().all(|other| written(other) != Some(&value))
+            {
+                self.unknown.remove_mut(&value);
+            }
+        }
+        self.value = value_after(latest).filter(|value| !value.is_null());
     }
 }
 
@@ -237,14 +264,27 @@ fn contradiction(world: &World<Cluster>, previous: &Record, culprit: &Record) ->
             sentence!(world, "although {} had already acknowledged “{request}”", previous.server())
         }
     };
-    let server = culprit.server();
-    let terms = world.config().roster.servers().filter_map(|it| report(world, it)?.term());
-    let old_term = report(world, server).filter(|it| it.is_leader()).and_then(Report::term);
-    match old_term.filter(|term| Some(*term) < terms.max()) {
-        Some(term) => {
-            let term = Reference::epoch(term);
-            sentence!(world, "{}: {} still acts as the leader of term {}", fact, server, term)
-        }
+    match why_out_of_date(world, culprit.server()) {
+        Some(reason) => sentence!(world, "{}: {}", fact, reason),
         None => fact,
     }
+}
+
+/// Why a server must not answer from its own state, if its report shows that (Raft §8).
+fn why_out_of_date(world: &World<Cluster>, server: NodeId) -> Option<Sentence> {
+    let own = report(world, server)?;
+    let term = own.term()?;
+    if !own.is_leader() {
+        return Some(sentence!(world, "{} is not the leader", server));
+    }
+    let mut terms = world.config().roster.servers().filter_map(|it| report(world, it)?.term());
+    let epoch = Reference::epoch(term);
+    if terms.any(|other| term < other) {
+        return Some(sentence!(world, "{} still acts as the leader of term {}", server, epoch));
+    }
+    let committed = usize::try_from(own.commit_index()?).ok()?;
+    let (log, last) = (own.log()?, committed.checked_sub(1));
+    let is_behind = committed < log.len() && last.and_then(|it| term_of(&log[it])) != Some(term);
+    is_behind
+        .then(|| sentence!(world, "{} has not yet committed an entry of term {}", server, epoch))
 }

@@ -65,7 +65,7 @@ fn position(count: u64) -> usize {
     usize::try_from(count).unwrap_or(usize::MAX)
 }
 
-fn term_of(entry: &Json) -> Option<u64> {
+pub(super) fn term_of(entry: &Json) -> Option<u64> {
     entry.field("term")?.as_u64()
 }
 

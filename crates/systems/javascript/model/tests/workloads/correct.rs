@@ -116,3 +116,12 @@ fn invalid_commands_name_the_cause() {
         assert!(reason.contains(part), "{reason}");
     }
 }
+
+#[test]
+fn lost_replies_do_not_confuse_the_store() {
+    for seed in 0..test_tier::pick(1, 10) {
+        let mut case = Case::new(Workload::LinKv).set("requests", "1000").set("clients", "4");
+        case.run.seed = seed;
+        assert_eq!(case.commands("1 loss 200; 4000 loss 0").verdict(), "none", "seed {seed}");
+    }
+}

@@ -259,6 +259,17 @@ fn stale_read_of_missing_key() {
 }
 
 #[test]
+fn new_leader_reads_too_early() {
+    let case = Case::scripted().commands(
+        "1 timeout s1 election; 100 c1 write x 1 to s1; 148 crash s1; 200 timeout s2 election; \
+         300 c1 read x to s2",
+    );
+    let verdict = "Linearizability: s2 told c1 that x does not exist, although s1 had already \
+                   acknowledged “write x 1”: s2 has not yet committed an entry of term 2";
+    assert_breaks(&case, LOCAL_READ, verdict);
+}
+
+#[test]
 fn cas_without_comparison() {
     let case =
         Case::scripted().commands("1 timeout s1 election; 100 c1 write x 1; 300 c1 cas x 5 6");
