@@ -25,6 +25,7 @@ mod model_check;
 mod node;
 mod parser_fuzz;
 mod replay;
+mod results;
 mod serve;
 mod trace;
 mod trace_checker;

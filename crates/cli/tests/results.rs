@@ -1,0 +1,105 @@
+//! The pictures and the results in the manual are those of the current code.
+//!
+//! The long tier measures every row of the results again, and writes the full reports to
+//! `target/results`. The default tier only has time for one.
+
+use std::fs;
+use std::path::Path;
+
+use expect_test::expect_file;
+use serde_json::Value;
+
+use crate::common::{read_file, repo_path, synod};
+
+const HINT: &str = "see “Add a system” in CONTRIBUTING.md";
+/// The seeds of `docs/results/fuzzing.md`.
+const SEEDS: &str = "0..2000";
+/// The limit on the search for one bug in `docs/results/model-checking.md`.
+const BUG_STATES_MAX: &str = "100000";
+
+#[test]
+fn system_pictures_are_current() {
+    for entry in catalog::SYSTEMS {
+        let page = read_file(&format!("docs/systems/{}.md", entry.name), HINT);
+        let file = format!("{}.svg", entry.name);
+        let command = page.lines().find_map(|line| line.split_once(&format!(" -o {file}")));
+        let arguments: Vec<_> = command.expect(&file).0.split(' ').skip(1).collect();
+        let picture = synod(&arguments, "").assert_status(0).stdout;
+        expect_file![repo_path(&format!("docs/systems/{file}"))].assert_eq(&picture);
+    }
+}
+
+#[test]
+fn fuzzing_results_are_current() {
+    let page = read_file("docs/results/fuzzing.md", HINT);
+    for entry in catalog::SYSTEMS {
+        let documented = row(&page, entry.name);
+        if !test_tier::is_long() {
+            continue;
+        }
+        let report = run(entry.name, "fuzz", &["--seeds", SEEDS]);
+        let goals = report["coverage"].as_array().unwrap();
+        let reached = goals.iter().filter(|goal| goal["runs"] != 0).count();
+        let stalls = report["expected_stalls"].as_array().unwrap();
+        let stalls: u64 = stalls.iter().map(|it| it["runs"].as_u64().unwrap()).sum();
+        let measured = [
+            report["steps"].to_string(),
+            format!("{reached} of {}", goals.len()),
+            report["excused"].to_string(),
+            stalls.to_string(),
+            report["failed"].to_string(),
+        ];
+        assert_eq!(documented, measured, "{}", entry.name);
+    }
+}
+
+#[test]
+fn model_checking_results_are_current() {
+    let page = read_file("docs/results/model-checking.md", HINT);
+    for (index, entry) in catalog::SYSTEMS.iter().enumerate() {
+        let documented = row(&page, entry.name);
+        if index > 0 && !test_tier::is_long() {
+            continue;
+        }
+        let report = run(entry.name, "model-check", &[]);
+        assert_eq!(report["counterexample"], Value::Null, "{}", entry.name);
+        let complete = if report["result"] == "complete" { "yes" } else { "no" };
+        let measured = [report["states"].to_string(), report["depth"].to_string(), complete.into()];
+        assert_eq!(documented[..3], measured, "{}", entry.name);
+        if test_tier::is_long() {
+            let found = entry.bugs.iter().filter(|bug| finds_bug(entry.name, bug.name)).count();
+            assert_eq!(documented[3], format!("{found} of {}", entry.bugs.len()), "{}", entry.name);
+        }
+    }
+}
+
+fn finds_bug(system: &str, bug: &str) -> bool {
+    let arguments = ["model-check", system, "--bug", bug, "--max-states", BUG_STATES_MAX, "--json"];
+    let output = synod(&arguments, "");
+    // The model checker refuses a bug that needs time to pass.
+    let is_found = output.status == 1;
+    if is_found {
+        save(&format!("model-check-{system}-{bug}.json"), &output.stdout);
+    }
+    is_found
+}
+
+/// The cells of a system's row after its name, without thousands separators.
+fn row(page: &str, system: &str) -> Vec<String> {
+    let cells = page.lines().find_map(|line| line.strip_prefix(&format!("| `{system}` |")));
+    let cells = cells.unwrap_or_else(|| panic!("{system} has no row; {HINT}"));
+    cells.trim_end_matches('|').split('|').map(|cell| cell.trim().replace(',', "")).collect()
+}
+
+/// Runs a command, and saves and returns its report.
+fn run(system: &str, command: &str, options: &[&str]) -> Value {
+    let output = synod(&[&[command, system, "--json"], options].concat(), "");
+    save(&format!("{command}-{system}.json"), &output.stdout);
+    output.json()
+}
+
+fn save(name: &str, report: &str) {
+    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).with_file_name("results");
+    fs::create_dir_all(&folder).unwrap();
+    fs::write(folder.join(name), report).unwrap();
+}
