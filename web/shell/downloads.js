@@ -143,7 +143,7 @@ export class Downloads {
 /** @param {string[]} titles */
 function describe(titles) {
   const unique = [...new Set(titles)];
-  return unique.length <= TITLES_MAX ? new Intl.ListFormat("en-GB").format(unique) : `${unique.length} more systems`;
+  return unique.length <= TITLES_MAX ? new Intl.ListFormat("en-GB").format(unique) : "the rest of the page";
 }
 
 /**

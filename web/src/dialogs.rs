@@ -232,7 +232,25 @@ impl Dialogs {
     }
 
     /// The title and body of the open dialog.
+    #[expect(clippy::wildcard_enum_match_arm, reason = "`tool_content` matches all others")]
     pub(crate) fn content(&self, context: DialogContext<'_>) -> Option<Content> {
+        let (data, intent) = (&context.workspace.pane().data, context.intent.clone());
+        let (title, class, body): (&str, _, Html) = match self.open.as_ref()? {
+            Dialog::Menu { .. } => {
+                let (groups, frame) = (data.fault_menu.clone(), data.panel_frame.clone());
+                let title = data.inspection.as_ref().map_or("Cluster", |it| &it.title);
+                (title, "menu", html! { <Menu {groups} {frame} {intent} /> })
+            }
+            Dialog::Share => {
+                ("Share this run", "", html! { <Share state={self.share.clone()} {intent} /> })
+            }
+            _ => return tool_content()?(self, context),
+        };
+        Some(Content { title: title.to_owned(), class, body })
+    }
+
+    /// The content of the other dialogs, which are in the part `tools`.
+    fn tool_content(&self, context: DialogContext<'_>) -> Option<Content> {
         let DialogContext { workspace, notice, single_keys, intent } = context;
         let (run, data) = (&workspace.pane().run, &workspace.pane().data);
         let (system, injected) = (run.system, data.frame.bug);
@@ -271,11 +289,6 @@ impl Dialogs {
                 ("Glossary", "", html! { <Glossary query={query.clone()} {intent} /> })
             }
             Dialog::Help => ("Keyboard shortcuts", "", html! { <Help {single_keys} {intent} /> }),
-            Dialog::Menu { .. } => {
-                let (groups, frame) = (data.fault_menu.clone(), data.panel_frame.clone());
-                let title = data.inspection.as_ref().map_or("Cluster", |it| &it.title);
-                (title, "menu", html! { <Menu {groups} {frame} {intent} /> })
-            }
             Dialog::ModelCheck => {
                 ("Model check", "", self.model_check.view(system, &data.frame, &intent))
             }
@@ -294,10 +307,24 @@ impl Dialogs {
                 ("Playback", "", html! { <PlaybackOptions {is_manual} {has_leader} {intent} /> })
             }
             Dialog::Qr { url } => ("Continue on your phone", "qr", qr::qr_code(url)),
-            Dialog::Share => {
-                ("Share this run", "", html! { <Share state={self.share.clone()} {intent} /> })
-            }
+            Dialog::Menu { .. } | Dialog::Share => return None,
         };
         Some(Content { title: title.to_owned(), class, body })
     }
+}
+
+type ContentFn = fn(&Dialogs, DialogContext<'_>) -> Option<Content>;
+
+fn tool_content() -> Option<ContentFn> {
+    catalog::in_part!(
+        tools,
+        fn tool_dialogs() -> ContentFn {
+            Dialogs::tool_content
+        }
+    )
+}
+
+/// Whether the part `tools` has loaded, without which only the menu and Share can open.
+pub(crate) fn has_tools() -> bool {
+    tool_content().is_some()
 }

@@ -105,18 +105,12 @@ pub(crate) trait Workbench {
 
 /// A workbench on the browser's storage. `None` until its part of the page has loaded.
 pub(crate) fn create() -> Option<Box<dyn Workbench>> {
-    #[cfg(feature = "split")]
-    {
-        #[wasm_split_helpers::wasm_split(javascript, fallible)]
-        fn workbench() -> Result<Box<dyn Workbench>, wasm_split_helpers::SplitLoaderError> {
-            Ok(Box::new(state::State::new(StorageArea::Local)))
+    catalog::in_part!(
+        javascript,
+        fn workbench() -> Box<dyn Workbench> {
+            Box::new(state::State::new(StorageArea::Local))
         }
-        catalog::without_waiting(workbench()).and_then(Result::ok)
-    }
-    #[cfg(not(feature = "split"))]
-    catalog::user_node::LISTING
-        .entry()
-        .map(|_| Box::new(state::State::new(StorageArea::Local)) as _)
+    )
 }
 
 /// A workbench on an empty store in memory.

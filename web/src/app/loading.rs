@@ -91,9 +91,13 @@ impl Loading {
 /// What a message has to wait for.
 fn missing(msg: &Msg, workspace: &Workspace) -> Vec<Download> {
     let mut missing = missing_systems(|| needed_systems(msg, workspace));
-    if matches!(msg, Msg::Intent(intent) | Msg::PaneIntent(_, intent) if needs_engine(intent)) {
+    let (Msg::Intent(intent) | Msg::PaneIntent(_, intent)) = msg else { return missing };
+    if needs_engine(intent) {
         let downloads = [Download::System(&user_node::LISTING), Download::Engine];
         missing.extend(downloads.into_iter().filter(|it| !it.has_loaded()));
+    }
+    if needs_tools(intent) && !Download::Tools.has_loaded() {
+        missing.push(Download::Tools);
     }
     missing
 }
@@ -105,6 +109,36 @@ fn missing_systems(needed: impl FnOnce() -> Systems) -> Vec<Download> {
         return Vec::new();
     }
     needed().into_iter().map(Download::System).filter(|it| !it.has_loaded()).collect()
+}
+
+/// Whether an intent may open a dialog or start a job whose code is in the part `tools`.
+const fn needs_tools(intent: &Intent) -> bool {
+    use Action::{
+        AddPause, AddToDeck, Bugs, Compare, DeckEditor, EditOpenDeck, Editor, Experiments, Gallery,
+        Glossary, Help, ModelCheck, Overview, PlayUntil, QrCode,
+    };
+    matches!(
+        intent,
+        Intent::LookUp(_)
+            | Intent::Comparison(ComparisonIntent::RunSeeds)
+            | Intent::Do(
+                AddPause
+                    | AddToDeck
+                    | Bugs
+                    | Compare
+                    | DeckEditor
+                    | EditOpenDeck
+                    | Editor
+                    | Experiments
+                    | Gallery
+                    | Glossary
+                    | Help
+                    | ModelCheck
+                    | Overview
+                    | PlayUntil
+                    | QrCode
+            )
+    )
 }
 
 /// Whether an intent may allow code to run.

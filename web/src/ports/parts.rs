@@ -1,4 +1,4 @@
-//! Asks the shell for the parts of the program that have the code of some systems, and for the
+//! Asks the shell for the parts of the program that have the code of some systems or tools, and for the
 //! JavaScript engine.
 
 use catalog::Listing;
@@ -12,6 +12,8 @@ use super::{engine, promise, shell};
 #[derive(Clone, Copy)]
 pub(crate) enum Download {
     System(&'static Listing),
+    /// Most dialogs, the model checker and the experiments.
+    Tools,
     Engine,
 }
 
@@ -19,6 +21,7 @@ impl Download {
     pub(crate) fn has_loaded(self) -> bool {
         match self {
             Self::System(listing) => listing.entry().is_some(),
+            Self::Tools => crate::dialogs::has_tools(),
             Self::Engine => engine::is_ready(),
         }
     }
@@ -26,6 +29,7 @@ impl Download {
     pub(crate) const fn title(self) -> &'static str {
         match self {
             Self::System(listing) => listing.title,
+            Self::Tools => "the tools",
             Self::Engine => "the JavaScript engine",
         }
     }
@@ -33,6 +37,7 @@ impl Download {
     const fn part(self) -> Option<&'static str> {
         match self {
             Self::System(listing) => listing.part,
+            Self::Tools => Some("tools"),
             Self::Engine => Some(engine::PART),
         }
     }

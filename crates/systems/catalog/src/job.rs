@@ -7,6 +7,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::batch::{Batch, Outcome};
 use crate::experiment::{Experiment, ExperimentRequest};
+use crate::in_part;
 use crate::model_check::{ModelCheck, ModelCheckProgress, ModelCheckRequest};
 use crate::seeds::{Seeds, SeedsRequest};
 
@@ -41,75 +42,105 @@ pub enum JobProgress {
 }
 
 /// A job that runs in slices.
-#[expect(missing_debug_implementations, reason = "the work is behind trait objects")]
-pub struct Job(State);
+#[expect(missing_debug_implementations, reason = "the work is behind a trait object")]
+pub struct Job(Option<Box<dyn Work>>);
 
-enum State {
-    ModelCheck(Box<ModelCheck>),
-    Batch { batch: Box<dyn Batch>, next: usize },
-    Checks(Reports),
-    Finished,
+/// One kind of job. As trait objects, the kinds stay in their parts of the page.
+trait Work {
+    /// Runs one slice, and returns its progress, if any, and whether it was the last.
+    fn advance(&mut self, budget: u32, elapsed_ms: &dyn Fn() -> u64)
+    -> (Option<JobProgress>, bool);
 }
 
-/// The reports of the checks of a user's node, one after each run.
-type Reports = Box<dyn Iterator<Item = String>>;
+type Start<R> = fn(&R) -> Result<Box<dyn Work>, String>;
 
 impl Job {
     /// Starts a job. The error is a message for the user.
     pub fn new(request: &Request) -> Result<Self, String> {
-        let batch = |batch| State::Batch { batch, next: 0 };
-        Ok(Self(match request {
-            Request::ModelCheck(request) => State::ModelCheck(Box::new(ModelCheck::new(request)?)),
-            Request::Experiment(request) => batch(Box::new(Experiment::new(request)?)),
-            Request::Seeds(request) => batch(Box::new(Seeds::from_request(request)?)),
-            Request::Checks(request) => State::Checks(start_checks(request)?),
-        }))
+        let work = match request {
+            Request::ModelCheck(request) => in_part!(
+                tools,
+                fn model_check_job() -> Start<ModelCheckRequest> {
+                    |request| Ok(Box::new(ModelCheck::new(request)?))
+                }
+            )
+            .map(|start| start(request)),
+            Request::Experiment(request) => in_part!(
+                tools,
+                fn experiment_job() -> Start<ExperimentRequest> {
+                    |request| Ok(BatchRuns::boxed(Experiment::new(request)?))
+                }
+            )
+            .map(|start| start(request)),
+            Request::Seeds(request) => in_part!(
+                tools,
+                fn seeds_job() -> Start<SeedsRequest> {
+                    |request| Ok(BatchRuns::boxed(Seeds::from_request(request)?))
+                }
+            )
+            .map(|start| start(request)),
+            Request::Checks(request) => in_part!(
+                javascript,
+                fn checks_job() -> Start<str> {
+                    |request| Ok(Box::new(Checks(exercises::start_job(request)?)))
+                }
+            )
+            .map(|start| start(request)),
+        };
+        Ok(Self(Some(work.ok_or("A part of the page has not loaded yet")??)))
     }
 
     /// Visits about `budget` states, or plays a corresponding number of runs. Checks play one run.
     /// `elapsed_ms` reads the real time since the job started. Returns `None` once the job has
     /// finished.
-    pub fn advance(
+    pub fn advance(&mut self, budget: u32, elapsed_ms: impl Fn() -> u64) -> Option<JobProgress> {
+        let (progress, is_last) = self.0.as_mut()?.advance(budget, &elapsed_ms);
+        self.0.take_if(|_| is_last);
+        progress
+    }
+}
+
+impl Work for ModelCheck {
+    fn advance(
         &mut self,
         budget: u32,
-        elapsed_ms: impl FnOnce() -> u64,
-    ) -> Option<JobProgress> {
-        let (is_finished, progress) = match &mut self.0 {
-            State::ModelCheck(check) => {
-                let progress = check.advance(budget, elapsed_ms);
-                (progress.verdict.is_some(), JobProgress::ModelCheck(progress))
-            }
-            State::Batch { batch, next } => {
-                let count = usize::try_from(budget / RUN_COST).unwrap_or(1).max(1);
-                let slice = *next..batch.runs().min(*next + count);
-                *next = slice.end;
-                let outcomes = slice.map(|index| (index, batch.play(index))).collect();
-                (*next == batch.runs(), JobProgress::Batch(outcomes))
-            }
-            State::Checks(reports) => return reports.next().map(JobProgress::Checks),
-            State::Finished => return None,
-        };
-        if is_finished {
-            self.0 = State::Finished;
-        }
-        Some(progress)
+        elapsed_ms: &dyn Fn() -> u64,
+    ) -> (Option<JobProgress>, bool) {
+        let progress = self.advance(budget, elapsed_ms);
+        let is_last = progress.verdict.is_some();
+        (Some(JobProgress::ModelCheck(progress)), is_last)
     }
 }
 
-/// Starts the checks through a split point, which keeps their code in the part `javascript`.
-#[cfg(feature = "split")]
-fn start_checks(request: &str) -> Result<Reports, String> {
-    type Start = fn(&str) -> Result<Reports, String>;
-
-    #[wasm_split_helpers::wasm_split(javascript, fallible)]
-    fn checks_job() -> Result<Start, wasm_split_helpers::SplitLoaderError> {
-        Ok(exercises::start_job)
-    }
-    let start = crate::systems::without_waiting(checks_job()).and_then(Result::ok);
-    start.ok_or("The checks have not loaded yet")?(request)
+/// The runs of a batch, from the next one on.
+struct BatchRuns {
+    batch: Box<dyn Batch>,
+    next: usize,
 }
 
-#[cfg(not(feature = "split"))]
-fn start_checks(request: &str) -> Result<Reports, String> {
-    exercises::start_job(request)
+impl BatchRuns {
+    fn boxed(batch: impl Batch + 'static) -> Box<dyn Work> {
+        Box::new(Self { batch: Box::new(batch), next: 0 })
+    }
+}
+
+impl Work for BatchRuns {
+    fn advance(&mut self, budget: u32, _: &dyn Fn() -> u64) -> (Option<JobProgress>, bool) {
+        let count = usize::try_from(budget / RUN_COST).unwrap_or(1).max(1);
+        let slice = self.next..self.batch.runs().min(self.next + count);
+        self.next = slice.end;
+        let outcomes = slice.map(|index| (index, self.batch.play(index))).collect();
+        (Some(JobProgress::Batch(outcomes)), self.next == self.batch.runs())
+    }
+}
+
+/// The reports of the checks of a user's node, one after each run.
+struct Checks(Box<dyn Iterator<Item = String>>);
+
+impl Work for Checks {
+    fn advance(&mut self, _: u32, _: &dyn Fn() -> u64) -> (Option<JobProgress>, bool) {
+        let report = self.0.next();
+        let is_last = report.is_none();
+        (report.map(JobProgress::Checks), is_last)
+    }
 }

@@ -16,6 +16,7 @@ pub mod job;
 pub mod links;
 pub mod model_check;
 mod needs;
+mod parts;
 mod seeds;
 mod settings;
 mod systems;
@@ -27,14 +28,14 @@ pub use differences::differences;
 pub use exercises;
 pub use gallery::{COMPARISONS, Card, comparisons, gallery, search, slide_card, thumbnail};
 pub use needs::{systems_of_deck, systems_of_text};
+#[cfg(feature = "split")]
+pub use parts::without_waiting;
 use playback::Simulation;
 use run_format::SavedRun;
 use scene::Window;
 pub use seeds::{MetricSpread, Seeds, SeedsRequest};
 pub use settings::{change_setting, size_key};
 use system_api::{Scenario, SystemEntry};
-#[cfg(feature = "split")]
-pub use systems::without_waiting;
 pub use systems::{DEFAULT_SYSTEM, LISTINGS, Listing, SYSTEMS, loaded_systems};
 use view_model::Metrics;
 
@@ -57,9 +58,9 @@ pub fn find(name: &str) -> Option<&'static SystemEntry> {
     listing(name)?.entry()
 }
 
-/// All built-in scenarios and comparisons.
+/// The built-in scenarios of the systems that have loaded, and the comparisons.
 pub fn scenarios() -> impl Iterator<Item = &'static Scenario> {
-    LISTINGS.iter().flat_map(|it| it.scenarios).chain(COMPARISONS)
+    loaded_systems().flat_map(|it| it.scenarios).chain(COMPARISONS)
 }
 
 /// The scenario or comparison with this name or title, in any letter case.
@@ -92,9 +93,7 @@ pub fn require_scenario(name: &str) -> Result<&'static Scenario, String> {
 /// The runs of a link that names a built-in scenario: `#scenario=duel`. An optional `&then=`
 /// parameter adds interventions and a saved position.
 pub fn linked_scenario(text: &str) -> Option<Result<decks::Runs, String>> {
-    let is_one_line = !text.trim().contains(['\n', '\r']);
-    let name = run_format::deck::link::parameter(text, "scenario").filter(|_| is_one_line)?;
-    Some(require_scenario(name).and_then(|scenario| {
+    Some(require_scenario(linked_name(text)?).and_then(|scenario| {
         let mut runs = decks::Runs::of_scenario(scenario);
         if let Some(then) = run_format::deck::link::parameter(text, "then") {
             let SavedRun { interventions, suspension, digests, position, .. } =
@@ -107,6 +106,12 @@ pub fn linked_scenario(text: &str) -> Option<Result<decks::Runs, String>> {
         }
         Ok(runs)
     }))
+}
+
+/// The name of the scenario in a link.
+fn linked_name(text: &str) -> Option<&str> {
+    let is_one_line = !text.trim().contains(['\n', '\r']);
+    run_format::deck::link::parameter(text, "scenario").filter(|_| is_one_line)
 }
 
 /// The built-in scenario with exactly these runs.

@@ -2,8 +2,9 @@
 
 use run_format::{ClockMode, Expect, Intervention, SavedRun, Setting};
 use serde::{Deserialize, Serialize};
+use system_api::{Cluster, SystemRef};
 use verify::model_check::{
-    Bounds, CheckOutcome, CheckProgress, Disks, Exploration, ModelChecker, Timeouts,
+    self, Bounds, CheckOutcome, CheckProgress, Disks, Exploration, ModelCheckable, Timeouts,
 };
 
 use crate::settings::{set, size_key};
@@ -89,8 +90,10 @@ pub(crate) struct ModelCheck(Exploration);
 impl ModelCheck {
     /// Starts a model check. The error is a message for the user.
     pub(crate) fn new(request: &ModelCheckRequest) -> Result<Self, String> {
-        let (checker, run, bounds) = request.parse()?;
-        (checker.start)(&run, &bounds).map(Self).map_err(|error| error.to_string())
+        let (system, run, bounds) = request.parse()?;
+        model_check::start::<Cluster>(system, &run, &bounds)
+            .map(Self)
+            .map_err(|error| error.to_string())
     }
 
     /// Visits about this many more states.
@@ -127,12 +130,14 @@ impl ModelCheckRequest {
         self.parse().map(|(_, _, bounds)| describe(&bounds))
     }
 
-    fn parse(&self) -> Result<(ModelChecker, SavedRun, Bounds), String> {
+    fn parse(&self) -> Result<(SystemRef, SavedRun, Bounds), String> {
         let Self { system, bug, invariant, servers, crashes, drops, states } = self;
-        let supported = crate::find(system).and_then(|entry| Some((entry, entry.model_check?)));
-        let (entry, checker) =
-            supported.ok_or_else(|| format!("Model checking is not supported for “{system}”"))?;
-        let (mut run, mut bounds) = (checker.defaults)((!bug.is_empty()).then_some(bug));
+        // The page's entries have no `ModelChecker`, which would link the shrinker too.
+        let entry = crate::find(system).filter(|entry| entry.system.model_checking().is_some());
+        let entry =
+            entry.ok_or_else(|| format!("Model checking is not supported for “{system}”"))?;
+        let (mut run, mut bounds) =
+            Cluster::defaults(entry.system, (!bug.is_empty()).then_some(bug));
         if !servers.is_empty() {
             set(&mut run, &size_key(entry), servers);
         }
@@ -142,7 +147,7 @@ impl ModelCheckRequest {
         bounds.crashes = parse_bound(crashes, bounds.crashes)?;
         bounds.drops = parse_bound(drops, bounds.drops)?;
         bounds.states = parse_bound(states, bounds.states)?;
-        Ok((checker, run, bounds))
+        Ok((entry.system, run, bounds))
     }
 }
 

@@ -1,10 +1,10 @@
 //! The list of all systems, and the part of the page that each of them is in.
 //!
-//! With the feature `split`, the code of every system but the first is linked into a *part*: a
-//! Wasm module that the page fetches later. A [`Listing`] is there from the start, and its
+//! With the feature `split`, the code and the scenarios of every system but the first are in a
+//! [part](crate::in_part). A [`Listing`] is there from the start, and its
 //! [`SystemEntry`] once its part has loaded. In any other build, all entries are always there.
 
-use system_api::{Scenario, SystemEntry};
+use system_api::SystemEntry;
 
 /// What is known of a system before its code has loaded.
 #[derive(Debug)]
@@ -13,8 +13,8 @@ pub struct Listing {
     pub name: &'static str,
     /// Its title on the page.
     pub title: &'static str,
-    /// Its scenario files, in the order of the gallery.
-    pub scenarios: &'static [Scenario],
+    /// The names of its scenarios. Their files are in the entry.
+    pub(crate) slugs: &'static [&'static str],
     /// The name of the part that has its code; `None` for the main module.
     pub part: Option<&'static str>,
     entry: fn() -> Option<&'static SystemEntry>,
@@ -22,17 +22,33 @@ pub struct Listing {
 
 impl Listing {
     pub(crate) const fn new(
-        SystemEntry { name, title, scenarios, .. }: SystemEntry,
+        SystemEntry { name, title, .. }: SystemEntry,
+        slugs: &'static [&'static str],
         part: Option<&'static str>,
         entry: fn() -> Option<&'static SystemEntry>,
     ) -> Self {
-        Self { name, title, scenarios, part, entry }
+        Self { name, title, slugs, part, entry }
     }
 
     /// The whole entry, if its part has loaded.
     pub fn entry(&self) -> Option<&'static SystemEntry> {
         (self.entry)()
     }
+}
+
+/// The names of a model's scenarios, copied at compile time so that they do not refer to the files.
+macro_rules! slugs {
+    ($model:ident) => {
+        &const {
+            let mut slugs = [""; $model::ENTRY.scenarios.len()];
+            let mut index = 0;
+            while index < slugs.len() {
+                slugs[index] = $model::ENTRY.scenarios[index].slug;
+                index += 1;
+            }
+            slugs
+        }
+    };
 }
 
 macro_rules! systems {
@@ -47,19 +63,10 @@ macro_rules! systems {
 
         /// Every system, whether it has loaded or not, in the order of the page.
         pub static LISTINGS: &[Listing] = &[
-            Listing::new($first::ENTRY, None, || Some(&DEFAULT_SYSTEM)),
-            $(Listing::new($model::ENTRY, Some(stringify!($part)), || {
+            Listing::new($first::ENTRY, slugs!($first), None, || Some(&DEFAULT_SYSTEM)),
+            $(Listing::new($model::ENTRY, slugs!($model), Some(stringify!($part)), || {
                 static ENTRY: SystemEntry = strip_tools(&$model::ENTRY);
-                #[cfg(feature = "split")]
-                {
-                    #[wasm_split_helpers::wasm_split($part, fallible)]
-                    fn $model() -> Result<&'static SystemEntry, wasm_split_helpers::SplitLoaderError> {
-                        Ok(&ENTRY)
-                    }
-                    without_waiting($model()).and_then(Result::ok)
-                }
-                #[cfg(not(feature = "split"))]
-                Some(&ENTRY)
+                crate::in_part!($part, fn $model() -> &'static SystemEntry { &ENTRY })
             })),*
         ];
     };
@@ -89,19 +96,6 @@ pub(crate) const fn strip_tools(entry: &SystemEntry) -> SystemEntry {
     if cfg!(feature = "tools") {
         *entry
     } else {
-        SystemEntry { fuzz: None, tracer: None, replay: None, ..*entry }
+        SystemEntry { fuzz: None, model_check: None, tracer: None, replay: None, ..*entry }
     }
-}
-
-/// The result of a split function. The page's loader (`web/shell/parts.js`) fetches nothing, and
-/// reports at once whether the part is there: the first poll asks it, and the second has the reply.
-#[cfg(feature = "split")]
-pub fn without_waiting<T>(call: impl Future<Output = T>) -> Option<T> {
-    use std::task::{Context, Poll, Waker};
-
-    let (mut call, mut context) = (std::pin::pin!(call), Context::from_waker(Waker::noop()));
-    (0..2).find_map(|_| match call.as_mut().poll(&mut context) {
-        Poll::Ready(result) => Some(result),
-        Poll::Pending => None,
-    })
 }

@@ -12,17 +12,13 @@ use crate::systems::{Listing, strip_tools};
 pub const NAME: &str = javascript_model::ENTRY.name;
 
 /// The system, which the release page has in a part of its own.
-pub static LISTING: Listing = Listing::new(javascript_model::ENTRY, Some("javascript"), || {
-    static ENTRY: SystemEntry = strip_tools(&javascript_model::ENTRY);
-    #[cfg(feature = "split")]
-    {
-        #[wasm_split_helpers::wasm_split(javascript, fallible)]
-        fn javascript_model() -> Result<&'static SystemEntry, wasm_split_helpers::SplitLoaderError>
-        {
-            Ok(&ENTRY)
-        }
-        crate::systems::without_waiting(javascript_model()).and_then(Result::ok)
-    }
-    #[cfg(not(feature = "split"))]
-    Some(&ENTRY)
-});
+pub static LISTING: Listing =
+    Listing::new(javascript_model::ENTRY, &[], Some("javascript"), || {
+        static ENTRY: SystemEntry = strip_tools(&javascript_model::ENTRY);
+        crate::in_part!(
+            javascript,
+            fn javascript_model() -> &'static SystemEntry {
+                &ENTRY
+            }
+        )
+    });
