@@ -26,6 +26,10 @@ pub(crate) struct ActionRule {
     pub(crate) after_us: Option<u64>,
     /// If the action is a goal, the explanation for missing it.
     pub(crate) otherwise: Option<String>,
+    /// The condition as it was written. The script has it in lower case.
+    pub(crate) condition: String,
+    /// The command as it was written.
+    pub(crate) command: String,
 }
 
 /// A condition that must not hold after any step.
@@ -105,7 +109,7 @@ impl Schedule {
     fn verdict_at_end(&self, player: &Player) -> Verdict {
         let mut first_reason = None;
         for (index, rule) in self.actions.iter().enumerate() {
-            let Some(reason) = missed(player, index) else { continue };
+            let Some(reason) = missed(player, index, rule) else { continue };
             if let Some(explanation) = &rule.otherwise {
                 return failed(player.captioned_failure(explanation));
             }
@@ -121,25 +125,29 @@ impl Schedule {
 }
 
 /// Why an action has not happened, unless it has.
-fn missed(player: &Player, index: usize) -> Option<String> {
-    let action = &player.saved.script[index];
-    let command = &action.statement;
-    match (&player.run.actions()[index], &action.trigger) {
+fn missed(player: &Player, index: usize, rule: &ActionRule) -> Option<String> {
+    let ActionRule { condition, command, .. } = rule;
+    match (&player.run.actions()[index], &player.saved.script[index].trigger) {
         (ActionState::Done(_), _) => {
             let is_ignored = player.run.ignored().iter().any(|it| it.action == Some(index));
             is_ignored.then(|| format!("“{command}” has no effect"))
         }
-        (ActionState::Waiting(reason) | ActionState::Refused(reason), _) => Some(format!(
-            "“{command}” is not possible ({})",
-            reason.trim_end_matches('.').to_lowercase()
-        )),
-        (ActionState::Pending | ActionState::Suspended, Trigger::When(condition)) => {
+        (ActionState::Waiting(reason) | ActionState::Refused(reason), _) => {
+            Some(format!("“{command}” is not possible ({})", as_clause(reason)))
+        }
+        (ActionState::Pending | ActionState::Suspended, Trigger::When(_)) => {
             Some(format!("the condition “{condition}” never holds"))
         }
         (ActionState::Pending | ActionState::Suspended, Trigger::At(_)) => {
             Some(format!("the run ends before action {}", index + 1))
         }
     }
+}
+
+/// A sentence without its capital and its full stop.
+fn as_clause(sentence: &str) -> String {
+    let mut chars = sentence.trim_end_matches('.').chars();
+    chars.next().map(|first| first.to_ascii_lowercase()).into_iter().chain(chars).collect()
 }
 
 /// A schedule is not shrunk, because its captions explain it.

@@ -102,7 +102,7 @@ fn errors_name_line_and_remedy() {
         String::new(),
         "exercise = 2".to_owned(),
         "exercise = 1\ntitle = \"T\"".to_owned(),
-        "exercise = 1\ntitle = \"選挙\"".to_owned(),
+        "exercise = 1\ntitle = \"実験 1\"".to_owned(),
         "exercise = 1\ntitle = \"T\"\nid = \"a/b\"".to_owned(),
         "exercise = 1\ntitle = \"T\"\n[step]".to_owned(),
         format!("{HEAD}workload = \"linkv\""),

@@ -60,7 +60,7 @@ fn unfollowed_schedule_never_passes() {
     let report = report(&[
         (
             "Condition",
-            "action = [{ when = 's1 leads', do = 'crash s1' }, \
+            "action = [{ when = 's1 votedFor = s2', do = 'crash s1' }, \
              { when = 's2 leads', otherwise = 'The run does not get this far.' }]",
         ),
         ("Role", "action = [{ at = '5ms', do = 'crash leader' }]"),
@@ -68,7 +68,7 @@ fn unfollowed_schedule_never_passes() {
         ("Late", "action = [{ after = '1s', do = 'crash s1' }]"),
     ]);
     expect![[r"
-        Condition: not applicable: This code leaves the schedule: the condition “s1 leads” never holds.
+        Condition: not applicable: This code leaves the schedule: the condition “s1 votedFor = s2” never holds.
         Role: not applicable: This code leaves the schedule: “crash leader” is not possible (waits for a leader).
         Refused: not applicable: This code leaves the schedule: “restart s1” is not possible (the node is already running).
         Late: not applicable: This code leaves the schedule: the run ends before action 1.

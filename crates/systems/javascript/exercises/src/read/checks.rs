@@ -1,6 +1,6 @@
 //! Reads the checks of a step: its schedules and its groups of random runs.
 
-use run_format::check::TEXT_MAX;
+use run_format::check::{ACTION_MAX, TEXT_MAX};
 use run_format::file::Fields;
 use run_format::{Action, FileError, SavedRun, Trigger, normalize};
 use system_api::{Cluster, condition_warning};
@@ -86,7 +86,12 @@ fn read_rule(table: &Fields<'_>, action: &Action) -> Result<ActionRule, FileErro
     if table.has("otherwise") && otherwise.is_empty() {
         return Err(table.wrong_type("otherwise", "a sentence that says what did not happen"));
     }
-    Ok(ActionRule { after_us, otherwise: Some(otherwise).filter(|it| !it.is_empty()) })
+    Ok(ActionRule {
+        after_us,
+        otherwise: Some(otherwise).filter(|it| !it.is_empty()),
+        condition: read_line(table, "when", ACTION_MAX)?,
+        command: read_line(table, "do", ACTION_MAX)?,
+    })
 }
 
 fn read_forbidden(table: &Fields<'_>, player: &Player) -> Result<Forbidden, FileError> {

@@ -49,8 +49,12 @@ pub(super) fn read_id(table: &Fields<'_>, title: &str) -> Result<String, FileErr
         return if to_id(&id) == id { Ok(id) } else { Err(table.wrong_type("id", expected)) };
     }
     let id = to_id(title);
-    if id.is_empty() {
-        return Err(table.error("title", "add an `id`, since the title has no letter from a to z"));
+    // Without such letters or accents, different titles could have the same id.
+    let is_lost =
+        |c: char| !c.is_ascii() && c.is_alphanumeric() || ('\u{300}'..='\u{36f}').contains(&c);
+    if id.is_empty() || title.contains(is_lost) {
+        let message = "add an `id` of a to z, digits and hyphens, since this title cannot be one";
+        return Err(table.error("title", message));
     }
     Ok(id)
 }
