@@ -6,6 +6,7 @@ import { launchFirefox, withoutFirefox } from "../lib/firefox.mjs";
 import { arrive, recorded } from "../lib/scenarios.mjs";
 import { serve } from "../lib/server.mjs";
 import { api, isReady } from "../lib/synod.mjs";
+import { assertNativeDigests } from "../lib/user-node.mjs";
 import { TIMEOUT_MS, eventually } from "../lib/wait.mjs";
 
 const skip = withoutFirefox();
@@ -51,6 +52,12 @@ for (const name of ["first-election.toml", "joint-consensus.toml", "old-term-ent
     await isQuiet(other);
   });
 }
+
+test("a user's node has its native digests, also after a rewind and a branch", { skip }, async () => {
+  const page = await open();
+  await assertNativeDigests(page);
+  await isQuiet(page);
+});
 
 test("the page's font is loaded", { skip }, async () => {
   const page = await open();

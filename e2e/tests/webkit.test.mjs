@@ -6,6 +6,7 @@ import { stopped } from "../lib/playback.mjs";
 import { arrive, recorded } from "../lib/scenarios.mjs";
 import { serve } from "../lib/server.mjs";
 import { api, isReady } from "../lib/synod.mjs";
+import { assertNativeDigests } from "../lib/user-node.mjs";
 import { eventually } from "../lib/wait.mjs";
 import { launchWebKit, withoutWebKit } from "../lib/webkit.mjs";
 
@@ -47,6 +48,11 @@ test("a scenario plays to the digest that it has without a browser", { skip }, a
   assert.deepEqual(await api(page).openPaused(text), { ok: true, error: null });
   await arrive(api(page).seek, untilUs);
   assert.equal(await api(page).digest(), digest);
+});
+
+test("a user's node has its native digests in the page from a disk, also after a rewind and a branch", { skip }, async () => {
+  await open(new URL("../../dist/synod.html", import.meta.url).href);
+  await assertNativeDigests(page);
 });
 
 test("the page's font is loaded", { skip }, async () => {

@@ -3,5 +3,6 @@
 mod harness;
 mod history;
 mod interface;
+mod portable;
 mod views;
 mod workloads;

@@ -1,0 +1,192 @@
+// The JavaScript engine in the page: when it is downloaded, when code may run, and how runaway code ends.
+
+import assert from "node:assert/strict";
+import { readFileSync, readdirSync } from "node:fs";
+import { after, before, test } from "node:test";
+import { inflateSync } from "node:zlib";
+import { DIST } from "../lib/server.mjs";
+import { api, axe, isReady, start } from "../lib/synod.mjs";
+import { assertNativeDigests, openAndRun, pressRun, runFile } from "../lib/user-node.mjs";
+import { eventually } from "../lib/wait.mjs";
+
+const ENGINE_FILE = "**/engine*.bin";
+const TICKER = `function onStart(node) { node.setTimer("tick", 10); }\nconst onTimer = onStart;`;
+
+let synod;
+before(async () => {
+  synod = await start();
+});
+after(() => synod.stop());
+
+const dialog = (page) => page.locator("dialog.download");
+
+/** Opens the page. `page.downloads` lists its requests for the engine. */
+function openPage(options = {}) {
+  const prepare = async (page) => {
+    page.downloads = [];
+    page.on("request", (request) => page.downloads.push(...(request.url().match(/(?<=\/)engine(?=-\w+\.bin$)/) ?? [])));
+    await options.prepare?.(page);
+  };
+  return synod.openPage({ ...options, prepare });
+}
+
+async function assertHeld(page, message) {
+  await page.waitForSelector(".run-code");
+  const { play, step, seek, state } = api(page);
+  await play();
+  await step();
+  await seek(50_000);
+  assert.equal((await state()).step, 0, message);
+}
+
+test("the engine imports only its limits, and names no folder of the build machine", () => {
+  const bytes = inflateSync(readFileSync(DIST + readdirSync(DIST).find((name) => name.startsWith("engine-"))));
+  const imports = WebAssembly.Module.imports(new WebAssembly.Module(bytes));
+  assert.deepEqual(imports.map(({ name }) => name), ["grow", "refuel"]);
+  assert.deepEqual(["registry/src/", "rustlib/src/"].filter((folder) => bytes.includes(folder)), []);
+});
+
+test("the engine is downloaded only when code is run, and gives the native digests", async () => {
+  const page = await openPage();
+  await page.keyboard.press("g");
+  await page.waitForSelector(".gallery-card");
+  await page.keyboard.press("Escape");
+  await api(page).open(runFile(TICKER));
+  assert.deepEqual(page.downloads, []);
+  await assertNativeDigests(page);
+  assert.deepEqual(page.downloads, ["engine"]);
+  await page.done();
+});
+
+test("code from a file, a link, a reload or the history waits for Run", async () => {
+  const page = await openPage();
+  await api(page).open(runFile(TICKER));
+  await assertHeld(page, "from a file");
+  assert.equal((await api(page).inject("crash s1")).ok, false);
+  assert.deepEqual(await axe(page, ".held-run"), []);
+  await pressRun(page);
+  await api(page).pause();
+  await api(page).seek(100_000);
+  const [digest, link] = [await api(page).digest(), await api(page).link(true)];
+
+  await page.reload();
+  await isReady(page);
+  await assertHeld(page, "after a reload");
+  await page.evaluate(() => (location.hash = "scenario=first-election"));
+  await eventually.equal(() => page.locator(".run-code").count(), 0);
+  await page.goBack();
+  await assertHeld(page, "from the history");
+  await page.done();
+
+  const visitor = await openPage({ hash: link });
+  await assertHeld(visitor, "from a link");
+  assert.equal(await visitor.locator(".code-editor textarea").inputValue(), `${TICKER}\n`);
+  await pressRun(visitor);
+  await eventually.equal(() => api(visitor).digest(), digest);
+  await api(visitor).open(runFile(`${TICKER} // Changed.`));
+  await assertHeld(visitor, "other code");
+  await visitor.done();
+});
+
+test("a slide shows its code, and runs only its own", async () => {
+  const slide = (code) => `[[slide]]\n[slide.run]\nsystem = "javascript"\n[[slide.run.program.file]]\ntext = '''\n${code}\n'''\n`;
+  const page = await openPage({ hash: "lecture=on" });
+  assert.equal((await api(page).open(`deck = 1\ntitle = "Two programs"\n${slide(TICKER)}${slide("let second;")}`)).error, null);
+  await assertHeld(page, "on a slide");
+  assert.match(await page.locator(".code-editor textarea").inputValue(), /^function onStart/);
+  await pressRun(page);
+  await eventually.ok(async () => (await api(page).state()).step > 0);
+  await page.keyboard.press("PageDown");
+  await assertHeld(page, "on the next slide");
+  await page.done();
+});
+
+test("the second run of a comparison offers its own code", async () => {
+  const second = `[with]\nsystem = "javascript"\n[[with.program.file]]\ntext = "function onStart() { /* Second. */ }"\n`;
+  const page = await openPage();
+  await openAndRun(page, runFile(TICKER));
+  await api(page).open(runFile(TICKER) + second);
+  await api(page).seek(50_000);
+  assert.equal((await api(page).state()).beside.position.step, 0);
+  await page.getByText("Read the code").click();
+  assert.match(await page.locator(".held-card pre").innerText(), /Second/);
+  await pressRun(page);
+  await eventually.ok(async () => (await api(page).state()).beside.position.step > 0);
+  await page.done();
+});
+
+test("a failed download of the engine can be cancelled or tried again", async () => {
+  const page = await openPage({ prepare: (page) => page.route(ENGINE_FILE, (route) => route.abort()) });
+  await api(page).open(runFile(TICKER));
+  await page.click(".run-code");
+  await eventually.match(() => dialog(page).innerText(), /Could not load the JavaScript engine\./);
+  await page.keyboard.press("Escape");
+  await assertHeld(page, "without the engine");
+  await page.click(".run-code");
+  await dialog(page).getByText("Try again", { exact: true }).waitFor();
+  await page.unroute(ENGINE_FILE);
+  await page.keyboard.press("Enter");
+  await eventually.ok(async () => (await api(page).state()).step > 0);
+  await page.abandon();
+});
+
+test("the page waits for an engine that is still being built", async () => {
+  const prepare = async (page) => {
+    // `cargo xtask serve` gives such a file no size.
+    await page.route(synod.server.url, async (route) => {
+      const body = (await (await route.fetch()).text()).replace(/\d+(?=,"parts":\["engine"\])/, "0");
+      await route.fulfill({ body, contentType: "text/html" });
+    });
+    await page.route(ENGINE_FILE, (route) => route.fulfill({ status: 404 }));
+  };
+  const page = await openPage({ prepare });
+  await api(page).open(runFile(TICKER));
+  await page.click(".run-code");
+  await eventually.match(() => dialog(page).innerText(), /still being built/);
+  await page.unroute(ENGINE_FILE);
+  await eventually.ok(async () => (await api(page).state()).step > 0);
+  await page.abandon();
+});
+
+test("runaway code ends with a message, and other code runs afterwards", async () => {
+  const cases = [
+    ["for (;;) {}", /node\.js:2.*loop/],
+    ["(function again() { again(); })();", /node\.js:2.*(recursion|nested|deep)/],
+    ["(function again() { Promise.resolve().then(again); })();", /promise/],
+    ['for (;;) node.send("s2", { type: "Flood" });', /node\.js:2.*messages/],
+    ['throw new Error("<b>bold</b>");', /node\.js:2.*<b>bold<\/b>/],
+    ["for (const all = []; ; ) all.push(new ArrayBuffer(1e7));", /256 MB of memory/],
+    ['/(a+)+$/.test("a".repeat(60) + "b");', /2 s of real time/],
+    ['JSON.parse("[".repeat(1e6));', /deep|nest|recursion/],
+  ];
+  const page = await openPage();
+  for (const [statement, message] of cases) {
+    await openAndRun(page, runFile(`function onStart(node) {\n  if (node.id === "s1") ${statement}\n}`));
+    await api(page).seek(1_000);
+    const { announced } = (await api(page).state()).frame;
+    assert.match(announced?.words ?? "no violation", /^s1 /, statement);
+    assert.match(announced.words, message);
+  }
+  assert.equal(await page.locator("#app b", { hasText: /^bold$/ }).count(), 0, "what the code throws stays text");
+  await assertNativeDigests(page);
+  await page.done();
+});
+
+test("playback of slow code returns to the browser after every few steps", async () => {
+  const page = await openPage();
+  const slow = `function onTimer(node) { for (let i = 0; i < 100000; i++) {} onStart(node); }`;
+  await openAndRun(page, runFile(`function onStart(node) { node.setTimer("tick", 1); }\n${slow}`));
+  const stepsInFrames = await page.evaluate(async () => {
+    const steps = [];
+    window.synod.seek(10_000_000);
+    while (steps.length < 10) {
+      await new Promise(requestAnimationFrame);
+      steps.push(window.synod.state().step);
+    }
+    return steps.slice(1).map((step, index) => step - steps[index]);
+  });
+  assert.ok(0 < Math.max(...stepsInFrames) && Math.max(...stepsInFrames) < 20, `${stepsInFrames}`);
+  await page.keyboard.press("Escape");
+  await eventually.equal(async () => (await api(page).state()).travelling, false);
+  await page.done();
+});
