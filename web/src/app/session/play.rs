@@ -47,6 +47,9 @@ impl Session {
     }
 
     pub(crate) fn toggle_playing(&mut self, fx: &mut Effects) {
+        if self.runs.active.run.simulation.is_held() {
+            return fx.notify("The code has not run yet. Press Run first");
+        }
         if self.player.is_playing() { self.pause(fx) } else { self.play() }
     }
 
