@@ -25,14 +25,14 @@ export default [
   },
   { files: ["web/shell/{boot,downloads,watch}.js"], languageOptions: { globals: globals.browser } },
   { files: ["web/shell/{engine,parts,search}.js"], languageOptions: { globals: globals.worker } },
-  // A node is a script whose handlers the sandbox calls.
+  // A node is a script whose handlers the sandbox calls, with arguments that a starter may need and its solution not.
   {
     files: ["crates/systems/javascript/exercises/**/*.js"],
     languageOptions: {
       sourceType: "script",
       globals: Object.fromEntries(SANDBOX_GLOBALS.map((name) => [name, "readonly"])),
     },
-    rules: { "no-implicit-globals": "off", "no-unused-vars": ["error", { varsIgnorePattern: HANDLERS }] },
+    rules: { "no-implicit-globals": "off", "no-unused-vars": ["error", { args: "none", varsIgnorePattern: HANDLERS }] },
   },
   // What a test hands to the page runs there.
   { files: ["e2e/**", "crates/tools/bench/node/**"], languageOptions: { globals: { ...globals.node, ...globals.browser } } },

@@ -1,11 +1,11 @@
 //! Builds the JavaScript engine of the page, which runs a user's node. It is a Wasm module of its
 //! own, and the same for every kind of page.
 
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use crate::progress::run_with_progress;
-use crate::shell::{TaskResult, cargo, read_bytes, target_folder};
+use crate::shell::{TaskResult, cargo, files_below, read_bytes, root, target_folder};
 use crate::site::{TARGET, remap_path_flags};
 
 /// The name of its file, before a hash is added.
@@ -31,16 +31,15 @@ pub(crate) fn compile_command() -> Command {
 pub(crate) fn build() -> TaskResult<Vec<u8>> {
     let estimate = "several minutes the first time, then seconds";
     run_with_progress(&mut compile_command(), "Compiling the JavaScript engine", estimate)?;
-    let mut build_tool = cargo(&["build", "--package", "synod-confine"]);
-    run_with_progress(&mut build_tool, "Compiling synod-confine", "a minute the first time")?;
     let folder = target_folder().join(TARGET).join("engine");
     let (module, output) = (folder.join("synod_javascript_engine_wasm.wasm"), folder.join(FILE));
-    let tool = target_folder().join(format!("debug/synod-confine{}", std::env::consts::EXE_SUFFIX));
-    let modified = |file: &Path| file.metadata().and_then(|it| it.modified()).ok();
-    if modified(&output) <= modified(&module).max(modified(&tool)) {
-        let mut confine = Command::new(tool);
-        let label = "Confining the JavaScript engine";
-        run_with_progress(confine.args([&module, &output]), label, "under a minute")?;
+    let mut inputs = files_below(&root().join("crates/tools/confine"))?;
+    inputs.push(module.clone());
+    let modified = |file: &PathBuf| file.metadata().and_then(|it| it.modified()).ok();
+    if inputs.iter().any(|input| modified(&output) <= modified(input)) {
+        let mut confine = cargo(&["run", "--package", "synod-confine", "--"]);
+        let estimate = "a minute the first time, then seconds";
+        run_with_progress(confine.args([&module, &output]), "Confining the engine", estimate)?;
     }
     read_bytes(&output)
 }
