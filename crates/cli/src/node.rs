@@ -89,7 +89,7 @@ impl NodeOptions {
             let message = "An exercise has its own run. Enter either a run or --exercise";
             return Err(Failure::Input(message.to_owned()));
         }
-        let workload = self.workload.map(|name| values::new_setting("workload", name));
+        let workload = self.workload.map(workload_setting);
         for setting in workload.into_iter().chain(self.settings.iter().cloned()) {
             run.config.retain(|other| other.key != setting.key);
             run.config.push(setting);
@@ -129,6 +129,22 @@ fn recovery_us(run: &SavedRun) -> Result<u64, Failure> {
     let entry = catalog::require_system(&run.system).map_err(Failure::Input)?;
     let config = Config::read(entry.system, run).map_err(|it| Failure::Input(it.to_string()))?;
     Ok(user_node::recovery_us(&config))
+}
+
+/// Refuses a run with code whose workload has no history to check.
+pub(crate) fn require_history(run: &SavedRun) -> Result<(), Failure> {
+    let name = Workload::LinKv.name();
+    if run.system != user_node::NAME || run.config.contains(&workload_setting(name)) {
+        return Ok(());
+    }
+    Err(Failure::Input(format!(
+        "Histories are supported only for the workload {name}. The others are checked as \
+         invariants during the run"
+    )))
+}
+
+fn workload_setting(name: &str) -> Setting {
+    values::new_setting("workload", name)
 }
 
 /// Names a file, and what it is checked against.

@@ -17,7 +17,7 @@ use crate::metrics::MetricsFormat;
 use crate::node::report::{Console, source_at};
 use crate::output::{self, create};
 use crate::source::{Input, Source};
-use crate::{BUILD, Failure, report, report_json, source, values};
+use crate::{BUILD, Failure, node, report, report_json, source, values};
 
 /// The options that `run` and `history` share.
 #[derive(Clone, clap::Args)]
@@ -202,6 +202,9 @@ fn play_one(mut saved: SavedRun, options: &Run) -> Result<RunResult, Failure> {
         let reason = "its client guarantees are checked as invariants during the run";
         let message = format!("Histories are not supported for {}: {reason}", entry.title);
         return Err(Failure::Input(message));
+    }
+    if options.history.is_some() {
+        node::require_history(&saved)?;
     }
     let trace = options.trace.as_deref().map(create).transpose()?;
     let history = options.history.as_deref().map(create).transpose()?;

@@ -32,7 +32,7 @@ impl Source {
         let base = self.run.as_deref().map(open).transpose()?;
         match self.node.main_file() {
             Some(main) => self.node.run(main, base),
-            None => Ok(base.expect("a run is required without --node")),
+            None => Ok(base.inspect(warn_without_code).expect("a run is required without --node")),
         }
     }
 
@@ -44,7 +44,11 @@ impl Source {
     /// Like [`open_any`], and also returns a message if the digests in a link differ in this version.
     pub(crate) fn open_with_divergence(&self) -> Result<(Input, Option<String>), Failure> {
         match (&self.run, self.node.main_file()) {
-            (Some(run), None) => open_with_divergence(run),
+            (Some(run), None) => open_with_divergence(run).inspect(|(opened, _)| {
+                if let Input::Runs(runs) = opened {
+                    warn_without_code(&runs.0);
+                }
+            }),
             _ => Ok((Input::Runs(Box::new((self.open()?, None))), None)),
         }
     }
@@ -145,6 +149,12 @@ fn parse(text: &str, prefix: &str) -> Result<Input, Failure> {
     let second =
         second.map(|saved| validate(saved, &format!("{prefix}Second run: "))).transpose()?;
     Ok(Input::Runs(Box::new((saved, second))))
+}
+
+fn warn_without_code(run: &SavedRun) {
+    if run.system == catalog::user_node::NAME && run.program.is_none() {
+        print_warning("", "This run has no code, so its servers do nothing. Add --node FILE.js");
+    }
 }
 
 fn warn(prefix: &str, warnings: &[Warning]) {

@@ -66,8 +66,9 @@ impl Folder {
     }
 }
 
-fn statuses(report: &Value) -> Vec<&str> {
-    report["checks"].as_array().unwrap().iter().map(|it| it["status"].as_str().unwrap()).collect()
+/// The check of a report that crashes servers.
+fn crashes(report: &Value) -> &Value {
+    report["checks"].as_array().unwrap().iter().find(|it| it["title"] == "Crashes").unwrap()
 }
 
 #[test]
@@ -109,8 +110,8 @@ fn checks_do_not_depend_on_threads() {
         folder.synod(&line).assert_status(1).json()
     });
     assert_eq!(one, two);
-    assert_eq!(statuses(&one), ["passed", "passed", "passed", "failed"]);
-    let failure = &one["checks"][3]["failure"];
+    assert_eq!((&one["failed"], &one["passed"]), (&json!(1), &json!(false)));
+    let failure = &crashes(&one)["failure"];
     let replay = synod(&["run", failure["link"].as_str().unwrap(), "--json"], "").assert_status(1);
     assert_eq!(replay.json()["violation"]["invariant"], failure["invariant"]);
 }
@@ -145,9 +146,9 @@ fn nested_data_does_not_abort() {
 fn crashes_are_opt_in_for_maelstrom() {
     let folder = Folder::new("maelstrom", &MAELSTROM);
     let line = "fuzz --node node.js --workload unique-ids --seeds 1..5 --json";
-    assert_eq!(statuses(&folder.synod(line).assert_status(0).json())[3], "skipped");
+    assert_eq!(crashes(&folder.synod(line).assert_status(0).json())["status"], "skipped");
     let with_crashes = folder.synod(&format!("{line} --crashes")).assert_status(1);
-    assert_eq!(statuses(&with_crashes.json())[3], "failed");
+    assert_eq!(crashes(&with_crashes.json())["status"], "failed");
 }
 
 #[test]
@@ -200,6 +201,25 @@ fn comparison_shows_first_different_line() {
     ] {
         assert_eq!(catalog::differences(codes.map(run).each_ref()), expected);
     }
+}
+
+#[test]
+fn history_of_store_can_be_checked() {
+    let store = "function onRequest(node, request) {\n  \
+        node.reply(request, { value: -1 });\n}";
+    let folder = Folder::new("history", &[("node.js", store)]);
+    folder.synod("history --node node.js --workload lin-kv --out out.jsonl").assert_status(1);
+    folder.synod("check-history out.jsonl --model kv").assert_status(1);
+    folder
+        .synod("history --node node.js --workload echo")
+        .assert_error("only for the workload lin-kv");
+}
+
+#[test]
+fn run_without_code_gets_warning() {
+    synod(&["run", "-"], "system = 'javascript'")
+        .assert_status(1)
+        .assert_stderr("Add --node FILE.js");
 }
 
 #[test]

@@ -191,8 +191,17 @@ fn write(
         checks.iter().filter_map(|it| Some((it, it.report.status.failure()?))).collect();
     for (index, (check, failure)) in failed.iter().enumerate() {
         // A mistake such as a syntax error fails every check alike.
-        if failed[..index].iter().all(|(_, other)| other.explanation != failure.explanation) {
-            check.write_failure(out)?;
+        let is_alike =
+            |(_, other): &&(_, &exercises::Failure)| other.explanation == failure.explanation;
+        if failed[..index].iter().any(|it| is_alike(&it)) {
+            continue;
+        }
+        check.write_failure(out)?;
+        let later = failed[index + 1..].iter().filter(is_alike);
+        let titles: Vec<&str> =
+            later.map(|(it, _): &(&Checked<'_>, _)| it.report.title.as_str()).collect();
+        if !titles.is_empty() {
+            writeln!(out, "  The same failure in: {}", titles.join(", "))?;
         }
     }
     let is_skipped = |it: &Checked<'_>| matches!(it.report.status, Status::Skipped(_));
