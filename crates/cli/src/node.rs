@@ -62,19 +62,18 @@ impl NodeOptions {
         let program = files::read(main).map_err(Failure::Input)?;
         let run = match base {
             Some(base) => self.with_code(base, program)?,
-            None => {
-                let step = self.step()?;
-                let title = title(&program.files[0].name, &step)
-                    .chars()
-                    .take(TITLE_MAX)
-                    .collect::<String>();
-                let run = step.run_with(&Program { step: step.key.clone(), ..program });
-                let until_us = run.until_us.max(recovery_us(&run)?);
-                SavedRun { title: clean_text(&title), until_us, ..run }
-            }
+            None => self.new_run(program)?,
         };
         catalog::open(&run).map_err(Failure::Input)?;
         Ok(run)
+    }
+
+    fn new_run(&self, program: Program) -> Result<SavedRun, Failure> {
+        let step = self.step()?;
+        let title: String = title(&program.files[0].name, &step).chars().take(TITLE_MAX).collect();
+        let run = step.run_with(&Program { step: step.key.clone(), ..program });
+        let until_us = run.until_us.max(recovery_us(&run)?);
+        Ok(SavedRun { title: clean_text(&title), until_us, ..run })
     }
 
     /// A run that was shared at a moment, such as a failure, goes on beyond it, because other code

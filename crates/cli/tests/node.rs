@@ -132,13 +132,13 @@ fn new_code_runs_beyond_old_failure() {
     assert!(old["at_us"].as_u64() < new["at_us"].as_u64() && new["diverges"].is_null(), "{new}");
 }
 
-/// The engine's `join` recurses once for each level.
+/// The engine recurses once for each proxy, and counts none of that.
 #[test]
 fn nested_data_does_not_abort() {
-    let code = "let a = []; for (let i = 0; i < 100000; i++) a = [a]; String(a); null.x;";
+    let code = "let a = {}; for (let i = 0; i < 100000; i++) a = new Proxy(a, {}); a.x.y;";
     let folder = Folder::new("nested", &[("node.js", code)]);
     let output =
-        folder.synod("run --node node.js --workload echo --set servers=1 --max-memory 64 --json");
+        folder.synod("run --node node.js --workload echo --set servers=1 --max-memory 300 --json");
     assert!(matches!(output.status, 1 | 2) && output.json().to_string().contains("s1"));
 }
 
