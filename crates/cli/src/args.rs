@@ -107,8 +107,8 @@ pub(crate) struct Limits {
     pub(crate) memory: MemoryLimit,
     /// The real time for one step of a user's code.
     pub(crate) step_us: u64,
-    /// Whether `--node` names such code.
-    pub(crate) has_node: bool,
+    /// Whether the command may run such code, from `--node` or from a run that is yet to be read.
+    pub(crate) may_run_code: bool,
 }
 
 /// Reads the command and its limits, if it has any. Exits after the help, the version or an error.
@@ -121,7 +121,8 @@ pub(crate) fn read() -> (Command, Option<Limits>) {
     let limits = Limits {
         memory: value(options, MAX_MEMORY).unwrap_or(MemoryLimit::DEFAULT),
         step_us: value(options, MAX_STEP_TIME).unwrap_or(backstop::STEP_US_DEFAULT),
-        has_node: options.try_contains_id("node").unwrap_or(false),
+        may_run_code: RUN_CODE.contains(&name)
+            && !options.try_contains_id("system").unwrap_or(false),
     };
     let limits = (!UNLIMITED.contains(&name)).then_some(limits);
     (Command::from_arg_matches(&matches).unwrap_or_else(|error| error.exit()), limits)

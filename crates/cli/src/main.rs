@@ -59,7 +59,7 @@ fn main() -> ExitCode {
         let reports =
             matches!(command, Command::Run(_) | Command::History(_) | Command::ModelCheck(_));
         limits.memory.enforce(if reports { memory::RESERVE_MB } else { 0 }, limits.step_us);
-        if limits.has_node {
+        if limits.may_run_code {
             engine::reserve_stack(limits.memory.megabytes());
         }
     }

@@ -137,9 +137,15 @@ fn new_code_runs_beyond_old_failure() {
 fn nested_data_does_not_abort() {
     let code = "let a = {}; for (let i = 0; i < 100000; i++) a = new Proxy(a, {}); a.x.y;";
     let folder = Folder::new("nested", &[("node.js", code)]);
-    let output =
-        folder.synod("run --node node.js --workload echo --set servers=1 --max-memory 300 --json");
-    assert!(matches!(output.status, 1 | 2) && output.json().to_string().contains("s1"));
+    let node = "--node node.js --workload echo --set servers=1";
+    folder.write("run.toml", folder.synod(&format!("show {node}")).stdout);
+    for run in [node, "run.toml"] {
+        let output = folder.synod(&format!("run {run} --max-memory 300 --json"));
+        assert!(
+            matches!(output.status, 1 | 2) && output.json().to_string().contains("s1"),
+            "{run}"
+        );
+    }
 }
 
 #[test]
