@@ -74,6 +74,8 @@ async function solveAndShare(t, url) {
   assert.match(await runChecks(page), /All checks passed/);
   assert.match(await page.innerText(".step-tab[aria-current]"), /passed/);
 
+  await page.click("#leave-replay");
+  await api(page).pause();
   await api(page).seek(600_000);
   await page.click("#do-share");
   const reader = await visit(t, await page.inputValue("#share-link"));

@@ -7,6 +7,7 @@ mod navigation;
 mod question;
 mod what_if;
 
+use catalog::exercises::FAILED_CHECK;
 pub(crate) use navigation::{Navigation, open_task, question};
 pub(crate) use question::{Choices, Verdict, VerdictKind, has_long_answer, has_long_choices};
 use run_format::Arrangement;
@@ -118,9 +119,11 @@ pub(crate) fn Caption(props: &CaptionProps) -> Html {
     let is_question = matches!(props.content, CaptionText::Question(_) | CaptionText::Attempt(..));
     let is_scripted = is_question || matches!(props.content, CaptionText::Scripted(..));
     let kind = if let CaptionText::Verdict(it) = &props.content { Some(it.kind) } else { None };
+    let is_failed_check = matches!(&props.content, CaptionText::Scripted(_, source) if source == FAILED_CHECK)
+        && props.frames.iter().any(|it| it.pause_point.is_some_and(|at| at + 1 == it.script.len()));
     let scenes: Vec<&Scene> = props.frames.iter().map(|frame| &frame.scene).collect();
     html! {
-        <div class={classes!("caption-row", kind.map(VerdictKind::class), is_question.then_some("question"), is_scripted.then_some("is-scripted"), props.is_tall.then_some("is-tall"), props.violation.is_some().then_some("has-violation"))}>
+        <div class={classes!("caption-row", kind.map(VerdictKind::class), is_question.then_some("question"), is_scripted.then_some("is-scripted"), is_failed_check.then_some("is-failed-check"), props.is_tall.then_some("is-tall"), props.violation.is_some().then_some("has-violation"))}>
             <div class="narration">
                 { content(&props.content, &scenes, &props.intent) }
                 if props.is_suspended { { suspension_badge() } }

@@ -48,11 +48,7 @@ pub(crate) fn CodeEditor(props: &CodeEditorProps) -> Html {
     let shows_keys = use_state_eq(|| false);
     let is_leaving = use_mut_ref(|| false);
     use_effect_with((area.clone(), text.clone()), |(area, text)| area.show(text));
-    use_effect_with((area.clone(), marker.as_ref().map(|it| it.line)), |(area, _)| {
-        if !area.has_focus() {
-            area.reveal_sibling(".is-marked");
-        }
-    });
+    use_effect_with((area.clone(), marker.clone()), |(area, _)| reveal(area));
     let oninput = {
         let (area, text, on_change) = (area.clone(), text.clone(), on_change.clone());
         move |_| {
@@ -105,6 +101,16 @@ pub(crate) fn CodeEditor(props: &CodeEditorProps) -> Html {
             </div>
             <p id="code-keys" class="code-keys">{ KEYS }</p>
         </div>
+    }
+}
+
+/// Scrolls to the marked line, or while the user types to theirs, which the marker's text may cover.
+fn reveal(area: &TextArea) {
+    if area.has_focus() {
+        let line = area.text()[..area.selection().end].split('\n').count();
+        area.reveal_sibling(&format!("li:nth-child({line})"));
+    } else {
+        area.reveal_sibling(".is-marked");
     }
 }
 

@@ -51,6 +51,8 @@ pub(crate) enum WorkbenchIntent {
     StopChecks,
     /// Opens the failure of the check with this index.
     Replay(usize),
+    /// Opens the ordinary run of the step, with the same code.
+    LeaveReplay,
 }
 
 /// Code that the editor can show for a step.

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use catalog::exercises::{self, BUILT_IN, Exercise, Step};
-use run_format::SourceFile;
+use run_format::{Program, SavedRun, SourceFile};
 
 use super::files::{decode, encode};
 use super::is_exercise;
@@ -28,6 +28,11 @@ pub(super) struct Place {
 impl Place {
     pub(super) fn step(&self) -> &Step {
         &self.entry.exercise.steps[self.index]
+    }
+
+    /// The run that is shown while the user edits.
+    pub(super) fn run_with(&self, program: &Program) -> SavedRun {
+        SavedRun { title: self.entry.exercise.title.clone(), ..self.step().run_with(program) }
     }
 
     pub(super) fn previous(&self) -> Option<&Step> {

@@ -174,6 +174,7 @@ impl<S: Store> Workbench for State<S> {
             }
             WorkbenchIntent::NextHint => self.hints += 1,
             WorkbenchIntent::RunChecks => self.run_checks(workspace, fx)?,
+            WorkbenchIntent::LeaveReplay => self.leave_replay(workspace, fx)?,
             WorkbenchIntent::StopChecks => self.stop_checks(),
             WorkbenchIntent::Replay(index) => self.replay_and_focus(index, workspace, fx)?,
         }

@@ -30,6 +30,11 @@ pub(super) fn workbench<S: Store>(
     intent: &Callback<Intent>,
 ) -> Html {
     let panel = state.panel.filter(|it| *it != Panel::Task || state.place.is_some());
+    let is_replay = workspace.deck.is_none()
+        && state
+            .place
+            .as_ref()
+            .is_some_and(|it| it.entry.exercise.title != workspace.pane().run.title());
     let onpaste = forward(intent, |event: Event| {
         let text = events::pasted_text(&event).filter(|it| catalog::exercises::is_exercise(it))?;
         event.prevent_default();
@@ -45,6 +50,7 @@ pub(super) fn workbench<S: Store>(
                 <div class="workbench-tools">
                     if state.place.is_some() { { toggle(Panel::Task, panel, intent) } }
                     { toggle(Panel::Interface, panel, intent) }
+                    if is_replay { { button("leave-replay", "Leave the replay", WorkbenchIntent::LeaveReplay, intent) } }
                     <CodeMenu offers={code_menu::offers(state)} intent={intent.clone()} />
                 </div>
             </div>

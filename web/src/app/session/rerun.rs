@@ -1,5 +1,6 @@
 //! Plays the open runs again with other code, under the same seed and faults.
 
+use catalog::exercises::FAILED_CHECK;
 use catalog::user_node::NO_ERRORS;
 use playback::{OpensAt, Seek, StopReason};
 use run_format::{Program, SavedRun};
@@ -33,7 +34,12 @@ pub(crate) enum CodeError {
 }
 
 /// A run with other code, and without the digests and the verdict that held for the old code.
-pub(crate) fn with_program(saved: SavedRun, program: &Program) -> SavedRun {
+pub(crate) fn with_program(mut saved: SavedRun, program: &Program) -> SavedRun {
+    if saved.source == FAILED_CHECK {
+        let verdict = saved.script.iter().rposition(|action| action.pause_point);
+        verdict.into_iter().for_each(|index| _ = saved.script.remove(index));
+        saved.source.clear();
+    }
     let program = Some(program.clone());
     SavedRun { program, digests: Vec::new(), position: None, expect: None, ..saved }
 }

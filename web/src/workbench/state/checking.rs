@@ -65,6 +65,15 @@ impl<S: Store> State<S> {
         }
     }
 
+    pub(super) fn leave_replay(
+        &self,
+        workspace: &mut Workspace,
+        fx: &mut Effects,
+    ) -> Result<(), String> {
+        let Some(place) = &self.place else { return Ok(()) };
+        workspace.open(place.run_with(&self.program), Origin::Page, fx)
+    }
+
     /// The arrow keys then step through the failure, and a phone scrolls to it.
     pub(super) fn replay_and_focus(
         &mut self,

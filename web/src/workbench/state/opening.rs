@@ -27,11 +27,7 @@ impl<S: Store> State<S> {
         let saved = match self.library.find(&key, &self.passed) {
             Ok(place) => {
                 let Step { key, starter, .. } = place.step();
-                let program = self.program_for(key, starter);
-                SavedRun {
-                    title: place.entry.exercise.title.clone(),
-                    ..place.step().run_with(&program)
-                }
+                place.run_with(&self.program_for(key, starter))
             }
             Err(_) if key == FREE => {
                 let program = self.program_for("", FREE_STARTER);

@@ -209,6 +209,18 @@ fn failure_opens_at_violation() {
 }
 
 #[test]
+fn edit_drops_verdict_of_failed_check() {
+    let mut tab = Tab::new(&MemoryStore::default());
+    let verdict = run_format::Action::new(run_format::Trigger::At(1_000), "", "It failed.");
+    let script = vec![run_format::Action { pause_point: true, ..verdict }];
+    let run =
+        SavedRun { script, source: catalog::exercises::FAILED_CHECK.to_owned(), ..tab.saved() };
+    tab.workspace.open_text(&link::encode(&run), &mut tab.fx).unwrap();
+    tab.type_code("// fixed");
+    assert_eq!(tab.saved().script, []);
+}
+
+#[test]
 fn only_own_code_passes_step() {
     let store = MemoryStore::default();
     let mut tab = Tab::new(&store);

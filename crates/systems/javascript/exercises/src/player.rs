@@ -9,7 +9,7 @@ use system_api::{Cluster, Node};
 use verify::{Advance, Run, Script};
 
 use crate::Failure;
-use crate::report::at_time;
+use crate::report::{FAILED_CHECK, at_time};
 
 /// A run may take this many steps, and [`STEPS_PER_SECOND`] more for each simulated second. The
 /// limit ends a storm of messages, which no single handler is to blame for.
@@ -118,6 +118,7 @@ impl Player {
         let caption: String = failure.explanation.chars().take(TEXT_MAX).collect();
         let action = Action::new(Trigger::At(failure.at_us), "", caption.trim_end());
         failure.run.script.push(Action { pause_point: true, ..action });
+        FAILED_CHECK.clone_into(&mut failure.run.source);
         failure
     }
 

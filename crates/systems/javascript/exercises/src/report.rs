@@ -6,6 +6,9 @@ use view_model::format_duration;
 
 use crate::{Check, transport};
 
+/// The `source` of a run whose last pause point says why a check has failed, as no invariant does.
+pub const FAILED_CHECK: &str = "Failed check";
+
 /// The state of all checks of a step.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Report {
