@@ -71,7 +71,6 @@ const DEPENDENCIES: &[(&str, &[&str])] = &[
         "exercises",
         &[
             "protocol",
-            "javascript",
             "javascript-model",
             "sim",
             "run-format",

@@ -64,10 +64,3 @@ impl BuiltIn {
 pub fn built_in(id: &str) -> Option<Exercise> {
     BUILT_IN.iter().find(|it| it.id == id).map(BuiltIn::read)
 }
-
-/// The built-in exercise that has the step with this [`key`](crate::Step::key), and its index.
-pub fn built_in_step(key: &str) -> Option<(Exercise, usize)> {
-    let exercise = built_in(key.split_once('/')?.0)?;
-    let index = exercise.steps.iter().position(|step| step.key == key)?;
-    Some((exercise, index))
-}

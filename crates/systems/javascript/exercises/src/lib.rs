@@ -23,11 +23,11 @@ mod schedule;
 mod shrink;
 mod transport;
 
-pub use built_in::{BUILT_IN, BuiltIn, FREE_STARTER, built_in, built_in_step};
+pub use built_in::{BUILT_IN, BuiltIn, FREE_STARTER, built_in};
 pub use checker::{CheckRequest, Checker, Crashes, Options, ParallelMap, check, start_job};
 pub use exercise::{Check, CheckKind, Exercise, SEEDS_MAX, Step};
 pub use fault_class::FaultClass;
 pub use player::Trial;
-pub use read::{is_exercise, read, read_alone};
+pub use read::{is_exercise, read};
 pub use report::{CheckReport, FAILED_CHECK, Failure, Report, Status};
 pub use schedule::Schedule;

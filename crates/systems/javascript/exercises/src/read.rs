@@ -58,15 +58,6 @@ pub fn is_exercise(text: &str) -> bool {
     text.split(['\n', '\r']).any(|line| !strings.is_within(line) && marks_exercise(line))
 }
 
-/// Reads an exercise that must have all its code in the file itself.
-pub fn read_alone(text: &str) -> Result<Exercise, FileError> {
-    read(text, &|_| {
-        Err("only the exercise file was opened. Put the code into it, between ''' and ''', and \
-             remove `_file` from the name of the field"
-            .to_owned())
-    })
-}
-
 /// Reads an exercise. `files` returns the text of a file beside it, or else the reason why not. It
 /// is only given relative paths that stay within the folder.
 pub fn read(text: &str, files: &Files<'_>) -> Result<Exercise, FileError> {

@@ -6,7 +6,7 @@ use expect_test::expect;
 use run_format::Setting;
 use synod_exercises::{
     CheckKind, CheckRequest, Checker, Crashes, FaultClass, Options, Report, Status, Step, Trial,
-    built_in_step, start_job,
+    built_in, start_job,
 };
 
 use crate::common::{assert_replays, election, report_of, rows, solution};
@@ -132,8 +132,8 @@ fn random_faults_find_unsaved_vote() {
 
 #[test]
 fn default_checks_find_local_read() {
-    let (raft, index) = built_in_step("raft/reads").unwrap();
-    let correct = raft.steps[index].solution.as_deref().unwrap();
+    let raft = built_in("raft").unwrap();
+    let correct = raft.step("reads").unwrap().solution.as_deref().unwrap();
     let code = correct.replace("onRead(node, request);", "node.reply(request, execute(request));");
     let mut step = bare("lin-kv");
     step.checks.retain(|check| check.title == "Partitions");

@@ -11,6 +11,11 @@ pub(crate) fn read_with_files(text: &str) -> Result<Exercise, String> {
     read(text, &|name| Ok(format!("\u{feff}// {name}\r\n"))).map_err(|error| error.to_string())
 }
 
+/// Reads an exercise that has no files beside it.
+pub(crate) fn read_alone(text: &str) -> Result<Exercise, run_format::FileError> {
+    read(text, &|_| Err("it does not exist".to_owned()))
+}
+
 /// The election step of the pinned file. Its starter does not save its vote.
 pub(crate) fn election() -> Step {
     read_with_files(FORMAT_1).expect("the fixture is valid").steps.remove(0)

@@ -4,9 +4,9 @@ use std::fmt::Write;
 
 use expect_test::{expect, expect_file};
 use run_format::file::write;
-use synod_exercises::{Options, Step, is_exercise, read_alone};
+use synod_exercises::{Options, Step, is_exercise};
 
-use crate::common::{FORMAT_1, read_with_files, report_of, rows};
+use crate::common::{FORMAT_1, read_alone, read_with_files, report_of, rows};
 
 const HEAD: &str = "exercise = 1\ntitle = \"T\"\n[[step]]\ntitle = \"S\"\ntask = \"Do it.\"\n";
 const BODY: &str = "workload = \"election\"\nstarter = \"\"\n";

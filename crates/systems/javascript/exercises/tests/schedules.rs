@@ -1,9 +1,9 @@
 //! Tests of scripted checks: goals, forbidden states, and code that leaves the schedule.
 
 use expect_test::expect;
-use synod_exercises::{Options, Report, read_alone};
+use synod_exercises::{Options, Report};
 
-use crate::common::{election, report_of, rows, solution};
+use crate::common::{election, read_alone, report_of, rows, solution};
 
 /// Checks the correct election code against schedules with these titles and fields.
 fn report(schedules: &[(&str, &str)]) -> Report {
