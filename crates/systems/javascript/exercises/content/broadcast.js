@@ -11,20 +11,6 @@ const messages = new Set();
 /** @type {Record<string, Set<number>>} */
 const unacked = {};
 
-/** @param {SynodNode} node */
-function onStart(node) {
-  for (const peer of node.peers) {
-    unacked[peer] = new Set();
-  }
-  node.setTimer("retry", RETRY_MS);
-  // SOLUTION
-  // A restart forgets the acknowledgements, so send again.
-  deliver(node, node.id, node.disk.read("messages") ?? []);
-  // STARTER
-  // // TODO: this may be a restart.
-  // END
-}
-
 /** @type {OnRequest} */
 function onRequest(node, request) {
   if (request.type === "broadcast") {
@@ -35,23 +21,6 @@ function onRequest(node, request) {
   } else {
     node.reply(request, {}); // Ignore a topology.
   }
-}
-
-/** @type {OnMessage} */
-function onMessage(node, from, msg) {
-  // SOLUTION
-  if (msg.type === "Gossip") {
-    deliver(node, from, msg.messages);
-    node.send(from, { ...msg, type: "Ack" });
-  }
-  // Either type shows that the sender has these messages.
-  for (const message of msg.messages) {
-    unacked[from].delete(message);
-  }
-  // STARTER
-  // // TODO: tell the sender that it can stop retrying.
-  // deliver(node, from, msg.messages);
-  // END
 }
 
 /**
@@ -74,8 +43,8 @@ function deliver(node, from, received) {
     gossip(node, peer, fresh);
   }
   // STARTER
-  // // TODO: this is best effort: the first server sends
-  // // each message once, and nobody saves it.
+  // // TODO: only the first server sends, and only once.
+  // // Note in `unacked` what each peer still needs.
   // if (from === node.id) {
   //   for (const peer of node.peers) {
   //     gossip(node, peer, fresh);
@@ -84,13 +53,23 @@ function deliver(node, from, received) {
   // END
 }
 
-/**
- * @param {SynodNode} node
- * @param {string} peer
- * @param {number[]} batch
- */
-function gossip(node, peer, batch) {
-  node.send(peer, { type: "Gossip", messages: batch });
+/** @type {OnMessage} */
+function onMessage(node, from, msg) {
+  // SOLUTION
+  if (msg.type === "Gossip") {
+    deliver(node, from, msg.messages);
+    node.send(from, { ...msg, type: "Ack" });
+  }
+  // Either type shows that the sender has these messages.
+  for (const message of msg.messages) {
+    unacked[from].delete(message);
+  }
+  // STARTER
+  // if (msg.type === "Gossip") {
+  //   deliver(node, from, msg.messages);
+  //   // TODO: tell the sender that it can stop retrying.
+  // }
+  // END
 }
 
 /** @type {OnTimer} */
@@ -105,6 +84,29 @@ function onTimer(node) {
   // // TODO: send each peer what it has not acknowledged.
   // END
   node.setTimer("retry", RETRY_MS);
+}
+
+/**
+ * @param {SynodNode} node
+ * @param {string} peer
+ * @param {number[]} batch
+ */
+function gossip(node, peer, batch) {
+  node.send(peer, { type: "Gossip", messages: batch });
+}
+
+/** @param {SynodNode} node */
+function onStart(node) {
+  for (const peer of node.peers) {
+    unacked[peer] = new Set();
+  }
+  node.setTimer("retry", RETRY_MS);
+  // SOLUTION
+  // A restart forgets the acknowledgements, so send again.
+  deliver(node, node.id, node.disk.read("messages") ?? []);
+  // STARTER
+  // // TODO: a restart must not lose delivered messages.
+  // END
 }
 
 // What Synod draws and checks.

@@ -216,6 +216,11 @@ function onStart(node) {
 
 // What Synod draws and checks.
 function report() {
-  const role = waiting.length > 0 ? "proposer" : "acceptor";
-  return { role, promised, accepted, decided };
+  return {
+    role: waiting.length > 0 ? "proposer" : "acceptor",
+    promised,
+    accepted:
+      accepted && `${accepted.value} in ${accepted.ballot}`,
+    decided,
+  };
 }

@@ -260,6 +260,7 @@ function becomeFollower(node, term) {
   persist(node);
 }
 
+// Keep the timer's name: the checks make it expire.
 /** @param {SynodNode} node */
 function resetElectionTimer(node) {
   node.setTimer("election", 150, 300);

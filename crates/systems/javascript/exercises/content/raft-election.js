@@ -139,6 +139,7 @@ function sendHeartbeats(node) {
   node.setTimer("heartbeat", HEARTBEAT_MS);
 }
 
+// Keep the timer's name: the checks make it expire.
 /** @param {SynodNode} node */
 function resetElectionTimer(node) {
   node.setTimer("election", 150, 300);

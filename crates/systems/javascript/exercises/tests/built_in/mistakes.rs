@@ -102,6 +102,20 @@ pub(super) const MISTAKES: &[Mistake] = &[
         violates: Some("Agreement"),
     },
     Mistake {
+        name: "accepts without raising its promise",
+        step: "paxos/paxos",
+        edits: &[("promised = msg.ballot;\n    accepted =", "accepted =")],
+        schedule: "An Accept without a Prepare",
+        violates: Some("Agreement"),
+    },
+    Mistake {
+        name: "counts the acceptances of an old ballot",
+        step: "paxos/paxos",
+        edits: &[("if (msg.ballot !== ballot) {", "if (ballot === 0) {")],
+        schedule: "An Accepted for an old ballot",
+        violates: Some("Agreement"),
+    },
+    Mistake {
         name: "sends Accept for every promise",
         step: "paxos/paxos",
         edits: &[("\n    || isMajority(node, promises.size)", "")],
