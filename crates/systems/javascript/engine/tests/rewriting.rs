@@ -36,6 +36,10 @@ fn meaning_is_kept() {
         ),
         ("let a = 1\nlet b = a\n++a\n;[a, b] = [b, a]\nreturn(a + '😀' + b)", "1😀2"),
         ("const { a = 1 } = 'x', [b] = new Set([2]); for (var c of 'z'); return a + b + c;", "3z"),
+        (
+            "let n = 1\nn < (n += 5) && n++\nreturn [n + n++, n === (n = 0), n ** ++n];",
+            "[ 14, false, 0 ]",
+        ),
         ("switch (1) { case 1: { return true?.5:0; } }", "0.5"),
     ];
     assert_all(&cases, |body| {

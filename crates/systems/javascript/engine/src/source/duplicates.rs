@@ -6,19 +6,19 @@ use std::ops::ControlFlow;
 use boa_engine::ast::declaration::{Binding, Declaration};
 use boa_engine::ast::function::FunctionBody;
 use boa_engine::ast::visitor::{VisitWith, Visitor};
-use boa_engine::ast::{Script, Spanned, StatementListItem};
+use boa_engine::ast::{Position, Script, Spanned, StatementListItem};
 
-/// The line and the column of the first repeated declaration.
-pub(super) fn first(script: &Script) -> Option<(u32, u32)> {
+/// The position of the first repeated declaration.
+pub(super) fn first(script: &Script) -> Option<Position> {
     Search.visit_script(script).break_value()
 }
 
 struct Search;
 
 impl<'ast> Visitor<'ast> for Search {
-    type BreakTy = (u32, u32);
+    type BreakTy = Position;
 
-    fn visit_function_body(&mut self, body: &'ast FunctionBody) -> ControlFlow<(u32, u32)> {
+    fn visit_function_body(&mut self, body: &'ast FunctionBody) -> ControlFlow<Position> {
         let mut declared = BTreeSet::new();
         for item in body.statements() {
             let StatementListItem::Declaration(declaration) = item else { continue };
@@ -27,8 +27,7 @@ impl<'ast> Visitor<'ast> for Search {
                 if let Binding::Identifier(name) = variable.binding()
                     && !declared.insert(name.sym())
                 {
-                    let start = name.span().start();
-                    return ControlFlow::Break((start.line_number(), start.column_number()));
+                    return ControlFlow::Break(name.span().start());
                 }
             }
         }

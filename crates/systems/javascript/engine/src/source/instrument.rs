@@ -8,46 +8,27 @@ use boa_engine::ast::declaration::{Binding, Variable};
 use boa_engine::ast::expression::access::PropertyAccess;
 use boa_engine::ast::pattern::Pattern;
 use boa_engine::ast::visitor::{VisitWith, Visitor};
-use boa_engine::ast::{Expression, Script, Spanned, Statement};
+use boa_engine::ast::{Expression, Position, Script, Spanned, Statement};
 
-use super::runtime::{COUNT_CALL, COUNT_ITERATION, ITERABLE, MARK, OBJECT, POWER};
-use super::tokens::{Kind, Token, Tokens};
+use super::edit::{self, Edit, insert, token_at};
+use super::runtime::{COUNT_CALL, COUNT_ITERATION, ITERABLE, MARK, OBJECT};
+use super::tokens::Tokens;
+use super::workarounds::{length_target, operand_copies, power};
 
-/// Replaces a range of the source, which is usually empty.
-struct Edit {
-    start: usize,
-    end: usize,
-    text: String,
-}
-
-fn insert(offset: usize, text: String) -> Edit {
-    Edit { start: offset, end: offset, text }
-}
-
-fn replace(token: &Token<'_>, text: &str) -> Edit {
-    Edit { start: token.offset, end: token.end(), text: text.to_owned() }
-}
-
-/// `script` is the same code, after `lines_before` other lines.
-pub(super) fn instrument(tokens: &Tokens<'_>, script: &Script, lines_before: u32) -> String {
-    let powers: Vec<[Edit; 3]> = (0..tokens.all.len()).filter_map(|it| power(tokens, it)).collect();
-    let (mut edits, mut last_edits) = (Vec::new(), Vec::new());
-    for [open, comma, close] in powers {
+pub(super) fn instrument(tokens: &Tokens<'_>, script: &Script) -> String {
+    let indices = || 0..tokens.all.len();
+    // At one offset, an expression is closed before the next begins, from the outside inwards.
+    let (mut edits, mut inner) = (Vec::new(), Vec::new());
+    for [open, comma, close] in indices().filter_map(|index| power(tokens, index)) {
         edits.push(close);
-        last_edits.extend([open, comma]);
+        inner.extend([open, comma]);
     }
     edits.extend(counters(tokens));
-    edits.extend(marks(tokens, script, lines_before));
-    edits.append(&mut last_edits);
-    edits.extend((0..tokens.all.len()).filter_map(|it| length_target(tokens, it)).flatten());
-    edits.sort_by_key(|edit| edit.start);
-
-    let (mut code, mut copied) = (String::new(), 0);
-    for edit in edits {
-        code.extend([&tokens.source[copied..edit.start], &edit.text]);
-        copied = edit.end;
-    }
-    code + &tokens.source[copied..]
+    edits.extend(marks(tokens, script));
+    edits.extend(inner);
+    edits.extend(operand_copies(tokens, script));
+    edits.extend(indices().filter_map(|index| length_target(tokens, index)).flatten());
+    edit::apply(edits, tokens.source)
 }
 
 /// A call at the start of every function and every iteration.
@@ -92,65 +73,17 @@ fn class_bodies(tokens: &Tokens<'_>) -> BTreeSet<usize> {
     heritages.filter_map(|index| Some(tokens.chain_end(index)? + 1)).collect()
 }
 
-/// Turns `a ** b` into a call, because boa would use the platform's `pow`.
-fn power(tokens: &Tokens<'_>, index: usize) -> Option<[Edit; 3]> {
-    let operator = Some(&tokens.all[index]).filter(|token| token.text == "**")?;
-    let is_update = |text| matches!(text, "++" | "--");
-    let mut first =
-        tokens.chain_start(index.checked_sub(1 + usize::from(is_update(tokens.before(index))))?)?;
-    while tokens.before(first) == "new"
-        || (is_update(tokens.before(first)) && !tokens.begins_line(first))
-    {
-        first -= 1;
-    }
-    let mut next = index;
-    while tokens.text(next) == "**" {
-        next += 1;
-        while tokens.all.get(next)?.kind == Kind::Operator
-            || matches!(tokens.text(next), "await" | "delete" | "new" | "typeof" | "void")
-        {
-            next += 1;
-        }
-        next = tokens.chain_end(next)? + 1;
-        next += usize::from(is_update(tokens.text(next)) && !tokens.begins_line(next));
-    }
-    Some([
-        insert(tokens.all[first].offset, format!(" {POWER}(")),
-        replace(operator, ","),
-        insert(tokens.all[next - 1].end(), ")".to_owned()),
-    ])
-}
-
-/// Turns `a.length = n` into an assignment to a computed key. Boa caches where a named property is
-/// stored, and from the second time on would change the length without removing any elements.
-fn length_target(tokens: &Tokens<'_>, index: usize) -> Option<[Edit; 2]> {
-    let name =
-        Some(&tokens.all[index]).filter(|it| it.text == "length" && tokens.before(index) == ".")?;
-    let is_target = match (tokens.text(index + 1), tokens.text(index + 2)) {
-        ("=" | "++" | "--" | "**=", _) | ("+" | "-" | "*" | "/" | "%" | "&&" | "||", "=") => true,
-        (">" | "<", second) => matches!(second, ">" | "<"),
-        _ => false,
-    };
-    let has_prefix =
-        || tokens.chain_start(index).is_some_and(|it| matches!(tokens.before(it), "++" | "--"));
-    (is_target || has_prefix())
-        .then(|| [replace(&tokens.all[index - 1], "["), replace(name, "(0,'length')]")])
-}
-
 /// An assignment before the expression of each statement. Boa records the line of an assignment,
 /// but not that of a statement, so it would blame most errors on the first line of the function.
-fn marks(tokens: &Tokens<'_>, script: &Script, lines_before: u32) -> Vec<Edit> {
+fn marks(tokens: &Tokens<'_>, script: &Script) -> Vec<Edit> {
     let mut starts = Starts(BTreeMap::new());
     let ControlFlow::Continue(()) = starts.visit_script(script);
-    let mark = |((line, column), name): ((u32, u32), &str)| {
-        let index = tokens.at((line.checked_sub(lines_before)?, column))?;
-        Some(insert(tokens.all[index].offset, format!(" {name}=")))
-    };
+    let mark = |(start, name)| Some(insert(token_at(tokens, start)?.offset, format!(" {name}=")));
     starts.0.into_iter().filter_map(mark).collect()
 }
 
-/// Collects the line and column at which each statement's expression starts, and the name to assign.
-struct Starts(BTreeMap<(u32, u32), &'static str>);
+/// Collects where each statement's expression starts, and the name to assign.
+struct Starts(BTreeMap<Position, &'static str>);
 
 impl Starts {
     #[expect(clippy::wildcard_enum_match_arm, reason = "the others have a line, or need none")]
@@ -178,8 +111,7 @@ impl Starts {
                 _ => return,
             };
         }
-        let start = expression.span().start();
-        self.0.insert((start.line_number(), start.column_number()), name);
+        self.0.insert(expression.span().start(), name);
     }
 }
 

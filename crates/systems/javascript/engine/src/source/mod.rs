@@ -2,11 +2,13 @@
 
 mod clarify;
 mod duplicates;
+mod edit;
 mod instrument;
 mod nesting;
 mod runtime;
 mod syntax;
 mod tokens;
+mod workarounds;
 
 use std::cell::RefCell;
 use std::collections::VecDeque;
@@ -78,7 +80,7 @@ fn cached(text: &str) -> Prepared {
 fn prepare(text: &str) -> Prepared {
     let tokens = Tokens::new(text);
     let script = syntax::parse(&tokens)?;
-    Ok(wrap(&instrument::instrument(&tokens, &script, syntax::LINES_BEFORE)))
+    Ok(wrap(&instrument::instrument(&tokens, &script)))
 }
 
 /// Drops a byte order mark, and turns a `#!` line into a comment.

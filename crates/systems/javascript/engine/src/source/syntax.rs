@@ -5,6 +5,7 @@ use boa_engine::ast::scope::Scope;
 use boa_engine::interner::Interner;
 use boa_engine::parser::{Error, Parser, Source, lexer};
 
+use super::edit::token_at;
 use super::tokens::{Kind, Token, Tokens};
 use super::{PARAMETERS, duplicates, nesting, runtime};
 
@@ -34,9 +35,7 @@ pub(super) fn parse(tokens: &Tokens<'_>) -> Result<Script, SyntaxError> {
     let script = parse_body(tokens).map_err(|error| {
         (0..tokens.all.len()).find_map(|index| mistake(tokens, index)).unwrap_or(error)
     })?;
-    let duplicate = duplicates::first(&script)
-        .and_then(|(line, column)| tokens.at((line - LINES_BEFORE, column)));
-    match duplicate.map(|index| &tokens.all[index]) {
+    match duplicates::first(&script).and_then(|start| token_at(tokens, start)) {
         Some(name) => Err(SyntaxError::at(name, format!("{} is already declared", name.text))),
         None => Ok(script),
     }
