@@ -1,6 +1,6 @@
 //! The rewriting that counts work leaves the meaning of a program alone.
 
-use crate::harness::{assert_all, failure, lines, on_start};
+use crate::harness::{Node, assert_all, failure, lines, on_start};
 
 #[test]
 fn meaning_is_kept() {
@@ -66,6 +66,16 @@ fn shorter_length_always_removes_elements() {
 }
 
 #[test]
+fn idioms_print_what_node_prints() {
+    let printed = lines(&Node::start(include_str!("language.js")).1);
+    let expected: Vec<&str> = include_str!("language.txt").lines().collect();
+    for (actual, expected) in printed.iter().zip(&expected) {
+        assert_eq!(actual, expected);
+    }
+    assert_eq!(printed.len(), expected.len());
+}
+
+#[test]
 fn misread_code_still_runs_with_a_limit() {
     let class = "class A { for(x) { return x; } }";
     assert_eq!(lines(&on_start(&format!("{class} console.log(new A().for(1));"))), ["1"]);
@@ -77,7 +87,7 @@ fn truncated_source_never_panics() {
     let code = "const é = /[/]\\//g, s = `a${{ b: '\\'' }.b ** 2}\\``; /* c */ for (x of s?.[0]) f(() => .5e+1);";
     for (end, _) in code.char_indices() {
         for part in [&code[..end], &code[end..]] {
-            let failure = failure(&crate::harness::Node::start(part).1);
+            let failure = failure(&Node::start(part).1);
             assert!(failure.starts_with("Syntax") || failure.starts_with("Exception"), "{part}");
         }
     }

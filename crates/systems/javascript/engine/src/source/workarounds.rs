@@ -51,12 +51,20 @@ pub(super) fn length_target(tokens: &Tokens<'_>, index: usize) -> Option<[Edit; 
     let is_target = match (tokens.text(index + 1), tokens.text(index + 2)) {
         ("=" | "++" | "--" | "**=", _) | ("+" | "-" | "*" | "/" | "%" | "&&" | "||", "=") => true,
         (">" | "<", second) => matches!(second, ">" | "<"),
+        ("," | ")" | "]" | "}", _) => {
+            enclosing_end(tokens, index).is_some_and(|end| tokens.text(end + 1) == "=")
+        }
         _ => false,
     };
     let has_prefix =
         || tokens.chain_start(index).is_some_and(|it| matches!(tokens.before(it), "++" | "--"));
     (is_target || has_prefix())
         .then(|| [replace(&tokens.all[index - 1], "["), replace(name, "(0,'length')]")])
+}
+
+/// The bracket that closes the one around this token.
+fn enclosing_end(tokens: &Tokens<'_>, index: usize) -> Option<usize> {
+    (index..tokens.all.len()).find(|end| tokens.all[*end].partner.is_some_and(|open| open < index))
 }
 
 /// Copies the first `x` of `x < (x = 1)`. Boa would read the variable after the assignment.
