@@ -281,6 +281,7 @@ fn mistakes_get_messages() {
         ("run --node large.js --workload echo", "large.js has 130 KiB of code; the maximum is 128"),
         ("run duel --node node.js", "--node needs a run with system = \"javascript\""),
         ("fuzz --node node.js --exercise raft", "has several steps. Add --step"),
+        ("fuzz --node node.js --exercise election", "Did you mean “raft/election”?"),
         ("fuzz --node node.js --exercise none", "is not a file or a built-in exercise"),
         ("run --node node.js --workload echo --trace lib/reply.js", "would overwrite the input"),
         ("fuzz --node node.js --workload echo --save node.js", "would overwrite the input"),

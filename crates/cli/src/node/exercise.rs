@@ -71,6 +71,12 @@ pub(super) fn step(name: &OsStr, step: Option<&str>) -> Result<Step, String> {
     } else {
         let (id, own) = text.split_once('/').map_or((&*text, None), |(id, own)| (id, Some(own)));
         let exercise = exercises::built_in(&id.to_lowercase()).ok_or_else(|| {
+            let mut steps = BUILT_IN.iter().flat_map(|it| it.read().steps);
+            if let Some(Step { key, .. }) = steps.find(|it| it.id.eq_ignore_ascii_case(id)) {
+                return format!(
+                    "“{text}” is not a file or a built-in exercise. Did you mean “{key}”?"
+                );
+            }
             let ids = BUILT_IN.iter().map(|it| it.id).collect::<Vec<_>>().join(", ");
             format!("“{text}” is not a file or a built-in exercise (choose from {ids})")
         })?;
