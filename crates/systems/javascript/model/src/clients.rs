@@ -91,6 +91,14 @@ pub(crate) fn quote(value: &Json) -> String {
     printable(&value.to_string(), QUOTE_MAX)
 }
 
+/// The result of a request. A long list is counted, because its start says little.
+fn summarise(result: &Json) -> String {
+    match result.items().len() {
+        ..=4 => quote(result),
+        count => format!("{count} values"),
+    }
+}
+
 /// `error 11 (unavailable)`.
 pub(crate) fn error_text(code: ErrorCode) -> String {
     let meaning = code.meaning().map_or(String::new(), |meaning| format!(" ({meaning})"));
@@ -111,7 +119,7 @@ pub(crate) fn note(_: &Config, note: &ClientNote) -> NoteData {
         ClientNote::Completed(completion) => completion,
     };
     let (code, result) = match &completion.outcome {
-        Outcome::Ok(result) => ("request-succeeded", result.as_ref().map(quote)),
+        Outcome::Ok(result) => ("request-succeeded", result.as_ref().map(summarise)),
         Outcome::Error(code) if completion.is_answer() => {
             ("request-answered", code.meaning().map(str::to_owned))
         }
@@ -135,7 +143,7 @@ pub(crate) fn mark(note: &ClientNote) -> Option<MarkKind> {
 /// The result of a request in a word or two.
 fn result_text(completion: &Completion) -> String {
     match &completion.outcome {
-        Outcome::Ok(Some(result)) => quote(result),
+        Outcome::Ok(Some(result)) => summarise(result),
         Outcome::Ok(None) => "ok".to_owned(),
         Outcome::Error(ErrorCode::NO_SUCH_KEY) => "no key".to_owned(),
         Outcome::Error(code) => format!("error {}", code.0),

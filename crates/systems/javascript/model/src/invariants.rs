@@ -31,7 +31,9 @@ const MARGIN_US: u64 = 500_000;
 pub(crate) fn all(config: &Config) -> Vec<Invariant> {
     let ClientConfig { workload, servers, requests, .. } = config_of(config);
     let needs_progress = Progress::of(config) != Progress::Off;
-    let mut all = vec![failure::invariant(), election::safety()];
+    let may_report = workload == Workload::Election || mentions_report(config);
+    let mut all = vec![failure::invariant()];
+    all.extend(may_report.then(election::safety));
     match workload {
         Workload::Election => {
             let timer = config.nodes::<javascript::Config>().election_timer;
@@ -56,10 +58,17 @@ pub(crate) fn all(config: &Config) -> Vec<Invariant> {
         all.extend((needs_progress && requests > 0).then(|| availability::availability(workload)));
     }
     // A lone server reports an entry as committed before it is durable, and may then lose it.
-    if servers > 1 {
+    if may_report && servers > 1 {
         all.extend(logs::all());
     }
     all
+}
+
+/// Whether the code can have a function `report`. Without one, Raft's invariants would be listed as
+/// holding although they check nothing.
+fn mentions_report(config: &Config) -> bool {
+    let files = config.nodes::<javascript::Config>().source.files();
+    files.iter().any(|(_, text)| text.contains("report"))
 }
 
 /// How long a run must go on after its last fault is repaired, or from its start, until every

@@ -125,3 +125,12 @@ fn lost_replies_do_not_confuse_the_store() {
         assert_eq!(case.commands("1 loss 200; 4000 loss 0").verdict(), "none", "seed {seed}");
     }
 }
+
+#[test]
+fn raft_invariants_need_a_report() {
+    let names =
+        |case: Case| case.play().monitors().map(|it| it.property().name).collect::<Vec<_>>();
+    let echo = Case::new(Workload::Echo);
+    assert_eq!(names(echo.clone()), ["No Errors", "Echo", "Valid Replies", "Availability"]);
+    assert!(names(echo.code("function report() {}")).contains(&"Log Matching"));
+}
