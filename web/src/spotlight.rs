@@ -4,7 +4,7 @@
 //! [`crate::ports::hover_highlight`] links the two.
 
 use playback::spotlight::{Mention, names, references};
-use scene::{Prominence, Scene, Subject};
+use scene::{Order, Prominence, Scene, Subject};
 use view_model::Sentence;
 use yew::{Html, KeyboardEvent, classes, html};
 
@@ -64,7 +64,7 @@ pub(crate) fn caption(text: &str, scenes: &[&Scene]) -> Html {
             }
         }
     }
-    mentions.sort_by_key(|(mention, _)| mention.range.start);
+    mentions.order_by_key(|(mention, _)| mention.range.start);
     with_coloured_names(text, &mentions, |index| Some(if index == 0 { "0" } else { "-1" }))
 }
 

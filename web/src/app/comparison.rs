@@ -6,6 +6,7 @@ use playback::{
     Difference, OpensAt, Refused, RunEdit, Seek, Simulation, StopReason, first_difference,
 };
 use run_format::SavedRun;
+use scene::Order;
 use view_model::MetricTable;
 
 use super::effect::{Effect, Effects, JobKind};
@@ -84,7 +85,7 @@ impl Comparison {
         }
         let steps = active.position().tip_step.min(self.other.position().tip_step);
         let mut panes = [active, &mut self.other];
-        panes.sort_by_key(|pane| pane.slot == Slot::Second);
+        panes.order_by_key(|pane| pane.slot == Slot::Second);
         let [mut first, mut second] = panes.map(|pane| {
             let saved = pane.run.simulation.save(OpensAt::Start);
             Simulation::open(pane.run.system.system, &saved).expect("the run was opened before")

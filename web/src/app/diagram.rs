@@ -6,7 +6,7 @@ use std::rc::Rc;
 use playback::{Seek, Simulation};
 use render::svg::Theme;
 use run_format::SavedRun;
-use scene::{Point, Scene, clamp};
+use scene::{Order, Point, Scene, clamp};
 use sequence_diagram::{Diagram, Drawing, Heartbeats, Scale, SpanKind, Target, View};
 use view_model::{Selection, StepInput};
 use yew::NodeRef;
@@ -272,7 +272,7 @@ impl DiagramState {
         let marks = marks.map(|(index, it)| (it.at_us, Target::Mark(index)));
         let mut events: Vec<_> = marks.take(EVENTS_MAX).chain(arrows.take(EVENTS_MAX)).collect();
         events.reverse();
-        events.sort_by_key(|(at_us, _)| *at_us);
+        events.order_by_key(|(at_us, _)| *at_us);
         let latest = events[events.len().saturating_sub(EVENTS_MAX)..].iter();
         latest.map(|(at_us, it)| format!("{}: {}", seconds(*at_us), self.describe(*it))).collect()
     }

@@ -2,6 +2,7 @@
 
 use std::cell::OnceCell;
 
+use scene::Order;
 use yew::{
     AttrValue, Callback, Html, InputEvent, MouseEvent, Properties, function_component, html,
     use_effect_with, use_memo,
@@ -107,7 +108,7 @@ impl GalleryProps {
     /// The lesson of the current system, the other lessons, and all other sections collapsed.
     fn overview(&self) -> Html {
         let mut sections = self.sections();
-        sections.sort_by_key(|section| {
+        sections.order_by_key(|section| {
             section.first().system != self.system || section.first().second_run.is_some()
         });
         let Some((current, others)) = sections.split_first() else { return Html::default() };

@@ -7,6 +7,7 @@ mod text;
 
 use plot::{Context, Figure, MARKS, Plot};
 use render::shapes::number;
+use scene::Order;
 use view_model::{Csv, Series, Signal, Timeline, Unit, format_duration};
 use yew::{Callback, Html, MouseEvent, Properties, classes, function_component, html, use_state};
 
@@ -81,7 +82,7 @@ fn context<'a>(series: &'a Series, timeline: &'a Timeline, at_us: u64) -> Contex
 /// The metrics in the order of a dashboard: availability, the system's own, latencies, then counts.
 fn ordered(series: &Series) -> Vec<&Signal> {
     let mut signals: Vec<&Signal> = series.signals.iter().collect();
-    signals.sort_by_key(|signal| match signal.unit {
+    signals.order_by_key(|signal| match signal.unit {
         Unit::Boolean => 0,
         _ if signal.help.is_some() => 1,
         Unit::Time | Unit::Duration => 2,

@@ -1,6 +1,6 @@
 //! The buttons that add a candidate to a tree or make one resign, and the inspection of its nodes.
 
-use scene::{ActorId, Scene, TreeCommand, TreePanel, TreeWatcher};
+use scene::{ActorId, Order, Scene, TreeCommand, TreePanel, TreeWatcher};
 use view_model::{Fact, FactGroup, Inspection};
 use yew::{Callback, Html, classes, html};
 
@@ -54,7 +54,7 @@ fn targets(panel: &TreePanel, selected: Option<ActorId>) -> [Option<(ActorId, &S
         (Some(watcher.actor) != selected, !holds, watches)
     };
     let mut watchers: Vec<(u32, &TreeWatcher)> = (0..).zip(&panel.watchers).collect();
-    watchers.sort_by_key(rank);
+    watchers.order_by_key(rank);
     let (mut join, mut resign) = (None, None);
     for (_, watcher) in watchers.into_iter().rev() {
         match &watcher.command {

@@ -2,6 +2,7 @@
 //! Traces, sentences and the inspector all read it.
 
 use protocol::{NodeId, NodeSet};
+use scene::Order;
 use serde::{Serialize, Serializer};
 use sim::{Names, Phrase, Sentence};
 
@@ -126,7 +127,7 @@ impl Serialize for TraceData<'_> {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         let mut data: Vec<&(&str, Datum)> = self.data.iter().collect();
         if self.order == FieldOrder::ByName {
-            data.sort_by_key(|(name, _)| *name);
+            data.order_by_key(|(name, _)| *name);
         }
         serializer
             .collect_map(data.into_iter().map(|(name, value)| (name, TraceValue(value, *self))))

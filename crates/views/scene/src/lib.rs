@@ -11,6 +11,7 @@ mod directory;
 mod gauge;
 pub mod geometry;
 mod model;
+mod order;
 mod partition;
 mod parts;
 mod spotlight;
@@ -26,6 +27,7 @@ pub use model::{
     TimerArc, Tone, TreeChange, TreeCommand, TreeNode, TreePanel, TreeShape, TreeStyle, TreeWatch,
     TreeWatcher, VoteMark, Window,
 };
+pub use order::Order;
 pub use partition::{Partition, QuorumVerdict, Side, SideQuorum};
 pub use parts::Parts;
 pub use spotlight::{Prominence, Spotlight, Subject};

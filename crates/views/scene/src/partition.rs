@@ -3,6 +3,7 @@
 
 use serde::Serialize;
 
+use crate::Order;
 use crate::model::{ActorId, Group, Scene};
 
 /// The sides of a divided network. A network in one piece has none.
@@ -104,7 +105,7 @@ impl Partition {
             return Self::default();
         }
         groups.iter_mut().for_each(|group| group.sort_unstable());
-        groups.sort_by_key(Vec::len);
+        groups.order_by_key(Vec::len);
         let sides = groups.into_iter().map(|actors| Side { actors, quorum: None });
         Self { sides: sides.collect(), between }
     }

@@ -2,6 +2,7 @@
 
 use serde::Serialize;
 
+use crate::Order;
 use crate::directory::Usage;
 use crate::model::{Actor, ActorId, Group, Link, LinkState, Scene};
 
@@ -86,7 +87,7 @@ impl Scene {
                 }
             }
         }
-        connections.sort_by_key(|connection| (connection.fault.is_some(), connection.usage));
+        connections.order_by_key(|connection| (connection.fault.is_some(), connection.usage));
         connections
     }
 

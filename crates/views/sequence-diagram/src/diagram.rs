@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use playback::Simulation;
-use scene::{ActorId, Group, Lifecycle, PacketKind, Scene};
+use scene::{ActorId, Group, Lifecycle, Order, PacketKind, Scene};
 use sim::LossReason;
 use view_model::{
     LaneBar, MarkKind, RequestEvent, StepInput, StepRecord, Transmission, Weight, loss_text,
@@ -140,7 +140,7 @@ impl Diagram {
     pub fn new(scene: &Scene) -> Self {
         let tier = |node| scene.tiers.iter().position(|tier| tier.actors.contains(&node));
         let mut actors: Vec<_> = scene.actors.iter().collect();
-        actors.sort_by_key(|actor| (tier(actor.id), actor.group != Group::Client));
+        actors.order_by_key(|actor| (tier(actor.id), actor.group != Group::Client));
         let lanes = actors.iter().map(|actor| Lane { node: actor.id, name: actor.name.clone() });
         Self { lanes: lanes.collect(), ..Self::default() }
     }

@@ -19,7 +19,7 @@ use render::layout::Anchor;
 use render::measure::{Face, width};
 use render::svg::Theme;
 use run_format::{SavedRun, Trigger};
-use scene::{ActorId, Point, Rect, Spotlight, clamp};
+use scene::{ActorId, Order, Point, Rect, Spotlight, clamp};
 use sim::{Fault, fault_syntax};
 
 use crate::axis::{Axis, Scale, ratio};
@@ -185,7 +185,7 @@ pub fn draw(diagram: &Diagram, view: &View, theme: &Theme) -> Drawing {
     painter.frame();
     let mut times = painter.axis.points().iter().map(|(at_us, _)| *at_us);
     painter.drawing.from_us = times.find(|at_us| area.x <= painter.x(*at_us) + 0.5);
-    painter.drawing.hits.sort_by(|a, b| a.ends.0.x.total_cmp(&b.ends.0.x));
+    painter.drawing.hits.order_by(|a, b| a.ends.0.x.total_cmp(&b.ends.0.x));
     painter.drawing
 }
 

@@ -15,6 +15,7 @@ mod tested;
 use std::collections::BTreeSet;
 
 use playback::Simulation;
+use scene::Order;
 use sim::Sentence;
 use view_model::{StepInput, StepRecord, Weight};
 
@@ -65,7 +66,7 @@ pub fn why(diagram: &Diagram, step: u64, tested: Option<&[u64]>) -> Explanation 
         ..item.reason(diagram)
     };
     let mut items = [&selection.causes[..], &selection.steps].concat();
-    items.sort_by_key(|it| it.position());
+    items.order_by_key(|it| it.position());
     let mut reasons: Vec<Reason> = items.iter().map(describe).collect();
     steps.extend(reasons.iter().map(|it| it.step));
 

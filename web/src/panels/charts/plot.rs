@@ -1,7 +1,7 @@
 //! Lays out one chart as lines and labels, which the page and the SVG export both paint.
 
 use render::shapes::number;
-use scene::Point;
+use scene::{Order, Point};
 use view_model::{MarkKind, Series, Signal, Timeline, Unit};
 
 use super::{axis, text};
@@ -164,7 +164,7 @@ impl Canvas {
     fn marks(&mut self, timeline: &Timeline) {
         let mut symbol_xs: Vec<f64> = Vec::new();
         let mut kinds = MARKS;
-        kinds.sort_by_key(|(kind, ..)| *kind);
+        kinds.order_by_key(|(kind, ..)| *kind);
         for (kind, ink, _) in kinds {
             let mut lines = String::new();
             for mark in timeline.marks.iter().filter(|mark| mark.kind == kind) {

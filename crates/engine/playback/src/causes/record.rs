@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, VecDeque};
 
 use protocol::Micros;
 use run_format::{Action, Intervention, SavedRun, Trigger};
+use scene::Order;
 use sim::{Choice, Event, Fault, LossReason, PacketId, SelectiveLoss, Step};
 use system_api::{Cluster, Message, Node, command_text};
 use verify::{ActionState, Run};
@@ -93,7 +94,7 @@ impl Record {
             run.script = self.script(&is_kept);
         }
         run.interventions.extend(self.interventions(&is_kept, trial.timing));
-        run.interventions.sort_by_key(|it| (it.at_us, it.nth));
+        run.interventions.order_by_key(|it| (it.at_us, it.nth));
         run
     }
 

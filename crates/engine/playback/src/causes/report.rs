@@ -1,6 +1,7 @@
 //! The tested causes of an event, with the sentences that the page and the command line share.
 
 use run_format::check::TITLE_MAX;
+use scene::Order;
 use sim::Sentence;
 
 use super::candidates::Candidate;
@@ -90,7 +91,7 @@ impl Causes {
             necessity: *necessity,
         };
         let mut findings: Vec<Finding> = found.sets.iter().map(finding).collect();
-        findings.sort_by_key(|it| (it.rank(), it.causes[0].step));
+        findings.order_by_key(|it| (it.rank(), it.causes[0].step));
         let summary = match &findings[..] {
             [] => summary_without_findings(found, candidates).to_owned(),
             [only] if only.causes.len() == 1 => format!("Remove this, and {absence}:"),

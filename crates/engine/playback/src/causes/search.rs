@@ -9,6 +9,8 @@
 
 use std::collections::BTreeMap;
 
+use scene::Order;
+
 use super::candidates::{Candidate, Removal};
 use super::report::{CauseKind, Necessity};
 
@@ -66,7 +68,7 @@ impl Search<'_> {
         let (losses, mut others): (Vec<usize>, Vec<usize>) = (0..self.candidates.len())
             .partition(|it| matches!(self.candidates[*it].removal, Removal::Delivery(_)));
         // The most informative ones come first, in case the work runs out.
-        others.sort_by_key(|it| self.candidates[*it].kind);
+        others.order_by_key(|it| self.candidates[*it].kind);
         self.find_necessary(&others, found)?;
         others.retain(|it| found.is_undecided(*it));
         if !found.sets.is_empty() {

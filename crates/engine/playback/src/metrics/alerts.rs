@@ -1,6 +1,7 @@
 //! The alert rules, evaluated at each sample of a run. `docs/reference/metrics.md` lists them.
 
 use protocol::Micros;
+use scene::Order;
 use view_model::{Alert, Signal, format_duration};
 
 use super::Counts;
@@ -33,7 +34,7 @@ impl Samples<'_> {
     /// The alerts of these metrics, by their start.
     pub(super) fn alerts(&self, signals: &[Signal]) -> Vec<Alert> {
         let mut alerts: Vec<Alert> = signals.iter().flat_map(|it| self.alerts_of(it)).collect();
-        alerts.sort_by_key(|alert| alert.from_us);
+        alerts.order_by_key(|alert| alert.from_us);
         alerts
     }
 

@@ -1,7 +1,7 @@
 //! The network in a scene: the sides of a partition, and latencies that differ.
 
 use protocol::{NodeId, NodeSet};
-use scene::{ActorId, Latency, Partition, Scene};
+use scene::{ActorId, Latency, Order, Partition, Scene};
 use sim::ActiveFaults;
 use system_api::round_trip_us;
 
@@ -23,7 +23,7 @@ impl Simulation {
         let lasting = ActiveFaults { flaps: Vec::new(), ..world.active_faults().clone() };
         let blocks = |from, to| lasting.blocks(NodeId(from), NodeId(to), self.at);
         let mut partition = Partition::find(scene, |a, b| blocks(a, b) && blocks(b, a));
-        partition.sides.sort_by_key(|side| {
+        partition.sides.order_by_key(|side| {
             let groups = lasting.partition.iter();
             groups.take_while(|group| !group.contains(NodeId(side.actors[0]))).count()
         });

@@ -1,6 +1,7 @@
 //! How many servers? Clusters of several sizes under the same faults, and then a zone outage.
 
 use run_format::{Action, SavedRun, Trigger};
+use scene::Order;
 use verify::Rng;
 
 use super::{Experiment, Measure, Row, Setup, Variant};
@@ -101,7 +102,7 @@ fn add_faults(run: &mut SavedRun, values: &[u64]) {
             }
         }
     }
-    run.script.sort_by_key(|action| match action.trigger {
+    run.script.order_by_key(|action| match action.trigger {
         Trigger::At(us) => us,
         Trigger::When(_) => u64::MAX,
     });

@@ -11,7 +11,7 @@ use std::rc::Rc;
 use figure::{Figure, Fitted};
 use polygon::Edge;
 use scene::geometry::{Point, Rect, to_f64};
-use scene::{ActorId, Group, Scene};
+use scene::{ActorId, Group, Order, Scene};
 
 use super::cell::{self, Axis, Cell, LABEL_HEIGHT, LABEL_WIDTH, RADIUS_MAX};
 use super::detour::Router;
@@ -187,7 +187,7 @@ impl Candidate {
                 members(scene, part, Group::Server).chain(members(scene, part, Group::Client));
             cells.extend(ids.zip(&figure.slots).map(|(id, (centre, slot))| slot.cell(id, *centre)));
         }
-        cells.sort_by_key(|cell| scene.actors.iter().position(|actor| actor.id == cell.id));
+        cells.order_by_key(|cell| scene.actors.iter().position(|actor| actor.id == cell.id));
         let partition = PartitionLayout::new(parts, self.tiling, &self.areas);
         let mut routes = Routes::new();
         Router::new(&cells, &[], &partition, &self.areas).complete(&mut routes, scene);

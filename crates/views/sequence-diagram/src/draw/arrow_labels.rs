@@ -3,7 +3,7 @@
 
 use render::layout::Anchor;
 use render::measure::{Face, width};
-use scene::{Point, Prominence, Rect, Tone};
+use scene::{Order, Point, Prominence, Rect, Tone};
 
 use super::Painter;
 use super::arrows::PlacedArrow;
@@ -51,7 +51,7 @@ impl Painter<'_> {
     /// Labels the subjects first, then the lost messages, and then the latest.
     pub(super) fn arrow_labels(&mut self, arrows: &[PlacedArrow<'_>], phases: &[Phase]) {
         let mut broadcasts = self.broadcasts(arrows, phases);
-        broadcasts.sort_by_key(|it| {
+        broadcasts.order_by_key(|it| {
             (self.label_prominence(it) != Prominence::Highlighted, !it.is_lost())
         });
         let mut pills = self.all_pills(&broadcasts);

@@ -1,7 +1,7 @@
 //! Instantaneous events: timeouts, commits, decisions, faults and violations.
 
 use render::measure::{Face, width};
-use scene::{Point, Rect, clip};
+use scene::{Order, Point, Rect, clip};
 
 use super::Painter;
 use crate::diagram::{Mark, MarkShape};
@@ -28,7 +28,7 @@ impl Painter<'_> {
             timeouts.extend((mark.shape == MarkShape::Timeout).then_some((mark, ends.0)));
             verticals.extend(self.vertical_pen(mark.shape).map(|pen| (mark, ends, pen)));
         }
-        verticals.sort_by_key(|(mark, ..)| mark.shape != MarkShape::Violation);
+        verticals.order_by_key(|(mark, ..)| mark.shape != MarkShape::Violation);
         for (mark, ends, pen) in verticals {
             self.name_vertical(mark, ends, pen);
         }

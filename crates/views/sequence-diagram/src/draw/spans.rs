@@ -1,7 +1,7 @@
 //! States with a duration: roles, locks, downtime, fsync waits, pending requests and partitions.
 
 use render::measure::{Face, fit};
-use scene::{ActorId, Lifecycle, Point, Rect};
+use scene::{ActorId, Lifecycle, Order, Point, Rect};
 use view_model::LaneBar;
 
 use super::Painter;
@@ -22,7 +22,7 @@ impl Painter<'_> {
         let shown = self.diagram.spans.iter().filter(|it| self.view.filter.has_lane(it.node));
         let mut spans: Vec<_> = shown.map(|span| (span, ends(span))).collect();
         spans.retain(|(_, (left, right))| left < right && self.is_visible(*left, *right));
-        spans.sort_by_key(|(span, _)| layer(span));
+        spans.order_by_key(|(span, _)| layer(span));
         for (span, (left, right)) in spans {
             let (left, y) = (left.max(self.area.x - 12.0), span.node.map_or(0.0, |it| self.y(it)));
             let band = |height: f64| Rect::new(left, y - height / 2.0, right - left, height);

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::fmt::Write as _;
 
 use run_format::duration::show_us;
-use scene::ActorId;
+use scene::{ActorId, Order};
 use view_model::{StepInput, StepRecord};
 
 use crate::diagram::Diagram;
@@ -28,7 +28,7 @@ pub(super) fn mermaid(diagram: &Diagram, filter: &Filter) -> String {
         (arrow.message.sent_in.unwrap_or(0), format!("{from}{head}{to}: {}", escape(arrow.label())))
     });
     let mut lines: Vec<_> = notes.chain(arrows).collect();
-    lines.sort_by_key(|(step, _)| *step);
+    lines.order_by_key(|(step, _)| *step);
     let participants = lanes.iter().map(|lane| format!("participant {}", lane.name));
     let lines = participants.chain(lines.into_iter().map(|(_, line)| line));
     lines.fold("sequenceDiagram\n".to_owned(), |text, line| text + "    " + &line + "\n")

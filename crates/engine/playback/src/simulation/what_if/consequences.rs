@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use protocol::{Micros, NodeId};
+use scene::Order;
 use sim::sentence;
 use verify::Violation;
 use view_model::{MarkKind, Narration, Weight};
@@ -86,7 +87,7 @@ fn choose<'a>(events: &[&'a KeyEvent], is_new: &dyn Fn(&KeyEvent) -> bool) -> Ve
     let mut steps = BTreeSet::new();
     let mut chosen: Vec<&KeyEvent> =
         ranked.filter(|it| steps.insert(it.step)).take(CONSEQUENCES_MAX).collect();
-    chosen.sort_by_key(|event| event.step);
+    chosen.order_by_key(|event| event.step);
     chosen
 }
 

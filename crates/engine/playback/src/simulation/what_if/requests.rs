@@ -1,6 +1,7 @@
 //! The clients' requests in a what-if run, and how they fared.
 
 use protocol::{Micros, NodeId};
+use scene::Order;
 use sim::{Event, World};
 use system_api::Cluster;
 use view_model::RequestEvent;
@@ -112,7 +113,7 @@ impl RequestLog {
                 }
             }
         }
-        changes.sort_by_key(|(at, ..)| *at);
+        changes.order_by_key(|(at, ..)| *at);
         let mut stalls = Stalls::default();
         for (at, id, event) in changes {
             if event == RequestEvent::Invoked {

@@ -2,7 +2,8 @@
 
 use scene::geometry::{Point, Rect, clamp, to_f64};
 use scene::{
-    Prominence, Scene, Subject, Tone, TreeChange, TreeNode, TreePanel, TreeShape, TreeWatcher,
+    Order, Prominence, Scene, Subject, Tone, TreeChange, TreeNode, TreePanel, TreeShape,
+    TreeWatcher,
 };
 
 use super::frame::{ActorPosition, Frame, UPPER_CARD};
@@ -323,7 +324,7 @@ impl Grid<'_> {
 ///
 /// A span is an index, a wanted centre and a size; in the result, an index, a start and a size.
 fn spread(mut spans: Vec<(usize, f64, f64)>, start: f64, length: f64) -> Vec<(usize, f64, f64)> {
-    spans.sort_by(|a, b| a.1.total_cmp(&b.1));
+    spans.order_by(|a, b| a.1.total_cmp(&b.1));
     let total = |limit: f64| spans.iter().map(|span| span.2.min(limit) + GAP).sum::<f64>() - GAP;
     let mut limit = WIDTH_MAX;
     while 8.0 < limit && length < total(limit) {

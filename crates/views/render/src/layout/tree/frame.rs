@@ -5,7 +5,7 @@ use std::f64::consts::{FRAC_PI_2, TAU};
 use std::fmt::Write as _;
 
 use scene::geometry::{Point, Rect, clamp, number, to_f64, unit_vector};
-use scene::{Actor, ActorId, Group, Scene, Shape, TreePanel};
+use scene::{Actor, ActorId, Group, Order, Scene, Shape, TreePanel};
 
 use super::outline::Capacity;
 use crate::layout::cell::Axis;
@@ -88,7 +88,7 @@ impl Frame {
         let is_inside = |actor: &&Actor| actor.group == Group::Server && actor.shape != Shape::Card;
         let servers: Vec<ActorId> = scene.actors.iter().filter(is_inside).map(|it| it.id).collect();
         let mut outside: Vec<&Actor> = scene.actors.iter().filter(|it| !is_inside(it)).collect();
-        outside.sort_by_key(|actor| actor.group != Group::Client);
+        outside.order_by_key(|actor| actor.group != Group::Client);
         let count = to_f64(outside.len());
         let zoom_within = |least: Point, preferred: Point| {
             let ratio = |size: Point| (stage.x / size.x).min(stage.y / size.y);

@@ -5,7 +5,7 @@
 
 use scene::geometry::{Point, Rect, to_f64};
 use scene::{
-    ActorId, Connection, LinkState, Prominence, Scene, Subject, Tone, TreeChange, TreePanel,
+    ActorId, Connection, LinkState, Order, Prominence, Scene, Subject, Tone, TreeChange, TreePanel,
 };
 
 use super::frame::{ActorPosition, Frame};
@@ -122,7 +122,7 @@ impl Wiring<'_> {
             TreeLine { key, kind: arrow.kind, route, prominence }
         };
         let mut lines: Vec<TreeLine> = arrows.iter().map(&mut line).collect();
-        lines.sort_by_key(|line| line.kind == LineKind::FiredWatch);
+        lines.order_by_key(|line| line.kind == LineKind::FiredWatch);
         (lines, notifications)
     }
 

@@ -4,7 +4,7 @@
 //! and nodes that are owned, watched or just changed. The others are folded into a count, and a
 //! branch skips the levels that are left out.
 
-use scene::{Prominence, Scene, Subject, TreeChange, TreePanel};
+use scene::{Order, Prominence, Scene, Subject, TreeChange, TreePanel};
 
 use crate::tree::{in_order, parent};
 
@@ -71,7 +71,7 @@ pub(super) fn fit(
         try_to_show(node, &mut shown);
     }
     let mut by_depth = order.clone();
-    by_depth.sort_by_key(|(_, depth)| *depth);
+    by_depth.order_by_key(|(_, depth)| *depth);
     for (node, _) in by_depth {
         if parent(panel, node).is_none_or(|parent| shown[parent]) {
             try_to_show(node, &mut shown);
