@@ -91,6 +91,22 @@ test("a link in the address bar and the gallery wait for their parts", async () 
   await page.done();
 });
 
+test("a dialog waits for the tools, but Share needs no download", async () => {
+  for (const [key, title] of [["l", "Share"], ["?", "Keyboard"], ["v", "Model check"], ["e", "Scenario editor"], ["Shift+Q", "your phone"]]) {
+    const page = await openSaving();
+    await page.keyboard.press(key);
+    await page.locator("#app dialog", { hasText: title }).waitFor();
+    assert.equal(page.parts.includes("part.tools"), key !== "l", title);
+    await page.done();
+  }
+});
+
+test("a link may name a scenario of another part by its title", async () => {
+  const page = await openSaving({ hash: "scenario=redlock-cannot-fence-a-paused-holder" });
+  assert.equal(await system(page).inputValue(), "redis");
+  await page.done();
+});
+
 test("a key that is repeated during a download acts once", async () => {
   const page = await openSaving();
   await page.evaluate(() => {

@@ -52,6 +52,7 @@ mod stress_scene;
 mod table_room;
 #[cfg(test)]
 pub(crate) mod test_support;
+mod tools;
 mod view;
 mod view_state;
 mod workspace;

@@ -74,27 +74,24 @@ impl App {
             Intent::View(view) => session.runs.set_main_view(Some(view)),
             Intent::Arrange(arrangement) => workspace.arrange(arrangement),
             Intent::Diagram(intent) => self.route_diagram(intent, fx),
-            Intent::SaveDiagram(file) => {
-                let title = dialogs.export_title(workspace);
-                export::diagram(workspace, file, &title, preferences.export_theme(), fx);
-            }
             Intent::System(name) => workspace.open_system(&name, fx),
-            Intent::Scenario(index) => dialogs.open_scenario(index, workspace, fx),
             Intent::Settings(values) => workspace.apply_settings(&values, fx),
             Intent::InjectBug(bug) => workspace.inject_bug(bug, fx),
             Intent::Open(text) => workspace.open_from_dialog(&text, fx),
             Intent::Share(intent) => dialogs.share.update(intent, workspace),
             Intent::SingleKeys(single_keys) => preferences.set_single_keys(single_keys),
             Intent::Comparison(intent) => session.handle_comparison(&intent, fx),
-            Intent::ModelCheck(request) => dialogs.model_check.start(*request, fx),
-            Intent::Experiment(request) => dialogs.experiment.start(*request, fx),
-            Intent::EditText(text) => dialogs.editor.edit(text, fx),
-            Intent::DraftVersion(intent) => dialogs.editor.handle_version(intent, fx),
             Intent::LookUp(term) => dialogs.open = Some(Dialog::glossary(&term)),
             Intent::SetQuery(query) => dialogs.set_query(query),
             Intent::Deck(intent) => self.route_deck(intent, fx),
             Intent::RunCode => workspace.run_code(fx),
             Intent::Workbench(intent) => _ = workspace.update_workbench(intent, fx),
+            Intent::SaveDiagram(_)
+            | Intent::Scenario(_)
+            | Intent::ModelCheck(_)
+            | Intent::Experiment(_)
+            | Intent::EditText(_)
+            | Intent::DraftVersion(_) => self.route_to_tools(intent, fx),
             Intent::Dismiss => self.notice = None,
             Intent::CloseViolation => session.runs.dismiss_violations(),
         }
@@ -175,25 +172,25 @@ impl App {
             Action::Bugs => dialogs.open = Some(Dialog::Bugs),
             Action::Overview if workspace.deck.is_some() => dialogs.open = Some(Dialog::Overview),
             Action::Overview | Action::DeckEditor => dialogs.open_deck_editor(fx),
-            Action::Editor => dialogs.open_editor(session, fx),
             Action::Share => dialogs.open_share(workspace, fx),
             Action::QrCode => dialogs.open_qr_code(workspace, fx),
             Action::AddPause => dialogs.open_pause_point_form(session, fx),
             Action::Menu => self.open_menu_at_selection(fx),
             Action::StopModelCheck => dialogs.model_check.stop(),
-            Action::OpenCounterexample => dialogs.model_check.open_counterexample(workspace, fx),
             Action::StopExperiment => dialogs.experiment.stop(),
-            Action::Apply => dialogs.apply_editor_text(workspace, fx),
-            Action::Record => dialogs.editor.load_recording(session, fx),
-            Action::ResetDraft => dialogs.editor.load_run(session),
-            Action::AddToDeck => dialogs.add_to_deck(workspace, fx),
-            Action::PresentDraft => dialogs.deck.present(workspace, fx),
             Action::CopyDeckLink => {
                 export::copy_deck_link(&dialogs.current_deck(workspace), workspace, fx);
             }
             Action::SaveDeck => export::deck(&dialogs.current_deck(workspace), fx),
-            Action::DeckAsText => dialogs.edit_deck_as_text(fx),
-            Action::EditOpenDeck => dialogs.edit_open_deck(workspace, fx),
+            Action::Editor
+            | Action::Apply
+            | Action::Record
+            | Action::ResetDraft
+            | Action::OpenCounterexample
+            | Action::AddToDeck
+            | Action::PresentDraft
+            | Action::DeckAsText
+            | Action::EditOpenDeck => self.route_to_tools(Intent::Do(action), fx),
             Action::CopyLink => fx.push(Effect::Copy(dialogs.share.link().to_owned())),
             Action::SaveFile => dialogs.save_file(workspace, fx),
             Action::SavePng => {
@@ -234,16 +231,16 @@ impl App {
     }
 
     fn route_deck(&mut self, intent: DeckIntent, fx: &mut Effects) {
-        let Self { workspace, dialogs, .. } = self;
+        let workspace = &mut self.workspace;
         match intent {
             DeckIntent::Open(name) => workspace.open_built_in_deck(name, fx),
             DeckIntent::GoTo(index) => workspace.go_to_slide(index, fx),
             DeckIntent::MoveSlider(index) => workspace.move_slider(index, fx),
-            DeckIntent::Edit(edit) => dialogs.deck.edit(edit, || workspace.current_slide(), fx),
-            DeckIntent::Version(intent) => dialogs.handle_deck_version(intent, fx),
-            DeckIntent::Expand(index) => dialogs.deck.toggle_expanded(index),
-            DeckIntent::OpenRun(index) => dialogs.deck.open_run(index, workspace, fx),
-            DeckIntent::AddPause(pause) => workspace.add_pause(&pause, fx),
+            DeckIntent::Edit(_)
+            | DeckIntent::Version(_)
+            | DeckIntent::Expand(_)
+            | DeckIntent::OpenRun(_)
+            | DeckIntent::AddPause(_) => self.route_to_tools(Intent::Deck(intent), fx),
         }
     }
 

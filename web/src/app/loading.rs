@@ -120,6 +120,7 @@ const fn needs_tools(intent: &Intent) -> bool {
     matches!(
         intent,
         Intent::LookUp(_)
+            | Intent::SaveDiagram(_)
             | Intent::Comparison(ComparisonIntent::RunSeeds)
             | Intent::Do(
                 AddPause
