@@ -52,6 +52,13 @@ impl Config {
 
     /// The configuration of a saved run.
     pub fn read(system: SystemRef, run: &SavedRun) -> Result<Self, SettingError> {
+        if run.program.is_some() && !system.runs_program() {
+            let title = system.spec().title;
+            let reason = format!(
+                "{title} is built in, and runs no code. Remove the program, or change the system"
+            );
+            return Err(SettingError { key: None, reason });
+        }
         let mut settings = system.read_settings(&run.config)?.of_run(run);
         let (roster, nodes) = system.build_nodes(&mut settings)?;
         Ok(Self { settings, roster, nodes, system })
