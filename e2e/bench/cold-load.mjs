@@ -1,7 +1,8 @@
 // Loading times with the CPU slowed 4x: medians of a few visits.
 //
-// `fast_ms` is the time until a message moves at 20 Mbit/s, and `second_ms` the same with a warm cache. `paint_ms` is
-// the time until the loading screen is painted, at 1.6 Mbit/s with 150 ms round trips.
+// `fast_ms` is the time until a message moves at 20 Mbit/s, and `second_ms` the same with a warm cache. `slow_ms` is
+// that time at 1.6 Mbit/s with 150 ms round trips, and `paint_ms` the time until the loading screen is painted there.
+// The argument is the folder of another site. It is visited in turns, and its times have the prefix `baseline_`.
 
 import { launch } from "../lib/browser.mjs";
 import { serve } from "../lib/server.mjs";
@@ -12,27 +13,31 @@ const SLOWER = 4;
 const FAST = { latency: 20, mbit: 20 };
 const SLOW = { latency: 150, mbit: 1.6 };
 
-const server = await serve();
+const servers = { "": await serve(), baseline_: await serve({ folder: process.argv[2] }) };
 const browser = await launch();
-const seen = { fast_ms: [], second_ms: [], paint_ms: [] };
+/** @type {Record<string, number[]>} */
+const seen = {};
 for (let nth = 0; nth < VISITS; nth += 1) {
-  const fast = await browser.newContext();
-  seen.fast_ms.push((await visit(fast, FAST)).moving);
-  seen.second_ms.push((await visit(fast, FAST)).moving);
-  await fast.close();
-  const slow = await browser.newContext();
-  seen.paint_ms.push((await visit(slow, SLOW)).painted);
-  await slow.close();
+  for (const [prefix, { url }] of Object.entries(servers)) {
+    const [fast, slow] = [await browser.newContext(), await browser.newContext()];
+    const [first, second] = [await visit(url, fast, FAST), await visit(url, fast, FAST)];
+    const { moving, painted } = await visit(url, slow, SLOW);
+    await Promise.all([fast.close(), slow.close()]);
+    const times = { fast_ms: first.moving, second_ms: second.moving, slow_ms: moving, paint_ms: painted };
+    for (const [name, ms] of Object.entries(times)) {
+      (seen[prefix + name] ??= []).push(ms);
+    }
+  }
 }
 await browser.close();
-await server.close();
+await Promise.all(Object.values(servers).map((server) => server.close()));
 for (const [name, values] of Object.entries(seen)) {
   values.sort((a, b) => a - b);
   console.log(`${name} ${Math.round(values[VISITS >> 1])}`);
 }
 
 /** Opens the page, and returns the milliseconds until the first paint and until the first message moves. */
-async function visit(context, { latency, mbit }) {
+async function visit(url, context, { latency, mbit }) {
   const page = await context.newPage();
   const devtools = await context.newCDPSession(page);
   const throughput = (mbit * 1e6) / 8;
@@ -60,7 +65,7 @@ async function visit(context, { latency, mbit }) {
   });
   // Polling would run the driver's own script on the slowed thread.
   const report = page.waitForEvent("console", { predicate: (it) => it.text().startsWith("moving "), timeout: MOVING_MS_MAX });
-  await page.goto(server.url);
+  await page.goto(url);
   const moving = Number((await report).text().split(" ")[1]);
   const painted = await page.evaluate(() => performance.getEntriesByName("first-contentful-paint")[0].startTime);
   await page.close();

@@ -1,10 +1,11 @@
 //! `cargo xtask bench`: measures the rows of `docs/results/budgets.md`.
 
+use std::process::Command;
 use std::sync::OnceLock;
 
 use crate::shell::{Failure, TaskResult, capture, command, failure, root, run_with_lines};
 use crate::site::build;
-use crate::{size, tools};
+use crate::{baseline, size, tools};
 
 /// The result of measuring a row.
 enum Measurement {
@@ -24,20 +25,19 @@ const MANUAL: Measurement =
 
 /// To add a row, add a line here and the function that measures it.
 const ROWS: &[Row] = &[
-    ("download before the first movement, gzipped, home page", "2.1 MB", || {
+    ("download before the first movement, gzipped, home page", "1.6 MB", || {
         download_size(size::Sizes::home, size::HOME_MAX)
     }),
-    ("download before the first movement, gzipped, any system", "2.6 MB", || {
+    ("download before the first movement, gzipped, any system", "2.1 MB", || {
         download_size(size::Sizes::link, size::LINK_MAX)
     }),
     ("download of the JavaScript engine, on demand", "1.5 MB", || {
         download_size(size::Sizes::engine, size::ENGINE_MAX)
     }),
-    ("time to first animation, cold cache, 20 Mbit/s, 4x slower CPU", "2.5 s", || {
-        load_time("fast_ms", 2500)
-    }),
-    ("first paint, 1.6 Mbit/s", "1.5 s", || load_time("paint_ms", 1500)),
-    ("second visit", "1 s", || load_time("second_ms", 1000)),
+    ("first movement at 1.6 Mbit/s, beside the baseline", "0.7x", || load_ratio("slow_ms", 70)),
+    ("first movement at 20 Mbit/s, beside the baseline", "0.75x", || load_ratio("fast_ms", 75)),
+    ("second visit, beside the baseline", "0.75x", || load_ratio("second_ms", 75)),
+    ("first paint, 1.6 Mbit/s", "1.5 s", first_paint),
     ("script time per frame, 9 nodes and 200 packets", "8 ms", || frame_time("ring")),
     ("script time per frame, two runs", "8 ms", || frame_time("pair")),
     ("script time per frame, Redis with Sentinel", "8 ms", || frame_time("sentinel")),
@@ -182,10 +182,24 @@ fn hosts() -> TaskResult<Measurement> {
 }
 
 /// One of the load times. All of them are measured by a single run of the script.
-fn load_time(name: &str, limit_ms: u32) -> TaskResult<Measurement> {
+fn load_ms(name: &str) -> TaskResult<Option<u32>> {
     static OUTPUT: OnceLock<Option<String>> = OnceLock::new();
-    Ok(match shared_value(&OUTPUT, "e2e/bench/cold-load.mjs", name)? {
-        Some(ms) => Measurement::Value(format!("{ms} ms"), ms <= limit_ms),
+    let mut node = tools::node_with_browsers("e2e/bench/cold-load.mjs")?;
+    Ok(shared_value(&OUTPUT, node.arg(baseline::site()?), name))
+}
+
+fn load_ratio(name: &str, limit_percent: u32) -> TaskResult<Measurement> {
+    let Some((ms, baseline_ms)) = load_ms(name)?.zip(load_ms(&format!("baseline_{name}"))?) else {
+        return Ok(Measurement::Failed("no message moved"));
+    };
+    let ratio = f64::from(ms) / f64::from(baseline_ms);
+    let value = format!("{ratio:.2}x: {ms} ms against {baseline_ms} ms");
+    Ok(Measurement::Value(value, 100 * ms <= limit_percent * baseline_ms))
+}
+
+fn first_paint() -> TaskResult<Measurement> {
+    Ok(match load_ms("paint_ms")? {
+        Some(ms) => Measurement::Value(format!("{ms} ms"), ms <= 1_500),
         None => Measurement::Failed("no message moved"),
     })
 }
@@ -193,7 +207,8 @@ fn load_time(name: &str, limit_ms: u32) -> TaskResult<Measurement> {
 /// One of the figures of a user's node, which also come from a single run of their script.
 fn user_node(name: &str, unit: &str, limit: u32) -> TaskResult<Measurement> {
     static OUTPUT: OnceLock<Option<String>> = OnceLock::new();
-    Ok(match shared_value(&OUTPUT, "e2e/bench/user-node.mjs", name)? {
+    let mut node = tools::node_with_browsers("e2e/bench/user-node.mjs")?;
+    Ok(match shared_value(&OUTPUT, &mut node, name) {
         Some(value) => Measurement::Value(format!("{value} {unit}"), value <= limit),
         None => Measurement::Failed("the page reported no result"),
     })
@@ -202,10 +217,9 @@ fn user_node(name: &str, unit: &str, limit: u32) -> TaskResult<Measurement> {
 /// A value from the output of a script, which runs only if the output is not known yet.
 fn shared_value(
     output: &OnceLock<Option<String>>,
-    script: &str,
+    script: &mut Command,
     name: &str,
-) -> TaskResult<Option<u32>> {
-    let mut node = tools::node_with_browsers(script)?;
-    let mut lines = output.get_or_init(|| capture(&mut node)).iter().flat_map(|it| it.lines());
-    Ok(lines.find_map(|line| line.strip_prefix(name)?.trim().parse().ok()))
+) -> Option<u32> {
+    let mut lines = output.get_or_init(|| capture(script)).iter().flat_map(|it| it.lines());
+    lines.find_map(|line| line.strip_prefix(name)?.trim().parse().ok())
 }

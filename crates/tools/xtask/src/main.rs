@@ -5,6 +5,7 @@
 #![expect(clippy::disallowed_types, reason = "build steps measure wall-clock time")]
 
 mod archive;
+mod baseline;
 mod bench;
 mod check;
 mod engine;
