@@ -363,6 +363,6 @@ fn serves_current_code() {
 #[test]
 fn built_in_system_refuses_code() {
     let mut run = run_format::SavedRun::new("raft");
-    run.program = Some(run_format::Program::new("function onStart() {}"));
+    run.program = Some(Program::new("function onStart() {}"));
     synod(&["run", "-"], &run_format::file::write(&run)).assert_error("runs no code");
 }
