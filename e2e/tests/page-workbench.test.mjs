@@ -102,12 +102,15 @@ test("an edit keeps the faults and the playhead, and an error keeps the picture 
   await inject("crash s2");
   await seek(400_000);
   const [before, entries] = [await digest(), await page.evaluate(() => history.length)];
-  const edited = (await code(page)).replace("Hello", "Hi");
+  const edited = (await code(page)).replace("Hello", "Hi").concat('console.log("<b>ready</b>");');
   await page.fill(EDITOR, edited);
   await eventually.notEqual(digest, before);
   const [good, { at_us, frame }] = [await digest(), await state()];
   assert.deepEqual([at_us, frame.faults.length], [400_000, 1]);
+  await page.click("#show-console");
+  assert.match(await page.innerText(".printed"), /s1\s+<b>ready<\/b>/);
 
+  await page.focus(EDITOR);
   await page.keyboard.press("Control+Home");
   await page.keyboard.type("x g)");
   await eventually.match(text(page, ".code-marker"), /Line 1 SyntaxError/);

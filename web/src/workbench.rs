@@ -70,6 +70,7 @@ pub(crate) enum Code {
 pub(crate) enum Panel {
     Task,
     Interface,
+    Console,
 }
 
 /// The reducer and the views of the workbench. Errors are messages for the user.

@@ -15,7 +15,7 @@ use std::collections::BTreeMap;
 use catalog::exercises::FREE_STARTER;
 use catalog::job::JobProgress;
 use run_format::{Program, SourceFile};
-use view_model::SourceLine;
+use view_model::{Frame, SourceLine, Transcript};
 use yew::{Callback, Html};
 
 use super::checks::{Checks, Phase};
@@ -25,6 +25,7 @@ use super::{Code, Panel, Workbench, WorkbenchIntent, view};
 use crate::app::{CodeError, Effects, Workspace};
 use crate::intent::Intent;
 use crate::ports::storage::Store;
+use crate::widgets::ByAddress;
 
 /// Takes the place of an exercise's id in the address of the workbench without an exercise.
 pub(super) const FREE: &str = "free";
@@ -62,6 +63,9 @@ pub(super) struct State<S> {
     pub(super) is_too_long_for_link: bool,
     /// The line that the picture is about.
     pub(super) source: Option<SourceLine>,
+    /// What the code has printed, and the frame for which that was read.
+    pub(super) transcript: ByAddress<Transcript>,
+    transcript_frame: Option<ByAddress<Frame>>,
     /// The time of the playhead at the last edit. Until it moves, the visible file stays.
     edited_at_us: Option<u64>,
     /// Whether the page was in the lecture view, which starts without a text above the editor.
@@ -88,6 +92,8 @@ impl<S: Store> State<S> {
             error: None,
             is_too_long_for_link: false,
             source: None,
+            transcript: ByAddress::default(),
+            transcript_frame: None,
             edited_at_us: None,
             was_lecture: false,
             loaded: None,
@@ -202,11 +208,19 @@ impl<S: Store> Workbench for State<S> {
         }
         self.error.take_if(|_| !workspace.has_edited_code());
         self.follow_source(workspace);
+        let (frame, run) = (&workspace.pane().data.panel_frame, &workspace.pane().run);
+        if self.transcript_frame.replace(frame.clone()).as_ref() != Some(frame) {
+            self.transcript = ByAddress::new(run.simulation.transcript());
+        }
     }
 
     fn reload_storage(&mut self) {
         self.passed = self.storage.passed_steps();
+        let known = self.draft.others.len();
         self.draft.reload_others(&self.storage);
+        if known < self.draft.others.len() {
+            self.draft_event = Some(DraftEvent::Conflict);
+        }
     }
 
     fn is_checking(&self) -> bool {

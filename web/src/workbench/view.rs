@@ -2,14 +2,16 @@
 
 mod checks;
 mod code_menu;
+mod console;
 mod interface;
 mod task;
 mod tiles;
 
-use view_model::{SettingKind, SourceKind, SourceLine};
+use view_model::{SettingKind, SourceKind, SourceLine, Transcript};
 use yew::{Callback, Event, Html, KeyboardEvent, classes, html};
 
 use self::code_menu::CodeMenu;
+use self::console::Console;
 use self::interface::Interface;
 pub(super) use self::task::TASK_ID;
 use self::task::Task;
@@ -48,8 +50,9 @@ pub(super) fn workbench<S: Store>(
                     None => workloads(workspace, intent),
                 } }
                 <div class="workbench-tools">
-                    if state.place.is_some() { { toggle(Panel::Task, panel, intent) } }
-                    { toggle(Panel::Interface, panel, intent) }
+                    if state.place.is_some() { { toggle(Panel::Task, panel, "Task", intent) } }
+                    { toggle(Panel::Interface, panel, "Interface", intent) }
+                    { toggle(Panel::Console, panel, &console_label(&state.transcript), intent) }
                     if is_replay { { button("leave-replay", "Leave the replay", WorkbenchIntent::LeaveReplay, intent) } }
                     <CodeMenu offers={code_menu::offers(state)} intent={intent.clone()} />
                 </div>
@@ -57,6 +60,7 @@ pub(super) fn workbench<S: Store>(
             { match (panel, &state.place) {
                 (Some(Panel::Task), Some(place)) => html! { <Task place={place.clone()} hints={state.hints} intent={intent.clone()} /> },
                 (Some(Panel::Interface), _) => html! { <Interface workload={workspace.workload().to_owned()} /> },
+                (Some(Panel::Console), _) => html! { <Console transcript={state.transcript.clone()} /> },
                 (Some(Panel::Task) | None, _) => Html::default(),
             } }
             <div class="workbench-remarks" role="status">{ remarks(state, workspace, intent) }</div>
@@ -125,10 +129,18 @@ fn workloads(workspace: &Workspace, intent: &Callback<Intent>) -> Html {
     }
 }
 
-fn toggle(panel: Panel, shown: Option<Panel>, intent: &Callback<Intent>) -> Html {
-    let (id, label) = match panel {
-        Panel::Task => ("show-task", "Task"),
-        Panel::Interface => ("show-interface", "Interface"),
+fn console_label(transcript: &Transcript) -> String {
+    match transcript.outputs.len() {
+        0 => "Console".to_owned(),
+        count => format!("Console ({count})"),
+    }
+}
+
+fn toggle(panel: Panel, shown: Option<Panel>, label: &str, intent: &Callback<Intent>) -> Html {
+    let id = match panel {
+        Panel::Task => "show-task",
+        Panel::Interface => "show-interface",
+        Panel::Console => "show-console",
     };
     html! {
         <button type="button" {id} class="button quiet small" aria-expanded={(shown == Some(panel)).to_string()}

@@ -167,6 +167,8 @@ fn two_tabs_keep_both_drafts() {
     second.type_code("// second");
     assert_eq!(second.state.draft_event, Some(DraftEvent::Conflict));
     assert_eq!(second.other_drafts(), ["// first"]);
+    first.state.reload_storage();
+    assert_eq!(first.state.draft_event, Some(DraftEvent::Conflict));
 }
 
 #[test]

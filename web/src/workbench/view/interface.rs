@@ -41,7 +41,7 @@ const SECTIONS: [(&str, Rows); 3] = [
             ),
             ("node.clearTimer(name)", "Cancels it."),
             ("node.random(), node.now()", "A seeded number from 0 to 1; the time in milliseconds."),
-            ("console.log(…)", "Prints under Details, Inspect, when the node is selected."),
+            ("console.log(…)", "Prints under Console."),
         ],
     ),
     (
