@@ -1,7 +1,8 @@
 // The speed and memory of a user's node in the page, with the reference solutions of the Raft exercise.
 //
 // `edit_ms` is the median time from a change in the editor until its run is on screen. `seeds_ms` is the time for
-// the checks of 100 seeds. `minute_mb` is the size of both Wasm memories after one simulated minute, and
+// the checks of 100 seeds, each with 1.5 s of faults and 1.5 s without.
+// `minute_mb` is the size of both Wasm memories after one simulated minute, and
 // `growth_percent` what its second half adds, against its first.
 
 import { readFileSync } from "node:fs";
@@ -10,6 +11,8 @@ import { openAndRun, runFile } from "../lib/user-node.mjs";
 
 const EDITS = 9;
 const SEEDS = 100;
+/** Enough to keep each client busy for the whole minute, so that the logs keep growing. */
+const REQUESTS = 1000;
 const TIMEOUT_MS = 120000;
 
 const synod = await start();
@@ -59,7 +62,7 @@ async function seeds(page) {
 }
 
 async function memory(page) {
-  await openAndRun(page, runFile(solution("reads"), "lin-kv"));
+  await openAndRun(page, runFile(solution("reads"), `workload = "lin-kv"\nrequests = ${REQUESTS}`));
   const megabytesAt = async (seconds) => {
     await api(page).seek(seconds * 1e6);
     const { at_us: atUs } = await api(page).state();
@@ -70,7 +73,8 @@ async function memory(page) {
   };
   const [first, half, whole] = [await megabytesAt(0), await megabytesAt(30), await megabytesAt(60)];
   console.log(`minute_mb ${Math.round(whole)}`);
-  console.log(`growth_percent ${Math.round((100 * (whole - half)) / (half - first))}`);
+  // A memory grows in steps, so less than a megabyte says nothing.
+  console.log(`growth_percent ${Math.round((100 * (whole - half)) / Math.max(half - first, 1))}`);
 }
 
 /** An init script that lists the memories of the main module and of the engine in `window.memories`. */

@@ -7,9 +7,9 @@ import { TIMEOUT_MS } from "./wait.mjs";
 
 const PORTABLE = new URL("../../crates/systems/javascript/model/tests/portable/", import.meta.url);
 
-/** The file of a run with this code. */
-export function runFile(code, workload = "election") {
-  return `system = "javascript"\n[config]\nworkload = "${workload}"\n[[program.file]]\ntext = '''\n${code}\n'''\n`;
+/** The file of a run with this code and these lines of settings. */
+export function runFile(code, settings = 'workload = "election"') {
+  return `system = "javascript"\n[config]\n${settings}\n[[program.file]]\ntext = '''\n${code}\n'''\n`;
 }
 
 /** Presses Run on a held run, and waits until the engine has loaded. */
