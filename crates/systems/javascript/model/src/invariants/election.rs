@@ -81,11 +81,12 @@ impl Term {
         }
         let servers = u64::from(config_of(world.config()).servers);
         let is_short = |it: &NodeId| (1..majority(servers)).contains(&self.voters(*it).count());
-        let cause = leaders.into_iter().rfind(is_short).map(|leader| {
-            let votes = self.voters(leader).count();
-            sentence!(world, ", although {} had only {votes} of the {servers} votes", leader)
-        });
-        sentence!(world, "{} both won term {}{}", both, term, cause.unwrap_or_default())
+        let Some(leader) = leaders.into_iter().rfind(is_short) else {
+            return sentence!(world, "{} both won term {}", both, term);
+        };
+        let votes = self.voters(leader).count();
+        let mistake = sentence!(world, "{} took {votes} of {servers} votes for a majority", leader);
+        sentence!(world, "{}, so {} both won term {}", mistake, both, term)
     }
 
     /// The votes of a server that voted for both leaders.

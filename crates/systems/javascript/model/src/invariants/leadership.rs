@@ -1,7 +1,7 @@
 //! The liveness of an election: a healthy cluster gets one leader, and keeps it.
 
 use javascript::{Report, ServerNote};
-use protocol::{Micros, NodeId, SortedMap};
+use protocol::{Micros, NodeId, NodeSet, SortedMap};
 use sim::{Reference, Sentence, World, sentence};
 use system_api::{Cluster, Events, Invariant, invariant};
 use view_model::format_duration;
@@ -33,7 +33,15 @@ fn leader(world: &World<Cluster>, period: Healthy) -> Option<(NodeId, Option<u64
     leaders.map(|(server, report)| (server, report.term())).max_by_key(|(_, term)| *term)
 }
 
-fn check_elected(health: &mut Health, world: &World<Cluster>, events: &Events) -> Option<Sentence> {
+/// `reached` has the servers that have ever received a message from another one.
+fn check_elected(
+    (health, reached): &mut (Health, NodeSet),
+    world: &World<Cluster>,
+    events: &Events,
+) -> Option<Sentence> {
+    if let Some(id) = world.arrived().filter(|id| id.from() != id.to()) {
+        reached.insert(id.to());
+    }
     let period = health.observe(world, events)?;
     if world.now().0 < period.since.0 + health::limit(world.config()).0 {
         return None;
@@ -52,6 +60,8 @@ fn check_elected(health: &mut Health, world: &World<Cluster>, events: &Events) -
             sentence!(world, "is in term {}", Reference::epoch(other))
         } else if report.get("leader").is_some() && report.leader() != Some(world.name(leader)) {
             "does not report it as its leader".into()
+        } else if !reached.contains(server) {
+            "has not received a single message".into()
         } else {
             return None;
         };

@@ -34,6 +34,15 @@ fn idle_or_failing_node_passes_no_workload() {
 }
 
 #[test]
+fn reporting_a_leader_is_not_enough() {
+    let code = "const report = (node) => ({ role: node.id === 's1' ? 'leader' : 'follower' });";
+    assert_eq!(
+        Case::new(Workload::Election).code(code).verdict(),
+        "Leader Elected: s1 leads, but after 2 s without faults s2 has not received a single message"
+    );
+}
+
+#[test]
 fn answering_only_reads_is_not_enough() {
     let body = "request.type === 'read' ? { value: 0 } : { type: 'error', code: 11 }";
     assert_eq!(
@@ -93,7 +102,7 @@ fn leader_without_majority() {
     assert_breaks(
         &case,
         ("count > node.all.length / 2", "count > 1"),
-        "Election Safety: s1 and s3 both won term 1, although s1 had only 2 of the 5 votes",
+        "Election Safety: s1 took 2 of 5 votes for a majority, so s1 and s3 both won term 1",
     );
 }
 
