@@ -8,15 +8,13 @@ use crate::intent::{Action, DeckIntent, Intent};
 
 type Route = fn(&mut App, Intent, &mut Effects);
 
+fn router() -> Option<Route> {
+    catalog::in_part!(tools, fn tool_intents() -> Route { App::route_tool })
+}
+
 impl App {
     pub(super) fn route_to_tools(&mut self, intent: Intent, fx: &mut Effects) {
-        let route = catalog::in_part!(
-            tools,
-            fn tool_intents() -> Route {
-                App::route_tool
-            }
-        );
-        route.expect("the tools have loaded")(self, intent, fx);
+        router().expect("the tools have loaded")(self, intent, fx);
     }
 
     #[expect(clippy::wildcard_enum_match_arm, reason = "`route_intent` handles all others")]
