@@ -50,6 +50,11 @@ class CodeEngine {
     this.allowed.add(JSON.stringify(files));
   }
 
+  /** @param {[name: string, text: string][]} files */
+  revoke(files) {
+    this.allowed.delete(JSON.stringify(files));
+  }
+
   /** The real time of all requests so far. */
   totalMs() {
     return this.#totalMs;

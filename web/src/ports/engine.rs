@@ -4,6 +4,7 @@
 //! however it is opened. Should anything call the engine regardless, `web/shell/engine.js` refuses.
 
 use std::cell::RefCell;
+use std::collections::VecDeque;
 
 use js_sys::Array;
 use run_format::{Program, SourceFile};
@@ -15,9 +16,11 @@ use crate::widgets::round_to_u64;
 pub(super) const PART: &str = "engine";
 /// Only unit tests are built natively. They have no shell, and no download to wait for.
 const HAS_SHELL: bool = cfg!(target_arch = "wasm32");
+/// Each edit allows another program. Beyond this much code, the oldest needs consent again.
+const ALLOWED_BYTES_MAX: usize = 32 * Program::BYTES_MAX;
 
 thread_local! {
-    static ALLOWED: RefCell<Vec<Vec<SourceFile>>> = const { RefCell::new(Vec::new()) };
+    static ALLOWED: RefCell<VecDeque<Program>> = const { RefCell::new(VecDeque::new()) };
 }
 
 #[wasm_bindgen(js_namespace = codeEngine)]
@@ -26,6 +29,8 @@ extern "C" {
     fn shell_execute(request: &str) -> String;
     #[wasm_bindgen(js_name = allow)]
     fn shell_allow(files: &Array);
+    #[wasm_bindgen(js_name = revoke)]
+    fn shell_revoke(files: &Array);
     #[wasm_bindgen(js_name = isReady)]
     fn shell_is_ready() -> bool;
     #[wasm_bindgen(js_name = totalMs)]
@@ -54,13 +59,24 @@ pub(crate) fn allow(program: &Program) {
     if is_allowed(program) {
         return;
     }
-    ALLOWED.with_borrow_mut(|allowed| allowed.push(program.files.clone()));
+    ALLOWED.with_borrow_mut(|allowed| {
+        while ALLOWED_BYTES_MAX < allowed.iter().map(Program::bytes).sum()
+            && let Some(oldest) = allowed.pop_front()
+        {
+            tell_shell(shell_revoke, &oldest);
+        }
+        allowed.push_back(program.clone());
+    });
+    tell_shell(shell_allow, program);
+}
+
+fn tell_shell(call: fn(&Array), program: &Program) {
     if HAS_SHELL {
         let pair = |file: &SourceFile| Array::of2(&(&file.name).into(), &(&file.text).into());
-        shell_allow(&program.files.iter().map(pair).collect());
+        call(&program.files.iter().map(pair).collect());
     }
 }
 
 fn is_allowed(program: &Program) -> bool {
-    ALLOWED.with_borrow(|allowed| allowed.contains(&program.files))
+    ALLOWED.with_borrow(|allowed| allowed.iter().any(|it| it.files == program.files))
 }
