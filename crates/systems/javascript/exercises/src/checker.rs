@@ -175,12 +175,17 @@ impl Checker {
             return;
         }
         let indices = report.passed..report.runs().min(report.passed.saturating_add(runs));
-        for Trial { steps, verdict } in map(indices, &|index| request.play(check, index)) {
+        for Trial { steps, verdict, is_broken } in map(indices, &|index| request.play(check, index))
+        {
             report.steps += steps;
+            // The hint is about the mistake that the check looks for, which such a run never met.
+            if is_broken || matches!(verdict, Verdict::Unfinished(_)) {
+                report.hint.clear();
+            }
             match verdict {
                 Verdict::Passed => report.passed += 1,
                 Verdict::Skipped(reason) => report.status = Status::Skipped(reason),
-                Verdict::Failed(found) => {
+                Verdict::Failed(found) | Verdict::Unfinished(found) => {
                     self.shrinker = Some(Shrinker::new(*found, request.options.shrink_steps));
                     return;
                 }

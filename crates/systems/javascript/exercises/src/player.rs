@@ -1,6 +1,6 @@
 //! Plays one run until it fails, and turns it into a [`Failure`] that replays.
 
-use javascript_model::ENTRY;
+use javascript_model::{ENTRY, NO_ERRORS};
 use protocol::{Micros, NodeId};
 use run_format::check::TEXT_MAX;
 use run_format::{Action, Intervention, SavedPosition, SavedRun, Trigger};
@@ -23,6 +23,8 @@ const ELECTION_TIMER: &str = "election";
 pub struct Trial {
     pub(crate) steps: u64,
     pub(crate) verdict: Verdict,
+    /// Whether the code threw an error or reached a limit, which says nothing about its protocol.
+    pub(crate) is_broken: bool,
 }
 
 #[derive(Clone, Debug)]
@@ -30,6 +32,8 @@ pub(crate) enum Verdict {
     Passed,
     /// The check does not apply, for the reason in this sentence.
     Skipped(String),
+    /// The code has left a schedule that it must follow, and so fails it.
+    Unfinished(Box<Counterexample>),
     Failed(Box<Counterexample>),
 }
 
@@ -169,8 +173,12 @@ impl Player {
         (0..self.run.interventions_done()).filter(is_applied)
     }
 
-    pub(crate) const fn trial(&self, verdict: Verdict) -> Trial {
-        Trial { steps: self.world().steps(), verdict }
+    pub(crate) fn trial(&self, verdict: Verdict) -> Trial {
+        let is_broken = match self.run.unexpected() {
+            Some(violation) => violation.invariant.name == NO_ERRORS,
+            None => self.exceeds_step_limit(),
+        };
+        Trial { steps: self.world().steps(), verdict, is_broken }
     }
 }
 
@@ -180,7 +188,7 @@ pub(crate) fn timeout_command(world: &World<Cluster>, server: NodeId) -> String 
 }
 
 /// Adds a full stop, unless the text ends as a sentence does.
-pub(crate) fn as_sentence(text: &str) -> String {
+fn as_sentence(text: &str) -> String {
     let stop = if text.ends_with(['.', '?', '!', '…']) { "" } else { "." };
     format!("{text}{stop}")
 }

@@ -21,7 +21,7 @@ pub struct Report {
 pub struct CheckReport {
     /// The title of the check.
     pub title: String,
-    /// What to show if it fails; may be empty.
+    /// What to show if it fails. Empty if there is none, or if it does not fit the failure.
     pub hint: String,
     /// The number of seeds; `None` for a schedule.
     pub seeds: Option<u32>,

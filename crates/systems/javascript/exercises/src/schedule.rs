@@ -6,7 +6,7 @@ use sim::World;
 use system_api::Cluster;
 use verify::{ActionState, Advance, Script, SystemUnderTest};
 
-use crate::player::{Counterexample, Player, Verdict, as_sentence};
+use crate::player::{Counterexample, Player, Verdict};
 use crate::{Failure, Trial};
 
 /// The time of an action whose predecessor has not happened yet.
@@ -18,6 +18,8 @@ pub struct Schedule {
     /// One for each action of the script.
     pub(crate) actions: Vec<ActionRule>,
     pub(crate) never: Vec<Forbidden>,
+    /// Whether correct code may avoid its situation. Otherwise code that leaves it fails.
+    pub(crate) is_optional: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -49,7 +51,7 @@ impl Schedule {
         }
         let mut player = Player::reopen(saved);
         let verdict = match self.first_failure(&mut player) {
-            Some(failure) => failed(failure),
+            Some(failure) => Verdict::Failed(replayable(failure)),
             None => self.verdict_at_end(&player),
         };
         player.trial(verdict)
@@ -111,36 +113,52 @@ impl Schedule {
         for (index, rule) in self.actions.iter().enumerate() {
             let Some(reason) = missed(player, index, rule) else { continue };
             if let Some(explanation) = &rule.otherwise {
-                return failed(player.captioned_failure(explanation));
+                return Verdict::Failed(replayable(player.captioned_failure(explanation)));
             }
             first_reason.get_or_insert(reason);
             if player.run.actions()[index].is_open() {
                 break;
             }
         }
-        first_reason.map_or(Verdict::Passed, |reason| {
-            Verdict::Skipped(as_sentence(&format!("This code leaves the schedule: {reason}")))
-        })
+        match first_reason {
+            None => Verdict::Passed,
+            Some((reason, _)) if self.is_optional => {
+                Verdict::Skipped(format!("This code avoids the situation: the check {reason}."))
+            }
+            Some((reason, advice)) => {
+                let explanation = format!("The check cannot finish: it {reason}. {advice}");
+                Verdict::Unfinished(replayable(player.captioned_failure(explanation.trim_end())))
+            }
+        }
     }
 }
 
-/// Why an action has not happened, unless it has.
-fn missed(player: &Player, index: usize, rule: &ActionRule) -> Option<String> {
+/// Why an action has not happened, unless it has: what the check does, and advice that may be empty.
+fn missed(player: &Player, index: usize, rule: &ActionRule) -> Option<(String, &'static str)> {
     let ActionRule { condition, command, .. } = rule;
-    match (&player.run.actions()[index], &player.saved.script[index].trigger) {
+    let action = &player.saved.script[index];
+    match (&player.run.actions()[index], &action.trigger) {
         (ActionState::Done(_), _) => {
             let is_ignored = player.run.ignored().iter().any(|it| it.action == Some(index));
-            is_ignored.then(|| format!("“{command}” has no effect"))
+            is_ignored.then(|| (format!("does “{command}”, which has no effect"), ""))
         }
         (ActionState::Waiting(reason) | ActionState::Refused(reason), _) => {
-            Some(format!("“{command}” is not possible ({})", as_clause(reason)))
+            let reason = as_clause(reason);
+            Some(if action.command().starts_with("timeout ") {
+                let advice = "Your code must set a timer of exactly that name with node.setTimer.";
+                (format!("forces a timer to expire (“{command}”), but cannot: {reason}"), advice)
+            } else {
+                (format!("has to do “{command}”, but cannot: {reason}"), "")
+            })
         }
-        (ActionState::Pending | ActionState::Suspended, Trigger::When(_)) => {
-            Some(format!("the condition “{condition}” never holds"))
-        }
-        (ActionState::Pending | ActionState::Suspended, Trigger::At(_)) => {
-            Some(format!("the run ends before action {}", index + 1))
-        }
+        (ActionState::Pending | ActionState::Suspended, Trigger::When(_)) => Some((
+            format!("waits for “{condition}”, which never happens"),
+            "Your code must get there, and report() must show its state.",
+        )),
+        (ActionState::Pending | ActionState::Suspended, Trigger::At(_)) => Some((
+            format!("runs out of time before its action {}", index + 1),
+            "Your code may take too long over the earlier ones.",
+        )),
     }
 }
 
@@ -151,7 +169,7 @@ fn as_clause(sentence: &str) -> String {
 }
 
 /// A schedule is not shrunk, because its captions explain it.
-fn failed(mut failure: Failure) -> Verdict {
+fn replayable(mut failure: Failure) -> Box<Counterexample> {
     // The replay cannot give these actions a time, so it ends with the first of them. The actions
     // that have a time stay, and so does the caption of the failure.
     let mut is_blocked = false;
@@ -159,5 +177,5 @@ fn failed(mut failure: Failure) -> Verdict {
         is_blocked |= action.trigger == UNSCHEDULED;
         !is_blocked || matches!(action.trigger, Trigger::At(_)) && action.trigger != UNSCHEDULED
     });
-    Verdict::Failed(Box::new(Counterexample { failure, faults: Vec::new(), timeouts: Vec::new() }))
+    Box::new(Counterexample { failure, faults: Vec::new(), timeouts: Vec::new() })
 }

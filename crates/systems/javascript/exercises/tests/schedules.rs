@@ -56,7 +56,7 @@ fn missed_goal_or_forbidden_state_fails() {
 }
 
 #[test]
-fn unfollowed_schedule_never_passes() {
+fn unfollowed_schedule_fails() {
     let report = report(&[
         (
             "Condition",
@@ -68,10 +68,49 @@ fn unfollowed_schedule_never_passes() {
         ("Late", "action = [{ after = '1s', do = 'crash s1' }]"),
     ]);
     expect![[r"
-        Condition: not applicable: This code leaves the schedule: the condition “s1 votedFor = s2” never holds.
-        Role: not applicable: This code leaves the schedule: “crash leader” is not possible (waits for a leader).
-        Refused: not applicable: This code leaves the schedule: “restart s1” is not possible (the node is already running).
-        Late: not applicable: This code leaves the schedule: the run ends before action 1.
+        Condition: fails at 500 ms: The check cannot finish: it waits for “s1 votedFor = s2”, which never happens. Your code must get there, and report() must show its state.
+        Role: fails at 500 ms: The check cannot finish: it has to do “crash leader”, but cannot: waits for a leader.
+        Refused: fails at 500 ms: The check cannot finish: it has to do “restart s1”, but cannot: the node is already running.
+        Late: fails at 500 ms: The check cannot finish: it runs out of time before its action 1. Your code may take too long over the earlier ones.
+    "]]
+    .assert_eq(&rows(&report));
+    assert!(report.checks.iter().all(|it| it.status.failure().is_some()));
+}
+
+#[test]
+fn only_an_optional_schedule_may_be_left() {
+    let left = "action = [{ when = 's1 leads', do = 'crash s1' }]";
+    assert!(!report(&[("Followed", ""), ("Left", left)]).has_passed());
+    let optional = format!("optional = true\n{left}");
+    assert!(!report(&[("Left", &optional)]).has_passed());
+    let report = report(&[("Followed", ""), ("Left", &optional)]);
+    assert!(report.has_passed());
+    expect![[r"
+        Followed: passed
+        Left: not applicable: This code avoids the situation: the check waits for “s1 leads”, which never happens.
     "]].assert_eq(&rows(&report));
-    assert!(report.is_finished() && !report.has_passed());
+}
+
+#[test]
+fn misnamed_timer_fails_with_advice() {
+    let mut step = election();
+    step.checks.truncate(1);
+    let code = "function onStart(node) { node.setTimer('timeout', 9000); }";
+    step.checks[0].run.until_us = 300_000;
+    expect![[r"
+        A voter restarts: fails at 250 ms: The check cannot finish: it forces a timer to expire (“timeout s1 election”), but cannot: s1 has not set the timer “election”. Your code must set a timer of exactly that name with node.setTimer.
+    "]]
+    .assert_eq(&rows(&report_of(&step, code, Options::default())));
+}
+
+#[test]
+fn hint_is_only_for_a_mistake_in_the_protocol() {
+    let mut step = election();
+    step.checks.truncate(1);
+    step.checks[0].hint = "Save the vote.".to_owned();
+    let hint = |code: &str| report_of(&step, code, Options::default()).checks.remove(0).hint;
+    assert_eq!(hint(&step.starter), "Save the vote.");
+    for code in ["function onStart( {", "function onStart() { oops(); }", "function onStart() {}"] {
+        assert_eq!(hint(code), "", "{code}");
+    }
 }

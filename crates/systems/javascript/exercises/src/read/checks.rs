@@ -53,6 +53,7 @@ pub(super) fn complete_delayed_actions(table: &mut DeTable<'_>) {
 fn read_schedule(table: &Fields<'_>, base: SavedRun) -> Result<Check, FileError> {
     table.deny_unknown(&[
         "title", "about", "hint", "seed", "until", "config", "network", "fsync", "action", "never",
+        "optional",
     ])?;
     let title = read_title(table, LABEL_MAX)?;
     let about = read_line(table, "about", TEXT_MAX)?;
@@ -62,6 +63,7 @@ fn read_schedule(table: &Fields<'_>, base: SavedRun) -> Result<Check, FileError>
     let actions = actions.iter().zip(&player.saved.script);
     let never = at_most(table, "never", NEVER_MAX)?;
     let schedule = Schedule {
+        is_optional: table.boolean("optional")?.unwrap_or(false),
         actions: actions.map(|(it, action)| read_rule(it, action)).collect::<Result<_, _>>()?,
         never: never.iter().map(|it| read_forbidden(it, &player)).collect::<Result<_, _>>()?,
     };
