@@ -12,6 +12,9 @@ use crate::names::kind_name;
 /// The fields by which a reply commonly says yes or no, in lower case and without underscores.
 const VERDICT_FIELDS: [&str; 5] = ["granted", "votegranted", "success", "ok", "accepted"];
 
+/// The types of a heartbeat, in the same form.
+const HEARTBEAT_TYPES: [&str; 3] = ["heartbeat", "appendentries", "ping"];
+
 /// A message between servers, or between a server and a client. Only its body is part of its value:
 /// the rest is for people.
 #[derive(Clone, Debug)]
@@ -65,7 +68,7 @@ impl Message {
         };
         let is_heartbeat = match field("entries") {
             Some(entries) => entries.as_str() == "[]",
-            None => matches!(&*folded(&name), "heartbeat" | "appendentries" | "ping"),
+            None => HEARTBEAT_TYPES.contains(&&*folded(&name)),
         };
         let mut type_digest = Digest::default();
         type_digest.text(&name);
@@ -91,6 +94,11 @@ impl Message {
         }
         let is_background = received.is_background && !self.is_negative();
         Self { is_reply: true, is_background, ..self.clone() }
+    }
+
+    /// This message as one that is drawn in full, even if it is a heartbeat.
+    pub(crate) fn in_foreground(&self) -> Self {
+        Self { is_background: false, ..self.clone() }
     }
 
     /// The body, as JSON text.
@@ -151,6 +159,12 @@ impl Message {
     pub const fn is_background(&self) -> bool {
         self.is_background
     }
+}
+
+/// Whether a type is that of a heartbeat, or of a reply to one: `AppendEntriesReply`.
+pub(crate) fn is_heartbeat_type(name: &str) -> bool {
+    let name = folded(name);
+    matches!(&*name, "pong" | "ack") || HEARTBEAT_TYPES.iter().any(|it| name.starts_with(it))
 }
 
 /// A name without its style: `vote_granted` and `voteGranted` are both `votegranted`.

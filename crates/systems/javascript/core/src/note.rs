@@ -104,6 +104,8 @@ pub struct RoleChange {
     pub votes: NodeSet,
     /// The server that it has voted for in the same step.
     pub voted_for: Option<String>,
+    /// Whether it has just restarted, and reports that it has voted for nobody.
+    pub is_restart_without_vote: bool,
 }
 
 impl RoleChange {
@@ -116,6 +118,7 @@ impl RoleChange {
             previous_role: before.role().cloned(),
             previous_term,
             votes,
+            is_restart_without_vote: false,
             voted_for: after
                 .voted_for()
                 .filter(|_| previous_term.is_some() && term != previous_term),

@@ -3,7 +3,7 @@
 //! It is a guess from single tokens, without a parser. Comments never affect it.
 
 use crate::limits;
-use crate::message::Message;
+use crate::message::{Message, is_heartbeat_type};
 use crate::names::{kind_list, kind_name};
 
 /// What a program appears to send and report.
@@ -15,6 +15,8 @@ pub struct Outline {
     pub reports_leader: bool,
     /// Whether it has a function `report`, and a variable or key `log`.
     pub reports_log: bool,
+    /// Whether it names a field such as `granted`, by which votes are recognised.
+    pub grants_votes: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -41,11 +43,18 @@ impl Outline {
         let is_leader =
             |token: &Token<'_>| matches!(token, Text(it) if it.eq_ignore_ascii_case("leader"));
         let is_log = |pair: &[Token<'_>]| pair[0] == Word("log") && pair[1] != Symbol('(');
+        let is_grant = |token: &Token<'_>| matches!(token, Word(it) | Text(it) if it.to_ascii_lowercase().ends_with("granted"));
         Self {
             kinds: if kinds.is_empty() { &[Message::OTHER] } else { kinds },
             reports_leader: reports && tokens.iter().any(is_leader),
             reports_log: reports && tokens.windows(2).any(is_log),
+            grants_votes: tokens.iter().any(is_grant),
         }
+    }
+
+    /// Whether it appears to send nothing but heartbeats and their replies.
+    pub(crate) fn sends_only_heartbeats(&self) -> bool {
+        self.kinds.iter().all(|kind| is_heartbeat_type(kind))
     }
 }
 

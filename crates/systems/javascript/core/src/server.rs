@@ -16,7 +16,7 @@ use crate::node::Node;
 use crate::note::{Note, RoleChange, ServerNote};
 use crate::report::Report;
 use crate::timers::{Pending, Timer, Timers};
-use crate::values::{Record, Values};
+use crate::values::{Record, Value, Values};
 use crate::{Edit, engine};
 
 const TICK: Span = Span::exactly(Micros::from_millis(250));
@@ -178,7 +178,11 @@ impl Server {
             Action::Send(to, message) => {
                 self.allowance.spend(message)?;
                 if to.0 < self.config.nodes() {
-                    out.send_after(self.last_sync, *to, turn.record_send(*to, message));
+                    out.send_after(
+                        self.last_sync,
+                        *to,
+                        turn.record_send(*to, &self.as_drawn(message)),
+                    );
                 }
             }
             Action::SetTimer(name, span) => {
@@ -206,6 +210,16 @@ impl Server {
         Ok(())
     }
 
+    /// Heartbeats recede so that other messages stand out, unless the run has no others.
+    fn as_drawn(&self, message: &Message) -> Message {
+        let Config { clients, outline, .. } = &self.config;
+        if message.is_background() && clients.clients == 0 && outline.sends_only_heartbeats() {
+            message.in_foreground()
+        } else {
+            message.clone()
+        }
+    }
+
     fn count_votes(&mut self, before: &Report, turn: &Turn) {
         let term = self.report.term();
         if term != before.term() || self.report.is_candidate() && !before.is_candidate() {
@@ -225,7 +239,11 @@ impl Server {
     /// Emits the notes of a step.
     fn tell(&mut self, before: &Report, turn: Turn, out: &mut impl Effects<Node>) {
         self.discarded = None;
-        let role = RoleChange::between(before, &self.report, self.votes).map(ServerNote::Role);
+        let is_restart = self.history.is_none() && 0 < self.incarnation;
+        let is_restart_without_vote =
+            is_restart && self.report.get("votedFor").is_some_and(Value::is_null);
+        let role = RoleChange::between(before, &self.report, self.votes)
+            .map(|change| ServerNote::Role(RoleChange { is_restart_without_vote, ..change }));
         let reports = (before, &self.report);
         let edits = turn.edits.iter().filter_map(|(key, it)| ServerNote::of_edit(reports, key, it));
         // At a start every value is new.

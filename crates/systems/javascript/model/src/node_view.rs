@@ -7,7 +7,7 @@ use sim::World;
 use system_api::{Cluster, Observed};
 use view_model::NodeView;
 
-use crate::nodes::{disk, reports, server, term};
+use crate::nodes::{core_config, disk, reports, server, term};
 use crate::observations::Observations;
 
 /// The most characters in a line beside a node.
@@ -48,7 +48,7 @@ fn running(world: &World<Cluster>, server: &Server) -> NodeView {
     if server.report().is_leader() && 1 < reports(world).filter(is_rival).count() {
         return NodeView { tone: Some(Tone::Bad), ..view };
     }
-    if !server.report().is_candidate() {
+    if !server.report().is_candidate() || !core_config(world.config()).outline.grants_votes {
         return view;
     }
     let (roster, votes) = (&world.config().roster, server.votes());

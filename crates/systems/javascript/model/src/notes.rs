@@ -71,7 +71,7 @@ pub(crate) fn entry(entry: &Json) -> String {
 }
 
 fn role(config: &Config, change: &RoleChange) -> NoteData {
-    let RoleChange { role, term, previous_role, previous_term, votes, voted_for } = change;
+    let RoleChange { role, term, previous_role, previous_term, votes, voted_for, .. } = change;
     let code = if elects(change) {
         "became_leader"
     } else if role.as_deref() == Some("candidate") {
@@ -93,6 +93,7 @@ fn role(config: &Config, change: &RoleChange) -> NoteData {
             previous_role: previous_role.as_deref(),
             previous_term: *previous_term,
             voters: voters,
+            without_vote: change.is_restart_without_vote,
             voted_for: voted_for.as_deref().map(|name| node_or_text(config, name)),
             count: votes.count(),
             servers: servers,

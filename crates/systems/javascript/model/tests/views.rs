@@ -69,6 +69,42 @@ fn double_vote_shows_its_voter_and_line() {
 }
 
 #[test]
+fn forgotten_vote_is_explained() {
+    let code = RAFT.replace(r#"node.disk.write("votedFor", votedFor);"#, "");
+    // With a no-op entry in its log, s2 could have another reason to refuse s3.
+    let code = code.replace("append(node);", "");
+    let scripted = run(&code, Workload::Election, &[("election-timer", "scripted")]);
+    let script = [
+        (1, "cut s1 s3"),
+        (2, "timeout s1"),
+        (40, "power off s2"),
+        (40, "isolate s1"),
+        (70, "restart s2"),
+        (80, "timeout s3"),
+    ];
+    let mut sim = played(&with_commands(scripted, &script), 200);
+    let shown = frame(&mut sim);
+    let diagram = Diagram::of_last_steps(&mut sim, &shown.scene, 200);
+    let reasons = sequence_diagram::why(&diagram, shown.position.step, None).reasons;
+    let expected = "s2 restarts in term 1, and remembers no vote.";
+    assert!(reasons.iter().any(|it| it.text.as_str() == expected), "{reasons:#?}");
+}
+
+#[test]
+fn heartbeats_alone_are_drawn_and_elect_nobody() {
+    let code = include_str!("../../exercises/content/raft-heartbeats.js");
+    let has_tags = |code: &str| {
+        let packets = frame(&mut played(&bare(code, &[]), 1)).scene.packets;
+        packets.iter().map(|it| !it.tag.is_empty()).collect::<Vec<_>>()
+    };
+    assert_eq!(has_tags(code), [true; 2]);
+    assert_eq!(has_tags(&format!("{code}const vote = {{ type: 'Vote' }};")), [false; 2]);
+    let follower = frame(&mut played(&bare(code, &[(5, "crash s1")]), 400)).scene.actors.remove(1);
+    assert_eq!(follower.role, "Candidate");
+    assert!(follower.tally.is_none());
+}
+
+#[test]
 fn wrong_reply_shows_its_line() {
     let code = "function onRequest(node, request) {\n  node.reply(request, { echo: 0 });\n}";
     let shown = frame(&mut played(&run(code, Workload::Echo, &[]), 500));
