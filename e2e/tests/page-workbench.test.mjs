@@ -113,7 +113,7 @@ test("an edit keeps the faults and the playhead, and an error keeps the picture 
   await page.focus(EDITOR);
   await page.keyboard.press("Control+Home");
   await page.keyboard.type("x g)");
-  await eventually.match(text(page, ".code-marker"), /Line 1 SyntaxError/);
+  await eventually.match(text(page, ".code-marker"), /Line 1 stops s1: SyntaxError/);
   assert.equal(await digest(), good, "X and G are no shortcuts in the editor");
   assert.equal(await page.evaluate(() => history.length), entries);
 

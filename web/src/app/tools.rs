@@ -9,7 +9,12 @@ use crate::intent::{Action, DeckIntent, Intent};
 type Route = fn(&mut App, Intent, &mut Effects);
 
 fn router() -> Option<Route> {
-    catalog::in_part!(tools, fn tool_intents() -> Route { App::route_tool })
+    catalog::in_part!(
+        tools,
+        fn tool_intents() -> Route {
+            App::route_tool
+        }
+    )
 }
 
 impl App {

@@ -255,7 +255,7 @@ fn error<S: Store>(state: &State<S>, intent: &Callback<Intent>) -> Html {
         Some(CodeError::At(line)) if state.index_of(&line.file) == Some(state.file) => {
             String::new()
         }
-        Some(CodeError::At(it)) => format!("{}, line {}: {}. ", it.file, it.line, it.label),
+        Some(CodeError::At(it)) => format!("Line {} of {} {}. ", it.line, it.file, it.label),
         Some(CodeError::Elsewhere(reason)) => format!("{}. ", reason.trim_end_matches('.')),
     };
     let show = button("show-error", "Show the failure", WorkbenchIntent::ShowError, intent);

@@ -102,10 +102,15 @@ impl fmt::Display for NoEngine {
 
 impl std::error::Error for NoEngine {}
 
+/// The name of a server: `s1`.
+pub fn server_name(server: NodeId) -> String {
+    format!("s{}", server.0 + 1)
+}
+
 /// The name by which the code knows a node: `s1`, `c1`.
 pub(crate) fn node_name(node: NodeId, servers: u8) -> String {
     match node.0.checked_sub(servers) {
-        None => format!("s{}", node.0 + 1),
+        None => server_name(node),
         Some(client) => format!("c{}", client + 1),
     }
 }

@@ -32,7 +32,7 @@ pub use client::{
     Call, Client, ClientConfig, ClientNote, ClientOutput, ClientTimer, Completion, ErrorCode,
     FieldType, InvalidReply, Operation, Outcome, Request,
 };
-pub use config::{Config, ElectionTimer, NoEngine, Source};
+pub use config::{Config, ElectionTimer, NoEngine, Source, server_name};
 pub use engine::install_engine;
 pub use javascript_wire::{Failure, FailureKind, Location};
 pub use json::{Json, printable};

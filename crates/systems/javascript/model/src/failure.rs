@@ -1,6 +1,7 @@
 //! Failures of the user's code: their invariant, and their place in the source.
 
-use javascript::{Failure, Location, ServerNote, printable};
+use javascript::{Failure, Location, ServerNote, printable, server_name};
+use protocol::NodeId;
 use sim::sentence;
 use system_api::Invariant;
 use view_model::{SourceKind, SourceLine};
@@ -38,7 +39,8 @@ pub(crate) fn place(location: &Location) -> String {
     format!("{}:{}", printable(&location.file, 80), location.line)
 }
 
-pub(crate) fn source(failure: &Failure) -> Option<SourceLine> {
+pub(crate) fn source(node: NodeId, failure: &Failure) -> Option<SourceLine> {
     let Location { file, line } = failure.location.clone()?;
-    Some(SourceLine { file, line, kind: SourceKind::Failed, label: cause(failure) })
+    let label = format!("stops {}: {}", server_name(node), cause(failure));
+    Some(SourceLine { file, line, kind: SourceKind::Failed, label })
 }

@@ -40,7 +40,7 @@ pub(crate) type Console = VecDeque<(Micros, Rc<str>)>;
 /// What in the code a step is about.
 #[derive(Clone)]
 pub(crate) enum Subject {
-    Failure(Rc<Failure>),
+    Failure(NodeId, Rc<Failure>),
     Message(Message),
 }
 
@@ -94,8 +94,10 @@ impl Observations {
     /// The line of a failure if there is one, and otherwise that of the latest step.
     pub(crate) fn source(&self) -> Option<SourceLine> {
         match &self.latest {
-            Some(latest @ Subject::Failure(_)) => latest.source(),
-            _ if let Some(failure) = self.failures.values().next() => failure::source(failure),
+            Some(latest @ Subject::Failure(..)) => latest.source(),
+            _ if let Some((node, failure)) = self.failures.first_key_value() => {
+                failure::source(*node, failure)
+            }
             latest => latest.as_ref()?.source(),
         }
     }
@@ -106,9 +108,11 @@ impl Subject {
     /// received. A step that wins an election is about the vote. Heartbeats do not count.
     pub(crate) fn of_step(events: &Events) -> Option<Self> {
         let (mut received, mut sent, mut is_election) = (None, None, false);
-        for (_, note) in system_api::notes::<Note>(events) {
+        for (node, note) in system_api::notes::<Note>(events) {
             match note {
-                Note::Server(ServerNote::Failed(it)) => return Some(Self::Failure(Rc::clone(it))),
+                Note::Server(ServerNote::Failed(it)) => {
+                    return Some(Self::Failure(node, Rc::clone(it)));
+                }
                 Note::Server(ServerNote::Role(change)) => is_election = notes::elects(change),
                 Note::Server(ServerNote::Sent { message, .. }) if !message.is_background() => {
                     sent = sent.or(Some(message));
@@ -125,7 +129,7 @@ impl Subject {
 
     pub(crate) fn source(&self) -> Option<SourceLine> {
         match self {
-            Self::Failure(failure) => failure::source(failure),
+            Self::Failure(node, failure) => failure::source(*node, failure),
             Self::Message(message) => messages::source(message),
         }
     }

@@ -113,7 +113,9 @@ fn exception_stops_its_node_until_a_restart() {
     let mut sim = played(&bare(code, &[]), 10);
     let shown = frame(&mut sim);
     assert!(shown.violation.unwrap().evidence.starts_with("s2 stopped at node.js:3: TypeError"));
-    assert_eq!(shown.source.map(|it| (it.line, it.kind)), Some((3, SourceKind::Failed)));
+    let source = shown.source.unwrap();
+    assert_eq!((source.line, source.kind), (3, SourceKind::Failed));
+    assert!(source.label.starts_with("stops s2: TypeError"), "{}", source.label);
     assert_eq!(shown.scene.actors[1].state[0].text, "error in line 3");
     sim.intervene("restart s2").unwrap();
     assert_eq!(frame(&mut sim).source, None);
