@@ -41,9 +41,15 @@ fn deck_needs_systems_of_all_slides() {
 
 #[test]
 fn broken_link_needs_nothing() {
-    for text in ["", "#s=1.broken", "#scenario=unknown", "#deck=unknown"] {
+    for text in ["", "#s=1.broken", "#deck=unknown"] {
         assert_eq!(names(text), [""; 0], "{text}");
     }
+}
+
+/// The titles are in the scenarios' files, which come with their systems.
+#[test]
+fn scenario_title_needs_every_system() {
+    assert_eq!(names("#scenario=some-title").len(), LISTINGS.len());
 }
 
 #[test]
