@@ -57,7 +57,7 @@ async function solveAndShare(t, url) {
   await page.click("#exercise-raft");
   await started(page);
   const starter = await code(page);
-  assert.match(starter, /TODO/);
+  assert.ok(starter.includes("// TODO"));
 
   assert.match(await runChecks(page), /checks failed/);
   await page.waitForSelector(".check-detail");

@@ -245,7 +245,11 @@ fn no_banned_words() {
             for (word, reason) in BANNED.iter().filter(|(word, _)| line.contains(word)) {
                 errors.push(format!("{location}: `{word}`: {reason}"));
             }
-            if has_word(line, "TODO") && !line.contains("issue ") {
+            // Starter code marks what it leaves to the student, and the workbench looks for that mark.
+            let is_for_students =
+                file.path.starts_with("crates/systems/javascript/exercises/content/")
+                    || line.contains(r#""// TODO""#);
+            if has_word(line, "TODO") && !line.contains("issue ") && !is_for_students {
                 errors.push(format!("{location}: a TODO without its issue"));
             }
             if let Some(emoji) = prose(file, line).chars().find(|ch| is_emoji(*ch)) {

@@ -23,7 +23,7 @@ fn election_is_told_and_explained() {
     let mut sim = played(&with_commands(scripted, &[(5, "crash s3"), (10, "timeout s1")]), 11);
     assert_eq!(frame(&mut sim).scene.actors[0].tally.unwrap().describe(), "votes: 1 of 3, needs 2");
     sim.seek(Seek::Until(TargetEvent::Leader, 1_000_000), u32::MAX);
-    let told = sentences(&mut sim);
+    let narration = sentences(&mut sim);
     for expected in [
         "s1 becomes a candidate in term 1.",
         "s1 sends RequestVote t1 to s2 and s3.",
@@ -32,7 +32,7 @@ fn election_is_told_and_explained() {
         "s1 becomes leader of term 1 with the votes of s1 and s2.",
         "s1 appends entry 1 (no-op, term 1).",
     ] {
-        assert!(told.iter().any(|it| it == expected), "{expected} is not in {told:#?}");
+        assert!(narration.iter().any(|it| it == expected), "{expected} is not in {narration:#?}");
     }
     let shown = frame(&mut sim);
     assert!(shown.scene.actors[0].is_leader);
@@ -174,12 +174,12 @@ fn what_if_narrates_the_next_election() {
     let mut sim = played(&lesson, 500);
     sim.what_if("crash leader").unwrap();
     sim.plan_consequences();
-    let mut told = Vec::new();
+    let mut narration = Vec::new();
     for _ in 0..frame(&mut sim).what_if.unwrap().count {
         sim.seek(Seek::NextPausePoint, u32::MAX);
-        told.push(sim.narration().headline.to_string());
+        narration.push(sim.narration().headline.to_string());
     }
-    assert!(told.iter().any(|it| it.contains("becomes leader of term")), "{told:#?}");
+    assert!(narration.iter().any(|it| it.contains("becomes leader of term")), "{narration:#?}");
 }
 
 #[test]
