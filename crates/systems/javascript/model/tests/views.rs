@@ -18,7 +18,7 @@ fn sentences_are_well_formed() {
 }
 
 #[test]
-fn election_is_told_and_explained() {
+fn election_is_narrated_and_explained() {
     let scripted = run(RAFT, Workload::Election, &[("election-timer", "scripted")]);
     let mut sim = played(&with_commands(scripted, &[(5, "crash s3"), (10, "timeout s1")]), 11);
     assert_eq!(frame(&mut sim).scene.actors[0].tally.unwrap().describe(), "votes: 1 of 3, needs 2");
