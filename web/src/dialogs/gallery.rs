@@ -116,9 +116,9 @@ impl GalleryProps {
             <>
                 <h3 class="gallery-heading">{ "Lessons" }</h3>
                 <Lessons intent={self.intent.clone()} />
-                { self.exercises() }
                 <h3 class="gallery-heading">{ current.first().heading() }</h3>
                 { self.grid(current.indices(), Overline::Step) }
+                { self.exercises() }
                 <h3 class="gallery-heading">{ "More scenarios" }</h3>
                 <div>{ for others.iter().map(|section| self.collapsed(section)) }</div>
                 <h3 class="gallery-heading">{ "Your own scenarios and decks" }</h3>
