@@ -7,6 +7,8 @@ const own = document.querySelector("script[data-wasm]").dataset;
 const progress = document.getElementById("shell-progress");
 const bar = document.getElementById("shell-bar");
 const SLOW_AFTER_MS = 8000;
+/** The frames that lay out the page and start its movement, and how long a hidden tab, which has none, waits for them. */
+const [FIRST_FRAMES, FIRST_FRAMES_MS_MAX] = [3, 1000];
 const REOPEN_AT = "synod.reopen_at_us";
 const CURRENT_ENTRY = "synod.entry";
 
@@ -42,9 +44,10 @@ window.synodShell = {
   /** The page has all that it needs for its first run. */
   started() {
     document.documentElement.dataset.synod = "running";
-    workerScript = Promise.all([own.glue, own.search].map(text));
+    const isMoving = afterFirstFrames();
+    workerScript = isMoving.then(() => Promise.all([own.glue, own.search].map(text)));
     workerScript.catch(() => {});
-    downloads.prefetch();
+    isMoving.then(() => downloads.prefetch());
   },
   /** Runs a model check or an experiment in a worker, and reports to `onProgress`. Returns a function that stops it. */
   startJob,
@@ -115,6 +118,18 @@ async function start() {
   } finally {
     clearTimeout(slow);
   }
+}
+
+/**
+ * Resolves when work in the background no longer delays the first movement.
+ * @returns {Promise<void>}
+ */
+function afterFirstFrames() {
+  return new Promise((resolve) => {
+    const wait = (frames) => (frames === 0 ? resolve() : requestAnimationFrame(() => wait(frames - 1)));
+    wait(FIRST_FRAMES);
+    setTimeout(resolve, FIRST_FRAMES_MS_MAX);
+  });
 }
 
 /**
