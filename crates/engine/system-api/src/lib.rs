@@ -9,7 +9,7 @@
 //!
 //! [`LeaderElection`], [`ReplicatedLog`], [`CommandLine`], [`Fuzzing`], [`ModelChecking`] and
 //! [`Tracer`] are optional. A [`SystemEntry`] lists the system in the catalog. Playback calls these
-//! traits directly, so a new hook takes two edits: declare it here, and call it there.
+//! traits directly. What the page shows of a new hook also needs a field in the view model.
 //!
 //! The simulator and the checkers run every system as one type, [`Cluster`], so they are compiled
 //! once. Its nodes, messages and notes are type-erased [`Value`]s, which a hook downcasts with
