@@ -3,7 +3,8 @@
 //! `--quick` takes under a minute once built; without it there are more rounds and longer runs.
 //! `--rows` omits the table header, for `cargo xtask bench`. Compared implementations are measured
 //! alternately, and their medians and the worst round are printed. The command fails if a budget is
-//! missed, and names the rows.
+//! missed, and names the rows. `cargo xtask bench` sets `SYNOD_BASELINE` to the bindings of an
+//! earlier release's Wasm module, with which job A is then compared.
 //!
 //! `--digests` measures nothing: it builds the Wasm module and writes the digests of all runs
 //! beside it, for `e2e/tests/hosts.test.mjs`. `--memory-of-synod` and `--memory-of-stateright`

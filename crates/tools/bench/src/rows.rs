@@ -28,6 +28,7 @@ pub(crate) fn print_all(scale: Scale) -> Result<Vec<String>, String> {
     let mut wasm = WasmHost::start()?;
     same_work(&mut table);
     throughput(scale, &mut wasm, &mut table)?;
+    throughput_beside_baseline(scale, &mut wasm, &mut table)?;
     seek_latency(scale, &mut long_run, &mut wasm, &mut table)?;
     memory(&long_run, &mut table);
     why_latency(&mut wasm, &mut table)?;
@@ -124,7 +125,7 @@ fn throughput(scale: Scale, wasm: &mut WasmHost, table: &mut Table) -> Outcome {
     let unit = "simulated s per CPU second";
     table.compare(name, "1x, aim 2.5x", 1.0, unit, [&simulator, &raft_rs]);
     let name = "job A, full stack, Wasm, against the native `raft` crate";
-    table.compare(name, "0.35x, aim 1x", 0.35, unit, [&full_wasm, &raft_rs]);
+    table.row(name, "aim 1x", &format!("{:.2}x", median(&full_wasm) / median(&raft_rs)), None);
     table.row(
         "job A, simulated s per CPU second: simulator alone and full stack, native; the same in Wasm",
         "aims 42,000; 17,600 (60x and 25x `RaftScope`, whose engine does 703 without history)",
@@ -142,6 +143,31 @@ fn throughput(scale: Scale, wasm: &mut WasmHost, table: &mut Table) -> Outcome {
     Ok(())
 }
 
+fn throughput_beside_baseline(scale: Scale, wasm: &mut WasmHost, table: &mut Table) -> Outcome {
+    let name = "job A, full stack, Wasm, beside the baseline";
+    let Some(bindings) = std::env::var_os("SYNOD_BASELINE") else {
+        table.row(name, "1x", "not measured: run `cargo xtask bench`", None);
+        return Ok(());
+    };
+    let mut baseline = WasmHost::with_bindings(bindings.as_ref())?;
+    // A warm-up, which the other module has already had.
+    full_stack_seconds(scale, &mut baseline)?;
+    let mut rates = [Vec::new(), Vec::new()];
+    for _ in 0..scale.rounds {
+        for (rates, host) in rates.iter_mut().zip([&mut *wasm, &mut baseline]) {
+            rates.push(float(scale.seconds) / full_stack_seconds(scale, host)?);
+        }
+    }
+    table.compare(name, "1x", 1.0, "simulated s per CPU second", [&rates[0], &rates[1]]);
+    Ok(())
+}
+
+/// The CPU time of one round of job A with history and invariants.
+fn full_stack_seconds(scale: Scale, wasm: &mut WasmHost) -> Result<f64, String> {
+    let run_seconds = FullStack::SECONDS_MAX;
+    wasm.seconds(&format!("job_a {SEED} {run_seconds} {}", scale.seconds / run_seconds))
+}
+
 /// The simulated seconds per CPU second of each implementation. They take turns, so that a
 /// temporary slowdown of the machine affects all.
 fn measure_round(scale: Scale, wasm: &mut WasmHost) -> Result<[f64; 5], String> {
@@ -156,8 +182,7 @@ fn measure_round(scale: Scale, wasm: &mut WasmHost) -> Result<[f64; 5], String> 
         }
     });
     let bare_wasm = wasm.seconds(&format!("bare {SEED} {seconds}"))?;
-    let run_seconds = FullStack::SECONDS_MAX;
-    let full_wasm = wasm.seconds(&format!("job_a {SEED} {run_seconds} {times}"))?;
+    let full_wasm = full_stack_seconds(scale, wasm)?;
     Ok([raft_rs, simulator, full, bare_wasm, full_wasm].map(|elapsed| float(seconds) / elapsed))
 }
 

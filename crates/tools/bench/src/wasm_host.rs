@@ -20,10 +20,14 @@ pub(crate) type Fields = Vec<String>;
 impl WasmHost {
     /// Builds the module and starts Node with it.
     pub(crate) fn start() -> Result<Self, String> {
-        let built = build()?.join("synod_bench.js");
+        Self::with_bindings(&build()?.join("synod_bench.js"))
+    }
+
+    /// Starts Node with a module that is already built.
+    pub(crate) fn with_bindings(bindings: &Path) -> Result<Self, String> {
         let script = crate_folder().join("node/rows.mjs");
         let mut node = Command::new("node");
-        node.arg(script).arg(built).stdin(Stdio::piped()).stdout(Stdio::piped());
+        node.arg(script).arg(bindings).stdin(Stdio::piped()).stdout(Stdio::piped());
         let mut node = node.spawn().map_err(|error| format!("Cannot start Node: {error}"))?;
         let stdin = node.stdin.take().expect("stdin is piped");
         let stdout = BufReader::new(node.stdout.take().expect("stdout is piped"));

@@ -103,9 +103,10 @@ fn print((name, budget, measure): &Row) -> TaskResult<Option<String>> {
 /// Builds and runs `synod-bench`, which prints the engine's rows. Returns the missed ones.
 fn engine_rows() -> TaskResult<Vec<String>> {
     const MISSED: &str = "Missed: ";
-    let bench = ["run", "--quiet", "--release", "--package", "synod-bench", "--"];
+    let mut bench = command("cargo", &["run", "--quiet", "--release", "--package", "synod-bench"]);
+    bench.args(["--", "--quick", "--rows"]).env("SYNOD_BASELINE", baseline::bench_module()?);
     let mut missed = Vec::new();
-    let result = run_with_lines(command("cargo", &bench).args(["--quick", "--rows"]), |line| {
+    let result = run_with_lines(&mut bench, |line| {
         missed.extend(line.strip_prefix(MISSED).map(str::to_owned));
     });
     match result {
