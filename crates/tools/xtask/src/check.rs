@@ -58,7 +58,8 @@ const STEPS: &[Step] = &[
     Step { name: "page build", tier: Tier::Default, run: page },
     Step { name: "size budget", tier: Tier::Default, run: |_| size::check(&root().join("dist")) },
     Step { name: "reference digests", tier: Tier::Long, run: reference_digests },
-    Step { name: "end-to-end tests", tier: Tier::Default, run: end_to_end },
+    Step { name: "end-to-end tests", tier: Tier::Default, run: |it| end_to_end(it, &[]) },
+    Step { name: "build with Trunk", tier: Tier::Long, run: trunk_build },
 ];
 
 /// Runs the steps in order and stops at the first that fails.
@@ -162,10 +163,18 @@ fn reference_digests(_: &mut Context) -> TaskResult {
     run(command("cargo", &bench).arg("--digests"))
 }
 
-fn end_to_end(context: &mut Context) -> TaskResult {
+/// Runs the browser tests in the files with these names, or all of them.
+fn end_to_end(context: &mut Context, files: &[&str]) -> TaskResult {
     let mut node = tools::node_with_browsers("e2e/run.mjs")?;
-    node.env("SYNOD_TIER", context.test_tier());
+    node.args(files).env("SYNOD_TIER", context.test_tier());
     run_with_lines(&mut node, |line| context.counts.read_node(line))
+}
+
+/// Replaces `dist/`, so it comes last. The tests load the page, its worker and the engine.
+fn trunk_build(context: &mut Context) -> TaskResult {
+    tools::trunk()?;
+    run(&mut command("trunk", &["build", "--release"]))?;
+    end_to_end(context, &["shell.test", "page-workbench.test"])
 }
 
 impl TestCounts {

@@ -10,7 +10,7 @@ use std::path::Path;
 pub(crate) use browser::{browser, firefox, other_browsers};
 pub(crate) use node::{node_arch, node_with_browsers, npm_tools};
 
-use crate::shell::{Failure, TaskResult, capture, command, failure, run};
+use crate::shell::{Failure, TaskResult, capture, command, failure, run, tools_folder};
 
 /// Installs Rust's WebAssembly target if it is missing.
 pub(crate) fn wasm_target() -> TaskResult {
@@ -36,6 +36,15 @@ pub(crate) fn rust_components() -> TaskResult {
         }
     }
     Ok(())
+}
+
+/// Installs Trunk into the project's own tools if it is missing. Trunk fetches `wasm-bindgen`.
+pub(crate) fn trunk() -> TaskResult {
+    if capture(&mut command("trunk", &["--version"])).is_some() {
+        return Ok(());
+    }
+    println!("Building Trunk (several minutes, once).");
+    run(command("cargo", &["install", "--locked", "trunk@0.21.14", "--root"]).arg(tools_folder()))
 }
 
 /// The clippy flags that deny warnings, but only on the pinned Rust: newer versions add lints.
