@@ -106,7 +106,7 @@ pub fn condition(text: &str) -> String {
 }
 
 /// Whether this names a client or a service instance: `c1`, `i1`.
-fn is_client_name(name: &str) -> bool {
+pub fn is_client_name(name: &str) -> bool {
     let number = name.strip_prefix(['c', 'C', 'i', 'I']);
     number.is_some_and(|it| !it.is_empty() && it.bytes().all(|digit| digit.is_ascii_digit()))
 }

@@ -44,6 +44,27 @@ pub(super) fn choice(world: &World<Cluster>, text: &str) -> Result<Choice<Node>,
 
 /// The commands in typed or pasted text, in order. There is at least one.
 pub fn read_commands(world: &World<Cluster>, text: &str) -> Result<Vec<String>, ActionError> {
+    if is_plain_request(world.config(), text) {
+        debug_assert_eq!(read_pasted(world, text).ok(), Some(vec![text.to_owned()]));
+        return Ok(vec![text.to_owned()]);
+    }
+    read_pasted(world, text)
+}
+
+/// Whether this is a request such as `c1 put x 7`, which needs no repair. A run may hold a thousand
+/// of them, and the reader takes longer than the steps that they cause.
+fn is_plain_request(config: &Config, text: &str) -> bool {
+    let is_word = |word: &str| {
+        !word.is_empty() && word.bytes().all(|it| it.is_ascii_lowercase() || it.is_ascii_digit())
+    };
+    let Some((name, request)) = text.split_once(' ') else { return false };
+    normalize::is_client_name(name)
+        && config.roster.node(name).is_some_and(|node| config.roster.is_client(node))
+        && !has_console(config)
+        && request.split(' ').all(is_word)
+}
+
+fn read_pasted(world: &World<Cluster>, text: &str) -> Result<Vec<String>, ActionError> {
     let text = lines::join_continued(&normalize::one_line(text).replace(LINE_BREAK, "\n"));
     let mut reader = Reader::new(world);
     reader.read(&text).map_err(ActionError::Invalid)?;
@@ -78,6 +99,11 @@ fn parse_error(world: &World<Cluster>, text: &str) -> Option<String> {
 
 fn syntax(config: &Config) -> &'static Syntax {
     config.system.command_line().map_or(&Syntax::PLAIN, CommandLine::syntax)
+}
+
+/// Whether commands are free text, in which quotes matter.
+fn has_console(config: &Config) -> bool {
+    config.system.command_line().is_some_and(CommandLine::is_verbatim)
 }
 
 /// One command, as it was pasted.
@@ -135,9 +161,8 @@ impl<'a> Reader<'a> {
         Ok(())
     }
 
-    /// Whether commands are free text, in which quotes matter.
     fn has_console(&self) -> bool {
-        self.world.config().system.command_line().is_some_and(CommandLine::is_verbatim)
+        has_console(self.world.config())
     }
 
     /// Reads the target and the prompts at the start of a line, and returns the text after them.

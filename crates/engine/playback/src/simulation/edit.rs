@@ -56,10 +56,10 @@ impl Simulation {
             self.dry_run(&commands)?;
         }
         for command in &commands {
-            let choice = self.checked_choice(self.world(), command).map_err(Refused)?;
+            let (choice, stored) = self.checked_choice(self.world(), command).map_err(Refused)?;
             let suspension =
                 self.suspension_by(&choice).filter(|_| effect == ScriptEffect::Suspend);
-            self.add_intervention(command_text(self.config(), &choice), suspension);
+            self.add_intervention(stored, suspension);
         }
         Ok(())
     }
@@ -68,7 +68,7 @@ impl Simulation {
     fn dry_run(&self, commands: &[String]) -> Result<(), Refused> {
         let mut world = self.world().clone();
         commands.iter().try_for_each(|command| {
-            let applied = self.checked_choice(&world, command).and_then(|choice| {
+            let applied = self.checked_choice(&world, command).and_then(|(choice, _)| {
                 let step = Step { at: self.at, choice };
                 world.apply(&step, &mut Vec::new()).map_err(|refused| refused.to_string())
             });
@@ -76,12 +76,13 @@ impl Simulation {
         })
     }
 
-    /// The choice for a command, if it is possible at the playhead and a link can hold it.
+    /// The choice for a command and the text to store for it, if it is possible at the playhead and
+    /// a link can hold it.
     fn checked_choice(
         &self,
         world: &World<Cluster>,
         command: &str,
-    ) -> Result<Choice<Node>, String> {
+    ) -> Result<(Choice<Node>, String), String> {
         let choice = Cluster::choice(world, command).map_err(verify::ActionError::into_reason)?;
         let Config { roster, system, .. } = world.config();
         let (name, arguments) = command.split_once(' ').unwrap_or((command, ""));
@@ -89,9 +90,9 @@ impl Simulation {
             command_line.validate_user_input(arguments)?;
         }
         world.check_at(self.at, &choice).map_err(|refused| refused.to_string())?;
-        validate_intervention(&command_text(self.config(), &choice))
-            .map_err(|error| format!("The command {error}"))?;
-        Ok(choice)
+        let stored = command_text(self.config(), &choice);
+        validate_intervention(&stored).map_err(|error| format!("The command {error}"))?;
+        Ok((choice, stored))
     }
 
     fn add_intervention(&mut self, command: String, suspension: Option<Suspension>) {
