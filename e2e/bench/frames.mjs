@@ -28,6 +28,8 @@ const STAGES = {
 };
 const BEGIN_US = 3_000_000;
 const PLAY_MS = 6000;
+/** The run with the median p95 is reported. */
+const RUNS = 3;
 
 const names = process.argv.slice(2);
 const server = await serve();
@@ -42,44 +44,65 @@ try {
     }
     const head = ["format = 1", `lab = "${lab}"`, 'title = "A full stage"', "seed = 1"];
     const run = [...head, "[network]", `delay = "${delay}"`, "[config]", ...config].join("\n");
-    const page = await browser.newPage({ viewport: { width: 1280, height: 800 } });
-    await page.goto(server.url);
-    await page.waitForFunction(() => document.documentElement.dataset.parts);
-    const { packets, times } = await page.evaluate(
-      async ([run, beginUs, playMs]) => {
-        const { synod } = window;
-        const { error } = await synod.open(run);
-        if (error) {
-          throw new Error(error);
-        }
-        await synod.pause();
-        await synod.seek(beginUs);
-        await synod.play();
-        const seen = { packets: 0, times: [] };
-        const end = performance.now() + playMs;
-        while (performance.now() < end) {
-          await new Promise((done) => requestAnimationFrame(done));
-          const { frame, frame_ms } = synod.state();
-          seen.packets = Math.max(seen.packets, frame.scene.packets.length);
-          seen.times.push(frame_ms);
-        }
-        return seen;
-      },
-      [run, BEGIN_US, PLAY_MS],
-    );
-    await page.close();
+    const results = [];
+    for (let nth = 0; nth < RUNS; nth += 1) {
+      results.push(await play(run));
+    }
+    const { packets, times } = results.sort((a, b) => quantile(a.times, 0.95) - quantile(b.times, 0.95))[RUNS >> 1];
     if (packets < packetsMin) {
       throw new Error(`${name}: at most ${packets} messages were in flight; the stage is not full.`);
     }
-    times.sort((a, b) => a - b);
     console.log(`stage ${name}\npackets ${packets}\nframes ${times.length}`);
     for (const [label, part] of Object.entries({ median: 0.5, p95: 0.95 })) {
-      console.log(`${label}_tenths ${Math.round(10 * times[Math.floor(part * (times.length - 1))])}`);
+      console.log(`${label}_tenths ${Math.round(10 * quantile(times, part))}`);
     }
   }
 } finally {
   await browser.close();
   await server.close();
+}
+
+/**
+ * @param {number[]} values
+ * @param {number} part
+ */
+function quantile(values, part) {
+  return values.toSorted((a, b) => a - b)[Math.floor(part * (values.length - 1))];
+}
+
+/**
+ * Plays a run in a new page.
+ * @param {string} run
+ * @returns {Promise<{ packets: number, times: number[] }>} the most messages in flight, and the time of each frame
+ */
+async function play(run) {
+  const page = await browser.newPage({ viewport: { width: 1280, height: 800 } });
+  await page.goto(server.url);
+  await page.waitForFunction(() => document.documentElement.dataset.parts);
+  const result = await page.evaluate(
+    async ([run, beginUs, playMs]) => {
+      const { synod } = window;
+      const { error } = await synod.open(run);
+      if (error) {
+        throw new Error(error);
+      }
+      await synod.pause();
+      await synod.seek(beginUs);
+      await synod.play();
+      const seen = { packets: 0, times: [] };
+      const end = performance.now() + playMs;
+      while (performance.now() < end) {
+        await new Promise((done) => requestAnimationFrame(done));
+        const { frame, frame_ms } = synod.state();
+        seen.packets = Math.max(seen.packets, frame.scene.packets.length);
+        seen.times.push(frame_ms);
+      }
+      return seen;
+    },
+    [run, BEGIN_US, PLAY_MS],
+  );
+  await page.close();
+  return result;
 }
 
 /** The longest time from the click on Sequence to its first painting, at several points of a one-hour run. */
