@@ -6,14 +6,15 @@ use playback::{NextPausePoint, OpensAt, RunEdit, Seek};
 use run_format::{Action, SavedRun, file, link};
 use scene::Group;
 use synod_catalog::decks::seek_pause_point;
-use system_api::SystemEntry;
-use verify::Rng;
+use system_api::{Cluster, SystemEntry};
+use verify::{Rng, SystemUnderTest};
 use view_model::{ActionStatus, Selection};
 
 use self::facts::{Record, confirms_outcome};
 use crate::harness::{Sim, assert_all_systems, scenario};
 
 /// The most stops after one fault: itself, four consequences, a violation and the outcome.
+/// Violations at one instant count once, although playback stops at each.
 const STOPS_MAX: usize = 7;
 
 /// A stop as the page shows it.
@@ -61,14 +62,26 @@ impl Sim {
         stops
     }
 
-    /// A fault that the page offers for a random node.
+    /// Whether a command only reads, which does not start what-if mode.
+    fn is_read(&self, command: &str) -> bool {
+        let run = self.0.save(OpensAt::Start);
+        let system = synod_catalog::find(&run.system).unwrap().system;
+        let config = Cluster::read(system, &run).unwrap();
+        let (name, text) = command.split_once(' ').unwrap_or_default();
+        system.command_line().zip(config.roster.node(name)).is_some_and(|(command_line, node)| {
+            command_line.parse(&config, node, text).is_ok_and(|it| command_line.is_read(&it))
+        })
+    }
+
+    /// A fault or a write that the page offers for a random node.
     fn random_fault(&mut self, rng: &mut Rng) -> String {
         let group = if rng.permille(200) { Group::Client } else { Group::Server };
         let nodes: Vec<u8> = self.nodes(group).iter().map(|it| it.id).collect();
         let selection = Selection::Actor(rng.pick(&nodes).unwrap_or(0));
         let actions = self.0.actions(Some(&selection));
         let offered = actions.iter().filter(|it| it.disabled.is_none() && !it.command.is_empty());
-        let commands: Vec<&str> = offered.map(|it| it.command.as_str()).collect();
+        let commands: Vec<&str> =
+            offered.map(|it| it.command.as_str()).filter(|it| !self.is_read(it)).collect();
         rng.pick(&commands).unwrap_or("loss 100").to_owned()
     }
 }
@@ -114,13 +127,16 @@ fn problem(saved: &SavedRun, first_step: u64, stops: &[Stop]) -> Option<&'static
     let records = Record::both(saved, outcome.at_us);
     let is_injected = |fault: &&str| saved.interventions.iter().any(|it| it.command == *fault);
     let faults = records[0].faults_after(first_step);
+    let is_violation = |stop: &Stop| stop.caption.ends_with(" is violated.");
+    let mut counted = stops.to_vec();
+    counted.dedup_by(|a, b| a.at_us == b.at_us && is_violation(a) && is_violation(b));
     let checks = [
         (
             faults.len() <= saved.interventions.len() && faults.iter().all(is_injected),
             "a scripted fault follows",
         ),
         (stops.iter().all(|it| !it.is_scripted), "a scripted caption follows"),
-        (stops.len() <= STOPS_MAX, "there are too many stops"),
+        (counted.len() <= STOPS_MAX, "there are too many stops"),
         (consequences.iter().all(|it| it.has_spotlight), "a spotlight is missing"),
         (
             consequences.iter().all(|it| records[0].confirms_event(&it.caption, it.step)),
@@ -164,6 +180,17 @@ fn falsified_narration_is_detected() {
     unsuspended.last_mut().unwrap().at_us = saved.until_us;
     let saved = SavedRun { suspension: None, ..saved };
     assert_eq!(problem(&saved, first_step, &unsuspended), Some("a scripted fault follows"));
+}
+
+#[test]
+fn only_simultaneous_violations_add_stops() {
+    let mut sim = Sim::at_pause_point(&scenario("oldest-report"), 1);
+    let first_step = sim.steps();
+    sim.what_if("slow p1 10");
+    let (mut stops, saved) = (sim.page_down(), sim.0.save(OpensAt::Start));
+    assert_eq!((stops.len(), problem(&saved, first_step, &stops)), (STOPS_MAX + 1, None));
+    stops[STOPS_MAX - 1].at_us += 1;
+    assert_eq!(problem(&saved, first_step, &stops), Some("there are too many stops"));
 }
 
 #[test]
