@@ -143,6 +143,20 @@ test("a failed part keeps the run, and can be cancelled or tried again", async (
   await page.abandon();
 });
 
+test("a second attempt shares no download with the failed one", async () => {
+  const abort = (route) => setTimeout(() => route.abort(), route.request().url().includes("part.redis-") ? 2000 : 0);
+  let isOffline = true;
+  const prepare = (page) => page.route(PART_FILES, (route) => (isOffline ? abort(route) : route.continue()));
+  const page = await openSaving({ prepare });
+  await system(page).selectOption("redis");
+  await dialog(page).getByText("Try again", { exact: true }).waitFor();
+  isOffline = false;
+  await page.keyboard.press("Enter");
+  await dialog(page).waitFor({ state: "detached" });
+  assert.equal(await system(page).inputValue(), "redis");
+  await page.abandon();
+});
+
 test("after a new deployment, a reload keeps the run and opens a waiting link", async () => {
   const page = await openSaving();
   const reloadAfter = async (request) => {

@@ -83,7 +83,7 @@ export class Downloads {
    * @returns {Promise<void>}
    */
   async load(parts, titles, requester) {
-    const loadAll = () => Promise.all(parts.map((part) => this.#loadPart(part)));
+    const loadAll = () => allFinished(parts.map((part) => this.#loadPart(part)));
     if (requester === "script") {
       await loadAll();
       return;
@@ -120,7 +120,7 @@ export class Downloads {
   /** @param {string} part */
   async #loadPart(part) {
     const files = this.#files.filter((file) => file.parts.includes(part));
-    const modules = await Promise.all(files.map((file) => this.#fetch(file)));
+    const modules = await allFinished(files.map((file) => this.#fetch(file)));
     await this.#addPart(part, modules);
     this.ready.set(part, modules);
   }
@@ -138,6 +138,17 @@ export class Downloads {
     });
     return file.module;
   }
+}
+
+/**
+ * Like `Promise.all`, but fails only when all have ended. Otherwise the next attempt would share the downloads that
+ * are about to fail.
+ * @template T
+ * @param {Promise<T>[]} promises
+ */
+async function allFinished(promises) {
+  await Promise.allSettled(promises);
+  return Promise.all(promises);
 }
 
 /** @param {string[]} titles */
