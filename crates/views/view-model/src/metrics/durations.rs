@@ -11,7 +11,6 @@ pub struct Durations {
 
 impl Durations {
     /// Records a duration.
-    #[inline]
     pub fn add(&mut self, us: u64) {
         self.count += 1;
         self.total_us += us;
@@ -59,7 +58,6 @@ impl Durations {
 }
 
 /// Rounds a duration up to two significant digits.
-#[inline]
 fn round_up(us: u64) -> u32 {
     let mut unit = 1;
     while 99 * unit < us {
