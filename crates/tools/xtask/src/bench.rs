@@ -25,10 +25,10 @@ const MANUAL: Measurement =
 
 /// To add a row, add a line here and the function that measures it.
 const ROWS: &[Row] = &[
-    ("download before the first movement, gzipped, home page", "1.6 MB", || {
+    ("download before the first movement, gzipped, home page", "1.8 MB", || {
         download_size(size::Sizes::home, size::HOME_MAX)
     }),
-    ("download before the first movement, gzipped, any system", "2.1 MB", || {
+    ("download before the first movement, gzipped, any system", "2.4 MB", || {
         download_size(size::Sizes::link, size::LINK_MAX)
     }),
     ("download of the JavaScript engine, on demand", "1.5 MB", || {

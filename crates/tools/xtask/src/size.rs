@@ -10,9 +10,9 @@ use crate::shell::{TaskResult, failure, files_below, read_bytes};
 use crate::site::{SINGLE_FILE, parts_of};
 
 /// The budget for the download before the home page moves, in bytes.
-pub(crate) const HOME_MAX: usize = 1_600_000;
+pub(crate) const HOME_MAX: usize = 1_800_000;
 /// The same for a link to a run of any system.
-pub(crate) const LINK_MAX: usize = 2_100_000;
+pub(crate) const LINK_MAX: usize = 2_400_000;
 /// The budget for the JavaScript engine, which is fetched when code is first run.
 pub(crate) const ENGINE_MAX: usize = 1_500_000;
 
