@@ -1,16 +1,13 @@
-// No work is lost: runs and drafts survive a reload, Back and Forward, a second tab and an upgrade.
+// No work is lost: runs and drafts survive a reload, Back and Forward, and a second tab.
 
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
-import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
 import { place } from "../lib/decks.mjs";
 import { betweenFrames } from "../lib/playback.mjs";
 import { api, axe, isReady, screenshot, start, variants, SIZES } from "../lib/synod.mjs";
 import { eventually, settleAfterInput } from "../lib/wait.mjs";
 
-/** The address and the storage of two tabs, as release `c90ad958` left them. Nothing rewrites this file. */
-const RELEASED = JSON.parse(readFileSync(new URL("../fixtures/storage-c90ad958.json", import.meta.url), "utf8"));
 const FIRST_SERVERS = { raft: "s1", zookeeper: "s1", etcd: "s1", paxos: "s1", multipaxos: "s1", pbft: "s1", redis: "s1", registry: "r1" };
 
 let synod;
@@ -242,37 +239,5 @@ test("each tab keeps its own text in the editor, and a new tab can reach both", 
   assert.equal(await third.inputValue("#editor-text"), 'title = "B');
   await third.click("#editor-restore");
   assert.deepEqual([await third.inputValue("#editor-text"), await versions(third)], ['title = "A', ["“B”, 1 line"]]);
-  await page.done();
-});
-
-function openReleased({ hash, local, session }) {
-  const fill = ({ local, session }) => {
-    Object.assign(localStorage, local);
-    Object.assign(sessionStorage, session);
-  };
-  return synod.openPage({ hash, prepare: (page) => page.addInitScript(fill, { local, session }) });
-}
-
-test("the run, drafts and preferences that a release stored open whole", async () => {
-  const page = await openReleased(RELEASED.run);
-  assert.equal(await api(page).digest(), RELEASED.run.digest);
-  assert.equal(await page.getAttribute("html", "data-theme"), "dark");
-  await page.keyboard.press("e");
-  assert.equal(await page.locator("dialog").count(), 0, "single keys are off");
-  await page.click("#tools-button");
-  await page.click("#tools >> text=Your deck");
-  assert.deepEqual(await slides(page), ["Welcome", "Stored run"]);
-  await page.click(".deck-slide-name >> nth=0");
-  assert.equal(await page.inputValue("#slide-notes"), "Line one.\nLine two.");
-  await page.click("#deck-restore");
-  assert.deepEqual([await slides(page), await versions(page)], [["Old card"], ["“This year’s talk”, 2 slides"]]);
-  await page.click("#do-deck-as-text");
-  assert.equal(await page.inputValue("#editor-text"), RELEASED.run.local["synod.editor"]);
-  await page.done();
-});
-
-test("a long deck that a release kept in its tab opens at its slide", async () => {
-  const page = await openReleased(RELEASED.longDeck);
-  assert.equal((await place(page)).slide, "2 of 10");
   await page.done();
 });

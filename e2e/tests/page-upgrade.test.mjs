@@ -1,0 +1,153 @@
+// What an earlier release left in the browser opens whole.
+//
+// A fixture has some tabs as the page of its release left them: the address, the history state and both storages,
+// with the digest on screen. Nothing rewrites these files: if a test here fails, fix the code.
+
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { after, before, test } from "node:test";
+import { choose } from "../lib/controls.mjs";
+import { place } from "../lib/decks.mjs";
+import { api, isReady, start } from "../lib/synod.mjs";
+import { pressRun } from "../lib/user-node.mjs";
+import { eventually } from "../lib/wait.mjs";
+
+const fixture = (commit) => JSON.parse(readFileSync(new URL(`../fixtures/storage-${commit}.json`, import.meta.url), "utf8"));
+const RELEASE_C90AD958 = fixture("c90ad958");
+const RELEASE_6C36164C = fixture("6c36164c");
+const CODE = ".code-editor textarea";
+
+let synod;
+before(async () => {
+  synod = await start();
+});
+after(() => synod.stop());
+
+const slides = (page) => page.locator(".deck-slide-name b").allTextContents();
+const versions = (page) => page.locator(".versions li > span").allTextContents();
+
+function openReleased({ hash, state = null, local, session }) {
+  const fill = ({ state, local, session }) => {
+    history.replaceState(state, "");
+    Object.assign(localStorage, local);
+    Object.assign(sessionStorage, session);
+  };
+  return synod.openPage({ hash, prepare: (page) => page.addInitScript(fill, { state, local, session }) });
+}
+
+test("the run, drafts and preferences that c90ad958 stored open whole", async () => {
+  const page = await openReleased(RELEASE_C90AD958.run);
+  assert.equal(await api(page).digest(), RELEASE_C90AD958.run.digest);
+  assert.equal(await page.getAttribute("html", "data-theme"), "dark");
+  await page.keyboard.press("e");
+  assert.equal(await page.locator("dialog").count(), 0, "single keys are off");
+  await page.click("#tools-button");
+  await page.click("#tools >> text=Your deck");
+  assert.deepEqual(await slides(page), ["Welcome", "Stored run"]);
+  await page.click(".deck-slide-name >> nth=0");
+  assert.equal(await page.inputValue("#slide-notes"), "Line one.\nLine two.");
+  await page.click("#deck-restore");
+  assert.deepEqual([await slides(page), await versions(page)], [["Old card"], ["“This year’s talk”, 2 slides"]]);
+  await page.click("#do-deck-as-text");
+  assert.equal(await page.inputValue("#editor-text"), RELEASE_C90AD958.run.local["synod.editor"]);
+  await page.done();
+});
+
+test("a long deck that c90ad958 kept in its tab opens at its slide", async () => {
+  const page = await openReleased(RELEASE_C90AD958.longDeck);
+  assert.equal((await place(page)).slide, "2 of 10");
+  await page.done();
+});
+
+test("the suspended run, drafts and preferences that 6c36164c stored open whole", async () => {
+  const { run } = RELEASE_6C36164C;
+  // Without its address, the run can only come from the storage.
+  const page = await openReleased({ ...run, hash: "" });
+  assert.equal(await api(page).digest(), run.digest);
+  assert.deepEqual((await api(page).state()).frame.faults.map((fault) => fault.text), run.faults);
+  await page.waitForSelector(".suspended");
+  assert.equal(await page.getAttribute("html", "data-theme"), "dark");
+  await page.keyboard.press("e");
+  assert.equal(await page.locator("dialog").count(), 0, "single keys are off");
+
+  await choose(page, "tools", "editor");
+  assert.equal(await page.inputValue("#editor-text"), run.session["synod.editor"]);
+  await page.click("#editor-restore");
+  assert.equal(await page.inputValue("#editor-text"), 'title = "From another tab');
+  await page.click("#dialog-close");
+
+  await choose(page, "tools", "deck-editor");
+  assert.deepEqual(await slides(page), ["Welcome", "Stored run"]);
+  await page.click(".deck-slide-name >> nth=0");
+  assert.equal(await page.inputValue("#slide-notes"), "Line one.\nLine two.");
+  await page.click("#deck-restore");
+  assert.deepEqual([await slides(page), await versions(page)], [["Old card"], ["“This year’s talk”, 2 slides"]]);
+  await page.done();
+});
+
+test("a new tab gets the editor's text and the choices that 6c36164c stored", async () => {
+  const { local } = RELEASE_6C36164C.run;
+  const page = await openReleased({ local, session: {} });
+  assert.doesNotMatch(await page.getAttribute("#do-introduction", "class"), /primary/, "the introduction was seen");
+  await choose(page, "tools", "editor");
+  assert.equal(await page.inputValue("#editor-text"), local["synod.editor"]);
+  await page.click("#dialog-close");
+  await api(page).openPaused("#scenario=duel");
+  await page.click("#more-button");
+  assert.equal(await page.getByLabel("Stop at pause points").isChecked(), false);
+  await page.done();
+});
+
+test("a long run that 6c36164c kept in its tab opens, also without the history state", async () => {
+  const { longRun } = RELEASE_6C36164C;
+  const page = await openReleased(longRun);
+  assert.equal(await api(page).digest(), longRun.digest);
+  await page.done();
+
+  // WebKit drops the history state on a reload.
+  const reloaded = await synod.openPage({ hash: longRun.hash });
+  await reloaded.addInitScript((session) => {
+    history.replaceState(null, "");
+    sessionStorage.clear();
+    Object.assign(sessionStorage, session);
+  }, longRun.session);
+  await reloaded.reload();
+  await isReady(reloaded);
+  assert.equal(await api(reloaded).digest(), longRun.digest);
+  await reloaded.done();
+});
+
+test("a slide with a fault, of a long deck that 6c36164c kept in its tab, opens at its moment", async () => {
+  const { changedSlide } = RELEASE_6C36164C;
+  const page = await openReleased(changedSlide);
+  assert.equal(await api(page).digest(), changedSlide.digest);
+  assert.equal((await place(page)).slide, "6 of 6");
+  await page.keyboard.press("j");
+  await eventually.equal(async () => (await place(page)).text, "One.");
+  await page.done();
+});
+
+test("the exercise, code and progress that 6c36164c stored open whole", async () => {
+  const page = await openReleased(RELEASE_6C36164C.code);
+  await pressRun(page);
+  await eventually.equal(() => api(page).digest(), RELEASE_6C36164C.code.digest);
+  assert.match(await page.innerText("#task"), /Return it\./);
+  assert.match(await page.inputValue(CODE), /^\/\/ Café\n[^]*answer\(node, request\);\n}\n$/);
+  await page.click(".file-tab:has-text('answer.js')");
+  assert.match(await page.inputValue(CODE), /^exports\.answer = .*;\n$/);
+  await page.click("#code-menu-button");
+  await page.click("#code-restore");
+  assert.equal(await page.inputValue(CODE), "// An earlier attempt\n");
+
+  await api(page).open("#exercise=raft/election");
+  await eventually.equal(() => page.inputValue(CODE), "// My election\n");
+  await page.click("#do-gallery");
+  assert.match(await page.innerText("#exercise-quiz"), /passed/i);
+  await page.done();
+});
+
+test("a run that crashed in 6c36164c reopens at its moment", async () => {
+  const page = await openReleased(RELEASE_6C36164C.crashed);
+  assert.equal(await api(page).digest(), RELEASE_6C36164C.crashed.digest);
+  await page.done();
+});
