@@ -4,88 +4,61 @@
 //! Msg ──► dispatch ──► reducers ──► Effects ──► Workspace::refresh ──► Browser ──► view, paint
 //! ```
 //!
-//! A reducer is a state type whose methods never touch the browser. They add an [`Effect`] to
+//! A reducer is a state type whose methods never touch the browser. They add an [`Effect`](crate::ui::effect::Effect) to
 //! [`Effects`] instead, or mark derived data as stale, so they can be tested natively.
 //!
 //! | reducer | state |
 //! | --- | --- |
-//! | [`player::Player`] | play or pause, the speed, the pending seek |
-//! | [`open_runs::OpenRuns`] | the active [`pane::Pane`], and a [`comparison::Comparison`] |
-//! | [`session::Session`] | the open runs on one player |
-//! | [`deck::OpenDeck`] | the current slide |
-//! | [`view_state::ViewState`] | the lecture view, the drawer, the explanation |
+//! | [`Player`](crate::session::player::Player) | play or pause, the speed, the pending seek |
+//! | [`OpenRuns`](crate::session::open_runs::OpenRuns) | the active [`Pane`](crate::pane::Pane), and a [`Comparison`] |
+//! | [`Session`](crate::session::Session) | the open runs on one player |
+//! | [`OpenDeck`](crate::features::deck::OpenDeck) | the current slide |
+//! | [`ViewState`](crate::features::view_state::ViewState) | the lecture view, the drawer, the explanation |
 //! | [`Workspace`] | a session, a deck and a view: what a link describes |
-//! | [`Workbench`](crate::workbench::Workbench) | the code of a run, its exercise and its checks |
+//! | [`Workbench`](crate::tools::workbench::Workbench) | the code of a run, its exercise and its checks |
 //! | [`Dialogs`] | the open dialog, and the state of each dialog |
 //!
 //! A frame in which no event happens skips the virtual DOM and calls only [`paint`].
 
-mod announcer;
 mod api;
-mod browser;
-mod comparison;
-mod deck;
-mod diagram;
+pub(crate) mod browser;
 mod dispatch;
-mod effect;
-mod explanation;
-pub(crate) mod export;
 mod history;
-mod keys;
-mod lesson;
-mod link_options;
+pub(crate) mod keys;
 mod loading;
-mod notice;
-mod open_runs;
-mod paint;
-mod pane;
-mod pane_data;
-mod pause_summary;
+pub(crate) mod paint;
 mod picture;
-mod player;
-mod pointer;
 mod preferences;
-mod presenter;
-pub(crate) mod run;
-mod session;
 mod stress_scene;
-mod table_room;
-#[cfg(test)]
-pub(crate) mod test_support;
 mod tools;
 mod view;
-mod view_state;
-mod workspace;
 
-use browser::{Browser, Region};
 use catalog::job::JobProgress;
-use effect::Derived;
-pub(crate) use effect::{Effect, Effects, JobKind};
-use history::History;
-use loading::Loading;
-pub(crate) use loading::when_ready;
-pub(crate) use notice::Notice;
-use player::PLAY_BUDGET_MS;
-pub(crate) use player::{SPEEDS, timeline_end_us};
-use pointer::Pointer;
-use preferences::Preferences;
-use presenter::Presenter;
-pub(crate) use run::{InputKind, LoadError, System, format_setting};
 use run_format::SourceFile;
-pub(crate) use session::{CodeError, OnFailure, Session};
-use view::Callbacks;
-pub(crate) use workspace::Workspace;
 use yew::{Component, Context, Html};
 
-use crate::dialogs::{CopyResult, Dialogs};
-use crate::header::SYSTEM_FIELD;
-use crate::intent::Intent;
+use self::browser::{Browser, Region};
+use self::history::History;
+use self::loading::Loading;
+pub(crate) use self::loading::when_ready;
+use self::preferences::Preferences;
+use self::view::Callbacks;
+use crate::features::header::SYSTEM_FIELD;
+use crate::pane::pointer::Pointer;
+use crate::pane::stage::{PointerInput, Slot};
 use crate::ports::api::{Reply, Request};
 use crate::ports::frames::AnimationFrame;
 use crate::ports::storage::StorageArea;
 use crate::ports::{document, media, memory_used_mb, shell};
-use crate::stage::{PointerInput, Slot};
-use crate::workbench::{self, WorkbenchIntent};
+use crate::session::comparison::Comparison;
+use crate::session::player::PLAY_BUDGET_MS;
+use crate::tools::dialogs::{CopyResult, Dialogs};
+use crate::tools::presenter::Presenter;
+use crate::tools::workbench::{self, WorkbenchIntent};
+use crate::ui::effect::{Derived, Effects, JobKind};
+use crate::ui::intent::Intent;
+use crate::ui::notice::Notice;
+use crate::workspace::Workspace;
 
 /// An input of the page.
 pub(crate) enum Msg {
@@ -333,7 +306,7 @@ fn is_job_running(kind: JobKind, workspace: &Workspace, dialogs: &Dialogs) -> bo
         JobKind::Experiment => dialogs.experiment.is_running(),
         JobKind::Checks => workspace.workbench.as_ref().is_some_and(|it| it.is_checking()),
         JobKind::Seeds => {
-            workspace.session.runs.comparison.iter().any(comparison::Comparison::is_running_seeds)
+            workspace.session.runs.comparison.iter().any(Comparison::is_running_seeds)
         }
     }
 }

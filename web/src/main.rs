@@ -9,27 +9,15 @@
 //! In a worker, the same program runs model checks and experiments. See [`catalog::job`].
 
 mod app;
-mod batch;
-mod caption;
-mod code_editor;
-mod dialogs;
-mod faults;
-mod figure;
-mod header;
-mod held_run;
-mod intent;
-mod menu;
-mod panels;
+mod features;
+mod pane;
 mod ports;
-mod sequence_view;
-mod shared_draft;
-mod slide;
-mod slider;
-mod spotlight;
-mod stage;
-mod timeline;
-mod widgets;
-mod workbench;
+mod session;
+#[cfg(test)]
+mod test_support;
+mod tools;
+mod ui;
+mod workspace;
 
 fn main() {
     ports::engine::install();

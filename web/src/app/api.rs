@@ -6,10 +6,11 @@ use view_model::Frame;
 use yew::Callback;
 use yew::html::Scope;
 
-use super::effect::Effects;
-use super::{App, Msg, Workspace, stress_scene, tick};
+use super::{App, Msg, stress_scene, tick};
 use crate::ports::api::{Api, Getters, Outcome, Reply, Request};
 use crate::ports::frames;
+use crate::ui::effect::Effects;
+use crate::workspace::Workspace;
 
 /// The result of `synod.state()`. Its field names are a public interface.
 #[derive(Serialize)]

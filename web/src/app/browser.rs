@@ -11,15 +11,11 @@ use yew::{Callback, NodeRef};
 
 use self::frame_loop::FrameLoop;
 use self::scroll::ScrollSync;
-use super::effect::{Derived, Effect, Effects, JobKind};
 use super::paint::MeasuredElement;
-use super::pane_data::Size;
-use super::player::{Motion, Player};
-use super::workspace::Environment;
-use super::{App, Msg, Notice, Workspace, api, keys};
-use crate::dialogs::{CopyResult, Dialog};
-use crate::intent::Direction;
-use crate::panels::PANEL_ID;
+use super::{App, Msg, api, keys};
+use crate::features::drawer::PANEL_ID;
+use crate::pane::data::Size;
+use crate::pane::stage::{LASSO, PointerInput, Slot};
 use crate::ports::api::Api;
 use crate::ports::delayed::Delayed;
 use crate::ports::document::{self, OpenDialog};
@@ -30,7 +26,12 @@ use crate::ports::job::Job;
 use crate::ports::listener::Listener;
 use crate::ports::media::{self, Theme};
 use crate::ports::{address, clipboard, frames, gauges, keyboard, storage};
-use crate::stage::{LASSO, PointerInput, Slot};
+use crate::session::player::{Motion, Player};
+use crate::tools::dialogs::{CopyResult, Dialog};
+use crate::ui::effect::{Derived, Effect, Effects, JobKind};
+use crate::ui::intent::Direction;
+use crate::ui::notice::Notice;
+use crate::workspace::{Environment, Workspace};
 
 /// The id of the hidden input that opens files.
 pub(super) const FILE_FIELD: &str = "file-field";
@@ -270,7 +271,7 @@ pub(super) fn environment() -> Environment {
         is_embedded: address::is_embedded(),
         is_narrow: media::is_narrow,
         legacy_deck: super::history::legacy_deck,
-        create_workbench: crate::workbench::create,
+        create_workbench: crate::tools::workbench::create,
     }
 }
 

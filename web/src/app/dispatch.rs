@@ -4,15 +4,16 @@ use catalog::job::JobProgress;
 use playback::{RunEdit, Seek};
 use view_model::Selection;
 
+use super::App;
 use super::browser::{self, FILE_FIELD};
-use super::effect::{Derived, Effect, Effects, JobKind};
-use super::pointer::Gesture;
-use super::{App, export};
-use crate::dialogs::Dialog;
-use crate::header::SYSTEM_FIELD;
-use crate::intent::{Action, DeckIntent, DiagramIntent, Intent, Tab};
+use crate::features::header::SYSTEM_FIELD;
+use crate::pane::pointer::Gesture;
+use crate::pane::stage::{PointerInput, Slot, actor_id};
 use crate::ports::{document, focus};
-use crate::stage::{PointerInput, Slot, actor_id};
+use crate::tools::dialogs::Dialog;
+use crate::tools::export;
+use crate::ui::effect::{Derived, Effect, Effects, JobKind};
+use crate::ui::intent::{Action, DeckIntent, DiagramIntent, Intent, Tab};
 
 impl App {
     pub(super) fn dispatch(&mut self, intent: Intent, fx: &mut Effects) {

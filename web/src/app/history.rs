@@ -9,13 +9,12 @@ use std::hash::{DefaultHasher, Hash, Hasher};
 
 use yew::Callback;
 
-use super::Workspace;
-use super::effect::Effects;
-use super::workspace::{HistoryEntry, Launch, RUN_IN_STORAGE};
 use crate::ports::address::{self, AddressBar};
 use crate::ports::delayed::Delayed;
 use crate::ports::shell;
 use crate::ports::storage::{StorageArea, Store};
+use crate::ui::effect::Effects;
+use crate::workspace::{HistoryEntry, Launch, RUN_IN_STORAGE, Workspace};
 
 const KEY_PREFIX: &str = "synod.visit.";
 /// The key of the current entry's id, because `WebKit` drops the history state on a reload. The

@@ -3,14 +3,15 @@
 use yew::Callback;
 use yew::html::Scope;
 
-use super::{App, Msg, Workspace};
-use crate::caption::Choices;
-use crate::dialogs::Dialog;
-use crate::intent::{Action, Intent, from_key_press, in_deck};
+use super::{App, Msg};
+use crate::features::questions::view::Choices;
 use crate::ports::keyboard::KeyPress;
+use crate::tools::dialogs::Dialog;
+use crate::ui::intent::{Action, Intent, from_key_press, in_deck};
+use crate::workspace::Workspace;
 
 /// Sends the intent of each key press. The callback returns whether the page handles the key.
-pub(super) fn handler(link: &Scope<App>) -> Callback<KeyPress, bool> {
+pub(crate) fn handler(link: &Scope<App>) -> Callback<KeyPress, bool> {
     let link = link.clone();
     Callback::from(move |press: KeyPress| {
         let intent = link.get_component().and_then(|app| {

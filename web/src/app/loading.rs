@@ -9,12 +9,13 @@
 use catalog::{LISTINGS, Listing, systems_of_deck, user_node};
 use yew::html::Scope;
 
-use super::deck::enclosing_deck;
-use super::{App, Msg, Workspace, api, history};
-use crate::intent::{Action, ComparisonIntent, Intent, Variation};
+use super::{App, Msg, api, history};
+use crate::features::deck::enclosing_deck;
 use crate::ports::api::Request;
 use crate::ports::parts::{self, Download, Requester};
-use crate::workbench::WorkbenchIntent;
+use crate::tools::workbench::WorkbenchIntent;
+use crate::ui::intent::{Action, ComparisonIntent, Intent, Variation};
+use crate::workspace::Workspace;
 
 type Systems = Vec<&'static Listing>;
 

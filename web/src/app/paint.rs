@@ -8,33 +8,33 @@ use scene::{Delivery, Point, Subject};
 use view_model::Selection;
 use yew::{Callback, NodeRef};
 
-use super::Workspace;
-use super::pane::Pane;
-use super::pane_data::Size;
-use super::player::Motion;
+use crate::features::timeline::{CLOCK_ID, PLAYHEAD_ID, Scale};
+use crate::pane::Pane;
+use crate::pane::data::Size;
+use crate::pane::stage::{bar_id, card_gauge_ids, gauge_ids, timer_arc_id};
 use crate::ports::canvas::{Canvas, CanvasFrame};
 use crate::ports::gauges;
 use crate::ports::size::SizeObserver;
-use crate::spotlight::Layer;
-use crate::stage::{bar_id, card_gauge_ids, gauge_ids, timer_arc_id};
-use crate::timeline::{CLOCK_ID, PLAYHEAD_ID, Scale};
-use crate::widgets::seconds;
+use crate::session::player::Motion;
+use crate::ui::spotlight::Layer;
+use crate::ui::widgets::seconds;
+use crate::workspace::Workspace;
 
 /// An element whose size is observed.
 pub(crate) struct MeasuredElement {
-    pub(super) size: Size,
-    pub(super) node: NodeRef,
+    pub(crate) size: Size,
+    pub(crate) node: NodeRef,
     observer: Option<SizeObserver>,
 }
 
 impl MeasuredElement {
     /// An element that is yet to be rendered, with an estimate of its size.
-    pub(super) fn new(size: Size) -> Self {
+    pub(crate) fn new(size: Size) -> Self {
         Self { size, node: NodeRef::default(), observer: None }
     }
 
     /// Starts to report the size, once the element is rendered.
-    pub(super) fn observe(&mut self, on_resize: impl FnOnce() -> Callback<Size>) {
+    pub(crate) fn observe(&mut self, on_resize: impl FnOnce() -> Callback<Size>) {
         if self.observer.is_none() {
             self.observer =
                 self.node.cast().map(|element| SizeObserver::new(&element, on_resize()));
@@ -42,7 +42,7 @@ impl MeasuredElement {
     }
 
     /// Records a new size, and returns whether it did. A hidden element keeps its last size.
-    pub(super) fn resize(&mut self, size: Size) -> bool {
+    pub(crate) fn resize(&mut self, size: Size) -> bool {
         let is_visible = 1.0 < size.0 && 1.0 < size.1;
         if is_visible {
             self.size = size;
@@ -53,16 +53,16 @@ impl MeasuredElement {
 
 /// The DOM elements of a pane.
 pub(crate) struct Surface {
-    pub(super) stage: MeasuredElement,
-    pub(super) table: MeasuredElement,
-    pub(super) canvas_node: NodeRef,
-    pub(super) canvas: Option<Canvas>,
+    pub(crate) stage: MeasuredElement,
+    pub(crate) table: MeasuredElement,
+    pub(crate) canvas_node: NodeRef,
+    pub(crate) canvas: Option<Canvas>,
     /// The positions of the messages as they were last painted.
-    pub(super) traffic: Traffic,
+    pub(crate) traffic: Traffic,
 }
 
 impl Surface {
-    pub(super) fn new(stage: Size, table: Size) -> Self {
+    pub(crate) fn new(stage: Size, table: Size) -> Self {
         let (canvas_node, canvas, traffic) = Default::default();
         Self {
             stage: MeasuredElement::new(stage),
@@ -74,7 +74,7 @@ impl Surface {
     }
 
     /// Gets the drawing context, once the canvas is rendered.
-    pub(super) fn attach_canvas(&mut self) {
+    pub(crate) fn attach_canvas(&mut self) {
         if self.canvas.is_none() {
             self.canvas = self.canvas_node.cast().and_then(Canvas::new);
         }

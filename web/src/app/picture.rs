@@ -7,19 +7,22 @@ use sequence_diagram::Target;
 use view_model::{Metrics, format_duration};
 use yew::{Callback, Html, TouchEvent, classes, html};
 
-use super::Workspace;
-use super::open_runs::OpenRuns;
-use super::pane::Pane;
-use super::player::Player;
 use super::view::Callbacks;
-use crate::caption::diagnosis;
-use crate::dialogs::Dialog;
-use crate::held_run::{self, Code};
-use crate::intent::{Action, ComparisonIntent, Intent, MainView, action_info};
-use crate::panels::{Logs, Why, candidate_buttons, reserve_grid, reserve_logs};
-use crate::sequence_view::Sequence;
-use crate::stage::{Picture, Slot, Stage};
-use crate::widgets::{icon_button, violation_heading};
+use crate::features::caption::diagnosis;
+use crate::features::why::Why;
+use crate::pane::Pane;
+use crate::pane::diagram::view::Sequence;
+use crate::pane::stage::{Picture, Slot, Stage};
+use crate::pane::table::grid::reserve_grid;
+use crate::pane::table::logs::{Logs, reserve_logs};
+use crate::pane::tree::candidate_buttons;
+use crate::session::open_runs::OpenRuns;
+use crate::session::player::Player;
+use crate::tools::dialogs::Dialog;
+use crate::ui::intent::{Action, ComparisonIntent, Intent, MainView, action_info};
+use crate::ui::widgets::{icon_button, violation_heading};
+use crate::workspace::consent::view::Code;
+use crate::workspace::{Workspace, consent};
 
 pub(super) fn view(workspace: &Workspace, dialog: Option<&Dialog>, callbacks: &Callbacks) -> Html {
     // A long press opens the context menu under the finger. Lifting it must not click an item.
@@ -99,7 +102,7 @@ fn consent(pane: &Pane, workspace: &Workspace, callbacks: &Callbacks) -> Html {
     let program = pane.run.saved.program.as_ref().filter(|_| pane.run.simulation.is_held());
     let has_editor = program == workspace.program();
     let code = if has_editor { Code::InEditor } else { Code::Hidden };
-    program.map(|it| held_run::view(it, code, &callbacks.intent)).unwrap_or_default()
+    program.map(|it| consent::view::view(it, code, &callbacks.intent)).unwrap_or_default()
 }
 
 /// The label of a compared run, as a button that makes it active.
@@ -133,7 +136,7 @@ fn sequence(
         diagram.target().map(|it| (diagram.describe(it), matches!(it, Target::Arrow(_))));
     html! {
         <Sequence slot={*slot} container={diagram.container.node.clone()} canvas={diagram.canvas_node.clone()}
-            halos={crate::spotlight::Layer::Sequence.view(*slot, &data.frame.scene)} {events} selected={selected} options={diagram.options.clone()} intent={intent.clone()} />
+            halos={crate::ui::spotlight::Layer::Sequence.view(*slot, &data.frame.scene)} {events} selected={selected} options={diagram.options.clone()} intent={intent.clone()} />
     }
 }
 

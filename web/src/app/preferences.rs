@@ -2,10 +2,10 @@
 
 use render::svg::Theme as Colours;
 
-use super::player::Player;
-use crate::intent::SingleKeys;
 use crate::ports::media::Theme;
 use crate::ports::storage::{StorageArea, Store};
+use crate::session::player::Player;
+use crate::ui::intent::SingleKeys;
 
 const THEME_KEY: &str = "synod.theme";
 const PAUSE_POINTS_KEY: &str = "synod.beats";

@@ -2,9 +2,10 @@
 //!
 //! Each of them comes from a dialog of that part, or has waited for it in [`super::loading`].
 
-use super::effect::Effects;
-use super::{App, export};
-use crate::intent::{Action, DeckIntent, Intent};
+use super::App;
+use crate::tools::export;
+use crate::ui::effect::Effects;
+use crate::ui::intent::{Action, DeckIntent, Intent};
 
 type Route = fn(&mut App, Intent, &mut Effects);
 

@@ -4,21 +4,23 @@ use yew::html::Scope;
 use yew::{AttrValue, Callback, Event, Html, classes, html};
 
 use super::browser::FILE_FIELD;
-use super::deck::OpenDeck;
-use super::pane::Pane;
-use super::run::Origin;
-use super::{App, Msg, Notice, picture};
-use crate::caption::{
-    Caption, CaptionText, Controls, Instruction, Navigation, Violation, diagnosis, has_long_answer,
-    has_long_choices, is_long, open_task, suspension_badge,
+use super::{App, Msg, picture};
+use crate::features::caption::{
+    Caption, CaptionText, Controls, Instruction, Navigation, Violation, diagnosis, is_long,
+    open_task, suspension_badge,
 };
-use crate::dialogs::{DialogContext, frame};
-use crate::header::Header;
-use crate::intent::{Action, Intent, Tab};
-use crate::panels::{Drawer, Notices, Warnings};
-use crate::stage::{PointerInput, Slot};
-use crate::timeline::{Footer, Playback};
-use crate::{slide, slider};
+use crate::features::deck::{OpenDeck, card, slider};
+use crate::features::drawer::Drawer;
+use crate::features::header::Header;
+use crate::features::questions::view::{has_long_answer, has_long_choices};
+use crate::features::timeline::{Footer, Playback};
+use crate::pane::Pane;
+use crate::pane::run::Origin;
+use crate::pane::stage::{PointerInput, Slot};
+use crate::tools::dialogs::{DialogContext, frame};
+use crate::ui::intent::{Action, Intent, Tab};
+use crate::ui::notice::Notice;
+use crate::ui::notice::view::{Notices, Warnings};
 
 /// The callbacks that components get. They are created once, so that unchanged props compare equal.
 pub(crate) struct Callbacks {
@@ -65,11 +67,11 @@ impl App {
                 if !workspace.view.is_lecture { { self.header() } }
                 { self.notices() }
                 <main class={classes!("main", workbench.is_some().then_some("has-workbench"))}>
-                    if let Some((card, next)) = card { { slide::card(card, next, intent) } } else { { self.caption() } }
+                    if let Some((card, next)) = card { { card::card(card, next, intent) } } else { { self.caption() } }
                     { workbench.map(|it| it.view(workspace, intent)) }
                     { picture::view(workspace, self.dialogs.open.as_ref(), &self.callbacks) }
                     if let Some(it) = workspace.deck.as_ref().and_then(|deck| deck.slider.as_ref()) {
-                        { slider::row(&it.runs, it.index, it.shown_outcome(&workspace.pane().data.frame), intent) }
+                        { slider::view::row(&it.runs, it.index, it.shown_outcome(&workspace.pane().data.frame), intent) }
                     }
                 </main>
                 { self.footer() }

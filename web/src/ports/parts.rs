@@ -21,7 +21,7 @@ impl Download {
     pub(crate) fn has_loaded(self) -> bool {
         match self {
             Self::System(listing) => listing.entry().is_some(),
-            Self::Tools => crate::dialogs::has_tools(),
+            Self::Tools => crate::tools::dialogs::has_tools(),
             Self::Engine => engine::is_ready(),
         }
     }

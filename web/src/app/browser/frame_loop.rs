@@ -2,8 +2,8 @@
 
 use yew::Callback;
 
-use crate::app::Workspace;
 use crate::ports::frames::{AnimationFrame, FrameSource, now_ms};
+use crate::workspace::Workspace;
 
 /// The animation loop.
 pub(crate) struct FrameLoop {

@@ -1,9 +1,9 @@
 //! Keeps the current line of the event log and of the script in view.
 
-use crate::app::Workspace;
-use crate::intent::Tab;
-use crate::panels::{EVENT_LOG_ID, NOW_ID, PANEL_ID};
+use crate::features::drawer::{EVENT_LOG_ID, NOW_ID, PANEL_ID};
 use crate::ports::document;
+use crate::ui::intent::Tab;
+use crate::workspace::Workspace;
 
 /// The lines that the drawer was last scrolled to.
 #[derive(Default)]

@@ -1,0 +1,12 @@
+//! The features of the open runs, each with its state, its actions and its view.
+
+pub(crate) mod caption;
+pub(crate) mod deck;
+pub(crate) mod drawer;
+pub(crate) mod faults;
+pub(crate) mod header;
+pub(crate) mod questions;
+mod spotlight;
+pub(crate) mod timeline;
+pub(crate) mod view_state;
+pub(crate) mod why;

@@ -1,0 +1,244 @@
+//! The caption row: one sentence, the report of a violation, and the Continue button.
+//!
+//! Invariant: its height and its font size are fixed within a run, so the picture keeps its size
+//! whatever the row shows. A sentence that does not fit scrolls.
+
+pub(crate) mod announcer;
+mod navigation;
+mod text;
+mod what_if;
+
+use catalog::exercises::FAILED_CHECK;
+pub(crate) use navigation::{Navigation, open_task, question};
+use run_format::Arrangement;
+use scene::Scene;
+use view_model::{Frame, Narration, SourceKind, ViolationReport};
+pub(crate) use what_if::suspension_badge;
+use yew::{AttrValue, Callback, Html, Properties, classes, function_component, html};
+
+use super::questions::view::{Verdict, VerdictKind};
+use crate::ui::intent::{Action, Intent, action_info};
+use crate::ui::spotlight;
+use crate::ui::widgets::{ByAddress, citation, on_action, seconds, violation_heading};
+
+/// The most characters that the row has room for in every window. No built-in caption is longer.
+const LENGTH_MAX: usize = 130;
+
+/// Whether a sentence may not fit a row of the usual height.
+pub(crate) fn is_long(sentence: &str) -> bool {
+    sentence.chars().nth(LENGTH_MAX).is_some()
+}
+
+#[derive(Clone, PartialEq)]
+pub(crate) enum CaptionText {
+    /// The latest event, with its reason and rule.
+    Event(Narration),
+    /// A caption from the scenario's script, and the scenario's source.
+    Scripted(AttrValue, AttrValue),
+    /// The title and the description of a slide that has not started.
+    SlideIntro(AttrValue, AttrValue),
+    /// A question or a task of the scenario.
+    Question(AttrValue),
+    /// A task, and what follows from the reader's attempt at it.
+    Attempt(AttrValue, Narration),
+    /// The answer to a question, or the end of a task.
+    Verdict(Verdict),
+    /// The name and the latest event of each compared run.
+    Pair([(AttrValue, AttrValue); 2]),
+}
+
+impl CaptionText {
+    /// The text for screen readers.
+    pub(crate) fn announcement(&self) -> String {
+        match self {
+            Self::Event(narration) | Self::Attempt(_, narration) => narration.headline.to_string(),
+            Self::Scripted(text, _) | Self::Question(text) => text.to_string(),
+            Self::Verdict(verdict) => verdict.announcement(),
+            Self::SlideIntro(title, description) => format!("{title}. {description}"),
+            Self::Pair(both) => {
+                both.each_ref().map(|(name, text)| format!("{name}: {text}")).join(" ")
+            }
+        }
+    }
+}
+
+/// What the reader is asked to do.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Instruction {
+    ActOnNode,
+    PickChoice,
+}
+
+impl Instruction {
+    fn view(self) -> Html {
+        let text = match self {
+            Self::ActOnNode => html! {
+                <><span class="wide-only">{ "Click" }</span><span class="narrow-only">{ "Tap" }</span>{ " a node to act on it." }</>
+            },
+            Self::PickChoice => "Pick an answer below the picture.".into(),
+        };
+        html! { <p class="task-hint">{ text }</p> }
+    }
+}
+
+/// A violation to report.
+#[derive(Clone, PartialEq)]
+pub(crate) struct Violation {
+    /// The invariant and the evidence.
+    pub(crate) report: ViolationReport,
+    /// The frame of its run, in which the evidence names things.
+    pub(crate) frame: ByAddress<Frame>,
+    /// In a comparison, the name of its run.
+    pub(crate) run: Option<AttrValue>,
+    /// Whether the playhead is at the violating step.
+    pub(crate) is_now: bool,
+    /// Sends intents to the run that has the violation.
+    pub(crate) intent: Callback<Intent>,
+}
+
+#[derive(Properties, PartialEq)]
+pub(crate) struct CaptionProps {
+    pub(crate) content: CaptionText,
+    /// The frame of each run, in which the caption names things.
+    pub(crate) frames: Vec<ByAddress<Frame>>,
+    /// A violation whose report the user has not closed.
+    pub(crate) violation: Option<Violation>,
+    /// Why the cluster is stalled, if it is.
+    pub(crate) diagnosis: Option<String>,
+    /// Whether to say that the script is suspended.
+    pub(crate) is_suspended: bool,
+    pub(crate) instruction: Option<Instruction>,
+    /// Whether the script has a long sentence, for which the row is higher throughout the run.
+    pub(crate) is_tall: bool,
+    /// The [`Controls`], unless they are in the footer.
+    pub(crate) children: Html,
+    pub(crate) intent: Callback<Intent>,
+}
+
+#[function_component]
+pub(crate) fn Caption(props: &CaptionProps) -> Html {
+    let is_question = matches!(props.content, CaptionText::Question(_) | CaptionText::Attempt(..));
+    let is_scripted = is_question || matches!(props.content, CaptionText::Scripted(..));
+    let kind = if let CaptionText::Verdict(it) = &props.content { Some(it.kind) } else { None };
+    let is_failed_check = matches!(&props.content, CaptionText::Scripted(_, source) if source == FAILED_CHECK)
+        && props.frames.iter().any(|it| it.pause_point.is_some_and(|at| at + 1 == it.script.len()));
+    let scenes: Vec<&Scene> = props.frames.iter().map(|frame| &frame.scene).collect();
+    html! {
+        <div class={classes!("caption-row", kind.map(VerdictKind::class), is_question.then_some("question"), is_scripted.then_some("is-scripted"), is_failed_check.then_some("is-failed-check"), props.is_tall.then_some("is-tall"), props.violation.is_some().then_some("has-violation"))}>
+            <div class="narration">
+                { content(&props.content, &scenes, &props.intent) }
+                if props.is_suspended { { suspension_badge() } }
+                if let Some(text) = &props.diagnosis {
+                    { diagnosis(text, &props.intent) }
+                } else if let Some(instruction) = props.instruction {
+                    { instruction.view() }
+                }
+            </div>
+            if let Some(report) = &props.violation { { violation(report, &props.intent) } }
+            { props.children.clone() }
+        </div>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+pub(crate) struct ControlsProps {
+    pub(crate) navigation: Navigation,
+    pub(crate) arrangement: Arrangement,
+    pub(crate) intent: Callback<Intent>,
+}
+
+/// The view switch and the navigation buttons. A phone also has "Why?" here.
+#[function_component]
+pub(crate) fn Controls(ControlsProps { navigation, arrangement, intent }: &ControlsProps) -> Html {
+    html! {
+        <div class="caption-side">
+            <button type="button" id="narrow-why" class="why-link narrow-only" onclick={on_action(Action::Why, intent)}>{ "Why?" }</button>
+            { crate::pane::diagram::view::switch(*arrangement, intent) }
+            { navigation.buttons(intent) }
+        </div>
+    }
+}
+
+/// Says why the cluster is stalled, and opens the explanation. It stands in a row of text, never
+/// over the picture.
+pub(crate) fn diagnosis(text: &str, intent: &Callback<Intent>) -> Html {
+    html! {
+        <button type="button" class="diagnosis" title={action_info(Action::Why).title()}
+            onclick={on_action(Action::Why, intent)}>{ text.to_owned() }</button>
+    }
+}
+
+fn content(content: &CaptionText, scenes: &[&Scene], intent: &Callback<Intent>) -> Html {
+    match content {
+        CaptionText::Event(Narration { headline: text, detail: reason, rule, .. }) => {
+            html! { <>{ headline(text, spotlight::sentence(text, scenes[0])) }{ detail(reason, rule, intent) }</> }
+        }
+        CaptionText::Scripted(text, source) => {
+            html! { <>{ headline(text, spotlight::caption(text, scenes)) }{ detail("", source, intent) }</> }
+        }
+        CaptionText::SlideIntro(title, description) => html! {
+            <div class="slide-intro"><h2>{ title.clone() }</h2><p title={description.clone()}>{ description.clone() }</p></div>
+        },
+        CaptionText::Question(text) => headline(text, spotlight::caption(text, scenes)),
+        CaptionText::Attempt(task, Narration { headline: text, .. }) => html! {
+            <div class="attempt" tabindex="0">
+                <p class="attempt-task">{ task.clone() }</p>
+                <p class="headline">{ spotlight::sentence(text, scenes[0]) }</p>
+            </div>
+        },
+        CaptionText::Verdict(verdict) => verdict.view(scenes),
+        CaptionText::Pair(both) => html! {
+            <div class="headlines" tabindex="0">
+                { for both.iter().map(|(name, text)| html! {
+                    <p class="headline is-one-of-two" title={text.clone()}><b>{ name.clone() }{ ": " }</b>{ text.clone() }</p>
+                }) }
+            </div>
+        },
+    }
+}
+
+/// The main sentence. A long one can be scrolled by keyboard.
+fn headline(text: &str, with_highlights: Html) -> Html {
+    html! { <p class="headline" tabindex={is_long(text).then_some("0")}>{ with_highlights }</p> }
+}
+
+fn detail(reason: &str, source: &str, intent: &Callback<Intent>) -> Html {
+    html! {
+        <p class="detail" title={format!("{source} {reason}")}>
+            <button type="button" id="do-why" class="why-link" title={action_info(Action::Why).title()}
+                onclick={intent.reform(|_| Intent::Do(Action::Why))}>{ "Why?" }</button>
+            if !source.is_empty() { <cite class="rule" title={citation(source)}>{ source.to_owned() }</cite> }
+            if !source.is_empty() && !reason.is_empty() { { " · " } }
+            { reason.to_owned() }
+        </p>
+    }
+}
+
+/// The report of a violation. It shares the caption row, so that it covers no part of the picture.
+fn violation(violation: &Violation, intent: &Callback<Intent>) -> Html {
+    let Violation { report, run, is_now, .. } = violation;
+    let step = report.step;
+    let evidence = spotlight::sentence(&report.evidence, &violation.frame.scene);
+    let jump = violation.intent.reform(move |_| Intent::AfterStep(step));
+    let why = violation.intent.reform(move |_| Intent::Explain(step));
+    let sent = violation.frame.source.as_ref().filter(|it| *is_now && it.kind == SourceKind::Sent);
+    let close = intent.reform(|_| Intent::CloseViolation);
+    let run = run.as_ref().map(|name| format!(" in {name}")).unwrap_or_default();
+    html! {
+        <div class={classes!("violation", is_now.then_some("is-now"))} role="alert">
+            <p tabindex="0">
+                <b>{ violation_heading(report) }<span class="violation-place">{ format!("{run} at {}", seconds(report.at_us)) }</span>{ format!(": {}. ", report.invariant) }</b>
+                <span class="evidence">{ evidence } if !report.evidence.ends_with('.') { { "." } }</span>
+                if let Some(assumption) = &report.broken_assumption { { " " }<span class="broken-assumption">{ assumption }</span> }
+                { " " }<button type="button" id="why-violation" class="why-link" onclick={why}>{ "Why?" }</button>
+                if let Some(source) = sent { { " " }<span class="sent-from" title={source.file.clone()}>{ format!("Sent from line {}", source.line) }</span> }
+            </p>
+            <div class="violation-buttons">
+                <button type="button" id="close-violation" class="button quiet small" aria-label="Close the report" title="Close the report" onclick={close}>{ "✕" }</button>
+                if !is_now {
+                    <button type="button" id="go-violation" class="button quiet small" aria-label="Go to the violation" title="Go to the violation" onclick={jump}>{ "↩" }</button>
+                }
+            </div>
+        </div>
+    }
+}

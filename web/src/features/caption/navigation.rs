@@ -1,0 +1,117 @@
+//! The buttons beside the caption: Continue, which plays to the next pause point (a breakpoint of
+//! the scenario), or without a scenario the introduction.
+
+use catalog::decks::pause_points_reached;
+use view_model::{ActionStatus, Frame, ScriptAction};
+use yew::{AttrValue, Callback, Html, classes, html};
+
+use crate::ui::intent::{Action, Intent, action_info};
+use crate::ui::widgets::{ByAddress, button, icon_button};
+
+/// The state that determines which buttons are shown.
+#[derive(Clone, PartialEq)]
+pub(crate) struct Navigation {
+    pub(crate) frame: ByAddress<Frame>,
+    pub(crate) playing: bool,
+    /// How many pause points lie before the start of the slide. The counter leaves them out.
+    pub(crate) skipped: usize,
+    /// Whether the user has left the script by changing the run.
+    pub(crate) off_script: bool,
+    /// The action of the main button, if an answer or the end of a task comes next.
+    pub(crate) question_action: Option<Action>,
+    /// The action of the button beside the main one, if there is one.
+    pub(crate) side_action: Option<Action>,
+    /// Whether the same run without the user's changes is beside it.
+    pub(crate) shows_baseline: bool,
+    /// The title of the next scenario in the gallery.
+    pub(crate) next: Option<AttrValue>,
+    /// In a deck, the action after the last pause point of the slide.
+    pub(crate) after_slide: Option<Action>,
+    /// If the Introduction button is shown, whether it is highlighted.
+    pub(crate) introduction: Option<bool>,
+    /// The name of the selection, while the inspector is closed.
+    pub(crate) selected: Option<AttrValue>,
+}
+
+impl Navigation {
+    pub(super) fn buttons(&self, intent: &Callback<Intent>) -> Html {
+        if let Some(what_if) = self.frame.what_if.filter(|it| it.is_suspended) {
+            return self.what_if_buttons(what_if, intent);
+        }
+        let (reached, count) = pause_points_reached(&self.frame);
+        let [reached, count] = [reached, count].map(|it| it.saturating_sub(self.skipped));
+        html! {
+            <div class="guide">
+                if let Some(name) = &self.selected {
+                    <button type="button" id="do-inspect" class="button wide-only" title={action_info(Action::Inspect).title()}
+                        onclick={intent.reform(|_| Intent::Do(Action::Inspect))}>{ format!("Inspect {name}") }</button>
+                }
+                if let Some(action) = self.side_action {
+                    { button(action, "", intent) }
+                } else if self.frame.can_undo && count == 0 {
+                    { button(Action::Undo, "", intent) }
+                }
+                if open_task(&self.frame).is_some() && self.after_slide == Some(Action::NextSlide) {
+                    { button(Action::NextSlide, "wide-only", intent) }
+                }
+                if 0 < count {
+                    <div class="pause-points" role="group" aria-label="Pause points">
+                        { icon_button(Action::PreviousPausePoint, action_info(Action::PreviousPausePoint).label, "quiet sign", html! { "‹" }, intent) }
+                        <span class="pause-number"><span class="unseen">{ "Pause point " }</span>{ format!("{reached}/{count}") }</span>
+                        { self.main_button(count - reached, intent) }
+                    </div>
+                } else if self.after_slide.is_some() {
+                    { self.main_button(0, intent) }
+                } else if let Some(highlighted) = self.introduction {
+                    { button(Action::Introduction, if highlighted { "large primary" } else { "large" }, intent) }
+                }
+            </div>
+        }
+    }
+
+    /// The main button. It stays one element while its action changes, so that it keeps the focus.
+    fn main_button(&self, pause_points_left: usize, intent: &Callback<Intent>) -> Html {
+        let is_asking = question(&self.frame).is_some() && !self.playing;
+        let (action, label) = match (open_task(&self.frame), 0 < pause_points_left || is_asking) {
+            (Some(_), _) if self.playing => (Action::PlayPause, "Pause"),
+            (Some(_), _) if is_asking && self.frame.what_if.is_none() => {
+                (Action::Continue, "Start")
+            }
+            (_, true) if self.playing => (Action::Continue, "Skip ahead"),
+            (_, true) => (Action::Continue, "Continue"),
+            (_, false) if self.after_slide == Some(Action::NextSlide) => {
+                (Action::NextSlide, "Next slide")
+            }
+            (_, false) if self.next.is_some() => (Action::NextScenario, "Next scenario"),
+            (_, false) => (Action::Gallery, "More lessons"),
+        };
+        let (action, label) =
+            self.question_action.map_or((action, label), |it| (it, action_info(it).label));
+        let next = self.next.as_ref().filter(|_| action == Action::NextScenario);
+        let title =
+            next.map_or_else(|| action_info(action).title(), |next| format!("Next: {next}"));
+        html! {
+            <button type="button" id="do-continue" class={classes!("button", "large", (!self.playing).then_some("primary"))}
+                {title} onclick={intent.reform(move |_| Intent::Do(action))}>{ label }</button>
+        }
+    }
+}
+
+/// The question at the playhead.
+pub(crate) fn question(frame: &Frame) -> Option<&str> {
+    frame
+        .pause_point
+        .map(|at| frame.script[at].question.as_str())
+        .filter(|question| !question.is_empty())
+}
+
+/// The task that the user is solving: that of the last pause point reached, if it sets one.
+pub(crate) fn open_task(frame: &Frame) -> Option<&str> {
+    let last =
+        frame.script.iter().filter(|it| it.pause_point).take_while(|it| is_done(it)).last()?;
+    last.is_task.then_some(&last.question)
+}
+
+const fn is_done(action: &ScriptAction) -> bool {
+    matches!(action.state, ActionStatus::Done(_))
+}

@@ -1,0 +1,59 @@
+//! The controls while the script is suspended.
+
+use view_model::{ActionStatus, WhatIf};
+use yew::{Callback, Html, classes, html};
+
+use super::Navigation;
+use crate::ui::intent::{Action, Intent, action_info};
+use crate::ui::widgets::{icon_button, on_action};
+
+/// Says that the script is suspended.
+pub(crate) fn suspension_badge() -> Html {
+    html! { <span class="suspended" title="The script's remaining faults and captions are left out. Its clients go on">{ "Script suspended" }</span> }
+}
+
+impl Navigation {
+    pub(super) fn what_if_buttons(&self, what_if: WhatIf, intent: &Callback<Intent>) -> Html {
+        let WhatIf { reached, count, .. } = what_if;
+        let is_finished = what_if.is_finished() && !self.has_pause_point_left();
+        let (action, label) = match (is_finished, self.playing) {
+            (true, _) if self.off_script => (Action::BackToScript, "Back to the script"),
+            (true, _) => (Action::NextSlide, "Next slide"),
+            (false, true) => (Action::Continue, "Skip ahead"),
+            (false, false) => (Action::Continue, "Continue"),
+        };
+        let is_back = action == Action::BackToScript;
+        let previous = Action::PreviousPausePoint;
+        html! {
+            <div class="guide what-if">
+                <button type="button" id="do-baseline" class="button" aria-pressed={self.shows_baseline.to_string()}
+                    title={action_info(Action::CompareWithBaseline).title()} onclick={on_action(Action::CompareWithBaseline, intent)}>
+                    { "Compare" }{ key(Action::CompareWithBaseline) }
+                </button>
+                if self.off_script && !is_back {
+                    <button type="button" id="do-back-to-plan" class="button" aria-label="Back to the script"
+                        title={action_info(Action::BackToScript).title()} onclick={on_action(Action::BackToScript, intent)}>
+                        { "Back" }{ key(Action::BackToScript) }
+                    </button>
+                }
+                <div class="pause-points" role="group" aria-label="Consequences">
+                    { icon_button(previous, action_info(previous).label, "quiet sign", html! { "‹" }, intent) }
+                    <span class="pause-number"><span class="unseen">{ "Step " }</span>{ format!("{reached}/{count}") }</span>
+                    <button type="button" id="do-continue" class={classes!("button", "large", (!self.playing).then_some("primary"))}
+                        title={action_info(action).title()} onclick={on_action(action, intent)}>
+                        { label } if is_back { { key(action) } }
+                    </button>
+                </div>
+            </div>
+        }
+    }
+
+    /// Whether a pause point that the user has added is ahead.
+    fn has_pause_point_left(&self) -> bool {
+        self.frame.script.iter().any(|it| it.pause_point && it.state == ActionStatus::Pending)
+    }
+}
+
+fn key(action: Action) -> Html {
+    html! { <kbd class="wide-only" aria-hidden="true">{ action_info(action).keys[0].label() }</kbd> }
+}

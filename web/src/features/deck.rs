@@ -1,0 +1,286 @@
+//! An open deck: its current slide, and the navigation between slides.
+
+pub(crate) mod card;
+pub(crate) mod figure;
+pub(crate) mod slider;
+#[cfg(test)]
+mod tests;
+
+use catalog::decks::{self, Moment, Runs, seek_time};
+use playback::NextPausePoint;
+use run_format::SavedRun;
+use run_format::deck::{Card, Content, Deck, Slide};
+
+use self::slider::SliderState;
+use super::view_state::ViewState;
+use crate::pane::run::{Origin, Run};
+use crate::session::Session;
+use crate::session::player::Mode;
+use crate::ui::effect::{Derived, Effects};
+use crate::ui::intent::Action;
+use crate::ui::widgets::ByAddress;
+
+/// Replaces the link of a deck that is too long for one. The tab's storage then holds its file.
+pub(crate) const DECK_IN_STORAGE: &str = "deck=file";
+
+/// A deck that is being presented.
+pub(crate) struct OpenDeck {
+    pub(crate) deck: ByAddress<Deck>,
+    /// The title of each slide.
+    pub(crate) titles: ByAddress<Vec<String>>,
+    /// The id of each slide.
+    ids: Vec<String>,
+    /// The index of the current slide.
+    pub(crate) index: usize,
+    /// The subtitle of the current slide.
+    pub(crate) subtitle: String,
+    /// The slider of the current slide.
+    pub(crate) slider: Option<SliderState>,
+    /// The fragment of the deck's link. `None` if the deck is too long for a link.
+    pub(crate) link: Option<String>,
+    /// How many pause points the run has already passed at the start of the slide.
+    pub(crate) skipped_pause_points: usize,
+}
+
+/// A position in a deck.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Cursor {
+    /// The index of the slide.
+    pub(crate) slide: usize,
+    /// The number of the pause point, or 0 for the start of the slide.
+    pub(crate) pause_point: usize,
+}
+
+impl Cursor {
+    pub(crate) const fn start_of(slide: usize) -> Self {
+        Self { slide, pause_point: 0 }
+    }
+
+    pub(super) const fn end_of(slide: usize) -> Self {
+        Self { slide, pause_point: usize::MAX }
+    }
+}
+
+impl OpenDeck {
+    /// A deck whose first slide is yet to be shown.
+    pub(crate) fn new(deck: Deck, link: Option<String>) -> Self {
+        Self {
+            titles: ByAddress::new(deck.slides.iter().map(decks::title).collect()),
+            ids: deck.ids(),
+            slider: deck.slides.first().and_then(SliderState::of),
+            deck: ByAddress::new(deck),
+            index: 0,
+            subtitle: String::new(),
+            link,
+            skipped_pause_points: 0,
+        }
+    }
+
+    pub(crate) fn slide(&self) -> &Slide {
+        &self.deck.slides[self.index]
+    }
+
+    /// The current slide, if it is a title card.
+    pub(crate) fn card(&self) -> Option<&Card> {
+        if let Content::Card(card) = &self.slide().content { Some(card) } else { None }
+    }
+
+    /// The title of the current slide, or on a title card that of the deck.
+    pub(crate) fn title(&self) -> &str {
+        if let Some(slider) = self.moved_slider() {
+            return &slider.title;
+        }
+        if self.card().is_some() { &self.deck.title } else { &self.titles[self.index] }
+    }
+
+    /// The slide number, as in `3 of 7`.
+    pub(crate) fn counter(&self) -> String {
+        format!("{} of {}", self.index + 1, self.deck.slides.len())
+    }
+
+    /// The action that follows the end of the current slide.
+    pub(crate) fn action_after_slide(&self) -> Action {
+        if self.index + 1 == self.deck.slides.len() { Action::Gallery } else { Action::NextSlide }
+    }
+
+    /// The fragment of a link to the current position, without the presenter's changes.
+    pub(crate) fn fragment(&self, session: &Session) -> String {
+        let passed =
+            session.first_change.unwrap_or_else(|| session.runs.active.pause_points_passed());
+        let pause_point = if self.card().is_some() { 0 } else { passed };
+        let deck = self.link.as_deref().unwrap_or(DECK_IN_STORAGE);
+        let value =
+            self.moved_slider().map(|it| format!("&value={}", it.runs.values[it.index].name));
+        format!(
+            "#{deck}&slide={}{}&pause={pause_point}",
+            self.ids[self.index],
+            value.unwrap_or_default()
+        )
+    }
+
+    /// Shows a position, paused. A slide that does not exist is ignored.
+    pub(crate) fn show(
+        &mut self,
+        cursor: Cursor,
+        session: &mut Session,
+        view: &mut ViewState,
+        fx: &mut Effects,
+    ) {
+        let Some(slide) = self.deck.slides.get(cursor.slide) else { return };
+        if cursor.slide != self.index {
+            (self.index, self.slider) = (cursor.slide, SliderState::of(slide));
+        }
+        self.subtitle =
+            self.moved_slider().map_or_else(|| decks::subtitle(slide), SliderState::subtitle);
+        (session.first_change, view.explanation.content) = (None, None);
+        session.pause(fx);
+        fx.invalidate(Derived::Title);
+        fx.invalidate(Derived::SavedRun);
+        let result = self.load_runs(session, view, fx);
+        if fx.report(result).is_none() || self.card().is_some() {
+            return;
+        }
+        view.pin_arrangement(slide.view);
+        seek_time(&mut session.runs.active.run.simulation, slide.start_us);
+        session.refresh_frames();
+        self.skipped_pause_points = session.runs.active.pause_points_passed();
+        Self::seek(Moment::PausePoint(cursor.pause_point), session, fx);
+    }
+
+    /// Shows the start of the current slide with new runs, and plays to its first pause point.
+    pub(crate) fn restart_slide(
+        &mut self,
+        session: &mut Session,
+        view: &mut ViewState,
+        fx: &mut Effects,
+    ) {
+        self.slider = SliderState::of(self.slide());
+        self.show(Cursor::start_of(self.index), session, view, fx);
+        session.continue_lesson(fx);
+    }
+
+    /// Moves on from the start of the current slide.
+    pub(crate) fn seek(moment: Moment, session: &mut Session, fx: &mut Effects) {
+        moment.seek(&mut session.runs.active.run.simulation);
+        session.player.reset(session.at_us());
+        session.refresh_frames();
+        session.pause(fx);
+    }
+
+    /// Opens the runs of the current slide, paused at their start. A title card has the nearest
+    /// slide's runs behind it, so that the header names their system.
+    fn load_runs(
+        &self,
+        session: &mut Session,
+        view: &mut ViewState,
+        fx: &mut Effects,
+    ) -> Result<(), String> {
+        let (before, after) = self.deck.slides.split_at(self.index);
+        let mut by_distance = after.iter().chain(before.iter().rev()).map(Runs::of);
+        let replay = self.moved_slider().and_then(SliderState::replay).map(Ok);
+        let nearest = replay.or_else(|| by_distance.find_map(Result::transpose)).transpose()?;
+        let Some(Runs { first, second, view: shows }) = nearest else { return Ok(()) };
+        let run = Run::open(SavedRun { position: None, ..first }, Origin::Scenario)?;
+        view.adapt_to(&run);
+        session.load(run, fx);
+        session.runs.suggest_main_view(Some(shows.into()));
+        if let Some(second) = second {
+            session.compare_with(SavedRun { position: None, ..second }, fx)?;
+        }
+        session.player.mode = Mode::Paused;
+        (session.player.stops_at_pause_points, session.runs.mirrors_interventions) = (true, true);
+        Ok(())
+    }
+
+    /// Performs an action that has its own meaning in a deck, and returns whether it has one.
+    pub(crate) fn handle(
+        &mut self,
+        action: Action,
+        session: &mut Session,
+        view: &mut ViewState,
+        fx: &mut Effects,
+    ) -> bool {
+        use Action::{
+            Continue, NextPausePoint, PlayPause, PreviousPausePoint, StepBack, StepForward,
+        };
+        let (slide, is_card) = (self.index, self.card().is_some());
+        let cursor = if action == Action::BackToScript {
+            session.first_change.map(|pause_point| Cursor { slide, pause_point })
+        } else if is_card && matches!(action, NextPausePoint | Continue | PlayPause | StepForward)
+            || action == Action::NextSlide
+            || action == NextPausePoint && self.is_slide_finished(session)
+        {
+            Some(Cursor::start_of(slide + 1))
+        } else if action == NextPausePoint && !session.runs.active.has_pause_points() {
+            session.play();
+            None
+        } else if is_card && matches!(action, PreviousPausePoint | StepBack)
+            || action == PreviousPausePoint && self.is_at_slide_start(session)
+        {
+            slide.checked_sub(1).map(Cursor::end_of)
+        } else if action == PreviousPausePoint && self.is_in_first_segment(session) {
+            Some(Cursor::start_of(slide))
+        } else {
+            return false;
+        };
+        if let Some(cursor) = cursor {
+            self.show(cursor, session, view, fx);
+        }
+        true
+    }
+
+    /// Whether the run is paused at the start of the slide.
+    pub(crate) fn is_at_slide_start(&self, session: &Session) -> bool {
+        let pane = &session.runs.active;
+        !session.player.is_playing()
+            && pane.data.frame.what_if.is_none()
+            && pane.data.frame.position.at_us <= self.slide().start_us
+            && pane.pause_points_passed() <= self.skipped_pause_points
+    }
+
+    /// Whether no pause point lies between the start of the slide and the playhead.
+    fn is_in_first_segment(&self, session: &Session) -> bool {
+        let pane = &session.runs.active;
+        let is_at_pause_point = pane.data.frame.pause_point.is_some();
+        let earlier = pane.pause_points_passed().saturating_sub(is_at_pause_point.into());
+        earlier <= self.skipped_pause_points && session.first_change.is_none()
+    }
+
+    fn is_slide_finished(&self, session: &Session) -> bool {
+        if !session.runs.active.has_pause_points() {
+            return !self.is_at_slide_start(session);
+        }
+        let is_changed = session.first_change.is_some();
+        // A remote cannot solve a task, so a task that nobody has started is skipped.
+        if session.has_open_task() {
+            return !is_changed;
+        }
+        match session.find_next_pause_point() {
+            // After the outcome of a change, the rest of the slide is not skipped by accident.
+            NextPausePoint::NoneLeft => !is_changed || !session.has_suspended_pause_point(),
+            // The first key press shows the effect of the change.
+            NextPausePoint::Never => !is_changed || session.player.is_playing(),
+            NextPausePoint::At(_) | NextPausePoint::BeyondLimit => false,
+        }
+    }
+}
+
+/// If the action pages past either end of a built-in scenario, finds that end in the built-in deck
+/// that contains the scenario.
+pub(crate) fn enclosing_deck(action: Action, session: &Session) -> Option<(Deck, Cursor)> {
+    let is_past_end = action == Action::NextPausePoint
+        && session.runs.active.has_pause_points()
+        && !session.player.is_playing()
+        && !session.has_suspended_pause_point()
+        && session.find_next_pause_point() == NextPausePoint::NoneLeft;
+    let is_past_start = action == Action::PreviousPausePoint && session.at_us() == 0;
+    if !is_past_end && !is_past_start {
+        return None;
+    }
+    let name = session.runs.scenario_name()?;
+    let is_scenario =
+        |slide: &Slide| matches!(&slide.content, Content::Scenario(it) if it.name == name);
+    let mut decks = decks::COURSE.iter().map(decks::BuiltIn::deck);
+    let (slide, deck) = decks.find_map(|it| Some((it.slides.iter().position(is_scenario)?, it)))?;
+    Some((deck, if is_past_end { Cursor::end_of(slide) } else { Cursor::start_of(slide) }))
+}

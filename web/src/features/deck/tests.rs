@@ -1,0 +1,93 @@
+//! Tests of the navigation in a deck.
+
+use run_format::deck;
+
+use crate::test_support::{last_notice, workspace};
+use crate::ui::effect::Effects;
+use crate::ui::intent::Action;
+use crate::workspace::Workspace;
+
+const DECK: &str = r#"deck = 1
+[[slide]]
+title = "Locks"
+[[slide]]
+id = "holder"
+scenario = "paused-holder"
+slider = { setting = "ttl", values = ["5s", "10s", "30s"] }
+"#;
+
+/// Opens [`DECK`] by a link with these parameters.
+fn open(parameters: &str) -> Workspace {
+    let link = deck::link::encode(&deck::read(DECK).unwrap()).unwrap();
+    workspace(&format!("#{link}{parameters}"))
+}
+
+/// The position in the deck, as the address shows it.
+fn position(workspace: &mut Workspace) -> String {
+    format!("slide={}", workspace.address_fragment().split_once("&slide=").unwrap().1)
+}
+
+fn press(workspace: &mut Workspace, action: Action) -> String {
+    assert!(workspace.handle_in_deck(action, &mut Effects::default()), "{action:?}");
+    position(workspace)
+}
+
+#[test]
+fn paging_crosses_slide_boundaries() {
+    let workspace = &mut open("");
+    assert_eq!(press(workspace, Action::PreviousPausePoint), "slide=locks&pause=0");
+    assert_eq!(press(workspace, Action::NextPausePoint), "slide=holder&pause=0");
+    assert_eq!(press(workspace, Action::PreviousPausePoint), "slide=locks&pause=0");
+}
+
+#[test]
+fn back_to_script_reverts_interventions() {
+    let workspace = &mut workspace("#deck=raft&slide=3&pause=2");
+    workspace.session.inject("crash s1", &mut Effects::default());
+    assert!(workspace.is_off_script());
+    assert_eq!(press(workspace, Action::BackToScript), "slide=introduction&pause=2");
+    assert!(!workspace.is_off_script());
+}
+
+#[test]
+fn slider_replays_without_captions() {
+    let (workspace, fx) = (&mut open("&slide=holder&pause=2"), &mut Effects::default());
+    workspace.move_slider(2, fx);
+    assert!(workspace.session.player.is_playing());
+    assert_eq!((workspace.session.at_us(), workspace.title()), (0, "Lock TTL: 30 s"));
+    assert_eq!(position(workspace), "slide=holder&value=30s&pause=0");
+    assert_eq!(press(workspace, Action::BackToScript), "slide=holder&pause=0");
+}
+
+#[test]
+fn link_and_reload_keep_slider_value() {
+    let (mut linked, mut reloaded) = (open("&slide=holder&value=30s&pause=1"), workspace(""));
+    reloaded.restore(&linked.history_entry(), &mut Effects::default());
+    for workspace in [&mut linked, &mut reloaded] {
+        assert_eq!(position(workspace), "slide=holder&value=30s&pause=1");
+        let caption = workspace.caption().announcement();
+        assert!(caption.starts_with("After 13.5 s, no invariant is violated."), "{caption}");
+    }
+}
+
+#[test]
+fn unknown_slide_or_slider_value_is_reported() {
+    for (link, notice) in [
+        ("#deck=raft&slide=gone", "no slide “gone”"),
+        ("#deck=raft&slide=summary&value=7s", "no slider with the value “7s”"),
+    ] {
+        let mut fx = Effects::default();
+        workspace("").open_text(link, &mut fx).unwrap();
+        assert!(last_notice(&fx).unwrap().contains(notice), "{link}");
+    }
+}
+
+#[test]
+fn outcome_does_not_answer_question() {
+    let (workspace, fx) = (&mut open("&slide=holder"), &mut Effects::default());
+    for (index, is_shown) in [(2, true), (1, false)] {
+        workspace.move_slider(index, fx);
+        let slider = workspace.deck.as_ref().unwrap().slider.as_ref().unwrap();
+        assert_eq!(slider.shown_outcome(&workspace.pane().data.frame).is_some(), is_shown);
+    }
+}

@@ -1,0 +1,71 @@
+//! The fault console: every fault for the selection or for the whole cluster. Its partition form
+//! is the keyboard alternative to drawing a line across the stage.
+
+use scene::Scene;
+use view_model::Selection;
+use yew::{Callback, Html, SubmitEvent, html};
+
+use super::DrawerProps;
+use crate::features::faults::groups;
+use crate::ports::events;
+use crate::ui::intent::{Action, Intent};
+use crate::ui::widgets::{Enabled, button_without_id};
+
+/// The id of the first checkbox of the partition form.
+pub(crate) const PARTITION_FIELD: &str = "partition-field";
+
+pub(crate) fn console(drawer: &DrawerProps) -> Html {
+    let DrawerProps { frame, intent, selected, .. } = drawer;
+    html! {
+        <div class="console">
+            <h2 class="unseen">{ "Fault injection" }</h2>
+            { targets(&frame.scene, selected.as_ref(), intent) }
+            { groups(&drawer.fault_menu, intent) }
+            if selected.is_none() {
+                <p class="offer-help">{ "To target a single message or link, select it in the picture or in the inspector." }</p>
+                { partition(&frame.scene, intent) }
+            }
+            <div class="console-end">
+                { button_without_id(Enabled::from(frame.can_undo), Action::Undo, intent) }
+                { button_without_id(Enabled::from(frame.can_redo), Action::Redo, intent) }
+                { button_without_id(Enabled::from(!frame.faults.is_empty()), Action::HealAll, intent) }
+            </div>
+        </div>
+    }
+}
+
+/// Buttons that choose the target of the faults: the cluster, or one server or client.
+fn targets(scene: &Scene, selected: Option<&Selection>, intent: &Callback<Intent>) -> Html {
+    let target = |label: &str, selection: Option<Selection>| {
+        let pressed = (selection.as_ref() == selected).to_string();
+        let onclick = intent.reform(move |_| Intent::Select(selection.clone()));
+        html! {
+            <button type="button" class="button small target" aria-pressed={pressed} {onclick}>{ label.to_owned() }</button>
+        }
+    };
+    html! {
+        <div class="targets" role="group" aria-label="Fault target">
+            { target("All", None) }
+            { for scene.actors.iter().map(|it| target(&it.name, Some(Selection::Actor(it.id)))) }
+        </div>
+    }
+}
+
+fn partition(scene: &Scene, intent: &Callback<Intent>) -> Html {
+    let onsubmit = intent.reform(|event: SubmitEvent| {
+        event.prevent_default();
+        Intent::Partition(events::checked_values(&event))
+    });
+    html! {
+        <form class="partition" {onsubmit}>
+            <fieldset>
+                <legend class="panel-title">{ "Partition these nodes from the rest" }</legend>
+                { for scene.actors.iter().enumerate().map(|(index, it)| html! {
+                    <label class="tick"><input type="checkbox" id={(index == 0).then_some(PARTITION_FIELD)} value={it.name.clone()} />{ it.name.clone() }</label>
+                }) }
+            </fieldset>
+            <button type="submit" class="button small">{ "Partition" }</button>
+            <p class="offer-help">{ "You can also drag a line across the picture, and then drag nodes from side to side." }</p>
+        </form>
+    }
+}

@@ -1,0 +1,189 @@
+//! Tests of choices, answers and the verdict on a task.
+
+use std::cell::Cell;
+
+use playback::Seek;
+use run_format::{Intervention, SavedRun, file, link};
+
+use super::view::VerdictKind;
+use crate::features::caption::CaptionText;
+use crate::pane::run::{Origin, Run};
+use crate::ports::frames::AnimationFrame;
+use crate::test_support::workspace;
+use crate::ui::effect::Effects;
+use crate::ui::intent::Action;
+use crate::ui::notice::Notice;
+use crate::workspace::Workspace;
+
+const RUN: &str = r#"system = "raft"
+until = "3s"
+
+[[action]]
+at = "10ms"
+ask = "How many will lead?"
+choices = ["One", "All"]
+correct = "One"
+answer = "Each server votes once."
+
+[[action]]
+at = "1s"
+say = "The election is over."
+pause = true
+
+[[action]]
+at = "2s"
+ask = "Task: Cause an election."
+hint = "Followers wait for heartbeats."
+answer = "Crash the leader."
+
+[[action]]
+when = "leader elected"
+say = "Another server leads."
+pause = true
+"#;
+
+/// [`RUN`] at this pause point, counted from 1.
+fn at_pause_point(number: usize) -> (Workspace, Effects) {
+    let mut workspace = workspace(&format!("#{}", link::encode(&file::read(RUN).unwrap())));
+    let mut fx = Effects::default();
+    (0..number).for_each(|_| workspace.session.seek(Seek::NextPausePoint, &mut fx));
+    (workspace, fx)
+}
+
+fn verdict_kind(workspace: &mut Workspace) -> Option<VerdictKind> {
+    workspace.refresh(&mut Effects::default());
+    workspace.verdict().map(|verdict| verdict.kind)
+}
+
+#[test]
+fn choice_is_judged_after_outcome() {
+    for (pick, expected) in [
+        (Some(0), VerdictKind::Correct),
+        (Some(1), VerdictKind::Incorrect),
+        (None, VerdictKind::Answer),
+    ] {
+        let (mut workspace, mut fx) = at_pause_point(1);
+        assert!(workspace.choices().unwrap().is_open());
+        assert!(!workspace.handle_in_question(Action::NextPausePoint, &mut fx));
+        pick.into_iter().for_each(|choice| workspace.pick(choice, &mut fx));
+        assert_eq!(workspace.session.player.is_playing(), pick.is_some());
+        workspace.session.seek(Seek::NextPausePoint, &mut fx);
+        assert_eq!((verdict_kind(&mut workspace), workspace.choices()), (None, None));
+        assert!(workspace.handle_in_question(Action::NextPausePoint, &mut fx));
+        assert_eq!(verdict_kind(&mut workspace), Some(expected));
+        assert_eq!(workspace.choices().unwrap().correct, Some(0));
+    }
+}
+
+#[test]
+fn answer_ends_when_playhead_moves() {
+    let (mut workspace, mut fx) = at_pause_point(2);
+    workspace.show_answer(&mut fx);
+    assert!(workspace.handle_in_question(Action::PreviousPausePoint, &mut fx));
+    assert_eq!(verdict_kind(&mut workspace), None);
+    workspace.show_answer(&mut fx);
+    for target in [Seek::NextPausePoint, Seek::PreviousPausePoint] {
+        workspace.session.seek(target, &mut fx);
+        assert_eq!(verdict_kind(&mut workspace), None);
+    }
+}
+
+#[test]
+fn question_asked_again_forgets_pick() {
+    let (mut workspace, mut fx) = at_pause_point(1);
+    workspace.pick(0, &mut fx);
+    for target in [Seek::NextPausePoint, Seek::PreviousPausePoint, Seek::NextPausePoint] {
+        workspace.session.seek(target, &mut fx);
+        workspace.refresh(&mut fx);
+    }
+    workspace.show_answer(&mut fx);
+    assert_eq!(verdict_kind(&mut workspace), Some(VerdictKind::Answer));
+}
+
+#[test]
+fn retry_keeps_earlier_interventions() {
+    let mut run = file::read(RUN).unwrap();
+    let command = "crash follower".to_owned();
+    run.interventions.push(Intervention { at_us: 1_500_000, nth: 0, command });
+    let (mut workspace, mut fx) =
+        (workspace(&format!("#{}", link::encode(&run))), Effects::default());
+    (0..3).for_each(|_| workspace.session.seek(Seek::NextPausePoint, &mut fx));
+    let start = workspace.pane().position().digest;
+    assert_eq!(workspace.question_action(), None);
+    workspace.session.inject("slow leader", &mut fx);
+    workspace.retry_task(&mut fx);
+    assert_eq!((workspace.pane().position().digest, workspace.question_action()), (start, None));
+    assert_eq!(workspace.pane().data.frame.pause_point, Some(2));
+}
+
+#[test]
+fn failed_task_can_be_retried() {
+    let (mut workspace, mut fx) = at_pause_point(3);
+    let start = workspace.pane().position().digest;
+    workspace.session.inject("crash follower", &mut fx);
+    workspace.check_task(&mut fx);
+    assert_eq!(workspace.verdict().unwrap().hint.unwrap(), "Followers wait for heartbeats.");
+    assert_eq!(workspace.question_action(), Some(Action::RetryTask));
+    workspace.retry_task(&mut fx);
+    assert_eq!((verdict_kind(&mut workspace), workspace.pane().position().digest), (None, start));
+    workspace.session.inject("crash leader", &mut fx);
+    workspace.check_task(&mut fx);
+    assert_eq!(verdict_kind(&mut workspace), Some(VerdictKind::Solved));
+}
+
+#[test]
+fn attempt_is_narrated_until_verdict() {
+    for (command, expected) in
+        [("crash follower", VerdictKind::NotSolved), ("crash leader", VerdictKind::Solved)]
+    {
+        let (mut workspace, mut fx) = at_pause_point(3);
+        workspace.session.inject(command, &mut fx);
+        let mut stops = 0;
+        while verdict_kind(&mut workspace).is_none() {
+            assert!(matches!(workspace.caption(), CaptionText::Attempt(..)), "{command}");
+            if !workspace.handle_in_question(Action::NextPausePoint, &mut fx) {
+                workspace.session.seek(Seek::NextPausePoint, &mut fx);
+            }
+            stops += 1;
+            assert!(stops < 10, "{command}");
+        }
+        assert!(1 < stops, "{command}");
+        assert_eq!(verdict_kind(&mut workspace), Some(expected));
+    }
+}
+
+#[test]
+fn author_note_omits_built_in_outcome() {
+    let built_in = file::read(catalog::scenario("log-repair").unwrap().toml).unwrap();
+    for (about, expected) in [(&*built_in.about, &*built_in.title), ("For Ada", "For Ada")] {
+        let saved = SavedRun { about: about.to_owned(), ..built_in.clone() };
+        let note = Notice::author_note(&Run::open(saved, Origin::Link).unwrap());
+        assert!(note == Some(Notice::AuthorNote(expected.to_owned().into())), "{expected}");
+    }
+}
+
+#[test]
+fn playback_stops_at_deadline() {
+    let (mut workspace, mut fx) = at_pause_point(3);
+    workspace.session.set_speed(9);
+    workspace.session.play();
+    for _ in 0..20 {
+        let frame = AnimationFrame { elapsed_ms: 100.0, started_ms: 0.0, budget_ms: None };
+        workspace.session.tick(frame, &mut fx);
+    }
+    assert_eq!(workspace.session.at_us(), 3_000_000);
+    assert_eq!(verdict_kind(&mut workspace), Some(VerdictKind::NotSolved));
+}
+
+#[test]
+fn second_press_does_not_interrupt_check() {
+    thread_local!(static NOW_MS: Cell<f64> = const { Cell::new(0.0) });
+    let mut workspace = workspace("#deck=raft&slide=task-leader-returns&pause=1");
+    let fx = &mut Effects::default();
+    // Every slice of the seek uses up the time of a frame.
+    workspace.session.player.clock = || NOW_MS.replace(NOW_MS.get() + 1_000.0);
+    workspace.check_task(fx);
+    assert!(workspace.session.player.pending_seek.is_some());
+    assert!(workspace.handle_in_question(Action::NextPausePoint, fx));
+    assert!(workspace.session.player.pending_seek.is_some());
+}

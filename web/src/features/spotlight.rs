@@ -1,0 +1,76 @@
+//! Chooses the spotlight of each pane: that of "Why?" while it is open, or else that of the pause
+//! point or violation at the playhead. There is none while the run plays.
+
+use playback::spotlight::{of_subjects, subjects};
+use render::layout::Layout;
+use run_format::Arrangement;
+use scene::{Scene, Spotlight, Subject};
+
+use super::why::{Tested, WhyContent};
+use crate::workspace::Workspace;
+
+impl Workspace {
+    /// Whether playback has started since the spotlight was chosen.
+    pub(crate) fn has_stale_spotlight(&self) -> bool {
+        self.session.player.is_playing()
+            && self.session.runs.in_order().iter().any(|pane| !pane.spotlight.is_empty())
+    }
+
+    pub(crate) fn refresh_spotlights(&mut self) {
+        let (is_playing, arrangement) = (self.session.player.is_busy(), self.arrangement());
+        let runs = &mut self.session.runs;
+        // Both runs of a comparison share one caption.
+        let cue = runs.in_order().iter().find_map(|pane| pane.run.simulation.cue());
+        let (active, explanation) = (runs.active.slot, self.view.explanation.content.as_deref());
+        for pane in runs.iter_mut() {
+            let scene = &pane.data.frame.scene;
+            let mut spotlight = match explanation {
+                _ if is_playing => Spotlight::default(),
+                Some(content) if pane.slot == active => explained(content, scene),
+                Some(_) => Spotlight::default(),
+                None => pane.run.simulation.spotlight(cue.as_ref(), scene),
+            };
+            spotlight.subjects.retain(|it| is_drawn(it, scene, &pane.data.layout, arrangement));
+            pane.set_spotlight(spotlight);
+        }
+    }
+}
+
+/// Whether the current view draws a subject. If it draws none, nothing must recede.
+fn is_drawn(subject: &Subject, scene: &Scene, layout: &Layout, arrangement: Arrangement) -> bool {
+    let (has_stage, has_diagram) =
+        (arrangement != Arrangement::Sequence, arrangement != Arrangement::Cluster);
+    match subject {
+        Subject::Actor(_) => true,
+        Subject::Key(_) => has_stage && layout.tree.is_some(),
+        Subject::Entry(_) | Subject::Round(_) => !has_diagram && layout.tree.is_none(),
+        Subject::Link(..) => {
+            let mut links = layout.connections(scene).into_iter();
+            has_stage && links.any(|it| Subject::link(it.from, it.to) == *subject)
+        }
+        Subject::Packet(id) => scene.packets.iter().filter(|it| it.id == *id).any(|packet| {
+            has_diagram && !packet.tag.is_empty()
+                || has_stage && layout.packet(packet, scene.at_us).is_some()
+        }),
+    }
+}
+
+/// The spotlight on the waiting node, the causes of a stall, or else the event. Its causes are the
+/// context.
+fn explained(content: &WhyContent, scene: &Scene) -> Spotlight {
+    if let Some(index) = content.selected {
+        return of_subjects([Subject::Actor(content.waiting[index].0)], scene);
+    }
+    let findings =
+        if let Some(Tested::Done(it)) = &content.tested { &it.findings[..] } else { &[] };
+    let causes = findings.iter().flat_map(|it| &it.causes).flat_map(|it| subjects(&it.text, scene));
+    let Some(why) = content.why.as_ref().filter(|it| it.event.is_some()) else {
+        return of_subjects(causes, scene);
+    };
+    // The title of a violation is its evidence, and the last reason says who caused it.
+    let event = std::iter::once(&why.title).chain(why.reasons.last().map(|it| &it.text));
+    let mut spotlight = of_subjects(event.flat_map(|it| subjects(it, scene)), scene);
+    spotlight.context.extend(why.reasons.iter().flat_map(|it| subjects(&it.text, scene)));
+    spotlight.context.extend(causes);
+    spotlight
+}

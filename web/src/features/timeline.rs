@@ -1,0 +1,132 @@
+//! The player row: playback buttons, the clock, the timeline, the speed and the common faults.
+
+mod fault_buttons;
+mod more;
+mod node_bar;
+mod scale;
+mod track;
+
+use fault_buttons::fault_buttons;
+pub(crate) use scale::Scale;
+use view_model::{Frame, MenuAction, Series, Timeline};
+use yew::{AttrValue, Callback, Event, Html, NodeRef, Properties, function_component, html};
+
+use super::header::bug_badge;
+use super::questions::view::Choices;
+use crate::ports::events;
+use crate::session::player::SPEEDS;
+use crate::ui::intent::{Action, Intent, action_info};
+use crate::ui::menu::use_menu;
+use crate::ui::widgets::{ByAddress, forward, icon_button};
+
+/// The id of the clock, whose text is painted in every frame.
+pub(crate) const CLOCK_ID: &str = "clock";
+/// The id of the playhead, which is moved in every frame.
+pub(crate) const PLAYHEAD_ID: &str = "playhead";
+
+/// The state of playback.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) struct Playback {
+    pub(crate) playing: bool,
+    /// The index into [`SPEEDS`].
+    pub(crate) speed: usize,
+    /// Whether playback stops at pause points.
+    pub(crate) pauses: bool,
+    /// Whether this run replaced another one, to which the user can return.
+    pub(crate) can_return: bool,
+}
+
+#[derive(Properties, PartialEq)]
+pub(crate) struct FooterProps {
+    pub(crate) frame: ByAddress<Frame>,
+    pub(crate) timeline: ByAddress<Timeline>,
+    /// The times of the pause points that the run has reached.
+    pub(crate) pause_points_us: ByAddress<Vec<u64>>,
+    /// The metrics over time, for their alerts.
+    pub(crate) series: ByAddress<Series>,
+    /// The common faults for the selection, or for the leader.
+    pub(crate) actions: ByAddress<Vec<MenuAction>>,
+    /// The name of the selected node.
+    pub(crate) node: Option<AttrValue>,
+    pub(crate) playback: Playback,
+    /// The choices of a question, which replace the timeline.
+    pub(crate) choices: Option<Choices>,
+    /// At a question, the time after which the timeline shows no events.
+    pub(crate) horizon_us: Option<u64>,
+    /// What the lecture view moves here from the caption row.
+    pub(crate) children: Html,
+    /// In the lecture view, which has no header: the title of the run.
+    pub(crate) lecture: Option<AttrValue>,
+    /// In a deck, the number of the slide: `3 of 7`.
+    pub(crate) slide: Option<AttrValue>,
+    /// The length of the timeline, in CSS pixels.
+    pub(crate) width: f64,
+    /// The element around the timeline.
+    pub(crate) track: NodeRef,
+    pub(crate) intent: Callback<Intent>,
+}
+
+#[function_component]
+pub(crate) fn Footer(props: &FooterProps) -> Html {
+    let (intent, menu) = (&props.intent, use_menu());
+    let button = |action, path| round(action, action_info(action).label, path, intent);
+    html! {
+        <footer class="footer">
+            <div class="playing" role="group" aria-label="Playback">
+                { button(Action::StepBack, "M14.6 6.4l1.4 1.4l-4.2 4.2l4.2 4.2l-1.4 1.4l-5.6 -5.6z") }
+                { play_button(props) }
+                { button(Action::StepForward, "M9.4 6.4l-1.4 1.4l4.2 4.2l-4.2 4.2l1.4 1.4l5.6 -5.6z") }
+            </div>
+            if let Some(name) = &props.node { { node_bar::node_bar(name, &props.actions, intent) } }
+            if let Some(choices) = &props.choices { { choices.view(intent) } }
+            <div class="track-room" ref={props.track.clone()}>{ track::track(props) }</div>
+            <div class="clock"><span id={CLOCK_ID}></span></div>
+            if let Some(slide) = &props.slide {
+                <button type="button" id="do-overview" class="button small slide-counter" title={action_info(Action::Overview).title()}
+                    onclick={intent.reform(|_| Intent::Do(Action::Overview))}>{ slide.clone() }</button>
+            }
+            if let Some(title) = &props.lecture {
+                <h1 class="crumb-title">{ title.clone() }</h1>
+                { bug_badge(&props.frame) }
+                { props.children.clone() }
+                <div class="lecture-buttons" role="group" aria-label="Lecture view">
+                    { icon_button(Action::Theme, action_info(Action::Theme).label, "small", html! { "☾" }, intent) }
+                    { icon_button(Action::Lecture, "Leave the lecture view", "small", html! { "✕" }, intent) }
+                </div>
+            } else {
+                { speeds(props) }
+                { fault_buttons(&props.actions, "verb", intent) }
+                { menu.view("more", "verb has-arrow", html! { "More" }, || more::more(props)) }
+            }
+        </footer>
+    }
+}
+
+fn play_button(footer: &FooterProps) -> Html {
+    let (label, path) = if footer.playback.playing {
+        ("Pause", "M8 6h3v12h-3zM13 6h3v12h-3z")
+    } else {
+        ("Play", "M9 6l9 6l-9 6z")
+    };
+    round(Action::PlayPause, label, path, &footer.intent)
+}
+
+/// A round button with an icon.
+fn round(action: Action, label: &'static str, d: &'static str, intent: &Callback<Intent>) -> Html {
+    let class = if action == Action::PlayPause { "round primary play" } else { "round" };
+    let icon = html! { <svg width="24" height="24" viewBox="0 0 24 24" aria-hidden="true" focusable="false"><path {d} /></svg> };
+    icon_button(action, label, class, icon, intent)
+}
+
+fn speeds(footer: &FooterProps) -> Html {
+    let onchange = forward(&footer.intent, |event: Event| {
+        events::input_value(&event).parse().ok().map(Intent::Speed)
+    });
+    html! {
+        <select class="speeds" aria-label="Speed" title="Playback speed; Auto slows down for each event that matters" {onchange}>
+            { for SPEEDS.iter().enumerate().map(|(index, (label, _))| html! {
+                <option value={index.to_string()} selected={index == footer.playback.speed}>{ *label }</option>
+            }) }
+        </select>
+    }
+}

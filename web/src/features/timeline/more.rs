@@ -1,0 +1,74 @@
+//! The More menu of the player: further faults, restarts, and seeking.
+
+use view_model::Branch;
+use yew::{Callback, Html, html};
+
+use super::fault_buttons::VERBS;
+use super::{FooterProps, speeds};
+use crate::ui::intent::{Action, Intent, action_info};
+use crate::ui::menu::{checkbox_item, item, labelled_item};
+use crate::ui::widgets::{Enabled, seconds};
+
+/// The body of the menu.
+pub(super) fn more(footer: &FooterProps) -> Html {
+    let FooterProps { frame, actions, playback, intent, .. } = footer;
+    let item_if = |action, enabled: bool| {
+        labelled_item(action, action_info(action).label, Enabled::from(enabled), intent)
+    };
+    let faults = VERBS.iter().filter_map(|(verb, action)| {
+        let entry = actions.iter().find(|entry| entry.verb == *verb)?;
+        Some(labelled_item(*action, &entry.label, Enabled::Yes, intent))
+    });
+    let seeks = [
+        Action::GoToStart,
+        Action::PreviousKeyEvent,
+        Action::NextKeyEvent,
+        Action::GoToEnd,
+        Action::PlayUntil,
+        Action::ManualScheduling,
+    ];
+    let pauses = intent.reform(|_| Intent::Do(Action::PausePoints));
+    html! {
+        <>
+            <div role="group" aria-label="Faults">
+                <div class="menu-group">{ for faults }{ item(Action::Faults, intent) }</div>
+                <div class="menu-group">
+                    { item_if(Action::HealAll, !frame.faults.is_empty()) }
+                    { item_if(Action::Undo, frame.can_undo) }
+                    { item_if(Action::Redo, frame.can_redo) }
+                </div>
+                { branches(&footer.timeline.branches, intent) }
+            </div>
+            <div role="group" aria-label="Playback">
+                <div class="menu-group">
+                    <div class="menu-item narrow-only"><span aria-hidden="true">{ "Speed" }</span>{ speeds(footer) }</div>
+                    { for seeks.map(|action| item(action, intent)) }
+                    if frame.script.iter().any(|it| it.pause_point) {
+                        { checkbox_item("pause-points", action_info(Action::PausePoints).label, playback.pauses, &pauses) }
+                    }
+                </div>
+                <div class="menu-group">
+                    { item(Action::Restart, intent) }
+                    { item(Action::NewSeed, intent) }
+                    if playback.can_return { { item(Action::PreviousRun, intent) } }
+                </div>
+            </div>
+        </>
+    }
+}
+
+/// Other branches of the run. A pointer can also use the curves below the timeline.
+fn branches(branches: &[Branch], intent: &Callback<Intent>) -> Html {
+    let branch = |branch: &Branch| {
+        let number = branch.number;
+        let onclick = intent.reform(move |_| Intent::Branch(number));
+        html! {
+            <button type="button" class="menu-item" title="Switch to this branch; the current one is kept" {onclick}>
+                { format!("Branch at {}: {}", seconds(branch.from_us), branch.label) }
+            </button>
+        }
+    };
+    html! {
+        if !branches.is_empty() { <div class="menu-group branches">{ for branches.iter().map(branch) }</div> }
+    }
+}

@@ -1,0 +1,135 @@
+//! Which parts of the page are on screen: the lecture view, the drawer, the cluster or the
+//! sequence diagram, and the explanation.
+
+use run_format::Arrangement;
+
+use super::drawer::tab_id;
+use super::why::ExplanationPanel;
+use crate::pane::Pane;
+use crate::pane::run::Run;
+use crate::ui::effect::{Derived, Effect, Effects};
+use crate::ui::intent::Tab;
+
+/// The Details drawer, which is a bottom sheet on a phone.
+#[derive(Clone, Copy)]
+pub(crate) struct DrawerState {
+    pub(crate) is_open: bool,
+    pub(crate) tab: Tab,
+}
+
+/// An arrangement that overrides the script's.
+#[derive(Clone, Copy)]
+struct Override {
+    arrangement: Arrangement,
+    /// The override applies while the script has chosen this many arrangements, or always.
+    scripted_count: Option<usize>,
+}
+
+/// The visible parts of the page.
+pub(crate) struct ViewState {
+    /// Whether the lecture view is on, which hides the header and the drawer.
+    pub(crate) is_lecture: bool,
+    /// Whether a presentation remote started the lecture view. Its start button sends F5 and Escape
+    /// alternately, so Escape must then not leave the lecture view.
+    pub(crate) is_remote_controlled: bool,
+    pub(crate) drawer: DrawerState,
+    pub(crate) explanation: ExplanationPanel,
+    arrangement: Option<Override>,
+}
+
+impl Default for ViewState {
+    fn default() -> Self {
+        Self {
+            is_lecture: false,
+            is_remote_controlled: false,
+            drawer: DrawerState { is_open: false, tab: Tab::Events },
+            explanation: ExplanationPanel::default(),
+            arrangement: None,
+        }
+    }
+}
+
+impl ViewState {
+    /// Adapts to a run that is being opened.
+    pub(crate) fn adapt_to(&mut self, run: &Run) {
+        if run.saved.script.iter().any(|action| action.view().is_some()) {
+            self.arrangement = None;
+        }
+        self.adapt_drawer_to(run);
+    }
+
+    pub(crate) fn adapt_drawer_to(&mut self, run: &Run) {
+        // A manual run without a script advances only through the inboxes.
+        if run.is_manual() && run.saved.script.is_empty() {
+            self.drawer = DrawerState { is_open: true, tab: Tab::Inbox };
+        } else if self.drawer.tab == Tab::Inbox {
+            self.drawer.tab = Tab::Events;
+        }
+    }
+
+    pub(crate) const fn shows_drawer(&self) -> bool {
+        self.drawer.is_open && !self.is_lecture
+    }
+
+    pub(crate) fn shows(&self, tab: Tab) -> bool {
+        self.shows_drawer() && self.drawer.tab == tab
+    }
+
+    /// Opens the drawer on a tab, and leaves the lecture view.
+    pub(crate) fn open_tab(&mut self, tab: Tab, fx: &mut Effects) {
+        (self.drawer, self.is_lecture) = (DrawerState { is_open: true, tab }, false);
+        fx.push(Effect::ScrollDrawerToTop);
+        fx.invalidate(Derived::Panels);
+    }
+
+    pub(crate) fn focus_tab(&mut self, tab: Tab, fx: &mut Effects) {
+        self.open_tab(tab, fx);
+        fx.push(Effect::FocusAfterRender(tab_id(tab)));
+    }
+
+    pub(crate) fn toggle_drawer(&mut self, fx: &mut Effects) {
+        if self.shows_drawer() {
+            self.drawer.is_open = false;
+            fx.push(Effect::BlurDrawer);
+        } else {
+            self.open_tab(self.drawer.tab, fx);
+        }
+    }
+
+    /// Switches the drawer to the inspector, unless the user is choosing a fault.
+    pub(crate) fn show_inspector(&mut self, fx: &mut Effects) {
+        if !self.shows(Tab::Faults) {
+            self.drawer.tab = Tab::Inspect;
+            fx.push(Effect::ScrollDrawerToTop);
+        }
+    }
+
+    /// The user's arrangement, or else the script's.
+    pub(crate) fn arrangement(&self, pane: &Pane) -> Arrangement {
+        let applies = |it: &Override| {
+            it.scripted_count.is_none_or(|count| count == pane.scripted_arrangements().count())
+        };
+        self.arrangement.filter(applies).map_or_else(|| scripted(pane), |it| it.arrangement)
+    }
+
+    /// The arrangement, if it differs from the script's.
+    pub(crate) fn custom_arrangement(&self, pane: &Pane) -> Option<Arrangement> {
+        Some(self.arrangement(pane)).filter(|it| *it != scripted(pane))
+    }
+
+    /// Overrides the arrangement until the script next chooses one.
+    pub(crate) fn choose_arrangement(&mut self, arrangement: Arrangement, pane: &Pane) {
+        let scripted_count = Some(pane.scripted_arrangements().count());
+        self.arrangement = Some(Override { arrangement, scripted_count });
+    }
+
+    /// Overrides the arrangement for the whole run, or with `None` follows the script.
+    pub(crate) fn pin_arrangement(&mut self, arrangement: Option<Arrangement>) {
+        self.arrangement =
+            arrangement.map(|arrangement| Override { arrangement, scripted_count: None });
+    }
+}
+
+fn scripted(pane: &Pane) -> Arrangement {
+    pane.scripted_arrangements().last().unwrap_or(Arrangement::Cluster)
+}

@@ -1,0 +1,195 @@
+//! The "Why?" panel: the causes of the last event, and what each waiting node needs.
+//!
+//! The steps that led to the event are shown at once. Its causes are tested over the next frames.
+
+mod causes;
+mod rule;
+mod view;
+
+use playback::{CauseTest, Seek};
+use run_format::SavedRun;
+
+pub(crate) use self::causes::Tested;
+pub(crate) use self::view::{Why, WhyContent};
+use crate::pane::Pane;
+use crate::session::Session;
+use crate::session::player::{SEEK_BUDGET_MS, STEPS_PER_SLICE};
+use crate::ui::effect::{Derived, Effects};
+use crate::ui::widgets::ByAddress;
+use crate::workspace::Workspace;
+
+/// The state of the panel.
+#[derive(Default)]
+pub(crate) struct ExplanationPanel {
+    /// `None` while the panel is closed.
+    pub(crate) content: Option<ByAddress<WhyContent>>,
+    /// The moment that is explained.
+    moment: Option<Moment>,
+    /// `None` if the event at that moment has no causes to test.
+    test: Option<CauseTest>,
+}
+
+/// Identifies a point in a run: the run, the time and the digest.
+#[derive(PartialEq)]
+struct Moment(ByAddress<SavedRun>, u64, String);
+
+impl Workspace {
+    /// Closes the panel, and shows the run beside a replay without the finding with this index.
+    pub(crate) fn replay_without(&mut self, index: usize, fx: &mut Effects) {
+        let replay = self.view.explanation.run_without(index);
+        if replay.is_some_and(|saved| self.session.compare_with_replay(saved, fx)) {
+            self.view.explanation.content = None;
+            // A phone shows only the active run.
+            if (self.environment.is_narrow)() {
+                let at_us = self.session.at_us();
+                self.session.activate_other(fx);
+                self.session.seek(Seek::To(at_us), fx);
+            }
+        }
+    }
+}
+
+impl ExplanationPanel {
+    pub(crate) fn toggle(&mut self, session: &mut Session, fx: &mut Effects) {
+        if self.content.take().is_none() {
+            self.content = Some(ByAddress::default());
+            session.pause(fx);
+        }
+        fx.invalidate(Derived::Panels);
+    }
+
+    /// Opens the panel, and seeks to the step to explain.
+    pub(crate) fn explain(&mut self, step: u64, session: &mut Session, fx: &mut Effects) {
+        self.content = Some(ByAddress::default());
+        session.seek(Seek::AfterStep(step), fx);
+    }
+
+    /// Whether the test of the causes needs further frames.
+    pub(crate) fn is_testing(&self) -> bool {
+        self.content.is_some() && self.test.as_ref().is_some_and(|test| !test.has_ended())
+    }
+
+    /// Continues the test for one frame. Returns whether that ended it.
+    pub(crate) fn tick(&mut self, session: &Session, fx: &mut Effects) -> bool {
+        let is_due = self.is_testing() && !session.is_busy();
+        let Some(test) = self.test.as_mut().filter(|_| is_due) else { return false };
+        let deadline_ms = (session.player.clock)() + SEEK_BUDGET_MS;
+        while !test.advance(STEPS_PER_SLICE.into()) {
+            if deadline_ms <= (session.player.clock)() {
+                return false;
+            }
+        }
+        fx.invalidate(Derived::Panels);
+        true
+    }
+
+    /// The run without the finding with this index.
+    fn run_without(&self, index: usize) -> Option<SavedRun> {
+        let test = self.test.as_ref()?;
+        Some(test.run_without(test.causes()?.findings.get(index)?))
+    }
+
+    /// Explains the playhead, and highlights the causes in the sequence diagram. The panel is empty
+    /// during playback.
+    pub(crate) fn refresh(&mut self, session: &mut Session) {
+        session.runs.iter_mut().for_each(|pane| pane.diagram.view.highlight = None);
+        let content = match &self.content {
+            Some(_) if !session.player.is_playing() => {
+                Some(self.explain_playhead(&mut session.runs.active))
+            }
+            Some(_) | None => {
+                (self.moment, self.test) = (None, None);
+                self.content.as_ref().map(|_| WhyContent::default())
+            }
+        };
+        self.content = content.map(ByAddress::new);
+    }
+
+    fn explain_playhead(&mut self, pane: &mut Pane) -> WhyContent {
+        let (actors, simulation) = (pane.data.frame.scene.actors.iter(), &mut pane.run.simulation);
+        let waiting =
+            actors.filter_map(|it| Some((it.id, it.name.clone(), simulation.waiting(it.id)?)));
+        let waiting: Vec<_> = waiting.collect();
+        let selected = waiting.iter().position(|(node, ..)| Some(*node) == pane.selected_actor());
+        pane.sync_diagram();
+        let (position, simulation) = (pane.position(), &pane.run.simulation);
+        let diagram = &pane.diagram.diagram;
+        let moment = Some(Moment(pane.run.saved.clone(), position.at_us, position.digest));
+        if self.moment != moment {
+            (self.moment, self.test) = (moment, sequence_diagram::cause_test(diagram, simulation));
+        }
+        let why = sequence_diagram::explain(diagram, simulation, self.test.as_ref());
+        let steps = selected.map_or(&why.steps, |index| &waiting[index].2.steps);
+        pane.diagram.view.highlight = (!steps.is_empty()).then(|| steps.clone());
+        WhyContent {
+            why: Some(why),
+
+            tested: self.test.as_ref().map(|it| it.causes().map_or(Tested::Pending, Tested::Done)),
+            waiting,
+            selected,
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::test_support::workspace;
+
+    /// A page that explains the violation of a scenario, before the first frame.
+    fn explaining() -> Workspace {
+        let (mut page, fx) = (workspace("scenario=double-vote"), &mut Effects::default());
+        page.session.pause(fx);
+        page.session.seek(Seek::To(1_000_000), fx);
+        page.view.explanation.toggle(&mut page.session, fx);
+        page.refresh(fx);
+        page
+    }
+
+    fn tested(page: &Workspace) -> Option<&Tested> {
+        page.view.explanation.content.as_ref()?.tested.as_ref()
+    }
+
+    #[test]
+    fn tests_causes_once_after_first_answer() {
+        let (mut page, fx) = (explaining(), &mut Effects::default());
+        assert!(matches!(tested(&page), Some(Tested::Pending)));
+        assert!(page.view.explanation.tick(&page.session, fx));
+        page.refresh(fx);
+        assert!(matches!(tested(&page), Some(Tested::Done(it)) if !it.findings.is_empty()));
+        assert!(!page.view.explanation.is_testing());
+    }
+
+    #[test]
+    fn playing_cancels_cause_test() {
+        let (mut page, fx) = (explaining(), &mut Effects::default());
+        page.session.play();
+        fx.invalidate(Derived::Panels);
+        page.refresh(fx);
+        assert!(!page.view.explanation.is_testing() && tested(&page).is_none());
+    }
+
+    #[test]
+    fn phone_shows_replay_at_same_moment() {
+        let (mut page, fx) = (explaining(), &mut Effects::default());
+        page.environment.is_narrow = || true;
+        let at_us = page.session.at_us();
+        page.view.explanation.tick(&page.session, fx);
+        page.replay_without(0, fx);
+        assert_eq!((page.title(), page.session.at_us()), ("Without the injected bug", at_us));
+    }
+
+    #[test]
+    fn replay_opens_beside_run() {
+        let (mut page, fx) = (explaining(), &mut Effects::default());
+        page.view.explanation.tick(&page.session, fx);
+        page.replay_without(0, fx);
+        let runs = &page.session.runs;
+        let labels: Vec<_> = runs.in_order().iter().map(|pane| runs.label(pane)).collect();
+        assert_eq!(labels, ["As it happened", "Without the injected bug"]);
+        assert!(page.view.explanation.content.is_none());
+        page.session.activate_other(fx);
+        page.session.return_to_script(fx);
+        assert!(page.session.runs.comparison.is_none() && page.pane().has_pause_points());
+    }
+}

@@ -1,0 +1,257 @@
+//! One run with its selection and its view settings. A comparison shows two panes side by side.
+
+pub(crate) mod data;
+pub(crate) mod diagram;
+mod pause_summary;
+pub(crate) mod pointer;
+pub(crate) mod run;
+pub(crate) mod stage;
+pub(crate) mod table;
+pub(crate) mod tree;
+
+use catalog::decks::pause_points_reached;
+use run_format::{Arrangement, Trigger};
+use scene::{ActorId, Group, Point, Prominence, Spotlight, Window};
+use view_model::{ActionStatus, Frame, Narration, Position, Selection};
+
+use self::data::{MainPicture, PaneData, Size};
+use self::diagram::DiagramState;
+use self::pause_summary::PauseSummary;
+use self::run::Run;
+use self::stage::Slot;
+use self::table::room::TableRoom;
+use self::tree::inspect_tree_node;
+use crate::app::paint::Surface;
+use crate::ui::intent::{Direction, MainView};
+use crate::ui::widgets::ByAddress;
+
+/// How far a pointer may be from a message or a link and still hit it, in layout units.
+const MESSAGE_HIT_RADIUS: f64 = 16.0;
+const LINK_HIT_RADIUS: f64 = 8.0;
+
+/// A run on screen.
+pub(crate) struct Pane {
+    pub(crate) slot: Slot,
+    pub(crate) run: Run,
+    /// Whether this is the second run of a link, which has yet to reach its saved position.
+    pub(crate) is_restoring: bool,
+    pub(crate) data: PaneData,
+    pub(crate) selection: Option<Selection>,
+    /// Why the last typed client command was rejected.
+    pub(crate) command_error: Option<String>,
+    /// `None` until the user or a link chooses.
+    pub(crate) main_view: Option<MainView>,
+    /// The selected node of the tree.
+    pub(crate) tree_node: Option<u64>,
+    pub(crate) diagram: DiagramState,
+    /// Why the cluster is stalled, if it is.
+    pub(crate) diagnosis: Option<String>,
+    pub(crate) table_room: TableRoom,
+    /// The visible log columns, and the server whose tree is shown.
+    pub(crate) window: Window,
+    /// The step of the violation whose report the user has closed.
+    pub(crate) dismissed_violation: Option<u64>,
+    pub(crate) pause_summary: PauseSummary,
+    /// Replaces the spotlight of each frame, which knows nothing of playback or "Why?".
+    pub(crate) spotlight: Spotlight,
+    pub(crate) surface: Surface,
+}
+
+impl Pane {
+    /// Shows a run. The size is an estimate until the stage is measured.
+    pub(crate) fn new(slot: Slot, mut run: Run, view: Option<MainView>, size: Size) -> Self {
+        Self {
+            slot,
+            table_room: TableRoom::plan(&mut run.simulation),
+            data: PaneData::new(&mut run.simulation, size),
+            diagram: DiagramState::new(&run.saved, size),
+            run,
+            is_restoring: false,
+            selection: None,
+            command_error: None,
+            main_view: view,
+            tree_node: None,
+            diagnosis: None,
+            window: Window::default(),
+            dismissed_violation: None,
+            pause_summary: PauseSummary::default(),
+            spotlight: Spotlight::default(),
+            surface: Surface::new(size, size),
+        }
+    }
+
+    /// Replaces the run, and keeps the DOM elements and the choice of main view.
+    pub(crate) fn load(&mut self, mut run: Run) {
+        self.select(None);
+        self.diagram.reset(&run.saved);
+        self.table_room = TableRoom::plan(&mut run.simulation);
+        (self.window, self.dismissed_violation, self.pause_summary) = Default::default();
+        self.data = PaneData::new(&mut run.simulation, self.surface.stage.size);
+        self.run = run;
+    }
+
+    /// Moves the pane to another stage, whose elements are yet to be rendered.
+    pub(crate) fn move_to(&mut self, slot: Slot) {
+        if std::mem::replace(&mut self.slot, slot) != slot {
+            self.diagram.unmount();
+            self.surface = Surface::new(self.surface.stage.size, self.surface.table.size);
+        }
+    }
+
+    pub(crate) fn position(&self) -> Position {
+        self.run.simulation.position()
+    }
+
+    /// Whether the simulation has taken a step since the frame was read.
+    pub(crate) fn is_frame_stale(&self) -> bool {
+        let (current, drawn) = (self.position(), &self.data.frame.position);
+        current.version != drawn.version || current.step != drawn.step
+    }
+
+    /// Reads the frame at the playhead. A given caption replaces that of the frame.
+    pub(crate) fn refresh_frame(&mut self, caption: Option<&Narration>) {
+        let mut frame = self.run.simulation.frame(self.window);
+        frame.scene.spotlight.clone_from(&self.spotlight);
+        self.data.set_frame(frame, self.surface.stage.size, caption);
+    }
+
+    pub(crate) fn set_spotlight(&mut self, spotlight: Spotlight) {
+        if self.data.frame.scene.spotlight != spotlight {
+            let mut frame = Frame::clone(&self.data.frame);
+            frame.scene.spotlight.clone_from(&spotlight);
+            self.data.set_frame(frame, self.surface.stage.size, None);
+        }
+        self.diagram.view.spotlight.clone_from(&spotlight);
+        self.spotlight = spotlight;
+    }
+
+    /// Applies the choice of the main picture, and returns whether the frame must be read again.
+    /// The tree is that of the selected server, or else of the only one in the spotlight.
+    pub(crate) fn choose_main_picture(&mut self, default: MainView) -> bool {
+        let is_tree = self.main_view.unwrap_or(default) == MainView::Tree;
+        let picture = match self.run.system.has_tree && is_tree {
+            true => MainPicture::Tree(self.tree_node),
+            false => MainPicture::Cluster,
+        };
+        // Selecting one of its nodes keeps the tree of a server.
+        let server = self.selected_actor().or(self.tree_node.and(self.window.tree_of));
+        let server = server.or_else(|| self.server_in_spotlight());
+        let server = server.filter(|_| picture != MainPicture::Cluster);
+        let before = (self.data.main_picture, self.window.tree_of);
+        (self.data.main_picture, self.window.tree_of) = (picture, server);
+        before != (picture, server)
+    }
+
+    fn server_in_spotlight(&self) -> Option<ActorId> {
+        let servers = render::tree::panel(&self.data.frame.scene)?.servers.iter().copied();
+        let mut highlighted =
+            servers.filter(|id| self.spotlight.of_actor(*id) == Prominence::Highlighted);
+        highlighted.next().filter(|_| highlighted.next().is_none())
+    }
+
+    pub(crate) fn refresh_table(&mut self) {
+        self.data.panel_frame = self.data.frame.clone();
+    }
+
+    /// Refreshes the timeline and the drawer, which show only the active pane.
+    pub(crate) fn refresh_panels(&mut self) {
+        self.data.refresh_panels(&mut self.run.simulation, self.selection.as_ref());
+        if let Some(node) = self.tree_node {
+            self.data.inspection =
+                inspect_tree_node(&self.data.frame.scene, node).map(ByAddress::new);
+        }
+        self.data.inbox = self.run.is_manual().then(|| ByAddress::new(self.run.simulation.inbox()));
+    }
+
+    pub(crate) fn refresh_event_log(&mut self) {
+        let node = self.selected_actor();
+        self.data.refresh_event_log(&mut self.run.simulation, node);
+    }
+
+    pub(crate) fn refresh_fault_menu(&mut self) {
+        self.data.fault_menu =
+            ByAddress::new(self.run.simulation.fault_menu(self.selection.as_ref()));
+    }
+
+    /// Extends the sequence diagram to the playhead.
+    pub(crate) fn sync_diagram(&mut self) {
+        self.diagram.sync(&mut self.run.simulation, &self.data.frame.scene);
+    }
+
+    pub(crate) fn has_pause_points(&self) -> bool {
+        let frame = &self.data.frame;
+        frame.what_if.is_some() || frame.script.iter().any(|action| action.pause_point)
+    }
+
+    pub(crate) fn pause_points_passed(&self) -> usize {
+        pause_points_reached(&self.data.frame).0
+    }
+
+    /// The arrangements that the script has chosen so far. One at time 0 applies from the start.
+    pub(crate) fn scripted_arrangements(&self) -> impl Iterator<Item = Arrangement> {
+        let script = self.run.saved.script.iter().zip(&self.data.frame.script);
+        let done = script.filter(|(action, status)| {
+            matches!(status.state, ActionStatus::Done(_)) || action.trigger == Trigger::At(0)
+        });
+        done.filter_map(|(action, _)| action.view())
+    }
+
+    pub(crate) fn select(&mut self, selection: Option<Selection>) {
+        (self.selection, self.tree_node, self.command_error) = (selection, None, None);
+    }
+
+    pub(crate) const fn selected_actor(&self) -> Option<ActorId> {
+        if let Some(Selection::Actor(id)) = self.selection { Some(id) } else { None }
+    }
+
+    pub(crate) fn nth_server(&self, index: usize) -> Option<ActorId> {
+        let actors = self.data.frame.scene.actors.iter();
+        actors.filter(|actor| actor.group == Group::Server).nth(index).map(|actor| actor.id)
+    }
+
+    /// The node after or before the selected one, in cyclic order.
+    pub(crate) fn adjacent_actor(&self, direction: Direction) -> Option<ActorId> {
+        let nodes = &self.data.layout.placements;
+        let current = nodes.iter().position(|it| Some(it.id) == self.selected_actor());
+        let offset = if direction == Direction::Next { 1 } else { nodes.len().saturating_sub(1) };
+        let index = (current.unwrap_or(0) + offset).checked_rem(nodes.len())?;
+        Some(nodes[index].id)
+    }
+
+    /// The id of the tree's node after or before the selected one, in cyclic order.
+    pub(crate) fn adjacent_tree_node(&self, direction: Direction) -> Option<u64> {
+        let panel = render::tree::panel(&self.data.frame.scene)?;
+        let order = render::tree::in_order(panel).into_iter();
+        let mut ids: Vec<u64> = order.map(|(node, _)| panel.nodes[node].id).collect();
+        if direction == Direction::Previous {
+            ids.reverse();
+        }
+        let current = ids.iter().position(|id| Some(*id) == self.tree_node);
+        ids.iter().cycle().nth(current.map_or(0, |index| index + 1)).copied()
+    }
+
+    /// The message at a point of the stage, as it was last painted.
+    pub(crate) fn message_at(&self, point: Point) -> Option<Selection> {
+        let index = self.surface.traffic.packet_at(point, MESSAGE_HIT_RADIUS)?;
+        Some(Selection::Packet(self.data.frame.scene.packets.get(index)?.id.clone()))
+    }
+
+    pub(crate) fn message_or_actor_at(&self, point: Point) -> Option<Selection> {
+        let actor = self.data.layout.placements.iter().find(|node| node.contains(point));
+        let actor = actor.map(|node| Selection::Actor(node.id));
+        // The servers of a tree are so close that some message is usually within reach.
+        match self.data.layout.tree {
+            Some(_) => actor.or_else(|| self.message_at(point)),
+            None => self.message_at(point).or(actor),
+        }
+    }
+
+    pub(crate) fn link_at(&self, point: Point) -> Option<Selection> {
+        let links = self.data.layout.connections(&self.data.frame.scene).into_iter();
+        links
+            .filter_map(|it| Some((self.data.layout.route(it.from, it.to)?.distance(point), it)))
+            .filter(|(distance, _)| *distance <= LINK_HIT_RADIUS)
+            .min_by(|a, b| a.0.total_cmp(&b.0))
+            .map(|(_, link)| Selection::Link(link.from.min(link.to), link.from.max(link.to)))
+    }
+}

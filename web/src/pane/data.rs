@@ -1,0 +1,203 @@
+//! The data that components show of one run. Each part is refreshed at its own rate.
+
+use playback::Simulation;
+use render::layout::{Layout, LayoutPlan, Transition, tree};
+use run_format::Detail;
+use scene::{ActorId, Window};
+use view_model::{
+    ActionStatus, EventLog, Frame, Inspection, MenuAction, MenuGroup, Narration, Selection, Series,
+    SettingForm, Timeline,
+};
+
+use crate::session::player::Motion;
+use crate::ui::widgets::ByAddress;
+
+/// The most marks on the timeline. A screen has no space for more.
+const MARKS_MAX: usize = 240;
+/// The most lines of the event log that the page shows.
+const LINES_MAX: usize = 80;
+
+/// A width and a height in CSS pixels.
+pub(crate) type Size = (f64, f64);
+
+/// What a stage shows.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum MainPicture {
+    Cluster,
+    /// The tree, with the id of its selected node.
+    Tree(Option<u64>),
+}
+
+/// Values read from a simulation. Components compare them by address.
+#[derive(Clone)]
+pub(crate) struct PaneData {
+    /// The frame on the stage.
+    pub(crate) frame: ByAddress<Frame>,
+    /// The frame in the panels, which lags slightly during playback.
+    pub(crate) panel_frame: ByAddress<Frame>,
+    pub(crate) layout: ByAddress<Layout>,
+    pub(crate) timeline: ByAddress<Timeline>,
+    /// The times of the pause points that were reached, including those after the playhead.
+    pub(crate) pause_points_us: ByAddress<Vec<u64>>,
+    /// The metrics over time.
+    pub(crate) series: ByAddress<Series>,
+    pub(crate) event_log: ByAddress<EventLog>,
+    /// Whether the Events tab is limited to the selected node.
+    pub(crate) filters_by_node: bool,
+    /// The events of the selected node, while that filter is on.
+    pub(crate) node_event_log: Option<ByAddress<EventLog>>,
+    /// The state of the selection.
+    pub(crate) inspection: Option<ByAddress<Inspection>>,
+    /// The common faults for the selection, or else for the leader.
+    pub(crate) actions: ByAddress<Vec<MenuAction>>,
+    /// All faults for the selection. They are read only while they are on screen.
+    pub(crate) fault_menu: ByAddress<Vec<MenuGroup>>,
+    /// The events that can happen next, if the clock is stopped.
+    pub(crate) inbox: Option<ByAddress<Vec<MenuGroup>>>,
+    pub(crate) settings: ByAddress<Vec<SettingForm>>,
+    pub(super) main_picture: MainPicture,
+    /// The stage as text, for screen readers.
+    pub(crate) alt_text: ByAddress<String>,
+    /// The node positions, and the stage size for which they were computed.
+    layout_plan: (LayoutPlan, Size),
+    /// The move of the nodes to new positions, while it lasts.
+    transition: Option<Transition>,
+    /// How nodes get to new positions. They are there at once until the run has been painted.
+    pub(crate) motion: Motion,
+}
+
+impl PaneData {
+    /// Reads the data of a run that was just opened.
+    pub(crate) fn new(simulation: &mut Simulation, size: Size) -> Self {
+        let frame = ByAddress::new(simulation.frame(Window::default()));
+        let plan = LayoutPlan::new(&frame.scene, size.0, size.1);
+        let mut data = Self {
+            layout: ByAddress::new(plan.lay_out(&frame.scene)),
+            main_picture: MainPicture::Cluster,
+            timeline: ByAddress::new(simulation.timeline(MARKS_MAX)),
+            pause_points_us: ByAddress::default(),
+            series: ByAddress::new(simulation.series()),
+            event_log: ByAddress::default(),
+            filters_by_node: false,
+            node_event_log: None,
+            inspection: None,
+            actions: ByAddress::new(simulation.actions(None)),
+            fault_menu: ByAddress::default(),
+            inbox: None,
+            settings: ByAddress::new(simulation.settings()),
+            alt_text: ByAddress::default(),
+            panel_frame: frame.clone(),
+            frame,
+            layout_plan: (plan, size),
+            transition: None,
+            motion: Motion::Reduced,
+        };
+        data.refresh_alt_text();
+        data
+    }
+
+    /// Puts a frame on the stage, optionally with another caption.
+    pub(super) fn set_frame(&mut self, mut frame: Frame, size: Size, caption: Option<&Narration>) {
+        if let Some(caption) = caption {
+            frame.narration = caption.clone();
+        }
+        let has_tree = render::tree::panel(&frame.scene).is_some();
+        let picture = if has_tree { self.main_picture } else { MainPicture::Cluster };
+        // The servers open out into the cluster, or gather in the tree.
+        if self.layout.tree.is_some() == (picture == MainPicture::Cluster) {
+            self.start_moving();
+        }
+        if let MainPicture::Tree(selected) = picture {
+            self.set_layout(tree::arrange_with_selection(&frame.scene, size.0, size.1, selected));
+            self.frame = ByAddress::new(frame);
+            return;
+        }
+        if !self.layout_plan.0.matches(&frame.scene) {
+            self.layout_plan = (LayoutPlan::new(&frame.scene, size.0, size.1), size);
+            self.start_moving();
+        } else if self.layout_plan.1 != size {
+            self.layout_plan = (LayoutPlan::new(&frame.scene, size.0, size.1), size);
+        }
+        self.set_layout(self.layout_plan.0.lay_out(&frame.scene));
+        self.frame = ByAddress::new(frame);
+    }
+
+    /// Makes the nodes move to the next layout, rather than jump.
+    fn start_moving(&mut self) {
+        let shown = || Layout::clone(&self.layout);
+        self.transition =
+            (self.motion == Motion::Smooth).then(|| Transition::new(shown(), shown()));
+    }
+
+    fn set_layout(&mut self, layout: Layout) {
+        self.layout = ByAddress::new(match &mut self.transition {
+            Some(transition) => {
+                transition.retarget(layout);
+                transition.layout()
+            }
+            None => layout,
+        });
+    }
+
+    /// Whether the nodes are on their way to new positions.
+    pub(crate) const fn is_moving(&self) -> bool {
+        self.transition.is_some()
+    }
+
+    /// Moves the nodes on by one animation frame. Returns whether they were moving.
+    pub(crate) fn move_nodes(&mut self, elapsed_ms: f64) -> bool {
+        let Some(transition) = &mut self.transition else { return false };
+        transition.advance(elapsed_ms);
+        self.layout = ByAddress::new(transition.layout());
+        self.transition.take_if(|transition| transition.is_over());
+        true
+    }
+
+    /// Refreshes the data of the timeline and the drawer, except the event log.
+    pub(crate) fn refresh_panels(
+        &mut self,
+        simulation: &mut Simulation,
+        selection: Option<&Selection>,
+    ) {
+        self.timeline = ByAddress::new(simulation.timeline(MARKS_MAX));
+        self.record_pause_points();
+        self.series = ByAddress::new(simulation.series());
+        let inspection = selection.map(|selection| simulation.inspect(selection));
+        self.inspection = inspection.map(ByAddress::new);
+        self.actions = ByAddress::new(simulation.actions(selection));
+    }
+
+    /// Seeking backwards keeps the later pause points, unless the run has diverged from them.
+    fn record_pause_points(&mut self) {
+        let pause_points = self.frame.script.iter().filter(|action| action.pause_point);
+        let reached = pause_points.filter_map(|action| match action.state {
+            ActionStatus::Done(at_us) => Some(at_us),
+            ActionStatus::Pending
+            | ActionStatus::Waiting(_)
+            | ActionStatus::Refused(_)
+            | ActionStatus::Suspended => None,
+        });
+        let reached: Vec<u64> = reached.collect();
+        let is_past_tip = self.pause_points_us.iter().any(|at_us| self.timeline.tip_us < *at_us);
+        if is_past_tip || !self.pause_points_us.starts_with(&reached) {
+            self.pause_points_us = ByAddress::new(reached);
+        }
+    }
+
+    pub(crate) fn refresh_event_log(&mut self, simulation: &mut Simulation, node: Option<ActorId>) {
+        let all = simulation.event_log(LINES_MAX);
+        let node = node.filter(|_| self.filters_by_node);
+        let of_node = node.map(|node| simulation.node_event_log(node, LINES_MAX));
+        // The events of a node tell the state that the picture hides.
+        let hidden: Vec<&str> = simulation.hidden_details().filter_map(Detail::node).collect();
+        let shown = |mut log: EventLog| {
+            log.lines.retain(|line| !hidden.contains(&line.node.as_str()));
+            ByAddress::new(log)
+        };
+        (self.event_log, self.node_event_log) = (shown(all), of_node.map(shown));
+    }
+
+    pub(crate) fn refresh_alt_text(&mut self) {
+        self.alt_text = ByAddress::new(render::text::paint(&self.frame.scene));
+    }
+}

@@ -1,0 +1,183 @@
+//! Recognizes gestures on the stage: a click, a long press, a cut across the stage, a lasso around
+//! nodes, and a node dragged to another side of a partition.
+
+mod stroke;
+
+use std::f64::consts::TAU;
+
+use render::shapes;
+use scene::geometry::{to_f64, unit_vector};
+use scene::{Actor, ActorId, Point};
+use stroke::{Stroke, contains};
+use view_model::Selection;
+
+use super::Pane;
+use super::stage::PointerInput;
+use crate::ui::effect::{Effect, Effects};
+
+/// A pointer that moves less than this many pixels counts as stationary.
+const DRAG_THRESHOLD: f64 = 8.0;
+/// The radius of the ring that stands for a dragged node.
+const OUTLINE_RADIUS: f64 = 24.0;
+
+/// A completed gesture.
+#[derive(Debug, PartialEq)]
+pub(crate) enum Gesture {
+    Select(Option<Selection>),
+    /// Asks for the context menu of a selection, at a position in the window.
+    Menu(Option<Selection>, (f64, f64)),
+    /// Asks to partition these nodes from the rest.
+    Partition(Vec<String>),
+    /// Asks for a further wall, with these nodes on one side of it.
+    Cut(Vec<ActorId>),
+    /// Asks to move a node to the side of the partition that has this index.
+    Move(ActorId, usize),
+}
+
+/// The gesture in progress.
+#[derive(Default)]
+pub(crate) struct Pointer {
+    /// The positions since the press. There is more than one once the pointer is dragged.
+    path: Vec<Point>,
+    /// The node that was pressed, if any.
+    actor: Option<ActorId>,
+    /// Whether the next click only ends a drag or a long press.
+    ignores_click: bool,
+}
+
+impl Pointer {
+    pub(crate) fn update(
+        &mut self,
+        event: &PointerInput,
+        pane: &Pane,
+        fx: &mut Effects,
+    ) -> Option<Gesture> {
+        let menu = |point, position| {
+            let selection = pane.message_or_actor_at(point).or_else(|| pane.link_at(point));
+            Some(Gesture::Menu(selection, position))
+        };
+        match *event {
+            PointerInput::Click((x, y)) if !std::mem::take(&mut self.ignores_click) => {
+                let point = Point::new(x, y);
+                return Some(Gesture::Select(
+                    pane.message_at(point).or_else(|| pane.link_at(point)),
+                ));
+            }
+            PointerInput::Click(_) => {}
+            PointerInput::Menu((x, y), position) => return menu(Point::new(x, y), position),
+            PointerInput::Down((x, y), position, is_touch) => {
+                let point = Point::new(x, y);
+                let actor = pane.data.layout.placements.iter().find(|node| node.contains(point));
+                *self =
+                    Self { path: vec![point], actor: actor.map(|it| it.id), ignores_click: false };
+                let long_press = Effect::StartLongPress(pane.slot, point, position);
+                fx.push(if is_touch { long_press } else { Effect::CancelLongPress });
+            }
+            PointerInput::LongPress(point, position) => {
+                *self = Self { ignores_click: true, ..Self::default() };
+                return menu(point, position);
+            }
+            PointerInput::Move((x, y)) => self.drag(Point::new(x, y), pane, fx),
+            PointerInput::Up | PointerInput::Cancel => {
+                let Self { path, actor, .. } = std::mem::take(self);
+                fx.push(Effect::CancelLongPress);
+                fx.push(Effect::DrawLasso(pane.slot, String::new()));
+                self.ignores_click = matches!(event, PointerInput::Up) && 1 < path.len();
+                return self.ignores_click.then(|| dragged(path, actor, pane)).flatten();
+            }
+        }
+        None
+    }
+
+    fn drag(&mut self, point: Point, pane: &Pane, fx: &mut Effects) {
+        let step_min = if self.path.len() < 2 { DRAG_THRESHOLD } else { 2.0 };
+        if self.path.last().is_none_or(|last| last.distance(point) < step_min) {
+            return;
+        }
+        self.path.push(point);
+        fx.push(Effect::CancelLongPress);
+        let points = match self.actor {
+            None => shapes::points(&self.path),
+            Some(_) if pane.data.layout.partition.is_divided() => drag_outline(self.path[0], point),
+            Some(_) => return,
+        };
+        fx.push(Effect::DrawLasso(pane.slot, points));
+    }
+}
+
+/// The gesture of a completed drag, which began on a node or on the background.
+fn dragged(path: Vec<Point>, actor: Option<ActorId>, pane: &Pane) -> Option<Gesture> {
+    if let Some(id) = actor {
+        let home = pane.data.frame.scene.partition.side_of(id);
+        let side = pane.data.layout.partition.side_at(*path.last()?).filter(|it| Some(*it) != home);
+        let select = Gesture::Select(Some(Selection::Actor(id)));
+        return Some(side.map_or(select, |side| Gesture::Move(id, side)));
+    }
+    Some(match Stroke::new(path)? {
+        Stroke::Lasso(it) => {
+            Gesture::Partition(inside(&it, pane).map(|it| it.name.clone()).collect())
+        }
+        Stroke::Cut(it) => Gesture::Cut(inside(&it, pane).map(|actor| actor.id).collect()),
+    })
+}
+
+fn inside<'a>(polygon: &[Point], pane: &'a Pane) -> impl Iterator<Item = &'a Actor> {
+    pane.data.frame.scene.actors.iter().filter(move |actor| {
+        pane.data.layout.placement(actor.id).is_some_and(|node| contains(polygon, node.centre))
+    })
+}
+
+/// The SVG points of a line from a dragged node to a ring around the pointer.
+fn drag_outline(from: Point, at: Point) -> String {
+    let back = at.direction_to(from);
+    let ring = (0..=16).map(|step| {
+        let turn = unit_vector(TAU * to_f64(step) / 16.0);
+        at.advanced(back, OUTLINE_RADIUS * turn.x)
+            .advanced(back.perpendicular(), OUTLINE_RADIUS * turn.y)
+    });
+    shapes::points(&std::iter::once(from).chain(ring).collect::<Vec<_>>())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::test_support::workspace;
+
+    fn drag(pointer: &mut Pointer, pane: &Pane, path: &[(f64, f64)]) -> Option<Gesture> {
+        let mut send = |event| pointer.update(&event, pane, &mut Effects::default());
+        send(PointerInput::Down(path[0], (0.0, 0.0), false));
+        for at in &path[1..] {
+            send(PointerInput::Move(*at));
+        }
+        send(PointerInput::Up)
+    }
+
+    #[test]
+    fn lasso_partitions_enclosed_nodes() {
+        let (workspace, mut pointer) = (workspace(""), Pointer::default());
+        let pane = workspace.pane();
+        let Point { x, y } = pane.data.layout.placements[0].centre;
+        let path = [(x - 45.0, y - 45.0), (x + 45.0, y), (x, y + 45.0), (x - 45.0, y - 30.0)];
+        assert_eq!(
+            drag(&mut pointer, pane, &path),
+            Some(Gesture::Partition(vec!["s1".to_owned()]))
+        );
+        let mut click =
+            || pointer.update(&PointerInput::Click((-9.0, -9.0)), pane, &mut Effects::default());
+        assert_eq!(click(), None, "the release also sends a click");
+        assert_eq!(click(), Some(Gesture::Select(None)));
+    }
+
+    #[test]
+    fn straight_drag_partitions_in_either_direction() {
+        let (workspace, mut pointer) = (workspace(""), Pointer::default());
+        let pane = workspace.pane();
+        let nodes = &pane.data.layout.placements;
+        let x = nodes[0].centre.x + 5.0;
+        let left: Vec<_> = nodes.iter().filter(|it| it.centre.x < x).map(|it| it.id).collect();
+        for path in [[(x, -90.0), (x, -10.0)], [(x, -10.0), (x, -90.0)]] {
+            assert_eq!(drag(&mut pointer, pane, &path), Some(Gesture::Cut(left.clone())));
+        }
+        assert_eq!(drag(&mut pointer, pane, &[(x, -30.0), (x, -10.0)]), None, "a slip");
+    }
+}

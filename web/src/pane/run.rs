@@ -1,0 +1,149 @@
+//! A simulation with its origin, and the parsing of links and files.
+
+use catalog::ReadError;
+use playback::{OpensAt, Simulation};
+use run_format::{ClockMode, Program, SavedRun, is_link, link, normalize};
+use system_api::SystemEntry;
+use view_model::{SettingForm, SettingKind, Warning};
+
+use crate::session::with_program;
+use crate::ui::widgets::ByAddress;
+use crate::workspace::link_options::LinkOptions;
+
+const TOO_LARGE: &str =
+    "This run exceeds the page's limit of 64 KiB. Open it with the command line instead.";
+
+/// A system of the catalog.
+pub(crate) type System = &'static SystemEntry;
+
+/// An open run.
+pub(crate) struct Run {
+    pub(crate) simulation: Simulation,
+    pub(crate) system: System,
+    /// The run as it was opened, without later interventions.
+    pub(crate) saved: ByAddress<SavedRun>,
+    /// The code in the editor, while it differs from the code that is simulated.
+    pub(crate) edited: Option<Program>,
+    pub(crate) origin: Origin,
+    /// The settings that differ from the defaults.
+    pub(crate) changed_settings: ByAddress<Vec<SettingForm>>,
+    /// Warnings about unknown nodes and unused settings.
+    pub(crate) warnings: Vec<Warning>,
+}
+
+/// Where a run came from.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Origin {
+    /// The user created it on this page.
+    Page,
+    /// A built-in scenario, or a restored run that was stopping at its pause points.
+    Scenario,
+    Link,
+    /// A link that asks to stop at pause points.
+    LinkWithPausePoints,
+    File,
+}
+
+/// Why a link or file failed to open.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct LoadError {
+    pub(crate) cause: ReadError,
+    pub(crate) kind: InputKind,
+}
+
+/// The kind of input that failed to open.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum InputKind {
+    Link,
+    File,
+}
+
+impl Run {
+    /// Opens a run. The error is a message for the user.
+    pub(crate) fn open(saved: SavedRun, origin: Origin) -> Result<Self, String> {
+        let system = catalog::require_system(&saved.system)?;
+        let simulation =
+            Simulation::open(system.system, &saved).map_err(|error| error.to_string())?;
+        let is_default = saved == (system.default_run)();
+        let changed = if is_default { Vec::new() } else { changed_settings(system, &simulation) };
+        Ok(Self {
+            warnings: simulation.warnings(),
+            changed_settings: ByAddress::new(changed),
+            saved: ByAddress::new(saved),
+            edited: None,
+            simulation,
+            system,
+            origin,
+        })
+    }
+
+    /// The run in its saved form, with the latest code.
+    pub(crate) fn save(&self, opens_at: OpensAt) -> SavedRun {
+        self.edited.iter().fold(self.simulation.save(opens_at), with_program)
+    }
+
+    /// The same script from the start, without the user's interventions.
+    pub(crate) fn without_interventions(&self) -> SavedRun {
+        let saved = self.edited.iter().fold(SavedRun::clone(&self.saved), with_program);
+        SavedRun {
+            interventions: Vec::new(),
+            suspension: None,
+            digests: Vec::new(),
+            position: None,
+            ..saved
+        }
+    }
+
+    pub(crate) fn title(&self) -> &str {
+        if self.saved.title.is_empty() { "Untitled run" } else { &self.saved.title }
+    }
+
+    /// Whether the clock is stopped, so that the user schedules each event.
+    pub(crate) fn is_manual(&self) -> bool {
+        self.saved.clock == ClockMode::Stopped
+    }
+}
+
+/// The settings that differ from those of the system's default run. The seed and the injected bug
+/// are left out, because the header shows them elsewhere.
+fn changed_settings(system: System, simulation: &Simulation) -> Vec<SettingForm> {
+    let defaults = Simulation::open(system.system, &(system.default_run)())
+        .map(|it| it.settings())
+        .unwrap_or_default();
+    let is_changed = |form: &SettingForm| {
+        !matches!(form.key.as_str(), "seed" | run_format::BUG_KEY)
+            && defaults.iter().any(|it| it.key == form.key && it.value != form.value)
+    };
+    simulation.settings().into_iter().filter(is_changed).collect()
+}
+
+/// Formats a setting as `Label: value`.
+pub(crate) fn format_setting(form: &SettingForm) -> String {
+    let choice = match &form.kind {
+        SettingKind::Choice(choices) => choices.iter().find(|(value, _)| *value == form.value),
+        SettingKind::Number(..) | SettingKind::Text => None,
+    };
+    format!("{}: {}", form.label, choice.map_or(&form.value, |(_, label)| label))
+}
+
+/// Parses a link, a fragment or the text of a file.
+pub(crate) fn parse(text: &str) -> Result<(SavedRun, Origin), LoadError> {
+    if text.contains('\n') && !is_link(text) {
+        return parse_file(text)
+            .map(|saved| (saved, Origin::File))
+            .map_err(|cause| LoadError { cause, kind: InputKind::File });
+    }
+    let origin =
+        if LinkOptions::parse(text).pauses { Origin::LinkWithPausePoints } else { Origin::Link };
+    link::decode(text)
+        .map(|saved| (normalize::run(&saved), origin))
+        .map_err(|error| LoadError { cause: error.to_string().into(), kind: InputKind::Link })
+}
+
+/// Parses the text of a file, which may hold a link.
+pub(crate) fn parse_file(text: &str) -> Result<SavedRun, ReadError> {
+    let saved = catalog::read_run(text)?;
+    // Code has a limit of its own, and a file is how it travels when a link is too short.
+    let without_code = SavedRun { program: None, ..saved.clone() };
+    if link::is_too_large(&without_code) { Err(TOO_LARGE.to_owned().into()) } else { Ok(saved) }
+}

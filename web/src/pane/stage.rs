@@ -1,0 +1,206 @@
+//! The stage: the cluster as a drawing, and its messages on a canvas above it. An actor is a drawn
+//! node: a server or a client.
+
+mod actor;
+mod label;
+mod link;
+mod message;
+mod partition;
+mod tile;
+mod tree;
+
+use std::fmt::Display;
+
+pub(crate) use actor::shape_class;
+pub(crate) use message::messages;
+use render::layout::Layout;
+use render::shapes::number;
+use scene::{ActorId, Point};
+pub(crate) use tile::rounded;
+pub(crate) use tree::{card_gauge_ids, selected_card_id};
+use view_model::{Frame, Selection};
+use yew::{
+    Callback, Html, MouseEvent, NodeRef, PointerEvent, Properties, classes, function_component,
+    html,
+};
+
+use crate::ports::events;
+use crate::ui::intent::Intent;
+use crate::ui::widgets::{ByAddress, forward};
+
+/// Which of the two runs of a comparison a stage shows. Each has its own element ids.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) enum Slot {
+    /// The only run, or the left or upper one.
+    #[default]
+    First,
+    /// The right or lower run.
+    Second,
+}
+
+impl Slot {
+    /// The id of an element on this stage.
+    pub(crate) fn id(self, name: impl Display) -> String {
+        match self {
+            Self::First => name.to_string(),
+            Self::Second => format!("{name}-beside"),
+        }
+    }
+
+    /// The accessible name of a region of this run, which differs from that of the other run.
+    pub(crate) fn label(self, name: &str) -> String {
+        match self {
+            Self::First => name.to_owned(),
+            Self::Second => format!("{name}, second run"),
+        }
+    }
+}
+
+/// The id of an actor's drawing.
+pub(crate) fn actor_id(slot: Slot, id: ActorId) -> String {
+    slot.id(format_args!("actor-{id}"))
+}
+
+/// The id of one of an actor's timer arcs.
+pub(crate) fn timer_arc_id(slot: Slot, id: ActorId, index: usize) -> String {
+    slot.id(format_args!("dial-{id}-{index}"))
+}
+
+/// The ids of the bar and the text of a gauge.
+pub(crate) fn gauge_ids(slot: Slot, id: impl Display) -> [String; 2] {
+    ["gauge", "reading"].map(|part| slot.id(format_args!("{part}-{id}")))
+}
+
+/// The id of the TTL bar of an entry in an actor's list.
+pub(crate) fn bar_id(slot: Slot, id: ActorId, index: usize) -> String {
+    slot.id(format_args!("bar-{id}-{index}"))
+}
+
+/// The name, for [`Slot::id`], of the line that the user draws on the stage.
+pub(crate) const LASSO: &str = "lasso";
+
+/// A pointer event on the stage, with its position on the stage, and in the window where needed.
+pub(crate) enum PointerInput {
+    /// A click that hit no server or client.
+    Click((f64, f64)),
+    /// A request for the context menu.
+    Menu((f64, f64), (f64, f64)),
+    /// A press. The flag is true for touch input.
+    Down((f64, f64), (f64, f64), bool),
+    /// A long press by touch.
+    LongPress(Point, (f64, f64)),
+    /// A move while pressed.
+    Move((f64, f64)),
+    Up,
+    /// The browser cancelled the gesture.
+    Cancel,
+}
+
+impl PointerInput {
+    /// Whether this event starts a gesture rather than continuing one.
+    pub(crate) const fn starts_gesture(&self) -> bool {
+        matches!(self, Self::Click(_) | Self::Menu(..) | Self::Down(..))
+    }
+}
+
+/// Everything that the drawing of a cluster depends on.
+#[derive(Clone, PartialEq)]
+pub(crate) struct Picture {
+    pub(crate) slot: Slot,
+    pub(crate) frame: ByAddress<Frame>,
+    pub(crate) layout: ByAddress<Layout>,
+    pub(crate) selection: Option<Selection>,
+    /// The id of the selected node of the tree.
+    pub(crate) tree_node: Option<u64>,
+    /// Whether this is a thumbnail, without animation or controls.
+    pub(crate) is_thumbnail: bool,
+}
+
+#[derive(Properties, PartialEq)]
+pub(crate) struct StageProps {
+    pub(crate) picture: Picture,
+    /// The text alternative of the drawing.
+    pub(crate) description: ByAddress<String>,
+    pub(crate) canvas: NodeRef,
+    pub(crate) on_pointer: Callback<PointerInput>,
+    pub(crate) intent: Callback<Intent>,
+}
+
+#[function_component]
+pub(crate) fn Stage(props: &StageProps) -> Html {
+    let [label, text_label] = ["Cluster", "Cluster as text"].map(|it| props.picture.slot.label(it));
+    html! {
+        <section class="stage" aria-label={label}>
+            <div class="drawing">
+                { drawing(props, &props.picture.layout) }
+                <canvas ref={props.canvas.clone()} class="packets" aria-hidden="true"></canvas>
+            </div>
+            <div class="unseen" role="region" aria-label={text_label} tabindex="-1">
+                { for props.description.lines().map(|line| html! { <p>{ line.to_owned() }</p> }) }
+            </div>
+        </section>
+    }
+}
+
+/// Titles, links, nodes and counters of messages, to be drawn with the layout's camera.
+pub(crate) fn cluster(props: &Picture, intent: &Callback<Intent>) -> Html {
+    let titles = props.layout.titles.iter().map(|title| {
+        html! { <text class="tier-title" transform={title.transform()}>{ title.text.clone() }</text> }
+    });
+    let scene = &props.frame.scene;
+    html! {
+        <g class={classes!(scene.has_tiers().then_some("tiers"), scene.is_directory().then_some("directory"))}>
+            { partition::partition(&props.layout.partition) }
+            if let Some(region) = &props.layout.quorum { { tile::shade("quorum-shade", region) } }
+            if let Some(layout) = &props.layout.tree { { tree::tree(layout, props, intent) } }
+            <g>{ for titles }</g>
+            <g>{ link::links(props) }</g>
+            <g>{ for props.layout.link_notes.iter().map(link::note) }</g>
+            <g>{ for actor::actors(props, intent) }</g>
+            <g>{ for props.layout.counters.iter().map(message::counter) }</g>
+        </g>
+    }
+}
+
+fn drawing(stage: &StageProps, layout: &Layout) -> Html {
+    let camera = layout.camera();
+    let position = move |event: &MouseEvent| {
+        let (x, y) = events::stage_position(event)?;
+        let at = camera.to_layout(Point::new(x, y));
+        Some((at.x, at.y))
+    };
+    let on = |convert: fn(&PointerEvent, (f64, f64)) -> Option<PointerInput>| {
+        forward(&stage.on_pointer, move |event: PointerEvent| convert(&event, position(&event)?))
+    };
+    let onclick = forward(&stage.on_pointer, move |it| position(&it).map(PointerInput::Click));
+    let oncontextmenu = forward(&stage.on_pointer, move |event: MouseEvent| {
+        event.prevent_default();
+        Some(PointerInput::Menu(position(&event)?, events::window_position(&event)))
+    });
+    let onpointerdown = on(|event, at| {
+        let is_primary = event.button() == 0 && event.is_primary();
+        is_primary.then(|| {
+            PointerInput::Down(at, events::window_position(event), events::is_touch(event))
+        })
+    });
+    let onpointermove = on(|event, at| {
+        let pressed = event.buttons() & 1 == 1;
+        if pressed {
+            events::capture_pointer(event);
+        }
+        pressed.then_some(PointerInput::Move(at))
+    });
+    let onpointerup = on(|_, _| Some(PointerInput::Up));
+    let onpointercancel = on(|_, _| Some(PointerInput::Cancel));
+    let (width, height) = (number(layout.width), number(layout.height));
+    html! {
+        <svg class="cluster" {width} {height} role="group"
+            {onclick} {oncontextmenu} {onpointerdown} {onpointermove} {onpointerup} {onpointercancel}
+            aria-label="Servers and clients; up and down arrows move among them">
+            <g transform={camera.transform()}>
+                { cluster(&stage.picture, &stage.intent) }
+                { crate::ui::spotlight::Layer::Stage.view(stage.picture.slot, &stage.picture.frame.scene) }                <polyline id={stage.picture.slot.id(LASSO)} class="lasso" />
+            </g>
+        </svg>
+    }
+}

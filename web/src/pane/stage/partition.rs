@@ -1,0 +1,33 @@
+//! Draws a partition: a tinted region with a heading for each side, and the walls between them.
+
+use render::layout::{HeadingLine, PartitionLayout, SideRegion};
+use render::shapes::{decimal, number};
+use yew::{Html, classes, html};
+
+use super::tile::rounded;
+use crate::ui::widgets::tone_class;
+
+pub(super) fn partition(partition: &PartitionLayout) -> Html {
+    if !partition.is_divided() {
+        return Html::default();
+    }
+    html! {
+        <g class="partition-sides" opacity={decimal(partition.opacity, 2)}>
+            { for partition.regions.iter().map(region) }
+            { for partition.walls.iter().map(|wall| html! { <polyline class="wall" points={wall.outline()} /> }) }
+        </g>
+    }
+}
+
+fn region(region: &SideRegion) -> Html {
+    let line = |line: &HeadingLine| {
+        let at = line.baseline();
+        html! { <text x={number(at.x)} y={number(at.y)} font-size={number(line.size)}>{ line.text.clone() }</text> }
+    };
+    html! {
+        <g class={classes!("side-region", tone_class(region.tone))}>
+            { rounded(classes!("side-area"), region.area, SideRegion::CORNER, None) }
+            { for region.heading.iter().map(line) }
+        </g>
+    }
+}

@@ -1,0 +1,161 @@
+//! Draws a tree of keys or znodes behind the servers and clients. Outlines show a node's lifetime,
+//! and arrows the watches. `render::layout::tree` computes the positions and the text.
+
+use render::layout::tree::{
+    LineKind, MarkKind, TreeCard, TreeItem, TreeLayout, TreeLine, TreeMark, TreeText,
+};
+use render::measure::Face;
+use render::shapes::{number, points};
+use scene::{Subject, TreeChange, TreeShape};
+use yew::{Callback, Html, MouseEvent, Properties, classes, function_component, html};
+
+use super::label::gauge;
+use super::tile::rounded;
+use super::{Picture, Slot, gauge_ids};
+use crate::ports::gauges::translation;
+use crate::ui::intent::Intent;
+use crate::ui::spotlight::prominence_class;
+use crate::ui::widgets::tone_class;
+
+/// The id of the selected card.
+pub(crate) const fn selected_card_id(slot: Slot) -> &'static str {
+    match slot {
+        Slot::First => "selected-card",
+        Slot::Second => "selected-card-beside",
+    }
+}
+
+/// The ids of the bar and the text of a card's gauge.
+pub(crate) fn card_gauge_ids(slot: Slot, card: &TreeCard) -> [String; 2] {
+    gauge_ids(slot, format_args!("tree-{}", card.item.key()))
+}
+
+pub(super) fn tree(tree: &TreeLayout, picture: &Picture, intent: &Callback<Intent>) -> Html {
+    let selected = picture.tree_node.map(TreeItem::Node);
+    // The tree is a single tab stop: the selected card, or the root.
+    let mut items = tree.cards.iter().map(|card| card.item);
+    let tab_stop = items.clone().find(|item| Some(*item) == selected).or_else(|| items.next());
+    let card = |card: &TreeCard| {
+        html! {
+            <Card key={card.item.key()} card={card.clone()} slot={picture.slot} intent={intent.clone()}
+                is_selected={Some(card.item) == selected} is_tab_stop={Some(card.item) == tab_stop}
+                thumbnail_us={picture.is_thumbnail.then_some(picture.frame.scene.at_us)} />
+        }
+    };
+    html! {
+        <g class="tree">
+            <g aria-hidden="true">
+                <path class="tree-area" d={tree.area.clone()} />
+                <g>{ for tree.marks.iter().map(mark) }</g>
+                <g>{ for tree.lines.iter().map(|line| html! { <Line key={line.key.clone()} line={line.clone()} /> }) }</g>
+                <g class="tree-texts">{ for tree.texts.iter().map(text) }</g>
+            </g>
+            <g>{ for tree.cards.iter().map(card) }</g>
+        </g>
+    }
+}
+
+fn mark(mark: &TreeMark) -> Html {
+    let class = match mark.kind {
+        MarkKind::Halo(tone) => classes!("tree-halo", tone_class(tone)),
+        MarkKind::CutOff => classes!("tree-wall"),
+    };
+    rounded(class, mark.area, mark.corner, None)
+}
+
+#[derive(Properties, PartialEq)]
+struct LineProps {
+    line: TreeLine,
+}
+
+/// A separate component, so that the points of an unchanged line are not formatted again.
+#[function_component]
+fn Line(LineProps { line }: &LineProps) -> Html {
+    let kind = match line.kind {
+        LineKind::Branch => "tree-branch",
+        LineKind::BrokenBranch => "tree-branch is-broken",
+        LineKind::Owner => "tree-owner",
+        LineKind::Watch => "tree-watch",
+        LineKind::FiredWatch => "tree-watch has-fired",
+    };
+    html! {
+        <g class={classes!("tree-line", kind, prominence_class(line.prominence))}>
+            <path d={format!("M{}", line.route.outline())} />
+            if let Some(head) = line.arrowhead() { <path class="tree-tip" d={format!("M{}z", points(&head))} /> }
+        </g>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct CardProps {
+    card: TreeCard,
+    slot: Slot,
+    is_selected: bool,
+    is_tab_stop: bool,
+    /// The time of a thumbnail. `None` on a live stage, where each frame updates the gauge.
+    thumbnail_us: Option<u64>,
+    intent: Callback<Intent>,
+}
+
+#[function_component]
+fn Card(props: &CardProps) -> Html {
+    let card = &props.card;
+    let (kind, node) = match card.item {
+        TreeItem::Node(id) => ("tree-node", id),
+        TreeItem::Fold { next, .. } => ("tree-fold", next),
+    };
+    let (shape, change) =
+        (shape_class(card.shape), (card.change == TreeChange::Deleted).then_some("is-gone"));
+    let states = [prominence_class(card.prominence), props.is_selected.then_some("is-chosen")];
+    let class = classes!(kind, tone_class(card.tone), shape, change, states[0], states[1]);
+    let transform = translation(card.bounds.centre());
+    let body = html! {
+        <g class="tree-body">
+            { rounded(classes!("tree-card"), card.outline(), TreeCard::CORNER, None) }
+            if card.shape == TreeShape::Double {
+                { rounded(classes!("tree-inner"), card.outline().inflated(-TreeCard::INNER), TreeCard::CORNER - TreeCard::INNER, None) }
+            }
+            { for card.texts.iter().map(text) }
+            if let Some(bar) = &card.gauge { { gauge(bar, card_gauge_ids(props.slot, card), props.thumbnail_us) } }
+        </g>
+    };
+    if props.thumbnail_us.is_some() {
+        return html! { <g {class} {transform}>{ body }</g> };
+    }
+    let onclick = props.intent.reform(move |event: MouseEvent| {
+        event.stop_propagation();
+        Intent::SelectTreeNode(node)
+    });
+    let title = html! { <title>{ card.tooltip.clone() }</title> };
+    // The arrow keys visit folded nodes too, so a fold needs no focus.
+    if matches!(card.item, TreeItem::Fold { .. }) {
+        return html! { <g {class} {transform} {onclick}>{ title }{ body }</g> };
+    }
+    html! {
+        <g id={props.is_selected.then_some(selected_card_id(props.slot))} {class} {transform} {onclick} role="button" data-subject={Subject::Key(card.path.clone()).to_string()}
+            onfocus={props.intent.reform(move |_| Intent::SelectTreeNode(node))}
+            tabindex={if props.is_tab_stop { "0" } else { "-1" }} aria-pressed={props.is_selected.to_string()}>
+            { title }{ body }
+        </g>
+    }
+}
+
+fn text(text: &TreeText) -> Html {
+    let face = match text.face {
+        Face::Name | Face::Caption => "tree-name",
+        Face::Role | Face::Tag | Face::Headline => "tree-heading",
+        Face::Note | Face::Small | Face::Text => "tree-note",
+    };
+    html! {
+        <text class={classes!(face, tone_class(text.tone))} x={number(text.at.x)} y={number(text.at.y)}
+            text-anchor={text.anchor.svg_value()} font-size={number(text.size)}>{ text.text.clone() }</text>
+    }
+}
+
+const fn shape_class(shape: TreeShape) -> Option<&'static str> {
+    match shape {
+        TreeShape::Solid | TreeShape::Double => None,
+        TreeShape::Dashed => Some("is-dashed"),
+        TreeShape::Dotted => Some("is-dotted"),
+    }
+}

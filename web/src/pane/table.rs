@@ -1,0 +1,6 @@
+//! The key table: the logs, ballots or phases beside the cluster.
+
+pub(crate) mod grid;
+pub(crate) mod logs;
+mod outcomes;
+pub(crate) mod room;

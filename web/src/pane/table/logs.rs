@@ -1,0 +1,227 @@
+//! Logs side by side. An entry shows its term as a colour and a number, and is dashed until
+//! committed. A discarded one is struck out. Marks show the leader's replication progress.
+
+mod columns;
+
+use columns::{Columns, first_referenced};
+use render::log_columns::is_shared;
+use scene::{Actor, Group, LogCell, LogPanel, LogRow, Panel, Prominence, Scene, Shape, Subject};
+use view_model::Frame;
+use yew::{Callback, Html, InputEvent, Properties, classes, function_component, html};
+
+use super::grid::grid;
+use super::outcomes::outcomes;
+use crate::pane::stage::Slot;
+use crate::ports::events;
+use crate::ui::intent::Intent;
+use crate::ui::spotlight::prominence_class;
+use crate::ui::widgets::{ByAddress, forward, term_class};
+
+/// The width of the names and the padding beside the columns, as in `tables.css`.
+const NON_COLUMN_WIDTH: f64 = 52.0 + 2.0 * 12.0;
+
+#[derive(Properties, PartialEq)]
+pub(crate) struct LogsProps {
+    /// The run that the logs belong to.
+    pub(crate) slot: Slot,
+    pub(crate) frame: ByAddress<Frame>,
+    /// The available width, in CSS pixels.
+    pub(crate) width: f64,
+    /// The first column if the user chose one, or `None` to show the newest entries.
+    pub(crate) first: Option<u64>,
+    pub(crate) intent: Callback<Intent>,
+}
+
+/// All logs, tables and charts below the stage.
+#[function_component]
+pub(crate) fn Logs(props: &LogsProps) -> Html {
+    let scene = &props.frame.scene;
+    let has_logs = has_logs(scene);
+    html! {
+        { for scene.panels.iter().filter_map(|panel| match panel {
+            Panel::Log(panel) => Some(log(panel, scene, props)),
+            Panel::Grid(panel) => (!has_logs).then(|| grid(panel, props.slot.label(&panel.title), &scene.spotlight)),
+            Panel::Chart(chart) => Some(outcomes(chart, props.slot.label(chart.subject))),
+            Panel::Table(_) | Panel::Quorum(_) | Panel::Tree(_) | Panel::Console(_) => None,
+        }) }
+    }
+}
+
+/// While a lesson hides the logs, keeps their room, so that no node moves when they appear.
+pub(crate) fn reserve_logs(scene: &Scene) -> Html {
+    let servers = scene.actors.iter().filter(|actor| actor.group == Group::Server);
+    html! {
+        if !has_logs(scene) {
+            <div class="logs is-reserved">
+                <div class="log-table">
+                    <div class="log-row log-head"><span class="log-title"></span></div>
+                    { for servers.map(|_| html! { <div class="log-row"><span class="log-who"></span></div> }) }
+                </div>
+                <div class="log-scroll"></div>
+            </div>
+        }
+    }
+}
+
+/// The width in which the logs show all their entries, in CSS pixels.
+pub(crate) fn full_log_width(panel: &LogPanel) -> f64 {
+    NON_COLUMN_WIDTH + columns::total_width(panel)
+}
+
+/// Whether the scene has logs. They displace a table of rounds to the State tab.
+pub(crate) fn has_logs(scene: &Scene) -> bool {
+    scene.panels.iter().any(|panel| matches!(panel, Panel::Log(_)))
+}
+
+fn log(panel: &LogPanel, scene: &Scene, logs: &LogsProps) -> Html {
+    let referenced = first_referenced(panel, &scene.spotlight.subjects);
+    let columns = Columns::new(panel, logs.first.or(referenced), logs.width - NON_COLUMN_WIDTH);
+    html! {
+        <section class="logs" aria-label={logs.slot.label(&panel.title)} tabindex="0">
+            <div class="log-table">
+                <div class="log-row log-head">
+                    <span class="log-title">{ "Log" }</span>
+                    <span class="log-cells" aria-hidden="true">
+                        { for columns.shown.iter().map(|(index, _)| html! { <span class="log-index">{ panel.header(*index) }</span> }) }
+                    </span>
+                </div>
+                { for panel.rows.iter().map(|it| row(it, panel, &columns, scene)) }
+            </div>
+            { scroll(&columns, logs) }
+        </section>
+    }
+}
+
+/// A slider for a log that is longer than its window. Its space is always reserved, so that the
+/// layout does not shift when it appears.
+fn scroll(columns: &Columns, logs: &LogsProps) -> Html {
+    let newest = columns.newest_first;
+    if newest == 1 {
+        return html! { <div class="log-scroll"></div> };
+    }
+    let oninput = forward(&logs.intent, move |event: InputEvent| {
+        let first: u64 = events::input_value(&event).parse().ok()?;
+        Some(Intent::ScrollLogs((first < newest).then_some(first)))
+    });
+    html! {
+        <input class="log-scroll" type="range" min="1" max={newest.to_string()} value={columns.shown[0].0.to_string()}
+            aria-label="First log index shown" title="Scroll the logs; at the right end they follow the newest entry" {oninput} />
+    }
+}
+
+fn row(row: &LogRow, panel: &LogPanel, columns: &Columns, scene: &Scene) -> Html {
+    let actor = scene.actor(row.actor);
+    let tone = scene.tone_of(&Subject::Actor(row.actor)).map(crate::ui::widgets::tone_class);
+    html! {
+        <div class="log-row">
+            <span class={classes!("log-who", tone, prominence_class(scene.spotlight.of_actor(row.actor)))} data-subject={Subject::Actor(row.actor).to_string()} title={row_tooltip(row)}>
+                { actor.map(role_icon) }
+                <b>{ actor.map(|actor| actor.name.clone()) }</b>
+            </span>
+            <span class="log-cells">
+                { for columns.shown.iter().map(|(index, _)| html! { <span><span class={classes!("log-slot", is_shared(panel, *index).then_some("is-shared"))}>{ cell(*index, row, panel, scene) }</span></span> }) }
+            </span>
+        </div>
+    }
+}
+
+fn row_tooltip(row: &LogRow) -> String {
+    format!(
+        "{} entries, {} committed, {} durable; last applied: {}",
+        row.length, row.commit, row.durable, row.applied_name
+    )
+}
+
+fn role_icon(actor: &Actor) -> Html {
+    let body = match actor.shape {
+        Shape::Hexagon => {
+            html! { <polygon class="is-full" points="11.5,6 8.8,11 3.2,11 0.5,6 3.2,1 8.8,1" /> }
+        }
+        Shape::Diamond => html! { <polygon points="6,0.8 11.2,6 6,11.2 0.8,6" /> },
+        Shape::Circle | Shape::Spiked | Shape::Card | Shape::Box => {
+            html! { <circle cx="6" cy="6" r="4.6" /> }
+        }
+    };
+    html! {
+        <svg class="role-sign" width="12" height="12" viewBox="0 0 12 12" aria-hidden="true" focusable="false">{ body }</svg>
+    }
+}
+
+fn cell(index: u64, row: &LogRow, panel: &LogPanel, scene: &Scene) -> Html {
+    let discarded = row.discarded_cell(index).map(|cell| discarded_cell(cell, panel, scene));
+    let current = match row.cell(index) {
+        None if discarded.is_some() => marks(index, row),
+        None if index <= row.compacted => {
+            let title = format!("Entries up to {} are compacted into a snapshot", row.compacted);
+            let subject = Subject::Entry(panel.header(index));
+            let is_subject = scene.spotlight.prominence(&subject) == Prominence::Highlighted;
+            let class = classes!("cell", "is-compacted", is_subject.then_some("is-subject"));
+            html! { <span {class} {title} data-subject={subject.to_string()}>{ if index == row.compacted { "snap." } else { "" } }{ marks(index, row) }</span> }
+        }
+        None => html! { <span class="cell is-none">{ marks(index, row) }</span> },
+        Some(cell) => entry_cell(cell, panel, row, scene),
+    };
+    html! { <>{ discarded }{ current }</> }
+}
+
+fn discarded_cell(cell: &LogCell, panel: &LogPanel, scene: &Scene) -> Html {
+    let (subject, epoch_name) = (Subject::Entry(cell.text.clone()), scene.epoch_name);
+    let is_subject = scene.spotlight.prominence(&subject) == Prominence::Highlighted;
+    let title =
+        format!("{}: {} in {epoch_name} {}: discarded", cell.name, cell.text, cell.term_name);
+    html! {
+        <del class={classes!("cell", "is-discarded", term_class(cell.term), is_subject.then_some("is-subject"))} {title} data-subject={subject.to_string()}>
+            <span class="unseen">{ "discarded: " }</span>{ term(cell, panel) }<span class="cell-text">{ panel.text(cell) }</span>
+        </del>
+    }
+}
+
+fn term(cell: &LogCell, panel: &LogPanel) -> Option<Html> {
+    let label = panel.term_label(cell);
+    (!label.is_empty()).then(|| html! { <sup>{ label.to_owned() }</sup> })
+}
+
+fn entry_cell(cell: &LogCell, panel: &LogPanel, row: &LogRow, scene: &Scene) -> Html {
+    let (text, epoch_name) = (panel.text(cell), scene.epoch_name);
+    // The heading already shows the entry's name, so only screen readers get it in the cell.
+    let announces_name = !panel.headers.is_empty() && panel.header(cell.index) == cell.name;
+    let durable = cell.index <= row.durable;
+    let class = classes!(
+        "cell",
+        term_class(cell.term),
+        if cell.committed { "is-committed" } else { "is-open" },
+        (cell.index == row.applied).then_some("is-applied"),
+        (!durable).then_some("is-volatile"),
+        prominence_class(scene.spotlight.of_cell(row.actor, cell)),
+    );
+    let title = format!(
+        "{}: {} in {epoch_name} {}: {}, {}",
+        cell.name,
+        cell.text,
+        cell.term_name,
+        if cell.committed { "committed" } else { "not committed" },
+        if durable { "on disk" } else { "not yet on disk" },
+    );
+    html! {
+        <span {class} {title} data-subject={Subject::Entry(cell.name.clone()).to_string()}>
+            if announces_name { <span class="unseen">{ format!("{}: ", cell.name) }</span> }
+            { term(cell, panel) }<span class="cell-text">{ text }</span>{ marks(cell.index, row) }
+        </span>
+    }
+}
+
+/// The leader's progress with this log: a dot at the last match, an arrow at the next entry to
+/// send.
+fn marks(index: u64, row: &LogRow) -> Html {
+    let Some(progress) = row.progress else { return Html::default() };
+    let matched = match progress.next {
+        Some(_) => "matchIndex: the leader knows that this log matches up to here",
+        None => "Acknowledged to the leader up to here",
+    };
+    html! {
+        <>
+            if progress.matched == index { <span class="match-mark" title={matched}></span> }
+            if progress.next == Some(index) { <span class="next-mark" title="nextIndex: the leader sends this entry next"></span> }
+        </>
+    }
+}

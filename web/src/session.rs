@@ -1,0 +1,187 @@
+//! The open runs on one playback clock. This file opens and replaces runs; the submodules play,
+//! change and compare them.
+
+mod compare;
+pub(crate) mod comparison;
+mod intervene;
+mod lesson;
+pub(crate) mod open_runs;
+mod pause_points;
+mod play;
+pub(crate) mod player;
+mod rerun;
+#[cfg(test)]
+mod tests;
+mod what_if;
+
+use playback::{OpensAt, Seek};
+use run_format::SavedRun;
+
+use self::lesson::ScenarioInfo;
+use self::open_runs::OpenRuns;
+use self::player::{Mode, Player};
+pub(crate) use self::rerun::with_program;
+pub(crate) use self::rerun::{CodeError, OnFailure};
+use crate::features::questions::Answers;
+use crate::pane::Pane;
+use crate::pane::run::{Origin, Run};
+use crate::pane::stage::Slot;
+use crate::ui::effect::{Derived, Effect, Effects};
+use crate::ui::intent::MainView;
+use crate::ui::notice::Notice;
+
+/// How many replaced runs "Reopen the previous run" can return to.
+const PREVIOUS_RUNS_MAX: usize = 20;
+
+/// The open runs and their player.
+pub(crate) struct Session {
+    pub(crate) runs: OpenRuns,
+    pub(crate) player: Player,
+    /// The built-in scenario that is open.
+    pub(crate) lesson: Option<ScenarioInfo>,
+    /// The replaced runs, newest last.
+    pub(crate) previous_runs: Vec<SavedRun>,
+    /// How many pause points had passed when the user first changed the run.
+    pub(crate) first_change: Option<usize>,
+    pub(crate) answers: Answers,
+    /// When the panels were last refreshed, on the player's clock.
+    pub(crate) panels_refreshed_ms: f64,
+}
+
+impl Session {
+    pub(crate) fn new(pane: Pane, mut player: Player) -> Self {
+        player.load(&pane.run);
+        Self {
+            lesson: ScenarioInfo::find(&pane.run),
+            runs: OpenRuns::new(pane),
+            player,
+            previous_runs: Vec::new(),
+            first_change: None,
+            answers: Answers::default(),
+            panels_refreshed_ms: 0.0,
+        }
+    }
+
+    /// The time of the playhead.
+    pub(crate) fn at_us(&self) -> u64 {
+        self.runs.active.position().at_us
+    }
+
+    /// Adds the active run to the previous runs.
+    pub(crate) fn remember_run(&mut self) {
+        if self.previous_runs.len() == PREVIOUS_RUNS_MAX {
+            self.previous_runs.remove(0);
+        }
+        self.previous_runs.push(self.runs.active.run.save(OpensAt::Playhead));
+    }
+
+    /// Replaces all open runs by this one.
+    pub(crate) fn load(&mut self, run: Run, fx: &mut Effects) {
+        self.end_comparison(fx);
+        self.first_change = None;
+        self.replace_active(run, fx);
+    }
+
+    /// Replaces the active run. It opens paused at its saved position, or plays from its start.
+    pub(crate) fn replace_active(&mut self, run: Run, fx: &mut Effects) {
+        let is_external =
+            matches!(run.origin, Origin::Link | Origin::LinkWithPausePoints | Origin::File);
+        fx.push(Effect::Notify(Notice::author_note(&run).filter(|_| is_external)));
+        fx.push(Effect::ScrollDrawerToTop);
+        fx.push(Effect::ResetEventLogScroll);
+        fx.invalidate(Derived::Title);
+        fx.invalidate(Derived::SavedRun);
+        let (has_saved_position, is_manual) = (run.saved.position.is_some(), run.is_manual());
+        self.lesson = ScenarioInfo::find(&run);
+        self.answers = Answers::default();
+        self.player.load(&run);
+        self.runs.active.load(run);
+        if let Some(comparison) = &mut self.runs.comparison {
+            comparison.divergence = None;
+        }
+        if has_saved_position {
+            self.seek(Seek::SavedPosition, fx);
+        } else if is_manual {
+            // Only the nodes start by themselves. The user schedules every later event.
+            self.player.mode = Mode::Paused;
+            self.seek(Seek::To(0), fx);
+        } else {
+            self.play();
+        }
+    }
+
+    /// The open runs in their saved form, from left to right.
+    pub(crate) fn save(&mut self, opens_at: OpensAt) -> (SavedRun, Option<SavedRun>) {
+        let is_first_active = self.runs.active.slot == Slot::First;
+        let seek = self.player.pending_seek.as_ref();
+        let is_opening = seek.is_some_and(|seek| seek.target == Seek::SavedPosition);
+        let mut saved = self.runs.iter_mut().map(|pane| {
+            let mut saved = pane.run.save(opens_at);
+            // A run keeps its saved position until it has reached it.
+            if opens_at == OpensAt::Playhead && (is_opening || pane.is_restoring) {
+                saved.position = pane.run.saved.position;
+            }
+            saved
+        });
+        let active = saved.next().expect("there is always an active pane");
+        match saved.next() {
+            Some(other) if !is_first_active => (other, Some(active)),
+            other => (active, other),
+        }
+    }
+
+    /// The main view of a system with a tree, unless the user chooses another.
+    pub(crate) fn default_main_view(&self) -> MainView {
+        self.lesson.as_ref().map_or(MainView::Tree, |lesson| lesson.view.into())
+    }
+
+    /// The main view that a pane shows. `None` if its system has no tree.
+    pub(crate) fn main_view(&self, pane: &Pane) -> Option<MainView> {
+        pane.run.system.has_tree.then(|| pane.main_view.unwrap_or_else(|| self.default_main_view()))
+    }
+
+    pub(crate) fn toggle_main_view(&mut self, fx: &mut Effects) {
+        let is_hidden = render::tree::panel(&self.runs.active.data.frame.scene).is_none();
+        match self.main_view(&self.runs.active) {
+            Some(_) if is_hidden => fx.notify("The lesson hides the tree at this point"),
+            Some(MainView::Tree) => self.runs.set_main_view(Some(MainView::Logs)),
+            Some(MainView::Logs) => self.runs.set_main_view(Some(MainView::Tree)),
+            None => fx.notify("This system has no tree"),
+        }
+    }
+
+    /// Reads the frames at the playhead. Other data is derived from them once per message.
+    pub(crate) fn refresh_frames(&mut self) {
+        self.plan_consequences();
+        for (pane, caption) in self.runs.iter_mut().zip(self.player.captions()) {
+            pane.refresh_frame(caption);
+        }
+    }
+
+    /// Lays out the stages again if their main picture, or what a tree shows, has changed.
+    pub(crate) fn refresh_main_pictures(&mut self, fx: &mut Effects) {
+        let (default, mut has_changed) = (self.default_main_view(), false);
+        for pane in self.runs.iter_mut() {
+            has_changed |= pane.choose_main_picture(default);
+        }
+        if has_changed {
+            self.refresh_frames();
+            fx.invalidate(Derived::Panels);
+            fx.invalidate(Derived::AltText);
+        }
+    }
+
+    /// Reads the frames, and invalidates the panels.
+    pub(crate) fn refresh(&mut self, fx: &mut Effects) {
+        self.refresh_frames();
+        self.invalidate_panels(fx);
+    }
+
+    /// Invalidates the panels. A paused run gets a summary even if it resumes in the same message.
+    fn invalidate_panels(&self, fx: &mut Effects) {
+        fx.invalidate(Derived::Panels);
+        if !self.player.is_playing() {
+            fx.invalidate(Derived::PauseSummary);
+        }
+    }
+}

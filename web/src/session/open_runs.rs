@@ -1,0 +1,157 @@
+//! The runs on screen: the active one, and in a comparison a second one.
+
+use playback::Simulation;
+use run_format::SavedRun;
+use view_model::{MetricTable, SettingForm};
+
+use super::comparison::Comparison;
+use crate::features::drawer::ComparisonResults;
+use crate::pane::Pane;
+use crate::pane::run::format_setting;
+use crate::pane::stage::Slot;
+use crate::ui::intent::MainView;
+
+/// One or two panes.
+pub(crate) struct OpenRuns {
+    /// The pane that the drawer, the keys and the timeline act on.
+    pub(crate) active: Pane,
+    pub(crate) comparison: Option<Comparison>,
+    /// Whether faults and commands apply to both runs of a comparison.
+    pub(crate) mirrors_interventions: bool,
+}
+
+impl OpenRuns {
+    pub(crate) const fn new(active: Pane) -> Self {
+        Self { active, comparison: None, mirrors_interventions: true }
+    }
+
+    pub(crate) fn other(&self) -> Option<&Pane> {
+        self.comparison.as_ref().map(|comparison| &comparison.other)
+    }
+
+    /// The panes, starting with the active one.
+    pub(crate) fn iter_mut(&mut self) -> impl Iterator<Item = &mut Pane> {
+        let other = self.comparison.as_mut().map(|comparison| &mut comparison.other);
+        std::iter::once(&mut self.active).chain(other)
+    }
+
+    pub(crate) fn get_mut(&mut self, slot: Slot) -> Option<&mut Pane> {
+        self.iter_mut().find(|pane| pane.slot == slot)
+    }
+
+    /// The panes from left to right.
+    pub(crate) fn in_order(&self) -> Vec<&Pane> {
+        let mut panes: Vec<&Pane> = std::iter::once(&self.active).chain(self.other()).collect();
+        if self.active.slot == Slot::Second {
+            panes.reverse();
+        }
+        panes
+    }
+
+    /// The active simulation and the other one.
+    pub(super) fn simulations(&mut self) -> (&mut Simulation, Option<&mut Simulation>) {
+        let other = self.comparison.as_mut().map(|it| &mut it.other.run.simulation);
+        (&mut self.active.run.simulation, other)
+    }
+
+    /// Makes the pane in this slot active, and returns whether that is a change.
+    pub(crate) fn activate(&mut self, slot: Slot) -> bool {
+        let Some(comparison) = self.comparison.as_mut().filter(|it| it.other.slot == slot) else {
+            return false;
+        };
+        std::mem::swap(&mut self.active, &mut comparison.other);
+        self.active.command_error = None;
+        true
+    }
+
+    /// Whether the other run is at a different time than the active one, and can catch up.
+    pub(crate) fn is_out_of_sync(&self) -> bool {
+        self.other().filter(|other| !other.run.simulation.is_held()).is_some_and(|other| {
+            other.is_restoring || other.position().at_us != self.active.position().at_us
+        })
+    }
+
+    pub(crate) fn set_main_view(&mut self, view: Option<MainView>) {
+        self.iter_mut().for_each(|pane| pane.main_view = view);
+    }
+
+    /// Sets the main view for a new run. A system without a tree has no choice to make, so the
+    /// user's choice is kept for the next system.
+    pub(crate) fn suggest_main_view(&mut self, view: Option<MainView>) {
+        if self.active.run.system.has_tree {
+            self.set_main_view(view);
+        }
+    }
+
+    pub(crate) fn dismiss_violations(&mut self) {
+        for pane in self.iter_mut() {
+            pane.dismissed_violation = pane.data.frame.reported.as_ref().map(|it| it.step);
+        }
+    }
+
+    /// The name of the built-in scenario that the runs started as.
+    pub(crate) fn scenario_name(&self) -> Option<&'static str> {
+        let mut runs = self.in_order().into_iter().map(|pane| pane.run.without_interventions());
+        catalog::scenario_of(&runs.next()?, runs.next().as_ref()).map(|scenario| scenario.slug)
+    }
+
+    /// Names a compared run by what distinguishes it: its system, else its settings, else the
+    /// first scripted command that the other run lacks. Beside a baseline, that is the intervention.
+    pub(crate) fn label(&self, pane: &Pane) -> String {
+        if let Some(slot) = self.comparison.as_ref().and_then(|it| it.replay) {
+            return if slot == pane.slot { pane.run.title() } else { "As it happened" }.to_owned();
+        }
+        if let Some(changed) = self.changed_run()
+            && let Some(cause) = changed.run.simulation.interventions_text()
+        {
+            return format!(
+                "{} {cause}",
+                if changed.slot == pane.slot { "With" } else { "Without" }
+            );
+        }
+        let other = self.other().filter(|it| it.slot != pane.slot).unwrap_or(&self.active);
+        let [this, other] = [pane, other].map(|it| (&*it.run.saved, &it.data.settings[..]));
+        run_label(&pane.run.simulation, this, other)
+    }
+
+    /// The metrics of both runs of a comparison.
+    pub(crate) fn metric_table(&self) -> Option<MetricTable> {
+        let panes: [&Pane; 2] = self.in_order().try_into().ok()?;
+        let labels = panes.map(|pane| self.label(pane));
+        Some(MetricTable::new(labels, panes.map(|pane| &pane.data.panel_frame.metrics)))
+    }
+
+    /// What the Metrics tab shows of a comparison.
+    pub(crate) fn comparison_results(&self) -> Option<ComparisonResults> {
+        Some(self.comparison.as_ref()?.results(self.metric_table()?))
+    }
+}
+
+/// A run with its settings.
+type Configured<'a> = (&'a SavedRun, &'a [SettingForm]);
+
+/// What sets a run apart from the one that it is compared with.
+pub(crate) fn run_label(
+    simulation: &playback::Simulation,
+    (saved, settings): Configured<'_>,
+    other: Configured<'_>,
+) -> String {
+    let [system, other_system] =
+        [saved, other.0].map(|run| catalog::find(&run.system).map_or("", |it| it.title));
+    if system != other_system {
+        return system.to_owned();
+    }
+    let differing =
+        settings.iter().zip(other.1).filter(|(a, b)| a.value != b.value).map(|(form, _)| {
+            let has_no_bug = form.key == run_format::BUG_KEY && form.value == "none";
+            if has_no_bug { "No injected bug".to_owned() } else { format_setting(form) }
+        });
+    let differing: Vec<String> = differing.collect();
+    if !differing.is_empty() {
+        return differing.join(", ");
+    }
+    let is_shared = |command: &str| other.0.script.iter().any(|it| it.statement == command);
+    let mut commands = saved.script.iter().map(|action| &action.statement);
+    let unique = commands.find(|command| !command.is_empty() && !is_shared(command));
+    unique.map_or_else(|| system.to_owned(), |command| simulation.describe_command(command))
+}

@@ -1,0 +1,210 @@
+//! Play, pause, seek, and the work of each animation frame.
+
+use playback::{Seek, StopReason, TargetEvent};
+use view_model::{Selection, TaskState};
+
+use super::Session;
+use super::player::{Mode, Motion, PendingSeek, SPEEDS};
+use crate::ports::api::Reply;
+use crate::ports::frames::AnimationFrame;
+use crate::ui::effect::{Derived, Effect, Effects};
+use crate::ui::intent::DiagramIntent;
+
+/// The time between two refreshes of the panels during playback.
+const PANEL_REFRESH_MS: f64 = 125.0;
+/// The longest simulated time to wait for an event: ten minutes.
+const UNTIL_US_MAX: u64 = 600_000_000;
+/// The memory limit. WebAssembly has at most 4 GB, and a growing vector briefly needs two copies.
+const MEMORY_MB_MAX: usize = 2_048;
+
+impl Session {
+    /// Whether the runs need animation frames.
+    pub(crate) fn is_busy(&self) -> bool {
+        self.player.is_busy() || self.runs.is_out_of_sync()
+    }
+
+    /// Whether the nodes of a run are on their way to new positions, which also needs frames.
+    pub(crate) fn has_moving_nodes(&self) -> bool {
+        self.runs.in_order().iter().any(|pane| pane.data.is_moving())
+    }
+
+    /// Moves those nodes on, and returns whether there were any.
+    pub(crate) fn move_nodes(&mut self, elapsed_ms: f64) -> bool {
+        self.runs.iter_mut().fold(false, |any, pane| pane.data.move_nodes(elapsed_ms) | any)
+    }
+
+    pub(crate) fn play(&mut self) {
+        self.runs.iter_mut().for_each(|pane| pane.diagram.reset_pan());
+        self.player.anchor(self.at_us());
+        (self.player.mode, self.player.pending_seek) = (Mode::Playing, None);
+    }
+
+    pub(crate) fn pause(&mut self, fx: &mut Effects) {
+        self.player.mode = Mode::Paused;
+        self.find_divergence();
+        self.invalidate_panels(fx);
+        fx.invalidate(Derived::AltText);
+    }
+
+    pub(crate) fn toggle_playing(&mut self, fx: &mut Effects) {
+        if self.runs.active.run.simulation.is_held() {
+            return fx.notify("The code has not run yet. Press Run first");
+        }
+        if self.player.is_playing() { self.pause(fx) } else { self.play() }
+    }
+
+    /// Pauses while a dialog is open.
+    pub(crate) fn suspend(&mut self, fx: &mut Effects) {
+        if self.player.is_playing() {
+            self.player.suspended = self.player.mode;
+            self.pause(fx);
+        }
+    }
+
+    /// Resumes what [`Self::suspend`] has paused.
+    pub(crate) fn resume(&mut self, fx: &mut Effects) {
+        match std::mem::replace(&mut self.player.suspended, Mode::Paused) {
+            Mode::Paused => {}
+            Mode::Playing => self.play(),
+            Mode::ToPausePoint => self.play_towards_pause_point(fx),
+        }
+    }
+
+    pub(crate) fn set_speed(&mut self, index: usize) {
+        self.player.speed_index = index.min(SPEEDS.len() - 1);
+        self.player.speed = SPEEDS[self.player.speed_index].1;
+        self.player.anchor(self.at_us());
+    }
+
+    pub(crate) fn set_motion(&mut self, motion: Motion) {
+        self.player.motion = motion;
+        self.player.anchor(self.at_us());
+    }
+
+    /// Seeks at once if the target is near, or else over the next frames.
+    pub(crate) fn seek(&mut self, target: Seek, fx: &mut Effects) {
+        self.seek_and_reply(target, None, fx);
+    }
+
+    /// Seeks, and resolves a `window.synod` call on arrival.
+    pub(crate) fn seek_and_reply(&mut self, target: Seek, reply: Option<Reply>, fx: &mut Effects) {
+        self.player.cancel_play_to_pause_point();
+        // Dragging the playhead does not stop playback.
+        let resumes = self.player.will_play() && matches!(target, Seek::To(_));
+        // Closing a dialog must not move the playhead away from the target.
+        (self.player.mode, self.player.suspended) = (Mode::Paused, Mode::Paused);
+        self.player.reset(self.at_us());
+        self.player.pending_seek = Some(PendingSeek { target, reply, resumes });
+        self.continue_seek(fx);
+    }
+
+    pub(crate) fn seek_until(&mut self, target: TargetEvent, fx: &mut Effects) {
+        fx.push(Effect::CloseDialog);
+        self.seek(Seek::Until(target, self.at_us() + UNTIL_US_MAX), fx);
+    }
+
+    /// Abandons the pending seek, and returns whether there was one.
+    pub(crate) fn cancel_seek(&mut self, fx: &mut Effects) -> bool {
+        self.player.pending_seek.take().inspect(|_| self.pause(fx)).is_some()
+    }
+
+    fn continue_seek(&mut self, fx: &mut Effects) {
+        let finished = self.player.continue_seek(&mut self.runs.active.run.simulation);
+        self.refresh(fx);
+        let Some((PendingSeek { reply, resumes, .. }, stop)) = finished else { return };
+        if stop == StopReason::TimedOut && self.task_state() != Some(TaskState::Failed) {
+            fx.notify("The event did not occur within 10 minutes of simulated time");
+        }
+        if let Some(reply) = reply {
+            self.sync_fully(fx);
+            fx.push(Effect::Resolve(reply));
+        }
+        if resumes { self.play() } else { fx.invalidate(Derived::AltText) }
+    }
+
+    /// Handles input in the sequence diagram. Returns the message whose context menu should open.
+    pub(crate) fn handle_diagram(
+        &mut self,
+        intent: DiagramIntent,
+        fx: &mut Effects,
+    ) -> Option<Selection> {
+        use DiagramIntent::{
+            Click, Menu, MenuAt, Pan, SeekToSelection, SelectAdjacent, Toggle, Zoom,
+        };
+        let diagram = &mut self.runs.active.diagram;
+        diagram.update(intent);
+        let message = match intent {
+            Click(_) | SeekToSelection => None,
+            Menu | MenuAt(..) => Some(diagram.selected_message()?),
+            SelectAdjacent(_) | Pan(_) | Zoom(_) | Toggle(_) => return None,
+        };
+        if let Some(target) = diagram.seek_target() {
+            diagram.reset_pan();
+            self.pause(fx);
+            self.seek(target, fx);
+        }
+        message
+    }
+
+    /// Advances by one animation frame. Returns whether the virtual DOM must be rendered.
+    pub(crate) fn tick(&mut self, frame: AnimationFrame, fx: &mut Effects) -> bool {
+        if self.player.pending_seek.is_some() {
+            self.continue_seek(fx);
+            return true;
+        }
+        if self.runs.is_out_of_sync() {
+            // The shared clock waits for the slower run.
+            return self.sync(fx);
+        }
+        if !self.player.is_playing() {
+            return false;
+        }
+        let had_time = self.task_state() == Some(TaskState::Open);
+        let (active, other) = self.runs.simulations();
+        let stop = self.player.advance(active, other, frame);
+        if self.runs.is_out_of_sync() {
+            self.sync(fx);
+        }
+        let is_out_of_time = had_time && self.task_state() == Some(TaskState::Failed);
+        if is_out_of_time
+            || matches!(
+                stop,
+                Some(StopReason::Violation | StopReason::Idle | StopReason::PausePoint)
+            )
+        {
+            self.player.arrived_ms = frame.started_ms;
+            self.refresh_frames();
+            self.pause(fx);
+            return true;
+        }
+        let has_stepped = self.runs.iter_mut().any(|pane| pane.is_frame_stale());
+        if has_stepped {
+            self.refresh_frames();
+        }
+        let are_panels_due = PANEL_REFRESH_MS <= frame.started_ms - self.panels_refreshed_ms;
+        if are_panels_due {
+            self.invalidate_panels(fx);
+        }
+        has_stepped || are_panels_due
+    }
+
+    /// Pauses before the page runs out of memory and loses the run. Returns whether it paused.
+    pub(crate) fn enforce_memory_limit(&mut self, used_mb: usize, fx: &mut Effects) -> bool {
+        if used_mb < MEMORY_MB_MAX || !self.player.is_busy() {
+            return false;
+        }
+        // Replaying the past needs no further memory.
+        if self.at_us() < self.runs.active.position().tip_us {
+            return false;
+        }
+        if let Some(PendingSeek { reply: Some(reply), .. }) = self.player.pending_seek.take() {
+            fx.push(Effect::Resolve(reply));
+        }
+        self.refresh_frames();
+        self.pause(fx);
+        fx.notify(
+            "The run stopped at the 2 GB memory limit. You can still rewind, share or save it",
+        );
+        true
+    }
+}

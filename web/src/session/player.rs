@@ -1,0 +1,339 @@
+//! The playback clock: how far each frame advances a simulation, within a time budget.
+
+use playback::{AtPausePoints, Pace, PairedRun, Seek, Simulation, StopReason};
+use view_model::Narration;
+
+use crate::pane::run::{Origin, Run};
+use crate::ports::api::Reply;
+use crate::ports::frames::AnimationFrame;
+use crate::ui::widgets::{round_to_u64, to_f64};
+
+/// The speeds to choose from: a label, and simulated seconds per real second. Auto has no fixed
+/// rate, because [`Pace`] adapts it to the events.
+pub(crate) const SPEEDS: [(&str, Option<f64>); 12] = [
+    ("Auto", None),
+    ("1/1000×", Some(0.001)),
+    ("1/500×", Some(0.002)),
+    ("1/200×", Some(0.005)),
+    ("1/100×", Some(0.01)),
+    ("1/50×", Some(0.02)),
+    ("1/20×", Some(0.05)),
+    ("1/10×", Some(0.1)),
+    ("1/4×", Some(0.25)),
+    ("1×", Some(1.0)),
+    ("2×", Some(2.0)),
+    ("4×", Some(4.0)),
+];
+/// How many steps the engine takes between two checks of the time budget.
+pub(crate) const STEPS_PER_SLICE: u32 = 200;
+/// The engine's time budget in each frame, during playback and during a seek.
+pub(crate) const PLAY_BUDGET_MS: f64 = 4.0;
+pub(crate) const SEEK_BUDGET_MS: f64 = 10.0;
+/// The time between two events with reduced motion.
+const EVENT_INTERVAL_MS: f64 = 800.0;
+
+/// Reads the real time in milliseconds. Tests substitute their own.
+pub(crate) type Clock = fn() -> f64;
+
+/// How a run is animated.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Motion {
+    Smooth,
+    /// One event at a time. Messages are drawn at their destination, with a line from the sender.
+    Reduced,
+}
+
+/// A seek that may take several frames.
+pub(crate) struct PendingSeek {
+    pub(crate) target: Seek,
+    /// The `window.synod` call that waits for the seek.
+    pub(crate) reply: Option<Reply>,
+    /// Whether playback resumes on arrival.
+    pub(crate) resumes: bool,
+}
+
+/// Whether a run is playing, and up to where.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Mode {
+    Paused,
+    Playing,
+    /// Playing at Auto speed to the next pause point, whatever the user's settings.
+    ToPausePoint,
+}
+
+/// The state of playback. In a comparison, both runs share it.
+pub(crate) struct Player {
+    pub(crate) mode: Mode,
+    /// The mode to resume when the open dialog closes.
+    pub(crate) suspended: Mode,
+    pub(crate) pending_seek: Option<PendingSeek>,
+    /// The index into [`SPEEDS`].
+    pub(crate) speed_index: usize,
+    /// Simulated seconds per real second, or `None` for Auto.
+    pub(crate) speed: Option<f64>,
+    pub(crate) motion: Motion,
+    pub(crate) stops_at_pause_points: bool,
+    /// The user's choice for `stops_at_pause_points`, which overrides each run's default.
+    pub(crate) pause_preference: Option<bool>,
+    /// When playback last stopped by itself, such as at a pause point.
+    pub(super) arrived_ms: f64,
+    pub(crate) clock: Clock,
+    /// The pacing of the active run and of the other one, since the playhead was last moved.
+    pace: Option<Pace>,
+    other_pace: Option<Pace>,
+    /// The narration of the last single step.
+    step_narration: Option<Narration>,
+    /// The playhead when playback began at this speed, and the real time since. The target is
+    /// computed from both, so that it does not depend on the frame rate.
+    anchor_us: u64,
+    elapsed_ms: f64,
+}
+
+impl Player {
+    /// A paused player at Auto speed.
+    pub(crate) const fn new(clock: Clock, motion: Motion, pause_preference: Option<bool>) -> Self {
+        Self {
+            mode: Mode::Paused,
+            suspended: Mode::Paused,
+            pending_seek: None,
+            speed_index: 0,
+            speed: None,
+            motion,
+            stops_at_pause_points: false,
+            pause_preference,
+            arrived_ms: f64::NEG_INFINITY,
+            clock,
+            pace: None,
+            other_pace: None,
+            step_narration: None,
+            anchor_us: 0,
+            elapsed_ms: 0.0,
+        }
+    }
+
+    /// Prepares for a run that was just opened. By default, a run with a question stops at it.
+    pub(crate) fn load(&mut self, run: &Run) {
+        (self.pending_seek, self.suspended) = (None, Mode::Paused);
+        self.reset(run.simulation.position().at_us);
+        let has_question = run.saved.script.iter().any(|action| !action.question.is_empty());
+        self.stops_at_pause_points =
+            self.pause_preference.unwrap_or(has_question) || self.stops_for_origin(run.origin);
+    }
+
+    /// Whether a run without questions stops at its pause points.
+    pub(crate) fn stops_for_origin(&self, origin: Origin) -> bool {
+        self.pause_preference
+            .unwrap_or(matches!(origin, Origin::Scenario | Origin::LinkWithPausePoints))
+    }
+
+    /// Returns the new setting, which also applies to later runs.
+    pub(crate) const fn toggle_pause_points(&mut self) -> bool {
+        self.stops_at_pause_points = !self.stops_at_pause_points;
+        self.pause_preference = Some(self.stops_at_pause_points);
+        self.stops_at_pause_points
+    }
+
+    pub(crate) fn is_playing(&self) -> bool {
+        self.mode != Mode::Paused
+    }
+
+    /// Whether the playhead last moved by a single step.
+    pub(crate) const fn has_stepped(&self) -> bool {
+        self.step_narration.is_some()
+    }
+
+    /// Whether the player needs animation frames.
+    pub(crate) fn is_busy(&self) -> bool {
+        self.is_playing() || self.pending_seek.is_some()
+    }
+
+    /// Whether playback is on, or resumes after the pending seek.
+    pub(crate) fn will_play(&self) -> bool {
+        self.is_playing() || self.pending_seek.as_ref().is_some_and(|seek| seek.resumes)
+    }
+
+    /// Pauses if the run is playing to a pause point, and returns whether it was.
+    pub(super) fn cancel_play_to_pause_point(&mut self) -> bool {
+        let was_playing = self.mode == Mode::ToPausePoint;
+        if was_playing {
+            self.mode = Mode::Paused;
+        }
+        was_playing
+    }
+
+    /// Measures playback from this time on, because the playhead or the speed has changed.
+    pub(crate) const fn anchor(&mut self, at_us: u64) {
+        (self.anchor_us, self.elapsed_ms) = (at_us, 0.0);
+    }
+
+    /// Anchors playback and restarts the narration, because the playhead has jumped.
+    pub(crate) fn reset(&mut self, at_us: u64) {
+        self.anchor(at_us);
+        (self.pace, self.other_pace, self.step_narration) = (None, None, None);
+    }
+
+    /// Follows a swap of the active run and the other one.
+    pub(super) fn swap_runs(&mut self) {
+        std::mem::swap(&mut self.pace, &mut self.other_pace);
+        self.step_narration = None;
+    }
+
+    /// Starts the narration with the intervention that was just made.
+    pub(super) fn narrate_change(
+        &mut self,
+        active: &mut Simulation,
+        other: Option<&mut Simulation>,
+    ) {
+        self.anchor(active.position().at_us);
+        let (now_ms, lookahead) = ((self.clock)(), lookahead(other.as_deref()));
+        self.pace = Some(Pace::after_change(active, now_ms, lookahead));
+        self.other_pace = other.map(|other| Pace::after_change(other, now_ms, lookahead));
+    }
+
+    /// The captions of the active run and the other one. Without one, the latest event is shown.
+    pub(crate) fn captions(&self) -> [Option<&Narration>; 2] {
+        let [active, other] =
+            [&self.pace, &self.other_pace].map(|it| it.as_ref().map(Pace::narration));
+        [self.step_narration.as_ref().or(active), other]
+    }
+
+    /// Simulated seconds per real second at this moment.
+    pub(crate) fn current_speed(&self) -> f64 {
+        let auto = || self.pace.as_ref().map_or(0.0, |pace| pace.speed((self.clock)()) / 1000.0);
+        self.speed.unwrap_or_else(auto)
+    }
+
+    /// Advances the active run by one frame, and at Auto speed also the other one. Returns the
+    /// reason if it stopped early.
+    pub(crate) fn advance(
+        &mut self,
+        active: &mut Simulation,
+        other: Option<&mut Simulation>,
+        frame: AnimationFrame,
+    ) -> Option<StopReason> {
+        self.elapsed_ms += frame.elapsed_ms;
+        self.step_narration = None;
+        match self.speed.filter(|_| self.mode == Mode::Playing && self.motion == Motion::Smooth) {
+            Some(speed) => {
+                (self.pace, self.other_pace) = (None, None);
+                let target_us = self.anchor_us + round_to_u64(self.elapsed_ms * speed * 1000.0);
+                self.advance_to(active, target_us, frame)
+            }
+            None => self.advance_auto(active, other, frame),
+        }
+    }
+
+    fn advance_auto(
+        &mut self,
+        active: &mut Simulation,
+        other: Option<&mut Simulation>,
+        frame: AnimationFrame,
+    ) -> Option<StopReason> {
+        let pauses = self.stops_at_pause_points || self.mode == Mode::ToPausePoint;
+        let (now_ms, lookahead) = (frame.started_ms, lookahead(other.as_deref()));
+        let pace = self.pace.get_or_insert_with(|| Pace::new(active, now_ms, lookahead));
+        let paired = other.map(|other| {
+            let pace = self.other_pace.get_or_insert_with(|| Pace::new(other, now_ms, lookahead));
+            PairedRun { pace, simulation: other }
+        });
+        if self.motion == Motion::Reduced {
+            if self.elapsed_ms < EVENT_INTERVAL_MS || !pace.is_read(now_ms) {
+                return None;
+            }
+            self.elapsed_ms = 0.0;
+            let stop = pace.step(active, now_ms);
+            if let Some(PairedRun { pace, simulation: other }) = paired {
+                pace.catch_up(other, to_f64(active.position().at_us), now_ms);
+            }
+            return stop.filter(|stop| *stop != StopReason::PausePoint || pauses);
+        }
+        let mut has_time = || has_budget(frame, self.clock);
+        let at_pause_points = if pauses { AtPausePoints::Pause } else { AtPausePoints::Continue };
+        let times = (now_ms, frame.elapsed_ms);
+        let stop = pace.advance(active, paired, times, at_pause_points, &mut has_time);
+        self.anchor(active.position().at_us);
+        stop
+    }
+
+    fn advance_to(
+        &mut self,
+        run: &mut Simulation,
+        target_us: u64,
+        frame: AnimationFrame,
+    ) -> Option<StopReason> {
+        loop {
+            let progress = run.advance(target_us, STEPS_PER_SLICE);
+            let stop = match progress.stop {
+                StopReason::Reached => return None,
+                StopReason::PausePoint if !self.stops_at_pause_points => continue,
+                StopReason::StepLimit if has_budget(frame, self.clock) => continue,
+                // Simulated time slows down, so that the page stays responsive.
+                StopReason::StepLimit => None,
+                StopReason::Violation
+                | StopReason::Idle
+                | StopReason::PausePoint
+                | StopReason::TimedOut => Some(progress.stop),
+            };
+            self.anchor(progress.at_us);
+            return stop;
+        }
+    }
+
+    /// Continues the pending seek for one frame. If it ends, returns it with the reason.
+    pub(super) fn continue_seek(
+        &mut self,
+        run: &mut Simulation,
+    ) -> Option<(PendingSeek, StopReason)> {
+        let target = self.pending_seek.as_ref()?.target;
+        let deadline_ms = (self.clock)() + SEEK_BUDGET_MS;
+        loop {
+            let progress = run.seek(target, STEPS_PER_SLICE);
+            if progress.stop != StopReason::StepLimit {
+                self.reset(progress.at_us);
+                if matches!(target, Seek::Step | Seek::Back) {
+                    self.step_narration = Some(run.step_narration());
+                }
+                return self.pending_seek.take().map(|seek| (seek, progress.stop));
+            }
+            if deadline_ms <= (self.clock)() {
+                return None;
+            }
+        }
+    }
+}
+
+fn has_budget(frame: AnimationFrame, clock: Clock) -> bool {
+    frame.budget_ms.is_none_or(|budget_ms| clock() - frame.started_ms < budget_ms)
+}
+
+/// How many steps Auto speed looks ahead in each run.
+fn lookahead(other: Option<&Simulation>) -> u32 {
+    if other.is_some() { Pace::STEPS_AHEAD_OF_TWO } else { Pace::STEPS_AHEAD }
+}
+
+/// The end of the timeline of a run that was played up to `tip_us`. It grows in large steps, so
+/// that the scale seldom changes.
+pub(crate) fn timeline_end_us(tip_us: u64) -> u64 {
+    let mut end_us = 250_000_u64;
+    while end_us / 10 * 9 < tip_us {
+        end_us = if end_us < 1_000_000 { end_us * 2 } else { end_us.saturating_mul(3) / 2 };
+    }
+    end_us
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{SPEEDS, timeline_end_us};
+
+    #[test]
+    fn timeline_end_exceeds_played_time() {
+        for tip_us in [0, 1, 900_000, 5_000_000, 3_600_000_000] {
+            assert!(tip_us < timeline_end_us(tip_us), "{tip_us}");
+        }
+    }
+
+    #[test]
+    fn speeds_are_ascending() {
+        assert!(SPEEDS.windows(2).all(|pair| pair[0].1 < pair[1].1));
+    }
+}

@@ -1,0 +1,121 @@
+//! Plays the open runs again with other code, under the same seed and faults.
+
+use catalog::exercises::FAILED_CHECK;
+use catalog::user_node::NO_ERRORS;
+use playback::{OpensAt, Seek, StopReason};
+use run_format::{Program, SavedRun};
+use scene::Window;
+use view_model::{Frame, Selection, SourceKind, SourceLine};
+
+use super::Session;
+use super::player::{Mode, STEPS_PER_SLICE};
+use crate::pane::run::Run;
+use crate::ui::effect::{Derived, Effects};
+
+/// How long new code may take to reach the playhead unseen. The rest is an ordinary seek.
+const CATCH_UP_MS: f64 = 150.0;
+
+/// What to do if new code fails before it reaches the playhead.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum OnFailure {
+    /// Keeps the run on screen, unless its code has failed too.
+    KeepPicture,
+    Show,
+}
+
+/// Why new code has not replaced that of the run.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum CodeError {
+    At(SourceLine),
+    /// It fails without a known line, for this reason.
+    Elsewhere(String),
+    /// A run cannot carry it, for this reason.
+    Invalid(String),
+}
+
+/// A run with other code, and without the digests and the verdict that held for the old code.
+pub(crate) fn with_program(mut saved: SavedRun, program: &Program) -> SavedRun {
+    if saved.source == FAILED_CHECK {
+        let verdict = saved.script.iter().rposition(|action| action.pause_point);
+        verdict.into_iter().for_each(|index| _ = saved.script.remove(index));
+        saved.source.clear();
+    }
+    let program = Some(program.clone());
+    SavedRun { program, digests: Vec::new(), position: None, expect: None, ..saved }
+}
+
+impl Session {
+    /// Replaces the code of the open runs, and keeps the playhead and the user's interventions.
+    /// After an error the picture stays, but the run is saved and shared with the new code.
+    pub(crate) fn replace_program(
+        &mut self,
+        program: &Program,
+        on_failure: OnFailure,
+        fx: &mut Effects,
+    ) -> Result<(), CodeError> {
+        let at_us = match self.player.pending_seek.as_ref().map(|seek| seek.target) {
+            Some(Seek::To(target_us)) => target_us,
+            _ => self.at_us(),
+        };
+        self.record_change();
+        let current = &mut self.runs.active.run;
+        current.edited = Some(program.clone());
+        fx.invalidate(Derived::SavedRun);
+        let saved = current.save(OpensAt::Start);
+        let mut run = Run::open(saved, current.origin).map_err(CodeError::Invalid)?;
+        let stop = catch_up(&mut run, at_us, self.player.clock);
+        if let Err(error) = &stop
+            && on_failure == OnFailure::KeepPicture
+            && failure(&self.runs.active.data.frame).is_none()
+        {
+            return Err(error.clone());
+        }
+        let replaced = self.runs.active.run.saved.program.clone();
+        let will_play = self.player.will_play() && stop.is_ok();
+        self.put_run(run, fx);
+        if will_play {
+            self.play();
+        }
+        if stop == Ok(StopReason::StepLimit) {
+            self.seek(Seek::To(at_us), fx);
+        }
+        let other = self.runs.other().filter(|it| it.run.saved.program == replaced);
+        if let Some(other) = other.map(|it| with_program(it.run.save(OpensAt::Start), program)) {
+            let result = self.compare_with(other, fx);
+            fx.report(result);
+        }
+        Ok(())
+    }
+
+    /// Shows a run, paused where it is. A selected node stays selected.
+    fn put_run(&mut self, run: Run, fx: &mut Effects) {
+        let pane = &mut self.runs.active;
+        let selection = pane.selected_actor().map(Selection::Actor);
+        pane.load(run);
+        pane.select(selection);
+        (self.player.mode, self.player.pending_seek) = (Mode::Paused, None);
+        self.player.reset(self.at_us());
+        self.refresh(fx);
+        fx.invalidate(Derived::AltText);
+    }
+}
+
+/// Plays to this time, through any violation but a failure of the code.
+fn catch_up(run: &mut Run, at_us: u64, clock: fn() -> f64) -> Result<StopReason, CodeError> {
+    let deadline_ms = clock() + CATCH_UP_MS;
+    loop {
+        let stop = run.simulation.seek(Seek::To(at_us), STEPS_PER_SLICE).stop;
+        if stop == StopReason::Violation {
+            failure(&run.simulation.frame(Window::default())).map_or(Ok(()), Err)?;
+        } else if stop != StopReason::StepLimit || deadline_ms <= clock() {
+            return Ok(stop);
+        }
+    }
+}
+
+/// The failure of the code that a frame shows.
+fn failure(frame: &Frame) -> Option<CodeError> {
+    let line = frame.source.clone().filter(|it| it.kind == SourceKind::Failed);
+    let report = frame.reported.as_ref().filter(|it| it.invariant == NO_ERRORS);
+    line.map(CodeError::At).or_else(|| Some(CodeError::Elsewhere(report?.evidence.to_string())))
+}

@@ -1,0 +1,143 @@
+//! Tests of playback, interventions and comparisons.
+
+use playback::{OpensAt, RunEdit, Seek};
+
+use super::Session;
+use super::player::Mode;
+use crate::ports::frames::AnimationFrame;
+use crate::test_support::{last_notice, workspace};
+use crate::ui::effect::Effects;
+use crate::ui::intent::{ComparisonIntent, Variation};
+
+/// The first lesson, paused at its start.
+fn lesson() -> (Session, Effects) {
+    let (mut workspace, mut fx) = (workspace(""), Effects::default());
+    workspace.open_lesson(0, &mut fx);
+    workspace.session.pause(&mut fx);
+    (workspace.session, fx)
+}
+
+/// The default run beside the same run with seed 7.
+fn comparison() -> (Session, Effects) {
+    let (mut session, mut fx) = (workspace("").session, Effects::default());
+    let settings = Variation::Settings(vec![("seed".to_owned(), "7".to_owned())]);
+    session.handle_comparison(&ComparisonIntent::Compare(settings), &mut fx);
+    (session, fx)
+}
+
+fn intervention_counts(session: &mut Session) -> [usize; 2] {
+    let (first, second) = session.save(OpensAt::Start);
+    [first, second.unwrap()].map(|run| run.interventions.len())
+}
+
+#[test]
+fn speed_is_independent_of_frame_rate() {
+    for (frames, elapsed_ms) in [(10, 50.0), (50, 10.0)] {
+        let (mut session, fx) = (workspace("").session, &mut Effects::default());
+        let start_us = session.at_us();
+        session.set_speed(9);
+        for _ in 0..frames {
+            session.tick(AnimationFrame { elapsed_ms, started_ms: 0.0, budget_ms: None }, fx);
+        }
+        assert_eq!(session.at_us() - start_us, 500_000);
+    }
+}
+
+#[test]
+fn scrubbing_resumes_but_stepping_pauses() {
+    let (mut session, fx) = (workspace("").session, &mut Effects::default());
+    session.seek(Seek::To(400_000), fx);
+    assert_eq!((session.at_us(), session.player.mode), (400_000, Mode::Playing));
+    session.seek(Seek::Step, fx);
+    assert_eq!(session.player.mode, Mode::Paused);
+}
+
+#[test]
+fn second_page_down_jumps_to_pause_point() {
+    let (mut session, mut fx) = lesson();
+    session.next_pause_point(&mut fx);
+    assert_eq!(session.player.mode, Mode::ToPausePoint);
+    session.next_pause_point(&mut fx);
+    assert_eq!((session.player.mode, session.runs.active.pause_points_passed()), (Mode::Paused, 1));
+}
+
+#[test]
+fn closing_dialog_resumes_unless_seeked() {
+    let (mut session, mut fx) = lesson();
+    session.next_pause_point(&mut fx);
+    session.suspend(&mut fx);
+    assert_eq!(session.player.mode, Mode::Paused);
+    session.resume(&mut fx);
+    assert_eq!(session.player.mode, Mode::ToPausePoint);
+    session.suspend(&mut fx);
+    session.seek(Seek::Step, &mut fx);
+    session.resume(&mut fx);
+    assert_eq!(session.player.mode, Mode::Paused);
+}
+
+#[test]
+fn pauses_at_memory_limit() {
+    let (mut session, fx) = (workspace("").session, &mut Effects::default());
+    assert!(!session.enforce_memory_limit(2_047, fx));
+    assert!(session.enforce_memory_limit(2_048, fx) && !session.is_busy());
+    assert!(last_notice(fx).unwrap().contains("memory limit"));
+}
+
+#[test]
+fn interventions_are_mirrored_until_disabled() {
+    let (mut session, mut fx) = comparison();
+    session.inject("crash s1", &mut fx);
+    assert_eq!(intervention_counts(&mut session), [1, 1]);
+    session.change(RunEdit::Undo, &mut fx);
+    assert_eq!(intervention_counts(&mut session), [0, 0]);
+    session.handle_comparison(&ComparisonIntent::Mirror(false), &mut fx);
+    session.activate_other(&mut fx);
+    session.inject("crash s2", &mut fx);
+    assert_eq!(intervention_counts(&mut session), [0, 1]);
+}
+
+/// The first lesson, in which s1 crashes at the third pause point.
+fn what_if() -> (Session, Effects) {
+    let (mut session, mut fx) = lesson();
+    (0..3).for_each(|_| session.seek(Seek::NextPausePoint, &mut fx));
+    session.inject("crash s1", &mut fx);
+    (session, fx)
+}
+
+#[test]
+fn baseline_gets_no_interventions() {
+    let (mut session, mut fx) = what_if();
+    session.toggle_baseline(&mut fx);
+    session.activate_other(&mut fx);
+    session.inject("crash s2", &mut fx);
+    assert_eq!(intervention_counts(&mut session), [2, 0]);
+    session.change(RunEdit::Undo, &mut fx);
+    assert_eq!(intervention_counts(&mut session), [1, 0]);
+    session.change(RunEdit::Undo, &mut fx);
+    assert!(session.runs.comparison.is_none());
+}
+
+#[test]
+fn closing_baseline_restores_previous_comparison() {
+    let (mut session, mut fx) = what_if();
+    let settings = Variation::Settings(vec![("seed".to_owned(), "77".to_owned())]);
+    session.handle_comparison(&ComparisonIntent::Compare(settings), &mut fx);
+    session.toggle_baseline(&mut fx);
+    assert_eq!(intervention_counts(&mut session), [1, 0]);
+    session.return_to_script(&mut fx);
+    let (first, second) = session.save(OpensAt::Start);
+    assert_eq!(
+        (first.suspension, second.map(|it| (it.seed, it.suspension))),
+        (None, Some((77, None)))
+    );
+    assert_eq!(session.runs.active.pause_points_passed(), 3);
+}
+
+#[test]
+fn ending_comparison_keeps_active_run() {
+    let (mut session, mut fx) = comparison();
+    session.activate_other(&mut fx);
+    session.end_comparison(&mut fx);
+    let (first, second) = session.save(OpensAt::Start);
+    assert_eq!((first.seed, second), (7, None));
+}

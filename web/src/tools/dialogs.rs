@@ -1,0 +1,328 @@
+//! The modal dialogs, with their state. At most one is open.
+
+mod authoring;
+mod bugs;
+mod choice_rows;
+mod compare;
+mod deck_editor;
+mod editor;
+mod experiments;
+pub(crate) mod frame;
+mod gallery;
+mod glossary;
+mod help;
+mod menu;
+mod model_check;
+mod overview;
+mod pause_point_form;
+mod playback_options;
+mod qr;
+mod share;
+mod thumbnail;
+
+use std::cell::OnceCell;
+
+use catalog::decks::Runs;
+use playback::OpensAt;
+use render::svg::Theme;
+use run_format::pair;
+use yew::{AttrValue, Callback, Html, html};
+
+use self::bugs::Bugs;
+use self::compare::Compare;
+use self::deck_editor::DeckDraft;
+use self::editor::EditorState;
+use self::experiments::ExperimentState;
+use self::frame::Content;
+pub(crate) use self::frame::frame;
+use self::gallery::{Card, Gallery};
+use self::glossary::Glossary;
+use self::help::Help;
+use self::menu::Menu;
+use self::model_check::ModelCheckState;
+use self::overview::Overview;
+use self::pause_point_form::PauseForm;
+use self::playback_options::PlaybackOptions;
+pub(crate) use self::share::CopyResult;
+use self::share::{Share, ShareState};
+use super::export::{self, Image};
+use crate::pane::stage::Slot;
+use crate::ports::storage::StorageArea;
+use crate::session::Session;
+use crate::ui::effect::{Effect, Effects};
+use crate::ui::intent::{Intent, SingleKeys};
+use crate::ui::widgets::ByAddress;
+use crate::workspace::Workspace;
+
+const NO_BUGS: &str = "Only the built-in systems have bugs to inject. This run executes the code in \
+    the editor, so break a rule there. Learn also has exercises with a bug to find.";
+const NO_MODEL_CHECK: &str = "A model check has to compare the states of nodes, and cannot see all \
+    the state of JavaScript code. “Run checks” tests that code with faults and many seeds instead.";
+const NO_EXPERIMENTS: &str = "Experiments measure the built-in systems. To measure your own code, \
+    compare it with another setting, and repeat that with many seeds in the Metrics tab.";
+
+/// A dialog, with the state that lasts only while it is open.
+#[derive(PartialEq)]
+pub(crate) enum Dialog {
+    Bugs,
+    Compare,
+    DeckEditor,
+    Editor,
+    Experiments,
+    Gallery {
+        query: String,
+    },
+    Glossary {
+        query: String,
+    },
+    Help,
+    /// The context menu, at a position in the window.
+    Menu {
+        position: (f64, f64),
+    },
+    ModelCheck,
+    /// "Add a pause here", with the suggested time from a question to its answer.
+    NewPausePoint {
+        answer_after: String,
+    },
+    Overview,
+    Playback,
+    Qr {
+        url: String,
+    },
+    Share,
+}
+
+impl Dialog {
+    /// The glossary, filtered by a term.
+    pub(crate) fn glossary(term: &str) -> Self {
+        Self::Glossary { query: glossary::split_camel_case(term) }
+    }
+}
+
+/// The open dialog, and the state that dialogs keep while they are closed.
+pub(crate) struct Dialogs {
+    pub(crate) open: Option<Dialog>,
+    pub(crate) editor: EditorState,
+    pub(crate) deck: DeckDraft,
+    pub(crate) share: ShareState,
+    pub(crate) model_check: ModelCheckState,
+    pub(crate) experiment: ExperimentState,
+    /// The scenarios of the gallery with their thumbnails. They are parsed on first use.
+    cards: OnceCell<ByAddress<Vec<Card>>>,
+}
+
+/// What the dialogs show of the rest of the page.
+pub(crate) struct DialogContext<'a> {
+    pub(crate) workspace: &'a Workspace,
+    /// The current notice, which the dialog covers.
+    pub(crate) notice: Option<AttrValue>,
+    pub(crate) single_keys: SingleKeys,
+    pub(crate) intent: Callback<Intent>,
+}
+
+impl Dialogs {
+    /// All dialogs closed, with the editor's draft from the browser's storage.
+    pub(crate) fn load() -> Self {
+        Self {
+            open: None,
+            editor: EditorState::load(StorageArea::Local, StorageArea::Session),
+            deck: DeckDraft::new(StorageArea::Local),
+            share: ShareState::default(),
+            model_check: ModelCheckState::Idle,
+            experiment: ExperimentState::default(),
+            cards: OnceCell::new(),
+        }
+    }
+
+    /// Opens a dialog. If it replaces another one, it takes over the focus.
+    fn switch_to(&mut self, dialog: Dialog, fx: &mut Effects) {
+        if self.open.replace(dialog).is_some() {
+            fx.push(Effect::FocusAfterRender("dialog-close"));
+        }
+    }
+
+    pub(crate) fn close_menu(&self, fx: &mut Effects) {
+        if matches!(self.open, Some(Dialog::Menu { .. })) {
+            fx.push(Effect::CloseDialog);
+        }
+    }
+
+    pub(crate) fn set_query(&mut self, text: String) {
+        if let Some(Dialog::Gallery { query } | Dialog::Glossary { query }) = &mut self.open {
+            *query = text;
+        }
+    }
+
+    fn cards(&self) -> ByAddress<Vec<Card>> {
+        self.cards.get_or_init(|| ByAddress::new(Card::all())).clone()
+    }
+
+    pub(crate) fn open_gallery(&mut self, workspace: &mut Workspace) {
+        workspace.with_workbench(|workbench, _| workbench.reload_storage());
+        self.open = Some(Dialog::Gallery { query: String::new() });
+    }
+
+    /// Opens a scenario by its index in the gallery.
+    pub(crate) fn open_scenario(&self, index: usize, workspace: &mut Workspace, fx: &mut Effects) {
+        if let Some(Card { scenario, .. }) = self.cards().get(index) {
+            let (first, second) = (scenario.run.clone(), scenario.second_run.clone());
+            workspace.open_scenario(Runs { first, second, view: scenario.view }, fx);
+        }
+    }
+
+    pub(crate) fn open_share(&mut self, workspace: &mut Workspace, fx: &mut Effects) {
+        workspace.session.pause(fx);
+        (self.open, self.share) = (Some(Dialog::Share), ShareState::new(workspace));
+    }
+
+    pub(crate) fn open_qr_code(&mut self, workspace: &mut Workspace, fx: &mut Effects) {
+        workspace.session.pause(fx);
+        let fragment = workspace.shortest_fragment();
+        self.switch_to(Dialog::Qr { url: workspace.url(&fragment) }, fx);
+    }
+
+    pub(crate) fn open_pause_point_form(&mut self, session: &mut Session, fx: &mut Effects) {
+        session.pause(fx);
+        // The first run of a comparison has the captions.
+        session.activate(Slot::First, fx);
+        let answer_after = pause_point_form::suggested_delay(session);
+        self.open = Some(Dialog::NewPausePoint { answer_after });
+    }
+
+    pub(crate) fn report_copy(&mut self, result: CopyResult, fx: &mut Effects) {
+        match result {
+            _ if self.open == Some(Dialog::Share) => self.share.copy_result = Some(result),
+            CopyResult::Copied => fx.notify("Copied"),
+            CopyResult::Denied => fx.notify("This browser did not allow copying"),
+        }
+    }
+
+    /// The title after which exported files are named.
+    pub(crate) fn export_title(&self, workspace: &Workspace) -> String {
+        let is_sharing = self.open == Some(Dialog::Share);
+        if is_sharing { &self.share.title } else { workspace.pane().run.title() }.to_owned()
+    }
+
+    /// Saves the editor's text if the editor is open, or else the runs.
+    pub(crate) fn save_file(&self, workspace: &mut Workspace, fx: &mut Effects) {
+        if self.open == Some(Dialog::Editor) {
+            return fx.push(export::toml("draft", self.editor.draft.text.to_string()));
+        }
+        let (first, second) = if self.open == Some(Dialog::Share) {
+            self.share.runs(OpensAt::Playhead, workspace)
+        } else {
+            workspace.session.save(OpensAt::Playhead)
+        };
+        let text = pair::write_optional(&first, second.as_ref());
+        fx.push(export::toml(&self.export_title(workspace), text));
+    }
+
+    pub(crate) fn save_picture(
+        &self,
+        format: Image,
+        workspace: &mut Workspace,
+        theme: &Theme,
+        fx: &mut Effects,
+    ) {
+        let svg = export::picture(workspace, theme, self.share.picture_footer());
+        fx.push(export::image(format, &self.export_title(workspace), svg));
+    }
+
+    /// The title and body of the open dialog.
+    #[expect(clippy::wildcard_enum_match_arm, reason = "`tool_content` matches all others")]
+    pub(crate) fn content(&self, context: DialogContext<'_>) -> Option<Content> {
+        let (data, intent) = (&context.workspace.pane().data, context.intent.clone());
+        let (title, class, body): (&str, _, Html) = match self.open.as_ref()? {
+            Dialog::Menu { .. } => {
+                let (groups, frame) = (data.fault_menu.clone(), data.panel_frame.clone());
+                let title = data.inspection.as_ref().map_or("Cluster", |it| &it.title);
+                (title, "menu", html! { <Menu {groups} {frame} {intent} /> })
+            }
+            Dialog::Share => {
+                ("Share this run", "", html! { <Share state={self.share.clone()} {intent} /> })
+            }
+            _ => return tool_content()?(self, context),
+        };
+        Some(Content { title: title.to_owned(), class, body })
+    }
+
+    /// The content of the other dialogs, which are in the part `tools`.
+    fn tool_content(&self, context: DialogContext<'_>) -> Option<Content> {
+        let DialogContext { workspace, notice, single_keys, intent } = context;
+        let (run, data) = (&workspace.pane().run, &workspace.pane().data);
+        let (system, injected) = (run.system, data.frame.bug);
+        let has_code = workspace.program().is_some();
+        let (title, class, body): (&str, _, Html) = match self.open.as_ref()? {
+            Dialog::Bugs if has_code => {
+                ("Inject a bug", "", html! { <p class="about">{ NO_BUGS }</p> })
+            }
+            Dialog::ModelCheck if has_code => {
+                ("Model check", "", html! { <p class="about">{ NO_MODEL_CHECK }</p> })
+            }
+            Dialog::Experiments if has_code => {
+                ("Experiments", "", html! { <p class="about">{ NO_EXPERIMENTS }</p> })
+            }
+            Dialog::Bugs => {
+                let (bugs, system, cards) = (system.bugs, system.title, self.cards());
+                let body = html! { <Bugs {bugs} {injected} {system} {cards} {intent} /> };
+                ("Inject a bug", "wide", body)
+            }
+            Dialog::Compare => {
+                let (system, forms) = (system.name, data.settings.clone());
+                ("Compare this run", "", html! { <Compare {system} {forms} {notice} {intent} /> })
+            }
+            Dialog::DeckEditor => ("Your deck", "", self.deck.view(workspace, notice, &intent)),
+            Dialog::Editor => ("Scenario editor", "wide", self.editor.view(notice, &intent)),
+            Dialog::Experiments => ("Experiments", "wide", self.experiment.view(system, intent)),
+            Dialog::Gallery { query } => {
+                let (cards, system, query) = (self.cards(), system.title, query.clone());
+                let exercises =
+                    workspace.workbench.as_ref().and_then(|it| it.exercises(&query, &intent));
+                let body =
+                    html! { <Gallery {cards} {exercises} {system} {query} {notice} {intent} /> };
+                ("Lessons and scenarios", "wide", body)
+            }
+            Dialog::Glossary { query } => {
+                ("Glossary", "", html! { <Glossary query={query.clone()} {intent} /> })
+            }
+            Dialog::Help => ("Keyboard shortcuts", "", html! { <Help {single_keys} {intent} /> }),
+            Dialog::ModelCheck => {
+                ("Model check", "", self.model_check.view(system, &data.frame, &intent))
+            }
+            Dialog::NewPausePoint { answer_after } => {
+                let answer_after = answer_after.clone();
+                ("Add a pause here", "", html! { <PauseForm {answer_after} {notice} {intent} /> })
+            }
+            Dialog::Overview => {
+                let open = workspace.deck.as_ref()?;
+                let (deck, titles, index) = (open.deck.clone(), open.titles.clone(), open.index);
+                let title = if open.deck.title.is_empty() { "Slides" } else { &open.deck.title };
+                (title, "wide", html! { <Overview {deck} {titles} {index} {notice} {intent} /> })
+            }
+            Dialog::Playback => {
+                let (is_manual, has_leader) = (run.is_manual(), system.has_leader);
+                ("Playback", "", html! { <PlaybackOptions {is_manual} {has_leader} {intent} /> })
+            }
+            Dialog::Qr { url } => ("Continue on your phone", "qr", qr::qr_code(url)),
+            Dialog::Menu { .. } | Dialog::Share => return None,
+        };
+        Some(Content { title: title.to_owned(), class, body })
+    }
+}
+
+type ContentFn = fn(&Dialogs, DialogContext<'_>) -> Option<Content>;
+
+fn tool_content() -> Option<ContentFn> {
+    catalog::in_part!(
+        tools,
+        fn tool_dialogs() -> ContentFn {
+            Dialogs::tool_content
+        }
+    )
+}
+
+/// Whether the part `tools` has loaded, without which only the menu and Share can open.
+pub(crate) fn has_tools() -> bool {
+    tool_content().is_some()
+}

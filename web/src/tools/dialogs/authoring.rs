@@ -1,0 +1,151 @@
+//! Moves runs and decks between the workspace, the scenario editor and the deck editor.
+
+use playback::Simulation;
+use run_format::deck::{self, Deck, DeckError};
+use run_format::{FileError, file};
+
+use super::{Dialog, Dialogs};
+use crate::pane::run::{Origin, parse_file};
+use crate::session::Session;
+use crate::ui::effect::{Effect, Effects};
+use crate::ui::intent::VersionIntent;
+use crate::workspace::Workspace;
+
+impl Dialogs {
+    /// Opens the editor with the user's draft, or else with the active run.
+    pub(crate) fn open_editor(&mut self, session: &mut Session, fx: &mut Effects) {
+        session.pause(fx);
+        if !self.editor.draft.is_modified {
+            self.editor.load_run(session);
+        }
+        self.open = Some(Dialog::Editor);
+    }
+
+    /// Opens the editor's text as a run or as the user's deck, or marks the line of its error.
+    pub(crate) fn apply_editor_text(&mut self, workspace: &mut Workspace, fx: &mut Effects) {
+        let text = self.editor.draft.text.clone();
+        let (line, message) = match catalog::decks::read(&text) {
+            Some(Ok(deck)) => {
+                self.editor.reset(String::new());
+                self.open_deck_editor(fx);
+                return self.deck.import(deck, fx);
+            }
+            Some(Err(error)) => locate_in_deck(&text, error),
+            None => match open_run(&text, workspace, fx) {
+                Ok(()) => return self.editor.reset(String::new()),
+                Err(error) => error,
+            },
+        };
+        self.editor.show_error(line, message, fx);
+    }
+
+    pub(crate) fn open_deck_editor(&mut self, fx: &mut Effects) {
+        self.deck.reload(&mut self.editor, fx);
+        self.switch_to(Dialog::DeckEditor, fx);
+    }
+
+    /// Reads what another tab has stored. Returns whether the open dialog shows any of it.
+    pub(crate) fn reload_drafts(&mut self, fx: &mut Effects) -> bool {
+        if self.open == Some(Dialog::DeckEditor) {
+            self.deck.reload(&mut self.editor, fx);
+        }
+        matches!(self.open, Some(Dialog::DeckEditor | Dialog::Editor))
+    }
+
+    pub(crate) fn handle_deck_version(&mut self, intent: VersionIntent, fx: &mut Effects) {
+        self.deck.handle_version(intent, &mut self.editor, fx);
+    }
+
+    /// Replaces the user's deck by a copy of the one that is being presented.
+    pub(crate) fn edit_open_deck(&mut self, workspace: &Workspace, fx: &mut Effects) {
+        if let Some(open) = &workspace.deck {
+            self.open_deck_editor(fx);
+            self.deck.replace(Deck::clone(&open.deck), fx);
+        }
+    }
+
+    pub(crate) fn add_to_deck(&mut self, workspace: &mut Workspace, fx: &mut Effects) {
+        self.deck.reload(&mut self.editor, fx);
+        let number = self.deck.append(workspace.current_slide(), fx);
+        let Some(number) = number.filter(|_| self.open != Some(Dialog::DeckEditor)) else { return };
+        if self.deck.is_unsaved {
+            // The deck editor reports the failure, and can save the deck as a file.
+            self.open = Some(Dialog::DeckEditor);
+        } else {
+            fx.notify(format!("Added as slide {number}. Your deck is under Tools (Shift+E)"));
+        }
+    }
+
+    pub(crate) fn edit_deck_as_text(&mut self, fx: &mut Effects) {
+        self.switch_to(Dialog::Editor, fx);
+        if self.editor.draft.is_modified {
+            fx.notify("This text is not applied yet. Apply or reset it first");
+        } else {
+            self.editor.reset(deck::write(&self.deck.normalized()));
+        }
+    }
+
+    /// The user's deck while its editor is open, or else the deck that is being presented.
+    pub(crate) fn current_deck(&self, workspace: &Workspace) -> Deck {
+        let open = workspace.deck.as_ref().filter(|_| self.open != Some(Dialog::DeckEditor));
+        open.map_or_else(|| self.deck.normalized(), |open| Deck::clone(&open.deck))
+    }
+}
+
+/// Opens a scenario file. The error is a line number and a message.
+fn open_run(
+    text: &str,
+    workspace: &mut Workspace,
+    fx: &mut Effects,
+) -> Result<(), (usize, String)> {
+    let saved =
+        parse_file(text).map_err(|error| locate(file::read(text).err(), error.to_string()))?;
+    workspace.open(saved.clone(), Origin::Page, fx).map_err(|message| {
+        let system = catalog::require_system(&saved.system).ok();
+        let location =
+            system.and_then(|system| Simulation::open(system.system, &saved).err()?.location);
+        (location.map_or(1, |location| file::line_of(text, &location.to_string())), message)
+    })?;
+    workspace.session.open_second_run(text, fx);
+    workspace.report_divergence(text, fx);
+    fx.push(Effect::CloseDialog);
+    Ok(())
+}
+
+/// Finds the line of a deck's error: that of a syntax error, or of the first invalid slide.
+fn locate_in_deck(text: &str, error: String) -> (usize, String) {
+    let slides = match deck::read(text) {
+        Ok(deck) => deck.slides,
+        Err(cause) => return locate(Some(cause), error),
+    };
+    let opens = |slide| catalog::decks::check(&Deck { slides: vec![slide], ..Deck::default() });
+    let index = slides.into_iter().position(|slide| opens(slide).is_err());
+    (index.and_then(|index| deck::line_of_slide(text, index + 1)).unwrap_or(1), error)
+}
+
+/// The line and message of the parser's error, if that is the reported one. Otherwise, as for a
+/// link or a server's configuration file, the reported error is on line 1.
+fn locate(cause: Option<impl Into<DeckError>>, reported: String) -> (usize, String) {
+    let cause = cause.map(Into::into).filter(|cause| cause.to_string() == reported);
+    cause.as_ref().and_then(line_and_message).unwrap_or((1, reported))
+}
+
+/// The line of an error, if it has one, and its message without the line.
+pub(super) fn line_and_message(error: &DeckError) -> Option<(usize, String)> {
+    let FileError::Invalid { line, message } = &error.cause else { return None };
+    let slide = error.slide.map(|slide| format!(" (slide {slide})")).unwrap_or_default();
+    Some((*line, format!("{message}{slide}")))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{FileError, locate};
+
+    #[test]
+    fn error_is_located_at_its_line() {
+        let cause = FileError::Invalid { line: 12, message: "no field `x`".to_owned() };
+        let locate = |reported: &str| locate(Some(cause.clone()), reported.to_owned());
+        assert_eq!(locate("Line 12: no field `x`"), (12, "no field `x`".to_owned()));
+        assert_eq!(locate("There are 12 servers"), (1, "There are 12 servers".to_owned()));
+    }
+}

@@ -1,0 +1,122 @@
+//! The compare dialog: chooses a second run to show beside this one.
+
+use catalog::{LISTINGS, Listing};
+use view_model::{SettingForm, SettingKind};
+use yew::{
+    AttrValue, Callback, Event, Html, InputEvent, Properties, SubmitEvent, function_component,
+    html, use_state,
+};
+
+use crate::ports::events;
+use crate::ui::intent::{Action, ComparisonIntent, Intent, Variation};
+use crate::ui::widgets::{self, ByAddress};
+
+#[derive(Properties, PartialEq)]
+pub(crate) struct CompareProps {
+    /// The name of the active run's system.
+    pub(crate) system: &'static str,
+    /// The settings of the active run.
+    pub(crate) forms: ByAddress<Vec<SettingForm>>,
+    pub(crate) notice: Option<AttrValue>,
+    pub(crate) intent: Callback<Intent>,
+}
+
+/// A button for each other system, and a form to change one setting.
+#[function_component]
+pub(crate) fn Compare(props: &CompareProps) -> Html {
+    let is_built_in = LISTINGS.iter().any(|system| system.name == props.system);
+    let others = LISTINGS.iter().filter(|system| system.name != props.system);
+    let button = |system: &Listing| {
+        let compare = ComparisonIntent::Compare(Variation::System(system.name.to_owned()));
+        let onclick = props.intent.reform(move |_| Intent::Comparison(compare.clone()));
+        html! { <button type="button" class="button" id={format!("rival-{}", system.name)} {onclick}>{ system.title }</button> }
+    };
+    html! {
+        <>
+            if let Some(notice) = &props.notice { <p class="dialog-notice" role="alert">{ notice.clone() }</p> }
+            <h3 class="panel-title">{ "Another system" }</h3>
+            if is_built_in {
+                <p>{ "The second system gets the same network, faults and common settings. The Metrics tab lists what still differs." }</p>
+                <p class="button-row">{ for others.map(button) }</p>
+            } else {
+                <p>{ "The built-in systems have other clients than your code, so they cannot repeat this run." }</p>
+            }
+            <h3 class="panel-title">{ "Same system, one setting changed" }</h3>
+            <SettingPicker forms={props.forms.clone()} intent={props.intent.clone()} />
+            <h3 class="panel-title">{ "Many runs" }</h3>
+            <p>{ "A single run depends on its seed. The Metrics tab repeats a comparison with many seeds, and experiments do so for cluster sizes or timeouts." }</p>
+            <p class="button-row">{ widgets::button(Action::Experiments, "", &props.intent) }</p>
+        </>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct SettingPickerProps {
+    forms: ByAddress<Vec<SettingForm>>,
+    intent: Callback<Intent>,
+}
+
+/// Chooses a setting, an injected bug or the seed, and its value in the second run.
+#[function_component]
+fn SettingPicker(props: &SettingPickerProps) -> Html {
+    let forms = props.forms.clone();
+    // The most common comparison is with another seed.
+    let seed_index = forms.iter().position(|form| form.key == "seed").unwrap_or(0);
+    let selected = use_state(|| (seed_index, suggest_value(&forms[seed_index])));
+    let (index, value) = (*selected).clone();
+    let form = &props.forms[index];
+    let on_setting = {
+        let (selected, forms) = (selected.clone(), forms.clone());
+        move |event: Event| {
+            let index = events::input_value(&event).parse().unwrap_or(0);
+            selected.set((index, suggest_value(&forms[index])));
+        }
+    };
+    let set_value = {
+        let selected = selected.clone();
+        Callback::from(move |value: String| selected.set((index, value)))
+    };
+    let oninput = set_value.reform(|event: InputEvent| events::input_value(&event));
+    let onchange = set_value.reform(|event: Event| events::input_value(&event));
+    let onsubmit = {
+        let (intent, key, value) = (props.intent.clone(), form.key.clone(), value.clone());
+        move |event: SubmitEvent| {
+            event.prevent_default();
+            let values = vec![(key.clone(), value.clone())];
+            intent.emit(Intent::Comparison(ComparisonIntent::Compare(Variation::Settings(values))));
+        }
+    };
+    let option = |(position, form): (usize, &SettingForm)| {
+        html! { <option value={position.to_string()} selected={position == index}>{ form.label.clone() }</option> }
+    };
+    html! {
+        <form class="rival-form" {onsubmit}>
+            <select class="field" id="rival-key" aria-label="Setting" onchange={on_setting}>{ for forms.iter().enumerate().map(option) }</select>
+            if let SettingKind::Choice(choices) = &form.kind {
+                <select class="field" id="rival-value" aria-label="New value" {onchange}>
+                    { for choices.iter().map(|(choice, label)| html! {
+                        <option value={choice.clone()} selected={*choice == value}>{ label.clone() }</option>
+                    }) }
+                </select>
+            } else {
+                <input class="field" type="text" id="rival-value" aria-label="New value" maxlength="60" {value} {oninput} />
+            }
+            <button type="submit" class="button primary">{ "Compare" }</button>
+        </form>
+    }
+}
+
+/// Suggests a new value: the next number or another choice. Free text is left for the user to edit.
+fn suggest_value(form: &SettingForm) -> String {
+    match &form.kind {
+        SettingKind::Number(_, max) => {
+            let next = form.value.parse::<u64>().map_or(0, |value| value.saturating_add(1));
+            if next <= *max { next.to_string() } else { form.value.clone() }
+        }
+        SettingKind::Choice(choices) => {
+            let other = choices.iter().find(|(value, _)| *value != form.value);
+            other.map_or_else(|| form.value.clone(), |(value, _)| value.clone())
+        }
+        SettingKind::Text => form.value.clone(),
+    }
+}

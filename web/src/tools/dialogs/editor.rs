@@ -1,0 +1,60 @@
+//! The scenario editor: a run as TOML, with an error shown at its line.
+
+mod draft;
+
+use yew::{AttrValue, Callback, Html, InputEvent, classes, html};
+
+use self::draft::Draft;
+pub(crate) use self::draft::EditorState;
+use crate::ports::events;
+use crate::tools::versions::version_list;
+use crate::ui::intent::{Action, Intent};
+use crate::ui::widgets::button;
+
+const TEXT_ID: &str = "editor-text";
+const UNSAVED: &str =
+    "The browser's storage is full or denied, so a reload would lose this text. Save it as a file.";
+
+impl EditorState {
+    pub(super) fn view(&self, notice: Option<AttrValue>, intent: &Callback<Intent>) -> Html {
+        let Draft { text, error, is_unsaved, .. } = &self.draft;
+        let oninput =
+            intent.reform(|event: InputEvent| Intent::EditText(events::input_value(&event)));
+        let rows = text.split('\n').count();
+        html! {
+            <>
+                <div class="editor">
+                    <ol class="editor-lines" aria-hidden="true">
+                        { for (1..=rows).map(|line| line_number(line, error.as_ref())) }
+                    </ol>
+                    <textarea id={TEXT_ID} class="editor-text" rows={rows.to_string()} wrap="off" autofocus=true spellcheck="false"
+                        autocomplete="off" autocapitalize="off" aria-label="Scenario in TOML" aria-invalid={error.is_some().to_string()}
+                        aria-describedby="editor-wrong" value={text.clone()} {oninput} />
+                </div>
+                <p id="editor-wrong" class={classes!("editor-wrong", error.is_none().then_some("unseen"))} role="alert">
+                    { for error.iter().map(|(line, message)| format!("Line {line}: {message}")) }
+                </p>
+                <div class="button-row">
+                    { button(Action::Apply, "primary", intent) }
+                    { button(Action::Record, "", intent) }
+                    { button(Action::ResetDraft, "", intent) }
+                    if *is_unsaved { { button(Action::SaveFile, "", intent) } }
+                </div>
+                if let Some(notice) = notice { <p class="dialog-notice" role="alert">{ notice }</p> }
+                { version_list("editor", &self.other_versions(), intent, Intent::DraftVersion) }
+                <p class="hint">{ if *is_unsaved { UNSAVED } else { "Your draft is kept in this browser, even if it has errors." } }</p>
+            </>
+        }
+    }
+}
+
+/// A line number, with the error below it if the error is on that line.
+fn line_number(line: usize, error: Option<&(usize, String)>) -> Html {
+    let message = error.filter(|error| error.0 == line).map(|error| &error.1);
+    html! {
+        <li class={classes!(message.map(|_| "is-wrong"))}>
+            { line }
+            if let Some(message) = message { <span class="editor-note">{ message.lines().next().unwrap_or_default().to_owned() }</span> }
+        </li>
+    }
+}

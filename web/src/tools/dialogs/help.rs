@@ -1,0 +1,85 @@
+//! Help: the keyboard shortcuts, generated from the table of actions.
+
+use yew::{Callback, Event, Html, Properties, function_component, html};
+
+use crate::ports::events;
+use crate::ui::intent::{ACTIONS, Action, ActionInfo, HelpSection, Intent, SingleKeys};
+use crate::ui::widgets::on_action;
+
+#[derive(Properties, PartialEq)]
+pub(crate) struct HelpProps {
+    pub(crate) single_keys: SingleKeys,
+    pub(crate) intent: Callback<Intent>,
+}
+
+#[function_component]
+pub(crate) fn Help(props: &HelpProps) -> Html {
+    let onchange = props.intent.reform(|event: Event| {
+        let is_on = events::is_checked(&event);
+        Intent::SingleKeys(if is_on { SingleKeys::On } else { SingleKeys::Off })
+    });
+    html! {
+        <>
+            <p>{ "Synod runs the actual protocols on a simulated cluster in your browser. \
+                Inject faults, step back in time, and share the exact run as a link." }</p>
+            <label class="switch">
+                <input type="checkbox" checked={props.single_keys == SingleKeys::On} {onchange} />
+                { "Enable single-key shortcuts" }
+            </label>
+            { for HelpSection::ALL.into_iter().map(|it| section_view(it, &props.intent)) }
+            <h3 class="panel-title">{ "Picture" }</h3>
+            <dl class="keys">
+                <div><dt><kbd>{ "Tab" }</kbd></dt><dd>{ "Move the focus into the picture" }</dd></div>
+                <div><dt><kbd>{ "↑" }</kbd>{ " " }<kbd>{ "↓" }</kbd></dt><dd>{ "Select the previous or next node" }</dd></div>
+                <div><dt><kbd>{ "1" }</kbd>{ " to " }<kbd>{ "9" }</kbd></dt><dd>{ "Select a server" }</dd></div>
+                <div><dt>{ "Drag across" }</dt><dd>{ "Cut the network along the line, or around a loop (Shift+X)" }</dd></div>
+                <div><dt>{ "Drag a node" }</dt><dd>{ "Move it to another side of the partition (Shift+M)" }</dd></div>
+            </dl>
+            <h3 class="panel-title">{ "Workbench, for the exercises under Learn" }</h3>
+            <dl class="keys">
+                <div><dt><kbd>{ "Ctrl+Enter" }</kbd></dt><dd>{ "Run the checks" }</dd></div>
+                <div><dt><kbd>{ "Ctrl+S" }</kbd></dt><dd>{ "Save the code as a file" }</dd></div>
+                <div><dt><kbd>{ "Tab" }</kbd>{ " " }<kbd>{ "Shift+Tab" }</kbd></dt><dd>{ "Indent or outdent" }</dd></div>
+                <div><dt><kbd>{ "Esc" }</kbd>{ ", then " }<kbd>{ "Tab" }</kbd></dt><dd>{ "Leave the editor, in which the other shortcuts are off" }</dd></div>
+            </dl>
+        </>
+    }
+}
+
+/// The actions whose description is a link, so that their dialogs open without a keyboard.
+const LINKED_ACTIONS: [Action; 7] = [
+    Action::PlayUntil,
+    Action::Gallery,
+    Action::Editor,
+    Action::Glossary,
+    Action::Bugs,
+    Action::ModelCheck,
+    Action::Share,
+];
+
+fn section_view((section, title): (HelpSection, &str), intent: &Callback<Intent>) -> Html {
+    let rows = ACTIONS.iter().filter(|row| row.section == section && !row.keys.is_empty());
+    html! {
+        <>
+            <h3 class="panel-title">{ title }</h3>
+            <dl class="keys">
+                { for rows.map(|row| html! {
+                    <div>
+                        <dt>
+                            { for row.keys.iter().map(|key| html! { <><kbd>{ key.label() }</kbd>{ " " }</> }) }
+                        </dt>
+                        <dd>{ help(row, intent) }</dd>
+                    </div>
+                }) }
+            </dl>
+        </>
+    }
+}
+
+fn help(row: &ActionInfo, intent: &Callback<Intent>) -> Html {
+    if !LINKED_ACTIONS.contains(&row.action) {
+        return html! { row.help };
+    }
+    let onclick = on_action(row.action, intent);
+    html! { <button type="button" class="link-button" {onclick}>{ row.help }</button> }
+}

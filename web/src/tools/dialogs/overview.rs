@@ -1,0 +1,69 @@
+//! The overview of the open deck: all slides, and the presenter's tools.
+
+use run_format::deck::{self, Content, Deck, Slide};
+use yew::{AttrValue, Callback, Html, Properties, function_component, html, use_memo};
+
+use super::Card;
+use super::thumbnail::Thumbnail;
+use crate::ui::intent::{Action, DeckIntent, Intent};
+use crate::ui::widgets::{ByAddress, button};
+
+#[derive(Properties, PartialEq)]
+pub(crate) struct OverviewProps {
+    pub(crate) deck: ByAddress<Deck>,
+    /// The title of each slide.
+    pub(crate) titles: ByAddress<Vec<String>>,
+    /// The current slide.
+    pub(crate) index: usize,
+    pub(crate) notice: Option<AttrValue>,
+    pub(crate) intent: Callback<Intent>,
+}
+
+const TOOLS: [Action; 6] = [
+    Action::Speaker,
+    Action::QrCode,
+    Action::Print,
+    Action::CopyDeckLink,
+    Action::SaveDeck,
+    Action::EditOpenDeck,
+];
+
+#[function_component]
+pub(crate) fn Overview(props: &OverviewProps) -> Html {
+    let cards = use_memo(props.deck.clone(), |deck| {
+        ByAddress::new(
+            deck.slides.iter().filter_map(catalog::slide_card).map(Card::new).collect::<Vec<_>>(),
+        )
+    });
+    let mut card_indices = 0..;
+    let tile = |(index, slide): (usize, &Slide)| {
+        let picture = match &slide.content {
+            Content::Card(deck::Card { figure: Some(figure), .. }) => {
+                html! { <span class="thumbnail" aria-hidden="true">{ crate::features::deck::figure::thumbnail(*figure) }</span> }
+            }
+            Content::Card(card) => {
+                html! { <span class="thumbnail is-card">{ card.title.clone() }</span> }
+            }
+            Content::Scenario(_) | Content::Run(_) => {
+                html! { <Thumbnail cards={(*cards).clone()} index={card_indices.next().unwrap_or(0)} /> }
+            }
+        };
+        let is_current = index == props.index;
+        html! {
+            <li>
+                <button type="button" class="gallery-card" aria-current={is_current.then_some("step")} autofocus={is_current}
+                    onclick={props.intent.reform(move |_| Intent::Deck(DeckIntent::GoTo(index)))}>
+                    { picture }
+                    <span class="card-text"><span class="card-eyebrow">{ index + 1 }</span><b>{ props.titles[index].clone() }</b></span>
+                </button>
+            </li>
+        }
+    };
+    html! {
+        <div class="overview">
+            <div class="button-row">{ for TOOLS.map(|action| button(action, "", &props.intent)) }</div>
+            if let Some(notice) = &props.notice { <p class="dialog-status" role="status">{ notice.clone() }</p> }
+            <ol class="cards">{ for props.deck.slides.iter().enumerate().map(tile) }</ol>
+        </div>
+    }
+}

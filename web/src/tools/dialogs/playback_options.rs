@@ -1,0 +1,45 @@
+//! The Playback dialog: playing until an event, and manual scheduling.
+
+use playback::TargetEvent;
+use yew::{Callback, Html, Properties, function_component, html};
+
+use crate::ui::intent::{Action, Intent, action_info};
+use crate::ui::widgets::button;
+
+const TARGETS: [(TargetEvent, &str); 4] = [
+    (TargetEvent::Leader, "A leader is elected"),
+    (TargetEvent::Commit, "An operation is committed"),
+    (TargetEvent::Response, "A client gets a response"),
+    (TargetEvent::Violation, "An invariant is violated"),
+];
+
+#[derive(Properties, PartialEq)]
+pub(crate) struct PlaybackOptionsProps {
+    /// Whether the clock is stopped, so that the user schedules each event.
+    pub(crate) is_manual: bool,
+    /// Whether the system elects leaders.
+    pub(crate) has_leader: bool,
+    pub(crate) intent: Callback<Intent>,
+}
+
+#[function_component]
+pub(crate) fn PlaybackOptions(props: &PlaybackOptionsProps) -> Html {
+    let target = |&(target, label): &(TargetEvent, &'static str)| {
+        let onclick = props.intent.reform(move |_| Intent::PlayUntil(target));
+        html! { <button type="button" class="button" {onclick}>{ label }</button> }
+    };
+    html! {
+        <>
+            if props.is_manual {
+                <p>{ "The clock is stopped: you choose every event." }</p>
+            } else {
+                <h3 class="panel-title">{ "Play until" }</h3>
+                <p class="button-row">{ for TARGETS.iter().filter(|(target, _)| props.has_leader || *target != TargetEvent::Leader).map(target) }</p>
+                <p class="hint">{ "The run also stops at an invariant violation, after 10 minutes of simulated time, or when you press Esc." }</p>
+            }
+            <h3 class="panel-title">{ action_info(Action::ManualScheduling).label }</h3>
+            <p>{ action_info(Action::ManualScheduling).help }{ ". Each node's inbox lists its in-flight messages and other pending events." }</p>
+            <p class="button-row">{ button(Action::ManualScheduling, "", &props.intent) }</p>
+        </>
+    }
+}

@@ -1,0 +1,225 @@
+//! The share dialog: the link, its length, and whether chat apps truncate it.
+
+use playback::OpensAt;
+use render::svg::{BelowStage, escape};
+use run_format::SavedRun;
+use run_format::check::{TEXT_MAX, TITLE_MAX};
+use sequence_diagram::Format;
+use yew::{Callback, Event, Html, InputEvent, Properties, classes, function_component, html};
+
+use crate::ports::events;
+use crate::ui::intent::{Action, DiagramFile, Intent, ShareIntent};
+use crate::ui::widgets::button;
+use crate::workspace::Workspace;
+
+/// Chat apps do not truncate a link of this length.
+const SAFE_LENGTH: usize = 2_000;
+/// Only some chat apps truncate a link of this length.
+const RISKY_LENGTH: usize = 4_000;
+/// The name of this build.
+const BUILD: Option<&str> = option_env!("SYNOD_BUILD");
+
+/// The result of copying to the clipboard.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum CopyResult {
+    Copied,
+    Denied,
+}
+
+/// The state of the share dialog.
+#[derive(Clone, Default, PartialEq)]
+pub(crate) struct ShareState {
+    pub(super) title: String,
+    pub(super) copy_result: Option<CopyResult>,
+    note: String,
+    /// Whether the link opens at the playhead, and not at the start of the run.
+    opens_at_playhead: bool,
+    /// Whether exported pictures include the logs.
+    includes_logs: bool,
+    link: String,
+    /// Whether the code is too long for a link, so that only a file can carry the run.
+    needs_file: bool,
+    /// The label and URL of the link to the deck, or to the scenario by name.
+    short_link: Option<(&'static str, String)>,
+}
+
+impl ShareState {
+    pub(super) fn new(workspace: &mut Workspace) -> Self {
+        let saved = &workspace.pane().run.saved;
+        let (title, note, short_link) =
+            (saved.title.clone(), saved.about.clone(), workspace.short_link());
+        let mut state =
+            Self { title, note, short_link, opens_at_playhead: true, ..Self::default() };
+        state.refresh_link(workspace);
+        state
+    }
+
+    pub(crate) fn update(&mut self, intent: ShareIntent, workspace: &mut Workspace) {
+        match intent {
+            ShareIntent::Title(title) => self.title = title,
+            ShareIntent::Note(note) => self.note = note,
+            ShareIntent::OpenAtPlayhead(is_on) => self.opens_at_playhead = is_on,
+            ShareIntent::IncludeLogs(is_on) => return self.includes_logs = is_on,
+        }
+        self.refresh_link(workspace);
+    }
+
+    fn refresh_link(&mut self, workspace: &mut Workspace) {
+        let opens_at = if self.opens_at_playhead { OpensAt::Playhead } else { OpensAt::Start };
+        let runs = self.runs(opens_at, workspace);
+        self.needs_file = workspace.is_code_too_long_for_link();
+        (self.link, self.copy_result) = (workspace.url(&workspace.fragment_of(&runs)), None);
+    }
+
+    /// The open runs with the title and the note of this dialog.
+    pub(super) fn runs(
+        &self,
+        opens_at: OpensAt,
+        workspace: &mut Workspace,
+    ) -> (SavedRun, Option<SavedRun>) {
+        let (first, second) = workspace.session.save(opens_at);
+        let [title, about] = [&self.title, &self.note].map(|it| it.trim().to_owned());
+        (SavedRun { title, about, ..first }, second)
+    }
+
+    pub(crate) fn link(&self) -> &str {
+        &self.link
+    }
+
+    pub(super) const fn picture_footer(&self) -> BelowStage {
+        if self.includes_logs { BelowStage::Logs } else { BelowStage::Nothing }
+    }
+}
+
+#[derive(Properties, PartialEq)]
+pub(super) struct ShareProps {
+    pub(super) state: ShareState,
+    pub(super) intent: Callback<Intent>,
+}
+
+#[function_component]
+pub(super) fn Share(ShareProps { state, intent }: &ShareProps) -> Html {
+    let ShareState { title, note, link, needs_file, opens_at_playhead, includes_logs, .. } =
+        state.clone();
+    let on_text = |wrap: fn(String) -> ShareIntent| {
+        intent.reform(move |event: InputEvent| Intent::Share(wrap(events::input_value(&event))))
+    };
+    let on_toggle = |wrap: fn(bool) -> ShareIntent| {
+        intent.reform(move |event: Event| Intent::Share(wrap(events::is_checked(&event))))
+    };
+    html! {
+        <>
+            <label class="form-field wide">{ "Title" }
+                <input class="field" type="text" id="share-title" maxlength={TITLE_MAX.to_string()} value={title} oninput={on_text(ShareIntent::Title)} autocomplete="off" />
+            </label>
+            <label class="form-field wide">{ "Note for the reader" }
+                <input class="field" type="text" id="share-note" maxlength={TEXT_MAX.to_string()} value={note} oninput={on_text(ShareIntent::Note)} autocomplete="off" />
+            </label>
+            <label class="switch">
+                <input type="checkbox" id="share-moment" checked={opens_at_playhead} onchange={on_toggle(ShareIntent::OpenAtPlayhead)} />
+                { "Open at the current time" }
+            </label>
+            if needs_file {
+                <p class="dialog-notice" id="share-too-long">{ "This code is too long for a link. Share the run as a file, which Synod opens with the code." }</p>
+                <div class="button-row">{ button(Action::SaveFile, "primary", intent) }</div>
+            } else {
+                { link_controls(state, intent) }
+            }
+            <div class="button-row">
+                { button(Action::SavePng, "", intent) }
+                { button(Action::SaveSvg, "", intent) }
+                <label class="switch">
+                    <input type="checkbox" id="picture-logs" checked={includes_logs} onchange={on_toggle(ShareIntent::IncludeLogs)} />
+                    { "Include the logs" }
+                </label>
+            </div>
+            { diagram_files(intent) }
+            if !needs_file {
+                <details class="embed">
+                    <summary>{ "Embed code" }</summary>
+                    <textarea class="field link-text" id="share-embed" readonly=true rows="3" aria-label="Embed code"
+                        value={format!("<iframe src=\"{}\" width=\"640\" height=\"400\" title=\"Synod\" allow=\"fullscreen; clipboard-write\" loading=\"lazy\"></iframe>", escape(&link))} />
+                </details>
+                <p class="hint">{ if link.starts_with("file:") {
+                    "This link points to a file, so it works on this machine only. To share the run, save it as a file."
+                } else {
+                    "The link contains the whole run. Nothing is uploaded."
+                } }</p>
+            }
+            <p class="hint build">{ "Build " }<code>{ BUILD.unwrap_or("development") }</code></p>
+        </>
+    }
+}
+
+fn link_controls(state: &ShareState, intent: &Callback<Intent>) -> Html {
+    let ShareState { link, short_link, copy_result, .. } = state.clone();
+    html! {
+        <>
+            <label class="form-field wide">{ "Link" }
+                <textarea class="field link-text" id="share-link" readonly=true rows="4" value={link.clone()} />
+            </label>
+            { meter(link.chars().count()) }
+            if let Some((label, link)) = short_link {
+                <label class="form-field wide">{ label }<input class="field" type="text" id="share-short" readonly=true value={link} /></label>
+            }
+            <div class="button-row">
+                { button(Action::CopyLink, "primary", intent) }
+                { button(Action::SaveFile, "", intent) }
+                { button(Action::QrCode, "", intent) }
+                <span class="copied" role="status">{ match copy_result {
+                    None => "",
+                    Some(CopyResult::Copied) => "✓ Copied",
+                    Some(CopyResult::Denied) => "The browser blocked copying. Select the link and copy it manually.",
+                } }</span>
+            </div>
+        </>
+    }
+}
+
+fn diagram_files(intent: &Callback<Intent>) -> Html {
+    let files = [
+        ("PNG", DiagramFile::Png),
+        ("SVG", DiagramFile::Text(Format::Svg)),
+        ("Mermaid", DiagramFile::Text(Format::Mermaid)),
+        ("ShiViz", DiagramFile::Text(Format::ShiViz)),
+    ];
+    html! {
+        <div class="button-row" role="group" aria-label="Save the sequence diagram">
+            <span>{ "Sequence diagram" }</span>
+            { for files.into_iter().map(|(label, file)| html! {
+                <button type="button" class="button" onclick={intent.reform(move |_| Intent::SaveDiagram(file))}>{ label }</button>
+            }) }
+        </div>
+    }
+}
+
+fn meter(length: usize) -> Html {
+    let (class, advice) = if length <= SAFE_LENGTH {
+        ("is-good", "short enough for chat apps")
+    } else if length <= RISKY_LENGTH {
+        ("is-doubt", "some chat apps truncate links this long")
+    } else {
+        ("is-bad", "many chat apps truncate links this long, so share a file instead")
+    };
+    html! {
+        <div class={classes!("meter", class)}>
+            <meter min="0" max={RISKY_LENGTH.to_string()} low={SAFE_LENGTH.to_string()} high={(RISKY_LENGTH - 1).to_string()} optimum="0"
+                value={length.min(RISKY_LENGTH).to_string()} aria-label="Link length"></meter>
+            <span id="share-length">{ format!("{length} characters: {advice}") }</span>
+        </div>
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::test_support::workspace;
+
+    #[test]
+    fn link_carries_typed_title() {
+        let source = &mut workspace("");
+        let mut state = ShareState::new(source);
+        state.update(ShareIntent::Title(" Mine ".to_owned()), source);
+        assert_eq!(workspace(state.link()).pane().run.title(), "Mine");
+    }
+}

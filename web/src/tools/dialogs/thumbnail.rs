@@ -1,0 +1,72 @@
+//! Gallery thumbnails: each scenario at a characteristic moment, drawn as the page draws a run.
+
+use render::shapes::number;
+use yew::{
+    Callback, Html, Properties, function_component, html, use_effect_with, use_force_update,
+    use_mut_ref, use_node_ref,
+};
+
+use super::Card;
+use crate::pane::stage::{Picture, Slot, cluster, messages};
+use crate::ports::delayed::Delayed;
+use crate::ports::visibility::VisibilityObserver;
+use crate::ui::intent::MainView;
+use crate::ui::widgets::ByAddress;
+
+/// The size of the layout. The card scales it down.
+const SIZE: (f64, f64) = (552.0, 282.0);
+
+#[derive(Properties, PartialEq)]
+pub(super) struct ThumbnailProps {
+    pub(super) cards: ByAddress<Vec<Card>>,
+    pub(super) index: usize,
+}
+
+/// The thumbnail of a card. Drawing it means running the scenario, so that waits until the card is
+/// on screen, and the card caches the result.
+#[function_component]
+pub(super) fn Thumbnail(props: &ThumbnailProps) -> Html {
+    let (node, redraw, pending) = (use_node_ref(), use_force_update(), use_mut_ref(|| None));
+    let (cards, node_ref) = (props.cards.clone(), node.clone());
+    use_effect_with(props.index, move |&index| {
+        let is_missing = cards[index].thumbnail.get().is_none();
+        let render = Callback::from(move |()| {
+            cards[index].thumbnail.get_or_init(|| draw(&cards[index].scenario));
+            redraw.force_update();
+        });
+        // Each thumbnail gets its own task, so that the page handles input between two of them.
+        let on_visible = Callback::from(move |()| {
+            *pending.borrow_mut() = Some(Delayed::after(0, render.clone()));
+        });
+        let element = node_ref.cast().filter(|_| is_missing);
+        let observer = element.map(|element| VisibilityObserver::new(&element, on_visible));
+        move || drop(observer)
+    });
+    html! { <span class="thumbnail" ref={node}>{ props.cards[props.index].thumbnail.get().cloned() }</span> }
+}
+
+fn draw(card: &catalog::Card) -> Html {
+    let frame = ByAddress::new(catalog::thumbnail(card));
+    html! {
+        <svg width="100%" height="100%" aria-hidden="true"
+            viewBox={format!("0 0 {} {}", number(SIZE.0), number(SIZE.1))}>{ stage(&frame, card.view.into()) }</svg>
+    }
+}
+
+fn stage(frame: &ByAddress<view_model::Frame>, view: MainView) -> Html {
+    let layout = ByAddress::new(view.arrange(&frame.scene, SIZE));
+    let picture = Picture {
+        slot: Slot::First,
+        frame: frame.clone(),
+        layout: layout.clone(),
+        selection: None,
+        tree_node: None,
+        is_thumbnail: true,
+    };
+    html! {
+        <g transform={layout.camera().transform()}>
+            { cluster(&picture, &Callback::noop()) }
+            { messages(&frame.scene, &layout) }
+        </g>
+    }
+}

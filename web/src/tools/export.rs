@@ -1,0 +1,127 @@
+//! Exports runs and decks as files and images.
+
+use render::svg::{BelowStage, Theme, paint_with_caption};
+use run_format::deck::{self, Deck};
+use sequence_diagram::{Export, Format};
+
+use crate::pane::Pane;
+use crate::session::open_runs::OpenRuns;
+use crate::ui::effect::{Effect, Effects};
+use crate::ui::intent::{DiagramFile, MainView};
+use crate::ui::widgets::seconds;
+use crate::workspace::Workspace;
+
+/// The size of an exported picture, in CSS pixels.
+const PICTURE_SIZE: (f64, f64) = (960.0, 540.0);
+/// The longest file name, in characters. File systems allow 255 bytes.
+const NAME_MAX: usize = 60;
+
+/// A file format for images.
+#[derive(Clone, Copy)]
+pub(crate) enum Image {
+    Png,
+    Svg,
+}
+
+fn file(title: &str, extension: &str, media_type: &'static str, text: String) -> Effect {
+    Effect::Download { name: format!("{}.{extension}", slug(title)), media_type, text }
+}
+
+pub(crate) fn toml(title: &str, text: String) -> Effect {
+    file(title, "toml", "application/toml", text)
+}
+
+pub(crate) fn image(format: Image, title: &str, svg: String) -> Effect {
+    match format {
+        Image::Png => Effect::DownloadPng { name: format!("{}.png", slug(title)), svg },
+        Image::Svg => file(title, "svg", "image/svg+xml", svg),
+    }
+}
+
+pub(crate) fn deck(deck: &Deck, fx: &mut Effects) {
+    fx.push(toml(if deck.title.is_empty() { "deck" } else { &deck.title }, deck::write(deck)));
+}
+
+pub(crate) fn copy_deck_link(open_deck: &Deck, workspace: &Workspace, fx: &mut Effects) {
+    if let Some(url) = workspace.deck_url(open_deck) {
+        fx.push(Effect::Copy(url));
+    } else {
+        deck(open_deck, fx);
+        fx.notify("The deck is too long for a link, so it is saved as a file");
+    }
+}
+
+/// Copies the metrics of a comparison as tab-separated text.
+pub(crate) fn copy_metrics(runs: &OpenRuns, fx: &mut Effects) {
+    fx.push(Effect::Copy(runs.metric_table().map(|table| table.to_string()).unwrap_or_default()));
+}
+
+/// The active run's picture and caption as an SVG document.
+pub(crate) fn picture(workspace: &mut Workspace, theme: &Theme, footer: BelowStage) -> String {
+    let view = workspace.session.main_view(workspace.pane()).unwrap_or(MainView::Logs);
+    let pane = &mut workspace.session.runs.active;
+    let mut frame = pane.run.simulation.frame(pane.window);
+    frame.scene.spotlight.clone_from(&pane.spotlight);
+    let layout = view.arrange(&frame.scene, PICTURE_SIZE);
+    let (caption, time) = (&pane.data.frame.narration.headline, seconds(frame.position.at_us));
+    paint_with_caption(&frame.scene, &layout, theme, (caption, &time), footer)
+}
+
+/// Exports the filtered sequence diagram up to the playhead. If the whole run is too long, the
+/// export starts at the first visible event.
+pub(crate) fn diagram(
+    workspace: &mut Workspace,
+    kind: DiagramFile,
+    title: &str,
+    theme: &Theme,
+    fx: &mut Effects,
+) {
+    let format = if let DiagramFile::Text(format) = kind { format } else { Format::Svg };
+    let now_us = workspace.session.at_us();
+    let Pane { run, diagram, .. } = &mut workspace.session.runs.active;
+    let mut write_from = |from_us| {
+        let filter = diagram.view.filter.clone();
+        let export = Export { range: from_us..=now_us, format, filter, theme: *theme, size: None };
+        export.write(&mut run.simulation, &run.saved)
+    };
+    let visible_from_us = diagram.drawing.from_us.filter(|from_us| *from_us <= now_us);
+    match write_from(0).or_else(|error| visible_from_us.ok_or(error).and_then(write_from)) {
+        Err(error) => {
+            fx.notify(format!(
+                "{error}. The Sequence view exports the visible range of a long run"
+            ));
+        }
+        Ok(text) => fx.push(match kind {
+            DiagramFile::Png => image(Image::Png, title, text),
+            DiagramFile::Text(Format::Svg) => image(Image::Svg, title, text),
+            DiagramFile::Text(Format::Mermaid) => file(title, "mmd", "text/plain", text),
+            DiagramFile::Text(Format::ShiViz) => file(title, "log", "text/plain", text),
+        }),
+    }
+}
+
+/// Turns a title into a file name.
+fn slug(title: &str) -> String {
+    let mut slug = String::new();
+    for letter in title.chars().flat_map(char::to_lowercase).take(NAME_MAX) {
+        if letter.is_alphanumeric() {
+            slug.push(letter);
+        } else if !slug.ends_with('-') {
+            slug.push('-');
+        }
+    }
+    Some(slug.trim_matches('-')).filter(|slug| !slug.is_empty()).unwrap_or("synod-run").to_owned()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::slug;
+
+    #[test]
+    fn slug_is_safe_file_name() {
+        assert_eq!(slug("Log repair (Fig. 7)"), "log-repair-fig-7");
+        assert_eq!(slug("Выборы лидера"), "выборы-лидера");
+        assert_eq!(slug("../?"), "synod-run");
+        assert!(slug(&"𠀀".repeat(200)).len() < 250);
+    }
+}

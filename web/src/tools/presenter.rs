@@ -1,0 +1,76 @@
+//! The presenter's tools: the blank screen, the speaker window and the printed handout.
+
+mod handout;
+mod slide_player;
+mod speaker;
+
+use run_format::deck::Deck;
+use yew::Html;
+use yew::html::Scope;
+
+use self::speaker::SpeakerWindow;
+use crate::app::App;
+use crate::ports::document;
+use crate::session::Session;
+use crate::ui::effect::Effects;
+use crate::workspace::Workspace;
+
+/// The state of the tools. They work with and without a deck.
+#[derive(Default)]
+pub(crate) struct Presenter {
+    pub(crate) is_blank: bool,
+    /// The pages to print, while the browser is printing.
+    pub(crate) handout: Option<Html>,
+    /// Whether the print dialog opens once the handout is rendered.
+    is_print_pending: bool,
+    speaker_window: Option<SpeakerWindow>,
+}
+
+impl Presenter {
+    pub(crate) fn blank(&mut self, session: &mut Session, fx: &mut Effects) {
+        session.pause(fx);
+        self.is_blank = true;
+    }
+
+    pub(crate) fn print(&mut self, workspace: &mut Workspace, fx: &mut Effects) {
+        self.prepare_handout(workspace, fx);
+        self.is_print_pending = true;
+    }
+
+    /// Lays out the handout of the open deck or run. A run without pause points has none.
+    pub(crate) fn prepare_handout(&mut self, workspace: &mut Workspace, fx: &mut Effects) {
+        workspace.session.pause(fx);
+        if self.handout.is_some() {
+            return;
+        }
+        if let Some(open) = &workspace.deck {
+            self.handout = Some(handout::render(&open.deck));
+        } else if workspace.pane().has_pause_points() {
+            let deck = Deck { slides: vec![workspace.current_slide()], ..Deck::default() };
+            self.handout = Some(handout::render(&deck));
+        }
+    }
+
+    pub(crate) fn open_speaker_window(&mut self, link: &Scope<App>, fx: &mut Effects) {
+        self.speaker_window = SpeakerWindow::open(link, self.speaker_window.take());
+        if self.speaker_window.is_none() {
+            fx.notify("Allow pop-ups for this page to open the speaker window");
+        }
+    }
+
+    pub(crate) fn update_speaker_window(&mut self, workspace: &mut Workspace) {
+        self.speaker_window.take_if(|window| window.is_closed());
+        if let Some(window) = &mut self.speaker_window {
+            let on_screen =
+                if self.is_blank { "Blank".to_owned() } else { workspace.caption().announcement() };
+            window.update(workspace, on_screen);
+        }
+    }
+
+    pub(crate) fn after_render(&mut self, workspace: &mut Workspace) {
+        self.update_speaker_window(workspace);
+        if std::mem::take(&mut self.is_print_pending) {
+            document::print();
+        }
+    }
+}

@@ -1,0 +1,149 @@
+//! The printed form of a deck: its questions, the picture and the caption of every other pause
+//! point, and the answers. No question shares a page with anything that follows it in its slide.
+
+use catalog::decks;
+use run_format::Action;
+use run_format::deck::{Content, Deck, Slide};
+use yew::{Html, html};
+
+use super::slide_player::{Picture, SlidePlayer};
+use crate::features::deck::card::card_text;
+use crate::ports::files::image_url;
+
+/// One pause point.
+struct Figure {
+    /// The numbers of its slide and of the pause point: `7.3`.
+    number: String,
+    action: Action,
+    pictures: Html,
+}
+
+impl Figure {
+    const fn is_question(&self) -> bool {
+        !self.action.question.is_empty()
+    }
+}
+
+pub(super) fn render(deck: &Deck) -> Html {
+    let slides: Vec<_> =
+        deck.slides.iter().zip(1..).map(|(it, number)| (it, number, figures(it, number))).collect();
+    let questions: Vec<Vec<&Figure>> =
+        slides.iter().map(|(.., all)| all.iter().filter(|it| it.is_question()).collect()).collect();
+    let answers: Vec<Html> = questions.iter().flatten().copied().filter_map(answer).collect();
+    let page = |(index, figures): (usize, Vec<&Figure>)| {
+        html! {
+            <section class="handout-questions">
+                <h2>{ if index == 0 { "Questions" } else { "Further questions" } }</h2>
+                if index == 0 { <p>{ "Each number gives the slide and the step. The slides and the answers follow the questions." }</p> }
+                { for figures.into_iter().map(question) }
+            </section>
+        }
+    };
+    html! {
+        <article class="handout">
+            if !deck.title.is_empty() { <h1>{ deck.title.clone() }</h1> }
+            { for question_pages(&questions).into_iter().enumerate().map(page) }
+            { for slides.iter().map(|(slide, number, figures)| section(slide, *number, figures)) }
+            if !answers.is_empty() {
+                <section class="handout-answers"><header><h2>{ "Answers" }</h2></header><dl>{ for answers }</dl></section>
+            }
+        </article>
+    }
+}
+
+/// The first question of each slide, then the second of each, and so on. Each group ends its page,
+/// because the picture of a later question shows the answer to an earlier one.
+fn question_pages<T: Copy>(slides: &[Vec<T>]) -> Vec<Vec<T>> {
+    let count = slides.iter().map(Vec::len).max().unwrap_or(0);
+    (0..count).map(|nth| slides.iter().filter_map(|it| it.get(nth).copied()).collect()).collect()
+}
+
+/// A question without the title of its slide, which may state the outcome.
+fn question(Figure { number, action, pictures }: &Figure) -> Html {
+    let choices = &action.solution.choices;
+    html! {
+        <figure class="handout-question">
+            <figcaption>
+                <span class="handout-source"><b>{ format!("Question {number}") }</b></span>
+                { action.question.clone() }
+                if !choices.is_empty() {
+                    <ul class="handout-choices">{ for choices.iter().map(|it| html! { <li>{ it.clone() }</li> }) }</ul>
+                }
+            </figcaption>
+            { pictures.clone() }
+        </figure>
+    }
+}
+
+fn answer(Figure { number, action, .. }: &Figure) -> Option<Html> {
+    let solution = &action.solution;
+    solution.explanation().map(|_| {
+        html! {
+            <div>
+                <dt><b>{ number.clone() }</b>{ action.question.clone() }</dt>
+                if let Some(choice) = solution.correct_choice() { <dd><b>{ choice }</b></dd> }
+                if !solution.answer.is_empty() { <dd>{ solution.answer.clone() }</dd> }
+            </div>
+        }
+    })
+}
+
+fn section(slide: &Slide, number: usize, figures: &[Figure]) -> Html {
+    let number = html! { <span class="handout-number">{ format!("Slide {number}") }</span> };
+    if let Content::Card(card) = &slide.content {
+        return html! { <section class="handout-card">{ number }{ card_text(card) }</section> };
+    }
+    let figure = |(index, figure): (usize, &Figure)| {
+        let asked =
+            index.checked_sub(1).map(|before| &figures[before]).filter(|it| it.is_question());
+        html! {
+            <figure>
+                <figcaption>
+                    <b>{ figure.number.clone() }</b>
+                    if let Some(asked) = asked { <i>{ format!("After question {}.", asked.number) }</i> }
+                    { figure.action.caption.clone() }
+                </figcaption>
+                { figure.pictures.clone() }
+            </figure>
+        }
+    };
+    html! {
+        <section>
+            <header>{ number }<h2>{ decks::title(slide) }</h2><p>{ decks::subtitle(slide) }</p></header>
+            { for figures.iter().enumerate().filter(|(_, it)| !it.is_question()).map(figure) }
+            { crate::features::deck::slider::view::printed(slide) }
+        </section>
+    }
+}
+
+/// Plays a slide from pause point to pause point.
+fn figures(slide: &Slide, slide_number: usize) -> Vec<Figure> {
+    let Some(mut player) = SlidePlayer::open(slide) else { return Vec::new() };
+    let figure = |number: usize| {
+        let action = player.seek_pause_point(number)?.clone();
+        let pictures = side_by_side(&player.pictures());
+        Some(Figure { number: format!("{slide_number}.{number}"), action, pictures })
+    };
+    (1..).map_while(figure).collect()
+}
+
+fn side_by_side(pictures: &[Picture]) -> Html {
+    let images = |picture: &Picture| -> Html {
+        picture.images.iter().map(|svg| html! { <img src={image_url(svg)} alt="" /> }).collect()
+    };
+    match pictures {
+        [only] => images(only),
+        both => html! {
+            <div class="handout-pair">{ for both.iter().map(|it| html! { <div><h3>{ it.label.clone() }</h3>{ images(it) }</div> }) }</div>
+        },
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn questions_of_one_slide_are_on_different_pages() {
+        let slides = [vec!["1.1", "1.4"], vec![], vec!["3.2"]];
+        assert_eq!(super::question_pages(&slides), [vec!["1.1", "3.2"], vec!["1.4"]]);
+    }
+}

@@ -1,0 +1,133 @@
+//! Plays a slide off screen, and draws it for the handout and the speaker window. The pictures are
+//! laid out for the width of a page, on which text of 12 px has 7.5 points.
+
+use catalog::decks::{Runs, pause_points_reached, seek_pause_point, seek_time};
+use playback::Simulation;
+use render::svg::{Theme, paint, paint_figure};
+use run_format::deck::Slide;
+use run_format::{Action, Arrangement, SavedRun, Trigger};
+use scene::geometry::to_f64;
+use scene::{Panel, Scene, Window};
+use sequence_diagram::{Diagram, View};
+use view_model::{ActionStatus, Frame};
+
+use crate::session::open_runs::run_label;
+use crate::ui::intent::MainView;
+
+/// The width of a picture, in CSS pixels.
+const WIDTH: f64 = 840.0;
+/// The heights of pictures that, with their captions, take a third and half of a page.
+const THIRD_PAGE_HEIGHT: f64 = 340.0;
+const HALF_PAGE_HEIGHT: f64 = 480.0;
+/// The height of a stage above a sequence diagram.
+const ABOVE_DIAGRAM_HEIGHT: f64 = 270.0;
+/// The height of a lane of a sequence diagram, and of its headings and times.
+const LANE_HEIGHT: f64 = 36.0;
+const MARGINS_HEIGHT: f64 = 50.0;
+/// How many steps before the playhead a sequence diagram covers.
+const STEPS: u64 = 1_024;
+const THEME: Theme = Theme { paper: Theme::LIGHT.panel, ..Theme::LIGHT };
+
+/// The runs of a slide.
+pub(super) struct SlidePlayer {
+    runs: Runs,
+    /// The view that the slide imposes.
+    view: Option<Arrangement>,
+    first: Simulation,
+    second: Option<Simulation>,
+}
+
+/// One run at its playhead.
+pub(super) struct Picture {
+    /// The name of the run in a comparison; otherwise empty.
+    pub(super) label: String,
+    /// SVG documents, from top to bottom.
+    pub(super) images: Vec<String>,
+}
+
+/// What the page shows of a run.
+#[derive(Clone, Copy)]
+struct ViewChoice {
+    arrangement: Arrangement,
+    main_view: MainView,
+}
+
+impl SlidePlayer {
+    /// `None` for a title card, and for a slide that does not open.
+    pub(super) fn open(slide: &Slide) -> Option<Self> {
+        let runs = Runs::of(slide).ok()??;
+        let (first, second) = runs.open().ok()?;
+        Some(Self { runs, view: slide.view, first, second })
+    }
+
+    pub(super) fn seek_time(&mut self, at_us: u64) {
+        seek_time(&mut self.first, at_us);
+    }
+
+    /// Goes on to the pause point of this number, counted from 1, and returns it if it is reached.
+    pub(super) fn seek_pause_point(&mut self, number: usize) -> Option<&Action> {
+        seek_pause_point(&mut self.first, number);
+        let frame = self.first.frame(Window::default());
+        let index = frame.pause_point.filter(|_| number <= pause_points_reached(&frame).0)?;
+        self.first.script().get(index)
+    }
+
+    /// The picture across the page, or one on each half for a comparison.
+    pub(super) fn pictures(&mut self) -> Vec<Picture> {
+        let Self { runs, view, first, second } = self;
+        let frame = first.frame(Window::default());
+        let arrangement = view.unwrap_or_else(|| scripted_view(&runs.first, &frame));
+        let shown = ViewChoice { arrangement, main_view: runs.view.into() };
+        let Some((second, second_run)) = second.as_mut().zip(runs.second.as_ref()) else {
+            let images = images(first, &runs.first, shown, (WIDTH, THIRD_PAGE_HEIGHT));
+            return vec![Picture { label: String::new(), images }];
+        };
+        seek_time(second, frame.position.at_us);
+        let settings = [first.settings(), second.settings()];
+        let (one, other) = ((&runs.first, &settings[0][..]), (second_run, &settings[1][..]));
+        let halves =
+            [(first, one, other), (second, other, one)].map(|(simulation, own, other)| Picture {
+                label: run_label(simulation, own, other),
+                images: images(simulation, own.0, shown, (WIDTH / 2.0 - 6.0, HALF_PAGE_HEIGHT)),
+            });
+        halves.into()
+    }
+}
+
+/// The view that the script has chosen so far.
+fn scripted_view(run: &SavedRun, frame: &Frame) -> Arrangement {
+    let done = run.script.iter().zip(&frame.script).filter(|(action, status)| {
+        matches!(status.state, ActionStatus::Done(_)) || action.trigger == Trigger::At(0)
+    });
+    done.filter_map(|(action, _)| action.view()).next_back().unwrap_or(Arrangement::Cluster)
+}
+
+/// `size` is that of a tree. Other pictures have its width.
+fn images(
+    simulation: &mut Simulation,
+    run: &SavedRun,
+    shown: ViewChoice,
+    size: (f64, f64),
+) -> Vec<String> {
+    let (scene, width) = (simulation.frame(Window::default()).scene, size.0);
+    let has_tree = scene.panels.iter().any(|panel| matches!(panel, Panel::Tree(_)));
+    let stage = |size| paint(&scene, &shown.main_view.arrange(&scene, size), &THEME);
+    let cluster = match shown.arrangement {
+        Arrangement::Cluster if has_tree && shown.main_view == MainView::Tree => Some(stage(size)),
+        Arrangement::Cluster => Some(paint_figure(&scene, width, &THEME)),
+        Arrangement::Both => Some(stage((width, ABOVE_DIAGRAM_HEIGHT))),
+        Arrangement::Sequence => None,
+    };
+    let has_diagram = shown.arrangement != Arrangement::Cluster;
+    let diagram = has_diagram.then(|| diagram(simulation, run, &scene, width));
+    cluster.into_iter().chain(diagram).collect()
+}
+
+/// The end of the sequence diagram, as the page shows it.
+fn diagram(simulation: &mut Simulation, run: &SavedRun, scene: &Scene, width: f64) -> String {
+    let diagram = Diagram::of_last_steps(simulation, scene, STEPS);
+    let height = to_f64(diagram.lanes.len()) * LANE_HEIGHT + MARGINS_HEIGHT;
+    let view =
+        View { spotlight: scene.spotlight.clone(), ..View::new((width, height), scene.at_us, run) };
+    sequence_diagram::svg(&sequence_diagram::draw(&diagram, &view, &THEME), &THEME, &run.title)
+}

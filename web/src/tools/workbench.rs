@@ -1,0 +1,160 @@
+//! The workbench: the editor, the task and the checks beside a run that carries a program.
+//!
+//! The release page fetches it with the system that runs such programs. So the rest of the page
+//! uses only this file, and reaches the submodules through [`Workbench`].
+
+mod checks;
+mod code_editor;
+mod drafts;
+mod files;
+mod library;
+mod state;
+mod view;
+
+use catalog::job::JobProgress;
+use run_format::SourceFile;
+use yew::{Callback, Html};
+
+use crate::ports::storage::StorageArea;
+use crate::ui::effect::Effects;
+use crate::ui::intent::{Intent, VersionIntent};
+use crate::workspace::Workspace;
+
+/// The parameter of an address that names an exercise, or one of its steps.
+const EXERCISE_PARAMETER: &str = "exercise=";
+
+/// An input of the workbench.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) enum WorkbenchIntent {
+    /// Opens an exercise or a step: `raft`, `raft/election`.
+    Open(String),
+    /// Opens JavaScript files, or an exercise with the files that it names.
+    OpenFiles(Vec<SourceFile>),
+    /// Removes the exercise with this id, which came from a file.
+    Forget(String),
+    /// Runs code that is part of the page, such as a starter, once the engine has loaded.
+    Start,
+    /// Changes the text of the visible file.
+    Edit(String),
+    /// The user has stopped typing.
+    Rerun,
+    /// Opens the run in which the edited code fails.
+    ShowError,
+    Show(Code),
+    Version(VersionIntent),
+    SelectFile(usize),
+    AddFile(String),
+    RemoveFile,
+    SaveFile,
+    CopyAddress,
+    Toggle(Panel),
+    NextHint,
+    RunChecks,
+    StopChecks,
+    /// Opens the failure of the check with this index.
+    Replay(usize),
+    /// Opens the ordinary run of the step, with the same code.
+    LeaveReplay,
+}
+
+/// Code that the editor can show for a step.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Code {
+    Draft,
+    Starter,
+    Solution,
+    /// The draft of the step before.
+    PreviousStep,
+}
+
+/// A text above the editor.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Panel {
+    Task,
+    Interface,
+    Console,
+}
+
+/// The reducer and the views of the workbench. Errors are messages for the user.
+pub(crate) trait Workbench {
+    fn update(
+        &mut self,
+        intent: WorkbenchIntent,
+        workspace: &mut Workspace,
+        fx: &mut Effects,
+    ) -> Result<(), String>;
+
+    /// Opens the run of a link or file. From then on, takes only the code of further ones.
+    fn load(
+        &mut self,
+        text: &str,
+        workspace: &mut Workspace,
+        fx: &mut Effects,
+    ) -> Result<(), String>;
+
+    /// Shows the code of the active run, which anything on the page may have replaced.
+    fn follow(&mut self, workspace: &Workspace);
+
+    /// Reads what another tab has stored.
+    fn reload_storage(&mut self);
+
+    fn is_checking(&self) -> bool;
+
+    fn update_checks(&mut self, progress: JobProgress, workspace: &mut Workspace, fx: &mut Effects);
+
+    fn view(&self, workspace: &Workspace, intent: &Callback<Intent>) -> Html;
+
+    /// The exercises that match a search, for the gallery. `None` if there are none.
+    fn exercises(&self, query: &str, intent: &Callback<Intent>) -> Option<Html>;
+}
+
+/// A workbench on the browser's storage. `None` until its part of the page has loaded.
+pub(crate) fn create() -> Option<Box<dyn Workbench>> {
+    catalog::in_part!(
+        javascript,
+        fn workbench() -> Box<dyn Workbench> {
+            Box::new(state::State::new(StorageArea::Local))
+        }
+    )
+}
+
+/// A workbench on an empty store in memory.
+#[cfg(test)]
+pub(crate) fn in_memory() -> Box<dyn Workbench> {
+    Box::new(state::State::new(crate::test_support::MemoryStore::default()))
+}
+
+impl WorkbenchIntent {
+    /// The intent of an exercise's address, or of the text of its file.
+    pub(crate) fn of_text(text: &str) -> Option<Self> {
+        if text.trim().contains(['\n', '\r']) {
+            let file = || SourceFile { name: String::new(), text: text.to_owned() };
+            return catalog::exercises::is_exercise(text).then(|| Self::OpenFiles(vec![file()]));
+        }
+        let mut parameters = text.trim().split(['#', '?', '&']);
+        let key = parameters.find_map(|it| it.strip_prefix(EXERCISE_PARAMETER))?;
+        Some(Self::Open(key.to_owned()))
+    }
+
+    /// Whether it runs code that may not have run before.
+    pub(crate) const fn needs_engine(&self) -> bool {
+        matches!(self, Self::Start | Self::RunChecks)
+    }
+}
+
+impl From<WorkbenchIntent> for Intent {
+    fn from(intent: WorkbenchIntent) -> Self {
+        Self::Workbench(intent)
+    }
+}
+
+/// Whether a file is an exercise, even an invalid one.
+pub(crate) fn is_exercise(file: &SourceFile) -> bool {
+    !is_code(file) && catalog::exercises::is_exercise(&file.text)
+}
+
+/// Whether a file is JavaScript, by its name.
+pub(crate) fn is_code(file: &SourceFile) -> bool {
+    let extension = file.name.rsplit('.').next().unwrap_or_default();
+    ["js", "cjs", "mjs"].iter().any(|it| it.eq_ignore_ascii_case(extension))
+}

@@ -1,0 +1,69 @@
+//! The results of "Run checks" for one step.
+
+use catalog::exercises::{CheckRequest, Report, Status, Step};
+use catalog::job::{JobProgress, Request};
+use run_format::Program;
+
+use crate::ui::effect::{Effect, Effects, JobKind};
+
+/// How far the worker is.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) enum Phase {
+    Running,
+    Finished,
+    Stopped,
+    /// The worker has failed, with this message.
+    Aborted(String),
+}
+
+/// The checks of one program.
+pub(super) struct Checks {
+    pub(super) program: Program,
+    pub(super) workload: String,
+    pub(super) report: Report,
+    pub(super) phase: Phase,
+    /// The index of the check whose failure was opened last.
+    pub(super) replayed: Option<usize>,
+}
+
+impl Checks {
+    pub(super) fn start(step: &Step, program: &Program, fx: &mut Effects) -> Self {
+        let request = CheckRequest::new(step, program).to_json();
+        fx.push(Effect::StartJob(JobKind::Checks, Request::Checks(request)));
+        Self {
+            program: program.clone(),
+            workload: step.workload.clone(),
+            report: Report::waiting(&step.checks),
+            phase: Phase::Running,
+            replayed: None,
+        }
+    }
+
+    pub(super) fn update(&mut self, progress: JobProgress) {
+        let report = match progress {
+            JobProgress::Checks(json) => Report::from_json(&json),
+            JobProgress::Failed(error) => Err(error),
+            JobProgress::ModelCheck(_) | JobProgress::Batch(_) => {
+                unreachable!("the worker of the checks has no other job")
+            }
+        };
+        match report {
+            Ok(report) => {
+                self.phase = if report.is_finished() { Phase::Finished } else { Phase::Running };
+                self.report = report;
+            }
+            Err(error) => self.phase = Phase::Aborted(error),
+        }
+    }
+
+    pub(super) fn stop(&mut self) {
+        if self.phase == Phase::Running {
+            self.phase = Phase::Stopped;
+        }
+    }
+
+    /// The index of the first check whose failure is final.
+    pub(super) fn first_failed(&self) -> Option<usize> {
+        self.report.checks.iter().position(|it| matches!(it.status, Status::Failed(_)))
+    }
+}

@@ -1,0 +1,118 @@
+//! The user's code for each step, and the steps that it has passed, in the browser's storage.
+
+use std::cell::RefCell;
+use std::collections::BTreeMap;
+
+use run_format::SourceFile;
+
+use super::files::{decode, encode};
+use crate::ports::storage::Store;
+use crate::tools::shared_draft::{SaveResult, SharedDraft};
+
+const CODE_PREFIX: &str = "synod.code/";
+const PASSED_PREFIX: &str = "synod.passed/";
+
+/// A store that continues in memory once a write has failed, so that nothing is lost while the
+/// page is open. It does not try again: a draft could then replace one that has no stored copy.
+pub(super) struct Storage<S> {
+    store: S,
+    unsaved: RefCell<BTreeMap<String, String>>,
+}
+
+impl<S: Store> Storage<S> {
+    pub(super) fn new(store: S) -> Self {
+        Self { store, unsaved: RefCell::default() }
+    }
+
+    /// Whether closing the page would lose something.
+    pub(super) fn has_unsaved(&self) -> bool {
+        !self.unsaved.borrow().is_empty()
+    }
+
+    /// The keys of the steps that the user's code has passed.
+    pub(super) fn passed_steps(&self) -> Vec<String> {
+        let keys = self.keys(PASSED_PREFIX);
+        keys.iter().map(|key| key[PASSED_PREFIX.len()..].to_owned()).collect()
+    }
+
+    pub(super) fn mark_passed(&self, step: &str) {
+        self.write(&format!("{PASSED_PREFIX}{step}"), "yes");
+    }
+}
+
+impl<S: Store> Store for Storage<S> {
+    fn read(&self, key: &str) -> Option<String> {
+        self.unsaved.borrow().get(key).cloned().or_else(|| self.store.read(key))
+    }
+
+    fn write(&self, key: &str, text: &str) -> bool {
+        if self.has_unsaved() || !self.store.write(key, text) {
+            self.unsaved.borrow_mut().insert(key.to_owned(), text.to_owned());
+        }
+        true
+    }
+
+    fn remove(&self, key: &str) {
+        // The stored text may be the only lasting copy of one that is now edited in memory.
+        if self.unsaved.borrow_mut().remove(key).is_none() && !self.has_unsaved() {
+            self.store.remove(key);
+        }
+    }
+
+    fn keys(&self, prefix: &str) -> Vec<String> {
+        let mut keys = self.store.keys(prefix);
+        keys.extend(self.unsaved.borrow().keys().filter(|it| it.starts_with(prefix)).cloned());
+        keys.sort();
+        keys.dedup();
+        keys
+    }
+}
+
+/// The user's code for one step.
+pub(super) struct Draft {
+    shared: SharedDraft,
+    /// What this tab last read or wrote. `None` until the user edits.
+    pub(super) files: Option<Vec<SourceFile>>,
+    /// The drafts of other tabs, and those that this one has replaced.
+    pub(super) others: Vec<Vec<SourceFile>>,
+}
+
+impl Draft {
+    pub(super) fn load(step: &str, store: &impl Store) -> Self {
+        let mut shared = SharedDraft::new(&format!("{CODE_PREFIX}{step}"), String::new());
+        let files = shared.load(store).and_then(|text| decode(&text));
+        let mut draft = Self { shared, files, others: Vec::new() };
+        draft.reload_others(store);
+        draft
+    }
+
+    pub(super) fn reload_others(&mut self, store: &impl Store) {
+        let versions = self.shared.other_versions(store);
+        self.others = versions.iter().filter_map(|text| decode(text)).collect();
+    }
+
+    /// Stores an edit of this draft.
+    pub(super) fn edit(&mut self, files: &[SourceFile], store: &impl Store) -> SaveResult {
+        let result = self.shared.save(store, &encode(files));
+        self.set(files, store);
+        result
+    }
+
+    /// Stores other code as the draft, and keeps this one among the others.
+    pub(super) fn replace(&mut self, files: &[SourceFile], store: &impl Store) {
+        let previous = self.files.as_deref().map(encode).unwrap_or_default();
+        self.shared.replace(store, &previous, &encode(files));
+        self.set(files, store);
+    }
+
+    /// Deletes one of the other drafts.
+    pub(super) fn discard(&mut self, stored: &str, store: &impl Store) {
+        self.shared.discard(store, stored);
+        self.reload_others(store);
+    }
+
+    fn set(&mut self, files: &[SourceFile], store: &impl Store) {
+        self.files = Some(files.to_vec());
+        self.reload_others(store);
+    }
+}

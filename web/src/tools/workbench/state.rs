@@ -1,0 +1,248 @@
+//! The reducer of the workbench.
+//!
+//! Invariant: the editor shows the program of the active run. That is the user's draft only if
+//! they have edited it: a starter, a solution or the code of a link is shown without storing it,
+//! and its first edit keeps the draft that it replaces.
+
+mod checking;
+mod editing;
+mod opening;
+#[cfg(test)]
+mod tests;
+
+use std::collections::BTreeMap;
+
+use catalog::exercises::FREE_STARTER;
+use catalog::job::JobProgress;
+use run_format::{Program, SourceFile};
+use view_model::{Frame, SourceLine, Transcript};
+use yew::{Callback, Html};
+
+use super::checks::{Checks, Phase};
+use super::drafts::{Draft, Storage};
+use super::library::{Library, Place};
+use super::{Code, Panel, Workbench, WorkbenchIntent, view};
+use crate::ports::storage::Store;
+use crate::session::CodeError;
+use crate::ui::effect::Effects;
+use crate::ui::intent::Intent;
+use crate::ui::widgets::ByAddress;
+use crate::workspace::Workspace;
+
+/// Takes the place of an exercise's id in the address of the workbench without an exercise.
+pub(super) const FREE: &str = "free";
+
+/// Something that has happened to the user's draft.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum DraftEvent {
+    Replaced,
+    Conflict,
+}
+
+/// The state of the workbench.
+pub(super) struct State<S> {
+    pub(super) storage: Storage<S>,
+    pub(super) library: Library,
+    /// The keys of the steps that the user's code has passed.
+    pub(super) passed: Vec<String>,
+    /// The latest checks of each step, by its key.
+    pub(super) checks: BTreeMap<String, Checks>,
+    /// The code in the editor. It has no files until the workbench is first shown.
+    pub(super) program: Program,
+    /// The step that the code is for, if the page knows it.
+    pub(super) place: Option<Place>,
+    pub(super) draft: Draft,
+    pub(super) draft_event: Option<DraftEvent>,
+    /// The index of the visible file.
+    pub(super) file: usize,
+    /// Counts the times that other code has replaced that in the editor. Undo ends there.
+    pub(super) generation: u32,
+    pub(super) panel: Option<Panel>,
+    /// How many hints are shown.
+    pub(super) hints: usize,
+    /// Why the picture still shows earlier code.
+    pub(super) error: Option<CodeError>,
+    pub(super) is_too_long_for_link: bool,
+    /// The line that the picture is about.
+    pub(super) source: Option<SourceLine>,
+    /// What the code has printed, and the frame for which that was read.
+    pub(super) transcript: ByAddress<Transcript>,
+    transcript_frame: Option<ByAddress<Frame>>,
+    /// The time of the playhead at the last edit. Until it moves, the visible file stays.
+    edited_at_us: Option<u64>,
+    /// Whether the page was in the lecture view, which starts without a text above the editor.
+    was_lecture: bool,
+    /// The code that [`Workbench::load`] has shown last.
+    pub(super) loaded: Option<Program>,
+}
+
+impl<S: Store> State<S> {
+    pub(super) fn new(store: S) -> Self {
+        let storage = Storage::new(store);
+        Self {
+            library: Library::load(&storage),
+            passed: storage.passed_steps(),
+            checks: BTreeMap::new(),
+            program: Program { files: Vec::new(), step: String::new() },
+            place: None,
+            draft: Draft::load("", &storage),
+            draft_event: None,
+            file: 0,
+            generation: 0,
+            panel: Some(Panel::Task),
+            hints: 0,
+            error: None,
+            is_too_long_for_link: false,
+            source: None,
+            transcript: ByAddress::default(),
+            transcript_frame: None,
+            edited_at_us: None,
+            was_lecture: false,
+            loaded: None,
+            storage,
+        }
+    }
+
+    /// The files of this code for the current step, if there is such code.
+    pub(super) fn files_of(&self, code: Code) -> Option<Vec<SourceFile>> {
+        let (place, files) = (self.place.as_ref(), |text: &str| Program::new(text).files);
+        match code {
+            Code::Draft => self.draft.files.clone(),
+            Code::Starter => Some(files(place.map_or(FREE_STARTER, |it| &it.step().starter))),
+            Code::Solution => place?.step().solution.as_deref().map(files),
+            Code::PreviousStep => Draft::load(&place?.previous()?.key, &self.storage).files,
+        }
+    }
+
+    pub(super) fn shows(&self, code: Code) -> bool {
+        self.files_of(code).is_some_and(|files| files == self.program.files)
+    }
+
+    pub(super) fn current_checks(&self) -> Option<&Checks> {
+        self.checks.get(&self.program.step)
+    }
+
+    /// Shows a program that the user has not just typed.
+    fn adopt(&mut self, program: Program) {
+        let place = self.library.find(&program.step, &[]).ok();
+        if program.step != self.program.step || place != self.place {
+            self.stop_checks();
+            (self.place, self.hints, self.panel) = (place, 0, Some(Panel::Task));
+        }
+        self.draft = Draft::load(&program.step, &self.storage);
+        (self.program, self.file, self.generation) = (program, 0, self.generation + 1);
+        (self.error, self.draft_event, self.edited_at_us) = (None, None, None);
+    }
+
+    /// Marks the line that the picture is about, and shows its file if that line is new.
+    fn follow_source(&mut self, workspace: &Workspace) {
+        let is_editing = self.edited_at_us == Some(workspace.session.at_us());
+        let source = workspace.source_of_selection().or_else(|| workspace.source_of_step());
+        if source == self.source.as_ref() {
+            return;
+        }
+        self.source = source.cloned();
+        let file = source.and_then(|it| self.index_of(&it.file));
+        self.file = file.filter(|_| !is_editing).unwrap_or(self.file);
+    }
+
+    pub(super) fn index_of(&self, name: &str) -> Option<usize> {
+        self.program.files.iter().position(|file| file.name == name)
+    }
+}
+
+impl<S: Store> Workbench for State<S> {
+    fn update(
+        &mut self,
+        intent: WorkbenchIntent,
+        workspace: &mut Workspace,
+        fx: &mut Effects,
+    ) -> Result<(), String> {
+        match intent {
+            WorkbenchIntent::Open(key) => self.open(&key, workspace, fx)?,
+            WorkbenchIntent::OpenFiles(files) => self.open_files(files, workspace, fx)?,
+            WorkbenchIntent::Forget(id) => self.library.remove(&id, &self.storage),
+            // An input may arrive after another run has replaced the workbench.
+            _ if workspace.program().is_none() => {}
+            WorkbenchIntent::Start => self.start(workspace, fx),
+            WorkbenchIntent::Edit(text) => self.edit(text, workspace, fx),
+            WorkbenchIntent::Rerun => self.rerun(workspace, fx),
+            WorkbenchIntent::ShowError => self.show_error(workspace, fx),
+            WorkbenchIntent::Show(code) => self.show(code, workspace, fx),
+            WorkbenchIntent::Version(intent) => self.handle_version(intent, workspace, fx),
+            WorkbenchIntent::SelectFile(index) => {
+                self.file = index.min(self.program.files.len() - 1);
+            }
+            WorkbenchIntent::AddFile(name) => self.add_file(&name, workspace, fx)?,
+            WorkbenchIntent::RemoveFile => self.remove_file(workspace, fx),
+            WorkbenchIntent::SaveFile => self.save_file(fx),
+            WorkbenchIntent::CopyAddress => self.copy_address(workspace, fx),
+            WorkbenchIntent::Toggle(panel) => {
+                self.panel = Some(panel).filter(|_| self.panel != Some(panel));
+            }
+            WorkbenchIntent::NextHint => self.hints += 1,
+            WorkbenchIntent::RunChecks => self.run_checks(workspace, fx)?,
+            WorkbenchIntent::LeaveReplay => self.leave_replay(workspace, fx)?,
+            WorkbenchIntent::StopChecks => self.stop_checks(),
+            WorkbenchIntent::Replay(index) => self.replay_and_focus(index, workspace, fx)?,
+        }
+        Ok(())
+    }
+
+    fn load(
+        &mut self,
+        text: &str,
+        workspace: &mut Workspace,
+        fx: &mut Effects,
+    ) -> Result<(), String> {
+        self.load_text(text, workspace, fx)
+    }
+
+    fn follow(&mut self, workspace: &Workspace) {
+        let Some(program) = workspace.program() else { return self.stop_checks() };
+        if *program != self.program {
+            self.adopt(program.clone());
+            self.is_too_long_for_link = workspace.is_code_too_long_for_link();
+        }
+        if !std::mem::replace(&mut self.was_lecture, workspace.is_lecture()) && self.was_lecture {
+            // A new editor scrolls to the marked line, which the larger text has moved.
+            (self.panel, self.generation) = (None, self.generation + 1);
+        }
+        self.error.take_if(|_| !workspace.has_edited_code());
+        self.follow_source(workspace);
+        let (frame, run) = (&workspace.pane().data.panel_frame, &workspace.pane().run);
+        if self.transcript_frame.replace(frame.clone()).as_ref() != Some(frame) {
+            self.transcript = ByAddress::new(run.simulation.transcript());
+        }
+    }
+
+    fn reload_storage(&mut self) {
+        self.passed = self.storage.passed_steps();
+        let known = self.draft.others.len();
+        self.draft.reload_others(&self.storage);
+        if known < self.draft.others.len() {
+            self.draft_event = Some(DraftEvent::Conflict);
+        }
+    }
+
+    fn is_checking(&self) -> bool {
+        self.current_checks().is_some_and(|it| it.phase == Phase::Running)
+    }
+
+    fn update_checks(
+        &mut self,
+        progress: JobProgress,
+        workspace: &mut Workspace,
+        fx: &mut Effects,
+    ) {
+        self.receive_report(progress, workspace, fx);
+    }
+
+    fn view(&self, workspace: &Workspace, intent: &Callback<Intent>) -> Html {
+        view::workbench(self, workspace, intent)
+    }
+
+    fn exercises(&self, query: &str, intent: &Callback<Intent>) -> Option<Html> {
+        view::tiles(&self.library, &self.passed, query, intent)
+    }
+}

@@ -1,0 +1,146 @@
+//! Changes the code, stores it, and plays the run again with it.
+
+use run_format::{Program, SourceFile};
+
+use super::{DraftEvent, State};
+use crate::ports::engine;
+use crate::ports::storage::Store;
+use crate::session::OnFailure;
+use crate::tools::shared_draft::SaveResult;
+use crate::tools::workbench::{Code, WorkbenchIntent, files, is_code};
+use crate::ui::effect::{Effect, Effects};
+use crate::ui::intent::VersionIntent;
+use crate::workspace::Workspace;
+
+/// The pause in typing after which the run plays again.
+const PAUSE_MS: u32 = 100;
+
+impl<S: Store> State<S> {
+    pub(super) fn edit(&mut self, text: String, workspace: &mut Workspace, fx: &mut Effects) {
+        let mut files = self.program.files.clone();
+        files[self.file].text = text;
+        self.store(files);
+        self.edited_at_us = Some(workspace.session.at_us());
+        if workspace.is_held() {
+            // Nothing runs, and the Run button must find the latest code.
+            self.rerun(workspace, fx);
+        } else {
+            workspace.set_edited_code(&self.program, fx);
+            fx.push(Effect::SendLater(PAUSE_MS, WorkbenchIntent::Rerun.into()));
+        }
+    }
+
+    /// Makes an edit of the code in the editor the user's draft.
+    fn store(&mut self, files: Vec<SourceFile>) {
+        if self.draft.files.is_some() && !self.shows(Code::Draft) {
+            self.draft.replace(&files, &self.storage);
+            self.draft_event = Some(DraftEvent::Replaced);
+        } else if self.draft.edit(&files, &self.storage) == SaveResult::Conflict {
+            self.draft_event = Some(DraftEvent::Conflict);
+        }
+        self.program.files = files;
+    }
+
+    /// Plays the run with the code in the editor. Changing code that has run needs no new consent.
+    pub(super) fn rerun(&mut self, workspace: &mut Workspace, fx: &mut Effects) {
+        // The pause after an edit may end when another run has opened.
+        if workspace.pane().run.saved.program.as_ref() == Some(&self.program) {
+            return workspace.set_edited_code(&self.program, fx);
+        }
+        if !workspace.is_held() {
+            engine::allow(&self.program);
+        }
+        self.replace_program(OnFailure::KeepPicture, workspace, fx);
+    }
+
+    pub(super) fn show_error(&mut self, workspace: &mut Workspace, fx: &mut Effects) {
+        self.replace_program(OnFailure::Show, workspace, fx);
+    }
+
+    fn replace_program(
+        &mut self,
+        on_failure: OnFailure,
+        workspace: &mut Workspace,
+        fx: &mut Effects,
+    ) {
+        self.error = workspace.session.replace_program(&self.program, on_failure, fx).err();
+        self.is_too_long_for_link = workspace.is_code_too_long_for_link();
+    }
+
+    pub(super) fn show(&mut self, code: Code, workspace: &mut Workspace, fx: &mut Effects) {
+        let Some(files) = self.files_of(code) else { return };
+        if code == Code::PreviousStep {
+            return self.replace_draft(files, workspace, fx);
+        }
+        self.show_files(files, workspace, fx);
+    }
+
+    /// Shows other code in the same run. It waits for consent, unless it has that or is built in.
+    fn show_files(&mut self, files: Vec<SourceFile>, workspace: &mut Workspace, fx: &mut Effects) {
+        self.adopt(Program { files, step: self.program.step.clone() });
+        self.allow_if_built_in();
+        self.replace_program(OnFailure::Show, workspace, fx);
+        self.request_start(workspace, fx);
+    }
+
+    /// Makes other code the draft, and keeps the present one as another version.
+    pub(super) fn replace_draft(
+        &mut self,
+        files: Vec<SourceFile>,
+        workspace: &mut Workspace,
+        fx: &mut Effects,
+    ) {
+        let is_replaced = self.draft.files.as_ref().is_some_and(|draft| *draft != files);
+        self.draft.replace(&files, &self.storage);
+        self.show_files(files, workspace, fx);
+        self.draft_event = is_replaced.then_some(DraftEvent::Replaced);
+    }
+
+    pub(super) fn handle_version(
+        &mut self,
+        intent: VersionIntent,
+        workspace: &mut Workspace,
+        fx: &mut Effects,
+    ) {
+        match intent {
+            VersionIntent::Switch(stored) => {
+                if let Some(files) = files::decode(&stored) {
+                    self.replace_draft(files, workspace, fx);
+                }
+            }
+            VersionIntent::Discard(stored) => {
+                self.draft.discard(&stored, &self.storage);
+                self.draft_event = None;
+            }
+        }
+    }
+
+    pub(super) fn add_file(
+        &mut self,
+        name: &str,
+        workspace: &mut Workspace,
+        fx: &mut Effects,
+    ) -> Result<(), String> {
+        let name = name.trim().trim_start_matches("./").to_owned();
+        let mut file = SourceFile { name, text: String::new() };
+        if !is_code(&file) && !file.name.contains('.') {
+            file.name.push_str(".js");
+        }
+        let mut program = self.program.clone();
+        program.files.push(file);
+        program.validate().map_err(|error| format!("The file could not be added: {error}"))?;
+        self.file = program.files.len() - 1;
+        self.store(program.files);
+        self.rerun(workspace, fx);
+        Ok(())
+    }
+
+    /// Removes the visible file, unless it is the main one.
+    pub(super) fn remove_file(&mut self, workspace: &mut Workspace, fx: &mut Effects) {
+        let mut files = self.program.files.clone();
+        if 0 < self.file {
+            files.remove(self.file);
+            self.replace_draft(files, workspace, fx);
+        }
+    }
+}

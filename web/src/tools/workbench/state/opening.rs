@@ -1,0 +1,151 @@
+//! Opens steps, files and the code of a watched file.
+
+use catalog::exercises::{FREE_STARTER, Step};
+use run_format::{Program, SavedRun, SourceFile};
+
+use super::{FREE, State};
+use crate::pane::run::{self, Origin};
+use crate::ports::engine;
+use crate::ports::storage::Store;
+use crate::tools::workbench::drafts::Draft;
+use crate::tools::workbench::{
+    Code, EXERCISE_PARAMETER, WorkbenchIntent, files, is_exercise, view,
+};
+use crate::ui::effect::{Effect, Effects};
+use crate::workspace::Workspace;
+
+/// The workload that [`FREE_STARTER`] passes.
+const FREE_WORKLOAD: &str = "echo";
+
+impl<S: Store> State<S> {
+    /// Opens the run of a step with the user's draft, or else with its starter.
+    pub(super) fn open(
+        &mut self,
+        key: &str,
+        workspace: &mut Workspace,
+        fx: &mut Effects,
+    ) -> Result<(), String> {
+        // Some apps escape the slash of an address.
+        let key = key.to_ascii_lowercase().replace("%2f", "/");
+        let saved = match self.library.find(&key, &self.passed) {
+            Ok(place) => {
+                let Step { key, starter, .. } = place.step();
+                place.run_with(&self.program_for(key, starter))
+            }
+            Err(_) if key == FREE => {
+                let program = self.program_for("", FREE_STARTER);
+                let run = Step::for_workload(FREE_WORKLOAD, &[])?.run_with(&program);
+                SavedRun { title: "Free mode".to_owned(), ..run }
+            }
+            Err(error) => return Err(error),
+        };
+        let program = saved.program.clone().expect("the run was made for a program");
+        let is_next = workspace.program().is_some_and(|it| it.step != program.step);
+        let workload = workspace.workload().to_owned();
+        workspace.open(saved, Origin::Page, fx)?;
+        if workspace.workload() != workload {
+            workspace.arrange_beside_code();
+        }
+        if is_next && !program.step.is_empty() {
+            fx.push(Effect::FocusAfterRender(view::TASK_ID));
+        }
+        fx.push(Effect::CloseDialog);
+        self.adopt(program);
+        self.is_too_long_for_link = workspace.is_code_too_long_for_link();
+        self.request_start(workspace, fx);
+        Ok(())
+    }
+
+    fn program_for(&self, step: &str, starter: &str) -> Program {
+        let draft = Draft::load(step, &self.storage).files;
+        Program {
+            files: draft.unwrap_or_else(|| Program::new(starter).files),
+            step: step.to_owned(),
+        }
+    }
+
+    /// Whether the code in the editor is part of the page, and so needs no consent.
+    fn is_built_in(&self) -> bool {
+        self.place.as_ref().is_none_or(|place| place.entry.is_built_in)
+            && (self.shows(Code::Starter) || self.shows(Code::Solution))
+    }
+
+    /// Runs built-in code at once, or as soon as the engine has loaded.
+    pub(super) fn request_start(&self, workspace: &mut Workspace, fx: &mut Effects) {
+        self.start(workspace, fx);
+        if self.is_built_in() && workspace.is_held() {
+            fx.push(Effect::SendLater(0, WorkbenchIntent::Start.into()));
+        }
+    }
+
+    pub(super) fn start(&self, workspace: &mut Workspace, fx: &mut Effects) {
+        self.allow_if_built_in();
+        workspace.release_code(fx);
+    }
+
+    pub(super) fn allow_if_built_in(&self) {
+        if self.is_built_in() {
+            engine::allow(&self.program);
+        }
+    }
+
+    /// Opens an exercise, or makes JavaScript files the draft of the current step.
+    pub(super) fn open_files(
+        &mut self,
+        opened: Vec<SourceFile>,
+        workspace: &mut Workspace,
+        fx: &mut Effects,
+    ) -> Result<(), String> {
+        if opened.iter().any(is_exercise) {
+            let id = self.library.add(&opened, &self.storage)?;
+            return self.open(&id, workspace, fx);
+        }
+        let current = workspace.program().map(|it| it.files.as_slice()).unwrap_or_default();
+        let mut program = Program { files: files::merge(current, opened), step: String::new() };
+        program.normalize();
+        program.validate().map_err(|error| format!("These files could not be opened: {error}"))?;
+        if workspace.program().is_none() {
+            self.open(FREE, workspace, fx)?;
+        }
+        fx.push(Effect::CloseDialog);
+        self.replace_draft(program.files, workspace, fx);
+        Ok(())
+    }
+
+    /// Shows the code of a file that `synod serve` watches. It is never stored as a draft.
+    pub(super) fn load_text(
+        &mut self,
+        text: &str,
+        workspace: &mut Workspace,
+        fx: &mut Effects,
+    ) -> Result<(), String> {
+        let (saved, _) = run::parse(text).map_err(|error| error.cause.to_string())?;
+        let program = saved.program.clone().ok_or("This run has no program")?;
+        let is_open = workspace.program().is_some_and(|it| it.step == program.step);
+        let is_first = self.loaded.replace(program.clone()).is_none();
+        // After a reload, the page has restored the run with the user's faults.
+        let is_restored = workspace.pane().run.saved.config == saved.config;
+        if !is_open || is_first && !is_restored {
+            workspace.open(saved, Origin::Page, fx)?;
+            workspace.arrange_beside_code();
+        } else if program != self.program {
+            let file = self.file.min(program.files.len() - 1);
+            self.adopt(program);
+            self.file = file;
+            self.rerun(workspace, fx);
+        }
+        Ok(())
+    }
+
+    pub(super) fn save_file(&self, fx: &mut Effects) {
+        let SourceFile { name, text } = self.program.files[self.file].clone();
+        let name = name.rsplit('/').next().unwrap_or_default().to_owned();
+        fx.push(Effect::Download { name, media_type: "text/javascript", text });
+    }
+
+    /// Copies the address of the step, which has no code.
+    pub(super) fn copy_address(&self, workspace: &Workspace, fx: &mut Effects) {
+        let fragment = format!("#{EXERCISE_PARAMETER}{}", self.program.step);
+        fx.push(Effect::Copy(workspace.url(&fragment)));
+    }
+}

@@ -1,0 +1,267 @@
+//! Tests of the workbench's reducer, with an engine that runs nothing.
+
+use catalog::exercises::{Report, Status};
+use playback::{OpensAt, Seek};
+use run_format::{SavedRun, file, link};
+use view_model::SourceKind;
+
+use super::*;
+use crate::test_support::{self, MemoryStore, install_engine, run_job};
+use crate::tools::workbench::WorkbenchIntent::{
+    AddFile, Edit, Open, RemoveFile, Rerun, RunChecks, Show, ShowError,
+};
+use crate::ui::effect::{Effect, Effects};
+
+const EXERCISE: &str = r#"
+exercise = 1
+id = "quiz"
+title = "Quiz"
+
+[[step]]
+title = "One"
+task = "Elect."
+workload = "election"
+starter = "// starter"
+solution = "// solution"
+
+[[step.random]]
+faults = []
+seeds = 1
+
+[[step]]
+title = "Two"
+task = "Echo."
+workload = "echo"
+starter = "// second"
+"#;
+
+/// One tab of the page.
+struct Tab {
+    state: State<MemoryStore>,
+    workspace: Workspace,
+    fx: Effects,
+}
+
+impl Tab {
+    /// A tab in which the user has opened the exercise, and pressed Run.
+    fn new(store: &MemoryStore) -> Self {
+        let mut tab = Self::held(store);
+        tab.workspace.run_code(&mut tab.fx);
+        tab
+    }
+
+    fn held(store: &MemoryStore) -> Self {
+        install_engine();
+        let (state, workspace) = (State::new(store.clone()), test_support::workspace(""));
+        let mut tab = Self { state, workspace, fx: Effects::default() };
+        tab.send(WorkbenchIntent::of_text(EXERCISE).unwrap());
+        tab
+    }
+
+    fn send(&mut self, intent: WorkbenchIntent) {
+        self.state.update(intent, &mut self.workspace, &mut self.fx).unwrap();
+        self.state.follow(&self.workspace);
+    }
+
+    fn type_code(&mut self, text: &str) {
+        self.send(Edit(text.to_owned()));
+        self.send(Rerun);
+    }
+
+    fn open_link(&mut self, code: &str) {
+        let program = Program { step: "quiz/one".to_owned(), ..Program::new(code) };
+        let run = SavedRun { program: Some(program), ..self.saved() };
+        self.workspace.open_text(&link::encode(&run), &mut self.fx).unwrap();
+        self.state.follow(&self.workspace);
+    }
+
+    fn text(&self) -> &str {
+        &self.state.program.files[self.state.file].text
+    }
+
+    fn saved(&mut self) -> SavedRun {
+        self.workspace.session.save(OpensAt::Start).0
+    }
+
+    fn simulated_text(&self) -> &str {
+        &self.workspace.pane().run.saved.program.as_ref().unwrap().files[0].text
+    }
+
+    fn other_drafts(&self) -> Vec<&str> {
+        self.state.draft.others.iter().map(|files| files[0].text.as_str()).collect()
+    }
+
+    fn pass_checks(&mut self) {
+        self.send(RunChecks);
+        let mut report = Report::waiting(&self.state.place.as_ref().unwrap().step().checks);
+        report.checks.iter_mut().for_each(|check| check.status = Status::Passed);
+        let progress = JobProgress::Checks(report.to_json());
+        self.state.update_checks(progress, &mut self.workspace, &mut self.fx);
+    }
+}
+
+#[test]
+fn edit_keeps_playhead_and_interventions() {
+    let mut tab = Tab::new(&MemoryStore::default());
+    tab.workspace.session.seek(Seek::To(300_000), &mut tab.fx);
+    tab.workspace.session.intervene("crash s1", &mut tab.fx).unwrap();
+    tab.workspace.session.seek(Seek::To(500_000), &mut tab.fx);
+    let before = tab.saved();
+    tab.type_code("// mine");
+    assert_eq!((tab.simulated_text(), tab.workspace.session.at_us()), ("// mine", 500_000));
+    assert_eq!((tab.saved().seed, tab.saved().interventions), (before.seed, before.interventions));
+}
+
+#[test]
+fn broken_code_keeps_picture_but_is_shared() {
+    let mut tab = Tab::new(&MemoryStore::default());
+    tab.type_code("BROKEN");
+    assert!(matches!(&tab.state.error, Some(CodeError::At(source)) if source.line == 2));
+    assert_eq!(tab.simulated_text(), "// starter");
+    assert_eq!(tab.saved().program.unwrap().files[0].text, "BROKEN");
+
+    tab.type_code("// starter");
+    assert_eq!(tab.state.error, None);
+    tab.type_code("BROKEN");
+    tab.send(ShowError);
+    assert_eq!((tab.simulated_text(), &tab.state.error), ("BROKEN", &None));
+    assert_eq!(tab.state.source.as_ref().map(|it| it.kind), Some(SourceKind::Failed));
+}
+
+#[test]
+fn only_built_in_code_runs_unasked() {
+    let mut tab = Tab::held(&MemoryStore::default());
+    assert!(tab.workspace.is_held(), "a teacher's starter");
+    tab.type_code("// edited");
+    assert!(tab.workspace.is_held(), "an edit of held code");
+    assert_eq!(tab.simulated_text(), "// edited");
+    tab.send(Open(FREE.to_owned()));
+    assert!(!tab.workspace.is_held());
+    tab.open_link("// theirs");
+    tab.send(Rerun);
+    tab.send(WorkbenchIntent::Start);
+    assert!(tab.workspace.is_held(), "inputs that were still pending");
+}
+
+#[test]
+fn draft_survives_other_code() {
+    let store = MemoryStore::default();
+    let mut tab = Tab::new(&store);
+    tab.type_code("// mine");
+    tab.send(Show(Code::Solution));
+    tab.send(Show(Code::Starter));
+    tab.send(Open("quiz/two".to_owned()));
+    tab.open_link("// theirs");
+    assert_eq!((tab.text(), Tab::held(&store).text()), ("// theirs", "// mine"));
+
+    tab.type_code("// theirs, edited");
+    assert_eq!(tab.state.draft_event, Some(DraftEvent::Replaced));
+    assert_eq!(Tab::held(&store).other_drafts(), ["// mine"]);
+}
+
+#[test]
+fn two_tabs_keep_both_drafts() {
+    let store = MemoryStore::default();
+    let (mut first, mut second) = (Tab::new(&store), Tab::new(&store));
+    first.type_code("// first");
+    second.type_code("// second");
+    assert_eq!(second.state.draft_event, Some(DraftEvent::Conflict));
+    assert_eq!(second.other_drafts(), ["// first"]);
+    first.state.reload_storage();
+    assert_eq!(first.state.draft_event, Some(DraftEvent::Conflict));
+}
+
+#[test]
+fn full_storage_keeps_drafts_in_memory() {
+    let store = MemoryStore::default();
+    let mut tab = Tab::new(&store);
+    tab.type_code("// stored");
+    store.is_full.set(true);
+    tab.send(Show(Code::Starter));
+    tab.type_code("// unsaved");
+    tab.send(Open("quiz/two".to_owned()));
+    tab.send(Open("quiz/one".to_owned()));
+    assert!(tab.state.storage.has_unsaved());
+    assert_eq!((tab.text(), tab.other_drafts()), ("// unsaved", vec!["// stored"]));
+    assert_eq!(Tab::held(&store).text(), "// stored");
+}
+
+#[test]
+fn removed_file_is_kept_in_other_draft() {
+    let mut tab = Tab::new(&MemoryStore::default());
+    tab.send(AddFile(" ./log ".to_owned()));
+    tab.type_code("// log");
+    assert_eq!(tab.state.program.files[1].name, "log.js");
+    tab.send(RemoveFile);
+    assert_eq!((tab.state.program.files.len(), tab.state.draft.others[0].len()), (1, 2));
+}
+
+#[test]
+fn failure_opens_at_violation() {
+    let mut tab = Tab::new(&MemoryStore::default());
+    tab.send(RunChecks);
+    let mut reports = Vec::new();
+    run_job(&mut tab.fx, |progress| reports.push(progress));
+    for progress in reports {
+        tab.state.update_checks(progress, &mut tab.workspace, &mut tab.fx);
+    }
+    let frame = &tab.workspace.pane().data.frame;
+    assert_eq!(frame.reported.as_ref().map(|it| it.step), Some(frame.position.step));
+    assert!(!tab.state.is_checking() && tab.state.passed.is_empty());
+}
+
+#[test]
+fn edit_drops_verdict_of_failed_check() {
+    let mut tab = Tab::new(&MemoryStore::default());
+    let verdict = run_format::Action::new(run_format::Trigger::At(1_000), "", "It failed.");
+    let script = vec![run_format::Action { pause_point: true, ..verdict }];
+    let run =
+        SavedRun { script, source: catalog::exercises::FAILED_CHECK.to_owned(), ..tab.saved() };
+    tab.workspace.open_text(&link::encode(&run), &mut tab.fx).unwrap();
+    tab.type_code("// fixed");
+    assert_eq!(tab.saved().script, []);
+}
+
+#[test]
+fn only_own_code_passes_step() {
+    let store = MemoryStore::default();
+    let mut tab = Tab::new(&store);
+    tab.send(Show(Code::Solution));
+    tab.pass_checks();
+    assert!(tab.state.passed.is_empty());
+    tab.type_code("// mine");
+    assert!(tab.state.is_stale(tab.state.current_checks().unwrap(), &tab.workspace));
+    tab.pass_checks();
+    assert_eq!(Tab::held(&store).text(), "// second", "the exercise opens at its next step");
+}
+
+#[test]
+fn leaving_step_stops_checks() {
+    let mut tab = Tab::new(&MemoryStore::default());
+    tab.send(RunChecks);
+    assert!(tab.state.is_checking());
+    tab.send(Open("quiz/two".to_owned()));
+    assert_eq!(tab.state.checks["quiz/one"].phase, Phase::Stopped);
+}
+
+#[test]
+fn watched_code_keeps_run_and_draft() {
+    let mut tab = Tab::new(&MemoryStore::default());
+    tab.type_code("// mine");
+    tab.workspace.session.seek(Seek::To(300_000), &mut tab.fx);
+    let mut run = tab.saved();
+    run.program.as_mut().unwrap().files[0].text = "// watched\n".to_owned();
+    tab.state.load(&file::write(&run), &mut tab.workspace, &mut tab.fx).unwrap();
+    assert_eq!((tab.simulated_text(), tab.workspace.session.at_us()), ("// watched\n", 300_000));
+    tab.send(Show(Code::Draft));
+    assert_eq!(tab.text(), "// mine");
+}
+
+#[test]
+fn address_opens_workbench() {
+    install_engine();
+    assert!(test_support::workspace("#exercise=free").program().is_some());
+    let (mut workspace, fx) = (test_support::workspace(""), &mut Effects::default());
+    assert!(workspace.open_text("#exercise=nothing", fx).unwrap_err().contains("Unknown exercise"));
+    assert!(matches!(fx.queue.last(), Some(Effect::Notify(Some(_)))));
+}

@@ -1,0 +1,264 @@
+//! The workbench as a function of its state: the steps, a text, the editor and the checks.
+
+mod checks;
+mod code_menu;
+mod console;
+mod interface;
+mod task;
+mod tiles;
+
+use view_model::{SettingKind, SourceKind, SourceLine, Transcript};
+use yew::{Callback, Event, Html, KeyboardEvent, classes, html};
+
+use self::code_menu::CodeMenu;
+use self::console::Console;
+use self::interface::Interface;
+pub(super) use self::task::TASK_ID;
+use self::task::Task;
+pub(super) use self::tiles::tiles;
+use super::code_editor::{CodeEditor, Marker, MarkerKind};
+use super::library::Place;
+use super::state::{DraftEvent, State};
+use super::{Code, Panel, WorkbenchIntent};
+use crate::ports::events;
+use crate::ports::storage::Store;
+use crate::session::CodeError;
+use crate::ui::intent::Intent;
+use crate::ui::widgets::forward;
+use crate::workspace::Workspace;
+
+pub(super) fn workbench<S: Store>(
+    state: &State<S>,
+    workspace: &Workspace,
+    intent: &Callback<Intent>,
+) -> Html {
+    let panel = state.panel.filter(|it| *it != Panel::Task || state.place.is_some());
+    let is_replay = workspace.deck.is_none()
+        && state
+            .place
+            .as_ref()
+            .is_some_and(|it| it.entry.exercise.title != workspace.pane().run.title());
+    let onpaste = forward(intent, |event: Event| {
+        let text = events::pasted_text(&event).filter(|it| catalog::exercises::is_exercise(it))?;
+        event.prevent_default();
+        WorkbenchIntent::of_text(&text).map(Intent::from)
+    });
+    html! {
+        <section class="workbench" aria-label="Workbench" onkeydown={forward(intent, shortcut)} {onpaste}>
+            <div class="workbench-head">
+                { match &state.place {
+                    Some(place) => steps(state, place, intent),
+                    None => workloads(workspace, intent),
+                } }
+                <div class="workbench-tools">
+                    if state.place.is_some() { { toggle(Panel::Task, panel, "Task", intent) } }
+                    { toggle(Panel::Interface, panel, "Interface", intent) }
+                    { toggle(Panel::Console, panel, &console_label(&state.transcript), intent) }
+                    if is_replay { { button("leave-replay", "Leave the replay", WorkbenchIntent::LeaveReplay, intent) } }
+                    <CodeMenu offers={code_menu::offers(state)} intent={intent.clone()} />
+                </div>
+            </div>
+            { match (panel, &state.place) {
+                (Some(Panel::Task), Some(place)) => html! { <Task place={place.clone()} hints={state.hints} intent={intent.clone()} /> },
+                (Some(Panel::Interface), _) => html! { <Interface workload={workspace.workload().to_owned()} /> },
+                (Some(Panel::Console), _) => html! { <Console transcript={state.transcript.clone()} /> },
+                (Some(Panel::Task) | None, _) => Html::default(),
+            } }
+            <div class="workbench-remarks" role="status">{ remarks(state, workspace, intent) }</div>
+            { file_tabs(state, intent) }
+            <div class="workbench-code">{ editor(state, intent) }</div>
+            <div class="workbench-remarks" role="status">{ error(state, intent) }</div>
+            { checks::panel(state, workspace, intent) }
+        </section>
+    }
+}
+
+/// Ctrl+Enter runs the checks. In the editor, Ctrl+S saves the code.
+#[expect(clippy::needless_pass_by_value, reason = "the signature of a listener")]
+fn shortcut(event: KeyboardEvent) -> Option<Intent> {
+    let intent = match event.key().as_str() {
+        _ if !(event.ctrl_key() || event.meta_key()) || event.repeat() => return None,
+        "Enter" => WorkbenchIntent::RunChecks,
+        "s" => WorkbenchIntent::SaveFile,
+        _ => return None,
+    };
+    event.prevent_default();
+    Some(intent.into())
+}
+
+/// A small button that sends an intent.
+fn button(id: &'static str, label: &str, sent: WorkbenchIntent, intent: &Callback<Intent>) -> Html {
+    let onclick = intent.reform(move |_| sent.clone().into());
+    html! { <button type="button" {id} class="button small" {onclick}>{ label }</button> }
+}
+
+fn steps<S: Store>(state: &State<S>, place: &Place, intent: &Callback<Intent>) -> Html {
+    let tab = |(index, step): (usize, &catalog::exercises::Step)| {
+        let has_failed = state.checks.get(&step.key).is_some_and(|it| it.first_failed().is_some());
+        let (class, sign, status) = match (has_failed, state.passed.contains(&step.key)) {
+            (true, _) => ("is-failed", "✕ ", ", failed"),
+            (false, true) => ("is-passed", "✓ ", ", passed"),
+            (false, false) => ("", "", ""),
+        };
+        let key = step.key.clone();
+        html! {
+            <li><button type="button" class={classes!("step-tab", class)} aria-current={(index == place.index).then_some("step")}
+                onclick={intent.reform(move |_| WorkbenchIntent::Open(key.clone()).into())}>
+                <span aria-hidden="true">{ sign }</span>{ step.title.clone() }<span class="unseen">{ status }</span>
+            </button></li>
+        }
+    };
+    html! { <ol class="steps" aria-label="Steps">{ for place.entry.exercise.steps.iter().enumerate().map(tab) }</ol> }
+}
+
+/// Without an exercise, the user chooses what the code has to do.
+fn workloads(workspace: &Workspace, intent: &Callback<Intent>) -> Html {
+    let Some(form) = workspace.workload_setting() else { return Html::default() };
+    let SettingKind::Choice(choices) = &form.kind else { return Html::default() };
+    let key = form.key.clone();
+    let onchange = intent.reform(move |event: Event| {
+        Intent::Settings(vec![(key.clone(), events::input_value(&event))])
+    });
+    html! {
+        <label class="workload">{ form.label.clone() }
+            <select class="field" id="workload" {onchange}>
+                { for choices.iter().map(|(name, label)| html! {
+                    <option key={format!("{name} {}", form.value)} value={name.clone()} selected={*name == form.value}>{ label.clone() }</option>
+                }) }
+            </select>
+        </label>
+    }
+}
+
+fn console_label(transcript: &Transcript) -> String {
+    match transcript.outputs.len() {
+        0 => "Console".to_owned(),
+        count => format!("Console ({count})"),
+    }
+}
+
+fn toggle(panel: Panel, shown: Option<Panel>, label: &str, intent: &Callback<Intent>) -> Html {
+    let id = match panel {
+        Panel::Task => "show-task",
+        Panel::Interface => "show-interface",
+        Panel::Console => "show-console",
+    };
+    html! {
+        <button type="button" {id} class="button quiet small" aria-expanded={(shown == Some(panel)).to_string()}
+            onclick={intent.reform(move |_| WorkbenchIntent::Toggle(panel).into())}>{ label }</button>
+    }
+}
+
+fn remark(class: &'static str, text: &str, action: Html) -> Html {
+    html! { <div class={classes!("remark", class)}><p>{ text }</p>{ action }</div> }
+}
+
+/// Says whose code this is, and where it is not kept.
+fn remarks<S: Store>(state: &State<S>, workspace: &Workspace, intent: &Callback<Intent>) -> Html {
+    let back = |label, code| button("back-to-draft", label, WorkbenchIntent::Show(code), intent);
+    let save = || button("save-unsaved", "Save file", WorkbenchIntent::SaveFile, intent);
+    let is_draft = state.shows(Code::Draft);
+    let has_draft = state.draft.files.is_some();
+    let origin = match state.draft_event {
+        Some(DraftEvent::Replaced) => {
+            remark("", "Your earlier draft is kept under Code.", html! {})
+        }
+        Some(DraftEvent::Conflict) => {
+            remark("", "Another tab has a different draft. It is kept under Code.", html! {})
+        }
+        // The code of a slide is for the audience.
+        None if is_draft || workspace.deck.is_some() => Html::default(),
+        None if state.shows(Code::Solution) => {
+            let code = if has_draft { Code::Draft } else { Code::Starter };
+            remark("", "This is the reference solution.", back("Back to my code", code))
+        }
+        None if !has_draft => Html::default(),
+        None if state.shows(Code::Starter) => {
+            remark("", "This is the starter code.", back("Back to my code", Code::Draft))
+        }
+        None => remark("", "This is not your latest draft.", back("Back to my code", Code::Draft)),
+    };
+    html! {
+        <>
+            { origin }
+            if state.place.is_none() && !state.program.step.is_empty() {
+                { remark("", &format!("This code is for “{}”. Open that exercise’s file to get its task and checks.", state.program.step), html! {}) }
+            }
+            if state.storage.has_unsaved() {
+                { remark("is-doubt", "The browser’s storage is full or blocked, so your changes last only while this page is open.", save()) }
+            }
+            if state.is_too_long_for_link {
+                { remark("is-doubt", "This code is too long for a link, so the address does not have it. Share offers a file.", html! {}) }
+            }
+        </>
+    }
+}
+
+fn file_tabs<S: Store>(state: &State<S>, intent: &Callback<Intent>) -> Html {
+    let tab = |(index, file): (usize, &run_format::SourceFile)| {
+        html! {
+            <button type="button" class="file-tab" aria-pressed={(index == state.file).to_string()}
+                onclick={intent.reform(move |_| WorkbenchIntent::SelectFile(index).into())}>{ file.name.clone() }</button>
+        }
+    };
+    html! {
+        if 1 < state.program.files.len() {
+            <div class="file-tabs" role="group" aria-label="Files">{ for state.program.files.iter().enumerate().map(tab) }</div>
+        }
+    }
+}
+
+fn editor<S: Store>(state: &State<S>, intent: &Callback<Intent>) -> Html {
+    let Some(file) = state.program.files.get(state.file) else { return Html::default() };
+    let error = if let Some(CodeError::At(line)) = &state.error { Some(line) } else { None };
+    let marker = error.or(state.source.as_ref()).filter(|it| it.file == file.name).map(marker);
+    let marker = marker.or_else(|| first_gap(&file.text).filter(|_| state.shows(Code::Starter)));
+    let key = format!("{} {}", state.generation, file.name);
+    html! { <Editor {key} name={file.name.clone()} text={file.text.clone()} {marker} intent={intent.clone()} /> }
+}
+
+fn marker(SourceLine { line, kind, label, .. }: &SourceLine) -> Marker {
+    let kind = match kind {
+        SourceKind::Sent => MarkerKind::Source,
+        SourceKind::Failed => MarkerKind::Error,
+    };
+    Marker { line: *line, kind, text: label.clone() }
+}
+
+/// The first place in a starter that is left to the user.
+fn first_gap(starter: &str) -> Option<Marker> {
+    let (line, _) = (1..).zip(starter.lines()).find(|(_, text)| text.contains("// TODO"))?;
+    Some(Marker { line, kind: MarkerKind::Source, text: "Start here.".to_owned() })
+}
+
+#[derive(yew::Properties, PartialEq)]
+struct EditorProps {
+    name: String,
+    text: yew::AttrValue,
+    marker: Option<Marker>,
+    intent: Callback<Intent>,
+}
+
+/// Keeps the code from being coloured again in every frame of a run.
+#[yew::function_component]
+fn Editor(EditorProps { name, text, marker, intent }: &EditorProps) -> Html {
+    let on_change = intent.reform(|text| WorkbenchIntent::Edit(text).into());
+    html! { <CodeEditor label={format!("Code of {name}")} text={text.clone()} marker={marker.clone()} {on_change} /> }
+}
+
+/// Says that the picture is not that of the code, and why if the editor does not.
+fn error<S: Store>(state: &State<S>, intent: &Callback<Intent>) -> Html {
+    let cause = match &state.error {
+        None => return Html::default(),
+        Some(CodeError::Invalid(reason)) => {
+            return remark("is-bad", &format!("This code cannot run. {reason}."), html! {});
+        }
+        Some(CodeError::At(line)) if state.index_of(&line.file) == Some(state.file) => {
+            String::new()
+        }
+        Some(CodeError::At(it)) => format!("Line {} of {} {}. ", it.line, it.file, it.label),
+        Some(CodeError::Elsewhere(reason)) => format!("{}. ", reason.trim_end_matches('.')),
+    };
+    let show = button("show-error", "Show the failure", WorkbenchIntent::ShowError, intent);
+    remark("is-bad", &format!("{cause}The picture still shows your earlier code."), show)
+}

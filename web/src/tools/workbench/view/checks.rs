@@ -1,0 +1,120 @@
+//! The checks below the editor: their progress, their results, and the way on.
+
+use catalog::exercises::{CheckReport, Status};
+use yew::{Callback, Html, classes, html};
+
+use super::task::{inline, paragraphs};
+use crate::ports::storage::Store;
+use crate::tools::workbench::WorkbenchIntent;
+use crate::tools::workbench::checks::{Checks, Phase};
+use crate::tools::workbench::library::Place;
+use crate::tools::workbench::state::State;
+use crate::ui::intent::{Action, Intent};
+use crate::workspace::Workspace;
+
+pub(super) fn panel<S: Store>(
+    state: &State<S>,
+    workspace: &Workspace,
+    intent: &Callback<Intent>,
+) -> Html {
+    let checks = state.current_checks();
+    let is_stale = checks.is_some_and(|it| state.is_stale(it, workspace));
+    let is_running = checks.is_some_and(|it| it.phase == Phase::Running);
+    let has_passed =
+        !is_stale && checks.is_some_and(|it| it.phase == Phase::Finished && it.report.has_passed());
+    let place = state.place.as_ref();
+    let status = match checks {
+        None => "Will it survive faults?".to_owned(),
+        Some(_) if is_stale && !is_running => "These results are out of date.".to_owned(),
+        Some(checks) => summary(checks),
+    };
+    let (label, sent) = match is_running {
+        true => ("Stop", WorkbenchIntent::StopChecks),
+        false => ("Run checks", WorkbenchIntent::RunChecks),
+    };
+    let is_primary = !(is_running || has_passed && place.is_some());
+    html! {
+        <section class={classes!("checks", is_stale.then_some("is-stale"), has_passed.then_some("is-passed"))} aria-label="Checks">
+            <div class="checks-head">
+                <p id="checks-status" role="status">{ status }</p>
+                if let Some((done, total)) = checks.filter(|_| is_running).map(|it| it.report.progress()) {
+                    <progress max={total.to_string()} value={done.to_string()} aria-label="Progress of the checks"></progress>
+                }
+                <button type="button" id="run-checks" class={classes!("button", is_primary.then_some("primary"))} title={(!is_running).then_some("Run the checks (Ctrl+Enter)")}
+                    onclick={intent.reform(move |_| sent.clone().into())}>{ label }</button>
+                if let Some(place) = place.filter(|_| has_passed) { { next(place, intent) } }
+            </div>
+            if let Some(checks) = checks {
+                <div class="checks-body" tabindex="0" role="group" aria-label="Results">
+                    if let Some(place) = place.filter(|_| has_passed) { { paragraphs(&place.step().explanation) } }
+                    { rows(checks, intent) }
+                </div>
+            }
+        </section>
+    }
+}
+
+fn summary(Checks { report, phase, .. }: &Checks) -> String {
+    let count =
+        |is_it: fn(&Status) -> bool| report.checks.iter().filter(|it| is_it(&it.status)).count();
+    let (failed, total) = (count(|it| it.failure().is_some()), report.checks.len());
+    match phase {
+        Phase::Running => "Checking…".to_owned(),
+        Phase::Stopped => "Stopped.".to_owned(),
+        Phase::Aborted(error) => format!("The checks could not finish. {error}"),
+        Phase::Finished if 0 < failed => format!("{failed} of {total} checks failed."),
+        Phase::Finished => match count(|it| *it == Status::Passed) {
+            passed if passed == total => "✓ All checks passed.".to_owned(),
+            passed if report.has_passed() => {
+                format!("✓ {passed} passed, and the rest do not apply.")
+            }
+            passed => format!("{passed} of {total} checks passed."),
+        },
+    }
+}
+
+fn next(place: &Place, intent: &Callback<Intent>) -> Html {
+    let (label, sent) = match place.next() {
+        Some(step) => ("Next step", WorkbenchIntent::Open(step.key.clone()).into()),
+        None => ("More exercises", Intent::Do(Action::Gallery)),
+    };
+    html! { <button type="button" id="next-step" class="button primary" onclick={intent.reform(move |_| sent.clone())}>{ label }</button> }
+}
+
+/// The failures come first, because the list may be longer than its room.
+fn rows(checks: &Checks, intent: &Callback<Intent>) -> Html {
+    let has_failed = |(_, it): &(usize, &CheckReport)| it.status.failure().is_some();
+    let all = || checks.report.checks.iter().enumerate();
+    let ordered = all().filter(has_failed).chain(all().filter(|it| !has_failed(it)));
+    html! { <ul>{ for ordered.map(|(index, check)| row(index, check, checks, intent)) }</ul> }
+}
+
+fn row(index: usize, check: &CheckReport, checks: &Checks, intent: &Callback<Intent>) -> Html {
+    let is_running = checks.phase == Phase::Running;
+    let (class, sign, word) = match check.status {
+        Status::Passed => ("is-passed", "✓", "Passed: "),
+        Status::Failed(_) | Status::Shrinking(_) => ("is-failed", "✕", "Failed: "),
+        Status::Running if is_running => ("", "›", "Running: "),
+        Status::Skipped(_) => ("", "–", "Skipped: "),
+        Status::Waiting | Status::Running => ("", "·", "Not finished: "),
+    };
+    let failure = check.status.failure();
+    let is_idle = matches!(check.status, Status::Waiting)
+        || matches!(check.status, Status::Running) && check.seeds.is_none();
+    html! {
+        <li key={index} class={classes!("check", class)}>
+            <span class="check-sign" aria-hidden="true">{ sign }</span>
+            <b><span class="unseen">{ word }</span>{ check.title.clone() }</b>
+            <span class="check-summary">if !is_idle { { check.summary() } }</span>
+            if failure.is_some() {
+                <button type="button" class="button small replay" aria-label={format!("Replay {}", check.title)}
+                    onclick={intent.reform(move |_| WorkbenchIntent::Replay(index).into())}>{ "Replay" }</button>
+            }
+            if let Some(failure) = failure.filter(|_| checks.replayed == Some(index)) {
+                <p class="check-detail">{ failure.explanation.clone() }</p>
+                if !check.hint.is_empty() { <p class="check-detail hint">{ inline(&check.hint) }</p> }
+            }
+            if let Status::Skipped(reason) = &check.status { <p class="check-detail hint">{ reason.clone() }</p> }
+        </li>
+    }
+}

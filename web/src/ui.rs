@@ -1,0 +1,9 @@
+//! What all features are made of: intents, effects, notices and widgets.
+
+pub(crate) mod batch;
+pub(crate) mod effect;
+pub(crate) mod intent;
+pub(crate) mod menu;
+pub(crate) mod notice;
+pub(crate) mod spotlight;
+pub(crate) mod widgets;

@@ -1,0 +1,217 @@
+//! Helpers shared by all components: values compared by address, colour classes, time formats, and
+//! buttons for the actions of the intent table.
+
+use std::ops::Deref;
+use std::rc::Rc;
+
+use catalog::glossary;
+use scene::Tone;
+use view_model::MarkKind;
+use yew::{Callback, Html, MouseEvent, SubmitEvent, classes, html};
+
+use super::intent::{Action, Intent, action_info};
+use crate::ports::events;
+
+/// A shared value that is compared by its address, which is cheap for a component.
+#[derive(Debug, Default)]
+pub(crate) struct ByAddress<T>(Rc<T>);
+
+impl<T> ByAddress<T> {
+    pub(crate) fn new(value: T) -> Self {
+        Self(Rc::new(value))
+    }
+}
+
+impl<T> Clone for ByAddress<T> {
+    fn clone(&self) -> Self {
+        Self(Rc::clone(&self.0))
+    }
+}
+
+impl<T> PartialEq for ByAddress<T> {
+    fn eq(&self, other: &Self) -> bool {
+        Rc::ptr_eq(&self.0, &other.0)
+    }
+}
+
+impl<T> Deref for ByAddress<T> {
+    type Target = T;
+
+    fn deref(&self) -> &T {
+        &self.0
+    }
+}
+
+/// The class that sets the CSS variable `--tone`. Six colours repeat, so callers also show the
+/// number.
+pub(crate) fn tone_class(tone: Tone) -> &'static str {
+    match tone {
+        Tone::Value(value) => term_class(value + 1),
+        Tone::Term(term) => term_class(term),
+        Tone::Plain => "tone-plain",
+        Tone::Good => "tone-good",
+        Tone::Warning => "tone-doubt",
+        Tone::Bad => "tone-bad",
+    }
+}
+
+/// The class of a term's colour.
+pub(crate) fn term_class(term: u64) -> &'static str {
+    let classes = ["tone-1", "tone-2", "tone-3", "tone-4", "tone-5", "tone-6"];
+    classes[(term.saturating_sub(1) % 6) as usize]
+}
+
+/// The symbol and the label of a mark on the timeline.
+pub(crate) fn mark_symbol(kind: MarkKind) -> (&'static str, &'static str) {
+    match kind {
+        MarkKind::Violation => ("!", "Violation"),
+        MarkKind::Fault => ("✕", "Fault"),
+        MarkKind::Healed => ("↺", "Healed"),
+        MarkKind::Request => ("›", "Request"),
+        MarkKind::Role => ("◆", "Role change"),
+        MarkKind::Commit => ("✓", "Commit"),
+        MarkKind::Response => ("•", "Reply to a client"),
+    }
+}
+
+/// The heading of a violation. It is expected if the run has broken an assumption.
+pub(crate) const fn violation_heading(violation: &view_model::ViolationReport) -> &'static str {
+    if violation.broken_assumption.is_some() { "Expected violation" } else { "Invariant violated" }
+}
+
+/// Formats a time as the page's clock shows it: `4.182 s`.
+pub(crate) fn seconds(us: u64) -> String {
+    format!("{}.{:03} s", us / 1_000_000, us / 1000 % 1000)
+}
+
+#[expect(clippy::cast_precision_loss, reason = "drawing needs no microsecond precision")]
+pub(crate) fn to_f64(us: u64) -> f64 {
+    us as f64
+}
+
+/// Rounds to the nearest integer. Negative values become 0.
+#[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "rounded, above zero")]
+pub(crate) fn round_to_u64(us: f64) -> u64 {
+    us.round().max(0.0) as u64
+}
+
+/// The click handler for an action.
+pub(crate) fn on_action(action: Action, intent: &Callback<Intent>) -> Callback<MouseEvent> {
+    intent.reform(move |_| Intent::Do(action))
+}
+
+/// An event handler that emits a value to `target` only if `read` returns one.
+pub(crate) fn forward<E: 'static, T: 'static>(
+    target: &Callback<T>,
+    read: impl Fn(E) -> Option<T> + 'static,
+) -> Callback<E> {
+    let target = target.clone();
+    Callback::from(move |event| read(event).into_iter().for_each(|value| target.emit(value)))
+}
+
+/// A button whose label, tooltip and shortcut come from the intent table.
+pub(crate) fn button(action: Action, class: &'static str, intent: &Callback<Intent>) -> Html {
+    button_enabled_if(Enabled::Yes, action, class, intent)
+}
+
+/// An input with its label, and a hint below it.
+pub(crate) fn field(id: &'static str, label: &str, hint: &str, input: Html) -> Html {
+    html! {
+        <div class="setting">
+            <label class="setting-label" for={id}>{ label }</label>
+            { input }
+            <p class="hint">{ hint }</p>
+        </div>
+    }
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Enabled {
+    Yes,
+    No,
+}
+
+impl From<bool> for Enabled {
+    fn from(enabled: bool) -> Self {
+        if enabled { Self::Yes } else { Self::No }
+    }
+}
+
+/// Like [`button`], but possibly disabled.
+pub(crate) fn button_enabled_if(
+    enabled: Enabled,
+    action: Action,
+    class: &'static str,
+    intent: &Callback<Intent>,
+) -> Html {
+    let (row, onclick) = (action_info(action), on_action(action, intent));
+    html! {
+        <button type="button" id={format!("do-{}", row.id)} class={classes!("button", class)}
+            title={row.title()} disabled={enabled == Enabled::No} {onclick}>{ row.label }</button>
+    }
+}
+
+/// A small button without an id, for an action that appears twice on the page.
+pub(crate) fn button_without_id(
+    enabled: Enabled,
+    action: Action,
+    intent: &Callback<Intent>,
+) -> Html {
+    let (row, onclick) = (action_info(action), on_action(action, intent));
+    html! {
+        <button type="button" class="button small" title={row.title()} disabled={enabled == Enabled::No} {onclick}>
+            { row.label }
+        </button>
+    }
+}
+
+/// The full citation for a short source such as `Raft §5.2`.
+pub(crate) fn citation(source: &str) -> Option<String> {
+    let paper = glossary::paper(source)?;
+    Some(format!("{source}: {} {}", paper.definition, paper.source))
+}
+
+/// A technical term, which opens the glossary when clicked.
+pub(crate) fn glossary_term(label: &str, intent: &Callback<Intent>) -> Html {
+    let term = label.to_owned();
+    let onclick = intent.reform(move |_| Intent::LookUp(term.clone()));
+    html! { <button type="button" class="word" title="Look up in the glossary" {onclick}>{ label.to_owned() }</button> }
+}
+
+/// The submit handler of a form that opens the link in the field with this id.
+pub(crate) fn open_link_on_submit(
+    id: &'static str,
+    intent: &Callback<Intent>,
+) -> Callback<SubmitEvent> {
+    intent.reform(move |event: SubmitEvent| {
+        event.prevent_default();
+        Intent::Open(events::value_of(id))
+    })
+}
+
+/// A button with an icon instead of a label.
+pub(crate) fn icon_button(
+    action: Action,
+    label: &'static str,
+    class: &'static str,
+    icon: Html,
+    intent: &Callback<Intent>,
+) -> Html {
+    let (row, onclick) = (action_info(action), on_action(action, intent));
+    html! {
+        <button type="button" id={format!("do-{}", row.id)} class={classes!("button", class)}
+            title={row.title()} aria-label={label} {onclick}>{ icon }</button>
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::seconds;
+
+    #[test]
+    fn formats_seconds_with_milliseconds() {
+        for (us, text) in [(0, "0.000 s"), (4_182_499, "4.182 s"), (61_000_000, "61.000 s")] {
+            assert_eq!(seconds(us), text);
+        }
+    }
+}

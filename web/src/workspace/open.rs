@@ -1,0 +1,243 @@
+//! Replaces the open runs by a scenario, a link, a file, or the same script with other settings.
+
+use catalog::decks::Runs;
+use playback::{OpenError, Simulation};
+use run_format::check::RunField::SettingValue;
+use run_format::{ClockMode, SavedRun, alias, file};
+use system_api::ThumbnailView;
+use view_model::Bug;
+
+use super::Workspace;
+use super::link_options::LinkOptions;
+use crate::pane::Pane;
+use crate::pane::run::{self, InputKind, LoadError, Origin, Run};
+use crate::tools::workbench::WorkbenchIntent;
+use crate::ui::effect::{Effect, Effects};
+use crate::ui::intent::{MainView, Tab};
+use crate::ui::notice::Notice;
+
+/// An error to show at a field of the settings form.
+struct FieldError {
+    key: String,
+    message: String,
+}
+
+impl Workspace {
+    /// Opens a run, and remembers the current one. The error is a message for the user.
+    pub(crate) fn open(
+        &mut self,
+        saved: SavedRun,
+        origin: Origin,
+        fx: &mut Effects,
+    ) -> Result<(), String> {
+        let run = Run::open(saved, origin)?;
+        self.session.remember_run();
+        self.load(run, fx);
+        Ok(())
+    }
+
+    /// Replaces the runs and the deck.
+    pub(super) fn load(&mut self, run: Run, fx: &mut Effects) {
+        self.deck = None;
+        self.view.adapt_to(&run);
+        self.session.load(run, fx);
+    }
+
+    /// Opens a variant of the active run, and keeps the comparison and the deck. Returns whether it
+    /// opened.
+    pub(crate) fn reopen(&mut self, saved: SavedRun, fx: &mut Effects) -> bool {
+        self.session.record_change();
+        let Some(run) = fx.report(Run::open(saved, self.pane().run.origin)) else { return false };
+        self.session.remember_run();
+        self.view.adapt_to(&run);
+        self.session.replace_active(run, fx);
+        self.session.player.stops_at_pause_points |= self.deck.is_some();
+        true
+    }
+
+    pub(crate) fn reopen_previous(&mut self, fx: &mut Effects) {
+        let Some(saved) = self.session.previous_runs.pop() else { return };
+        if let Some(run) = fx.report(Run::open(saved, Origin::Page)) {
+            self.load(run, fx);
+        }
+    }
+
+    /// Restarts the open runs without the user's interventions.
+    pub(crate) fn restart(&mut self, next_seed: fn(u64) -> u64, fx: &mut Effects) {
+        let restarted = |pane: &Pane| SavedRun {
+            seed: next_seed(pane.run.saved.seed),
+            ..pane.run.without_interventions()
+        };
+        let other = self.session.runs.other().map(restarted);
+        self.reopen(restarted(self.pane()), fx);
+        self.compare_with(other, fx);
+    }
+
+    fn compare_with(&mut self, other: Option<SavedRun>, fx: &mut Effects) {
+        if let Some(Err(error)) = other.map(|other| self.session.compare_with(other, fx)) {
+            fx.notify(error);
+        }
+    }
+
+    /// Restarts without the script, and stops the clock or starts it again.
+    pub(crate) fn toggle_manual_scheduling(&mut self, fx: &mut Effects) {
+        let run = &self.pane().run;
+        let clock = if run.is_manual() { ClockMode::Running } else { ClockMode::Stopped };
+        fx.push(Effect::CloseDialog);
+        self.reopen(SavedRun { script: Vec::new(), clock, ..run.without_interventions() }, fx);
+    }
+
+    /// Opens the default run of another system.
+    pub(crate) fn open_system(&mut self, name: &str, fx: &mut Effects) {
+        if name != self.pane().run.system.name || self.deck.is_some() {
+            let result = catalog::require_system(name)
+                .and_then(|it| self.open((it.default_run)(), Origin::Page, fx));
+            fx.report(result);
+        }
+    }
+
+    /// Opens a built-in scenario of this system by its index.
+    pub(crate) fn open_lesson(&mut self, index: usize, fx: &mut Effects) {
+        let Some(scenario) = self.pane().run.system.scenarios.get(index) else { return };
+        if let Some(first) = fx.report(file::read(scenario.toml).map_err(|error| error.to_string()))
+        {
+            self.open_scenario(Runs { first, second: None, view: scenario.thumbnail }, fx);
+        }
+    }
+
+    pub(crate) fn open_next_lesson(&mut self, fx: &mut Effects) {
+        if let Some(lesson) = &self.session.lesson {
+            self.open_lesson(lesson.index + 1, fx);
+        }
+    }
+
+    /// Opens a scenario or a comparison, with the drawer switched to its script.
+    pub(crate) fn open_scenario(&mut self, Runs { first, second, view }: Runs, fx: &mut Effects) {
+        if let Err(error) = self.open(first, Origin::Scenario, fx) {
+            return fx.notify(error);
+        }
+        self.view.drawer.tab = Tab::Script;
+        self.session.runs.suggest_main_view(Some(view.into()));
+        fx.push(Effect::CloseDialog);
+        fx.push(Effect::FocusAfterRender("do-continue"));
+        self.compare_with(second, fx);
+    }
+
+    /// Restarts with the values of the settings form. An error is shown beside its field.
+    pub(crate) fn apply_settings(&mut self, values: &[(String, String)], fx: &mut Effects) {
+        let values = values.iter().map(|(key, value)| (key.as_str(), value.as_str()));
+        if let Err(FieldError { key, message }) = self.restart_with(values.collect(), fx) {
+            fx.push(Effect::Focus(format!("setting-{key}")));
+            fx.show(Notice::InvalidSetting(key.into(), message.into()));
+        }
+    }
+
+    /// Restarts with this bug and the settings that it needs, or without a bug.
+    pub(crate) fn inject_bug(&mut self, bug: Option<&'static Bug>, fx: &mut Effects) {
+        let mut values = bug.map(|bug| bug.needs.to_vec()).unwrap_or_default();
+        values.push((run_format::BUG_KEY, bug.map_or("none", |bug| bug.name)));
+        if let Err(FieldError { key, message }) = self.restart_with(values, fx) {
+            let form = self.pane().data.settings.iter().find(|form| form.key == key);
+            fx.notify(format!("{}: {message}", form.map_or(&key, |form| &form.label)));
+        }
+    }
+
+    /// An error that concerns no single setting is shown as a notice, and is not returned.
+    fn restart_with(
+        &mut self,
+        values: Vec<(&str, &str)>,
+        fx: &mut Effects,
+    ) -> Result<(), FieldError> {
+        let mut saved = self.pane().run.without_interventions();
+        for (key, value) in values {
+            catalog::change_setting(&mut saved, key, value)
+                .map_err(|message| FieldError { key: key.to_owned(), message })?;
+        }
+        if self.reopen(saved.clone(), fx) {
+            fx.push(Effect::CloseDialog);
+        } else if let Err(OpenError { message, location: Some(SettingValue(index)), setting }) =
+            Simulation::open(self.pane().run.system.system, &saved)
+        {
+            let key = saved.config[index].key.clone();
+            // The field's label names the setting, unless the error is about another one.
+            let at_field =
+                setting.filter(|it| it.key.as_deref() == Some(alias::standard_key(&key)));
+            let message = at_field.map_or(message, |it| it.reason);
+            return Err(FieldError { key, message });
+        }
+        Ok(())
+    }
+
+    /// Opens a link or file, and closes the dialog on success.
+    pub(crate) fn open_from_dialog(&mut self, text: &str, fx: &mut Effects) {
+        if self.open_text(text, fx).is_ok() {
+            fx.push(Effect::CloseDialog);
+        }
+    }
+
+    /// Opens a link, a fragment or the text of a file. An error is also shown as a notice.
+    pub(crate) fn open_text(&mut self, text: &str, fx: &mut Effects) -> Result<(), String> {
+        self.open_deck_or_named(text, fx).unwrap_or_else(|| self.open_encoded_runs(text, fx))?;
+        self.report_divergence(text, fx);
+        Ok(())
+    }
+
+    /// Warns if this version replays a link differently from the version that created it.
+    pub(crate) fn report_divergence(&self, link: &str, fx: &mut Effects) {
+        if let Some(warning) = self.links.divergence(link) {
+            fx.show(Notice::Diverged(warning.into()));
+        }
+    }
+
+    fn open_encoded_runs(&mut self, text: &str, fx: &mut Effects) -> Result<(), String> {
+        let (saved, origin) = run::parse(text).map_err(|error| report(error, fx))?;
+        self.open(saved, origin, fx).inspect_err(|error| fx.notify(error.clone()))?;
+        self.session.open_second_run(text, fx);
+        // A file does not record the view.
+        if origin != Origin::File {
+            self.apply_link_options(LinkOptions::parse(text));
+        }
+        Ok(())
+    }
+
+    pub(super) fn apply_link_options(&mut self, options: LinkOptions) {
+        self.view.is_lecture |= options.lecture;
+        self.view.pin_arrangement(options.arrangement);
+        self.session.runs.suggest_main_view(options.main_view);
+    }
+
+    /// Opens a deck, an exercise, or a link that names a built-in scenario. `None` for other text.
+    pub(super) fn open_deck_or_named(
+        &mut self,
+        text: &str,
+        fx: &mut Effects,
+    ) -> Option<Result<(), String>> {
+        if let Some(intent) = WorkbenchIntent::of_text(text) {
+            self.view.is_lecture |= LinkOptions::parse(text).lecture;
+            return Some(self.update_workbench(intent, fx));
+        }
+        let is_file = text.trim().contains(['\n', '\r']);
+        let (link, kind) = if is_file { ("", InputKind::File) } else { (text, InputKind::Link) };
+        let result = match self.parse_deck(text) {
+            Some(deck) => deck.map(|deck| self.open_deck_link(deck, link, fx)),
+            None => catalog::linked_scenario(text)?.map(|runs| {
+                let options = LinkOptions::parse(link);
+                let view = options.main_view.map_or(runs.view, |view| match view {
+                    MainView::Tree => ThumbnailView::Tree,
+                    MainView::Logs => ThumbnailView::Cluster,
+                });
+                self.open_scenario(Runs { view, ..runs }, fx);
+                self.view.pin_arrangement(options.arrangement);
+                self.view.is_lecture |= options.lecture;
+            }),
+        };
+        Some(result.map_err(|cause| report(LoadError { cause: cause.into(), kind }, fx)))
+    }
+}
+
+/// Shows the error as a notice, and returns its message.
+fn report(error: LoadError, fx: &mut Effects) -> String {
+    let message = error.cause.to_string();
+    fx.show(Notice::LoadFailed(error));
+    message
+}

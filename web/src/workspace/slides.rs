@@ -1,0 +1,125 @@
+//! Opens decks, and turns the open runs into a slide.
+
+use catalog::decks::{self, Moment, Target};
+use playback::OpensAt;
+use run_format::deck::link::parameter;
+use run_format::deck::{Content, Deck, NamedScenario, Slide, Table};
+
+use super::Workspace;
+use super::link_options::LinkOptions;
+use crate::features::deck::{Cursor, DECK_IN_STORAGE, OpenDeck, enclosing_deck};
+use crate::ui::effect::{Effect, Effects};
+use crate::ui::intent::{Action, MainView};
+
+impl Workspace {
+    /// Parses the deck in a file or link. `None` if the text holds no deck.
+    pub(super) fn parse_deck(&self, text: &str) -> Option<Result<Deck, String>> {
+        if !text.starts_with(&format!("#{DECK_IN_STORAGE}")) {
+            return decks::read(text);
+        }
+        let stored = (self.environment.legacy_deck)().and_then(|file| decks::read(&file));
+        Some(
+            stored.unwrap_or(Err(
+                "This deck is too long for a link. Open its file instead".to_owned()
+            )),
+        )
+    }
+
+    fn open_deck(&mut self, deck: Deck, cursor: Cursor, fx: &mut Effects) {
+        let link = self.links.to_deck(&deck);
+        fx.push(Effect::Notify(None));
+        self.deck.insert(OpenDeck::new(deck, link)).show(
+            cursor,
+            &mut self.session,
+            &mut self.view,
+            fx,
+        );
+        fx.push(Effect::FocusAfterRender("do-continue"));
+    }
+
+    /// Opens a deck at the position that its link names, or else at its start.
+    pub(super) fn open_deck_link(&mut self, deck: Deck, link: &str, fx: &mut Effects) {
+        let target = Target::of_link(&deck, link);
+        let Target { slide, moment } = target.clone().unwrap_or_default();
+        let pause_point = if let Moment::PausePoint(number) = moment { number } else { 0 };
+        let cursor = Cursor { slide, pause_point };
+        self.view.is_lecture |= LinkOptions::parse(link).lecture;
+        self.open_deck(deck, cursor, fx);
+        if fx.report(target).is_none() {
+            return;
+        }
+        if let Some((deck, name)) = self.deck.as_mut().zip(parameter(link, "value")) {
+            let shown = deck.show_with_value(name, cursor, &mut self.session, &mut self.view, fx);
+            fx.report(shown);
+        } else if matches!(moment, Moment::Time { .. }) {
+            OpenDeck::seek(moment, &mut self.session, fx);
+        }
+    }
+
+    pub(crate) fn open_built_in_deck(&mut self, name: &str, fx: &mut Effects) {
+        if let Some(built_in) = decks::built_in(name) {
+            fx.push(Effect::CloseDialog);
+            self.open_deck(built_in.deck(), Cursor::start_of(0), fx);
+        }
+    }
+
+    /// Opens a deck in the lecture view.
+    pub(crate) fn present(&mut self, deck: Deck, fx: &mut Effects) {
+        fx.push(Effect::CloseDialog);
+        self.view.is_lecture = true;
+        self.open_deck(deck, Cursor::start_of(0), fx);
+    }
+
+    pub(crate) fn go_to_slide(&mut self, index: usize, fx: &mut Effects) {
+        fx.push(Effect::CloseDialog);
+        if let Some(deck) = &mut self.deck {
+            deck.show(Cursor::start_of(index), &mut self.session, &mut self.view, fx);
+        }
+    }
+
+    pub(crate) fn move_slider(&mut self, index: usize, fx: &mut Effects) {
+        if let Some(deck) = &mut self.deck {
+            deck.move_slider(index, &mut self.session, &mut self.view, fx);
+        }
+    }
+
+    /// Lets the deck handle an action, and returns whether it did. In the lecture view, paging past
+    /// either end of a scenario continues in the built-in deck that contains it.
+    pub(crate) fn handle_in_deck(&mut self, action: Action, fx: &mut Effects) -> bool {
+        if action == Action::BackToScript
+            && !self.is_off_script()
+            && let Some(slider) = self.deck.as_ref().and_then(OpenDeck::moved_slider)
+        {
+            self.move_slider(slider.runs.scripted, fx);
+            return true;
+        }
+        if self.view.is_lecture
+            && self.deck.is_none()
+            && let Some((deck, cursor)) = enclosing_deck(action, &self.session)
+        {
+            self.open_deck(deck, cursor, fx);
+        }
+        self.deck
+            .as_mut()
+            .is_some_and(|deck| deck.handle(action, &mut self.session, &mut self.view, fx))
+    }
+
+    /// The open runs as a slide. An unchanged built-in scenario is referred to by name.
+    pub(crate) fn current_slide(&mut self) -> Slide {
+        let runs = self.session.save(OpensAt::Start);
+        let is_changed =
+            std::iter::once(&runs.0).chain(&runs.1).any(|it| !it.interventions.is_empty());
+        let content = match self.session.runs.scenario_name().filter(|_| !is_changed) {
+            Some(name) => Content::Scenario(NamedScenario {
+                name: name.to_owned(),
+                ..NamedScenario::default()
+            }),
+            None => Content::Run(Box::new(runs)),
+        };
+        let table = self.session.main_view(self.pane()).map(|view| match view {
+            MainView::Tree => Table::Tree,
+            MainView::Logs => Table::Logs,
+        });
+        Slide { view: self.view.custom_arrangement(self.pane()), table, ..content.into() }
+    }
+}
