@@ -21,12 +21,13 @@
 //! A frame in which no event happens skips the virtual DOM and calls only [`paint`].
 
 mod api;
-pub(crate) mod browser;
+mod browser;
+mod callbacks;
 mod dispatch;
 mod history;
-pub(crate) mod keys;
+mod keys;
 mod loading;
-pub(crate) mod paint;
+mod paint;
 mod picture;
 mod preferences;
 mod stress_scene;
@@ -38,14 +39,14 @@ use run_format::SourceFile;
 use yew::{Component, Context, Html};
 
 use self::browser::{Browser, Region};
+use self::callbacks::Callbacks;
 use self::history::History;
 use self::loading::Loading;
 pub(crate) use self::loading::when_ready;
 use self::preferences::Preferences;
-use self::view::Callbacks;
 use crate::features::header::SYSTEM_FIELD;
 use crate::pane::pointer::Pointer;
-use crate::pane::stage::{PointerInput, Slot};
+use crate::pane::stage::PointerInput;
 use crate::ports::api::{Reply, Request};
 use crate::ports::frames::AnimationFrame;
 use crate::ports::storage::StorageArea;
@@ -58,6 +59,7 @@ use crate::tools::workbench::{self, WorkbenchIntent};
 use crate::ui::effect::{Derived, Effects, JobKind};
 use crate::ui::intent::Intent;
 use crate::ui::notice::Notice;
+use crate::ui::slot::Slot;
 use crate::workspace::Workspace;
 
 /// An input of the page.

@@ -9,6 +9,7 @@
 //! In a worker, the same program runs model checks and experiments. See [`catalog::job`].
 
 mod app;
+mod base;
 mod features;
 mod pane;
 mod ports;

@@ -2,10 +2,13 @@
 
 pub(crate) mod data;
 pub(crate) mod diagram;
+pub(crate) mod paint;
 mod pause_summary;
 pub(crate) mod pointer;
 pub(crate) mod run;
+pub(crate) mod script;
 pub(crate) mod stage;
+pub(crate) mod surface;
 pub(crate) mod table;
 pub(crate) mod tree;
 
@@ -18,12 +21,12 @@ use self::data::{MainPicture, PaneData, Size};
 use self::diagram::DiagramState;
 use self::pause_summary::PauseSummary;
 use self::run::Run;
-use self::stage::Slot;
+use self::surface::Surface;
 use self::table::room::TableRoom;
 use self::tree::inspect_tree_node;
-use crate::app::paint::Surface;
-use crate::ui::intent::{Direction, MainView};
-use crate::ui::widgets::ByAddress;
+use crate::base::{ByAddress, Direction};
+use crate::ui::intent::MainView;
+use crate::ui::slot::Slot;
 
 /// How far a pointer may be from a message or a link and still hit it, in layout units.
 const MESSAGE_HIT_RADIUS: f64 = 16.0;

@@ -20,15 +20,14 @@ use run_format::SavedRun;
 use self::lesson::ScenarioInfo;
 use self::open_runs::OpenRuns;
 use self::player::{Mode, Player};
-pub(crate) use self::rerun::with_program;
 pub(crate) use self::rerun::{CodeError, OnFailure};
 use crate::features::questions::Answers;
 use crate::pane::Pane;
 use crate::pane::run::{Origin, Run};
-use crate::pane::stage::Slot;
 use crate::ui::effect::{Derived, Effect, Effects};
 use crate::ui::intent::MainView;
 use crate::ui::notice::Notice;
+use crate::ui::slot::Slot;
 
 /// How many replaced runs "Reopen the previous run" can return to.
 const PREVIOUS_RUNS_MAX: usize = 20;

@@ -6,8 +6,9 @@ use std::rc::Rc;
 
 use catalog::job::{Job, JobProgress};
 
+use crate::pane::data::Motion;
 use crate::ports::storage::Store;
-use crate::session::player::{Motion, Player};
+use crate::session::player::Player;
 use crate::ui::effect::{Effect, Effects};
 use crate::ui::notice::Notice;
 use crate::workspace::{Environment, Launch, Workspace};

@@ -5,5 +5,6 @@ pub(crate) mod effect;
 pub(crate) mod intent;
 pub(crate) mod menu;
 pub(crate) mod notice;
+pub(crate) mod slot;
 pub(crate) mod spotlight;
 pub(crate) mod widgets;

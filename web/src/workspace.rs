@@ -21,6 +21,7 @@ use view_model::Selection;
 
 pub(crate) use self::history_entry::{HistoryEntry, RUN_IN_STORAGE};
 pub(crate) use self::start::Launch;
+use crate::base::Direction;
 use crate::features::caption::announcer::Announcer;
 use crate::features::deck::OpenDeck;
 use crate::features::view_state::ViewState;
@@ -29,7 +30,7 @@ use crate::pane::stage::actor_id;
 use crate::session::Session;
 use crate::tools::workbench::Workbench;
 use crate::ui::effect::{Derived, Effect, Effects};
-use crate::ui::intent::{Direction, Tab};
+use crate::ui::intent::Tab;
 
 /// What the workspace needs to know about the browser. Tests substitute their own values.
 pub(crate) struct Environment {

@@ -11,11 +11,12 @@ use yew::{Callback, NodeRef};
 
 use self::frame_loop::FrameLoop;
 use self::scroll::ScrollSync;
-use super::paint::MeasuredElement;
 use super::{App, Msg, api, keys};
+use crate::base::Direction;
 use crate::features::drawer::PANEL_ID;
-use crate::pane::data::Size;
-use crate::pane::stage::{LASSO, PointerInput, Slot};
+use crate::pane::data::{Motion, Size};
+use crate::pane::stage::{LASSO, PointerInput};
+use crate::pane::surface::MeasuredElement;
 use crate::ports::api::Api;
 use crate::ports::delayed::Delayed;
 use crate::ports::document::{self, OpenDialog};
@@ -26,11 +27,12 @@ use crate::ports::job::Job;
 use crate::ports::listener::Listener;
 use crate::ports::media::{self, Theme};
 use crate::ports::{address, clipboard, frames, gauges, keyboard, storage};
-use crate::session::player::{Motion, Player};
+use crate::session::player::Player;
 use crate::tools::dialogs::{CopyResult, Dialog};
+use crate::tools::presenter::Remote;
 use crate::ui::effect::{Derived, Effect, Effects, JobKind};
-use crate::ui::intent::Direction;
 use crate::ui::notice::Notice;
+use crate::ui::slot::Slot;
 use crate::workspace::{Environment, Workspace};
 
 /// The id of the hidden input that opens files.
@@ -148,6 +150,14 @@ impl Browser {
 
     pub(super) fn read_chosen_file(&mut self) {
         self.file_reader = FileRead::start(FILE_FIELD, &self.link.callback(Msg::of_files));
+    }
+
+    pub(super) fn remote(&self) -> Remote {
+        Remote {
+            intent: self.link.callback(Msg::Intent),
+            on_key: keys::handler(&self.link),
+            on_tick: self.link.callback(|()| Msg::SpeakerTick),
+        }
     }
 
     pub(super) fn toggle_full_screen(&self) {

@@ -8,12 +8,13 @@ use super::App;
 use super::browser::{self, FILE_FIELD};
 use crate::features::header::SYSTEM_FIELD;
 use crate::pane::pointer::Gesture;
-use crate::pane::stage::{PointerInput, Slot, actor_id};
+use crate::pane::stage::{PointerInput, actor_id};
 use crate::ports::{document, focus};
 use crate::tools::dialogs::Dialog;
 use crate::tools::export;
 use crate::ui::effect::{Derived, Effect, Effects, JobKind};
 use crate::ui::intent::{Action, DeckIntent, DiagramIntent, Intent, Tab};
+use crate::ui::slot::Slot;
 
 impl App {
     pub(super) fn dispatch(&mut self, intent: Intent, fx: &mut Effects) {
@@ -202,7 +203,7 @@ impl App {
             }
 
             Action::Blank => presenter.blank(session, fx),
-            Action::Speaker => presenter.open_speaker_window(&browser.link, fx),
+            Action::Speaker => presenter.open_speaker_window(browser.remote(), fx),
             Action::Print => presenter.print(workspace, fx),
             Action::StartPresenting => {
                 workspace.start_remote_control(fx);

@@ -11,7 +11,7 @@ use crate::ui::intent::{Action, Intent, from_key_press, in_deck};
 use crate::workspace::Workspace;
 
 /// Sends the intent of each key press. The callback returns whether the page handles the key.
-pub(crate) fn handler(link: &Scope<App>) -> Callback<KeyPress, bool> {
+pub(super) fn handler(link: &Scope<App>) -> Callback<KeyPress, bool> {
     let link = link.clone();
     Callback::from(move |press: KeyPress| {
         let intent = link.get_component().and_then(|app| {

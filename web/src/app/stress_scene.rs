@@ -4,9 +4,9 @@ use render::layout::arrange;
 use scene::{Actor, Delivery, Packet, PacketKind, Scene, Tone};
 use view_model::Frame;
 
-use super::paint::paint_messages;
+use crate::base::ByAddress;
+use crate::pane::paint::paint_messages;
 use crate::session::Session;
-use crate::ui::widgets::ByAddress;
 
 /// The latency of each message, and the period over which all of them were sent.
 const LATENCY_US: u64 = 1_000_000;

@@ -1,47 +1,25 @@
 //! The page as a function of its state.
 
-use yew::html::Scope;
-use yew::{AttrValue, Callback, Event, Html, classes, html};
+use yew::{AttrValue, Event, Html, classes, html};
 
 use super::browser::FILE_FIELD;
 use super::{App, Msg, picture};
 use crate::features::caption::{
-    Caption, CaptionText, Controls, Instruction, Navigation, Violation, diagnosis, is_long,
-    open_task, suspension_badge,
+    Caption, CaptionText, Controls, Instruction, Navigation, Violation, diagnosis, has_long_answer,
+    is_long, suspension_badge,
 };
 use crate::features::deck::{OpenDeck, card, slider};
 use crate::features::drawer::Drawer;
 use crate::features::header::Header;
-use crate::features::questions::view::{has_long_answer, has_long_choices};
+use crate::features::questions::view::has_long_choices;
 use crate::features::timeline::{Footer, Playback};
 use crate::pane::Pane;
 use crate::pane::run::Origin;
-use crate::pane::stage::{PointerInput, Slot};
+use crate::pane::script::open_task;
 use crate::tools::dialogs::{DialogContext, frame};
 use crate::ui::intent::{Action, Intent, Tab};
 use crate::ui::notice::Notice;
 use crate::ui::notice::view::{Notices, Warnings};
-
-/// The callbacks that components get. They are created once, so that unchanged props compare equal.
-pub(crate) struct Callbacks {
-    pub(super) intent: Callback<Intent>,
-    /// The callbacks of each pane, by slot.
-    panes: [(Callback<Intent>, Callback<PointerInput>); 2],
-}
-
-impl Callbacks {
-    pub(super) fn new(link: &Scope<App>) -> Self {
-        let panes = [Slot::First, Slot::Second].map(|slot| {
-            let on_intent = link.callback(move |intent| Msg::PaneIntent(slot, intent));
-            (on_intent, link.callback(move |event| Msg::Pointer(slot, event)))
-        });
-        Self { intent: link.callback(Msg::Intent), panes }
-    }
-
-    pub(super) fn of(&self, pane: &Pane) -> (Callback<Intent>, Callback<PointerInput>) {
-        self.panes[usize::from(pane.slot == Slot::Second)].clone()
-    }
-}
 
 fn is_suspended(frame: &view_model::Frame) -> bool {
     frame.what_if.is_some_and(|it| it.is_suspended)

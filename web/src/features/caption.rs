@@ -9,20 +9,32 @@ mod text;
 mod what_if;
 
 use catalog::exercises::FAILED_CHECK;
-pub(crate) use navigation::{Navigation, open_task, question};
-use run_format::Arrangement;
+pub(crate) use navigation::Navigation;
+use run_format::{Action as ScriptAction, Arrangement, Solution};
 use scene::Scene;
 use view_model::{Frame, Narration, SourceKind, ViolationReport};
 pub(crate) use what_if::suspension_badge;
 use yew::{AttrValue, Callback, Html, Properties, classes, function_component, html};
 
 use super::questions::view::{Verdict, VerdictKind};
+use crate::base::ByAddress;
 use crate::ui::intent::{Action, Intent, action_info};
 use crate::ui::spotlight;
-use crate::ui::widgets::{ByAddress, citation, on_action, seconds, violation_heading};
+use crate::ui::widgets::{citation, on_action, seconds, violation_heading};
 
 /// The most characters that the row has room for in every window. No built-in caption is longer.
 const LENGTH_MAX: usize = 130;
+
+/// The most characters of an answer that the caption row has room for in every window.
+const ANSWER_LENGTH_MAX: usize = 200;
+
+/// Whether an answer of the script may not fit a caption row of the usual height.
+pub(crate) fn has_long_answer(script: &[ScriptAction]) -> bool {
+    let is_too_long = |Solution { answer, hint, .. }: &Solution| {
+        ANSWER_LENGTH_MAX < answer.chars().count() || is_long(hint)
+    };
+    script.iter().any(|action| is_too_long(&action.solution))
+}
 
 /// Whether a sentence may not fit a row of the usual height.
 pub(crate) fn is_long(sentence: &str) -> bool {

@@ -13,12 +13,12 @@ use run_format::deck::{Card, Content, Deck, Slide};
 
 use self::slider::SliderState;
 use super::view_state::ViewState;
+use crate::base::ByAddress;
 use crate::pane::run::{Origin, Run};
 use crate::session::Session;
 use crate::session::player::Mode;
 use crate::ui::effect::{Derived, Effects};
 use crate::ui::intent::Action;
-use crate::ui::widgets::ByAddress;
 
 /// Replaces the link of a deck that is too long for one. The tab's storage then holds its file.
 pub(crate) const DECK_IN_STORAGE: &str = "deck=file";

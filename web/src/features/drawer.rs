@@ -26,15 +26,15 @@ use self::event_log::event_log;
 use self::inspect::inspect;
 use self::legend::legend;
 use self::metrics::metrics;
-pub(crate) use self::metrics::{ComparisonResults, SeedResults};
 pub(crate) use self::script::NOW_ID;
 use self::script::script;
 use self::settings::Settings;
 use self::state::state;
 use super::faults;
+use crate::base::ByAddress;
 use crate::ports::document;
+use crate::session::comparison::ComparisonResults;
 use crate::ui::intent::{Action, Intent, Tab};
-use crate::ui::widgets::ByAddress;
 
 /// A tab with its element id and its label.
 type TabInfo = (Tab, &'static str, &'static str);

@@ -1,5 +1,7 @@
 //! Lists the actions for the selection, in the fault console, the context menu and the inspector.
 
+pub(crate) mod badge;
+pub(crate) mod buttons;
 mod partition;
 
 use view_model::{MenuAction, MenuGroup};

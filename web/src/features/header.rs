@@ -1,17 +1,18 @@
 //! The header row: system and title, the badges of faults and invariants, and the page's buttons.
 
-mod active_faults;
 mod invariants;
 
 use catalog::{LISTINGS, Listing};
 use view_model::{Frame, SettingForm};
 use yew::{AttrValue, Callback, Event, Html, Properties, function_component, html};
 
+use super::faults;
+use crate::base::ByAddress;
 use crate::pane::run::format_setting;
 use crate::ports::events;
 use crate::ui::intent::{Action, ComparisonIntent, Intent, action_info};
 use crate::ui::menu::{checkbox_item, item, use_menu};
-use crate::ui::widgets::{ByAddress, button};
+use crate::ui::widgets::button;
 
 /// The id of the system selector.
 pub(crate) const SYSTEM_FIELD: &str = "system-field";
@@ -44,7 +45,7 @@ pub(crate) fn Header(props: &HeaderProps) -> Html {
                 { bug_badge(frame) }
                 { for changed.iter().map(|changed| settings_badge(changed, intent)) }
             </div>
-            { active_faults::badge(&faults_menu, frame, intent) }
+            { faults::badge::view(&faults_menu, frame, intent) }
             { invariants::badge(&invariants_menu, frame, intent) }
             <nav class="header-buttons" aria-label="Page">
                 { button(Action::Gallery, "quiet wide-only", intent) }

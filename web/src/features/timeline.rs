@@ -1,23 +1,23 @@
 //! The player row: playback buttons, the clock, the timeline, the speed and the common faults.
 
-mod fault_buttons;
 mod more;
 mod node_bar;
 mod scale;
 mod track;
 
-use fault_buttons::fault_buttons;
 pub(crate) use scale::Scale;
 use view_model::{Frame, MenuAction, Series, Timeline};
 use yew::{AttrValue, Callback, Event, Html, NodeRef, Properties, function_component, html};
 
+use super::faults::buttons::fault_buttons;
 use super::header::bug_badge;
 use super::questions::view::Choices;
+use crate::base::ByAddress;
 use crate::ports::events;
 use crate::session::player::SPEEDS;
 use crate::ui::intent::{Action, Intent, action_info};
 use crate::ui::menu::use_menu;
-use crate::ui::widgets::{ByAddress, forward, icon_button};
+use crate::ui::widgets::{forward, icon_button};
 
 /// The id of the clock, whose text is painted in every frame.
 pub(crate) const CLOCK_ID: &str = "clock";

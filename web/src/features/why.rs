@@ -11,11 +11,11 @@ use run_format::SavedRun;
 
 pub(crate) use self::causes::Tested;
 pub(crate) use self::view::{Why, WhyContent};
+use crate::base::ByAddress;
 use crate::pane::Pane;
 use crate::session::Session;
 use crate::session::player::{SEEK_BUDGET_MS, STEPS_PER_SLICE};
 use crate::ui::effect::{Derived, Effects};
-use crate::ui::widgets::ByAddress;
 use crate::workspace::Workspace;
 
 /// The state of the panel.

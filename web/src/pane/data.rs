@@ -9,8 +9,7 @@ use view_model::{
     SettingForm, Timeline,
 };
 
-use crate::session::player::Motion;
-use crate::ui::widgets::ByAddress;
+use crate::base::ByAddress;
 
 /// The most marks on the timeline. A screen has no space for more.
 const MARKS_MAX: usize = 240;
@@ -19,6 +18,14 @@ const LINES_MAX: usize = 80;
 
 /// A width and a height in CSS pixels.
 pub(crate) type Size = (f64, f64);
+
+/// How a run is animated.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Motion {
+    Smooth,
+    /// One event at a time. Messages are drawn at their destination, with a line from the sender.
+    Reduced,
+}
 
 /// What a stage shows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

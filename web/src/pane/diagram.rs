@@ -15,9 +15,10 @@ use yew::NodeRef;
 
 use self::view::FilterOption;
 use super::data::Size;
-use crate::app::paint::MeasuredElement;
+use super::surface::MeasuredElement;
+use crate::base::Direction;
 use crate::ports::diagram_canvas::DiagramCanvas;
-use crate::ui::intent::{DiagramIntent, DiagramOption, Direction};
+use crate::ui::intent::{DiagramIntent, DiagramOption};
 use crate::ui::widgets::seconds;
 
 /// How many steps before the playhead a diagram covers at first, and at most after scrolling back.

@@ -1,13 +1,13 @@
 //! A simulation with its origin, and the parsing of links and files.
 
 use catalog::ReadError;
+use catalog::exercises::FAILED_CHECK;
 use playback::{OpensAt, Simulation};
 use run_format::{ClockMode, Program, SavedRun, is_link, link, normalize};
 use system_api::SystemEntry;
 use view_model::{SettingForm, SettingKind, Warning};
 
-use crate::session::with_program;
-use crate::ui::widgets::ByAddress;
+use crate::base::ByAddress;
 use crate::workspace::link_options::LinkOptions;
 
 const TOO_LARGE: &str =
@@ -146,4 +146,15 @@ pub(crate) fn parse_file(text: &str) -> Result<SavedRun, ReadError> {
     // Code has a limit of its own, and a file is how it travels when a link is too short.
     let without_code = SavedRun { program: None, ..saved.clone() };
     if link::is_too_large(&without_code) { Err(TOO_LARGE.to_owned().into()) } else { Ok(saved) }
+}
+
+/// A run with other code, and without the digests and the verdict that held for the old code.
+pub(crate) fn with_program(mut saved: SavedRun, program: &Program) -> SavedRun {
+    if saved.source == FAILED_CHECK {
+        let verdict = saved.script.iter().rposition(|action| action.pause_point);
+        verdict.into_iter().for_each(|index| _ = saved.script.remove(index));
+        saved.source.clear();
+    }
+    let program = Some(program.clone());
+    SavedRun { program, digests: Vec::new(), position: None, expect: None, ..saved }
 }

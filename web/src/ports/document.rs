@@ -10,8 +10,7 @@ use yew::{Callback, KeyboardEvent};
 use super::listener::Listener;
 use super::media::Theme;
 use super::{bounds, page, promise, window};
-use crate::ui::intent::Direction;
-use crate::ui::widgets::round_to_u64;
+use crate::base::{Direction, round_to_u64};
 
 /// Focuses the element with this id, if it exists.
 pub(crate) fn focus(id: &str) {

@@ -10,7 +10,7 @@ use js_sys::Array;
 use run_format::{Program, SourceFile};
 use wasm_bindgen::prelude::wasm_bindgen;
 
-use crate::ui::widgets::round_to_u64;
+use crate::base::round_to_u64;
 
 /// The name under which the shell downloads the engine, as it does a part.
 pub(super) const PART: &str = "engine";

@@ -7,7 +7,7 @@ use js_sys::{Function, Reflect};
 use wasm_bindgen::{JsCast, JsValue};
 
 use super::window;
-use crate::ui::widgets::{round_to_u64, to_f64};
+use crate::base::{round_to_u64, to_f64};
 
 /// Tells the shell that the page has started, so that it can fetch the rest of the program.
 pub(crate) fn started() {

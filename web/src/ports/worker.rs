@@ -9,7 +9,7 @@ use js_sys::Date;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
-use crate::ui::widgets::round_to_u64;
+use crate::base::round_to_u64;
 
 thread_local! {
     /// The job of this worker, and when it started.

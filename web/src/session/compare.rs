@@ -8,10 +8,10 @@ use super::Session;
 use super::comparison::Comparison;
 use crate::pane::Pane;
 use crate::pane::run::{Origin, Run};
-use crate::pane::stage::Slot;
 use crate::ui::effect::{Derived, Effect, Effects};
 use crate::ui::intent::{ComparisonIntent, Variation};
 use crate::ui::notice::Notice;
+use crate::ui::slot::Slot;
 
 impl Session {
     pub(crate) fn handle_comparison(&mut self, intent: &ComparisonIntent, fx: &mut Effects) {

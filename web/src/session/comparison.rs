@@ -1,7 +1,7 @@
 //! A comparison: a second run that follows the active one, and the differences between the two.
 
 use catalog::job::{JobProgress, Request};
-use catalog::{Seeds, differences, without_target};
+use catalog::{MetricSpread, Seeds, differences, without_target};
 use playback::{
     Difference, OpensAt, Refused, RunEdit, Seek, Simulation, StopReason, first_difference,
 };
@@ -10,12 +10,11 @@ use scene::Order;
 use view_model::MetricTable;
 
 use super::player::{Clock, SEEK_BUDGET_MS, STEPS_PER_SLICE};
-use crate::features::drawer::{ComparisonResults, SeedResults};
+use crate::base::ByAddress;
 use crate::pane::Pane;
-use crate::pane::stage::Slot;
 use crate::ui::batch::BatchProgress;
 use crate::ui::effect::{Effect, Effects, JobKind};
-use crate::ui::widgets::ByAddress;
+use crate::ui::slot::Slot;
 
 /// The most steps that are searched for the first divergence.
 const COMPARED_STEPS_MAX: u64 = 20_000;
@@ -44,6 +43,34 @@ struct Analysis {
     /// The settings and faults that differ, with the value in each run.
     differences: Vec<(String, [String; 2])>,
     seeds: Option<ByAddress<SeedResults>>,
+}
+
+/// The results of a comparison.
+#[derive(Clone, PartialEq)]
+pub(crate) struct ComparisonResults {
+    /// The metrics of both runs.
+    pub(crate) table: MetricTable,
+    /// Where two runs of one system diverge, once that is known.
+    pub(crate) difference: Option<Difference>,
+    /// The settings and faults in which they differ, once that is known.
+    pub(crate) differences: Option<Vec<(String, [String; 2])>>,
+    /// Both runs with many seeds, if the user asked for that.
+    pub(crate) seeds: Option<ByAddress<SeedResults>>,
+}
+
+/// The metrics of two runs at one time, over many seeds.
+pub(crate) struct SeedResults {
+    /// The simulated time at which the metrics were read, in microseconds.
+    pub(crate) until_us: u64,
+    /// The progress of the batch of seeds.
+    pub(crate) progress: BatchProgress<Seeds>,
+    pub(crate) spreads: Vec<Vec<MetricSpread>>,
+}
+
+impl SeedResults {
+    pub(crate) fn new(until_us: u64, progress: BatchProgress<Seeds>) -> Self {
+        Self { until_us, spreads: progress.batch.spreads(&progress.outcomes), progress }
+    }
 }
 
 impl Comparison {

@@ -4,12 +4,11 @@ use playback::Simulation;
 use run_format::SavedRun;
 use view_model::{MetricTable, SettingForm};
 
-use super::comparison::Comparison;
-use crate::features::drawer::ComparisonResults;
+use super::comparison::{Comparison, ComparisonResults};
 use crate::pane::Pane;
 use crate::pane::run::format_setting;
-use crate::pane::stage::Slot;
 use crate::ui::intent::MainView;
+use crate::ui::slot::Slot;
 
 /// One or two panes.
 pub(crate) struct OpenRuns {

@@ -5,7 +5,7 @@ use view_model::TaskState;
 
 use super::Session;
 use super::player::Mode;
-use crate::features::caption::{open_task, question};
+use crate::pane::script::{open_task, question};
 use crate::ui::effect::Effects;
 
 /// How many steps the page looks ahead for the next pause point.

@@ -4,7 +4,8 @@ use playback::{Seek, StopReason, TargetEvent};
 use view_model::{Selection, TaskState};
 
 use super::Session;
-use super::player::{Mode, Motion, PendingSeek, SPEEDS};
+use super::player::{Mode, PendingSeek, SPEEDS};
+use crate::pane::data::Motion;
 use crate::ports::api::Reply;
 use crate::ports::frames::AnimationFrame;
 use crate::ui::effect::{Derived, Effect, Effects};

@@ -3,10 +3,11 @@
 use playback::{AtPausePoints, Pace, PairedRun, Seek, Simulation, StopReason};
 use view_model::Narration;
 
+use crate::base::{round_to_u64, to_f64};
+use crate::pane::data::Motion;
 use crate::pane::run::{Origin, Run};
 use crate::ports::api::Reply;
 use crate::ports::frames::AnimationFrame;
-use crate::ui::widgets::{round_to_u64, to_f64};
 
 /// The speeds to choose from: a label, and simulated seconds per real second. Auto has no fixed
 /// rate, because [`Pace`] adapts it to the events.
@@ -34,14 +35,6 @@ const EVENT_INTERVAL_MS: f64 = 800.0;
 
 /// Reads the real time in milliseconds. Tests substitute their own.
 pub(crate) type Clock = fn() -> f64;
-
-/// How a run is animated.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Motion {
-    Smooth,
-    /// One event at a time. Messages are drawn at their destination, with a line from the sender.
-    Reduced,
-}
 
 /// A seek that may take several frames.
 pub(crate) struct PendingSeek {

@@ -1,15 +1,14 @@
 //! Plays the open runs again with other code, under the same seed and faults.
 
-use catalog::exercises::FAILED_CHECK;
 use catalog::user_node::NO_ERRORS;
 use playback::{OpensAt, Seek, StopReason};
-use run_format::{Program, SavedRun};
+use run_format::Program;
 use scene::Window;
 use view_model::{Frame, Selection, SourceKind, SourceLine};
 
 use super::Session;
 use super::player::{Mode, STEPS_PER_SLICE};
-use crate::pane::run::Run;
+use crate::pane::run::{Run, with_program};
 use crate::ui::effect::{Derived, Effects};
 
 /// How long new code may take to reach the playhead unseen. The rest is an ordinary seek.
@@ -31,17 +30,6 @@ pub(crate) enum CodeError {
     Elsewhere(String),
     /// A run cannot carry it, for this reason.
     Invalid(String),
-}
-
-/// A run with other code, and without the digests and the verdict that held for the old code.
-pub(crate) fn with_program(mut saved: SavedRun, program: &Program) -> SavedRun {
-    if saved.source == FAILED_CHECK {
-        let verdict = saved.script.iter().rposition(|action| action.pause_point);
-        verdict.into_iter().for_each(|index| _ = saved.script.remove(index));
-        saved.source.clear();
-    }
-    let program = Some(program.clone());
-    SavedRun { program, digests: Vec::new(), position: None, expect: None, ..saved }
 }
 
 impl Session {

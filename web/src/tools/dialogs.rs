@@ -46,12 +46,12 @@ use self::playback_options::PlaybackOptions;
 pub(crate) use self::share::CopyResult;
 use self::share::{Share, ShareState};
 use super::export::{self, Image};
-use crate::pane::stage::Slot;
+use crate::base::ByAddress;
 use crate::ports::storage::StorageArea;
 use crate::session::Session;
 use crate::ui::effect::{Effect, Effects};
 use crate::ui::intent::{Intent, SingleKeys};
-use crate::ui::widgets::ByAddress;
+use crate::ui::slot::Slot;
 use crate::workspace::Workspace;
 
 const NO_BUGS: &str = "Only the built-in systems have bugs to inject. This run executes the code in \

@@ -6,10 +6,9 @@ mod speaker;
 
 use run_format::deck::Deck;
 use yew::Html;
-use yew::html::Scope;
 
+pub(crate) use self::speaker::Remote;
 use self::speaker::SpeakerWindow;
-use crate::app::App;
 use crate::ports::document;
 use crate::session::Session;
 use crate::ui::effect::Effects;
@@ -51,8 +50,8 @@ impl Presenter {
         }
     }
 
-    pub(crate) fn open_speaker_window(&mut self, link: &Scope<App>, fx: &mut Effects) {
-        self.speaker_window = SpeakerWindow::open(link, self.speaker_window.take());
+    pub(crate) fn open_speaker_window(&mut self, remote: Remote, fx: &mut Effects) {
+        self.speaker_window = SpeakerWindow::open(remote, self.speaker_window.take());
         if self.speaker_window.is_none() {
             fx.notify("Allow pop-ups for this page to open the speaker window");
         }

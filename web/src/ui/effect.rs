@@ -6,10 +6,10 @@ use yew::AttrValue;
 
 use super::intent::Intent;
 use super::notice::Notice;
-use crate::pane::stage::Slot;
+use super::slot::Slot;
 use crate::ports::api::Reply;
 
-/// A request that [`Browser`](crate::app::browser::Browser) executes after the reducers have run.
+/// A request that the root executes after the reducers have run.
 #[derive(PartialEq)]
 pub(crate) enum Effect {
     /// Replaces or clears the notice.

@@ -15,7 +15,8 @@ use system_api::ThumbnailView;
 pub(crate) use table::{ACTIONS, Action, ActionInfo, HelpSection, action_info};
 use view_model::{Bug, Selection};
 
-use crate::pane::stage::Slot;
+use super::slot::Slot;
+use crate::base::Direction;
 use crate::ports::keyboard::{Focus, KeyPress};
 use crate::tools::workbench::WorkbenchIntent;
 
@@ -195,13 +196,6 @@ pub(crate) enum SingleKeys {
     On,
     /// Shortcuts with Ctrl, the arrows, Space and Escape still work.
     Off,
-}
-
-/// The direction of a move in a list.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Direction {
-    Next,
-    Previous,
 }
 
 /// The main picture of a system that has a tree: the cluster with its logs, or the tree.

@@ -8,8 +8,8 @@ use scene::{Order, Prominence, Scene, Subject};
 use view_model::Sentence;
 use yew::{Html, KeyboardEvent, classes, html};
 
+use super::slot::Slot;
 use super::widgets::tone_class;
-use crate::pane::stage::Slot;
 use crate::ports::hover_highlight;
 
 pub(crate) const fn prominence_class(prominence: Prominence) -> Option<&'static str> {

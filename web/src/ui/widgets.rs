@@ -1,8 +1,5 @@
-//! Helpers shared by all components: values compared by address, colour classes, time formats, and
-//! buttons for the actions of the intent table.
-
-use std::ops::Deref;
-use std::rc::Rc;
+//! Helpers shared by all components: colour classes, time formats, and buttons for the actions of
+//! the intent table.
 
 use catalog::glossary;
 use scene::Tone;
@@ -11,36 +8,6 @@ use yew::{Callback, Html, MouseEvent, SubmitEvent, classes, html};
 
 use super::intent::{Action, Intent, action_info};
 use crate::ports::events;
-
-/// A shared value that is compared by its address, which is cheap for a component.
-#[derive(Debug, Default)]
-pub(crate) struct ByAddress<T>(Rc<T>);
-
-impl<T> ByAddress<T> {
-    pub(crate) fn new(value: T) -> Self {
-        Self(Rc::new(value))
-    }
-}
-
-impl<T> Clone for ByAddress<T> {
-    fn clone(&self) -> Self {
-        Self(Rc::clone(&self.0))
-    }
-}
-
-impl<T> PartialEq for ByAddress<T> {
-    fn eq(&self, other: &Self) -> bool {
-        Rc::ptr_eq(&self.0, &other.0)
-    }
-}
-
-impl<T> Deref for ByAddress<T> {
-    type Target = T;
-
-    fn deref(&self) -> &T {
-        &self.0
-    }
-}
 
 /// The class that sets the CSS variable `--tone`. Six colours repeat, so callers also show the
 /// number.
@@ -82,17 +49,6 @@ pub(crate) const fn violation_heading(violation: &view_model::ViolationReport) -
 /// Formats a time as the page's clock shows it: `4.182 s`.
 pub(crate) fn seconds(us: u64) -> String {
     format!("{}.{:03} s", us / 1_000_000, us / 1000 % 1000)
-}
-
-#[expect(clippy::cast_precision_loss, reason = "drawing needs no microsecond precision")]
-pub(crate) fn to_f64(us: u64) -> f64 {
-    us as f64
-}
-
-/// Rounds to the nearest integer. Negative values become 0.
-#[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "rounded, above zero")]
-pub(crate) fn round_to_u64(us: f64) -> u64 {
-    us.round().max(0.0) as u64
 }
 
 /// The click handler for an action.

@@ -8,8 +8,7 @@ use sequence_diagram::Target;
 use view_model::{SettingForm, SourceKind, SourceLine};
 
 use super::Workspace;
-use crate::pane::run::{Origin, Run};
-use crate::session::with_program;
+use crate::pane::run::{Origin, Run, with_program};
 use crate::tools::workbench::{Workbench, WorkbenchIntent};
 use crate::ui::effect::{Derived, Effects};
 

@@ -13,11 +13,11 @@ use crate::features::view_state::ViewState;
 use crate::pane::Pane;
 use crate::pane::data::Size;
 use crate::pane::run::{self, Origin, Run};
-use crate::pane::stage::Slot;
 use crate::session::Session;
 use crate::session::player::{Mode, PendingSeek, Player};
 use crate::ui::effect::{Derived, Effect, Effects};
 use crate::ui::notice::Notice;
+use crate::ui::slot::Slot;
 
 /// The size of the stage until it is measured.
 const STAGE_SIZE: Size = (1280.0, 440.0);

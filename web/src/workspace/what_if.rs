@@ -3,8 +3,9 @@
 use view_model::Sentence;
 
 use super::Workspace;
-use crate::features::caption::{CaptionText, open_task, question};
+use crate::features::caption::CaptionText;
 use crate::pane::Pane;
+use crate::pane::script::{open_task, question};
 
 impl Workspace {
     /// The consequence at the playhead, or else the latest event. `None` outside what-if mode, and

@@ -2,11 +2,13 @@
 //! the scenario), or without a scenario the introduction.
 
 use catalog::decks::pause_points_reached;
-use view_model::{ActionStatus, Frame, ScriptAction};
+use view_model::Frame;
 use yew::{AttrValue, Callback, Html, classes, html};
 
+use crate::base::ByAddress;
+use crate::pane::script::{open_task, question};
 use crate::ui::intent::{Action, Intent, action_info};
-use crate::ui::widgets::{ByAddress, button, icon_button};
+use crate::ui::widgets::{button, icon_button};
 
 /// The state that determines which buttons are shown.
 #[derive(Clone, PartialEq)]
@@ -95,23 +97,4 @@ impl Navigation {
                 {title} onclick={intent.reform(move |_| Intent::Do(action))}>{ label }</button>
         }
     }
-}
-
-/// The question at the playhead.
-pub(crate) fn question(frame: &Frame) -> Option<&str> {
-    frame
-        .pause_point
-        .map(|at| frame.script[at].question.as_str())
-        .filter(|question| !question.is_empty())
-}
-
-/// The task that the user is solving: that of the last pause point reached, if it sets one.
-pub(crate) fn open_task(frame: &Frame) -> Option<&str> {
-    let last =
-        frame.script.iter().filter(|it| it.pause_point).take_while(|it| is_done(it)).last()?;
-    last.is_task.then_some(&last.question)
-}
-
-const fn is_done(action: &ScriptAction) -> bool {
-    matches!(action.state, ActionStatus::Done(_))
 }

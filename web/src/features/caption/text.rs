@@ -2,9 +2,10 @@
 
 use yew::AttrValue;
 
-use super::{CaptionText, open_task, question};
+use super::CaptionText;
 use crate::features::deck::OpenDeck;
 use crate::pane::Pane;
+use crate::pane::script::{open_task, question};
 use crate::workspace::Workspace;
 
 impl Workspace {

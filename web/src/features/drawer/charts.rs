@@ -11,10 +11,11 @@ use scene::Order;
 use view_model::{Csv, Series, Signal, Timeline, Unit, format_duration};
 use yew::{Callback, Html, MouseEvent, Properties, classes, function_component, html, use_state};
 
+use crate::base::{ByAddress, round_to_u64, to_f64};
 use crate::ports::{events, files};
 use crate::session::player::timeline_end_us;
 use crate::ui::intent::Intent;
-use crate::ui::widgets::{ByAddress, forward, mark_symbol, round_to_u64, to_f64};
+use crate::ui::widgets::{forward, mark_symbol};
 
 /// The width of a chart in its own coordinates. The style sheet scales it to the panel.
 const WIDTH: f64 = 350.0;

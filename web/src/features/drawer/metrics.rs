@@ -1,45 +1,17 @@
 //! The Metrics tab: charts over time, and totals at the playhead. In a comparison the totals of
 //! both runs come first.
 
+use catalog::MetricSpread;
 use catalog::batch::Spread;
-use catalog::{MetricSpread, Seeds};
 use playback::Difference;
-use view_model::{MetricRow, MetricTable};
+use view_model::MetricRow;
 use yew::{Callback, Html, classes, html};
 
 use super::DrawerProps;
 use super::charts::Charts;
-use crate::ui::batch::BatchProgress;
+use crate::session::comparison::ComparisonResults;
 use crate::ui::intent::{ComparisonIntent, Intent};
-use crate::ui::widgets::{ByAddress, seconds};
-
-/// The results of a comparison.
-#[derive(Clone, PartialEq)]
-pub(crate) struct ComparisonResults {
-    /// The metrics of both runs.
-    pub(crate) table: MetricTable,
-    /// Where two runs of one system diverge, once that is known.
-    pub(crate) difference: Option<Difference>,
-    /// The settings and faults in which they differ, once that is known.
-    pub(crate) differences: Option<Vec<(String, [String; 2])>>,
-    /// Both runs with many seeds, if the user asked for that.
-    pub(crate) seeds: Option<ByAddress<SeedResults>>,
-}
-
-/// The metrics of two runs at one time, over many seeds.
-pub(crate) struct SeedResults {
-    /// The simulated time at which the metrics were read, in microseconds.
-    pub(crate) until_us: u64,
-    /// The progress of the batch of seeds.
-    pub(crate) progress: BatchProgress<Seeds>,
-    spreads: Vec<Vec<MetricSpread>>,
-}
-
-impl SeedResults {
-    pub(crate) fn new(until_us: u64, progress: BatchProgress<Seeds>) -> Self {
-        Self { until_us, spreads: progress.batch.spreads(&progress.outcomes), progress }
-    }
-}
+use crate::ui::widgets::seconds;
 
 pub(crate) fn metrics(drawer: &DrawerProps) -> Html {
     let frame = &drawer.frame;

@@ -6,9 +6,9 @@ use yew::{
     function_component, html, use_state,
 };
 
+use crate::base::ByAddress;
 use crate::ports::events;
 use crate::ui::intent::Intent;
-use crate::ui::widgets::ByAddress;
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct SettingsProps {

@@ -3,25 +3,15 @@
 //! The verdict takes the place of the caption, and the choices that of the timeline, so that the
 //! picture neither moves nor shrinks.
 
-use run_format::{Action as ScriptAction, Solution};
+use run_format::Action as ScriptAction;
 use scene::Scene;
 use yew::{AttrValue, Callback, Html, classes, html};
 
 use crate::ui::intent::Intent;
 use crate::ui::spotlight;
 
-/// The most characters of an answer that the caption row has room for in every window.
-const ANSWER_LENGTH_MAX: usize = 200;
-/// The same for all choices of a question in the footer.
+/// The most characters of all choices of a question that the footer has room for in every window.
 const CHOICES_LENGTH_MAX: usize = 130;
-
-/// Whether an answer of the script may not fit a caption row of the usual height.
-pub(crate) fn has_long_answer(script: &[ScriptAction]) -> bool {
-    let is_long = |Solution { answer, hint, .. }: &Solution| {
-        ANSWER_LENGTH_MAX < answer.chars().count() || crate::features::caption::is_long(hint)
-    };
-    script.iter().any(|action| is_long(&action.solution))
-}
 
 /// Whether the choices of a question may not fit a footer of the usual height.
 pub(crate) fn has_long_choices(script: &[ScriptAction]) -> bool {

@@ -3,8 +3,8 @@
 use view_model::Branch;
 use yew::{Callback, Html, html};
 
-use super::fault_buttons::VERBS;
 use super::{FooterProps, speeds};
+use crate::features::faults::buttons::VERBS;
 use crate::ui::intent::{Action, Intent, action_info};
 use crate::ui::menu::{checkbox_item, item, labelled_item};
 use crate::ui::widgets::{Enabled, seconds};

@@ -4,7 +4,7 @@
 use view_model::MenuAction;
 use yew::{Callback, Html, html};
 
-use super::fault_buttons;
+use crate::features::faults::buttons::fault_buttons;
 use crate::ui::intent::{Action, Intent};
 use crate::ui::widgets::on_action;
 

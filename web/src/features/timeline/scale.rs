@@ -1,7 +1,7 @@
 //! The scale of the timeline: linear, but stretched where pause points would crowd together.
 
+use crate::base::{round_to_u64, to_f64};
 use crate::session::player::timeline_end_us;
-use crate::ui::widgets::{round_to_u64, to_f64};
 
 /// The minimum distance between two pause points, as a fraction of the line before stretching.
 const GAP_MIN: f64 = 0.08;

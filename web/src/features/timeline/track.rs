@@ -7,9 +7,10 @@ use view_model::{Alert, Band, Branch, Mark, MarkKind};
 use yew::{Callback, Html, MouseEvent, PointerEvent, classes, html};
 
 use super::{FooterProps, PLAYHEAD_ID, Scale};
+use crate::base::to_f64;
 use crate::ports::events;
 use crate::ui::intent::Intent;
-use crate::ui::widgets::{forward, mark_symbol, seconds, to_f64, tone_class};
+use crate::ui::widgets::{forward, mark_symbol, seconds, tone_class};
 
 /// The height of the drawing, and the vertical positions of its parts.
 const HEIGHT: f64 = 48.0;
@@ -187,7 +188,7 @@ mod tests {
             mark(14, MarkKind::Commit),
             mark(40, MarkKind::Commit),
         ];
-        let kept = without_overlaps(&marks, &|at_us| crate::ui::widgets::to_f64(at_us));
+        let kept = without_overlaps(&marks, &|at_us| crate::base::to_f64(at_us));
         let kinds: Vec<MarkKind> = kept.iter().map(|(_, mark)| mark.kind).collect();
         assert_eq!(kinds, [MarkKind::Violation, MarkKind::Commit]);
     }

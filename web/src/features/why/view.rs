@@ -8,9 +8,9 @@ use yew::{Callback, Html, Properties, classes, function_component, html};
 
 use super::causes::{self, Tested};
 use super::rule::StepRule;
+use crate::base::ByAddress;
 use crate::ui::intent::{Action, Intent};
 use crate::ui::spotlight::sentence;
-use crate::ui::widgets::ByAddress;
 
 #[derive(Default)]
 pub(crate) struct WhyContent {

@@ -8,9 +8,10 @@ use yew::{
     function_component, html, use_mut_ref,
 };
 
-use crate::pane::stage::Slot;
+use crate::base::Direction;
 use crate::ports::events;
-use crate::ui::intent::{Action, DiagramIntent, DiagramOption, Direction, Intent, action_info};
+use crate::ui::intent::{Action, DiagramIntent, DiagramOption, Intent, action_info};
+use crate::ui::slot::Slot;
 use crate::ui::widgets::forward;
 
 /// The factor of one zoom step.

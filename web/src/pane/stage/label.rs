@@ -8,8 +8,9 @@ use scene::{ActorId, Rect};
 use yew::{Callback, Html, MouseEvent, Properties, classes, function_component, html};
 
 use super::tile::rounded;
-use super::{Slot, bar_id, gauge_ids};
+use super::{bar_id, gauge_ids};
 use crate::ui::intent::Intent;
+use crate::ui::slot::Slot;
 use crate::ui::widgets::tone_class;
 
 #[derive(Properties, PartialEq)]

@@ -11,9 +11,10 @@ use yew::{Callback, Html, MouseEvent, Properties, classes, function_component, h
 
 use super::label::gauge;
 use super::tile::rounded;
-use super::{Picture, Slot, gauge_ids};
+use super::{Picture, gauge_ids};
 use crate::ports::gauges::translation;
 use crate::ui::intent::Intent;
+use crate::ui::slot::Slot;
 use crate::ui::spotlight::prominence_class;
 use crate::ui::widgets::tone_class;
 

@@ -11,11 +11,12 @@ use yew::{Callback, Html, InputEvent, Properties, classes, function_component, h
 
 use super::grid::grid;
 use super::outcomes::outcomes;
-use crate::pane::stage::Slot;
+use crate::base::ByAddress;
 use crate::ports::events;
 use crate::ui::intent::Intent;
+use crate::ui::slot::Slot;
 use crate::ui::spotlight::prominence_class;
-use crate::ui::widgets::{ByAddress, forward, term_class};
+use crate::ui::widgets::{forward, term_class};
 
 /// The width of the names and the padding beside the columns, as in `tables.css`.
 const NON_COLUMN_WIDTH: f64 = 52.0 + 2.0 * 12.0;

@@ -5,8 +5,8 @@ use view_model::Bug;
 use yew::{Callback, Html, Properties, classes, function_component, html};
 
 use super::Card;
+use crate::base::ByAddress;
 use crate::ui::intent::Intent;
-use crate::ui::widgets::ByAddress;
 
 /// Added for the liveness property. The page cannot check it, because no single state violates it.
 const LIVENESS_NOTE: &str =

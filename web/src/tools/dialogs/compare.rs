@@ -7,9 +7,10 @@ use yew::{
     html, use_state,
 };
 
+use crate::base::ByAddress;
 use crate::ports::events;
 use crate::ui::intent::{Action, ComparisonIntent, Intent, Variation};
-use crate::ui::widgets::{self, ByAddress};
+use crate::ui::widgets;
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct CompareProps {

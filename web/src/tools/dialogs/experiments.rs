@@ -9,12 +9,13 @@ use yew::{
     Callback, Event, Html, Properties, SubmitEvent, function_component, html, use_memo, use_state,
 };
 
+use crate::base::ByAddress;
 use crate::pane::run::System;
 use crate::ports::{events, files};
 use crate::ui::batch::BatchProgress;
 use crate::ui::effect::{Effect, Effects, JobKind};
 use crate::ui::intent::{Action, Intent};
-use crate::ui::widgets::{ByAddress, button, field};
+use crate::ui::widgets::{button, field};
 
 /// An experiment and its results so far.
 type ExperimentProgress = BatchProgress<Experiment>;

@@ -10,9 +10,10 @@ use yew::{
 
 use super::frame::BODY_ID;
 use super::thumbnail::Thumbnail;
+use crate::base::ByAddress;
 use crate::ports::{document, events};
 use crate::ui::intent::{Action, DeckIntent, Intent};
-use crate::ui::widgets::{ByAddress, button, open_link_on_submit};
+use crate::ui::widgets::{button, open_link_on_submit};
 
 /// The id of the field for a link.
 const LINK_FIELD: &str = "dialog-link";

@@ -8,10 +8,11 @@ use yew::{
     Callback, Html, KeyboardEvent, Properties, function_component, html, use_effect_with, use_state,
 };
 
+use crate::base::{ByAddress, Direction};
 use crate::features::faults;
 use crate::ports::document;
-use crate::ui::intent::{Action, Direction, Intent};
-use crate::ui::widgets::{ByAddress, Enabled, button_without_id};
+use crate::ui::intent::{Action, Intent};
+use crate::ui::widgets::{Enabled, button_without_id};
 
 /// The verb of the one action of a further group that is as common as those of the first.
 const ISOLATE: &str = "cut";

@@ -5,8 +5,9 @@ use yew::{AttrValue, Callback, Html, Properties, function_component, html, use_m
 
 use super::Card;
 use super::thumbnail::Thumbnail;
+use crate::base::ByAddress;
 use crate::ui::intent::{Action, DeckIntent, Intent};
-use crate::ui::widgets::{ByAddress, button};
+use crate::ui::widgets::button;
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct OverviewProps {

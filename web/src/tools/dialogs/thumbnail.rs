@@ -7,11 +7,12 @@ use yew::{
 };
 
 use super::Card;
-use crate::pane::stage::{Picture, Slot, cluster, messages};
+use crate::base::ByAddress;
+use crate::pane::stage::{Picture, cluster, messages};
 use crate::ports::delayed::Delayed;
 use crate::ports::visibility::VisibilityObserver;
 use crate::ui::intent::MainView;
-use crate::ui::widgets::ByAddress;
+use crate::ui::slot::Slot;
 
 /// The size of the layout. The card scales it down.
 const SIZE: (f64, f64) = (552.0, 282.0);

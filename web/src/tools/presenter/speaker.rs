@@ -6,17 +6,17 @@ use run_format::SavedRun;
 use run_format::deck::{Card, Content, Slide};
 use run_format::solution::{last_question, reveal_point};
 use view_model::{ActionStatus, ScriptAction};
-use yew::html::Scope;
+use yew::Callback;
 
 use super::slide_player::{Picture, SlidePlayer};
-use crate::app::{App, Msg, keys};
-use crate::features::caption::open_task;
+use crate::base::{ByAddress, round_to_u64};
 use crate::features::deck::OpenDeck;
+use crate::pane::script::open_task;
 use crate::ports::files::image_url;
 use crate::ports::frames::now_ms;
+use crate::ports::keyboard::KeyPress;
 use crate::ports::popup::{Popup, Section};
 use crate::ui::intent::{Action, Intent, action_info};
-use crate::ui::widgets::{ByAddress, round_to_u64};
 use crate::workspace::Workspace;
 
 const PREVIEW_ID: &str = "speaker-preview";
@@ -38,6 +38,15 @@ const BUTTONS: [(Action, &str); 5] = [
     (Action::QrCode, "QR code"),
 ];
 
+/// How the speaker window reaches the page.
+pub(crate) struct Remote {
+    pub(crate) intent: Callback<Intent>,
+    /// Returns whether the page handles the key.
+    pub(crate) on_key: Callback<KeyPress, bool>,
+    /// The window's clock is due.
+    pub(crate) on_tick: Callback<()>,
+}
+
 /// An open speaker window. Dropping it closes the window.
 pub(crate) struct SpeakerWindow {
     popup: Popup,
@@ -57,18 +66,13 @@ struct Previewed {
 impl SpeakerWindow {
     /// Closes the previous window, and opens one that continues its clock. `None` if the browser
     /// blocks pop-ups.
-    pub(super) fn open(link: &Scope<App>, previous: Option<Self>) -> Option<Self> {
+    pub(super) fn open(remote: Remote, previous: Option<Self>) -> Option<Self> {
         let opened_ms = previous.map_or_else(now_ms, |window| window.opened_ms);
+        let Remote { intent, on_key, on_tick } = remote;
         let buttons = BUTTONS.map(|(action, label)| {
-            (
-                action_info(action).id,
-                label,
-                link.callback(move |()| Msg::Intent(Intent::Do(action))),
-            )
+            (action_info(action).id, label, intent.reform(move |()| Intent::Do(action)))
         });
-        let on_tick = link.callback(|()| Msg::SpeakerTick);
-        let popup =
-            Popup::open("Speaker · Synod", &SECTIONS, buttons, keys::handler(link), on_tick)?;
+        let popup = Popup::open("Speaker · Synod", &SECTIONS, buttons, on_key, on_tick)?;
         Some(Self { popup, opened_ms, previewed: None })
     }
 

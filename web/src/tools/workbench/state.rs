@@ -22,11 +22,11 @@ use super::checks::{Checks, Phase};
 use super::drafts::{Draft, Storage};
 use super::library::{Library, Place};
 use super::{Code, Panel, Workbench, WorkbenchIntent, view};
+use crate::base::ByAddress;
 use crate::ports::storage::Store;
 use crate::session::CodeError;
 use crate::ui::effect::Effects;
 use crate::ui::intent::Intent;
-use crate::ui::widgets::ByAddress;
 use crate::workspace::Workspace;
 
 /// Takes the place of an exercise's id in the address of the workbench without an exercise.

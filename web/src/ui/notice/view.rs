@@ -5,9 +5,10 @@ use run_format::SavedRun;
 use yew::{AttrValue, Callback, Html, Properties, function_component, html, use_state};
 
 use super::Notice;
+use crate::base::ByAddress;
 use crate::pane::run::{InputKind, LoadError};
 use crate::ui::intent::{Action, Intent};
-use crate::ui::widgets::{ByAddress, Enabled, button_without_id, open_link_on_submit};
+use crate::ui::widgets::{Enabled, button_without_id, open_link_on_submit};
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct NoticesProps {

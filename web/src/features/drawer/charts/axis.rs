@@ -4,7 +4,7 @@ use render::shapes::decimal;
 use view_model::{Unit, format_duration};
 
 use super::text;
-use crate::ui::widgets::to_f64;
+use crate::base::to_f64;
 
 /// The ticks of a value axis, from zero up to the first one that is at least `highest`.
 pub(super) fn value_ticks(highest: u64) -> Vec<u64> {

@@ -5,7 +5,8 @@ use scene::{Order, Point};
 use view_model::{MarkKind, Series, Signal, Timeline, Unit};
 
 use super::{axis, text};
-use crate::ui::widgets::{mark_symbol, to_f64};
+use crate::base::to_f64;
+use crate::ui::widgets::mark_symbol;
 
 /// The timeline marks that charts repeat, with their colour and their label in the legend.
 pub(super) const MARKS: [(MarkKind, Ink, &str); 3] = [

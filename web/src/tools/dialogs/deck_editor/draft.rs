@@ -6,6 +6,7 @@ use run_format::{Action, Arrangement};
 
 use super::options::{set_slider, set_slider_values};
 use super::solution;
+use crate::base::ByAddress;
 use crate::ports::storage::{StorageArea, Store};
 use crate::tools::dialogs::authoring::line_and_message;
 use crate::tools::dialogs::editor::EditorState;
@@ -13,7 +14,6 @@ use crate::tools::shared_draft::{SaveResult, SharedDraft};
 use crate::tools::versions::{Version, report_conflict};
 use crate::ui::effect::{Effect, Effects};
 use crate::ui::intent::{Edit, Field, VersionIntent};
-use crate::ui::widgets::ByAddress;
 use crate::workspace::Workspace;
 
 const KEY: &str = "synod.deck";

@@ -9,8 +9,8 @@ use render::shapes::number;
 use run_format::file;
 use yew::{Callback, Html, MouseEvent, classes, html};
 
+use crate::base::to_f64;
 use crate::ui::intent::Intent;
-use crate::ui::widgets::to_f64;
 
 const OPEN_HINT: &str = "Open a run with this result";
 

@@ -3,7 +3,8 @@
 use view_model::{ConsoleOutput, Transcript};
 use yew::{Html, Properties, function_component, html};
 
-use crate::ui::widgets::{ByAddress, seconds};
+use crate::base::ByAddress;
+use crate::ui::widgets::seconds;
 
 /// The most outputs that are listed: the latest ones.
 const OUTPUTS_MAX: usize = 100;

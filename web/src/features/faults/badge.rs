@@ -10,7 +10,7 @@ use crate::ui::menu::{Menu, item};
 const SUMMARY_CHARS_MAX: usize = 16;
 
 /// The badge, which is hidden if no fault is active.
-pub(super) fn badge(menu: &Menu, frame: &Frame, intent: &Callback<Intent>) -> Html {
+pub(crate) fn view(menu: &Menu, frame: &Frame, intent: &Callback<Intent>) -> Html {
     let count = frame.faults.len();
     let summary = match &frame.faults[..] {
         [] => return Html::default(),

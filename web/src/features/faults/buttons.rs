@@ -6,7 +6,7 @@ use yew::{Callback, Html, classes, html};
 use crate::ui::intent::{Action, Intent, action_info};
 
 /// The faults that have keyboard shortcuts, by the verb of their menu action.
-pub(super) const VERBS: [(&str, Action); 5] = [
+pub(crate) const VERBS: [(&str, Action); 5] = [
     ("crash", Action::Crash),
     ("cut", Action::Isolate),
     ("slow", Action::Slow),
@@ -16,7 +16,7 @@ pub(super) const VERBS: [(&str, Action); 5] = [
 
 /// The row of buttons, with ids that begin with `prefix`. For a system that reads the wall clock,
 /// the faults that break leases replace Slow.
-pub(super) fn fault_buttons(
+pub(crate) fn fault_buttons(
     actions: &[MenuAction],
     prefix: &str,
     intent: &Callback<Intent>,

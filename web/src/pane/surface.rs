@@ -1,0 +1,69 @@
+//! The DOM elements of a pane, with their sizes.
+
+use render::layout::Traffic;
+use yew::{Callback, NodeRef};
+
+use super::data::Size;
+use crate::ports::canvas::Canvas;
+use crate::ports::size::SizeObserver;
+
+/// An element whose size is observed.
+pub(crate) struct MeasuredElement {
+    pub(crate) size: Size,
+    pub(crate) node: NodeRef,
+    observer: Option<SizeObserver>,
+}
+
+impl MeasuredElement {
+    /// An element that is yet to be rendered, with an estimate of its size.
+    pub(crate) fn new(size: Size) -> Self {
+        Self { size, node: NodeRef::default(), observer: None }
+    }
+
+    /// Starts to report the size, once the element is rendered.
+    pub(crate) fn observe(&mut self, on_resize: impl FnOnce() -> Callback<Size>) {
+        if self.observer.is_none() {
+            self.observer =
+                self.node.cast().map(|element| SizeObserver::new(&element, on_resize()));
+        }
+    }
+
+    /// Records a new size, and returns whether it did. A hidden element keeps its last size.
+    pub(crate) fn resize(&mut self, size: Size) -> bool {
+        let is_visible = 1.0 < size.0 && 1.0 < size.1;
+        if is_visible {
+            self.size = size;
+        }
+        is_visible
+    }
+}
+
+/// The DOM elements of a pane.
+pub(crate) struct Surface {
+    pub(crate) stage: MeasuredElement,
+    pub(crate) table: MeasuredElement,
+    pub(crate) canvas_node: NodeRef,
+    pub(crate) canvas: Option<Canvas>,
+    /// The positions of the messages as they were last painted.
+    pub(crate) traffic: Traffic,
+}
+
+impl Surface {
+    pub(crate) fn new(stage: Size, table: Size) -> Self {
+        let (canvas_node, canvas, traffic) = Default::default();
+        Self {
+            stage: MeasuredElement::new(stage),
+            table: MeasuredElement::new(table),
+            canvas_node,
+            canvas,
+            traffic,
+        }
+    }
+
+    /// Gets the drawing context, once the canvas is rendered.
+    pub(crate) fn attach_canvas(&mut self) {
+        if self.canvas.is_none() {
+            self.canvas = self.canvas_node.cast().and_then(Canvas::new);
+        }
+    }
+}
