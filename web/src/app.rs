@@ -217,7 +217,7 @@ impl App {
                 return false;
             }
             Msg::MediaChanged => {
-                workspace.session.set_motion(browser::motion());
+                workspace.session.player.set_motion(browser::motion(), workspace.session.at_us());
                 if self.preferences.follow_system_theme(media::theme()) {
                     browser::apply_theme(self.preferences.theme, workspace);
                 }
@@ -294,7 +294,7 @@ impl App {
 fn tick(workspace: &mut Workspace, frame: AnimationFrame, fx: &mut Effects) -> bool {
     let session = &mut workspace.session;
     shell::position(session.at_us());
-    let has_moved = session.move_nodes(frame.elapsed_ms);
+    let has_moved = session.runs.move_nodes(frame.elapsed_ms);
     let has_causes = workspace.view.explanation.tick(session, fx);
     session.enforce_memory_limit(memory_used_mb(), fx)
         || session.tick(frame, fx)

@@ -12,10 +12,8 @@ pub(crate) mod surface;
 pub(crate) mod table;
 pub(crate) mod tree;
 
-use catalog::decks::pause_points_reached;
-use run_format::{Arrangement, Trigger};
 use scene::{ActorId, Group, Point, Prominence, Spotlight, Window};
-use view_model::{ActionStatus, Frame, Narration, Position, Selection};
+use view_model::{Frame, Narration, Position, Selection};
 
 use self::data::{MainPicture, PaneData, Size};
 use self::diagram::DiagramState;
@@ -179,24 +177,6 @@ impl Pane {
     /// Extends the sequence diagram to the playhead.
     pub(crate) fn sync_diagram(&mut self) {
         self.diagram.sync(&mut self.run.simulation, &self.data.frame.scene);
-    }
-
-    pub(crate) fn has_pause_points(&self) -> bool {
-        let frame = &self.data.frame;
-        frame.what_if.is_some() || frame.script.iter().any(|action| action.pause_point)
-    }
-
-    pub(crate) fn pause_points_passed(&self) -> usize {
-        pause_points_reached(&self.data.frame).0
-    }
-
-    /// The arrangements that the script has chosen so far. One at time 0 applies from the start.
-    pub(crate) fn scripted_arrangements(&self) -> impl Iterator<Item = Arrangement> {
-        let script = self.run.saved.script.iter().zip(&self.data.frame.script);
-        let done = script.filter(|(action, status)| {
-            matches!(status.state, ActionStatus::Done(_)) || action.trigger == Trigger::At(0)
-        });
-        done.filter_map(|(action, _)| action.view())
     }
 
     pub(crate) fn select(&mut self, selection: Option<Selection>) {

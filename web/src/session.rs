@@ -1,9 +1,13 @@
-//! The open runs on one playback clock. This file opens and replaces runs; the submodules play,
-//! change and compare them.
+//! The open runs on one playback clock.
+//!
+//! [`OpenRuns`] has the one or two panes, and the [`Player`] has the clock. [`Session`] keeps the two
+//! in step: each of its operations changes the runs or the playhead, and then adapts the other.
+//! This file replaces runs; the submodules play, change and compare them.
 
 mod compare;
 pub(crate) mod comparison;
 mod intervene;
+pub(crate) mod intervention;
 mod lesson;
 pub(crate) mod open_runs;
 mod pause_points;
@@ -12,12 +16,12 @@ pub(crate) mod player;
 mod rerun;
 #[cfg(test)]
 mod tests;
+mod variant;
 mod what_if;
 
 use playback::{OpensAt, Seek};
 use run_format::SavedRun;
 
-use self::lesson::ScenarioInfo;
 use self::open_runs::OpenRuns;
 use self::player::{Mode, Player};
 pub(crate) use self::rerun::{CodeError, OnFailure};
@@ -25,7 +29,6 @@ use crate::features::questions::Answers;
 use crate::pane::Pane;
 use crate::pane::run::{Origin, Run};
 use crate::ui::effect::{Derived, Effect, Effects};
-use crate::ui::intent::MainView;
 use crate::ui::notice::Notice;
 use crate::ui::slot::Slot;
 
@@ -36,8 +39,6 @@ const PREVIOUS_RUNS_MAX: usize = 20;
 pub(crate) struct Session {
     pub(crate) runs: OpenRuns,
     pub(crate) player: Player,
-    /// The built-in scenario that is open.
-    pub(crate) lesson: Option<ScenarioInfo>,
     /// The replaced runs, newest last.
     pub(crate) previous_runs: Vec<SavedRun>,
     /// How many pause points had passed when the user first changed the run.
@@ -51,7 +52,6 @@ impl Session {
     pub(crate) fn new(pane: Pane, mut player: Player) -> Self {
         player.load(&pane.run);
         Self {
-            lesson: ScenarioInfo::find(&pane.run),
             runs: OpenRuns::new(pane),
             player,
             previous_runs: Vec::new(),
@@ -91,13 +91,9 @@ impl Session {
         fx.invalidate(Derived::Title);
         fx.invalidate(Derived::SavedRun);
         let (has_saved_position, is_manual) = (run.saved.position.is_some(), run.is_manual());
-        self.lesson = ScenarioInfo::find(&run);
         self.answers = Answers::default();
         self.player.load(&run);
-        self.runs.active.load(run);
-        if let Some(comparison) = &mut self.runs.comparison {
-            comparison.divergence = None;
-        }
+        self.runs.load(run);
         if has_saved_position {
             self.seek(Seek::SavedPosition, fx);
         } else if is_manual {
@@ -129,29 +125,9 @@ impl Session {
         }
     }
 
-    /// The main view of a system with a tree, unless the user chooses another.
-    pub(crate) fn default_main_view(&self) -> MainView {
-        self.lesson.as_ref().map_or(MainView::Tree, |lesson| lesson.view.into())
-    }
-
-    /// The main view that a pane shows. `None` if its system has no tree.
-    pub(crate) fn main_view(&self, pane: &Pane) -> Option<MainView> {
-        pane.run.system.has_tree.then(|| pane.main_view.unwrap_or_else(|| self.default_main_view()))
-    }
-
-    pub(crate) fn toggle_main_view(&mut self, fx: &mut Effects) {
-        let is_hidden = render::tree::panel(&self.runs.active.data.frame.scene).is_none();
-        match self.main_view(&self.runs.active) {
-            Some(_) if is_hidden => fx.notify("The lesson hides the tree at this point"),
-            Some(MainView::Tree) => self.runs.set_main_view(Some(MainView::Logs)),
-            Some(MainView::Logs) => self.runs.set_main_view(Some(MainView::Tree)),
-            None => fx.notify("This system has no tree"),
-        }
-    }
-
     /// Reads the frames at the playhead. Other data is derived from them once per message.
     pub(crate) fn refresh_frames(&mut self) {
-        self.plan_consequences();
+        self.runs.plan_consequences();
         for (pane, caption) in self.runs.iter_mut().zip(self.player.captions()) {
             pane.refresh_frame(caption);
         }
@@ -159,11 +135,7 @@ impl Session {
 
     /// Lays out the stages again if their main picture, or what a tree shows, has changed.
     pub(crate) fn refresh_main_pictures(&mut self, fx: &mut Effects) {
-        let (default, mut has_changed) = (self.default_main_view(), false);
-        for pane in self.runs.iter_mut() {
-            has_changed |= pane.choose_main_picture(default);
-        }
-        if has_changed {
+        if self.runs.choose_main_pictures() {
             self.refresh_frames();
             fx.invalidate(Derived::Panels);
             fx.invalidate(Derived::AltText);

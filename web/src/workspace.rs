@@ -241,7 +241,7 @@ impl Workspace {
         self.session.runs.active.refresh_panels();
         self.refresh_diagrams();
         if self.view.shows(Tab::Metrics) {
-            self.session.analyse_comparison();
+            self.session.runs.analyse_comparison();
         }
         if self.view.shows(Tab::Faults) {
             self.session.runs.active.refresh_fault_menu();

@@ -9,6 +9,7 @@ use yew::html::Scope;
 use super::{App, Msg, stress_scene, tick};
 use crate::ports::api::{Api, Getters, Outcome, Reply, Request};
 use crate::ports::frames;
+use crate::session::intervention::Intervention;
 use crate::ui::effect::Effects;
 use crate::workspace::Workspace;
 
@@ -102,7 +103,9 @@ impl App {
             Request::Step => session.seek_and_reply(Seek::Step, Some(reply), fx),
             Request::Back => session.seek_and_reply(Seek::Back, Some(reply), fx),
             Request::Seek(at_us) => session.seek_and_reply(Seek::To(at_us), Some(reply), fx),
-            Request::Inject(command) => resolve(&reply, session.intervene(&command, fx)),
+            Request::Inject(command) => {
+                resolve(&reply, session.intervene(&Intervention::beside_script(&command), fx));
+            }
             Request::Link(true) => reply.answer(&workspace.fragment(OpensAt::Playhead)),
             Request::Link(false) => reply.answer(&workspace.fragment(OpensAt::Start)),
             Request::StressScene { servers, packets, at_us } => {

@@ -6,10 +6,13 @@ use view_model::Selection;
 
 use super::App;
 use super::browser::{self, FILE_FIELD};
+use crate::features::faults::buttons;
+use crate::features::faults::partition::PartitionEdit;
 use crate::features::header::SYSTEM_FIELD;
 use crate::pane::pointer::Gesture;
 use crate::pane::stage::{PointerInput, actor_id};
 use crate::ports::{document, focus};
+use crate::session::intervention::Intervention;
 use crate::tools::dialogs::Dialog;
 use crate::tools::export;
 use crate::ui::effect::{Derived, Effect, Effects, JobKind};
@@ -52,9 +55,10 @@ impl App {
                 dialogs.close_menu(fx);
             }
             Intent::SendCommand(command) => {
-                session.runs.active.command_error = session.what_if(&command, fx).err();
+                let result = session.intervene(&Intervention::what_if(&command), fx);
+                session.runs.active.command_error = result.err();
             }
-            Intent::Partition(names) => session.partition(&names, fx),
+            Intent::Partition(names) => PartitionEdit::Split(names).apply(session, fx),
             Intent::Seek(at_us) => session.seek(Seek::To(at_us), fx),
             Intent::AfterStep(step) => session.seek(Seek::AfterStep(step), fx),
             Intent::Explain(step) => workspace.view.explanation.explain(step, session, fx),
@@ -66,7 +70,7 @@ impl App {
                 fx.invalidate(Derived::Panels);
             }
             Intent::Branch(number) => session.change(RunEdit::Branch(number), fx),
-            Intent::Speed(index) => session.set_speed(index),
+            Intent::Speed(index) => session.player.set_speed(index, session.at_us()),
             Intent::Tab(tab) => workspace.view.open_tab(tab, fx),
             Intent::ScrollLogs(first) => {
                 pane.window.log_first = first;
@@ -124,19 +128,19 @@ impl App {
             Action::NextPausePoint => session.next_pause_point(fx),
             Action::PreviousPausePoint => session.seek(Seek::PreviousPausePoint, fx),
             Action::PausePoints => preferences.toggle_pause_points(&mut session.player),
-            Action::Crash => session.inject_fault("crash", fx),
-            Action::Isolate => session.inject_fault("cut", fx),
-            Action::MoveNode => session.move_selection(fx),
-            Action::Slow => session.inject_fault("slow", fx),
-            Action::PauseNode => session.inject_fault("pause", fx),
-            Action::JumpClock => session.inject_fault("jump", fx),
+            Action::Crash => buttons::press("crash", session, fx),
+            Action::Isolate => buttons::press("cut", session, fx),
+            Action::MoveNode => PartitionEdit::MoveSelection.apply(session, fx),
+            Action::Slow => buttons::press("slow", session, fx),
+            Action::PauseNode => buttons::press("pause", session, fx),
+            Action::JumpClock => buttons::press("jump", session, fx),
             Action::HealAll => session.change(RunEdit::HealAll, fx),
             Action::Undo => session.change(RunEdit::Undo, fx),
             Action::Redo => session.change(RunEdit::Redo, fx),
             Action::CompareWithBaseline => session.toggle_baseline(fx),
             Action::OtherRun => session.activate_other(fx),
             Action::EndComparison => session.end_comparison(fx),
-            Action::Tree => session.toggle_main_view(fx),
+            Action::Tree => session.runs.toggle_main_view(fx),
             Action::CopyTable => export::copy_metrics(&session.runs, fx),
 
             Action::Details => view.toggle_drawer(fx),
@@ -247,7 +251,13 @@ impl App {
     }
 
     fn route_diagram(&mut self, intent: DiagramIntent, fx: &mut Effects) {
-        let Some(message) = self.workspace.session.handle_diagram(intent, fx) else { return };
+        let session = &mut self.workspace.session;
+        let request = session.runs.active.diagram.handle(intent);
+        if let Some(target) = request.seek {
+            session.pause(fx);
+            session.seek(target, fx);
+        }
+        let Some(message) = request.menu else { return };
         let position = if let DiagramIntent::MenuAt(_, position) = intent {
             position
         } else {
@@ -263,14 +273,14 @@ impl App {
         event: &PointerInput,
         fx: &mut Effects,
     ) -> bool {
-        let has_switched = event.starts_gesture() && self.workspace.session.activate(slot, fx);
-        let pane = self.workspace.pane();
-        match self.pointer.update(event, pane, fx) {
+        let session = &mut self.workspace.session;
+        let has_switched = event.starts_gesture() && session.activate(slot, fx);
+        match self.pointer.update(event, &session.runs.active, fx) {
             None => return has_switched,
             Some(Gesture::Select(selection)) => self.workspace.select(selection, fx),
-            Some(Gesture::Partition(names)) => self.workspace.session.partition(&names, fx),
-            Some(Gesture::Cut(nodes)) => self.workspace.session.cut(&nodes, fx),
-            Some(Gesture::Move(id, side)) => self.workspace.session.move_to_side(id, side, fx),
+            Some(Gesture::Partition(names)) => PartitionEdit::Split(names).apply(session, fx),
+            Some(Gesture::Cut(nodes)) => PartitionEdit::Cut(nodes).apply(session, fx),
+            Some(Gesture::Move(id, side)) => PartitionEdit::Move(id, side).apply(session, fx),
             Some(Gesture::Menu(..)) if self.dialogs.open.is_some() => {}
             Some(Gesture::Menu(selection, position)) => self.open_menu(selection, position, fx),
         }

@@ -58,7 +58,7 @@ fn pane(pane: &Pane, workspace: &Workspace, callbacks: &Callbacks) -> Html {
     let (intent, on_pointer) = callbacks.of(pane);
     // While a lesson hides the tree, there is no choice.
     let main_view =
-        session.main_view(pane).filter(|_| render::tree::panel(&data.frame.scene).is_some());
+        session.runs.main_view(pane).filter(|_| render::tree::panel(&data.frame.scene).is_some());
     let arrangement = workspace.arrangement();
     let (has_tree, is_comparison) =
         (main_view == Some(MainView::Tree), session.runs.comparison.is_some());

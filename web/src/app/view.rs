@@ -75,7 +75,7 @@ impl App {
             self.workspace.deck.as_ref().and_then(OpenDeck::moved_slider).is_some();
         html! {
             <Header system={pane.run.system.name} title={self.workspace.title().to_owned()} frame={pane.data.panel_frame.clone()}
-                changed={(session.lesson.is_none() && self.workspace.program().is_none() && !is_comparison && !has_moved_slider).then(|| pane.run.changed_settings.clone())}
+                changed={(session.runs.lesson.is_none() && self.workspace.program().is_none() && !is_comparison && !has_moved_slider).then(|| pane.run.changed_settings.clone())}
                 is_mirrored={is_comparison.then(|| session.runs.is_mirrored())} is_drawer_open={self.workspace.view.drawer.is_open}
                 intent={self.callbacks.intent.clone()} />
         }
@@ -162,6 +162,7 @@ impl App {
             side_action,
             shows_baseline: session.runs.changed_run().is_some(),
             next: session
+                .runs
                 .lesson
                 .as_ref()
                 .filter(|_| deck.is_none())

@@ -252,12 +252,14 @@ impl OpenDeck {
         }
         let is_changed = session.first_change.is_some();
         // A remote cannot solve a task, so a task that nobody has started is skipped.
-        if session.has_open_task() {
+        if session.runs.active.has_open_task() {
             return !is_changed;
         }
-        match session.find_next_pause_point() {
+        match session.runs.active.find_next_pause_point() {
             // After the outcome of a change, the rest of the slide is not skipped by accident.
-            NextPausePoint::NoneLeft => !is_changed || !session.has_suspended_pause_point(),
+            NextPausePoint::NoneLeft => {
+                !is_changed || !session.runs.active.has_suspended_pause_point()
+            }
             // The first key press shows the effect of the change.
             NextPausePoint::Never => !is_changed || session.player.is_playing(),
             NextPausePoint::At(_) | NextPausePoint::BeyondLimit => false,
@@ -271,8 +273,8 @@ pub(crate) fn enclosing_deck(action: Action, session: &Session) -> Option<(Deck,
     let is_past_end = action == Action::NextPausePoint
         && session.runs.active.has_pause_points()
         && !session.player.is_playing()
-        && !session.has_suspended_pause_point()
-        && session.find_next_pause_point() == NextPausePoint::NoneLeft;
+        && !session.runs.active.has_suspended_pause_point()
+        && session.runs.active.find_next_pause_point() == NextPausePoint::NoneLeft;
     let is_past_start = action == Action::PreviousPausePoint && session.at_us() == 0;
     if !is_past_end && !is_past_start {
         return None;

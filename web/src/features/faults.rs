@@ -1,8 +1,9 @@
-//! Lists the actions for the selection, in the fault console, the context menu and the inspector.
+//! The user's faults: their buttons, their badge, and partitions. This file lists the actions for
+//! the selection, in the fault console, the context menu and the inspector.
 
 pub(crate) mod badge;
 pub(crate) mod buttons;
-mod partition;
+pub(crate) mod partition;
 
 use view_model::{MenuAction, MenuGroup};
 use yew::{Callback, Html, classes, html};

@@ -140,8 +140,9 @@ impl Workspace {
         }
         let is_attempted =
             self.paused_task(TaskState::Open).is_some() && self.pane().run.simulation.has_attempt();
-        (is_attempted && !matches!(self.session.find_next_pause_point(), NextPausePoint::At(_)))
-            .then_some(Action::CheckTask)
+        (is_attempted
+            && !matches!(self.session.runs.active.find_next_pause_point(), NextPausePoint::At(_)))
+        .then_some(Action::CheckTask)
     }
 
     /// Records the reader's choice, and plays on.

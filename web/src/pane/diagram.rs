@@ -37,6 +37,15 @@ enum EventId {
     Mark(u64),
 }
 
+/// What an input in the diagram asks of the rest of the page.
+#[derive(Default)]
+pub(crate) struct DiagramRequest {
+    /// Where to pause the run.
+    pub(crate) seek: Option<Seek>,
+    /// The message whose context menu should open.
+    pub(crate) menu: Option<Selection>,
+}
+
 /// The sequence diagram of one pane.
 pub(crate) struct DiagramState {
     pub(crate) diagram: Diagram,
@@ -127,7 +136,26 @@ impl DiagramState {
     }
 
     /// Applies the part of an intent that concerns the selection, the viewport or the filter.
-    pub(crate) fn update(&mut self, intent: DiagramIntent) {
+    pub(crate) fn handle(&mut self, intent: DiagramIntent) -> DiagramRequest {
+        use DiagramIntent::{
+            Click, Menu, MenuAt, Pan, SeekToSelection, SelectAdjacent, Toggle, Zoom,
+        };
+        self.update(intent);
+        let menu = match (intent, self.selected_message()) {
+            (Click(_) | SeekToSelection, _) => None,
+            (Menu | MenuAt(..), Some(message)) => Some(message),
+            (Menu | MenuAt(..), None) | (SelectAdjacent(_) | Pan(_) | Zoom(_) | Toggle(_), _) => {
+                return DiagramRequest::default();
+            }
+        };
+        let seek = self.seek_target();
+        if seek.is_some() {
+            self.reset_pan();
+        }
+        DiagramRequest { seek, menu }
+    }
+
+    fn update(&mut self, intent: DiagramIntent) {
         match intent {
             DiagramIntent::Click((x, y)) | DiagramIntent::MenuAt((x, y), _) => {
                 self.select(self.drawing.hit(Point::new(x, y), HIT_RADIUS));
@@ -155,13 +183,13 @@ impl DiagramState {
         }
     }
 
-    pub(crate) fn selected_message(&self) -> Option<Selection> {
+    fn selected_message(&self) -> Option<Selection> {
         let Target::Arrow(index) = self.target()? else { return None };
         Some(Selection::Packet(self.diagram.arrows[index].message.id.clone()))
     }
 
     /// The position of the selected event. For an arrow, its message is then in flight.
-    pub(crate) fn seek_target(&self) -> Option<Seek> {
+    fn seek_target(&self) -> Option<Seek> {
         let arrow = match self.target()? {
             Target::Mark(index) => return Some(Seek::AfterStep(self.diagram.marks[index].step)),
             Target::Arrow(index) => &self.diagram.arrows[index],

@@ -1,10 +1,8 @@
 //! A comparison: a second run that follows the active one, and the differences between the two.
 
 use catalog::job::{JobProgress, Request};
-use catalog::{MetricSpread, Seeds, differences, without_target};
-use playback::{
-    Difference, OpensAt, Refused, RunEdit, Seek, Simulation, StopReason, first_difference,
-};
+use catalog::{MetricSpread, Seeds, differences};
+use playback::{Difference, OpensAt, RunEdit, Seek, Simulation, StopReason, first_difference};
 use run_format::SavedRun;
 use scene::Order;
 use view_model::MetricTable;
@@ -20,9 +18,6 @@ use crate::ui::slot::Slot;
 const COMPARED_STEPS_MAX: u64 = 20_000;
 /// How many seeds "Run many seeds" plays.
 const SEEDS: usize = 100;
-
-/// A way to apply a command: [`Simulation::intervene`] or [`Simulation::what_if`].
-pub(crate) type Intervene = fn(&mut Simulation, &str) -> Result<(), Refused>;
 
 /// The state of a comparison.
 pub(crate) struct Comparison {
@@ -119,27 +114,6 @@ impl Comparison {
         });
         self.divergence =
             first_difference([&mut first, &mut second], steps.min(COMPARED_STEPS_MAX));
-    }
-
-    /// Applies a command to the other run. The error is a message for the user.
-    pub(super) fn mirror_command(
-        &mut self,
-        intervene: Intervene,
-        command: &str,
-        original: &str,
-    ) -> Result<(), String> {
-        let run = &mut self.other.run;
-        let result = intervene(&mut run.simulation, command);
-        let result = result.or_else(|error| {
-            intervene(&mut run.simulation, &without_target(original).ok_or(error)?)
-        });
-        result.map_err(|error| format!("Not applied to {}: {error}", run.system.title))
-    }
-
-    /// The command of a fault button in the other run, where it acts on that run's leader.
-    pub(super) fn equivalent_command(&self, verb: &str) -> Option<String> {
-        let actions = self.other.run.simulation.actions(None);
-        actions.into_iter().find(|action| action.verb == verb).map(|action| action.command)
     }
 
     /// Repeats an undo, redo or heal in the other run, if it applies there. `latest_us` is the time

@@ -1,12 +1,14 @@
 //! The runs on screen: the active one, and in a comparison a second one.
 
-use playback::Simulation;
+use playback::{OpensAt, Simulation};
 use run_format::SavedRun;
 use view_model::{MetricTable, SettingForm};
 
 use super::comparison::{Comparison, ComparisonResults};
+use super::lesson::ScenarioInfo;
 use crate::pane::Pane;
-use crate::pane::run::format_setting;
+use crate::pane::run::{Run, format_setting};
+use crate::ui::effect::Effects;
 use crate::ui::intent::MainView;
 use crate::ui::slot::Slot;
 
@@ -15,13 +17,25 @@ pub(crate) struct OpenRuns {
     /// The pane that the drawer, the keys and the timeline act on.
     pub(crate) active: Pane,
     pub(crate) comparison: Option<Comparison>,
+    /// The built-in scenario that is open.
+    pub(crate) lesson: Option<ScenarioInfo>,
     /// Whether faults and commands apply to both runs of a comparison.
     pub(crate) mirrors_interventions: bool,
 }
 
 impl OpenRuns {
-    pub(crate) const fn new(active: Pane) -> Self {
-        Self { active, comparison: None, mirrors_interventions: true }
+    pub(crate) fn new(active: Pane) -> Self {
+        let lesson = ScenarioInfo::find(&active.run);
+        Self { active, comparison: None, lesson, mirrors_interventions: true }
+    }
+
+    /// Replaces the active run.
+    pub(super) fn load(&mut self, run: Run) {
+        self.lesson = ScenarioInfo::find(&run);
+        self.active.load(run);
+        if let Some(comparison) = &mut self.comparison {
+            comparison.divergence = None;
+        }
     }
 
     pub(crate) fn other(&self) -> Option<&Pane> {
@@ -123,6 +137,100 @@ impl OpenRuns {
     /// What the Metrics tab shows of a comparison.
     pub(crate) fn comparison_results(&self) -> Option<ComparisonResults> {
         Some(self.comparison.as_ref()?.results(self.metric_table()?))
+    }
+
+    /// The main view of a system with a tree, unless the user chooses another.
+    pub(crate) fn default_main_view(&self) -> MainView {
+        self.lesson.as_ref().map_or(MainView::Tree, |lesson| lesson.view.into())
+    }
+
+    /// The main view that a pane shows. `None` if its system has no tree.
+    pub(crate) fn main_view(&self, pane: &Pane) -> Option<MainView> {
+        pane.run.system.has_tree.then(|| pane.main_view.unwrap_or_else(|| self.default_main_view()))
+    }
+
+    pub(crate) fn toggle_main_view(&mut self, fx: &mut Effects) {
+        let is_hidden = render::tree::panel(&self.active.data.frame.scene).is_none();
+        match self.main_view(&self.active) {
+            Some(_) if is_hidden => fx.notify("The lesson hides the tree at this point"),
+            Some(MainView::Tree) => self.set_main_view(Some(MainView::Logs)),
+            Some(MainView::Logs) => self.set_main_view(Some(MainView::Tree)),
+            None => fx.notify("This system has no tree"),
+        }
+    }
+
+    /// Whether the nodes of a run are on their way to new positions, which also needs frames.
+    pub(crate) fn has_moving_nodes(&self) -> bool {
+        self.in_order().iter().any(|pane| pane.data.is_moving())
+    }
+
+    /// Moves those nodes on, and returns whether there were any.
+    pub(crate) fn move_nodes(&mut self, elapsed_ms: f64) -> bool {
+        self.iter_mut().fold(false, |any, pane| pane.data.move_nodes(elapsed_ms) | any)
+    }
+
+    pub(super) fn find_divergence(&mut self) {
+        if let Some(comparison) = &mut self.comparison {
+            comparison.find_divergence(&mut self.active);
+        }
+    }
+
+    /// Lets playback pause at the consequences of the interventions in either run.
+    pub(super) fn plan_consequences(&mut self) {
+        let (active, mut other) = self.simulations();
+        active.plan_consequences();
+        if let Some(other) = &mut other {
+            other.plan_consequences();
+            other.share_stops(None);
+        }
+        active.share_stops(other.as_deref());
+    }
+
+    /// In a comparison of a run with its baseline, the run that has the interventions.
+    pub(crate) fn changed_run(&self) -> Option<&Pane> {
+        let (active, other) = (&self.active, self.other()?);
+        let mut orders = [(active, other), (other, active)].into_iter();
+        orders.find(|(a, b)| a.run.simulation.has_baseline(&b.run.simulation)).map(|(pane, _)| pane)
+    }
+
+    /// Whether the user's faults and commands apply to both runs. A baseline never gets them.
+    pub(crate) fn is_mirrored(&self) -> bool {
+        self.mirrors_interventions && self.changed_run().is_none()
+    }
+
+    /// Applies each pane's choice of the main picture, and returns whether any has changed.
+    pub(super) fn choose_main_pictures(&mut self) -> bool {
+        let default = self.default_main_view();
+        self.iter_mut().fold(false, |any, pane| pane.choose_main_picture(default) | any)
+    }
+
+    /// Lists the differences between the runs of a comparison.
+    pub(crate) fn analyse_comparison(&mut self) {
+        let Ok(panes) = <[&Pane; 2]>::try_from(self.in_order()) else { return };
+        let runs = panes.map(|pane| pane.run.save(OpensAt::Start));
+        if let Some(comparison) = &mut self.comparison {
+            comparison.analyse(runs);
+        }
+    }
+
+    /// The slot of the run that a replay or a baseline was opened for.
+    pub(super) fn original_slot(&self) -> Option<Slot> {
+        let replay = self.comparison.as_ref().and_then(|it| it.replay);
+        replay.map(Slot::other).or_else(|| self.changed_run().map(|pane| pane.slot))
+    }
+
+    /// The user's own second run, which comes back when a replay or a baseline closes.
+    pub(super) fn own_second_run(&self) -> Option<SavedRun> {
+        let comparison = self.comparison.as_ref()?;
+        if comparison.replay == Some(comparison.other.slot) || self.changed_run().is_some() {
+            comparison.displaced.clone()
+        } else {
+            Some(comparison.other.run.simulation.save(OpensAt::Start))
+        }
+    }
+
+    pub(super) fn take_displaced(&mut self) -> Option<SavedRun> {
+        self.comparison.as_mut()?.displaced.take()
     }
 }
 

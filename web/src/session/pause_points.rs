@@ -1,34 +1,25 @@
 //! Playback between pause points: the breakpoints at which a scenario shows a caption or question.
 
 use playback::{NextPausePoint, Seek};
-use view_model::TaskState;
 
 use super::Session;
 use super::player::Mode;
-use crate::pane::script::{open_task, question};
 use crate::ui::effect::Effects;
+use crate::ui::intent::{Action, action_info};
 
-/// How many steps the page looks ahead for the next pause point.
-const LOOKAHEAD_STEPS: u32 = 4_000;
 const UNREACHABLE: &str = "The next pause point is not reached before the scenario ends, so the run keeps playing. \
     Undo your changes or restart to reach it.";
-/// A key press this soon after a question appears is ignored: it was intended to skip the
-/// animation, not the question.
-const DEBOUNCE_MS: f64 = 600.0;
-
 impl Session {
-    pub(crate) fn find_next_pause_point(&self) -> NextPausePoint {
-        self.runs.active.run.simulation.next_pause_point(LOOKAHEAD_STEPS)
-    }
-
     /// Page Down: plays to the next pause point, and a second press jumps there. If the run never
     /// reaches it, the run keeps playing, and a second press pauses it.
     pub(crate) fn next_pause_point(&mut self, fx: &mut Effects) {
-        if self.is_debouncing() {
+        if self.player.is_debouncing(&self.runs.active.data.frame) {
             return;
         }
         let was_playing = self.player.is_playing();
-        if self.has_open_task() && !matches!(self.find_next_pause_point(), NextPausePoint::At(_)) {
+        if self.runs.active.has_open_task()
+            && !matches!(self.runs.active.find_next_pause_point(), NextPausePoint::At(_))
+        {
             // A jump would use up the time that is left to solve the task.
             return if was_playing { self.pause(fx) } else { self.play_towards_pause_point(fx) };
         }
@@ -38,9 +29,9 @@ impl Session {
                 self.play();
                 fx.notify(UNREACHABLE);
             }
-            NextPausePoint::NoneLeft if self.has_suspended_pause_point() => {
+            NextPausePoint::NoneLeft if self.runs.active.has_suspended_pause_point() => {
                 self.pause(fx);
-                Self::notify_of_end(fx);
+                fx.notify(after_outcome());
             }
             NextPausePoint::At(_) | NextPausePoint::BeyondLimit | NextPausePoint::NoneLeft => {}
         }
@@ -48,10 +39,10 @@ impl Session {
 
     /// The Continue button: plays to the next pause point, or jumps there if the run is playing.
     pub(crate) fn continue_lesson(&mut self, fx: &mut Effects) {
-        if self.is_debouncing() {
+        if self.player.is_debouncing(&self.runs.active.data.frame) {
             return;
         }
-        match self.find_next_pause_point() {
+        match self.runs.active.find_next_pause_point() {
             NextPausePoint::At(_) | NextPausePoint::BeyondLimit if self.player.is_playing() => {
                 self.seek(Seek::NextPausePoint, fx);
                 self.player.arrived_ms = (self.player.clock)();
@@ -60,22 +51,9 @@ impl Session {
                 self.play_towards_pause_point(fx);
             }
             // The pause point after a task is reached only once the user has solved it.
-            NextPausePoint::Never if self.has_open_task() => self.play(),
+            NextPausePoint::Never if self.runs.active.has_open_task() => self.play(),
             NextPausePoint::Never => self.next_pause_point(fx),
         }
-    }
-
-    pub(crate) fn has_open_task(&self) -> bool {
-        open_task(&self.runs.active.data.frame).is_some()
-    }
-
-    pub(super) fn task_state(&self) -> Option<TaskState> {
-        self.runs.active.run.simulation.task().map(|task| task.state)
-    }
-
-    fn is_debouncing(&self) -> bool {
-        question(&self.runs.active.data.frame).is_some()
-            && (self.player.clock)() - self.player.arrived_ms < DEBOUNCE_MS
     }
 
     /// Plays to the next pause point, or without a limit if there is none.
@@ -91,11 +69,18 @@ impl Session {
             self.seek(Seek::NextPausePoint, fx);
             return NextPausePoint::BeyondLimit;
         }
-        let next = self.find_next_pause_point();
+        let next = self.runs.active.find_next_pause_point();
         if matches!(next, NextPausePoint::At(_) | NextPausePoint::BeyondLimit) {
             self.play();
             self.player.mode = Mode::ToPausePoint;
         }
         next
     }
+}
+
+/// Says how to go on after the outcome.
+fn after_outcome() -> String {
+    let [back, compare] = [Action::BackToScript, Action::CompareWithBaseline]
+        .map(|action| action_info(action).keys[0].label());
+    format!("That was the outcome. {back} returns to the script, and {compare} compares")
 }

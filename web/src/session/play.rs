@@ -1,15 +1,13 @@
 //! Play, pause, seek, and the work of each animation frame.
 
 use playback::{Seek, StopReason, TargetEvent};
-use view_model::{Selection, TaskState};
+use view_model::TaskState;
 
 use super::Session;
-use super::player::{Mode, PendingSeek, SPEEDS};
-use crate::pane::data::Motion;
+use super::player::{Mode, PendingSeek};
 use crate::ports::api::Reply;
 use crate::ports::frames::AnimationFrame;
 use crate::ui::effect::{Derived, Effect, Effects};
-use crate::ui::intent::DiagramIntent;
 
 /// The time between two refreshes of the panels during playback.
 const PANEL_REFRESH_MS: f64 = 125.0;
@@ -24,16 +22,6 @@ impl Session {
         self.player.is_busy() || self.runs.is_out_of_sync()
     }
 
-    /// Whether the nodes of a run are on their way to new positions, which also needs frames.
-    pub(crate) fn has_moving_nodes(&self) -> bool {
-        self.runs.in_order().iter().any(|pane| pane.data.is_moving())
-    }
-
-    /// Moves those nodes on, and returns whether there were any.
-    pub(crate) fn move_nodes(&mut self, elapsed_ms: f64) -> bool {
-        self.runs.iter_mut().fold(false, |any, pane| pane.data.move_nodes(elapsed_ms) | any)
-    }
-
     pub(crate) fn play(&mut self) {
         self.runs.iter_mut().for_each(|pane| pane.diagram.reset_pan());
         self.player.anchor(self.at_us());
@@ -42,7 +30,7 @@ impl Session {
 
     pub(crate) fn pause(&mut self, fx: &mut Effects) {
         self.player.mode = Mode::Paused;
-        self.find_divergence();
+        self.runs.find_divergence();
         self.invalidate_panels(fx);
         fx.invalidate(Derived::AltText);
     }
@@ -69,17 +57,6 @@ impl Session {
             Mode::Playing => self.play(),
             Mode::ToPausePoint => self.play_towards_pause_point(fx),
         }
-    }
-
-    pub(crate) fn set_speed(&mut self, index: usize) {
-        self.player.speed_index = index.min(SPEEDS.len() - 1);
-        self.player.speed = SPEEDS[self.player.speed_index].1;
-        self.player.anchor(self.at_us());
-    }
-
-    pub(crate) fn set_motion(&mut self, motion: Motion) {
-        self.player.motion = motion;
-        self.player.anchor(self.at_us());
     }
 
     /// Seeks at once if the target is near, or else over the next frames.
@@ -113,7 +90,8 @@ impl Session {
         let finished = self.player.continue_seek(&mut self.runs.active.run.simulation);
         self.refresh(fx);
         let Some((PendingSeek { reply, resumes, .. }, stop)) = finished else { return };
-        if stop == StopReason::TimedOut && self.task_state() != Some(TaskState::Failed) {
+        if stop == StopReason::TimedOut && self.runs.active.task_state() != Some(TaskState::Failed)
+        {
             fx.notify("The event did not occur within 10 minutes of simulated time");
         }
         if let Some(reply) = reply {
@@ -121,30 +99,6 @@ impl Session {
             fx.push(Effect::Resolve(reply));
         }
         if resumes { self.play() } else { fx.invalidate(Derived::AltText) }
-    }
-
-    /// Handles input in the sequence diagram. Returns the message whose context menu should open.
-    pub(crate) fn handle_diagram(
-        &mut self,
-        intent: DiagramIntent,
-        fx: &mut Effects,
-    ) -> Option<Selection> {
-        use DiagramIntent::{
-            Click, Menu, MenuAt, Pan, SeekToSelection, SelectAdjacent, Toggle, Zoom,
-        };
-        let diagram = &mut self.runs.active.diagram;
-        diagram.update(intent);
-        let message = match intent {
-            Click(_) | SeekToSelection => None,
-            Menu | MenuAt(..) => Some(diagram.selected_message()?),
-            SelectAdjacent(_) | Pan(_) | Zoom(_) | Toggle(_) => return None,
-        };
-        if let Some(target) = diagram.seek_target() {
-            diagram.reset_pan();
-            self.pause(fx);
-            self.seek(target, fx);
-        }
-        message
     }
 
     /// Advances by one animation frame. Returns whether the virtual DOM must be rendered.
@@ -160,13 +114,13 @@ impl Session {
         if !self.player.is_playing() {
             return false;
         }
-        let had_time = self.task_state() == Some(TaskState::Open);
+        let had_time = self.runs.active.task_state() == Some(TaskState::Open);
         let (active, other) = self.runs.simulations();
         let stop = self.player.advance(active, other, frame);
         if self.runs.is_out_of_sync() {
             self.sync(fx);
         }
-        let is_out_of_time = had_time && self.task_state() == Some(TaskState::Failed);
+        let is_out_of_time = had_time && self.runs.active.task_state() == Some(TaskState::Failed);
         if is_out_of_time
             || matches!(
                 stop,

@@ -1,11 +1,12 @@
 //! The playback clock: how far each frame advances a simulation, within a time budget.
 
 use playback::{AtPausePoints, Pace, PairedRun, Seek, Simulation, StopReason};
-use view_model::Narration;
+use view_model::{Frame, Narration};
 
 use crate::base::{round_to_u64, to_f64};
 use crate::pane::data::Motion;
 use crate::pane::run::{Origin, Run};
+use crate::pane::script::question;
 use crate::ports::api::Reply;
 use crate::ports::frames::AnimationFrame;
 
@@ -32,6 +33,9 @@ pub(crate) const PLAY_BUDGET_MS: f64 = 4.0;
 pub(crate) const SEEK_BUDGET_MS: f64 = 10.0;
 /// The time between two events with reduced motion.
 const EVENT_INTERVAL_MS: f64 = 800.0;
+/// A key press this soon after a question appears is ignored: it was intended to skip the
+/// animation, not the question.
+const DEBOUNCE_MS: f64 = 600.0;
 
 /// Reads the real time in milliseconds. Tests substitute their own.
 pub(crate) type Clock = fn() -> f64;
@@ -152,6 +156,24 @@ impl Player {
             self.mode = Mode::Paused;
         }
         was_playing
+    }
+
+    /// Whether a question has only just appeared.
+    pub(super) fn is_debouncing(&self, frame: &Frame) -> bool {
+        question(frame).is_some() && (self.clock)() - self.arrived_ms < DEBOUNCE_MS
+    }
+
+    /// Chooses one of [`SPEEDS`] from this time on.
+    pub(crate) fn set_speed(&mut self, index: usize, at_us: u64) {
+        self.speed_index = index.min(SPEEDS.len() - 1);
+        self.speed = SPEEDS[self.speed_index].1;
+        self.anchor(at_us);
+    }
+
+    /// Chooses the kind of animation from this time on.
+    pub(crate) const fn set_motion(&mut self, motion: Motion, at_us: u64) {
+        self.motion = motion;
+        self.anchor(at_us);
     }
 
     /// Measures playback from this time on, because the playhead or the speed has changed.

@@ -35,7 +35,7 @@ fn speed_is_independent_of_frame_rate() {
     for (frames, elapsed_ms) in [(10, 50.0), (50, 10.0)] {
         let (mut session, fx) = (workspace("").session, &mut Effects::default());
         let start_us = session.at_us();
-        session.set_speed(9);
+        session.player.set_speed(9, session.at_us());
         for _ in 0..frames {
             session.tick(AnimationFrame { elapsed_ms, started_ms: 0.0, budget_ms: None }, fx);
         }

@@ -58,7 +58,7 @@ pub(crate) fn copy_metrics(runs: &OpenRuns, fx: &mut Effects) {
 
 /// The active run's picture and caption as an SVG document.
 pub(crate) fn picture(workspace: &mut Workspace, theme: &Theme, footer: BelowStage) -> String {
-    let view = workspace.session.main_view(workspace.pane()).unwrap_or(MainView::Logs);
+    let view = workspace.session.runs.main_view(workspace.pane()).unwrap_or(MainView::Logs);
     let pane = &mut workspace.session.runs.active;
     let mut frame = pane.run.simulation.frame(pane.window);
     frame.scene.spotlight.clone_from(&pane.spotlight);

@@ -13,6 +13,13 @@ pub(crate) enum Slot {
 }
 
 impl Slot {
+    pub(crate) const fn other(self) -> Self {
+        match self {
+            Self::First => Self::Second,
+            Self::Second => Self::First,
+        }
+    }
+
     /// The id of an element on this stage.
     pub(crate) fn id(self, name: impl Display) -> String {
         match self {

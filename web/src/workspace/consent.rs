@@ -36,6 +36,7 @@ mod tests {
     use run_format::{Program, SavedRun, link, pair};
 
     use super::*;
+    use crate::session::intervention::Intervention;
     use crate::test_support::{install_engine, workspace};
 
     fn run_with(code: &str) -> SavedRun {
@@ -53,7 +54,7 @@ mod tests {
         let mut workspace = workspace(&link::encode(&run_with("let a;")));
         let fx = &mut Effects::default();
         assert_eq!(steps_after_seek(&mut workspace), 0);
-        assert!(workspace.session.intervene("crash s1", fx).is_err());
+        assert!(workspace.session.intervene(&Intervention::beside_script("crash s1"), fx).is_err());
         workspace.run_code(fx);
         assert!(0 < steps_after_seek(&mut workspace));
 

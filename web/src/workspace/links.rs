@@ -13,10 +13,10 @@ impl Workspace {
     pub(super) fn link_options(&self) -> LinkOptions {
         let (session, pane) = (&self.session, self.pane());
         let is_default = |main_view: &MainView| {
-            *main_view == MainView::Tree && session.default_main_view() == MainView::Tree
+            *main_view == MainView::Tree && session.runs.default_main_view() == MainView::Tree
         };
         LinkOptions {
-            main_view: session.main_view(pane).filter(|main_view| !is_default(main_view)),
+            main_view: session.runs.main_view(pane).filter(|main_view| !is_default(main_view)),
             arrangement: self.view.custom_arrangement(pane),
             pauses: session.player.stops_at_pause_points && pane.has_pause_points(),
             lecture: self.view.is_lecture,

@@ -106,7 +106,7 @@ impl Workspace {
     }
 
     pub(crate) fn open_next_lesson(&mut self, fx: &mut Effects) {
-        if let Some(lesson) = &self.session.lesson {
+        if let Some(lesson) = &self.session.runs.lesson {
             self.open_lesson(lesson.index + 1, fx);
         }
     }

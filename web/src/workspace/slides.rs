@@ -116,7 +116,7 @@ impl Workspace {
             }),
             None => Content::Run(Box::new(runs)),
         };
-        let table = self.session.main_view(self.pane()).map(|view| match view {
+        let table = self.session.runs.main_view(self.pane()).map(|view| match view {
             MainView::Tree => Table::Tree,
             MainView::Logs => Table::Logs,
         });

@@ -30,7 +30,7 @@ impl FrameLoop {
 
     pub(crate) fn schedule(&mut self, workspace: &Workspace) {
         let (session, is_testing) = (&workspace.session, workspace.view.explanation.is_testing());
-        if (session.is_busy() || session.has_moving_nodes() || is_testing) && !self.is_hidden {
+        if (session.is_busy() || session.runs.has_moving_nodes() || is_testing) && !self.is_hidden {
             self.source.request_frame();
         } else {
             self.source.reset();

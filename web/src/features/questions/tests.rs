@@ -165,7 +165,7 @@ fn author_note_omits_built_in_outcome() {
 #[test]
 fn playback_stops_at_deadline() {
     let (mut workspace, mut fx) = at_pause_point(3);
-    workspace.session.set_speed(9);
+    workspace.session.player.set_speed(9, workspace.session.at_us());
     workspace.session.play();
     for _ in 0..20 {
         let frame = AnimationFrame { elapsed_ms: 100.0, started_ms: 0.0, budget_ms: None };

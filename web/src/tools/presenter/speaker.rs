@@ -167,13 +167,13 @@ impl Next {
         let stop_us = workspace.pane().run.simulation.upcoming_stop().map(|(at_us, _)| at_us);
         if workspace.is_answer_next() {
             Self::Answer
-        } else if let Some(at_us) =
-            stop_us.filter(|it| session.find_next_pause_point() == NextPausePoint::At(*it))
+        } else if let Some(at_us) = stop_us
+            .filter(|it| session.runs.active.find_next_pause_point() == NextPausePoint::At(*it))
         {
             Self::Stop(at_us)
         } else if workspace.question_action() == Some(Action::CheckTask) {
             Self::Check
-        } else if session.has_suspended_pause_point()
+        } else if session.runs.active.has_suspended_pause_point()
             && workspace.is_off_script()
             && reached == count
         {

@@ -6,6 +6,7 @@ use run_format::{SavedRun, file, link};
 use view_model::SourceKind;
 
 use super::*;
+use crate::session::intervention::Intervention;
 use crate::test_support::{self, MemoryStore, install_engine, run_job};
 use crate::tools::workbench::WorkbenchIntent::{
     AddFile, Edit, Open, RemoveFile, Rerun, RunChecks, Show, ShowError,
@@ -104,7 +105,7 @@ impl Tab {
 fn edit_keeps_playhead_and_interventions() {
     let mut tab = Tab::new(&MemoryStore::default());
     tab.workspace.session.seek(Seek::To(300_000), &mut tab.fx);
-    tab.workspace.session.intervene("crash s1", &mut tab.fx).unwrap();
+    tab.workspace.session.intervene(&Intervention::beside_script("crash s1"), &mut tab.fx).unwrap();
     tab.workspace.session.seek(Seek::To(500_000), &mut tab.fx);
     let before = tab.saved();
     tab.type_code("// mine");
