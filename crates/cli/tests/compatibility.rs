@@ -5,27 +5,50 @@
 //! A line has a scenario's `name`, its `file` (`synod scenarios NAME`), its `link` (`synod link`),
 //! and the exit `status` and `digests` of `synod run`. A comparison has two digests, and a deck has
 //! one for each slide. The decks are copies with another title, so that their links hold the whole
-//! deck. `c90ad958-columns.jsonl` has the CSV `header` of the metrics of each deployment. Nothing
-//! rewrites these files: if a test here fails, fix the code.
+//! deck. `6c36164c-shared.jsonl` has runs that are no scenarios: links with a suspended script or
+//! with code, and their files (`synod show`). `c90ad958-columns.jsonl` has the CSV `header` of the
+//! metrics of each deployment. Nothing rewrites these files: if a test here fails, fix the code.
 
 pub(crate) mod corrections;
+mod exercises;
 mod pause_points;
+
+use std::collections::BTreeMap;
 
 use serde_json::{Value, json};
 
 use self::corrections::{CORRECTIONS, REWRITTEN, current_digest};
 use crate::common::synod;
 
-const C6335CA: &str = include_str!("compatibility/c6335ca.jsonl");
-const C90AD958: &str = include_str!("compatibility/c90ad958.jsonl");
-const C90AD958_DECKS: &str = include_str!("compatibility/c90ad958-decks.jsonl");
+const SCENARIOS_C6335CA: &str = include_str!("compatibility/c6335ca.jsonl");
+const SCENARIOS_C90AD958: &str = include_str!("compatibility/c90ad958.jsonl");
+const SCENARIOS_6C36164C: &str = include_str!("compatibility/6c36164c.jsonl");
+const DECKS_C90AD958: &str = include_str!("compatibility/c90ad958-decks.jsonl");
+const DECKS_6C36164C: &str = include_str!("compatibility/6c36164c-decks.jsonl");
+const SHARED_6C36164C: &str = include_str!("compatibility/6c36164c-shared.jsonl");
+
+/// The fixtures whose digests a correction may name.
+const RELEASED_RUNS: [&str; 8] = [
+    SCENARIOS_C6335CA,
+    SCENARIOS_C90AD958,
+    SCENARIOS_6C36164C,
+    DECKS_C90AD958,
+    DECKS_6C36164C,
+    SHARED_6C36164C,
+    exercises::EXERCISES_6C36164C,
+    pause_points::PAUSE_POINTS_6C36164C,
+];
 
 fn fixtures(file: &str) -> impl Iterator<Item = Value> {
     file.lines().map(|line| serde_json::from_str(line).unwrap())
 }
 
 fn scenarios() -> impl Iterator<Item = Value> {
-    fixtures(C6335CA).chain(fixtures(C90AD958))
+    [SCENARIOS_C6335CA, SCENARIOS_C90AD958, SCENARIOS_6C36164C].into_iter().flat_map(fixtures)
+}
+
+fn decks() -> impl Iterator<Item = Value> {
+    [DECKS_C90AD958, DECKS_6C36164C].into_iter().flat_map(fixtures)
 }
 
 fn text<'a>(fixture: &'a Value, field: &str) -> &'a str {
@@ -59,7 +82,7 @@ fn play_deck(source: &str) -> Value {
 /// Compares the expected and the actual result of each fixture, and reports all differences.
 fn assert_equal_results(
     fixtures: impl Iterator<Item = Value>,
-    results: impl Fn(&Value) -> [Value; 2],
+    mut results: impl FnMut(&Value) -> [Value; 2],
 ) {
     let difference = |fixture: Value| {
         let [expected, actual] = results(&fixture);
@@ -77,39 +100,59 @@ fn released_links_keep_their_digests() {
 
 #[test]
 fn released_files_keep_their_digests() {
-    assert_equal_results(scenarios(), |it| [expected(it), play(text(it, "file"))]);
+    let scenarios = [SCENARIOS_C6335CA, SCENARIOS_C90AD958].into_iter().flat_map(fixtures);
+    assert_equal_results(scenarios, |it| [expected(it), play(text(it, "file"))]);
 }
 
+/// These files need not be played, because their links are.
 #[test]
-fn scenarios_keep_names_and_digests() {
-    assert_equal_results(scenarios(), |fixture| {
-        let name = text(fixture, "name");
-        let rewritten = REWRITTEN.iter().find(|it| it.name == name);
-        let expected =
-            rewritten.map_or(expected(fixture), |it| json!([fixture["status"], it.digests]));
-        [expected, play(&synod(&["scenarios", name], "").stdout)]
-    });
-}
-
-#[test]
-fn released_decks_keep_their_digests() {
-    assert_equal_results(fixtures(C90AD958_DECKS), |it| {
-        [expected(it), play_deck(text(it, "link"))]
-    });
-}
-
-#[test]
-fn released_deck_links_match_files() {
-    assert_equal_results(fixtures(C90AD958_DECKS), |fixture| {
+fn released_links_match_files() {
+    let runs = [SCENARIOS_6C36164C, SHARED_6C36164C].into_iter().flat_map(fixtures);
+    assert_equal_results(decks().chain(runs), |fixture| {
         ["link", "file"]
             .map(|field| json!(synod(&["show", "-"], text(fixture, field)).assert_status(0).stdout))
     });
 }
 
 #[test]
+fn shared_links_keep_their_digests() {
+    assert_equal_results(fixtures(SHARED_6C36164C), |it| [expected(it), play(text(it, "link"))]);
+}
+
+/// A link records digests before its interventions and at its moment, which the final one does not
+/// cover: the same steps could be counted differently.
+#[test]
+fn shared_links_keep_their_moments() {
+    let is_uncorrected = |fixture: &Value| expected(fixture)[1] == fixture["digests"];
+    assert_equal_results(fixtures(SHARED_6C36164C).filter(is_uncorrected), |fixture| {
+        let report = synod(&["run", "-", "--json"], text(fixture, "link")).json();
+        [Value::Null, report["diverges"].clone()]
+    });
+}
+
+#[test]
+fn scenarios_keep_names_and_digests() {
+    // Most names are in several releases.
+    let mut played = BTreeMap::new();
+    assert_equal_results(scenarios(), |fixture| {
+        let name = text(fixture, "name");
+        let rewritten = REWRITTEN.iter().find(|it| it.name == name);
+        let expected =
+            rewritten.map_or(expected(fixture), |it| json!([fixture["status"], it.digests]));
+        let play_current = || play(&synod(&["scenarios", name], "").stdout);
+        [expected, played.entry(name.to_owned()).or_insert_with(play_current).clone()]
+    });
+}
+
+#[test]
+fn released_decks_keep_their_digests() {
+    assert_equal_results(decks(), |it| [expected(it), play_deck(text(it, "link"))]);
+}
+
+#[test]
 fn digest_corrections_refer_to_released_runs() {
     let is_released = |digest: &str| {
-        [C6335CA, C90AD958, C90AD958_DECKS].iter().any(|file| file.contains(digest))
+        RELEASED_RUNS.iter().any(|file| file.contains(digest))
             || crate::golden::links::all().iter().any(|golden| golden.digest == digest)
     };
     for correction in CORRECTIONS {
@@ -132,14 +175,23 @@ fn fixtures_are_unmodified() {
         (lines.len(), crc32fast::hash(lines.concat().as_bytes()))
     };
     assert_eq!(
-        [C6335CA, C90AD958, C90AD958_DECKS].map(summary),
-        [(112, 0x390a_a557), (221, 0x9e5f_2ca4), (9, 0x426d_1955)]
+        RELEASED_RUNS.map(summary),
+        [
+            (112, 0x390a_a557),
+            (221, 0x9e5f_2ca4),
+            (224, 0xd443_387f),
+            (9, 0x426d_1955),
+            (9, 0x118b_2c64),
+            (25, 0xb885_c705),
+            (6, 0x21b1_8d17),
+            (124, 0xedee_c08c)
+        ]
     );
 }
 
 #[test]
 fn reports_changed_link() {
-    let deck = text(&fixtures(C90AD958_DECKS).next().unwrap(), "file").to_owned();
+    let deck = text(&decks().next().unwrap(), "file").to_owned();
     for (source, changed) in [("system = 'etcd'".to_owned(), "this run"), (deck, "slide 3")] {
         let link = synod(&["link", "-"], &source).stdout;
         let (body, digests) = link.split_once("&digest=").unwrap();

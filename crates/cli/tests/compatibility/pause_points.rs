@@ -1,11 +1,14 @@
-//! A link of `c90ad958` to a slide or a scenario opens the same run at the same moment, unless that
-//! run was corrected. If a test here fails after a change to a lesson's pause points, add their
-//! recorded times to `PAUSE_POINTS` in the catalog.
+//! A released link to a slide or a scenario opens the same run at the same moment, unless that run
+//! was corrected. `c90ad958` named a slide by its number, and `6c36164c` by its id. If a test of
+//! the numbers fails after a change to a lesson's pause points, add their recorded times to
+//! `PAUSE_POINTS` in the catalog.
 //!
-//! A line of the fixture has the final `digest` of a run. For a `slide` of a `deck`, `moments` has
-//! the time and the digest that the page showed for `&pause=0`, `&pause=1` and so on. A `scenario`
-//! has the times of its pause points, and may have a `link` to one `moment`.
+//! A line of a fixture has the final `digest` of a run. For a `slide` of a `deck`, `moments` has
+//! the time and the digest that the page showed for `&pause=0`, `&pause=1` and so on. `values`
+//! has them for `&pause=1` with each other value of its slider. A `scenario` may have the times of
+//! its pause points, and a `link` to one `moment`.
 
+use catalog::decks::slider::SliderRuns;
 use catalog::decks::{self, Runs, Target, seek_time};
 use playback::{Seek, Simulation, StopReason};
 use run_format::deck::{Content, Deck, NamedScenario};
@@ -13,12 +16,14 @@ use serde_json::{Value, json};
 
 use super::{assert_equal_results, current_digest, fixtures, text};
 
-const PAUSE_POINTS: &str = include_str!("c90ad958-pause-points.jsonl");
+const PAUSE_POINTS_C90AD958: &str = include_str!("c90ad958-pause-points.jsonl");
+pub(super) const PAUSE_POINTS_6C36164C: &str = include_str!("6c36164c-pause-points.jsonl");
 
 /// The lines that have this field, except those of corrected runs.
 fn recorded(field: &'static str) -> impl Iterator<Item = Value> {
     let is_same = |it: &Value| it["digest"].as_str().is_none_or(|it| current_digest(it) == it);
-    fixtures(PAUSE_POINTS).filter(move |it| it.get(field).is_some() && is_same(it)).map(|mut it| {
+    let all = [PAUSE_POINTS_C90AD958, PAUSE_POINTS_6C36164C].into_iter().flat_map(fixtures);
+    all.filter(move |it| it.get(field).is_some() && is_same(it)).map(|mut it| {
         it["name"] =
             it.get("scenario").cloned().unwrap_or_else(|| json!([it["deck"], it["slide"]]));
         it
@@ -38,15 +43,39 @@ fn moment(sim: &Simulation) -> Value {
     json!([sim.position().at_us, sim.position().digest])
 }
 
+/// The link to a pause point of a fixture's slide.
+fn slide_link(fixture: &Value, pause: usize) -> String {
+    let slide = fixture["slide"].as_str().map_or(fixture["slide"].to_string(), str::to_owned);
+    format!("#deck={}&slide={slide}&pause={pause}", text(fixture, "deck"))
+}
+
 #[test]
-fn numbered_slides_keep_their_moments() {
+fn slides_keep_their_moments() {
     assert_equal_results(recorded("deck"), |fixture| {
         let (name, expected) = (text(fixture, "deck"), &fixture["moments"]);
         let deck = decks::built_in(name).unwrap().deck();
-        let link = |pause| format!("#deck={name}&slide={}&pause={pause}", fixture["slide"]);
+        let link = |pause| slide_link(fixture, pause);
         let pauses = 0..expected.as_array().unwrap().len().max(1);
         let actual = pauses.filter_map(|pause| open(&deck, &link(pause))).map(|sim| moment(&sim));
         [expected.clone(), actual.collect()]
+    });
+}
+
+#[test]
+fn slider_values_keep_their_moments() {
+    assert_equal_results(recorded("values"), |fixture| {
+        let deck = decks::built_in(text(fixture, "deck")).unwrap().deck();
+        let target = Target::of_link(&deck, &slide_link(fixture, 1)).unwrap();
+        let slider = SliderRuns::of(&deck.slides[target.slide]).unwrap().unwrap();
+        let outcomes = slider.outcomes();
+        let open_value = |name: &String| {
+            let index = slider.position(name).unwrap();
+            let (mut sim, _) = slider.replay(index, &outcomes[index]).open().unwrap();
+            target.moment.seek(&mut sim);
+            (name.clone(), moment(&sim))
+        };
+        let expected = &fixture["values"];
+        [expected.clone(), expected.as_object().unwrap().keys().map(open_value).collect()]
     });
 }
 
@@ -57,14 +86,14 @@ fn numbered_slides_stay_distinct() {
         let deck = decks::built_in(name).unwrap().deck();
         (name.to_owned(), Target::of_link(&deck, &format!("#deck={name}{link}")).unwrap().slide)
     };
-    let all = || fixtures(PAUSE_POINTS).filter(|it| it.get("deck").is_some());
+    let all = || fixtures(PAUSE_POINTS_C90AD958).filter(|it| it.get("deck").is_some());
     assert_eq!(all().map(slide).collect::<std::collections::BTreeSet<_>>().len(), all().count());
 }
 
 /// A user's deck can name any scenario.
 #[test]
 fn numbered_pause_points_keep_their_times() {
-    assert_equal_results(recorded("scenario"), |fixture| {
+    assert_equal_results(recorded("pause_points_us"), |fixture| {
         let name = text(fixture, "scenario").to_owned();
         let slide = Content::Scenario(NamedScenario { name, ..NamedScenario::default() }).into();
         let (deck, expected) =
