@@ -16,36 +16,66 @@ use crate::metrics::{Counts, Recorder};
 use crate::split::split_actions;
 use crate::{OpenError, OpensAt, Seek, SeekResult, StopReason, TargetEvent, host};
 
+#[path = "views/bottleneck.rs"]
 mod bottleneck;
+#[path = "narration/captions.rs"]
 mod captions;
+#[path = "causes/event.rs"]
 mod cause_test;
+#[path = "timeline/console_log.rs"]
 mod console_log;
+#[path = "timeline/discards.rs"]
 mod discards;
+#[path = "timeline/edit.rs"]
 mod edit;
+#[path = "timeline/event_buffer.rs"]
 mod event_buffer;
+#[path = "views/event_log.rs"]
 mod event_log;
+#[path = "views/picture.rs"]
 mod frame;
 
+#[path = "views/hide.rs"]
 mod hide;
+#[path = "ignored.rs"]
 mod ignored;
+#[path = "views/inbox.rs"]
 mod inbox;
+#[path = "views/inspect.rs"]
 mod inspect;
+#[path = "timeline/marks.rs"]
 pub(crate) mod marks;
+#[path = "narration.rs"]
 mod narration;
+#[path = "views/network.rs"]
 mod network;
+#[path = "pause_points.rs"]
 mod pause_points;
+#[path = "views/pseudocode.rs"]
 mod pseudocode;
+#[path = "script/questions.rs"]
 mod questions;
+#[path = "views/step_records.rs"]
 mod replay;
+#[path = "views/metrics.rs"]
 mod series;
+#[path = "script/suspension.rs"]
 mod suspension;
+#[path = "views/tables.rs"]
 mod tables;
+#[path = "timeline/target.rs"]
 mod target;
+#[path = "scenario/captioned.rs"]
 mod to_captioned_scenario;
+#[path = "scenario.rs"]
 mod to_scenario;
+#[path = "views/traffic.rs"]
 mod traffic;
+#[path = "views/waiting.rs"]
 mod waiting;
+#[path = "views/warnings.rs"]
 mod warnings;
+#[path = "what_if.rs"]
 mod what_if;
 
 use self::console_log::ConsoleLog;

@@ -6,9 +6,13 @@
 //!
 //! Invariant: a stop changes nothing in the run, and its caption is about the step at which it is.
 
+#[path = "what_if/consequences.rs"]
 mod consequences;
+#[path = "what_if/look_ahead.rs"]
 mod look_ahead;
+#[path = "what_if/outcome.rs"]
 mod outcome;
+#[path = "what_if/requests.rs"]
 mod requests;
 
 use protocol::Micros;
