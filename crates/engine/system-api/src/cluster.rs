@@ -10,10 +10,9 @@ use sim::{Choice, Event, Link, Step, System, World};
 use verify::linearizability::{HasHistory, HistoryEvent, Model};
 use verify::{ActionError, ChangeSet, Monitor, SystemUnderTest};
 
-use super::script;
 use super::value::Encoded;
 use crate::{
-    AnyState, Condition, Disk, LeaderElection, Message, Node, Note, Roster, RoundEvent, Rounds,
+    AnyState, Condition, Disk, LeaderElection, Message, Node, Note, ParsedCommand, Roster, RoundEvent, Rounds,
     SettingError, Settings, SystemRef, condition_warning,
 };
 
@@ -132,6 +131,7 @@ impl System for Cluster {
 impl SystemUnderTest for Cluster {
     type SystemRef = SystemRef;
     type Condition = Condition;
+    type ParsedCommand = ParsedCommand;
     type ObservedState = Observed;
 
     fn read(system: SystemRef, run: &SavedRun) -> Result<Config, String> {
@@ -158,8 +158,12 @@ impl SystemUnderTest for Cluster {
         condition.holds(world, events)
     }
 
-    fn choice(world: &World<Self>, text: &str) -> Result<Choice<Node>, ActionError> {
-        script::choice(world, text)
+    fn read_command(world: &World<Self>, text: &str) -> ParsedCommand {
+        ParsedCommand::read(world, text)
+    }
+
+    fn resolve(world: &World<Self>, command: &ParsedCommand) -> Result<Choice<Node>, ActionError> {
+        command.resolve(world)
     }
 
     fn ignore_reason(world: &World<Self>, step: &Step<Node>) -> Option<String> {

@@ -53,6 +53,7 @@ mod fuzzing;
 mod invariants;
 pub mod json_lines;
 mod model_checking;
+mod parsed_command;
 mod paste;
 #[cfg(debug_assertions)]
 mod precompile;
@@ -86,6 +87,7 @@ pub use entry::SystemEntry;
 pub use fuzzing::{FuzzSpec, Fuzzing, draw_settings, pick_node};
 pub use invariants::{Events, Finding, Invariant, InvariantBuilder, Unhashed, invariant};
 pub use model_checking::{CheckPreset, ModelChecking};
+pub use parsed_command::{ParsedCommand, plain_choice};
 pub use paste::{Layout, PastedLine, QUEUED, Syntax, is_dash, read_commands};
 #[cfg(debug_assertions)]
 pub use precompile::precompile;

@@ -14,33 +14,16 @@ mod syntax;
 mod typography;
 
 use run_format::normalize::{self, LINE_BREAK};
-use sim::{Choice, World};
+use sim::World;
 use verify::ActionError;
 
 pub use self::syntax::{Layout, PastedLine, QUEUED, Syntax};
 pub use self::typography::is_dash;
 use super::{roles, script};
-use crate::{Cluster, CommandLine, Config, Node};
+use crate::{Cluster, CommandLine, Config};
 
 /// Words that never begin a command, so a line that begins with one continues the line above.
 const CONNECTIVES: [&str; 5] = ["to", "from", "over", "|", ">"];
-
-/// Reads the text of one action.
-pub(super) fn choice(world: &World<Cluster>, text: &str) -> Result<Choice<Node>, ActionError> {
-    let choice = read_commands(world, text).and_then(|commands| match &commands[..] {
-        [command] => script::parse(world, command),
-        _ => Err(ActionError::Ambiguous("These are several commands; enter one here".to_owned())),
-    });
-    choice.map_err(|error| match error {
-        ActionError::Invalid(reason) if may_be_stored(world, text) => {
-            ActionError::Ambiguous(reason)
-        }
-        ActionError::Invalid(_)
-        | ActionError::UnknownNode(_)
-        | ActionError::Ambiguous(_)
-        | ActionError::NotYet(_) => error,
-    })
-}
 
 /// The commands in typed or pasted text, in order. There is at least one.
 pub fn read_commands(world: &World<Cluster>, text: &str) -> Result<Vec<String>, ActionError> {
@@ -77,7 +60,7 @@ fn read_pasted(world: &World<Cluster>, text: &str) -> Result<Vec<String>, Action
 
 /// Whether a stored run may contain this text, because it parses when taken literally as one line.
 /// Such a run must still open, so only the action is refused.
-fn may_be_stored(world: &World<Cluster>, text: &str) -> bool {
+pub(super) fn may_be_stored(world: &World<Cluster>, text: &str) -> bool {
     let Syntax { programs, layout, .. } = syntax(world.config());
     let text = text.split([' ', LINE_BREAK]);
     let text: Vec<&str> = text.filter(|it| *it != "$" && !programs.contains(it)).collect();

@@ -58,6 +58,15 @@ pub(super) fn resolve(world: &World<Cluster>, command: &str) -> Result<String, A
     Ok(resolved)
 }
 
+/// Whether [`resolve`] may replace a word of this command.
+pub(super) fn names_role(config: &Config, command: &str) -> bool {
+    let mut words = command.split_whitespace().peekable();
+    if words.peek().is_some_and(|name| config.roster.node(name).is_some()) {
+        return words.skip_while(|word| *word != "to").any(|word| is_role(config, word));
+    }
+    words.any(|word| is_role(config, word))
+}
+
 /// Whether a command can begin with this word: the name of a node, or a role.
 pub(super) fn is_target(config: &Config, word: &str) -> bool {
     config.roster.node(word).is_some() || is_role(config, word)

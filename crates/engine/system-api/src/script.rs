@@ -8,9 +8,8 @@ use sim::{Bridge, Choice, Event, Fault, Step, World, fault_syntax};
 use verify::ActionError;
 use view_model::{MenuAction, MenuGroup};
 
-pub(super) use super::paste::choice;
 use super::roles;
-use crate::{Cluster, CommandLine, Config, LeaderElection, Node};
+use crate::{Cluster, CommandLine, Config, LeaderElection, Node, plain_choice};
 
 /// Tests whether a condition holds after a step with these events.
 pub type Predicate = Rc<dyn Fn(&World<Cluster>, &[Event<Node>]) -> bool>;
@@ -152,12 +151,7 @@ pub(super) fn parse(world: &World<Cluster>, line: &str) -> Result<Choice<Node>, 
     let command_line = config.system.command_line();
     let command = |name: &str, text: &str| {
         let (node, command_line) = (config.roster.node(name)?, command_line?);
-        Some(command_line.parse(config, node, text).and_then(|command| {
-            match command_line.wait_reason(world, node, &command) {
-                Some(reason) => Err(ActionError::NotYet(reason)),
-                None => Ok(Choice::Command(node, command)),
-            }
-        }))
+        Some(command_line.parse(config, node, text).map(|command| Choice::Command(node, command)))
     };
     if command_line.is_some_and(CommandLine::is_verbatim) {
         let (target, text) = first_word(line.trim());
@@ -194,7 +188,7 @@ pub fn unknown_command(
     ActionError::Invalid(format!("Unknown command for {name} (choose from {all})"))
 }
 
-/// An action as a button, with the reason why it cannot be done now.
+/// A plain command as a button, with the reason why it cannot be done now.
 pub fn menu_action(
     world: &World<Cluster>,
     verb: &str,
@@ -202,7 +196,7 @@ pub fn menu_action(
     label: String,
     help: &str,
 ) -> MenuAction {
-    let disabled = match choice(world, &text) {
+    let disabled = match plain_choice(world, &text) {
         Ok(choice) => match world.check(&choice) {
             Ok(()) => world.config().system.ignore_reason(world, &Step { at: world.now(), choice }),
             Err(disabled) => Some(disabled.to_string()),

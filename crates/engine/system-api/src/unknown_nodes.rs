@@ -2,10 +2,10 @@
 
 use protocol::NodeId;
 use sim::World;
-use verify::ActionError;
+use verify::{ActionError, SystemUnderTest};
 use view_model::WarningKind;
 
-use super::{roles, script};
+use super::roles;
 use crate::{Cluster, Condition, Config};
 
 /// Why an action can never happen with the nodes of this run.
@@ -20,7 +20,7 @@ pub fn action_warning(world: &World<Cluster>, action: &str) -> Option<(WarningKi
     let named = named.collect::<Vec<_>>().join(" ");
     let addressed = (!is_command).then(|| format!("{named} to {first}"));
     for attempt in [action.to_owned(), named].into_iter().chain(addressed) {
-        match script::choice(world, &attempt) {
+        match Cluster::choice(world, &attempt) {
             Err(ActionError::NotYet(_)) => {}
             Err(ActionError::UnknownNode(reason)) => {
                 return Some((WarningKind::UnknownNode, reason));

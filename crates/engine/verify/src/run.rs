@@ -137,9 +137,9 @@ impl<S: SystemUnderTest> Next<S> {
 impl<S: SystemUnderTest> Run<S> {
     /// Starts a saved run, and returns it with its script.
     pub fn open(system: S::SystemRef, saved: &SavedRun) -> Result<(Self, Script<S>), String> {
-        let config = S::read(system, saved)?;
-        let script = Script::read(saved, &config).map_err(|error| error.to_string())?;
-        Ok((Self::new(World::new(config, saved.setup()), &script), script))
+        let world = World::new(S::read(system, saved)?, saved.setup());
+        let script = Script::read(saved, &world).map_err(|error| error.to_string())?;
+        Ok((Self::new(world, &script), script))
     }
 
     /// Starts a run in this world.
@@ -325,8 +325,14 @@ impl<S: SystemUnderTest> Run<S> {
     /// Whether this step starts a node, and the action needs a node that has not started yet.
     fn waits_for_start(&self, script: &Script<S>, index: usize, step: &Step<S::Node>) -> bool {
         matches!(step.choice, Choice::Start(_))
-            && S::choice(&self.world, &script.actions[index].command)
-                .is_ok_and(|choice| self.world.check(&choice) == Err(sim::StepError::NotStarted))
+            && self
+                .choice_of(script, index)
+                .is_some_and(|choice| self.world.check(&choice) == Err(sim::StepError::NotStarted))
+    }
+
+    /// The choice that the action with this index would make now.
+    fn choice_of(&self, script: &Script<S>, index: usize) -> Option<Choice<S::Node>> {
+        S::resolve(&self.world, script.actions[index].command.as_ref()?).ok()
     }
 
     /// Returns what is due first. At equal times, an intervention goes first if the world has
@@ -363,7 +369,7 @@ impl<S: SystemUnderTest> Run<S> {
 
     /// The time of the next intervention, if it goes before everything else that is due.
     fn intervention_due(&self, script: &Script<S>, due: Option<Micros>) -> Option<Micros> {
-        let intervention = script.interventions.get(self.next_intervention)?;
+        let intervention = &script.interventions.get(self.next_intervention)?.saved;
         self.point_due((intervention.at_us, intervention.nth), due)
     }
 
@@ -406,7 +412,7 @@ impl<S: SystemUnderTest> Run<S> {
     /// comes before it. The world does not change. Returns whether it did.
     pub fn show_caption(&mut self, script: &Script<S>, until: Micros) -> bool {
         let Some(Next::Script(index, at)) = self.next(script, until) else { return false };
-        let is_caption = script.actions[index].command.is_empty();
+        let is_caption = script.actions[index].command.is_none();
         if is_caption {
             self.ready = self.ready.filter(|ready| *ready != index);
             self.idled = true;
@@ -432,7 +438,7 @@ impl<S: SystemUnderTest> Run<S> {
         let index = self.next_intervention;
         self.next_intervention += 1;
         let command = &script.interventions[index].command;
-        let result = S::choice(&self.world, command).map_err(ActionError::into_reason);
+        let result = S::resolve(&self.world, command).map_err(ActionError::into_reason);
         let result = result.and_then(|choice| {
             self.apply_scripted(Step { at, choice }, None, events)
                 .map_err(|error| error.to_string())
@@ -448,12 +454,11 @@ impl<S: SystemUnderTest> Run<S> {
         events: &mut Vec<Event<S::Node>>,
     ) -> Option<Step<S::Node>> {
         self.ready = self.ready.filter(|ready| *ready != index);
-        let command = &script.actions[index].command;
-        if command.is_empty() {
+        let Some(command) = &script.actions[index].command else {
             self.record_caption(script, index, at);
             return None;
-        }
-        let result = S::choice(&self.world, command).and_then(|choice| {
+        };
+        let result = S::resolve(&self.world, command).and_then(|choice| {
             let result = self.apply_scripted(Step { at, choice }, Some(index), events);
             result.map_err(|error| ActionError::Invalid(error.to_string()))
         });

@@ -4,6 +4,7 @@
 use std::fmt;
 
 use protocol::{Micros, NodeId};
+use run_format::check::RunField;
 use run_format::{Action, ClockMode, Intervention, SavedRun, Suspension, Trigger};
 use sim::fault_syntax::ParseFaultError;
 use sim::{Choice, CommandOf, Event, Step, System, World};
@@ -16,7 +17,9 @@ pub trait SystemUnderTest: System {
     /// Selects one of the systems that this type can run; `()` if there is only one.
     type SystemRef: Copy + 'static;
     /// A parsed condition of a script.
-    type Condition: Clone + std::fmt::Debug;
+    type Condition: Clone + fmt::Debug;
+    /// A command of a script or of the user, after its text has been read.
+    type ParsedCommand: Clone + fmt::Debug;
 
     /// Reads the settings of a saved run. An error names the setting and explains what is wrong.
     fn read(system: Self::SystemRef, run: &SavedRun) -> Result<Self::Config, String>;
@@ -37,8 +40,18 @@ pub trait SystemUnderTest: System {
         world: &World<Self>,
         events: &[Event<Self::Node>],
     ) -> bool;
-    /// Parses an action: `crash leader`. Roles are resolved now.
-    fn choice(world: &World<Self>, command: &str) -> Result<Choice<Self::Node>, ActionError>;
+    /// Reads the text of a command: `crash leader`. The result holds for every state of this world's
+    /// run, and an error is kept for [`Self::resolve`] to report.
+    fn read_command(world: &World<Self>, text: &str) -> Self::ParsedCommand;
+    /// The choice that a command stands for in this state.
+    fn resolve(
+        world: &World<Self>,
+        command: &Self::ParsedCommand,
+    ) -> Result<Choice<Self::Node>, ActionError>;
+    /// Reads and resolves a command that is needed only once.
+    fn choice(world: &World<Self>, text: &str) -> Result<Choice<Self::Node>, ActionError> {
+        Self::resolve(world, &Self::read_command(world, text))
+    }
     /// Why a node would ignore this command or forced timeout, as a sentence without its full stop:
     /// `c1 holds no lock`. It is needed where the node itself logs no reason.
     fn ignore_reason(_: &World<Self>, _: &Step<Self::Node>) -> Option<String> {
@@ -154,21 +167,39 @@ impl fmt::Display for ScriptError {
     }
 }
 
-/// The parsed actions and the interventions of a run, shared by all its checkpoints.
+/// The parsed actions and the interventions of a run, shared by all its checkpoints. Their texts
+/// are read once, here, so that playing a run reads none.
 #[derive(Clone, Debug)]
 pub struct Script<S: SystemUnderTest> {
     pub(crate) clock: ClockMode,
     pub(crate) actions: Vec<ParsedAction<S>>,
     /// The interventions, in order.
-    pub interventions: Vec<Intervention>,
+    pub interventions: Vec<ParsedIntervention<S>>,
     /// The point from which only the requests among the actions go on.
     pub suspension: Option<Suspension>,
+}
+
+/// An intervention with its command.
+#[derive(Clone, Debug)]
+pub struct ParsedIntervention<S: SystemUnderTest> {
+    /// Its position and its text, as links and files hold them.
+    pub saved: Intervention,
+    /// What the text means.
+    pub command: S::ParsedCommand,
+}
+
+impl<S: SystemUnderTest> ParsedIntervention<S> {
+    /// Reads the command of an intervention in the run of this world.
+    pub fn read(world: &World<S>, saved: Intervention) -> Self {
+        Self { command: S::read_command(world, &saved.command), saved }
+    }
 }
 
 #[derive(Clone, Debug)]
 pub(crate) struct ParsedAction<S: SystemUnderTest> {
     pub(crate) trigger: ParsedTrigger<S>,
-    pub(crate) command: String,
+    /// None if the action only shows a caption or asks a question.
+    pub(crate) command: Option<S::ParsedCommand>,
     pub(crate) is_pause_point: bool,
 }
 
@@ -183,8 +214,8 @@ pub(crate) enum ParsedTrigger<S: SystemUnderTest> {
 }
 
 impl<S: SystemUnderTest> Script<S> {
-    /// Parses the script of a saved run.
-    pub fn read(run: &SavedRun, config: &S::Config) -> Result<Self, ScriptError> {
+    /// Parses the script of a saved run, which has this world.
+    pub fn read(run: &SavedRun, world: &World<S>) -> Result<Self, ScriptError> {
         let read = |(i, action): (usize, &Action)| {
             let trigger = match &action.trigger {
                 Trigger::At(us) => ParsedTrigger::At(Micros(*us)),
@@ -193,37 +224,62 @@ impl<S: SystemUnderTest> Script<S> {
                     ParsedTrigger::InvariantViolated
                 }
                 Trigger::When(text) => ParsedTrigger::When(
-                    S::condition(config, text)
+                    S::condition(world.config(), text)
                         .map_err(|reason| ScriptError { action: i, reason })?,
                 ),
             };
+            let text = Some(action.command()).filter(|text| !text.is_empty());
             Ok(ParsedAction {
                 trigger,
-                command: action.command().to_owned(),
+                command: text.map(|text| S::read_command(world, text)),
                 is_pause_point: action.is_pause_point(),
             })
         };
         let actions = run.script.iter().enumerate().map(read).collect::<Result<_, _>>()?;
-        let (interventions, suspension) = (run.interventions.clone(), run.suspension.clone());
-        Ok(Self { clock: run.clock, actions, interventions, suspension })
+        let interventions = run.interventions.iter().cloned();
+        let interventions = interventions.map(|it| ParsedIntervention::read(world, it)).collect();
+        Ok(Self { clock: run.clock, actions, interventions, suspension: run.suspension.clone() })
     }
 
-    /// Finds the first command that is invalid in every state of this system. Returns its index and
-    /// the reason.
-    pub fn find_invalid<'a>(
-        world: &World<S>,
-        all: impl IntoIterator<Item = &'a str>,
-    ) -> Option<(usize, String)> {
-        // An action that only has a caption has no command.
-        let mut commands = all.into_iter().enumerate().filter(|(_, command)| !command.is_empty());
-        let read = |command: &str| match S::choice(world, command) {
-            // No node has a role yet, so try it with a node name.
-            Err(ActionError::NotYet(_)) => S::choice(world, &substitute_roles(world, command)),
-            read => read,
-        };
-        commands.find_map(|(index, command)| {
-            let Err(ActionError::Invalid(reason)) = read(command) else { return None };
-            Some((index, reason))
+    /// Makes the action with this index due at this time, in place of its trigger.
+    pub fn schedule(&mut self, action: usize, at: Micros) {
+        self.actions[action].trigger = ParsedTrigger::At(at);
+    }
+
+    /// The interventions, as links and files hold them.
+    pub fn saved_interventions(&self) -> Vec<Intervention> {
+        self.interventions.iter().map(|it| it.saved.clone()).collect()
+    }
+
+    /// Finds the first command that is invalid in every state, and returns its place with an error
+    /// message. The script was read from `run`, which starts in `world`.
+    pub fn find_invalid(&self, run: &SavedRun, world: &World<S>) -> Option<(RunField, String)> {
+        let mut actions = self.actions.iter().zip(&run.script).enumerate();
+        let in_action = actions.find_map(|(index, (action, written))| {
+            let reason = invalid_reason(world, action.command.as_ref()?, written.command())?;
+            Some((RunField::Action(index), format!("Action {}: {reason}", index + 1)))
+        });
+        in_action.or_else(|| {
+            self.interventions.iter().enumerate().find_map(|(index, it)| {
+                let reason = invalid_reason(world, &it.command, &it.saved.command)?;
+                let message = format!("Intervention {}: {reason}", index + 1);
+                Some((RunField::Intervention(index), message))
+            })
         })
     }
+}
+
+/// Why the command with this text is invalid in every state.
+fn invalid_reason<S: SystemUnderTest>(
+    start: &World<S>,
+    command: &S::ParsedCommand,
+    text: &str,
+) -> Option<String> {
+    let choice = match S::resolve(start, command) {
+        // No node has a role yet, so try it with a node name.
+        Err(ActionError::NotYet(_)) => S::choice(start, &substitute_roles(start, text)),
+        choice => choice,
+    };
+    let Err(ActionError::Invalid(reason)) = choice else { return None };
+    Some(reason)
 }

@@ -33,15 +33,16 @@ pub fn run<S: Fuzzable>(system: S::SystemRef, seed: u64, bug: Option<&str>) -> O
     let mut rng = Rng::new(seed ^ 0x5_3eed);
     let (saved, rates) = draw_run::<S>(system, seed, bug, &mut rng);
     let config = S::read(system, &saved).expect("fuzzed settings are valid");
-    let script = Script::read(&saved, &config).expect("a fuzz run has no scripted actions");
     let setup = Setup { network: saved.network, fsync: saved.fsync, seed };
     let default_delay = saved.network.delay.to_string();
     let params = S::params(&config);
     let (recorder, counts) = (HistoryRecorder::new::<S>(&config), Counts::new(&params));
     let custom_permille =
         params.custom_faults.iter().map(|_| rng.choose(CUSTOM_FAULT_PERMILLE)).collect();
+    let world = World::new(config, setup);
+    let script = Script::read(&saved, &world).expect("a fuzz run has no scripted actions");
     let mut driver = Driver::<S> {
-        run: Run::new(World::new(config, setup), &script),
+        run: Run::new(world, &script),
         script,
         saved,
         params,

@@ -24,9 +24,10 @@ impl<S: SystemUnderTest> Run<S> {
         self.rescheduled.get(action).copied().flatten()
     }
 
-    /// Whether a command goes to a client. None if that cannot be known yet, as for `holder write`.
-    pub fn is_request(&self, command: &str) -> Option<bool> {
-        S::choice(&self.world, command).ok().map(|choice| self.goes_to_client(&choice))
+    /// Whether the command of this action goes to a client. None if it has no command, or if that
+    /// cannot be known yet, as for `holder write`.
+    pub fn is_request(&self, script: &Script<S>, action: usize) -> Option<bool> {
+        self.choice_of(script, action).map(|choice| self.goes_to_client(&choice))
     }
 
     fn goes_to_client(&self, choice: &Choice<S::Node>) -> bool {
@@ -41,7 +42,7 @@ impl<S: SystemUnderTest> Run<S> {
     ) -> Option<Micros> {
         let suspension = script.suspension.as_ref().filter(|_| !self.is_suspended)?;
         let intervention = script.interventions.get(self.next_intervention);
-        if intervention.is_some_and(|it| !suspension.precedes(it)) {
+        if intervention.is_some_and(|it| !suspension.precedes(&it.saved)) {
             return None;
         }
         self.point_due((suspension.at_us, suspension.nth), next.map(Next::at))
@@ -53,7 +54,7 @@ impl<S: SystemUnderTest> Run<S> {
             return false;
         };
         at.0 <= suspension.at_us
-            && script.actions[*index].command.is_empty()
+            && script.actions[*index].command.is_none()
             && self.pause_points.len() < usize::from(suspension.pause_points)
     }
 
@@ -61,7 +62,7 @@ impl<S: SystemUnderTest> Run<S> {
         self.rescheduled = self.request_times(script, Micros(suspension.at_us));
         (self.is_suspended, self.ready) = (true, None);
         for (index, action) in script.actions.iter().enumerate() {
-            let is_kept = action.command.is_empty()
+            let is_kept = action.command.is_none()
                 && matches!(action.trigger, ParsedTrigger::At(at) if suspension.kept_us.contains(&at.0));
             if self.rescheduled[index].is_some() {
                 self.actions[index] = ActionState::Pending;
@@ -75,10 +76,10 @@ impl<S: SystemUnderTest> Run<S> {
     fn request_times(&self, script: &Script<S>, now: Micros) -> Vec<Option<Micros>> {
         let (mut times, mut unknown) = (vec![None; script.actions.len()], Vec::new());
         for (index, action) in script.actions.iter().enumerate() {
-            if action.command.is_empty() || !self.actions[index].is_open() {
+            if action.command.is_none() || !self.actions[index].is_open() {
                 continue;
             }
-            match (self.is_request(&action.command), &action.trigger) {
+            match (self.is_request(script, index), &action.trigger) {
                 (Some(false), _) => {}
                 (Some(true), ParsedTrigger::At(at)) if now <= *at => times[index] = Some(*at),
                 _ => unknown.push(index),

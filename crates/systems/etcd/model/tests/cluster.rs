@@ -47,7 +47,7 @@ impl TestCluster {
     fn new(settings: &str) -> Self {
         let saved = saved_run(settings);
         let world = world(&saved);
-        let script = Script::read(&saved, world.config()).expect("the script is empty");
+        let script = Script::read(&saved, &world).expect("the script is empty");
         let run = Run::new(world, &script);
         let mut test = Self { run, script, now: Micros(0), outputs: Vec::new() };
         test.wait(110).act("timeout s1 election").wait(200);

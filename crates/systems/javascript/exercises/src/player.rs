@@ -129,7 +129,7 @@ impl Player {
     fn failure_here(&self, explanation: &str) -> Failure {
         let world = self.world();
         let at_us = world.now().0;
-        let applied = self.applied().map(|index| self.script.interventions[index].clone());
+        let applied = self.applied().map(|index| self.script.interventions[index].saved.clone());
         let run = SavedRun {
             interventions: applied.collect(),
             until_us: self.saved.until_us.max(at_us),

@@ -14,7 +14,7 @@ use javascript_model::recovery_us;
 use run_format::{Intervention, SavedRun};
 use sim::{Event, PacketId};
 use system_api::Cluster;
-use verify::{Rng, SystemUnderTest};
+use verify::{ParsedIntervention, Rng, SystemUnderTest};
 
 use self::injector::Injector;
 use crate::player::{Player, Verdict};
@@ -201,7 +201,8 @@ impl Driver {
             return;
         }
         let nth = if world.now().0 == at_us { world.nth() } else { 0 };
-        self.player.script.interventions.push(Intervention { at_us, nth, command });
+        let intervention = ParsedIntervention::read(world, Intervention { at_us, nth, command });
+        self.player.script.interventions.push(intervention);
         self.faults.push(fault);
         if self.player.advance(at_us).is_some() {
             self.aim_at_message();

@@ -1,10 +1,11 @@
 //! Plays a schedule: a scripted run with goals that it must reach, and states that it must not.
 
+use protocol::Micros;
 use run_format::{SavedRun, Trigger};
 use serde::{Deserialize, Serialize};
 use sim::World;
 use system_api::Cluster;
-use verify::{ActionState, Advance, Script, SystemUnderTest};
+use verify::{ActionState, Advance, SystemUnderTest};
 
 use crate::player::{Counterexample, Player, Verdict};
 use crate::{Failure, Trial};
@@ -101,8 +102,7 @@ impl Schedule {
             };
             if player.saved.script[index].trigger == UNSCHEDULED {
                 player.saved.script[index].trigger = Trigger::At(from.0 + after_us);
-                player.script = Script::read(&player.saved, player.world().config())
-                    .expect("only a time has changed");
+                player.script.schedule(index, Micros(from.0 + after_us));
             }
         }
     }

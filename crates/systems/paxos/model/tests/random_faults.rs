@@ -79,11 +79,12 @@ fn clients_learn_despite_random_faults() {
         let mut rng = RandomFaults::new(seed ^ 0xd1ce, 1);
         let saved = random_settings(&mut rng, seed);
         let config = Cluster::read(&Paxos, &saved).expect("the settings are valid");
-        let script = Script::read(&saved, &config).expect("the script is empty");
         let servers = u8::try_from(config.roster.servers().count()).expect("there are few nodes");
         let mut faults = RandomFaults::new(seed, servers);
         let setup = Setup { network: saved.network, fsync: saved.fsync, seed };
-        let mut run = Run::new(World::new(config, setup), &script);
+        let world = World::new(config, setup);
+        let script = Script::read(&saved, &world).expect("the script is empty");
+        let mut run = Run::new(world, &script);
         let mut now = Micros(0);
         while now < Micros::from_millis(1_500) {
             now = faults.next_fault_time(now);

@@ -53,6 +53,7 @@ impl<P: SmallProtocol> System for SystemOf<P> {
 impl<P: SmallProtocol> SystemUnderTest for SystemOf<P> {
     type SystemRef = ();
     type Condition = ();
+    type ParsedCommand = ();
     type ObservedState = ();
 
     fn read((): (), run: &SavedRun) -> Result<u8, String> {
@@ -69,7 +70,8 @@ impl<P: SmallProtocol> SystemUnderTest for SystemOf<P> {
     fn holds((): &(), _: &World<Self>, _: &[Event<Self::Node>]) -> bool {
         false
     }
-    fn choice(_: &World<Self>, _: &str) -> Result<Choice<Self::Node>, ActionError> {
+    fn read_command(_: &World<Self>, _: &str) {}
+    fn resolve(_: &World<Self>, (): &()) -> Result<Choice<Self::Node>, ActionError> {
         Err(ActionError::Invalid("This system has no commands".to_owned()))
     }
     fn monitors(_: &u8) -> Vec<Box<dyn Monitor<Self>>> {

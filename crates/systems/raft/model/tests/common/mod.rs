@@ -56,9 +56,9 @@ pub(crate) struct TestCluster {
 
 impl TestCluster {
     pub(crate) fn new(config: &ClusterConfig, setup: Setup) -> Self {
-        let config = config.to_run();
-        let script = Script::read(&SavedRun::new("raft"), &config).expect("the script is empty");
-        let run = Run::new(World::new(config, setup), &script);
+        let world = World::new(config.to_run(), setup);
+        let script = Script::read(&SavedRun::new("raft"), &world).expect("the script is empty");
+        let run = Run::new(world, &script);
         Self { run, script, events: Vec::new() }
     }
 

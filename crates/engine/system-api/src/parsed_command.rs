@@ -1,0 +1,95 @@
+//! A command of a script or of the user, after its text has been read.
+//!
+//! Text is repaired and parsed once. Only a command whose meaning depends on the state, such as
+//! `crash leader`, is completed when it is due.
+
+use sim::{Choice, World};
+use verify::ActionError;
+
+use crate::{Cluster, Node, paste, roles, script};
+
+/// A command, ready to be applied at any moment of its run.
+#[derive(Clone, Debug)]
+pub enum ParsedCommand {
+    /// It means the same in every state: `crash s1`.
+    Choice(Choice<Node>),
+    /// It names a role, a timer of a user's program, or no receiver, so only the state completes it.
+    Deferred {
+        /// The command in its plain form, which needs no more repair.
+        line: String,
+        /// Whether a stored run may contain it although it turns out to be invalid.
+        is_tolerated: bool,
+    },
+    /// It can never be applied.
+    Refused(ActionError),
+}
+
+impl ParsedCommand {
+    /// Reads the text of one stored or typed command.
+    pub(super) fn read(world: &World<Cluster>, text: &str) -> Self {
+        let parsed = paste::read_commands(world, text).and_then(|lines| match &lines[..] {
+            [line] if depends_on_state(world, line) => Ok(Self::Deferred {
+                line: line.clone(),
+                is_tolerated: paste::may_be_stored(world, text),
+            }),
+            [line] => script::parse(world, line).map(Self::Choice),
+            _ => {
+                Err(ActionError::Ambiguous("These are several commands; enter one here".to_owned()))
+            }
+        });
+        parsed.unwrap_or_else(|error| {
+            Self::Refused(tolerate(error, paste::may_be_stored(world, text)))
+        })
+    }
+
+    /// The choice that it stands for in this state.
+    pub(super) fn resolve(&self, world: &World<Cluster>) -> Result<Choice<Node>, ActionError> {
+        match self {
+            Self::Choice(choice) => require_ready(world, choice.clone()),
+            Self::Deferred { line, is_tolerated } => {
+                plain_choice(world, line).map_err(|error| tolerate(error, *is_tolerated))
+            }
+            Self::Refused(error) => Err(error.clone()),
+        }
+    }
+}
+
+/// The choice that a plain command stands for in this state. A command is plain if
+/// [`read_commands`](crate::read_commands) has returned it, or if the program has written it.
+pub fn plain_choice(world: &World<Cluster>, line: &str) -> Result<Choice<Node>, ActionError> {
+    require_ready(world, script::parse(world, line)?)
+}
+
+/// Makes a command wait while its node cannot run it.
+fn require_ready(
+    world: &World<Cluster>,
+    choice: Choice<Node>,
+) -> Result<Choice<Node>, ActionError> {
+    if let Choice::Command(node, command) = &choice
+        && let Some(command_line) = world.config().system.command_line()
+        && let Some(reason) = command_line.wait_reason(world, *node, command)
+    {
+        return Err(ActionError::NotYet(reason));
+    }
+    Ok(choice)
+}
+
+/// Whether a plain command may stand for different choices in the course of a run.
+fn depends_on_state(world: &World<Cluster>, line: &str) -> bool {
+    let config = world.config();
+    let command_line = config.system.command_line();
+    roles::names_role(config, line)
+        || config.system.runs_program() && line.starts_with("timeout ")
+        || command_line.is_some_and(|it| it.action(world, line).is_some())
+}
+
+/// An invalid command keeps a run from opening. A tolerated one is only refused when it is due.
+fn tolerate(error: ActionError, is_tolerated: bool) -> ActionError {
+    match error {
+        ActionError::Invalid(reason) if is_tolerated => ActionError::Ambiguous(reason),
+        ActionError::Invalid(_)
+        | ActionError::UnknownNode(_)
+        | ActionError::Ambiguous(_)
+        | ActionError::NotYet(_) => error,
+    }
+}
