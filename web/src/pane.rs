@@ -161,7 +161,8 @@ impl Pane {
             self.data.inspection =
                 inspect_tree_node(&self.data.frame.scene, node).map(ByAddress::new);
         }
-        self.data.inbox = self.run.is_manual().then(|| ByAddress::new(self.run.simulation.inbox()));
+        self.data.inbox =
+            self.run.is_manual().then(|| ByAddress::new(self.run.simulation.inspector().inbox()));
     }
 
     pub(crate) fn refresh_event_log(&mut self) {
@@ -171,7 +172,7 @@ impl Pane {
 
     pub(crate) fn refresh_fault_menu(&mut self) {
         self.data.fault_menu =
-            ByAddress::new(self.run.simulation.fault_menu(self.selection.as_ref()));
+            ByAddress::new(self.run.simulation.faults().menu(self.selection.as_ref()));
     }
 
     /// Extends the sequence diagram to the playhead.

@@ -11,6 +11,7 @@ pub(crate) mod intervention;
 mod lesson;
 pub(crate) mod open_runs;
 mod pause_points;
+mod planning;
 mod play;
 pub(crate) mod player;
 mod rerun;
@@ -127,7 +128,7 @@ impl Session {
 
     /// Reads the frames at the playhead. Other data is derived from them once per message.
     pub(crate) fn refresh_frames(&mut self) {
-        self.runs.plan_consequences();
+        self.runs.plan_consequences(self.player.clock);
         for (pane, caption) in self.runs.iter_mut().zip(self.player.captions()) {
             pane.refresh_frame(caption);
         }

@@ -233,10 +233,10 @@ impl Workspace {
         self.view.explanation.refresh(&mut self.session);
         self.refresh_spotlights();
         let is_withheld =
-            self.session.runs.iter_mut().any(|it| it.run.simulation.withholds_diagnosis());
+            self.session.runs.iter_mut().any(|it| it.run.simulation.script().withholds_diagnosis());
         for pane in self.session.runs.iter_mut() {
             pane.refresh_table();
-            pane.diagnosis = pane.run.simulation.diagnosis().filter(|_| !is_withheld);
+            pane.diagnosis = pane.run.simulation.inspector().diagnosis().filter(|_| !is_withheld);
         }
         self.session.runs.active.refresh_panels();
         self.refresh_diagrams();

@@ -41,14 +41,14 @@ impl MetricsFormat {
     /// Writes the metrics of a run that was played.
     pub(crate) fn write(self, sim: &Simulation, out: &mut dyn Write) -> io::Result<()> {
         match self {
-            Self::Csv => write!(out, "{}", Csv(&sim.series())),
+            Self::Csv => write!(out, "{}", Csv(&sim.metrics().series())),
             Self::Prometheus => write_openmetrics(sim, out),
         }
     }
 }
 
 fn write_openmetrics(sim: &Simulation, out: &mut dyn Write) -> io::Result<()> {
-    let (series, histograms) = (&sim.series(), sim.histograms());
+    let (series, histograms) = (&sim.metrics().series(), sim.metrics().histograms());
     for signal in &series.signals {
         match histograms.iter().find(|histogram| histogram.name == signal.name) {
             Some(histogram) => write_histogram(series, signal, histogram, out)?,

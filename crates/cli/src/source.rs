@@ -141,7 +141,7 @@ fn parse(text: &str, prefix: &str) -> Result<Input, Failure> {
     let validate = |saved: SavedRun, prefix: &str| -> Result<SavedRun, Failure> {
         let entry = catalog::require_system(&saved.system).map_err(|error| failure(&error))?;
         let saved = SavedRun { system: entry.name.to_owned(), ..saved };
-        warn(prefix, &catalog::open(&saved).map_err(|error| failure(&error))?.warnings());
+        warn(prefix, &catalog::open(&saved).map_err(|error| failure(&error))?.setup().warnings());
         Ok(saved)
     };
     let saved = validate(catalog::read_run(&text).map_err(|error| failure(&error))?, prefix)?;

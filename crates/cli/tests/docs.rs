@@ -149,7 +149,7 @@ fn settings_and_bugs_are_documented() {
         let page = format!("docs/systems/{}.md", system.name);
         let document = text(&page);
         // The last four settings are common to all systems, and are top-level fields in a file.
-        let settings = open(&SavedRun::new(system.name)).settings();
+        let settings = open(&SavedRun::new(system.name)).setup().settings();
         let keys = settings.iter().rev().skip(4).map(|setting| alias::standard_key(&setting.key));
         for word in keys.chain(system.bugs.iter().map(|bug| bug.name)) {
             assert!(explains(&document, word), "{page} does not explain “{word}”");
@@ -167,7 +167,7 @@ fn invariants_are_documented() {
         }
         // Settings decide which invariants apply.
         for scenario in system.scenarios {
-            let mut run = open(&file::read(scenario.toml).unwrap());
+            let run = open(&file::read(scenario.toml).unwrap());
             for invariant in run.frame(scene::Window::default()).invariants {
                 let row = format!("\n| {} | ", invariant.name);
                 assert!(document.contains(&row), "{page} has no row for {}", invariant.name);

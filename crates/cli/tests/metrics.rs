@@ -340,7 +340,7 @@ fn time_series_match_trace() {
     let saved = read(&faulty_run("raft", "clients = 2\nthink = \"20ms\"")).unwrap();
     let (mut sim, until_us) = (open(&saved), 30_000_000);
     seek(&mut sim, until_us);
-    let (series, (_, lines)) = (sim.series(), play(&saved, until_us));
+    let (series, (_, lines)) = (sim.metrics().series(), play(&saved, until_us));
     let (mut traced, mut lines) = (TraceMetrics::default(), lines.iter().skip(1).peekable());
     let value = |name: &str, index: usize| {
         let signal = series.signals.iter().find(|signal| signal.name == name);
@@ -373,12 +373,15 @@ fn time_series_match_trace() {
 fn intervention_keeps_past_samples() {
     let mut sim = open(&SavedRun::new("raft"));
     seek(&mut sim, 5_000_000);
-    let before = sim.series();
+    let before = sim.metrics().series();
     seek(&mut sim, 2_050_000);
-    assert_eq!(view_model::Csv(&sim.series()).to_string(), view_model::Csv(&before).to_string());
+    assert_eq!(
+        view_model::Csv(&sim.metrics().series()).to_string(),
+        view_model::Csv(&before).to_string()
+    );
     sim.intervene("crash s5").unwrap();
     seek(&mut sim, 5_000_000);
-    let after = sim.series();
+    let after = sim.metrics().series();
     for (one, other) in before.signals.iter().zip(&after.signals) {
         assert_eq!(one.values[..21], other.values[..21], "{}", one.name);
         assert_eq!(one.values.len(), other.values.len());
@@ -391,7 +394,8 @@ fn current_values_match_totals() {
     let mut sim = open(&SavedRun::new("raft"));
     for at_us in [3_070_000, 1_290_000, 870_000] {
         seek(&mut sim, at_us);
-        let (series, totals) = (sim.series(), sim.frame(scene::Window::default()).metrics);
+        let (series, totals) =
+            (sim.metrics().series(), sim.frame(scene::Window::default()).metrics);
         let signal = |label| series.signals.iter().find(|it| it.label == label).unwrap();
         let sent = signal("Messages sent");
         assert_eq!(sent.current, Some(totals.sent.iter().map(|it| u64::from(it.1)).sum()));
@@ -407,7 +411,7 @@ fn slow_disk_and_network_raise_alerts() {
     let alerts = |toml: &str| {
         let mut sim = open(&read(toml).unwrap());
         seek(&mut sim, 5_000_000);
-        sim.series().alerts.iter().map(|alert| alert.label).collect::<BTreeSet<_>>()
+        sim.metrics().series().alerts.iter().map(|alert| alert.label).collect::<BTreeSet<_>>()
     };
     assert_eq!(alerts("system = \"raft\""), BTreeSet::new());
     let disk = "system = \"raft\"\nfsync = \"uniform 11ms 12ms\"";

@@ -33,7 +33,7 @@ type Playhead = (u64, u64, Option<usize>);
 
 impl Workspace {
     fn script(&self) -> &[ScriptAction] {
-        self.pane().run.simulation.script()
+        self.pane().run.simulation.script().actions()
     }
 
     fn playhead(&self) -> Playhead {
@@ -54,6 +54,7 @@ impl Workspace {
         self.pane()
             .run
             .simulation
+            .script()
             .task()
             .filter(|task| task.state == state && self.is_paused_on_run())
     }
@@ -123,7 +124,7 @@ impl Workspace {
         }
         let task = self.paused_task(TaskState::Failed)?;
         let hint = Some(script[task.action].solution.hint.clone()).filter(|it| !it.is_empty());
-        let reason = simulation.failure_reason(&task);
+        let reason = simulation.script().failure_reason(&task);
         Some(Verdict {
             hint: hint.map(Into::into),
             ..verdict(VerdictKind::NotSolved, task.action, &reason)
@@ -138,11 +139,14 @@ impl Workspace {
         if self.is_answer_next() && !self.choices().is_some_and(|it| it.is_open()) {
             return Some(Action::ShowAnswer);
         }
-        let is_attempted =
-            self.paused_task(TaskState::Open).is_some() && self.pane().run.simulation.has_attempt();
-        (is_attempted
-            && !matches!(self.session.runs.active.find_next_pause_point(), NextPausePoint::At(_)))
-        .then_some(Action::CheckTask)
+        let is_attempted = self.paused_task(TaskState::Open).is_some()
+            && self.pane().run.simulation.script().has_attempt();
+        let runs = &self.session.runs;
+        let has_stop_left = || {
+            runs.is_planning()
+                || matches!(runs.active.find_next_pause_point(), NextPausePoint::At(_))
+        };
+        (is_attempted && !has_stop_left()).then_some(Action::CheckTask)
     }
 
     /// Records the reader's choice, and plays on.

@@ -20,7 +20,7 @@ impl Workspace {
         let (is_playing, arrangement) = (self.session.player.is_busy(), self.arrangement());
         let runs = &mut self.session.runs;
         // Both runs of a comparison share one caption.
-        let cue = runs.in_order().iter().find_map(|pane| pane.run.simulation.cue());
+        let cue = runs.in_order().iter().find_map(|pane| pane.run.simulation.captions().cue());
         let (active, explanation) = (runs.active.slot, self.view.explanation.content.as_deref());
         for pane in runs.iter_mut() {
             let scene = &pane.data.frame.scene;
@@ -28,7 +28,7 @@ impl Workspace {
                 _ if is_playing => Spotlight::default(),
                 Some(content) if pane.slot == active => explained(content, scene),
                 Some(_) => Spotlight::default(),
-                None => pane.run.simulation.spotlight(cue.as_ref(), scene),
+                None => pane.run.simulation.captions().spotlight(cue.as_ref(), scene),
             };
             spotlight.subjects.retain(|it| is_drawn(it, scene, &pane.data.layout, arrangement));
             pane.set_spotlight(spotlight);

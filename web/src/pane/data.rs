@@ -81,17 +81,17 @@ impl PaneData {
         let mut data = Self {
             layout: ByAddress::new(plan.lay_out(&frame.scene)),
             main_picture: MainPicture::Cluster,
-            timeline: ByAddress::new(simulation.timeline(MARKS_MAX)),
+            timeline: ByAddress::new(simulation.timeline().overview(MARKS_MAX)),
             pause_points_us: ByAddress::default(),
-            series: ByAddress::new(simulation.series()),
+            series: ByAddress::new(simulation.metrics().series()),
             event_log: ByAddress::default(),
             filters_by_node: false,
             node_event_log: None,
             inspection: None,
-            actions: ByAddress::new(simulation.actions(None)),
+            actions: ByAddress::new(simulation.faults().actions(None)),
             fault_menu: ByAddress::default(),
             inbox: None,
-            settings: ByAddress::new(simulation.settings()),
+            settings: ByAddress::new(simulation.setup().settings()),
             alt_text: ByAddress::default(),
             panel_frame: frame.clone(),
             frame,
@@ -166,12 +166,12 @@ impl PaneData {
         simulation: &mut Simulation,
         selection: Option<&Selection>,
     ) {
-        self.timeline = ByAddress::new(simulation.timeline(MARKS_MAX));
+        self.timeline = ByAddress::new(simulation.timeline().overview(MARKS_MAX));
         self.record_pause_points();
-        self.series = ByAddress::new(simulation.series());
-        let inspection = selection.map(|selection| simulation.inspect(selection));
+        self.series = ByAddress::new(simulation.metrics().series());
+        let inspection = selection.map(|selection| simulation.inspector().inspect(selection));
         self.inspection = inspection.map(ByAddress::new);
-        self.actions = ByAddress::new(simulation.actions(selection));
+        self.actions = ByAddress::new(simulation.faults().actions(selection));
     }
 
     /// Seeking backwards keeps the later pause points, unless the run has diverged from them.
@@ -196,7 +196,8 @@ impl PaneData {
         let node = node.filter(|_| self.filters_by_node);
         let of_node = node.map(|node| simulation.node_event_log(node, LINES_MAX));
         // The events of a node tell the state that the picture hides.
-        let hidden: Vec<&str> = simulation.hidden_details().filter_map(Detail::node).collect();
+        let hidden: Vec<&str> =
+            simulation.script().hidden_details().filter_map(Detail::node).collect();
         let shown = |mut log: EventLog| {
             log.lines.retain(|line| !hidden.contains(&line.node.as_str()));
             ByAddress::new(log)

@@ -67,7 +67,7 @@ impl Run {
         let is_default = saved == (system.default_run)();
         let changed = if is_default { Vec::new() } else { changed_settings(system, &simulation) };
         Ok(Self {
-            warnings: simulation.warnings(),
+            warnings: simulation.setup().warnings(),
             changed_settings: ByAddress::new(changed),
             saved: ByAddress::new(saved),
             edited: None,
@@ -108,13 +108,13 @@ impl Run {
 /// are left out, because the header shows them elsewhere.
 fn changed_settings(system: System, simulation: &Simulation) -> Vec<SettingForm> {
     let defaults = Simulation::open(system.system, &(system.default_run)())
-        .map(|it| it.settings())
+        .map(|it| it.setup().settings())
         .unwrap_or_default();
     let is_changed = |form: &SettingForm| {
         !matches!(form.key.as_str(), "seed" | run_format::BUG_KEY)
             && defaults.iter().any(|it| it.key == form.key && it.value != form.value)
     };
-    simulation.settings().into_iter().filter(is_changed).collect()
+    simulation.setup().settings().into_iter().filter(is_changed).collect()
 }
 
 /// Formats a setting as `Label: value`.

@@ -20,7 +20,7 @@ impl Pane {
     }
 
     pub(crate) fn task_state(&self) -> Option<TaskState> {
-        self.run.simulation.task().map(|task| task.state)
+        self.run.simulation.script().task().map(|task| task.state)
     }
 
     /// Whether the script has a pause point that only a return to it can reach.

@@ -58,7 +58,7 @@ impl Session {
 
     fn after_change(&mut self, fx: &mut Effects) {
         self.record_change();
-        self.runs.plan_consequences();
+        self.runs.plan_consequences(self.player.clock);
         let was_playing_to_pause_point = self.player.cancel_play_to_pause_point();
         let (active, other) = self.runs.simulations();
         self.player.narrate_change(active, other);

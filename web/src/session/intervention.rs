@@ -34,7 +34,7 @@ impl Intervention {
         }
         let other = runs.other().filter(|_| runs.active.selection.is_none());
         let mirrored = other.and_then(|other| {
-            let actions = other.run.simulation.actions(None);
+            let actions = other.run.simulation.faults().actions(None);
             actions.into_iter().find(|action| action.verb == verb).map(|action| action.command)
         });
         Ok(Self { mirrored, ..Self::what_if(&action.command) })

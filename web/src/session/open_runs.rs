@@ -115,7 +115,7 @@ impl OpenRuns {
             return if slot == pane.slot { pane.run.title() } else { "As it happened" }.to_owned();
         }
         if let Some(changed) = self.changed_run()
-            && let Some(cause) = changed.run.simulation.interventions_text()
+            && let Some(cause) = changed.run.simulation.consequences().interventions_text()
         {
             return format!(
                 "{} {cause}",
@@ -175,22 +175,15 @@ impl OpenRuns {
         }
     }
 
-    /// Lets playback pause at the consequences of the interventions in either run.
-    pub(super) fn plan_consequences(&mut self) {
-        let (active, mut other) = self.simulations();
-        active.plan_consequences();
-        if let Some(other) = &mut other {
-            other.plan_consequences();
-            other.share_stops(None);
-        }
-        active.share_stops(other.as_deref());
-    }
-
     /// In a comparison of a run with its baseline, the run that has the interventions.
     pub(crate) fn changed_run(&self) -> Option<&Pane> {
         let (active, other) = (&self.active, self.other()?);
         let mut orders = [(active, other), (other, active)].into_iter();
-        orders.find(|(a, b)| a.run.simulation.has_baseline(&b.run.simulation)).map(|(pane, _)| pane)
+        orders
+            .find(|(a, b)| {
+                a.run.simulation.consequences().has_baseline(b.run.simulation.timeline())
+            })
+            .map(|(pane, _)| pane)
     }
 
     /// Whether the user's faults and commands apply to both runs. A baseline never gets them.
@@ -260,5 +253,6 @@ pub(crate) fn run_label(
     let is_shared = |command: &str| other.0.script.iter().any(|it| it.statement == command);
     let mut commands = saved.script.iter().map(|action| &action.statement);
     let unique = commands.find(|command| !command.is_empty() && !is_shared(command));
-    unique.map_or_else(|| system.to_owned(), |command| simulation.describe_command(command))
+    unique
+        .map_or_else(|| system.to_owned(), |command| simulation.faults().describe_command(command))
 }

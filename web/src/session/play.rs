@@ -19,7 +19,7 @@ const MEMORY_MB_MAX: usize = 2_048;
 impl Session {
     /// Whether the runs need animation frames.
     pub(crate) fn is_busy(&self) -> bool {
-        self.player.is_busy() || self.runs.is_out_of_sync()
+        self.player.is_busy() || self.runs.is_out_of_sync() || self.runs.is_planning()
     }
 
     pub(crate) fn play(&mut self) {
@@ -87,6 +87,13 @@ impl Session {
     }
 
     fn continue_seek(&mut self, fx: &mut Effects) {
+        // The next stop may be one of the compared run, so both plans have to be complete.
+        let target = self.player.pending_seek.as_ref().map(|seek| seek.target);
+        if matches!(target, Some(Seek::NextPausePoint | Seek::PreviousPausePoint))
+            && !self.runs.continue_planning(self.player.clock)
+        {
+            return;
+        }
         let finished = self.player.continue_seek(&mut self.runs.active.run.simulation);
         self.refresh(fx);
         let Some((PendingSeek { reply, resumes, .. }, stop)) = finished else { return };
@@ -110,6 +117,14 @@ impl Session {
         if self.runs.is_out_of_sync() {
             // The shared clock waits for the slower run.
             return self.sync(fx);
+        }
+        if self.runs.is_planning() {
+            // Playback waits, because it could pass a stop that is not known yet.
+            let is_complete = self.runs.continue_planning(self.player.clock);
+            if is_complete {
+                self.refresh(fx);
+            }
+            return is_complete;
         }
         if !self.player.is_playing() {
             return false;

@@ -306,7 +306,7 @@ impl Player {
             if progress.stop != StopReason::StepLimit {
                 self.reset(progress.at_us);
                 if matches!(target, Seek::Step | Seek::Back) {
-                    self.step_narration = Some(run.step_narration());
+                    self.step_narration = Some(run.captions().step_narration());
                 }
                 return self.pending_seek.take().map(|seek| (seek, progress.stop));
             }

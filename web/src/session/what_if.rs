@@ -14,7 +14,7 @@ impl Session {
         if self.activate_changed_run(fx) {
             return self.remove_baseline(fx);
         }
-        let Some(baseline) = self.runs.active.run.simulation.baseline() else {
+        let Some(baseline) = self.runs.active.run.simulation.consequences().baseline() else {
             return fx.notify(
                 "Inject a fault into a scenario first, to compare with the run without it",
             );
@@ -31,8 +31,8 @@ impl Session {
 
     /// After an edit of the active run, replaces its baseline, or removes it if none is left.
     pub(super) fn renew_baseline(&mut self, fx: &mut Effects) {
-        self.runs.plan_consequences();
-        match self.runs.active.run.simulation.baseline() {
+        self.runs.plan_consequences(self.player.clock);
+        match self.runs.active.run.simulation.consequences().baseline() {
             Some(_) if self.runs.changed_run().is_some() => {}
             Some(baseline) => {
                 let displaced = self.runs.take_displaced();

@@ -100,7 +100,7 @@ impl<'a> Checked<'a> {
         let source = source_at(&mut simulation, Seek::SavedPosition);
         // A schedule that was not followed ends at a step that has no part in that.
         let source = source.filter(|_| failure.invariant.is_some());
-        Self { report, source, transcript: simulation.transcript() }
+        Self { report, source, transcript: simulation.timeline().transcript() }
     }
 
     fn verdict(&self) -> &'static str {

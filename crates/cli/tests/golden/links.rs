@@ -88,8 +88,8 @@ fn links_cover_faults_and_settings() {
             assert!(verbs.contains(word), "{system}: no golden link has “{word}”");
         }
         let recorded_settings: Vec<SettingForm> =
-            runs.iter().flat_map(|run| open(run).settings()).collect();
-        for setting in open(&SavedRun::new(system)).settings() {
+            runs.iter().flat_map(|run| open(run).setup().settings()).collect();
+        for setting in open(&SavedRun::new(system)).setup().settings() {
             let mut values =
                 recorded_settings.iter().filter(|it| it.key == setting.key).map(|it| &it.value);
             if let SettingKind::Choice(choices) = &setting.kind {

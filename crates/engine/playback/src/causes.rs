@@ -8,47 +8,48 @@
 //! test was sliced.
 
 mod candidates;
+mod event;
 mod outcome;
 mod record;
 mod report;
 mod search;
 
 use std::collections::BTreeMap;
+use std::rc::Rc;
 
 use protocol::Micros;
 use run_format::SavedRun;
-use system_api::{Cluster, Node, SystemRef};
-use verify::{Run, Script};
+use system_api::{Cluster, SystemRef};
+use verify::Run;
 
-use self::outcome::Observer;
-pub(crate) use self::outcome::{Outcome, OutcomeKind};
+use self::outcome::{Occurrences, Outcome};
 use self::record::{Record, Recorder};
 pub use self::report::{Cause, CauseKind, Causes, Finding, Necessity};
 use self::search::{Conclusions, Search, Timing, Trial};
-use crate::host::Deadline;
+use crate::host::ProgramClock;
+use crate::replay::{Observation, Observer, Replay};
+use crate::{OpensAt, StopReason, Timeline};
 
 /// The work of opening a run, in steps.
 const OPENING_WORK: u64 = 200;
 
-/// A resumable test of the causes of one event. [`crate::Simulation::cause_test`] starts one.
+/// A resumable test of the causes of one event.
 pub struct CauseTest {
     system: SystemRef,
     outcome: Outcome,
     record: Record,
     /// The replay in progress. None once the test has ended.
-    replay: Option<Replay>,
+    experiment: Option<Experiment>,
     /// How often the event occurred in each finished trial.
     counts: BTreeMap<Trial, u32>,
     conclusions: Conclusions,
     work: u64,
 }
 
-struct Replay {
-    run: Run<Cluster>,
-    script: Script<Cluster>,
-    until: Micros,
-    events: Vec<sim::Event<Node>>,
-    observer: Observer,
+/// A replay, with what is learned from it.
+struct Experiment {
+    replay: Replay,
+    occurrences: Occurrences,
     purpose: Purpose,
 }
 
@@ -62,37 +63,53 @@ impl CauseTest {
     /// The most work of a test, in steps. Candidates that remain after it are untested.
     pub const WORK_MAX: u64 = 400_000;
 
-    pub(crate) fn new(system: SystemRef, saved: SavedRun, outcome: Outcome) -> Self {
-        let saved = SavedRun { until_us: outcome.at.0, ..saved };
-        let replay =
-            Replay::open(system, &saved, &outcome, Purpose::Recording(Recorder::default()));
-        Self {
+    /// Starts a test of the causes of a violation or a change of leader in this step, or of a stall
+    /// at the playhead. None if there is no such event. The step is not after the playhead.
+    pub fn start(timeline: &Timeline, step: u64) -> Option<Self> {
+        let outcome = Outcome::find(timeline, step)?;
+        let system = timeline.playhead().world().config().system;
+        let saved = SavedRun { until_us: outcome.at.0, ..timeline.save(OpensAt::Start) };
+        let purpose = Purpose::Recording(Recorder::default());
+        Some(Self {
             system,
+            experiment: Experiment::open(system, &saved, &outcome, purpose),
             outcome,
             record: Record::new(saved),
-            replay,
             counts: BTreeMap::new(),
             conclusions: Conclusions::default(),
             work: 0,
-        }
+        })
     }
 
     /// Replays about this many steps, and returns whether the test has ended.
     pub fn advance(&mut self, work: u64) -> bool {
         let until = self.work.saturating_add(work).min(Self::WORK_MAX);
-        let deadline = Deadline::new(&self.record.saved, work);
-        while let Some(replay) = self.replay.as_mut().filter(|_| self.work < until) {
-            let has_stepped = replay.step(&self.outcome, &mut self.record);
-            // A broadcast in a large cluster costs as much as several steps.
-            self.work += 1 + replay.events.len() as u64 / 8;
-            if !has_stepped {
-                self.finish_replay();
-            }
-            if deadline.has_passed() {
+        let mut budget = ProgramClock::of(&self.record.saved).budget(work);
+        while self.work < until {
+            let Some(Experiment { replay, occurrences, purpose }) = &mut self.experiment else {
+                break;
+            };
+            let mut observer = |seen: Observation<'_>| {
+                let step = seen.step()?;
+                occurrences.observe(seen);
+                // A broadcast in a large cluster costs as much as several steps.
+                self.work += 1 + seen.events.len() as u64 / 8;
+                let is_over = match purpose {
+                    Purpose::Recording(recorder) => {
+                        recorder.observe(seen.run, step, seen.events, &mut self.record);
+                        self.outcome.step <= seen.run.world().steps()
+                    }
+                    Purpose::Trial(_) => self.outcome.is_violated_in(seen.run),
+                };
+                let pause = (until <= self.work).then_some(StopReason::StepLimit);
+                is_over.then_some(StopReason::Reached).or(pause)
+            };
+            if replay.play(&mut budget, &mut observer) == StopReason::StepLimit {
                 break;
             }
+            self.finish_experiment();
         }
-        self.replay.take_if(|_| Self::WORK_MAX <= self.work);
+        self.experiment.take_if(|_| Self::WORK_MAX <= self.work);
         self.has_ended()
     }
 
@@ -104,7 +121,7 @@ impl CauseTest {
 
     /// Whether the test has its result, or has reached [`Self::WORK_MAX`].
     pub const fn has_ended(&self) -> bool {
-        self.replay.is_none()
+        self.experiment.is_none()
     }
 
     /// The work so far, in steps.
@@ -142,18 +159,19 @@ impl CauseTest {
     }
 
     /// Notes the result of the replay, and opens the next one that the search needs.
-    fn finish_replay(&mut self) {
-        let Replay { run, observer, purpose, .. } = self.replay.take().expect("one is in progress");
+    fn finish_experiment(&mut self) {
+        let Experiment { replay, occurrences, purpose } =
+            self.experiment.take().expect("one is in progress");
         match purpose {
             Purpose::Recording(recorder) => {
-                self.outcome.exclude_earlier(&observer);
-                recorder.finish(&run, &mut self.record);
+                self.outcome.exclude_earlier(&occurrences);
+                recorder.finish(replay.run(), &mut self.record);
             }
             Purpose::Trial(trial) => {
-                self.counts.insert(trial, observer.count(&self.outcome, &run));
+                self.counts.insert(trial, occurrences.count(&self.outcome, replay.run()));
             }
         }
-        while self.replay.is_none() && self.work < Self::WORK_MAX {
+        while self.experiment.is_none() && self.work < Self::WORK_MAX {
             self.conclusions = Conclusions::default();
             let search = Search {
                 candidates: &self.record.candidates,
@@ -163,8 +181,8 @@ impl CauseTest {
             let Err(trial) = search.run(&mut self.conclusions) else { return };
             self.work += OPENING_WORK;
             let (saved, purpose) = (self.variant(&trial), Purpose::Trial(trial.clone()));
-            self.replay = Replay::open(self.system, &saved, &self.outcome, purpose);
-            if self.replay.is_none() {
+            self.experiment = Experiment::open(self.system, &saved, &self.outcome, purpose);
+            if self.experiment.is_none() {
                 // The remaining settings conflict, so there is no such run.
                 self.counts.insert(trial, 0);
             }
@@ -172,7 +190,7 @@ impl CauseTest {
     }
 }
 
-impl Replay {
+impl Experiment {
     fn open(
         system: SystemRef,
         saved: &SavedRun,
@@ -180,32 +198,46 @@ impl Replay {
         purpose: Purpose,
     ) -> Option<Self> {
         let (run, script) = Run::<Cluster>::open(system, saved).ok()?;
-        let observer = Observer::new(outcome, run.world().config());
-        Some(Self {
-            run,
-            script,
-            until: Micros(saved.until_us),
-            events: Vec::new(),
-            observer,
-            purpose,
-        })
+        let occurrences = Occurrences::new(outcome, run.world().config());
+        let replay = Replay::new(run, Rc::new(script)).until(Micros(saved.until_us));
+        Some(Self { replay, occurrences, purpose })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::TargetEvent;
+    use crate::test_support::{SECOND_US, action, timeline_at};
+
+    /// The test of the election that follows a crash of the leader, and a harmless fault.
+    fn election_test() -> CauseTest {
+        let mut timeline = timeline_at(3, &[action(2, "skew s1 1s"), action(3, "crash leader")]);
+        timeline.seek_event(TargetEvent::Leader, Micros(9 * SECOND_US), timeline.budget(u32::MAX));
+        CauseTest::start(&timeline, timeline.position().step).unwrap()
     }
 
-    /// Makes a step, unless the replay has served its purpose.
-    fn step(&mut self, outcome: &Outcome, record: &mut Record) -> bool {
-        let Self { run, script, until, events, observer, purpose } = self;
-        let is_over = match purpose {
-            Purpose::Recording(_) => outcome.step <= run.world().steps(),
-            Purpose::Trial(_) => outcome.is_violated_in(run),
-        };
-        if is_over {
-            return false;
-        }
-        let Some(step) = run.step(script, *until, events) else { return false };
-        observer.observe(run, &step, events);
-        if let Purpose::Recording(recorder) = purpose {
-            recorder.observe(run, &step, events, record);
-        }
-        true
+    #[test]
+    fn names_only_the_fault_that_mattered() {
+        let causes = election_test().finish();
+        let found: Vec<_> = causes.findings.iter().flat_map(|it| &it.causes).collect();
+        assert_eq!(found.len(), 1);
+        assert!(found[0].text.contains("crashes"), "{}", found[0].text);
+    }
+
+    #[test]
+    fn slices_change_neither_result_nor_work() {
+        let mut whole = election_test();
+        let expected = whole.finish();
+        let mut sliced = election_test();
+        let slices = (1..10_000).find(|_| sliced.advance(50)).unwrap();
+        assert!(20 < slices, "{slices} slices");
+        assert_eq!((sliced.causes(), sliced.work()), (Some(expected), whole.work()));
+    }
+
+    #[test]
+    fn healthy_run_has_nothing_to_test() {
+        let timeline = timeline_at(2, &[]);
+        assert!(CauseTest::start(&timeline, timeline.position().step).is_none());
     }
 }

@@ -77,7 +77,7 @@ pub enum NextPausePoint {
     /// The run pauses at this time, in microseconds: at the pause point, or at a violation before
     /// it.
     At(u64),
-    /// It is beyond the step limit of the look-ahead.
+    /// It is beyond the step limit of the look-ahead, or the stops of what-if mode are not planned yet.
     BeyondLimit,
     /// The run does not reach it within the time of its script. This can happen with another seed,
     /// or after an intervention.

@@ -35,7 +35,7 @@ pub fn first_difference(mut runs: [&mut Simulation; 2], steps_max: u64) -> Optio
     let steps = runs.map(|run| {
         seek_step(run, equal);
         run.seek(Seek::Step, 1);
-        (run.position().at_us, run.step_narration().headline.to_string())
+        (run.position().at_us, run.captions().step_narration().headline.to_string())
     });
     let at_us = steps.iter().map(|(at_us, _)| *at_us).min()?;
     Some(Difference { step: different, at_us, sentences: steps.map(|(_, sentence)| sentence) })

@@ -11,10 +11,11 @@ use run_format::Network;
 use sim::{ActiveFaults, Choice, Fault, Host, HostStatus, PacketId, World, fault_syntax};
 use system_api::{Cluster, Roster, Texts};
 
-pub(crate) use self::sentences::{cpu_time_text, drift_text, percent, skew_text};
+pub(crate) use self::sentences::{Sentences, cpu_time_text, drift_text, percent, skew_text};
+use crate::Timeline;
 
-/// The state of a run at the playhead, as far as faults concern it.
-pub(crate) struct FaultContext<'a> {
+/// The faults of a run at the playhead: those that are active, and those that can be injected.
+pub struct Faults<'a> {
     pub(crate) world: &'a World<Cluster>,
     /// The time at the playhead, which may be later than the world's last step.
     pub(crate) at: Micros,
@@ -22,7 +23,24 @@ pub(crate) struct FaultContext<'a> {
     pub(crate) initial_network: Network,
 }
 
-impl FaultContext<'_> {
+impl<'a> Faults<'a> {
+    pub(crate) const fn of(timeline: &'a Timeline) -> Self {
+        let playhead = timeline.playhead();
+        Self { world: playhead.world(), at: playhead.at, initial_network: timeline.saved().network }
+    }
+
+    /// A command of the script as a heading: `i5 crashes`. Any but a fault of named nodes is quoted.
+    pub fn describe_command(&self, command: &str) -> String {
+        match fault_syntax::parse(command, &|name| self.roster().node(name)) {
+            Ok(fault) => self.sentences().fault_sentence(&fault).trim_end_matches('.').to_owned(),
+            Err(_) => format!("With “{command}”"),
+        }
+    }
+
+    const fn sentences(&self) -> Sentences<'_> {
+        Sentences::of(self.world)
+    }
+
     fn name(&self, node: NodeId) -> String {
         self.world.name(node)
     }

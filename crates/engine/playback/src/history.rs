@@ -24,11 +24,10 @@ pub fn write(
     end: RunEnd,
     out: &mut dyn Write,
 ) -> Result<String, TraceError> {
-    let (mut run, script) = open(system, saved)?;
-    let mut recorder = HistoryRecorder::new::<Cluster>(run.world().config());
-    let mut events = Vec::new();
-    while !end.is_reached(run.world()) && run.step(&script, end.until(), &mut events).is_some() {
-        recorder.observe::<Cluster>(run.world(), &events);
+    let mut replay = open(system, saved, end)?;
+    let mut recorder = HistoryRecorder::new::<Cluster>(replay.world().config());
+    while !end.is_reached(replay.world()) && replay.step().is_some() {
+        recorder.observe::<Cluster>(replay.world(), replay.events());
     }
     for (call, completion) in recorder.history().events() {
         serde_json::to_writer(&mut *out, &line(Cluster::MODEL, call, completion))
@@ -36,7 +35,7 @@ pub fn write(
         out.write_all(b"\n")?;
     }
     out.flush()?;
-    Ok(format!("{:016x}", run.world().digest().value()))
+    Ok(format!("{:016x}", replay.world().digest().value()))
 }
 
 /// A line as it is written, its fields in this order.

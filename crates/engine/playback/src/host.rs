@@ -6,7 +6,7 @@ use std::cell::Cell;
 use run_format::{Program, SavedRun};
 
 /// This much real time in a program counts as one step against a limit on steps.
-const STEP_US: u64 = 50;
+pub(crate) const STEP_US: u64 = 50;
 
 thread_local! {
     static HOST: Cell<Option<Host>> = const { Cell::new(None) };
@@ -34,26 +34,41 @@ pub(crate) fn must_hold(saved: &SavedRun) -> bool {
     saved.program.as_ref().is_some_and(|it| HOST.get().is_some_and(|host| !(host.allows)(it)))
 }
 
-/// The real time that a program may take for a number of steps.
+/// Tells how much real time programs have taken. It stands still for a run without a program.
 #[derive(Clone, Copy)]
-pub(crate) struct Deadline(Option<(Host, u64)>);
+pub(crate) struct ProgramClock(Option<Host>);
 
-impl Deadline {
-    /// The deadline for this many steps of a run, from now on.
-    pub(crate) fn new(saved: &SavedRun, steps: u64) -> Self {
-        let allowed_us = steps.saturating_mul(STEP_US);
-        let host = saved.program.as_ref().and_then(|_| HOST.get());
-        Self(host.map(|host| (host, (host.program_time_us)().saturating_add(allowed_us))))
+impl ProgramClock {
+    /// The clock for this run.
+    pub(crate) fn of(saved: &SavedRun) -> Self {
+        Self(saved.program.as_ref().and_then(|_| HOST.get()))
     }
 
-    pub(crate) fn has_passed(self) -> bool {
-        self.0.is_some_and(|(host, end_us)| end_us < (host.program_time_us)())
+    pub(crate) fn now_us(self) -> u64 {
+        self.0.map_or(0, |host| (host.program_time_us)())
+    }
+
+    /// A budget of this many steps, from now on.
+    pub(crate) fn budget(self, steps: impl Into<u64>) -> Budget {
+        let steps = steps.into();
+        let end_us = self.now_us().saturating_add(steps.saturating_mul(STEP_US));
+        Budget { steps, clock: self, end_us }
     }
 }
 
-/// Counts to `steps_max`, but ends early if the run's program is slow. Callers limit their steps
-/// to stay responsive, and one step of a program can take as long as thousands of others.
-pub(crate) fn steps(saved: &SavedRun, steps_max: u32) -> impl Iterator<Item = u32> + use<> {
-    let deadline = Deadline::new(saved, steps_max.into());
-    (0..steps_max).take_while(move |_| !deadline.has_passed())
+/// The work that one call may do, so that the page stays responsive. It ends early if the run's
+/// program is slow, since one step of a program can take as long as thousands of others.
+pub(crate) struct Budget {
+    steps: u64,
+    clock: ProgramClock,
+    end_us: u64,
+}
+
+impl Budget {
+    /// Takes one step from it. Returns false if it is used up.
+    pub(crate) fn take_step(&mut self) -> bool {
+        let is_left = 0 < self.steps && self.clock.now_us() <= self.end_us;
+        self.steps -= u64::from(is_left);
+        is_left
+    }
 }

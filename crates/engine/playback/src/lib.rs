@@ -1,38 +1,93 @@
-//! Plays a run for the page and the command line.
+//! Plays a run for the page and the command line: forwards and backwards, with the user's faults, and
+//! with a sentence for what happens. It reaches a system only through the traits of `system-api`.
 //!
-//! A [`Simulation`] owns a run of any system, with its history. It moves a playhead forwards and
-//! backwards through that history, adds the user's interventions, and builds the values of the crate
-//! `view-model` for the state at the playhead. It reaches the system only through the traits of
-//! `system-api`.
+//! # How the parts fit
 //!
-//! The *playhead* is the position that is shown, and the *tip* the furthest one played so far. The
-//! *script* lists the actions of a scenario; a *pause point* is one at which playback pauses. An
-//! *intervention* is a command of the user. One made before the tip starts a new *branch*.
+//! ```text
+//! text ──► command ──► Timeline ──► views ──► Frame, Scene, Inspection, …
+//!                       │    │
+//!                 plays │    └─ copies ──► Replay
+//!                       ▼                    │ plays
+//!                    observers ◄─────────────┘
+//!     narration, pause points, what-if, tested causes
+//! ```
 //!
-//! - [`Simulation::what_if`] suspends the script, and [`Simulation::plan_consequences`] narrates
-//!   what follows instead.
-//! - [`Pace`] chooses the playback speed for an audience.
-//! - [`spotlight`] finds the parts of a scene that a sentence is about.
-//! - [`trace`] and [`history`] write a run for external tools.
-//! - [`CauseTest`] replays a run without each fault, to find the causes of an event.
-//! - [`Host`] lets the page hold back a user's program.
-//! - [`first_difference`] finds where two runs diverge.
+//! **The [`Timeline`]** is the run with its past. Its *playhead* is the position that is shown, and
+//! its *tip* the furthest one played so far. It goes back by restoring a checkpoint and playing on from
+//! there. An *intervention* is a command of the user, and one made before the tip starts a new
+//! *branch*. Text is read once, when a run is opened (`open`) or a command is entered (`command`).
+//!
+//! **A `Replay`** plays a copy of a run, perhaps with an edited script. Whatever needs the future, the
+//! past or another version of the run gets it from one. It has a budget of steps and can be resumed,
+//! so no call takes longer than its caller allows.
+//!
+//! **An `Observer`** sees each step of a replay or of the timeline, keeps what it needs, and may stop it:
+//!
+//! | module | what it observes |
+//! | --- | --- |
+//! | `pause_points` | the next *pause point*: an action of the scenario's *script* at which playback pauses |
+//! | `narration` | which steps are new to the audience. [`Pace`] turns that into a speed |
+//! | `what_if` | how the run differs from one without the user's faults: the [`Consequences`] |
+//! | `causes` | whether an event still occurs without each fault: a [`CauseTest`] |
+//!
+//! **The views** only read. [`ScriptProgress`], [`Faults`], [`Inspector`], [`Captions`], [`RunMetrics`]
+//! and [`RunSetup`] each borrow what they need, and build the plain data of the crate `view-model`.
+//! [`spotlight`] finds the parts of a scene that a sentence is about.
+//!
+//! **A [`Simulation`]** holds a timeline with the state of its observers, and keeps them consistent:
+//! an edit discards what they had learned about the future.
+//!
+//! Beside these, [`trace`] and [`history`] write a run for external tools, [`RecordedScenario`] turns
+//! it into a scenario, [`first_difference`] finds where two runs diverge, and [`Host`] lets the page
+//! hold back a user's program.
+//!
+//! # Example
+//!
+//! Crash the leader of a Raft cluster, and take that back.
+//!
+//! ```
+//! use run_format::SavedRun;
+//! use synod_playback::{RunEdit, Seek, Simulation, TargetEvent};
+//!
+//! let mut simulation = Simulation::open(&raft_model::RaftKv, &SavedRun::new("raft")).unwrap();
+//! simulation.seek(Seek::Until(TargetEvent::Leader, 10_000_000), u32::MAX);
+//! let before = simulation.position().digest;
+//!
+//! simulation.intervene("crash leader").unwrap();
+//! assert!(simulation.captions().narration().headline.contains("crashes"));
+//!
+//! simulation.change(RunEdit::Undo).unwrap();
+//! assert_eq!(simulation.position().digest, before);
+//! ```
 //!
 //! Invariant: nothing here names a protocol or a browser.
 
 mod causes;
+mod command;
 mod control;
 mod difference;
 mod error;
 mod faults;
 pub mod history;
 mod host;
+mod ignored;
 mod metrics;
+mod narration;
+mod open;
 mod pace;
+mod pause_points;
+mod replay;
+mod scenario;
+mod script;
 mod simulation;
 mod split;
 pub mod spotlight;
+#[cfg(test)]
+mod test_support;
+mod timeline;
 pub mod trace;
+mod views;
+mod what_if;
 
 pub use causes::{Cause, CauseKind, CauseTest, Causes, Finding, Necessity};
 pub use control::{
@@ -41,6 +96,13 @@ pub use control::{
 };
 pub use difference::{Difference, first_difference};
 pub use error::{OpenError, Refused};
+pub use faults::Faults;
 pub use host::Host;
+pub use narration::Captions;
 pub use pace::{AtPausePoints, Pace, PairedRun};
+pub use scenario::captioned_scenario;
+pub use script::ScriptProgress;
 pub use simulation::Simulation;
+pub use timeline::Timeline;
+pub use views::{Inspector, RunMetrics, RunSetup};
+pub use what_if::Consequences;

@@ -1,64 +1,154 @@
-//! Narrates a run from its notes (the nodes' reports of their decisions), and suppresses repeats.
+//! Decides which steps are worth telling, from the nodes' notes (their reports of their decisions),
+//! and suppresses repeats. [`Captions`] has the sentences.
+
+mod captions;
 
 use std::collections::BTreeSet;
 
 use protocol::Micros;
 use run_format::Action;
-use sim::{Choice, Event, Sentence, World, sentence};
-use system_api::{Cluster, Node, note_text};
-use verify::{ActionState, Advance, Run};
-use view_model::{Narration, NoteText, Weight};
+use sim::{Choice, Event};
+use system_api::{Node, note_text};
+use verify::ActionState;
+use view_model::Weight;
 
-use super::Simulation;
-use crate::{NarratedAdvance, NextNarration, Novelty, StopReason, host};
+pub use self::captions::Captions;
+use crate::pause_points::PauseFinder;
+use crate::replay::{Observation, Observer};
+use crate::timeline::{Granularity, has_new_violation};
+use crate::what_if::Stops;
+use crate::{NarratedAdvance, NextNarration, Novelty, StopReason, Timeline};
 
 /// Remembers what has been narrated.
-#[derive(Clone, Default)]
-pub(super) struct Narrator {
-    /// The script's captions that were shown, by the number of their action.
-    captions: BTreeSet<usize>,
+#[derive(Clone)]
+pub(crate) struct Narrator {
+    /// The actions of the script with a caption that has not been shown yet.
+    unshown: Vec<usize>,
     /// The kinds of events that were narrated since the last fault or election.
     recent: BTreeSet<(&'static str, String)>,
+    /// That of the last observation.
+    novelty: Novelty,
+}
+
+/// Stops a run at whatever is narrated.
+impl Observer for Narrator {
+    fn observe(&mut self, seen: Observation<'_>) -> Option<StopReason> {
+        let of_choice = seen.step().map_or(Novelty::None, |step| self.rate_choice(&step.choice));
+        let of_notes = self.rate_notes(seen);
+        let is_scripted = self.take_captions(seen.run.actions());
+        self.novelty = if is_scripted { Novelty::Scripted } else { of_choice.max(of_notes) };
+        (self.novelty != Novelty::None).then_some(StopReason::Reached)
+    }
 }
 
 impl Narrator {
-    /// Records a step with its events, or a caption.
-    fn observe(
+    /// For an audience to whom everything is new, except the captions of the finished actions.
+    pub(crate) fn new(script: &[Action], states: &[ActionState]) -> Self {
+        let unshown = (0..script.len()).filter(|index| !script[*index].caption.is_empty());
+        let mut narrator =
+            Self { unshown: unshown.collect(), recent: BTreeSet::new(), novelty: Novelty::None };
+        narrator.take_captions(states);
+        narrator
+    }
+
+    /// Plays until this time, the next pause point, or the next narrated event.
+    pub(crate) fn play(
         &mut self,
-        script: &[Action],
-        run: &Run<Cluster>,
-        advance: &Advance<Cluster>,
-        events: &[Event<Node>],
-    ) -> Novelty {
+        timeline: &mut Timeline,
+        stops: &Stops,
+        until: Micros,
+        steps_max: u32,
+    ) -> NarratedAdvance {
+        // Between the stops of what-if mode, nothing else is narrated.
+        let is_quiet = stops.awaited(timeline.playhead().moment()).is_some();
+        let mut finder = PauseFinder::new(timeline, stops);
+        let until = finder.limit(until);
+        let budget = timeline.budget(steps_max);
         let mut novelty = Novelty::None;
-        if let Advance::Step(step) = advance {
-            match &step.choice {
-                Choice::Fault(fault) => {
-                    if !fault.is_repair() {
-                        self.recent.clear();
-                    }
-                    novelty = Novelty::New;
-                }
-                Choice::Command(..) => novelty = self.classify("a command", ""),
-                Choice::Start(_)
-                | Choice::Deliver(_)
-                | Choice::Sync(_)
-                | Choice::Expire(..)
-                | Choice::DetectDisconnect(..) => {}
-            }
+        let mut observer = |seen: Observation<'_>| {
+            let narrated = self.observe(seen).filter(|_| !is_quiet);
+            let reason = finder.observe(seen).or(narrated);
+            reason.inspect(|_| novelty = self.novelty)
+        };
+        let reason = timeline.play(until, budget, Granularity::Captions, &mut observer);
+        let stop = finder.finish(timeline, reason);
+        let playhead = timeline.playhead();
+        // Stopping at a violation also shows the script's caption about it.
+        let has_caption =
+            stop == StopReason::Violation && self.take_captions(playhead.run.actions());
+        if has_caption || finder.has_arrived(playhead.moment()) {
+            novelty = Novelty::Scripted;
         }
-        for event in events {
+        NarratedAdvance { at_us: playhead.at.0, stop, novelty }
+    }
+
+    /// Finds the next narrated event that is not a repeat, at most `steps_max` steps ahead.
+    pub(crate) fn look_ahead(
+        &self,
+        timeline: &Timeline,
+        stops: &Stops,
+        steps_max: u32,
+    ) -> NextNarration {
+        let here = timeline.playhead().moment();
+        let hop_us = timeline.saved().network.delay.draw(u64::MAX / 2);
+        let next = |at_us: u64, is_sent: bool, novelty| {
+            let from_us = if is_sent { at_us.saturating_sub(hop_us) } else { at_us };
+            NextNarration { at_us, from_us, novelty, hop_us }
+        };
+        if let Some(stop) = stops.awaited(here) {
+            return next(stop.at.0, true, Novelty::Scripted);
+        }
+        let mut narrator = self.clone();
+        let mut found = next(here.at.0, false, Novelty::None);
+        let mut observer = |seen: Observation<'_>| {
+            narrator.observe(seen);
+            let at_us = found.at_us.max(seen.advance.at().0);
+            if narrator.novelty < Novelty::New
+                && !has_new_violation(seen.run, timeline.violation_reported())
+            {
+                found = next(at_us, false, Novelty::None);
+                return None;
+            }
+            let choice = seen.step().map(|step| &step.choice);
+            let is_sent = matches!(choice, Some(Choice::Deliver(_) | Choice::Sync(_)));
+            found = next(at_us, is_sent, narrator.novelty.max(Novelty::New));
+            Some(StopReason::Reached)
+        };
+        let reason = timeline.replay_ahead().play(&mut timeline.budget(steps_max), &mut observer);
+        if reason == StopReason::TimedOut { next(u64::MAX, false, Novelty::None) } else { found }
+    }
+
+    fn rate_choice(&mut self, choice: &Choice<Node>) -> Novelty {
+        match choice {
+            Choice::Fault(fault) => {
+                if !fault.is_repair() {
+                    self.recent.clear();
+                }
+                Novelty::New
+            }
+            Choice::Command(..) => self.classify("a command", ""),
+            Choice::Start(_)
+            | Choice::Deliver(_)
+            | Choice::Sync(_)
+            | Choice::Expire(..)
+            | Choice::DetectDisconnect(..) => Novelty::None,
+        }
+    }
+
+    fn rate_notes(&mut self, seen: Observation<'_>) -> Novelty {
+        let world = seen.run.world();
+        let mut novelty = Novelty::None;
+        for event in seen.events {
             let Event::Note { node, note } = event else { continue };
-            let sentence = note_text(run.world(), *node, note);
+            let sentence = note_text(world, *node, note);
             if sentence.weight == Weight::KeyEvent {
                 novelty = novelty.max(self.classify(sentence.pattern, &sentence.values));
             }
-            if run.world().config().elects_leader(note) {
+            if world.config().elects_leader(note) {
                 self.recent.clear();
             }
         }
-        let is_scripted = self.record_captions(script, run.actions());
-        if is_scripted { Novelty::Scripted } else { novelty }
+        novelty
     }
 
     /// Records a note. It is a repeat if only numbers differ from an earlier one with its pattern.
@@ -67,137 +157,60 @@ impl Narrator {
         if self.recent.insert(key) { Novelty::New } else { Novelty::Repeated }
     }
 
-    /// Remembers the captions that the script has shown. Returns whether one of them is new.
-    fn record_captions(&mut self, script: &[Action], states: &[ActionState]) -> bool {
-        let done = script.iter().zip(states).enumerate().filter(|(_, (action, state))| {
-            !action.caption.is_empty() && matches!(state, ActionState::Done(_))
-        });
-        let before = self.captions.len();
-        self.captions.extend(done.map(|(number, _)| number));
-        before < self.captions.len()
+    /// Notes the captions that the script has shown. Returns whether one of them is new.
+    fn take_captions(&mut self, states: &[ActionState]) -> bool {
+        let before = self.unshown.len();
+        self.unshown.retain(|index| !matches!(states[*index], ActionState::Done(_)));
+        self.unshown.len() < before
     }
 }
 
-impl Simulation {
-    /// The narration of the step at the playhead, even if it is a routine one.
-    pub fn step_narration(&self) -> Narration {
-        let sentence = self.events.notes_of(self.step_count()).map(|(node, note)| {
-            let NoteText { text, rule, weight, .. } = note_text(self.world(), node, note);
-            (weight, Narration::new(sentence!(self.world(), "{} {}", node, text), rule))
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::test_support::{SECOND_US, action, timeline_at};
+
+    fn narrator(timeline: &Timeline) -> Narrator {
+        Narrator::new(&timeline.saved().script, timeline.playhead().run.actions())
+    }
+
+    /// The novelty of what happens at each whole second from the second one on, where actions are.
+    fn novelties(script: &[Action]) -> Vec<Novelty> {
+        let timeline = timeline_at(1, script);
+        let mut narrator = narrator(&timeline);
+        let mut replay = timeline.replay_ahead().until(Micros(9 * SECOND_US));
+        let mut novelties = Vec::new();
+        replay.play(&mut timeline.budget(u32::MAX), &mut |seen: Observation<'_>| {
+            if narrator.observe(seen).is_some() && seen.advance.at().0.is_multiple_of(SECOND_US) {
+                novelties.push(narrator.novelty);
+            }
+            None
         });
-        let best = sentence.reduce(|best, other| if best.0 < other.0 { other } else { best });
-        let noted =
-            best.filter(|(weight, _)| *weight != Weight::Silent).map(|(_, narration)| narration);
-        let event = self.last_single_step.as_ref().filter(|(step, _)| *step == self.step_count());
-        let event = event
-            .map(|(_, headline)| Narration { headline: headline.clone(), ..Narration::default() });
-        noted.or(event).unwrap_or_else(|| self.narration())
+        novelties
     }
 
-    /// Describes a choice in a sentence.
-    pub(super) fn sentence(&self, choice: &Choice<Node>) -> Sentence {
-        self.faults().choice_sentence(choice)
+    #[test]
+    fn fault_makes_repeats_new_again() {
+        use Novelty::{New, Repeated};
+        let put = |seconds| action(seconds, "c1 put x 1");
+        let script = [put(2), put(3), action(4, "crash follower"), put(5)];
+        assert_eq!(novelties(&script), [New, Repeated, New, New]);
     }
 
-    /// Describes the input of a step, whether it was scheduled or an action.
-    pub(super) fn step_sentence(&self, choice: &Choice<Node>) -> Sentence {
-        let world = self.world();
-        match choice {
-            Choice::Deliver(id) => {
-                sentence!(world, "{} receives a message from {}.", id.to(), id.from())
-            }
-            Choice::Sync(node) => sentence!(world, "{} completes an fsync.", node),
-            Choice::Expire(node, timer) => {
-                sentence!(world, "The {} timer of {} expires.", timer.name(), node)
-            }
-            Choice::Fault(_)
-            | Choice::Start(_)
-            | Choice::DetectDisconnect(..)
-            | Choice::Command(..) => self.sentence(choice),
-        }
+    #[test]
+    fn only_captions_ahead_are_scripted() {
+        let caption = |seconds| Action { caption: "Look.".to_owned(), ..action(seconds, "") };
+        assert_eq!(novelties(&[caption(1), caption(2)]), [Novelty::Scripted]);
     }
 
-    /// Starts narration at the playhead, and resets repeat suppression.
-    pub fn start_narration(&mut self) {
-        self.narrator = Narrator::default();
-        self.narrator.record_captions(&self.saved.script, self.run.actions());
-    }
-
-    /// Like [`Self::advance`], but also stops after each narrated event.
-    pub fn advance_narrated(&mut self, until_us: u64, steps_max: u32) -> NarratedAdvance {
-        if self.is_held() {
-            return self.narrated_advance(StopReason::Idle, Novelty::None);
-        }
-        let (stop, is_quiet) = (self.next_stop(), self.awaited_stop().is_some());
-        let until = Micros(until_us).min(stop.map_or(World::<Cluster>::TIME_MAX, |it| it.at));
-        for _ in host::steps(&self.saved, steps_max) {
-            let pause_points = self.run.pause_points().len();
-            let Some(advance) = self.step_or_caption(until) else {
-                self.move_playhead(self.at.max(until));
-                if self.arrives_at(stop) {
-                    return self.narrated_advance(StopReason::PausePoint, Novelty::Scripted);
-                }
-                let is_finished = stop.is_none() && self.run.is_finished(&self.script);
-                let stop = if is_finished { StopReason::Idle } else { StopReason::Reached };
-                return self.narrated_advance(stop, Novelty::None);
-            };
-            self.move_playhead(advance.at());
-            let events = match &advance {
-                Advance::Step(_) => self.events.latest_events(),
-                Advance::Caption(_) => &[],
-            };
-            let novelty = self.narrator.observe(&self.saved.script, &self.run, &advance, events);
-            self.version += u64::from(matches!(advance, Advance::Caption(_)));
-            let has_arrived = self.arrives_at(stop);
-            let is_paused = has_arrived || pause_points < self.run.pause_points().len();
-            let novelty = if is_quiet && !is_paused { Novelty::None } else { novelty };
-            let novelty = if has_arrived { Novelty::Scripted } else { novelty };
-            if let Some(stop) = self.new_violation() {
-                // Stopping at a violation also shows the script's caption about it.
-                let is_scripted =
-                    self.narrator.record_captions(&self.saved.script, self.run.actions());
-                let novelty = if is_scripted { Novelty::Scripted } else { novelty };
-                return self.narrated_advance(stop.stop, novelty);
-            }
-            if is_paused {
-                return self.narrated_advance(StopReason::PausePoint, novelty);
-            }
-            if novelty != Novelty::None {
-                return self.narrated_advance(StopReason::Reached, novelty);
-            }
-        }
-        self.narrated_advance(StopReason::StepLimit, Novelty::None)
-    }
-
-    fn narrated_advance(&self, stop: StopReason, novelty: Novelty) -> NarratedAdvance {
-        NarratedAdvance { at_us: self.at.0, stop, novelty }
-    }
-
-    /// Finds the next narrated event that is not a repeat, at most `steps_max` steps ahead. The
-    /// playhead does not move.
-    pub fn next_narration(&self, steps_max: u32) -> NextNarration {
-        let (mut run, mut narrator, mut events) =
-            (self.run.clone(), self.narrator.clone(), Vec::new());
-        let hop_us = self.saved.network.delay.draw(u64::MAX / 2);
-        let next = |at_us, from_us, novelty| NextNarration { at_us, from_us, novelty, hop_us };
-        if let Some(stop) = self.awaited_stop() {
-            return next(stop.at.0, stop.at.0.saturating_sub(hop_us), Novelty::Scripted);
-        }
-        let mut at_us = self.at.0;
-        for _ in host::steps(&self.saved, steps_max) {
-            events.clear();
-            let Some(advance) = run.advance(&self.script, World::<Cluster>::TIME_MAX, &mut events)
-            else {
-                return next(u64::MAX, u64::MAX, Novelty::None);
-            };
-            at_us = at_us.max(advance.at().0);
-            let novelty = narrator.observe(&self.saved.script, &run, &advance, &events);
-            if Novelty::New <= novelty || self.has_new_violation(&run) {
-                let arrives = matches!(&advance, Advance::Step(step) if matches!(step.choice, Choice::Deliver(_) | Choice::Sync(_)));
-                let from_us = if arrives { at_us.saturating_sub(hop_us) } else { at_us };
-                return next(at_us, from_us, novelty.max(Novelty::New));
-            }
-        }
-        next(at_us, at_us, Novelty::None)
+    #[test]
+    fn look_ahead_predicts_where_play_stops() {
+        let mut timeline = timeline_at(1, &[action(2, "crash leader")]);
+        let mut narrator = narrator(&timeline);
+        let stops = Stops::default();
+        let next = narrator.look_ahead(&timeline, &stops, u32::MAX);
+        assert_eq!((next.at_us, next.novelty), (2 * SECOND_US, Novelty::New));
+        let played = narrator.play(&mut timeline, &stops, Micros(9 * SECOND_US), u32::MAX);
+        assert_eq!((played.at_us, played.novelty), (next.at_us, next.novelty));
     }
 }

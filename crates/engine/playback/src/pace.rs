@@ -75,7 +75,7 @@ impl Pace {
         let next = simulation.next_narration(steps_ahead);
         // Start as if the last event were two hops ago, so that playback accelerates at once.
         let last_us = at_us - 2.0 * hop(next);
-        let narration = simulation.narration();
+        let narration = simulation.captions().narration();
         Self {
             at_us,
             narration,
@@ -245,12 +245,13 @@ impl Pace {
                 self.read_ms <= now_ms && {
                     let left_us = to_float(self.next.at_us) - self.at_us;
                     self.next.novelty == Novelty::None
-                        || reading_ms(&simulation.narration()) <= left_us / self.speed(now_ms)
+                        || reading_ms(&simulation.captions().narration())
+                            <= left_us / self.speed(now_ms)
                 }
             }
         };
         if should_show {
-            self.show(simulation.narration(), now_ms);
+            self.show(simulation.captions().narration(), now_ms);
         }
     }
 

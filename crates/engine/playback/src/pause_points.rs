@@ -1,150 +1,208 @@
-//! Navigation between pause points: the actions of a scenario's script at which playback pauses to
-//! show a caption or ask a question.
+//! Plays and seeks between pause points: the actions of a script at which playback pauses to show a
+//! caption or ask a question. The stops of what-if mode count as pause points.
 //!
 //! Invariant: a pause point changes nothing in the run. The steps are the same whether playback
 //! pauses or not.
 
 use protocol::Micros;
-use verify::ActionState;
 
-use super::{Simulation, StopCondition};
-use crate::{NextPausePoint, SeekResult, StopReason, host};
+use crate::replay::{Moment, Observation, Observer};
+use crate::timeline::{Granularity, has_new_violation};
+use crate::what_if::{StopPosition, Stops};
+use crate::{NextPausePoint, ScriptProgress, StopReason, Timeline};
 
-/// A pause point that the run has reached.
-pub(super) struct PausePoint {
-    /// The number of steps before it.
-    step: u64,
-    at: Micros,
+/// Stops a run at its next pause point.
+pub(crate) struct PauseFinder {
+    /// The number of the script's pause points that the run had passed before.
+    passed: usize,
+    /// The next stop of what-if mode.
+    stop: Option<StopPosition>,
 }
 
-impl Simulation {
-    /// Without an end time, the look-ahead goes this far past the last timed action.
-    const LOOK_AHEAD_US: u64 = 10_000_000;
+impl PauseFinder {
+    /// Looks for the first pause point after the playhead.
+    pub(crate) fn new(timeline: &Timeline, stops: &Stops) -> Self {
+        let playhead = timeline.playhead();
+        Self { passed: playhead.run.pause_points().len(), stop: stops.next(playhead.moment()) }
+    }
 
-    /// Remembers the pause points that were reached for the first time.
-    pub(super) fn record_pause_points(&mut self) {
-        if self.run.pause_points().len() <= self.pause_points.len() {
-            return;
+    /// This time, or that of the stop if it is earlier. A stop may lie between two steps.
+    pub(crate) fn limit(&self, until: Micros) -> Micros {
+        self.stop.map_or(until, |stop| stop.at.min(until))
+    }
+
+    /// Whether the run is at the stop that this waits for.
+    pub(crate) fn has_arrived(&self, here: Moment) -> bool {
+        self.stop.is_some_and(|stop| stop.is_reached(here))
+    }
+
+    /// Completes a [`Timeline::play`] that has ended for this reason, and returns the reason to
+    /// report.
+    pub(crate) fn finish(&self, timeline: &mut Timeline, reason: StopReason) -> StopReason {
+        if self.has_arrived(timeline.playhead().moment()) {
+            timeline.arrive();
+            return if reason == StopReason::Violation { reason } else { StopReason::PausePoint };
         }
-        let step = self.step_count();
-        for number in self.run.pause_points().iter().skip(self.pause_points.len()) {
-            if let ActionState::Done(at) = self.run.actions()[*number] {
-                self.pause_points.push(PausePoint { step, at });
-            }
+        // A run in which nothing is scheduled still goes on to its stop.
+        let is_waiting = reason == StopReason::Idle && self.stop.is_some();
+        if reason == StopReason::TimedOut || is_waiting { StopReason::Reached } else { reason }
+    }
+}
+
+impl Observer for PauseFinder {
+    fn observe(&mut self, seen: Observation<'_>) -> Option<StopReason> {
+        let is_paused =
+            self.passed < seen.run.pause_points().len() || self.has_arrived(seen.moment());
+        is_paused.then_some(StopReason::PausePoint)
+    }
+}
+
+/// Moves the playhead of a timeline between its pause points.
+pub(crate) struct Navigator<'a> {
+    pub(crate) timeline: &'a mut Timeline,
+    pub(crate) stops: &'a Stops,
+}
+
+impl Navigator<'_> {
+    /// Plays until this time, or until the next pause point.
+    pub(crate) fn play(self, until: Micros, steps_max: u32) -> StopReason {
+        let mut finder = PauseFinder::new(self.timeline, self.stops);
+        let until = finder.limit(until);
+        let budget = self.timeline.budget(steps_max);
+        let reason = self.timeline.play(until, budget, Granularity::PausePoints, &mut finder);
+        finder.finish(self.timeline, reason)
+    }
+
+    pub(crate) fn seek_next(self, steps_max: u32) -> StopReason {
+        let playhead = self.timeline.playhead();
+        if let Some(stop) = self.stops.next(playhead.moment()) {
+            return self.play(stop.at, steps_max);
+        }
+        let passed = playhead.run.pause_points().len();
+        if passed < self.timeline.history().pause_points.len() {
+            return self.timeline.seek_pause_point(passed);
+        }
+        let script = ScriptProgress::of(self.timeline);
+        let end = script.end();
+        if end <= playhead.at || !script.has_pause_point_left() {
+            return StopReason::Reached;
+        }
+        self.play(end, steps_max)
+    }
+
+    pub(crate) fn seek_previous(self) -> StopReason {
+        let Self { timeline, stops } = self;
+        let playhead = timeline.playhead();
+        let is_paused = ScriptProgress::of(timeline).pause_point_here().is_some();
+        let scripted = playhead.run.pause_points().len().checked_sub(1 + usize::from(is_paused));
+        let scripted_at = scripted.map(|index| timeline.history().pause_points[index].at);
+        let stop = stops.previous(playhead.moment()).filter(|it| scripted_at <= Some(it.at));
+        if let Some(StopPosition { at, step }) = stop {
+            timeline.go_to(Moment { step: step.unwrap_or_else(|| timeline.steps_until(at.0)), at });
+            timeline.arrive();
+            return StopReason::PausePoint;
+        }
+        if let Some(index) = scripted {
+            return timeline.seek_pause_point(index);
+        }
+        timeline.go_to(Moment { step: 0, at: Micros(0) });
+        StopReason::Reached
+    }
+}
+
+impl NextPausePoint {
+    /// Looks for the next pause point, at most `steps_max` steps ahead of the playhead.
+    pub(crate) fn find(timeline: &Timeline, stops: &Stops, steps_max: u32) -> Self {
+        let scripted = Self::in_script(timeline, steps_max);
+        match (scripted, stops.next(timeline.playhead().moment())) {
+            (Self::At(us), Some(stop)) => Self::At(us.min(stop.at.0)),
+            (_, Some(stop)) => Self::At(stop.at.0),
+            (_, None) => scripted,
         }
     }
 
-    /// Runs the script actions due by now that make no step: captions and questions.
-    pub(super) fn run_captions(&mut self) {
-        while self.run.show_caption(&self.script, self.at) {}
-        self.record_pause_points();
-    }
-
-    /// The action whose pause point is at the playhead.
-    pub(super) fn pause_point_here(&self) -> Option<usize> {
-        let number = self.run.pause_points().last()?;
-        let pause_point = &self.pause_points[self.run.pause_points().len() - 1];
-        (pause_point.step == self.step_count() && pause_point.at == self.at).then_some(*number)
-    }
-
-    /// At a pause point, the time of the one before it, or of the start.
-    pub(super) fn previous_pause_time(&self) -> Option<Micros> {
-        self.pause_point_here()?;
-        let previous = self.run.pause_points().len().checked_sub(2);
-        Some(previous.map_or(Micros(0), |number| self.pause_points[number].at))
-    }
-
-    /// Whether one of the pause points after the first `pause_points` has asked a question.
-    pub(super) fn has_asked_question(&self, pause_points: usize) -> bool {
-        let new = self.run.pause_points().iter().skip(pause_points);
-        new.into_iter().any(|number| !self.saved.script[*number].question.is_empty())
-    }
-
-    pub(super) fn seek_next_pause_point(&mut self, steps_max: u32) -> SeekResult {
-        if let Some(stop) = self.next_stop() {
-            return self.play(stop.at, steps_max, StopCondition::PausePoint);
+    fn in_script(timeline: &Timeline, steps_max: u32) -> Self {
+        let passed = timeline.playhead().run.pause_points().len();
+        if let Some(known) = timeline.history().pause_points.get(passed) {
+            return Self::At(known.at.0);
         }
-        let reached = self.run.pause_points().len();
-        if reached < self.pause_points.len() {
-            return self.seek_pause_point(reached);
+        let script = ScriptProgress::of(timeline);
+        if !script.has_pause_point_left() {
+            return Self::NoneLeft;
         }
-        let end = self.look_ahead_end();
-        if self.at >= end || !self.has_pause_point_left() {
-            return self.result(StopReason::Reached);
-        }
-        self.play(end, steps_max, StopCondition::PausePoint)
-    }
-
-    pub(super) fn has_pause_point_left(&self) -> bool {
-        let mut rest = self.run.actions().iter().zip(&self.saved.script).enumerate();
-        rest.any(|(index, (state, action))| {
-            state.is_open() && action.is_pause_point() && self.run.rescheduled(index).is_none()
-        })
-    }
-
-    /// Looks for the next pause point, at most `steps_max` steps ahead. The playhead does not move.
-    /// The stops of what-if mode count as pause points.
-    pub fn next_pause_point(&self, steps_max: u32) -> NextPausePoint {
-        match (self.next_scripted_pause_point(steps_max), self.next_stop()) {
-            (NextPausePoint::At(us), Some(stop)) => NextPausePoint::At(us.min(stop.at.0)),
-            (_, Some(stop)) => NextPausePoint::At(stop.at.0),
-            (scripted, None) => scripted,
+        let mut finder = PauseFinder { passed, stop: None };
+        let mut found = None;
+        let mut observer = |seen: Observation<'_>| {
+            let is_violated = has_new_violation(seen.run, timeline.violation_reported());
+            let reason = finder.observe(seen).or(is_violated.then_some(StopReason::Violation));
+            reason.inspect(|_| found = Some(seen.advance.at()))
+        };
+        let mut replay = timeline.replay_ahead().until(script.end());
+        match (replay.play(&mut timeline.budget(steps_max), &mut observer), found) {
+            (_, Some(at)) => Self::At(at.0),
+            (StopReason::StepLimit, None) => Self::BeyondLimit,
+            (_, None) => Self::Never,
         }
     }
+}
 
-    fn next_scripted_pause_point(&self, steps_max: u32) -> NextPausePoint {
-        let reached = self.run.pause_points().len();
-        if let Some(pause_point) = self.pause_points.get(reached) {
-            return NextPausePoint::At(pause_point.at.0);
-        }
-        if !self.has_pause_point_left() {
-            return NextPausePoint::NoneLeft;
-        }
-        let (mut run, end, mut events) = (self.run.clone(), self.look_ahead_end(), Vec::new());
-        for _ in host::steps(&self.saved, steps_max) {
-            events.clear();
-            let Some(advance) = run.advance(&self.script, end, &mut events) else {
-                return NextPausePoint::Never;
-            };
-            if self.has_new_violation(&run) || reached < run.pause_points().len() {
-                return NextPausePoint::At(advance.at().0);
-            }
-        }
-        NextPausePoint::BeyondLimit
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::test_support::{SECOND_US, pause_point, timeline_at};
+
+    fn navigator<'a>(timeline: &'a mut Timeline, stops: &'a Stops) -> Navigator<'a> {
+        Navigator { timeline, stops }
     }
 
-    pub(super) fn seek_previous_pause_point(&mut self) -> SeekResult {
-        let before = self.run.pause_points().len() - usize::from(self.pause_point_here().is_some());
-        let scripted = before.checked_sub(1).map(|number| self.pause_points[number].at);
-        if let Some(stop) = self.previous_stop().filter(|it| scripted <= Some(it.at)) {
-            return self.seek_stop(stop);
-        }
-        if let Some(number) = before.checked_sub(1) {
-            return self.seek_pause_point(number);
-        }
-        self.rewind(0);
-        self.at = Micros(0);
-        self.version += 1;
-        self.result(StopReason::Reached)
+    #[test]
+    fn finder_stops_replay_at_next_pause_point() {
+        let timeline = timeline_at(2, &[pause_point(1), pause_point(3), pause_point(4)]);
+        let mut finder = PauseFinder::new(&timeline, &Stops::default());
+        let mut replay = timeline.replay_ahead();
+        assert_eq!(
+            replay.play(&mut timeline.budget(u32::MAX), &mut finder),
+            StopReason::PausePoint
+        );
+        assert_eq!(replay.run().pause_points(), [0, 1]);
     }
 
-    /// Goes to a pause point that was reached before.
-    fn seek_pause_point(&mut self, number: usize) -> SeekResult {
-        let PausePoint { step, at } = self.pause_points[number];
-        self.rewind(step);
-        while self.run.pause_points().len() <= number && self.step_or_pause(at).is_some() {}
-        self.at = at;
-        self.version += 1;
-        self.result(StopReason::PausePoint)
+    #[test]
+    fn look_ahead_reports_its_limit() {
+        let timeline = timeline_at(0, &[pause_point(1)]);
+        let find = |steps_max| NextPausePoint::find(&timeline, &Stops::default(), steps_max);
+        assert_eq!(find(3), NextPausePoint::BeyondLimit);
+        assert_eq!(find(10_000), NextPausePoint::At(SECOND_US));
     }
 
-    pub(super) fn look_ahead_end(&self) -> Micros {
-        let times = self.saved.script.iter().filter_map(|action| match action.trigger {
-            run_format::Trigger::At(us) => Some(us),
-            run_format::Trigger::When(_) => None,
-        });
-        let last = times.max().unwrap_or(0);
-        let until = self.saved.until_us;
-        Micros(if until == 0 { last + Self::LOOK_AHEAD_US } else { until })
+    #[test]
+    fn seeks_both_ways_between_pause_points() {
+        let mut timeline = timeline_at(0, &[pause_point(1), pause_point(2)]);
+        let stops = Stops::default();
+        let mut visited = Vec::new();
+        for _ in 0..2 {
+            assert_eq!(
+                navigator(&mut timeline, &stops).seek_next(u32::MAX),
+                StopReason::PausePoint
+            );
+            visited.push(timeline.playhead().moment());
+        }
+        assert_eq!(NextPausePoint::find(&timeline, &stops, 1), NextPausePoint::NoneLeft);
+        assert_eq!(navigator(&mut timeline, &stops).seek_previous(), StopReason::PausePoint);
+        assert_eq!(timeline.playhead().moment(), visited[0]);
+        assert_eq!(navigator(&mut timeline, &stops).seek_previous(), StopReason::Reached);
+        assert_eq!(timeline.position().step, 0);
+    }
+
+    #[test]
+    fn stop_between_two_steps_pauses_at_its_time() {
+        let mut timeline = timeline_at(1, &[]);
+        let at = Micros(SECOND_US + 1);
+        let mut finder = PauseFinder { passed: 0, stop: Some(StopPosition { at, step: None }) };
+        let until = finder.limit(Micros(2 * SECOND_US));
+        let reason =
+            timeline.play(until, timeline.budget(u32::MAX), Granularity::PausePoints, &mut finder);
+        assert_eq!(finder.finish(&mut timeline, reason), StopReason::PausePoint);
+        assert_eq!(timeline.playhead().at, at);
     }
 }

@@ -1,12 +1,19 @@
 //! Turns a run into a scenario: every intervention becomes an action of the script.
 
+mod captioned;
+
 use protocol::Micros;
 use run_format::check::ACTIONS_MAX;
 use run_format::{Action, Expect, Intervention, SavedRun, Trigger};
-use verify::{ActionState, SkippedIntervention, Violation};
+use system_api::SystemRef;
+use verify::ActionState;
 
-use super::Simulation;
-use crate::{OpensAt, RecordedScenario, Refused};
+pub use self::captioned::captioned_scenario;
+use crate::replay::Replay;
+use crate::{OpensAt, RecordedScenario, Refused, Timeline, open};
+
+/// The most steps of a run that becomes a scenario: it is played up to four times to compare.
+const STEPS_MAX: u64 = 200_000;
 
 /// The trigger of an intervention that came after other steps at the same time.
 #[derive(Clone, Copy)]
@@ -17,102 +24,93 @@ enum LateTrigger {
     NextMicrosecond,
 }
 
-/// The result of a run.
-struct Outcome<'a> {
-    actions: &'a [ActionState],
-    skipped: &'a [SkippedIntervention],
-    violations: &'a [Violation],
+/// A run that was played again up to its tip.
+struct Outcome {
+    replay: Replay,
     tip: Micros,
+    /// For each intervention, the last script action with an effect that ran before it at the same
+    /// time.
+    preceding: Vec<Option<usize>>,
 }
 
-impl Simulation {
-    /// The most steps of a run that becomes a scenario: it is played up to three times to compare.
-    const RECORD_MAX: u64 = 200_000;
-
-    /// The run as a scenario: interventions become actions of the script.
-    pub fn to_scenario(&self) -> Result<RecordedScenario, Refused> {
-        let mut saved = self.save(OpensAt::Start);
-        if Self::RECORD_MAX < self.history.len() {
-            let limit = Self::RECORD_MAX;
-            return Err(Refused(format!(
-                "Only a run of at most {limit} steps can become a scenario"
-            )));
+impl RecordedScenario {
+    /// The run of a timeline as a scenario: interventions become actions of the script.
+    pub fn of(timeline: &Timeline) -> Result<Self, Refused> {
+        if STEPS_MAX < timeline.history().steps.len() {
+            let reason = format!("Only a run of at most {STEPS_MAX} steps can become a scenario");
+            return Err(Refused(reason));
         }
+        let system = timeline.playhead().world().config().system;
+        let play = |saved: &SavedRun| Outcome::play(system, saved, timeline.history().tip);
+        let mut saved = timeline.save(OpensAt::Start);
         let is_suspended = saved.suspension.is_some();
         if is_suspended {
-            saved = self.replay_saved(&saved)?.0.without_suspension(saved);
+            saved = play(&saved)?.without_suspension(saved);
         }
-        let saved = &saved;
-        let (whole, preceding) = self.replay_saved(saved)?;
-        let digest = whole.world().digest();
-        let mut scripted =
-            whole.outcome().to_script(saved, &preceding, LateTrigger::Immediately)?;
-        let mut is_same = self.replay_saved(&scripted)?.0.world().digest() == digest;
-        if !is_same {
-            scripted =
-                whole.outcome().to_script(saved, &preceding, LateTrigger::NextMicrosecond)?;
-            is_same = self.replay_saved(&scripted)?.0.world().digest() == digest;
+        let whole = play(&saved)?;
+        let is_same =
+            |other: Outcome| other.replay.world().digest() == whole.replay.world().digest();
+        let run = whole.to_script(&saved, LateTrigger::Immediately)?;
+        if is_same(play(&run)?) {
+            return Ok(Self { run, warning: None });
         }
-        if is_suspended && !is_same {
+        let run = whole.to_script(&saved, LateTrigger::NextMicrosecond)?;
+        if is_same(play(&run)?) {
+            return Ok(Self { run, warning: None });
+        }
+        if is_suspended {
             // A stop is right after a step, where only an intervention can be placed.
-            let (script, interventions) = (saved.script.clone(), saved.interventions.clone());
-            (scripted, is_same) = (SavedRun { script, interventions, ..scripted }, true);
+            let SavedRun { script, interventions, .. } = saved;
+            return Ok(Self { run: SavedRun { script, interventions, ..run }, warning: None });
         }
         let warning = "You intervened between two simultaneous events. The scenario acts one microsecond \
              later, so the run may differ from there on.";
-        Ok(RecordedScenario { run: scripted, warning: (!is_same).then(|| warning.to_owned()) })
-    }
-
-    /// Plays this run again up to the tip. Also returns, for each intervention, the last script
-    /// action with an effect that ran before it at the same time.
-    fn replay_saved(&self, saved: &SavedRun) -> Result<(Self, Vec<Option<usize>>), Refused> {
-        let mut replayed =
-            Self::new(self.system, saved).map_err(|reason| Refused(reason.message))?;
-        let mut preceding = vec![None; saved.interventions.len()];
-        loop {
-            let number = replayed.run.interventions_done();
-            let now = replayed.world().now();
-            if saved.interventions.get(number).is_some_and(|next| next.at_us == now.0) {
-                let mut states = replayed.run.actions().iter().zip(&saved.script);
-                preceding[number] = states.rposition(|(state, action)| {
-                    *state == ActionState::Done(now) && !action.statement.is_empty()
-                });
-            }
-            if replayed.step(self.tip).is_none() {
-                replayed.tip = self.tip;
-                return Ok((replayed, preceding));
-            }
-        }
-    }
-
-    fn outcome(&self) -> Outcome<'_> {
-        Outcome {
-            actions: self.run.actions(),
-            skipped: self.run.skipped(),
-            violations: self.run.violations(),
-            tip: self.tip,
-        }
+        Ok(Self { run, warning: Some(warning.to_owned()) })
     }
 }
 
-impl Outcome<'_> {
-    fn to_script(
-        &self,
-        saved: &SavedRun,
-        preceding: &[Option<usize>],
-        late: LateTrigger,
-    ) -> Result<SavedRun, Refused> {
+impl Outcome {
+    fn play(system: SystemRef, saved: &SavedRun, tip: Micros) -> Result<Self, Refused> {
+        let mut replay = open::replay(system, saved).map_err(|it| Refused(it.message))?.until(tip);
+        let mut preceding = vec![None; saved.interventions.len()];
+        loop {
+            let index = replay.run().interventions_done();
+            let now = replay.world().now();
+            if saved.interventions.get(index).is_some_and(|next| next.at_us == now.0) {
+                let mut states = replay.run().actions().iter().zip(&saved.script);
+                preceding[index] = states.rposition(|(state, action)| {
+                    *state == ActionState::Done(now) && !action.statement.is_empty()
+                });
+            }
+            if replay.step().is_none() {
+                return Ok(Self { replay, tip, preceding });
+            }
+        }
+    }
+
+    /// The same run without a suspension: its script has only the actions that the run keeps.
+    fn without_suspension(&self, saved: SavedRun) -> SavedRun {
+        let run = self.replay.run();
+        let kept = saved.script.iter().enumerate().filter_map(|(index, action)| {
+            let timed = |at: Micros| Action::new(Trigger::At(at.0), &action.statement, "");
+            let is_left_out = run.actions()[index] == ActionState::Suspended;
+            run.rescheduled(index).map(timed).or_else(|| (!is_left_out).then(|| action.clone()))
+        });
+        SavedRun { script: kept.collect(), suspension: None, ..saved }
+    }
+
+    fn to_script(&self, saved: &SavedRun, late: LateTrigger) -> Result<SavedRun, Refused> {
         // Script actions have odd positions, so that an even one lies between two of them.
         let mut script: Vec<(usize, Action)> = (1..).step_by(2).zip(saved.script.clone()).collect();
         let (mut at_us, mut before) = (0, 0);
         for (number, intervention) in saved.interventions.iter().enumerate() {
-            if self.skipped.iter().any(|skipped| skipped.index == number) {
+            if self.replay.run().skipped().iter().any(|skipped| skipped.index == number) {
                 continue;
             }
             if intervention.at_us != at_us {
                 (at_us, before) = (intervention.at_us, 0);
             }
-            let late = (before < intervention.nth).then_some((late, preceding[number]));
+            let late = (before < intervention.nth).then_some((late, self.preceding[number]));
             let (position, trigger) = self.position_of(saved, intervention, late);
             let index = script.iter().take_while(|(other, _)| *other <= position).count();
             script.insert(index, (position, Action::new(trigger, &intervention.command, "")));
@@ -121,7 +119,7 @@ impl Outcome<'_> {
         if ACTIONS_MAX < script.len() {
             return Err(Refused(format!("A scenario can have at most {ACTIONS_MAX} actions")));
         }
-        let violation = self.violations.first();
+        let violation = self.replay.run().violations().first();
         Ok(SavedRun {
             until_us: self.tip.0,
             expect: Some(violation.map_or(Expect::Holds, |violation| {
@@ -165,7 +163,7 @@ impl Outcome<'_> {
     /// show a caption may always come before it.
     fn last_before(&self, saved: &SavedRun, at_us: u64, preceding: Option<usize>) -> Option<usize> {
         let done_now = ActionState::Done(Micros(at_us));
-        let states = self.actions.iter().zip(&saved.script).enumerate();
+        let states = self.replay.run().actions().iter().zip(&saved.script).enumerate();
         let simultaneous = states.filter(|(_, (state, _))| **state == done_now);
         let precedes = |number, action: &Action| {
             action.statement.is_empty() || preceding.is_some_and(|preceding| number <= preceding)

@@ -2,11 +2,12 @@
 //! `docs/reference/trace.md` documents every field.
 //!
 //! This module writes steps, messages, timers and disks. The system writes the contents of
-//! messages, states and notes ([`Tracer`]). The trace plays a [`Run`] of its own from start to end.
+//! messages, states and notes ([`Tracer`]). The trace replays the run from start to end.
 
 use std::collections::BTreeMap;
 use std::fmt;
 use std::io::{self, Write};
+use std::rc::Rc;
 
 use protocol::{Micros, NodeId};
 use run_format::alias::stored_invariant;
@@ -21,6 +22,7 @@ use self::line::{
     node_of, packet_of,
 };
 use crate::OpenError;
+use crate::replay::Replay;
 
 mod line;
 
@@ -63,13 +65,13 @@ pub fn write(
     out: &mut dyn Write,
 ) -> Result<String, TraceError> {
     let tracer = entry.tracer.ok_or(TraceError::Unsupported(entry.title))?();
-    let (run, script) = open(entry.system, saved)?;
-    let mut writer = TraceWriter { run, tracer, in_flight: BTreeMap::new(), out };
-    writer.write_line(&header(saved, writer.run.world(), options.build))?;
-    let mut events = Vec::new();
-    while !options.end.is_reached(writer.run.world())
-        && let Some(step) = writer.run.step(&script, options.end.until(), &mut events)
+    let replay = open(entry.system, saved, options.end)?;
+    let mut writer = TraceWriter { replay, tracer, in_flight: BTreeMap::new(), out };
+    writer.write_line(&header(saved, writer.replay.world(), options.build))?;
+    while !options.end.is_reached(writer.replay.world())
+        && let Some(step) = writer.replay.step()
     {
+        let events = writer.replay.events().to_vec();
         writer.write_step(&step, &events)?;
     }
     writer.write_summary(options)?;
@@ -77,25 +79,22 @@ pub fn write(
     Ok(writer.digest())
 }
 
-/// Opens a run at its start, with its script.
-pub(crate) fn open(
-    system: SystemRef,
-    saved: &SavedRun,
-) -> Result<(Run<Cluster>, Script<Cluster>), TraceError> {
+/// A replay of a run from its start to this end.
+pub(crate) fn open(system: SystemRef, saved: &SavedRun, end: RunEnd) -> Result<Replay, TraceError> {
     let open =
         |message: String| TraceError::Open(OpenError { message, location: None, setting: None });
     run_format::validate(saved).map_err(|error| open(error.to_string()))?;
     let config = Cluster::read(system, saved).map_err(open)?;
     let world = World::new(config, saved.setup());
     let split = crate::split::split_actions(&world, saved);
-    let script = Script::<Cluster>::read(split.as_ref().unwrap_or(saved), world.config());
+    let script = Script::<Cluster>::read(split.as_ref().unwrap_or(saved), &world);
     let script = script.map_err(|error| open(error.to_string()))?;
-    Ok((Run::new(world, &script), script))
+    Ok(Replay::new(Run::new(world, &script), Rc::new(script)).until(end.until()))
 }
 
 /// A run that is being traced.
 struct TraceWriter<'a> {
-    run: Run<Cluster>,
+    replay: Replay,
     tracer: Box<dyn Tracer>,
     in_flight: BTreeMap<PacketId, Json>,
     out: &'a mut dyn Write,
@@ -112,20 +111,21 @@ impl TraceWriter<'_> {
     /// the same step, there are two lines, and the second is a command.
     fn write_step(&mut self, step: &Step<Node>, events: &[Event<Node>]) -> Result<(), TraceError> {
         let mut line = self.begin(step);
-        let world = self.run.world();
-        line.console = world.config().system.console_output(world, self.run.observed(), events);
+        let world = self.replay.world();
+        line.console =
+            world.config().system.console_output(world, self.replay.run().observed(), events);
         let (events, further) = events.split_at(self.end_of_first_operation(events));
         self.add(&mut line, events);
         let node = node_of(&step.choice);
         if let Some(node) = node {
-            line.state = self.tracer.state(self.run.world(), node);
+            line.state = self.tracer.state(self.replay.world(), node);
         }
         self.write_line(&line)?;
         if further.is_empty() {
             return Ok(());
         }
-        let (n, at_us) = (self.run.world().steps(), step.at.0);
-        let node = node.map(|node| self.run.world().name(node));
+        let (n, at_us) = (self.replay.world().steps(), step.at.0);
+        let node = node.map(|node| self.replay.world().name(node));
         let mut line = Line { n, at_us, kind: "command", node, ..Line::default() };
         self.add(&mut line, further);
         self.write_line(&line)
@@ -138,7 +138,7 @@ impl TraceWriter<'_> {
         }
         let is_client_event = |event: &Event<Node>| {
             let Event::Output { node, output } = event else { return false };
-            self.tracer.client(self.run.world(), *node, output).is_some()
+            self.tracer.client(self.replay.world(), *node, output).is_some()
         };
         let mut ends = (0..events.len()).filter(|at| is_client_event(&events[*at]));
         match (ends.next(), ends.next()) {
@@ -148,7 +148,7 @@ impl TraceWriter<'_> {
     }
 
     fn begin(&mut self, step: &Step<Node>) -> Line {
-        let world = self.run.world();
+        let world = self.replay.world();
         let name = |node: NodeId| world.name(node);
         let node = node_of(&step.choice).map(name);
         let mut line = Line { n: world.steps(), at_us: step.at.0, node, ..Line::default() };
@@ -176,7 +176,7 @@ impl TraceWriter<'_> {
     }
 
     fn begin_delivery(&mut self, line: &mut Line, id: PacketId) {
-        let world = self.run.world();
+        let world = self.replay.world();
         line.kind = "deliver";
         line.from = Some(world.name(id.from()));
         line.packet = Some(fault_syntax::show_packet(id, &|node| world.name(node)));
@@ -184,7 +184,7 @@ impl TraceWriter<'_> {
     }
 
     fn add(&mut self, line: &mut Line, events: &[Event<Node>]) {
-        let world = self.run.world();
+        let world = self.replay.world();
         for event in events {
             match event {
                 Event::Sent(id) => {
@@ -240,19 +240,19 @@ impl TraceWriter<'_> {
             at_us: violation.at.0,
             n: violation.step,
         };
-        let violations = self.run.violations().iter().map(line).collect();
+        let violations = self.replay.run().violations().iter().map(line).collect();
         let at_us = match options.end {
             RunEnd::Time(us) => us,
             RunEnd::SavedPosition(end) => end.at_us,
         };
-        let (steps, digest) = (self.run.world().steps(), self.digest());
+        let (steps, digest) = (self.replay.world().steps(), self.digest());
         self.write_line(&Footer {
             summary: Summary { at_us, steps, digest, violations, link: options.link },
         })
     }
 
     fn digest(&self) -> String {
-        format!("{:016x}", self.run.world().digest().value())
+        format!("{:016x}", self.replay.world().digest().value())
     }
 }
 

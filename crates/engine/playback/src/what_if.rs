@@ -1,258 +1,252 @@
 //! What-if mode: narrates what follows from the user's interventions, in place of the script.
 //!
-//! Two copies of the run are played ahead: one as it is, and the *baseline* without the
-//! interventions. Their differences become *stops*, which act as pause points: each intervention,
-//! a few of its consequences, and the outcome.
+//! Two replays are played ahead: the run as it is, and the *baseline* without the interventions
+//! (`planner`). Each is recorded by an observer (`look_ahead`). Their differences become *stops*, which
+//! act as pause points: each intervention, a few of its consequences (`consequences`), and the
+//! outcome (`outcome`).
 //!
 //! Invariant: a stop changes nothing in the run, and its caption is about the step at which it is.
 
-#[path = "what_if/consequences.rs"]
 mod consequences;
-#[path = "what_if/look_ahead.rs"]
 mod look_ahead;
-#[path = "what_if/outcome.rs"]
 mod outcome;
-#[path = "what_if/requests.rs"]
+mod planner;
 mod requests;
+mod stops;
 
-use protocol::Micros;
-use run_format::{ClockMode, SavedRun};
-use sim::Choice;
-use system_api::Node;
-use verify::{ActionState, Script};
-use view_model::{Narration, WhatIf};
+use std::ops::ControlFlow;
 
-use self::look_ahead::LookAhead;
-use super::Simulation;
-use crate::{OpensAt, SeekResult, StopReason};
+use run_format::SavedRun;
+use system_api::ParsedCommand;
+use view_model::WhatIf;
+
+use self::planner::Planner;
+use self::stops::{Caption, Stop};
+pub(crate) use self::stops::{StopPosition, Stops};
+use crate::script::Departure;
+use crate::{OpensAt, ScriptProgress, Timeline};
 
 /// The most steps that are played after the last intervention, and between the first and the last.
 const STEPS_MAX: u64 = 16_000;
-/// The time that is played after the last intervention, unless thrice the script's length is more.
-const HORIZON_US: u64 = 40_000_000;
 
-/// The stops of a run.
+/// What follows from the user's interventions, as far as it has been planned.
 #[derive(Default)]
-pub(super) struct Plan {
-    /// What they were planned for. None until then, and after an edit.
-    episode: Option<Episode>,
-    /// After a failure to plan, the number of interventions done at that time.
-    failed_at: Option<usize>,
-    /// In order. They include those of a compared run.
-    stops: Vec<Stop>,
+pub struct Consequences {
+    /// None before planning has begun, and after an edit.
+    subject: Option<Subject>,
+    /// None unless planning is in progress.
+    planner: Option<Box<Planner>>,
+    stops: Stops,
+}
+
+/// What the stops are planned for.
+struct Subject {
+    episode: Episode,
+    baseline: SavedRun,
+    /// The narrated interventions in a few words.
+    text: String,
+    /// The number of interventions before the playhead when planning began.
+    interventions_done: usize,
+    /// Whether the interventions were too far beyond the tip.
+    has_failed: bool,
 }
 
 /// The interventions since the run has left its script.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) struct Episode {
-    /// The index of the first.
-    pub(super) first: usize,
+struct Episode {
+    departure: Departure,
     /// The index of the first that is narrated. Those long before the last are not.
     narrated: usize,
-    /// The action of the task that they attempt.
-    task: Option<usize>,
 }
 
-/// A position at which playback pauses.
-#[derive(Clone, Copy)]
-pub(super) struct StopPosition {
-    pub(super) at: Micros,
-    /// The number of steps up to there. None for the stop of a compared run, which has only a time.
-    pub(super) step: Option<u64>,
-}
-
-struct Stop {
-    position: StopPosition,
-    caption: Caption,
-}
-
-enum Caption {
-    Intervention(Choice<Node>),
-    Text(Narration),
-    /// The compared run has the caption.
-    Other,
-}
-
-impl Simulation {
-    /// Finds the consequences of the user's interventions, unless they are known. From then on,
-    /// playback pauses at each of them, and at the outcome.
-    pub fn plan_consequences(&mut self) {
-        let (Some(episode), done) = (self.episode(), self.run.interventions_done()) else { return };
-        let should_retry = self.plan.failed_at.is_some_and(|it| it < done);
-        if self.plan.episode != Some(episode) || should_retry {
-            let stops = self.find_stops(episode);
-            let failed_at = stops.is_none().then_some(done);
-            self.plan =
-                Plan { episode: Some(episode), failed_at, stops: stops.unwrap_or_default() };
-        }
-    }
-
-    /// Pauses also at the stops of a compared run, or no longer if there is none.
-    pub fn share_stops(&mut self, other: Option<&Self>) {
-        let is_own = |stop: &Stop| !matches!(stop.caption, Caption::Other);
-        let stops = &mut self.plan.stops;
-        stops.retain(is_own);
-        for stop in other.iter().flat_map(|it| &it.plan.stops).filter(|stop| is_own(stop)) {
-            let position = StopPosition { at: stop.position.at, step: None };
-            if let Err(index) = stops.binary_search_by_key(&position.at, |it| it.position.at) {
-                stops.insert(index, Stop { position, caption: Caption::Other });
-            }
-        }
+impl Consequences {
+    /// Whether the stops are still being planned.
+    pub const fn is_planning(&self) -> bool {
+        self.planner.is_some()
     }
 
     /// The same run without the narrated interventions. Its script stays suspended.
     pub fn baseline(&self) -> Option<SavedRun> {
-        let (narrated, mut saved) = (self.plan.episode?.narrated, self.save(OpensAt::Start));
-        saved.interventions.truncate(narrated);
-        Some(SavedRun { digests: Vec::new(), ..saved })
+        Some(self.subject.as_ref()?.baseline.clone())
     }
 
-    /// Whether another run is the [`Self::baseline`] of this one.
-    pub fn has_baseline(&self, other: &Self) -> bool {
-        let (own, theirs) = (&self.saved, &other.saved);
-        self.plan.episode.is_some_and(|it| {
-            self.script.interventions[..it.narrated] == other.script.interventions
-        }) && self.script.suspension == other.script.suspension
-            && (&own.system, &own.config, own.setup())
-                == (&theirs.system, &theirs.config, theirs.setup())
-            && own.script == theirs.script
+    /// Whether another run is the [`Self::baseline`].
+    pub fn has_baseline(&self, other: &Timeline) -> bool {
+        let Some(Subject { baseline, .. }) = &self.subject else { return false };
+        let (saved, script) = (other.saved(), other.script());
+        script.interventions.iter().map(|it| &it.saved).eq(&baseline.interventions)
+            && script.suspension == baseline.suspension
+            && (&saved.system, &saved.config, saved.setup())
+                == (&baseline.system, &baseline.config, baseline.setup())
+            && saved.script == baseline.script
     }
 
     /// The narrated interventions in a few words: `“crash s1”`.
     pub fn interventions_text(&self) -> Option<String> {
-        Some(match &self.script.interventions[self.plan.episode?.narrated..] {
-            [only] => format!("“{}”", only.command),
-            several => format!("the {} interventions", several.len()),
-        })
+        Some(self.subject.as_ref()?.text.clone())
     }
 
-    pub(super) fn episode(&self) -> Option<Episode> {
-        let interventions = &self.script.interventions;
-        let (first, task) = if let Some(suspension) = &self.script.suspension {
-            (interventions.iter().position(|it| suspension.precedes(it))?, None)
-        } else {
-            let task = self.open_task()?;
-            let ActionState::Done(asked) = self.run.actions()[task] else { return None };
-            (interventions.iter().position(|it| asked.0 <= it.at_us)?, Some(task))
+    pub(crate) const fn stops(&self) -> &Stops {
+        &self.stops
+    }
+
+    /// Pauses also at the stops of a compared run, or no longer if there is none.
+    pub(crate) fn share_stops(&mut self, other: Option<&Self>) {
+        self.stops.share(other.map(Self::stops));
+    }
+
+    /// Begins to plan, unless the consequences of the timeline's interventions are known.
+    pub(crate) fn update(&mut self, timeline: &Timeline) {
+        let Some(episode) = Episode::of(timeline) else { return };
+        let done = timeline.playhead().run.interventions_done();
+        // After a failure, the interventions come within reach as the playhead passes them.
+        let is_known = |it: &Subject| {
+            it.episode == episode && !(it.has_failed && it.interventions_done < done)
         };
-        let last = self.steps_until(interventions.last()?.at_us);
-        let distant = interventions[first..]
-            .partition_point(|it| self.steps_until(it.at_us) + STEPS_MAX < last);
-        Some(Episode { first, narrated: first + distant, task })
-    }
-
-    /// Returns `None` if the interventions are too far beyond the tip.
-    fn find_stops(&self, episode: Episode) -> Option<Vec<Stop>> {
-        let interventions = &self.script.interventions;
-        let origin = LookAhead::before(self, &interventions[episode.narrated])?;
-        let last_us = interventions.last()?.at_us;
-        let horizon = match episode.task {
-            Some(_) => Micros(self.task().map_or(0, |it| it.deadline_us).max(last_us)),
-            None => Micros(last_us + HORIZON_US.max(3 * self.look_ahead_end().0)),
-        };
-        let actual = origin.clone().play(&self.saved, &self.script, horizon, episode.task)?;
-        let mut script = Script::clone(&self.script);
-        script.interventions.truncate(episode.narrated);
-        let baseline = origin.clone().play(&self.saved, &script, actual.end, None)?;
-        let mut stops = consequences::stops(&actual, &baseline);
-        let last = stops.last()?.position.at;
-        if !actual.is_solved && last < horizon && self.saved.clock == ClockMode::Running {
-            let runs = [(&actual, &self.script), (&baseline, &script)];
-            stops.push(outcome::stop(&origin, runs, last, self.look_ahead_end()));
+        if !self.subject.as_ref().is_some_and(is_known) {
+            *self = Self {
+                subject: Some(Subject::new(timeline, episode)),
+                planner: Some(Box::new(Planner::new(timeline, episode))),
+                stops: Stops::new(stop_at_playhead(timeline).into_iter().collect()),
+            };
         }
-        Some(stops)
     }
 
-    pub(super) fn has_reached(&self, position: StopPosition) -> bool {
-        position.at <= self.at && position.step.is_none_or(|step| step <= self.step_count())
-    }
-
-    fn is_at(&self, position: StopPosition) -> bool {
-        position.at == self.at && position.step.is_none_or(|step| step == self.step_count())
-    }
-
-    fn stops_reached(&self) -> usize {
-        self.plan.stops.partition_point(|stop| self.has_reached(stop.position))
-    }
-
-    /// The first stop after the playhead.
-    pub(super) fn next_stop(&self) -> Option<StopPosition> {
-        self.plan.stops.get(self.stops_reached()).map(|stop| stop.position)
-    }
-
-    /// The last stop before the playhead.
-    pub(super) fn previous_stop(&self) -> Option<StopPosition> {
-        let reached = self.plan.stops[..self.stops_reached()].iter().map(|stop| stop.position);
-        reached.rev().find(|position| !self.is_at(*position))
-    }
-
-    /// The next stop, once the first has been reached. Until the last, nothing else is narrated.
-    pub(super) fn awaited_stop(&self) -> Option<StopPosition> {
-        self.next_stop().filter(|_| 0 < self.stops_reached())
-    }
-
-    /// Whether playback has just reached this stop. The script's captions of that time are shown.
-    pub(super) fn arrives_at(&mut self, stop: Option<StopPosition>) -> bool {
-        let has_arrived = stop.is_some_and(|position| self.has_reached(position));
-        if has_arrived {
-            self.run_captions();
-            self.version += 1;
-        }
-        has_arrived
-    }
-
-    /// Goes to a stop that was reached before.
-    pub(super) fn seek_stop(&mut self, position: StopPosition) -> SeekResult {
-        self.rewind(position.step.unwrap_or_else(|| self.history.until(position.at)));
-        self.at = position.at;
-        self.arrives_at(Some(position));
-        self.result(StopReason::PausePoint)
-    }
-
-    /// The caption of the stop at the playhead. That of a pause point takes precedence.
-    pub(super) fn stop_narration(&self) -> Option<Narration> {
-        let stop =
-            self.plan.stops[..self.stops_reached()].last().filter(|it| self.is_at(it.position))?;
-        if self.pause_point_here().is_some_and(|action| !self.saved.script[action].is_task()) {
-            return None;
-        }
-        self.narration_of(stop)
-    }
-
-    /// The time of the next stop in microseconds, and its caption unless a compared run has it.
-    pub fn upcoming_stop(&self) -> Option<(u64, Option<Narration>)> {
-        let stop = self.plan.stops.get(self.stops_reached())?;
-        Some((stop.position.at.0, self.narration_of(stop)))
-    }
-
-    fn narration_of(&self, stop: &Stop) -> Option<Narration> {
-        match &stop.caption {
-            Caption::Intervention(Choice::Fault(fault)) => {
-                let (summary, effect) = self.faults().fault_summary(fault);
-                Some(Narration {
-                    detail: effect.unwrap_or_default().into(),
-                    ..Narration::new(summary, "")
-                })
+    /// Plans for at most this many steps, and returns whether planning has ended.
+    pub(crate) fn resume(&mut self, steps_max: u32) -> bool {
+        match self.planner.take().map(|planner| planner.resume(steps_max)) {
+            Some(ControlFlow::Continue(planner)) => self.planner = Some(Box::new(planner)),
+            Some(ControlFlow::Break(stops)) => {
+                self.subject.as_mut().expect("a planner has a subject").has_failed =
+                    stops.is_none();
+                self.stops = Stops::new(stops.unwrap_or_default());
             }
-            Caption::Intervention(choice) => {
-                let ignored = self.ignored_sentence(choice);
-                Some(Narration::new(ignored.unwrap_or_else(|| self.sentence(choice)), ""))
-            }
-            Caption::Text(narration) => Some(narration.clone()),
-            Caption::Other => None,
+            None => {}
         }
+        !self.is_planning()
     }
 
     /// See [`view_model::Frame::what_if`].
-    pub(super) fn what_if_state(&self) -> Option<WhatIf> {
-        let (is_suspended, reached) = (self.run.is_suspended(), self.stops_reached());
-        let task = self.plan.episode.and_then(|it| it.task);
-        let is_attempt = 0 < reached && task.is_some() && task == self.open_task();
-        (is_suspended || is_attempt).then(|| WhatIf {
-            is_suspended,
-            reached,
-            count: self.plan.stops.len(),
-            is_at_stop: self.stop_narration().is_some(),
-        })
+    pub(crate) fn status(&self, timeline: &Timeline) -> Option<WhatIf> {
+        let script = ScriptProgress::of(timeline);
+        let is_suspended = timeline.playhead().run.is_suspended();
+        let reached = self.stops.reached(timeline.playhead().moment());
+        let task = self.subject.as_ref().and_then(|it| it.episode.departure.task);
+        let is_attempt = 0 < reached && task.is_some() && task == script.open_task();
+        let is_at_stop = self.stops.caption(timeline.playhead(), script).is_some();
+        let count = (!self.is_planning()).then(|| self.stops.len());
+        (is_suspended || is_attempt).then_some(WhatIf { is_suspended, reached, count, is_at_stop })
+    }
+}
+
+impl Subject {
+    fn new(timeline: &Timeline, episode: Episode) -> Self {
+        let mut baseline = SavedRun { digests: Vec::new(), ..timeline.save(OpensAt::Start) };
+        let text = match &baseline.interventions.split_off(episode.narrated)[..] {
+            [only] => format!("“{}”", only.command),
+            several => format!("the {} interventions", several.len()),
+        };
+        let interventions_done = timeline.playhead().run.interventions_done();
+        Self { episode, baseline, text, interventions_done, has_failed: false }
+    }
+}
+
+impl Episode {
+    fn of(timeline: &Timeline) -> Option<Self> {
+        let departure = ScriptProgress::of(timeline).departure()?;
+        let interventions = &timeline.script().interventions[departure.first..];
+        let last = timeline.steps_until(interventions.last()?.saved.at_us);
+        let distant = interventions
+            .partition_point(|it| timeline.steps_until(it.saved.at_us) + STEPS_MAX < last);
+        Some(Self { departure, narrated: departure.first + distant })
+    }
+}
+
+/// The stop of the intervention that the user has just made. It needs no planning, so its caption is
+/// shown at once.
+fn stop_at_playhead(timeline: &Timeline) -> Option<Stop> {
+    let playhead = timeline.playhead();
+    let last = timeline.script().interventions.last()?;
+    let ParsedCommand::Choice(choice) = &last.command else { return None };
+    let here = playhead.saved_position();
+    ((last.saved.at_us, last.saved.nth + 1) == (here.at_us, here.nth)).then(|| Stop {
+        position: StopPosition { at: playhead.at, step: Some(playhead.steps()) },
+        caption: Caption::Intervention(choice.clone()),
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::test_support::{SECOND_US, action, pause_point, simulation};
+    use crate::{NextPausePoint, RunEdit, Seek, Simulation, StopReason};
+
+    /// A scenario in which the user has just crashed the leader.
+    fn after_crash() -> Simulation {
+        let mut simulation = simulation(&[action(2, "c1 put x 1"), pause_point(3)]);
+        simulation.seek(Seek::To(SECOND_US), u32::MAX);
+        simulation.what_if("crash leader").unwrap();
+        simulation
+    }
+
+    /// The time and the caption of each stop from the playhead on.
+    fn stops(simulation: &mut Simulation) -> Vec<(u64, String)> {
+        let mut stops = Vec::new();
+        loop {
+            let caption = simulation.captions().narration().headline.to_string();
+            stops.push((simulation.position().at_us, caption));
+            if simulation.seek(Seek::NextPausePoint, u32::MAX).stop != StopReason::PausePoint {
+                return stops;
+            }
+        }
+    }
+
+    #[test]
+    fn slices_do_not_change_the_stops() {
+        let mut whole = after_crash();
+        assert!(whole.plan_consequences(u32::MAX));
+        let mut sliced = after_crash();
+        let slices = (1..10_000).find(|_| sliced.plan_consequences(97)).unwrap();
+        assert!(20 < slices, "{slices} slices");
+        let expected = stops(&mut whole);
+        assert!(expected.last().unwrap().1.contains("Without the fault"), "{expected:?}");
+        assert_eq!(stops(&mut sliced), expected);
+    }
+
+    #[test]
+    fn fault_has_its_caption_before_planning_ends() {
+        let mut simulation = after_crash();
+        assert!(!simulation.plan_consequences(0));
+        let early = simulation.frame(scene::Window::default());
+        let status = early.what_if.unwrap();
+        assert_eq!((status.reached, status.count, status.is_at_stop), (1, None, true));
+        assert!(simulation.consequences().baseline().unwrap().interventions.is_empty());
+        assert!(simulation.plan_consequences(u32::MAX));
+        assert_eq!(simulation.captions().narration(), early.narration);
+    }
+
+    #[test]
+    fn playback_waits_for_the_plan() {
+        let mut planned = after_crash();
+        planned.plan_consequences(u32::MAX);
+        let mut simulation = after_crash();
+        simulation.plan_consequences(0);
+        assert_eq!(simulation.next_pause_point(1_000), NextPausePoint::BeyondLimit);
+        let result = loop {
+            let result = simulation.advance(9 * SECOND_US, 200);
+            if result.stop != StopReason::StepLimit {
+                break result;
+            }
+        };
+        assert_eq!(result.stop, StopReason::PausePoint);
+        assert_eq!(NextPausePoint::At(result.at_us), planned.next_pause_point(1_000));
+    }
+
+    #[test]
+    fn edit_discards_unfinished_plan() {
+        let mut simulation = after_crash();
+        assert!(!simulation.plan_consequences(100));
+        simulation.change(RunEdit::Undo).unwrap();
+        assert!(simulation.plan_consequences(0));
+        assert_eq!(simulation.consequences().baseline(), None);
     }
 }

@@ -74,7 +74,8 @@ fn seeking_back_restores_custom_counter() {
         let row = simulation.frame(Window::default()).metrics.rows().remove(0);
         assert_eq!((&*row.label, &*row.value), ("Outputs", total));
     }
-    let signal = simulation.series().signals.into_iter().find(|it| it.label == "Outputs").unwrap();
+    let signal =
+        simulation.metrics().series().signals.into_iter().find(|it| it.label == "Outputs").unwrap();
     assert_eq!((&*signal.name, signal.help), ("echo_outputs_total", Some("Commands echoed")));
     assert_eq!([0, 15, 25].map(|index| signal.values[index]), [0, 1, 2].map(Some));
 }
@@ -90,7 +91,7 @@ fn role_alias_is_not_replaced_in_arguments() {
 fn disk_faults_require_disk() {
     let mut simulation = after(&["c1 hello"]);
     let disk_faults = [0, 1, 2].map(|node| {
-        let menu = simulation.fault_menu(Some(&Selection::Actor(node)));
+        let menu = simulation.faults().menu(Some(&Selection::Actor(node)));
         let actions = menu.into_iter().flat_map(|it| it.actions);
         actions.filter(|it| matches!(&*it.verb, "power" | "fsync" | "stall" | "wipe")).count()
     });

@@ -12,8 +12,8 @@ use verify::{ActionError, ChangeSet, Monitor, SystemUnderTest};
 
 use super::value::Encoded;
 use crate::{
-    AnyState, Condition, Disk, LeaderElection, Message, Node, Note, ParsedCommand, Roster, RoundEvent, Rounds,
-    SettingError, Settings, SystemRef, condition_warning,
+    AnyState, Condition, Disk, LeaderElection, Message, Node, Note, ParsedCommand, Roster,
+    RoundEvent, Rounds, SettingError, Settings, SystemRef, condition_warning,
 };
 
 /// A cluster of any system.

@@ -38,7 +38,7 @@ impl ParsedCommand {
             }
         });
         parsed.unwrap_or_else(|error| {
-            Self::Refused(tolerate(error, paste::may_be_stored(world, text)))
+            Self::Refused(if paste::may_be_stored(world, text) { tolerate(error) } else { error })
         })
     }
 
@@ -46,9 +46,10 @@ impl ParsedCommand {
     pub(super) fn resolve(&self, world: &World<Cluster>) -> Result<Choice<Node>, ActionError> {
         match self {
             Self::Choice(choice) => require_ready(world, choice.clone()),
-            Self::Deferred { line, is_tolerated } => {
-                plain_choice(world, line).map_err(|error| tolerate(error, *is_tolerated))
+            Self::Deferred { line, is_tolerated: true } => {
+                plain_choice(world, line).map_err(tolerate)
             }
+            Self::Deferred { line, is_tolerated: false } => plain_choice(world, line),
             Self::Refused(error) => Err(error.clone()),
         }
     }
@@ -84,12 +85,9 @@ fn depends_on_state(world: &World<Cluster>, line: &str) -> bool {
 }
 
 /// An invalid command keeps a run from opening. A tolerated one is only refused when it is due.
-fn tolerate(error: ActionError, is_tolerated: bool) -> ActionError {
+fn tolerate(error: ActionError) -> ActionError {
     match error {
-        ActionError::Invalid(reason) if is_tolerated => ActionError::Ambiguous(reason),
-        ActionError::Invalid(_)
-        | ActionError::UnknownNode(_)
-        | ActionError::Ambiguous(_)
-        | ActionError::NotYet(_) => error,
+        ActionError::Invalid(reason) => ActionError::Ambiguous(reason),
+        ActionError::UnknownNode(_) | ActionError::Ambiguous(_) | ActionError::NotYet(_) => error,
     }
 }

@@ -60,4 +60,6 @@ pub use monitor::{Monitor, Property};
 pub use random_faults::RandomFaults;
 pub use rng::Rng;
 pub use run::{ActionState, Advance, Run, SkippedIntervention, Violation};
-pub use script::{ActionError, NamedSystem, ParsedIntervention, Script, ScriptError, SystemUnderTest};
+pub use script::{
+    ActionError, NamedSystem, ParsedIntervention, Script, ScriptError, SystemUnderTest,
+};

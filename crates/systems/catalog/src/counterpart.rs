@@ -31,7 +31,7 @@ const REPLICAS_MIN: u64 = 4;
 pub fn counterpart(saved: &SavedRun, entry: &SystemEntry) -> Result<Counterpart, OpenError> {
     let source = crate::find(&saved.system).expect("an open run has a system");
     let mut original = Simulation::open(source.system, saved)?;
-    let mut run = with_common_settings(&original.settings(), entry);
+    let mut run = with_common_settings(&original.setup().settings(), entry);
     run.program = saved.program.clone().filter(|_| entry.name == source.name);
     run.title.clone_from(&saved.title);
     (run.network, run.fsync, run.seed) = (saved.network, saved.fsync, saved.seed);

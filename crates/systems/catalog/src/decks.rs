@@ -105,9 +105,11 @@ pub fn warnings(deck: &Deck) -> Vec<Warning> {
     let mut all = Vec::new();
     for (slide, number) in deck.slides.iter().zip(1..) {
         if let Ok(Some(Ok((first, second)))) = Runs::of(slide).map(|it| it.map(|it| it.open())) {
-            let second =
-                second.iter().flat_map(Simulation::warnings).map(|it| it.within("Second run"));
-            let both = first.warnings().into_iter().chain(second);
+            let second = second
+                .iter()
+                .flat_map(|it| it.setup().warnings())
+                .map(|it| it.within("Second run"));
+            let both = first.setup().warnings().into_iter().chain(second);
             all.extend(both.map(|warning| warning.within(&format!("Slide {number}"))));
         }
     }

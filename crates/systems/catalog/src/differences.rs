@@ -19,7 +19,7 @@ type Difference = (String, [String; 2]);
 /// The differences between two valid runs: their code, shared settings with different values,
 /// non-default settings that only one system has, and faults and commands that only one run has.
 pub fn differences(runs: [&SavedRun; 2]) -> Vec<Difference> {
-    let forms = runs.map(|run| open_valid(run).settings());
+    let forms = runs.map(|run| open_valid(run).setup().settings());
     let actions = runs.map(actions);
     let programs = runs[0].program.as_ref().zip(runs[1].program.as_ref());
     let mut rows =

@@ -258,7 +258,7 @@ impl Variant {
     fn new(values: Vec<u64>, run: SavedRun, annotation: Option<Annotation>) -> Option<Self> {
         let mut sim = crate::open(&run).ok()?;
         metrics_at(&mut sim, 0);
-        Some(Self { values, run, tolerated: sim.failures_tolerated()?, annotation })
+        Some(Self { values, run, tolerated: sim.metrics().failures_tolerated()?, annotation })
     }
 }
 
@@ -270,7 +270,7 @@ impl Setup {
         let mut sim = open_valid(&run);
         let has_leader = metrics_at(&mut sim, 0).leader.is_some();
         let size = forms.iter().find(|form| is_size(form));
-        let size = size.filter(|_| has_leader && sim.failures_tolerated().is_some());
+        let size = size.filter(|_| has_leader && sim.metrics().failures_tolerated().is_some());
         let size = size.ok_or("a cluster whose leader needs a quorum")?;
         let think = forms.iter().find(|form| form.key == "think");
         think.ok_or("clients that send requests continuously")?;

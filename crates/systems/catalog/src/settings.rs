@@ -32,7 +32,7 @@ pub(crate) fn is_size(form: &SettingForm) -> bool {
 
 /// The settings of a system with their default values.
 pub(crate) fn defaults(entry: &SystemEntry) -> Vec<SettingForm> {
-    crate::open_valid(&SavedRun::new(entry.name)).settings()
+    crate::open_valid(&SavedRun::new(entry.name)).setup().settings()
 }
 
 /// The key with which a system sets its cluster size: `servers`, or `replicas` in PBFT.

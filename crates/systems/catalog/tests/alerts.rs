@@ -10,7 +10,7 @@ fn alerts(fields: &str, commands: &[(u64, &str)], until: u64) -> Vec<Alert> {
     let commands: Vec<_> = commands.iter().map(|(at, command)| (at * 1_000, *command)).collect();
     let mut sim = Sim::open(&scripted(fields, &commands));
     sim.run_for(until * SECOND);
-    sim.0.series().alerts
+    sim.0.metrics().series().alerts
 }
 
 /// The intervals of one rule, in whole seconds.

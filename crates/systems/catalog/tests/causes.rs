@@ -21,7 +21,7 @@ fn at_violation(run: &SavedRun, until_us: u64) -> Option<Sim> {
 }
 
 fn test_of(sim: &Sim) -> CauseTest {
-    sim.0.cause_test(sim.steps()).expect("the event has causes to test")
+    CauseTest::start(sim.0.timeline(), sim.steps()).expect("the event has causes to test")
 }
 
 /// The sentences of each finding.

@@ -150,7 +150,7 @@ fn faults_are_translated_or_listed() {
     let run = Sim::played(&SavedRun { until_us: 500_000, ..base.clone() }).0;
     let selections = [Some(Selection::Actor(1)), Some(Selection::Link(0, 1)), None];
     let actions =
-        selections.iter().flat_map(|it| run.fault_menu(it.as_ref())).flat_map(|it| it.actions);
+        selections.iter().flat_map(|it| run.faults().menu(it.as_ref())).flat_map(|it| it.actions);
     let mut faults: Vec<String> =
         actions.filter(|it| it.disabled.is_none()).map(|it| it.command).collect();
     faults.push("cut s1 > s2".to_owned());

@@ -149,7 +149,10 @@ fn suggestion(text: &str) -> (String, run_format::SavedRun) {
     let scenario = error.suggestion.as_ref().unwrap_or_else(|| panic!("{error}"));
     let run = read_run(scenario).unwrap_or_else(|reason| panic!("{reason}: {scenario}"));
     let opened = synod_catalog::open(&run);
-    assert_eq!(opened.unwrap_or_else(|reason| panic!("{reason}: {scenario}")).warnings(), []);
+    assert_eq!(
+        opened.unwrap_or_else(|reason| panic!("{reason}: {scenario}")).setup().warnings(),
+        []
+    );
     (error.message, run)
 }
 

@@ -79,7 +79,7 @@ impl Deployment {
     /// The default settings, but with clients that send requests automatically where supported.
     pub(crate) fn baseline(entry: &'static SystemEntry) -> Self {
         let plain = Self { entry, run: SavedRun::new(entry.name) };
-        let settings = plain.open().0.settings();
+        let settings = plain.open().0.setup().settings();
         let is_idle = settings.iter().any(|it| it.key == "think" && it.value == "off");
         if is_idle { plain.with("think", "200ms") } else { plain }
     }
@@ -88,8 +88,13 @@ impl Deployment {
     pub(crate) fn variants(entry: &'static SystemEntry) -> Vec<Self> {
         let baseline = Self::baseline(entry);
         let mut all = vec![baseline.clone()];
-        for setting in
-            baseline.open().0.settings().into_iter().filter(|it| it.key != run_format::BUG_KEY)
+        for setting in baseline
+            .open()
+            .0
+            .setup()
+            .settings()
+            .into_iter()
+            .filter(|it| it.key != run_format::BUG_KEY)
         {
             let SettingKind::Choice(choices) = setting.kind else { continue };
             let others = choices.iter().filter(|(value, _)| *value != setting.value);
@@ -205,7 +210,7 @@ impl Sim {
 
     /// The commands that the page suggests for a client, the simplest first.
     pub(crate) fn commands(&mut self, client: &Actor) -> Vec<String> {
-        let texts = match self.0.inspect(&Selection::Actor(client.id)).command_input {
+        let texts = match self.0.inspector().inspect(&Selection::Actor(client.id)).command_input {
             Some(CommandInput::CommandLine(examples)) => {
                 examples.iter().map(|(text, _)| *text).collect()
             }

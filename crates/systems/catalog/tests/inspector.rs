@@ -10,7 +10,9 @@ fn facts(system: &str) -> Vec<String> {
     let mut sim = Sim::open(&(entry.default_run)());
     sim.run_for(2 * SECOND);
     let actors = sim.frame().scene.actors;
-    let groups = actors.iter().flat_map(|actor| sim.0.inspect(&Selection::Actor(actor.id)).groups);
+    let groups = actors
+        .iter()
+        .flat_map(|actor| sim.0.inspector().inspect(&Selection::Actor(actor.id)).groups);
     let facts = groups.flat_map(|group| group.facts);
     facts.map(|fact| format!("{}: {}", fact.label, fact.value)).collect()
 }

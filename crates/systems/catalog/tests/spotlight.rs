@@ -18,12 +18,15 @@ fn each_pause_point(mut visit: impl FnMut(&str, &Cue, &[Scene])) {
                 seek_pause_point(&mut first, pause_point);
                 let frame = first.frame(Window::default());
                 let is_reached = pause_point <= pause_points_reached(&frame).0;
-                let Some(cue) = first.cue().filter(|_| is_reached) else { break };
+                let Some(cue) = first.captions().cue().filter(|_| is_reached) else { break };
                 let mut scenes = vec![frame.scene];
                 if let Some(second) = &mut second {
                     seek_time(second, frame.position.at_us);
                     let scene = second.scene(Window::default());
-                    scenes.push(Scene { spotlight: second.spotlight(Some(&cue), &scene), ..scene });
+                    scenes.push(Scene {
+                        spotlight: second.captions().spotlight(Some(&cue), &scene),
+                        ..scene
+                    });
                 }
                 let location = format!("{} {number}/{pause_point}", built_in.name);
                 let subjects = scenes.iter().flat_map(|it| subjects_of_other_view(it, runs.view));
@@ -139,7 +142,7 @@ fn hide_changes_only_the_picture() {
 #[test]
 fn unknown_focus_is_reported() {
     let first = run_with("say = \"Look.\"\nfocus = [\"s9\"]");
-    let warnings = at_pause_point(&first).warnings();
+    let warnings = at_pause_point(&first).setup().warnings();
     assert!(warnings[0].message.starts_with("Action 1: Unknown node “s9” in `focus`"));
     let first = run_with("say = \"Look.\"\nfocus = [\"message COMMIT\"]");
     let runs = Runs { first, second: None, view: ThumbnailView::Cluster };

@@ -76,14 +76,14 @@ fn attempt(run: &SavedRun, commands: Attempt) -> (Sim, Task) {
         &mut sim.0,
         run.script[..=index].iter().filter(|it| it.is_pause_point()).count(),
     );
-    assert!(sim.0.withholds_diagnosis(), "{}", run.title);
+    assert!(sim.0.script().withholds_diagnosis(), "{}", run.title);
     let start_us = sim.now();
     for (delay, command) in commands {
         seek_time(&mut sim.0, start_us + duration::parse_us(delay).unwrap());
         sim.intervene(command);
     }
     loop {
-        let task = sim.0.task().expect("the task has a goal");
+        let task = sim.0.script().task().expect("the task has a goal");
         if task.state != TaskState::Open {
             return (sim, task);
         }
@@ -102,7 +102,7 @@ fn tasks_have_solution_and_failure() {
         let [idle, mistaken] = [&[], *mistake].map(|commands| {
             let (sim, task) = attempt(&run, commands);
             assert_eq!(task.state, TaskState::Failed, "{name}: {commands:?}");
-            sim.0.failure_reason(&task)
+            sim.0.script().failure_reason(&task)
         });
         assert!(idle != mistaken && mistaken.ends_with('.'), "{name}: {mistaken}");
         tested += 1;
@@ -119,7 +119,7 @@ fn failure_names_its_reason() {
     ] {
         let (.., mistake) = ATTEMPTS.iter().find(|(slug, ..)| *slug == name).unwrap();
         let (sim, task) = attempt(&crate::harness::scenario(name), mistake);
-        let found = sim.0.failure_reason(&task);
+        let found = sim.0.script().failure_reason(&task);
         assert!(found.contains(reason), "{found}");
     }
 }

@@ -23,7 +23,9 @@ impl WhyBenchmark {
                 StopReason::Idle | StopReason::TimedOut => break,
             }
         }
-        if let Some(step) = election.filter(|_| simulation.cause_test(0).is_none()) {
+        if let Some(step) =
+            election.filter(|_| CauseTest::start(simulation.timeline(), 0).is_none())
+        {
             simulation.seek(Seek::AfterStep(step), u32::MAX);
         }
         Some(Self { simulation, test: None })

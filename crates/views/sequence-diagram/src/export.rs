@@ -85,10 +85,11 @@ impl Export {
         let (mut arrows, mut is_playing) = (0, true);
         while is_playing {
             is_playing = play(simulation);
-            let before =
-                || from_us.checked_sub(1).map_or(0, |before| simulation.steps_until(before));
+            let before = || {
+                from_us.checked_sub(1).map_or(0, |before| simulation.timeline().steps_until(before))
+            };
             let next = diagram.steps.last().map_or_else(before, |record| record.step) + 1;
-            let last = simulation.steps_until(to_us);
+            let last = simulation.timeline().steps_until(to_us);
             for start in (next..=last).step_by(SLICE as usize) {
                 let end = last.min(start + u64::from(SLICE) - 1);
                 for record in simulation.step_records(start..=end) {

@@ -89,7 +89,8 @@ impl Explanation {
         let reasons = self.reasons.iter_mut().chain(&mut self.event);
         let noted = reasons.filter_map(|it| Some(((it.step, it.note?), &mut it.pseudocode)));
         let (notes, places): (Vec<_>, Vec<_>) = noted.unzip();
-        for (place, pseudocode) in places.into_iter().zip(simulation.pseudocode(&notes)) {
+        for (place, pseudocode) in places.into_iter().zip(simulation.inspector().pseudocode(&notes))
+        {
             *place = pseudocode;
         }
         self

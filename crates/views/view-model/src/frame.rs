@@ -87,16 +87,16 @@ pub struct WhatIf {
     pub is_suspended: bool,
     /// The number of stops up to the playhead.
     pub reached: usize,
-    /// The number of all stops.
-    pub count: usize,
+    /// The number of all stops. None while they are being planned.
+    pub count: Option<usize>,
     /// Whether the narration is the caption of a stop at the playhead.
     pub is_at_stop: bool,
 }
 
 impl WhatIf {
     /// Whether no stop is left.
-    pub const fn is_finished(&self) -> bool {
-        self.reached == self.count
+    pub fn is_finished(&self) -> bool {
+        Some(self.reached) == self.count
     }
 }
 

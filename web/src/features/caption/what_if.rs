@@ -15,6 +15,7 @@ pub(crate) fn suspension_badge() -> Html {
 impl Navigation {
     pub(super) fn what_if_buttons(&self, what_if: WhatIf, intent: &Callback<Intent>) -> Html {
         let WhatIf { reached, count, .. } = what_if;
+        let count = count.map_or_else(|| "…".to_owned(), |count| count.to_string());
         let is_finished = what_if.is_finished() && !self.has_pause_point_left();
         let (action, label) = match (is_finished, self.playing) {
             (true, _) if self.off_script => (Action::BackToScript, "Back to the script"),

@@ -114,7 +114,7 @@ impl NodeMove {
     }
 
     fn apply(&self, session: &mut Session, fx: &mut Effects) {
-        let menu = session.runs.active.run.simulation.fault_menu(None);
+        let menu = session.runs.active.run.simulation.faults().menu(None);
         let heal = heal_command(menu.into_iter().flat_map(|group| group.actions), "partition");
         // Sides that no partition command has made come from isolations and cuts.
         if heal.is_none() {
@@ -133,7 +133,7 @@ impl NodeMove {
     fn reconnect(&self, session: &mut Session, fx: &mut Effects) {
         for node in std::iter::once(&self.id).chain(&self.members) {
             let actions =
-                session.runs.active.run.simulation.actions(Some(&Selection::Actor(*node)));
+                session.runs.active.run.simulation.faults().actions(Some(&Selection::Actor(*node)));
             let partition = &scene(session).partition;
             let is_apart = partition.side_of(self.id) != partition.side_of(self.members[0]);
             if let Some(command) = heal_command(actions, "cut").filter(|_| is_apart) {

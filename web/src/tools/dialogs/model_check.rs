@@ -72,7 +72,9 @@ impl ModelCheckState {
         let Self::Started { progress: Some(progress), .. } = self else { return };
         let Some(Verdict::Violated(counterexample)) = &progress.verdict else { return };
         let result = Run::open(counterexample.run(workspace.pane().run.system.name), Origin::Page)
-            .and_then(|run| run.simulation.to_captioned_scenario().map_err(|it| it.to_string()))
+            .and_then(|run| {
+                playback::captioned_scenario(run.simulation.timeline()).map_err(|it| it.to_string())
+            })
             .and_then(|scenario| workspace.open(scenario, Origin::Scenario, fx));
         if fx.report(result).is_some() {
             fx.push(Effect::CloseDialog);

@@ -69,7 +69,7 @@ impl SlidePlayer {
         seek_pause_point(&mut self.first, number);
         let frame = self.first.frame(Window::default());
         let index = frame.pause_point.filter(|_| number <= pause_points_reached(&frame).0)?;
-        self.first.script().get(index)
+        self.first.script().actions().get(index)
     }
 
     /// The picture across the page, or one on each half for a comparison.
@@ -83,7 +83,7 @@ impl SlidePlayer {
             return vec![Picture { label: String::new(), images }];
         };
         seek_time(second, frame.position.at_us);
-        let settings = [first.settings(), second.settings()];
+        let settings = [first.setup().settings(), second.setup().settings()];
         let (one, other) = ((&runs.first, &settings[0][..]), (second_run, &settings[1][..]));
         let halves =
             [(first, one, other), (second, other, one)].map(|(simulation, own, other)| Picture {

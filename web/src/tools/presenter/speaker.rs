@@ -117,7 +117,7 @@ impl SpeakerWindow {
 /// The answer to the last question until the audience has seen it, or that of the open task.
 fn answer(workspace: &Workspace) -> Option<String> {
     let pane = workspace.pane();
-    let (script, frame) = (pane.run.simulation.script(), &pane.data.frame);
+    let (script, frame) = (pane.run.simulation.script().actions(), &pane.data.frame);
     // The script's answer is about another run.
     if frame.what_if.is_some_and(|it| it.is_suspended) {
         return None;
@@ -164,7 +164,8 @@ impl Next {
         let slide = deck
             .and_then(|deck| Some(deck.index + 1).filter(|index| *index < deck.deck.slides.len()));
         let session = &workspace.session;
-        let stop_us = workspace.pane().run.simulation.upcoming_stop().map(|(at_us, _)| at_us);
+        let stop_us =
+            workspace.pane().run.simulation.captions().upcoming_stop().map(|(at_us, _)| at_us);
         if workspace.is_answer_next() {
             Self::Answer
         } else if let Some(at_us) = stop_us
@@ -192,7 +193,8 @@ impl Next {
             Self::Answer => None,
             Self::Stop(at_us) => {
                 let panes = workspace.session.runs.in_order();
-                let stops = panes.iter().filter_map(|pane| pane.run.simulation.upcoming_stop());
+                let stops =
+                    panes.iter().filter_map(|pane| pane.run.simulation.captions().upcoming_stop());
                 stops
                     .filter(|(it, _)| *it == at_us)
                     .find_map(|(_, caption)| Some(caption?.headline.into()))

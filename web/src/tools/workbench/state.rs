@@ -212,7 +212,7 @@ impl<S: Store> Workbench for State<S> {
         self.follow_source(workspace);
         let (frame, run) = (&workspace.pane().data.panel_frame, &workspace.pane().run);
         if self.transcript_frame.replace(frame.clone()).as_ref() != Some(frame) {
-            self.transcript = ByAddress::new(run.simulation.transcript());
+            self.transcript = ByAddress::new(run.simulation.timeline().transcript());
         }
     }
 

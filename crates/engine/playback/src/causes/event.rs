@@ -1,53 +1,45 @@
 //! Chooses the event whose causes are tested.
 
-use sim::{Event, World, executing_node};
-use system_api::{Cluster, Role};
+use sim::{Event, executing_node};
+use system_api::Role;
 
-use super::Simulation;
-use crate::causes::{Outcome, OutcomeKind};
+use super::outcome::{Outcome, OutcomeKind};
+use crate::Timeline;
 use crate::metrics::STALL_US_MAX;
-use crate::{CauseTest, OpensAt};
 
-impl Simulation {
-    /// Starts a test of the causes of a violation or a change of leader in this step, or of a stall
-    /// at the playhead. None if there is no such event. The step is not after the playhead.
-    pub fn cause_test(&self, step: u64) -> Option<CauseTest> {
-        let violations = || self.run.violations().iter();
+impl Outcome {
+    /// A violation or a change of leader in this step, or a stall at the playhead.
+    pub(super) fn find(timeline: &Timeline, step: u64) -> Option<Self> {
+        let playhead = timeline.playhead();
+        let world = playhead.world();
+        let violations = || playhead.run.violations().iter();
         let violation = violations().find(|it| it.step == step).map(|it| {
             let is_repeat =
                 violations().any(|other| other.invariant == it.invariant && other.step < step);
-            Outcome {
-                step,
-                at: it.at,
-                kind: OutcomeKind::Violation { property: it.invariant, is_repeat },
-            }
+            let kind = OutcomeKind::Violation { property: it.invariant, is_repeat };
+            Self { kind, step, at: it.at }
         });
-        let now = |kind| Outcome { kind, step: self.step_count(), at: self.at };
-        let stall_us = Some(self.counts.write_stall_us(self.at)).filter(|us| STALL_US_MAX < *us);
-        let outcome = violation
-            .or_else(|| self.diagnosis().map(OutcomeKind::Diagnosed).map(now))
-            .or_else(|| self.election(step))
-            .or_else(|| stall_us.map(OutcomeKind::WriteStall).map(now))?;
-        Some(CauseTest::new(self.system, self.save(OpensAt::Start), outcome))
+        let now = |kind| Self { kind, step: world.steps(), at: playhead.at };
+        let stall_us =
+            Some(playhead.counts.write_stall_us(playhead.at)).filter(|us| STALL_US_MAX < *us);
+        violation
+            .or_else(|| world.config().system.diagnosis(world).map(OutcomeKind::Diagnosed).map(now))
+            .or_else(|| Self::election(timeline, step))
+            .or_else(|| stall_us.map(OutcomeKind::WriteStall).map(now))
     }
 
     /// The election that a server wins or completes in this step.
-    fn election(&self, step: u64) -> Option<Outcome> {
-        self.config().election()?;
-        let (_, (run, _)) = self.checkpoints.before(step.checked_sub(1)?)?;
-        let (mut run, mut events) = (run.clone(), Vec::new());
-        while run.world().steps() + 1 < step {
-            run.step(&self.script, World::<Cluster>::TIME_MAX, &mut events)?;
-        }
-        let before = run.world().clone();
-        let at = run.step(&self.script, World::<Cluster>::TIME_MAX, &mut events)?.at;
-        let node = executing_node(&events).filter(|it| !events.contains(&Event::Started(*it)))?;
-        let [old, role] = [&before, run.world()].map(|it| self.system.status(it, node).role);
-        let kind = OutcomeKind::Election { role, after: None };
-        (old != role && matches!(role, Role::Leader | Role::LeaderElect)).then_some(Outcome {
-            kind,
-            step,
-            at,
-        })
+    fn election(timeline: &Timeline, step: u64) -> Option<Self> {
+        let config = timeline.playhead().world().config();
+        config.election()?;
+        let previous = step.checked_sub(1)?;
+        let mut replay = timeline.replay_before(previous).skip_to(previous)?;
+        let before = replay.world().clone();
+        let at = replay.step()?.at;
+        let events = replay.events();
+        let node = executing_node(events).filter(|it| !events.contains(&Event::Started(*it)))?;
+        let [old, role] = [&before, replay.world()].map(|it| config.system.status(it, node).role);
+        let is_elected = old != role && matches!(role, Role::Leader | Role::LeaderElect);
+        is_elected.then_some(Self { kind: OutcomeKind::Election { role, after: None }, step, at })
     }
 }

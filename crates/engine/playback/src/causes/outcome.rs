@@ -5,13 +5,15 @@
 
 use protocol::{Micros, NodeSet};
 use run_format::check::TIME_US_MAX;
-use sim::{Event, Step, executing_node};
-use system_api::{Cluster, Config, Node, Role};
+use sim::{Event, executing_node};
+use system_api::{Cluster, Config, Role};
 use verify::{Property, Run};
 use view_model::format_duration;
 
+use crate::StopReason;
 use crate::metrics::Counts;
-use crate::simulation::marks::action_mark;
+use crate::replay::{Observation, Observer};
+use crate::timeline::marks::step_mark;
 
 /// How much later an event may occur in a replay. A violation may also take half as long again.
 const DELAY_US: u64 = 2_000_000;
@@ -19,15 +21,15 @@ const DELAY_US: u64 = 2_000_000;
 const SETTING_DELAY_US: u64 = 30_000_000;
 
 /// An event of the original run.
-pub(crate) struct Outcome {
-    pub(crate) kind: OutcomeKind,
+pub(super) struct Outcome {
+    pub(super) kind: OutcomeKind,
     /// The number of steps up to it.
-    pub(crate) step: u64,
-    pub(crate) at: Micros,
+    pub(super) step: u64,
+    pub(super) at: Micros,
 }
 
 /// The kinds of events that have tested causes.
-pub(crate) enum OutcomeKind {
+pub(super) enum OutcomeKind {
     /// A property is violated. If it was violated before, an expected violation does not count.
     Violation { property: Property, is_repeat: bool },
     /// The system has this diagnosis.
@@ -39,8 +41,8 @@ pub(crate) enum OutcomeKind {
     Election { role: Role, after: Option<Micros> },
 }
 
-/// Follows a replay, and keeps what the run itself does not.
-pub(super) enum Observer {
+/// Follows a replay, and keeps what tells whether the event occurs, unless the run itself does.
+pub(super) enum Occurrences {
     Nothing,
     Stalls(Box<Counts>),
     Elections { role: Role, holders: NodeSet, times: Vec<Micros> },
@@ -66,9 +68,9 @@ impl Outcome {
     }
 
     /// Keeps the previous election of the original run from counting, even if a replay delays it.
-    pub(super) fn exclude_earlier(&mut self, original: &Observer) {
+    pub(super) fn exclude_earlier(&mut self, original: &Occurrences) {
         if let OutcomeKind::Election { after, .. } = &mut self.kind
-            && let Observer::Elections { times, .. } = original
+            && let Occurrences::Elections { times, .. } = original
             && let [.., previous, _] = times[..]
         {
             *after = Some(Micros(previous.0.midpoint(self.at.0)));
@@ -110,41 +112,13 @@ impl Outcome {
     }
 }
 
-impl Observer {
+impl Occurrences {
     pub(super) fn new(outcome: &Outcome, config: &Config) -> Self {
         match outcome.kind {
             OutcomeKind::Violation { .. } | OutcomeKind::Diagnosed(_) => Self::Nothing,
             OutcomeKind::WriteStall(_) => Self::Stalls(Box::new(Counts::new(config))),
             OutcomeKind::Election { role, .. } => {
                 Self::Elections { role, holders: NodeSet::default(), times: Vec::new() }
-            }
-        }
-    }
-
-    pub(super) fn observe(
-        &mut self,
-        run: &Run<Cluster>,
-        step: &Step<Node>,
-        events: &[Event<Node>],
-    ) {
-        let (world, system) = (run.world(), run.world().config().system);
-        match self {
-            Self::Nothing => {}
-            Self::Stalls(counts) => {
-                let marks = events.iter().filter_map(|event| {
-                    let Event::Note { note, .. } = event else { return None };
-                    system.mark(note)
-                });
-                let mark = marks.chain(action_mark(&step.choice)).min();
-                counts.observe(run, step.choice.node(), events, mark);
-            }
-            Self::Elections { role, holders, times } => {
-                let Some(node) = executing_node(events) else { return };
-                if system.status(world, node).role != *role {
-                    holders.remove(node);
-                } else if holders.insert(node) && !events.contains(&Event::Started(node)) {
-                    times.push(step.at);
-                }
             }
         }
     }
@@ -165,5 +139,29 @@ impl Observer {
             }
             _ => u32::from(outcome.is_violated_in(run)),
         }
+    }
+}
+
+impl Observer for Occurrences {
+    fn observe(&mut self, seen: Observation<'_>) -> Option<StopReason> {
+        let Observation { run, events, .. } = seen;
+        let step = seen.step()?;
+        let system = run.world().config().system;
+        match self {
+            Self::Nothing => {}
+            Self::Stalls(counts) => {
+                let mark = step_mark(system, &step.choice, events);
+                counts.observe(run, step.choice.node(), events, mark);
+            }
+            Self::Elections { role, holders, times } => {
+                let node = executing_node(events)?;
+                if system.status(run.world(), node).role != *role {
+                    holders.remove(node);
+                } else if holders.insert(node) && !events.contains(&Event::Started(node)) {
+                    times.push(step.at);
+                }
+            }
+        }
+        None
     }
 }

@@ -14,7 +14,7 @@ use super::candidates::{
 };
 use super::report::CauseKind;
 use super::search::{Timing, Trial};
-use crate::faults::FaultContext;
+use crate::faults::Sentences;
 
 /// How many of the latest random losses are candidates.
 const LOSSES_MAX: usize = 12;
@@ -204,10 +204,9 @@ impl Recorder {
         let labelled = fault
             .and_then(affected_message)
             .and_then(|(id, fate)| Some(message_sentence(world, id, &self.label(run, id)?, fate)));
-        let faults = FaultContext { world, at: step.at, initial_network: record.saved.network };
         Some(Candidate {
             kind,
-            text: labelled.unwrap_or_else(|| faults.choice_sentence(&step.choice)),
+            text: labelled.unwrap_or_else(|| Sentences::of(world).choice_sentence(&step.choice)),
             name: format!("“{}”", command_text(world.config(), &step.choice)),
             moment: Some((world.steps(), step.at.0)),
             removal: Removal::Action(record.actions.len()),

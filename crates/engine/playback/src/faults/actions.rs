@@ -5,11 +5,13 @@ use sim::delay::Delay;
 use sim::{Fault, FaultTarget, FlapPeriod, PacketId, PacketState, fault_syntax};
 use view_model::{MenuAction, Selection};
 
-use super::FaultContext;
+use super::Faults;
 use super::active::stop_flapping;
 
-impl FaultContext<'_> {
-    pub(crate) fn actions(&self, selection: Option<&Selection>) -> Vec<MenuAction> {
+impl Faults<'_> {
+    /// The actions on a selection, or on the leader when nothing is selected. For a node the
+    /// first three are the verbs `crash`, `cut` and `slow`, each a toggle.
+    pub fn actions(&self, selection: Option<&Selection>) -> Vec<MenuAction> {
         match selection {
             None => self.node_actions(self.world.config().system.default_target(self.world)),
             Some(Selection::Actor(id)) => self.node_actions(NodeId(*id)),

@@ -5,7 +5,7 @@ use sim::delay::Delay;
 use sim::{Fault, FaultTarget, SelectiveLoss, fault_syntax};
 use view_model::ActiveFault;
 
-use super::FaultContext;
+use super::Faults;
 use super::sentences::{cpu_time_text, drift_text, percent, skew_text};
 
 /// The command that ends the flapping of a node or a link.
@@ -19,7 +19,7 @@ pub(super) const fn stop_flapping(target: FaultTarget) -> Fault {
 /// The description of a fault, and the command that heals it, if any.
 type Entry = (String, Option<Fault>);
 
-impl FaultContext<'_> {
+impl Faults<'_> {
     /// The active faults, and the commands that end them, if any.
     pub(crate) fn list(&self) -> Vec<ActiveFault> {
         let mut faults = self.host_faults();
@@ -67,7 +67,7 @@ impl FaultContext<'_> {
         let name = |node: NodeId| self.name(node);
         let mut faults = Vec::new();
         if !active_faults.partition.is_empty() {
-            let sides = self.partition_text(&active_faults.partition);
+            let sides = self.sentences().partition_text(&active_faults.partition);
             faults.push((format!("A partition separates {sides}"), Some(Fault::EndPartition)));
         }
         if let Some(bridge) = active_faults.bridge {
@@ -82,10 +82,13 @@ impl FaultContext<'_> {
         }
         for (target, ..) in &active_faults.flaps {
             let heal = stop_flapping(*target);
-            faults.push((format!("{} is flapping", self.target_text(*target)), Some(heal)));
+            faults.push((
+                format!("{} is flapping", self.sentences().target_text(*target)),
+                Some(heal),
+            ));
         }
         for target in &active_faults.clogs {
-            let text = format!("{} is clogged", self.target_text(*target));
+            let text = format!("{} is clogged", self.sentences().target_text(*target));
             faults.push((text, Some(Fault::Unclog(*target))));
         }
         for node in active_faults.isolated.iter() {
@@ -134,7 +137,7 @@ impl FaultContext<'_> {
         }
         for loss in &active_faults.selective_losses {
             let heal = Fault::SelectiveLoss(SelectiveLoss { permille: 0, ..loss.clone() });
-            faults.push((format!("Dropping {}", self.loss_text(loss)), Some(heal)));
+            faults.push((format!("Dropping {}", self.sentences().loss_text(loss)), Some(heal)));
         }
         if let Some((permille, _)) = active_faults.duplication {
             let text = format!("{} of messages are duplicated", percent(permille));

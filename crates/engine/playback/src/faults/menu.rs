@@ -5,7 +5,7 @@ use sim::delay::Delay;
 use sim::{Bridge, Fault, FaultTarget, SelectiveLoss};
 use view_model::{MenuAction, MenuGroup, Selection};
 
-use super::FaultContext;
+use super::Faults;
 use super::sentences::{cpu_time_text, drift_text, percent, skew_text};
 
 const SECOND: i64 = 1_000_000;
@@ -14,8 +14,10 @@ fn group(title: &str, actions: Vec<MenuAction>) -> MenuGroup {
     MenuGroup { title: title.to_owned(), actions }
 }
 
-impl FaultContext<'_> {
-    pub(crate) fn menu(&self, selection: Option<&Selection>) -> Vec<MenuGroup> {
+impl Faults<'_> {
+    /// All faults for a selection, or for the whole cluster when nothing is selected. The
+    /// fault console and the context menu show them.
+    pub fn menu(&self, selection: Option<&Selection>) -> Vec<MenuGroup> {
         let groups = match selection {
             None => self.cluster_groups(),
             Some(Selection::Actor(id)) => self.node_groups(NodeId(*id)),

@@ -1,17 +1,85 @@
-//! Chooses the sentence at the playhead that directs the spotlight: a caption or question of the
-//! script, the event at which a pause point stops, or the evidence of a violation.
+//! The sentences at the playhead: the narration, and the cue that directs the spotlight.
 
+use protocol::Micros;
+use run_format::{Action, Focus};
 use scene::{Scene, Spotlight};
+use sim::{Choice, Sentence, World, sentence};
+use system_api::{Cluster, Node, note_text};
+use verify::ActionState;
+use view_model::{Narration, NoteText, Weight};
 
-use super::Simulation;
+use crate::faults::Sentences;
 use crate::spotlight::{self, Cue};
+use crate::timeline::event_buffer::EventKind;
+use crate::timeline::playhead::Playhead;
+use crate::what_if::Stops;
+use crate::{ScriptProgress, Timeline};
 
-impl Simulation {
+/// A caption of the script is shown this long, unless a key event happens.
+const CAPTION_US: u64 = 400_000;
+
+/// What is said at the playhead.
+pub struct Captions<'a> {
+    playhead: &'a Playhead,
+    script: ScriptProgress<'a>,
+    stops: &'a Stops,
+    /// The focus of the pause points that have none of their own.
+    focus: Option<&'a Vec<Focus>>,
+}
+
+impl<'a> Captions<'a> {
+    pub(crate) fn new(timeline: &'a Timeline, stops: &'a Stops) -> Self {
+        Self {
+            playhead: timeline.playhead(),
+            script: ScriptProgress::of(timeline),
+            stops,
+            focus: timeline.saved().presentation.focus.as_ref(),
+        }
+    }
+
+    /// The narration of the most important event or state. That is a stop of what-if mode, the last
+    /// key event, or a caption of the script if that is newer.
+    pub fn narration(&self) -> Narration {
+        if let Some(narration) = self.stop_caption() {
+            return narration;
+        }
+        let Playhead { run, at: now, .. } = self.playhead;
+        // A suspended script has no captions but those of the pause points that the user has added.
+        let is_shown =
+            |at| !run.is_suspended() || at == *now && self.script.pause_point_here().is_some();
+        let caption = caption(*now, self.script.actions(), run.actions());
+        let caption = caption.filter(|(at, _)| is_shown(*at));
+        combine(caption, self.latest_event(), run.world().config().system.narrate(run.world()))
+    }
+
+    /// The narration of the last step, even if it is a routine one.
+    pub fn step_narration(&self) -> Narration {
+        let world = self.playhead.world();
+        let notes = self.playhead.log.notes_of(world.steps()).map(|(node, note)| {
+            let NoteText { text, rule, weight, .. } = note_text(world, node, note);
+            (weight, Narration::new(sentence!(world, "{} {}", node, text), rule))
+        });
+        let best = notes.reduce(|best, other| if best.0 < other.0 { other } else { best });
+        match (best.filter(|(weight, _)| *weight != Weight::Silent), self.playhead.single_step()) {
+            (Some((_, narration)), _) => narration,
+            (None, Some(choice)) => {
+                Narration { headline: step_sentence(world, choice), ..Narration::default() }
+            }
+            (None, None) => self.narration(),
+        }
+    }
+
+    /// The time of the next stop in microseconds, and its caption unless a compared run has it.
+    pub fn upcoming_stop(&self) -> Option<(u64, Option<Narration>)> {
+        let stop = self.stops.upcoming(self.playhead.moment())?;
+        Some((stop.position.at.0, stop.narration(&self.playhead.run)))
+    }
+
     /// The cue of the pause point at the playhead, if there is one.
     pub fn cue(&self) -> Option<Cue> {
-        let action = self.pause_point_here().filter(|_| self.stop_narration().is_none())?;
-        let action = &self.saved.script[action];
-        let focus = action.presentation.focus.as_ref().or(self.saved.presentation.focus.as_ref());
+        let action = self.script.pause_point_here().filter(|_| self.stop_caption().is_none())?;
+        let action = &self.script.actions()[action];
+        let focus = action.presentation.focus.as_ref().or(self.focus);
         Some(match focus {
             Some(focus) => Cue::Focus(focus.clone()),
             None if action.question.is_empty() => Cue::Caption(action.caption.clone()),
@@ -25,14 +93,15 @@ impl Simulation {
         if matches!(cue, Some(Cue::Question(_) | Cue::Focus(_))) {
             return chosen;
         }
-        let violations = self.run.violations().iter().filter(|it| it.step == self.step_count());
+        let violations =
+            self.playhead.run.violations().iter().filter(|it| it.step == self.playhead.steps());
         let evidence = violations.flat_map(|it| spotlight::subjects(&it.message, scene));
         chosen.subjects.extend(evidence);
-        if let Some(narration) = self.stop_narration() {
+        if let Some(narration) = self.stop_caption() {
             chosen.subjects.extend(spotlight::subjects(&narration.headline, scene));
         }
         if chosen.is_empty()
-            && let Some(since) = self.previous_pause_time()
+            && let Some(since) = self.script.previous_pause_time()
             && let Some((_, event)) = self.latest_event().filter(|(at, _)| since <= *at)
         {
             chosen.subjects = spotlight::subjects(&event.headline, scene);
@@ -41,4 +110,92 @@ impl Simulation {
         all.context.extend(chosen.context);
         all
     }
+
+    fn stop_caption(&self) -> Option<Narration> {
+        self.stops.caption(self.playhead, self.script)
+    }
+
+    /// The last key event, action or violation, with its time.
+    fn latest_event(&self) -> Option<(Micros, Narration)> {
+        let world = self.playhead.world();
+        let config = world.config();
+        let recent = self.playhead.log.newest_first().filter(|it| it.at <= self.playhead.at);
+        // Every frame calls this, and most notes are routine, so their sentences are not built.
+        let codes = config.system.spec().sentences.key_event_codes();
+        let is_routine = |note| !codes.contains(&config.system.note(config, note).code);
+        recent.take(400).find_map(|logged| match &logged.kind {
+            EventKind::Note(_, note) if is_routine(note) => None,
+            EventKind::Note(node, note) => {
+                let event = note_text(world, *node, note);
+                (event.weight == Weight::KeyEvent).then(|| {
+                    let headline = sentence!(world, "{} {}", node, event.text);
+                    (logged.at, Narration::new(headline, event.rule))
+                })
+            }
+            EventKind::Action(choice) => {
+                let headline = Sentences::of(world).choice_sentence(choice);
+                Some((logged.at, Narration { headline, ..Narration::default() }))
+            }
+            EventKind::Ignored(text) => Some((logged.at, Narration::new((*text).clone(), ""))),
+            EventKind::Violation(evidence) => {
+                let headline = "Invariant violated".into();
+                let detail = sentence!(world, "{}.", evidence);
+                Some((logged.at, Narration { headline, detail, ..Narration::default() }))
+            }
+            EventKind::Lost(..) => None,
+        })
+    }
+}
+
+/// Describes the input of a step, whether it was scheduled or an action.
+fn step_sentence(world: &World<Cluster>, choice: &Choice<Node>) -> Sentence {
+    match choice {
+        Choice::Deliver(id) => {
+            sentence!(world, "{} receives a message from {}.", id.to(), id.from())
+        }
+        Choice::Sync(node) => sentence!(world, "{} completes an fsync.", node),
+        Choice::Expire(node, timer) => {
+            sentence!(world, "The {} timer of {} expires.", timer.name(), node)
+        }
+        Choice::Fault(_)
+        | Choice::Start(_)
+        | Choice::DetectDisconnect(..)
+        | Choice::Command(..) => Sentences::of(world).choice_sentence(choice),
+    }
+}
+
+/// Joins the last event, a caption of the script if that is newer, and the current state.
+fn combine(
+    caption: Option<(Micros, Sentence)>,
+    event: Option<(Micros, Narration)>,
+    state: Narration,
+) -> Narration {
+    match (caption, event) {
+        (Some((at, text)), Some((event_at, event))) if event_at <= at => {
+            Narration { headline: text, detail: event.headline, rule: event.rule, is_caption: true }
+        }
+        (Some((_, text)), None) => Narration { headline: text, is_caption: true, ..state },
+        (_, Some((_, event))) if event.rule.is_empty() => {
+            Narration { rule: state.headline.to_string(), ..event }
+        }
+        (_, Some((_, event))) => {
+            Narration { rule: format!("{} · {}", event.rule, state.headline), ..event }
+        }
+        (None, None) => state,
+    }
+}
+
+/// The last caption, until `CAPTION_US` have passed.
+fn caption(now: Micros, script: &[Action], states: &[ActionState]) -> Option<(Micros, Sentence)> {
+    let done = states.iter().zip(script);
+    let shown = done.filter_map(|(state, action)| match state {
+        ActionState::Done(at) if !action.caption.is_empty() => Some((*at, &action.caption)),
+        ActionState::Done(_)
+        | ActionState::Pending
+        | ActionState::Waiting(_)
+        | ActionState::Refused(_)
+        | ActionState::Suspended => None,
+    });
+    let (at, text) = shown.max_by_key(|(at, _)| *at)?;
+    (now.0 <= at.0 + CAPTION_US).then(|| (at, text.as_str().into()))
 }

@@ -4,53 +4,53 @@ use std::cmp::Reverse;
 
 use run_format::check::ACTIONS_MAX;
 use run_format::{Action, SavedRun, Trigger};
-use sim::World;
-use system_api::{Cluster, note_text};
+use sim::{Event, World};
+use system_api::{Cluster, Node, note_text};
 
-use super::Simulation;
-use crate::{OpensAt, Refused};
+use crate::faults::Sentences;
+use crate::{OpensAt, Refused, Timeline, open};
 
-impl Simulation {
-    /// The longest caption, in characters.
-    const CAPTION_MAX: usize = 200;
+/// The longest caption, in characters.
+const CAPTION_MAX: usize = 200;
 
-    /// The run as a scenario in which each intervention is a pause point, captioned with its effect.
-    /// The actions follow each other immediately, so this suits only runs with a stopped clock.
-    pub fn to_captioned_scenario(&self) -> Result<SavedRun, Refused> {
-        let scripted = SavedRun { digests: Vec::new(), ..self.save(OpensAt::Start) };
-        let mut replayed =
-            Self::new(self.system, &scripted).map_err(|reason| Refused(reason.message))?;
-        let (mut script, mut done) = (scripted.script.clone(), 0);
-        while let Some(step) = replayed.step(World::<Cluster>::TIME_MAX) {
-            let now = replayed.run.interventions_done();
-            if now == done {
-                continue;
-            }
-            done = now;
-            // Nodes start at time zero, and the script right after.
-            let first = script.is_empty();
-            let trigger =
-                if first { Trigger::At(1) } else { Trigger::When(Trigger::IMMEDIATELY.to_owned()) };
-            let caption = replayed
-                .step_caption()
-                .unwrap_or_else(|| replayed.sentence(&step.choice).to_string());
-            let statement = scripted.interventions[now - 1].command.clone();
-            let caption: String = caption.chars().take(Self::CAPTION_MAX).collect();
-            script.push(Action { pause_point: true, ..Action::new(trigger, &statement, &caption) });
+/// The run as a scenario in which each intervention is a pause point, captioned with its effect.
+/// The actions follow each other immediately, so this suits only runs with a stopped clock.
+pub fn captioned_scenario(timeline: &Timeline) -> Result<SavedRun, Refused> {
+    let system = timeline.playhead().world().config().system;
+    let saved = SavedRun { digests: Vec::new(), ..timeline.save(OpensAt::Start) };
+    let mut replay = open::replay(system, &saved).map_err(|reason| Refused(reason.message))?;
+    let mut script = saved.script.clone();
+    let mut done = 0;
+    while let Some(step) = replay.step() {
+        if done == replay.run().interventions_done() {
+            continue;
         }
-        if ACTIONS_MAX < script.len() {
-            return Err(Refused("This run has too many steps for a scenario".to_owned()));
-        }
-        Ok(SavedRun { script, interventions: Vec::new(), ..scripted })
+        done = replay.run().interventions_done();
+        // Nodes start at time zero, and the script right after.
+        let trigger = match script.is_empty() {
+            true => Trigger::At(1),
+            false => Trigger::When(Trigger::IMMEDIATELY.to_owned()),
+        };
+        let caption = main_note(replay.world(), replay.events()).unwrap_or_else(|| {
+            Sentences::of(replay.world()).choice_sentence(&step.choice).to_string()
+        });
+        let caption: String = caption.chars().take(CAPTION_MAX).collect();
+        let command = &saved.interventions[done - 1].command;
+        script.push(Action { pause_point: true, ..Action::new(trigger, command, &caption) });
     }
+    if ACTIONS_MAX < script.len() {
+        return Err(Refused("This run has too many steps for a scenario".to_owned()));
+    }
+    Ok(SavedRun { script, interventions: Vec::new(), ..saved })
+}
 
-    /// The most important note of the last step, with its rule. The first one wins a tie.
-    fn step_caption(&self) -> Option<String> {
-        let world = self.world();
-        let notes = self.events.notes_of(self.step_count());
-        let sentences = notes.map(|(node, note)| (node, note_text(world, node, note)));
-        let (node, sentence) = sentences.min_by_key(|(_, it)| Reverse(it.weight))?;
-        let text = format!("{} {}", world.name(node), sentence.text);
-        Some(if sentence.rule.is_empty() { text } else { format!("{text} {}", sentence.rule) })
-    }
+/// The most important note among the events of a step, with its rule. The first one wins a tie.
+fn main_note(world: &World<Cluster>, events: &[Event<Node>]) -> Option<String> {
+    let sentences = events.iter().filter_map(|event| {
+        let Event::Note { node, note } = event else { return None };
+        Some((*node, note_text(world, *node, note)))
+    });
+    let (node, sentence) = sentences.min_by_key(|(_, it)| Reverse(it.weight))?;
+    let text = format!("{} {}", world.name(node), sentence.text);
+    Some(if sentence.rule.is_empty() { text } else { format!("{text} {}", sentence.rule) })
 }

@@ -4,19 +4,15 @@ use run_format::{Action, Trigger};
 use verify::ActionState;
 use view_model::{Task, TaskState, format_duration};
 
-use super::Simulation;
+use super::ScriptProgress;
+use crate::Faults;
 
 /// The time for a task that its run's `until` does not limit.
 const TASK_US: u64 = 10_000_000;
 
-impl Simulation {
-    /// The actions of the script, with the indices that a frame uses.
-    pub fn script(&self) -> &[Action] {
-        &self.saved.script
-    }
-
+impl<'a> ScriptProgress<'a> {
     /// The task at the playhead, from its pause point to that of its goal.
-    pub fn task(&self) -> Option<Task> {
+    pub fn task(self) -> Option<Task> {
         let script = &self.saved.script;
         let mut reached = self.run.pause_points().iter().rev().copied();
         let last = reached.next()?;
@@ -37,12 +33,12 @@ impl Simulation {
     }
 
     /// Whether the reader has intervened since the open task was set.
-    pub fn has_attempt(&self) -> bool {
-        self.episode().is_some_and(|it| it.first < self.run.interventions_done())
+    pub fn has_attempt(self) -> bool {
+        self.departure().is_some_and(|it| it.first < self.run.interventions_done())
     }
 
     /// Why a task has failed, in a few short sentences.
-    pub fn failure_reason(&self, task: &Task) -> String {
+    pub fn failure_reason(self, task: &Task) -> String {
         if !self.has_attempt() {
             let end = format_duration(task.deadline_us);
             return format!("The run ended at {end}, before you changed anything.");
@@ -52,8 +48,11 @@ impl Simulation {
             Trigger::At(_) => "",
         };
         let holds = condition == Trigger::VIOLATION && self.run.violations().is_empty();
-        let state = self
-            .diagnosis()
+        let world = self.run.world();
+        let state = world
+            .config()
+            .system
+            .diagnosis(world)
             .map(|stall| format!("{stall}."))
             .or_else(|| holds.then(|| "Every invariant still holds.".to_owned()))
             .or_else(|| self.unmet_need(condition))
@@ -62,18 +61,21 @@ impl Simulation {
     }
 
     /// What the node that a condition is about still waits for: `c3` in `c3 acts`.
-    fn unmet_need(&self, condition: &str) -> Option<String> {
+    fn unmet_need(self, condition: &str) -> Option<String> {
         let name = condition.split(' ').next()?;
-        let node = self.config().roster.node(name)?;
-        self.world().process(node)?;
-        let label = self.system.wait(self.world(), node)?.requirements.into_iter().next()?.label;
+        let world = self.run.world();
+        let node = world.config().roster.node(name)?;
+        world.process(node)?;
+        let label = world.config().system.wait(world, node)?.requirements.into_iter().next()?.label;
         Some(format!("{name} still waits for this: {label}."))
     }
 
     /// The state of the system, and its active fault if it has just one.
-    fn final_state(&self) -> String {
-        let state = self.system.narrate(self.world()).headline;
-        match &self.faults().list()[..] {
+    fn final_state(self) -> String {
+        let world = self.run.world();
+        let state = world.config().system.narrate(world).headline;
+        let faults = Faults { world, at: self.at, initial_network: self.saved.network };
+        match &faults.list()[..] {
             [fault] => format!("{state} {}.", fault.text),
             _ => state.to_string(),
         }
@@ -81,7 +83,7 @@ impl Simulation {
 
     /// The question or task whose answer the picture must not give away: the one at the playhead,
     /// the task that is being solved, or the one that the script is playing towards.
-    pub fn open_question(&self) -> Option<&Action> {
+    pub(super) fn open_question(self) -> Option<&'a Action> {
         let script = &self.saved.script;
         let index = match (self.task(), self.pause_point_here()) {
             (Some(task), _) => (task.state == TaskState::Open).then_some(task.action),
@@ -94,9 +96,9 @@ impl Simulation {
         Some(&script[index?]).filter(|action| !action.question.is_empty())
     }
 
-    /// Whether the [diagnosis](Self::diagnosis) could give an answer away. That is so at a question,
+    /// Whether the [diagnosis](crate::Inspector::diagnosis) could give an answer away. That is so at a question,
     /// and for a task until the reader has acted.
-    pub fn withholds_diagnosis(&self) -> bool {
+    pub fn withholds_diagnosis(self) -> bool {
         self.open_question().is_some_and(|action| match action.is_task() {
             true => !self.has_attempt(),
             false => self.pause_point_here().is_some(),

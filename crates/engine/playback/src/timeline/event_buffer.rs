@@ -4,17 +4,22 @@
 //! of the other events is reused while it is still in the processor's cache.
 
 use protocol::{Micros, NodeId};
-use sim::{Choice, Event, LossReason, PacketId, Sentence};
-use system_api::{Node, Note};
+use run_format::Expect;
+use sim::{Choice, Event, LossReason, PacketId, Sentence, Step, sentence};
+use system_api::{Cluster, Node, Note};
+use verify::Run;
+use view_model::MarkKind;
+
+use super::marks::{action_mark, step_mark};
+use crate::ignored;
 
 /// The events of the last steps, in chunks. The oldest chunk is evicted whole, and its memory reused.
 ///
 /// Invariant: step numbers increase, also across chunks. Within a chunk, `first` never decreases.
 /// There is at least one chunk.
-pub(super) struct EventBuffer {
+pub(crate) struct EventBuffer {
     chunks: Vec<Chunk>,
-    /// All events of the latest step.
-    latest: Vec<Event<Node>>,
+    start: u64,
 }
 
 #[derive(Default)]
@@ -40,23 +45,23 @@ struct LoggedStep {
 }
 
 /// Information that few steps have in addition to their events.
-pub(super) struct StepExtras {
+struct StepExtras {
     /// The action of the user or the script, if any.
-    pub(super) action: Option<Choice<Node>>,
+    action: Option<Choice<Node>>,
     /// Why the node ignored that choice, if it did and no meaningful note explains it.
-    pub(super) ignored: Option<Sentence>,
+    ignored: Option<Sentence>,
     /// The violation, if any.
-    pub(super) violation: Option<Sentence>,
+    violation: Option<Sentence>,
 }
 
 /// An event for the event log.
-pub(super) struct LoggedEvent<'a> {
-    pub(super) step: u64,
-    pub(super) at: Micros,
-    pub(super) kind: EventKind<'a>,
+pub(crate) struct LoggedEvent<'a> {
+    pub(crate) step: u64,
+    pub(crate) at: Micros,
+    pub(crate) kind: EventKind<'a>,
 }
 
-pub(super) enum EventKind<'a> {
+pub(crate) enum EventKind<'a> {
     Note(NodeId, &'a Note),
     Action(&'a Choice<Node>),
     Ignored(&'a Sentence),
@@ -64,45 +69,62 @@ pub(super) enum EventKind<'a> {
     Violation(&'a Sentence),
 }
 
-impl Default for EventBuffer {
-    fn default() -> Self {
-        Self { chunks: vec![Chunk::default()], latest: Vec::new() }
-    }
-}
-
 impl EventBuffer {
     /// A chunk is full after this many events. The chunks before it are then evicted.
     /// Playing their steps again restores them.
     const EVENTS_MAX: usize = 16_000;
 
+    /// An empty buffer for the steps after this one.
+    pub(super) fn after(start: u64) -> Self {
+        Self { chunks: vec![Chunk::default()], start }
+    }
+
+    /// The events of all steps after this one are kept.
+    pub(crate) const fn start(&self) -> u64 {
+        self.start
+    }
+
     fn last(&mut self) -> &mut Chunk {
         self.chunks.last_mut().expect("there is always a chunk")
     }
 
-    /// Lets a step append its events.
-    pub(super) fn capture<T>(&mut self, step: impl FnOnce(&mut Vec<Event<Node>>) -> T) -> T {
-        self.latest.clear();
-        step(&mut self.latest)
+    /// Adds the step that the run has just made, and returns its most important mark.
+    pub(super) fn record(
+        &mut self,
+        run: &Run<Cluster>,
+        step: &Step<Node>,
+        events: &[Event<Node>],
+        expect: Option<&Expect>,
+    ) -> Option<MarkKind> {
+        let world = run.world();
+        let mut mark = step_mark(world.config().system, &step.choice, events);
+        // Of several violations, report the expected one, or else the system's first.
+        let is_expected = |name| matches!(expect, Some(Expect::Violates(it)) if it == name);
+        let violations = run.violations().iter().filter(|it| it.step == world.steps());
+        let violation = violations.min_by_key(|it| !is_expected(it.invariant.name)).map(|it| {
+            mark = Some(MarkKind::Violation);
+            sentence!(world, "{}: {}", it.invariant.name, it.message)
+        });
+        let action = action_mark(&step.choice).map(|_| step.choice.clone());
+        let ignored = ignored::sentence(run, &step.choice);
+        let has_extras = action.is_some() || ignored.is_some() || violation.is_some();
+        let extras = has_extras.then(|| Box::new(StepExtras { action, ignored, violation }));
+        self.evict();
+        self.push(world.steps(), step.at, events, extras);
+        mark
     }
 
-    /// The events of the latest step.
-    pub(super) fn latest_events(&self) -> &[Event<Node>] {
-        &self.latest
-    }
-
-    /// The notes of the latest step.
-    pub(super) fn latest_notes(&self) -> impl Iterator<Item = &Note> {
-        self.latest_events().iter().filter_map(|event| {
-            if let Event::Note { note, .. } = event { Some(note) } else { None }
-        })
-    }
-
-    /// Records the latest step, to which the new events belong.
-    pub(super) fn push(&mut self, step: u64, at: Micros, extras: Option<Box<StepExtras>>) {
-        let last = self.chunks.last_mut().expect("there is always a chunk");
+    fn push(
+        &mut self,
+        step: u64,
+        at: Micros,
+        events: &[Event<Node>],
+        extras: Option<Box<StepExtras>>,
+    ) {
+        let last = self.last();
         last.steps.push(LoggedStep { step, at, first: last.events.len(), extras });
-        last.event_count += self.latest.len();
-        for event in &self.latest {
+        last.event_count += events.len();
+        for event in events {
             match event {
                 Event::Note { node, note } => {
                     last.events.push(StoredEvent::Note(*node, note.clone()));
@@ -122,41 +144,43 @@ impl EventBuffer {
         }
     }
 
-    /// Starts a new chunk if the last one is full. Returns the first step that is still kept, if
-    /// steps were dropped.
-    pub(super) fn evict(&mut self) -> Option<u64> {
+    /// Starts a new chunk if the last one is full, and drops those before that.
+    fn evict(&mut self) {
         if self.last().event_count < Self::EVENTS_MAX {
-            return None;
+            return;
         }
         let mut oldest: Vec<Chunk> = self.chunks.drain(..self.chunks.len() - 1).collect();
         let has_evicted = oldest.iter().any(|chunk| !chunk.steps.is_empty());
         let mut chunk = oldest.pop().unwrap_or_default();
         chunk.clear();
         self.chunks.push(chunk);
-        self.chunks[0].steps.first().filter(|_| has_evicted).map(|logged| logged.step)
+        if let Some(first) = self.chunks[0].steps.first().filter(|_| has_evicted) {
+            self.start = first.step;
+        }
     }
 
-    pub(super) fn clear(&mut self) {
+    /// Empties the buffer for the steps after this one, and keeps its memory.
+    pub(super) fn restart_after(&mut self, start: u64) {
         self.chunks.truncate(1);
         self.last().clear();
-        self.latest.clear();
+        self.start = start;
     }
 
-    /// Joins the events up to `step` with those of `newer` after it.
-    pub(super) fn join(mut self, step: u64, mut newer: Self) -> Self {
-        self.chunks.iter_mut().for_each(|chunk| chunk.keep_until(step));
-        newer.chunks.iter_mut().for_each(|chunk| chunk.keep_after(step));
-        self.chunks.append(&mut newer.chunks);
-        self
+    /// Takes the events up to `step` from another buffer.
+    pub(super) fn prepend(&mut self, mut older: Self, step: u64) {
+        older.chunks.iter_mut().for_each(|chunk| chunk.keep_until(step));
+        self.chunks.iter_mut().for_each(|chunk| chunk.keep_after(step));
+        older.chunks.append(&mut self.chunks);
+        *self = older;
     }
 
     /// All events, newest first.
-    pub(super) fn newest_first(&self) -> impl Iterator<Item = LoggedEvent<'_>> {
+    pub(crate) fn newest_first(&self) -> impl Iterator<Item = LoggedEvent<'_>> {
         self.chunks.iter().rev().flat_map(Chunk::newest_first)
     }
 
     /// The notes of this step.
-    pub(super) fn notes_of(&self, step: u64) -> impl Iterator<Item = (NodeId, &Note)> {
+    pub(crate) fn notes_of(&self, step: u64) -> impl Iterator<Item = (NodeId, &Note)> {
         let logged =
             self.chunks.iter().filter_map(move |chunk| Some(chunk.events_of(chunk.find(step)?)));
         logged.flatten().filter_map(|event| {

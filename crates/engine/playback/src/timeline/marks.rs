@@ -1,16 +1,24 @@
 //! Marks of the timeline: the mark of a step, and its code in the history.
 
-use protocol::Process;
-use sim::Choice;
+use sim::{Choice, Event};
+use system_api::{Node, SystemRef};
 use view_model::MarkKind;
 
-/// The more important of two marks.
-pub(super) fn more_important(one: Option<MarkKind>, other: Option<MarkKind>) -> Option<MarkKind> {
-    one.into_iter().chain(other).min()
+/// The most important mark of a step's choice and notes.
+pub(crate) fn step_mark(
+    system: SystemRef,
+    choice: &Choice<Node>,
+    events: &[Event<Node>],
+) -> Option<MarkKind> {
+    let of_notes = events.iter().filter_map(|event| {
+        let Event::Note { note, .. } = event else { return None };
+        system.mark(note)
+    });
+    of_notes.chain(action_mark(choice)).min()
 }
 
 /// The mark of an action of the user or the script. None for a scheduled event.
-pub(crate) fn action_mark<P: Process>(choice: &Choice<P>) -> Option<MarkKind> {
+pub(super) fn action_mark(choice: &Choice<Node>) -> Option<MarkKind> {
     match choice {
         Choice::Command(..) => Some(MarkKind::Request),
         Choice::Fault(fault) if fault.is_repair() => Some(MarkKind::Healed),

@@ -1,46 +1,55 @@
-//! Conditions that end playback.
+//! Stops playback at the next event of a kind.
 
+use run_format::Action;
+use sim::Event;
 use view_model::MarkKind;
 
-use super::Simulation;
+use crate::replay::{Observation, Observer};
 use crate::{StopReason, TargetEvent};
 
-/// A condition that ends playback before its time limit.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum StopCondition {
-    /// Nothing: playback runs to its time limit.
-    Time,
-    /// The next pause point.
-    PausePoint,
-    /// The next step with this event. The step at the playhead does not count, so that
-    /// asking again finds the next one.
-    Target(TargetEvent),
+/// Waits for an event. The step at the playhead does not count, so asking again finds the next one.
+pub(super) struct TargetFinder {
+    target: TargetEvent,
+    /// The actions that ask a question and are still to come. A seek to an action stops at them.
+    questions: Vec<usize>,
 }
 
-impl StopCondition {
-    /// The result when playback reaches its time limit.
-    pub(super) const fn at_time_limit(self) -> StopReason {
-        match self {
-            Self::Target(_) => StopReason::TimedOut,
-            Self::Time | Self::PausePoint => StopReason::Reached,
-        }
+impl TargetFinder {
+    /// `passed` are the actions whose pause points are behind the playhead.
+    pub(super) fn new(target: TargetEvent, script: &[Action], passed: &[usize]) -> Self {
+        let is_ahead =
+            |index: &usize| !script[*index].question.is_empty() && !passed.contains(index);
+        Self { target, questions: (0..script.len()).filter(is_ahead).collect() }
     }
 }
 
-impl Simulation {
-    /// Whether the last step had this event.
-    pub(super) fn reaches(&self, target: TargetEvent) -> bool {
-        let step = self.step_count();
-        let notes = || self.events.notes_of(step).map(|(_, note)| note);
-        let marked = |kind| notes().any(|note| self.system.mark(note) == Some(kind));
-        match target {
-            TargetEvent::Leader => notes().any(|note| self.config().elects_leader(note)),
-            TargetEvent::Commit => marked(MarkKind::Commit),
-            TargetEvent::Response => marked(MarkKind::Response),
-            TargetEvent::Violation => self.run.violations().iter().any(|it| it.step == step),
-            TargetEvent::Action(number) => {
-                self.run.actions().get(number).is_some_and(|it| !it.is_open())
+impl Observer for TargetFinder {
+    fn observe(&mut self, seen: Observation<'_>) -> Option<StopReason> {
+        let Observation { run, events, .. } = seen;
+        let config = run.world().config();
+        let mut notes = events.iter().filter_map(|event| {
+            if let Event::Note { note, .. } = event { Some(note) } else { None }
+        });
+        let is_reached = match self.target {
+            TargetEvent::Leader => notes.any(|note| config.elects_leader(note)),
+            TargetEvent::Commit => notes.any(|it| config.system.mark(it) == Some(MarkKind::Commit)),
+            TargetEvent::Response => {
+                notes.any(|it| config.system.mark(it) == Some(MarkKind::Response))
             }
-        }
+            TargetEvent::Violation => {
+                let step = run.world().steps();
+                seen.step().is_some() && run.violations().iter().any(|it| it.step == step)
+            }
+            TargetEvent::Action(index) => {
+                let is_done = run.actions().get(index).is_some_and(|it| !it.is_open());
+                if !is_done
+                    && run.pause_points().last().is_some_and(|it| self.questions.contains(it))
+                {
+                    return Some(StopReason::PausePoint);
+                }
+                is_done
+            }
+        };
+        is_reached.then_some(StopReason::Reached)
     }
 }

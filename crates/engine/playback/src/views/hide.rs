@@ -2,32 +2,10 @@
 
 use run_format::Detail;
 use scene::{Actor, Group, Panel, Scene, StateLine};
-use verify::ActionState;
 
-use super::Simulation;
-
-impl Simulation {
-    /// The `hide` of the last caption or command that has set one, or else that of the run. That of
-    /// the open question is added.
-    /// A suspended script hides nothing, because the consequences may concern any detail.
-    pub fn hidden_details(&self) -> impl Iterator<Item = &Detail> {
-        let actions = self.saved.script.iter().zip(self.run.actions());
-        let set = actions.filter(|(it, _)| it.question.is_empty()).filter_map(|(action, state)| {
-            let ActionState::Done(at) = state else { return None };
-            Some((*at, action.presentation.hide.as_ref()?))
-        });
-        let last = set.max_by_key(|(at, _)| *at).map(|(_, details)| details);
-        let asked = self.open_question().and_then(|action| action.presentation.hide.as_ref());
-        let lists = last.or(self.saved.presentation.hide.as_ref()).into_iter().chain(asked);
-        lists.filter(|_| !self.run.is_suspended()).flatten()
-    }
-
-    pub(super) fn hide_details(&self, scene: &mut Scene) {
-        for detail in self.hidden_details() {
-            scene.actors.iter_mut().for_each(|actor| hide_on_node(detail, actor));
-            hide_elsewhere(detail, scene);
-        }
-    }
+pub(super) fn hide(detail: &Detail, scene: &mut Scene) {
+    scene.actors.iter_mut().for_each(|actor| hide_on_node(detail, actor));
+    hide_elsewhere(detail, scene);
 }
 
 fn hide_on_node(detail: &Detail, actor: &mut Actor) {

@@ -5,27 +5,27 @@ use sim::{Choice, PacketId};
 use system_api::{Node, command_text};
 use view_model::{MenuAction, MenuGroup};
 
-use super::Simulation;
+use super::Inspector;
 
-impl Simulation {
+impl Inspector<'_> {
     /// All events that can happen next, whenever they are due, grouped by node: the inbox of each
     /// node. For scheduling by hand.
     /// A long backlog is listed as a sample and a count.
     pub fn inbox(&self) -> Vec<MenuGroup> {
         let mut groups: Vec<MenuGroup> = Vec::new();
-        for (node, _) in self.world().hosts() {
-            let title = self.world().name(node);
+        for (node, _) in self.world.hosts() {
+            let title = self.world.name(node);
             groups.push(MenuGroup { title, actions: Vec::new() });
         }
-        let sampled = self.world().sampled_packets().map(|(id, _)| id);
-        for choice in self.world().enabled_among(sampled) {
+        let sampled = self.world.sampled_packets().map(|(id, _)| id);
+        for choice in self.world.enabled_among(sampled) {
             let Some((node, action)) = self.inbox_action(&choice) else { continue };
             groups[usize::from(node.0)].actions.push(action);
         }
-        for sample in self.world().link_samples().filter(|sample| 0 < sample.omitted) {
-            let can_arrive = |id: PacketId| self.world().check(&Choice::Deliver(id)).is_ok();
+        for sample in self.world.link_samples().filter(|sample| 0 < sample.omitted) {
+            let can_arrive = |id: PacketId| self.world.check(&Choice::Deliver(id)).is_ok();
             if sample.packets.last().is_some_and(|(id, _)| can_arrive(*id)) {
-                let action = unlisted(sample.omitted, &self.world().name(sample.from));
+                let action = unlisted(sample.omitted, &self.world.name(sample.from));
                 groups[usize::from(sample.to.0)].actions.push(action);
             }
         }
@@ -35,10 +35,10 @@ impl Simulation {
 
     /// The action that triggers an enabled event, and the node of that event.
     fn inbox_action(&self, choice: &Choice<Node>) -> Option<(NodeId, MenuAction)> {
-        let world = self.world();
+        let world = self.world;
         let (node, verb, label, help, variants) = match choice {
             Choice::Deliver(id) => {
-                let name = self.packet_name(*id);
+                let name = self.faults.packet_name(*id);
                 let message = self.system.message_view(&world.packet(*id)?.message).label;
                 let label = format!("{message}, from {}", world.name(id.from()));
                 let variants = vec![

@@ -1,34 +1,39 @@
-//! The inspector's content for a selection, and the settings form.
+//! The inspector's content for a selection.
 
 use protocol::{Micros, NodeId};
-use run_format::SavedRun;
 use run_format::duration::show_us;
-use sim::{Clocks, Fault, PacketId, PacketState, PendingSync, World};
-use system_api::Cluster;
-use view_model::{
-    CommandInput, Fact, FactGroup, Inspection, MenuAction, MenuGroup, Selection, SettingForm,
-    SettingKind,
-};
+use sim::{Clocks, PacketId, PacketState, PendingSync, World};
+use system_api::{Cluster, SystemRef};
+use view_model::{CommandInput, Fact, FactGroup, Inspection, Selection};
 
-use super::Simulation;
 use crate::faults::{cpu_time_text, drift_text, skew_text};
+use crate::replay::Replay;
+use crate::{Faults, Timeline};
 
-impl Simulation {
-    /// The actions on a selection, or on the leader when nothing is selected. For a node the
-    /// first three are the verbs `crash`, `cut` and `slow`, each a toggle.
-    pub fn actions(&self, selection: Option<&Selection>) -> Vec<MenuAction> {
-        self.faults().actions(selection)
+/// Answers questions about the nodes, links and messages at the playhead.
+pub struct Inspector<'a> {
+    /// For replays of the last steps.
+    pub(super) timeline: &'a Timeline,
+    pub(super) world: &'a World<Cluster>,
+    pub(super) system: SystemRef,
+    pub(super) faults: Faults<'a>,
+}
+
+impl<'a> Inspector<'a> {
+    pub(crate) fn of(timeline: &'a Timeline) -> Self {
+        let world = timeline.playhead().world();
+        Self { timeline, world, system: world.config().system, faults: Faults::of(timeline) }
     }
 
-    /// All faults for a selection, or for the whole cluster when nothing is selected. The
-    /// fault console and the context menu show them.
-    pub fn fault_menu(&self, selection: Option<&Selection>) -> Vec<MenuGroup> {
-        self.faults().menu(selection)
+    /// Why the cluster is stalled, in at most 70 characters. None in a healthy run and during an
+    /// ordinary election.
+    pub fn diagnosis(&self) -> Option<String> {
+        self.system.diagnosis(self.world)
     }
 
     /// The inspector's content for a selection.
-    pub fn inspect(&mut self, selection: &Selection) -> Inspection {
-        let actions = self.faults().actions(Some(selection));
+    pub fn inspect(&self, selection: &Selection) -> Inspection {
+        let actions = self.faults.actions(Some(selection));
         let inspection = match selection {
             Selection::Actor(id) => self.inspect_node(NodeId(*id)),
             Selection::Link(a, b) => self.inspect_link(NodeId(*a), NodeId(*b)),
@@ -38,15 +43,16 @@ impl Simulation {
     }
 
     fn inspect_node(&self, node: NodeId) -> Inspection {
-        let world = self.world();
+        let world = self.world;
         if world.host(node).is_none() {
             return Inspection { title: "Unknown node".to_owned(), ..Inspection::default() };
         }
         let system = world.config().system;
-        let (subtitle, mut groups) = system.facts(world, self.run.observed(), node);
+        let (subtitle, mut groups) =
+            system.facts(world, self.timeline.playhead().run.observed(), node);
         groups.push(Self::machine_facts(world, node));
-        if let Some(before) = self.previous_run() {
-            let (_, mut old) = system.facts(before.world(), before.observed(), node);
+        if let Some(before) = self.previous_step() {
+            let (_, mut old) = system.facts(before.world(), before.run().observed(), node);
             old.push(Self::machine_facts(before.world(), node));
             mark_changes(&mut groups, &old);
         }
@@ -55,7 +61,7 @@ impl Simulation {
         let examples = command_line.map_or(&[][..], |it| it.examples_of(world.config(), node));
         let command_input = match examples {
             [] => is_client.then(|| {
-                let servers = self.config().roster.servers();
+                let servers = world.config().roster.servers();
                 CommandInput::KeyValueForm(servers.map(|node| world.name(node)).collect())
             }),
             commands => Some(CommandInput::CommandLine(commands)),
@@ -76,19 +82,14 @@ impl Simulation {
     }
 
     /// The run one step earlier, to find what the last event changed.
-    fn previous_run(&self) -> Option<verify::Run<Cluster>> {
-        let before = self.step_count().checked_sub(1)?;
-        let mut run = self.checkpoints.before(before)?.1.0.clone();
-        let mut events = Vec::new();
-        while run.world().steps() < before {
-            run.step(&self.script, World::<Cluster>::TIME_MAX, &mut events)?;
-        }
-        Some(run)
+    fn previous_step(&self) -> Option<Replay> {
+        let steps = self.world.steps().checked_sub(1)?;
+        self.timeline.replay_before(steps).skip_to(steps)
     }
 
     fn inspect_packet(&self, name: &str) -> Inspection {
-        let world = self.world();
-        let found = self.faults().find_packet(name).and_then(|id| Some((id, world.packet(id)?)));
+        let world = self.world;
+        let found = self.faults.find_packet(name).and_then(|id| Some((id, world.packet(id)?)));
         let Some((id, packet)) = found else {
             let subtitle = "No longer in flight".to_owned();
             return Inspection { title: name.to_owned(), subtitle, ..Inspection::default() };
@@ -107,13 +108,6 @@ impl Simulation {
         }
     }
 
-    /// The settings of this run, as a form.
-    pub fn settings(&self) -> Vec<SettingForm> {
-        let mut all = self.config().settings.form();
-        all.extend(common_settings(&self.saved));
-        all
-    }
-
     /// The route of a message and its arrival. `due` is none if the network will lose it.
     fn delivery_facts(
         &self,
@@ -122,12 +116,12 @@ impl Simulation {
         due: Option<Micros>,
         state: PacketState,
     ) -> FactGroup {
-        let receiver = self.world().host(id.to());
+        let receiver = self.world.host(id.to());
         let arrives = match (state, due) {
             (PacketState::InFlight, None) => "never: it will be lost".to_owned(),
             (PacketState::InFlight, Some(due)) => show_us(due.0),
             (PacketState::Held(_), _) => "when it is released".to_owned(),
-            (PacketState::Waiting, _) if self.world().active_faults().clogs(id.from(), id.to()) => {
+            (PacketState::Waiting, _) if self.world.active_faults().clogs(id.from(), id.to()) => {
                 "when its link is unclogged".to_owned()
             }
             (PacketState::Waiting, _) if receiver.is_some_and(|receiver| !receiver.paused) => {
@@ -136,8 +130,8 @@ impl Simulation {
             (PacketState::Waiting, _) => "queued at a paused receiver".to_owned(),
         };
         let facts = vec![
-            fact("From", self.world().name(id.from())),
-            fact("To", self.world().name(id.to())),
+            fact("From", self.world.name(id.from())),
+            fact("To", self.world.name(id.to())),
             fact("Sent at", show_us(sent.0)),
             fact("Arrives at", arrives),
         ];
@@ -145,18 +139,18 @@ impl Simulation {
     }
 
     fn inspect_link(&self, a: NodeId, b: NodeId) -> Inspection {
-        let (from, to) = (self.world().name(a), self.world().name(b));
-        let faults = self.world().active_faults();
-        let state = |from, to| match (faults.blocks(from, to, self.at), faults.clogs(from, to)) {
-            (true, _) => "cut",
-            (false, true) => "clogged: messages are queued",
-            (false, false) => "open",
-        };
-        let delay = faults.delay(a, b).unwrap_or(self.world().setup().network.delay);
+        let (from, to) = (self.world.name(a), self.world.name(b));
+        let faults = self.world.active_faults();
+        let state =
+            |from, to| match (faults.blocks(from, to, self.faults.at), faults.clogs(from, to)) {
+                (true, _) => "cut",
+                (false, true) => "clogged: messages are queued",
+                (false, false) => "open",
+            };
+        let delay = faults.delay(a, b).unwrap_or(self.world.setup().network.delay);
         let factor = faults.slowdown(a, b);
         let latency = if factor > 1 { format!("{delay}, × {factor}") } else { delay.to_string() };
-        let in_flight =
-            self.world().link_sample(a, b).total() + self.world().link_sample(b, a).total();
+        let in_flight = self.world.link_sample(a, b).total() + self.world.link_sample(b, a).total();
         let facts = vec![
             fact(&format!("{from} to {to}"), state(a, b).to_owned()),
             fact(&format!("{to} to {from}"), state(b, a).to_owned()),
@@ -204,52 +198,6 @@ fn clock_facts(clocks: Clocks, cpu: Option<u32>) -> Vec<Fact> {
 
 fn timer_fact(name: &str, due: Micros) -> Fact {
     fact(&format!("Timer: {name}"), format!("expires at {}", show_us(due.0)))
-}
-
-/// The settings that every run has.
-fn common_settings(saved: &SavedRun) -> [SettingForm; 4] {
-    let form = |key: &str, label: &str, value: String, help: &str, kind| SettingForm {
-        key: key.to_owned(),
-        label: label.to_owned(),
-        effective: value.clone(),
-        value,
-        help: help.to_owned(),
-        kind,
-    };
-    let network = saved.network;
-    let seed = saved.seed.to_string();
-    let loss = network.loss_permille.to_string();
-    [
-        form(
-            "delay",
-            "Network latency",
-            network.delay.to_string(),
-            "One-way delay of a message, such as constant 10ms, uniform 10ms 15ms or exponential \
-             5ms 10ms",
-            SettingKind::Text,
-        ),
-        form(
-            "loss",
-            "Message loss (per 1000)",
-            loss,
-            "How many of every 1000 messages are dropped at random",
-            SettingKind::Number(0, u64::from(Fault::LOSS_PERMILLE_MAX)),
-        ),
-        form(
-            "fsync",
-            "fsync latency",
-            saved.fsync.to_string(),
-            "Time for a write to become durable, such as constant 2ms or uniform 1ms 2ms",
-            SettingKind::Text,
-        ),
-        form(
-            "seed",
-            "Seed",
-            seed,
-            "Seed of the random number generator: the same seed always gives the same run",
-            SettingKind::Number(0, u64::MAX),
-        ),
-    ]
 }
 
 /// Marks the facts that have changed.

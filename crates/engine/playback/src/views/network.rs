@@ -5,9 +5,9 @@ use scene::{ActorId, Latency, Order, Partition, Scene};
 use sim::ActiveFaults;
 use system_api::round_trip_us;
 
-use super::Simulation;
+use super::Picture;
 
-impl Simulation {
+impl Picture<'_> {
     /// Adds the partition and the latencies to a scene that has its actors and channels.
     pub(super) fn with_network(&self, scene: Scene) -> Scene {
         Scene { partition: self.partition(&scene), latencies: self.latencies(&scene), ..scene }
@@ -15,7 +15,7 @@ impl Simulation {
 
     /// The sides, in the order in which the command named them.
     fn partition(&self, scene: &Scene) -> Partition {
-        let world = self.world();
+        let world = self.world;
         if !world.active_faults().has_link_faults() {
             return Partition::default();
         }
@@ -36,7 +36,7 @@ impl Simulation {
     }
 
     fn latencies(&self, scene: &Scene) -> Vec<Latency> {
-        let (world, faults) = (self.world(), self.world().active_faults());
+        let (world, faults) = (self.world, self.world.active_faults());
         let has_delay = !faults.slow_nodes.is_empty() || !faults.delays.is_empty();
         let latency = |&(from, to): &(ActorId, ActorId)| {
             let (a, b) = (NodeId(from), NodeId(to));

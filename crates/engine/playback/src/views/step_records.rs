@@ -7,27 +7,38 @@ use std::rc::Rc;
 
 use protocol::{NodeId, WriteId};
 use scene::{ActorId, Lifecycle, PacketKind, Tone};
-use sim::{Choice, Event, Fault, PacketId, Step, World, executing_node};
+use sim::{Choice, Event, Fault, PacketId, Step, World, executing_node, fault_syntax};
 use system_api::{Cluster, Node, Role, command_text, note_text};
 use verify::Run;
 use view_model::{
     LaneBar, LaneState, MessageView, NodeView, StepInput, StepRecord, Transmission, Weight,
 };
 
-use super::Simulation;
-use super::frame::lifecycle;
+use super::picture::lifecycle;
+use crate::Timeline;
+use crate::faults::Sentences;
+use crate::replay::Replay;
 
 /// Records beyond this number are dropped once a request no longer covers them.
 const RECORDS_MAX: u64 = 8_192;
 /// A replay begins at a multiple of this, so that stepping back rarely starts another one.
 const ALIGNMENT: u64 = 128;
 
-/// A copy of the run, with the records of its latest steps.
+/// The records that were asked for last. They are valid until the run is edited.
+#[derive(Default)]
+pub(crate) struct StepRecords(Option<Box<Span>>);
+
+/// A replay, with the records of its latest steps.
 ///
-/// Invariant: `records` are consecutive and end with the last step of `run`.
-pub(super) struct Replay {
-    run: Run<Cluster>,
+/// Invariant: `records` are consecutive and end with the last step of `replay`.
+struct Span {
+    replay: Replay,
+    recorder: Recorder,
     records: VecDeque<Rc<StepRecord>>,
+}
+
+/// Follows a replay, and links each step to the one that caused it.
+struct Recorder {
     /// The world at its start, which has the messages that were sent before.
     origin: World<Cluster>,
     /// The messages that were sent since.
@@ -42,114 +53,85 @@ pub(super) struct Replay {
 struct Pending {
     timers: BTreeMap<&'static str, u64>,
     writes: BTreeMap<WriteId, u64>,
-    /// The sends that still wait for the disk, as indices among those of [`Replay::origin`].
+    /// The sends that still wait for the disk, as indices among those of [`Recorder::origin`].
     earlier_sends: Range<usize>,
     /// For each later send that waits for the disk, in order: its write and its step.
     sends: VecDeque<(WriteId, u64)>,
 }
 
-impl Simulation {
-    /// The records of those steps in the range that have been played. The playhead does not move.
-    /// A range that continues the previous one costs only a replay of the new steps.
-    pub fn step_records(&mut self, range: RangeInclusive<u64>) -> Vec<Rc<StepRecord>> {
-        let (first, last) = ((*range.start()).max(1), (*range.end()).min(self.history.len()));
+impl StepRecords {
+    /// See [`crate::Simulation::step_records`].
+    pub(crate) fn get(
+        &mut self,
+        timeline: &Timeline,
+        range: RangeInclusive<u64>,
+    ) -> Vec<Rc<StepRecord>> {
+        let first = (*range.start()).max(1);
+        let last = (*range.end()).min(timeline.history().steps.len());
         if last < first {
             return Vec::new();
         }
-        let is_near = |it: &Replay| it.first() <= first && first <= it.last() + ALIGNMENT;
-        let kept = self.replay.take().filter(is_near);
-        let mut replay =
-            kept.unwrap_or_else(|| self.replay_from((first - 1) / ALIGNMENT * ALIGNMENT));
-        let mut events = Vec::new();
-        while replay.last() < last {
-            let step = replay.run.step(&self.script, World::<Cluster>::TIME_MAX, &mut events);
-            let step = step.expect("the steps of the history can be replayed");
-            let record = replay.record(self, &step, &events);
-            replay.records.push_back(Rc::new(record));
+        let start = (first - 1) / ALIGNMENT * ALIGNMENT;
+        self.0.take_if(|it| first < it.first() || it.last() + ALIGNMENT < first);
+        let span = self.0.get_or_insert_with(|| Box::new(Span::new(timeline, start)));
+        while span.last() < last {
+            let step = span.replay.step().expect("the steps of the history can be replayed");
+            let record = span.recorder.record(span.replay.run(), &step, span.replay.events());
+            span.records.push_back(Rc::new(record));
         }
-        while replay.first() < first && replay.first() + RECORDS_MAX < replay.last() {
-            replay.records.pop_front();
+        while span.first() < first && span.first() + RECORDS_MAX < span.last() {
+            span.records.pop_front();
         }
-        let wanted = replay.records.iter().filter(|it| (first..=last).contains(&it.step));
-        let wanted = wanted.cloned().collect();
-        self.replay = Some(replay);
-        wanted
+        span.records.iter().filter(|it| (first..=last).contains(&it.step)).cloned().collect()
+    }
+}
+
+impl Span {
+    /// An empty span after this many steps.
+    fn new(timeline: &Timeline, steps: u64) -> Self {
+        let replay = timeline.replay_before(steps).skip_to(steps);
+        let replay = replay.expect("the steps of the history can be replayed");
+        Self { recorder: Recorder::new(replay.run()), replay, records: VecDeque::new() }
     }
 
-    fn replay_from(&self, steps: u64) -> Replay {
-        let (_, (run, _)) = self.checkpoints.before(steps).expect("the start is always kept");
-        let (mut run, mut events) = (run.clone(), Vec::new());
-        while run.world().steps() < steps {
-            let step = run.step(&self.script, World::<Cluster>::TIME_MAX, &mut events);
-            step.expect("the steps of the history can be replayed");
-        }
+    const fn last(&self) -> u64 {
+        self.replay.world().steps()
+    }
+
+    fn first(&self) -> u64 {
+        self.records.front().map_or(self.last() + 1, |it| it.step)
+    }
+}
+
+impl Recorder {
+    fn new(run: &Run<Cluster>) -> Self {
         let world = run.world();
         let pending = |host: &sim::Host<Node>| Pending {
             earlier_sends: 0..usize::try_from(host.pending_send_count())
                 .expect("they fit into memory"),
             ..Pending::default()
         };
-        Replay {
-            records: VecDeque::new(),
+        Self {
             origin: world.clone(),
             in_flight: BTreeMap::new(),
             nodes: world.hosts().map(|(_, host)| pending(host)).collect(),
-            lanes: lanes(&run),
+            lanes: lanes(run),
             cuts: cuts(world),
-            run,
         }
-    }
-
-    fn transmission(
-        &self,
-        world: &World<Cluster>,
-        id: PacketId,
-        sent_in: Option<u64>,
-        produced_in: Option<u64>,
-    ) -> Rc<Transmission> {
-        let packet = world.packet(id);
-        let unsent = || MessageView {
-            letter: ' ',
-            kind: PacketKind::Request,
-            tone: Tone::Plain,
-            label: "A message on a broken connection".to_owned(),
-            tag: view_model::Tag::default(),
-        };
-        Rc::new(Transmission {
-            id: self.packet_name(id),
-            from: id.from().0,
-            to: id.to().0,
-            sent_us: packet.map_or(world.now(), |it| it.sent).0,
-            due_us: packet.map_or(world.now(), |it| it.due).0,
-            sent_in,
-            produced_in,
-            kind: packet.map_or("", |it| self.system.message_kind(&it.message)),
-            view: packet.map_or_else(unsent, |it| self.system.message_view(&it.message)),
-            source: packet.and_then(|it| self.system.message_source(&it.message)),
-        })
-    }
-}
-
-impl Replay {
-    fn last(&self) -> u64 {
-        self.run.world().steps()
-    }
-
-    fn first(&self) -> u64 {
-        self.records.front().map_or(self.last() + 1, |it| it.step)
     }
 
     /// Records the step that `run` has just made.
     fn record(
         &mut self,
-        simulation: &Simulation,
+        run: &Run<Cluster>,
         step: &Step<Node>,
         events: &[Event<Node>],
     ) -> StepRecord {
-        let (input, parent) = self.input(simulation, &step.choice, events);
-        let violations = self.run.violations().iter().filter(|it| it.step == self.last());
+        let world = run.world();
+        let (input, parent) = self.input(world, &step.choice, events);
+        let violations = run.violations().iter().filter(|it| it.step == world.steps());
         let mut record = StepRecord {
-            step: self.last(),
+            step: world.steps(),
             at_us: step.at.0,
             node: None,
             input,
@@ -159,7 +141,7 @@ impl Replay {
             notes: Vec::new(),
             requests: Vec::new(),
             milestone: None,
-            source: simulation.system.step_source(events),
+            source: world.config().system.step_source(events),
             tally: None,
             violations: violations.map(|it| (it.invariant.name, it.message.clone())).collect(),
             lanes: Rc::clone(&self.lanes),
@@ -167,7 +149,7 @@ impl Replay {
         };
         let mut released = VecDeque::new();
         for event in events {
-            self.observe(simulation, event, &mut released, &mut record);
+            self.observe(world, event, &mut released, &mut record);
         }
         if let Some(id) = arrival(&step.choice) {
             self.in_flight.remove(&id);
@@ -176,23 +158,22 @@ impl Replay {
             record.delivered().map(|it| NodeId(it.to)).or_else(|| actor(&step.choice, events));
         record.node = node.map(|node| node.0);
         if matches!(step.choice, Choice::Fault(_)) {
-            (self.lanes, self.cuts) = (lanes(&self.run), cuts(self.run.world()));
+            (self.lanes, self.cuts) = (lanes(run), cuts(world));
         }
         if let Some(node) = node {
-            self.after_step_of(node, &mut record);
+            self.after_step_of(run, node, &mut record);
         }
         StepRecord { lanes: Rc::clone(&self.lanes), cuts: Rc::clone(&self.cuts), ..record }
     }
 
     fn input(
         &mut self,
-        simulation: &Simulation,
+        world: &World<Cluster>,
         choice: &Choice<Node>,
         events: &[Event<Node>],
     ) -> (StepInput, Option<u64>) {
         let arrival = |id: &PacketId| {
-            let message =
-                self.message(simulation, *id).expect("a message that is due is in flight");
+            let message = self.message(*id).expect("a message that is due is in flight");
             let parent = message.sent_in;
             (StepInput::Message(message), parent)
         };
@@ -200,9 +181,7 @@ impl Replay {
             Choice::Start(_) => (StepInput::Start, None),
             Choice::Deliver(id) => arrival(id),
             Choice::DetectDisconnect(_, peer) => (StepInput::Closed(peer.0), None),
-            Choice::Command(..) => {
-                (StepInput::Command(command_text(simulation.config(), choice)), None)
-            }
+            Choice::Command(..) => (StepInput::Command(command_text(world.config(), choice)), None),
             Choice::Expire(node, timer) => {
                 let (name, is_timeout) = (timer.name(), timer.shows_countdown());
                 (StepInput::Timer { name, is_timeout }, self.pending(*node).timers.remove(name))
@@ -217,34 +196,37 @@ impl Replay {
                 if let Fault::DeliverNow(id) = &**fault {
                     return arrival(id);
                 }
-                let (command, sentence) =
-                    (command_text(simulation.config(), choice), simulation.sentence(choice));
+                let (command, sentence) = (
+                    command_text(world.config(), choice),
+                    Sentences::of(world).choice_sentence(choice),
+                );
                 (StepInput::Fault { command, sentence, heals: fault.is_repair() }, None)
             }
         }
     }
 
     /// A message that was in flight before the latest step, or was sent in it.
-    fn message(&self, simulation: &Simulation, id: PacketId) -> Option<Rc<Transmission>> {
-        self.in_flight.get(&id).cloned().or_else(|| {
-            self.origin.packet(id).map(|_| simulation.transmission(&self.origin, id, None, None))
-        })
+    fn message(&self, id: PacketId) -> Option<Rc<Transmission>> {
+        self.in_flight
+            .get(&id)
+            .cloned()
+            .or_else(|| self.origin.packet(id).map(|_| transmission(&self.origin, id, None, None)))
     }
 
     /// `released` has the steps that produced the next sends, if those waited for an fsync.
     fn observe(
         &mut self,
-        simulation: &Simulation,
+        world: &World<Cluster>,
         event: &Event<Node>,
         released: &mut VecDeque<Option<u64>>,
         record: &mut StepRecord,
     ) {
         let step = record.step;
         match event {
-            Event::Sent(id) => _ = self.send(simulation, *id, released, record),
+            Event::Sent(id) => _ = self.send(world, *id, released, record),
             Event::Lost { packet, reason } => {
-                let lost = self.message(simulation, *packet);
-                let lost = lost.unwrap_or_else(|| self.send(simulation, *packet, released, record));
+                let lost = self.message(*packet);
+                let lost = lost.unwrap_or_else(|| self.send(world, *packet, released, record));
                 self.in_flight.remove(packet);
                 record.losses.push((lost, *reason));
             }
@@ -268,13 +250,15 @@ impl Replay {
                 self.pending(*node).timers.insert(timer.name(), step);
             }
             Event::Output { output, .. } => {
-                record.requests.extend(simulation.system.request_event(output));
+                record.requests.extend(world.config().system.request_event(output));
             }
             Event::Note { node, note } => {
-                let text = note_text(self.run.world(), *node, note);
-                record.milestone = simulation.system.milestone(note).or(record.milestone.take());
+                let text = note_text(world, *node, note);
+                record.milestone =
+                    world.config().system.milestone(note).or(record.milestone.take());
                 record.notes.extend(
-                    (text.weight != Weight::Silent).then(|| (text, simulation.system.mark(note))),
+                    (text.weight != Weight::Silent)
+                        .then(|| (text, world.config().system.mark(note))),
                 );
             }
             Event::Stopped(node) => *self.pending(*node) = Pending::default(),
@@ -284,7 +268,7 @@ impl Replay {
 
     fn send(
         &mut self,
-        simulation: &Simulation,
+        world: &World<Cluster>,
         id: PacketId,
         released: &mut VecDeque<Option<u64>>,
         record: &mut StepRecord,
@@ -292,23 +276,22 @@ impl Replay {
         let here = Some(record.step);
         let produced_in = match id.copy() {
             0 => released.pop_front().unwrap_or(here),
-            _ => self
-                .message(simulation, id.with_copy(0))
-                .map_or(here, |original| original.produced_in),
+            _ => self.message(id.with_copy(0)).map_or(here, |original| original.produced_in),
         };
-        let message = simulation.transmission(self.run.world(), id, here, produced_in);
+        let message = transmission(world, id, here, produced_in);
         self.in_flight.insert(id, Rc::clone(&message));
         record.sends.push(Rc::clone(&message));
         message
     }
 
-    fn after_step_of(&mut self, node: NodeId, record: &mut StepRecord) {
-        let (world, at) = (self.run.world(), usize::from(node.0));
+    fn after_step_of(&mut self, run: &Run<Cluster>, node: NodeId, record: &mut StepRecord) {
+        let world = run.world();
+        let at = usize::from(node.0);
         let host = world.host(node).expect("every node has a host");
         let Pending { earlier_sends, sends, .. } = &mut self.nodes[at];
         let new = host.pending_sends_from(earlier_sends.len() + sends.len());
         sends.extend(new.map(|(.., write)| (write, record.step)));
-        let view = world.config().system.node_view(world, self.run.observed(), node);
+        let view = world.config().system.node_view(world, run.observed(), node);
         let lane = lane(world, node, &view);
         if self.lanes[at] != lane {
             Rc::make_mut(&mut self.lanes)[at] = lane;
@@ -319,6 +302,35 @@ impl Replay {
     fn pending(&mut self, node: NodeId) -> &mut Pending {
         &mut self.nodes[usize::from(node.0)]
     }
+}
+
+fn transmission(
+    world: &World<Cluster>,
+    id: PacketId,
+    sent_in: Option<u64>,
+    produced_in: Option<u64>,
+) -> Rc<Transmission> {
+    let system = world.config().system;
+    let packet = world.packet(id);
+    let unsent = || MessageView {
+        letter: ' ',
+        kind: PacketKind::Request,
+        tone: Tone::Plain,
+        label: "A message on a broken connection".to_owned(),
+        tag: view_model::Tag::default(),
+    };
+    Rc::new(Transmission {
+        id: fault_syntax::show_packet(id, &|node| world.name(node)),
+        from: id.from().0,
+        to: id.to().0,
+        sent_us: packet.map_or(world.now(), |it| it.sent).0,
+        due_us: packet.map_or(world.now(), |it| it.due).0,
+        sent_in,
+        produced_in,
+        kind: packet.map_or("", |it| system.message_kind(&it.message)),
+        view: packet.map_or_else(unsent, |it| system.message_view(&it.message)),
+        source: packet.and_then(|it| system.message_source(&it.message)),
+    })
 }
 
 /// The message that is due in a step.

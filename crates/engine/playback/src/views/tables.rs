@@ -2,41 +2,57 @@
 //! rows a table of rounds needs.
 
 use run_format::{Action, SavedRun};
-use scene::{Panel, Window};
+use scene::{LogPanel, Panel, Scene, Window};
 
-use super::Simulation;
-use crate::{Seek, StopReason};
+use super::Picture;
+use crate::pause_points::Navigator;
+use crate::timeline::discards::Discard;
+use crate::what_if::Stops;
+use crate::{ScriptProgress, StopReason, Timeline};
 
 /// How many steps may lie between two pause points. More would delay the opening of the run.
 const LOOK_AHEAD_STEPS: u32 = 3_000;
 /// A table of rounds has room for at least this many, so that a fault can add one.
 const ROWS_MIN: usize = 2;
+/// A discarded entry is shown this long, and in any case at the next pause point.
+const DISCARD_US: u64 = 500_000;
 
-impl Simulation {
-    /// Looks ahead through the script, and from now on gives the table of rounds only the rows that
-    /// it has at the last pause point. The playhead does not move.
-    ///
-    /// Returns the panels at the start and at every pause point, or `None` if the script does not
-    /// bound them: it has no pause point, has a task, or is too long.
-    pub fn plan_tables(&mut self) -> Option<Vec<Panel>> {
-        let script = &self.saved.script;
+/// The size of a run's tables.
+#[derive(Clone, Copy, Default)]
+pub(crate) struct Tables {
+    /// The rows that the table of rounds needs, if [`Self::plan`] has found that out.
+    rows: Option<usize>,
+}
+
+impl Tables {
+    /// See [`crate::Simulation::plan_tables`]. It needs the discards of a history, so it plays a
+    /// timeline of its own and no replay.
+    pub(crate) fn plan(&mut self, timeline: &Timeline) -> Option<Vec<Panel>> {
+        let script = &timeline.saved().script;
         if !script.iter().any(Action::is_pause_point) || script.iter().any(Action::is_task) {
             return None;
         }
-        let (interventions, digests, position) = Default::default();
-        let scripted = SavedRun { interventions, digests, position, ..self.saved.clone() };
-        let mut copy = Self::new(self.system, &scripted).ok()?;
-        let mut panels = copy.scene(Window::default()).panels;
-        while copy.has_pause_point_left() {
-            let stop = copy.seek(Seek::NextPausePoint, LOOK_AHEAD_STEPS).stop;
+        let scripted = SavedRun {
+            interventions: Vec::new(),
+            digests: Vec::new(),
+            position: None,
+            ..timeline.saved().clone()
+        };
+        let mut copy =
+            Timeline::open(timeline.playhead().world().config().system, &scripted).ok()?;
+        let unplanned = Self::default();
+        let mut panels = unplanned.scene(&copy, Window::default()).panels;
+        while ScriptProgress::of(&copy).has_pause_point_left() {
+            let navigator = Navigator { timeline: &mut copy, stops: &Stops::default() };
+            let stop = navigator.seek_next(LOOK_AHEAD_STEPS);
             if !matches!(stop, StopReason::PausePoint | StopReason::Violation) {
                 return None;
             }
-            panels.extend(copy.scene(Window::default()).panels);
+            panels.extend(unplanned.scene(&copy, Window::default()).panels);
         }
-        if let Some(Panel::Grid(grid)) = copy.panels(Window::default()).first() {
+        if let Some(Panel::Grid(grid)) = unplanned.panels(&copy, Window::default()).first() {
             let rows = grid.rows.len().max(ROWS_MIN).min(grid.rows_max);
-            self.planned_rows = Some(rows);
+            self.rows = Some(rows);
             for panel in &mut panels {
                 if let Panel::Grid(grid) = panel {
                     grid.rows_max = rows;
@@ -46,18 +62,52 @@ impl Simulation {
         Some(panels)
     }
 
-    /// The panels at the playhead.
-    pub(super) fn panels(&self, window: Window) -> Vec<Panel> {
-        let mut panels = self.system.panels(self.world(), self.run.observed(), window);
-        if let (Some(Panel::Grid(grid)), Some(rows)) = (panels.first_mut(), self.planned_rows) {
+    /// The scene at the playhead, with tables of this size.
+    pub(crate) fn scene(self, timeline: &Timeline, window: Window) -> Scene {
+        let playhead = timeline.playhead();
+        let picture = Picture::new(&playhead.run, playhead.at, timeline.saved().clock);
+        picture.scene(self.panels(timeline, window), ScriptProgress::of(timeline).hidden_details())
+    }
+
+    fn panels(self, timeline: &Timeline, window: Window) -> Vec<Panel> {
+        let run = &timeline.playhead().run;
+        let mut panels = run.world().config().system.panels(run.world(), run.observed(), window);
+        if let (Some(Panel::Grid(grid)), Some(rows)) = (panels.first_mut(), self.rows) {
             grid.rows_max = rows;
             grid.rows.drain(..grid.rows.len().saturating_sub(rows));
         }
         for panel in &mut panels {
             if let Panel::Log(log) = panel {
-                self.strike_out(log);
+                shown_discards(timeline).for_each(|discard| strike_out(log, discard));
             }
         }
         panels
+    }
+}
+
+/// The discards that the audience should still see at the playhead, newest first.
+fn shown_discards(timeline: &Timeline) -> impl Iterator<Item = &Discard> {
+    let playhead = timeline.playhead();
+    let script = ScriptProgress::of(timeline);
+    let passed = playhead.run.pause_points().len();
+    timeline.history().discards.recent(playhead.steps()).filter(move |it| {
+        playhead.at.0 <= it.at.0 + DISCARD_US
+            || (passed == it.pause_points + 1 && script.pause_point_here().is_some())
+            || (passed == it.pause_points && script.has_pause_point_left())
+    })
+}
+
+/// Adds discarded entries to the row of their node.
+fn strike_out(panel: &mut LogPanel, discard: &Discard) {
+    let window = panel.first..panel.first + LogPanel::COLUMNS_MAX;
+    let Some(row) = panel.rows.iter_mut().find(|row| row.actor == discard.node.0) else { return };
+    for old in discard.cells.iter().filter(|cell| window.contains(&cell.index)) {
+        // A crash before the fsync brings the entry back.
+        let is_back = row
+            .cell(old.index)
+            .is_some_and(|it| (it.term, &it.name, &it.text) == (old.term, &old.name, &old.text));
+        if !is_back && row.discarded_cell(old.index).is_none() {
+            row.discarded.push(old.clone());
+        }
     }
 }

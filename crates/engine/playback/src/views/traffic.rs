@@ -3,22 +3,21 @@
 
 use run_format::ClockMode;
 use scene::{Backlog, Delivery, Packet};
-use sim::{LinkSample, PacketId, PacketState, World};
+use sim::{LinkSample, PacketId, PacketState, World, fault_syntax};
 use system_api::{Cluster, Message};
 
-use super::Simulation;
+use super::Picture;
 
 /// The most queued messages that are listed for a link while the clock runs.
 const QUEUED_MAX: usize = 5;
 
-impl Simulation {
+impl Picture<'_> {
     /// The messages to draw, and the counts of the others.
     pub(super) fn traffic(&self) -> (Vec<Packet>, Vec<Backlog>) {
         // With a stopped clock, the user chooses among the messages that wait.
-        let queued_max =
-            if self.saved.clock == ClockMode::Stopped { usize::MAX } else { QUEUED_MAX };
+        let queued_max = if self.clock == ClockMode::Stopped { usize::MAX } else { QUEUED_MAX };
         let (mut packets, mut backlogs) = (Vec::new(), Vec::new());
-        for sample in self.world().link_samples() {
+        for sample in self.world.link_samples() {
             let mut queued = 0;
             for (id, packet) in &sample.packets {
                 let delivery = self.delivery(packet);
@@ -59,7 +58,7 @@ impl Simulation {
     fn delivery(&self, packet: &sim::Packet<Message>) -> Delivery {
         match packet.state {
             // With a stopped clock, every message waits at its receiver.
-            PacketState::InFlight if self.saved.clock == ClockMode::Stopped => Delivery::Queued,
+            PacketState::InFlight if self.clock == ClockMode::Stopped => Delivery::Queued,
             PacketState::InFlight if packet.will_be_lost => Delivery::Lost,
             PacketState::InFlight => Delivery::InFlight,
             PacketState::Held(_) => Delivery::Held,
@@ -71,7 +70,7 @@ impl Simulation {
     fn packet(&self, id: PacketId, packet: &sim::Packet<Message>, delivery: Delivery) -> Packet {
         let view = self.system.message_view(&packet.message);
         Packet {
-            id: self.packet_name(id),
+            id: fault_syntax::show_packet(id, &|node| self.world.name(node)),
             from: id.from().0,
             to: id.to().0,
             sent_us: packet.sent.0,

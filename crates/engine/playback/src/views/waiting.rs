@@ -1,19 +1,17 @@
-//! Explains why a node makes no progress: adds to the system's [`Wait`](system_api::Wait) what
+//! Explains why a node makes no progress: adds to the system's [`Wait`] what
 //! became of each missing message.
 
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use protocol::{NodeId, NodeSet};
-use scene::{ActorId, PacketKind};
+use scene::PacketKind;
 use sim::{LossReason, PacketState, World};
-use system_api::{Cluster, Exchange, Requirement};
+use system_api::{Cluster, Exchange, Requirement, Wait};
 use view_model::{Need, StepRecord, Transmission, Waiting, loss_text};
 
-use super::Simulation;
-
 /// How many steps are searched for the missing messages.
-const LOOK_BACK: u64 = 1_024;
+pub(crate) const LOOK_BACK: u64 = 1_024;
 
 /// Why the reply of one node is missing. Nodes with the same obstacle share a sentence.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -53,39 +51,28 @@ struct MessageOutcome<'a> {
     loss: Option<LossReason>,
 }
 
-impl Simulation {
-    /// Why the cluster is stalled, in at most 70 characters. None in a healthy run and during an
-    /// ordinary election.
-    pub fn diagnosis(&self) -> Option<String> {
-        self.system.diagnosis(self.world())
+/// Explains what a node waits for. `records` are those of the last [`LOOK_BACK`] steps.
+pub(crate) fn explain(
+    world: &World<Cluster>,
+    records: &[Rc<StepRecord>],
+    node: NodeId,
+    wait: Wait,
+) -> Waiting {
+    let mut needs = Vec::new();
+    let mut steps = BTreeSet::new();
+    if world.host(node).is_some_and(|host| host.paused) {
+        let details = vec![format!("{} is paused.", world.name(node))];
+        needs.push(Need { is_met: false, text: "A running process".to_owned(), details });
     }
-
-    /// What a node is waiting for at the playhead, and what became of each missing message. None if
-    /// it is down or waits for nothing.
-    pub fn waiting(&mut self, node: ActorId) -> Option<Waiting> {
-        let node = NodeId(node);
-        self.world().process(node)?;
-        let wait = self.system.wait(self.world(), node)?;
-        let last = self.world().steps();
-        let records = self.step_records((last + 1).saturating_sub(LOOK_BACK)..=last);
-        let world = self.world();
-        let (mut needs, mut steps) = (Vec::new(), BTreeSet::new());
-        if world.host(node)?.paused {
-            let details = vec![format!("{} is paused.", world.name(node))];
-            needs.push(Need { is_met: false, text: "A running process".to_owned(), details });
+    needs.extend(wait.requirements.iter().map(|it| need(world, records, node, it, &mut steps)));
+    for other in wait.depends_on.iter().filter(|other| *other != node) {
+        let wait = world.config().system.wait(world, other);
+        for mut it in wait.into_iter().flat_map(|wait| wait.requirements) {
+            it.label = format!("{}, at {}", it.label, world.name(other));
+            needs.push(need(world, records, other, &it, &mut steps));
         }
-        needs
-            .extend(wait.requirements.iter().map(|it| need(world, &records, node, it, &mut steps)));
-        for other in wait.depends_on.iter().filter(|other| *other != node) {
-            for mut it in
-                self.system.wait(world, other).into_iter().flat_map(|wait| wait.requirements)
-            {
-                it.label = format!("{}, at {}", it.label, world.name(other));
-                needs.push(need(world, &records, other, &it, &mut steps));
-            }
-        }
-        Some(Waiting { question: wait.question, needs, steps })
     }
+    Waiting { question: wait.question, needs, steps }
 }
 
 /// Explains one requirement of a node, and adds the steps that it mentions to `steps`.

@@ -9,7 +9,7 @@ use verify::Violation;
 use view_model::{MarkKind, Narration, Weight};
 
 use super::look_ahead::{KeyEvent, LookAhead};
-use super::{Caption, Stop, StopPosition};
+use super::stops::{Caption, Stop, StopPosition};
 
 /// The most consequences of one intervention, apart from a violation.
 const CONSEQUENCES_MAX: usize = 4;
@@ -22,17 +22,17 @@ type Kind = (NodeId, &'static str, String);
 /// The stops at the interventions and at their consequences, in order.
 pub(super) fn stops(actual: &LookAhead, baseline: &LookAhead) -> Vec<Stop> {
     let mut expected: BTreeMap<Kind, Vec<Micros>> = BTreeMap::new();
-    for event in &baseline.events {
+    for event in &baseline.record.events {
         expected.entry(kind(event)).or_default().push(event.at);
     }
     let is_new = |event: &KeyEvent| {
-        let is_near = |at: &Micros| at.0.abs_diff(event.at.0) <= actual.tolerance_us();
+        let is_near = |at: &Micros| at.0.abs_diff(event.at.0) <= actual.record.tolerance_us();
         let times = expected.get(&kind(event));
         times.is_none_or(|times| times.len() < ROUTINE_COUNT && !times.iter().any(is_near))
     };
     let mut stops = Vec::new();
-    for (index, (first, step)) in actual.interventions.iter().enumerate() {
-        let next = actual.interventions.get(index + 1);
+    for (index, (first, step)) in actual.record.interventions.iter().enumerate() {
+        let next = actual.record.interventions.get(index + 1);
         // Interventions at one instant share a stop.
         if next.is_some_and(|(_, next)| next.at == step.at) {
             continue;
@@ -43,8 +43,11 @@ pub(super) fn stops(actual: &LookAhead, baseline: &LookAhead) -> Vec<Stop> {
         let violations = || actual.run.violations().iter().filter(|it| steps.contains(&it.step));
         let violation = violations().next();
         let before = steps.start..violation.map_or(steps.end, |it| it.step);
-        let events =
-            actual.events.iter().filter(|it| before.contains(&it.step) && it.at <= baseline.end);
+        let events = actual
+            .record
+            .events
+            .iter()
+            .filter(|it| before.contains(&it.step) && it.at <= baseline.record.end);
         let chosen = choose(&events.collect::<Vec<_>>(), &is_new);
         stops.extend(chosen.into_iter().map(|event| event_stop(actual, event)));
         // The outcome follows the first violation, but only after all steps of its instant.
@@ -93,7 +96,8 @@ fn choose<'a>(events: &[&'a KeyEvent], is_new: &dyn Fn(&KeyEvent) -> bool) -> Ve
 
 fn violation_stop(actual: &LookAhead, violation: &Violation) -> Stop {
     let Violation { invariant, message, at, step, .. } = violation;
-    let headline = format!("{}, {} is violated.", actual.elapsed_phrase(*at), invariant.name);
+    let headline =
+        format!("{}, {} is violated.", actual.record.elapsed_phrase(*at), invariant.name);
     let narration = Narration { detail: message.clone(), ..Narration::new(headline, "") };
     Stop {
         position: StopPosition { at: *at, step: Some(*step) },
@@ -103,7 +107,7 @@ fn violation_stop(actual: &LookAhead, violation: &Violation) -> Stop {
 
 fn event_stop(actual: &LookAhead, event: &KeyEvent) -> Stop {
     let KeyEvent { node, note, .. } = event;
-    let (world, opening) = (actual.run.world(), actual.elapsed_phrase(event.at));
+    let (world, opening) = (actual.run.world(), actual.record.elapsed_phrase(event.at));
     let trigger = if event.is_timeout { "a timer expires: " } else { "" };
     let headline = sentence!(world, "{opening}, {trigger}{} {}", node, note.text);
     let position = StopPosition { at: event.at, step: Some(event.step) };

@@ -1,26 +1,28 @@
-//! Plays a copy of a run ahead, and records what its narration may mention.
+//! The observers of what-if mode, which record of a replay what its narration may mention.
 
 use std::cmp::Reverse;
 
 use protocol::{Micros, NodeId, NodeSet};
-use run_format::{Intervention, SavedRun};
+use run_format::Intervention;
 use sim::{Choice, Event, Step, World};
 use system_api::{Cluster, Node, Role, note_text};
-use verify::{Run, Script};
+use verify::Run;
 use view_model::{MarkKind, NoteText, Weight};
 
 use super::STEPS_MAX;
 use super::requests::RequestLog;
-use crate::Simulation;
-use crate::host::Deadline;
+use crate::StopReason;
+use crate::replay::{Observation, Observer};
 
-/// The requests that are pending at an intervention are looked for in this many steps before it.
-const LOOK_BACK_STEPS: u64 = 1_024;
-
-/// A copy of a run, with its record since the *origin*: the first narrated intervention.
-#[derive(Clone)]
+/// A run at the end of a replay, with its record.
 pub(super) struct LookAhead {
     pub(super) run: Run<Cluster>,
+    pub(super) record: Record,
+}
+
+/// What happened since the *origin*: the state just before the first narrated intervention.
+#[derive(Clone)]
+pub(super) struct Record {
     /// The time up to which the record is complete.
     pub(super) end: Micros,
     /// The median network latency, in microseconds.
@@ -86,76 +88,114 @@ impl ExclusiveRole {
     }
 }
 
-impl LookAhead {
-    /// The run just before an intervention. None if that is too far beyond the tip.
-    pub(super) fn before(simulation: &Simulation, intervention: &Intervention) -> Option<Self> {
-        let (at, nth) = (Micros(intervention.at_us), intervention.nth);
-        let earlier = simulation.steps_until(at.0).saturating_sub(LOOK_BACK_STEPS + u64::from(nth));
-        let (_, (run, _)) = simulation.checkpoints.before(earlier)?;
-        let (mut run, mut requests, mut events) = (run.clone(), RequestLog::default(), Vec::new());
-        let until = if nth == 0 { at.0.checked_sub(1).map(Micros) } else { Some(at) };
-        let deadline = Deadline::new(&simulation.saved, STEPS_MAX);
-        while let Some(until) = until
-            && (run.world().now() < at || run.world().nth() < nth)
-            && run.step(&simulation.script, until, &mut events).is_some()
-        {
-            requests.record(run.world(), &events);
-            if earlier + 2 * STEPS_MAX < run.world().steps() || deadline.has_passed() {
-                return None;
-            }
-        }
-        requests.forget_finished();
-        Some(Self {
-            end: at,
-            hop_us: simulation.saved.network.delay.draw(u64::MAX / 2).max(1_000),
+/// Follows a replay up to an intervention, and notes the requests that are pending there.
+pub(super) struct Approach {
+    /// The time of the intervention, and the number of steps before it at that time.
+    at: Micros,
+    nth: u32,
+    /// It gives up after this step.
+    step_limit: u64,
+    hop_us: u64,
+    requests: RequestLog,
+}
+
+impl Approach {
+    pub(super) fn new(intervention: &Intervention, step_limit: u64, hop_us: u64) -> Self {
+        let at = Micros(intervention.at_us);
+        Self { at, nth: intervention.nth, step_limit, hop_us, requests: RequestLog::default() }
+    }
+
+    /// The time limit of the replay.
+    pub(super) const fn until(&self) -> Micros {
+        if self.nth == 0 { Micros(self.at.0.saturating_sub(1)) } else { self.at }
+    }
+
+    /// Whether the next step may be the intervention itself.
+    pub(super) fn has_arrived(&self, world: &World<Cluster>) -> bool {
+        self.at <= world.now() && self.nth <= world.nth()
+    }
+
+    /// The origin, with an empty record.
+    pub(super) fn finish(mut self, run: &Run<Cluster>) -> LookAhead {
+        self.requests.forget_finished();
+        let record = Record {
+            end: self.at,
+            hop_us: self.hop_us.max(1_000),
             interventions: Vec::new(),
             events: Vec::new(),
             takeovers: Vec::new(),
-            requests,
-            last_command: at,
+            requests: self.requests,
+            last_command: self.at,
             is_solved: false,
             holders: ExclusiveRole::ALL.map(|it| it.nodes(run.world())),
-            run,
-        })
+        };
+        LookAhead { run: run.clone(), record }
+    }
+}
+
+impl Observer for Approach {
+    fn observe(&mut self, seen: Observation<'_>) -> Option<StopReason> {
+        let world = seen.run.world();
+        self.requests.record(world, seen.events);
+        (self.has_arrived(world) || self.step_limit < world.steps()).then_some(StopReason::Reached)
+    }
+}
+
+/// Records a replay from the origin on, until its task is solved or its steps are used up.
+pub(super) struct Recorder {
+    record: Record,
+    /// The action of the task.
+    task: Option<usize>,
+    step_limit: u64,
+    /// As of the last observation.
+    interventions_done: usize,
+    now: Micros,
+}
+
+impl Recorder {
+    /// For a replay with this time limit.
+    pub(super) fn new(origin: &LookAhead, until: Micros, task: Option<usize>) -> Self {
+        Self {
+            record: Record { end: until, ..origin.record.clone() },
+            task,
+            step_limit: origin.run.world().steps() + 2 * STEPS_MAX,
+            interventions_done: origin.run.interventions_done(),
+            now: origin.record.end,
+        }
     }
 
-    /// Plays up to this time, or until the task is solved or the steps are used up. None if they are
-    /// used up before the last intervention.
-    pub(super) fn play(
-        mut self,
-        saved: &SavedRun,
-        script: &Script<Cluster>,
-        until: Micros,
-        task: Option<usize>,
-    ) -> Option<Self> {
-        let (mut events, mut limit) = (Vec::new(), self.run.world().steps() + 2 * STEPS_MAX);
-        let deadline = Deadline::new(saved, STEPS_MAX);
-        self.end = until;
-        loop {
-            let done = self.run.interventions_done();
-            events.clear();
-            let Some(advance) = self.run.advance(script, until, &mut events) else { break };
-            let steps = self.run.world().steps();
-            if let verify::Advance::Step(step) = &advance {
-                self.record(step, &events);
-                if done < self.run.interventions_done() {
-                    self.interventions.push((steps, step.clone()));
-                    limit = steps + STEPS_MAX;
-                }
-            }
-            self.is_solved = task.is_some_and(|task| self.run.pause_points().last() > Some(&task));
-            if self.is_solved || limit <= steps || deadline.has_passed() {
-                self.end = advance.at();
-                self.events.retain(|event| event.step < steps);
-                break;
+    /// The result of a replay that has ended for this reason.
+    pub(super) fn finish(mut self, run: &Run<Cluster>, reason: StopReason) -> LookAhead {
+        // A replay that was stopped early has not shown what follows from its last step.
+        if reason != StopReason::TimedOut {
+            self.record.end = self.now;
+            self.record.events.retain(|event| event.step < run.world().steps());
+        }
+        LookAhead { run: run.clone(), record: self.record }
+    }
+}
+
+impl Observer for Recorder {
+    fn observe(&mut self, seen: Observation<'_>) -> Option<StopReason> {
+        let run = seen.run;
+        let steps = run.world().steps();
+        if let Some(step) = seen.step() {
+            self.record.add(run.world(), step, seen.events);
+            if self.interventions_done < run.interventions_done() {
+                self.record.interventions.push((steps, step.clone()));
+                self.step_limit = steps + STEPS_MAX;
             }
         }
-        let is_complete = self.run.interventions_done() == script.interventions.len();
-        (is_complete || self.is_solved).then_some(self)
+        self.interventions_done = run.interventions_done();
+        self.now = seen.advance.at();
+        self.record.is_solved =
+            self.task.is_some_and(|task| Some(&task) < run.pause_points().last());
+        (self.record.is_solved || self.step_limit <= steps).then_some(StopReason::Reached)
     }
+}
 
-    fn record(&mut self, step: &Step<Node>, events: &[Event<Node>]) {
-        let world = self.run.world();
+impl Record {
+    fn add(&mut self, world: &World<Cluster>, step: &Step<Node>, events: &[Event<Node>]) {
         let system = world.config().system;
         self.requests.record(world, events);
         if matches!(step.choice, Choice::Command(..)) {

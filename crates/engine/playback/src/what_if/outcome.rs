@@ -3,12 +3,12 @@
 use protocol::Micros;
 use sim::{Choice, Sentence, World, sentence};
 use system_api::Cluster;
-use verify::{Run, Script, Violation};
+use verify::{Run, Violation};
 use view_model::Narration;
 
 use super::look_ahead::{ExclusiveRole, LookAhead, Takeover, duration};
 use super::requests::{Scope, Summary};
-use super::{Caption, Stop, StopPosition};
+use super::stops::{Caption, Stop, StopPosition};
 
 /// The most characters that a caption has room for.
 const LENGTH_MAX: usize = 130;
@@ -16,7 +16,7 @@ const LENGTH_MAX: usize = 130;
 /// A run at the time of the outcome.
 struct Ending<'a> {
     ahead: &'a LookAhead,
-    run: Run<Cluster>,
+    run: &'a Run<Cluster>,
 }
 
 struct Outcome<'a> {
@@ -36,41 +36,42 @@ struct Difference {
     contrast: Sentence,
 }
 
-/// The last stop. `runs` are the actual run and the baseline, and `last` is the time of the stop
-/// before it.
+/// The last stop, at the time at which the runs have [`settled`]. `runs` are the actual run and the
+/// baseline, each with its state at that time.
 pub(super) fn stop(
     origin: &LookAhead,
-    runs: [(&LookAhead, &Script<Cluster>); 2],
-    last: Micros,
+    runs: [(&LookAhead, &Run<Cluster>); 2],
+    at: Micros,
     script_end: Micros,
 ) -> Stop {
-    let at = settled(origin, runs.map(|(ahead, _)| ahead), last, script_end);
-    let [actual, baseline] = runs.map(|(ahead, script)| {
-        let (mut run, mut events) = (origin.run.clone(), Vec::new());
-        while run.step(script, at, &mut events).is_some() {}
-        Ending { ahead, run }
-    });
+    let [actual, baseline] = runs.map(|(ahead, run)| Ending { ahead, run });
     let position = StopPosition { at, step: Some(actual.run.world().steps()) };
     let outcome = Outcome { origin, actual, baseline, at, script_end };
     Stop { position, caption: Caption::Text(Narration::new(outcome.sentence(), "")) }
 }
 
-/// When the requests so far are answered, and a timeout would have shown.
-fn settled(origin: &LookAhead, runs: [&LookAhead; 2], last: Micros, script_end: Micros) -> Micros {
+/// When the requests so far are answered, and a timeout would have shown. `last` is the time of
+/// the stop before the outcome.
+pub(super) fn settled(
+    origin: &LookAhead,
+    runs: [&LookAhead; 2],
+    last: Micros,
+    script_end: Micros,
+) -> Micros {
     let ([actual, baseline], config) = (runs, origin.run.world().config());
     let next = Micros(last.0 + 1);
     if actual.run.violations().iter().any(|it| it.at == last) {
         return next;
     }
-    let busy = last.max(actual.last_command);
-    let answered = runs.into_iter().filter_map(|it| it.requests.last_end(busy));
+    let busy = last.max(actual.record.last_command);
+    let answered = runs.into_iter().filter_map(|it| it.record.requests.last_end(busy));
     let averted =
         new_violation(origin, &baseline.run).map(|it| it.at).filter(|at| *at <= script_end);
-    let quiet_us = answered.chain(averted).fold(busy, Micros::max).0 + origin.hop_us;
+    let quiet_us = answered.chain(averted).fold(busy, Micros::max).0 + origin.record.hop_us;
     let timeout_us = config.system.peer_timeout(config).map_or(0, |it| it.0);
-    let waited_us = actual.last_command.max(actual.last_intervention()).0
-        + (3 * timeout_us).max(5 * origin.tolerance_us());
-    Micros(quiet_us.max(waited_us)).min(baseline.end).max(next)
+    let waited_us = actual.record.last_command.max(actual.record.last_intervention()).0
+        + (3 * timeout_us).max(5 * origin.record.tolerance_us());
+    Micros(quiet_us.max(waited_us)).min(baseline.record.end).max(next)
 }
 
 /// The first violation since the origin.
@@ -130,7 +131,8 @@ impl Outcome<'_> {
 
     /// What the baseline lacks.
     fn cause(&self) -> &'static str {
-        let choices = || self.actual.ahead.interventions.iter().map(|(_, step)| &step.choice);
+        let choices =
+            || self.actual.ahead.record.interventions.iter().map(|(_, step)| &step.choice);
         let is_fault = |it: &Choice<_>| matches!(it, Choice::Fault(fault) if !fault.is_repair());
         let is_repair = |it: &Choice<_>| matches!(it, Choice::Fault(fault) if fault.is_repair());
         let [one, many] = if choices().all(is_fault) {
@@ -147,9 +149,9 @@ impl Outcome<'_> {
         let of = |run: &Run<Cluster>, name| {
             run.violations().iter().find(|it| it.invariant.name == name).map(|it| it.at)
         };
-        let Some(violation) = new_violation(self.origin, &self.actual.run) else {
-            let name = new_violation(self.origin, &self.baseline.run)?.invariant.name;
-            let effect = of(&self.actual.run, name).is_none().then(|| format!("{name} holds."))?;
+        let Some(violation) = new_violation(self.origin, self.actual.run) else {
+            let name = new_violation(self.origin, self.baseline.run)?.invariant.name;
+            let effect = of(self.actual.run, name).is_none().then(|| format!("{name} holds."))?;
             return Some(Difference {
                 effect: effect.into(),
                 contrast: ", it is violated.".into(),
@@ -173,12 +175,14 @@ impl Outcome<'_> {
         // Only the invariants of a replicated log show that no write was lost.
         let has_log =
             config.system.log().is_some() && config.election().is_some_and(|it| !it.is_embedded());
-        let has_write = runs.iter().any(|it| it.requests.has_write(self.at));
+        let has_write = runs.iter().any(|it| it.record.requests.has_write(self.at));
         let scope = if has_log && has_write { Scope::Writes } else { Scope::All };
-        let interval = [self.origin.end, self.at];
-        let usual_us = self.baseline.ahead.requests.summary(scope, interval, u64::MAX).slowest_us;
-        let timeout_us = usual_us.max(self.origin.tolerance_us()) + self.origin.tolerance_us();
-        (scope, runs.map(|it| it.requests.summary(scope, interval, timeout_us)))
+        let interval = [self.origin.record.end, self.at];
+        let usual_us =
+            self.baseline.ahead.record.requests.summary(scope, interval, u64::MAX).slowest_us;
+        let timeout_us =
+            usual_us.max(self.origin.record.tolerance_us()) + self.origin.record.tolerance_us();
+        (scope, runs.map(|it| it.record.requests.summary(scope, interval, timeout_us)))
     }
 
     /// How the clients fare, if that differs.
@@ -232,14 +236,14 @@ impl Outcome<'_> {
             let nodes = role.nodes(ending.run.world());
             let lasts =
                 |it: &&Takeover| it.role == role && it.at <= self.at && nodes.contains(it.node);
-            ending.ahead.takeovers.iter().rfind(lasts)
+            ending.ahead.record.takeovers.iter().rfind(lasts)
         });
         let is_same = actual.zip(baseline).is_some_and(|(a, b)| {
-            a.node == b.node && a.at.0.abs_diff(b.at.0) <= self.origin.tolerance_us()
+            a.node == b.node && a.at.0.abs_diff(b.at.0) <= self.origin.record.tolerance_us()
         });
         let Takeover { at, node, .. } = actual.filter(|_| !is_same)?;
         let (before, elapsed) =
-            (role.nodes(self.origin.run.world()), self.actual.ahead.elapsed(*at));
+            (role.nodes(self.origin.run.world()), self.actual.ahead.record.elapsed(*at));
         let effect = match (before.first(), role) {
             (Some(previous), ExclusiveRole::Leader) if previous == *node => {
                 sentence!(world, "{} became the leader again after {elapsed}.", node)
@@ -261,7 +265,7 @@ impl Outcome<'_> {
             (Some(it), ..) => format!(
                 ", {} takes over after {}.",
                 world.name(it.node),
-                self.actual.ahead.elapsed(it.at)
+                self.actual.ahead.record.elapsed(it.at)
             ),
             (None, Some(name), ExclusiveRole::Leader) => format!(", {name} still leads."),
             (None, Some(name), ExclusiveRole::Holder) => format!(", it is still {name}'s turn."),
@@ -300,8 +304,8 @@ fn fits(parts: &[&Sentence]) -> bool {
 
 /// Whether the clients of the actual run waited much longer than those of the baseline.
 fn is_slowed([actual, baseline]: &[Summary; 2], origin: &LookAhead) -> bool {
-    let usual_us = baseline.stall_us.max(baseline.slowest_us).max(origin.tolerance_us());
-    0 < actual.succeeded && usual_us + origin.tolerance_us() < actual.stall_us
+    let usual_us = baseline.stall_us.max(baseline.slowest_us).max(origin.record.tolerance_us());
+    0 < actual.succeeded && usual_us + origin.record.tolerance_us() < actual.stall_us
 }
 
 /// What became of the unserved requests, as the rest of a sentence about them.

@@ -127,7 +127,7 @@ pub fn dry_run(runs: &Runs, start_us: u64) -> Result<DryRun, String> {
 
 /// Reports a name in the `focus` at the playhead that neither picture has.
 fn check_focus(sim: &Simulation, second: Option<&Simulation>) -> Option<String> {
-    let cue = sim.cue()?;
+    let cue = sim.captions().cue()?;
     let unmatched = |sim: &Simulation| cue.unmatched(&sim.scene(Window::default()));
     let is_missing = |name: &&Focus| second.is_none_or(|it| unmatched(it).contains(name));
     let (name, at) = (unmatched(sim).into_iter().find(is_missing)?, show_us(sim.position().at_us));
@@ -167,7 +167,7 @@ fn check_to_end(sim: &mut Simulation, run: &SavedRun) -> Vec<String> {
     };
     let mut problems: Vec<String> = script_problems.chain(verdict).collect();
     if problems.is_empty() && run.expect.is_some() {
-        let unknown = sim.warnings().into_iter().filter(Warning::fails_expectation);
+        let unknown = sim.setup().warnings().into_iter().filter(Warning::fails_expectation);
         problems.extend(unknown.map(|warning| warning.message));
     }
     problems

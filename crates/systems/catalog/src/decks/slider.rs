@@ -130,11 +130,11 @@ fn link_name(value: &str) -> String {
 
 /// A setting of the run. Both runs of a comparison must agree in it.
 fn form(runs: &Runs, key: &str) -> Result<SettingForm, String> {
-    let find = |sim: &Simulation| sim.settings().into_iter().find(|form| form.key == key);
+    let find = |sim: &Simulation| sim.setup().settings().into_iter().find(|form| form.key == key);
     let (first, second) = runs.open()?;
     let name = standard_key(key);
     let form = find(&first).ok_or_else(|| {
-        let all = first.settings();
+        let all = first.setup().settings();
         let nearest = closest_match(name, all.iter().map(|form| standard_key(&form.key)));
         format!("unknown setting “{name}”. Did you mean “{}”?", nearest.unwrap_or_default())
     })?;
@@ -162,7 +162,7 @@ fn remove_sentences(run: &mut SavedRun) {
 /// The settings for which a slide can have a slider.
 pub fn settings(slide: &Slide) -> Vec<SettingForm> {
     let first = Runs::of(slide).ok().flatten().and_then(|runs| crate::open(&runs.first).ok());
-    first.map(|sim| sim.settings()).unwrap_or_default()
+    first.map(|sim| sim.setup().settings()).unwrap_or_default()
 }
 
 /// A slider with valid values around the run's own. The error is a message for the user.

@@ -220,7 +220,7 @@ fn promise_reports_accepted_ballots() {
     let promise =
         sim.frame().scene.packets.into_iter().find(|it| it.id.starts_with("s1>s3")).unwrap();
     assert_eq!(promise.label, "Promise 3.3, accepted x=1 for slot 1 in ballot 1.1");
-    let facts = &sim.0.inspect(&Selection::Packet(promise.id)).groups[0].facts;
+    let facts = &sim.0.inspector().inspect(&Selection::Packet(promise.id)).groups[0].facts;
     assert!(facts.iter().any(|it| it.value == "x=1 for slot 1 in ballot 1.1"), "{facts:?}");
 }
 

@@ -8,7 +8,7 @@ use view_model::{CommandInput, ConsoleOutput, Selection, Transcript};
 use crate::harness::{Deployment, MS, SECOND, Sim, assert_all_deployments, scripted, trace};
 
 fn outputs(sim: &Sim) -> Vec<ConsoleOutput> {
-    sim.0.transcript().outputs.into_iter().map(|(_, output)| output).collect()
+    sim.0.timeline().transcript().outputs.into_iter().map(|(_, output)| output).collect()
 }
 
 /// The field `console` of all lines of the trace, up to the playhead.
@@ -20,7 +20,7 @@ fn console_lines_in_trace(sim: &Sim) -> Vec<Value> {
 fn check_console(deployment: &Deployment) -> Vec<String> {
     let mut sim = deployment.warm_up();
     let Some(client) = sim.nodes(Group::Client).into_iter().next() else { return Vec::new() };
-    let input = sim.0.inspect(&Selection::Actor(client.id)).command_input;
+    let input = sim.0.inspector().inspect(&Selection::Actor(client.id)).command_input;
     if !matches!(input, Some(CommandInput::CommandLine(_))) {
         return Vec::new();
     }
@@ -96,8 +96,8 @@ fn transcript_follows_seek_and_undo() {
 fn transcript_is_bounded() {
     let fields = "system = 'etcd'\nuntil = '3s'\nconfig = { think = '1ms', workload = 'writes' }";
     let mut sim = Sim::played(&scripted(fields, &[(2_500, "c1 watch \"\" --prefix")]));
-    assert!(!sim.0.transcript().is_truncated);
+    assert!(!sim.0.timeline().transcript().is_truncated);
     sim.run_for(40_000 * MS);
-    let Transcript { outputs, is_truncated, .. } = sim.0.transcript();
+    let Transcript { outputs, is_truncated, .. } = sim.0.timeline().transcript();
     assert_eq!((outputs.len(), is_truncated), (Transcript::OUTPUTS_MAX, true));
 }

@@ -35,7 +35,7 @@ pub(super) fn menu_items(sim: &mut Sim) -> Vec<MenuItem> {
     let mut all = Vec::new();
     for (selection, node) in nodes.chain(link).chain([(None, None)]) {
         let actions =
-            sim.0.fault_menu(selection.as_ref()).into_iter().flat_map(|group| group.actions);
+            sim.0.faults().menu(selection.as_ref()).into_iter().flat_map(|group| group.actions);
         all.extend(actions.map(|action| MenuItem { action, node: node.clone() }));
     }
     all

@@ -22,7 +22,7 @@ struct Observation {
 
 /// The value at the playhead of the metric with this label, if the system has it.
 fn current(sim: &Sim, label: &str) -> Option<u64> {
-    sim.0.series().signals.into_iter().find(|signal| signal.label == label)?.current
+    sim.0.metrics().series().signals.into_iter().find(|signal| signal.label == label)?.current
 }
 
 /// Plays these slices. Each client gets a command in each one, in case it has no workload.
@@ -81,14 +81,21 @@ fn disagreements(metrics: &Metrics, series: &Series, now_us: u64) -> Vec<String>
 }
 
 fn check_final_metrics(sim: &mut Sim) -> Vec<String> {
-    let (metrics, series) = (sim.frame().metrics, sim.0.series());
+    let (metrics, series) = (sim.frame().metrics, sim.0.metrics().series());
     let mut mismatches = disagreements(&metrics, &series, sim.now());
-    let fsyncs =
-        sim.0.histograms().remove(0).durations.pop().expect("a histogram has a sample").count();
+    let fsyncs = sim
+        .0
+        .metrics()
+        .histograms()
+        .remove(0)
+        .durations
+        .pop()
+        .expect("a histogram has a sample")
+        .count();
     mismatches
         .extend((fsyncs != metrics.disk_writes).then(|| "the histogram of fsyncs".to_owned()));
     sim.seek(Seek::To(sim.now() / 2));
-    let is_unchanged = Csv(&sim.0.series()).to_string() == Csv(&series).to_string();
+    let is_unchanged = Csv(&sim.0.metrics().series()).to_string() == Csv(&series).to_string();
     mismatches.extend((!is_unchanged).then(|| "the CSV file after a seek".to_owned()));
     mismatches
 }
@@ -137,7 +144,7 @@ fn check_unreachable_leader(deployment: &Deployment) -> Vec<String> {
         others.map(|other| format!("clog {other} {leader}")).collect(),
     ];
     // A leader that needs no quorum keeps serving its clients, and may not wait for its disk.
-    if sim.0.failures_tolerated().is_some() {
+    if sim.0.metrics().failures_tolerated().is_some() {
         fault_sets.push(servers.clone().flat_map(lose).collect());
         fault_sets.push(vec![format!("stall {leader} constant 30s")]);
         fault_sets.push(servers.map(|other| format!("stall {other} constant 30s")).collect());
@@ -157,7 +164,8 @@ fn check_quorum(deployment: &Deployment) -> Vec<String> {
     let larger = deployment.with(&synod_catalog::size_key(deployment.entry), "7");
     let opens = synod_catalog::open(&larger.run).is_ok();
     let mut sim = if opens { larger.warm_up() } else { deployment.warm_up() };
-    let (Some(leader), Some(tolerated)) = (sim.leader(), sim.0.failures_tolerated()) else {
+    let (Some(leader), Some(tolerated)) = (sim.leader(), sim.0.metrics().failures_tolerated())
+    else {
         return Vec::new();
     };
     let mut peers = sim.nodes(Group::Server);
@@ -188,13 +196,13 @@ fn metrics_hold_under_every_fault() {
 #[test]
 fn detects_missed_leader_and_truncated_csv() {
     let mut sim = Deployment::baseline(&synod_catalog::SYSTEMS[0]).warm_up();
-    let early = sim.0.series();
+    let early = sim.0.metrics().series();
     let mut observations = observe(&mut sim, SLICES);
     assert!(!commits_without_leader(&observations));
     (0..).zip(&mut observations).for_each(|(index, it)| it.leaderless_us = index * SLICE_US);
     assert!(commits_without_leader(&observations));
     let metrics = sim.frame().metrics;
-    assert_eq!(disagreements(&metrics, &sim.0.series(), sim.now()), [""; 0]);
+    assert_eq!(disagreements(&metrics, &sim.0.metrics().series(), sim.now()), [""; 0]);
     assert!(1 < disagreements(&metrics, &early, sim.now()).len());
 }
 
@@ -241,7 +249,7 @@ fn last_sample_includes_late_leader_change() {
     let fields = "system = 'raft'\nuntil = '60min'\nconfig = { servers = 3, clients = 0, \
                   election-timeout = '20s', heartbeat-interval = '10s' }";
     let sim = Sim::played(&scripted(fields, &[(3_598_000, "timeout follower election")]));
-    let series = sim.0.series();
+    let series = sim.0.metrics().series();
     let changes = &series.signals[1].values;
     assert_eq!(series.sample_times().last().unwrap().1, 3_600 * SECOND);
     assert_eq!(changes[changes.len() - 2..], [Some(0), Some(1)]);
@@ -259,5 +267,5 @@ fn storage_node_raises_no_fsync_alert() {
     let run = scripted("system = 'redis'\nuntil = '5s'", &[(1, "fsync db1 constant 50ms")]);
     let mut sim = Sim::played(&run);
     assert!(0 < sim.frame().metrics.requests.succeeded);
-    assert!(sim.0.series().alerts.iter().all(|alert| alert.label != "fsync latency"));
+    assert!(sim.0.metrics().series().alerts.iter().all(|alert| alert.label != "fsync latency"));
 }

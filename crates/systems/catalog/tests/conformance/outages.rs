@@ -150,13 +150,13 @@ fn play(deployment: &Deployment, case: &Case) -> Option<(Sim, Reported)> {
             leaderless.push(sim.now() - SLICE_US..sim.now());
         }
     }
-    let has_alert = sim.0.series().alerts.iter().any(|alert| alert.rule == STALL_ALERT);
+    let has_alert = sim.0.metrics().series().alerts.iter().any(|alert| alert.rule == STALL_ALERT);
     let reported = Reported { metrics: sim.frame().metrics, has_alert, leaderless };
     Some((sim, reported))
 }
 
 fn uncommitted_us(sim: &Sim) -> u64 {
-    let series = sim.0.series();
+    let series = sim.0.metrics().series();
     let committed = series.signals.iter().find(|signal| signal.label == "Committed entries");
     committed.map_or(u64::MAX, |signal| {
         let samples = usize::try_from(SLICES * SLICE_US / series.interval_us)

@@ -30,7 +30,7 @@ fn defects(sim: &mut Sim, name: &str) -> Vec<String> {
         }
     }
     let (notes, patterns): (Vec<_>, Vec<_>) = notes.into_iter().unzip();
-    let rules = sim.0.pseudocode(&notes).into_iter().zip(patterns);
+    let rules = sim.0.inspector().pseudocode(&notes).into_iter().zip(patterns);
     rules
         .filter_map(|(rule, it)| Some(format!("{name}, {it}: {}", defect(rule.as_ref())?)))
         .collect()

@@ -89,7 +89,7 @@ fn diagnoses_only_unhealthy_clusters() {
     assert_all_deployments(|deployment| {
         let mut sim = deployment.open();
         for _ in 0..40 {
-            if let Some(text) = sim.0.diagnosis() {
+            if let Some(text) = sim.0.inspector().diagnosis() {
                 return vec![format!("{deployment}: “{text}” in a healthy run")];
             }
             sim.run_for(25 * MS);
@@ -97,7 +97,7 @@ fn diagnoses_only_unhealthy_clusters() {
         for server in sim.nodes(Group::Server).iter().filter(|it| !it.lifecycle.is_down()) {
             sim.intervene(&format!("crash {}", server.name));
         }
-        let text = sim.0.diagnosis();
+        let text = sim.0.inspector().diagnosis();
         let is_short = text.as_ref().is_some_and(|it| it.chars().count() <= 70);
         Vec::from_iter((!is_short).then(|| format!("{deployment}: {text:?} without servers")))
     });
@@ -125,7 +125,7 @@ fn diagnoses_stalled_election() {
         let script: Vec<_> = faults.iter().map(|command| (1, *command)).collect();
         let mut sim = Sim::open(&scripted("system = 'raft'\n[config]\nservers = 5", &script));
         sim.run_for(800 * MS);
-        assert_eq!(sim.0.diagnosis().as_deref(), expected, "{faults:?}");
+        assert_eq!(sim.0.inspector().diagnosis().as_deref(), expected, "{faults:?}");
     }
 }
 
@@ -149,7 +149,7 @@ fn unmet_conditions_are_explained() {
         let nodes = sim.frame().scene.actors;
         for steps in (50..=2_000).step_by(50) {
             sim.play(steps, outcome.duration.0);
-            failures.extend(sim.0.diagnosis().filter(|it| 70 < it.chars().count()));
+            failures.extend(sim.0.inspector().diagnosis().filter(|it| 70 < it.chars().count()));
             for waiting in nodes.iter().filter_map(|node| sim.0.waiting(node.id)) {
                 if waiting.needs.iter().any(|it| it.is_met != it.details.is_empty()) {
                     failures.push(format!("{} at step {steps}: {waiting:?}", entry.name));

@@ -15,7 +15,7 @@ use crate::harness::{
 };
 
 fn warnings(run: &SavedRun) -> Vec<Warning> {
-    Sim::open(run).0.warnings()
+    Sim::open(run).0.setup().warnings()
 }
 
 fn messages(run: &SavedRun) -> Vec<String> {
@@ -47,7 +47,7 @@ fn check_node_names(deployment: &Deployment) -> Vec<String> {
     let mut failures = Vec::new();
     for action in actions {
         let [valid, _] = with_action(&deployment.run, &action);
-        if open(&valid).is_ok_and(|sim| !sim.warnings().is_empty()) {
+        if open(&valid).is_ok_and(|sim| !sim.setup().warnings().is_empty()) {
             failures.push(format!("{deployment}: “{action}” has a warning"));
         }
         let words: Vec<&str> = action.split(' ').collect();
@@ -62,7 +62,8 @@ fn check_node_names(deployment: &Deployment) -> Vec<String> {
                     && actors.iter().all(|actor| it.message.contains(&actor.name))
             };
             let runs = with_action(&deployment.run, &misspelt);
-            let is_silent = |run| open(run).is_ok_and(|it| !it.warnings().iter().any(is_complete));
+            let is_silent =
+                |run| open(run).is_ok_and(|it| !it.setup().warnings().iter().any(is_complete));
             // The name may be data, such as the value of a put.
             if runs.iter().any(is_silent) && !is_done(&runs[0]) {
                 failures.push(format!("{deployment}: “{misspelt}” opens without a warning"));
@@ -142,14 +143,14 @@ fn outcome(deployment: &Deployment) -> (String, Metrics) {
 
 /// For each setting that is reported as unused, the runs that change only this setting.
 fn unused(deployment: &Deployment) -> Vec<(String, Vec<Deployment>)> {
-    let warns = |it: &Deployment| open(&it.run).is_ok_and(|sim| !sim.warnings().is_empty());
+    let warns = |it: &Deployment| open(&it.run).is_ok_and(|sim| !sim.setup().warnings().is_empty());
     let changed_runs = |setting: SettingForm| {
         let values = candidates(&setting).into_iter().filter(|value| *value != setting.value);
         let runs: Vec<_> =
             values.map(|value| deployment.with(&setting.key, &value)).filter(warns).collect();
         (!runs.is_empty()).then_some((setting.key, runs))
     };
-    deployment.open().0.settings().into_iter().filter_map(changed_runs).collect()
+    deployment.open().0.setup().settings().into_iter().filter_map(changed_runs).collect()
 }
 
 /// The default tier replays one deployment for each set of unused settings.
@@ -206,11 +207,11 @@ fn setting_restrictions_are_enforced() {
                 let mut values = candidates(setting).into_iter().filter(|it| it != "off");
                 values.all(|value| {
                     let opened = open(&deployment.with(&setting.key, &value).run);
-                    !opened.is_ok_and(|sim| sim.warnings().is_empty())
+                    !opened.is_ok_and(|sim| sim.setup().warnings().is_empty())
                 })
             })
         };
-        let settings = variants[0].open().0.settings().into_iter();
+        let settings = variants[0].open().0.setup().settings().into_iter();
         let ignored = settings.filter(|it| it.help.contains(" only: ") && !is_enforced(it));
         ignored.map(|it| format!("{}: “{}” is ignored silently", entry.name, it.key)).collect()
     });
@@ -240,7 +241,7 @@ fn explains_missing_duration_unit() {
         let error = |key: &str, value| open(&baseline.with(key, value).run).err();
         let error_contains =
             |key: &str, value, part| error(key, value).is_some_and(|it| it.contains(part));
-        let keys = baseline.open().0.settings().into_iter().map(|setting| setting.key);
+        let keys = baseline.open().0.setup().settings().into_iter().map(|setting| setting.key);
         let durations: Vec<String> =
             keys.filter(|key| error_contains(key, "soon", "a duration")).collect();
         assert!(!durations.is_empty(), "{} needs a setting that is a duration", entry.name);

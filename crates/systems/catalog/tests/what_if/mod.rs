@@ -2,7 +2,7 @@
 
 mod facts;
 
-use playback::{NextPausePoint, OpensAt, RunEdit, Seek};
+use playback::{NextPausePoint, OpensAt, RecordedScenario, RunEdit, Seek};
 use run_format::{Action, SavedRun, file, link};
 use scene::Group;
 use synod_catalog::decks::seek_pause_point;
@@ -36,7 +36,7 @@ impl Sim {
 
     fn what_if(&mut self, command: &str) {
         self.0.what_if(command).unwrap_or_else(|reason| panic!("{command}: {reason}"));
-        self.0.plan_consequences();
+        self.0.plan_consequences(u32::MAX);
     }
 
     fn stop(&mut self) -> Stop {
@@ -78,7 +78,7 @@ impl Sim {
         let group = if rng.permille(200) { Group::Client } else { Group::Server };
         let nodes: Vec<u8> = self.nodes(group).iter().map(|it| it.id).collect();
         let selection = Selection::Actor(rng.pick(&nodes).unwrap_or(0));
-        let actions = self.0.actions(Some(&selection));
+        let actions = self.0.faults().actions(Some(&selection));
         let offered = actions.iter().filter(|it| it.disabled.is_none() && !it.command.is_empty());
         let commands: Vec<&str> =
             offered.map(|it| it.command.as_str()).filter(|it| !self.is_read(it)).collect();
@@ -114,7 +114,7 @@ fn try_random_fault(entry: &SystemEntry, seed: u64) -> Option<String> {
     let captions: Vec<&str> = stops.iter().map(|it| it.caption.as_str()).collect();
     let case = format!("{slug}, pause point {number}, {injected:?}:\n  {}", captions.join("\n  "));
     let problem = problem(&saved, first_step, &stops).or_else(|| {
-        let mut scenario = Sim::open(&sim.0.to_scenario().unwrap().run);
+        let mut scenario = Sim::open(&RecordedScenario::of(sim.0.timeline()).unwrap().run);
         scenario.seek(Seek::To(sim.now()));
         (scenario.0.position().digest != sim.0.position().digest).then_some("its scenario differs")
     });
@@ -202,7 +202,7 @@ fn narration_survives_link_and_file() {
     {
         let mut opened = Sim::open(&saved);
         opened.seek(Seek::SavedPosition);
-        opened.0.plan_consequences();
+        opened.0.plan_consequences(u32::MAX);
         assert_eq!(opened.page_down(), stops);
     }
 }
@@ -230,7 +230,7 @@ fn undo_resumes_script_and_redo_suspends_it() {
         sim.0.change(RunEdit::Undo).unwrap();
         assert_eq!((sim.stop(), sim.0.save(OpensAt::Start)), (scripted, run.clone()));
         sim.0.change(RunEdit::Redo).unwrap();
-        sim.0.plan_consequences();
+        sim.0.plan_consequences(u32::MAX);
         assert_eq!(sim.page_down(), stops);
     }
 }
@@ -272,7 +272,7 @@ fn fault_before_task_keeps_it() {
     sim.run_for(1_000);
     sim.what_if("crash s1");
     sim.seek(Seek::NextPausePoint);
-    assert!(sim.0.task().is_some());
+    assert!(sim.0.script().task().is_some());
 }
 
 #[test]

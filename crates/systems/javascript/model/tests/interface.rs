@@ -9,7 +9,7 @@ use crate::harness::{RAFT, bare, frame, played, run, seek, sentences, violation,
 
 /// What one server has printed.
 fn printed(sim: &Simulation, node: &str) -> Vec<String> {
-    let outputs = sim.transcript().outputs.into_iter().map(|(_, output)| output);
+    let outputs = sim.timeline().transcript().outputs.into_iter().map(|(_, output)| output);
     outputs.filter(|it| it.node == node).map(|it| it.output).collect()
 }
 
@@ -81,7 +81,7 @@ fn messages_are_dropped_and_counted_by_type() {
     assert_eq!(printed(&sim, "s2"), ["Hello"; 3]);
     assert_eq!(frame(&mut sim).metrics.sent, [("Hello", 3), ("Late", 3)]);
     assert!(sim.intervene("lose Helo 1000").is_err());
-    let menu = sim.fault_menu(None).into_iter().flat_map(|group| group.actions);
+    let menu = sim.faults().menu(None).into_iter().flat_map(|group| group.actions);
     assert!(menu.map(|action| action.label).any(|label| label == "Drop Hello"));
 }
 

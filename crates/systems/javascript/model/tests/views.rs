@@ -116,7 +116,7 @@ fn wrong_reply_shows_its_line() {
 fn message_shows_its_fields_and_line() {
     let code = "function onStart(node) {\n  node.send('s2', { type: 'Hi', z: [1], a: 'b' });\n}";
     let mut sim = played(&bare(code, &[]), 1);
-    let inspection = sim.inspect(&Selection::Packet("s1>s2#1".to_owned()));
+    let inspection = sim.inspector().inspect(&Selection::Packet("s1>s2#1".to_owned()));
     let facts = inspection.groups[0].facts.iter().map(|it| format!("{} {}", it.label, it.value));
     assert!(facts.eq(["type Hi", "z [1]", "a b", "Sent by node.js:2"]));
     let source = inspection.source.unwrap();
@@ -132,7 +132,7 @@ fn inspector_keeps_the_console_after_a_crash() {
     let mut sim = played(&bare(code, &[(5, "crash s1")]), 1);
     for (ms, expected) in [(1, ["fine", "up", "[1]"].as_slice()), (9, &["up", "[1]"])] {
         seek(&mut sim, ms);
-        let groups = sim.inspect(&Selection::Actor(0)).groups;
+        let groups = sim.inspector().inspect(&Selection::Actor(0)).groups;
         let facts = groups.iter().filter(|it| it.title != "Machine").flat_map(|it| &it.facts);
         assert_eq!(facts.map(|it| it.value.as_str()).collect::<Vec<_>>(), expected);
     }
@@ -155,7 +155,7 @@ fn every_offered_fault_can_be_played() {
     let mut sim = played(&raft, 450);
     let packet = frame(&mut sim).scene.packets.first().map(|it| Selection::Packet(it.id.clone()));
     let selections = [None, Some(Selection::Actor(0)), Some(Selection::Link(0, 1)), packet];
-    let menus = selections.iter().flat_map(|it| sim.fault_menu(it.as_ref()));
+    let menus = selections.iter().flat_map(|it| sim.faults().menu(it.as_ref()));
     let actions = menus.flat_map(|group| group.actions).filter(|it| it.disabled.is_none());
     let commands: Vec<String> = actions.map(|it| it.command).collect();
     assert!(30 < commands.len(), "{commands:?}");
@@ -173,11 +173,11 @@ fn what_if_narrates_the_next_election() {
     lesson.script[0].pause_point = true;
     let mut sim = played(&lesson, 500);
     sim.what_if("crash leader").unwrap();
-    sim.plan_consequences();
+    sim.plan_consequences(u32::MAX);
     let mut narration = Vec::new();
-    for _ in 0..frame(&mut sim).what_if.unwrap().count {
+    for _ in 0..frame(&mut sim).what_if.unwrap().count.unwrap() {
         sim.seek(Seek::NextPausePoint, u32::MAX);
-        narration.push(sim.narration().headline.to_string());
+        narration.push(sim.captions().narration().headline.to_string());
     }
     assert!(narration.iter().any(|it| it.contains("becomes leader of term")), "{narration:#?}");
 }
@@ -207,11 +207,16 @@ fn odd_values_stay_short_printable_text() {
         assert!(
             scene.actors.iter().flat_map(|it| &it.state).all(|it| it.text.chars().count() <= 20)
         );
-        let facts = sim.inspect(&Selection::Actor(0)).groups.into_iter().flat_map(|it| it.facts);
+        let facts = sim
+            .inspector()
+            .inspect(&Selection::Actor(0))
+            .groups
+            .into_iter()
+            .flat_map(|it| it.facts);
         let texts = facts
             .map(|it| it.label + &it.value)
             .chain(scene.packets.into_iter().map(|it| it.label));
-        for text in texts.chain([sim.step_narration().headline.into()]) {
+        for text in texts.chain([sim.captions().step_narration().headline.into()]) {
             assert!(
                 text.chars().count() < 300 && !text.contains(['\u{1b}', '\u{202e}', '\n']),
                 "{text:?}"

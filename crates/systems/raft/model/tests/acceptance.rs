@@ -180,7 +180,7 @@ fn wiped_rejoin_reports_broken_assumption() {
         (2_000, "heal"),
         (2_300, "timeout s1 election"),
     ];
-    let mut sim = run_script(&script, 2_400_000);
+    let sim = run_script(&script, 2_400_000);
     let frame = sim.frame(Window::default());
     assert!(frame.narration.rule.contains("commit index 5"), "{:?}", frame.narration);
     let violation = frame.violation.expect("an invariant is violated");

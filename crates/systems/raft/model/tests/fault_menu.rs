@@ -26,7 +26,7 @@ fn busy_run() -> (Simulation, Vec<Option<Selection>>) {
 }
 
 fn menu_actions(sim: &Simulation, selection: Option<&Selection>) -> Vec<MenuAction> {
-    sim.fault_menu(selection).into_iter().flat_map(|group| group.actions).collect()
+    sim.faults().menu(selection).into_iter().flat_map(|group| group.actions).collect()
 }
 
 #[test]
@@ -34,7 +34,7 @@ fn enabled_actions_apply_and_disabled_fail() {
     let (sim, all) = busy_run();
     let mut applied = 0;
     for selection in all {
-        assert!(!sim.fault_menu(selection.as_ref()).is_empty(), "{selection:?}");
+        assert!(!sim.faults().menu(selection.as_ref()).is_empty(), "{selection:?}");
         for action in menu_actions(&sim, selection.as_ref()) {
             assert!(!action.label.is_empty() && !action.help.is_empty(), "{action:?}");
             let steps = action.variants.iter().map(|(_, command)| command);

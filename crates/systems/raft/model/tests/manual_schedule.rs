@@ -20,7 +20,7 @@ fn inbox_command(inbox: &[MenuGroup], node: &str, label: &str) -> Option<String>
 }
 
 fn pick(sim: &mut Simulation, node: &str, label: &str) {
-    let inbox = sim.inbox();
+    let inbox = sim.inspector().inbox();
     let command =
         inbox_command(&inbox, node, label).unwrap_or_else(|| panic!("{node} {label}: {inbox:#?}"));
     sim.intervene(&command).expect("inbox actions are enabled");
@@ -48,7 +48,7 @@ fn manual_delivery_elects_leader() {
 fn inbox_actions_apply_and_replay() {
     let mut sim = start(ClockMode::Stopped);
     for nth in 0..60_usize {
-        let inbox = sim.inbox();
+        let inbox = sim.inspector().inbox();
         let all: Vec<&view_model::MenuAction> =
             inbox.iter().flat_map(|group| &group.actions).collect();
         for action in &all {

@@ -39,7 +39,7 @@ fn random_command(sim: &mut Simulation, rng: &mut Rng) -> Option<String> {
         _ => Some(Selection::Packet(packets[rng.below(packets.len())].id.clone())),
     };
     let lost_disks = frame.faults.iter().filter(|line| line.heal.is_empty()).count() as u64;
-    let actions = sim.fault_menu(selection.as_ref()).into_iter().flat_map(|group| group.actions);
+    let actions = sim.faults().menu(selection.as_ref()).into_iter().flat_map(|group| group.actions);
     let is_allowed = |action: &MenuAction| {
         let is_tolerated = match action.verb.as_str() {
             "wipe" => majority(5) + lost_disks < 5,

@@ -1,6 +1,6 @@
 //! A scenario that is recorded from interventions replays identically, or reports the divergence.
 
-use playback::{OpensAt, Seek};
+use playback::{OpensAt, RecordedScenario, Seek};
 use run_format::{Expect, SavedRun, Trigger, file, link};
 use synod_raft_model::SCENARIOS;
 use view_model::{ActionStatus, InvariantState};
@@ -36,7 +36,8 @@ fn recording_replays_with_same_digest() {
         seek(&mut sim, 1_300_777);
         sim.intervene("heal").expect("there is a fault to heal");
         seek(&mut sim, 2_000_000);
-        let recorded = sim.to_scenario().expect("the run is short enough to record");
+        let recorded =
+            RecordedScenario::of(sim.timeline()).expect("the run is short enough to record");
         assert_eq!(recorded.warning, None);
         assert_eq!((recorded.run.script.len(), recorded.run.until_us), (5, 2_000_000));
         assert_eq!(recorded.run.expect, Some(Expect::Holds));
@@ -58,7 +59,8 @@ fn records_interventions_at_pause_points() {
             sim.intervene("loss 7").expect("the command is valid");
             sim.intervene("fsync s1 constant 3ms").expect("the command is valid");
             seek(&mut sim, run.until_us);
-            let recorded = sim.to_scenario().expect("the run is short enough to record");
+            let recorded =
+                RecordedScenario::of(sim.timeline()).expect("the run is short enough to record");
             let slug = scenario.slug;
             assert_eq!(recorded.warning, None, "{slug}, pause point {pause_point}");
             let mut replayed = open(&recorded.run);
@@ -77,7 +79,8 @@ fn recording_reports_divergence() {
         sim.seek(Seek::AfterStep(step), 10_000);
         sim.intervene("loss 100").expect("the command is valid");
         seek(&mut sim, 1_000_000);
-        let recorded = sim.to_scenario().expect("the run is short enough to record");
+        let recorded =
+            RecordedScenario::of(sim.timeline()).expect("the run is short enough to record");
         let is_same = digest_of(&recorded.run) == sim.position().digest;
         assert_eq!(recorded.warning.is_none(), is_same, "after step {step}");
         *(if is_same { &mut same } else { &mut other }) += 1;
@@ -103,7 +106,7 @@ fn recording_omits_skipped_interventions() {
     let frame = frame_of(&mut sim);
     assert_eq!(frame.skipped.len(), 1);
     assert!(frame.invariants.iter().any(|invariant| invariant.state == InvariantState::Violated));
-    let recorded = sim.to_scenario().expect("the run is short enough to record");
+    let recorded = RecordedScenario::of(sim.timeline()).expect("the run is short enough to record");
     assert_eq!((recorded.run.script.len(), recorded.warning), (7, None));
     assert!(recorded.run.script.iter().all(|action| matches!(action.trigger, Trigger::At(_))));
     let first = frame.violation.expect("an invariant is violated").invariant;
@@ -117,8 +120,8 @@ fn recording_ignores_playhead() {
     seek(&mut sim, 500_001);
     sim.intervene("crash leader").expect("there is a leader");
     seek(&mut sim, 1_500_000);
-    let whole = sim.to_scenario();
+    let whole = RecordedScenario::of(sim.timeline());
     seek(&mut sim, 200_000);
-    assert_eq!(sim.to_scenario(), whole);
+    assert_eq!(RecordedScenario::of(sim.timeline()), whole);
     assert_eq!(sim.save(OpensAt::Start).interventions.len(), 1, "the run is unchanged");
 }

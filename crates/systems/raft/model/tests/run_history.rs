@@ -56,13 +56,13 @@ fn past_intervention_creates_branch() {
     let old_future = digest_at(&mut sim, 3 * SECOND);
     digest_at(&mut sim, 2 * SECOND);
     sim.intervene("isolate s3").unwrap();
-    assert_eq!(sim.timeline(100).branches.len(), 1);
+    assert_eq!(sim.timeline().overview(100).branches.len(), 1);
     let new_future = digest_at(&mut sim, 3 * SECOND);
     assert_ne!(new_future, old_future);
-    let number = sim.timeline(100).branches[0].number;
+    let number = sim.timeline().overview(100).branches[0].number;
     sim.change(RunEdit::Branch(number)).unwrap();
     assert_eq!(digest_at(&mut sim, 3 * SECOND), old_future, "the old future is as it was");
-    let number = sim.timeline(100).branches[0].number;
+    let number = sim.timeline().overview(100).branches[0].number;
     sim.change(RunEdit::Branch(number)).unwrap();
     assert_eq!(digest_at(&mut sim, 3 * SECOND), new_future, "the new future is preserved too");
 }

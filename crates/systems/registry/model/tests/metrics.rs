@@ -58,7 +58,7 @@ fn etcd_outage_raises_downtime_alert() {
     run.act("restart r1", 0).act("restart r2", 0).act("restart r3", 100_000);
     let downtime_us = leadership(&mut run).downtime_us;
     assert!((81 * SECOND..83 * SECOND).contains(&downtime_us), "{downtime_us}");
-    let alerts = run.0.series().alerts;
+    let alerts = run.0.metrics().series().alerts;
     let alerts: Vec<_> = alerts.iter().map(|it| (it.label, it.from_us / SECOND)).collect();
     assert_eq!(alerts, [("Has leader", 50)]);
 }

@@ -63,7 +63,7 @@ fn restarted_server_shows_loaded_log() {
 #[test]
 fn new_leader_knows_follower_progress() {
     let script = [(500, "c1 create /a"), (600, "c1 close"), (700, "crash s3")];
-    let mut simulation = run_until(&script, 1_500);
+    let simulation = run_until(&script, 1_500);
     let panels = simulation.frame(Window::default()).scene.panels;
     let Some(Panel::Log(logs)) = panels.last() else { panic!("the logs come last") };
     let matched: Vec<u64> =

@@ -67,7 +67,7 @@ fn stat_prints_zk_cli_fields() {
     let mut simulation = play_to(&run, run.until_us);
     let client =
         simulation.frame(Window::default()).scene.actors.last().expect("there is a client").id;
-    let groups = simulation.inspect(&Selection::Actor(client)).groups;
+    let groups = simulation.inspector().inspect(&Selection::Actor(client)).groups;
     let mut facts = groups.iter().flat_map(|group| &group.facts);
     let stat = facts.find(|fact| fact.label == "stat /a").expect("the console shows the command");
     assert_eq!(

@@ -9,7 +9,7 @@ use crate::diagram::Diagram;
 /// None unless there is a violation, a stall or a change of leader to explain.
 pub fn cause_test(diagram: &Diagram, simulation: &Simulation) -> Option<CauseTest> {
     let event = why(diagram, simulation.position().step, None).event;
-    simulation.cause_test(event.map_or(0, |it| it.step))
+    CauseTest::start(simulation.timeline(), event.map_or(0, |it| it.step))
 }
 
 /// Explains the playhead, with the rule of each step. Once the test is complete, the steps start

@@ -1,7 +1,7 @@
 //! The text in the scenario editor, and its copies in the browser's storage. Each tab keeps its own
 //! text, and a new tab starts with the one that was typed last.
 
-use playback::OpensAt;
+use playback::{OpensAt, RecordedScenario};
 use run_format::file;
 use yew::AttrValue;
 
@@ -84,7 +84,7 @@ impl<S: Store> EditorState<S> {
 
     /// Shows a scenario that repeats the user's faults and commands.
     pub(crate) fn load_recording(&mut self, session: &mut Session, fx: &mut Effects) {
-        let recording = session.runs.active.run.simulation.to_scenario();
+        let recording = RecordedScenario::of(session.runs.active.run.simulation.timeline());
         if let Some(recording) = fx.report(recording.map_err(|error| error.0)) {
             self.replace(file::write(&recording.run));
             fx.push(Effect::Notify(recording.warning.map(|warning| Notice::Text(warning.into()))));

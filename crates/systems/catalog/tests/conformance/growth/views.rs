@@ -46,13 +46,13 @@ const fn operation(name: &'static str, copies: u64, replays: u64, run: fn(&mut S
 
 const OPERATIONS: [Operation; 11] = [
     operation("frame", 0, 0, frame),
-    operation("timeline", 0, 0, |sim| drop(sim.0.timeline(16))),
+    operation("timeline", 0, 0, |sim| drop(sim.0.timeline().overview(16))),
     operation("menus", 0, 0, inspect_packets),
     operation("event log", 1, 1, |sim| drop(sim.0.event_log(80))),
     operation("look ahead", 1, 0, |sim| _ = sim.0.next_narration(1)),
     operation("step", 1, 0, |sim| sim.seek(Seek::Step)),
     operation("step back", 1, 1, |sim| sim.seek(Seek::Back)),
-    operation("inspector", 1, 1, |sim| drop(sim.0.inspect(&Selection::Actor(0)))),
+    operation("inspector", 1, 1, |sim| drop(sim.0.inspector().inspect(&Selection::Actor(0)))),
     operation("Why?", 2, 1, explain),
     operation("export", 2, 1, export),
     operation("seek", 2, 2, seek),
@@ -67,10 +67,10 @@ fn frame(sim: &mut Sim) {
 
 fn inspect_packets(sim: &mut Sim) {
     let scene = sim.frame().scene;
-    sim.0.inbox();
+    sim.0.inspector().inbox();
     for packet in scene.packets.first().into_iter().chain(scene.packets.last()) {
-        sim.0.inspect(&Selection::Packet(packet.id.clone()));
-        sim.0.inspect(&Selection::Link(packet.from, packet.to));
+        sim.0.inspector().inspect(&Selection::Packet(packet.id.clone()));
+        sim.0.inspector().inspect(&Selection::Link(packet.from, packet.to));
     }
 }
 
@@ -217,7 +217,8 @@ fn inbox_summarises_long_backlog() {
     sim.run_for(20 * SECOND);
     let resume = sim.frame().faults[0].heal.clone();
     sim.intervene(&resume);
-    let actions: Vec<_> = sim.0.inbox().into_iter().flat_map(|group| group.actions).collect();
+    let actions: Vec<_> =
+        sim.0.inspector().inbox().into_iter().flat_map(|group| group.actions).collect();
     let listed = actions.iter().filter(|action| action.verb == "deliver").count();
     let counts = actions.iter().filter(|action| action.verb == "unlisted");
     let counted: usize =
@@ -249,7 +250,8 @@ fn timeline_merges_short_epochs() {
         sim.intervene(&format!("restart {leader}"));
         sim.run_for(2 * SECOND);
     }
-    let (all, merged) = (sim.0.timeline(1_000).bands, sim.0.timeline(16).bands);
+    let (all, merged) =
+        (sim.0.timeline().overview(1_000).bands, sim.0.timeline().overview(16).bands);
     assert!(40 < all.len() && merged.len() <= 16, "{} and {}", all.len(), merged.len());
     assert_eq!(all.last(), merged.last());
 }

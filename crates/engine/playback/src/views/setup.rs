@@ -1,18 +1,37 @@
-//! Finds the parts of a run that have no effect: unknown nodes, refused actions and unused settings.
+//! A run as it was written: its settings, and the parts of it that have no effect.
 
 use std::collections::BTreeSet;
 
 use protocol::NodeId;
-use run_format::{Detail, Focus, Presentation, Trigger};
-use system_api::{action_warning, condition_warning};
-use view_model::{Warning, WarningKind};
+use run_format::{Detail, Focus, Presentation, SavedRun, Trigger};
+use sim::{Fault, World};
+use system_api::{Cluster, action_warning, condition_warning};
+use view_model::{SettingForm, SettingKind, Warning, WarningKind};
 
-use super::Simulation;
+use crate::Timeline;
 
-impl Simulation {
-    /// The unknown nodes and unused settings in the run as it was opened.
+/// A run as it was opened.
+pub struct RunSetup<'a> {
+    saved: &'a SavedRun,
+    /// The world before the first step.
+    start: &'a World<Cluster>,
+}
+
+impl<'a> RunSetup<'a> {
+    pub(crate) fn of(timeline: &'a Timeline) -> Self {
+        Self { saved: timeline.saved(), start: timeline.history().checkpoint(0).run.world() }
+    }
+
+    /// The settings of this run, as a form.
+    pub fn settings(&self) -> Vec<SettingForm> {
+        let mut all = self.start.config().settings.form();
+        all.extend(common_settings(self.saved));
+        all
+    }
+
+    /// The unknown nodes and unused settings.
     pub fn warnings(&self) -> Vec<Warning> {
-        let config = self.config();
+        let config = self.start.config();
         let unused = config.settings.unused().into_iter();
         let unused = unused.map(|message| Warning { kind: WarningKind::UnusedSetting, message });
         let roster = &config.roster;
@@ -33,14 +52,14 @@ impl Simulation {
         let focused = presentation.focus.iter().flatten().flat_map(Focus::nodes);
         let hidden = presentation.hide.iter().flatten().filter_map(Detail::node);
         let mut names = focused.map(|it| (it, "focus")).chain(hidden.map(|it| (it, "hide")));
-        let (name, field) = names.find(|(name, _)| self.config().roster.node(name).is_none())?;
+        let (name, field) =
+            names.find(|(name, _)| self.start.config().roster.node(name).is_none())?;
         Some((WarningKind::UnknownNode, format!("Unknown node “{name}” in `{field}`")))
     }
 
     /// Each distinct reason, with the first action to which it applies.
     fn ineffective_actions(&self) -> Vec<(String, (WarningKind, String))> {
-        let (_, (start, _)) = self.checkpoints.before(0).expect("the start is always kept");
-        let world = start.world();
+        let world = self.start;
         let mut found = Vec::new();
         for (action, number) in self.saved.script.iter().zip(1..) {
             let in_condition = match &action.trigger {
@@ -62,4 +81,50 @@ impl Simulation {
         found.retain(|(_, (_, reason))| reported.insert(reason.clone()));
         found
     }
+}
+
+/// The settings that every run has.
+fn common_settings(saved: &SavedRun) -> [SettingForm; 4] {
+    let form = |key: &str, label: &str, value: String, help: &str, kind| SettingForm {
+        key: key.to_owned(),
+        label: label.to_owned(),
+        effective: value.clone(),
+        value,
+        help: help.to_owned(),
+        kind,
+    };
+    let network = saved.network;
+    let seed = saved.seed.to_string();
+    let loss = network.loss_permille.to_string();
+    [
+        form(
+            "delay",
+            "Network latency",
+            network.delay.to_string(),
+            "One-way delay of a message, such as constant 10ms, uniform 10ms 15ms or exponential \
+             5ms 10ms",
+            SettingKind::Text,
+        ),
+        form(
+            "loss",
+            "Message loss (per 1000)",
+            loss,
+            "How many of every 1000 messages are dropped at random",
+            SettingKind::Number(0, u64::from(Fault::LOSS_PERMILLE_MAX)),
+        ),
+        form(
+            "fsync",
+            "fsync latency",
+            saved.fsync.to_string(),
+            "Time for a write to become durable, such as constant 2ms or uniform 1ms 2ms",
+            SettingKind::Text,
+        ),
+        form(
+            "seed",
+            "Seed",
+            seed,
+            "Seed of the random number generator: the same seed always gives the same run",
+            SettingKind::Number(0, u64::MAX),
+        ),
+    ]
 }

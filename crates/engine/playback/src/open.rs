@@ -1,0 +1,54 @@
+//! Opens a saved run: checks it, and reads its settings and its commands.
+
+use std::rc::Rc;
+
+use run_format::check::RunField;
+use run_format::{Expect, SavedRun, Setting};
+use sim::World;
+use system_api::{Cluster, Config, SystemRef};
+use verify::{Run, Script};
+
+use crate::replay::Replay;
+use crate::{OpenError, host};
+
+/// A valid run at its start, with its script.
+pub(crate) fn start(
+    system: SystemRef,
+    saved: &SavedRun,
+) -> Result<(Run<Cluster>, Script<Cluster>), OpenError> {
+    let error_at = |message, field| OpenError { message, location: Some(field), setting: None };
+    run_format::validate(saved).map_err(|error| error_at(error.to_string(), error.field))?;
+    let config = Config::read(system, saved).map_err(|error| OpenError {
+        message: error.to_string(),
+        setting: Some(error),
+        location: invalid_setting(system, saved),
+    })?;
+    let world = World::<Cluster>::new(config, saved.setup());
+    let script = Script::read(saved, &world)
+        .map_err(|error| error_at(error.to_string(), RunField::Condition(error.action)))?;
+    if let Some((field, message)) = script.find_invalid(saved, &world) {
+        return Err(error_at(message, field));
+    }
+    let run = Run::new(world, &script);
+    if let Some(Expect::Violates(name)) = &saved.expect
+        && run.monitors().all(|monitor| monitor.property().name != name)
+    {
+        return Err(error_at(format!("Unknown invariant “{name}”"), RunField::Expect));
+    }
+    Ok((if host::must_hold(saved) { run.held() } else { run }, script))
+}
+
+/// A replay of a valid run from its start.
+pub(crate) fn replay(system: SystemRef, saved: &SavedRun) -> Result<Replay, OpenError> {
+    start(system, saved).map(|(run, script)| Replay::new(run, Rc::new(script)))
+}
+
+/// The first setting that the system rejects.
+fn invalid_setting(system: SystemRef, saved: &SavedRun) -> Option<RunField> {
+    let mut run = SavedRun { config: Vec::new(), ..saved.clone() };
+    let is_bad = |setting: &Setting| {
+        run.config.push(setting.clone());
+        Config::read(system, &run).is_err()
+    };
+    saved.config.iter().position(is_bad).map(RunField::SettingValue)
+}

@@ -1,0 +1,94 @@
+//! How far a scenario's script has come at the playhead: its pause points, questions and tasks, and
+//! what a command of the user does to it.
+//!
+//! Invariant: nothing here changes a run.
+
+mod questions;
+mod suspension;
+
+use protocol::Micros;
+use run_format::{Action, Detail, SavedRun, Trigger};
+use system_api::Cluster;
+use verify::{ActionState, Run, Script};
+
+pub(crate) use self::suspension::Departure;
+use crate::Timeline;
+use crate::replay::Moment;
+
+/// Without an end time, a script ends this long after its last timed action.
+const LAST_ACTION_US: u64 = 10_000_000;
+
+/// The script of a run, at the playhead.
+#[derive(Clone, Copy)]
+pub struct ScriptProgress<'a> {
+    saved: &'a SavedRun,
+    parsed: &'a Script<Cluster>,
+    run: &'a Run<Cluster>,
+    at: Micros,
+    /// The pause points up to the playhead.
+    passed: &'a [Moment],
+}
+
+impl<'a> ScriptProgress<'a> {
+    pub(crate) fn of(timeline: &'a Timeline) -> Self {
+        let playhead = timeline.playhead();
+        Self {
+            saved: timeline.saved(),
+            parsed: timeline.script(),
+            run: &playhead.run,
+            at: playhead.at,
+            passed: &timeline.history().pause_points[..playhead.run.pause_points().len()],
+        }
+    }
+
+    /// The actions, with the indices that a frame uses.
+    pub fn actions(self) -> &'a [Action] {
+        &self.saved.script
+    }
+
+    /// The `hide` of the last caption or command that has set one, or else that of the run. That of
+    /// the open question is added.
+    /// A suspended script hides nothing, because the consequences may concern any detail.
+    pub fn hidden_details(self) -> impl Iterator<Item = &'a Detail> {
+        let actions = self.saved.script.iter().zip(self.run.actions());
+        let set = actions.filter(|(it, _)| it.question.is_empty()).filter_map(|(action, state)| {
+            let ActionState::Done(at) = state else { return None };
+            Some((*at, action.presentation.hide.as_ref()?))
+        });
+        let last = set.max_by_key(|(at, _)| *at).map(|(_, details)| details);
+        let asked = self.open_question().and_then(|action| action.presentation.hide.as_ref());
+        let lists = last.or(self.saved.presentation.hide.as_ref()).into_iter().chain(asked);
+        lists.filter(move |_| !self.run.is_suspended()).flatten()
+    }
+
+    /// The action whose pause point is at the playhead.
+    pub(crate) fn pause_point_here(self) -> Option<usize> {
+        let here = Moment { step: self.run.world().steps(), at: self.at };
+        self.run.pause_points().last().copied().filter(|_| self.passed.last() == Some(&here))
+    }
+
+    /// At a pause point, the time of the one before it, or of the start.
+    pub(crate) fn previous_pause_time(self) -> Option<Micros> {
+        self.pause_point_here()?;
+        Some(self.passed.iter().nth_back(1).map_or(Micros(0), |previous| previous.at))
+    }
+
+    pub(crate) fn has_pause_point_left(self) -> bool {
+        let mut rest = self.run.actions().iter().zip(&self.saved.script).enumerate();
+        rest.any(|(index, (state, action))| {
+            state.is_open() && action.is_pause_point() && self.run.rescheduled(index).is_none()
+        })
+    }
+
+    /// The time after which no pause point is expected any more.
+    pub(crate) fn end(self) -> Micros {
+        if self.saved.until_us != 0 {
+            return Micros(self.saved.until_us);
+        }
+        let times = self.saved.script.iter().filter_map(|action| match action.trigger {
+            Trigger::At(us) => Some(us),
+            Trigger::When(_) => None,
+        });
+        Micros(times.max().unwrap_or(0) + LAST_ACTION_US)
+    }
+}

@@ -1,0 +1,74 @@
+//! The futures that edits have replaced: abandoned branches, and undone interventions.
+
+use protocol::Micros;
+use run_format::Suspension;
+use system_api::Cluster;
+use verify::{ParsedIntervention, Script};
+
+const BRANCHES_MAX: usize = 16;
+
+/// All that the user can return to.
+#[derive(Default)]
+pub(super) struct Branches {
+    /// The abandoned branches with their numbers, oldest first.
+    abandoned: Vec<(u32, Branch)>,
+    last_number: u32,
+    /// The undone interventions, each with the suspension that it had made.
+    pub(super) undone: Vec<(ParsedIntervention<Cluster>, Option<Suspension>)>,
+}
+
+/// An abandoned branch. It keeps no steps, since its interventions reproduce them.
+pub(super) struct Branch {
+    pub(super) interventions: Vec<ParsedIntervention<Cluster>>,
+    pub(super) suspension: Option<Suspension>,
+    pub(super) digests: Vec<Option<u16>>,
+    pub(super) from: Micros,
+    pub(super) tip: Micros,
+    pub(super) label: String,
+}
+
+impl Branches {
+    /// Keeps a branch, in place of the oldest if there are too many.
+    pub(super) fn keep(&mut self, branch: Branch) {
+        if self.abandoned.len() == BRANCHES_MAX {
+            self.abandoned.remove(0);
+        }
+        self.last_number += 1;
+        self.abandoned.push((self.last_number, branch));
+    }
+
+    pub(super) fn take(&mut self, number: u32) -> Option<Branch> {
+        let index = self.abandoned.iter().position(|(it, _)| *it == number)?;
+        Some(self.abandoned.remove(index).1)
+    }
+
+    pub(super) fn list(&self) -> Vec<view_model::Branch> {
+        let line = |(number, branch): &(u32, Branch)| view_model::Branch {
+            number: *number,
+            from_us: branch.from.0,
+            to_us: branch.tip.0,
+            label: branch.label.clone(),
+        };
+        self.abandoned.iter().map(line).collect()
+    }
+}
+
+impl Branch {
+    /// How many interventions at its start are also those of this script.
+    pub(super) fn shared_interventions(&self, script: &Script<Cluster>) -> usize {
+        let pairs = script.interventions.iter().zip(&self.interventions);
+        pairs.take_while(|(a, b)| a.saved == b.saved).count()
+    }
+
+    /// The first time at which it differs from this script.
+    pub(super) fn fork_time(&self, script: &Script<Cluster>) -> Option<Micros> {
+        let shared = self.shared_interventions(script);
+        let differing = [script.interventions.get(shared), self.interventions.get(shared)];
+        let mut times: Vec<u64> =
+            differing.into_iter().flatten().map(|it| it.saved.at_us).collect();
+        if script.suspension != self.suspension {
+            times.extend(script.suspension.iter().chain(&self.suspension).map(|it| it.at_us));
+        }
+        times.into_iter().min().map(Micros)
+    }
+}

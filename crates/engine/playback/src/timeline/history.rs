@@ -1,0 +1,158 @@
+//! What is known of the current branch, from its start to its tip.
+
+use protocol::Micros;
+use sim::{Checkpoints, Event, StepLog, StepSummary};
+use system_api::{Cluster, Node};
+use verify::{ActionState, Run};
+use view_model::MarkKind;
+
+use super::console_log::ConsoleLog;
+use super::discards::Discards;
+use super::marks::encode;
+use super::playhead::Playhead;
+use crate::metrics::{Counts, Recorder, Sample};
+use crate::replay::Moment;
+
+const CHECKPOINT_EVERY: u64 = 512;
+const CHECKPOINTS_MAX: usize = 1_024;
+
+/// The record of a branch. It grows when a step is played for the first time.
+pub(crate) struct History {
+    /// The furthest time played so far.
+    pub(crate) tip: Micros,
+    pub(crate) steps: StepLog,
+    /// The pause points that the run has reached, in order.
+    pub(crate) pause_points: Vec<Moment>,
+    pub(crate) discards: Discards,
+    /// The counters over time.
+    pub(crate) samples: Recorder,
+    /// The counters at the tip, while the playhead is before it.
+    pub(super) tip_counts: Counts,
+    pub(super) epochs: Vec<Epoch>,
+    pub(super) console_log: ConsoleLog,
+    checkpoints: Checkpoints<Checkpoint>,
+}
+
+/// All that is needed to play on from a step.
+#[derive(Clone)]
+pub(crate) struct Checkpoint {
+    pub(crate) run: Run<Cluster>,
+    pub(super) counts: Counts,
+}
+
+/// A term or epoch, and where it begins.
+pub(super) struct Epoch {
+    pub(super) start: Moment,
+    pub(super) number: u64,
+    /// Its number or ballot as text. Empty before the first epoch.
+    pub(super) label: String,
+}
+
+impl History {
+    /// The history of a run that has not made a step.
+    pub(super) fn new(start: &Playhead) -> Self {
+        let mut history = Self {
+            tip: Micros(0),
+            steps: StepLog::default(),
+            pause_points: Vec::new(),
+            discards: Discards::default(),
+            samples: Recorder::default(),
+            tip_counts: start.counts.clone(),
+            epochs: Vec::new(),
+            console_log: ConsoleLog::default(),
+            checkpoints: Checkpoints::new(CHECKPOINT_EVERY, CHECKPOINTS_MAX),
+        };
+        history.keep_checkpoint(start);
+        history
+    }
+
+    /// The last checkpoint with at most this many steps.
+    pub(crate) fn checkpoint(&self, steps: u64) -> &Checkpoint {
+        let (_, checkpoint) = self.checkpoints.before(steps).expect("the start is always kept");
+        checkpoint
+    }
+
+    /// The tip, with its counters.
+    pub(crate) fn last_sample<'a>(&'a self, playhead: &'a Playhead) -> Sample<'a> {
+        (self.tip, if self.ends_at(playhead) { &playhead.counts } else { &self.tip_counts })
+    }
+
+    /// Whether no step has been played beyond the playhead.
+    pub(super) fn ends_at(&self, playhead: &Playhead) -> bool {
+        playhead.steps() == self.steps.len()
+    }
+
+    /// The number of steps before this time.
+    pub(super) fn steps_before(&self, at: Micros) -> u64 {
+        at.0.checked_sub(1).map_or(0, |us| self.steps.until(Micros(us)))
+    }
+
+    /// Whether this step has a mark.
+    pub(super) fn is_marked(&self, step: u64) -> bool {
+        self.steps.get(step).is_some_and(|it| it.mark != 0)
+    }
+
+    /// Adds the step that the run has just made, with these events.
+    pub(super) fn push(
+        &mut self,
+        run: &Run<Cluster>,
+        events: &[Event<Node>],
+        mark: Option<MarkKind>,
+    ) {
+        self.console_log.record(run, events);
+        self.discards.record(run, events);
+        self.steps.push(StepSummary::of(run.world().now(), mark.map_or(0, encode)));
+        if matches!(mark, Some(MarkKind::Role | MarkKind::Fault | MarkKind::Healed)) {
+            self.record_epoch(run);
+        }
+    }
+
+    fn record_epoch(&mut self, run: &Run<Cluster>) {
+        let world = run.world();
+        let epoch = world.config().system.epoch(world);
+        let (number, label) = epoch.map(|it| (it.number, it.to_string())).unwrap_or_default();
+        if self.epochs.last().is_none_or(|epoch| epoch.number != number) {
+            let start = Moment { step: world.steps(), at: world.now() };
+            self.epochs.push(Epoch { start, number, label });
+        }
+    }
+
+    /// Adds the pause points that the run has reached for the first time.
+    pub(super) fn record_pause_points(&mut self, run: &Run<Cluster>) {
+        for action in run.pause_points().iter().skip(self.pause_points.len()) {
+            if let ActionState::Done(at) = run.actions()[*action] {
+                self.pause_points.push(Moment { step: run.world().steps(), at });
+            }
+        }
+    }
+
+    /// Copies the state at the playhead, if the last checkpoint is long enough ago.
+    pub(super) fn keep_checkpoint(&mut self, playhead: &Playhead) {
+        // Its size relative to that of a small cluster. Nodes keep state about each other, and every
+        // checkpoint has a copy of the latest messages.
+        let world = playhead.world();
+        let weight = 1 + world.node_count().pow(2) / 64 + world.unshared_packets() / 256;
+        let copy = || Checkpoint { run: playhead.run.clone(), counts: playhead.counts.clone() };
+        self.checkpoints.push_if_due(playhead.steps(), weight, copy);
+    }
+
+    /// Adds the samples of a time without steps, unless they were taken when it was first played.
+    pub(super) fn sample_at_tip(&mut self, playhead: &Playhead, before: Micros) {
+        if self.ends_at(playhead) {
+            self.samples.sample_until(before, &playhead.counts);
+        }
+    }
+
+    /// Forgets everything after the last step of this run, and puts the tip at this time.
+    pub(super) fn truncate(&mut self, run: &Run<Cluster>, tip: Micros) {
+        let steps = run.world().steps();
+        self.steps.truncate(steps);
+        self.console_log.truncate(steps);
+        self.discards.truncate(steps);
+        self.checkpoints.truncate(steps);
+        self.pause_points.truncate(run.pause_points().len());
+        self.epochs.retain(|epoch| epoch.start.step <= steps);
+        self.samples.truncate(tip);
+        self.tip = tip;
+    }
+}

@@ -1,0 +1,24 @@
+//! Builds the values of the crates `scene` and `view-model` for the playhead.
+//!
+//! Invariant: a view changes nothing in the run. One that needs the past gets it from a replay.
+
+mod bottleneck;
+pub(crate) mod event_log;
+pub(crate) mod frame;
+mod hide;
+mod inbox;
+mod inspect;
+mod metrics;
+mod network;
+mod picture;
+mod pseudocode;
+mod setup;
+pub(crate) mod step_records;
+pub(crate) mod tables;
+mod traffic;
+pub(crate) mod waiting;
+
+pub use self::inspect::Inspector;
+pub use self::metrics::RunMetrics;
+pub(crate) use self::picture::Picture;
+pub use self::setup::RunSetup;
