@@ -12,7 +12,7 @@ use crate::pane::run::format_setting;
 use crate::ports::events;
 use crate::ui::intent::{Action, ComparisonIntent, Intent, action_info};
 use crate::ui::menu::{checkbox_item, item, use_menu};
-use crate::ui::widgets::button;
+use crate::ui::widgets::{button, never_empty};
 
 /// The id of the system selector.
 pub(crate) const SYSTEM_FIELD: &str = "system-field";
@@ -128,7 +128,7 @@ fn Tools(ToolsProps { is_mirrored, intent }: &ToolsProps) -> Html {
             </>
         }
     };
-    menu.view("tools", "quiet has-arrow", label, body)
+    never_empty(menu.view("tools", "quiet has-arrow", label, body))
 }
 
 fn logo() -> Html {

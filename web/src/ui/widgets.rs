@@ -9,6 +9,16 @@ use yew::{Callback, Html, MouseEvent, SubmitEvent, classes, html};
 use super::intent::{Action, Intent, action_info};
 use crate::ports::events;
 
+/// The result of a component that might otherwise render no DOM node. It adds an empty text node,
+/// which CSS does not see.
+///
+/// Yew 0.23 finds the position of an empty component through its next sibling, but updates that
+/// sibling only after the parent has rendered. If one render removes the node after the component
+/// and inserts one before it, Yew panics: <https://github.com/yewstack/yew/issues/4092>.
+pub(crate) fn never_empty(content: Html) -> Html {
+    html! { <>{ "" }{ content }</> }
+}
+
 /// The class that sets the CSS variable `--tone`. Six colours repeat, so callers also show the
 /// number.
 pub(crate) fn tone_class(tone: Tone) -> &'static str {

@@ -359,6 +359,73 @@ fn generic_code_names_no_system() {
     assert_no_errors(&errors);
 }
 
+/// The expressions that a component can return, each with the text that follows it. `body` has the
+/// layout of rustfmt.
+fn component_results(body: &str) -> Vec<&str> {
+    const CLOSURES: [&str; 4] = ["= |", "(|", ", |", "move |"];
+    let begins_statement = |line: &str| line.starts_with(|ch: char| ch.is_ascii_alphabetic());
+    let starts = body.match_indices("\n    ").map(|(offset, indent)| offset + indent.len());
+    let starts: Vec<usize> = starts.filter(|start| begins_statement(&body[*start..])).collect();
+    let mut results = Vec::new();
+    for pair in starts.windows(2) {
+        let statement = &body[pair[0]..pair[1]];
+        let head = statement.lines().next().unwrap_or_default();
+        let is_branch = head.starts_with("if ") || head.contains(" else {");
+        // What a closure returns is not the result of the component.
+        if is_branch || !CLOSURES.iter().any(|it| head.contains(it)) {
+            results.extend(statement.split("return ").skip(1));
+        }
+    }
+    results.push(&body[*starts.last().expect("a component has a result")..]);
+    results
+}
+
+/// Whether an expression is `never_empty(..)`, or markup that begins with an element or a component.
+fn renders_node(expression: &str) -> bool {
+    let markup = expression.strip_prefix("html! {").unwrap_or_default().trim_start();
+    let first = markup.trim_start_matches("<>").trim_start().strip_prefix('<').unwrap_or_default();
+    first.starts_with(char::is_alphabetic) || expression.starts_with("never_empty(")
+}
+
+/// Yew can panic beside a component that renders nothing. The page's `never_empty` says why.
+#[test]
+fn components_are_never_empty() {
+    let mut count = 0;
+    let mut errors = Vec::new();
+    for file in sources().iter().filter(|file| file.path.starts_with("web/src/")) {
+        for rest in file.text.split("\n#[function_component").skip(1) {
+            let (signature, rest) = rest.split_once("-> Html {").unwrap();
+            let (body, _) = rest.split_once("\n}\n").unwrap();
+            count += 1;
+            if !component_results(body).into_iter().all(renders_node) {
+                let name = signature.split("fn ").nth(1).unwrap().split('(').next().unwrap();
+                errors.push(format!("{}: wrap the result of `{name}` in `never_empty`", file.path));
+            }
+        }
+    }
+    assert!(0 < count, "no component was found");
+    assert_no_errors(&errors);
+}
+
+#[test]
+fn component_scanner_works() {
+    for (body, is_safe) in [
+        ("html! { <p></p> }", true),
+        ("html! {\n        <>\n            <p></p>\n        </>\n    }", true),
+        ("never_empty(list())", true),
+        ("let f = |x| {\n        return x;\n    };\n    html! { <p></p> }", true),
+        ("html! { <></> }", false),
+        ("html! { if x { <p></p> } }", false),
+        ("html! { { for items } }", false),
+        ("list()", false),
+        ("if any(|x| x) {\n        return Html::default();\n    }\n    html! { <p></p> }", false),
+        ("let Some(x) = x else { return Html::default() };\n    html! { <p></p> }", false),
+    ] {
+        let body = format!("\n    {body}");
+        assert_eq!(component_results(&body).into_iter().all(renders_node), is_safe, "{body}");
+    }
+}
+
 /// One use of `SYSTEMS` would link every system into the main module of the page.
 #[test]
 fn page_does_not_link_all_systems() {

@@ -4,7 +4,7 @@ use sequence_diagram::Reason;
 use view_model::{CodeLine, Pseudocode};
 use yew::{Html, Properties, classes, function_component, html};
 
-use crate::ui::widgets::citation;
+use crate::ui::widgets::{citation, never_empty};
 
 #[derive(Properties, PartialEq, Eq)]
 pub(crate) struct StepRuleProps {
@@ -17,10 +17,12 @@ pub(crate) struct StepRuleProps {
 pub(crate) fn StepRule(props: &StepRuleProps) -> Html {
     let Reason { rule, pseudocode, .. } = &props.reason;
     let Some(Pseudocode { title, source, rationale, lines }) = pseudocode else {
-        return html! { if !rule.is_empty() { <p class="hint" title={citation(rule)}>{ rule.clone() }</p> } };
+        return never_empty(
+            html! { if !rule.is_empty() { <p class="hint" title={citation(rule)}>{ rule.clone() }</p> } },
+        );
     };
     let has_bug = lines.iter().any(|it| it.bug.is_some());
-    html! {
+    never_empty(html! {
         <>
             if !rationale.is_empty() { <p class="rationale">{ rationale.clone() }</p> }
             <details class="pseudocode">
@@ -29,7 +31,7 @@ pub(crate) fn StepRule(props: &StepRuleProps) -> Html {
                 <p class="code-source" title={citation(source)}>{ format!("Source: {source}") }</p>
             </details>
         </>
-    }
+    })
 }
 
 fn line(line: &CodeLine) -> Html {

@@ -11,7 +11,7 @@ use super::tile::rounded;
 use super::{bar_id, gauge_ids};
 use crate::ui::intent::Intent;
 use crate::ui::slot::Slot;
-use crate::ui::widgets::tone_class;
+use crate::ui::widgets::{never_empty, tone_class};
 
 #[derive(Properties, PartialEq)]
 pub(super) struct NodeLabelProps {
@@ -28,14 +28,14 @@ pub(super) struct NodeLabelProps {
 #[function_component]
 pub(super) fn NodeLabel(props: &NodeLabelProps) -> Html {
     let label = &props.label;
-    html! {
+    never_empty(html! {
         <>
             { for label.lines.iter().map(|it| line_with_glossary(it, props.intent.as_ref())) }
             { for label.pips.iter().map(pip) }
             { for label.bars.iter().enumerate().map(|(index, bar)| entry_bar(props, index, bar)) }
             if let Some(bar) = &label.gauge { { gauge(bar, gauge_ids(props.slot, props.id), props.thumbnail_us) } }
         </>
-    }
+    })
 }
 
 fn line_with_glossary(label_line: &LabelLine, intent: Option<&Callback<Intent>>) -> Html {

@@ -16,7 +16,7 @@ use crate::ports::events;
 use crate::ui::intent::Intent;
 use crate::ui::slot::Slot;
 use crate::ui::spotlight::prominence_class;
-use crate::ui::widgets::{forward, term_class};
+use crate::ui::widgets::{forward, never_empty, term_class};
 
 /// The width of the names and the padding beside the columns, as in `tables.css`.
 const NON_COLUMN_WIDTH: f64 = 52.0 + 2.0 * 12.0;
@@ -38,14 +38,14 @@ pub(crate) struct LogsProps {
 pub(crate) fn Logs(props: &LogsProps) -> Html {
     let scene = &props.frame.scene;
     let has_logs = has_logs(scene);
-    html! {
+    never_empty(html! {
         { for scene.panels.iter().filter_map(|panel| match panel {
             Panel::Log(panel) => Some(log(panel, scene, props)),
             Panel::Grid(panel) => (!has_logs).then(|| grid(panel, props.slot.label(&panel.title), &scene.spotlight)),
             Panel::Chart(chart) => Some(outcomes(chart, props.slot.label(chart.subject))),
             Panel::Table(_) | Panel::Quorum(_) | Panel::Tree(_) | Panel::Console(_) => None,
         }) }
-    }
+    })
 }
 
 /// While a lesson hides the logs, keeps their room, so that no node moves when they appear.

@@ -11,6 +11,7 @@ use crate::base::ByAddress;
 use crate::ports::events;
 use crate::ui::intent::{Action, ComparisonIntent, Intent, Variation};
 use crate::ui::widgets;
+use crate::ui::widgets::never_empty;
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct CompareProps {
@@ -32,7 +33,7 @@ pub(crate) fn Compare(props: &CompareProps) -> Html {
         let onclick = props.intent.reform(move |_| Intent::Comparison(compare.clone()));
         html! { <button type="button" class="button" id={format!("rival-{}", system.name)} {onclick}>{ system.title }</button> }
     };
-    html! {
+    never_empty(html! {
         <>
             if let Some(notice) = &props.notice { <p class="dialog-notice" role="alert">{ notice.clone() }</p> }
             <h3 class="panel-title">{ "Another system" }</h3>
@@ -48,7 +49,7 @@ pub(crate) fn Compare(props: &CompareProps) -> Html {
             <p>{ "A single run depends on its seed. The Metrics tab repeats a comparison with many seeds, and experiments do so for cluster sizes or timeouts." }</p>
             <p class="button-row">{ widgets::button(Action::Experiments, "", &props.intent) }</p>
         </>
-    }
+    })
 }
 
 #[derive(Properties, PartialEq)]

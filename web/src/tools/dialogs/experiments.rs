@@ -15,7 +15,7 @@ use crate::ports::{events, files};
 use crate::ui::batch::BatchProgress;
 use crate::ui::effect::{Effect, Effects, JobKind};
 use crate::ui::intent::{Action, Intent};
-use crate::ui::widgets::{button, field};
+use crate::ui::widgets::{button, field, never_empty};
 
 /// An experiment and its results so far.
 type ExperimentProgress = BatchProgress<Experiment>;
@@ -91,7 +91,7 @@ fn Experiments(props: &ExperimentsProps) -> Html {
         (use_state(|| false), use_state(String::new), use_state(|| false));
     let Some(question) = questions.iter().find(|it| it.name == *selected).or(questions.first())
     else {
-        return unavailable(system);
+        return never_empty(unavailable(system));
     };
     let on_network = {
         let is_custom = is_custom.clone();

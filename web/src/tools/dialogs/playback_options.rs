@@ -4,7 +4,7 @@ use playback::TargetEvent;
 use yew::{Callback, Html, Properties, function_component, html};
 
 use crate::ui::intent::{Action, Intent, action_info};
-use crate::ui::widgets::button;
+use crate::ui::widgets::{button, never_empty};
 
 const TARGETS: [(TargetEvent, &str); 4] = [
     (TargetEvent::Leader, "A leader is elected"),
@@ -28,7 +28,7 @@ pub(crate) fn PlaybackOptions(props: &PlaybackOptionsProps) -> Html {
         let onclick = props.intent.reform(move |_| Intent::PlayUntil(target));
         html! { <button type="button" class="button" {onclick}>{ label }</button> }
     };
-    html! {
+    never_empty(html! {
         <>
             if props.is_manual {
                 <p>{ "The clock is stopped: you choose every event." }</p>
@@ -41,5 +41,5 @@ pub(crate) fn PlaybackOptions(props: &PlaybackOptionsProps) -> Html {
             <p>{ action_info(Action::ManualScheduling).help }{ ". Each node's inbox lists its in-flight messages and other pending events." }</p>
             <p class="button-row">{ button(Action::ManualScheduling, "", &props.intent) }</p>
         </>
-    }
+    })
 }

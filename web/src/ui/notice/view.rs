@@ -8,7 +8,7 @@ use super::Notice;
 use crate::base::ByAddress;
 use crate::pane::run::{InputKind, LoadError};
 use crate::ui::intent::{Action, Intent};
-use crate::ui::widgets::{Enabled, button_without_id, open_link_on_submit};
+use crate::ui::widgets::{Enabled, button_without_id, never_empty, open_link_on_submit};
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct NoticesProps {
@@ -55,7 +55,7 @@ pub(crate) struct WarningsProps {
 pub(crate) fn Warnings(props: &WarningsProps) -> Html {
     let dismissed = use_state(|| None::<WarningsProps>);
     if dismissed.as_ref() == Some(props) {
-        return Html::default();
+        return never_empty(Html::default());
     }
     let shown = props.clone();
     let onclick = move |_| dismissed.set(Some(shown.clone()));

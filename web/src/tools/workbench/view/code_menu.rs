@@ -10,6 +10,7 @@ use crate::tools::workbench::state::State;
 use crate::tools::workbench::{Code, WorkbenchIntent, files};
 use crate::ui::intent::{Action, Intent};
 use crate::ui::menu::use_menu;
+use crate::ui::widgets::never_empty;
 
 const NAME_FIELD: &str = "new-file-name";
 /// The most characters of a line that the label of a draft quotes.
@@ -101,7 +102,7 @@ pub(super) fn CodeMenu(CodeMenuProps { offers, intent }: &CodeMenuProps) -> Html
             </>
         }
     };
-    menu.view("code-menu", "quiet small has-arrow", html! { "Code" }, body)
+    never_empty(menu.view("code-menu", "quiet small has-arrow", html! { "Code" }, body))
 }
 
 #[cfg(test)]

@@ -1,0 +1,41 @@
+// The shortest sequences that crashed the page. `done` fails on a panic.
+
+import { after, before, test } from "node:test";
+import { holdFrames } from "../lib/playback.mjs";
+import { api, start } from "../lib/synod.mjs";
+
+let synod;
+before(async () => {
+  synod = await start();
+});
+after(() => synod.stop());
+
+/** Unlike `window.synod.open`, this returns after a panic too. */
+const follow = (page, fragment) => page.evaluate((fragment) => void (location.hash = fragment), fragment);
+
+async function assertShows(page, selector) {
+  await page.waitForSelector(`${selector}, .shell-panel`);
+  await page.done();
+}
+
+// In these two, an element appears before a component that shows nothing, while the element after it goes.
+
+test("a run with hidden logs gives way to one with a switch above its logs", async () => {
+  const page = await synod.openPage({ hash: "deck=raft&slide=introduction" });
+  await page.waitForSelector(".logs.is-reserved", { state: "attached" });
+  await follow(page, "scenario=election&view=servers");
+  await assertShows(page, ".key-table .views");
+});
+
+test("a seek replaces a toast after the warnings are dismissed", async () => {
+  const page = await synod.openPage();
+  await api(page).openPaused('system = "raft"\n[[action]]\nat = "60s"\ndo = "crash s9"\nsay = "Far ahead."\npause = true\n');
+  await page.click(".is-warning >> text=Dismiss");
+  // Without frames, the seek cannot end.
+  await page.evaluate(holdFrames);
+  await page.keyboard.press("PageDown");
+  await page.keyboard.press("Control+s");
+  await page.waitForSelector(".toast");
+  await page.keyboard.press("PageDown");
+  await assertShows(page, ".toast:has-text('Seeking')");
+});
