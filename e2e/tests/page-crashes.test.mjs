@@ -1,8 +1,10 @@
 // The shortest sequences that crashed the page. `done` fails on a panic.
 
+import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { holdFrames } from "../lib/playback.mjs";
 import { api, start } from "../lib/synod.mjs";
+import { openAndRun, runFile } from "../lib/user-node.mjs";
 
 let synod;
 before(async () => {
@@ -38,4 +40,15 @@ test("a seek replaces a toast after the warnings are dismissed", async () => {
   await page.waitForSelector(".toast");
   await page.keyboard.press("PageDown");
   await assertShows(page, ".toast:has-text('Seeking')");
+});
+
+test("Heal all passes over a server that fails again as it starts", async () => {
+  const page = await synod.openPage();
+  await openAndRun(page, runFile('function onStart(node) { if (node.id === "s1") throw new Error("stop"); }'));
+  await api(page).seek(10_000);
+  await api(page).seek(10_000);
+  await api(page).inject("pause s2");
+  await page.keyboard.press("h");
+  assert.deepEqual((await api(page).state()).frame.faults.map((fault) => fault.text), ["s1 is down"]);
+  await page.done();
 });

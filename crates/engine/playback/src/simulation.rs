@@ -303,11 +303,15 @@ impl Simulation {
             };
             return Err(Refused(reason.to_owned()));
         }
-        while let Some(heal) = left.first() {
-            self.what_if(heal)?;
-            let fewer = healable(self);
-            assert!(fewer.len() < left.len(), "each heal action ends its fault");
-            left = fewer;
+        // A fault can return at once: a server whose code throws as it starts is down again.
+        let mut ineffective = Vec::new();
+        while let Some(heal) = left.iter().find(|it| !ineffective.contains(*it)).cloned() {
+            self.what_if(&heal)?;
+            let remaining = healable(self);
+            if left.len() <= remaining.len() {
+                ineffective.push(heal);
+            }
+            left = remaining;
         }
         Ok(())
     }
