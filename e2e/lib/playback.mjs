@@ -11,7 +11,7 @@ export function stopped(page) {
   });
 }
 
-/** Runs in the page, and holds back its animation frames. `window.passFrame()` lets one through. */
+/** Runs in the page, and holds back its animation frames. `window.passFrame()` lets one through, and says whether any waited. */
 export async function holdFrames() {
   const { requestAnimationFrame, cancelAnimationFrame } = window;
   const held = new Map();
@@ -23,10 +23,11 @@ export async function holdFrames() {
     return lastId;
   };
   window.cancelAnimationFrame = (id) => held.delete(id) || cancelAnimationFrame(id);
-  window.passFrame = () => {
+  window.passFrame = (nowMs = performance.now()) => {
     const due = [...held.values()];
     held.clear();
-    due.forEach((callback) => callback(performance.now()));
+    due.forEach((callback) => callback(nowMs));
+    return due.length > 0;
   };
   window.releaseFrames = () => {
     Object.assign(window, { requestAnimationFrame, cancelAnimationFrame, releaseFrames: undefined });

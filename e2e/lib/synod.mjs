@@ -57,10 +57,11 @@ export async function start(options) {
 /**
  * Opens the page as a new visitor. `prepare(page)` runs before the address is opened: routes, init scripts.
  * With `ready: false` the page is returned as soon as the document has loaded.
+ * With `settles: false` keys and clicks do not wait for their effect.
  */
 async function openPage(browser, server, options = {}) {
   const { hash = "", size = SIZES.desktop, theme = "light", reducedMotion = false, touch = false } = options;
-  const { ready = true, prepare } = options;
+  const { ready = true, settles = true, prepare } = options;
   const context = await browser.newContext({
     viewport: size,
     colorScheme: theme === "dark" ? "dark" : "light",
@@ -70,7 +71,9 @@ async function openPage(browser, server, options = {}) {
   });
   const page = await context.newPage();
   page.setDefaultTimeout(TIMEOUT_MS);
-  settleAfterInput(page);
+  if (settles) {
+    settleAfterInput(page);
+  }
   await page.addInitScript(trackSizes);
   if (theme === "projector") {
     await page.addInitScript(() => localStorage.setItem("synod.theme", "projector"));

@@ -1,0 +1,18 @@
+// The areas of the page that the random walk must cover, and the ways into them.
+
+import { follow, press } from "./actions.mjs";
+import { EXERCISES, SCRIPTS, SLIDES, TREES } from "./links.mjs";
+
+const DIALOG_KEYS = [..."aegloqruvw?", "Shift+E", "Shift+P", "Shift+X"];
+
+/**
+ * For each area, the selector that shows it on screen, and the actions that usually lead there from anywhere.
+ * @type {Record<string, { selector: string, entrance: import("./actions.mjs").Action[] }>}
+ */
+export const AREAS = {
+  decks: { selector: "#do-overview", entrance: [follow(SLIDES)] },
+  dialogs: { selector: "dialog[open]", entrance: [press(DIALOG_KEYS)] },
+  "what-if": { selector: ".guide.what-if", entrance: [follow(SCRIPTS), press(["PageDown"]), press(["PageDown"]), press(["x", "p", "s"])] },
+  tree: { selector: ".stage-room .tree", entrance: [follow(TREES), press(["PageDown"]), press(["PageDown"])] },
+  workbench: { selector: ".workbench", entrance: [follow(EXERCISES)] },
+};
