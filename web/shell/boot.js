@@ -133,7 +133,8 @@ function afterFirstFrames() {
 }
 
 /**
- * Shows the title of the built-in scenario or deck that the address names.
+ * Shows the title of the built-in scenario or deck that the address seems to name. This is only a guess for the loading
+ * screen: `catalog::links::Link` decides what a link opens and downloads.
  * @returns {Promise<void>}
  */
 async function showLinkTitle() {

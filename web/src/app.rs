@@ -35,6 +35,7 @@ mod tools;
 mod view;
 
 use catalog::job::JobProgress;
+use catalog::links::Link;
 use run_format::SourceFile;
 use yew::{Component, Context, Html};
 
@@ -60,7 +61,7 @@ use crate::ui::effect::{Derived, Effects, JobKind};
 use crate::ui::intent::Intent;
 use crate::ui::notice::Notice;
 use crate::ui::slot::Slot;
-use crate::workspace::Workspace;
+use crate::workspace::{Launch, Workspace};
 
 /// An input of the page.
 pub(crate) enum Msg {
@@ -87,7 +88,7 @@ pub(crate) enum Msg {
     Copied(CopyResult),
     FullScreenDenied,
     FileChosen,
-    FileRead(Result<String, String>),
+    FileRead(Result<Link, String>),
     NoticeExpired,
     DialogClosed,
     /// The browser starts (true) or has finished (false) printing.
@@ -107,7 +108,8 @@ impl Msg {
             Ok(files) if files.iter().any(is_for_workbench) => {
                 Self::Intent(WorkbenchIntent::OpenFiles(files).into())
             }
-            _ => Self::FileRead(files.map(|mut files| files.swap_remove(0).text)),
+            // The line break keeps a file of one line from being taken for a link.
+            _ => Self::FileRead(files.map(|files| Link::parse(&format!("{}\n", files[0].text)))),
         }
     }
 }
@@ -128,16 +130,16 @@ pub(crate) struct App {
 
 impl Component for App {
     type Message = Msg;
-    type Properties = ();
+    type Properties = Launch;
 
     fn create(ctx: &Context<Self>) -> Self {
-        let (history, launch) = History::start(ctx.link().callback(|()| Msg::WriteAddress));
+        let history = History::start(ctx.link().callback(|()| Msg::WriteAddress));
         let preferences = Preferences::load(StorageArea::Local, media::theme());
         document::set_theme(preferences.theme);
         let mut fx = Effects::default();
         let player = browser::player(preferences.pause_points());
         let mut app = Self {
-            workspace: Workspace::start(browser::environment(), player, &launch, &mut fx),
+            workspace: Workspace::start(browser::environment(), player, ctx.props(), &mut fx),
             dialogs: Dialogs::load(),
             presenter: Presenter::default(),
             pointer: Pointer::default(),
@@ -238,7 +240,7 @@ impl App {
                 browser.read_chosen_file();
                 return false;
             }
-            Msg::FileRead(Ok(text)) => workspace.open_from_dialog(&format!("{text}\n"), fx),
+            Msg::FileRead(Ok(link)) => workspace.open_from_dialog(&link, fx),
             Msg::FileRead(Err(error)) => fx.notify(error),
             Msg::NoticeExpired => return self.notice.take_if(|it| it.expires()).is_some(),
             Msg::DialogClosed => {

@@ -27,9 +27,9 @@ fn main() {
     }
     ports::shell::report_panics();
     ports::engine::require_consent();
-    app::when_ready(|| {
+    app::when_ready(|launch| {
         let root = ports::document::root().expect("index.html has a root element");
-        yew::Renderer::<app::App>::with_root(root).render();
+        yew::Renderer::<app::App>::with_root_and_props(root, launch).render();
         ports::shell::started();
     });
 }

@@ -5,13 +5,14 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use catalog::job::{Job, JobProgress};
+use catalog::links::Link;
 
 use crate::pane::data::Motion;
 use crate::ports::storage::Store;
 use crate::session::player::Player;
 use crate::ui::effect::{Effect, Effects};
 use crate::ui::notice::Notice;
-use crate::workspace::{Environment, Launch, Workspace};
+use crate::workspace::{Destination, Environment, Launch, Workspace};
 
 /// An in-memory store. Clones share their contents.
 #[derive(Clone, Default)]
@@ -49,11 +50,11 @@ pub(crate) fn workspace(fragment: &str) -> Workspace {
         base_url: String::new(),
         is_embedded: false,
         is_narrow: || false,
-        legacy_deck: || None,
         create_workbench: || Some(crate::tools::workbench::in_memory()),
     };
-    let (launch, fx) =
-        (Launch { fragment: fragment.to_owned(), ..Launch::default() }, &mut Effects::default());
+    let destination = (!fragment.is_empty()).then(|| Destination::Link(Link::parse(fragment)));
+    let launch = Launch { destination, ..Launch::default() };
+    let fx = &mut Effects::default();
     let mut workspace =
         Workspace::start(environment, Player::new(|| 0.0, Motion::Smooth, None), &launch, fx);
     workspace.refresh(fx);

@@ -6,7 +6,6 @@
 mod code;
 pub(crate) mod consent;
 mod history_entry;
-pub(crate) mod link_options;
 mod links;
 mod open;
 mod slides;
@@ -19,8 +18,8 @@ use catalog::links::Links;
 use run_format::Arrangement;
 use view_model::Selection;
 
-pub(crate) use self::history_entry::{HistoryEntry, RUN_IN_STORAGE};
-pub(crate) use self::start::Launch;
+pub(crate) use self::history_entry::{HistoryEntry, ParsedEntry, RUN_IN_STORAGE};
+pub(crate) use self::start::{Destination, Launch};
 use crate::base::Direction;
 use crate::features::caption::announcer::Announcer;
 use crate::features::deck::OpenDeck;
@@ -40,8 +39,6 @@ pub(crate) struct Environment {
     pub(crate) is_embedded: bool,
     /// Whether the page currently has the layout for phones.
     pub(crate) is_narrow: fn() -> bool,
-    /// Reads the deck that older versions stored in the tab's storage.
-    pub(crate) legacy_deck: fn() -> Option<String>,
     /// Returns `None` until the code of the workbench has loaded.
     pub(crate) create_workbench: fn() -> Option<Box<dyn Workbench>>,
 }

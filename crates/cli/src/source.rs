@@ -7,10 +7,10 @@ use std::io::{self, Read, Write};
 use std::path::Path;
 
 use catalog::decks;
-use catalog::links::Links;
+use catalog::links::{Link, LinkContent, Links};
 use run_format::deck::Deck;
 use run_format::link::Fit;
-use run_format::{FileError, SavedRun, file, is_link, link, pair, text};
+use run_format::{FileError, SavedRun, file, is_link, link, normalize, text};
 use view_model::Warning;
 
 use crate::node::{self, NodeOptions};
@@ -113,42 +113,50 @@ pub(crate) fn open_any(name: &OsStr) -> Result<Input, Failure> {
 
 fn open_with_divergence(name: &OsStr) -> Result<(Input, Option<String>), Failure> {
     let (text, prefix) = load(name)?;
-    let opened = parse(&text, &prefix)?;
-    let divergence = Links::default().divergence(&text);
+    let link = Link::parse_file(&text);
+    let opened = validate(&link.content, &prefix)?;
+    let divergence = Links::default().divergence(&link);
     if let Some(message) = &divergence {
         print_warning(&prefix, message);
     }
     Ok((opened, divergence))
 }
 
-fn parse(text: &str, prefix: &str) -> Result<Input, Failure> {
+/// Opens each run once, and writes its warnings to standard error.
+fn validate(content: &LinkContent, prefix: &str) -> Result<Input, Failure> {
     let failure = |error: &dyn Display| Failure::Input(format!("{prefix}{error}"));
-    if let Some(deck) = decks::read(text) {
-        let deck = deck.map_err(|error| failure(&error))?;
-        warn(prefix, &decks::warnings(&deck));
-        return Ok(Input::Deck(deck));
-    }
-    if exercises::is_exercise(text) {
-        return Err(failure(&"This is an exercise. Enter it as --exercise, with --node FILE.js"));
-    }
-    let text = match catalog::linked_scenario(text) {
-        Some(runs) => {
-            let runs = runs.map_err(|error| failure(&error))?;
-            pair::write_optional(&runs.first, runs.second.as_ref())
+    let (first, second) = match content {
+        LinkContent::Runs(runs) => (runs.first.clone(), runs.second.clone()),
+        LinkContent::Scenario(scenario) => {
+            let runs = scenario.runs().map_err(|error| failure(&error))?;
+            (normalize::run(&runs.first), runs.second.map(Ok))
         }
-        None => text.to_owned(),
+        LinkContent::Deck(deck) => {
+            let deck = deck.checked().map_err(|error| failure(&error))?;
+            warn(prefix, &decks::warnings(&deck));
+            return Ok(Input::Deck(deck));
+        }
+        LinkContent::Exercise(_) | LinkContent::ExerciseFile(_) => {
+            return Err(failure(
+                &"This is an exercise. Enter it as --exercise, with --node FILE.js",
+            ));
+        }
+        LinkContent::StoredDeck(_) => {
+            unreachable!("only the page reads the address of a stored deck")
+        }
+        LinkContent::Unreadable(text) => return Err(failure(&text.error())),
     };
-    let validate = |saved: SavedRun, prefix: &str| -> Result<SavedRun, Failure> {
+    let validate_run = |saved: SavedRun, prefix: &str| -> Result<SavedRun, Failure> {
         let entry = catalog::require_system(&saved.system).map_err(|error| failure(&error))?;
         let saved = SavedRun { system: entry.name.to_owned(), ..saved };
         warn(prefix, &catalog::open(&saved).map_err(|error| failure(&error))?.setup().warnings());
         Ok(saved)
     };
-    let saved = validate(catalog::read_run(&text).map_err(|error| failure(&error))?, prefix)?;
-    let second = pair::second(&text).transpose().map_err(|error| failure(&error))?;
+    let first = validate_run(first, prefix)?;
+    let second = second.transpose().map_err(|error| failure(&error))?;
     let second =
-        second.map(|saved| validate(saved, &format!("{prefix}Second run: "))).transpose()?;
-    Ok(Input::Runs(Box::new((saved, second))))
+        second.map(|saved| validate_run(saved, &format!("{prefix}Second run: "))).transpose()?;
+    Ok(Input::Runs(Box::new((first, second))))
 }
 
 fn warn_without_code(run: &SavedRun) {

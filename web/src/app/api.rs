@@ -1,5 +1,6 @@
 //! The implementation of `window.synod`.
 
+use catalog::links::Link;
 use playback::{OpensAt, Seek};
 use serde::Serialize;
 use view_model::Frame;
@@ -89,8 +90,8 @@ impl App {
         let workspace = &mut self.workspace;
         let session = &mut workspace.session;
         match request {
-            Request::Open(text) => open(workspace, &text, reply, fx),
-            Request::Load(text) => resolve(&reply, workspace.load_code(&text, fx)),
+            Request::Open(link) => open(workspace, &link, reply, fx),
+            Request::Load(link) => resolve(&reply, workspace.load_code(&link, fx)),
             Request::Settled => resolve(&reply, Ok(())),
             Request::Play => {
                 session.play();
@@ -120,8 +121,8 @@ impl App {
 }
 
 /// Opens a link or file, and replies once the run has reached its saved position.
-fn open(workspace: &mut Workspace, text: &str, reply: Reply, fx: &mut Effects) {
-    let result = workspace.open_text(text, fx);
+fn open(workspace: &mut Workspace, link: &Link, reply: Reply, fx: &mut Effects) {
+    let result = workspace.open_link(link, fx);
     let origin = workspace.pane().run.origin;
     let player = &mut workspace.session.player;
     if result.is_ok() && workspace.deck.is_none() {

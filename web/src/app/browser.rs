@@ -280,7 +280,6 @@ pub(super) fn environment() -> Environment {
         base_url: address::base(),
         is_embedded: address::is_embedded(),
         is_narrow: media::is_narrow,
-        legacy_deck: super::history::legacy_deck,
         create_workbench: crate::tools::workbench::create,
     }
 }

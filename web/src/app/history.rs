@@ -7,6 +7,7 @@
 
 use std::hash::{DefaultHasher, Hash, Hasher};
 
+use catalog::links::Link;
 use yew::Callback;
 
 use crate::ports::address::{self, AddressBar};
@@ -14,7 +15,7 @@ use crate::ports::delayed::Delayed;
 use crate::ports::shell;
 use crate::ports::storage::{StorageArea, Store};
 use crate::ui::effect::Effects;
-use crate::workspace::{HistoryEntry, Launch, RUN_IN_STORAGE, Workspace};
+use crate::workspace::{Destination, HistoryEntry, Launch, RUN_IN_STORAGE, Workspace};
 
 const KEY_PREFIX: &str = "synod.visit.";
 /// The key of the current entry's id, because `WebKit` drops the history state on a reload. The
@@ -38,21 +39,11 @@ pub(crate) struct History {
 }
 
 impl History {
-    /// Returns the entry with which the page starts, and what it asks the page to open.
-    pub(super) fn start(on_timer: Callback<()>) -> (Self, Launch) {
-        let history = Self::new(address::entry_id().or_else(id_before_reload), on_timer);
-        let reopen_at_us = shell::reopen_at_us();
-        // After a crash, the shell's link and time take precedence.
-        let history_entry =
-            history.history_entry().or_else(legacy_entry).filter(|_| reopen_at_us.is_none());
-        let launch = Launch {
-            fragment: address::shared_run().filter(|_| history_entry.is_none()).unwrap_or_default(),
-            history_entry,
-            reopen_at_us,
-            is_lecture: address::has("lecture=on"),
-            needs_stored_entry: address::has(RUN_IN_STORAGE),
-        };
-        (history, launch)
+    /// The entry with which the page starts.
+    pub(super) fn start(on_timer: Callback<()>) -> Self {
+        // The launch has read it, and from now on this entry has the run.
+        StorageArea::Session.remove(LEGACY_KEY);
+        Self::new(address::entry_id().or_else(id_before_reload), on_timer)
     }
 
     fn new(id: Option<String>, on_timer: Callback<()>) -> Self {
@@ -82,10 +73,6 @@ impl History {
 
     fn key(&self) -> String {
         format!("{KEY_PREFIX}{}", self.id)
-    }
-
-    fn history_entry(&self) -> Option<HistoryEntry> {
-        StorageArea::Session.read_json(&self.key())
     }
 
     /// Saves a changed run, and passes it to the shell, which shows its link after a crash.
@@ -153,36 +140,48 @@ impl History {
         }
         self.save(workspace);
         *self = Self::new(id, self.on_timer.clone());
-        if let Some(history_entry) = self.history_entry() {
-            workspace.restore(&history_entry, fx);
-        } else if link.is_some_and(|link| workspace.open_text(&link, fx).is_err()) {
-            workspace.session.pause(fx);
+        match destination() {
+            Some(Destination::Entry(entry)) => workspace.restore(&entry, fx),
+            Some(Destination::Link(link)) => match workspace.open_link(&link, fx) {
+                Ok(()) => {}
+                Err(_) => workspace.session.pause(fx),
+            },
+            None => {}
         }
         true
     }
 }
 
-/// The links and files that the page may open when it starts.
-pub(super) fn launch_texts() -> Vec<String> {
-    let mut texts = stored_texts(address::entry_id().or_else(id_before_reload));
-    texts.extend(address::shared_run().into_iter().chain(StorageArea::Session.read(LEGACY_KEY)));
-    texts
+/// What the page has to open when it starts.
+pub(super) fn launch() -> Launch {
+    let reopen_at_us = shell::reopen_at_us();
+    let entry = stored_entry(address::entry_id().or_else(id_before_reload)).or_else(legacy_entry);
+    // After a crash, the shell's link and time take precedence.
+    let entry = entry.filter(|_| reopen_at_us.is_none());
+    Launch {
+        destination: parse(entry, address::shared_run()),
+        reopen_at_us,
+        is_lecture: address::has("lecture=on"),
+        needs_stored_entry: address::has(RUN_IN_STORAGE),
+    }
 }
 
-/// The links and files that [`History::navigate`] may open.
-pub(super) fn navigation_texts() -> Vec<String> {
-    let mut texts = stored_texts(address::entry_id());
-    texts.extend(address::fragment());
-    texts
+/// What the entry to which the user has navigated leads to.
+pub(super) fn destination() -> Option<Destination> {
+    parse(stored_entry(address::entry_id()), address::fragment())
 }
 
-fn stored_texts(id: Option<String>) -> Vec<String> {
-    let entry = id.and_then(|id| StorageArea::Session.read_json(&format!("{KEY_PREFIX}{id}")));
-    entry.into_iter().flat_map(HistoryEntry::into_texts).chain(legacy_deck()).collect()
+fn parse(entry: Option<HistoryEntry>, link: Option<String>) -> Option<Destination> {
+    let linked = |link: String| Destination::Link(Link::parse(&link).with_stored_deck(legacy_deck));
+    entry.map(|it| Destination::Entry(it.parse(legacy_deck))).or_else(|| link.map(linked))
+}
+
+fn stored_entry(id: Option<String>) -> Option<HistoryEntry> {
+    StorageArea::Session.read_json(&format!("{KEY_PREFIX}{}", id?))
 }
 
 /// The deck that releases without history ids stored in the tab's storage.
-pub(super) fn legacy_deck() -> Option<String> {
+fn legacy_deck() -> Option<String> {
     StorageArea::Session.read("synod.open-deck")
 }
 
@@ -197,10 +196,9 @@ fn id_before_reload() -> Option<String> {
     Some(format!("frame-{:016x}", hasher.finish()))
 }
 
-/// Takes the run that an earlier release kept in this tab, if it is newer than the address.
+/// The run that an earlier release kept in this tab, if it is newer than the address.
 fn legacy_entry() -> Option<HistoryEntry> {
     let fragment = StorageArea::Session.read(LEGACY_KEY)?;
-    StorageArea::Session.remove(LEGACY_KEY);
     let deck_of = |link: &str| link.split_once("&slide=").map(|(deck, _)| deck.to_owned());
     let is_newer = address::shared_run().map_or(!address::can_hold_run(), |address| {
         deck_of(&fragment).is_some() && deck_of(&fragment) == deck_of(&address)

@@ -6,24 +6,26 @@
 //! Invariant: the systems of the open runs and of the open deck have loaded. Only a message that
 //! leads to other runs has to wait, and [`needed_systems`] lists those.
 
-use catalog::{LISTINGS, Listing, systems_of_deck, user_node};
+use catalog::links::systems_of_deck;
+use catalog::{LISTINGS, Listing, user_node};
 use yew::html::Scope;
 
 use super::{App, Msg, api, history};
 use crate::features::deck::enclosing_deck;
 use crate::ports::api::Request;
 use crate::ports::parts::{self, Download, Requester};
-use crate::tools::workbench::WorkbenchIntent;
 use crate::ui::intent::{Action, ComparisonIntent, Intent, Variation};
-use crate::workspace::Workspace;
+use crate::workspace::{Destination, Launch, Workspace};
 
 type Systems = Vec<&'static Listing>;
 
 /// Calls `start` once the systems that the page's address and history entry name have loaded.
-pub(crate) fn when_ready(start: fn()) {
-    let missing = missing_systems(|| systems_of_texts(&history::launch_texts()));
+pub(crate) fn when_ready(start: fn(Launch)) {
+    let launch = history::launch();
+    let missing =
+        missing_systems(|| launch.destination.iter().flat_map(Destination::systems).collect());
     if missing.is_empty() {
-        start();
+        start(launch);
     } else {
         // The address may change in the meantime. If the download fails, the shell reports that.
         let on_done = move |has_loaded| {
@@ -153,12 +155,13 @@ const fn needs_engine(intent: &Intent) -> bool {
 fn needed_systems(msg: &Msg, workspace: &Workspace) -> Systems {
     if let Msg::Intent(intent) | Msg::PaneIntent(_, intent) = msg {
         systems_of_intent(intent, workspace)
-    } else if let Msg::ApiCall(Request::Open(text) | Request::Load(text), _)
-    | Msg::FileRead(Ok(text)) = msg
+    } else if let Msg::ApiCall(Request::Open(link) | Request::Load(link), _)
+    | Msg::FileRead(Ok(link)) = msg
     {
-        systems_of_text(text)
+        link.systems()
     } else if matches!(msg, Msg::Navigated) {
-        systems_of_texts(&history::navigation_texts())
+        // The message carries no link, because the user may navigate again while it waits.
+        history::destination().iter().flat_map(Destination::systems).collect()
     } else {
         Vec::new()
     }
@@ -169,8 +172,8 @@ fn systems_of_intent(intent: &Intent, workspace: &Workspace) -> Systems {
     | Intent::Comparison(ComparisonIntent::Compare(Variation::System(name))) = intent
     {
         catalog::listing(name).into_iter().collect()
-    } else if let Intent::Open(text) = intent {
-        systems_of_text(text)
+    } else if let Intent::Open(link) = intent {
+        link.systems()
     } else if matches!(intent, Intent::Workbench(_)) {
         vec![&user_node::LISTING]
     } else if let Intent::Do(action) = intent {
@@ -197,15 +200,4 @@ fn systems_of_action(action: Action, workspace: &Workspace) -> Systems {
     } else {
         Vec::new()
     }
-}
-
-fn systems_of_text(text: &str) -> Systems {
-    match WorkbenchIntent::of_text(text) {
-        Some(_) => vec![&user_node::LISTING],
-        None => catalog::systems_of_text(text),
-    }
-}
-
-fn systems_of_texts(texts: &[String]) -> Systems {
-    texts.iter().flat_map(|text| systems_of_text(text)).collect()
 }

@@ -7,6 +7,7 @@ pub(crate) mod slider;
 mod tests;
 
 use catalog::decks::{self, Moment, Runs, seek_time};
+use catalog::links::DECK_IN_STORAGE;
 use playback::NextPausePoint;
 use run_format::SavedRun;
 use run_format::deck::{Card, Content, Deck, Slide};
@@ -19,9 +20,6 @@ use crate::session::Session;
 use crate::session::player::Mode;
 use crate::ui::effect::{Derived, Effects};
 use crate::ui::intent::Action;
-
-/// Replaces the link of a deck that is too long for one. The tab's storage then holds its file.
-pub(crate) const DECK_IN_STORAGE: &str = "deck=file";
 
 /// A deck that is being presented.
 pub(crate) struct OpenDeck {

@@ -1,14 +1,14 @@
-//! A simulation with its origin, and the parsing of links and files.
+//! A simulation with its origin, and the runs that the page accepts from links and files.
 
 use catalog::ReadError;
 use catalog::exercises::FAILED_CHECK;
+use catalog::links::{Form, Link, LinkContent, LinkedRuns};
 use playback::{OpensAt, Simulation};
-use run_format::{ClockMode, Program, SavedRun, is_link, link, normalize};
+use run_format::{ClockMode, Program, SavedRun, link};
 use system_api::SystemEntry;
 use view_model::{SettingForm, SettingKind, Warning};
 
 use crate::base::ByAddress;
-use crate::workspace::link_options::LinkOptions;
 
 const TOO_LARGE: &str =
     "This run exceeds the page's limit of 64 KiB. Open it with the command line instead.";
@@ -44,18 +44,21 @@ pub(crate) enum Origin {
     File,
 }
 
+impl Origin {
+    pub(crate) const fn of_link(link: &Link) -> Self {
+        match link.form {
+            Form::File => Self::File,
+            Form::Link if link.options.pauses => Self::LinkWithPausePoints,
+            Form::Link => Self::Link,
+        }
+    }
+}
+
 /// Why a link or file failed to open.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct LoadError {
     pub(crate) cause: ReadError,
-    pub(crate) kind: InputKind,
-}
-
-/// The kind of input that failed to open.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum InputKind {
-    Link,
-    File,
+    pub(crate) form: Form,
 }
 
 impl Run {
@@ -126,26 +129,24 @@ pub(crate) fn format_setting(form: &SettingForm) -> String {
     format!("{}: {}", form.label, choice.map_or(&form.value, |(_, label)| label))
 }
 
-/// Parses a link, a fragment or the text of a file.
-pub(crate) fn parse(text: &str) -> Result<(SavedRun, Origin), LoadError> {
-    if text.contains('\n') && !is_link(text) {
-        return parse_file(text)
-            .map(|saved| (saved, Origin::File))
-            .map_err(|cause| LoadError { cause, kind: InputKind::File });
-    }
-    let origin =
-        if LinkOptions::parse(text).pauses { Origin::LinkWithPausePoints } else { Origin::Link };
-    link::decode(text)
-        .map(|saved| (normalize::run(&saved), origin))
-        .map_err(|error| LoadError { cause: error.to_string().into(), kind: InputKind::Link })
+/// The runs that a link or file holds in full, unless they are too large for the page.
+pub(crate) fn linked_runs(link: &Link) -> Result<&LinkedRuns, LoadError> {
+    // Code has a limit of its own, and a file is how it travels when a link is too short.
+    let is_too_large =
+        |run: &SavedRun| link::is_too_large(&SavedRun { program: None, ..run.clone() });
+    let cause = match &link.content {
+        LinkContent::Runs(runs) if is_too_large(&runs.first) => TOO_LARGE.to_owned().into(),
+        LinkContent::Runs(runs) => return Ok(runs),
+        LinkContent::Unreadable(text) => text.error(),
+        LinkContent::Scenario(_) => not_a_run("the address of a built-in scenario"),
+        LinkContent::Deck(_) | LinkContent::StoredDeck(_) => not_a_run("a deck"),
+        LinkContent::Exercise(_) | LinkContent::ExerciseFile(_) => not_a_run("an exercise"),
+    };
+    Err(LoadError { cause, form: link.form })
 }
 
-/// Parses the text of a file, which may hold a link.
-pub(crate) fn parse_file(text: &str) -> Result<SavedRun, ReadError> {
-    let saved = catalog::read_run(text)?;
-    // Code has a limit of its own, and a file is how it travels when a link is too short.
-    let without_code = SavedRun { program: None, ..saved.clone() };
-    if link::is_too_large(&without_code) { Err(TOO_LARGE.to_owned().into()) } else { Ok(saved) }
+fn not_a_run(content: &str) -> ReadError {
+    format!("This is {content}, not a run. Open it under Learn").into()
 }
 
 /// A run with other code, and without the digests and the verdict that held for the old code.

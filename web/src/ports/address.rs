@@ -3,6 +3,7 @@
 //! Browsers limit history writes (Safari throws after 100 in 30 s). So the URL is written at most
 //! once a second, and a rejected write is ignored.
 
+use catalog::links::Link;
 use js_sys::{Date, Math, Reflect};
 use wasm_bindgen::JsValue;
 use yew::Callback;
@@ -20,20 +21,12 @@ pub(crate) fn shared_run() -> Option<String> {
     [location.hash(), location.search()]
         .into_iter()
         .filter_map(Result::ok)
-        .find(|part| holds_run(part))
+        .find(|part| Link::is_in(part))
 }
 
 /// The fragment of the address, if it holds a run.
 pub(crate) fn fragment() -> Option<String> {
-    window().location().hash().ok().filter(|hash| holds_run(hash))
-}
-
-fn holds_run(part: &str) -> bool {
-    part.split(['#', '?', '&']).any(|parameter| {
-        ["s=", "d=1.", "deck=", "scenario=", "exercise="]
-            .iter()
-            .any(|key| parameter.starts_with(key))
-    })
+    window().location().hash().ok().filter(|hash| Link::is_in(hash))
 }
 
 /// Whether the fragment or the query has this parameter.

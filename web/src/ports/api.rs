@@ -3,6 +3,7 @@
 //! `state()` and `digest()` return at once; every other function returns a promise. That of
 //! `settled()` resolves after all earlier keys and clicks have had their effect.
 
+use catalog::links::Link;
 use js_sys::{Function, Object, Promise, Reflect};
 use scene::clamp;
 use serde::Serialize;
@@ -15,10 +16,10 @@ use super::window;
 /// A call of a function that returns a promise.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Request {
-    /// Opens a link, a fragment or the text of a file.
-    Open(String),
+    /// Opens a link or a file.
+    Open(Link),
     /// Opens a run with a program. From then on, takes only the code of such runs.
-    Load(String),
+    Load(Link),
     /// Resolves once all earlier input has been handled.
     Settled,
     Play,
@@ -120,8 +121,8 @@ type ParseArgs = fn(&JsValue, &JsValue, &JsValue) -> Request;
 /// The name of each asynchronous method, and the parser of its arguments.
 const REQUESTS: [(&str, ParseArgs); 12] = [
     ("settled", |_, _, _| Request::Settled),
-    ("open", |text, _, _| Request::Open(text.as_string().unwrap_or_default())),
-    ("load", |text, _, _| Request::Load(text.as_string().unwrap_or_default())),
+    ("open", |text, _, _| Request::Open(Link::parse(&text.as_string().unwrap_or_default()))),
+    ("load", |text, _, _| Request::Load(Link::parse(&text.as_string().unwrap_or_default()))),
     ("play", |_, _, _| Request::Play),
     ("pause", |_, _, _| Request::Pause),
     ("step", |_, _, _| Request::Step),

@@ -1,7 +1,8 @@
 //! Starts and ends a comparison, and keeps its runs at the same time.
 
+use catalog::links::LinkedRuns;
 use playback::OpensAt;
-use run_format::{SavedRun, pair};
+use run_format::SavedRun;
 
 use super::Session;
 use super::comparison::Comparison;
@@ -56,8 +57,8 @@ impl Session {
     }
 
     /// Opens the second run of a link or file, if it has one.
-    pub(crate) fn open_second_run(&mut self, text: &str, fx: &mut Effects) {
-        let Some(second) = pair::second(text) else { return };
+    pub(crate) fn open_second_run(&mut self, runs: &LinkedRuns, fx: &mut Effects) {
+        let Some(second) = runs.second.clone() else { return };
         if let Err(error) = second.and_then(|saved| self.compare_with(saved, fx)) {
             fx.notify(format!("The second run could not be opened. {error}"));
         }

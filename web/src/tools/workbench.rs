@@ -12,6 +12,7 @@ mod state;
 mod view;
 
 use catalog::job::JobProgress;
+use catalog::links::Link;
 use run_format::SourceFile;
 use yew::{Callback, Html};
 
@@ -19,9 +20,6 @@ use crate::ports::storage::StorageArea;
 use crate::ui::effect::Effects;
 use crate::ui::intent::{Intent, VersionIntent};
 use crate::workspace::Workspace;
-
-/// The parameter of an address that names an exercise, or one of its steps.
-const EXERCISE_PARAMETER: &str = "exercise=";
 
 /// An input of the workbench.
 #[derive(Clone, Debug, PartialEq)]
@@ -87,7 +85,7 @@ pub(crate) trait Workbench {
     /// Opens the run of a link or file. From then on, takes only the code of further ones.
     fn load(
         &mut self,
-        text: &str,
+        link: &Link,
         workspace: &mut Workspace,
         fx: &mut Effects,
     ) -> Result<(), String>;
@@ -125,15 +123,9 @@ pub(crate) fn in_memory() -> Box<dyn Workbench> {
 }
 
 impl WorkbenchIntent {
-    /// The intent of an exercise's address, or of the text of its file.
-    pub(crate) fn of_text(text: &str) -> Option<Self> {
-        if text.trim().contains(['\n', '\r']) {
-            let file = || SourceFile { name: String::new(), text: text.to_owned() };
-            return catalog::exercises::is_exercise(text).then(|| Self::OpenFiles(vec![file()]));
-        }
-        let mut parameters = text.trim().split(['#', '?', '&']);
-        let key = parameters.find_map(|it| it.strip_prefix(EXERCISE_PARAMETER))?;
-        Some(Self::Open(key.to_owned()))
+    /// Opens the exercise whose file has this text.
+    pub(crate) fn open_exercise(text: &str) -> Self {
+        Self::OpenFiles(vec![SourceFile { name: String::new(), text: text.to_owned() }])
     }
 
     /// Whether it runs code that may not have run before.

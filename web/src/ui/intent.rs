@@ -5,6 +5,7 @@ mod key;
 mod table;
 
 use catalog::experiment::ExperimentRequest;
+use catalog::links::Link;
 use catalog::model_check::ModelCheckRequest;
 pub(crate) use deck::{DeckIntent, Edit, Field, NewPausePoint, SolutionField};
 use playback::TargetEvent;
@@ -72,8 +73,8 @@ pub(crate) enum Intent {
     Scenario(usize),
     /// Restarts the script with these settings, as keys and values.
     Settings(Vec<(String, String)>),
-    /// Opens a link, a fragment or the text of a file.
-    Open(String),
+    /// Opens a link or a file.
+    Open(Link),
     Share(ShareIntent),
     SingleKeys(SingleKeys),
     Comparison(ComparisonIntent),
@@ -220,6 +221,15 @@ impl From<ThumbnailView> for MainView {
         match shows {
             ThumbnailView::Cluster => Self::Logs,
             ThumbnailView::Tree => Self::Tree,
+        }
+    }
+}
+
+impl From<MainView> for ThumbnailView {
+    fn from(view: MainView) -> Self {
+        match view {
+            MainView::Logs => Self::Cluster,
+            MainView::Tree => Self::Tree,
         }
     }
 }

@@ -2,6 +2,7 @@
 //! the intent table.
 
 use catalog::glossary;
+use catalog::links::Link;
 use scene::Tone;
 use view_model::MarkKind;
 use yew::{Callback, Html, MouseEvent, SubmitEvent, classes, html};
@@ -151,7 +152,7 @@ pub(crate) fn open_link_on_submit(
 ) -> Callback<SubmitEvent> {
     intent.reform(move |event: SubmitEvent| {
         event.prevent_default();
-        Intent::Open(events::value_of(id))
+        Intent::Open(Link::parse(&events::value_of(id)))
     })
 }
 

@@ -1,5 +1,6 @@
 //! Connects the workbench to a run that carries a program.
 
+use catalog::links::Link;
 use catalog::user_node::Workload;
 use playback::{OpensAt, Seek};
 use run_format::link::{self, Fit};
@@ -35,8 +36,8 @@ impl Workspace {
     }
 
     /// Implements `synod.load`. An error is also shown as a notice.
-    pub(crate) fn load_code(&mut self, text: &str, fx: &mut Effects) -> Result<(), String> {
-        report(self.with_workbench(|it, workspace| it.load(text, workspace, fx)), fx)
+    pub(crate) fn load_code(&mut self, link: &Link, fx: &mut Effects) -> Result<(), String> {
+        report(self.with_workbench(|it, workspace| it.load(link, workspace, fx)), fx)
     }
 
     pub(super) fn refresh_workbench(&mut self) {

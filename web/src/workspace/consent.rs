@@ -32,6 +32,7 @@ impl Workspace {
 
 #[cfg(test)]
 mod tests {
+    use catalog::links::Link;
     use playback::Seek;
     use run_format::{Program, SavedRun, link, pair};
 
@@ -58,7 +59,7 @@ mod tests {
         workspace.run_code(fx);
         assert!(0 < steps_after_seek(&mut workspace));
 
-        workspace.open_text(&link::encode(&run_with("let b;")), fx).unwrap();
+        workspace.open_link(&Link::parse(&link::encode(&run_with("let b;"))), fx).unwrap();
         assert_eq!(steps_after_seek(&mut workspace), 0, "consent is for one program");
     }
 

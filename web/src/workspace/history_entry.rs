@@ -1,13 +1,14 @@
 //! Saves a workspace as a [`HistoryEntry`] for the browser's Back button, and restores it.
 
-use catalog::decks;
+use catalog::Listing;
+use catalog::links::{Link, LinkContent, LinkOptions, LinkedRuns};
 use playback::OpensAt;
 use run_format::{deck, link, pair};
 use serde::{Deserialize, Serialize};
 
 use super::Workspace;
-use super::link_options::LinkOptions;
-use crate::pane::run::{Origin, Run};
+use super::open::NO_STORED_DECK;
+use crate::pane::run::{self, Origin, Run};
 use crate::ports::address::AddressState;
 use crate::ui::effect::Effects;
 
@@ -31,9 +32,29 @@ impl HistoryEntry {
         Self { fragment, ..Self::default() }
     }
 
-    /// Its link and its files.
-    pub(crate) fn into_texts(self) -> impl Iterator<Item = String> {
-        [Some(self.fragment), self.deck, self.runs].into_iter().flatten()
+    /// Parses its link and its files. `legacy_deck` reads the one deck that releases without
+    /// history entries stored.
+    pub(crate) fn parse(self, legacy_deck: fn() -> Option<String>) -> ParsedEntry {
+        ParsedEntry {
+            link: Link::parse(&self.fragment).with_stored_deck(|| self.deck.or_else(legacy_deck)),
+            runs: self.runs.as_deref().map(Link::parse_file),
+            is_playing: self.is_playing,
+        }
+    }
+}
+
+/// A [`HistoryEntry`] that is ready to be restored.
+#[derive(PartialEq)]
+pub(crate) struct ParsedEntry {
+    link: Link,
+    /// The runs, if the link does not have them.
+    runs: Option<Link>,
+    is_playing: bool,
+}
+
+impl ParsedEntry {
+    pub(crate) fn systems(&self) -> Vec<&'static Listing> {
+        std::iter::once(&self.link).chain(&self.runs).flat_map(Link::systems).collect()
     }
 }
 
@@ -85,14 +106,14 @@ impl Workspace {
         HistoryEntry { fragment, deck, runs, is_playing: self.session.player.will_play() }
     }
 
-    pub(crate) fn restore(&mut self, history_entry: &HistoryEntry, fx: &mut Effects) {
-        let HistoryEntry { fragment, deck, runs, is_playing } = history_entry;
-        let result = match deck.as_deref().map_or_else(|| self.parse_deck(fragment), decks::read) {
-            Some(deck) => deck.and_then(|deck| {
-                self.open_deck_link(deck, fragment, fx);
-                runs.as_deref().map_or(Ok(()), |runs| self.restore_changed_slide(runs, fx))
-            }),
-            None => self.restore_runs(runs.as_deref().unwrap_or(fragment), fragment, fx),
+    pub(crate) fn restore(&mut self, entry: &ParsedEntry, fx: &mut Effects) {
+        let ParsedEntry { link, runs, is_playing } = entry;
+        let result = if let LinkContent::Deck(deck) = &link.content {
+            self.open_linked_deck(deck, link.options, fx).and_then(|()| {
+                runs.as_ref().map_or(Ok(()), |runs| self.restore_changed_slide(runs, fx))
+            })
+        } else {
+            self.restore_runs(runs.as_ref().unwrap_or(link), link.options, fx)
         };
         if fx.report(result).is_some() && *is_playing && !self.environment.is_embedded {
             match &mut self.session.player.pending_seek {
@@ -102,26 +123,43 @@ impl Workspace {
         }
     }
 
-    /// Opens the runs of a link or file as the user's own, with the view options of a fragment.
-    fn restore_runs(&mut self, text: &str, fragment: &str, fx: &mut Effects) -> Result<(), String> {
-        let options = LinkOptions::parse(fragment);
+    /// Opens the runs of a link or file as the user's own.
+    fn restore_runs(
+        &mut self,
+        link: &Link,
+        options: LinkOptions,
+        fx: &mut Effects,
+    ) -> Result<(), String> {
+        let runs = stored_runs(link)?;
         let origin = if options.pauses { Origin::Scenario } else { Origin::Page };
-        self.load(Run::open(run_format::read(text)?, origin)?, fx);
-        self.session.open_second_run(text, fx);
+        self.load(Run::open(runs.first.clone(), origin)?, fx);
+        self.session.open_second_run(runs, fx);
         self.apply_link_options(options);
         Ok(())
     }
 
     /// Replaces the runs of the current slide by the presenter's changed ones.
-    fn restore_changed_slide(&mut self, file: &str, fx: &mut Effects) -> Result<(), String> {
+    fn restore_changed_slide(&mut self, file: &Link, fx: &mut Effects) -> Result<(), String> {
+        let runs = stored_runs(file)?;
         self.session.record_change();
-        let run = Run::open(run_format::read(file)?, Origin::Page)?;
+        let run = Run::open(runs.first.clone(), Origin::Page)?;
         self.view.adapt_drawer_to(&run);
         self.session.end_comparison(fx);
         self.session.replace_active(run, fx);
-        self.session.open_second_run(file, fx);
+        self.session.open_second_run(runs, fx);
         self.session.player.stops_at_pause_points = true;
         Ok(())
+    }
+}
+
+/// The runs of an entry. The page has played them, so its limit for files does not apply.
+fn stored_runs(link: &Link) -> Result<&LinkedRuns, String> {
+    if let LinkContent::Runs(runs) = &link.content {
+        Ok(runs)
+    } else if let LinkContent::StoredDeck(_) = link.content {
+        Err(NO_STORED_DECK.to_owned())
+    } else {
+        run::linked_runs(link).map_err(|error| error.cause.message)
     }
 }
 

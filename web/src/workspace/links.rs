@@ -1,11 +1,11 @@
 //! The links to the open runs and deck.
 
+use catalog::links::LinkOptions;
 use playback::OpensAt;
 use run_format::deck::Deck;
 use run_format::{SavedRun, link, pair};
 
 use super::Workspace;
-use super::link_options::LinkOptions;
 use crate::ui::intent::MainView;
 
 impl Workspace {
@@ -16,7 +16,11 @@ impl Workspace {
             *main_view == MainView::Tree && session.runs.default_main_view() == MainView::Tree
         };
         LinkOptions {
-            main_view: session.runs.main_view(pane).filter(|main_view| !is_default(main_view)),
+            main_view: session
+                .runs
+                .main_view(pane)
+                .filter(|main_view| !is_default(main_view))
+                .map(Into::into),
             arrangement: self.view.custom_arrangement(pane),
             pauses: session.player.stops_at_pause_points && pane.has_pause_points(),
             lecture: self.view.is_lecture,

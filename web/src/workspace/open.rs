@@ -1,20 +1,21 @@
 //! Replaces the open runs by a scenario, a link, a file, or the same script with other settings.
 
 use catalog::decks::Runs;
+use catalog::links::{Link, LinkContent, LinkOptions};
 use playback::{OpenError, Simulation};
 use run_format::check::RunField::SettingValue;
 use run_format::{ClockMode, SavedRun, alias, file};
-use system_api::ThumbnailView;
 use view_model::Bug;
 
 use super::Workspace;
-use super::link_options::LinkOptions;
 use crate::pane::Pane;
-use crate::pane::run::{self, InputKind, LoadError, Origin, Run};
+use crate::pane::run::{self, LoadError, Origin, Run};
 use crate::tools::workbench::WorkbenchIntent;
 use crate::ui::effect::{Effect, Effects};
-use crate::ui::intent::{MainView, Tab};
+use crate::ui::intent::Tab;
 use crate::ui::notice::Notice;
+
+pub(super) const NO_STORED_DECK: &str = "This deck is too long for a link. Open its file instead";
 
 /// An error to show at a field of the settings form.
 struct FieldError {
@@ -169,33 +170,59 @@ impl Workspace {
     }
 
     /// Opens a link or file, and closes the dialog on success.
-    pub(crate) fn open_from_dialog(&mut self, text: &str, fx: &mut Effects) {
-        if self.open_text(text, fx).is_ok() {
+    pub(crate) fn open_from_dialog(&mut self, link: &Link, fx: &mut Effects) {
+        if self.open_link(link, fx).is_ok() {
             fx.push(Effect::CloseDialog);
         }
     }
 
-    /// Opens a link, a fragment or the text of a file. An error is also shown as a notice.
-    pub(crate) fn open_text(&mut self, text: &str, fx: &mut Effects) -> Result<(), String> {
-        self.open_deck_or_named(text, fx).unwrap_or_else(|| self.open_encoded_runs(text, fx))?;
-        self.report_divergence(text, fx);
+    /// Opens a link or a file. An error is also shown as a notice.
+    pub(crate) fn open_link(&mut self, link: &Link, fx: &mut Effects) -> Result<(), String> {
+        let options = link.options;
+        let failure = |cause: String| LoadError { cause: cause.into(), form: link.form };
+        match &link.content {
+            LinkContent::Runs(_) | LinkContent::Unreadable(_) => self.open_linked_runs(link, fx)?,
+            LinkContent::Scenario(scenario) => {
+                let runs = scenario.runs().map_err(|cause| report(failure(cause), fx))?;
+                let view = options.main_view.unwrap_or(runs.view);
+                self.open_scenario(Runs { view, ..runs }, fx);
+                self.view.pin_arrangement(options.arrangement);
+                self.view.is_lecture |= options.lecture;
+            }
+            LinkContent::Deck(deck) => {
+                let result = self.open_linked_deck(deck, options, fx);
+                result.map_err(|cause| report(failure(cause), fx))?;
+            }
+            LinkContent::StoredDeck(_) => {
+                return Err(report(failure(NO_STORED_DECK.to_owned()), fx));
+            }
+            LinkContent::Exercise(key) => {
+                self.view.is_lecture |= options.lecture;
+                self.update_workbench(WorkbenchIntent::Open(key.clone()), fx)?;
+            }
+            LinkContent::ExerciseFile(text) => {
+                self.update_workbench(WorkbenchIntent::open_exercise(text), fx)?;
+            }
+        }
+        self.report_divergence(link, fx);
         Ok(())
     }
 
     /// Warns if this version replays a link differently from the version that created it.
-    pub(crate) fn report_divergence(&self, link: &str, fx: &mut Effects) {
+    pub(crate) fn report_divergence(&self, link: &Link, fx: &mut Effects) {
         if let Some(warning) = self.links.divergence(link) {
             fx.show(Notice::Diverged(warning.into()));
         }
     }
 
-    fn open_encoded_runs(&mut self, text: &str, fx: &mut Effects) -> Result<(), String> {
-        let (saved, origin) = run::parse(text).map_err(|error| report(error, fx))?;
-        self.open(saved, origin, fx).inspect_err(|error| fx.notify(error.clone()))?;
-        self.session.open_second_run(text, fx);
+    fn open_linked_runs(&mut self, link: &Link, fx: &mut Effects) -> Result<(), String> {
+        let runs = run::linked_runs(link).map_err(|error| report(error, fx))?;
+        let origin = Origin::of_link(link);
+        self.open(runs.first.clone(), origin, fx).inspect_err(|error| fx.notify(error.clone()))?;
+        self.session.open_second_run(runs, fx);
         // A file does not record the view.
         if origin != Origin::File {
-            self.apply_link_options(LinkOptions::parse(text));
+            self.apply_link_options(link.options);
         }
         Ok(())
     }
@@ -203,35 +230,7 @@ impl Workspace {
     pub(super) fn apply_link_options(&mut self, options: LinkOptions) {
         self.view.is_lecture |= options.lecture;
         self.view.pin_arrangement(options.arrangement);
-        self.session.runs.suggest_main_view(options.main_view);
-    }
-
-    /// Opens a deck, an exercise, or a link that names a built-in scenario. `None` for other text.
-    pub(super) fn open_deck_or_named(
-        &mut self,
-        text: &str,
-        fx: &mut Effects,
-    ) -> Option<Result<(), String>> {
-        if let Some(intent) = WorkbenchIntent::of_text(text) {
-            self.view.is_lecture |= LinkOptions::parse(text).lecture;
-            return Some(self.update_workbench(intent, fx));
-        }
-        let is_file = text.trim().contains(['\n', '\r']);
-        let (link, kind) = if is_file { ("", InputKind::File) } else { (text, InputKind::Link) };
-        let result = match self.parse_deck(text) {
-            Some(deck) => deck.map(|deck| self.open_deck_link(deck, link, fx)),
-            None => catalog::linked_scenario(text)?.map(|runs| {
-                let options = LinkOptions::parse(link);
-                let view = options.main_view.map_or(runs.view, |view| match view {
-                    MainView::Tree => ThumbnailView::Tree,
-                    MainView::Logs => ThumbnailView::Cluster,
-                });
-                self.open_scenario(Runs { view, ..runs }, fx);
-                self.view.pin_arrangement(options.arrangement);
-                self.view.is_lecture |= options.lecture;
-            }),
-        };
-        Some(result.map_err(|cause| report(LoadError { cause: cause.into(), kind }, fx)))
+        self.session.runs.suggest_main_view(options.main_view.map(Into::into));
     }
 }
 

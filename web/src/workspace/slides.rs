@@ -1,30 +1,16 @@
 //! Opens decks, and turns the open runs into a slide.
 
 use catalog::decks::{self, Moment, Target};
+use catalog::links::{LinkOptions, LinkedDeck};
 use playback::OpensAt;
-use run_format::deck::link::parameter;
 use run_format::deck::{Content, Deck, NamedScenario, Slide, Table};
 
 use super::Workspace;
-use super::link_options::LinkOptions;
-use crate::features::deck::{Cursor, DECK_IN_STORAGE, OpenDeck, enclosing_deck};
+use crate::features::deck::{Cursor, OpenDeck, enclosing_deck};
 use crate::ui::effect::{Effect, Effects};
 use crate::ui::intent::{Action, MainView};
 
 impl Workspace {
-    /// Parses the deck in a file or link. `None` if the text holds no deck.
-    pub(super) fn parse_deck(&self, text: &str) -> Option<Result<Deck, String>> {
-        if !text.starts_with(&format!("#{DECK_IN_STORAGE}")) {
-            return decks::read(text);
-        }
-        let stored = (self.environment.legacy_deck)().and_then(|file| decks::read(&file));
-        Some(
-            stored.unwrap_or(Err(
-                "This deck is too long for a link. Open its file instead".to_owned()
-            )),
-        )
-    }
-
     fn open_deck(&mut self, deck: Deck, cursor: Cursor, fx: &mut Effects) {
         let link = self.links.to_deck(&deck);
         fx.push(Effect::Notify(None));
@@ -37,23 +23,31 @@ impl Workspace {
         fx.push(Effect::FocusAfterRender("do-continue"));
     }
 
-    /// Opens a deck at the position that its link names, or else at its start.
-    pub(super) fn open_deck_link(&mut self, deck: Deck, link: &str, fx: &mut Effects) {
-        let target = Target::of_link(&deck, link);
+    /// Opens a deck at the position that its link names, or else at its start. The error is a
+    /// message for the user.
+    pub(super) fn open_linked_deck(
+        &mut self,
+        linked: &LinkedDeck,
+        options: LinkOptions,
+        fx: &mut Effects,
+    ) -> Result<(), String> {
+        let deck = linked.checked()?;
+        let target = Target::find(&deck, &linked.place);
         let Target { slide, moment } = target.clone().unwrap_or_default();
         let pause_point = if let Moment::PausePoint(number) = moment { number } else { 0 };
         let cursor = Cursor { slide, pause_point };
-        self.view.is_lecture |= LinkOptions::parse(link).lecture;
+        self.view.is_lecture |= options.lecture;
         self.open_deck(deck, cursor, fx);
         if fx.report(target).is_none() {
-            return;
+            return Ok(());
         }
-        if let Some((deck, name)) = self.deck.as_mut().zip(parameter(link, "value")) {
+        if let Some((deck, name)) = self.deck.as_mut().zip(linked.place.value.as_deref()) {
             let shown = deck.show_with_value(name, cursor, &mut self.session, &mut self.view, fx);
             fx.report(shown);
         } else if matches!(moment, Moment::Time { .. }) {
             OpenDeck::seek(moment, &mut self.session, fx);
         }
+        Ok(())
     }
 
     pub(crate) fn open_built_in_deck(&mut self, name: &str, fx: &mut Effects) {

@@ -1,18 +1,17 @@
 //! Builds the workspace with which the page starts.
 
-use catalog::DEFAULT_SYSTEM;
-use catalog::links::Links;
+use catalog::links::{Link, LinkContent, LinkOptions, Links};
+use catalog::{DEFAULT_SYSTEM, Listing};
 use playback::Seek;
-use run_format::deck::link::parameter;
 use scene::Window;
+use yew::Properties;
 
-use super::link_options::LinkOptions;
-use super::{Environment, HistoryEntry, Workspace};
+use super::{Environment, ParsedEntry, Workspace};
 use crate::features::caption::announcer::Announcer;
 use crate::features::view_state::ViewState;
 use crate::pane::Pane;
 use crate::pane::data::Size;
-use crate::pane::run::{self, Origin, Run};
+use crate::pane::run::{Origin, Run};
 use crate::session::Session;
 use crate::session::player::{Mode, PendingSeek, Player};
 use crate::ui::effect::{Derived, Effect, Effects};
@@ -24,13 +23,30 @@ const STAGE_SIZE: Size = (1280.0, 440.0);
 /// The most steps that the default run skips to reach its first message.
 const SKIPPED_STEPS_MAX: u32 = 100;
 
+/// What an entry of the tab's history leads to.
+#[derive(PartialEq)]
+pub(crate) enum Destination {
+    /// What the tab last showed there. It is newer than the address.
+    Entry(ParsedEntry),
+    /// The link in the address.
+    Link(Link),
+}
+
+impl Destination {
+    /// The systems that are needed to open it.
+    pub(crate) fn systems(&self) -> Vec<&'static Listing> {
+        match self {
+            Self::Entry(entry) => entry.systems(),
+            Self::Link(link) => link.systems(),
+        }
+    }
+}
+
 /// What the address and the tab's history ask the page to open.
-#[derive(Default)]
+#[derive(Default, PartialEq, Properties)]
 pub(crate) struct Launch {
-    /// What the tab showed before a reload.
-    pub(crate) history_entry: Option<HistoryEntry>,
-    /// The run or deck in the address. It is empty if there is a stored history entry.
-    pub(crate) fragment: String,
+    /// `None` for the default run.
+    pub(crate) destination: Option<Destination>,
     /// The time at which to pause the run after a crash.
     pub(crate) reopen_at_us: Option<u64>,
     pub(crate) is_lecture: bool,
@@ -45,8 +61,13 @@ impl Workspace {
         launch: &Launch,
         fx: &mut Effects,
     ) -> Self {
-        let (fragment, options) = (&launch.fragment, LinkOptions::parse(&launch.fragment));
-        let linked = linked_run(fragment, fx);
+        let link = match &launch.destination {
+            Some(Destination::Link(link)) => Some(link),
+            Some(Destination::Entry(_)) | None => None,
+        };
+        let options = link.map_or_else(LinkOptions::default, |link| link.options);
+        let linked = link.and_then(|link| linked_run(link, fx));
+        let has_linked_run = linked.is_some();
         let position = linked.as_ref().and_then(|run| {
             launch.reopen_at_us.map(Seek::To).or(run.saved.position.map(|_| Seek::SavedPosition))
         });
@@ -57,8 +78,10 @@ impl Workspace {
         view.adapt_to(&run);
         view.pin_arrangement(options.arrangement);
         view.is_lecture = options.lecture || launch.is_lecture;
-        let mut session =
-            Session::new(Pane::new(Slot::First, run, options.main_view, STAGE_SIZE), player);
+        let mut session = Session::new(
+            Pane::new(Slot::First, run, options.main_view.map(Into::into), STAGE_SIZE),
+            player,
+        );
         session.player.pending_seek =
             target.map(|target| PendingSeek { target, reply: None, resumes: false });
         // In an embedded page, nothing moves until the reader starts it.
@@ -69,15 +92,27 @@ impl Workspace {
         let (announcer, links) = (Announcer::default(), Links::default());
         let mut workspace =
             Self { session, deck: None, workbench: None, view, announcer, environment, links };
-        if let Some(history_entry) = &launch.history_entry {
-            workspace.restore(history_entry, fx);
-        } else if !fragment.is_empty() {
-            if workspace.open_deck_or_named(fragment, fx).is_none() {
-                workspace.session.open_second_run(fragment, fx);
+        match &launch.destination {
+            Some(Destination::Entry(entry)) => workspace.restore(entry, fx),
+            Some(Destination::Link(link)) => match &link.content {
+                LinkContent::Runs(runs) if has_linked_run => {
+                    workspace.session.open_second_run(runs, fx);
+                    workspace.report_divergence(link, fx);
+                }
+                // `linked_run` has reported the error.
+                LinkContent::Runs(_) => {}
+                // After an error, which is shown as a notice, the default run stays.
+                LinkContent::Scenario(_)
+                | LinkContent::Deck(_)
+                | LinkContent::StoredDeck(_)
+                | LinkContent::Exercise(_)
+                | LinkContent::ExerciseFile(_)
+                | LinkContent::Unreadable(_) => _ = workspace.open_link(link, fx),
+            },
+            None if launch.needs_stored_entry => {
+                fx.notify("This run is too long for a link. Open its file instead");
             }
-            workspace.report_divergence(fragment, fx);
-        } else if launch.needs_stored_entry {
-            fx.notify("This run is too long for a link. Open its file instead");
+            None => {}
         }
         fx.invalidate(Derived::Title);
         fx.invalidate(Derived::SavedRun);
@@ -85,18 +120,10 @@ impl Workspace {
     }
 }
 
-/// Opens the run that a fragment encodes. Decks, exercises and named scenarios are opened later.
-fn linked_run(fragment: &str, fx: &mut Effects) -> Option<Run> {
-    if fragment.is_empty()
-        || ["d", "deck", "scenario", "exercise"]
-            .iter()
-            .any(|key| parameter(fragment, key).is_some())
-    {
-        return None;
-    }
-    let (saved, origin) =
-        run::parse(fragment).map_err(|it| fx.show(Notice::LoadFailed(it))).ok()?;
-    let run = fx.report(Run::open(saved, origin))?;
+/// Opens the run that a link holds. Decks, exercises and named scenarios are opened later.
+fn linked_run(link: &Link, fx: &mut Effects) -> Option<Run> {
+    let LinkContent::Runs(runs) = &link.content else { return None };
+    let run = fx.report(Run::open(runs.first.clone(), Origin::of_link(link)))?;
     fx.push(Effect::Notify(Notice::author_note(&run)));
     Some(run)
 }

@@ -16,7 +16,7 @@ fn history_entry_restores_interventions() {
         original.session.pause(fx);
         original.session.inject("crash s1", fx);
         original.session.seek(Seek::Step, fx);
-        restored.restore(&original.history_entry(), fx);
+        restored.restore(&original.history_entry().parse(|| None), fx);
         assert_eq!(restored.pane().position().digest, original.pane().position().digest);
         assert_eq!(restored.address_fragment(), original.address_fragment());
     }

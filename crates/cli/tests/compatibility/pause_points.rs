@@ -9,7 +9,8 @@
 //! its pause points, and a `link` to one `moment`.
 
 use catalog::decks::slider::SliderRuns;
-use catalog::decks::{self, Runs, Target, seek_time};
+use catalog::decks::{self, Place, Runs, Target, seek_time};
+use catalog::links::{Link, LinkContent};
 use playback::{Seek, Simulation, StopReason};
 use run_format::deck::{Content, Deck, NamedScenario};
 use serde_json::{Value, json};
@@ -32,7 +33,7 @@ fn recorded(field: &'static str) -> impl Iterator<Item = Value> {
 
 /// The run that a link opens, as the page does it. `None` for a title card.
 fn open(deck: &Deck, link: &str) -> Option<Simulation> {
-    let Target { slide, moment } = Target::of_link(deck, link).unwrap();
+    let Target { slide, moment } = Target::find(deck, &Place::parse(link)).unwrap();
     let (mut sim, _) = Runs::of(&deck.slides[slide]).unwrap()?.open().unwrap();
     seek_time(&mut sim, deck.slides[slide].start_us);
     moment.seek(&mut sim);
@@ -65,7 +66,7 @@ fn slides_keep_their_moments() {
 fn slider_values_keep_their_moments() {
     assert_equal_results(recorded("values"), |fixture| {
         let deck = decks::built_in(text(fixture, "deck")).unwrap().deck();
-        let target = Target::of_link(&deck, &slide_link(fixture, 1)).unwrap();
+        let target = Target::find(&deck, &Place::parse(&slide_link(fixture, 1))).unwrap();
         let slider = SliderRuns::of(&deck.slides[target.slide]).unwrap().unwrap();
         let outcomes = slider.outcomes();
         let open_value = |name: &String| {
@@ -84,7 +85,8 @@ fn numbered_slides_stay_distinct() {
     let slide = |fixture: Value| {
         let (name, link) = (text(&fixture, "deck"), format!("&slide={}", fixture["slide"]));
         let deck = decks::built_in(name).unwrap().deck();
-        (name.to_owned(), Target::of_link(&deck, &format!("#deck={name}{link}")).unwrap().slide)
+        let place = Place::parse(&format!("#deck={name}{link}"));
+        (name.to_owned(), Target::find(&deck, &place).unwrap().slide)
     };
     let all = || fixtures(PAUSE_POINTS_C90AD958).filter(|it| it.get("deck").is_some());
     assert_eq!(all().map(slide).collect::<std::collections::BTreeSet<_>>().len(), all().count());
@@ -107,7 +109,9 @@ fn numbered_pause_points_keep_their_times() {
 #[test]
 fn scenario_links_keep_their_moments() {
     assert_equal_results(recorded("link"), |fixture| {
-        let runs = catalog::linked_scenario(text(fixture, "link")).unwrap().unwrap();
+        let link = Link::parse(text(fixture, "link"));
+        let LinkContent::Scenario(scenario) = link.content else { panic!("{fixture}") };
+        let runs = scenario.runs().unwrap();
         let (mut sim, _) = runs.open().unwrap();
         while sim.seek(Seek::SavedPosition, 10_000).stop == StopReason::StepLimit {}
         [fixture["moment"].clone(), moment(&sim)]

@@ -1,4 +1,4 @@
-//! Reads a run, and explains a configuration file that was opened in place of one.
+//! Explains a configuration file that was opened in place of a run.
 
 use std::fmt::{self, Write};
 
@@ -7,12 +7,6 @@ use system_api::SystemEntry;
 use system_api::config_file::{ConfigFile, Recognised};
 
 use crate::{DEFAULT_SYSTEM, loaded_systems};
-
-/// Reads a run like [`run_format::read`]. If the text is a configuration file of a real server, the
-/// error names its format and, after an empty line, suggests a scenario with the same settings.
-pub fn read_run(text: &str) -> Result<SavedRun, ReadError> {
-    run_format::read(text).map_err(|error| explain(text).unwrap_or_else(|| error.into()))
-}
 
 /// Why a text is not a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -36,7 +30,8 @@ impl fmt::Display for ReadError {
     }
 }
 
-fn explain(text: &str) -> Option<ReadError> {
+/// Names the format of a real server's configuration, and suggests a scenario with its settings.
+pub(crate) fn explain(text: &str) -> Option<ReadError> {
     if run_format::has_system_field(text) || text.contains("[config]") {
         return None;
     }

@@ -14,7 +14,7 @@ use view_model::Warning;
 pub use self::dry_run::{
     DryRun, SlideStep, dry_run, pause_points_reached, seek_pause_point, seek_time,
 };
-pub use self::target::{Moment, Target};
+pub use self::target::{Moment, Place, Target};
 
 /// A deck of the course.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -57,29 +57,12 @@ pub fn built_in(name: &str) -> Option<&'static BuiltIn> {
     COURSE.iter().find(|it| it.name.eq_ignore_ascii_case(name))
 }
 
-/// Parses a deck from a file or a link, if the text contains one. Opens each run once, so that all
-/// errors are reported here. The error is a message for the user.
-pub fn read(text: &str) -> Option<Result<Deck, String>> {
-    let is_built_in = !text.contains(['\n', '\r']) && deck::link::parameter(text, "deck").is_some();
-    Some(
-        parse(text)?
-            .and_then(|deck| if is_built_in { Ok(deck) } else { check(&deck).map(|()| deck) }),
-    )
-}
-
-/// Like [`read`], without opening any run.
-pub(crate) fn parse(text: &str) -> Option<Result<Deck, String>> {
-    if deck::is_deck(text) && text.contains(['\n', '\r']) {
-        Some(deck::read(text).map_err(|error| error.to_string()))
-    } else if text.trim().contains(['\n', '\r']) {
-        None
-    } else if let Some(name) = deck::link::parameter(text, "deck") {
-        let names = || COURSE.iter().map(|it| it.name).collect::<Vec<_>>().join(", ");
-        let unknown = || format!("Unknown deck “{name}” (choose from {})", names());
-        Some(built_in(name).map(BuiltIn::deck).ok_or_else(unknown))
-    } else {
-        deck::link::decode(text)
-    }
+/// Like [`built_in`], with an error message for the user.
+pub(crate) fn require_built_in(name: &str) -> Result<&'static BuiltIn, String> {
+    built_in(name).ok_or_else(|| {
+        let names: Vec<_> = COURSE.iter().map(|it| it.name).collect();
+        format!("Unknown deck “{name}” (choose from {})", names.join(", "))
+    })
 }
 
 /// The name of the built-in deck that equals this one.

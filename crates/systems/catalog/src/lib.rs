@@ -15,19 +15,17 @@ pub mod glossary;
 pub mod job;
 pub mod links;
 pub mod model_check;
-mod needs;
 mod parts;
 mod seeds;
 mod settings;
 mod systems;
 pub mod user_node;
 
-pub use config_file::{ReadError, read_run};
+pub use config_file::ReadError;
 pub use counterpart::{Counterpart, counterpart, names_message, without_target};
 pub use differences::differences;
 pub use exercises;
 pub use gallery::{COMPARISONS, Card, comparisons, gallery, search, slide_card, thumbnail};
-pub use needs::{systems_of_deck, systems_of_text};
 #[cfg(feature = "split")]
 pub use parts::without_waiting;
 use playback::Simulation;
@@ -88,30 +86,6 @@ pub fn require_scenario(name: &str) -> Result<&'static Scenario, String> {
             run_format::closest_match(name, scenarios().map(|it| it.slug)).unwrap_or_default();
         format!("Unknown scenario “{name}”. Did you mean “{nearest}”?")
     })
-}
-
-/// The runs of a link that names a built-in scenario: `#scenario=duel`. An optional `&then=`
-/// parameter adds interventions and a saved position.
-pub fn linked_scenario(text: &str) -> Option<Result<decks::Runs, String>> {
-    Some(require_scenario(linked_name(text)?).and_then(|scenario| {
-        let mut runs = decks::Runs::of_scenario(scenario);
-        if let Some(then) = run_format::deck::link::parameter(text, "then") {
-            let SavedRun { interventions, suspension, digests, position, .. } =
-                run_format::read(&format!("#s={then}"))?;
-            if let Some(second) = &mut runs.second {
-                second.interventions.clone_from(&interventions);
-                second.suspension.clone_from(&suspension);
-            }
-            runs.first = SavedRun { interventions, suspension, digests, position, ..runs.first };
-        }
-        Ok(runs)
-    }))
-}
-
-/// The name of the scenario in a link.
-fn linked_name(text: &str) -> Option<&str> {
-    let is_one_line = !text.trim().contains(['\n', '\r']);
-    run_format::deck::link::parameter(text, "scenario").filter(|_| is_one_line)
 }
 
 /// The built-in scenario with exactly these runs.

@@ -1,5 +1,10 @@
-//! Links that carry the digests of their runs, so that a later version can detect that a run has
-//! changed.
+//! Reads and makes links.
+//!
+//! A text is parsed once, into a [`Link`]. The page and the command line open its [`LinkContent`],
+//! and the page first downloads its [systems](Link::systems).
+//!
+//! [`Links`] makes links that carry the digests of their runs, so that a later version can detect
+//! that a run has changed.
 //!
 //! A link with a saved position has the digest there in its body. A further parameter, such as
 //! `&digest=1a2b`, covers the rest: the last four hexadecimal digits of each run's final digest.
@@ -7,12 +12,22 @@
 //!
 //! Invariant: `end_us` and `STEPS_MAX` never change, because stored links depend on them.
 
+mod link;
+mod needs;
+mod options;
+
 use std::cell::RefCell;
 
 use playback::{Seek, StopReason};
 use run_format::deck::Deck;
-use run_format::{SavedRun, Trigger, link, normalize, pair};
+use run_format::{SavedRun, Trigger, normalize, pair};
 
+pub use self::link::{
+    DECK_IN_STORAGE, EXERCISE_PARAMETER, Form, Link, LinkContent, LinkedDeck, LinkedRuns,
+    LinkedScenario, Unreadable,
+};
+pub use self::needs::systems_of_deck;
+pub use self::options::LinkOptions;
 use crate::decks::{self, Runs};
 
 const KEY: &str = "digest";
@@ -56,9 +71,10 @@ impl Links {
 
     /// A message that names the runs of a link whose digests differ in this version, if any do.
     /// Missing or truncated digests are ignored.
-    pub fn divergence(&self, text: &str) -> Option<String> {
-        let recorded = recorded_digits(text)?;
-        let runs = labelled_runs(text).filter(|runs| runs.len() * DIGITS <= recorded.len())?;
+    pub fn divergence(&self, link: &Link) -> Option<String> {
+        let recorded = link.digests.as_ref()?;
+        let runs =
+            labelled_runs(&link.content).filter(|runs| runs.len() * DIGITS <= recorded.len())?;
         let differs = |(index, (_, run)): &(usize, &(String, SavedRun))| {
             self.digest(run).is_some_and(|it| it != recorded[index * DIGITS..][..DIGITS])
         };
@@ -103,7 +119,7 @@ fn recorded_digits(text: &str) -> Option<String> {
     if is_deck_file || run_format::has_system_field(text) {
         return None;
     }
-    let text = link::unwrap_lines(text);
+    let text = run_format::link::unwrap_lines(text);
     let (before, after) = text.split_once(&format!("&{KEY}="))?;
     let links_before: usize =
         ["s=1.", "s=2.", "s=3."].iter().map(|it| before.matches(it).count()).sum();
@@ -149,14 +165,19 @@ fn is_saved_at_end(run: &SavedRun) -> bool {
 }
 
 /// The runs of a link, each with its label for messages.
-fn labelled_runs(text: &str) -> Option<Vec<(String, SavedRun)>> {
-    if let Some(deck) = decks::read(text) {
-        let labelled = |(number, run)| (format!("slide {number}"), run);
-        return Some(runs_of_slides(&deck.ok()?).into_iter().map(labelled).collect());
-    }
-    let (first, second) = match crate::linked_scenario(text) {
-        Some(runs) => runs.map(|runs| (runs.first, runs.second)).ok()?,
-        None => (link::decode(text).ok()?, pair::second(text).transpose().ok()?),
+fn labelled_runs(content: &LinkContent) -> Option<Vec<(String, SavedRun)>> {
+    let (first, second) = match content {
+        LinkContent::Runs(runs) => (runs.first.clone(), runs.second.clone().transpose().ok()?),
+        LinkContent::Scenario(scenario) => scenario.runs().map(|it| (it.first, it.second)).ok()?,
+        LinkContent::Deck(deck) => {
+            let runs = runs_of_slides(deck.deck.as_ref().ok()?);
+            let labelled = |(number, run)| (format!("slide {number}"), run);
+            return Some(runs.into_iter().map(labelled).collect());
+        }
+        LinkContent::StoredDeck(_)
+        | LinkContent::Exercise(_)
+        | LinkContent::ExerciseFile(_)
+        | LinkContent::Unreadable(_) => return None,
     };
     Some(match second {
         Some(second) => {

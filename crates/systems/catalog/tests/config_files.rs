@@ -1,6 +1,17 @@
 //! Configuration files of real servers are recognised, and the suggested scenario opens.
 
-use synod_catalog::read_run;
+use run_format::SavedRun;
+use synod_catalog::ReadError;
+use synod_catalog::links::{Link, LinkContent};
+
+fn read_run(text: &str) -> Result<SavedRun, ReadError> {
+    let content = Link::parse_file(text).content;
+    if let LinkContent::Unreadable(unreadable) = &content {
+        return Err(unreadable.error());
+    }
+    let LinkContent::Runs(runs) = content else { panic!("not a scenario: {text}") };
+    Ok(runs.first)
+}
 
 const ETCD: &str = "# This is the configuration file for the etcd server.
 name: 'infra1'

@@ -5,6 +5,7 @@ use run_format::deck::{self, Content};
 use synod_catalog::SYSTEMS;
 use synod_catalog::decks::slider::{self, SliderRuns};
 use synod_catalog::decks::{self, COURSE, Runs, dry_run};
+use synod_catalog::links::{Link, LinkContent};
 
 const STEP_MS_MAX: u32 = 15_000;
 
@@ -99,6 +100,7 @@ fn decks_round_trip() {
         assert_eq!(deck::read(&deck::write(&deck)).as_ref(), Ok(&deck), "{}", built_in.name);
         let link = format!("#{}", synod_catalog::links::Links::default().to_deck(&deck).unwrap());
         assert_eq!(link, format!("#deck={}", built_in.name));
-        assert_eq!(decks::read(&link), Some(Ok(deck)));
+        let LinkContent::Deck(linked) = Link::parse(&link).content else { panic!("{link}") };
+        assert_eq!(linked.checked(), Ok(deck));
     }
 }

@@ -1,4 +1,4 @@
-//! A link detects whether its runs have changed since it was created.
+//! What a link holds, and whether its runs have changed since it was created.
 //!
 //! The tests simulate a change by pairing the digests of one run with the body of a slightly
 //! different one.
@@ -6,8 +6,12 @@
 use run_format::deck::Content;
 use run_format::{Action, SavedPosition, SavedRun, Trigger, link};
 use synod_catalog::decks::{self, Runs};
-use synod_catalog::links::Links;
+use synod_catalog::links::{Form, Link, LinkContent, Links};
 use synod_catalog::{COMPARISONS, SYSTEMS};
+
+fn divergence(text: &str) -> Option<String> {
+    Links::default().divergence(&Link::parse(text))
+}
 
 fn digest_part(link: &str) -> &str {
     &link[link.find("&digest=").expect("the link has digests")..]
@@ -25,10 +29,9 @@ fn detects_changed_run() {
         let run = Runs::of_scenario(&entry.scenarios[0]).first;
         let link = Links::default().to_runs(&run, None);
         assert_eq!(run_format::read(&link).unwrap().script.len(), run.script.len());
-        assert_eq!(Links::default().divergence(&link), None, "{}", entry.name);
+        assert_eq!(divergence(&link), None, "{}", entry.name);
         let changed = link::encode(&with_slower_network(&run)) + digest_part(&link);
-        let message =
-            Links::default().divergence(&changed).expect("a first scenario sends messages");
+        let message = divergence(&changed).expect("a first scenario sends messages");
         assert!(message.ends_with("has changed this run"), "{message}");
     }
 }
@@ -40,7 +43,7 @@ fn detects_change_after_saved_position() {
     run.position = Some(SavedPosition { at_us: 1_000_000, nth: 0, digest: 0 });
     let link = Links::default().to_runs(&run, None);
     "crash s2".clone_into(&mut run.script[0].statement);
-    assert!(Links::default().divergence(&(link::encode(&run) + digest_part(&link))).is_some());
+    assert!(divergence(&(link::encode(&run) + digest_part(&link))).is_some());
 
     run.position = Some(SavedPosition { at_us: 3_000_000, nth: 0, digest: 0 });
     assert_eq!(Links::default().to_runs(&run, None), link::encode(&run), "the moment covers it");
@@ -51,10 +54,10 @@ fn names_changed_comparison_run() {
     let Runs { first, second, .. } = Runs::of_scenario(&COMPARISONS[0]);
     let (links, second) = (Links::default(), second.unwrap());
     let link = links.to_runs(&first, Some(&second));
-    assert_eq!(links.divergence(&link), None);
+    assert_eq!(divergence(&link), None);
     let changed =
         run_format::pair::encode(&first, &with_slower_network(&second)) + digest_part(&link);
-    assert!(links.divergence(&changed).unwrap().ends_with("has changed the second run"));
+    assert!(divergence(&changed).unwrap().ends_with("has changed the second run"));
 }
 
 #[test]
@@ -64,10 +67,10 @@ fn names_changed_slide() {
     let run = SavedRun::new("paxos");
     deck.slides.insert(1, Content::Run(Box::new((run.clone(), None))).into());
     let link = links.to_deck(&deck).unwrap();
-    assert_eq!(links.divergence(&format!("#{link}&slide=3")), None);
+    assert_eq!(divergence(&format!("#{link}&slide=3")), None);
     deck.slides[1] = Content::Run(Box::new((with_slower_network(&run), None))).into();
     let changed = run_format::deck::link::encode(&deck).unwrap() + digest_part(&link);
-    assert!(links.divergence(&changed).unwrap().ends_with("has changed slide 2"));
+    assert!(divergence(&changed).unwrap().ends_with("has changed slide 2"));
 }
 
 #[test]
@@ -83,11 +86,11 @@ fn finds_digests_in_email() {
         |link| link.replace('#', "%23").replace('=', "%3D").replace('&', "%26"),
     ];
     for corrupt in corruptions {
-        assert_eq!(links.divergence(&corrupt(&link)), None);
-        assert!(links.divergence(&corrupt(&changed)).is_some(), "{}", corrupt(&changed));
+        assert_eq!(divergence(&corrupt(&link)), None);
+        assert!(divergence(&corrupt(&changed)).is_some(), "{}", corrupt(&changed));
     }
     // The digests belong to the second link.
-    assert_eq!(links.divergence(&format!("{body} or {link}")), None);
+    assert_eq!(divergence(&format!("{body} or {link}")), None);
 }
 
 #[test]
@@ -95,7 +98,7 @@ fn ignores_truncated_digests() {
     let links = Links::default();
     let link = links.to_runs(&SavedRun::new("raft"), None);
     for cut in 1..=digest_part(&link).len() {
-        assert_eq!(links.divergence(&link[..link.len() - cut]), None);
+        assert_eq!(divergence(&link[..link.len() - cut]), None);
     }
 }
 
@@ -115,4 +118,65 @@ fn digest_stops_at_step_limit() {
 fn recorded_digest(until_us: u64) -> String {
     let link = Links::default().to_runs(&SavedRun { until_us, ..SavedRun::new("raft") }, None);
     digest_part(&link).replace("&digest=", "")
+}
+
+fn kind(link: &Link) -> &'static str {
+    match link.content {
+        LinkContent::Runs(_) => "runs",
+        LinkContent::Scenario(_) => "scenario",
+        LinkContent::Deck(_) => "deck",
+        LinkContent::StoredDeck(_) => "stored deck",
+        LinkContent::Exercise(_) => "exercise",
+        LinkContent::ExerciseFile(_) => "exercise file",
+        LinkContent::Unreadable(_) => "unreadable",
+    }
+}
+
+#[test]
+fn text_has_one_kind() {
+    let run = link::encode(&SavedRun::new("raft"));
+    let (start, end) = run.split_at(10);
+    for (text, expected, form) in [
+        (&*format!("https://example.org/?deck#{run}"), "runs", Form::Link),
+        (&format!("> See #{start}\n> {end}"), "runs", Form::Link),
+        ("system = \"raft\"\n", "runs", Form::File),
+        ("system = \"raft\"\n# From #scenario=duel and #deck=raft", "runs", Form::File),
+        ("#scenario=unknown\n", "scenario", Form::Link),
+        ("?deck=raft&scenario=duel", "deck", Form::Link),
+        ("#d=1.broken", "deck", Form::Link),
+        ("deck = 1\nunknown = 2", "deck", Form::File),
+        ("exercise = 1\nunknown = 2", "exercise file", Form::File),
+        ("#s=1.broken", "unreadable", Form::Link),
+        ("tickTime=2000\n", "unreadable", Form::File),
+    ] {
+        for link in [Link::parse(text), Link::parse_file(text)] {
+            assert_eq!(kind(&link), expected, "{text}");
+        }
+        assert_eq!(Link::parse(text).form, form, "{text}");
+    }
+}
+
+#[test]
+fn page_and_command_line_differ_on_single_lines() {
+    for (text, on_page, in_file) in [
+        ("system = \"raft\"", "unreadable", "runs"),
+        ("#exercise=raft", "exercise", "unreadable"),
+        ("#deck=file&slide=2", "stored deck", "deck"),
+    ] {
+        let kinds = [Link::parse(text), Link::parse_file(text)].map(|link| kind(&link));
+        assert_eq!(kinds, [on_page, in_file], "{text}");
+    }
+}
+
+#[test]
+fn options_round_trip() {
+    for text in ["", "&view=tree", "&view=servers&show=both&pauses=on&lecture=on"] {
+        assert_eq!(Link::parse(&format!("#s=1{text}")).options.encode(), text);
+    }
+}
+
+#[test]
+fn file_has_no_options() {
+    let link = Link::parse("system = \"raft\"\nsource = \"#deck=raft&lecture=on\"");
+    assert_eq!(link.options.encode(), "");
 }

@@ -2,10 +2,11 @@
 
 use run_format::{deck, pair};
 use synod_catalog::decks::{COURSE, Runs};
-use synod_catalog::{LISTINGS, SYSTEMS, scenarios, systems_of_text};
+use synod_catalog::links::Link;
+use synod_catalog::{LISTINGS, SYSTEMS, scenarios, user_node};
 
 fn names(text: &str) -> Vec<&'static str> {
-    systems_of_text(text).iter().map(|system| system.name).collect()
+    Link::parse(text).systems().iter().map(|system| system.name).collect()
 }
 
 /// The systems of these runs, in the order of the catalog.
@@ -55,6 +56,25 @@ fn scenario_title_needs_every_system() {
 #[test]
 fn config_file_needs_every_system() {
     assert_eq!(names("tickTime=2000\ninitLimit=10\n").len(), LISTINGS.len());
+}
+
+#[test]
+fn config_file_of_one_line_needs_every_system() {
+    assert_eq!(names("tickTime=2000\n").len(), LISTINGS.len());
+}
+
+#[test]
+fn exercise_needs_user_node() {
+    for text in ["#exercise=raft/election", "exercise = 1\ntitle = \"Mine\""] {
+        assert_eq!(names(text), [user_node::NAME], "{text}");
+    }
+}
+
+#[test]
+fn stored_deck_needs_systems_of_its_file() {
+    let file = || Some("deck = 1\n[[slide]]\nscenario = \"election\"".to_owned());
+    let systems = Link::parse("#deck=file&slide=1").with_stored_deck(file).systems();
+    assert_eq!(systems.iter().map(|it| it.name).collect::<Vec<_>>(), ["zookeeper"]);
 }
 
 #[test]

@@ -1,5 +1,6 @@
 //! Tests of the navigation in a deck.
 
+use catalog::links::Link;
 use run_format::deck;
 
 use crate::test_support::{last_notice, workspace};
@@ -62,7 +63,7 @@ fn slider_replays_without_captions() {
 #[test]
 fn link_and_reload_keep_slider_value() {
     let (mut linked, mut reloaded) = (open("&slide=holder&value=30s&pause=1"), workspace(""));
-    reloaded.restore(&linked.history_entry(), &mut Effects::default());
+    reloaded.restore(&linked.history_entry().parse(|| None), &mut Effects::default());
     for workspace in [&mut linked, &mut reloaded] {
         assert_eq!(position(workspace), "slide=holder&value=30s&pause=1");
         let caption = workspace.caption().announcement();
@@ -77,7 +78,7 @@ fn unknown_slide_or_slider_value_is_reported() {
         ("#deck=raft&slide=summary&value=7s", "no slider with the value “7s”"),
     ] {
         let mut fx = Effects::default();
-        workspace("").open_text(link, &mut fx).unwrap();
+        workspace("").open_link(&Link::parse(link), &mut fx).unwrap();
         assert!(last_notice(&fx).unwrap().contains(notice), "{link}");
     }
 }

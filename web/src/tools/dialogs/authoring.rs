@@ -1,11 +1,12 @@
 //! Moves runs and decks between the workspace, the scenario editor and the deck editor.
 
+use catalog::links::{Link, LinkContent};
 use playback::Simulation;
 use run_format::deck::{self, Deck, DeckError};
 use run_format::{FileError, file};
 
 use super::{Dialog, Dialogs};
-use crate::pane::run::{Origin, parse_file};
+use crate::pane::run::{Origin, linked_runs};
 use crate::session::Session;
 use crate::ui::effect::{Effect, Effects};
 use crate::ui::intent::VersionIntent;
@@ -24,14 +25,17 @@ impl Dialogs {
     /// Opens the editor's text as a run or as the user's deck, or marks the line of its error.
     pub(crate) fn apply_editor_text(&mut self, workspace: &mut Workspace, fx: &mut Effects) {
         let text = self.editor.draft.text.clone();
-        let (line, message) = match catalog::decks::read(&text) {
+        let link = Link::parse_file(&text);
+        let deck =
+            if let LinkContent::Deck(deck) = &link.content { Some(deck.checked()) } else { None };
+        let (line, message) = match deck {
             Some(Ok(deck)) => {
                 self.editor.reset(String::new());
                 self.open_deck_editor(fx);
                 return self.deck.import(deck, fx);
             }
             Some(Err(error)) => locate_in_deck(&text, error),
-            None => match open_run(&text, workspace, fx) {
+            None => match open_run(&link, &text, workspace, fx) {
                 Ok(()) => return self.editor.reset(String::new()),
                 Err(error) => error,
             },
@@ -92,22 +96,24 @@ impl Dialogs {
     }
 }
 
-/// Opens a scenario file. The error is a line number and a message.
+/// Opens a scenario file. The error is a line of its text and a message.
 fn open_run(
+    link: &Link,
     text: &str,
     workspace: &mut Workspace,
     fx: &mut Effects,
 ) -> Result<(), (usize, String)> {
-    let saved =
-        parse_file(text).map_err(|error| locate(file::read(text).err(), error.to_string()))?;
+    let runs = linked_runs(link)
+        .map_err(|error| locate(file::read(text).err(), error.cause.to_string()))?;
+    let saved = &runs.first;
     workspace.open(saved.clone(), Origin::Page, fx).map_err(|message| {
         let system = catalog::require_system(&saved.system).ok();
         let location =
-            system.and_then(|system| Simulation::open(system.system, &saved).err()?.location);
+            system.and_then(|system| Simulation::open(system.system, saved).err()?.location);
         (location.map_or(1, |location| file::line_of(text, &location.to_string())), message)
     })?;
-    workspace.session.open_second_run(text, fx);
-    workspace.report_divergence(text, fx);
+    workspace.session.open_second_run(runs, fx);
+    workspace.report_divergence(link, fx);
     fx.push(Effect::CloseDialog);
     Ok(())
 }

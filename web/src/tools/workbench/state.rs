@@ -14,6 +14,7 @@ use std::collections::BTreeMap;
 
 use catalog::exercises::FREE_STARTER;
 use catalog::job::JobProgress;
+use catalog::links::Link;
 use run_format::{Program, SourceFile};
 use view_model::{Frame, SourceLine, Transcript};
 use yew::{Callback, Html};
@@ -191,11 +192,11 @@ impl<S: Store> Workbench for State<S> {
 
     fn load(
         &mut self,
-        text: &str,
+        link: &Link,
         workspace: &mut Workspace,
         fx: &mut Effects,
     ) -> Result<(), String> {
-        self.load_text(text, workspace, fx)
+        self.load_link(link, workspace, fx)
     }
 
     fn follow(&mut self, workspace: &Workspace) {

@@ -41,7 +41,7 @@ pub(super) fn workbench<S: Store>(
     let onpaste = forward(intent, |event: Event| {
         let text = events::pasted_text(&event).filter(|it| catalog::exercises::is_exercise(it))?;
         event.prevent_default();
-        WorkbenchIntent::of_text(&text).map(Intent::from)
+        Some(WorkbenchIntent::open_exercise(&text).into())
     });
     html! {
         <section class="workbench" aria-label="Workbench" onkeydown={forward(intent, shortcut)} {onpaste}>

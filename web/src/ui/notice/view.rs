@@ -1,12 +1,13 @@
 //! Notices. Toasts float above the player, so that the picture keeps its size. A link that fails to
 //! open or replays differently gets a banner, as does a run with warnings.
 
+use catalog::links::{Form, Link};
 use run_format::SavedRun;
 use yew::{AttrValue, Callback, Html, Properties, function_component, html, use_state};
 
 use super::Notice;
 use crate::base::ByAddress;
-use crate::pane::run::{InputKind, LoadError};
+use crate::pane::run::LoadError;
 use crate::ui::intent::{Action, Intent};
 use crate::ui::widgets::{Enabled, button_without_id, never_empty, open_link_on_submit};
 
@@ -101,14 +102,14 @@ const LINK_FIELD: &str = "notice-link";
 
 /// The banner for a link or file that failed to open, with the cause and a remedy.
 fn open_error(error: &LoadError, intent: &Callback<Intent>) -> Html {
-    let heading = match error.kind {
-        InputKind::Link => "This link could not be opened",
-        InputKind::File => "This file could not be opened",
+    let heading = match error.form {
+        Form::Link => "This link could not be opened",
+        Form::File => "This file could not be opened",
     };
     let cause = &error.cause.message;
     if let Some(scenario) = &error.cause.suggestion {
         let file = format!("{scenario}\n");
-        let onclick = intent.reform(move |_| Intent::Open(file.clone()));
+        let onclick = intent.reform(move |_| Intent::Open(Link::parse(&file)));
         return html! {
             <div class="notice is-bad bad-link" role="alert">
                 <p>{ cause.clone() }</p>

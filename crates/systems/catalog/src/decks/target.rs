@@ -8,7 +8,31 @@ use scene::Window;
 use super::dry_run::{LOOKAHEAD_STEPS, seek};
 use super::{built_in, numbered, pause_points_reached, seek_pause_point, seek_time};
 
-/// A place in a deck.
+/// A place in a deck as a link names it. The deck may not have it.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Place {
+    /// The name of the built-in deck, whose slides have fixed numbers.
+    built_in: Option<&'static str>,
+    /// The id or the number of the slide.
+    slide: Option<String>,
+    pause_point: usize,
+    /// The value of the slide's slider.
+    pub value: Option<String>,
+}
+
+impl Place {
+    /// Reads the parameters of a link.
+    pub fn parse(link: &str) -> Self {
+        Self {
+            built_in: parameter(link, "deck").and_then(built_in).map(|it| it.name),
+            slide: parameter(link, "slide").filter(|it| !it.is_empty()).map(str::to_owned),
+            pause_point: parameter(link, "pause").and_then(|it| it.parse().ok()).unwrap_or(0),
+            value: parameter(link, "value").map(str::to_owned),
+        }
+    }
+}
+
+/// A place that a deck has.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Target {
     /// The index of the slide.
@@ -38,16 +62,16 @@ impl Default for Moment {
 }
 
 impl Target {
-    /// The place that a link to this deck names. The error is a message for the user.
-    pub fn of_link(deck: &Deck, link: &str) -> Result<Self, String> {
-        let pause_point = parameter(link, "pause").and_then(|it| it.parse().ok()).unwrap_or(0);
-        let Some(slide) = parameter(link, "slide").filter(|it| !it.is_empty()) else {
+    /// Finds a place in a deck. The error is a message for the user.
+    pub fn find(deck: &Deck, place: &Place) -> Result<Self, String> {
+        let pause_point = place.pause_point;
+        let Some(slide) = &place.slide else {
             return Ok(Self::default());
         };
         let Ok(number) = slide.parse::<usize>() else {
             return Ok(Self { slide: find(deck, slide)?, moment: Moment::PausePoint(pause_point) });
         };
-        let name = parameter(link, "deck").and_then(built_in).map(|it| it.name);
+        let name = place.built_in;
         let (slide, run) = match name.and_then(|it| Some((it, numbered::slide_id(it, number)?))) {
             Some((name, id)) => (find(deck, id)?, Some(format!("{name}/{id}"))),
             None => (number.min(deck.slides.len()).saturating_sub(1), None),

@@ -1,6 +1,7 @@
 //! Opens steps, files and the code of a watched file.
 
 use catalog::exercises::{FREE_STARTER, Step};
+use catalog::links::{EXERCISE_PARAMETER, Link};
 use run_format::{Program, SavedRun, SourceFile};
 
 use super::{FREE, State};
@@ -8,9 +9,7 @@ use crate::pane::run::{self, Origin};
 use crate::ports::engine;
 use crate::ports::storage::Store;
 use crate::tools::workbench::drafts::Draft;
-use crate::tools::workbench::{
-    Code, EXERCISE_PARAMETER, WorkbenchIntent, files, is_exercise, view,
-};
+use crate::tools::workbench::{Code, WorkbenchIntent, files, is_exercise, view};
 use crate::ui::effect::{Effect, Effects};
 use crate::workspace::Workspace;
 
@@ -113,13 +112,13 @@ impl<S: Store> State<S> {
     }
 
     /// Shows the code of a file that `synod serve` watches. It is never stored as a draft.
-    pub(super) fn load_text(
+    pub(super) fn load_link(
         &mut self,
-        text: &str,
+        link: &Link,
         workspace: &mut Workspace,
         fx: &mut Effects,
     ) -> Result<(), String> {
-        let (saved, _) = run::parse(text).map_err(|error| error.cause.to_string())?;
+        let saved = run::linked_runs(link).map_err(|error| error.cause.to_string())?.first.clone();
         let program = saved.program.clone().ok_or("This run has no program")?;
         let is_open = workspace.program().is_some_and(|it| it.step == program.step);
         let is_first = self.loaded.replace(program.clone()).is_none();

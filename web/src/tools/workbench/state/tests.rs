@@ -55,7 +55,7 @@ impl Tab {
         install_engine();
         let (state, workspace) = (State::new(store.clone()), test_support::workspace(""));
         let mut tab = Self { state, workspace, fx: Effects::default() };
-        tab.send(WorkbenchIntent::of_text(EXERCISE).unwrap());
+        tab.send(WorkbenchIntent::open_exercise(EXERCISE));
         tab
     }
 
@@ -72,7 +72,7 @@ impl Tab {
     fn open_link(&mut self, code: &str) {
         let program = Program { step: "quiz/one".to_owned(), ..Program::new(code) };
         let run = SavedRun { program: Some(program), ..self.saved() };
-        self.workspace.open_text(&link::encode(&run), &mut self.fx).unwrap();
+        self.workspace.open_link(&Link::parse(&link::encode(&run)), &mut self.fx).unwrap();
         self.state.follow(&self.workspace);
     }
 
@@ -218,7 +218,7 @@ fn edit_drops_verdict_of_failed_check() {
     let script = vec![run_format::Action { pause_point: true, ..verdict }];
     let run =
         SavedRun { script, source: catalog::exercises::FAILED_CHECK.to_owned(), ..tab.saved() };
-    tab.workspace.open_text(&link::encode(&run), &mut tab.fx).unwrap();
+    tab.workspace.open_link(&Link::parse(&link::encode(&run)), &mut tab.fx).unwrap();
     tab.type_code("// fixed");
     assert_eq!(tab.saved().script, []);
 }
@@ -252,7 +252,7 @@ fn watched_code_keeps_run_and_draft() {
     tab.workspace.session.seek(Seek::To(300_000), &mut tab.fx);
     let mut run = tab.saved();
     run.program.as_mut().unwrap().files[0].text = "// watched\n".to_owned();
-    tab.state.load(&file::write(&run), &mut tab.workspace, &mut tab.fx).unwrap();
+    tab.state.load(&Link::parse(&file::write(&run)), &mut tab.workspace, &mut tab.fx).unwrap();
     assert_eq!((tab.simulated_text(), tab.workspace.session.at_us()), ("// watched\n", 300_000));
     tab.send(Show(Code::Draft));
     assert_eq!(tab.text(), "// mine");
@@ -263,6 +263,11 @@ fn address_opens_workbench() {
     install_engine();
     assert!(test_support::workspace("#exercise=free").program().is_some());
     let (mut workspace, fx) = (test_support::workspace(""), &mut Effects::default());
-    assert!(workspace.open_text("#exercise=nothing", fx).unwrap_err().contains("Unknown exercise"));
+    assert!(
+        workspace
+            .open_link(&Link::parse("#exercise=nothing"), fx)
+            .unwrap_err()
+            .contains("Unknown exercise")
+    );
     assert!(matches!(fx.queue.last(), Some(Effect::Notify(Some(_)))));
 }

@@ -1,25 +1,26 @@
 //! The systems that a link, a file or a deck needs, found without opening any run.
 
+use run_format::SavedRun;
 use run_format::deck::{Content, Deck, Slide};
-use run_format::{SavedRun, link, pair};
 
-use crate::decks::{self, Runs};
-use crate::{COMPARISONS, LISTINGS, Listing, normalize_name};
+use super::{Link, LinkContent};
+use crate::decks::Runs;
+use crate::{COMPARISONS, LISTINGS, Listing, normalize_name, user_node};
 
-/// The systems that are needed to open a link or a file, or to report what is wrong with it.
-pub fn systems_of_text(text: &str) -> Vec<&'static Listing> {
-    let is_file = text.trim().contains(['\n', '\r']);
-    if let Some(Ok(deck)) = decks::parse(text) {
-        return systems_of_deck(&deck);
-    }
-    if let Some(name) = crate::linked_name(text) {
-        return systems_of_scenario(name);
-    }
-    match run_format::read(text).or_else(|_| link::decode(text)) {
-        Ok(first) => systems_of([first].into_iter().chain(pair::second(text).and_then(Result::ok))),
-        // Any system may recognise it as a configuration file.
-        Err(_) if is_file => LISTINGS.iter().collect(),
-        Err(_) => Vec::new(),
+impl Link {
+    /// The systems that are needed to open it, or to report what is wrong with it.
+    pub fn systems(&self) -> Vec<&'static Listing> {
+        match &self.content {
+            LinkContent::Runs(runs) => {
+                systems_of(std::iter::once(&runs.first).chain(runs.second.iter().flatten()))
+            }
+            LinkContent::Scenario(scenario) => systems_of_scenario(&scenario.name),
+            LinkContent::Deck(deck) => deck.deck.iter().flat_map(systems_of_deck).collect(),
+            LinkContent::Exercise(_) | LinkContent::ExerciseFile(_) => vec![&user_node::LISTING],
+            // Any system may recognise it as a configuration file.
+            LinkContent::Unreadable(text) if text.file.is_some() => LISTINGS.iter().collect(),
+            LinkContent::Unreadable(_) | LinkContent::StoredDeck(_) => Vec::new(),
+        }
     }
 }
 
@@ -28,7 +29,7 @@ pub fn systems_of_deck(deck: &Deck) -> Vec<&'static Listing> {
     let systems_of_slide = |slide: &Slide| match &slide.content {
         Content::Card(_) => Vec::new(),
         Content::Scenario(named) => systems_of_scenario(&named.name),
-        Content::Run(runs) => systems_of([runs.0.clone()].into_iter().chain(runs.1.clone())),
+        Content::Run(runs) => systems_of(std::iter::once(&runs.0).chain(&runs.1)),
     };
     let names: Vec<_> = deck.slides.iter().flat_map(systems_of_slide).map(|it| it.name).collect();
     listings_named(&names)
@@ -42,7 +43,7 @@ fn systems_of_scenario(name: &str) -> Vec<&'static Listing> {
         vec![listing]
     } else if let Some(comparison) = COMPARISONS.iter().find(|it| has_name(&it.slug)) {
         let runs = Runs::of_scenario(comparison);
-        systems_of([runs.first].into_iter().chain(runs.second))
+        systems_of(std::iter::once(&runs.first).chain(&runs.second))
     } else {
         // The name may be the title of any scenario.
         LISTINGS.iter().collect()
@@ -50,7 +51,7 @@ fn systems_of_scenario(name: &str) -> Vec<&'static Listing> {
 }
 
 /// The system of each run, once, in the order of the catalog.
-fn systems_of(runs: impl Iterator<Item = SavedRun>) -> Vec<&'static Listing> {
+fn systems_of<'a>(runs: impl Iterator<Item = &'a SavedRun>) -> Vec<&'static Listing> {
     let names: Vec<_> = runs.filter_map(|run| Some(crate::listing(&run.system)?.name)).collect();
     listings_named(&names)
 }

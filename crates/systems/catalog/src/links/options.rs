@@ -1,26 +1,28 @@
 //! The view options that follow the run in a link. The decoder of runs ignores them.
 
 use run_format::Arrangement;
-
-use crate::ui::intent::MainView;
+use system_api::ThumbnailView;
 
 const LECTURE: &str = "&lecture=on";
 const PAUSES: &str = "&pauses=on";
 
 /// How a link asks for its run to be shown. `None` and `false` keep the default.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) struct LinkOptions {
-    pub(crate) main_view: Option<MainView>,
-    pub(crate) arrangement: Option<Arrangement>,
+pub struct LinkOptions {
+    /// For a system with a tree, whether the tree or the cluster is shown.
+    pub main_view: Option<ThumbnailView>,
+    /// Whether the sequence diagram is shown.
+    pub arrangement: Option<Arrangement>,
     /// Whether playback stops at pause points.
-    pub(crate) pauses: bool,
-    pub(crate) lecture: bool,
+    pub pauses: bool,
+    /// Whether the page is in the lecture view.
+    pub lecture: bool,
 }
 
 impl LinkOptions {
-    pub(crate) fn parse(link: &str) -> Self {
+    pub(super) fn parse(link: &str) -> Self {
         Self {
-            main_view: [MainView::Logs, MainView::Tree]
+            main_view: [ThumbnailView::Cluster, ThumbnailView::Tree]
                 .into_iter()
                 .find(|it| link.contains(main_view_part(*it))),
             arrangement: Arrangement::ALL
@@ -32,7 +34,7 @@ impl LinkOptions {
     }
 
     /// One query parameter for each option, which is empty for the default.
-    pub(crate) fn parts(self) -> [&'static str; 4] {
+    pub fn parts(self) -> [&'static str; 4] {
         [
             self.main_view.map_or("", main_view_part),
             self.arrangement.map_or("", arrangement_part),
@@ -41,15 +43,16 @@ impl LinkOptions {
         ]
     }
 
-    pub(crate) fn encode(self) -> String {
+    /// The parameters to append to a link.
+    pub fn encode(self) -> String {
         self.parts().concat()
     }
 }
 
-const fn main_view_part(view: MainView) -> &'static str {
+const fn main_view_part(view: ThumbnailView) -> &'static str {
     match view {
-        MainView::Logs => "&view=servers",
-        MainView::Tree => "&view=tree",
+        ThumbnailView::Cluster => "&view=servers",
+        ThumbnailView::Tree => "&view=tree",
     }
 }
 
@@ -58,17 +61,5 @@ const fn arrangement_part(arrangement: Arrangement) -> &'static str {
         Arrangement::Cluster => "&show=cluster",
         Arrangement::Sequence => "&show=sequence",
         Arrangement::Both => "&show=both",
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::LinkOptions;
-
-    #[test]
-    fn options_round_trip() {
-        for text in ["", "&view=tree", "&view=servers&show=both&pauses=on&lecture=on"] {
-            assert_eq!(LinkOptions::parse(&format!("#s=1{text}")).encode(), text);
-        }
     }
 }

@@ -1,0 +1,243 @@
+//! A link or a file as a value. This is the only place that decides what a text holds.
+//!
+//! Invariant: parsing calls no system, because the page parses a link to learn which systems it has
+//! to download. Whatever needs a system is a method of the parsed value.
+
+use run_format::deck::link::parameter;
+use run_format::deck::{self, Deck};
+use run_format::{SavedRun, is_link, link, normalize, pair};
+
+use super::LinkOptions;
+use crate::decks::{self, Place, Runs};
+use crate::{ReadError, config_file};
+
+/// The parameter that names an exercise, or one of its steps.
+pub const EXERCISE_PARAMETER: &str = "exercise=";
+/// Replaces the link of a deck that is too long for one. The tab's storage then holds its file.
+pub const DECK_IN_STORAGE: &str = "deck=file";
+
+/// A parsed link, or the text of a file, which is accepted wherever a link is.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Link {
+    /// What it opens.
+    pub content: LinkContent,
+    /// Whether it was a link or a file.
+    pub form: Form,
+    /// How its runs are shown. A file has the defaults.
+    pub options: LinkOptions,
+    /// The hexadecimal digits of its `&digest=`.
+    pub(super) digests: Option<String>,
+}
+
+/// The form in which a text arrived.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Form {
+    /// An address, a fragment, or a message with one in it.
+    Link,
+    /// TOML, or any other text of several lines.
+    File,
+}
+
+/// What a link or a file opens.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum LinkContent {
+    /// A run or a comparison in full: `#s=…`, or a scenario file.
+    Runs(Box<LinkedRuns>),
+    /// A built-in scenario by name: `#scenario=duel`.
+    Scenario(Box<LinkedScenario>),
+    /// `#deck=raft`, `#d=…`, or a deck file.
+    Deck(Box<LinkedDeck>),
+    /// A place in a deck that was too long for a link: see [`Link::with_stored_deck`].
+    StoredDeck(Place),
+    /// An exercise or a step by name: `raft`, `raft/election`.
+    Exercise(String),
+    /// The text of an exercise file. Its parser comes with the system that runs a user's node.
+    ExerciseFile(String),
+    /// None of these.
+    Unreadable(Unreadable),
+}
+
+/// The runs that a link or a file holds. They have not been opened, so their system may refuse them.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct LinkedRuns {
+    /// The main run.
+    pub first: SavedRun,
+    /// The second run of a comparison, or why it cannot be read. The first opens without it.
+    pub second: Option<Result<SavedRun, String>>,
+}
+
+/// A built-in scenario or comparison that a link names.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct LinkedScenario {
+    /// Its name or title, which may be unknown.
+    pub(super) name: String,
+    /// The interventions and the saved position of `&then=`.
+    changes: Option<Result<SavedRun, String>>,
+}
+
+/// The deck that a link or a file holds or names.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct LinkedDeck {
+    /// The deck, whose runs have not been opened.
+    pub(super) deck: Result<Deck, String>,
+    is_built_in: bool,
+    /// Where it opens.
+    pub place: Place,
+}
+
+/// A text that holds nothing to open.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Unreadable {
+    message: String,
+    /// The text, if it may be the configuration file of a real server.
+    pub(super) file: Option<String>,
+}
+
+impl Link {
+    /// Parses what the page is given. A text without a line break is a link.
+    pub fn parse(text: &str) -> Self {
+        if let Some(exercise) = exercise(text) {
+            return Self::new(exercise, form_by_lines(text), text);
+        }
+        if text.strip_prefix('#').is_some_and(|rest| rest.starts_with(DECK_IN_STORAGE)) {
+            return Self::new(LinkContent::StoredDeck(Place::parse(text)), Form::Link, text);
+        }
+        if let Some(content) = deck_or_scenario(text) {
+            return Self::new(content, form_by_lines(text), text);
+        }
+        if text.contains('\n') && !is_link(text) {
+            return Self::new(LinkContent::of_file(text), Form::File, text);
+        }
+        let first = link::decode(text).map(|run| normalize::run(&run));
+        let first = first.map_err(|error| Unreadable { message: error.to_string(), file: None });
+        Self::new(runs(first, text), Form::Link, text)
+    }
+
+    /// Parses what the command line or an editor is given. There a file may have a single line, and
+    /// the addresses that only a page can open are unreadable.
+    pub fn parse_file(text: &str) -> Self {
+        let content = match deck_or_scenario(text) {
+            Some(content) => content,
+            None if exercises::is_exercise(text) => LinkContent::ExerciseFile(text.to_owned()),
+            None => LinkContent::of_file(text),
+        };
+        Self::new(content, if is_link(text) { Form::Link } else { Form::File }, text)
+    }
+
+    fn new(content: LinkContent, form: Form, text: &str) -> Self {
+        let options = match form {
+            Form::Link => LinkOptions::parse(text),
+            Form::File => LinkOptions::default(),
+        };
+        Self { content, form, options, digests: super::recorded_digits(text) }
+    }
+
+    /// Whether the fragment or the query of an address is meant as a link, and not as an anchor.
+    pub fn is_in(part: &str) -> bool {
+        let keys = ["s=", "d=1.", "deck=", "scenario=", EXERCISE_PARAMETER];
+        part.split(['#', '?', '&']).any(|it| keys.iter().any(|key| it.starts_with(key)))
+    }
+
+    /// Completes a [`LinkContent::StoredDeck`] with the file of its deck, if there is one.
+    #[must_use]
+    pub fn with_stored_deck(mut self, file: impl FnOnce() -> Option<String>) -> Self {
+        if let LinkContent::StoredDeck(place) = &self.content
+            && let Some(deck) = file().as_deref().and_then(LinkedDeck::parse)
+        {
+            self.content = LinkContent::Deck(Box::new(LinkedDeck { place: place.clone(), ..deck }));
+        }
+        self
+    }
+}
+
+impl LinkContent {
+    /// The runs of a scenario file, or of a link in it.
+    fn of_file(text: &str) -> Self {
+        let unreadable = |message| Unreadable { message, file: Some(text.to_owned()) };
+        runs(run_format::read(text).map_err(unreadable), text)
+    }
+}
+
+impl LinkedScenario {
+    fn parse(text: &str) -> Option<Self> {
+        let name = parameter(text, "scenario").filter(|_| form_by_lines(text) == Form::Link)?;
+        let changes = parameter(text, "then").map(|it| run_format::read(&format!("#s={it}")));
+        Some(Self { name: name.to_owned(), changes })
+    }
+
+    /// Its runs, with the changes of the link. The error is a message for the user.
+    pub fn runs(&self) -> Result<Runs, String> {
+        let mut runs = Runs::of_scenario(crate::require_scenario(&self.name)?);
+        if let Some(changes) = self.changes.clone() {
+            let SavedRun { interventions, suspension, digests, position, .. } = changes?;
+            if let Some(second) = &mut runs.second {
+                second.interventions.clone_from(&interventions);
+                second.suspension.clone_from(&suspension);
+            }
+            runs.first = SavedRun { interventions, suspension, digests, position, ..runs.first };
+        }
+        Ok(runs)
+    }
+}
+
+impl LinkedDeck {
+    fn parse(text: &str) -> Option<Self> {
+        let is_link = form_by_lines(text) == Form::Link;
+        let place = if is_link { Place::parse(text) } else { Place::default() };
+        let (deck, is_built_in) = if deck::is_deck(text) && text.contains(['\n', '\r']) {
+            (deck::read(text).map_err(|error| error.to_string()), false)
+        } else if !is_link {
+            return None;
+        } else if let Some(name) = parameter(text, "deck") {
+            (decks::require_built_in(name).map(decks::BuiltIn::deck), true)
+        } else {
+            (deck::link::decode(text)?, false)
+        };
+        Some(Self { deck, is_built_in, place })
+    }
+
+    /// The deck. Each of its runs is opened once, so that all errors are reported here, as a
+    /// message for the user.
+    pub fn checked(&self) -> Result<Deck, String> {
+        let deck = self.deck.clone()?;
+        if !self.is_built_in {
+            decks::check(&deck)?;
+        }
+        Ok(deck)
+    }
+}
+
+impl Unreadable {
+    /// What is wrong. For the configuration file of a real server, the error names its format and
+    /// suggests a scenario with the same settings.
+    pub fn error(&self) -> ReadError {
+        let explanation = self.file.as_deref().and_then(config_file::explain);
+        explanation.unwrap_or_else(|| self.message.clone().into())
+    }
+}
+
+/// Only a link to runs is recognised after a line break has been put into it.
+fn form_by_lines(text: &str) -> Form {
+    if text.trim().contains(['\n', '\r']) { Form::File } else { Form::Link }
+}
+
+fn exercise(text: &str) -> Option<LinkContent> {
+    if form_by_lines(text) == Form::File {
+        return exercises::is_exercise(text).then(|| LinkContent::ExerciseFile(text.to_owned()));
+    }
+    let mut parameters = text.trim().split(['#', '?', '&']);
+    let key = parameters.find_map(|it| it.strip_prefix(EXERCISE_PARAMETER))?;
+    Some(LinkContent::Exercise(key.to_owned()))
+}
+
+fn deck_or_scenario(text: &str) -> Option<LinkContent> {
+    let deck = LinkedDeck::parse(text).map(|it| LinkContent::Deck(Box::new(it)));
+    deck.or_else(|| LinkedScenario::parse(text).map(|it| LinkContent::Scenario(Box::new(it))))
+}
+
+fn runs(first: Result<SavedRun, Unreadable>, text: &str) -> LinkContent {
+    match first {
+        Ok(first) => LinkContent::Runs(Box::new(LinkedRuns { first, second: pair::second(text) })),
+        Err(unreadable) => LinkContent::Unreadable(unreadable),
+    }
+}
