@@ -168,14 +168,14 @@ impl App {
             Action::NewSeed => workspace.restart(|seed| seed.wrapping_add(1) % 1_000_000, fx),
             Action::PreviousRun => workspace.reopen_previous(fx),
 
-            Action::PlayUntil => dialogs.open = Some(Dialog::Playback),
-            Action::ModelCheck => dialogs.open = Some(Dialog::ModelCheck),
-            Action::Experiments => dialogs.open = Some(Dialog::Experiments),
-            Action::Compare => dialogs.open = Some(Dialog::Compare),
-            Action::Help => dialogs.open = Some(Dialog::Help),
-            Action::Glossary => dialogs.open = Some(Dialog::glossary("")),
+            Action::PlayUntil
+            | Action::ModelCheck
+            | Action::Experiments
+            | Action::Compare
+            | Action::Help
+            | Action::Glossary
+            | Action::Bugs => dialogs.open = Dialog::opened_by(action, workspace),
             Action::Gallery => dialogs.open_gallery(workspace),
-            Action::Bugs => dialogs.open = Some(Dialog::Bugs),
             Action::Overview if workspace.deck.is_some() => dialogs.open = Some(Dialog::Overview),
             Action::Overview | Action::DeckEditor => dialogs.open_deck_editor(fx),
             Action::Share => dialogs.open_share(workspace, fx),

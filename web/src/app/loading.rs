@@ -14,7 +14,8 @@ use super::{App, Msg, api, history};
 use crate::features::deck::enclosing_deck;
 use crate::ports::api::Request;
 use crate::ports::parts::{self, Download, Requester};
-use crate::ui::intent::{Action, ComparisonIntent, Intent, Variation};
+use crate::tools::dialogs::{Dialog, Needs};
+use crate::ui::intent::{ComparisonIntent, Intent, Variation};
 use crate::workspace::{Destination, Launch, Workspace};
 
 type Systems = Vec<&'static Listing>;
@@ -99,7 +100,7 @@ fn missing(msg: &Msg, workspace: &Workspace) -> Vec<Download> {
         let downloads = [Download::System(&user_node::LISTING), Download::Engine];
         missing.extend(downloads.into_iter().filter(|it| !it.has_loaded()));
     }
-    if needs_tools(intent) && !Download::Tools.has_loaded() {
+    if needs(intent, workspace) != Needs::Nothing && !Download::Tools.has_loaded() {
         missing.push(Download::Tools);
     }
     missing
@@ -114,35 +115,17 @@ fn missing_systems(needed: impl FnOnce() -> Systems) -> Vec<Download> {
     needed().into_iter().map(Download::System).filter(|it| !it.has_loaded()).collect()
 }
 
-/// Whether an intent may open a dialog or start a job whose code is in the part `tools`.
-const fn needs_tools(intent: &Intent) -> bool {
-    use Action::{
-        AddPause, AddToDeck, Bugs, Compare, DeckEditor, EditOpenDeck, Editor, Experiments, Gallery,
-        Glossary, Help, ModelCheck, Overview, PlayUntil, QrCode,
-    };
-    matches!(
-        intent,
-        Intent::LookUp(_)
-            | Intent::SaveDiagram(_)
-            | Intent::Comparison(ComparisonIntent::RunSeeds)
-            | Intent::Do(
-                AddPause
-                    | AddToDeck
-                    | Bugs
-                    | Compare
-                    | DeckEditor
-                    | EditOpenDeck
-                    | Editor
-                    | Experiments
-                    | Gallery
-                    | Glossary
-                    | Help
-                    | ModelCheck
-                    | Overview
-                    | PlayUntil
-                    | QrCode
-            )
-    )
+/// What an intent needs for the dialog that it may open, or for the job that it starts.
+fn needs(intent: &Intent, workspace: &Workspace) -> Needs {
+    if let Intent::Do(action) = intent {
+        Dialog::opened_by(*action, workspace).map_or(Needs::Nothing, |it| it.needs())
+    } else if let Intent::LookUp(term) = intent {
+        Dialog::glossary(term).needs()
+    } else if let Intent::SaveDiagram(_) | Intent::Comparison(ComparisonIntent::RunSeeds) = intent {
+        Needs::Tools
+    } else {
+        Needs::Nothing
+    }
 }
 
 /// Whether an intent may allow code to run.
@@ -176,25 +159,12 @@ fn systems_of_intent(intent: &Intent, workspace: &Workspace) -> Systems {
         link.systems()
     } else if matches!(intent, Intent::Workbench(_)) {
         vec![&user_node::LISTING]
-    } else if let Intent::Do(action) = intent {
-        systems_of_action(*action, workspace)
-    } else {
-        Vec::new()
-    }
-}
-
-fn systems_of_action(action: Action, workspace: &Workspace) -> Systems {
-    use Action::{AddToDeck, Bugs, DeckEditor, EditOpenDeck, Editor, Experiments, Gallery};
-    // These dialogs show or open the runs of any system.
-    if matches!(
-        action,
-        Gallery | Bugs | Experiments | Editor | DeckEditor | AddToDeck | EditOpenDeck
-    ) || action == Action::Overview && workspace.deck.is_none()
-    {
+    } else if needs(intent, workspace) == Needs::ToolsAndSystems {
         LISTINGS.iter().chain([&user_node::LISTING]).collect()
-    } else if workspace.view.is_lecture
+    } else if let Intent::Do(action) = intent
+        && workspace.view.is_lecture
         && workspace.deck.is_none()
-        && let Some((deck, _)) = enclosing_deck(action, &workspace.session)
+        && let Some((deck, _)) = enclosing_deck(*action, &workspace.session)
     {
         systems_of_deck(&deck)
     } else {

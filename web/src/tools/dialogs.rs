@@ -50,7 +50,7 @@ use crate::base::ByAddress;
 use crate::ports::storage::StorageArea;
 use crate::session::Session;
 use crate::ui::effect::{Effect, Effects};
-use crate::ui::intent::{Intent, SingleKeys};
+use crate::ui::intent::{Action, Intent, SingleKeys};
 use crate::ui::slot::Slot;
 use crate::workspace::Workspace;
 
@@ -93,7 +93,60 @@ pub(crate) enum Dialog {
     Share,
 }
 
+/// What has to be downloaded before a dialog can open.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Needs {
+    Nothing,
+    /// The part `tools`, which has its code.
+    Tools,
+    /// That part and every system, because it shows or opens the runs of any of them.
+    ToolsAndSystems,
+}
+
 impl Dialog {
+    /// The dialog that an action may open, before its handler has filled in any field.
+    #[expect(clippy::wildcard_enum_match_arm, reason = "most actions open no dialog")]
+    pub(crate) fn opened_by(action: Action, workspace: &Workspace) -> Option<Self> {
+        Some(match action {
+            Action::AddPause => Self::NewPausePoint { answer_after: String::new() },
+            Action::Bugs => Self::Bugs,
+            Action::Compare => Self::Compare,
+            Action::Editor | Action::DeckAsText => Self::Editor,
+            Action::Experiments => Self::Experiments,
+            Action::Gallery => Self::Gallery { query: String::new() },
+            Action::Glossary => Self::glossary(""),
+            Action::Help => Self::Help,
+            Action::ModelCheck => Self::ModelCheck,
+            Action::Overview if workspace.deck.is_some() => Self::Overview,
+            Action::Overview | Action::DeckEditor | Action::AddToDeck | Action::EditOpenDeck => {
+                Self::DeckEditor
+            }
+            Action::PlayUntil => Self::Playback,
+            Action::QrCode => Self::Qr { url: String::new() },
+            Action::Share => Self::Share,
+            _ => return None,
+        })
+    }
+
+    pub(crate) const fn needs(&self) -> Needs {
+        match self {
+            Self::Menu { .. } | Self::Share => Needs::Nothing,
+            Self::Compare
+            | Self::Glossary { .. }
+            | Self::Help
+            | Self::ModelCheck
+            | Self::NewPausePoint { .. }
+            | Self::Overview
+            | Self::Playback
+            | Self::Qr { .. } => Needs::Tools,
+            Self::Bugs
+            | Self::DeckEditor
+            | Self::Editor
+            | Self::Experiments
+            | Self::Gallery { .. } => Needs::ToolsAndSystems,
+        }
+    }
+
     /// The glossary, filtered by a term.
     pub(crate) fn glossary(term: &str) -> Self {
         Self::Glossary { query: glossary::split_camel_case(term) }
@@ -325,4 +378,26 @@ fn tool_content() -> Option<ContentFn> {
 /// Whether the part `tools` has loaded, without which only the menu and Share can open.
 pub(crate) fn has_tools() -> bool {
     tool_content().is_some()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::test_support::workspace;
+
+    #[test]
+    fn needs_follow_from_dialog() {
+        for (action, fragment, needs) in [
+            (Action::Crash, "", None),
+            (Action::Share, "", Some(Needs::Nothing)),
+            (Action::Overview, "#deck=raft", Some(Needs::Tools)),
+            (Action::Overview, "", Some(Needs::ToolsAndSystems)),
+        ] {
+            assert_eq!(
+                Dialog::opened_by(action, &workspace(fragment)).map(|it| it.needs()),
+                needs,
+                "{action:?}"
+            );
+        }
+    }
 }
