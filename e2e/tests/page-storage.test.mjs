@@ -90,6 +90,68 @@ test("each entry of the history keeps its own run", async () => {
   await page.done();
 });
 
+const REPLACEMENTS = {
+  "the editor": async (page) => {
+    await page.keyboard.press("e");
+    await page.fill("#editor-text", 'system = "paxos"\n');
+    await page.click("#do-apply");
+  },
+  "a file": (page) => page.setInputFiles("#file-field", { name: "run.toml", mimeType: "text/plain", buffer: Buffer.from('system = "etcd"') }),
+  "a deck": (page) => page.setInputFiles("#file-field", { name: "deck.toml", mimeType: "text/plain", buffer: Buffer.from('deck = 1\n[[slide]]\nscenario = "duel"') }),
+  "an exercise": async (page) => {
+    await page.click("#do-gallery");
+    await page.click("#exercise-raft");
+  },
+  "a new seed": (page) => page.keyboard.press("n"),
+  "the end of the comparison": (page) => page.dispatchEvent("#do-alone", "click"),
+};
+
+test("Back returns to the runs that were replaced, and Forward to those that replaced them", async () => {
+  const page = await synod.openPage({ hash: "scenario=leader-failover" });
+  await api(page).pause();
+  await api(page).seek(300_000);
+  await api(page).inject("crash s1");
+  const [original, digest] = [await run(page), await api(page).digest()];
+  for (const [name, replace] of Object.entries(REPLACEMENTS)) {
+    await replace(page);
+    await eventually.notEqual(() => run(page), original, name);
+    const replacement = await run(page);
+    await page.goBack();
+    await eventually.equal(() => run(page), original, name);
+    await page.goForward();
+    await eventually.equal(() => run(page), replacement, name);
+    await page.goBack();
+    await eventually.equal(() => api(page).digest(), digest, name);
+  }
+  await page.done();
+});
+
+test("Back returns to a replaced run without storage", async () => {
+  const deny = () => Object.defineProperty(window, "sessionStorage", { get: () => null });
+  const page = await synod.openPage({ prepare: (page) => page.addInitScript(deny) });
+  await api(page).inject("crash s1");
+  const original = await run(page);
+  await page.keyboard.press("n");
+  await eventually.notEqual(() => run(page), original);
+  await page.goBack();
+  await eventually.equal(() => run(page), original);
+  await page.done();
+});
+
+test("links, slides and scripts add no entries of their own to the history", async () => {
+  const page = await synod.openPage();
+  const entries = () => page.evaluate(() => history.length);
+  const before = await entries();
+  await page.evaluate(() => (location.hash = "deck=raft"));
+  await eventually.match(async () => (await place(page)).slide, /^1 of/);
+  await page.keyboard.press("PageDown");
+  await eventually.match(async () => (await place(page)).slide, /^2 of/);
+  await api(page).open("#scenario=duel");
+  await reload(page);
+  assert.equal(await entries(), before + 1);
+  await page.done();
+});
+
 test("a link opens as it was sent, though this tab has changed the same run", async () => {
   const page = await synod.openPage({ hash: "scenario=duel" });
   const original = await run(page);

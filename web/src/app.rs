@@ -201,7 +201,11 @@ impl App {
                 self.dispatch(intent, fx);
             }
             Msg::Pointer(slot, event) => return self.dispatch_pointer(slot, &event, fx),
-            Msg::ApiCall(request, reply) => self.handle_api_call(request, reply, fx),
+            Msg::ApiCall(request, reply) => {
+                self.handle_api_call(request, reply, fx);
+                // A script may open any number of runs, which must not fill the user's history.
+                self.workspace.replaced = None;
+            }
             Msg::Frame(times) => {
                 let frame = browser.frames.start(times, PLAY_BUDGET_MS);
                 // The previous layout is still valid here. Scrolling after a render would force one.
@@ -265,6 +269,10 @@ impl App {
     /// Recomputes stale data, executes the effects, and brings the browser in line with the state.
     fn commit(&mut self, mut fx: Effects) {
         self.workspace.refresh(&mut fx);
+        // This comes first, because the old entry has to keep its title and its run.
+        if let Some(replaced) = self.workspace.replaced.take() {
+            self.history.push(&replaced, &mut self.workspace);
+        }
         if fx.take_stale(Derived::Title) {
             document::set_title(&format!("{} · Synod", self.workspace.title()));
         }

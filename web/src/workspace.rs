@@ -52,6 +52,8 @@ pub(crate) struct Workspace {
     pub(crate) view: ViewState,
     pub(crate) announcer: Announcer,
     pub(crate) environment: Environment,
+    /// What the page showed before other runs replaced it, until the history of the tab has taken it.
+    pub(crate) replaced: Option<HistoryEntry>,
     links: Links,
 }
 

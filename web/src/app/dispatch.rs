@@ -16,7 +16,7 @@ use crate::session::intervention::Intervention;
 use crate::tools::dialogs::Dialog;
 use crate::tools::export;
 use crate::ui::effect::{Derived, Effect, Effects, JobKind};
-use crate::ui::intent::{Action, DeckIntent, DiagramIntent, Intent, Tab};
+use crate::ui::intent::{Action, ComparisonIntent, DeckIntent, DiagramIntent, Intent, Tab};
 use crate::ui::slot::Slot;
 
 impl App {
@@ -86,7 +86,7 @@ impl App {
             Intent::Open(text) => workspace.open_from_dialog(&text, fx),
             Intent::Share(intent) => dialogs.share.update(intent, workspace),
             Intent::SingleKeys(single_keys) => preferences.set_single_keys(single_keys),
-            Intent::Comparison(intent) => session.handle_comparison(&intent, fx),
+            Intent::Comparison(intent) => self.route_comparison(&intent, fx),
             Intent::LookUp(term) => dialogs.open = Some(Dialog::glossary(&term)),
             Intent::SetQuery(query) => dialogs.set_query(query),
             Intent::Deck(intent) => self.route_deck(intent, fx),
@@ -139,7 +139,10 @@ impl App {
             Action::Redo => session.change(RunEdit::Redo, fx),
             Action::CompareWithBaseline => session.toggle_baseline(fx),
             Action::OtherRun => session.activate_other(fx),
-            Action::EndComparison => session.end_comparison(fx),
+            Action::EndComparison => {
+                workspace.replaced = Some(workspace.history_entry());
+                workspace.session.end_comparison(fx);
+            }
             Action::Tree => session.runs.toggle_main_view(fx),
             Action::CopyTable => export::copy_metrics(&session.runs, fx),
 
@@ -234,6 +237,14 @@ impl App {
         if !is_handled {
             self.workspace.escape(fx);
         }
+    }
+
+    fn route_comparison(&mut self, intent: &ComparisonIntent, fx: &mut Effects) {
+        let workspace = &mut self.workspace;
+        if matches!(intent, ComparisonIntent::Compare(_)) {
+            workspace.replaced = Some(workspace.history_entry());
+        }
+        workspace.session.handle_comparison(intent, fx);
     }
 
     fn route_deck(&mut self, intent: DeckIntent, fx: &mut Effects) {

@@ -4,6 +4,9 @@
 //! The address alone is not enough: browsers limit how often it is written, a long run does not fit
 //! into it, and a reload reads it before the page learns that it is being unloaded. So each entry
 //! has an id in its history state, and its latest [`HistoryEntry`] is stored under that id.
+//!
+//! Whatever replaces the open runs starts a new entry, so Back returns to them. Playing, faults,
+//! edits of code and the slides of a deck stay within one entry.
 
 use std::hash::{DefaultHasher, Hash, Hasher};
 
@@ -47,11 +50,7 @@ impl History {
     }
 
     fn new(id: Option<String>, on_timer: Callback<()>) -> Self {
-        let id = id.unwrap_or_else(|| {
-            let keys = StorageArea::Session.keys(KEY_PREFIX);
-            keys.iter().rev().skip(ENTRIES_MAX).for_each(|key| StorageArea::Session.remove(key));
-            address::new_entry_id()
-        });
+        let id = id.unwrap_or_else(new_id);
         let address = AddressBar::claim(&id);
         let history = Self { id, address, timer: None, on_timer, is_restoring: true };
         history.mark_current();
@@ -73,6 +72,23 @@ impl History {
 
     fn key(&self) -> String {
         format!("{KEY_PREFIX}{}", self.id)
+    }
+
+    /// Leaves the replaced runs in the current entry, and continues in a new one.
+    pub(super) fn push(&mut self, replaced: &HistoryEntry, workspace: &mut Workspace) {
+        // A frame shares its history with the page around it, whose Back button must keep working.
+        if self.is_restoring || address::is_embedded() || shell::has_failed() {
+            return;
+        }
+        let current = workspace.history_entry();
+        if current == *replaced {
+            return;
+        }
+        self.store(replaced);
+        let id = new_id();
+        if self.address.push(&replaced.fragment, &id, &current.fragment) {
+            *self = Self { is_restoring: false, ..Self::new(Some(id), self.on_timer.clone()) };
+        }
     }
 
     /// Saves a changed run, and passes it to the shell, which shows its link after a crash.
@@ -121,7 +137,11 @@ impl History {
         }
         // The page may have been restored from the back/forward cache.
         self.mark_current();
-        if !StorageArea::Session.write_json(&self.key(), &workspace.history_entry()) {
+        self.store(&workspace.history_entry());
+    }
+
+    fn store(&self, entry: &HistoryEntry) {
+        if !StorageArea::Session.write_json(&self.key(), entry) {
             // The address is then the best record, and an older entry must not hide it.
             StorageArea::Session.remove(&self.key());
         }
@@ -150,6 +170,13 @@ impl History {
         }
         true
     }
+}
+
+/// The id of a new entry, for which the oldest ones make room.
+fn new_id() -> String {
+    let keys = StorageArea::Session.keys(KEY_PREFIX);
+    keys.iter().rev().skip(ENTRIES_MAX).for_each(|key| StorageArea::Session.remove(key));
+    address::new_entry_id()
 }
 
 /// What the page has to open when it starts.

@@ -106,18 +106,33 @@ impl AddressBar {
         self.written_ms.is_some_and(|written_ms| now_ms() - written_ms < WRITE_INTERVAL_MS)
     }
 
+    /// Leaves this entry with one fragment, and adds an entry with an id and another fragment.
+    /// Returns whether the browser allowed that.
+    pub(crate) fn push(&self, left: &str, id: &str, fragment: &str) -> bool {
+        self.replace(left);
+        let history = window().history();
+        history.and_then(|it| it.push_state_with_url(&id.into(), "", Some(fragment))).is_ok()
+    }
+
     /// Writes a run into the URL, unless the user has left this entry.
     pub(crate) fn write(&mut self, fragment: &str, state: AddressState) {
         self.last_written = Some(state);
+        if self.replace(fragment) {
+            self.written_ms = Some(now_ms());
+        }
+    }
+
+    /// Returns whether the URL had to be written.
+    fn replace(&self, fragment: &str) -> bool {
         let is_current = window().location().hash().is_ok_and(|hash| hash == fragment);
         if is_current || !self.is_current_entry() {
-            return;
+            return false;
         }
-        self.written_ms = Some(now_ms());
         let id = self.id.as_deref().map_or(JsValue::NULL, JsValue::from);
         // An embedded page may have no URL of its own; session storage still works.
         let _written =
             window().history().and_then(|it| it.replace_state_with_url(&id, "", Some(fragment)));
+        true
     }
 }
 

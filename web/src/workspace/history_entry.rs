@@ -16,10 +16,10 @@ use crate::ui::effect::Effects;
 pub(crate) const RUN_IN_STORAGE: &str = "run=file";
 
 /// What a history entry shows. It is stored as JSON under these field names.
-#[derive(Default, Serialize, Deserialize)]
+#[derive(Default, PartialEq, Serialize, Deserialize)]
 pub(crate) struct HistoryEntry {
     /// The runs or the position in a deck, with the view options.
-    fragment: String,
+    pub(crate) fragment: String,
     /// The file of the deck, if it is too long for a link.
     deck: Option<String>,
     /// The file of the runs, if they are too long for a link or differ from their slide.

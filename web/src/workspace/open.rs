@@ -32,6 +32,7 @@ impl Workspace {
         fx: &mut Effects,
     ) -> Result<(), String> {
         let run = Run::open(saved, origin)?;
+        self.replaced = Some(self.history_entry());
         self.session.remember_run();
         self.load(run, fx);
         Ok(())
@@ -47,8 +48,10 @@ impl Workspace {
     /// Opens a variant of the active run, and keeps the comparison and the deck. Returns whether it
     /// opened.
     pub(crate) fn reopen(&mut self, saved: SavedRun, fx: &mut Effects) -> bool {
+        let replaced = self.history_entry();
         self.session.record_change();
         let Some(run) = fx.report(Run::open(saved, self.pane().run.origin)) else { return false };
+        self.replaced = Some(replaced);
         self.session.remember_run();
         self.view.adapt_to(&run);
         self.session.replace_active(run, fx);
@@ -59,6 +62,7 @@ impl Workspace {
     pub(crate) fn reopen_previous(&mut self, fx: &mut Effects) {
         let Some(saved) = self.session.previous_runs.pop() else { return };
         if let Some(run) = fx.report(Run::open(saved, Origin::Page)) {
+            self.replaced = Some(self.history_entry());
             self.load(run, fx);
         }
     }

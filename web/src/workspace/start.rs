@@ -90,8 +90,16 @@ impl Workspace {
         }
 
         let (announcer, links) = (Announcer::default(), Links::default());
-        let mut workspace =
-            Self { session, deck: None, workbench: None, view, announcer, environment, links };
+        let mut workspace = Self {
+            session,
+            deck: None,
+            workbench: None,
+            view,
+            announcer,
+            environment,
+            replaced: None,
+            links,
+        };
         match &launch.destination {
             Some(Destination::Entry(entry)) => workspace.restore(entry, fx),
             Some(Destination::Link(link)) => match &link.content {

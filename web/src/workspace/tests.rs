@@ -1,8 +1,10 @@
 //! Tests of opening, saving and viewing a workspace.
 
-use playback::Seek;
+use catalog::links::Link;
+use playback::{OpensAt, Seek};
 use view_model::Selection;
 
+use super::Workspace;
 use crate::test_support::workspace;
 use crate::ui::effect::{Effect, Effects};
 use crate::ui::intent::{NewPausePoint, Tab};
@@ -20,6 +22,41 @@ fn history_entry_restores_interventions() {
         assert_eq!(restored.pane().position().digest, original.pane().position().digest);
         assert_eq!(restored.address_fragment(), original.address_fragment());
     }
+}
+
+#[test]
+fn replaced_runs_can_be_restored() {
+    let replacements: [fn(&mut Workspace, &mut Effects); 7] = [
+        |it, fx| it.open_system("paxos", fx),
+        |it, fx| it.open_lesson(0, fx),
+        |it, fx| it.open_built_in_deck("raft", fx),
+        |it, fx| it.open_from_dialog(&Link::parse("system = \"raft\"\n"), fx),
+        |it, fx| it.apply_settings(&[("seed".to_owned(), "77".to_owned())], fx),
+        |it, fx| it.restart(|seed| seed, fx),
+        Workspace::reopen_previous,
+    ];
+    for (index, replace) in replacements.into_iter().enumerate() {
+        let fx = &mut Effects::default();
+        let mut workspace = workspace("#scenario=leader-failover");
+        workspace.session.inject("crash s1", fx);
+        let expected = workspace.session.save(OpensAt::Start);
+        replace(&mut workspace, fx);
+        assert_ne!(workspace.session.save(OpensAt::Start), expected, "{index}");
+        let replaced = workspace.replaced.take().unwrap();
+        workspace.restore(&replaced.parse(|| None), fx);
+        assert_eq!(workspace.session.save(OpensAt::Start), expected, "{index}");
+    }
+}
+
+#[test]
+fn slides_and_errors_replace_nothing() {
+    let fx = &mut Effects::default();
+    let mut workspace = workspace("#deck=raft");
+    workspace.replaced = None;
+    workspace.go_to_slide(2, fx);
+    workspace.apply_settings(&[("servers".to_owned(), "99".to_owned())], fx);
+    workspace.open_from_dialog(&Link::parse("#scenario=unknown"), fx);
+    assert!(workspace.replaced.is_none());
 }
 
 #[test]

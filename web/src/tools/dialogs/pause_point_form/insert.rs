@@ -28,6 +28,8 @@ impl Workspace {
             Some(saved) => {
                 let added = simulation.added_pause_points().clone();
                 if self.reopen(saved, fx) {
+                    // To the user this is still the same run.
+                    self.replaced = None;
                     *self.session.runs.active.run.simulation.added_pause_points() = added;
                     (self.session.player.mode, self.session.player.stops_at_pause_points) =
                         (Mode::Paused, true);
