@@ -68,6 +68,45 @@ test("a typed scenario survives a reload during play, and goes on playing", asyn
   await page.done();
 });
 
+const TYPED = 'system = "raft"\n# My notes for the lecture\ntitle = "My own run"';
+
+/** The editor's text, and whether the editor says that another run is on screen. */
+async function draft(page) {
+  await page.keyboard.press("e");
+  const shown = [await page.inputValue("#editor-text"), await page.isVisible("#editor-other-run")];
+  await page.keyboard.press("Escape");
+  await page.waitForSelector("dialog", { state: "detached" });
+  return shown;
+}
+
+test("a typed scenario stays a draft as typed, whatever is on screen", async () => {
+  const page = await synod.openPage();
+  await page.keyboard.press("e");
+  await page.fill("#editor-text", TYPED);
+  await page.click("#do-apply");
+  await page.waitForSelector("dialog", { state: "detached" });
+  assert.deepEqual(await draft(page), [TYPED, false], "after running it");
+  await reload(page);
+  assert.deepEqual(await draft(page), [TYPED, false], "after a reload");
+  await page.click("#do-gallery");
+  await page.click(".gallery-card:visible >> nth=0");
+  await page.waitForSelector("dialog", { state: "detached" });
+  assert.deepEqual(await draft(page), [TYPED, true], "after another scenario");
+  await page.goBack();
+  await eventually.equal(() => page.title(), "My own run · Synod");
+  assert.deepEqual(await draft(page), [TYPED, false], "after Back");
+
+  const tab = await secondTab(page);
+  assert.deepEqual(await draft(tab), [TYPED, true], "in a new tab");
+  await tab.keyboard.press("e");
+  assert.deepEqual(await axe(tab), []);
+  await tab.click("#do-retell");
+  assert.doesNotMatch(await tab.inputValue("#editor-text"), /My own run/);
+  await tab.click("#editor-restore");
+  assert.equal(await tab.inputValue("#editor-text"), TYPED);
+  await page.done();
+});
+
 test("each entry of the history keeps its own run", async () => {
   const page = await synod.openPage();
   await api(page).inject("crash s1");

@@ -40,10 +40,12 @@ impl App {
 
             Intent::Do(Action::Editor) => dialogs.open_editor(&mut workspace.session, fx),
             Intent::EditText(text) => dialogs.editor.edit(text, fx),
-            Intent::DraftVersion(intent) => dialogs.editor.handle_version(intent, fx),
+            Intent::DraftVersion(intent) => {
+                dialogs.editor.handle_version(intent, &workspace.session, fx);
+            }
             Intent::Do(Action::Apply) => dialogs.apply_editor_text(workspace, fx),
             Intent::Do(Action::Record) => dialogs.editor.load_recording(&mut workspace.session, fx),
-            Intent::Do(Action::ResetDraft) => dialogs.editor.load_run(&mut workspace.session),
+            Intent::Do(Action::ResetDraft) => dialogs.editor.load_run(&workspace.session),
 
             Intent::Do(Action::AddToDeck) => dialogs.add_to_deck(workspace, fx),
             Intent::Do(Action::PresentDraft) => dialogs.deck.present(workspace, fx),

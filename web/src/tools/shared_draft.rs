@@ -75,6 +75,17 @@ impl SharedDraft {
         }
     }
 
+    /// Keeps this tab's latest text as another version, and leaves the tab without a current one.
+    /// Returns whether the text was stored.
+    pub(crate) fn set_aside(&mut self, store: &impl Store, text: &str) -> bool {
+        let base = std::mem::take(&mut self.base);
+        let is_stored = self.store_version(store, text);
+        if is_stored && store.read(&self.key).is_some_and(|current| current == base) {
+            store.remove(&self.key);
+        }
+        is_stored
+    }
+
     /// Deletes the text that this tab last read.
     pub(crate) fn clear(&mut self, store: &impl Store) {
         let base = std::mem::take(&mut self.base);
@@ -178,6 +189,18 @@ mod tests {
         second.save(&store, "b");
         first.clear(&store);
         assert_eq!(stored(&store), ["b"]);
+    }
+
+    #[test]
+    fn set_aside_keeps_both_tabs_texts() {
+        let store = MemoryStore::default();
+        let mut first = tab();
+        let mut second = tab();
+        first.save(&store, "a");
+        second.save(&store, "b");
+        assert!(first.set_aside(&store, "a"));
+        assert_eq!(tab().load(&store).as_deref(), Some("b"));
+        assert_eq!(stored(&store), ["a", "b"]);
     }
 
     #[test]

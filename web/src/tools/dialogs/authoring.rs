@@ -16,9 +16,7 @@ impl Dialogs {
     /// Opens the editor with the user's draft, or else with the active run.
     pub(crate) fn open_editor(&mut self, session: &mut Session, fx: &mut Effects) {
         session.pause(fx);
-        if !self.editor.draft.is_modified {
-            self.editor.load_run(session);
-        }
+        self.editor.open(session);
         self.open = Some(Dialog::Editor);
     }
 
@@ -30,13 +28,13 @@ impl Dialogs {
             if let LinkContent::Deck(deck) = &link.content { Some(deck.checked()) } else { None };
         let (line, message) = match deck {
             Some(Ok(deck)) => {
-                self.editor.reset(String::new());
+                self.editor.release_deck(&deck);
                 self.open_deck_editor(fx);
                 return self.deck.import(deck, fx);
             }
             Some(Err(error)) => locate_in_deck(&text, error),
             None => match open_run(&link, &text, workspace, fx) {
-                Ok(()) => return self.editor.reset(String::new()),
+                Ok(()) => return,
                 Err(error) => error,
             },
         };
@@ -82,11 +80,7 @@ impl Dialogs {
 
     pub(crate) fn edit_deck_as_text(&mut self, fx: &mut Effects) {
         self.switch_to(Dialog::Editor, fx);
-        if self.editor.draft.is_modified {
-            fx.notify("This text is not applied yet. Apply or reset it first");
-        } else {
-            self.editor.reset(deck::write(&self.deck.normalized()));
-        }
+        self.editor.load_deck(&self.deck.normalized(), fx);
     }
 
     /// The user's deck while its editor is open, or else the deck that is being presented.

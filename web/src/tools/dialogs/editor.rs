@@ -17,19 +17,24 @@ const UNSAVED: &str =
 
 impl EditorState {
     pub(super) fn view(&self, notice: Option<AttrValue>, intent: &Callback<Intent>) -> Html {
-        let Draft { text, error, is_unsaved, .. } = &self.draft;
+        let Draft { text, error, is_unsaved, other_run, .. } = &self.draft;
         let oninput =
             intent.reform(|event: InputEvent| Intent::EditText(events::input_value(&event)));
         let rows = text.split('\n').count();
         html! {
             <>
+                if let Some(title) = other_run {
+                    <p class="dialog-status" id="editor-other-run">
+                        { format!("This is your draft. The run on screen is “{title}”: choose “Load the current run” to edit that, and your draft is kept.") }
+                    </p>
+                }
                 <div class="editor">
                     <ol class="editor-lines" aria-hidden="true">
                         { for (1..=rows).map(|line| line_number(line, error.as_ref())) }
                     </ol>
                     <textarea id={TEXT_ID} class="editor-text" rows={rows.to_string()} wrap="off" autofocus=true spellcheck="false"
                         autocomplete="off" autocapitalize="off" aria-label="Scenario in TOML" aria-invalid={error.is_some().to_string()}
-                        aria-describedby="editor-wrong" value={text.clone()} {oninput} />
+                        aria-describedby={if other_run.is_some() { "editor-other-run editor-wrong" } else { "editor-wrong" }} value={text.clone()} {oninput} />
                 </div>
                 <p id="editor-wrong" class={classes!("editor-wrong", error.is_none().then_some("unseen"))} role="alert">
                     { for error.iter().map(|(line, message)| format!("Line {line}: {message}")) }
@@ -42,7 +47,7 @@ impl EditorState {
                 </div>
                 if let Some(notice) = notice { <p class="dialog-notice" role="alert">{ notice }</p> }
                 { version_list("editor", &self.other_versions(), intent, Intent::DraftVersion) }
-                <p class="hint">{ if *is_unsaved { UNSAVED } else { "Your draft is kept in this browser, even if it has errors." } }</p>
+                <p class="hint">{ if *is_unsaved { UNSAVED } else { "Your draft is kept in this browser as you typed it, even if it has errors." } }</p>
             </>
         }
     }

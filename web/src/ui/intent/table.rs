@@ -199,7 +199,7 @@ pub(crate) static ACTIONS: [ActionInfo; 86] = [
     row(Action::Editor, "editor", "Edit scenario", "Edit this run as a TOML file", &[key("e")]).in_section(HelpSection::Run),
     row(Action::Apply, "apply", "Run this scenario", "Open the editor's text as a run", &[]).in_section(HelpSection::Run),
     row(Action::Record, "record", "Record my actions", "Turn your faults and commands into a scenario", &[]).in_section(HelpSection::Run),
-    row(Action::ResetDraft, "retell", "Load the current run", "Replace the editor's text with the current run", &[]).in_section(HelpSection::Run),
+    row(Action::ResetDraft, "retell", "Load the current run", "Show the current run in the editor, and keep your draft", &[]).in_section(HelpSection::Run),
     row(Action::Bugs, "rules", "Inject a bug", "Disable one rule of the protocol to see why it is needed", &[key("r")]).in_section(HelpSection::Run),
     row(Action::ModelCheck, "seek", "Model check", "Search the states of a small cluster for an invariant violation", &[key("v")]).in_section(HelpSection::Run),
     row(Action::StopModelCheck, "stop-seek", "Stop", "Stop the model check", &[]).in_section(HelpSection::Run),

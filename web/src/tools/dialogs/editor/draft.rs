@@ -1,11 +1,17 @@
 //! The text in the scenario editor, and its copies in the browser's storage. Each tab keeps its own
 //! text, and a new tab starts with the one that was typed last.
+//!
+//! Invariant: running a text leaves it as it is, and whatever takes its place in the editor keeps it
+//! as another version. A run cannot stand in for it, because a run has no comments.
 
+use catalog::links::{Link, LinkContent};
 use playback::{OpensAt, RecordedScenario};
-use run_format::file;
+use run_format::deck::{self, Deck};
+use run_format::{SavedRun, file, link};
 use yew::AttrValue;
 
 use super::TEXT_ID;
+use crate::pane::run::Run;
 use crate::ports::storage::{StorageArea, Store};
 use crate::session::Session;
 use crate::tools::shared_draft::{SaveResult, SharedDraft};
@@ -28,12 +34,16 @@ pub(crate) struct Draft {
     pub(super) is_unsaved: bool,
     /// The line of an error, counted from 1, and its message.
     pub(super) error: Option<(usize, String)>,
+    /// The title of the run on screen, if the text was a different one when it appeared.
+    pub(super) other_run: Option<String>,
 }
 
 /// The state of the scenario editor.
 pub(crate) struct EditorState<S = StorageArea> {
     pub(crate) draft: Draft,
     shared: SharedDraft,
+    /// The other versions for which the storage had no room.
+    unstored: Vec<String>,
     /// The storage of all tabs, and that of this tab.
     shared_store: S,
     tab_store: S,
@@ -46,12 +56,21 @@ impl<S: Store> EditorState<S> {
         let text = read(&tab_store).or_else(|| read(&shared_store)).unwrap_or_default();
         let draft =
             Draft { is_modified: !text.is_empty(), text: text.clone().into(), ..Draft::default() };
-        Self { draft, shared: SharedDraft::new(KEY, text), shared_store, tab_store }
+        Self {
+            draft,
+            shared: SharedDraft::new(KEY, text),
+            unstored: Vec::new(),
+            shared_store,
+            tab_store,
+        }
     }
 
     pub(crate) fn edit(&mut self, text: String, fx: &mut Effects) {
         let result = self.shared.save(&self.shared_store, &text);
+        // The remark above the text stays, so that the text does not move under the cursor.
+        let other_run = self.draft.other_run.take();
         self.set_modified(text, result);
+        self.draft.other_run = other_run;
         report_conflict(result, fx);
     }
 
@@ -59,6 +78,10 @@ impl<S: Store> EditorState<S> {
     pub(crate) fn replace(&mut self, text: String) {
         let previous = if self.draft.is_modified { self.draft.text.as_str() } else { "" };
         let result = self.shared.replace(&self.shared_store, previous, &text);
+        if result == SaveResult::Failed {
+            self.unstored.push(previous.to_owned());
+        }
+        self.unstored.retain(|it| *it != text);
         self.set_modified(text, result);
     }
 
@@ -68,18 +91,61 @@ impl<S: Store> EditorState<S> {
             self.tab_store.remove(KEY);
         }
         let is_unsaved = result == SaveResult::Failed;
-        self.draft = Draft { text: text.into(), is_modified: true, is_unsaved, error: None };
+        self.draft = Draft { text: text.into(), is_modified: true, is_unsaved, ..Draft::default() };
     }
 
-    /// Discards the user's work, and shows a text that need not be stored.
-    pub(crate) fn reset(&mut self, text: String) {
-        self.shared.clear(&self.shared_store);
+    /// Shows a text that need not be stored, and keeps the user's work as another version.
+    fn show_generated(&mut self, text: String) {
+        if self.draft.is_modified && !self.shared.set_aside(&self.shared_store, &self.draft.text) {
+            self.unstored.push(self.draft.text.to_string());
+        }
         self.tab_store.remove(KEY);
         self.draft = Draft { text: text.into(), ..Draft::default() };
     }
 
-    pub(crate) fn load_run(&mut self, session: &mut Session) {
-        self.reset(file::write(&session.runs.active.run.simulation.save(OpensAt::Start)));
+    /// Shows the user's draft, or else the active run.
+    pub(crate) fn open(&mut self, session: &Session) {
+        if self.draft.is_modified && !self.draft.text.is_empty() {
+            self.compare_with_run(session);
+        } else {
+            self.load_run(session);
+        }
+    }
+
+    fn compare_with_run(&mut self, session: &Session) {
+        let run = &session.runs.active.run;
+        let is_on_screen = is_scenario_of(&self.draft.text, run);
+        self.draft.other_run = (!is_on_screen).then(|| run.title().to_owned());
+    }
+
+    pub(crate) fn load_run(&mut self, session: &Session) {
+        self.show_generated(file::write(&session.runs.active.run.simulation.save(OpensAt::Start)));
+    }
+
+    /// Shows a deck: as the user typed it, unless it has changed since. A text that still waits to
+    /// be corrected or applied stays instead.
+    pub(crate) fn load_deck(&mut self, deck: &Deck, fx: &mut Effects) {
+        let Draft { text, is_modified, .. } = &self.draft;
+        let is_scenario = matches!(Link::parse_file(text).content, LinkContent::Runs(_));
+        if *is_modified && !is_scenario && !text.is_empty() {
+            self.draft.other_run = None;
+            return fx.notify("This text is not applied yet. Apply or reset it first");
+        }
+        let mut versions = self.other_versions().into_iter();
+        match versions.find(|it| deck::read(&it.text).is_ok_and(|it| it == *deck)) {
+            Some(typed) => self.replace(typed.text.to_string()),
+            None => self.show_generated(deck::write(deck)),
+        }
+    }
+
+    /// Empties the editor after its text has become this deck. The text is kept if it has more
+    /// than the deck, such as comments.
+    pub(crate) fn release_deck(&mut self, deck: &Deck) {
+        if self.draft.text == deck::write(deck) {
+            self.shared.clear(&self.shared_store);
+            self.draft.is_modified = false;
+        }
+        self.show_generated(String::new());
     }
 
     /// Shows a scenario that repeats the user's faults and commands.
@@ -104,18 +170,48 @@ impl<S: Store> EditorState<S> {
         }
     }
 
-    pub(crate) fn handle_version(&mut self, intent: VersionIntent, fx: &mut Effects) {
+    pub(crate) fn handle_version(
+        &mut self,
+        intent: VersionIntent,
+        session: &Session,
+        fx: &mut Effects,
+    ) {
         match intent {
-            VersionIntent::Switch(text) => self.replace(text.to_string()),
-            VersionIntent::Discard(text) => self.shared.discard(&self.shared_store, &text),
+            VersionIntent::Switch(text) => {
+                self.replace(text.to_string());
+                self.compare_with_run(session);
+            }
+            VersionIntent::Discard(text) => {
+                self.shared.discard(&self.shared_store, &text);
+                self.unstored.retain(|it| *it != *text);
+            }
         }
         fx.push(Effect::FocusAfterRender(TEXT_ID));
     }
 
     pub(super) fn other_versions(&self) -> Vec<Version> {
-        let version = |text: String| Version { label: label(&text), text: text.into() };
-        self.shared.other_versions(&self.shared_store).into_iter().map(version).collect()
+        let stored = self.shared.other_versions(&self.shared_store).into_iter();
+        let mut versions: Vec<_> =
+            stored.map(|text| Version { label: label(&text), text: text.into() }).collect();
+        for text in self.unstored.iter().filter(|text| !text.is_empty()) {
+            if versions.iter().all(|it| it.text != *text) {
+                let label = format!("{}, lost on a reload", label(text));
+                versions.push(Version { label, text: text.clone().into() });
+            }
+        }
+        versions
     }
+}
+
+/// Whether a text is the scenario of a run, apart from the user's interventions.
+fn is_scenario_of(text: &str, run: &Run) -> bool {
+    // A run that has been restored from a link may differ in what a link does not record.
+    let scenario = |run: SavedRun| {
+        let (interventions, suspension, digests, position) = Default::default();
+        link::encode(&SavedRun { interventions, suspension, digests, position, ..run })
+    };
+    let LinkContent::Runs(typed) = Link::parse_file(text).content else { return false };
+    scenario(typed.first) == scenario(run.without_interventions())
 }
 
 /// The title of a text, or else its first line, and its length. The text may not be valid TOML.
@@ -131,7 +227,71 @@ fn label(text: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::test_support::MemoryStore;
+    use crate::test_support::{MemoryStore, workspace};
+
+    const TYPED: &str = "system = \"raft\"\n# My notes\ntitle = \"Mine\"";
+
+    /// The editor of a new tab, in which the user has typed a text.
+    fn editor_with(text: &str, shared: &MemoryStore) -> EditorState<MemoryStore> {
+        let mut editor = EditorState::load(shared.clone(), MemoryStore::default());
+        editor.edit(text.to_owned(), &mut Effects::default());
+        editor
+    }
+
+    fn versions(editor: &EditorState<MemoryStore>) -> Vec<String> {
+        editor.other_versions().iter().map(|it| it.text.to_string()).collect()
+    }
+
+    #[test]
+    fn draft_names_other_run_on_screen() {
+        let mut editor = editor_with(TYPED, &MemoryStore::default());
+        let mut own = workspace(TYPED);
+        own.session.inject("crash s1", &mut Effects::default());
+        editor.open(&own.session);
+        assert_eq!((editor.draft.text.as_str(), &editor.draft.other_run), (TYPED, &None));
+        let other = workspace("system = \"raft\"\ntitle = \"Theirs\"");
+        editor.open(&other.session);
+        assert_eq!(editor.draft.text, TYPED);
+        assert_eq!(editor.draft.other_run.as_deref(), Some("Theirs"));
+    }
+
+    #[test]
+    fn loading_run_keeps_draft() {
+        let shared = MemoryStore::default();
+        let mut editor = editor_with(TYPED, &shared);
+        editor.load_run(&workspace("").session);
+        assert!(!editor.draft.is_modified);
+        assert_eq!(versions(&editor), [TYPED]);
+        assert_eq!(versions(&EditorState::load(shared, MemoryStore::default())), [TYPED]);
+    }
+
+    #[test]
+    fn full_storage_keeps_replaced_text_in_memory() {
+        let shared = MemoryStore::default();
+        shared.is_full.set(true);
+        let mut editor = editor_with(TYPED, &shared);
+        editor.replace("recorded".to_owned());
+        editor.load_run(&workspace("").session);
+        assert_eq!(versions(&editor), [TYPED, "recorded"]);
+        assert!(editor.other_versions()[0].label.ends_with("lost on a reload"));
+    }
+
+    #[test]
+    fn deck_returns_as_typed() {
+        let typed = "deck = 1\n# My notes\n[[slide]]\ntitle = \"One\"";
+        let deck = deck::read(typed).unwrap();
+        let fx = &mut Effects::default();
+        let mut editor = editor_with(typed, &MemoryStore::default());
+        editor.release_deck(&deck);
+        editor.edit(TYPED.to_owned(), fx);
+        editor.load_deck(&deck, fx);
+        assert_eq!(editor.draft.text, typed);
+        assert_eq!(versions(&editor), [TYPED]);
+
+        editor.edit(deck::write(&deck), fx);
+        editor.release_deck(&deck);
+        assert_eq!(versions(&editor), [TYPED], "the deck has all of that text");
+    }
 
     #[test]
     fn label_uses_title_or_first_line() {
