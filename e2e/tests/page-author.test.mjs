@@ -178,3 +178,33 @@ test("a deck that is too long for a link survives a reload, and is offered as a 
   await page.waitForSelector("dialog >> text=too long for a link");
   await page.done();
 });
+
+test("a text that is too long stays whole in its field, with a message", async () => {
+  const page = await synod.openPage();
+  const long = "word ".repeat(500).trim();
+  const assertRefused = async (field, message) => {
+    await eventually.match(() => page.innerText("dialog"), message, field);
+    assert.equal(await page.inputValue(field), long, field);
+  };
+  await page.keyboard.press("Shift+E");
+  await page.click("#deck-add-card");
+  await page.fill("#slide-notes", long);
+  await assertRefused("#slide-notes", /2499 characters; the maximum is 2000/);
+  await page.fill("#slide-title", "Another field");
+  await assertRefused("#slide-notes", /2499 characters/);
+  await page.fill("#slide-notes", "Shorter");
+  await page.waitForSelector(".too-long", { state: "detached" });
+  assert.match(await page.evaluate(() => localStorage.getItem("synod.deck")), /Shorter/);
+
+  for (const [key, field, submit, max] of [["l", "#share-title", false, 80], ["Shift+P", "#pause-caption", true, 200]]) {
+    await page.keyboard.press("Escape");
+    await page.waitForSelector("dialog", { state: "detached" });
+    await page.keyboard.press(key);
+    await page.fill(field, long);
+    if (submit) {
+      await page.press(field, "Enter");
+    }
+    await assertRefused(field, new RegExp(`2499 characters.* ${max}`));
+  }
+  await page.done();
+});

@@ -11,6 +11,7 @@ pub(crate) mod frame;
 mod gallery;
 mod glossary;
 mod help;
+mod limited_text;
 mod menu;
 mod model_check;
 mod overview;

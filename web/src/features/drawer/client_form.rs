@@ -114,7 +114,7 @@ fn StoreForm(props: &StoreFormProps) -> Html {
     let field = |label: &'static str, value: &str, oninput: Callback<InputEvent>| {
         html! {
             <label class="form-field">{ label }
-                <input class="field" type="text" value={value.to_owned()} maxlength="20" size="5" autocomplete="off" {oninput} />
+                <input class="field" type="text" value={value.to_owned()} size="5" autocomplete="off" {oninput} />
             </label>
         }
     };

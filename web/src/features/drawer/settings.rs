@@ -74,7 +74,7 @@ fn field(
                 aria-describedby={hint_id} />
         },
         SettingKind::Text => html! {
-            <input class="field" type="text" aria-invalid={invalid} {id} maxlength="60" {value} {oninput} aria-describedby={hint_id} />
+            <input class="field" type="text" aria-invalid={invalid} {id} {value} {oninput} aria-describedby={hint_id} />
         },
         SettingKind::Choice(choices) => html! {
             <select class="field" {id} {onchange} aria-describedby={hint_id}>

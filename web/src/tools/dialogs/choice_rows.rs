@@ -1,9 +1,9 @@
 //! The fields in which an author enters the choices of a question.
 
 use run_format::solution::{CHOICE_MAX, CHOICES_MAX, CHOICES_MIN};
-use yew::{Callback, Html, InputEvent, html};
+use yew::{Callback, Html, html};
 
-use crate::ports::events;
+use super::limited_text::LimitedText;
 
 /// A row for each choice: a radio button that marks the correct one, and the text.
 pub(super) struct ChoiceRows<'a> {
@@ -30,14 +30,13 @@ impl ChoiceRows<'_> {
 
     fn row(&self, index: usize) -> Html {
         let (name, number) = (self.name, index + 1);
-        let oninput =
-            self.on_text.reform(move |event: InputEvent| (index, events::input_value(&event)));
+        let on_change = self.on_text.reform(move |text| (index, text));
         html! {
             <div>
                 <input type="radio" id={format!("{name}-correct-{number}")} name={format!("{name}-correct")} aria-label={format!("Choice {number} is correct")}
                     checked={index == self.correct} onchange={self.on_correct.reform(move |_| index)} />
-                <input class="field" type="text" id={format!("{name}-choice-{number}")} aria-label={format!("Choice {number}")} autocomplete="off"
-                    maxlength={CHOICE_MAX.to_string()} value={self.texts.get(index).cloned().unwrap_or_default()} {oninput} />
+                <LimitedText id={format!("{name}-choice-{number}")} label={format!("Choice {number}")} max={CHOICE_MAX}
+                    value={self.texts.get(index).cloned().unwrap_or_default()} {on_change} />
             </div>
         }
     }

@@ -101,7 +101,7 @@ fn SettingPicker(props: &SettingPickerProps) -> Html {
                     }) }
                 </select>
             } else {
-                <input class="field" type="text" id="rival-value" aria-label="New value" maxlength="60" {value} {oninput} />
+                <input class="field" type="text" id="rival-value" aria-label="New value" {value} {oninput} />
             }
             <button type="submit" class="button primary">{ "Compare" }</button>
         </form>

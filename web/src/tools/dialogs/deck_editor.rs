@@ -9,9 +9,10 @@ use run_format::check::{TEXT_MAX, TITLE_MAX};
 use run_format::deck::{Content, NOTES_MAX, Slide};
 use run_format::solution::ANSWER_MAX;
 use run_format::{Action as ScriptAction, Arrangement};
-use yew::{AttrValue, Callback, Event, Html, InputEvent, MouseEvent, html};
+use yew::{AttrValue, Callback, Event, Html, MouseEvent, html};
 
 pub(crate) use self::draft::DeckDraft;
+use super::limited_text::LimitedText;
 use crate::ports::events;
 use crate::tools::versions::version_list;
 use crate::ui::intent::{Action, DeckIntent, Edit, Field, Intent, SolutionField};
@@ -170,8 +171,7 @@ impl Form<'_> {
         };
         html! {
             <label class="form-field wide">{ label }
-                <input class="field" type="text" id={id.to_owned()} maxlength={max.to_string()} autocomplete="off"
-                    value={text.to_owned()} oninput={self.on_input(field)} />
+                <LimitedText id={id.to_owned()} {max} value={text.to_owned()} on_change={self.on_text(field)} />
             </label>
         }
     }
@@ -179,7 +179,7 @@ impl Form<'_> {
     fn text_area(&self, id: &'static str, label: &str, field: Field, value: String) -> Html {
         html! {
             <label class="form-field wide">{ label }
-                <textarea class="field" {id} rows="3" maxlength={NOTES_MAX.to_string()} {value} oninput={self.on_input(field)} />
+                <LimitedText {id} is_area=true max={NOTES_MAX} {value} on_change={self.on_text(field)} />
             </label>
         }
     }
@@ -194,8 +194,8 @@ impl Form<'_> {
         self.intent.reform(move |_| Intent::Deck(intent.clone()))
     }
 
-    fn on_input(&self, field: Field) -> Callback<InputEvent> {
-        self.intent.reform(move |event: InputEvent| set_text(field, events::input_value(&event)))
+    fn on_text(&self, field: Field) -> Callback<String> {
+        self.intent.reform(move |text| set_text(field, text))
     }
 }
 

@@ -126,11 +126,11 @@ fn Experiments(props: &ExperimentsProps) -> Html {
                     </select>
                 }) }
                 if *is_custom {
-                    { field(DELAY_ID, "Network latency", "One-way, between any two servers", html! { <input class="field" id={DELAY_ID} placeholder="uniform 10ms 15ms" maxlength="60" /> }) }
-                    { field(FSYNC_ID, "fsync latency", "Time until a write is durable", html! { <input class="field" id={FSYNC_ID} placeholder="uniform 1ms 2ms" maxlength="60" /> }) }
+                    { field(DELAY_ID, "Network latency", "One-way, between any two servers", html! { <input class="field" id={DELAY_ID} placeholder="uniform 10ms 15ms" /> }) }
+                    { field(FSYNC_ID, "fsync latency", "Time until a write is durable", html! { <input class="field" id={FSYNC_ID} placeholder="uniform 1ms 2ms" /> }) }
                 }
                 if question.has_pause {
-                    { field(PAUSE_ID, "Pause length", "Your longest GC pause or disk stall", html! { <input class="field" id={PAUSE_ID} placeholder="500ms" maxlength="20" /> }) }
+                    { field(PAUSE_ID, "Pause length", "Your longest GC pause or disk stall", html! { <input class="field" id={PAUSE_ID} placeholder="500ms" /> }) }
                 }
                 { field(SEEDS_ID, "Runs per row", "Each run uses a different seed", html! { <input class="field" type="number" id={SEEDS_ID} min="1" max="1000" placeholder="20" /> }) }
                 <div class="button-row">

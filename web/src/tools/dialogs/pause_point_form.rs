@@ -3,9 +3,7 @@
 mod insert;
 
 use playback::Pace;
-use run_format::check::TEXT_MAX;
 use run_format::duration::show_us;
-use run_format::solution::ANSWER_MAX;
 use yew::{
     AttrValue, Callback, Html, Properties, SubmitEvent, function_component, html, use_state,
 };
@@ -66,10 +64,9 @@ pub(crate) fn PauseForm(props: &PauseFormProps) -> Html {
         }))));
     };
     let field = |id: &'static str, label: &'static str, placeholder: AttrValue| {
-        let max = if id == "pause-answer" { ANSWER_MAX } else { TEXT_MAX };
         html! {
             <label class="form-field wide">{ label }
-                <input class="field" type="text" {id} {placeholder} maxlength={max.to_string()} autocomplete="off"
+                <input class="field" type="text" {id} {placeholder} autocomplete="off"
                     autofocus={id == "pause-caption"} />
             </label>
         }

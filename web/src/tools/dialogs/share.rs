@@ -5,8 +5,9 @@ use render::svg::{BelowStage, escape};
 use run_format::SavedRun;
 use run_format::check::{TEXT_MAX, TITLE_MAX};
 use sequence_diagram::Format;
-use yew::{Callback, Event, Html, InputEvent, Properties, classes, function_component, html};
+use yew::{Callback, Event, Html, Properties, classes, function_component, html};
 
+use super::limited_text::LimitedText;
 use crate::ports::events;
 use crate::ui::intent::{Action, DiagramFile, Intent, ShareIntent};
 use crate::ui::widgets::button;
@@ -101,19 +102,18 @@ pub(super) struct ShareProps {
 pub(super) fn Share(ShareProps { state, intent }: &ShareProps) -> Html {
     let ShareState { title, note, link, needs_file, opens_at_playhead, includes_logs, .. } =
         state.clone();
-    let on_text = |wrap: fn(String) -> ShareIntent| {
-        intent.reform(move |event: InputEvent| Intent::Share(wrap(events::input_value(&event))))
-    };
+    let on_text =
+        |wrap: fn(String) -> ShareIntent| intent.reform(move |text| Intent::Share(wrap(text)));
     let on_toggle = |wrap: fn(bool) -> ShareIntent| {
         intent.reform(move |event: Event| Intent::Share(wrap(events::is_checked(&event))))
     };
     html! {
         <>
             <label class="form-field wide">{ "Title" }
-                <input class="field" type="text" id="share-title" maxlength={TITLE_MAX.to_string()} value={title} oninput={on_text(ShareIntent::Title)} autocomplete="off" />
+                <LimitedText id="share-title" max={TITLE_MAX} value={title} on_change={on_text(ShareIntent::Title)} />
             </label>
             <label class="form-field wide">{ "Note for the reader" }
-                <input class="field" type="text" id="share-note" maxlength={TEXT_MAX.to_string()} value={note} oninput={on_text(ShareIntent::Note)} autocomplete="off" />
+                <LimitedText id="share-note" max={TEXT_MAX} value={note} on_change={on_text(ShareIntent::Note)} />
             </label>
             <label class="switch">
                 <input type="checkbox" id="share-moment" checked={opens_at_playhead} onchange={on_toggle(ShareIntent::OpenAtPlayhead)} />

@@ -1,7 +1,7 @@
 //! The fields of a slide that are checked as a whole: its id, its figure and its slider.
 
 use catalog::decks::slider::{self, SliderRuns};
-use run_format::deck::{Card, Figure, ID_MAX, Slide, Slider};
+use run_format::deck::{Card, Figure, Slide, Slider};
 use yew::{Callback, Event, Html, html};
 
 use super::{Form, set_text};
@@ -13,7 +13,7 @@ impl Form<'_> {
         let default = self.draft.deck.ids().swap_remove(index);
         html! {
             <label class="form-field wide">{ "Id in links" }
-                <input class="field" type="text" id="slide-id" maxlength={ID_MAX.to_string()} autocomplete="off" placeholder={default}
+                <input class="field" type="text" id="slide-id" autocomplete="off" placeholder={default}
                     ~defaultValue={slide.id.clone()} onchange={self.on_change(Field::Id(index))} />
             </label>
         }

@@ -22,7 +22,10 @@ impl Workspace {
         // One microsecond later, every event of the current instant has happened.
         let at_us = self.session.at_us() + 1;
         let simulation = &mut self.session.runs.active.run.simulation;
-        match fx.report(pause_points(pause, at_us).and_then(|it| insert(simulation, it))) {
+        let saved = pause_points(pause, at_us).and_then(|it| insert(simulation, it));
+        let validated =
+            |saved| run_format::validate(&saved).map(|()| saved).map_err(|it| it.to_string());
+        match fx.report(saved.and_then(validated)) {
             // Inserting has moved the playhead.
             None => self.session.seek(Seek::To(at_us - 1), fx),
             Some(saved) => {
