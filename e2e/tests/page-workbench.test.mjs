@@ -193,3 +193,32 @@ test("a phone has the whole workbench, and blocked storage is reported", async (
   assert.equal(await code(page), "// Mine");
   await page.done();
 });
+
+/** Puts a text into the editor at once, as a paste does. Playwright's `fill` takes seconds for a long one. */
+const paste = (page, content) =>
+  page.locator(EDITOR).evaluate((area, content) => {
+    area.value = content;
+    area.dispatchEvent(new Event("input", { bubbles: true }));
+  }, content);
+
+test("code that is too large warns, and opens again after a reload and from its address", async () => {
+  const large = `// ${"x".repeat(1020)}\n`.repeat(135);
+  const assertShown = async (page, when) => {
+    await eventually.match(text(page, ".remark.is-bad"), /135 KiB, and the maximum is 128 KiB/, when);
+    assert.ok((await code(page)) === large, when);
+  };
+  const page = await synod.openPage({ hash: "exercise=raft" });
+  await started(page);
+  await paste(page, large);
+  await assertShown(page, "after the paste");
+  await page.reload();
+  await isReady(page);
+  await assertShown(page, "after a reload");
+  await api(page).open("#scenario=duel");
+  assert.deepEqual(await api(page).open("#exercise=raft"), { ok: true, error: null });
+  await assertShown(page, "from its address");
+  await paste(page, "// Shorter\n");
+  await page.waitForSelector(".remark.is-bad", { state: "detached" });
+  await pressRun(page);
+  await page.done();
+});

@@ -80,9 +80,25 @@ impl Run {
         })
     }
 
-    /// The run in its saved form, with the latest code.
+    /// The run in its saved form, with the latest code that a run can carry, so that it opens again.
     pub(crate) fn save(&self, opens_at: OpensAt) -> SavedRun {
-        self.edited.iter().fold(self.simulation.save(opens_at), with_program)
+        let edited = self.edited.iter().filter(|_| self.code_error().is_none());
+        edited.fold(self.simulation.save(opens_at), with_program)
+    }
+
+    /// Why no run can carry the code in the editor, as a message for the user.
+    pub(crate) fn code_error(&self) -> Option<String> {
+        let program = self.edited.as_ref()?;
+        let error = program.validate().err()?;
+        Some(if Program::BYTES_MAX < program.bytes() {
+            let size = program.bytes().div_ceil(1_024);
+            let max = Program::BYTES_MAX / 1_024;
+            format!(
+                "This code is too large to run: it has {size} KiB, and the maximum is {max} KiB"
+            )
+        } else {
+            format!("This code cannot run. {error}")
+        })
     }
 
     /// The same script from the start, without the user's interventions.

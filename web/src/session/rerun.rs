@@ -28,13 +28,14 @@ pub(crate) enum CodeError {
     At(SourceLine),
     /// It fails without a known line, for this reason.
     Elsewhere(String),
-    /// A run cannot carry it, for this reason.
+    /// A run cannot carry it. The text is a message for the user.
     Invalid(String),
 }
 
 impl Session {
     /// Replaces the code of the open runs, and keeps the playhead and the user's interventions.
-    /// After an error the picture stays, but the run is saved and shared with the new code.
+    /// After an error the picture stays, but the run is saved and shared with the new code, unless
+    /// that is invalid.
     pub(crate) fn replace_program(
         &mut self,
         program: &Program,
@@ -49,8 +50,12 @@ impl Session {
         let current = &mut self.runs.active.run;
         current.edited = Some(program.clone());
         fx.invalidate(Derived::SavedRun);
+        if let Some(error) = current.code_error() {
+            return Err(CodeError::Invalid(error));
+        }
         let saved = current.save(OpensAt::Start);
-        let mut run = Run::open(saved, current.origin).map_err(CodeError::Invalid)?;
+        let invalid = |error| CodeError::Invalid(format!("This code cannot run. {error}"));
+        let mut run = Run::open(saved, current.origin).map_err(invalid)?;
         let stop = catch_up(&mut run, at_us, self.player.clock);
         if let Err(error) = &stop
             && on_failure == OnFailure::KeepPicture

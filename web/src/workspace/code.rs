@@ -71,6 +71,7 @@ impl Workspace {
     pub(crate) fn release_code(&mut self, fx: &mut Effects) {
         let run = &self.pane().run;
         if self.is_held()
+            && run.code_error().is_none()
             && let Ok(run) = Run::open(run.save(OpensAt::Playhead), run.origin)
             && !run.simulation.is_held()
         {

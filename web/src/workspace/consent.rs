@@ -13,6 +13,9 @@ impl Workspace {
     /// Allows the programs of the runs on screen, and opens those runs again. Other slides of a
     /// deck stay held if their code is different, because the user has not seen it.
     pub(crate) fn run_code(&mut self, fx: &mut Effects) {
+        if let Some(error) = self.pane().run.code_error() {
+            return fx.notify(error);
+        }
         let (first, second) = self.session.save(OpensAt::Playhead);
         let runs = std::iter::once(&first).chain(&second);
         runs.filter_map(|run| run.program.as_ref()).for_each(engine::allow);

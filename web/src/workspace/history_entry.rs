@@ -10,6 +10,7 @@ use super::Workspace;
 use super::open::NO_STORED_DECK;
 use crate::pane::run::{self, Origin, Run};
 use crate::ports::address::AddressState;
+use crate::tools::workbench::{Code, WorkbenchIntent};
 use crate::ui::effect::Effects;
 
 /// Replaces the link of a run that is too long for one. The tab's storage then holds its file.
@@ -25,6 +26,9 @@ pub(crate) struct HistoryEntry {
     /// The file of the runs, if they are too long for a link or differ from their slide.
     runs: Option<String>,
     is_playing: bool,
+    /// Whether the editor shows a draft that no run can carry. The workbench has stored it.
+    #[serde(default)]
+    has_invalid_code: bool,
 }
 
 impl HistoryEntry {
@@ -39,6 +43,7 @@ impl HistoryEntry {
             link: Link::parse(&self.fragment).with_stored_deck(|| self.deck.or_else(legacy_deck)),
             runs: self.runs.as_deref().map(Link::parse_file),
             is_playing: self.is_playing,
+            has_invalid_code: self.has_invalid_code,
         }
     }
 }
@@ -50,6 +55,7 @@ pub(crate) struct ParsedEntry {
     /// The runs, if the link does not have them.
     runs: Option<Link>,
     is_playing: bool,
+    has_invalid_code: bool,
 }
 
 impl ParsedEntry {
@@ -103,11 +109,13 @@ impl Workspace {
         };
         let deck =
             self.deck.as_ref().filter(|it| it.link.is_none()).map(|it| deck::write(&it.deck));
-        HistoryEntry { fragment, deck, runs, is_playing: self.session.player.will_play() }
+        let is_playing = self.session.player.will_play();
+        let has_invalid_code = self.pane().run.code_error().is_some();
+        HistoryEntry { fragment, deck, runs, is_playing, has_invalid_code }
     }
 
     pub(crate) fn restore(&mut self, entry: &ParsedEntry, fx: &mut Effects) {
-        let ParsedEntry { link, runs, is_playing } = entry;
+        let ParsedEntry { link, runs, is_playing, has_invalid_code } = entry;
         let result = if let LinkContent::Deck(deck) = &link.content {
             self.open_linked_deck(deck, link.options, fx).and_then(|()| {
                 runs.as_ref().map_or(Ok(()), |runs| self.restore_changed_slide(runs, fx))
@@ -115,7 +123,15 @@ impl Workspace {
         } else {
             self.restore_runs(runs.as_ref().unwrap_or(link), link.options, fx)
         };
-        if fx.report(result).is_some() && *is_playing && !self.environment.is_embedded {
+        if fx.report(result).is_none() {
+            return;
+        }
+        if *has_invalid_code {
+            self.refresh_workbench();
+            // An error is shown as a notice, and leaves the code that ran last.
+            let _shown = self.update_workbench(WorkbenchIntent::Show(Code::Draft), fx);
+        }
+        if *is_playing && !self.environment.is_embedded {
             match &mut self.session.player.pending_seek {
                 Some(seek) => seek.resumes = true,
                 None => self.session.play(),

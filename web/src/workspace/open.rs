@@ -48,6 +48,10 @@ impl Workspace {
     /// Opens a variant of the active run, and keeps the comparison and the deck. Returns whether it
     /// opened.
     pub(crate) fn reopen(&mut self, saved: SavedRun, fx: &mut Effects) -> bool {
+        if let Some(error) = self.pane().run.code_error() {
+            fx.notify(error);
+            return false;
+        }
         let replaced = self.history_entry();
         self.session.record_change();
         let Some(run) = fx.report(Run::open(saved, self.pane().run.origin)) else { return false };
@@ -74,8 +78,9 @@ impl Workspace {
             ..pane.run.without_interventions()
         };
         let other = self.session.runs.other().map(restarted);
-        self.reopen(restarted(self.pane()), fx);
-        self.compare_with(other, fx);
+        if self.reopen(restarted(self.pane()), fx) {
+            self.compare_with(other, fx);
+        }
     }
 
     fn compare_with(&mut self, other: Option<SavedRun>, fx: &mut Effects) {

@@ -40,6 +40,8 @@ pub(crate) struct ShareState {
     link: String,
     /// Whether the code is too long for a link, so that only a file can carry the run.
     needs_file: bool,
+    /// Why the run is shared without the code in the editor.
+    code_error: Option<String>,
     /// The label and URL of the link to the deck, or to the scenario by name.
     short_link: Option<(&'static str, String)>,
 }
@@ -68,6 +70,7 @@ impl ShareState {
     fn refresh_link(&mut self, workspace: &mut Workspace) {
         let opens_at = if self.opens_at_playhead { OpensAt::Playhead } else { OpensAt::Start };
         let runs = self.runs(opens_at, workspace);
+        self.code_error = workspace.pane().run.code_error();
         self.needs_file = workspace.is_code_too_long_for_link();
         (self.link, self.copy_result) = (workspace.url(&workspace.fragment_of(&runs)), None);
     }
@@ -119,6 +122,9 @@ pub(super) fn Share(ShareProps { state, intent }: &ShareProps) -> Html {
                 <input type="checkbox" id="share-moment" checked={opens_at_playhead} onchange={on_toggle(ShareIntent::OpenAtPlayhead)} />
                 { "Open at the current time" }
             </label>
+            if let Some(error) = &state.code_error {
+                <p class="dialog-notice" id="share-earlier-code">{ format!("{error}. The run is shared with the earlier code.") }</p>
+            }
             if needs_file {
                 <p class="dialog-notice" id="share-too-long">{ "This code is too long for a link. Share the run as a file, which Synod opens with the code." }</p>
                 <div class="button-row">{ button(Action::SaveFile, "primary", intent) }</div>

@@ -13,10 +13,18 @@ const CODE_PREFIX: &str = "synod.code/";
 const PASSED_PREFIX: &str = "synod.passed/";
 
 /// A store that continues in memory once a write has failed, so that nothing is lost while the
-/// page is open. It does not try again: a draft could then replace one that has no stored copy.
+/// page is open. It tries again only if that write is the only unsaved one: otherwise a draft could
+/// replace one that has no stored copy.
 pub(super) struct Storage<S> {
     store: S,
-    unsaved: RefCell<BTreeMap<String, String>>,
+    unsaved: RefCell<BTreeMap<String, Unsaved>>,
+}
+
+/// A text that is only in memory.
+struct Unsaved {
+    text: String,
+    /// What the store had in its place. If that changes, another tab has written there.
+    stored: Option<String>,
 }
 
 impl<S: Store> Storage<S> {
@@ -42,12 +50,16 @@ impl<S: Store> Storage<S> {
 
 impl<S: Store> Store for Storage<S> {
     fn read(&self, key: &str) -> Option<String> {
-        self.unsaved.borrow().get(key).cloned().or_else(|| self.store.read(key))
+        self.unsaved.borrow().get(key).map(|it| it.text.clone()).or_else(|| self.store.read(key))
     }
 
     fn write(&self, key: &str, text: &str) -> bool {
-        if self.has_unsaved() || !self.store.write(key, text) {
-            self.unsaved.borrow_mut().insert(key.to_owned(), text.to_owned());
+        let mut unsaved = self.unsaved.borrow_mut();
+        let current = self.store.read(key);
+        let stored = unsaved.remove(key).map_or_else(|| current.clone(), |it| it.stored);
+        let is_safe = unsaved.is_empty() && stored == current;
+        if !(is_safe && self.store.write(key, text)) {
+            unsaved.insert(key.to_owned(), Unsaved { text: text.to_owned(), stored });
         }
         true
     }

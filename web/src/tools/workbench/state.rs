@@ -71,6 +71,8 @@ pub(super) struct State<S> {
     transcript_frame: Option<ByAddress<Frame>>,
     /// The time of the playhead at the last edit. Until it moves, the visible file stays.
     edited_at_us: Option<u64>,
+    /// Whether the code arrived too large to run. The consent for the run on screen is not for it.
+    needs_consent: bool,
     /// Whether the page was in the lecture view, which starts without a text above the editor.
     was_lecture: bool,
     /// The code that [`Workbench::load`] has shown last.
@@ -98,6 +100,7 @@ impl<S: Store> State<S> {
             transcript: ByAddress::default(),
             transcript_frame: None,
             edited_at_us: None,
+            needs_consent: false,
             was_lecture: false,
             loaded: None,
             storage,
@@ -131,6 +134,7 @@ impl<S: Store> State<S> {
             (self.place, self.hints, self.panel) = (place, 0, Some(Panel::Task));
         }
         self.draft = Draft::load(&program.step, &self.storage);
+        self.needs_consent = program.validate().is_err();
         (self.program, self.file, self.generation) = (program, 0, self.generation + 1);
         (self.error, self.draft_event, self.edited_at_us) = (None, None, None);
     }

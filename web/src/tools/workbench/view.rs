@@ -67,7 +67,7 @@ pub(super) fn workbench<S: Store>(
             <div class="workbench-remarks" role="status">{ remarks(state, workspace, intent) }</div>
             { file_tabs(state, intent) }
             <div class="workbench-code">{ editor(state, intent) }</div>
-            <div class="workbench-remarks" role="status">{ error(state, intent) }</div>
+            <div class="workbench-remarks" role="status">{ error(state, workspace, intent) }</div>
             { checks::panel(state, workspace, intent) }
         </section>
     }
@@ -247,12 +247,14 @@ fn Editor(EditorProps { name, text, marker, intent }: &EditorProps) -> Html {
 }
 
 /// Says that the picture is not that of the code, and why if the editor does not.
-fn error<S: Store>(state: &State<S>, intent: &Callback<Intent>) -> Html {
+fn error<S: Store>(state: &State<S>, workspace: &Workspace, intent: &Callback<Intent>) -> Html {
+    if let Some(error) = workspace.pane().run.code_error() {
+        let save = button("save-invalid", "Save file", WorkbenchIntent::SaveFile, intent);
+        return remark("is-bad", &format!("{error}. Shorten it, or save it as a file."), save);
+    }
     let cause = match &state.error {
         None => return Html::default(),
-        Some(CodeError::Invalid(reason)) => {
-            return remark("is-bad", &format!("This code cannot run. {reason}."), html! {});
-        }
+        Some(CodeError::Invalid(error)) => return remark("is-bad", &format!("{error}."), html! {}),
         Some(CodeError::At(line)) if state.index_of(&line.file) == Some(state.file) => {
             String::new()
         }

@@ -19,7 +19,7 @@ impl<S: Store> State<S> {
         workspace: &mut Workspace,
         fx: &mut Effects,
     ) -> Result<(), String> {
-        self.program.validate().map_err(|error| error.to_string())?;
+        workspace.pane().run.code_error().map_or(Ok(()), Err)?;
         let step = match &self.place {
             Some(place) => place.step().clone(),
             None => Step::for_workload(workspace.workload(), &workspace.pane().run.saved.config)?,

@@ -47,7 +47,7 @@ impl<S: Store> State<S> {
         if workspace.pane().run.saved.program.as_ref() == Some(&self.program) {
             return workspace.set_edited_code(&self.program, fx);
         }
-        if !workspace.is_held() {
+        if !workspace.is_held() && !self.needs_consent && self.program.validate().is_ok() {
             engine::allow(&self.program);
         }
         self.replace_program(OnFailure::KeepPicture, workspace, fx);
@@ -64,6 +64,7 @@ impl<S: Store> State<S> {
         fx: &mut Effects,
     ) {
         self.error = workspace.session.replace_program(&self.program, on_failure, fx).err();
+        self.needs_consent &= self.error.is_some();
         self.is_too_long_for_link = workspace.is_code_too_long_for_link();
     }
 

@@ -26,19 +26,24 @@ impl<S: Store> State<S> {
     ) -> Result<(), String> {
         // Some apps escape the slash of an address.
         let key = key.to_ascii_lowercase().replace("%2f", "/");
-        let saved = match self.library.find(&key, &self.passed) {
-            Ok(place) => {
-                let Step { key, starter, .. } = place.step();
-                place.run_with(&self.program_for(key, starter))
-            }
+        let starter = |step: &str, text| Program { step: step.to_owned(), ..Program::new(text) };
+        let mut saved = match self.library.find(&key, &self.passed) {
+            Ok(place) => place.run_with(&starter(&place.step().key, &place.step().starter)),
             Err(_) if key == FREE => {
-                let program = self.program_for("", FREE_STARTER);
-                let run = Step::for_workload(FREE_WORKLOAD, &[])?.run_with(&program);
+                let run =
+                    Step::for_workload(FREE_WORKLOAD, &[])?.run_with(&starter("", FREE_STARTER));
                 SavedRun { title: "Free mode".to_owned(), ..run }
             }
             Err(error) => return Err(error),
         };
-        let program = saved.program.clone().expect("the run was made for a program");
+        let mut program = saved.program.clone().expect("the run was made for a program");
+        if let Some(files) = Draft::load(&program.step, &self.storage).files {
+            program.files = files;
+        }
+        // A draft that no run can carry still opens in the editor, beside the run of the starter.
+        if program.validate().is_ok() {
+            saved.program = Some(program.clone());
+        }
         let is_next = workspace.program().is_some_and(|it| it.step != program.step);
         let workload = workspace.workload().to_owned();
         workspace.open(saved, Origin::Page, fx)?;
@@ -49,18 +54,11 @@ impl<S: Store> State<S> {
             fx.push(Effect::FocusAfterRender(view::TASK_ID));
         }
         fx.push(Effect::CloseDialog);
+        workspace.set_edited_code(&program, fx);
         self.adopt(program);
         self.is_too_long_for_link = workspace.is_code_too_long_for_link();
         self.request_start(workspace, fx);
         Ok(())
-    }
-
-    fn program_for(&self, step: &str, starter: &str) -> Program {
-        let draft = Draft::load(step, &self.storage).files;
-        Program {
-            files: draft.unwrap_or_else(|| Program::new(starter).files),
-            step: step.to_owned(),
-        }
     }
 
     /// Whether the code in the editor is part of the page, and so needs no consent.

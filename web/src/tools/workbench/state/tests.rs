@@ -188,6 +188,55 @@ fn full_storage_keeps_drafts_in_memory() {
 }
 
 #[test]
+fn storage_recovers_unless_another_tab_wrote() {
+    for has_other_tab in [false, true] {
+        let store = MemoryStore::default();
+        let mut tab = Tab::new(&store);
+        store.is_full.set(true);
+        tab.type_code("// too much");
+        assert!(tab.state.storage.has_unsaved());
+        store.is_full.set(false);
+        if has_other_tab {
+            Tab::new(&store).type_code("// theirs");
+        }
+        tab.type_code("// less");
+        assert_eq!(tab.state.storage.has_unsaved(), has_other_tab);
+        assert_eq!(Tab::held(&store).text(), if has_other_tab { "// theirs" } else { "// less" });
+    }
+}
+
+fn oversized_code() -> String {
+    "/".repeat(Program::BYTES_MAX + 1)
+}
+
+#[test]
+fn oversized_code_warns_at_once_and_stays_out_of_run() {
+    let mut tab = Tab::new(&MemoryStore::default());
+    tab.send(Edit(oversized_code()));
+    assert!(tab.workspace.pane().run.code_error().unwrap().contains("129 KiB"));
+    tab.send(Rerun);
+    tab.workspace.restart(|seed| seed, &mut tab.fx);
+    tab.state.follow(&tab.workspace);
+    assert!(tab.text() == oversized_code());
+    assert_eq!(tab.saved().program.unwrap().files[0].text, "// starter");
+
+    tab.type_code("// shorter");
+    assert_eq!((tab.simulated_text(), tab.workspace.is_held()), ("// shorter", false));
+    assert_eq!(tab.state.error, None);
+}
+
+#[test]
+fn oversized_draft_opens_and_waits_for_consent() {
+    let store = MemoryStore::default();
+    Tab::new(&store).type_code(&oversized_code());
+    let mut tab = Tab::new(&store);
+    assert!(tab.text() == oversized_code());
+    tab.type_code("// shorter");
+    assert_eq!((tab.simulated_text(), tab.workspace.is_held()), ("// shorter", true));
+    assert_eq!(tab.other_drafts(), [""; 0]);
+}
+
+#[test]
 fn removed_file_is_kept_in_other_draft() {
     let mut tab = Tab::new(&MemoryStore::default());
     tab.send(AddFile(" ./log ".to_owned()));
