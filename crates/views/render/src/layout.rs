@@ -1,11 +1,98 @@
 //! Computes the positions of nodes, labels, links and messages on the stage.
 //!
-//! Peers form a polygon with their clients outside. Tiers form columns, or rows in portrait orientation. A
-//! directory is a row between two columns. Panels are laid out elsewhere.
+//! A [`Scene`] and the size of the stage go in, and a [`Layout`] comes out: plain geometry, which
+//! the page and the SVG export both paint. Text is measured with [`crate::measure`], so no browser
+//! is needed. The panels beside the stage are laid out elsewhere.
 //!
-//! Invariant: node positions and label areas depend only on the cluster's nodes, the sides of a
-//! partition and the size of the stage. When the sides change, a [`Transition`] moves the nodes.
-//! At rest, no link crosses a label or a third node.
+//! A layout has its own coordinates, in which text has its natural size. A cluster fits its stage
+//! by the choice of one [`Layout::zoom`], and the [`Camera`] converts to pixels.
+//!
+//! # Stages
+//!
+//! The work is divided by how often it has to be done:
+//!
+//! 1. **Plan**, when the nodes, the partition or the size change. A [`LayoutPlan`] gives each node
+//!    a *cell*, which is its body and an area for its label, and finds the [`Route`] of each link
+//!    that cannot be straight. This is the expensive search. It does not read the text of labels,
+//!    so a node stays in its place whatever it has to say.
+//! 2. **Fill**, for each scene. [`LayoutPlan::lay_out`] fits the labels into their cells, and adds
+//!    the headings of a partition, the notes on links, the shading of a quorum and the counters.
+//! 3. **Animate**, for each frame. [`Traffic`] puts each message on its route, and its label (a
+//!    [`Pill`]) where the earlier stages have left space. It remembers the last frame, so that pills
+//!    do not jump. After a new plan, a [`Transition`] blends the old layout into the new one.
+//!
+//! [`arrange`] does the first two at once. So does [`tree::arrange`], which draws a tree of keys or
+//! znodes as the main picture. It keeps no plan, but its result is animated like any other.
+//!
+//! | stage | files | job |
+//! | --- | --- | --- |
+//! | plan | `plan.rs`, `cell.rs` | picks one of the three arrangements; what they have in common |
+//! | | `ring.rs` | a scene without tiers: a polygon of peers, with the clients outside |
+//! | | `tiers.rs` | a column for each kind of node, or a row where that is more legible |
+//! | | `directory.rs` | a row of registries, with instances and callers at the sides |
+//! | | `tiling.rs`, `partition.rs` | the area of each side of a partition; its regions and walls |
+//! | | `sides.rs` | tiers or a directory within those areas; a ring does that itself |
+//! | | `route.rs`, `detour.rs` | a link's path; the shortest one around obstacles, for links that the `wiring.rs` of tiers or a directory has not routed |
+//! | fill | `label.rs`, `links.rs`, `region.rs`, `counter.rs` | labels, notes on links, the quorum, counts of hidden messages |
+//! | animate | `motion.rs`, `traffic.rs`, `transition.rs` | the position of a message, the pills, moving nodes |
+//!
+//! # Choosing among candidates
+//!
+//! Each arrangement has a finite set of shapes, and lowers the zoom until one fits. Every stage
+//! therefore has a layout, however small it is. A score is a product of tuned factors, and only
+//! compares the candidates of one search.
+//!
+//! - **A ring** tries each level of detail (the sizes of a node and its label), each tiling and up
+//!   to three zooms. It multiplies the worth of the detail, the legibility of the zoom, the
+//!   preference for the tiling, and the quality of the worst side's *figure*. A figure is a rotation
+//!   of the polygon with a place for its labels and clients. It is good if it stands upright, has
+//!   links long enough for pills, fills its area, and no label blocks a client's link. Legibility
+//!   falls steeply below a zoom of 1, so a ring tends to give up detail before text size. The first
+//!   two factors bound the score, which lets the search skip candidates that cannot win.
+//! - **Tiers** take the first fit in a fixed order of sacrifices: enlargement, the size of the
+//!   cells, the gaps between tiers, round bodies, and last the size of the text. A score decides only
+//!   between the first fit in columns and that in rows. A wide stage favours columns.
+//! - **A directory** has no score. It takes the largest zoom that fits, and tightens its spacing
+//!   before it shrinks the text.
+//! - **The sides** of tiers or a directory try each tiling, and for a few rounds move space to the
+//!   side that is drawn smallest. The score grows with the legibility and with the area for labels.
+//!   If the stage is too small for walls, the undivided arrangement stays and shows the cut links.
+//!
+//! # Invariants
+//!
+//! The tests that guard each are in parentheses. Most try many sizes of cluster and stage.
+//!
+//! - Nodes and labels stay on the stage, and do not overlap. (`ring_fits_viewport_without_overlap`,
+//!   `frames_enclose_content_without_overlap`, `all_entries_visible_without_overlap`)
+//! - At rest, no link crosses a label or a third node. With more than 24 nodes, `detour.rs` gives
+//!   that up and leaves its links straight. (`links_avoid_labels_and_nodes`)
+//! - A change in a node's state moves no node. (`state_change_keeps_positions`,
+//!   `crash_keeps_positions`)
+//! - A pill covers no node, label or other pill. (`labels_move_smoothly_without_overlap`)
+//! - Any size gives finite positions, even 0 or NaN. (`degenerate_inputs_give_finite_positions`)
+//!
+//! After changing a score, also run `crates/systems/catalog/tests/picture.rs`, which looks for
+//! overlaps, crossings and missing text at every pause point of the built-in scenarios.
+//!
+//! # Example
+//!
+//! One plan serves every scene of a cluster.
+//!
+//! ```
+//! use scene::{Actor, Group, Scene};
+//! use synod_render::layout::LayoutPlan;
+//!
+//! let server = |id| Actor { id, group: Group::Server, role: "Follower".into(), ..Actor::default() };
+//! let mut scene = Scene { actors: (0..3).map(server).collect(), ..Scene::default() };
+//! let plan = LayoutPlan::new(&scene, 800.0, 450.0);
+//! let before = plan.lay_out(&scene);
+//!
+//! scene.actors[0].role = "Leader".into();
+//! assert!(plan.matches(&scene));
+//! let after = plan.lay_out(&scene);
+//! assert_eq!(after.placements[0].label.lines[0].text, "Leader");
+//! assert_eq!(after.placements[0].centre, before.placements[0].centre);
+//! ```
 
 mod camera;
 mod cell;
