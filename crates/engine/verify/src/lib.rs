@@ -55,6 +55,7 @@ mod run;
 mod script;
 
 pub use change_set::ChangeSet;
+pub use ddmin::Ddmin;
 pub use ignored::Ignored;
 pub use monitor::{Monitor, Property};
 pub use random_faults::RandomFaults;

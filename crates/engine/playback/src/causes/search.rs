@@ -10,6 +10,7 @@
 use std::collections::BTreeMap;
 
 use scene::Order;
+use verify::Ddmin;
 
 use super::candidates::{Candidate, Removal};
 use super::report::{CauseKind, Necessity};
@@ -138,22 +139,11 @@ impl Search<'_> {
     }
 
     /// Restores as many of these candidates as possible without restoring the event.
-    fn minimal_removal(&self, mut removed: Vec<usize>) -> NeedsTrial<Vec<usize>> {
-        let mut size = removed.len();
-        while 1 < size {
-            size = size.div_ceil(4);
-            let mut start = 0;
-            while start < removed.len() {
-                let mut fewer = removed.clone();
-                fewer.drain(start..removed.len().min(start + size));
-                if fewer.is_empty() || self.occurs_without(&fewer)? {
-                    start += size;
-                } else {
-                    removed = fewer;
-                }
-            }
-        }
-        Ok(removed)
+    fn minimal_removal(&self, removed: Vec<usize>) -> NeedsTrial<Vec<usize>> {
+        Ddmin::quick(removed.len(), removed.len().div_ceil(4), 4).run(removed, |fewer| {
+            let occurs = fewer.is_empty() || self.occurs_without(&fewer)?;
+            Ok((!occurs).then_some(fewer))
+        })
     }
 
     /// The faults that can be removed in place of a member of the set, like a third crash where two

@@ -1,16 +1,18 @@
 //! Shrinks a random run that violates an invariant, one attempt at a time and within a budget.
 //!
-//! It removes faults with their repairs, many at a time and then singly (delta debugging, Zeller
-//! and Hildebrandt 2002). Early faults often matter only because they decide when timers expire, so
-//! it then tries the end of the run alone, with its timeouts forced. Last it shortens the waits.
+//! It removes faults with their repairs, many at a time and then singly ([`Ddmin`]). Early faults
+//! often matter only because they decide when timers expire, so it then tries the end of the run
+//! alone, with its timeouts forced. Last it shortens the waits.
 //! An attempt is kept if the same invariant is violated first, with fewer faults or else fewer steps.
 //!
-//! The fuzzer's shrinker cannot be paused, and makes too many attempts for interpreted code.
+//! The fuzzer follows the same removals with a search among other seeds, times and settings. That takes
+//! too many attempts for interpreted code, and would change the settings that the exercise gives.
 
 use std::collections::VecDeque;
 use std::ops::Range;
 
 use run_format::{Intervention, SavedRun};
+use verify::Ddmin;
 
 use crate::Failure;
 use crate::player::{Counterexample, Player};
@@ -40,17 +42,24 @@ enum Edit {
 
 pub(crate) struct Shrinker {
     best: Counterexample,
-    /// The edits of `best` that have not been tried.
-    edits: VecDeque<Edit>,
+    /// The search for faults that `best` does not need.
+    removals: Ddmin,
+    /// The edits to try once no fault can be removed.
+    retimings: VecDeque<Edit>,
     /// The number of steps that attempts may still take. The last attempt may exceed it.
     budget: u64,
 }
 
 impl Shrinker {
     pub(crate) fn new(found: Counterexample, budget: u64) -> Self {
-        let is_violation = found.failure.invariant.is_some();
-        let edits = if is_violation { edits(&found, usize::MAX) } else { VecDeque::new() };
-        Self { best: found, edits, budget }
+        let budget = if found.failure.invariant.is_some() { budget } else { 0 };
+        Self::starting_with(found, usize::MAX, budget)
+    }
+
+    /// A shrinker that removes at most `count_max` faults at a time.
+    fn starting_with(best: Counterexample, count_max: usize, budget: u64) -> Self {
+        let removals = Ddmin::quick(best.failure.faults, count_max, 2);
+        Self { removals, retimings: retimings(&best), best, budget }
     }
 
     /// The smallest failure so far.
@@ -59,12 +68,13 @@ impl Shrinker {
     }
 
     pub(crate) fn is_finished(&self) -> bool {
-        self.edits.is_empty() || self.budget == 0
+        self.removals.candidate().is_none() && self.retimings.is_empty() || self.budget == 0
     }
 
     /// Tries the next edit.
     pub(crate) fn attempt(&mut self) {
-        let Some(edit) = self.edits.pop_front() else { return };
+        let removal = self.removals.candidate().map(Edit::Remove);
+        let Some(edit) = removal.or_else(|| self.retimings.pop_front()) else { return };
         let (run, faults) = edit.apply(&self.best);
         let (best, until_us) = (&self.best.failure, run.until_us + SLACK_US);
         let mut player = Player::reopen(SavedRun { until_us: 0, ..run });
@@ -77,32 +87,27 @@ impl Shrinker {
         };
         if let Some(better) = player.counterexample(&faults).filter(is_better) {
             let failure = Failure { seed: best.seed, is_shrunk: true, ..better.failure };
-            self.best = Counterexample { failure, ..better };
             let count = if let Edit::Remove(faults) = edit { faults.len() } else { 1 };
-            self.edits = edits(&self.best, count);
+            // The faults of the new run are numbered afresh, so the search starts again.
+            *self = Self::starting_with(Counterexample { failure, ..better }, count, self.budget);
+        } else if matches!(edit, Edit::Remove(_)) {
+            self.removals.reject();
         }
     }
 }
 
-/// The edits to try in order, removing at most `count_max` faults at a time.
-fn edits(found: &Counterexample, count_max: usize) -> VecDeque<Edit> {
-    let (faults, interventions) = (found.failure.faults, &found.failure.run.interventions);
+/// The edits that change the times of a run, in the order in which they are tried.
+fn retimings(found: &Counterexample) -> VecDeque<Edit> {
     let mut edits = VecDeque::new();
-    if faults == 0 {
+    if found.failure.faults == 0 {
         return edits;
-    }
-    let mut count = faults.min(count_max);
-    while 0 < count {
-        let starts = (0..faults).step_by(count);
-        edits.extend(starts.map(|start| Edit::Remove(start..faults.min(start + count))));
-        count = if count == 1 { 0 } else { count.div_ceil(2) };
     }
     let starts = found.timeouts.iter().rev().take(STARTS).filter(|it| WAIT_US_MIN <= it.at_us);
     for seed in 1..=SEEDS_PER_START {
         edits.extend(starts.clone().map(|it| Edit::StartAt { from_us: it.at_us, seed }));
     }
     let mut previous_us = 0;
-    for (from, intervention) in interventions.iter().enumerate() {
+    for (from, intervention) in found.failure.run.interventions.iter().enumerate() {
         let wait_us = intervention.at_us - previous_us;
         previous_us = intervention.at_us;
         if WAIT_US_MIN <= wait_us {
