@@ -19,6 +19,9 @@
 //! types, so it can be shrunk, shared as a link and replayed in the page. Start with `run.rs`,
 //! which the page and the fuzzer both drive.
 //!
+//! Two parts can be paused, and also serve the page and the exercises: [`FaultLoop`] plays a run under
+//! random faults, and [`Ddmin`] shrinks a list.
+//!
 //! # Example
 //!
 //! A read that misses a write is linearizable while the write is open, but not once it has
@@ -44,6 +47,7 @@
 
 mod change_set;
 mod ddmin;
+mod fault_loop;
 pub mod fuzz;
 mod ignored;
 pub mod linearizability;
@@ -56,6 +60,7 @@ mod script;
 
 pub use change_set::ChangeSet;
 pub use ddmin::Ddmin;
+pub use fault_loop::{FaultLoop, Ties, Turn};
 pub use ignored::Ignored;
 pub use monitor::{Monitor, Property};
 pub use random_faults::RandomFaults;

@@ -16,6 +16,7 @@ use super::{
     Diagnosis, Excuse, FuzzFailure, FuzzParams, Fuzzable, Outcome, PROGRESS, StallCause,
     StallExcuse, healthy, history_check,
 };
+use crate::fault_loop::{FaultLoop, Ties, Turn};
 use crate::linearizability::HistoryRecorder;
 use crate::rng::Rng;
 use crate::run::Run;
@@ -46,11 +47,11 @@ pub fn run<S: Fuzzable>(system: S::SystemRef, seed: u64, bug: Option<&str>) -> O
         script,
         saved,
         params,
+        faults: FaultLoop::new(Micros(rates.fault_phase_us), Ties::PlannedLast),
         rates,
         custom_permille,
         default_delay,
         rng,
-        scheduled: Vec::new(),
         events: Vec::new(),
         tracker: S::Tracker::default(),
         recorder,
@@ -81,7 +82,7 @@ struct Driver<S: Fuzzable> {
     custom_permille: Vec<u64>,
     default_delay: String,
     rng: Rng,
-    scheduled: Vec<(Micros, String)>,
+    faults: FaultLoop<String>,
     events: Vec<Event<S::Node>>,
     tracker: S::Tracker,
     recorder: HistoryRecorder,
@@ -119,25 +120,30 @@ impl<S: Fuzzable> Driver<S> {
 
     /// Phase 1: injects faults until its time is over or a property is violated.
     fn fault_phase(&mut self) {
-        let end = Micros(self.rates.fault_phase_us);
-        let mut next_fault = self.next_fault_time(Micros(0));
+        self.faults.next_fault = self.next_fault_time(Micros(0));
         while !self.has_failed() && !self.exceeds_step_limit() {
-            // A triggered fault may have scheduled a repair that is due before all others.
-            let next_scheduled = self.scheduled.iter().map(|(at, _)| *at).min();
-            let due = next_scheduled.map_or(next_fault, |at| at.min(next_fault)).min(end);
-            if self.run.step(&self.script, due, &mut self.events).is_some() {
-                self.observe();
-                self.fire_triggers();
-            } else if end <= due {
-                return;
-            } else if due < next_fault {
-                self.run_scheduled(due);
-            } else {
-                if let Some(kind) = self.rng.pick(&self.rates.kinds) {
-                    self.inject_kind(due, kind, Target::default());
+            let now = self.run.world().now();
+            let step = |until| self.run.step(&self.script, until, &mut self.events).is_some();
+            match self.faults.turn(now, step) {
+                Turn::Step => {
+                    self.observe();
+                    self.fire_triggers();
                 }
-                self.inject_optional(due);
-                next_fault = self.next_fault_time(due);
+                Turn::Planned(at, command) => {
+                    // No step comes between the repairs of one instant.
+                    self.execute(at, &command);
+                    while let Some(command) = self.faults.take_planned(at) {
+                        self.execute(at, &command);
+                    }
+                }
+                Turn::Fault(at) => {
+                    if let Some(kind) = self.rng.pick(&self.rates.kinds) {
+                        self.inject_kind(at, kind, Target::default());
+                    }
+                    self.inject_optional(at);
+                    self.faults.next_fault = self.next_fault_time(at);
+                }
+                Turn::End => return,
             }
         }
     }
@@ -191,7 +197,7 @@ impl<S: Fuzzable> Driver<S> {
 
     /// Whether the run still fits into a link with another fault.
     fn can_add_fault(&self) -> bool {
-        self.saved.interventions.len() + self.scheduled.len() < self.params.faults_max
+        self.saved.interventions.len() + self.faults.planned.len() < self.params.faults_max
     }
 
     fn inject_kind(&mut self, at: Micros, kind: FaultKind, target: Target) {
@@ -216,16 +222,9 @@ impl<S: Fuzzable> Driver<S> {
         }
         if done {
             let due = |(us, command)| (after::<S>(at, us), command);
-            self.scheduled.extend(fault.later.into_iter().map(due));
+            self.faults.planned.extend(fault.later.into_iter().map(due));
         }
         done
-    }
-
-    fn run_scheduled(&mut self, at: Micros) {
-        while let Some(nth) = self.scheduled.iter().position(|(due, _)| *due <= at) {
-            let (_, command) = self.scheduled.remove(nth);
-            self.execute(at, &command);
-        }
     }
 
     /// Runs a command and records it as an intervention, if it is possible and nothing is violated
@@ -272,7 +271,7 @@ impl<S: Fuzzable> Driver<S> {
 
     fn execute_all(&mut self, commands: &[String]) {
         let at = self.run.world().now().max(Micros(self.rates.fault_phase_us));
-        self.scheduled.clear();
+        self.faults.planned.clear();
         for command in commands {
             self.execute(at, command);
         }

@@ -5,16 +5,22 @@
 //! more than all at once (swarm testing, Groce et al. 2012). Some faults come at random times. The
 //! others follow a message, and the rarer its type the more likely: votes matter more than
 //! heartbeats, and that holds even though we do not know what the messages mean.
+//!
+//! The fuzzer has the same [`FaultLoop`], but draws other faults. It aims them with a protocol's
+//! quorums and notes, which a user's node does not have, and it may leave them unrepaired. Here a
+//! fault belongs to a class that the exercise allows, and is always undone, so that the shrinker can
+//! remove it together with its repair.
 
 mod injector;
 
 use std::collections::BTreeMap;
 
 use javascript_model::recovery_us;
+use protocol::Micros;
 use run_format::{Intervention, SavedRun};
 use sim::{Event, PacketId};
 use system_api::Cluster;
-use verify::{ParsedIntervention, Rng, SystemUnderTest};
+use verify::{FaultLoop, ParsedIntervention, Rng, SystemUnderTest, Ties, Turn};
 
 use self::injector::Injector;
 use crate::player::{Player, Verdict};
@@ -46,7 +52,6 @@ impl Burst {
 
 /// A command that is not due yet.
 struct Planned {
-    at_us: u64,
     command: String,
     /// The number of its fault.
     fault: usize,
@@ -67,7 +72,7 @@ struct Driver {
     /// The number of messages of each type so far.
     sent: BTreeMap<&'static str, u64>,
     burst: Burst,
-    planned: Vec<Planned>,
+    fault_loop: FaultLoop<Planned>,
     fault_count: usize,
     /// The number of the fault of each intervention.
     faults: Vec<usize>,
@@ -90,7 +95,7 @@ pub(crate) fn play(saved: SavedRun, classes: &[FaultClass], duration_us: u64) ->
         rng,
         sent: BTreeMap::new(),
         burst: Burst::default(),
-        planned: Vec::new(),
+        fault_loop: FaultLoop::new(Micros(duration_us), Ties::PlannedFirst),
         fault_count: 0,
         faults: Vec::new(),
     };
@@ -102,23 +107,17 @@ pub(crate) fn play(saved: SavedRun, classes: &[FaultClass], duration_us: u64) ->
 
 impl Driver {
     fn inject_faults(&mut self) {
-        let mut next_fault_us = self.start_us + self.gap_us() / 2;
+        self.fault_loop.next_fault = Micros(self.start_us + self.gap_us() / 2);
         while !self.player.has_failed() {
-            let planned = self.planned.iter().enumerate().min_by_key(|(_, it)| it.at_us);
-            let planned = planned.map(|(index, it)| (index, it.at_us));
-            let until_us = next_fault_us.min(self.duration_us);
-            let planned = planned.filter(|(_, at_us)| *at_us <= until_us);
-            // A fault that follows a step comes before any other step of that instant.
-            let is_due = planned.is_some_and(|(_, at_us)| at_us <= self.player.world().now().0);
-            if !is_due && self.player.advance(planned.map_or(until_us, |it| it.1)).is_some() {
-                self.aim_at_message();
-            } else if let Some((index, _)) = planned {
-                self.execute(index);
-            } else if next_fault_us < self.duration_us {
-                self.plan(next_fault_us, None);
-                next_fault_us += self.gap_us();
-            } else {
-                return;
+            let now = self.player.world().now();
+            match self.fault_loop.turn(now, |until| self.player.advance(until.0).is_some()) {
+                Turn::Step => self.aim_at_message(),
+                Turn::Planned(at, planned) => self.execute(at.0, planned),
+                Turn::Fault(at) => {
+                    self.plan(at.0, None);
+                    self.fault_loop.next_fault = Micros(at.0 + self.gap_us());
+                }
+                Turn::End => return,
             }
         }
     }
@@ -169,8 +168,9 @@ impl Driver {
             message,
         };
         let commands = injector.fault(class).unwrap_or_default();
+        let planned = &mut self.fault_loop.planned;
         let is_planned =
-            |(_, command): &(u64, String)| self.planned.iter().any(|it| it.command == *command);
+            |(_, command): &(u64, String)| planned.iter().any(|(_, it)| it.command == *command);
         if commands.is_empty() || commands.iter().any(is_planned) || FAULTS_MAX <= self.fault_count
         {
             return;
@@ -182,21 +182,18 @@ impl Driver {
                 Burst { until_us: at_us + BURST_US, left: self.rng.between(1, BURST_FAULTS_MAX) };
         }
         self.burst.left -= 1;
-        self.planned.extend(commands.into_iter().map(|(after_us, command)| Planned {
-            at_us: (at_us + after_us).min(end_us),
-            command,
-            fault,
+        planned.extend(commands.into_iter().map(|(after_us, command)| {
+            (Micros((at_us + after_us).min(end_us)), Planned { command, fault })
         }));
     }
 
     /// Runs a planned command as an intervention, if it is possible. A fault that cannot begin
     /// needs no repair.
-    fn execute(&mut self, index: usize) {
-        let Planned { at_us, command, fault } = self.planned.remove(index);
+    fn execute(&mut self, at_us: u64, Planned { command, fault }: Planned) {
         let world = self.player.world();
         if !Cluster::choice(world, &command).is_ok_and(|choice| world.check(&choice).is_ok()) {
             if !self.faults.contains(&fault) {
-                self.planned.retain(|it| it.fault != fault);
+                self.fault_loop.planned.retain(|(_, it)| it.fault != fault);
             }
             return;
         }
