@@ -1,16 +1,15 @@
 //! Gives each command of a pasted script action an action of its own.
 
-use run_format::normalize::LINE_BREAK;
 use run_format::{Action, SavedRun, Trigger};
 use sim::World;
-use system_api::{Cluster, read_commands};
+use system_api::{Cluster, may_be_several, read_commands};
 
 /// The run with one command in each action. None if no action has several.
 pub(crate) fn split_actions(world: &World<Cluster>, run: &SavedRun) -> Option<SavedRun> {
     let mut script: Vec<Action> = Vec::new();
     for action in &run.script {
         let commands =
-            action.statement.contains(LINE_BREAK).then(|| read_commands(world, &action.statement));
+            may_be_several(&action.statement).then(|| read_commands(world, &action.statement));
         let commands = commands.and_then(Result::ok).filter(|commands| 1 < commands.len());
         let Some((last, others)) = commands.as_deref().and_then(<[String]>::split_last) else {
             script.push(action.clone());

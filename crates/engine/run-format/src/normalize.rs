@@ -45,13 +45,14 @@ pub fn one_line(text: &str) -> String {
     collapse_spaces(&text.trim().replace(['\n', '\u{85}', '\u{2028}', '\u{2029}'], "⏎"))
 }
 
-/// Normalises an action. Text with a prompt, several lines or curly quotes keeps its letter case,
-/// because only the system's parser knows which tokens are data.
+/// Normalises an action. Text with a prompt, several commands or curly quotes keeps its letter
+/// case, because only the system's parser knows which tokens are data.
 pub fn action(text: &str) -> String {
     let text = one_line(text);
     let first = text.split(' ').next().unwrap_or_default();
     let is_plain = first.chars().all(|c| c.is_ascii_alphanumeric() || c == '-');
-    if is_plain && !is_pasted(&text) { command(&text) } else { text }
+    let may_precede_request = !is_client_name(first) && text.contains([';', '&', '；', '＆']);
+    if is_plain && !is_pasted(&text) && !may_precede_request { command(&text) } else { text }
 }
 
 /// Whether the text has line breaks or curly quotes, so that straight quotes alone do not determine
@@ -138,6 +139,7 @@ mod tests {
         for (input, stored) in [
             ("\n crash S1\r\n\r\n\tc1 put A 1\n", "crash S1⏎⏎ c1 put A 1"),
             ("c1 put A “b  c”", "c1 put A “b  c”"),
+            ("crash s1; c1 put A 1", "crash s1; c1 put A 1"),
             ("c1>  discover Orders", "c1> discover Orders"),
         ] {
             assert_eq!(action(input), stored);

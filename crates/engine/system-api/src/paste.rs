@@ -1,15 +1,18 @@
 //! The reader of typed and pasted commands, which every console and every script shares.
 //!
 //! It turns text from a terminal, a tutorial or a slide into plain commands, or refuses it with the
-//! cause. It removes prompts ([`prompt`]), finds the lines and their input ([`lines`]), and repairs
-//! what word processors do ([`typography`]) and how names are listed ([`names`]). A system adds
-//! only its [`Syntax`]. `docs/reference/pasted-commands.md` has the rules.
+//! cause. It removes prompts ([`prompt`]), finds the lines and their input ([`lines`]) and the
+//! commands of each line ([`separators`]). It repairs what word processors ([`typography`]) and
+//! keyboards ([`lookalikes`]) do, and how names are listed ([`names`]). A system adds only its
+//! [`Syntax`]. `docs/reference/pasted-commands.md` has the rules.
 //!
 //! Invariant: reading a command that the reader returned gives the same command.
 
 mod lines;
+mod lookalikes;
 mod names;
 mod prompt;
+mod separators;
 mod syntax;
 mod typography;
 
@@ -17,6 +20,8 @@ use run_format::normalize::{self, LINE_BREAK};
 use sim::World;
 use verify::ActionError;
 
+use self::separators::Ending;
+pub use self::separators::may_be_several;
 pub use self::syntax::{Layout, PastedLine, QUEUED, Syntax};
 pub use self::typography::is_dash;
 use super::{roles, script};
@@ -48,19 +53,24 @@ fn is_plain_request(config: &Config, text: &str) -> bool {
 }
 
 fn read_pasted(world: &World<Cluster>, text: &str) -> Result<Vec<String>, ActionError> {
-    let text = lines::join_continued(&normalize::one_line(text).replace(LINE_BREAK, "\n"));
+    let text = normalize::one_line(&lookalikes::visible(text)).replace(LINE_BREAK, "\n");
+    let text = lines::join_continued(&text);
     let mut reader = Reader::new(world);
-    reader.read(&text).map_err(ActionError::Invalid)?;
+    reader.read(&text)?;
     if reader.entries.is_empty() {
         reader.has_root_prompts = true;
-        reader.read(&text).map_err(ActionError::Invalid)?;
+        reader.read(&text)?;
     }
     reader.finish().map_err(ActionError::Invalid)
 }
 
-/// Whether a stored run may contain this text, because it parses when taken literally as one line.
-/// Such a run must still open, so only the action is refused.
+/// Whether a stored run may contain this text, because it parses when taken literally as one line,
+/// or may parse with its look-alikes as data. Such a run must still open, so only the action is
+/// refused.
 pub(super) fn may_be_stored(world: &World<Cluster>, text: &str) -> bool {
+    if text.contains(lookalikes::is_lookalike) {
+        return true;
+    }
     let Syntax { programs, layout, .. } = syntax(world.config());
     let text = text.split([' ', LINE_BREAK]);
     let text: Vec<&str> = text.filter(|it| *it != "$" && !programs.contains(it)).collect();
@@ -102,6 +112,13 @@ struct Entry {
     stray_line_error: Option<String>,
 }
 
+impl Entry {
+    /// Whether nothing shows that its line begins anew.
+    fn may_continue(&self) -> bool {
+        !self.has_program && ["", ">"].contains(&&*self.prompt)
+    }
+}
+
 struct Reader<'a> {
     world: &'a World<Cluster>,
     syntax: &'static Syntax,
@@ -121,24 +138,45 @@ impl<'a> Reader<'a> {
         Self { world, syntax, has_root_prompts: false, target, options, entries }
     }
 
-    fn read(&mut self, mut rest: &str) -> Result<(), String> {
+    fn read(&mut self, mut rest: &str) -> Result<(), ActionError> {
+        let ends_with_semicolon = rest.trim_end().ends_with(';');
+        // The prompt of a line holds for all its commands, because it may choose their server.
+        let mut line_prompt = None;
         while !rest.trim().is_empty() {
             let line = rest.trim_start();
             let (mut entry, text) = self.read_prefix(line);
+            entry.prompt =
+                line_prompt.take().filter(|_| entry.prompt.is_empty()).unwrap_or(entry.prompt);
             if text.starts_with('#') || text.starts_with("```") {
                 self.target = entry.target.or(self.target.take());
                 rest = lines::first(text).1;
                 continue;
             }
+            let start = line.len() - text.len();
             let (text, after) =
                 if self.has_console() { lines::first_quoted(text) } else { lines::first(text) };
-            let line = line[..line.len() - after.len()].trim_end();
             rest = after;
+            let is_one_of_several = !self.entries.is_empty() || !after.trim().is_empty();
+            let is_terminated = ends_with_semicolon && is_one_of_several;
+            let ending = if is_terminated { Ending::Terminator } else { Ending::MayBeData };
+            // A stored run may have any of these signs as data, and must still open.
+            let split = self.split(&entry, text, ending).map_err(ActionError::Ambiguous)?;
+            let (text, others) = split.map_or((text, None), |(first, others)| {
+                let at = start + text.len() - others.len();
+                (first, (!others.is_empty()).then(|| &line[at..]))
+            });
+            if others.is_some() {
+                // The rest of the line is read next, and is not the input of this command.
+                rest = "";
+                line_prompt = Some(entry.prompt.clone());
+            }
+            let line = line[..start + text.len()].trim_end();
             (entry.text, entry.has_program) = self.without_program(text);
-            if let Some(input) = self.take_input(&mut entry, &mut rest)? {
-                self.read_session(entry, &input)?;
-            } else {
-                self.add(entry, line)?;
+            let input = self.take_input(&mut entry, &mut rest).map_err(ActionError::Invalid)?;
+            rest = others.unwrap_or(rest);
+            match input {
+                Some(input) => self.read_session(entry, &input)?,
+                None => self.add(entry, line).map_err(ActionError::Invalid)?,
             }
         }
         Ok(())
@@ -158,8 +196,9 @@ impl<'a> Reader<'a> {
             let is_root = self.has_root_prompts
                 && word == "#"
                 && self.without_program(lines::first(&text[1..]).0).1;
-            let length = if entry.target.is_none() && is_target(&word.to_lowercase()) {
-                entry.target = Some(word.to_lowercase());
+            let name = lookalikes::fold(word).to_lowercase();
+            let length = if entry.target.is_none() && is_target(&name) {
+                entry.target = Some(name);
                 word.len()
             } else if word == QUEUED.trim_end() {
                 entry.is_queued = true;
@@ -210,10 +249,11 @@ impl<'a> Reader<'a> {
     }
 
     /// Reads the commands in the standard input of a program.
-    fn read_session(&mut self, mut program: Entry, input: &str) -> Result<(), String> {
+    fn read_session(&mut self, mut program: Entry, input: &str) -> Result<(), ActionError> {
         program.target = program.target.or(self.target.take());
-        if !self.command(&program)?.is_empty() {
-            return Err(format!("“{}” reads no input. Enter it on one line", program.text));
+        if !self.command(&program).map_err(ActionError::Invalid)?.is_empty() {
+            let reason = format!("“{}” reads no input. Enter it on one line", program.text);
+            return Err(ActionError::Invalid(reason));
         }
         (self.target, self.options) = (program.target, program.text);
         self.read(input)?;
@@ -222,19 +262,9 @@ impl<'a> Reader<'a> {
     }
 
     /// Adds a line, as a new command or as the continuation of the last one.
-    fn add(&mut self, mut entry: Entry, line: &str) -> Result<(), String> {
-        let is_bare = entry.target.is_none() && !entry.has_program;
-        let may_continue = !entry.has_program && ["", ">"].contains(&&*entry.prompt);
-        let alone = entry.clone();
-        entry.target = entry.target.or_else(|| self.target.clone());
-        if may_continue && !self.options.is_empty() {
-            entry.text = format!("{} {}", self.options, entry.text);
-        }
-        if is_bare && entry.target.is_some() && !self.is_command(&entry) && self.is_command(&alone)
-        {
-            entry = alone;
-        }
-        if may_continue && self.continue_last(&entry, line)? {
+    fn add(&mut self, entry: Entry, line: &str) -> Result<(), String> {
+        let entry = self.addressed(entry, self.target.as_ref());
+        if entry.may_continue() && self.continue_last(&entry, line)? {
             return Ok(());
         }
         self.target = entry.target.clone().or(self.target.take());
@@ -244,6 +274,31 @@ impl<'a> Reader<'a> {
             self.options = entry.text;
         }
         Ok(())
+    }
+
+    /// An entry with the target and the options of the lines above, unless it is a fault.
+    fn addressed(&self, alone: Entry, target: Option<&String>) -> Entry {
+        let mut entry = alone.clone();
+        entry.target = entry.target.or_else(|| target.cloned());
+        if entry.may_continue() && !self.options.is_empty() {
+            entry.text = format!("{} {}", self.options, entry.text);
+        }
+        let may_be_fault = alone.target.is_none() && !alone.has_program && target.is_some();
+        if may_be_fault && !self.is_command(&entry) && self.is_command(&alone) {
+            alone
+        } else {
+            entry
+        }
+    }
+
+    /// Whether a line is a command whose nodes all exist.
+    fn is_valid(&self, entry: &Entry) -> bool {
+        self.command(entry).is_ok_and(|command| self.parses(entry, &command))
+    }
+
+    fn parses(&self, entry: &Entry, command: &str) -> bool {
+        let choice = script::parse(self.world, &self.normalised(entry, command));
+        matches!(choice, Ok(_) | Err(ActionError::NotYet(_)))
     }
 
     /// Whether a line can be a command of its own.
@@ -274,7 +329,7 @@ impl<'a> Reader<'a> {
         }
         let mut joined = Entry { text: format!("{} {line}", last.text), ..last.clone() };
         if is_complete {
-            let is_option = line.starts_with(typography::is_dash);
+            let is_option = lookalikes::starts_option(line);
             let reason = self.error(entry).unwrap_or_else(|| "Enter a command".to_owned());
             let reason = format!("The line “{line}” is not a command. {reason}");
             let takes_any = if is_option {
@@ -300,6 +355,18 @@ impl<'a> Reader<'a> {
 
     /// The plain text of a command, without its target. Empty if the line only starts a program.
     fn command(&self, entry: &Entry) -> Result<String, String> {
+        let command = self.repaired(entry)?;
+        if !entry.text.contains(lookalikes::is_lookalike) || self.parses(entry, &command) {
+            return Ok(command);
+        }
+        let with_text =
+            |text: &str| self.repaired(&Entry { text: text.to_owned(), ..entry.clone() });
+        let is_valid = |text: &str| with_text(text).is_ok_and(|it| self.parses(entry, &it));
+        lookalikes::fold_syntax(&entry.text, is_valid).map_or(Ok(command), |text| with_text(&text))
+    }
+
+    /// Like [`Self::command`], but look-alikes are replaced only in faults and options.
+    fn repaired(&self, entry: &Entry) -> Result<String, String> {
         let config = self.world.config();
         let Some(target) = &entry.target else { return names::in_action(&entry.text) };
         if !self.has_console() {
@@ -311,7 +378,7 @@ impl<'a> Reader<'a> {
         let layout = (self.syntax.layout)(&entry.text);
         if entry.has_program
             && layout != Layout::Input
-            && let Some(sign) = prompt::shell_operator(&entry.text, self.syntax.programs)
+            && let Some(sign) = prompt::shell_operator(&entry.text)
         {
             return Err(format!("The shell's {sign} is not simulated. Remove or quote it"));
         }

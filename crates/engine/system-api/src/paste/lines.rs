@@ -92,10 +92,10 @@ pub(super) fn with_input(command: &str, input: &str) -> String {
 pub(super) fn flatten(command: &str, layout: Layout) -> Result<String, String> {
     match layout {
         Layout::Input => Ok(command.to_owned()),
-        Layout::Line if command.contains('\n') && !opens_json(first(command).0) => {
+        Layout::Line | Layout::List if command.contains('\n') && !opens_json(first(command).0) => {
             Err(QUOTED_BREAK.to_owned())
         }
-        Layout::Line | Layout::Script => {
+        Layout::Line | Layout::List | Layout::Script => {
             Ok(command.split('\n').filter(|line| !line.is_empty()).collect::<Vec<_>>().join(" "))
         }
     }

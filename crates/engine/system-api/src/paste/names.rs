@@ -2,10 +2,12 @@
 
 use run_format::normalize;
 
+use super::lookalikes;
 use super::typography::{is_dash, is_quote};
 
 /// Normalises an action that is not addressed to a node: one space around each name.
 pub(super) fn in_action(text: &str) -> Result<String, String> {
+    let text = lookalikes::fold(text);
     let text = normalize::command(&text.replace(is_dash, "-").replace(is_quote, ""));
     let (verb, arguments) = text.split_once(' ').unwrap_or((&text, ""));
     let arguments = match verb {

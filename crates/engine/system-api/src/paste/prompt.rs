@@ -59,11 +59,10 @@ pub(super) fn without_program(line: &str, programs: &[&str]) -> Option<String> {
 }
 
 /// The first operator or variable in a shell line, which a console would take for an argument.
-pub(super) fn shell_operator(line: &str, programs: &[&str]) -> Option<&'static str> {
+pub(super) fn shell_operator(line: &str) -> Option<&'static str> {
     let has = |pattern: &str| typography::find_unquoted(line, pattern).is_some();
     let patterns = [" | ", " || ", " && ", " < ", " > ", " >> ", " $"];
-    let runs_another = programs.iter().any(|program| has(&format!("; {program}")));
-    patterns.into_iter().find(|it| has(it)).map(str::trim).or(runs_another.then_some(";"))
+    patterns.into_iter().find(|it| has(it)).map(str::trim)
 }
 
 #[cfg(test)]

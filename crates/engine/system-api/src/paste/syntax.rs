@@ -14,8 +14,9 @@ pub struct Syntax {
     pub has_queue: bool,
     /// What line breaks mean in the command that begins with this line.
     pub layout: fn(&str) -> Layout,
-    /// Whether a word with a typographic dash, or a text in curly quotes, is data and stays as it
-    /// is. The arguments are the command before it, the word or text, and the rest.
+    /// Whether a word with a typographic dash, a text in curly quotes, or a sign such as `;` is data
+    /// and stays as it is. The arguments are the command before it, the word, text or sign, and the
+    /// rest. A sign before another command is never data.
     pub is_data: fn(&str, &str, &str) -> bool,
     /// The command as [`CommandLine::parse`](crate::CommandLine::parse) reads it; empty if the
     /// line only starts or sets up the program. The error is a message for the user.
@@ -38,6 +39,8 @@ impl Syntax {
 pub enum Layout {
     /// It has one line.
     Line,
+    /// It is a list whose items are separated by `;`, after which a line may end.
+    List,
     /// It has a script in quotes, where a line break is a space.
     Script,
     /// The lines after the first are its standard input.

@@ -1,7 +1,9 @@
 //! Quotations, and the curly quotes and dashes that word processors put into commands.
 
-const DOUBLE_QUOTES: [char; 6] = ['“', '”', '„', '‟', '«', '»'];
-const SINGLE_QUOTES: [char; 4] = ['‘', '’', '‚', '‛'];
+use super::lookalikes;
+
+const DOUBLE_QUOTES: [char; 7] = ['“', '”', '„', '‟', '«', '»', '＂'];
+const SINGLE_QUOTES: [char; 5] = ['‘', '’', '‚', '‛', '＇'];
 
 /// Whether it is a hyphen, a dash or a minus sign.
 pub const fn is_dash(c: char) -> bool {
@@ -51,13 +53,15 @@ fn piece<'a>(before: &str, text: &'a str) -> Option<&'a str> {
     Some(&text[..length.unwrap_or(first.len_utf8())])
 }
 
+/// Each [`piece`] of a text, with its position.
+pub(super) fn pieces(text: &str) -> impl Iterator<Item = (usize, &str)> {
+    let piece_at = |at: usize| Some((at, piece(&text[..at], &text[at..])?));
+    std::iter::successors(piece_at(0), move |(at, piece)| piece_at(at + piece.len()))
+}
+
 /// The position of the first `pattern` outside quotes.
 pub(super) fn find_unquoted(text: &str, pattern: &str) -> Option<usize> {
-    let mut at = 0;
-    while !text[at..].starts_with(pattern) {
-        at += piece(&text[..at], &text[at..])?.len();
-    }
-    Some(at)
+    pieces(text).map(|(at, _)| at).find(|at| text[*at..].starts_with(pattern))
 }
 
 /// The command with straight quotes, and with hyphens in its options. Text in straight quotes stays
@@ -69,9 +73,9 @@ pub(super) fn straighten(
     let (mut plain, mut rest) = (String::with_capacity(text.len()), text);
     while let Some(mut next) = piece(&plain, rest) {
         let is_first = plain.chars().next_back().is_none_or(char::is_whitespace);
-        let is_option = is_first && next.starts_with(is_dash);
+        let is_option = is_first && lookalikes::starts_option(rest);
         if is_option {
-            let ends = |c: char| c.is_whitespace() || c == '=' || is_quote(c);
+            let ends = |c: char| c.is_whitespace() || c == '=' || c == '＝' || is_quote(c);
             next = &rest[..rest.find(ends).unwrap_or(rest.len())];
         }
         rest = &rest[next.len()..];
@@ -80,11 +84,12 @@ pub(super) fn straighten(
         let is_curly = next.starts_with(|c: char| is_quote(c) && !c.is_ascii())
             && !is_apostrophe
             && !is_inch_mark;
-        let has_dash = is_option && next.contains(|c| is_dash(c) && c != '-');
-        if !(is_curly || has_dash) || is_data(&plain, next, rest) {
+        let has_dash = is_option && next.contains(|c| is_dash(lookalikes::to_ascii(c)) && c != '-');
+        let token = if is_option { &lookalikes::fold(next) } else { next };
+        if !(is_curly || has_dash) || is_data(&plain, token, rest) {
             plain.push_str(next);
         } else {
-            plain.push_str(&if is_curly { straight_quotes(next)? } else { hyphens(next)? });
+            plain.push_str(&if is_curly { straight_quotes(token)? } else { hyphens(token)? });
         }
     }
     Ok(plain)
@@ -129,6 +134,7 @@ mod tests {
             (r#"put a “{"b": 1}”"#, r#"put a '{"b": 1}'"#),
             ("if mod(“a”) = “1”; –x=“y”", r#"if mod("a") = "1"; -x="y""#),
             ("–prefix —prev‑kv -–hex –w −1", "--prefix --prev-kv --hex -w -1"),
+            ("－－prefix ーｗ ﹣-hex ＂a b＂", r#"--prefix -w --hex "a b""#),
         ] {
             assert_eq!(straighten(pasted, |_, _, _| false).as_deref(), Ok(plain));
         }

@@ -128,6 +128,7 @@ fn cases(system: &str, node: &str, command: &str, next: &str) -> Vec<Case> {
         command.replacen(' ', " \\\n    ", 1),
         command.replacen(' ', " \\\r\n", 1),
         command.replacen(' ', "\u{a0}", 1),
+        command.replace(" --", "\u{3000}－－"),
         format!("# Don't forget this:\n\n{command}\n"),
         format!("```sh\n{command}\n```"),
     ];
@@ -144,6 +145,7 @@ fn cases(system: &str, node: &str, command: &str, next: &str) -> Vec<Case> {
     for (lines, may_be_refused) in [
         (format!("{command}\n{next}"), command.starts_with("txn")),
         (format!("$ {command}\r\n\r\n$ {}", action(next)), false),
+        (format!("{command} && {next}"), false),
     ] {
         let plain = vec![action(command), second.clone()];
         all.push(Case { plain, ..case(&lines, may_be_refused) });
@@ -243,6 +245,8 @@ fn outputs(sim: &mut Sim) -> Vec<String> {
 }
 
 const ETCD: &str = "system = 'etcd'";
+const RAFT: &str = "system = 'raft'";
+const ZOOKEEPER: &str = "system = 'zookeeper'";
 const REDIS: &str = "system = 'redis'\nconfig = { think = 'off' }";
 
 #[test]
@@ -252,6 +256,7 @@ fn accepts_pasted_etcdctl_commands() {
         "# compares:\nvalue(“a”) = “1”\n\n# success requests:\nput a “2”\n\n\n# SUCCESS";
     for (actions, last) in [
         (&["c1 put app/a 1", "c1 put zebra 1", "c1 del app/ –prefix"][..], "1"),
+        (&["c1 put app/a 1", "c1 put zebra 1", "c1 del app/ －－prefix"], "1"),
         (&["c1 put greeting “hello  world”", "c1 get greeting"], "greeting\nhello  world"),
         (&["c1 etcdctl put \\\n  greeting hello", "c1 get greeting"], "greeting\nhello"),
         (&["c1 $ etcdctl put \\\n> a \\\n> 1", "c1 get a"], "a\n1"),
@@ -294,6 +299,8 @@ fn accepts_pasted_redis_cli_commands() {
             &["OK", "(integer) 10"][..],
         ),
         ("c1 DEL a\nSET k 1\nGET k", &["(integer) 0", "OK", "\"1\""]),
+        ("c1 DEL a; SET k v; GET k", &["(integer) 0", "OK", "\"v\""]),
+        ("c1 redis-cli DEL a; redis-cli DEL b", &["(integer) 0", "(integer) 0"]),
         ("c1 SET k 1\n  NX PX 5000\nTTL k", &["OK", "(integer) 5"]),
         ("c1 $ redis-cli -h 127.0.0.1 -p 6379 SETEX k 9 “a b” # note\nGET k", &["OK", "\"a b\""]),
         ("c1 redis-cli –h localhost SET k −5\nINCR k", &["OK", "(integer) -4"]),
@@ -351,10 +358,97 @@ fn accepts_alternative_spellings() {
     }
 }
 
+/// Asserts that a text does what these plain commands do, on each of the paths.
+fn assert_reads_as(fields: &str, pasted: &str, plain: &[&str], paths: &[InputPath]) {
+    let run = file::read(fields).unwrap();
+    let plain: Vec<String> = plain.iter().map(|it| (*it).to_owned()).collect();
+    for &path in paths {
+        let expected = digest(&run, 3 * SECOND, &plain, path).expect("the plain form is valid");
+        let actual = digest(&run, 3 * SECOND, &[pasted.to_owned()], path);
+        assert_eq!(actual, Ok(expected), "{pasted:?} on {path:?}");
+    }
+}
+
+#[test]
+fn separators_begin_commands() {
+    let replicated = "system = 'redis'\nconfig = { deployment = 'sentinel', think = 'off' }";
+    for (fields, pasted, plain) in [
+        (REDIS, "c1 DEL a; SET k v", &["c1 DEL a", "c1 && SET k v"][..]),
+        (REDIS, "c1 DEL a;SET k v;", &["c1 DEL a", "c1 && SET k v"]),
+        (REDIS, "c1 DEL a；SET k v", &["c1 DEL a", "c1 && SET k v"]),
+        (REDIS, "c1 SET k 1;\nINCR k;", &["c1 SET k 1", "c1 && INCR k"]),
+        (REDIS, "c1 SET k a;b ; c2 GET k", &["c1 SET k 'a;b'", "c2 GET k"]),
+        (REDIS, "c1 redis-cli DEL a; # note", &["c1 DEL a"]),
+        (REDIS, "c1 DEL a;", &["c1 DEL a"]),
+        (REDIS, "c1 redis-cli GET a # or; DEL a", &["c1 GET a"]),
+        (replicated, "c1 s2:6379> GET a; GET b", &["c1 -h s2 GET a", "c1 && -h s2 GET b"]),
+        (ETCD, "c1 put a 1; txn then get a; get b", &["c1 put a 1", "c1 && txn then get a; get b"]),
+        (ETCD, "crash s1; c1 put A B", &["crash s1", "c1 put A B"]),
+        (ZOOKEEPER, "c1 create /a x y; ls /", &["c1 create /a x y", "c1 ls /"]),
+        (ZOOKEEPER, "c1 create /a x -e;", &["c1 create -e /a x"]),
+        (
+            ZOOKEEPER,
+            "c1 multi create /a;\ncreate /b;\ncreate /c",
+            &["c1 multi create /a; create /b; create /c"],
+        ),
+        ("system = 'registry'", "i1 fail; crash i2", &["i1 fail", "crash i2"]),
+        (RAFT, "c1 put x 1;c2 get x", &["c1 put x 1", "c2 get x"]),
+        (RAFT, "c1 get x; cut s1 > s2; crash s3", &["c1 get x", "cut s1 > s2", "crash s3"]),
+        (RAFT, "partition s1 | s2 && crash s3;", &["partition s1 | s2", "crash s3"]),
+    ] {
+        assert_reads_as(fields, pasted, plain, &[InputPath::Link, InputPath::Inject]);
+    }
+}
+
+#[test]
+fn replaces_lookalikes_in_syntax() {
+    for (fields, pasted, plain) in [
+        (ETCD, "ｃ１\u{3000}ｐｕｔ ｋ 好，", "c1 put 'ｋ' '好，'"),
+        (ETCD, "c1 get a ーーlimit＝１", "c1 get a --limit=1"),
+        (ETCD, "c1 put a ＂b c＂", "c1 put a 'b c'"),
+        (REDIS, "c1 －h s1 SET k Ａ ＥＸ １０", "c1 -h s1 SET k 'Ａ' EX 10"),
+        (ZOOKEEPER, "c1 create /a x －ｅ", "c1 create -e /a x"),
+        (RAFT, "c1 put x 1 to ｓ２", "c1 put x 1 to s2"),
+        (RAFT, "partition s1，s2｜ｓ３、s4", "partition s1 s2 | s3 s4"),
+        (RAFT, "skew s1 －１．５s", "skew s1 -1.5s"),
+    ] {
+        assert_reads_as(fields, pasted, &[plain], &[InputPath::Link, InputPath::Inject]);
+    }
+    // A file cannot hold these characters.
+    for (fields, pasted, plain) in [
+        (ETCD, "c1 del a \u{200b}--prefix", "c1 del a --prefix"),
+        (ETCD, "c1 del a \u{ad}\u{ad}prefix", "c1 del a --prefix"),
+        (REDIS, "\u{feff}c1 DEL a\u{200e}", "c1 DEL a"),
+    ] {
+        assert_reads_as(fields, pasted, &[plain], &[InputPath::Inject]);
+    }
+}
+
+#[test]
+fn signs_and_lookalikes_stay_in_data() {
+    for (fields, bare, quoted) in [
+        (REDIS, "c1 SET k a;info", "c1 SET k 'a;info'"),
+        (REDIS, "c1 SET k color:red;", "c1 SET k 'color:red;'"),
+        (REDIS, "c1 SET k | NX", "c1 SET k '|' NX"),
+        (REDIS, "c1 DEL a|b c&d", "c1 DEL 'a|b' 'c&d'"),
+        (REDIS, "c1 SET k －x", "c1 SET k '－x'"),
+        (ETCD, "c1 put コーヒー 你好；", "c1 put 'コーヒー' '你好；'"),
+        (ETCD, r"c1 put a b\;", "c1 put a 'b;'"),
+        (ZOOKEEPER, "c1 create /a b=1; c > 2 && d;", "c1 create /a 'b=1; c > 2 && d;'"),
+        (ZOOKEEPER, "c1 create /a up; leader elected", "c1 create /a 'up; leader elected'"),
+    ] {
+        assert_reads_as(fields, bare, &[quoted], &[InputPath::Link, InputPath::Inject]);
+    }
+}
+
 #[test]
 fn quoted_data_survives_link() {
     for (fields, text, straightened) in [
         (ETCD, "c1 put a '“b” –w'", "c1 put a '\"b\" -w'"),
+        (REDIS, "c1 DEL 'a;' GET b", "c1 DEL a; GET b"),
+        (ZOOKEEPER, "c1 create /a 'b; ls /'", "c1 create /a b; ls /"),
+        (ZOOKEEPER, r#"c1 create /a say "b; ls /""#, "c1 create /a say b; ls /"),
+        (ZOOKEEPER, "c1 create /a 'b －e'", "c1 create -e /a b"),
         (REDIS, "c1 SET a '“b”'", "c1 SET a '\"b\"'"),
         ("system = 'zookeeper'", "c1 create /a '“b”'", "c1 create /a b"),
         ("system = 'zookeeper'", "c1 create /a 'b –e'", "c1 create -e /a b"),
@@ -384,7 +478,19 @@ fn refuses_ambiguous_text() {
         (REDIS, "c1 DEL a # keep b", "has no comments"),
         (REDIS, "c1 DEL a\nHSET b c d", "“HSET b c d” is not a command"),
         (REDIS, "c1 DEL a\n-h s1 HSET b", "“-h s1 HSET b” is not a command"),
-        (REDIS, "c1 redis-cli DEL a; redis-cli DEL b", "shell's ;"),
+        (REDIS, "c1 DEL a; HSET b c d", "“HSET b c d” after ; is not a command"),
+        (REDIS, "c1 s1:6379> DEL a && b", "“b” after && is not a command"),
+        (REDIS, "c1 DEL a | grep b", "shell's |"),
+        (REDIS, "c1 DEL a ｜｜ GET b", "shell's ||"),
+        (REDIS, "c1 DEL a > b", "shell's >"),
+        (ETCD, "c1 me@host:~$ etcdctl del app/ －－prefx", "unknown flag: --prefx"),
+        (ZOOKEEPER, "c1 create /a 1 | ls /", "shell's |"),
+        (ETCD, "c1 del app/ －－ prefix", "stands alone"),
+        (REDIS, "c1 DEL a;; GET b", "Enter a command after ;"),
+        (ZOOKEEPER, "c1 multi create /a；create /b", "full-width"),
+        (ZOOKEEPER, "c1 create '/a;'", "cannot end with ;"),
+        (RAFT, "c1 put x 1 | get x", "shell's |"),
+        (RAFT, "partition s1; s2", "“s2” after ; is not a command"),
         (REDIS, "c1 redis-cli SET a $VALUE", "shell's $"),
         (REDIS, "c1 -h localhost HSET b c d", "unknown command"),
         ("system = 'zookeeper'", "c1 create /a 1\nCreated /a", "“Created /a” is not a command"),

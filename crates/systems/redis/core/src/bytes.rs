@@ -79,9 +79,14 @@ impl fmt::Display for Bytes {
 
 /// The line that [`split_line`] reads back as these arguments.
 pub fn join_line(args: &[Bytes]) -> String {
-    // A bare `#` would look like a comment.
+    // Without quotes, these would look like a comment, a pipe or the start of another command.
+    let is_syntax = |text: &str| {
+        text.contains(';')
+            || text.contains("&&")
+            || ["#", "&", "|", "||", "<", ">", ">>"].contains(&text)
+    };
     let format_arg =
-        |arg: &Bytes| if **arg == *b"#" { "\"#\"".to_owned() } else { arg.to_string() };
+        |arg: &Bytes| if is_syntax(&arg.text()) { arg.quoted() } else { arg.to_string() };
     args.iter().map(format_arg).collect::<Vec<_>>().join(" ")
 }
 

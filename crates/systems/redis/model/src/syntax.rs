@@ -10,6 +10,7 @@ use crate::nodes;
 pub(crate) const SYNTAX: Syntax =
     Syntax { programs: &["redis-cli"], has_queue: true, layout, is_data, rewrite };
 
+const VALUE_COMMANDS: [&str; 6] = ["set", "setnx", "setex", "psetex", "eval", "ping"];
 const LOCAL_HOSTS: [&str; 3] = ["127.0.0.1", "localhost", "::1"];
 /// Local ports count up from the first one, for at most this many nodes.
 const PORTS: u16 = 9;
@@ -19,8 +20,13 @@ fn layout(line: &str) -> Layout {
     if is_eval { Layout::Script } else { Layout::Line }
 }
 
-/// Only options precede the command. After it, a dash is data unless it is a minus sign.
+/// Only options precede the command. After it, a dash is data unless it is a minus sign. A sign such
+/// as `;` is data only in a command that takes a value.
 fn is_data(before: &str, word: &str, _after: &str) -> bool {
+    if word.starts_with([';', '&', '|', '<', '>']) {
+        let name = before.split_whitespace().find(|it| Command::is_known(&(*it).into()));
+        return name.is_some_and(|name| VALUE_COMMANDS.contains(&name.to_lowercase().as_str()));
+    }
     let is_number = word.chars().skip(1).all(|c| c.is_ascii_digit()) && 1 < word.chars().count();
     word.starts_with(is_dash)
         && !is_number

@@ -153,6 +153,8 @@ pub fn show_op(op: &Op) -> String {
     let text = |data: &str| match data {
         "" => String::new(),
         plain if needs_no_quotes(plain) => format!(" {plain}"),
+        // The quotes within would leave the sign outside a pair of the same kind.
+        other if has_sign(other) && other.contains('"') => format!(" '{other}'"),
         other => format!(" \"{other}\""),
     };
     match op {
@@ -192,12 +194,26 @@ pub fn show_op(op: &Op) -> String {
     }
 }
 
-/// Whether `data` parses back unchanged without quotes. Pasted lines may contain curly quotes, and
-/// dashes in place of hyphens.
+/// Whether `data` parses back unchanged without quotes. Pasted lines may contain curly quotes,
+/// dashes in place of hyphens, and signs that separate commands.
 fn needs_no_quotes(data: &str) -> bool {
-    let is_typographic = |c| matches!(c, '\u{2010}'..='\u{201f}' | '\u{2212}' | '«' | '»');
-    let is_syntax = |token: &str| is_option(token) || token.starts_with(is_typographic);
-    unquoted(data.trim()) == data && !data.split_whitespace().any(is_syntax)
+    let is_typographic =
+        |c| matches!(c, '\u{2010}'..='\u{201f}' | '\u{2212}' | '«' | '»' | '＂' | '＇');
+    // Any sign beyond ASCII may be a rare dash, and so may the Japanese letter ー.
+    let may_be_dash = |c: char| !c.is_ascii() && !c.is_alphanumeric() || matches!(c, 'ー' | 'ｰ');
+    let may_be_option = |token: &str| {
+        let name = token.strip_prefix(may_be_dash).unwrap_or_default();
+        name.chars().count() == 1
+    };
+    let is_syntax =
+        |token: &str| is_option(token) || token.starts_with(is_typographic) || may_be_option(token);
+    unquoted(data.trim()) == data && !data.split_whitespace().any(is_syntax) && !has_sign(data)
+}
+
+/// Whether `data` has a sign that may be read as the end of the command.
+fn has_sign(data: &str) -> bool {
+    let is_operator = |token: &str| token.chars().all(|c| "&|<>＆｜＜＞".contains(c));
+    data.contains([';', '；']) || data.contains("&&") || data.split_whitespace().any(is_operator)
 }
 
 fn request(op: Op) -> ClientCommand {

@@ -1,14 +1,26 @@
 //! Accepts `zkCli` lines as they are pasted from tutorials.
 
-use system_api::{Config, PastedLine, Syntax, is_dash};
+use system_api::{Config, Layout, PastedLine, Syntax, is_dash};
 
-pub(crate) const SYNTAX: Syntax =
-    Syntax { programs: &["zkCli.sh", "zkCli.cmd", "zkCli"], is_data, rewrite, ..Syntax::PLAIN };
+pub(crate) const SYNTAX: Syntax = Syntax {
+    programs: &["zkCli.sh", "zkCli.cmd", "zkCli"],
+    layout,
+    is_data,
+    rewrite,
+    ..Syntax::PLAIN
+};
+
+fn layout(line: &str) -> Layout {
+    let mut before_path = line.split_whitespace().take_while(|it| !it.starts_with('/'));
+    if before_path.any(|it| it.eq_ignore_ascii_case("multi")) { Layout::List } else { Layout::Line }
+}
 
 /// The data of a znode is the rest of the line. Only quotes around all of it, and options after
 /// it, are syntax.
 fn is_data(before: &str, token: &str, after: &str) -> bool {
-    let operation = before.rsplit(';').next().unwrap_or_default();
+    // Each operation of `multi` has its own path. Before a sign, an earlier `;` was data.
+    let is_sign = token.starts_with([';', '&', '|', '<', '>']);
+    let operation = if is_sign { before } else { before.rsplit(';').next().unwrap_or_default() };
     let mut since_path = operation.split_whitespace().skip_while(|it| !it.starts_with('/'));
     if since_path.next().is_none() {
         return false;
@@ -16,6 +28,10 @@ fn is_data(before: &str, token: &str, after: &str) -> bool {
     match (token.strip_prefix(is_dash), since_path.last()) {
         (Some(_), Some("-v" | "-t")) => false,
         (Some(name), _) => name.len() != 1 || !"sectvwRma".contains(name),
+        // A `;` that ends the path or an option ends the command.
+        (None, last) if token == ";" => {
+            last.map_or(before.ends_with(' '), |it| !it.starts_with(is_dash))
+        }
         (None, None) => {
             let after = after.trim_start();
             !(after.is_empty() || after.starts_with(';') || after.starts_with(is_dash))
@@ -43,7 +59,11 @@ fn rewrite(config: &Config, line: PastedLine<'_>) -> Result<String, String> {
         tokens.iter_mut().find(|it| it.trim_start_matches(['"', '\'']).starts_with('/'))
     {
         let strip = |quote| path.strip_prefix(quote)?.strip_suffix(quote);
-        *path = strip('"').or_else(|| strip('\'')).unwrap_or(path);
+        let unquoted = strip('"').or_else(|| strip('\''));
+        if unquoted.is_some_and(|it| it.ends_with(';')) {
+            return Err("A path cannot end with ;, which separates commands".to_owned());
+        }
+        *path = unquoted.unwrap_or(path);
     }
     Ok(tokens.join(" "))
 }
