@@ -92,11 +92,12 @@ class Visit {
       }
       await this.page.done();
     } catch (error) {
-      await screenshot(this.page, `random-walk-${this.#seed}`).catch(() => {});
+      const picture = await screenshot(this.page, `random-walk-${this.#seed}`).catch(() => "none");
       await this.page.abandon();
       const actions = this.#actions.map((action, index) => `${index + 1}. ${action}`);
       const repeat = `To repeat it, set SYNOD_WALK_SEED=${this.#seed} SYNOD_WALK_ACTIONS=${actions.length}`;
-      throw new Error(["The random walk failed after these actions:", ...actions, error.message, repeat].join("\n"), { cause: error });
+      const lines = ["The random walk failed after these actions:", ...actions, error.message, `Screenshot: ${picture}`, repeat];
+      throw new Error(lines.join("\n"), { cause: error });
     }
   }
 
