@@ -38,8 +38,10 @@ fn replaced_runs_can_be_restored() {
     for (index, replace) in replacements.into_iter().enumerate() {
         let fx = &mut Effects::default();
         let mut workspace = workspace("#scenario=leader-failover");
+        workspace.session.seek(Seek::To(100_000), fx);
         workspace.session.inject("crash s1", fx);
         let expected = workspace.session.save(OpensAt::Start);
+        assert_eq!(expected.0.interventions.len(), 1);
         replace(&mut workspace, fx);
         assert_ne!(workspace.session.save(OpensAt::Start), expected, "{index}");
         let replaced = workspace.replaced.take().unwrap();

@@ -246,7 +246,10 @@ mod tests {
     fn draft_names_other_run_on_screen() {
         let mut editor = editor_with(TYPED, &MemoryStore::default());
         let mut own = workspace(TYPED);
-        own.session.inject("crash s1", &mut Effects::default());
+        let fx = &mut Effects::default();
+        own.session.seek(playback::Seek::To(100_000), fx);
+        own.session.inject("crash s1", fx);
+        assert_eq!(own.session.save(OpensAt::Start).0.interventions.len(), 1);
         editor.open(&own.session);
         assert_eq!((editor.draft.text.as_str(), &editor.draft.other_run), (TYPED, &None));
         let other = workspace("system = \"raft\"\ntitle = \"Theirs\"");
