@@ -15,7 +15,7 @@
 //! | [`OpenDeck`](crate::features::deck::OpenDeck) | the current slide |
 //! | [`ViewState`](crate::features::view_state::ViewState) | the lecture view, the drawer, the explanation |
 //! | [`Workspace`] | a session, a deck and a view: what a link describes |
-//! | [`Workbench`](crate::tools::workbench::Workbench) | the code of a run, its exercise and its checks |
+//! | [`Workbench`](crate::workspace::Workbench) | the code of a run, its exercise and its checks |
 //! | [`Dialogs`] | the open dialog, and the state of each dialog |
 //!
 //! A frame in which no event happens skips the virtual DOM and calls only [`paint`].
@@ -232,7 +232,7 @@ impl App {
             Msg::Navigated => return history.navigate(workspace, fx),
             Msg::StorageChanged => {
                 workspace.workbench.iter_mut().for_each(|it| it.reload_storage());
-                return dialogs.reload_drafts(fx) || workspace.program().is_some();
+                return dialogs.reload_drafts(fx) || workspace.pane().run.program().is_some();
             }
             Msg::WriteAddress => {
                 history.write_address(workspace);

@@ -6,7 +6,7 @@ pub(crate) mod drawer;
 pub(crate) mod faults;
 pub(crate) mod header;
 pub(crate) mod questions;
-mod spotlight;
+pub(crate) mod spotlight;
 pub(crate) mod timeline;
 pub(crate) mod view_state;
 pub(crate) mod why;

@@ -26,7 +26,6 @@ use run_format::SavedRun;
 use self::open_runs::OpenRuns;
 use self::player::{Mode, Player};
 pub(crate) use self::rerun::{CodeError, OnFailure};
-use crate::features::questions::Answers;
 use crate::pane::Pane;
 use crate::pane::run::{Origin, Run};
 use crate::ui::effect::{Derived, Effect, Effects};
@@ -44,7 +43,6 @@ pub(crate) struct Session {
     pub(crate) previous_runs: Vec<SavedRun>,
     /// How many pause points had passed when the user first changed the run.
     pub(crate) first_change: Option<usize>,
-    pub(crate) answers: Answers,
     /// When the panels were last refreshed, on the player's clock.
     pub(crate) panels_refreshed_ms: f64,
 }
@@ -57,7 +55,6 @@ impl Session {
             player,
             previous_runs: Vec::new(),
             first_change: None,
-            answers: Answers::default(),
             panels_refreshed_ms: 0.0,
         }
     }
@@ -92,7 +89,7 @@ impl Session {
         fx.invalidate(Derived::Title);
         fx.invalidate(Derived::SavedRun);
         let (has_saved_position, is_manual) = (run.saved.position.is_some(), run.is_manual());
-        self.answers = Answers::default();
+        fx.invalidate(Derived::Answers);
         self.player.load(&run);
         self.runs.load(run);
         if has_saved_position {

@@ -12,24 +12,23 @@ mod slides;
 mod start;
 #[cfg(test)]
 mod tests;
-mod what_if;
 
 use catalog::links::Links;
 use run_format::Arrangement;
-use view_model::Selection;
 
+pub(crate) use self::code::Workbench;
 pub(crate) use self::history_entry::{HistoryEntry, ParsedEntry, RUN_IN_STORAGE};
 pub(crate) use self::start::{Destination, Launch};
-use crate::base::Direction;
+use crate::features::caption::CaptionText;
 use crate::features::caption::announcer::Announcer;
 use crate::features::deck::OpenDeck;
+use crate::features::questions::{Answers, Quiz};
+use crate::features::spotlight;
 use crate::features::view_state::ViewState;
 use crate::pane::Pane;
-use crate::pane::stage::actor_id;
 use crate::session::Session;
-use crate::tools::workbench::Workbench;
-use crate::ui::effect::{Derived, Effect, Effects};
-use crate::ui::intent::Tab;
+use crate::ui::effect::{Derived, Effects};
+use crate::ui::intent::{Action, Tab};
 
 /// What the workspace needs to know about the browser. Tests substitute their own values.
 pub(crate) struct Environment {
@@ -49,6 +48,7 @@ pub(crate) struct Workspace {
     pub(crate) deck: Option<OpenDeck>,
     /// `None` until it is first needed.
     pub(crate) workbench: Option<Box<dyn Workbench>>,
+    pub(crate) answers: Answers,
     pub(crate) view: ViewState,
     pub(crate) announcer: Announcer,
     pub(crate) environment: Environment,
@@ -68,6 +68,19 @@ impl Workspace {
         self.deck.as_ref().map_or(self.pane().run.title(), OpenDeck::title)
     }
 
+    pub(crate) fn caption(&self) -> CaptionText {
+        CaptionText::choose(&self.session, self.deck.as_ref(), self.quiz().verdict())
+    }
+
+    pub(crate) fn quiz(&self) -> Quiz<'_> {
+        self.answers.quiz(&self.session, self.deck.as_ref())
+    }
+
+    /// Lets a question or a task handle an action, and returns whether it did.
+    pub(crate) fn handle_in_question(&mut self, action: Action, fx: &mut Effects) -> bool {
+        self.answers.handle(action, &mut self.session, self.deck.as_mut(), &mut self.view, fx)
+    }
+
     pub(crate) fn arrangement(&self) -> Arrangement {
         self.view.arrangement(self.pane())
     }
@@ -85,90 +98,15 @@ impl Workspace {
         });
     }
 
-    pub(crate) fn select(&mut self, selection: Option<Selection>, fx: &mut Effects) {
-        if let Some(selection) = &selection {
-            self.view.show_inspector(fx);
-            // The picture shows the state of a node, but not that of a link or a message.
-            // Beside the editor, a message first shows the line that sent it.
-            let is_shown = matches!(selection, Selection::Actor(_))
-                || matches!(selection, Selection::Packet(_)) && self.program().is_some();
-            self.view.drawer.is_open |= !self.view.is_lecture && !is_shown;
-        }
-        self.session.runs.active.select(selection);
-        fx.invalidate(Derived::Panels);
-    }
-
-    /// Selects the next or previous node, and focuses it.
-    pub(crate) fn select_adjacent(&mut self, direction: Direction, fx: &mut Effects) {
-        if let Some(id) = self.pane().adjacent_actor(direction) {
-            self.select(Some(Selection::Actor(id)), fx);
-            fx.push(Effect::Focus(actor_id(self.pane().slot, id)));
-        }
-    }
-
-    pub(crate) fn select_tree_node(&mut self, node: u64, fx: &mut Effects) {
-        if self.pane().tree_node != Some(node) {
-            self.reveal_selection(fx);
-            self.select(None, fx);
-            self.session.runs.active.tree_node = Some(node);
-        }
-    }
-
-    /// Selects the next or previous node of the tree, even a folded one, and focuses it.
-    pub(crate) fn select_adjacent_tree_node(&mut self, direction: Direction, fx: &mut Effects) {
-        if let Some(node) = self.pane().adjacent_tree_node(direction) {
-            self.select_tree_node(node, fx);
-            fx.push(Effect::FocusAfterRender(crate::pane::stage::selected_card_id(
-                self.pane().slot,
-            )));
-        }
-    }
-
-    /// Selects the subject of a context menu, and leaves the drawer unchanged.
-    pub(crate) fn select_for_menu(&mut self, selection: Option<Selection>, fx: &mut Effects) {
-        let drawer = self.view.drawer;
-        self.select(selection, fx);
-        self.view.drawer = drawer;
-        self.session.runs.active.refresh_fault_menu();
-    }
-
-    /// Switches the drawer to a new selection. On a phone, that also opens it.
-    fn reveal_selection(&mut self, fx: &mut Effects) {
-        self.view.show_inspector(fx);
-        self.view.drawer.is_open |= !self.view.is_lecture && (self.environment.is_narrow)();
-    }
-
-    /// Opens the form that partitions the network, which the Faults tab has without a selection.
-    pub(crate) fn open_partition_form(&mut self, fx: &mut Effects) {
-        self.select(None, fx);
-        self.view.open_tab(Tab::Faults, fx);
-        fx.push(Effect::FocusAfterRender(crate::features::drawer::PARTITION_FIELD));
-    }
-
-    pub(crate) fn toggle_lecture(&mut self, fx: &mut Effects) {
-        (self.view.is_lecture, self.view.is_remote_controlled) = (!self.view.is_lecture, false);
-        if self.view.is_lecture {
-            // The lecture view has no inspector.
-            self.select(None, fx);
-        }
-    }
-
-    /// Enters the lecture view for the start button of a presentation remote.
-    pub(crate) fn start_remote_control(&mut self, fx: &mut Effects) {
-        if !self.view.is_lecture {
-            self.toggle_lecture(fx);
-        }
-        self.view.is_remote_controlled = true;
-    }
-
     /// Closes the first of these: the selection, the explanation, the lecture view, the drawer.
     pub(crate) fn escape(&mut self, fx: &mut Effects) {
-        if self.pane().selection.is_some() || self.pane().tree_node.is_some() {
-            self.select(None, fx);
+        let pane = &mut self.session.runs.active;
+        if pane.selection.is_some() || pane.tree_node.is_some() {
+            self.view.select(None, pane, fx);
         } else if self.view.explanation.content.is_some() {
             self.view.explanation.toggle(&mut self.session, fx);
         } else if self.view.is_lecture && !self.view.is_remote_controlled && self.deck.is_none() {
-            self.toggle_lecture(fx);
+            self.view.toggle_lecture(pane, fx);
         } else if self.view.shows_drawer() {
             self.view.toggle_drawer(fx);
         }
@@ -194,10 +132,10 @@ impl Workspace {
 
     /// Recomputes the stale data that the components show.
     pub(crate) fn refresh(&mut self, fx: &mut Effects) {
-        self.refresh_answer();
+        self.answers.refresh(&self.session, self.deck.as_ref(), fx);
         self.session.refresh_main_pictures(fx);
         let is_paused = fx.take_stale(Derived::PauseSummary) || !self.session.player.is_playing();
-        if fx.take_stale(Derived::Panels) || self.has_stale_spotlight() {
+        if fx.take_stale(Derived::Panels) || spotlight::is_stale(&self.session) {
             self.refresh_panels();
             // The spotlight can choose the server whose tree is shown.
             self.session.refresh_main_pictures(fx);
@@ -209,7 +147,7 @@ impl Workspace {
             self.session.panels_refreshed_ms = now_ms;
             if is_paused || self.announcer.is_due(now_ms) {
                 let mut text = self.caption().announcement();
-                if let Some(choices) = self.choices() {
+                if let Some(choices) = self.quiz().choices() {
                     text = format!("{text} {}", choices.announcement());
                 }
                 if is_paused {
@@ -230,7 +168,7 @@ impl Workspace {
 
     fn refresh_panels(&mut self) {
         self.view.explanation.refresh(&mut self.session);
-        self.refresh_spotlights();
+        spotlight::refresh(&mut self.session, &self.view);
         let is_withheld =
             self.session.runs.iter_mut().any(|it| it.run.simulation.script().withholds_diagnosis());
         for pane in self.session.runs.iter_mut() {
@@ -238,21 +176,17 @@ impl Workspace {
             pane.diagnosis = pane.run.simulation.inspector().diagnosis().filter(|_| !is_withheld);
         }
         self.session.runs.active.refresh_panels();
-        self.refresh_diagrams();
-        if self.view.shows(Tab::Metrics) {
-            self.session.runs.analyse_comparison();
-        }
-        if self.view.shows(Tab::Faults) {
-            self.session.runs.active.refresh_fault_menu();
-        }
-    }
-
-    fn refresh_diagrams(&mut self) {
         if self.arrangement() != Arrangement::Cluster {
             for pane in self.session.runs.iter_mut() {
                 pane.sync_diagram();
                 pane.diagram.refresh_options();
             }
+        }
+        if self.view.shows(Tab::Metrics) {
+            self.session.runs.analyse_comparison();
+        }
+        if self.view.shows(Tab::Faults) {
+            self.session.runs.active.refresh_fault_menu();
         }
     }
 }

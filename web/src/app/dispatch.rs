@@ -18,6 +18,7 @@ use crate::tools::export;
 use crate::ui::effect::{Derived, Effect, Effects, JobKind};
 use crate::ui::intent::{Action, ComparisonIntent, DeckIntent, DiagramIntent, Intent, Tab};
 use crate::ui::slot::Slot;
+use crate::workspace::Workspace;
 
 impl App {
     pub(super) fn dispatch(&mut self, intent: Intent, fx: &mut Effects) {
@@ -36,20 +37,20 @@ impl App {
 
     fn route_intent(&mut self, intent: Intent, fx: &mut Effects) {
         let Self { workspace, dialogs, preferences, .. } = self;
-        let session = &mut workspace.session;
+        let Workspace { session, deck, answers, view, .. } = workspace;
         let pane = &mut session.runs.active;
         match intent {
             Intent::Do(action) => self.route_action(action, fx),
-            Intent::Select(selection) => workspace.select(selection, fx),
+            Intent::Select(selection) => view.select(selection, pane, fx),
             Intent::SelectServer(index) => {
                 if let Some(id) = pane.nth_server(index) {
-                    workspace.select(Some(Selection::Actor(id)), fx);
+                    view.select(Some(Selection::Actor(id)), pane, fx);
                 }
             }
             Intent::SelectAdjacent(direction) if focus::is_within(".tree") => {
-                workspace.select_adjacent_tree_node(direction, fx);
+                view.select_adjacent_tree_node(direction, pane, fx);
             }
-            Intent::SelectAdjacent(direction) => workspace.select_adjacent(direction, fx),
+            Intent::SelectAdjacent(direction) => view.select_adjacent(direction, pane, fx),
             Intent::Intervene(command) => {
                 session.inject(&command, fx);
                 dialogs.close_menu(fx);
@@ -61,9 +62,9 @@ impl App {
             Intent::Partition(names) => PartitionEdit::Split(names).apply(session, fx),
             Intent::Seek(at_us) => session.seek(Seek::To(at_us), fx),
             Intent::AfterStep(step) => session.seek(Seek::AfterStep(step), fx),
-            Intent::Explain(step) => workspace.view.explanation.explain(step, session, fx),
-            Intent::Pick(choice) => workspace.pick(choice, fx),
-            Intent::ReplayWithout(index) => workspace.replay_without(index, fx),
+            Intent::Explain(step) => view.explanation.explain(step, session, fx),
+            Intent::Pick(choice) => answers.pick(choice, session, deck.as_ref(), fx),
+            Intent::ReplayWithout(index) => view.replay_without(index, session, fx),
             Intent::PlayUntil(target) => session.seek_until(target, fx),
             Intent::ToggleNodeFilter => {
                 pane.data.filters_by_node ^= true;
@@ -71,12 +72,12 @@ impl App {
             }
             Intent::Branch(number) => session.change(RunEdit::Branch(number), fx),
             Intent::Speed(index) => session.player.set_speed(index, session.at_us()),
-            Intent::Tab(tab) => workspace.view.open_tab(tab, fx),
+            Intent::Tab(tab) => view.open_tab(tab, fx),
             Intent::ScrollLogs(first) => {
                 pane.window.log_first = first;
                 session.refresh(fx);
             }
-            Intent::SelectTreeNode(node) => workspace.select_tree_node(node, fx),
+            Intent::SelectTreeNode(node) => view.select_tree_node(node, pane, fx),
             Intent::View(view) => session.runs.set_main_view(Some(view)),
             Intent::Arrange(arrangement) => workspace.arrange(arrangement),
             Intent::Diagram(intent) => self.route_diagram(intent, fx),
@@ -154,12 +155,9 @@ impl App {
             Action::Legend => view.focus_tab(Tab::Legend, fx),
             Action::Why => view.explanation.toggle(session, fx),
 
-            Action::ShowAnswer => workspace.show_answer(fx),
-            Action::CheckTask => workspace.check_task(fx),
-            Action::RetryTask => workspace.retry_task(fx),
-            Action::Partition => workspace.open_partition_form(fx),
+            Action::Partition => view.open_partition_form(&mut session.runs.active, fx),
             Action::Arrange => workspace.cycle_arrangement(),
-            Action::Lecture => workspace.toggle_lecture(fx),
+            Action::Lecture => view.toggle_lecture(&mut session.runs.active, fx),
             Action::NextScenario | Action::NextSlide => workspace.open_next_lesson(fx),
             Action::Introduction => {
                 preferences.mark_introduction_seen();
@@ -213,7 +211,7 @@ impl App {
             Action::Speaker => presenter.open_speaker_window(browser.remote(), fx),
             Action::Print => presenter.print(workspace, fx),
             Action::StartPresenting => {
-                workspace.start_remote_control(fx);
+                view.start_remote_control(&mut session.runs.active, fx);
                 if !document::is_full_screen() {
                     browser.toggle_full_screen();
                 }
@@ -223,6 +221,9 @@ impl App {
             Action::System => document::focus(SYSTEM_FIELD),
             Action::OpenFile => document::click(FILE_FIELD),
             Action::Escape => self.escape(fx),
+            Action::ShowAnswer | Action::CheckTask | Action::RetryTask => {
+                unreachable!("`handle_in_question` always takes these")
+            }
         }
     }
 
@@ -284,11 +285,13 @@ impl App {
         event: &PointerInput,
         fx: &mut Effects,
     ) -> bool {
-        let session = &mut self.workspace.session;
+        let Workspace { session, view, .. } = &mut self.workspace;
         let has_switched = event.starts_gesture() && session.activate(slot, fx);
         match self.pointer.update(event, &session.runs.active, fx) {
             None => return has_switched,
-            Some(Gesture::Select(selection)) => self.workspace.select(selection, fx),
+            Some(Gesture::Select(selection)) => {
+                view.select(selection, &mut session.runs.active, fx);
+            }
             Some(Gesture::Partition(names)) => PartitionEdit::Split(names).apply(session, fx),
             Some(Gesture::Cut(nodes)) => PartitionEdit::Cut(nodes).apply(session, fx),
             Some(Gesture::Move(id, side)) => PartitionEdit::Move(id, side).apply(session, fx),
@@ -331,7 +334,8 @@ impl App {
     }
 
     fn open_menu(&mut self, selection: Option<Selection>, position: (f64, f64), fx: &mut Effects) {
-        self.workspace.select_for_menu(selection, fx);
+        let Workspace { session, view, .. } = &mut self.workspace;
+        view.select_for_menu(selection, &mut session.runs.active, fx);
         self.dialogs.open = Some(Dialog::Menu { position });
     }
 }

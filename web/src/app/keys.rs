@@ -26,7 +26,8 @@ pub(super) fn handler(link: &Scope<App>) -> Callback<KeyPress, bool> {
 fn in_context(intent: Intent, workspace: &Workspace, dialog: Option<&Dialog>) -> Option<Intent> {
     let has_deck = workspace.deck.is_some();
     let intent = if has_deck { in_deck(intent) } else { intent };
-    let choices = workspace.choices().filter(Choices::is_open).map_or(0, |it| it.texts.len());
+    let choices =
+        workspace.quiz().choices().filter(Choices::is_open).map_or(0, |it| it.texts.len());
     let pick = (0..choices).find(|digit| intent == Intent::SelectServer(*digit));
     let intent = pick.map_or(intent, Intent::Pick);
     let is_paging =

@@ -101,7 +101,7 @@ fn pane(pane: &Pane, workspace: &Workspace, callbacks: &Callbacks) -> Html {
 /// The request to run the code of a held run.
 fn consent(pane: &Pane, workspace: &Workspace, callbacks: &Callbacks) -> Html {
     let program = pane.run.saved.program.as_ref().filter(|_| pane.run.simulation.is_held());
-    let has_editor = program == workspace.program();
+    let has_editor = program == workspace.pane().run.program();
     let code = if has_editor { Code::InEditor } else { Code::Hidden };
     program.map(|it| consent::view::view(it, code, &callbacks.intent)).unwrap_or_default()
 }

@@ -57,7 +57,7 @@ impl App {
             Intent::Deck(DeckIntent::Version(intent)) => dialogs.handle_deck_version(intent, fx),
             Intent::Deck(DeckIntent::Expand(index)) => dialogs.deck.toggle_expanded(index),
             Intent::Deck(DeckIntent::OpenRun(index)) => dialogs.deck.open_run(index, workspace, fx),
-            Intent::Deck(DeckIntent::AddPause(pause)) => workspace.add_pause(&pause, fx),
+            Intent::Deck(DeckIntent::AddPause(pause)) => pause.add_to(workspace, fx),
             _ => unreachable!("only the intents of the tools are routed here"),
         }
     }

@@ -37,7 +37,7 @@ impl App {
         let workbench = workspace
             .workbench
             .as_ref()
-            .filter(|_| workspace.program().is_some() && card.is_none());
+            .filter(|_| workspace.pane().run.program().is_some() && card.is_none());
         html! {
             <>
             <div class={classes!("page", workspace.view.is_lecture.then_some("is-lecture"), card.map(|_| "has-card"), long_choices)}>
@@ -75,7 +75,7 @@ impl App {
             self.workspace.deck.as_ref().and_then(OpenDeck::moved_slider).is_some();
         html! {
             <Header system={pane.run.system.name} title={self.workspace.title().to_owned()} frame={pane.data.panel_frame.clone()}
-                changed={(session.runs.lesson.is_none() && self.workspace.program().is_none() && !is_comparison && !has_moved_slider).then(|| pane.run.changed_settings.clone())}
+                changed={(session.runs.lesson.is_none() && self.workspace.pane().run.program().is_none() && !is_comparison && !has_moved_slider).then(|| pane.run.changed_settings.clone())}
                 is_mirrored={is_comparison.then(|| session.runs.is_mirrored())} is_drawer_open={self.workspace.view.drawer.is_open}
                 intent={self.callbacks.intent.clone()} />
         }
@@ -107,13 +107,13 @@ impl App {
         let content = workspace.caption();
         let is_verdict = matches!(content, CaptionText::Verdict(_));
         let has_second_line = is_verdict || matches!(content, CaptionText::Attempt(..));
-        let instruction = match workspace.choices() {
+        let instruction = match workspace.quiz().choices() {
             _ if has_second_line => None,
             Some(_) => Some(Instruction::PickChoice),
             None => open_task(frame).map(|_| Instruction::ActOnNode),
         };
         // A report could give the answer away, and a verdict needs the whole row.
-        let shows_report = !is_verdict && !workspace.is_asking();
+        let shows_report = !is_verdict && !workspace.quiz().is_asking();
         let violation = panes.iter().find_map(|pane| self.violation(pane)).filter(|_| shows_report);
         let is_tall = frame.script.iter().any(|it| is_long(&it.caption) || is_long(&it.question))
             || has_long_answer(&workspace.pane().run.saved.script);
@@ -129,7 +129,7 @@ impl App {
 
     /// The lecture view gives the caption its whole row, except on a phone.
     fn has_controls_in_footer(&self) -> bool {
-        self.workspace.view.is_lecture && !(self.workspace.environment.is_narrow)()
+        self.workspace.view.is_lecture && !(self.workspace.view.is_narrow)()
     }
 
     /// Why the only run is stalled. Each run of a comparison says so beside its name.
@@ -144,13 +144,13 @@ impl App {
         let is_free_run =
             pane.run.origin == Origin::Page && session.runs.comparison.is_none() && deck.is_none();
         let suggests_introduction = is_free_run
-            && workspace.program().is_none()
+            && workspace.pane().run.program().is_none()
             && !workspace.view.is_lecture
             && !workspace.environment.is_embedded;
         let suggests_inspector = !workspace.view.drawer.is_open && !workspace.view.is_lecture;
-        let question_action = workspace.question_action();
+        let question_action = workspace.quiz().main_action();
         let side_action = match question_action == Some(Action::RetryTask) {
-            true => workspace.is_answer_next().then_some(Action::ShowAnswer),
+            true => workspace.quiz().is_answer_next().then_some(Action::ShowAnswer),
             false => workspace.is_off_script().then_some(Action::BackToScript),
         };
         let navigation = Navigation {
@@ -226,12 +226,13 @@ impl App {
         let node = workspace.pane().selected_actor().and_then(|id| data.frame.scene.actor(id));
         let is_card = workspace.deck.as_ref().and_then(OpenDeck::card).is_some();
         let has_controls = self.has_controls_in_footer() && !is_card;
-        let stall = self.diagnosis().filter(|_| has_controls && workspace.verdict().is_none());
+        let stall =
+            self.diagnosis().filter(|_| has_controls && workspace.quiz().verdict().is_none());
         html! {
             <Footer node={node.filter(|_| !is_card).map(|it| AttrValue::from(it.name.clone()))}
                 frame={data.panel_frame.clone()} timeline={data.timeline.clone()} pause_points_us={data.pause_points_us.clone()}
                 series={data.series.clone()} actions={data.actions.clone()} {playback}
-                choices={workspace.choices()} horizon_us={workspace.is_asking().then_some(data.frame.position.at_us)}
+                choices={workspace.quiz().choices()} horizon_us={workspace.quiz().is_asking().then_some(data.frame.position.at_us)}
                 lecture={workspace.view.is_lecture.then(|| AttrValue::from(workspace.title().to_owned()))}
                 slide={workspace.deck.as_ref().map(|deck| AttrValue::from(deck.counter()))}
                 width={timeline.size.0} track={timeline.node.clone()} intent={self.callbacks.intent.clone()}>

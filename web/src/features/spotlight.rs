@@ -6,33 +6,33 @@ use render::layout::Layout;
 use run_format::Arrangement;
 use scene::{Scene, Spotlight, Subject};
 
+use super::view_state::ViewState;
 use super::why::{Tested, WhyContent};
-use crate::workspace::Workspace;
+use crate::session::Session;
 
-impl Workspace {
-    /// Whether playback has started since the spotlight was chosen.
-    pub(crate) fn has_stale_spotlight(&self) -> bool {
-        self.session.player.is_playing()
-            && self.session.runs.in_order().iter().any(|pane| !pane.spotlight.is_empty())
-    }
+/// Whether playback has started since the spotlight was chosen.
+pub(crate) fn is_stale(session: &Session) -> bool {
+    session.player.is_playing()
+        && session.runs.in_order().iter().any(|pane| !pane.spotlight.is_empty())
+}
 
-    pub(crate) fn refresh_spotlights(&mut self) {
-        let (is_playing, arrangement) = (self.session.player.is_busy(), self.arrangement());
-        let runs = &mut self.session.runs;
-        // Both runs of a comparison share one caption.
-        let cue = runs.in_order().iter().find_map(|pane| pane.run.simulation.captions().cue());
-        let (active, explanation) = (runs.active.slot, self.view.explanation.content.as_deref());
-        for pane in runs.iter_mut() {
-            let scene = &pane.data.frame.scene;
-            let mut spotlight = match explanation {
-                _ if is_playing => Spotlight::default(),
-                Some(content) if pane.slot == active => explained(content, scene),
-                Some(_) => Spotlight::default(),
-                None => pane.run.simulation.captions().spotlight(cue.as_ref(), scene),
-            };
-            spotlight.subjects.retain(|it| is_drawn(it, scene, &pane.data.layout, arrangement));
-            pane.set_spotlight(spotlight);
-        }
+pub(crate) fn refresh(session: &mut Session, view: &ViewState) {
+    let is_playing = session.player.is_busy();
+    let runs = &mut session.runs;
+    let arrangement = view.arrangement(&runs.active);
+    // Both runs of a comparison share one caption.
+    let cue = runs.in_order().iter().find_map(|pane| pane.run.simulation.captions().cue());
+    let (active, explanation) = (runs.active.slot, view.explanation.content.as_deref());
+    for pane in runs.iter_mut() {
+        let scene = &pane.data.frame.scene;
+        let mut spotlight = match explanation {
+            _ if is_playing => Spotlight::default(),
+            Some(content) if pane.slot == active => explained(content, scene),
+            Some(_) => Spotlight::default(),
+            None => pane.run.simulation.captions().spotlight(cue.as_ref(), scene),
+        };
+        spotlight.subjects.retain(|it| is_drawn(it, scene, &pane.data.layout, arrangement));
+        pane.set_spotlight(spotlight);
     }
 }
 

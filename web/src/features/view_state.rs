@@ -1,12 +1,17 @@
 //! Which parts of the page are on screen: the lecture view, the drawer, the cluster or the
 //! sequence diagram, and the explanation.
 
+mod selection;
+
+use catalog::user_node::Workload;
+use playback::Seek;
 use run_format::Arrangement;
 
 use super::drawer::tab_id;
 use super::why::ExplanationPanel;
 use crate::pane::Pane;
 use crate::pane::run::Run;
+use crate::session::Session;
 use crate::ui::effect::{Derived, Effect, Effects};
 use crate::ui::intent::Tab;
 
@@ -34,22 +39,23 @@ pub(crate) struct ViewState {
     pub(crate) is_remote_controlled: bool,
     pub(crate) drawer: DrawerState,
     pub(crate) explanation: ExplanationPanel,
+    /// Whether the page currently has the layout for phones.
+    pub(crate) is_narrow: fn() -> bool,
     arrangement: Option<Override>,
 }
 
-impl Default for ViewState {
-    fn default() -> Self {
+impl ViewState {
+    pub(crate) fn new(is_narrow: fn() -> bool) -> Self {
         Self {
             is_lecture: false,
             is_remote_controlled: false,
             drawer: DrawerState { is_open: false, tab: Tab::Events },
             explanation: ExplanationPanel::default(),
+            is_narrow,
             arrangement: None,
         }
     }
-}
 
-impl ViewState {
     /// Adapts to a run that is being opened.
     pub(crate) fn adapt_to(&mut self, run: &Run) {
         if run.saved.script.iter().any(|action| action.view().is_some()) {
@@ -96,11 +102,30 @@ impl ViewState {
         }
     }
 
-    /// Switches the drawer to the inspector, unless the user is choosing a fault.
-    pub(crate) fn show_inspector(&mut self, fx: &mut Effects) {
-        if !self.shows(Tab::Faults) {
-            self.drawer.tab = Tab::Inspect;
-            fx.push(Effect::ScrollDrawerToTop);
+    pub(crate) fn toggle_lecture(&mut self, pane: &mut Pane, fx: &mut Effects) {
+        self.is_lecture = !self.is_lecture;
+        self.is_remote_controlled = false;
+        if self.is_lecture {
+            // The lecture view has no inspector.
+            self.select(None, pane, fx);
+        }
+    }
+
+    /// Enters the lecture view for the start button of a presentation remote.
+    pub(crate) fn start_remote_control(&mut self, pane: &mut Pane, fx: &mut Effects) {
+        if !self.is_lecture {
+            self.toggle_lecture(pane, fx);
+        }
+        self.is_remote_controlled = true;
+    }
+
+    /// Replaces the explanation by a replay without the finding with this index.
+    pub(crate) fn replay_without(&mut self, index: usize, session: &mut Session, fx: &mut Effects) {
+        // A phone shows only the active run.
+        if self.explanation.open_replay(index, session, fx) && (self.is_narrow)() {
+            let at_us = session.at_us();
+            session.activate_other(fx);
+            session.seek(Seek::To(at_us), fx);
         }
     }
 
@@ -127,6 +152,13 @@ impl ViewState {
     pub(crate) fn pin_arrangement(&mut self, arrangement: Option<Arrangement>) {
         self.arrangement =
             arrangement.map(|arrangement| Override { arrangement, scripted_count: None });
+    }
+
+    /// Adds the sequence diagram to the cluster, unless the logs need its room, or a phone has none.
+    pub(crate) fn arrange_beside_code(&mut self, pane: &Pane) {
+        let has_logs = Workload::from_name(pane.data.workload()) == Some(Workload::LinKv);
+        let has_room = !has_logs && !(self.is_narrow)();
+        self.pin_arrangement(has_room.then_some(Arrangement::Both));
     }
 }
 

@@ -16,7 +16,6 @@ use crate::pane::Pane;
 use crate::session::Session;
 use crate::session::player::{SEEK_BUDGET_MS, STEPS_PER_SLICE};
 use crate::ui::effect::{Derived, Effects};
-use crate::workspace::Workspace;
 
 /// The state of the panel.
 #[derive(Default)]
@@ -32,22 +31,6 @@ pub(crate) struct ExplanationPanel {
 /// Identifies a point in a run: the run, the time and the digest.
 #[derive(PartialEq)]
 struct Moment(ByAddress<SavedRun>, u64, String);
-
-impl Workspace {
-    /// Closes the panel, and shows the run beside a replay without the finding with this index.
-    pub(crate) fn replay_without(&mut self, index: usize, fx: &mut Effects) {
-        let replay = self.view.explanation.run_without(index);
-        if replay.is_some_and(|saved| self.session.compare_with_replay(saved, fx)) {
-            self.view.explanation.content = None;
-            // A phone shows only the active run.
-            if (self.environment.is_narrow)() {
-                let at_us = self.session.at_us();
-                self.session.activate_other(fx);
-                self.session.seek(Seek::To(at_us), fx);
-            }
-        }
-    }
-}
 
 impl ExplanationPanel {
     pub(crate) fn toggle(&mut self, session: &mut Session, fx: &mut Effects) {
@@ -83,10 +66,23 @@ impl ExplanationPanel {
         true
     }
 
-    /// The run without the finding with this index.
-    fn run_without(&self, index: usize) -> Option<SavedRun> {
-        let test = self.test.as_ref()?;
-        Some(test.run_without(test.causes()?.findings.get(index)?))
+    /// Closes the panel, and shows the run beside a replay without the finding with this index.
+    /// Returns whether that has opened.
+    pub(crate) fn open_replay(
+        &mut self,
+        index: usize,
+        session: &mut Session,
+        fx: &mut Effects,
+    ) -> bool {
+        let replay = self
+            .test
+            .as_ref()
+            .and_then(|test| Some(test.run_without(test.causes()?.findings.get(index)?)));
+        let has_opened = replay.is_some_and(|saved| session.compare_with_replay(saved, fx));
+        if has_opened {
+            self.content = None;
+        }
+        has_opened
     }
 
     /// Explains the playhead, and highlights the causes in the sequence diagram. The panel is empty
@@ -135,6 +131,7 @@ impl ExplanationPanel {
 mod tests {
     use super::*;
     use crate::test_support::workspace;
+    use crate::workspace::Workspace;
 
     /// A page that explains the violation of a scenario, before the first frame.
     fn explaining() -> Workspace {
@@ -172,10 +169,10 @@ mod tests {
     #[test]
     fn phone_shows_replay_at_same_moment() {
         let (mut page, fx) = (explaining(), &mut Effects::default());
-        page.environment.is_narrow = || true;
+        page.view.is_narrow = || true;
         let at_us = page.session.at_us();
         page.view.explanation.tick(&page.session, fx);
-        page.replay_without(0, fx);
+        page.view.replay_without(0, &mut page.session, fx);
         assert_eq!((page.title(), page.session.at_us()), ("Without the injected bug", at_us));
     }
 
@@ -183,7 +180,7 @@ mod tests {
     fn replay_opens_beside_run() {
         let (mut page, fx) = (explaining(), &mut Effects::default());
         page.view.explanation.tick(&page.session, fx);
-        page.replay_without(0, fx);
+        page.view.replay_without(0, &mut page.session, fx);
         let runs = &page.session.runs;
         let labels: Vec<_> = runs.in_order().iter().map(|pane| runs.label(pane)).collect();
         assert_eq!(labels, ["As it happened", "Without the injected bug"]);

@@ -208,4 +208,13 @@ impl PaneData {
     pub(crate) fn refresh_alt_text(&mut self) {
         self.alt_text = ByAddress::new(render::text::paint(&self.frame.scene));
     }
+
+    /// The setting that chooses the workload.
+    pub(crate) fn workload_setting(&self) -> Option<&SettingForm> {
+        self.settings.iter().find(|form| form.key == "workload")
+    }
+
+    pub(crate) fn workload(&self) -> &str {
+        self.workload_setting().map_or("", |form| &form.value)
+    }
 }

@@ -9,6 +9,7 @@ use system_api::SystemEntry;
 use view_model::{SettingForm, SettingKind, Warning};
 
 use crate::base::ByAddress;
+use crate::ui::effect::{Derived, Effects};
 
 const TOO_LARGE: &str =
     "This run exceeds the page's limit of 64 KiB. Open it with the command line instead.";
@@ -120,6 +121,21 @@ impl Run {
     /// Whether the clock is stopped, so that the user schedules each event.
     pub(crate) fn is_manual(&self) -> bool {
         self.saved.clock == ClockMode::Stopped
+    }
+
+    /// The latest code, if the run has any.
+    pub(crate) fn program(&self) -> Option<&Program> {
+        self.edited.as_ref().or(self.saved.program.as_ref())
+    }
+
+    /// Saves and shares the run with this code from now on, without simulating it.
+    pub(crate) fn edit_code(&mut self, program: &Program, fx: &mut Effects) {
+        fx.invalidate(Derived::SavedRun);
+        self.edited = (self.saved.program.as_ref() != Some(program)).then(|| program.clone());
+    }
+
+    pub(crate) fn is_code_too_long_for_link(&self) -> bool {
+        self.program().is_some() && link::fit(&self.save(OpensAt::Start)) != link::Fit::Fits
     }
 }
 

@@ -306,7 +306,7 @@ impl Dialogs {
         let DialogContext { workspace, notice, single_keys, intent } = context;
         let (run, data) = (&workspace.pane().run, &workspace.pane().data);
         let (system, injected) = (run.system, data.frame.bug);
-        let has_code = workspace.program().is_some();
+        let has_code = workspace.pane().run.program().is_some();
         let (title, class, body): (&str, _, Html) = match self.open.as_ref()? {
             Dialog::Bugs if has_code => {
                 ("Inject a bug", "", html! { <p class="about">{ NO_BUGS }</p> })

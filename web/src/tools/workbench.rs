@@ -8,18 +8,15 @@ mod code_editor;
 mod drafts;
 mod files;
 mod library;
+mod source;
 mod state;
 mod view;
 
-use catalog::job::JobProgress;
-use catalog::links::Link;
 use run_format::SourceFile;
-use yew::{Callback, Html};
 
 use crate::ports::storage::StorageArea;
-use crate::ui::effect::Effects;
 use crate::ui::intent::{Intent, VersionIntent};
-use crate::workspace::Workspace;
+use crate::workspace::Workbench;
 
 /// An input of the workbench.
 #[derive(Clone, Debug, PartialEq)]
@@ -71,39 +68,6 @@ pub(crate) enum Panel {
     Task,
     Interface,
     Console,
-}
-
-/// The reducer and the views of the workbench. Errors are messages for the user.
-pub(crate) trait Workbench {
-    fn update(
-        &mut self,
-        intent: WorkbenchIntent,
-        workspace: &mut Workspace,
-        fx: &mut Effects,
-    ) -> Result<(), String>;
-
-    /// Opens the run of a link or file. From then on, takes only the code of further ones.
-    fn load(
-        &mut self,
-        link: &Link,
-        workspace: &mut Workspace,
-        fx: &mut Effects,
-    ) -> Result<(), String>;
-
-    /// Shows the code of the active run, which anything on the page may have replaced.
-    fn follow(&mut self, workspace: &Workspace);
-
-    /// Reads what another tab has stored.
-    fn reload_storage(&mut self);
-
-    fn is_checking(&self) -> bool;
-
-    fn update_checks(&mut self, progress: JobProgress, workspace: &mut Workspace, fx: &mut Effects);
-
-    fn view(&self, workspace: &Workspace, intent: &Callback<Intent>) -> Html;
-
-    /// The exercises that match a search, for the gallery. `None` if there are none.
-    fn exercises(&self, query: &str, intent: &Callback<Intent>) -> Option<Html>;
 }
 
 /// A workbench on the browser's storage. `None` until its part of the page has loaded.

@@ -72,6 +72,8 @@ pub(crate) enum Derived {
     Title,
     /// The copies of the run in the tab's storage, the address bar and the crash handler.
     SavedRun,
+    /// The reader's answers, which belong to one run.
+    Answers,
 }
 
 /// Collects the output of the reducers while one message is handled.

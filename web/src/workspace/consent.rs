@@ -31,6 +31,18 @@ impl Workspace {
             fx.report(result);
         }
     }
+
+    /// Opens a held run again, if its code may run by now.
+    pub(crate) fn release_code(&mut self, fx: &mut Effects) {
+        let run = &self.pane().run;
+        if run.simulation.is_held()
+            && run.code_error().is_none()
+            && let Ok(run) = Run::open(run.save(OpensAt::Playhead), run.origin)
+            && !run.simulation.is_held()
+        {
+            self.session.replace_active(run, fx);
+        }
+    }
 }
 
 #[cfg(test)]

@@ -80,7 +80,7 @@ impl Workspace {
         self.deck_fragment().unwrap_or_else(|| {
             let fragment = self.fragment(OpensAt::Playhead);
             let options = self.link_options().encode();
-            if fits_in_link(&fragment) && !self.is_code_too_long_for_link() {
+            if fits_in_link(&fragment) && !self.pane().run.is_code_too_long_for_link() {
                 fragment
             } else {
                 format!("#{RUN_IN_STORAGE}{options}")

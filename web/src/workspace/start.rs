@@ -8,6 +8,7 @@ use yew::Properties;
 
 use super::{Environment, ParsedEntry, Workspace};
 use crate::features::caption::announcer::Announcer;
+use crate::features::questions::Answers;
 use crate::features::view_state::ViewState;
 use crate::pane::Pane;
 use crate::pane::data::Size;
@@ -74,7 +75,7 @@ impl Workspace {
         let run = linked.unwrap_or_else(default_run);
         let target = position.or(run.is_manual().then_some(Seek::To(0)));
 
-        let mut view = ViewState::default();
+        let mut view = ViewState::new(environment.is_narrow);
         view.adapt_to(&run);
         view.pin_arrangement(options.arrangement);
         view.is_lecture = options.lecture || launch.is_lecture;
@@ -94,6 +95,7 @@ impl Workspace {
             session,
             deck: None,
             workbench: None,
+            answers: Answers::default(),
             view,
             announcer,
             environment,

@@ -69,7 +69,7 @@ fn suspension_keeps_added_pause_point() {
     let answer_after = "5ms".to_owned();
     let pause =
         NewPausePoint { caption, question, answer, answer_after, choices, correct, goal, hint };
-    workspace.add_pause(&pause, fx);
+    pause.add_to(&mut workspace, fx);
     workspace.session.inject("crash s1", fx);
     workspace.session.seek(Seek::NextPausePoint, fx);
     assert!(workspace.caption().announcement().contains("Mine"));
@@ -88,7 +88,7 @@ fn invalid_setting_is_reported_at_field() {
 #[test]
 fn escape_clears_selection_before_drawer() {
     let (mut workspace, fx) = (workspace(""), &mut Effects::default());
-    workspace.select(Some(Selection::Link(0, 1)), fx);
+    workspace.view.select(Some(Selection::Link(0, 1)), &mut workspace.session.runs.active, fx);
     workspace.escape(fx);
     assert!(workspace.pane().selection.is_none() && workspace.view.shows(Tab::Inspect));
     workspace.escape(fx);

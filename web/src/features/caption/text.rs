@@ -1,51 +1,85 @@
 //! Chooses the text of the caption.
 
+use view_model::Sentence;
 use yew::AttrValue;
 
 use super::CaptionText;
 use crate::features::deck::OpenDeck;
+use crate::features::questions::view::Verdict;
 use crate::pane::Pane;
 use crate::pane::script::{open_task, question};
-use crate::workspace::Workspace;
+use crate::session::Session;
+use crate::session::open_runs::OpenRuns;
 
-impl Workspace {
+impl CaptionText {
     /// The first that applies: the title of a slide, a question or task, the script's caption, or
     /// the latest event of each run.
-    pub(crate) fn caption(&self) -> CaptionText {
+    pub(crate) fn choose(
+        session: &Session,
+        deck: Option<&OpenDeck>,
+        verdict: Option<Verdict>,
+    ) -> Self {
         let text = |text: &str| AttrValue::from(text.to_owned());
-        let (runs, frame) = (&self.session.runs, &self.pane().data.frame);
-        if let Some(card) = self.deck.as_ref().and_then(OpenDeck::card) {
-            return CaptionText::SlideIntro(text(&card.title), card.points.join(" ").into());
+        let runs = &session.runs;
+        let frame = &runs.active.data.frame;
+        if let Some(card) = deck.and_then(OpenDeck::card) {
+            return Self::SlideIntro(text(&card.title), card.points.join(" ").into());
         }
-        if let Some(verdict) = self.verdict() {
-            return CaptionText::Verdict(verdict);
+        if let Some(verdict) = verdict {
+            return Self::Verdict(verdict);
         }
         // A pause point at time 0 has its own caption.
         let has_caption = frame.pause_point.is_some()
-            || frame.position.at_us == 0 && 0 < self.pane().pause_points_passed();
-        if let Some(deck) = &self.deck
-            && deck.is_at_slide_start(&self.session)
+            || frame.position.at_us == 0 && 0 < runs.active.pause_points_passed();
+        if let Some(deck) = deck
+            && deck.is_at_slide_start(session)
             && !has_caption
         {
-            return CaptionText::SlideIntro(text(deck.title()), text(&deck.subtitle));
+            return Self::SlideIntro(text(deck.title()), text(&deck.subtitle));
         }
-        if let Some(caption) = self.what_if_caption() {
+        if let Some(caption) = Self::of_what_if(runs) {
             return caption;
         }
-        let question = question(frame).filter(|_| !self.session.player.is_playing());
+        let question = question(frame).filter(|_| !session.player.is_playing());
         if let Some(question) = open_task(frame).or(question) {
-            return CaptionText::Question(text(question));
+            return Self::Question(text(question));
         }
         let panes = runs.in_order();
         if let Some(pane) = panes.iter().find(|pane| pane.data.frame.narration.is_caption) {
             let caption = text(&pane.data.frame.narration.headline);
-            return CaptionText::Scripted(caption, text(&pane.run.saved.source));
+            return Self::Scripted(caption, text(&pane.run.saved.source));
         }
         let labelled =
             |pane: &Pane| (runs.label(pane).into(), text(&pane.data.frame.narration.headline));
         match panes[..] {
-            [first, second] => CaptionText::Pair([labelled(first), labelled(second)]),
-            _ => CaptionText::Event(frame.narration.clone()),
+            [first, second] => Self::Pair([labelled(first), labelled(second)]),
+            _ => Self::Event(frame.narration.clone()),
         }
+    }
+
+    /// The consequence at the playhead, or else the latest event. `None` outside what-if mode, and
+    /// where the user's own pause point or the events of two runs are shown instead.
+    fn of_what_if(runs: &OpenRuns) -> Option<Self> {
+        let is_at_stop = |pane: &&Pane| pane.data.frame.what_if.is_some_and(|it| it.is_at_stop);
+        let stopped: Vec<&Pane> = runs.in_order().into_iter().filter(is_at_stop).collect();
+        let (pane, label) = match (runs.changed_run(), runs.other(), &stopped[..]) {
+            (Some(pane), ..) => (pane, None),
+            (None, None, _) => (&runs.active, None),
+            (None, Some(_), [pane]) => (*pane, Some(runs.label(pane))),
+            (None, Some(_), _) => return None,
+        };
+        let frame = &pane.data.frame;
+        let task = if frame.what_if?.is_suspended { None } else { open_task(frame) };
+        if task.is_none() && (frame.narration.is_caption || question(frame).is_some()) {
+            return None;
+        }
+        let mut narration = frame.narration.clone();
+        if let Some(label) = label {
+            narration.headline = Sentence::join([label.into(), narration.headline], ": ");
+        }
+        Some(match task {
+            Some(task) => Self::Attempt(task.to_owned().into(), narration),
+            None => Self::Event(narration),
+        })
     }
 }

@@ -52,7 +52,7 @@ fn at_pause_point(number: usize) -> (Workspace, Effects) {
 
 fn verdict_kind(workspace: &mut Workspace) -> Option<VerdictKind> {
     workspace.refresh(&mut Effects::default());
-    workspace.verdict().map(|verdict| verdict.kind)
+    workspace.quiz().verdict().map(|verdict| verdict.kind)
 }
 
 #[test]
@@ -63,25 +63,27 @@ fn choice_is_judged_after_outcome() {
         (None, VerdictKind::Answer),
     ] {
         let (mut workspace, mut fx) = at_pause_point(1);
-        assert!(workspace.choices().unwrap().is_open());
+        assert!(workspace.quiz().choices().unwrap().is_open());
         assert!(!workspace.handle_in_question(Action::NextPausePoint, &mut fx));
-        pick.into_iter().for_each(|choice| workspace.pick(choice, &mut fx));
+        if let Some(choice) = pick {
+            workspace.answers.pick(choice, &mut workspace.session, None, &mut fx);
+        }
         assert_eq!(workspace.session.player.is_playing(), pick.is_some());
         workspace.session.seek(Seek::NextPausePoint, &mut fx);
-        assert_eq!((verdict_kind(&mut workspace), workspace.choices()), (None, None));
+        assert_eq!((verdict_kind(&mut workspace), workspace.quiz().choices()), (None, None));
         assert!(workspace.handle_in_question(Action::NextPausePoint, &mut fx));
         assert_eq!(verdict_kind(&mut workspace), Some(expected));
-        assert_eq!(workspace.choices().unwrap().correct, Some(0));
+        assert_eq!(workspace.quiz().choices().unwrap().correct, Some(0));
     }
 }
 
 #[test]
 fn answer_ends_when_playhead_moves() {
     let (mut workspace, mut fx) = at_pause_point(2);
-    workspace.show_answer(&mut fx);
+    workspace.handle_in_question(Action::ShowAnswer, &mut fx);
     assert!(workspace.handle_in_question(Action::PreviousPausePoint, &mut fx));
     assert_eq!(verdict_kind(&mut workspace), None);
-    workspace.show_answer(&mut fx);
+    workspace.handle_in_question(Action::ShowAnswer, &mut fx);
     for target in [Seek::NextPausePoint, Seek::PreviousPausePoint] {
         workspace.session.seek(target, &mut fx);
         assert_eq!(verdict_kind(&mut workspace), None);
@@ -91,12 +93,23 @@ fn answer_ends_when_playhead_moves() {
 #[test]
 fn question_asked_again_forgets_pick() {
     let (mut workspace, mut fx) = at_pause_point(1);
-    workspace.pick(0, &mut fx);
+    workspace.answers.pick(0, &mut workspace.session, None, &mut fx);
     for target in [Seek::NextPausePoint, Seek::PreviousPausePoint, Seek::NextPausePoint] {
         workspace.session.seek(target, &mut fx);
         workspace.refresh(&mut fx);
     }
-    workspace.show_answer(&mut fx);
+    workspace.handle_in_question(Action::ShowAnswer, &mut fx);
+    assert_eq!(verdict_kind(&mut workspace), Some(VerdictKind::Answer));
+}
+
+#[test]
+fn reopened_run_forgets_pick() {
+    let (mut workspace, mut fx) = at_pause_point(1);
+    workspace.answers.pick(0, &mut workspace.session, None, &mut fx);
+    workspace.open(file::read(RUN).unwrap(), Origin::Page, &mut fx).unwrap();
+    (0..2).for_each(|_| workspace.session.seek(Seek::NextPausePoint, &mut fx));
+    workspace.refresh(&mut fx);
+    workspace.handle_in_question(Action::ShowAnswer, &mut fx);
     assert_eq!(verdict_kind(&mut workspace), Some(VerdictKind::Answer));
 }
 
@@ -109,10 +122,10 @@ fn retry_keeps_earlier_interventions() {
         (workspace(&format!("#{}", link::encode(&run))), Effects::default());
     (0..3).for_each(|_| workspace.session.seek(Seek::NextPausePoint, &mut fx));
     let start = workspace.pane().position().digest;
-    assert_eq!(workspace.question_action(), None);
+    assert_eq!(workspace.quiz().main_action(), None);
     workspace.session.inject("slow leader", &mut fx);
-    workspace.retry_task(&mut fx);
-    assert_eq!((workspace.pane().position().digest, workspace.question_action()), (start, None));
+    workspace.handle_in_question(Action::RetryTask, &mut fx);
+    assert_eq!((workspace.pane().position().digest, workspace.quiz().main_action()), (start, None));
     assert_eq!(workspace.pane().data.frame.pause_point, Some(2));
 }
 
@@ -121,13 +134,13 @@ fn failed_task_can_be_retried() {
     let (mut workspace, mut fx) = at_pause_point(3);
     let start = workspace.pane().position().digest;
     workspace.session.inject("crash follower", &mut fx);
-    workspace.check_task(&mut fx);
-    assert_eq!(workspace.verdict().unwrap().hint.unwrap(), "Followers wait for heartbeats.");
-    assert_eq!(workspace.question_action(), Some(Action::RetryTask));
-    workspace.retry_task(&mut fx);
+    workspace.handle_in_question(Action::CheckTask, &mut fx);
+    assert_eq!(workspace.quiz().verdict().unwrap().hint.unwrap(), "Followers wait for heartbeats.");
+    assert_eq!(workspace.quiz().main_action(), Some(Action::RetryTask));
+    workspace.handle_in_question(Action::RetryTask, &mut fx);
     assert_eq!((verdict_kind(&mut workspace), workspace.pane().position().digest), (None, start));
     workspace.session.inject("crash leader", &mut fx);
-    workspace.check_task(&mut fx);
+    workspace.handle_in_question(Action::CheckTask, &mut fx);
     assert_eq!(verdict_kind(&mut workspace), Some(VerdictKind::Solved));
 }
 
@@ -182,7 +195,7 @@ fn second_press_does_not_interrupt_check() {
     let fx = &mut Effects::default();
     // Every slice of the seek uses up the time of a frame.
     workspace.session.player.clock = || NOW_MS.replace(NOW_MS.get() + 1_000.0);
-    workspace.check_task(fx);
+    workspace.handle_in_question(Action::CheckTask, fx);
     assert!(workspace.session.player.pending_seek.is_some());
     assert!(workspace.handle_in_question(Action::NextPausePoint, fx));
     assert!(workspace.session.player.pending_seek.is_some());

@@ -71,7 +71,7 @@ impl ShareState {
         let opens_at = if self.opens_at_playhead { OpensAt::Playhead } else { OpensAt::Start };
         let runs = self.runs(opens_at, workspace);
         self.code_error = workspace.pane().run.code_error();
-        self.needs_file = workspace.is_code_too_long_for_link();
+        self.needs_file = workspace.pane().run.is_code_too_long_for_link();
         (self.link, self.copy_result) = (workspace.url(&workspace.fragment_of(&runs)), None);
     }
 

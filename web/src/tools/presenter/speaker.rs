@@ -166,13 +166,13 @@ impl Next {
         let session = &workspace.session;
         let stop_us =
             workspace.pane().run.simulation.captions().upcoming_stop().map(|(at_us, _)| at_us);
-        if workspace.is_answer_next() {
+        if workspace.quiz().is_answer_next() {
             Self::Answer
         } else if let Some(at_us) = stop_us
             .filter(|it| session.runs.active.find_next_pause_point() == NextPausePoint::At(*it))
         {
             Self::Stop(at_us)
-        } else if workspace.question_action() == Some(Action::CheckTask) {
+        } else if workspace.quiz().main_action() == Some(Action::CheckTask) {
             Self::Check
         } else if session.runs.active.has_suspended_pause_point()
             && workspace.is_off_script()

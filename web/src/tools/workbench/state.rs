@@ -22,13 +22,13 @@ use yew::{Callback, Html};
 use super::checks::{Checks, Phase};
 use super::drafts::{Draft, Storage};
 use super::library::{Library, Place};
-use super::{Code, Panel, Workbench, WorkbenchIntent, view};
+use super::{Code, Panel, WorkbenchIntent, source, view};
 use crate::base::ByAddress;
 use crate::ports::storage::Store;
 use crate::session::CodeError;
 use crate::ui::effect::Effects;
 use crate::ui::intent::Intent;
-use crate::workspace::Workspace;
+use crate::workspace::{Workbench, Workspace};
 
 /// Takes the place of an exercise's id in the address of the workbench without an exercise.
 pub(super) const FREE: &str = "free";
@@ -142,7 +142,7 @@ impl<S: Store> State<S> {
     /// Marks the line that the picture is about, and shows its file if that line is new.
     fn follow_source(&mut self, workspace: &Workspace) {
         let is_editing = self.edited_at_us == Some(workspace.session.at_us());
-        let source = workspace.source_of_selection().or_else(|| workspace.source_of_step());
+        let source = source::line(&workspace.session);
         if source == self.source.as_ref() {
             return;
         }
@@ -168,7 +168,7 @@ impl<S: Store> Workbench for State<S> {
             WorkbenchIntent::OpenFiles(files) => self.open_files(files, workspace, fx)?,
             WorkbenchIntent::Forget(id) => self.library.remove(&id, &self.storage),
             // An input may arrive after another run has replaced the workbench.
-            _ if workspace.program().is_none() => {}
+            _ if workspace.pane().run.program().is_none() => {}
             WorkbenchIntent::Start => self.start(workspace, fx),
             WorkbenchIntent::Edit(text) => self.edit(text, workspace, fx),
             WorkbenchIntent::Rerun => self.rerun(workspace, fx),
@@ -204,16 +204,17 @@ impl<S: Store> Workbench for State<S> {
     }
 
     fn follow(&mut self, workspace: &Workspace) {
-        let Some(program) = workspace.program() else { return self.stop_checks() };
+        let Some(program) = workspace.pane().run.program() else { return self.stop_checks() };
         if *program != self.program {
             self.adopt(program.clone());
-            self.is_too_long_for_link = workspace.is_code_too_long_for_link();
+            self.is_too_long_for_link = workspace.pane().run.is_code_too_long_for_link();
         }
-        if !std::mem::replace(&mut self.was_lecture, workspace.is_lecture()) && self.was_lecture {
+        if !std::mem::replace(&mut self.was_lecture, workspace.view.is_lecture) && self.was_lecture
+        {
             // A new editor scrolls to the marked line, which the larger text has moved.
             (self.panel, self.generation) = (None, self.generation + 1);
         }
-        self.error.take_if(|_| !workspace.has_edited_code());
+        self.error.take_if(|_| workspace.pane().run.edited.is_none());
         self.follow_source(workspace);
         let (frame, run) = (&workspace.pane().data.panel_frame, &workspace.pane().run);
         if self.transcript_frame.replace(frame.clone()).as_ref() != Some(frame) {

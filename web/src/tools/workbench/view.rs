@@ -60,7 +60,7 @@ pub(super) fn workbench<S: Store>(
             </div>
             { match (panel, &state.place) {
                 (Some(Panel::Task), Some(place)) => html! { <Task place={place.clone()} hints={state.hints} intent={intent.clone()} /> },
-                (Some(Panel::Interface), _) => html! { <Interface workload={workspace.workload().to_owned()} /> },
+                (Some(Panel::Interface), _) => html! { <Interface workload={workspace.pane().data.workload().to_owned()} /> },
                 (Some(Panel::Console), _) => html! { <Console transcript={state.transcript.clone()} /> },
                 (Some(Panel::Task) | None, _) => Html::default(),
             } }
@@ -113,7 +113,7 @@ fn steps<S: Store>(state: &State<S>, place: &Place, intent: &Callback<Intent>) -
 
 /// Without an exercise, the user chooses what the code has to do.
 fn workloads(workspace: &Workspace, intent: &Callback<Intent>) -> Html {
-    let Some(form) = workspace.workload_setting() else { return Html::default() };
+    let Some(form) = workspace.pane().data.workload_setting() else { return Html::default() };
     let SettingKind::Choice(choices) = &form.kind else { return Html::default() };
     let key = form.key.clone();
     let onchange = intent.reform(move |event: Event| {

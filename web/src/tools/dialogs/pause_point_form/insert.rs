@@ -17,26 +17,28 @@ use crate::workspace::Workspace;
 const STEPS_MAX: u32 = 100_000;
 const TASK: &str = Action::TASK_PREFIX;
 
-impl Workspace {
-    pub(crate) fn add_pause(&mut self, pause: &NewPausePoint, fx: &mut Effects) {
+impl NewPausePoint {
+    pub(crate) fn add_to(&self, workspace: &mut Workspace, fx: &mut Effects) {
         // One microsecond later, every event of the current instant has happened.
-        let at_us = self.session.at_us() + 1;
-        let simulation = &mut self.session.runs.active.run.simulation;
-        let saved = pause_points(pause, at_us).and_then(|it| insert(simulation, it));
+        let at_us = workspace.session.at_us() + 1;
+        let simulation = &mut workspace.session.runs.active.run.simulation;
+        let saved = pause_points(self, at_us).and_then(|it| insert(simulation, it));
         let validated =
             |saved| run_format::validate(&saved).map(|()| saved).map_err(|it| it.to_string());
         match fx.report(saved.and_then(validated)) {
             // Inserting has moved the playhead.
-            None => self.session.seek(Seek::To(at_us - 1), fx),
+            None => workspace.session.seek(Seek::To(at_us - 1), fx),
             Some(saved) => {
                 let added = simulation.added_pause_points().clone();
-                if self.reopen(saved, fx) {
+                if workspace.reopen(saved, fx) {
                     // To the user this is still the same run.
-                    self.replaced = None;
-                    *self.session.runs.active.run.simulation.added_pause_points() = added;
-                    (self.session.player.mode, self.session.player.stops_at_pause_points) =
-                        (Mode::Paused, true);
-                    self.session.seek(Seek::To(at_us), fx);
+                    workspace.replaced = None;
+                    *workspace.session.runs.active.run.simulation.added_pause_points() = added;
+                    (
+                        workspace.session.player.mode,
+                        workspace.session.player.stops_at_pause_points,
+                    ) = (Mode::Paused, true);
+                    workspace.session.seek(Seek::To(at_us), fx);
                     fx.notify("Pause point added");
                     fx.push(Effect::CloseDialog);
                     // Space must resume playback, not press the button that has just appeared.

@@ -2,10 +2,11 @@
 
 use catalog::exercises::Step;
 use catalog::job::JobProgress;
+use playback::Seek;
 use run_format::SavedRun;
 
 use super::State;
-use crate::pane::run::Origin;
+use crate::pane::run::{Origin, with_program};
 use crate::ports::engine;
 use crate::ports::storage::Store;
 use crate::tools::workbench::Code;
@@ -22,7 +23,10 @@ impl<S: Store> State<S> {
         workspace.pane().run.code_error().map_or(Ok(()), Err)?;
         let step = match &self.place {
             Some(place) => place.step().clone(),
-            None => Step::for_workload(workspace.workload(), &workspace.pane().run.saved.config)?,
+            None => Step::for_workload(
+                workspace.pane().data.workload(),
+                &workspace.pane().run.saved.config,
+            )?,
         };
         engine::allow(&self.program);
         workspace.release_code(fx);
@@ -39,7 +43,7 @@ impl<S: Store> State<S> {
     /// Whether these results are for other code than the editor's, or for another workload.
     pub(crate) fn is_stale(&self, checks: &Checks, workspace: &Workspace) -> bool {
         checks.program != self.program
-            || self.place.is_none() && checks.workload != workspace.workload()
+            || self.place.is_none() && checks.workload != workspace.pane().data.workload()
     }
 
     /// Opens the first failure, unless the user has moved on. Marks a step that their code passes.
@@ -103,9 +107,12 @@ impl<S: Store> State<S> {
         let saved = SavedRun { title, ..failure.run.clone() };
         (checks.replayed, self.edited_at_us) = (Some(index), None);
         if checks.program == self.program {
-            workspace.open(saved, Origin::Page, fx)
-        } else {
-            workspace.open_with_program(saved, &self.program, failure.at_us, fx)
+            return workspace.open(saved, Origin::Page, fx);
         }
+        // Other code plays to the time of the failure, or to an earlier violation.
+        workspace.open(with_program(saved, &self.program), Origin::Page, fx)?;
+        workspace.session.pause(fx);
+        workspace.session.seek(Seek::To(failure.at_us), fx);
+        Ok(())
     }
 }

@@ -21,11 +21,11 @@ impl<S: Store> State<S> {
         files[self.file].text = text;
         self.store(files);
         self.edited_at_us = Some(workspace.session.at_us());
-        if workspace.is_held() {
+        if workspace.pane().run.simulation.is_held() {
             // Nothing runs, and the Run button must find the latest code.
             self.rerun(workspace, fx);
         } else {
-            workspace.set_edited_code(&self.program, fx);
+            workspace.session.runs.active.run.edit_code(&self.program, fx);
             fx.push(Effect::SendLater(PAUSE_MS, WorkbenchIntent::Rerun.into()));
         }
     }
@@ -45,9 +45,12 @@ impl<S: Store> State<S> {
     pub(super) fn rerun(&mut self, workspace: &mut Workspace, fx: &mut Effects) {
         // The pause after an edit may end when another run has opened.
         if workspace.pane().run.saved.program.as_ref() == Some(&self.program) {
-            return workspace.set_edited_code(&self.program, fx);
+            return workspace.session.runs.active.run.edit_code(&self.program, fx);
         }
-        if !workspace.is_held() && !self.needs_consent && self.program.validate().is_ok() {
+        if !workspace.pane().run.simulation.is_held()
+            && !self.needs_consent
+            && self.program.validate().is_ok()
+        {
             engine::allow(&self.program);
         }
         self.replace_program(OnFailure::KeepPicture, workspace, fx);
@@ -65,7 +68,7 @@ impl<S: Store> State<S> {
     ) {
         self.error = workspace.session.replace_program(&self.program, on_failure, fx).err();
         self.needs_consent &= self.error.is_some();
-        self.is_too_long_for_link = workspace.is_code_too_long_for_link();
+        self.is_too_long_for_link = workspace.pane().run.is_code_too_long_for_link();
     }
 
     pub(super) fn show(&mut self, code: Code, workspace: &mut Workspace, fx: &mut Effects) {

@@ -44,19 +44,19 @@ impl<S: Store> State<S> {
         if program.validate().is_ok() {
             saved.program = Some(program.clone());
         }
-        let is_next = workspace.program().is_some_and(|it| it.step != program.step);
-        let workload = workspace.workload().to_owned();
+        let is_next = workspace.pane().run.program().is_some_and(|it| it.step != program.step);
+        let workload = workspace.pane().data.workload().to_owned();
         workspace.open(saved, Origin::Page, fx)?;
-        if workspace.workload() != workload {
-            workspace.arrange_beside_code();
+        if workspace.pane().data.workload() != workload {
+            workspace.view.arrange_beside_code(&workspace.session.runs.active);
         }
         if is_next && !program.step.is_empty() {
             fx.push(Effect::FocusAfterRender(view::TASK_ID));
         }
         fx.push(Effect::CloseDialog);
-        workspace.set_edited_code(&program, fx);
+        workspace.session.runs.active.run.edit_code(&program, fx);
         self.adopt(program);
-        self.is_too_long_for_link = workspace.is_code_too_long_for_link();
+        self.is_too_long_for_link = workspace.pane().run.is_code_too_long_for_link();
         self.request_start(workspace, fx);
         Ok(())
     }
@@ -70,7 +70,7 @@ impl<S: Store> State<S> {
     /// Runs built-in code at once, or as soon as the engine has loaded.
     pub(super) fn request_start(&self, workspace: &mut Workspace, fx: &mut Effects) {
         self.start(workspace, fx);
-        if self.is_built_in() && workspace.is_held() {
+        if self.is_built_in() && workspace.pane().run.simulation.is_held() {
             fx.push(Effect::SendLater(0, WorkbenchIntent::Start.into()));
         }
     }
@@ -97,11 +97,12 @@ impl<S: Store> State<S> {
             let id = self.library.add(&opened, &self.storage)?;
             return self.open(&id, workspace, fx);
         }
-        let current = workspace.program().map(|it| it.files.as_slice()).unwrap_or_default();
+        let current =
+            workspace.pane().run.program().map(|it| it.files.as_slice()).unwrap_or_default();
         let mut program = Program { files: files::merge(current, opened), step: String::new() };
         program.normalize();
         program.validate().map_err(|error| format!("These files could not be opened: {error}"))?;
-        if workspace.program().is_none() {
+        if workspace.pane().run.program().is_none() {
             self.open(FREE, workspace, fx)?;
         }
         fx.push(Effect::CloseDialog);
@@ -118,13 +119,13 @@ impl<S: Store> State<S> {
     ) -> Result<(), String> {
         let saved = run::linked_runs(link).map_err(|error| error.cause.to_string())?.first.clone();
         let program = saved.program.clone().ok_or("This run has no program")?;
-        let is_open = workspace.program().is_some_and(|it| it.step == program.step);
+        let is_open = workspace.pane().run.program().is_some_and(|it| it.step == program.step);
         let is_first = self.loaded.replace(program.clone()).is_none();
         // After a reload, the page has restored the run with the user's faults.
         let is_restored = workspace.pane().run.saved.config == saved.config;
         if !is_open || is_first && !is_restored {
             workspace.open(saved, Origin::Page, fx)?;
-            workspace.arrange_beside_code();
+            workspace.view.arrange_beside_code(&workspace.session.runs.active);
         } else if program != self.program {
             let file = self.file.min(program.files.len() - 1);
             self.adopt(program);

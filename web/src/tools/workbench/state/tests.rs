@@ -132,16 +132,16 @@ fn broken_code_keeps_picture_but_is_shared() {
 #[test]
 fn only_built_in_code_runs_unasked() {
     let mut tab = Tab::held(&MemoryStore::default());
-    assert!(tab.workspace.is_held(), "a teacher's starter");
+    assert!(tab.workspace.pane().run.simulation.is_held(), "a teacher's starter");
     tab.type_code("// edited");
-    assert!(tab.workspace.is_held(), "an edit of held code");
+    assert!(tab.workspace.pane().run.simulation.is_held(), "an edit of held code");
     assert_eq!(tab.simulated_text(), "// edited");
     tab.send(Open(FREE.to_owned()));
-    assert!(!tab.workspace.is_held());
+    assert!(!tab.workspace.pane().run.simulation.is_held());
     tab.open_link("// theirs");
     tab.send(Rerun);
     tab.send(WorkbenchIntent::Start);
-    assert!(tab.workspace.is_held(), "inputs that were still pending");
+    assert!(tab.workspace.pane().run.simulation.is_held(), "inputs that were still pending");
 }
 
 #[test]
@@ -221,7 +221,10 @@ fn oversized_code_warns_at_once_and_stays_out_of_run() {
     assert_eq!(tab.saved().program.unwrap().files[0].text, "// starter");
 
     tab.type_code("// shorter");
-    assert_eq!((tab.simulated_text(), tab.workspace.is_held()), ("// shorter", false));
+    assert_eq!(
+        (tab.simulated_text(), tab.workspace.pane().run.simulation.is_held()),
+        ("// shorter", false)
+    );
     assert_eq!(tab.state.error, None);
 }
 
@@ -232,7 +235,10 @@ fn oversized_draft_opens_and_waits_for_consent() {
     let mut tab = Tab::new(&store);
     assert!(tab.text() == oversized_code());
     tab.type_code("// shorter");
-    assert_eq!((tab.simulated_text(), tab.workspace.is_held()), ("// shorter", true));
+    assert_eq!(
+        (tab.simulated_text(), tab.workspace.pane().run.simulation.is_held()),
+        ("// shorter", true)
+    );
     assert_eq!(tab.other_drafts(), [""; 0]);
 }
 
@@ -310,7 +316,7 @@ fn watched_code_keeps_run_and_draft() {
 #[test]
 fn address_opens_workbench() {
     install_engine();
-    assert!(test_support::workspace("#exercise=free").program().is_some());
+    assert!(test_support::workspace("#exercise=free").pane().run.program().is_some());
     let (mut workspace, fx) = (test_support::workspace(""), &mut Effects::default());
     assert!(
         workspace

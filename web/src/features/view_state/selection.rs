@@ -1,0 +1,95 @@
+//! Selects in a pane, and adapts the drawer and the focus to that.
+
+use view_model::Selection;
+
+use super::ViewState;
+use crate::base::Direction;
+use crate::features::drawer::PARTITION_FIELD;
+use crate::pane::Pane;
+use crate::pane::stage::{actor_id, selected_card_id};
+use crate::ui::effect::{Derived, Effect, Effects};
+use crate::ui::intent::Tab;
+
+impl ViewState {
+    pub(crate) fn select(
+        &mut self,
+        selection: Option<Selection>,
+        pane: &mut Pane,
+        fx: &mut Effects,
+    ) {
+        if let Some(selection) = &selection {
+            self.show_inspector(fx);
+            // The picture shows the state of a node, but not that of a link or a message.
+            // Beside the editor, a message first shows the line that sent it.
+            let is_shown = matches!(selection, Selection::Actor(_))
+                || matches!(selection, Selection::Packet(_)) && pane.run.program().is_some();
+            self.drawer.is_open |= !self.is_lecture && !is_shown;
+        }
+        pane.select(selection);
+        fx.invalidate(Derived::Panels);
+    }
+
+    /// Selects the next or previous node, and focuses it.
+    pub(crate) fn select_adjacent(
+        &mut self,
+        direction: Direction,
+        pane: &mut Pane,
+        fx: &mut Effects,
+    ) {
+        if let Some(id) = pane.adjacent_actor(direction) {
+            self.select(Some(Selection::Actor(id)), pane, fx);
+            fx.push(Effect::Focus(actor_id(pane.slot, id)));
+        }
+    }
+
+    /// On a phone, this also opens the drawer.
+    pub(crate) fn select_tree_node(&mut self, node: u64, pane: &mut Pane, fx: &mut Effects) {
+        if pane.tree_node != Some(node) {
+            self.show_inspector(fx);
+            self.drawer.is_open |= !self.is_lecture && (self.is_narrow)();
+            self.select(None, pane, fx);
+            pane.tree_node = Some(node);
+        }
+    }
+
+    /// Selects the next or previous node of the tree, even a folded one, and focuses it.
+    pub(crate) fn select_adjacent_tree_node(
+        &mut self,
+        direction: Direction,
+        pane: &mut Pane,
+        fx: &mut Effects,
+    ) {
+        if let Some(node) = pane.adjacent_tree_node(direction) {
+            self.select_tree_node(node, pane, fx);
+            fx.push(Effect::FocusAfterRender(selected_card_id(pane.slot)));
+        }
+    }
+
+    /// Selects the subject of a context menu, and leaves the drawer unchanged.
+    pub(crate) fn select_for_menu(
+        &mut self,
+        selection: Option<Selection>,
+        pane: &mut Pane,
+        fx: &mut Effects,
+    ) {
+        let drawer = self.drawer;
+        self.select(selection, pane, fx);
+        self.drawer = drawer;
+        pane.refresh_fault_menu();
+    }
+
+    /// Opens the form that partitions the network, which the Faults tab has without a selection.
+    pub(crate) fn open_partition_form(&mut self, pane: &mut Pane, fx: &mut Effects) {
+        self.select(None, pane, fx);
+        self.open_tab(Tab::Faults, fx);
+        fx.push(Effect::FocusAfterRender(PARTITION_FIELD));
+    }
+
+    /// Switches the drawer to the inspector, unless the user is choosing a fault.
+    fn show_inspector(&mut self, fx: &mut Effects) {
+        if !self.shows(Tab::Faults) {
+            self.drawer.tab = Tab::Inspect;
+            fx.push(Effect::ScrollDrawerToTop);
+        }
+    }
+}

@@ -1,0 +1,32 @@
+//! Finds the line of code that the picture is about.
+
+use sequence_diagram::Target;
+use view_model::{SourceKind, SourceLine};
+
+use crate::pane::Pane;
+use crate::session::Session;
+
+/// The line of the selected message, or else of the step. Edited code has other lines.
+pub(super) fn line(session: &Session) -> Option<&SourceLine> {
+    let pane = &session.runs.active;
+    let line = of_selection(pane).or_else(|| of_step(session));
+    line.filter(|_| pane.run.edited.is_none())
+}
+
+/// The line that sent the message which is selected in the cluster or in the diagram.
+fn of_selection(pane: &Pane) -> Option<&SourceLine> {
+    let in_diagram = || match pane.diagram.target()? {
+        Target::Arrow(index) => pane.diagram.diagram.arrows[index].message.source.as_ref(),
+        Target::Mark(_) => None,
+    };
+    let in_cluster = pane.data.inspection.as_ref().and_then(|it| it.source.as_ref());
+    in_cluster.or_else(in_diagram)
+}
+
+/// The line at which the code has failed, or that of a violation or a single step.
+fn of_step(session: &Session) -> Option<&SourceLine> {
+    let frame = &session.runs.active.data.frame;
+    let is_violation = frame.reported.as_ref().is_some_and(|it| it.step == frame.position.step);
+    let is_of_interest = is_violation || session.player.has_stepped();
+    frame.source.as_ref().filter(|it| it.kind == SourceKind::Failed || is_of_interest)
+}
