@@ -29,7 +29,6 @@ pub(crate) use self::rerun::{CodeError, OnFailure};
 use crate::pane::Pane;
 use crate::pane::run::{Origin, Run};
 use crate::ui::effect::{Derived, Effect, Effects};
-use crate::ui::notice::Notice;
 use crate::ui::slot::Slot;
 
 /// How many replaced runs "Reopen the previous run" can return to.
@@ -83,7 +82,7 @@ impl Session {
     pub(crate) fn replace_active(&mut self, run: Run, fx: &mut Effects) {
         let is_external =
             matches!(run.origin, Origin::Link | Origin::LinkWithPausePoints | Origin::File);
-        fx.push(Effect::Notify(Notice::author_note(&run).filter(|_| is_external)));
+        fx.push(Effect::Notify(run.author_note().filter(|_| is_external)));
         fx.push(Effect::ScrollDrawerToTop);
         fx.push(Effect::ResetEventLogScroll);
         fx.invalidate(Derived::Title);

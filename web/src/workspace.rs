@@ -16,7 +16,7 @@ mod tests;
 use catalog::links::Links;
 use run_format::Arrangement;
 
-pub(crate) use self::code::Workbench;
+pub(crate) use self::code::{Workbench, WorkbenchView};
 pub(crate) use self::history_entry::{HistoryEntry, ParsedEntry, RUN_IN_STORAGE};
 pub(crate) use self::start::{Destination, Launch};
 use crate::features::caption::CaptionText;

@@ -13,8 +13,9 @@ use yew::html::Scope;
 use super::{App, Msg, api, history};
 use crate::features::deck::enclosing_deck;
 use crate::ports::api::Request;
+use crate::ports::engine;
 use crate::ports::parts::{self, Download, Requester};
-use crate::tools::dialogs::{Dialog, Needs};
+use crate::tools::dialogs::{Dialog, Needs, has_tools};
 use crate::ui::intent::{ComparisonIntent, Intent, Variation};
 use crate::workspace::{Destination, Launch, Workspace};
 
@@ -29,8 +30,8 @@ pub(crate) fn when_ready(start: fn(Launch)) {
         start(launch);
     } else {
         // The address may change in the meantime. If the download fails, the shell reports that.
-        let on_done = move |has_loaded| {
-            if has_loaded {
+        let on_done = move |has_succeeded| {
+            if has_succeeded {
                 when_ready(start);
             }
         };
@@ -92,15 +93,23 @@ impl Loading {
     }
 }
 
+fn has_loaded(download: Download) -> bool {
+    match download {
+        Download::System(listing) => listing.entry().is_some(),
+        Download::Tools => has_tools(),
+        Download::Engine => engine::is_ready(),
+    }
+}
+
 /// What a message has to wait for.
 fn missing(msg: &Msg, workspace: &Workspace) -> Vec<Download> {
     let mut missing = missing_systems(|| needed_systems(msg, workspace));
     let (Msg::Intent(intent) | Msg::PaneIntent(_, intent)) = msg else { return missing };
     if needs_engine(intent) {
         let downloads = [Download::System(&user_node::LISTING), Download::Engine];
-        missing.extend(downloads.into_iter().filter(|it| !it.has_loaded()));
+        missing.extend(downloads.into_iter().filter(|it| !has_loaded(*it)));
     }
-    if needs(intent, workspace) != Needs::Nothing && !Download::Tools.has_loaded() {
+    if needs(intent, workspace) != Needs::Nothing && !has_loaded(Download::Tools) {
         missing.push(Download::Tools);
     }
     missing
@@ -112,7 +121,7 @@ fn missing_systems(needed: impl FnOnce() -> Systems) -> Vec<Download> {
     if LISTINGS.iter().chain([&user_node::LISTING]).all(|system| system.entry().is_some()) {
         return Vec::new();
     }
-    needed().into_iter().map(Download::System).filter(|it| !it.has_loaded()).collect()
+    needed().into_iter().map(Download::System).filter(|it| !has_loaded(*it)).collect()
 }
 
 /// What an intent needs for the dialog that it may open, or for the job that it starts.

@@ -4,12 +4,13 @@ use catalog::ReadError;
 use catalog::exercises::FAILED_CHECK;
 use catalog::links::{Form, Link, LinkContent, LinkedRuns};
 use playback::{OpensAt, Simulation};
-use run_format::{ClockMode, Program, SavedRun, link};
-use system_api::SystemEntry;
+use run_format::{ClockMode, Program, SavedRun, file, link};
+use system_api::{Scenario, SystemEntry};
 use view_model::{SettingForm, SettingKind, Warning};
 
 use crate::base::ByAddress;
 use crate::ui::effect::{Derived, Effects};
+use crate::ui::notice::{LoadError, Notice};
 
 const TOO_LARGE: &str =
     "This run exceeds the page's limit of 64 KiB. Open it with the command line instead.";
@@ -53,13 +54,6 @@ impl Origin {
             Form::Link => Self::Link,
         }
     }
-}
-
-/// Why a link or file failed to open.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct LoadError {
-    pub(crate) cause: ReadError,
-    pub(crate) form: Form,
 }
 
 impl Run {
@@ -136,6 +130,19 @@ impl Run {
 
     pub(crate) fn is_code_too_long_for_link(&self) -> bool {
         self.program().is_some() && link::fit(&self.save(OpensAt::Start)) != link::Fit::Fits
+    }
+
+    /// The description of the run, or else its title. The description of a built-in scenario states
+    /// its outcome, so it is left out if the run asks a question.
+    pub(crate) fn author_note(&self) -> Option<Notice> {
+        let SavedRun { about, title, script, .. } = &*self.saved;
+        let is_built_in = |it: &Scenario| {
+            it.toml.contains(about) && file::read(it.toml).is_ok_and(|it| it.about == *about)
+        };
+        let gives_answer = script.iter().any(|action| !action.question.is_empty())
+            && self.system.scenarios.iter().any(is_built_in);
+        let note = if about.is_empty() || gives_answer { title } else { about };
+        (!note.is_empty()).then(|| Notice::AuthorNote(note.clone().into()))
     }
 }
 

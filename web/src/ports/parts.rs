@@ -18,14 +18,6 @@ pub(crate) enum Download {
 }
 
 impl Download {
-    pub(crate) fn has_loaded(self) -> bool {
-        match self {
-            Self::System(listing) => listing.entry().is_some(),
-            Self::Tools => crate::tools::dialogs::has_tools(),
-            Self::Engine => engine::is_ready(),
-        }
-    }
-
     pub(crate) const fn title(self) -> &'static str {
         match self {
             Self::System(listing) => listing.title,

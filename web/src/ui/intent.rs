@@ -3,6 +3,7 @@
 mod deck;
 mod key;
 mod table;
+mod workbench;
 
 use catalog::experiment::ExperimentRequest;
 use catalog::links::Link;
@@ -16,10 +17,10 @@ use system_api::ThumbnailView;
 pub(crate) use table::{ACTIONS, Action, ActionInfo, HelpSection, action_info};
 use view_model::{Bug, Selection};
 
+pub(crate) use self::workbench::{Code, Panel, WorkbenchIntent};
 use super::slot::Slot;
 use crate::base::Direction;
 use crate::ports::keyboard::{Focus, KeyPress};
-use crate::tools::workbench::WorkbenchIntent;
 
 /// A user input.
 #[derive(Clone, Debug, PartialEq)]

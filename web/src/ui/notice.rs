@@ -2,11 +2,9 @@
 
 pub(crate) mod view;
 
-use run_format::{SavedRun, file};
-use system_api::Scenario;
+use catalog::ReadError;
+use catalog::links::Form;
 use yew::AttrValue;
-
-use crate::pane::run::{LoadError, Run};
 
 /// A message to the user.
 #[derive(Clone, PartialEq)]
@@ -23,20 +21,14 @@ pub(crate) enum Notice {
     Diverged(AttrValue),
 }
 
-impl Notice {
-    /// The description of a run, or else its title. The description of a built-in scenario states
-    /// its outcome, so it is left out if the run asks a question.
-    pub(crate) fn author_note(run: &Run) -> Option<Self> {
-        let SavedRun { about, title, script, .. } = &*run.saved;
-        let is_built_in = |it: &Scenario| {
-            it.toml.contains(about) && file::read(it.toml).is_ok_and(|it| it.about == *about)
-        };
-        let gives_answer = script.iter().any(|action| !action.question.is_empty())
-            && run.system.scenarios.iter().any(is_built_in);
-        let note = if about.is_empty() || gives_answer { title } else { about };
-        (!note.is_empty()).then(|| Self::AuthorNote(note.clone().into()))
-    }
+/// Why a link or file failed to open.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct LoadError {
+    pub(crate) cause: ReadError,
+    pub(crate) form: Form,
+}
 
+impl Notice {
     /// Whether the user's next action dismisses the notice.
     pub(crate) const fn is_transient(&self) -> bool {
         matches!(self, Self::Text(_) | Self::AuthorNote(_))

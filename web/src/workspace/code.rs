@@ -5,12 +5,19 @@ use catalog::links::Link;
 use yew::{Callback, Html};
 
 use super::Workspace;
-use crate::tools::workbench::WorkbenchIntent;
 use crate::ui::effect::Effects;
-use crate::ui::intent::Intent;
+use crate::ui::intent::{Intent, WorkbenchIntent};
 
-/// The reducer and the views of the workbench. Errors are messages for the user.
-pub(crate) trait Workbench {
+/// The views of the workbench.
+pub(crate) trait WorkbenchView {
+    fn view(&self, workspace: &Workspace, intent: &Callback<Intent>) -> Html;
+
+    /// The exercises that match a search, for the gallery. `None` if there are none.
+    fn exercises(&self, query: &str, intent: &Callback<Intent>) -> Option<Html>;
+}
+
+/// The reducer of the workbench. Errors are messages for the user.
+pub(crate) trait Workbench: WorkbenchView {
     fn update(
         &mut self,
         intent: WorkbenchIntent,
@@ -35,11 +42,6 @@ pub(crate) trait Workbench {
     fn is_checking(&self) -> bool;
 
     fn update_checks(&mut self, progress: JobProgress, workspace: &mut Workspace, fx: &mut Effects);
-
-    fn view(&self, workspace: &Workspace, intent: &Callback<Intent>) -> Html;
-
-    /// The exercises that match a search, for the gallery. `None` if there are none.
-    fn exercises(&self, query: &str, intent: &Callback<Intent>) -> Option<Html>;
 }
 
 impl Workspace {

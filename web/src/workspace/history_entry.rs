@@ -10,8 +10,8 @@ use super::Workspace;
 use super::open::NO_STORED_DECK;
 use crate::pane::run::{self, Origin, Run};
 use crate::ports::address::AddressState;
-use crate::tools::workbench::{Code, WorkbenchIntent};
 use crate::ui::effect::Effects;
+use crate::ui::intent::{Code, WorkbenchIntent};
 
 /// Replaces the link of a run that is too long for one. The tab's storage then holds its file.
 pub(crate) const RUN_IN_STORAGE: &str = "run=file";

@@ -9,11 +9,10 @@ use view_model::Bug;
 
 use super::Workspace;
 use crate::pane::Pane;
-use crate::pane::run::{self, LoadError, Origin, Run};
-use crate::tools::workbench::WorkbenchIntent;
+use crate::pane::run::{self, Origin, Run};
 use crate::ui::effect::{Effect, Effects};
-use crate::ui::intent::Tab;
-use crate::ui::notice::Notice;
+use crate::ui::intent::{Tab, WorkbenchIntent};
+use crate::ui::notice::{LoadError, Notice};
 
 pub(super) const NO_STORED_DECK: &str = "This deck is too long for a link. Open its file instead";
 

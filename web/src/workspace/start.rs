@@ -16,7 +16,6 @@ use crate::pane::run::{Origin, Run};
 use crate::session::Session;
 use crate::session::player::{Mode, PendingSeek, Player};
 use crate::ui::effect::{Derived, Effect, Effects};
-use crate::ui::notice::Notice;
 use crate::ui::slot::Slot;
 
 /// The size of the stage until it is measured.
@@ -134,7 +133,7 @@ impl Workspace {
 fn linked_run(link: &Link, fx: &mut Effects) -> Option<Run> {
     let LinkContent::Runs(runs) = &link.content else { return None };
     let run = fx.report(Run::open(runs.first.clone(), Origin::of_link(link)))?;
-    fx.push(Effect::Notify(Notice::author_note(&run)));
+    fx.push(Effect::Notify(run.author_note()));
     Some(run)
 }
 

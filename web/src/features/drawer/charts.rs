@@ -2,15 +2,17 @@
 
 mod axis;
 mod export;
+mod ink;
 mod plot;
 mod text;
 
-use plot::{Context, Figure, MARKS, Plot};
 use render::shapes::number;
 use scene::Order;
 use view_model::{Csv, Series, Signal, Timeline, Unit, format_duration};
 use yew::{Callback, Html, MouseEvent, Properties, classes, function_component, html, use_state};
 
+use self::ink::MARKS;
+use self::plot::{Context, Figure, Plot};
 use crate::base::{ByAddress, round_to_u64, to_f64};
 use crate::ports::{events, files};
 use crate::session::player::timeline_end_us;

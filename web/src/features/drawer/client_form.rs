@@ -9,12 +9,9 @@ use yew::{
 };
 
 use super::DrawerProps;
-use super::command_line::CommandLine;
+use super::command_line::{CommandLine, error_message};
 use crate::ports::events;
 use crate::ui::intent::Intent;
-
-/// The id of the error message for a rejected command.
-pub(super) const ERROR_ID: &str = "refused";
 
 /// The form or the command line of this client.
 pub(super) fn client_input(actor: &Actor, input: &CommandInput, drawer: &DrawerProps) -> Html {
@@ -33,10 +30,6 @@ pub(super) fn client_input(actor: &Actor, input: &CommandInput, drawer: &DrawerP
             html! { <CommandLine {key} {client} {commands} {console} {error} {intent} /> }
         }
     }
-}
-
-pub(super) fn error_message(error: Option<&AttrValue>) -> Html {
-    html! { <p class="form-refused" id={ERROR_ID} role="alert">{ error.cloned().unwrap_or_default() }</p> }
 }
 
 #[derive(Properties, PartialEq)]

@@ -8,9 +8,11 @@ use yew::{
     function_component, html, use_state,
 };
 
-use super::client_form::{ERROR_ID, error_message};
 use crate::ports::events;
 use crate::ui::intent::Intent;
+
+/// The id of the error message for a rejected command.
+pub(super) const ERROR_ID: &str = "refused";
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct CommandLineProps {
@@ -159,6 +161,10 @@ fn transcript(console: &ConsolePanel) -> Html {
             </div>
         </div>
     }
+}
+
+pub(super) fn error_message(error: Option<&AttrValue>) -> Html {
+    html! { <p class="form-refused" id={ERROR_ID} role="alert">{ error.cloned().unwrap_or_default() }</p> }
 }
 
 #[cfg(test)]

@@ -170,7 +170,7 @@ fn author_note_omits_built_in_outcome() {
     let built_in = file::read(catalog::scenario("log-repair").unwrap().toml).unwrap();
     for (about, expected) in [(&*built_in.about, &*built_in.title), ("For Ada", "For Ada")] {
         let saved = SavedRun { about: about.to_owned(), ..built_in.clone() };
-        let note = Notice::author_note(&Run::open(saved, Origin::Link).unwrap());
+        let note = Run::open(saved, Origin::Link).unwrap().author_note();
         assert!(note == Some(Notice::AuthorNote(expected.to_owned().into())), "{expected}");
     }
 }

@@ -4,7 +4,7 @@ use verify::fuzz::PROGRESS;
 use view_model::Bug;
 use yew::{Callback, Html, Properties, classes, function_component, html};
 
-use super::Card;
+use super::thumbnail::Card;
 use crate::base::ByAddress;
 use crate::ui::intent::Intent;
 

@@ -1,7 +1,5 @@
 //! The gallery: the lessons, all other scenarios, and a search over both.
 
-use std::cell::OnceCell;
-
 use scene::Order;
 use yew::{
     AttrValue, Callback, Html, InputEvent, MouseEvent, Properties, function_component, html,
@@ -9,7 +7,7 @@ use yew::{
 };
 
 use super::frame::BODY_ID;
-use super::thumbnail::Thumbnail;
+use super::thumbnail::{Card, Thumbnail};
 use crate::base::ByAddress;
 use crate::ports::{document, events};
 use crate::ui::intent::{Action, DeckIntent, Intent};
@@ -17,27 +15,6 @@ use crate::ui::widgets::{button, open_link_on_submit};
 
 /// The id of the field for a link.
 const LINK_FIELD: &str = "dialog-link";
-
-/// A scenario of the gallery.
-pub(crate) struct Card {
-    pub(crate) scenario: catalog::Card,
-    /// Its thumbnail, once it has been on screen.
-    pub(super) thumbnail: OnceCell<Html>,
-}
-
-impl Card {
-    /// Reads the scenarios of all systems, and then the comparisons.
-    pub(crate) fn all() -> Vec<Self> {
-        let cards =
-            catalog::loaded_systems().flat_map(catalog::gallery).chain(catalog::comparisons());
-        cards.map(Self::new).collect()
-    }
-
-    /// A card whose thumbnail is not drawn yet.
-    pub(super) const fn new(scenario: catalog::Card) -> Self {
-        Self { scenario, thumbnail: OnceCell::new() }
-    }
-}
 
 /// Consecutive scenarios under one heading.
 struct Section<'a> {

@@ -3,8 +3,7 @@
 use run_format::deck::{self, Content, Deck, Slide};
 use yew::{AttrValue, Callback, Html, Properties, function_component, html, use_memo};
 
-use super::Card;
-use super::thumbnail::Thumbnail;
+use super::thumbnail::{Card, Thumbnail};
 use crate::base::ByAddress;
 use crate::ui::intent::{Action, DeckIntent, Intent};
 use crate::ui::widgets::button;

@@ -1,12 +1,13 @@
 //! Gallery thumbnails: each scenario at a characteristic moment, drawn as the page draws a run.
 
+use std::cell::OnceCell;
+
 use render::shapes::number;
 use yew::{
     Callback, Html, Properties, function_component, html, use_effect_with, use_force_update,
     use_mut_ref, use_node_ref,
 };
 
-use super::Card;
 use crate::base::ByAddress;
 use crate::pane::stage::{Picture, cluster, messages};
 use crate::ports::delayed::Delayed;
@@ -16,6 +17,27 @@ use crate::ui::slot::Slot;
 
 /// The size of the layout. The card scales it down.
 const SIZE: (f64, f64) = (552.0, 282.0);
+
+/// A scenario of the gallery.
+pub(crate) struct Card {
+    pub(crate) scenario: catalog::Card,
+    /// Its thumbnail, once it has been on screen.
+    thumbnail: OnceCell<Html>,
+}
+
+impl Card {
+    /// Reads the scenarios of all systems, and then the comparisons.
+    pub(crate) fn all() -> Vec<Self> {
+        let cards =
+            catalog::loaded_systems().flat_map(catalog::gallery).chain(catalog::comparisons());
+        cards.map(Self::new).collect()
+    }
+
+    /// A card whose thumbnail is not drawn yet.
+    pub(super) const fn new(scenario: catalog::Card) -> Self {
+        Self { scenario, thumbnail: OnceCell::new() }
+    }
+}
 
 #[derive(Properties, PartialEq)]
 pub(super) struct ThumbnailProps {

@@ -17,17 +17,16 @@ use catalog::job::JobProgress;
 use catalog::links::Link;
 use run_format::{Program, SourceFile};
 use view_model::{Frame, SourceLine, Transcript};
-use yew::{Callback, Html};
 
 use super::checks::{Checks, Phase};
 use super::drafts::{Draft, Storage};
 use super::library::{Library, Place};
-use super::{Code, Panel, WorkbenchIntent, source, view};
+use super::source;
 use crate::base::ByAddress;
 use crate::ports::storage::Store;
 use crate::session::CodeError;
 use crate::ui::effect::Effects;
-use crate::ui::intent::Intent;
+use crate::ui::intent::{Code, Panel, WorkbenchIntent};
 use crate::workspace::{Workbench, Workspace};
 
 /// Takes the place of an exercise's id in the address of the workbench without an exercise.
@@ -242,13 +241,5 @@ impl<S: Store> Workbench for State<S> {
         fx: &mut Effects,
     ) {
         self.receive_report(progress, workspace, fx);
-    }
-
-    fn view(&self, workspace: &Workspace, intent: &Callback<Intent>) -> Html {
-        view::workbench(self, workspace, intent)
-    }
-
-    fn exercises(&self, query: &str, intent: &Callback<Intent>) -> Option<Html> {
-        view::tiles(&self.library, &self.passed, query, intent)
     }
 }

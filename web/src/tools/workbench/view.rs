@@ -13,25 +13,29 @@ use yew::{Callback, Event, Html, KeyboardEvent, classes, html};
 use self::code_menu::CodeMenu;
 use self::console::Console;
 use self::interface::Interface;
-pub(super) use self::task::TASK_ID;
 use self::task::Task;
-pub(super) use self::tiles::tiles;
+use self::tiles::tiles;
 use super::code_editor::{CodeEditor, Marker, MarkerKind};
 use super::library::Place;
 use super::state::{DraftEvent, State};
-use super::{Code, Panel, WorkbenchIntent};
 use crate::ports::events;
 use crate::ports::storage::Store;
 use crate::session::CodeError;
-use crate::ui::intent::Intent;
+use crate::ui::intent::{Code, Intent, Panel, WorkbenchIntent};
 use crate::ui::widgets::forward;
-use crate::workspace::Workspace;
+use crate::workspace::{WorkbenchView, Workspace};
 
-pub(super) fn workbench<S: Store>(
-    state: &State<S>,
-    workspace: &Workspace,
-    intent: &Callback<Intent>,
-) -> Html {
+impl<S: Store> WorkbenchView for State<S> {
+    fn view(&self, workspace: &Workspace, intent: &Callback<Intent>) -> Html {
+        workbench(self, workspace, intent)
+    }
+
+    fn exercises(&self, query: &str, intent: &Callback<Intent>) -> Option<Html> {
+        tiles(&self.library, &self.passed, query, intent)
+    }
+}
+
+fn workbench<S: Store>(state: &State<S>, workspace: &Workspace, intent: &Callback<Intent>) -> Html {
     let panel = state.panel.filter(|it| *it != Panel::Task || state.place.is_some());
     let is_replay = workspace.deck.is_none()
         && state

@@ -5,9 +5,8 @@ use catalog::links::{Form, Link};
 use run_format::SavedRun;
 use yew::{AttrValue, Callback, Html, Properties, function_component, html, use_state};
 
-use super::Notice;
+use super::{LoadError, Notice};
 use crate::base::ByAddress;
-use crate::pane::run::LoadError;
 use crate::ui::intent::{Action, Intent};
 use crate::ui::widgets::{Enabled, button_without_id, never_empty, open_link_on_submit};
 

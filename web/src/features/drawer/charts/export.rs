@@ -3,7 +3,8 @@
 use render::shapes::number;
 use render::svg::{Theme, escape};
 
-use super::plot::{Context, Figure, Ink, MARKS, Plot};
+use super::ink::{Ink, MARKS};
+use super::plot::{Context, Figure, Plot};
 use super::{ordered, text};
 use crate::ui::widgets::{mark_symbol, seconds};
 

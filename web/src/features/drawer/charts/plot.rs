@@ -4,16 +4,10 @@ use render::shapes::number;
 use scene::{Order, Point};
 use view_model::{MarkKind, Series, Signal, Timeline, Unit};
 
+use super::ink::{Ink, MARKS};
 use super::{axis, text};
 use crate::base::to_f64;
 use crate::ui::widgets::mark_symbol;
-
-/// The timeline marks that charts repeat, with their colour and their label in the legend.
-pub(super) const MARKS: [(MarkKind, Ink, &str); 3] = [
-    (MarkKind::Fault, Ink::Bad, "Fault"),
-    (MarkKind::Healed, Ink::Good, "Heal"),
-    (MarkKind::Violation, Ink::Bad, "Violation"),
-];
 
 /// The margins around the plot area, which hold the axis labels and the symbols of marks.
 const LEFT: f64 = 48.0;
@@ -40,33 +34,6 @@ pub(super) struct Context<'a> {
     pub(super) at_us: u64,
     /// The end of the time axis.
     pub(super) end_us: u64,
-}
-
-/// A colour, by purpose.
-#[derive(Clone, Copy)]
-pub(super) enum Ink {
-    Grid,
-    Label,
-    Curve,
-    Threshold,
-    Good,
-    Bad,
-    Playhead,
-}
-
-impl Ink {
-    /// The class that sets this colour on the page.
-    pub(super) const fn class(self) -> &'static str {
-        match self {
-            Self::Grid => "chart-grid",
-            Self::Label => "chart-tick",
-            Self::Curve => "chart-curve",
-            Self::Threshold => "chart-threshold",
-            Self::Good => "chart-good",
-            Self::Bad => "chart-bad",
-            Self::Playhead => "chart-playhead",
-        }
-    }
 }
 
 /// An element of a chart. `dashes`, `path` and `anchor` are in SVG syntax.

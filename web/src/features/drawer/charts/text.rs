@@ -2,7 +2,7 @@
 
 use view_model::{Series, Signal, Timeline, Unit, format_duration};
 
-use super::plot::MARKS;
+use super::ink::MARKS;
 use crate::ui::widgets::seconds;
 
 /// A description lists at most this many times.

@@ -9,9 +9,9 @@ use super::State;
 use crate::pane::run::{Origin, with_program};
 use crate::ports::engine;
 use crate::ports::storage::Store;
-use crate::tools::workbench::Code;
 use crate::tools::workbench::checks::{Checks, Phase};
 use crate::ui::effect::{Effect, Effects};
+use crate::ui::intent::Code;
 use crate::workspace::Workspace;
 
 impl<S: Store> State<S> {

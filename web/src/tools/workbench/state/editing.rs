@@ -7,9 +7,9 @@ use crate::ports::engine;
 use crate::ports::storage::Store;
 use crate::session::OnFailure;
 use crate::tools::shared_draft::SaveResult;
-use crate::tools::workbench::{Code, WorkbenchIntent, files, is_code};
+use crate::tools::workbench::{files, is_code};
 use crate::ui::effect::{Effect, Effects};
-use crate::ui::intent::VersionIntent;
+use crate::ui::intent::{Code, VersionIntent, WorkbenchIntent};
 use crate::workspace::Workspace;
 
 /// The pause in typing after which the run plays again.

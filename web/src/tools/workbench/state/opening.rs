@@ -9,8 +9,9 @@ use crate::pane::run::{self, Origin};
 use crate::ports::engine;
 use crate::ports::storage::Store;
 use crate::tools::workbench::drafts::Draft;
-use crate::tools::workbench::{Code, WorkbenchIntent, files, is_exercise, view};
+use crate::tools::workbench::{TASK_ID, files, is_exercise};
 use crate::ui::effect::{Effect, Effects};
+use crate::ui::intent::{Code, WorkbenchIntent};
 use crate::workspace::Workspace;
 
 /// The workload that [`FREE_STARTER`] passes.
@@ -51,7 +52,7 @@ impl<S: Store> State<S> {
             workspace.view.arrange_beside_code(&workspace.session.runs.active);
         }
         if is_next && !program.step.is_empty() {
-            fx.push(Effect::FocusAfterRender(view::TASK_ID));
+            fx.push(Effect::FocusAfterRender(TASK_ID));
         }
         fx.push(Effect::CloseDialog);
         workspace.session.runs.active.run.edit_code(&program, fx);

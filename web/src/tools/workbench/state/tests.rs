@@ -8,10 +8,10 @@ use view_model::SourceKind;
 use super::*;
 use crate::session::intervention::Intervention;
 use crate::test_support::{self, MemoryStore, install_engine, run_job};
-use crate::tools::workbench::WorkbenchIntent::{
+use crate::ui::effect::{Effect, Effects};
+use crate::ui::intent::WorkbenchIntent::{
     AddFile, Edit, Open, RemoveFile, Rerun, RunChecks, Show, ShowError,
 };
-use crate::ui::effect::{Effect, Effects};
 
 const EXERCISE: &str = r#"
 exercise = 1

@@ -5,11 +5,10 @@ use yew::{Callback, Html, classes, html};
 
 use super::task::{inline, paragraphs};
 use crate::ports::storage::Store;
-use crate::tools::workbench::WorkbenchIntent;
 use crate::tools::workbench::checks::{Checks, Phase};
 use crate::tools::workbench::library::Place;
 use crate::tools::workbench::state::State;
-use crate::ui::intent::{Action, Intent};
+use crate::ui::intent::{Action, Intent, WorkbenchIntent};
 use crate::workspace::Workspace;
 
 pub(super) fn panel<S: Store>(

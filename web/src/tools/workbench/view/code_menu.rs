@@ -6,9 +6,9 @@ use yew::{AttrValue, Callback, Html, Properties, SubmitEvent, function_component
 use crate::ports::events;
 use crate::ports::storage::Store;
 use crate::tools::versions::{Version, version_list};
+use crate::tools::workbench::files;
 use crate::tools::workbench::state::State;
-use crate::tools::workbench::{Code, WorkbenchIntent, files};
-use crate::ui::intent::{Action, Intent};
+use crate::ui::intent::{Action, Code, Intent, WorkbenchIntent};
 use crate::ui::menu::use_menu;
 use crate::ui::widgets::never_empty;
 

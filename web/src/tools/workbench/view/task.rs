@@ -4,11 +4,10 @@ use yew::{Callback, Html, Properties, function_component, html, use_effect_with}
 
 use super::button;
 use crate::ports::document;
+use crate::tools::workbench::TASK_ID;
 use crate::tools::workbench::library::Place;
-use crate::tools::workbench::{Code, WorkbenchIntent};
-use crate::ui::intent::Intent;
+use crate::ui::intent::{Code, Intent, WorkbenchIntent};
 
-pub(crate) const TASK_ID: &str = "task";
 const LAST_HINT_ID: &str = "last-hint";
 
 #[derive(Properties, PartialEq)]

@@ -2,10 +2,9 @@
 
 use yew::{Callback, Html, html};
 
-use crate::tools::workbench::WorkbenchIntent;
 use crate::tools::workbench::library::{Entry, Library};
 use crate::tools::workbench::state::FREE;
-use crate::ui::intent::Intent;
+use crate::ui::intent::{Intent, WorkbenchIntent};
 
 const FREE_TITLE: &str = "Free mode";
 const FREE_ABOUT: &str = "Write any node in JavaScript, or open a program for Maelstrom. Choose a workload, and let Synod break it.";
