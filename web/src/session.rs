@@ -29,17 +29,11 @@ pub(crate) use self::rerun::{CodeError, OnFailure};
 use crate::pane::Pane;
 use crate::pane::run::{Origin, Run};
 use crate::ui::effect::{Derived, Effect, Effects};
-use crate::ui::slot::Slot;
-
-/// How many replaced runs "Reopen the previous run" can return to.
-const PREVIOUS_RUNS_MAX: usize = 20;
 
 /// The open runs and their player.
 pub(crate) struct Session {
     pub(crate) runs: OpenRuns,
     pub(crate) player: Player,
-    /// The replaced runs, newest last.
-    pub(crate) previous_runs: Vec<SavedRun>,
     /// How many pause points had passed when the user first changed the run.
     pub(crate) first_change: Option<usize>,
     /// When the panels were last refreshed, on the player's clock.
@@ -49,26 +43,12 @@ pub(crate) struct Session {
 impl Session {
     pub(crate) fn new(pane: Pane, mut player: Player) -> Self {
         player.load(&pane.run);
-        Self {
-            runs: OpenRuns::new(pane),
-            player,
-            previous_runs: Vec::new(),
-            first_change: None,
-            panels_refreshed_ms: 0.0,
-        }
+        Self { runs: OpenRuns::new(pane), player, first_change: None, panels_refreshed_ms: 0.0 }
     }
 
     /// The time of the playhead.
     pub(crate) fn at_us(&self) -> u64 {
         self.runs.active.position().at_us
-    }
-
-    /// Adds the active run to the previous runs.
-    pub(crate) fn remember_run(&mut self) {
-        if self.previous_runs.len() == PREVIOUS_RUNS_MAX {
-            self.previous_runs.remove(0);
-        }
-        self.previous_runs.push(self.runs.active.run.save(OpensAt::Playhead));
     }
 
     /// Replaces all open runs by this one.
@@ -103,11 +83,10 @@ impl Session {
     }
 
     /// The open runs in their saved form, from left to right.
-    pub(crate) fn save(&mut self, opens_at: OpensAt) -> (SavedRun, Option<SavedRun>) {
-        let is_first_active = self.runs.active.slot == Slot::First;
+    pub(crate) fn save(&self, opens_at: OpensAt) -> (SavedRun, Option<SavedRun>) {
         let seek = self.player.pending_seek.as_ref();
         let is_opening = seek.is_some_and(|seek| seek.target == Seek::SavedPosition);
-        let mut saved = self.runs.iter_mut().map(|pane| {
+        let mut saved = self.runs.in_order().into_iter().map(|pane| {
             let mut saved = pane.run.save(opens_at);
             // A run keeps its saved position until it has reached it.
             if opens_at == OpensAt::Playhead && (is_opening || pane.is_restoring) {
@@ -115,11 +94,7 @@ impl Session {
             }
             saved
         });
-        let active = saved.next().expect("there is always an active pane");
-        match saved.next() {
-            Some(other) if !is_first_active => (other, Some(active)),
-            other => (active, other),
-        }
+        (saved.next().expect("there is always an active pane"), saved.next())
     }
 
     /// Reads the frames at the playhead. Other data is derived from them once per message.

@@ -6,6 +6,7 @@ use std::rc::Rc;
 
 use catalog::job::{Job, JobProgress};
 use catalog::links::Link;
+use playback::OpensAt;
 
 use crate::pane::data::Motion;
 use crate::ports::storage::Store;
@@ -87,4 +88,9 @@ pub(crate) fn install_engine() {
         if request.contains("BROKEN") { FAILED } else { r#"{"Done":[]}"# }.to_owned()
     });
     crate::ports::engine::require_consent();
+}
+
+/// The fragment that the address bar would show.
+pub(crate) fn address(workspace: &Workspace) -> String {
+    workspace.bookmark(OpensAt::Playhead).address_fragment(&workspace.pane().run, &workspace.links)
 }

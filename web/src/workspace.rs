@@ -1,23 +1,31 @@
-//! What a link describes: the runs, the deck that they belong to, and the view of them.
+//! What is open: the runs, the deck that they belong to, and the view of them.
 //!
-//! This file has the operations that involve both the runs and the view. The submodules open and
-//! save whole workspaces.
+//! [`Workspace`] replaces these together, so that they always fit each other: it opens links, decks
+//! and scenarios, restarts runs, and gives what is open back as a [`Bookmark`]. Whatever concerns
+//! only one feature is a method of that feature's state. This file brings the features up to date
+//! after each message.
 
+mod bookmark;
 mod code;
 pub(crate) mod consent;
 mod history_entry;
 mod links;
 mod open;
+mod previous_runs;
+mod restart;
 mod slides;
 mod start;
 #[cfg(test)]
 mod tests;
 
-use catalog::links::Links;
 use run_format::Arrangement;
 
+pub(crate) use self::bookmark::{Bookmark, RUN_IN_STORAGE};
 pub(crate) use self::code::{Workbench, WorkbenchView};
-pub(crate) use self::history_entry::{HistoryEntry, ParsedEntry, RUN_IN_STORAGE};
+pub(crate) use self::history_entry::{HistoryEntry, ParsedEntry};
+use self::links::PageLinks;
+use self::previous_runs::PreviousRuns;
+pub(crate) use self::restart::Restart;
 pub(crate) use self::start::{Destination, Launch};
 use crate::features::caption::CaptionText;
 use crate::features::caption::announcer::Announcer;
@@ -54,7 +62,8 @@ pub(crate) struct Workspace {
     pub(crate) environment: Environment,
     /// What the page showed before other runs replaced it, until the history of the tab has taken it.
     pub(crate) replaced: Option<HistoryEntry>,
-    links: Links,
+    pub(crate) previous_runs: PreviousRuns,
+    pub(crate) links: PageLinks,
 }
 
 impl Workspace {
@@ -88,14 +97,6 @@ impl Workspace {
     pub(crate) fn arrange(&mut self, arrangement: Arrangement) {
         self.view.choose_arrangement(arrangement, &self.session.runs.active);
         self.refresh_panels();
-    }
-
-    pub(crate) fn cycle_arrangement(&mut self) {
-        self.arrange(match self.arrangement() {
-            Arrangement::Cluster => Arrangement::Sequence,
-            Arrangement::Sequence => Arrangement::Both,
-            Arrangement::Both => Arrangement::Cluster,
-        });
     }
 
     /// Closes the first of these: the selection, the explanation, the lecture view, the drawer.

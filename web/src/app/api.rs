@@ -107,8 +107,10 @@ impl App {
             Request::Inject(command) => {
                 resolve(&reply, session.intervene(&Intervention::beside_script(&command), fx));
             }
-            Request::Link(true) => reply.answer(&workspace.fragment(OpensAt::Playhead)),
-            Request::Link(false) => reply.answer(&workspace.fragment(OpensAt::Start)),
+            Request::Link(has_position) => {
+                let opens_at = if has_position { OpensAt::Playhead } else { OpensAt::Start };
+                reply.answer(&workspace.bookmark(opens_at).fragment(&workspace.links));
+            }
             Request::StressScene { servers, packets, at_us } => {
                 reply.answer(&stress_scene::measure_paint(session, servers, packets, at_us));
             }

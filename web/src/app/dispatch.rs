@@ -18,7 +18,7 @@ use crate::tools::export;
 use crate::ui::effect::{Derived, Effect, Effects, JobKind};
 use crate::ui::intent::{Action, ComparisonIntent, DeckIntent, DiagramIntent, Intent, Tab};
 use crate::ui::slot::Slot;
-use crate::workspace::Workspace;
+use crate::workspace::{Restart, Workspace};
 
 impl App {
     pub(super) fn dispatch(&mut self, intent: Intent, fx: &mut Effects) {
@@ -82,8 +82,8 @@ impl App {
             Intent::Arrange(arrangement) => workspace.arrange(arrangement),
             Intent::Diagram(intent) => self.route_diagram(intent, fx),
             Intent::System(name) => workspace.open_system(&name, fx),
-            Intent::Settings(values) => workspace.apply_settings(&values, fx),
-            Intent::InjectBug(bug) => workspace.inject_bug(bug, fx),
+            Intent::Settings(values) => workspace.restart(&Restart::Settings(values), fx),
+            Intent::InjectBug(bug) => workspace.restart(&Restart::Bug(bug), fx),
             Intent::Open(text) => workspace.open_from_dialog(&text, fx),
             Intent::Share(intent) => dialogs.share.update(intent, workspace),
             Intent::SingleKeys(single_keys) => preferences.set_single_keys(single_keys),
@@ -156,17 +156,20 @@ impl App {
             Action::Why => view.explanation.toggle(session, fx),
 
             Action::Partition => view.open_partition_form(&mut session.runs.active, fx),
-            Action::Arrange => workspace.cycle_arrangement(),
+            Action::Arrange => {
+                let next = view.next_arrangement(&session.runs.active);
+                workspace.arrange(next);
+            }
             Action::Lecture => view.toggle_lecture(&mut session.runs.active, fx),
             Action::NextScenario | Action::NextSlide => workspace.open_next_lesson(fx),
             Action::Introduction => {
                 preferences.mark_introduction_seen();
                 workspace.open_lesson(0, fx);
             }
-            Action::ManualScheduling => workspace.toggle_manual_scheduling(fx),
+            Action::ManualScheduling => workspace.restart(&Restart::ToggleClock, fx),
             Action::BackToScript => workspace.return_to_script(fx),
-            Action::Restart => workspace.restart(|seed| seed, fx),
-            Action::NewSeed => workspace.restart(|seed| seed.wrapping_add(1) % 1_000_000, fx),
+            Action::Restart => workspace.restart(&Restart::Same, fx),
+            Action::NewSeed => workspace.restart(&Restart::NextSeed, fx),
             Action::PreviousRun => workspace.reopen_previous(fx),
 
             Action::PlayUntil

@@ -11,6 +11,7 @@
 use std::hash::{DefaultHasher, Hash, Hasher};
 
 use catalog::links::Link;
+use playback::OpensAt;
 use yew::Callback;
 
 use crate::ports::address::{self, AddressBar};
@@ -93,7 +94,7 @@ impl History {
 
     /// Saves a changed run, and passes it to the shell, which shows its link after a crash.
     pub(super) fn run_changed(&mut self, workspace: &mut Workspace) {
-        shell::run(&workspace.recovery_fragment());
+        shell::run(&workspace.bookmark(OpensAt::Start).quick_fragment());
         if !self.is_restoring {
             self.save(workspace);
             self.schedule_write();
@@ -128,7 +129,9 @@ impl History {
     /// Saves the run and writes the address at once.
     pub(super) fn flush(&mut self, workspace: &mut Workspace) {
         self.save(workspace);
-        self.address.write(&workspace.address_fragment(), workspace.address_key());
+        let bookmark = workspace.bookmark(OpensAt::Playhead);
+        let fragment = bookmark.address_fragment(&workspace.pane().run, &workspace.links);
+        self.address.write(&fragment, workspace.address_key());
     }
 
     fn save(&self, workspace: &mut Workspace) {

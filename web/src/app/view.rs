@@ -221,7 +221,7 @@ impl App {
             playing: player.is_playing(),
             speed: player.speed_index,
             pauses: player.stops_at_pause_points,
-            can_return: !workspace.session.previous_runs.is_empty(),
+            can_return: !workspace.previous_runs.is_empty(),
         };
         let node = workspace.pane().selected_actor().and_then(|id| data.frame.scene.actor(id));
         let is_card = workspace.deck.as_ref().and_then(OpenDeck::card).is_some();

@@ -137,6 +137,15 @@ impl ViewState {
         self.arrangement.filter(applies).map_or_else(|| scripted(pane), |it| it.arrangement)
     }
 
+    /// The arrangement that the key for the next one chooses.
+    pub(crate) fn next_arrangement(&self, pane: &Pane) -> Arrangement {
+        match self.arrangement(pane) {
+            Arrangement::Cluster => Arrangement::Sequence,
+            Arrangement::Sequence => Arrangement::Both,
+            Arrangement::Both => Arrangement::Cluster,
+        }
+    }
+
     /// The arrangement, if it differs from the script's.
     pub(crate) fn custom_arrangement(&self, pane: &Pane) -> Option<Arrangement> {
         Some(self.arrangement(pane)).filter(|it| *it != scripted(pane))

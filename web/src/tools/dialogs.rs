@@ -233,8 +233,10 @@ impl Dialogs {
 
     pub(crate) fn open_qr_code(&mut self, workspace: &mut Workspace, fx: &mut Effects) {
         workspace.session.pause(fx);
-        let fragment = workspace.shortest_fragment();
-        self.switch_to(Dialog::Qr { url: workspace.url(&fragment) }, fx);
+        let scenario = workspace.session.runs.scenario_name();
+        let fragment =
+            workspace.bookmark(OpensAt::Playhead).shortest_fragment(scenario, &workspace.links);
+        self.switch_to(Dialog::Qr { url: workspace.links.url(&fragment) }, fx);
     }
 
     pub(crate) fn open_pause_point_form(&mut self, session: &mut Session, fx: &mut Effects) {
@@ -265,7 +267,7 @@ impl Dialogs {
             return fx.push(export::toml("draft", self.editor.draft.text.to_string()));
         }
         let (first, second) = if self.open == Some(Dialog::Share) {
-            self.share.runs(OpensAt::Playhead, workspace)
+            self.share.bookmark(OpensAt::Playhead, workspace).runs
         } else {
             workspace.session.save(OpensAt::Playhead)
         };

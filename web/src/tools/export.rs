@@ -43,7 +43,7 @@ pub(crate) fn deck(deck: &Deck, fx: &mut Effects) {
 }
 
 pub(crate) fn copy_deck_link(open_deck: &Deck, workspace: &Workspace, fx: &mut Effects) {
-    if let Some(url) = workspace.deck_url(open_deck) {
+    if let Some(url) = workspace.links.deck_url(open_deck) {
         fx.push(Effect::Copy(url));
     } else {
         deck(open_deck, fx);

@@ -3,18 +3,13 @@
 use catalog::Listing;
 use catalog::links::{Link, LinkContent, LinkOptions, LinkedRuns};
 use playback::OpensAt;
-use run_format::{deck, link, pair};
 use serde::{Deserialize, Serialize};
 
 use super::Workspace;
 use super::open::NO_STORED_DECK;
 use crate::pane::run::{self, Origin, Run};
-use crate::ports::address::AddressState;
 use crate::ui::effect::Effects;
 use crate::ui::intent::{Code, WorkbenchIntent};
-
-/// Replaces the link of a run that is too long for one. The tab's storage then holds its file.
-pub(crate) const RUN_IN_STORAGE: &str = "run=file";
 
 /// What a history entry shows. It is stored as JSON under these field names.
 #[derive(Default, PartialEq, Serialize, Deserialize)]
@@ -65,53 +60,16 @@ impl ParsedEntry {
 }
 
 impl Workspace {
-    /// A value that is cheap to compute, and changes whenever the address should.
-    pub(crate) fn address_key(&self) -> AddressState {
-        let position = self.pane().position();
-        let slide = self.deck.as_ref().map(|deck| {
-            let value = deck.slider.as_ref().map_or(0, |slider| slider.index);
-            [deck.index, self.pane().pause_points_passed(), value]
-        });
-        (position.version, position.at_us, slide, self.link_options().parts())
-    }
-
-    /// The fragment for the address bar.
-    pub(crate) fn address_fragment(&mut self) -> String {
-        self.deck_fragment().unwrap_or_else(|| {
-            let fragment = self.fragment(OpensAt::Playhead);
-            let options = self.link_options().encode();
-            if fits_in_link(&fragment) && !self.pane().run.is_code_too_long_for_link() {
-                fragment
-            } else {
-                format!("#{RUN_IN_STORAGE}{options}")
-            }
-        })
-    }
-
-    fn deck_fragment(&self) -> Option<String> {
-        let options = LinkOptions { lecture: self.view.is_lecture, ..LinkOptions::default() };
-        Some(self.deck.as_ref()?.fragment(&self.session) + &options.encode())
-    }
-
-    pub(crate) fn history_entry(&mut self) -> HistoryEntry {
-        let (first, second) = self.session.save(OpensAt::Playhead);
-        let file = || pair::write_optional(&first, second.as_ref());
-        let (fragment, runs) = if let Some(fragment) = self.deck_fragment() {
-            (fragment, self.is_off_script().then(file))
-        } else {
-            let (link, options) =
-                (pair::encode_optional(&first, second.as_ref()), self.link_options().encode());
-            if fits_in_link(&link) && !link::is_too_large(&first) {
-                (format!("#{link}{options}"), None)
-            } else {
-                (format!("#{RUN_IN_STORAGE}{options}"), Some(file()))
-            }
-        };
-        let deck =
-            self.deck.as_ref().filter(|it| it.link.is_none()).map(|it| deck::write(&it.deck));
-        let is_playing = self.session.player.will_play();
-        let has_invalid_code = self.pane().run.code_error().is_some();
-        HistoryEntry { fragment, deck, runs, is_playing, has_invalid_code }
+    pub(crate) fn history_entry(&self) -> HistoryEntry {
+        let bookmark = self.bookmark(OpensAt::Playhead);
+        let (fragment, runs) = bookmark.stored_runs();
+        HistoryEntry {
+            fragment,
+            deck: bookmark.stored_deck(),
+            runs,
+            is_playing: self.session.player.will_play(),
+            has_invalid_code: self.pane().run.code_error().is_some(),
+        }
     }
 
     pub(crate) fn restore(&mut self, entry: &ParsedEntry, fx: &mut Effects) {
@@ -177,9 +135,4 @@ fn stored_runs(link: &Link) -> Result<&LinkedRuns, String> {
     } else {
         run::linked_runs(link).map_err(|error| error.cause.message)
     }
-}
-
-/// Whether the decoder accepts the length of each run in the fragment.
-fn fits_in_link(fragment: &str) -> bool {
-    fragment.split("&with=").all(|run| run.len() <= link::LINK_MAX)
 }

@@ -2,25 +2,16 @@
 
 use catalog::decks::Runs;
 use catalog::links::{Link, LinkContent, LinkOptions};
-use playback::{OpenError, Simulation};
-use run_format::check::RunField::SettingValue;
-use run_format::{ClockMode, SavedRun, alias, file};
-use view_model::Bug;
+use run_format::{SavedRun, file};
 
 use super::Workspace;
-use crate::pane::Pane;
+use super::restart::{FieldError, Restart};
 use crate::pane::run::{self, Origin, Run};
 use crate::ui::effect::{Effect, Effects};
 use crate::ui::intent::{Tab, WorkbenchIntent};
 use crate::ui::notice::{LoadError, Notice};
 
 pub(super) const NO_STORED_DECK: &str = "This deck is too long for a link. Open its file instead";
-
-/// An error to show at a field of the settings form.
-struct FieldError {
-    key: String,
-    message: String,
-}
 
 impl Workspace {
     /// Opens a run, and remembers the current one. The error is a message for the user.
@@ -32,7 +23,7 @@ impl Workspace {
     ) -> Result<(), String> {
         let run = Run::open(saved, origin)?;
         self.replaced = Some(self.history_entry());
-        self.session.remember_run();
+        self.previous_runs.remember(&self.session.runs.active.run);
         self.load(run, fx);
         Ok(())
     }
@@ -55,7 +46,7 @@ impl Workspace {
         self.session.record_change();
         let Some(run) = fx.report(Run::open(saved, self.pane().run.origin)) else { return false };
         self.replaced = Some(replaced);
-        self.session.remember_run();
+        self.previous_runs.remember(&self.session.runs.active.run);
         self.view.adapt_to(&run);
         self.session.replace_active(run, fx);
         self.session.player.stops_at_pause_points |= self.deck.is_some();
@@ -63,22 +54,37 @@ impl Workspace {
     }
 
     pub(crate) fn reopen_previous(&mut self, fx: &mut Effects) {
-        let Some(saved) = self.session.previous_runs.pop() else { return };
+        let Some(saved) = self.previous_runs.pop() else { return };
         if let Some(run) = fx.report(Run::open(saved, Origin::Page)) {
             self.replaced = Some(self.history_entry());
             self.load(run, fx);
         }
     }
 
-    /// Restarts the open runs without the user's interventions.
-    pub(crate) fn restart(&mut self, next_seed: fn(u64) -> u64, fx: &mut Effects) {
-        let restarted = |pane: &Pane| SavedRun {
-            seed: next_seed(pane.run.saved.seed),
-            ..pane.run.without_interventions()
+    /// Starts the active run again, without the user's interventions.
+    pub(crate) fn restart(&mut self, restart: &Restart, fx: &mut Effects) {
+        let saved = match restart.of(&self.pane().run) {
+            Ok(saved) => saved,
+            Err(error) => return restart.report(error, &self.pane().data.settings, fx),
         };
-        let other = self.session.runs.other().map(restarted);
-        if self.reopen(restarted(self.pane()), fx) {
-            self.compare_with(other, fx);
+        match restart {
+            Restart::Same | Restart::NextSeed => {
+                let other = self.session.runs.other().and_then(|it| restart.of(&it.run).ok());
+                if self.reopen(saved, fx) {
+                    self.compare_with(other, fx);
+                }
+            }
+            Restart::ToggleClock => {
+                fx.push(Effect::CloseDialog);
+                self.reopen(saved, fx);
+            }
+            Restart::Settings(_) | Restart::Bug(_) => {
+                if self.reopen(saved.clone(), fx) {
+                    fx.push(Effect::CloseDialog);
+                } else if let Some(error) = FieldError::find(self.pane().run.system, &saved) {
+                    restart.report(error, &self.pane().data.settings, fx);
+                }
+            }
         }
     }
 
@@ -86,14 +92,6 @@ impl Workspace {
         if let Some(Err(error)) = other.map(|other| self.session.compare_with(other, fx)) {
             fx.notify(error);
         }
-    }
-
-    /// Restarts without the script, and stops the clock or starts it again.
-    pub(crate) fn toggle_manual_scheduling(&mut self, fx: &mut Effects) {
-        let run = &self.pane().run;
-        let clock = if run.is_manual() { ClockMode::Running } else { ClockMode::Stopped };
-        fx.push(Effect::CloseDialog);
-        self.reopen(SavedRun { script: Vec::new(), clock, ..run.without_interventions() }, fx);
     }
 
     /// Opens the default run of another system.
@@ -132,51 +130,6 @@ impl Workspace {
         self.compare_with(second, fx);
     }
 
-    /// Restarts with the values of the settings form. An error is shown beside its field.
-    pub(crate) fn apply_settings(&mut self, values: &[(String, String)], fx: &mut Effects) {
-        let values = values.iter().map(|(key, value)| (key.as_str(), value.as_str()));
-        if let Err(FieldError { key, message }) = self.restart_with(values.collect(), fx) {
-            fx.push(Effect::Focus(format!("setting-{key}")));
-            fx.show(Notice::InvalidSetting(key.into(), message.into()));
-        }
-    }
-
-    /// Restarts with this bug and the settings that it needs, or without a bug.
-    pub(crate) fn inject_bug(&mut self, bug: Option<&'static Bug>, fx: &mut Effects) {
-        let mut values = bug.map(|bug| bug.needs.to_vec()).unwrap_or_default();
-        values.push((run_format::BUG_KEY, bug.map_or("none", |bug| bug.name)));
-        if let Err(FieldError { key, message }) = self.restart_with(values, fx) {
-            let form = self.pane().data.settings.iter().find(|form| form.key == key);
-            fx.notify(format!("{}: {message}", form.map_or(&key, |form| &form.label)));
-        }
-    }
-
-    /// An error that concerns no single setting is shown as a notice, and is not returned.
-    fn restart_with(
-        &mut self,
-        values: Vec<(&str, &str)>,
-        fx: &mut Effects,
-    ) -> Result<(), FieldError> {
-        let mut saved = self.pane().run.without_interventions();
-        for (key, value) in values {
-            catalog::change_setting(&mut saved, key, value)
-                .map_err(|message| FieldError { key: key.to_owned(), message })?;
-        }
-        if self.reopen(saved.clone(), fx) {
-            fx.push(Effect::CloseDialog);
-        } else if let Err(OpenError { message, location: Some(SettingValue(index)), setting }) =
-            Simulation::open(self.pane().run.system.system, &saved)
-        {
-            let key = saved.config[index].key.clone();
-            // The field's label names the setting, unless the error is about another one.
-            let at_field =
-                setting.filter(|it| it.key.as_deref() == Some(alias::standard_key(&key)));
-            let message = at_field.map_or(message, |it| it.reason);
-            return Err(FieldError { key, message });
-        }
-        Ok(())
-    }
-
     /// Opens a link or file, and closes the dialog on success.
     pub(crate) fn open_from_dialog(&mut self, link: &Link, fx: &mut Effects) {
         if self.open_link(link, fx).is_ok() {
@@ -212,15 +165,8 @@ impl Workspace {
                 self.update_workbench(WorkbenchIntent::open_exercise(text), fx)?;
             }
         }
-        self.report_divergence(link, fx);
+        self.links.report_divergence(link, fx);
         Ok(())
-    }
-
-    /// Warns if this version replays a link differently from the version that created it.
-    pub(crate) fn report_divergence(&self, link: &Link, fx: &mut Effects) {
-        if let Some(warning) = self.links.divergence(link) {
-            fx.show(Notice::Diverged(warning.into()));
-        }
     }
 
     fn open_linked_runs(&mut self, link: &Link, fx: &mut Effects) -> Result<(), String> {

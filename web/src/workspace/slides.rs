@@ -13,7 +13,7 @@ use crate::ui::intent::{Action, MainView};
 impl Workspace {
     fn open_deck(&mut self, deck: Deck, cursor: Cursor, fx: &mut Effects) {
         self.replaced = Some(self.history_entry());
-        let link = self.links.to_deck(&deck);
+        let link = self.links.encoder.to_deck(&deck);
         fx.push(Effect::Notify(None));
         self.deck.insert(OpenDeck::new(deck, link)).show(
             cursor,

@@ -1,11 +1,13 @@
 //! Builds the workspace with which the page starts.
 
-use catalog::links::{Link, LinkContent, LinkOptions, Links};
+use catalog::links::{Link, LinkContent, LinkOptions};
 use catalog::{DEFAULT_SYSTEM, Listing};
 use playback::Seek;
 use scene::Window;
 use yew::Properties;
 
+use super::links::PageLinks;
+use super::previous_runs::PreviousRuns;
 use super::{Environment, ParsedEntry, Workspace};
 use crate::features::caption::announcer::Announcer;
 use crate::features::questions::Answers;
@@ -89,24 +91,24 @@ impl Workspace {
             session.player.mode = Mode::Playing;
         }
 
-        let (announcer, links) = (Announcer::default(), Links::default());
         let mut workspace = Self {
             session,
             deck: None,
             workbench: None,
             answers: Answers::default(),
             view,
-            announcer,
+            announcer: Announcer::default(),
+            links: PageLinks::new(environment.base_url.clone()),
             environment,
             replaced: None,
-            links,
+            previous_runs: PreviousRuns::default(),
         };
         match &launch.destination {
             Some(Destination::Entry(entry)) => workspace.restore(entry, fx),
             Some(Destination::Link(link)) => match &link.content {
                 LinkContent::Runs(runs) if has_linked_run => {
                     workspace.session.open_second_run(runs, fx);
-                    workspace.report_divergence(link, fx);
+                    workspace.links.report_divergence(link, fx);
                 }
                 // `linked_run` has reported the error.
                 LinkContent::Runs(_) => {}

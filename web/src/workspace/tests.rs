@@ -4,8 +4,8 @@ use catalog::links::Link;
 use playback::{OpensAt, Seek};
 use view_model::Selection;
 
-use super::Workspace;
-use crate::test_support::workspace;
+use super::{Restart, Workspace};
+use crate::test_support::{address, workspace};
 use crate::ui::effect::{Effect, Effects};
 use crate::ui::intent::{NewPausePoint, Tab};
 use crate::ui::notice::Notice;
@@ -20,7 +20,7 @@ fn history_entry_restores_interventions() {
         original.session.seek(Seek::Step, fx);
         restored.restore(&original.history_entry().parse(|| None), fx);
         assert_eq!(restored.pane().position().digest, original.pane().position().digest);
-        assert_eq!(restored.address_fragment(), original.address_fragment());
+        assert_eq!(address(&restored), address(&original));
     }
 }
 
@@ -31,8 +31,8 @@ fn replaced_runs_can_be_restored() {
         |it, fx| it.open_lesson(0, fx),
         |it, fx| it.open_built_in_deck("raft", fx),
         |it, fx| it.open_from_dialog(&Link::parse("system = \"raft\"\n"), fx),
-        |it, fx| it.apply_settings(&[("seed".to_owned(), "77".to_owned())], fx),
-        |it, fx| it.restart(|seed| seed, fx),
+        |it, fx| it.restart(&Restart::Settings(vec![("seed".to_owned(), "77".to_owned())]), fx),
+        |it, fx| it.restart(&Restart::Same, fx),
         Workspace::reopen_previous,
     ];
     for (index, replace) in replacements.into_iter().enumerate() {
@@ -56,7 +56,7 @@ fn slides_and_errors_replace_nothing() {
     let mut workspace = workspace("#deck=raft");
     workspace.replaced = None;
     workspace.go_to_slide(2, fx);
-    workspace.apply_settings(&[("servers".to_owned(), "99".to_owned())], fx);
+    workspace.restart(&Restart::Settings(vec![("servers".to_owned(), "99".to_owned())]), fx);
     workspace.open_from_dialog(&Link::parse("#scenario=unknown"), fx);
     assert!(workspace.replaced.is_none());
 }
@@ -78,11 +78,11 @@ fn suspension_keeps_added_pause_point() {
 #[test]
 fn invalid_setting_is_reported_at_field() {
     let (mut workspace, mut fx) = (workspace(""), Effects::default());
-    workspace.apply_settings(&[("servers".to_owned(), "99".to_owned())], &mut fx);
+    workspace.restart(&Restart::Settings(vec![("servers".to_owned(), "99".to_owned())]), &mut fx);
     assert!(
         matches!(fx.queue.last(), Some(Effect::Notify(Some(Notice::InvalidSetting(key, _)))) if key == "servers")
     );
-    assert!(workspace.session.previous_runs.is_empty());
+    assert!(workspace.previous_runs.is_empty());
 }
 
 #[test]

@@ -3,7 +3,7 @@
 use catalog::links::Link;
 use run_format::deck;
 
-use crate::test_support::{last_notice, workspace};
+use crate::test_support::{address, last_notice, workspace};
 use crate::ui::effect::Effects;
 use crate::ui::intent::Action;
 use crate::workspace::Workspace;
@@ -25,7 +25,7 @@ fn open(parameters: &str) -> Workspace {
 
 /// The position in the deck, as the address shows it.
 fn position(workspace: &mut Workspace) -> String {
-    format!("slide={}", workspace.address_fragment().split_once("&slide=").unwrap().1)
+    format!("slide={}", address(workspace).split_once("&slide=").unwrap().1)
 }
 
 fn press(workspace: &mut Workspace, action: Action) -> String {

@@ -107,7 +107,7 @@ fn open_run(
         (location.map_or(1, |location| file::line_of(text, &location.to_string())), message)
     })?;
     workspace.session.open_second_run(runs, fx);
-    workspace.report_divergence(link, fx);
+    workspace.links.report_divergence(link, fx);
     fx.push(Effect::CloseDialog);
     Ok(())
 }

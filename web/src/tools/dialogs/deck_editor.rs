@@ -26,8 +26,11 @@ impl DeckDraft {
         notice: Option<AttrValue>,
         intent: &Callback<Intent>,
     ) -> Html {
-        let (form, deck, link) =
-            (Form { draft: self, intent }, &self.deck, workspace.deck_url(&self.normalized()));
+        let (form, deck, link) = (
+            Form { draft: self, intent },
+            &self.deck,
+            workspace.links.deck_url(&self.normalized()),
+        );
         let has_slides = Enabled::from(!deck.slides.is_empty());
         html! {
             <div class="deck-editor">

@@ -2,7 +2,6 @@
 
 use playback::OpensAt;
 use render::svg::{BelowStage, escape};
-use run_format::SavedRun;
 use run_format::check::{TEXT_MAX, TITLE_MAX};
 use sequence_diagram::Format;
 use yew::{Callback, Event, Html, Properties, classes, function_component, html};
@@ -11,7 +10,7 @@ use super::limited_text::LimitedText;
 use crate::ports::events;
 use crate::ui::intent::{Action, DiagramFile, Intent, ShareIntent};
 use crate::ui::widgets::button;
-use crate::workspace::Workspace;
+use crate::workspace::{Bookmark, Workspace};
 
 /// Chat apps do not truncate a link of this length.
 const SAFE_LENGTH: usize = 2_000;
@@ -47,17 +46,19 @@ pub(crate) struct ShareState {
 }
 
 impl ShareState {
-    pub(super) fn new(workspace: &mut Workspace) -> Self {
+    pub(super) fn new(workspace: &Workspace) -> Self {
         let saved = &workspace.pane().run.saved;
-        let (title, note, short_link) =
-            (saved.title.clone(), saved.about.clone(), workspace.short_link());
+        let title = saved.title.clone();
+        let note = saved.about.clone();
+        let short_link =
+            workspace.links.short_link(&workspace.session.runs, workspace.deck.as_ref());
         let mut state =
             Self { title, note, short_link, opens_at_playhead: true, ..Self::default() };
         state.refresh_link(workspace);
         state
     }
 
-    pub(crate) fn update(&mut self, intent: ShareIntent, workspace: &mut Workspace) {
+    pub(crate) fn update(&mut self, intent: ShareIntent, workspace: &Workspace) {
         match intent {
             ShareIntent::Title(title) => self.title = title,
             ShareIntent::Note(note) => self.note = note,
@@ -67,23 +68,21 @@ impl ShareState {
         self.refresh_link(workspace);
     }
 
-    fn refresh_link(&mut self, workspace: &mut Workspace) {
+    fn refresh_link(&mut self, workspace: &Workspace) {
         let opens_at = if self.opens_at_playhead { OpensAt::Playhead } else { OpensAt::Start };
-        let runs = self.runs(opens_at, workspace);
+        let fragment = self.bookmark(opens_at, workspace).fragment(&workspace.links);
         self.code_error = workspace.pane().run.code_error();
         self.needs_file = workspace.pane().run.is_code_too_long_for_link();
-        (self.link, self.copy_result) = (workspace.url(&workspace.fragment_of(&runs)), None);
+        (self.link, self.copy_result) = (workspace.links.url(&fragment), None);
     }
 
-    /// The open runs with the title and the note of this dialog.
-    pub(super) fn runs(
-        &self,
-        opens_at: OpensAt,
-        workspace: &mut Workspace,
-    ) -> (SavedRun, Option<SavedRun>) {
-        let (first, second) = workspace.session.save(opens_at);
-        let [title, about] = [&self.title, &self.note].map(|it| it.trim().to_owned());
-        (SavedRun { title, about, ..first }, second)
+    /// What is open, with the title and the note of this dialog.
+    pub(super) fn bookmark(&self, opens_at: OpensAt, workspace: &Workspace) -> Bookmark {
+        let mut bookmark = workspace.bookmark(opens_at);
+        let (first, _) = &mut bookmark.runs;
+        self.title.trim().clone_into(&mut first.title);
+        self.note.trim().clone_into(&mut first.about);
+        bookmark
     }
 
     pub(crate) fn link(&self) -> &str {
@@ -223,7 +222,7 @@ mod tests {
 
     #[test]
     fn link_carries_typed_title() {
-        let source = &mut workspace("");
+        let source = &workspace("");
         let mut state = ShareState::new(source);
         state.update(ShareIntent::Title(" Mine ".to_owned()), source);
         assert_eq!(workspace(state.link()).pane().run.title(), "Mine");

@@ -145,6 +145,6 @@ impl<S: Store> State<S> {
     /// Copies the address of the step, which has no code.
     pub(super) fn copy_address(&self, workspace: &Workspace, fx: &mut Effects) {
         let fragment = format!("#{EXERCISE_PARAMETER}{}", self.program.step);
-        fx.push(Effect::Copy(workspace.url(&fragment)));
+        fx.push(Effect::Copy(workspace.links.url(&fragment)));
     }
 }

@@ -12,6 +12,7 @@ use crate::ui::effect::{Effect, Effects};
 use crate::ui::intent::WorkbenchIntent::{
     AddFile, Edit, Open, RemoveFile, Rerun, RunChecks, Show, ShowError,
 };
+use crate::workspace::Restart;
 
 const EXERCISE: &str = r#"
 exercise = 1
@@ -215,7 +216,7 @@ fn oversized_code_warns_at_once_and_stays_out_of_run() {
     tab.send(Edit(oversized_code()));
     assert!(tab.workspace.pane().run.code_error().unwrap().contains("129 KiB"));
     tab.send(Rerun);
-    tab.workspace.restart(|seed| seed, &mut tab.fx);
+    tab.workspace.restart(&Restart::Same, &mut tab.fx);
     tab.state.follow(&tab.workspace);
     assert!(tab.text() == oversized_code());
     assert_eq!(tab.saved().program.unwrap().files[0].text, "// starter");

@@ -1,0 +1,221 @@
+//! What is open, as a value from which links and entries of the tab's history are written.
+
+use catalog::links::LinkOptions;
+use playback::OpensAt;
+use run_format::deck::{self, Deck};
+use run_format::{SavedRun, link, pair};
+
+use super::Workspace;
+use super::links::PageLinks;
+use crate::base::ByAddress;
+use crate::pane::run::Run;
+use crate::ports::address::AddressState;
+use crate::ui::intent::MainView;
+
+/// Replaces the link of a run that is too long for one. The tab's storage then holds its file.
+pub(crate) const RUN_IN_STORAGE: &str = "run=file";
+
+/// The saved runs, with their view and their place in a deck.
+pub(crate) struct Bookmark {
+    pub(crate) runs: (SavedRun, Option<SavedRun>),
+    options: LinkOptions,
+    slide: Option<SlideMark>,
+}
+
+/// A place in a deck.
+struct SlideMark {
+    /// The deck, the slide and the pause point, without the presenter's changes.
+    fragment: String,
+    /// The deck, if it is too long for a link.
+    long_deck: Option<ByAddress<Deck>>,
+    state: SlideState,
+    /// Whether the presenter has changed the runs of the slide.
+    is_changed: bool,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum SlideState {
+    Card,
+    /// At the start of the slide, or at a pause point.
+    AtStop,
+    BetweenStops,
+}
+
+impl Workspace {
+    pub(crate) fn bookmark(&self, opens_at: OpensAt) -> Bookmark {
+        let slide = self.deck.as_ref().map(|deck| {
+            let is_at_stop = self.pane().data.frame.pause_point.is_some()
+                || deck.is_at_slide_start(&self.session);
+            SlideMark {
+                fragment: deck.fragment(&self.session),
+                long_deck: deck.link.is_none().then(|| deck.deck.clone()),
+                state: match deck.card() {
+                    Some(_) => SlideState::Card,
+                    None if is_at_stop => SlideState::AtStop,
+                    None => SlideState::BetweenStops,
+                },
+                is_changed: self.is_off_script(),
+            }
+        });
+        Bookmark { runs: self.session.save(opens_at), options: self.link_options(), slide }
+    }
+
+    /// A value that is cheap to compute, and changes whenever the address should.
+    pub(crate) fn address_key(&self) -> AddressState {
+        let position = self.pane().position();
+        let slide = self.deck.as_ref().map(|deck| {
+            let value = deck.slider.as_ref().map_or(0, |slider| slider.index);
+            [deck.index, self.pane().pause_points_passed(), value]
+        });
+        (position.version, position.at_us, slide, self.link_options().parts())
+    }
+
+    /// The view options that a link needs to reproduce the page.
+    fn link_options(&self) -> LinkOptions {
+        let (session, pane) = (&self.session, self.pane());
+        let is_default = |main_view: &MainView| {
+            *main_view == MainView::Tree && session.runs.default_main_view() == MainView::Tree
+        };
+        LinkOptions {
+            main_view: session
+                .runs
+                .main_view(pane)
+                .filter(|main_view| !is_default(main_view))
+                .map(Into::into),
+            arrangement: self.view.custom_arrangement(pane),
+            pauses: session.player.stops_at_pause_points && pane.has_pause_points(),
+            lecture: self.view.is_lecture,
+        }
+    }
+}
+
+impl Bookmark {
+    /// The fragment of a link to the runs, with their digests and the view options.
+    pub(crate) fn fragment(&self, links: &PageLinks) -> String {
+        let (first, second) = &self.runs;
+        format!("#{}{}", links.encoder.to_runs(first, second.as_ref()), self.options.encode())
+    }
+
+    /// The fragment without the digests, which take a replay.
+    pub(crate) fn quick_fragment(&self) -> String {
+        format!("#{}{}", self.encode_runs(), self.options.encode())
+    }
+
+    /// The fragment for the address bar. `active` is the run whose code is in the editor.
+    pub(crate) fn address_fragment(&self, active: &Run, links: &PageLinks) -> String {
+        if let Some(slide) = &self.slide {
+            return self.slide_fragment(slide);
+        }
+        let fragment = self.fragment(links);
+        if fits_in_link(&fragment) && !active.is_code_too_long_for_link() {
+            fragment
+        } else {
+            self.storage_fragment()
+        }
+    }
+
+    /// The fragment for the tab's storage, and the file of the runs if it does not describe them.
+    pub(super) fn stored_runs(&self) -> (String, Option<String>) {
+        let (first, second) = &self.runs;
+        let file = || pair::write_optional(first, second.as_ref());
+        if let Some(slide) = &self.slide {
+            return (self.slide_fragment(slide), slide.is_changed.then(file));
+        }
+        let link = self.encode_runs();
+        if fits_in_link(&link) && !link::is_too_large(first) {
+            (format!("#{link}{}", self.options.encode()), None)
+        } else {
+            (self.storage_fragment(), Some(file()))
+        }
+    }
+
+    /// The file of the deck, if it is too long for a link.
+    pub(super) fn stored_deck(&self) -> Option<String> {
+        self.slide.as_ref()?.long_deck.as_deref().map(deck::write)
+    }
+
+    /// The shortest fragment, which gives the QR code that scans from furthest away. `scenario` is
+    /// the name of the built-in scenario that the runs started as.
+    pub(crate) fn shortest_fragment(&self, scenario: Option<&str>, links: &PageLinks) -> String {
+        let mut candidates = Vec::new();
+        if let Some(slide) = self.slide.as_ref().filter(|slide| slide.long_deck.is_none()) {
+            match slide.state {
+                SlideState::Card => return slide.fragment.clone(),
+                SlideState::AtStop if !slide.is_changed => candidates.push(slide.fragment.clone()),
+                SlideState::AtStop | SlideState::BetweenStops => {}
+            }
+        }
+        // The audience uses phones, so the lecture view is left out.
+        let options = LinkOptions { lecture: false, ..self.options }.encode();
+        let (first, second) = &self.runs;
+        let suffix = links.encoder.digest_part(first, second.as_ref()) + &options;
+        let has_same_changes = second.as_ref().is_none_or(|second| {
+            (&second.interventions, &second.suspension) == (&first.interventions, &first.suspension)
+        });
+        if let Some(name) = scenario.filter(|_| has_same_changes) {
+            let SavedRun { interventions, suspension, digests, position, .. } = first.clone();
+            let changes = SavedRun {
+                interventions,
+                suspension,
+                digests,
+                position,
+                ..SavedRun::new(&first.system)
+            };
+            let changes = link::encode(&changes).replacen('s', "then", 1);
+            candidates.push(format!("#scenario={name}&{changes}{suffix}"));
+        }
+        let full = format!("#{}{suffix}", self.encode_runs());
+        candidates.into_iter().fold(full, |a, b| if a.len() < b.len() { a } else { b })
+    }
+
+    fn encode_runs(&self) -> String {
+        pair::encode_optional(&self.runs.0, self.runs.1.as_ref())
+    }
+
+    /// The slide decides all view options but the lecture view.
+    fn slide_fragment(&self, slide: &SlideMark) -> String {
+        let options = LinkOptions { lecture: self.options.lecture, ..LinkOptions::default() };
+        format!("{}{}", slide.fragment, options.encode())
+    }
+
+    fn storage_fragment(&self) -> String {
+        format!("#{RUN_IN_STORAGE}{}", self.options.encode())
+    }
+}
+
+/// Whether the decoder accepts the length of each run in the fragment.
+fn fits_in_link(fragment: &str) -> bool {
+    fragment.split("&with=").all(|run| run.len() <= link::LINK_MAX)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const SLIDE: &str = "#deck=raft&slide=a&pause=1";
+
+    fn on_slide(state: SlideState) -> Bookmark {
+        let slide =
+            SlideMark { fragment: SLIDE.to_owned(), long_deck: None, state, is_changed: false };
+        let options = LinkOptions { lecture: true, pauses: true, ..LinkOptions::default() };
+        Bookmark { runs: (SavedRun::new("raft"), None), options, slide: Some(slide) }
+    }
+
+    #[test]
+    fn slide_stands_for_its_runs_until_they_change() {
+        let mut bookmark = on_slide(SlideState::AtStop);
+        assert_eq!(bookmark.stored_runs(), (format!("{SLIDE}&lecture=on"), None));
+        bookmark.slide.as_mut().unwrap().is_changed = true;
+        assert!(bookmark.stored_runs().1.is_some());
+    }
+
+    #[test]
+    fn shortest_fragment_names_slide_only_at_stop() {
+        let links = PageLinks::new(String::new());
+        let shortest = |state| on_slide(state).shortest_fragment(None, &links);
+        assert_eq!(shortest(SlideState::Card), SLIDE);
+        assert_eq!(shortest(SlideState::AtStop), SLIDE);
+        let between = shortest(SlideState::BetweenStops);
+        assert!(between.starts_with("#s=") && !between.contains("lecture"), "{between}");
+    }
+}

@@ -1,0 +1,47 @@
+//! The runs that others have replaced.
+
+use playback::OpensAt;
+use run_format::SavedRun;
+
+use crate::pane::run::Run;
+
+/// How many replaced runs "Reopen the previous run" can return to.
+const PREVIOUS_RUNS_MAX: usize = 20;
+
+/// The replaced runs, newest last.
+#[derive(Default)]
+pub(crate) struct PreviousRuns(Vec<SavedRun>);
+
+impl PreviousRuns {
+    pub(super) fn remember(&mut self, run: &Run) {
+        if self.0.len() == PREVIOUS_RUNS_MAX {
+            self.0.remove(0);
+        }
+        self.0.push(run.save(OpensAt::Playhead));
+    }
+
+    pub(super) fn pop(&mut self) -> Option<SavedRun> {
+        self.0.pop()
+    }
+
+    pub(crate) const fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::pane::run::Origin;
+
+    #[test]
+    fn keeps_newest_runs() {
+        let mut previous = PreviousRuns::default();
+        for seed in 0..=20 {
+            let saved = SavedRun { seed, ..SavedRun::new("raft") };
+            previous.remember(&Run::open(saved, Origin::Page).unwrap());
+        }
+        let seeds = std::iter::from_fn(|| previous.pop()).map(|run| run.seed);
+        assert!(seeds.eq((1..=20).rev()));
+    }
+}

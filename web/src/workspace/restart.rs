@@ -1,0 +1,110 @@
+//! The ways to start a run again, and their errors.
+
+use playback::{OpenError, Simulation};
+use run_format::check::RunField::SettingValue;
+use run_format::{ClockMode, SavedRun, alias};
+use view_model::{Bug, SettingForm};
+
+use crate::pane::run::{Run, System};
+use crate::ui::effect::{Effect, Effects};
+use crate::ui::notice::Notice;
+
+/// What a restart changes.
+pub(crate) enum Restart {
+    /// Nothing. Both runs of a comparison restart.
+    Same,
+    /// The seed, in both runs of a comparison.
+    NextSeed,
+    /// Removes the script, and stops the clock or starts it again.
+    ToggleClock,
+    /// The values of the settings form, with their keys.
+    Settings(Vec<(String, String)>),
+    /// Injects this bug with the settings that it needs, or no bug.
+    Bug(Option<&'static Bug>),
+}
+
+impl Restart {
+    /// The run that starts in the place of this one.
+    pub(super) fn of(&self, run: &Run) -> Result<SavedRun, FieldError> {
+        let mut saved = run.without_interventions();
+        match self {
+            Self::Same => {}
+            Self::NextSeed => saved.seed = saved.seed.wrapping_add(1) % 1_000_000,
+            Self::ToggleClock => {
+                saved.script.clear();
+                saved.clock = if run.is_manual() { ClockMode::Running } else { ClockMode::Stopped };
+            }
+            Self::Settings(values) => {
+                for (key, value) in values {
+                    change_setting(&mut saved, key, value)?;
+                }
+            }
+            Self::Bug(bug) => {
+                for (key, value) in bug.iter().flat_map(|bug| bug.needs) {
+                    change_setting(&mut saved, key, value)?;
+                }
+                let name = bug.map_or("none", |bug| bug.name);
+                change_setting(&mut saved, run_format::BUG_KEY, name)?;
+            }
+        }
+        Ok(saved)
+    }
+
+    /// Shows an error beside its field, or as a notice if the settings form is not the cause.
+    pub(super) fn report(&self, error: FieldError, forms: &[SettingForm], fx: &mut Effects) {
+        let FieldError { key, message } = error;
+        if let Self::Settings(_) = self {
+            fx.push(Effect::Focus(format!("setting-{key}")));
+            fx.show(Notice::InvalidSetting(key.into(), message.into()));
+        } else {
+            let form = forms.iter().find(|form| form.key == key);
+            fx.notify(format!("{}: {message}", form.map_or(&key, |form| &form.label)));
+        }
+    }
+}
+
+/// An error in the value of one setting.
+#[derive(Debug)]
+pub(super) struct FieldError {
+    key: String,
+    message: String,
+}
+
+impl FieldError {
+    /// The setting because of which a run does not open, if a single one is the cause.
+    pub(super) fn find(system: System, saved: &SavedRun) -> Option<Self> {
+        let Err(OpenError { message, location: Some(SettingValue(index)), setting }) =
+            Simulation::open(system.system, saved)
+        else {
+            return None;
+        };
+        let key = saved.config[index].key.clone();
+        // The field's label names the setting, unless the error is about another one.
+        let at_field = setting.filter(|it| it.key.as_deref() == Some(alias::standard_key(&key)));
+        Some(Self { message: at_field.map_or(message, |it| it.reason), key })
+    }
+}
+
+fn change_setting(saved: &mut SavedRun, key: &str, value: &str) -> Result<(), FieldError> {
+    catalog::change_setting(saved, key, value)
+        .map_err(|message| FieldError { key: key.to_owned(), message })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::pane::run::Origin;
+
+    #[test]
+    fn changes_only_what_it_names() {
+        let saved = SavedRun { seed: 999_999, ..SavedRun::new("raft") };
+        let run = Run::open(saved.clone(), Origin::Page).unwrap();
+        for (restart, expected) in [
+            (Restart::Same, saved.clone()),
+            (Restart::NextSeed, SavedRun { seed: 0, ..saved.clone() }),
+            (Restart::ToggleClock, SavedRun { clock: ClockMode::Stopped, ..saved }),
+        ] {
+            assert_eq!(restart.of(&run).unwrap(), expected);
+        }
+    }
+}
