@@ -2,6 +2,10 @@
 //!
 //! Each rule is one test, and each failure names the file and the fix.
 
+mod methods;
+mod page_layers;
+mod tokens;
+
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::Path;
@@ -11,7 +15,7 @@ const LINES_MAX: usize = 800;
 const BYTES_MAX: u64 = 1_000_000;
 
 /// This file is exempt, because it has to contain the banned words.
-const SELF: &str = "crates/tools/xtask/tests/tidy.rs";
+const SELF: &str = "crates/tools/xtask/tests/tidy/main.rs";
 
 /// The crates of this workspace on which a crate may depend. The crates of a system have
 /// [`Layer`]s instead, so a new system needs no line here.
