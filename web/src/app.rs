@@ -4,7 +4,7 @@
 //! Msg ──► dispatch ──► reducers ──► Effects ──► Workspace::refresh ──► Browser ──► view, paint
 //! ```
 //!
-//! A reducer is a state type whose methods never touch the browser. They add an [`Effect`](crate::ui::effect::Effect) to
+//! A reducer is a state type whose methods never touch the browser. They add an effect to
 //! [`Effects`] instead, or mark derived data as stale, so they can be tested natively.
 //!
 //! | reducer | state |
@@ -13,6 +13,7 @@
 //! | [`OpenRuns`](crate::session::open_runs::OpenRuns) | the active [`Pane`](crate::pane::Pane), and a [`Comparison`] |
 //! | [`Session`](crate::session::Session) | the open runs on one player |
 //! | [`OpenDeck`](crate::features::deck::OpenDeck) | the current slide |
+//! | [`Answers`](crate::features::questions::Answers) | the reader's choice, and whether the answer is shown |
 //! | [`ViewState`](crate::features::view_state::ViewState) | the lecture view, the drawer, the explanation |
 //! | [`Workspace`] | a session, a deck and a view: what a link describes |
 //! | [`Workbench`](crate::workspace::Workbench) | the code of a run, its exercise and its checks |

@@ -1,10 +1,27 @@
 //! The page: the only crate that uses a browser.
 //!
-//! [`app::App`] composes the reducers that own the state. Components are functions of values, and
-//! report user input as an [`intent::Intent`]. Only [`ports`] touches the browser. Messages, timer
-//! arcs, the clock and the playhead change in every frame, and are painted without the virtual DOM.
+//! Each module below is a layer, and uses only those under it. Within a layer, no two modules use
+//! each other. `crates/tools/xtask/tests/tidy/page_layers.rs` checks both.
 //!
-//! The page names no system: it finds them all in the catalog.
+//! | layer | job |
+//! | --- | --- |
+//! | [`app`] | the root: routes each message, executes the effects, and composes the page |
+//! | [`tools`] | features that act on the whole workspace: dialogs, editors, the workbench, the presenter |
+//! | [`workspace`] | decides what is open, and writes it as a link |
+//! | [`features`] | features of the open runs: the caption, questions, decks, faults, "Why?", the drawer |
+//! | [`session`] | keeps one or two runs on one playback clock |
+//! | [`pane`] | one run and its picture: the stage, the key table, the sequence diagram |
+//! | [`ui`] | what features are made of: intents, effects, notices, widgets |
+//! | [`ports`] | everything that touches the browser |
+//! | [`base`] | small values and conversions |
+//!
+//! A feature keeps its state, its actions and its view in one module. The view is a function of
+//! values, and reports input as an [`Intent`](ui::intent::Intent). The root passes that to the
+//! state, a *reducer*, which asks the browser for things through [`Effects`](ui::effect::Effects)
+//! and so tests natively. [`features::questions`] is a small example.
+//!
+//! Messages, timer arcs, the clock and the playhead change in every frame, and are painted without
+//! the virtual DOM. The page names no system: it finds them all in the catalog.
 //!
 //! In a worker, the same program runs model checks and experiments. See [`catalog::job`].
 
