@@ -45,6 +45,7 @@ const ROWS: &[Row] = &[
     ("script time per frame, sequence diagram", "8 ms", || frame_time("sequence")),
     ("script time per frame, cluster and diagram", "8 ms", || frame_time("both")),
     ("opening the sequence diagram in a one-hour run", "100 ms", opening_time),
+    ("from a fault to its caption, in any built-in scenario", "100 ms", fault_time),
     ("script time per frame, Redlock", "8 ms", || frame_time("redlock")),
     ("script time per frame, service registry", "8 ms", || frame_time("registry")),
     ("script time per frame, 101 nodes and 10,000 packets", "16 ms", large_cluster_time),
@@ -145,6 +146,16 @@ fn opening_time() -> TaskResult<Measurement> {
     Ok(match in_browser("e2e/bench/frames.mjs", &["open"])?("longest_ms") {
         Some(ms) => Measurement::Value(format!("at most {ms} ms"), ms <= 100),
         None => Measurement::Failed("the page reported no result"),
+    })
+}
+
+fn fault_time() -> TaskResult<Measurement> {
+    let number = in_browser("e2e/bench/fault.mjs", &[])?;
+    Ok(match (number("longest_caption_ms"), number("longest_plan_ms")) {
+        (Some(ms), Some(plan_ms)) => {
+            Measurement::Value(format!("at most {ms} ms; all stops after {plan_ms} ms"), ms <= 100)
+        }
+        _ => Measurement::Failed("the page reported no result"),
     })
 }
 
