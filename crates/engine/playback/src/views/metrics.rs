@@ -59,3 +59,20 @@ impl<'a> RunMetrics<'a> {
         }
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use crate::test_support::{SECOND_US, action, simulation};
+    use crate::{Seek, StopReason};
+
+    #[test]
+    fn series_does_not_depend_on_how_a_quiet_time_was_played() {
+        let crashes = ["crash s1", "crash s2", "crash s3", "crash s4", "crash s5"];
+        let script = crashes.map(|command| action(1, command));
+        let mut sought = simulation(&script);
+        sought.seek(Seek::To(3 * SECOND_US), u32::MAX);
+        let mut narrated = simulation(&script);
+        while narrated.advance_narrated(3 * SECOND_US, u32::MAX).stop != StopReason::Idle {}
+        assert_eq!(narrated.metrics().series(), sought.metrics().series());
+    }
+}
