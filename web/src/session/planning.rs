@@ -43,3 +43,46 @@ impl OpenRuns {
         is_complete
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use std::cell::Cell;
+
+    use playback::Seek;
+
+    use crate::ports::frames::AnimationFrame;
+    use crate::session::Session;
+    use crate::test_support::workspace;
+    use crate::ui::effect::Effects;
+
+    /// Every reading takes a millisecond, so a frame has room for only a few slices.
+    fn slow_clock() -> f64 {
+        thread_local!(static NOW_MS: Cell<f64> = const { Cell::new(0.0) });
+        NOW_MS.replace(NOW_MS.get() + 1.0)
+    }
+
+    /// Crashes the leader in a scenario, and asks for the next stop at once.
+    fn crash_and_seek(clock: fn() -> f64) -> Session {
+        let mut session = workspace("#scenario=election").session;
+        let fx = &mut Effects::default();
+        session.seek(Seek::NextPausePoint, fx);
+        session.player.clock = clock;
+        session.inject("crash leader", fx);
+        session.seek(Seek::NextPausePoint, fx);
+        session
+    }
+
+    #[test]
+    fn seek_waits_for_a_plan_that_takes_several_frames() {
+        let expected = crash_and_seek(|| 0.0);
+        let mut session = crash_and_seek(slow_clock);
+        let status = |session: &Session| session.runs.active.data.frame.what_if.unwrap();
+        assert_eq!((status(&session).reached, status(&session).count), (1, None));
+        let frame = AnimationFrame { elapsed_ms: 16.0, started_ms: 0.0, budget_ms: None };
+        while session.is_busy() {
+            session.tick(frame, &mut Effects::default());
+        }
+        assert_eq!(status(&session).reached, 2);
+        assert_eq!((session.at_us(), status(&session)), (expected.at_us(), status(&expected)));
+    }
+}
