@@ -12,7 +12,7 @@ use view_model::{EventLog, Frame, Position, StepRecord, Waiting};
 use crate::command::Command;
 use crate::narration::Narrator;
 use crate::pause_points::Navigator;
-use crate::split::split_actions;
+use crate::split::single_commands;
 use crate::views::step_records::StepRecords;
 use crate::views::tables::Tables;
 use crate::views::{event_log, frame, waiting};
@@ -47,7 +47,7 @@ impl Simulation {
     pub fn open(system: SystemRef, saved: &SavedRun) -> Result<Self, OpenError> {
         // The run opens as it was written first, so that an error names the author's action.
         let mut timeline = Timeline::open(system, saved)?;
-        if let Some(split) = split_actions(timeline.playhead().world(), saved) {
+        if let Some(split) = single_commands(timeline.playhead().world(), saved) {
             timeline = Timeline::open(system, &split)?;
         }
         Ok(Self {

@@ -1,11 +1,25 @@
-//! Gives each command of a pasted script action an action of its own.
+//! Makes each action and each intervention of a stored run one command.
 
 use run_format::{Action, SavedRun, Trigger};
 use sim::World;
-use system_api::{Cluster, may_be_several, read_commands};
+use system_api::{Cluster, may_be_several, read_commands, requote};
 
-/// The run with one command in each action. None if no action has several.
-pub(crate) fn split_actions(world: &World<Cluster>, run: &SavedRun) -> Option<SavedRun> {
+/// The run with one command in each action and intervention. None if it has that already.
+pub(crate) fn single_commands(world: &World<Cluster>, run: &SavedRun) -> Option<SavedRun> {
+    let script = split_actions(world, run);
+    // An intervention records one step that was made, so a separator in it was data.
+    let mut interventions = run.interventions.clone();
+    for it in interventions.iter_mut().filter(|it| it.command.contains([';', '&', '|', '<', '>'])) {
+        if let Some(quoted) = requote(world, &it.command) {
+            it.command = quoted;
+        }
+    }
+    let is_changed = run.script.len() < script.len() || interventions != run.interventions;
+    is_changed.then(|| SavedRun { script, interventions, ..run.clone() })
+}
+
+/// Gives each command of a pasted action an action of its own.
+fn split_actions(world: &World<Cluster>, run: &SavedRun) -> Vec<Action> {
     let mut script: Vec<Action> = Vec::new();
     for action in &run.script {
         let commands =
@@ -21,7 +35,7 @@ pub(crate) fn split_actions(world: &World<Cluster>, run: &SavedRun) -> Option<Sa
         }
         script.push(Action { trigger, statement: last.clone(), ..action.clone() });
     }
-    (run.script.len() < script.len()).then(|| SavedRun { script, ..run.clone() })
+    script
 }
 
 /// The trigger of the commands after the first. `immediately` keeps them in order even if one has

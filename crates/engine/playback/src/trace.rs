@@ -86,7 +86,7 @@ pub(crate) fn open(system: SystemRef, saved: &SavedRun, end: RunEnd) -> Result<R
     run_format::validate(saved).map_err(|error| open(error.to_string()))?;
     let config = Cluster::read(system, saved).map_err(open)?;
     let world = World::new(config, saved.setup());
-    let split = crate::split::split_actions(&world, saved);
+    let split = crate::split::single_commands(&world, saved);
     let script = Script::<Cluster>::read(split.as_ref().unwrap_or(saved), &world);
     let script = script.map_err(|error| open(error.to_string()))?;
     Ok(Replay::new(Run::new(world, &script), Rc::new(script)).until(end.until()))

@@ -87,7 +87,7 @@ pub use entry::SystemEntry;
 pub use fuzzing::{FuzzSpec, Fuzzing, draw_settings, pick_node};
 pub use invariants::{Events, Finding, Invariant, InvariantBuilder, Unhashed, invariant};
 pub use model_checking::{CheckPreset, ModelChecking};
-pub use parsed_command::{ParsedCommand, plain_choice};
+pub use parsed_command::{ParsedCommand, plain_choice, requote};
 pub use paste::{Layout, PastedLine, QUEUED, Syntax, is_dash, may_be_several, read_commands};
 #[cfg(debug_assertions)]
 pub use precompile::precompile;

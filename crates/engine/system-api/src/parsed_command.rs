@@ -3,6 +3,7 @@
 //! Text is repaired and parsed once. Only a command whose meaning depends on the state, such as
 //! `crash leader`, is completed when it is due.
 
+use run_format::normalize::LINE_BREAK;
 use sim::{Choice, World};
 use verify::ActionError;
 
@@ -59,6 +60,15 @@ impl ParsedCommand {
 /// [`read_commands`](crate::read_commands) has returned it, or if the program has written it.
 pub fn plain_choice(world: &World<Cluster>, line: &str) -> Result<Choice<Node>, ActionError> {
     require_ready(world, script::parse(world, line)?)
+}
+
+/// A recorded command with quotes around its data, if it would otherwise be read as several commands
+/// or as none. Earlier releases recorded `DEL a; b`, with the key `a;`, without quotes.
+pub fn requote(world: &World<Cluster>, recorded: &str) -> Option<String> {
+    let is_misread = !recorded.contains(LINE_BREAK)
+        && !paste::read_commands(world, recorded).is_ok_and(|lines| lines.len() == 1);
+    let choice = is_misread.then(|| script::parse(world, recorded).ok())??;
+    Some(script::command_text(world.config(), &choice))
 }
 
 /// Makes a command wait while its node cannot run it.

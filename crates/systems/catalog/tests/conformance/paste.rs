@@ -535,3 +535,14 @@ fn trace_executes_every_line() {
     let summary = trace(&run, run.until_us).pop().unwrap();
     assert_eq!(summary["summary"]["digest"], Sim::played(&run).0.position().digest);
 }
+
+/// Release 6c36164c recorded such keys without quotes, and played the run to this digest.
+#[test]
+fn separator_in_recorded_intervention_stays_data() {
+    let text = "system = 'redis'\nuntil = '1s'\n\
+                [[intervention]]\nat = '100ms'\ndo = 'c1 DEL a; SET k v'\n\
+                [[intervention]]\nat = '200ms'\ndo = 'c1 DEL b | c'";
+    let mut sim = Sim::played(&run_format::read(text).unwrap());
+    assert_eq!(sim.frame().skipped, []);
+    assert_eq!(sim.0.position().digest, "e212c98c7984a7b8");
+}
