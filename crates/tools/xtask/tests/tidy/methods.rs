@@ -10,7 +10,7 @@ use super::{File, assert_no_errors, sources};
 const METHODS_MAX: usize = 50;
 
 /// The folders to which the limit applies. Within one, types of the same name count as one.
-const FOLDERS: &[&str] = &["web/src/"];
+const FOLDERS: &[&str] = &["web/src/", "crates/engine/playback/src/"];
 
 /// Adds the functions in the inherent `impl` blocks to the count of their type.
 fn count(tokens: &[TokenTree], counts: &mut BTreeMap<String, usize>) {
