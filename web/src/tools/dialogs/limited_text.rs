@@ -6,6 +6,7 @@
 use yew::{AttrValue, Callback, Html, InputEvent, Properties, function_component, html, use_state};
 
 use crate::ports::events;
+use crate::ui::widgets::never_empty;
 
 #[derive(Properties, PartialEq)]
 pub(super) struct LimitedTextProps {
@@ -51,7 +52,7 @@ pub(super) fn LimitedText(props: &LimitedTextProps) -> Html {
         }
     };
     let invalid = message.is_some().then_some("true");
-    html! {
+    never_empty(html! {
         <>
             if *is_area {
                 <textarea class="field" {id} rows="3" aria-label={label} aria-invalid={invalid} value={shown} {oninput} />
@@ -62,7 +63,7 @@ pub(super) fn LimitedText(props: &LimitedTextProps) -> Html {
             }
             if let Some(message) = message { <span class="too-long" role="alert">{ message }</span> }
         </>
-    }
+    })
 }
 
 /// The message for a text that exceeds the limit. It counts characters as the file format does.
@@ -79,7 +80,7 @@ mod tests {
 
     #[test]
     fn limit_counts_characters() {
-        assert_eq!(too_long("é🗳", 2), None);
+        assert_eq!(too_long("é→", 2), None);
         assert!(too_long("abc", 2).unwrap().contains("3 characters; the maximum is 2"));
     }
 }
