@@ -20,7 +20,7 @@ pub(crate) fn pause_point(seconds: u64) -> Action {
 
 pub(crate) fn saved(script: &[Action]) -> SavedRun {
     let config = vec![Setting { key: "think".to_owned(), value: "off".to_owned() }];
-    SavedRun { script: script.to_vec(), config, ..SavedRun::new("raft") }
+    SavedRun { script: script.to_vec(), config, ..SavedRun::new(raft_model::ENTRY.name) }
 }
 
 pub(crate) fn simulation(script: &[Action]) -> Simulation {
