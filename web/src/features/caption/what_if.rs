@@ -15,7 +15,8 @@ pub(crate) fn suspension_badge() -> Html {
 impl Navigation {
     pub(super) fn what_if_buttons(&self, what_if: WhatIf, intent: &Callback<Intent>) -> Html {
         let WhatIf { reached, count, .. } = what_if;
-        let count = count.map_or_else(|| "…".to_owned(), |count| count.to_string());
+        // Earlier faults have stops too, so not even the current number is known during planning.
+        let number = count.map_or_else(|| "…".to_owned(), |count| format!("{reached}/{count}"));
         let is_finished = what_if.is_finished() && !self.has_pause_point_left();
         let (action, label) = match (is_finished, self.playing) {
             (true, _) if self.off_script => (Action::BackToScript, "Back to the script"),
@@ -39,7 +40,7 @@ impl Navigation {
                 }
                 <div class="pause-points" role="group" aria-label="Consequences">
                     { icon_button(previous, action_info(previous).label, "quiet sign", html! { "‹" }, intent) }
-                    <span class="pause-number"><span class="unseen">{ "Step " }</span>{ format!("{reached}/{count}") }</span>
+                    <span class="pause-number"><span class="unseen">{ "Step " }</span>{ number }</span>
                     <button type="button" id="do-continue" class={classes!("button", "large", (!self.playing).then_some("primary"))}
                         title={action_info(action).title()} onclick={on_action(action, intent)}>
                         { label } if is_back { { key(action) } }
