@@ -30,6 +30,8 @@ pub(crate) struct Draft {
     pub(crate) text: AttrValue,
     /// Whether the text is the user's work, which must not be lost.
     pub(crate) is_modified: bool,
+    /// Whether the text is that of a deck which was applied, and has not been edited since.
+    is_applied: bool,
     /// Whether storing the text failed.
     pub(super) is_unsaved: bool,
     /// The line of an error, counted from 1, and its message.
@@ -125,15 +127,21 @@ impl<S: Store> EditorState<S> {
     /// Shows a deck: as the user typed it, unless it has changed since. A text that still waits to
     /// be corrected or applied stays instead.
     pub(crate) fn load_deck(&mut self, deck: &Deck, fx: &mut Effects) {
-        let Draft { text, is_modified, .. } = &self.draft;
+        let Draft { text, is_modified, is_applied, .. } = &self.draft;
         let is_scenario = matches!(Link::parse_file(text).content, LinkContent::Runs(_));
-        if *is_modified && !is_scenario && !text.is_empty() {
+        if *is_modified && !is_applied && !is_scenario && !text.is_empty() {
             self.draft.other_run = None;
             return fx.notify("This text is not applied yet. Apply or reset it first");
         }
-        let mut versions = self.other_versions().into_iter();
-        match versions.find(|it| deck::read(&it.text).is_ok_and(|it| it == *deck)) {
-            Some(typed) => self.replace(typed.text.to_string()),
+        let versions = self.other_versions().into_iter().map(|version| version.text);
+        let mut texts = is_applied.then(|| text.clone()).into_iter().chain(versions);
+        match texts.find(|text| deck::read(text).is_ok_and(|it| it == *deck)) {
+            Some(typed) => {
+                if typed != self.draft.text {
+                    self.replace(typed.to_string());
+                }
+                self.draft.is_applied = true;
+            }
             None => self.show_generated(deck::write(deck)),
         }
     }
@@ -294,6 +302,22 @@ mod tests {
         editor.edit(deck::write(&deck), fx);
         editor.release_deck(&deck);
         assert_eq!(versions(&editor), [TYPED], "the deck has all of that text");
+    }
+
+    #[test]
+    fn typed_deck_gives_way_to_edits_in_the_form() {
+        let typed = "deck = 1\n# My notes\n[[slide]]\ntitle = \"One\"";
+        let mut deck = deck::read(typed).unwrap();
+        let fx = &mut Effects::default();
+        let mut editor = editor_with(typed, &MemoryStore::default());
+        editor.release_deck(&deck);
+        editor.load_deck(&deck, fx);
+        editor.load_deck(&deck, fx);
+        assert_eq!(editor.draft.text, typed);
+        deck.title = "Renamed".to_owned();
+        editor.load_deck(&deck, fx);
+        assert_eq!(editor.draft.text, deck::write(&deck));
+        assert_eq!((versions(&editor), fx.queue.len()), (vec![typed.to_owned()], 0));
     }
 
     #[test]
