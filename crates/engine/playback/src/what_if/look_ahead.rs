@@ -279,7 +279,44 @@ pub(super) fn duration(us: u64) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::duration;
+    use super::*;
+    use crate::Timeline;
+    use crate::replay::Replay;
+    use crate::test_support::{SECOND_US, intervene, timeline_at};
+
+    /// A replay that has arrived just before the last intervention of a timeline.
+    fn approach(timeline: &Timeline) -> (Replay, LookAhead) {
+        let last = &timeline.script().interventions.last().unwrap().saved;
+        let mut approach = Approach::new(last, u64::MAX, 0);
+        let mut replay = timeline.replay_before(0).until(approach.until());
+        replay.play(&mut timeline.budget(u32::MAX), &mut approach);
+        let origin = approach.finish(replay.run());
+        (replay, origin)
+    }
+
+    #[test]
+    fn approach_stops_between_simultaneous_interventions() {
+        let mut timeline = timeline_at(1, &[]);
+        intervene(&mut timeline, "c1 put x 1\ncrash leader");
+        let (_, origin) = approach(&timeline);
+        assert_eq!(origin.run.interventions_done(), 1);
+        assert!(origin.record.requests.has_write(Micros(SECOND_US)), "the write is pending");
+    }
+
+    #[test]
+    fn recorder_notes_intervention_and_takeover() {
+        let mut timeline = timeline_at(1, &[]);
+        intervene(&mut timeline, "crash leader");
+        let (replay, origin) = approach(&timeline);
+        let until = Micros(3 * SECOND_US);
+        let mut replay = replay.until(until);
+        let mut recorder = Recorder::new(&origin, until, None);
+        let reason = replay.play(&mut timeline.budget(u32::MAX), &mut recorder);
+        let record = recorder.finish(replay.run(), reason).record;
+        assert_eq!((record.interventions.len(), record.takeovers.len(), record.end), (1, 1, until));
+        let leaders = ExclusiveRole::Leader.nodes(replay.world());
+        assert_eq!(Some(record.takeovers[0].node), leaders.first());
+    }
 
     #[test]
     fn rounds_durations() {
