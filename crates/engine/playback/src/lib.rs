@@ -17,9 +17,9 @@
 //! there. An *intervention* is a command of the user, and one made before the tip starts a new
 //! *branch*. Text is read once, when a run is opened (`open`) or a command is entered (`command`).
 //!
-//! **A `Replay`** plays a copy of a run, perhaps with an edited script. Whatever needs the future, the
-//! past or another version of the run gets it from one. It has a budget of steps and can be resumed,
-//! so no call takes longer than its caller allows.
+//! **A `Replay`** plays a copy of a run, perhaps with an edited script. That is how the future, the
+//! past and other versions of the run are looked at. Given a budget of steps it stops, and can be
+//! resumed, so that the page can spread the work over frames.
 //!
 //! **An `Observer`** sees each step of a replay or of the timeline, keeps what it needs, and may stop it:
 //!

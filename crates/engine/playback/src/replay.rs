@@ -1,7 +1,7 @@
 //! Plays a copy of a run for an [`Observer`], and leaves the run itself as it is.
 //!
-//! Everything that looks ahead, looks back or asks "what if" is a [`Replay`]: it starts from a
-//! checkpoint, from the playhead or from a saved run, perhaps with an edited script.
+//! A [`Replay`] looks ahead, looks back or asks "what if". It starts from a checkpoint, from the
+//! playhead or from a saved run, perhaps with an edited script.
 //!
 //! Invariant: an observer sees the same steps however the replay is sliced into budgets.
 

@@ -169,7 +169,9 @@ fn stop_at_playhead(timeline: &Timeline) -> Option<Stop> {
     let last = timeline.script().interventions.last()?;
     let ParsedCommand::Choice(choice) = &last.command else { return None };
     let here = playhead.saved_position();
-    ((last.saved.at_us, last.saved.nth + 1) == (here.at_us, here.nth)).then(|| Stop {
+    let is_last_step =
+        last.saved.at_us == here.at_us && Some(last.saved.nth) == here.nth.checked_sub(1);
+    is_last_step.then(|| Stop {
         position: StopPosition { at: playhead.at, step: Some(playhead.steps()) },
         caption: Caption::Intervention(choice.clone()),
     })

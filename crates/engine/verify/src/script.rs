@@ -168,7 +168,7 @@ impl fmt::Display for ScriptError {
 }
 
 /// The parsed actions and the interventions of a run, shared by all its checkpoints. Their texts
-/// are read once, here, so that playing a run reads none.
+/// are read here, so that playing a run repairs no pasted text.
 #[derive(Clone, Debug)]
 pub struct Script<S: SystemUnderTest> {
     pub(crate) clock: ClockMode,
