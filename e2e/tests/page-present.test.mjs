@@ -101,6 +101,40 @@ test("a fault from the audience is narrated up to its outcome, and compared", as
   await page.done();
 });
 
+test("keys that are pressed while the consequences are planned reach the same stop", async () => {
+  const page = await synod.openPage({ hash: "deck=raft&slide=3&pause=9" });
+  await page.keyboard.press("x");
+  await jumpToPausePoint(page);
+  const expected = await place(page);
+  await page.keyboard.press("j");
+  // All three arrive before the next frame, and so before the plan is complete.
+  await page.evaluate(() => {
+    for (const key of ["x", "PageDown", "PageDown"]) {
+      document.body.dispatchEvent(new KeyboardEvent("keydown", { key, bubbles: true }));
+    }
+  });
+  await eventually.deepEqual(() => place(page), expected);
+  await page.done();
+});
+
+test("a slide that was made after a fault opens at its pause point", async () => {
+  const page = await synod.openPage();
+  await api(page).open(`deck = 1
+[[slide]]
+[slide.run]
+system = "raft"
+suspension = { at = "1s", nth = 0, pauses = 0, keep = ["3s"] }
+intervention = [{ at = "1s", do = "crash s1" }]
+action = [{ at = "3s", say = "Look here.", pause = true }]
+`);
+  const address = () => page.evaluate(() => location.hash);
+  await eventually.match(address, /^#d=1\./);
+  const [deck] = (await address()).split("&");
+  await api(page).open(`${deck}&slide=1&pause=1`);
+  await eventually.equal(async () => (await api(page).state()).at_us, 3_000_000);
+  await page.done();
+});
+
 test("PageDown narrates a task that is begun but not solved, and stays on its slide", async () => {
   const page = await synod.openPage({ hash: "deck=raft&slide=8&pause=1" });
   const { slide } = await place(page);

@@ -25,6 +25,7 @@ mod api;
 mod browser;
 mod callbacks;
 mod dispatch;
+mod held_actions;
 mod history;
 mod keys;
 mod loading;
@@ -42,6 +43,7 @@ use yew::{Component, Context, Html};
 
 use self::browser::{Browser, Region};
 use self::callbacks::Callbacks;
+use self::held_actions::HeldActions;
 use self::history::History;
 use self::loading::Loading;
 pub(crate) use self::loading::when_ready;
@@ -125,6 +127,7 @@ pub(crate) struct App {
     preferences: Preferences,
     history: History,
     loading: Loading,
+    held_actions: HeldActions,
     browser: Browser,
     callbacks: Callbacks,
 }
@@ -148,6 +151,7 @@ impl Component for App {
             preferences,
             history,
             loading: Loading::default(),
+            held_actions: HeldActions::default(),
             browser: Browser::new(ctx.link()),
             callbacks: Callbacks::new(ctx.link()),
         };
@@ -160,7 +164,8 @@ impl Component for App {
         let (had_dialog, mut fx) = (self.dialogs.open.is_some(), Effects::default());
         self.browser.focus.remember();
         let is_frame = matches!(msg, Msg::Frame(_));
-        let needs_render = self.receive(msg, &mut fx);
+        let mut needs_render = self.receive(msg, &mut fx);
+        needs_render |= self.release_held_actions(&mut fx);
         if !had_dialog && self.dialogs.open.is_some() {
             self.workspace.session.suspend(&mut fx);
         }

@@ -119,6 +119,8 @@ impl App {
                 reply.answer(&State::new(self));
             }
         }
+        // A script reads the stops as soon as its call resolves, whatever the speed of the machine.
+        self.workspace.session.finish_planning(fx);
     }
 }
 
@@ -148,6 +150,7 @@ fn play_frames(
     let previous_speed = workspace.session.player.speed.replace(speed);
     workspace.session.play();
     for frame in frames::fixed_rate(rate_hz, seconds) {
+        workspace.session.finish_planning(fx);
         tick(workspace, frame, fx);
         workspace.refresh(fx);
         if !workspace.session.player.is_playing() {

@@ -30,9 +30,21 @@ impl App {
         }
         // Escape closes one thing at a time.
         let has_closed = closed_menu || closed_notice && self.dialogs.open.is_none();
-        if !(has_closed && intent == Intent::Do(Action::Escape)) {
+        if !(has_closed && intent == Intent::Do(Action::Escape))
+            && let Some(intent) = self.held_actions.admit(intent, &self.workspace.session.runs)
+        {
             self.route_intent(intent, fx);
         }
+    }
+
+    /// Routes the actions that have waited for the stops of what-if mode, and returns whether there
+    /// were any.
+    pub(super) fn release_held_actions(&mut self, fx: &mut Effects) -> bool {
+        let actions = self.held_actions.release(&self.workspace.session.runs);
+        for action in &actions {
+            self.route_action(*action, fx);
+        }
+        !actions.is_empty()
     }
 
     fn route_intent(&mut self, intent: Intent, fx: &mut Effects) {

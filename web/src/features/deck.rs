@@ -159,6 +159,8 @@ impl OpenDeck {
 
     /// Moves on from the start of the current slide.
     pub(crate) fn seek(moment: Moment, session: &mut Session, fx: &mut Effects) {
+        // A slide with a suspension has stops, which count among its pause points.
+        session.finish_planning(fx);
         moment.seek(&mut session.runs.active.run.simulation);
         session.player.reset(session.at_us());
         session.refresh_frames();

@@ -1,10 +1,33 @@
 //! Spreads the planning of what-if mode over frames, so that a fault never makes the page stutter.
 
+use super::Session;
 use super::open_runs::OpenRuns;
 use super::player::{Clock, STEPS_PER_SLICE};
+use crate::ui::effect::Effects;
 
 /// The time for planning in each frame.
-const PLAN_BUDGET_MS: f64 = 6.0;
+pub(super) const PLAN_BUDGET_MS: f64 = 6.0;
+
+impl Session {
+    /// Completes the plans at once, for a caller that has to know the stops before it goes on.
+    pub(crate) fn finish_planning(&mut self, fx: &mut Effects) {
+        self.continue_planning(f64::INFINITY, fx);
+    }
+
+    /// Plans for this long, and returns whether that has completed the plans.
+    pub(super) fn continue_planning(&mut self, budget_ms: f64, fx: &mut Effects) -> bool {
+        if !self.runs.is_planning() || !self.runs.plan_for(budget_ms, self.player.clock) {
+            return false;
+        }
+        // The narration that began with the change did not know of a stop at the playhead.
+        if self.player.is_narrating() {
+            let (active, other) = self.runs.simulations();
+            self.player.narrate_change(active, other);
+        }
+        self.refresh(fx);
+        true
+    }
+}
 
 impl OpenRuns {
     /// Whether the consequences of an intervention are still being planned.
@@ -17,17 +40,15 @@ impl OpenRuns {
     pub(super) fn plan_consequences(&mut self, clock: Clock) {
         let was_planning = self.is_planning();
         self.plan_steps(0);
-        if !was_planning {
-            self.continue_planning(clock);
+        if !was_planning && self.is_planning() {
+            self.plan_for(PLAN_BUDGET_MS, clock);
         }
     }
 
-    /// Plans for one frame, and returns whether all plans are complete.
-    pub(super) fn continue_planning(&mut self, clock: Clock) -> bool {
-        if self.is_planning() {
-            let deadline_ms = clock() + PLAN_BUDGET_MS;
-            while !self.plan_steps(STEPS_PER_SLICE) && clock() < deadline_ms {}
-        }
+    /// Plans for this long, and returns whether all plans are complete.
+    fn plan_for(&mut self, budget_ms: f64, clock: Clock) -> bool {
+        let deadline_ms = clock() + budget_ms;
+        while !self.plan_steps(STEPS_PER_SLICE) && clock() < deadline_ms {}
         !self.is_planning()
     }
 
@@ -48,7 +69,7 @@ impl OpenRuns {
 mod tests {
     use std::cell::Cell;
 
-    use playback::Seek;
+    use playback::{RunEdit, Seek};
 
     use crate::ports::frames::AnimationFrame;
     use crate::session::Session;
@@ -61,28 +82,33 @@ mod tests {
         NOW_MS.replace(NOW_MS.get() + 1.0)
     }
 
-    /// Crashes the leader in a scenario, and asks for the next stop at once.
-    fn crash_and_seek(clock: fn() -> f64) -> Session {
+    /// A scenario in which the user has crashed the leader, and has gone on to the next stop.
+    fn at_second_stop() -> Session {
         let mut session = workspace("#scenario=election").session;
         let fx = &mut Effects::default();
         session.seek(Seek::NextPausePoint, fx);
-        session.player.clock = clock;
         session.inject("crash leader", fx);
         session.seek(Seek::NextPausePoint, fx);
         session
     }
 
     #[test]
-    fn seek_waits_for_a_plan_that_takes_several_frames() {
-        let expected = crash_and_seek(|| 0.0);
-        let mut session = crash_and_seek(slow_clock);
-        let status = |session: &Session| session.runs.active.data.frame.what_if.unwrap();
-        assert_eq!((status(&session).reached, status(&session).count), (1, None));
+    fn frames_complete_the_plan_and_restore_the_caption() {
+        let mut session = at_second_stop();
+        let fx = &mut Effects::default();
+        let shown = |session: &Session| {
+            let frame = &session.runs.active.data.frame;
+            (frame.what_if.unwrap(), frame.narration.clone())
+        };
+        let expected = shown(&session);
+        session.inject("pause c1", fx);
+        session.player.clock = slow_clock;
+        session.change(RunEdit::Undo, fx);
+        assert_eq!(shown(&session).0.count, None);
         let frame = AnimationFrame { elapsed_ms: 16.0, started_ms: 0.0, budget_ms: None };
         while session.is_busy() {
-            session.tick(frame, &mut Effects::default());
+            session.tick(frame, fx);
         }
-        assert_eq!(status(&session).reached, 2);
-        assert_eq!((session.at_us(), status(&session)), (expected.at_us(), status(&expected)));
+        assert_eq!(shown(&session), expected);
     }
 }

@@ -4,6 +4,7 @@ use playback::{Seek, StopReason, TargetEvent};
 use view_model::TaskState;
 
 use super::Session;
+use super::planning::PLAN_BUDGET_MS;
 use super::player::{Mode, PendingSeek};
 use crate::ports::api::Reply;
 use crate::ports::frames::AnimationFrame;
@@ -87,13 +88,6 @@ impl Session {
     }
 
     fn continue_seek(&mut self, fx: &mut Effects) {
-        // The next stop may be one of the compared run, so both plans have to be complete.
-        let target = self.player.pending_seek.as_ref().map(|seek| seek.target);
-        if matches!(target, Some(Seek::NextPausePoint | Seek::PreviousPausePoint))
-            && !self.runs.continue_planning(self.player.clock)
-        {
-            return;
-        }
         let finished = self.player.continue_seek(&mut self.runs.active.run.simulation);
         self.refresh(fx);
         let Some((PendingSeek { reply, resumes, .. }, stop)) = finished else { return };
@@ -103,6 +97,7 @@ impl Session {
         }
         if let Some(reply) = reply {
             self.sync_fully(fx);
+            self.finish_planning(fx);
             fx.push(Effect::Resolve(reply));
         }
         if resumes { self.play() } else { fx.invalidate(Derived::AltText) }
@@ -120,11 +115,7 @@ impl Session {
         }
         if self.runs.is_planning() {
             // Playback waits, because it could pass a stop that is not known yet.
-            let is_complete = self.runs.continue_planning(self.player.clock);
-            if is_complete {
-                self.refresh(fx);
-            }
-            return is_complete;
+            return self.continue_planning(PLAN_BUDGET_MS, fx);
         }
         if !self.player.is_playing() {
             return false;

@@ -193,6 +193,11 @@ impl Player {
         self.step_narration = None;
     }
 
+    /// Whether the caption comes from a narration that has begun since the playhead last jumped.
+    pub(super) const fn is_narrating(&self) -> bool {
+        self.pace.is_some()
+    }
+
     /// Starts the narration with the intervention that was just made.
     pub(super) fn narrate_change(
         &mut self,
