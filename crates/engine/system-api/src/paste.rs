@@ -113,7 +113,7 @@ struct Entry {
 }
 
 impl Entry {
-    /// Whether nothing shows that its line begins anew.
+    /// Whether nothing marks its line as the start of a new command.
     fn may_continue(&self) -> bool {
         !self.has_program && ["", ">"].contains(&&*self.prompt)
     }

@@ -119,7 +119,7 @@ impl Reader<'_> {
         Ok(None)
     }
 
-    /// Whether a line goes on with the list of the line above.
+    /// Whether a line continues the list of the line above.
     fn continues_list(&self, line: &str) -> bool {
         self.entries.last().is_some_and(|last| {
             (self.syntax.layout)(&last.text) == Layout::List
