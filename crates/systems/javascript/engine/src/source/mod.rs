@@ -6,6 +6,7 @@
 //! A file runs with all of these edits, or is refused. Two more passes find its `links` to other
 //! modules, and the functions that were meant as `handlers`.
 
+mod cases;
 mod counters;
 mod culprit;
 mod edit;

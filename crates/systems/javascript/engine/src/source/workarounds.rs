@@ -10,11 +10,13 @@ use boa_engine::ast::expression::operator::{Assign, Binary, Update};
 use boa_engine::ast::function::{FormalParameter, FormalParameterList, FunctionBody};
 use boa_engine::ast::operations::bound_names;
 use boa_engine::ast::pattern::{ArrayPatternElement, ObjectPattern, ObjectPatternElement, Pattern};
+use boa_engine::ast::statement::Switch;
 use boa_engine::ast::statement::iteration::{ForLoop, IterableLoopInitializer};
 use boa_engine::ast::visitor::{VisitWith, Visitor};
 use boa_engine::ast::{Expression, Statement};
 use boa_engine::interner::Sym;
 
+use super::cases;
 use super::edit::{Edits, Extent};
 use super::marks::check_for;
 use super::runtime::{ABSENT, MARK, POWER, TEMPORARY};
@@ -214,6 +216,11 @@ impl<'ast> Visitor<'ast> for Workarounds<'_> {
             return self.effect(expression);
         }
         statement.visit_with(self)
+    }
+
+    fn visit_switch(&mut self, switch: &'ast Switch) -> Flow {
+        cases::guard_shared_variables(self.tree, switch, self.edits)?;
+        switch.visit_with(self)
     }
 
     fn visit_for_loop(&mut self, it: &'ast ForLoop) -> Flow {
