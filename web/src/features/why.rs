@@ -16,7 +16,7 @@ pub(crate) use self::view::{Why, WhyContent};
 use crate::base::ByAddress;
 use crate::pane::Pane;
 use crate::session::Session;
-use crate::session::player::{SEEK_BUDGET_MS, STEPS_PER_SLICE};
+use crate::session::player::SEEK_BUDGET_MS;
 use crate::ui::effect::{Derived, Effects};
 
 /// The state of the panel.
@@ -104,7 +104,8 @@ impl ExplanationPanel {
         let is_due = self.is_testing() && !session.is_busy();
         let Some(inquiry) = self.inquiry.as_mut().filter(|_| is_due) else { return false };
         let deadline_ms = (session.player.clock)() + SEEK_BUDGET_MS;
-        while !inquiry.advance(STEPS_PER_SLICE.into()) {
+        let slice = session.runs.active.run.simulation.steps_per_slice();
+        while !inquiry.advance(slice.into()) {
             if deadline_ms <= (session.player.clock)() {
                 return false;
             }

@@ -7,7 +7,7 @@ use run_format::SavedRun;
 use scene::Order;
 use view_model::MetricTable;
 
-use super::player::{Clock, SEEK_BUDGET_MS, STEPS_PER_SLICE};
+use super::player::{Clock, SEEK_BUDGET_MS};
 use crate::base::ByAddress;
 use crate::pane::Pane;
 use crate::ui::batch::BatchProgress;
@@ -90,8 +90,9 @@ impl Comparison {
         while other.is_restoring || other.position().at_us != at_us {
             // Unlike a time, a saved position includes the steps taken within that instant.
             let target = if other.is_restoring { Seek::SavedPosition } else { Seek::To(at_us) };
+            let slice = other.run.simulation.steps_per_slice();
             let is_unfinished =
-                other.run.simulation.seek(target, STEPS_PER_SLICE).stop == StopReason::StepLimit;
+                other.run.simulation.seek(target, slice).stop == StopReason::StepLimit;
             other.is_restoring &= is_unfinished;
             if is_unfinished && deadline_ms <= clock() {
                 return false;

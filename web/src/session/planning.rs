@@ -2,7 +2,7 @@
 
 use super::Session;
 use super::open_runs::OpenRuns;
-use super::player::{Clock, STEPS_PER_SLICE};
+use super::player::Clock;
 use crate::ui::effect::Effects;
 
 /// The time for planning in each frame.
@@ -48,7 +48,9 @@ impl OpenRuns {
     /// Plans for this long, and returns whether all plans are complete.
     fn plan_for(&mut self, budget_ms: f64, clock: Clock) -> bool {
         let deadline_ms = clock() + budget_ms;
-        while !self.plan_steps(STEPS_PER_SLICE) && clock() < deadline_ms {}
+        let slices = self.in_order().into_iter().map(|it| it.run.simulation.steps_per_slice());
+        let slice = slices.min().expect("a run is open");
+        while !self.plan_steps(slice) && clock() < deadline_ms {}
         !self.is_planning()
     }
 

@@ -26,8 +26,6 @@ pub(crate) const SPEEDS: [(&str, Option<f64>); 12] = [
     ("2×", Some(2.0)),
     ("4×", Some(4.0)),
 ];
-/// How many steps a seek or a replay takes between two checks of the time budget.
-pub(crate) const STEPS_PER_SLICE: u32 = 200;
 /// The engine's time budget in each frame, during playback and during a seek.
 pub(crate) const PLAY_BUDGET_MS: f64 = 4.0;
 pub(crate) const SEEK_BUDGET_MS: f64 = 10.0;
@@ -317,7 +315,7 @@ impl Player {
         let target = self.pending_seek.as_ref()?.target;
         let deadline_ms = (self.clock)() + SEEK_BUDGET_MS;
         loop {
-            let progress = run.seek(target, STEPS_PER_SLICE);
+            let progress = run.seek(target, run.steps_per_slice());
             if progress.stop != StopReason::StepLimit {
                 self.reset(progress.at_us);
                 if matches!(target, Seek::Step | Seek::Back) {

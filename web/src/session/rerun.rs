@@ -7,7 +7,7 @@ use scene::Window;
 use view_model::{Frame, Selection, SourceKind, SourceLine};
 
 use super::Session;
-use super::player::{Mode, STEPS_PER_SLICE};
+use super::player::Mode;
 use crate::pane::run::{Run, with_program};
 use crate::ui::effect::{Derived, Effects};
 
@@ -97,7 +97,7 @@ impl Session {
 fn catch_up(run: &mut Run, at_us: u64, clock: fn() -> f64) -> Result<StopReason, CodeError> {
     let deadline_ms = clock() + CATCH_UP_MS;
     loop {
-        let stop = run.simulation.seek(Seek::To(at_us), STEPS_PER_SLICE).stop;
+        let stop = run.simulation.seek(Seek::To(at_us), run.simulation.steps_per_slice()).stop;
         if stop == StopReason::Violation {
             failure(&run.simulation.frame(Window::default())).map_or(Ok(()), Err)?;
         } else if stop != StopReason::StepLimit || deadline_ms <= clock() {
