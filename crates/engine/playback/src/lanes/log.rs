@@ -155,6 +155,13 @@ fn join_last(intervals: &mut Vec<Interval>) {
 #[expect(clippy::wildcard_enum_match_arm, reason = "only requests are joined across other values")]
 fn continued(intervals: &[Interval]) -> Option<(usize, LaneValue)> {
     let (last, earlier) = intervals.split_last()?;
+    // A short pause of the client interrupts the record of a stall, but not the stall.
+    if let Some(previous) = earlier.last()
+        && [previous, last].iter().all(|it| it.value == LaneValue::Stalled)
+        && previous.requests.succeeded == 0
+    {
+        return Some((earlier.len() - 1, LaneValue::Stalled));
+    }
     let mut successes = 0;
     for (index, candidate) in earlier.iter().enumerate().rev() {
         let gap_us = last.from_us - candidate.to_us;
@@ -280,6 +287,11 @@ mod tests {
     fn stalls_that_end_in_success_are_not_one_stall() {
         assert_eq!(joined(&[(Stalled, 1, 0), (Stalled, 1, 0), (Stalled, 1, 0)]), [(Failing, 3)]);
         assert_eq!(joined(&[(Stalled, 1, 0), (Failing, 1, 0), (Served, 9, 9)]).len(), 3);
+    }
+
+    #[test]
+    fn stalls_without_success_between_are_one() {
+        assert_eq!(joined(&[(Stalled, 0, 0), (Stalled, 1, 0)]), [(Stalled, 2)]);
     }
 
     #[test]

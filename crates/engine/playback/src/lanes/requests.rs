@@ -29,6 +29,8 @@ pub(super) struct RequestReader {
     clients: NodeSet,
     /// Whether the first leader is still awaited.
     is_starting: bool,
+    /// The step in which it was elected. Earlier requests count as invoked in that step.
+    start_step: Option<u64>,
     /// The longest wait that is no stall, with the current delays. None before the first step.
     limit_us: Option<u64>,
     all: Track,
@@ -109,6 +111,7 @@ impl RequestReader {
     /// Begins to measure waits, because the first leader has been elected.
     pub(super) fn start(&mut self, here: Moment) {
         self.is_starting = false;
+        self.start_step = Some(here.step);
         self.stalls.restart(here);
     }
 
@@ -121,7 +124,9 @@ impl RequestReader {
         ended: &mut Ended,
     ) {
         let here = Moment { step: world.steps(), at: world.now() };
-        self.pass_time(here, IDLE_US_MAX, ended);
+        if !self.is_calm(here.at) {
+            self.pass_time(here, IDLE_US_MAX, ended);
+        }
         for event in events {
             if let Event::Stopped(node) = event {
                 self.interrupted.retain(|(client, _), _| client != *node);
@@ -228,7 +233,8 @@ impl RequestReader {
         let is_stalled = self.stall_start(Some(client), here.at).is_some();
         let track = self.by_client.entry(client);
         let was_stalled = track.open.value == LaneValue::Stalled;
-        let is_typical = !was_stalled && !was_interrupted;
+        let awaited_first_leader = self.start_step == Some(invoked.step);
+        let is_typical = !was_stalled && !was_interrupted && !awaited_first_leader;
         let tally = tally(result, is_typical.then(|| here.at.0 - invoked.at.0));
         track.last_end = here;
         match (result == RequestEvent::Succeeded, was_stalled) {
@@ -275,6 +281,16 @@ impl RequestReader {
                 track.restart(client, LaneValue::Served, here, ended);
             }
         }
+    }
+
+    /// Whether all clients are being served without a long wait or pause, so that time alone has
+    /// changed no lane. That holds for most steps, and is much quicker to test than to pass time.
+    fn is_calm(&self, now: Micros) -> bool {
+        let is_served = |track: &Track| track.open.value == LaneValue::Served;
+        let is_active = |track: &Track| now.0 - track.last_end.at.0 < IDLE_US_MAX;
+        is_served(&self.all)
+            && self.by_client.values().all(|track| is_served(track) && is_active(track))
+            && self.limit_us.is_some_and(|limit_us| self.stalls.one_client_us(now) <= limit_us)
     }
 
     /// Makes the changes that need no event: a wait becomes a stall, or a client has been idle for

@@ -16,7 +16,9 @@ mod states;
 use std::collections::BTreeSet;
 use std::fmt::Debug;
 
+use playback::OpensAt;
 use protocol::{NodeId, NodeSet};
+use run_format::link;
 use serde_json::Value;
 use view_model::{Interval, LaneValue, Lanes, Topic};
 
@@ -145,7 +147,8 @@ fn check_case(case: &Case) -> Vec<String> {
             reports::check_seeking(&lanes, &halfway, &mut record.sim),
         ];
         for complaint in verdicts.into_iter().filter_map(Result::err) {
-            failures.push(format!("{}, seed {seed}: {complaint}", case.deployment));
+            let link = link::encode(&record.sim.0.save(OpensAt::Start));
+            failures.push(format!("{}, seed {seed}: {complaint}\n{link}", case.deployment));
         }
     }
     let absent = case.expected.iter().filter(|kind| !kinds.contains(**kind));

@@ -142,7 +142,7 @@ impl Bids {
         }
     }
 
-    fn check_resource(&self, resource: &Resource, now: Instant<'_>) -> Verdict {
+    fn check_resource(&self, resource: &Resource, cluster: &Cluster, now: Instant<'_>) -> Verdict {
         let bidders = |keep: fn(&Bid) -> bool| -> NodeSet {
             let bids = self.bids.iter().filter(|(_, bid)| bid.resource == *resource && keep(bid));
             bids.map(|(node, _)| *node).collect()
@@ -166,7 +166,7 @@ impl Bids {
             }
         }
         let expected = match acting.first() {
-            None if queue.nodes().is_empty() => LaneValue::Idle,
+            None if queue.nodes().intersection(cluster.running()).is_empty() => LaneValue::Idle,
             None => LaneValue::Nobody,
             Some(node) if acting.count() == 1 => LaneValue::Holder(node),
             Some(_) if acting.without(bidders(|bid| bid.is_shared)).is_empty() => {
@@ -199,7 +199,7 @@ impl Reader for Bids {
         }
     }
 
-    fn check(&mut self, _: &Cluster, now: Instant<'_>) -> Verdict {
+    fn check(&mut self, cluster: &Cluster, now: Instant<'_>) -> Verdict {
         let mut resources: BTreeSet<&Resource> =
             self.bids.values().map(|it| &it.resource).collect();
         for lane in &now.lanes.lanes {
@@ -207,6 +207,6 @@ impl Reader for Bids {
                 resources.insert(resource);
             }
         }
-        resources.into_iter().try_for_each(|resource| self.check_resource(resource, now))
+        resources.into_iter().try_for_each(|resource| self.check_resource(resource, cluster, now))
     }
 }

@@ -33,6 +33,8 @@ pub(super) struct Leaders {
     lossy: BTreeSet<(NodeId, NodeId)>,
     /// The servers that have committed since the last check.
     committers: NodeSet,
+    /// The master that each Sentinel or Redis client has last changed to, since it started.
+    masters: BTreeMap<NodeId, NodeId>,
     /// The rank that the lanes gave to each epoch.
     ranks: BTreeMap<Epoch, u64>,
 }
@@ -117,11 +119,18 @@ impl Leaders {
         let is_heard = |other| !self.lossy.contains(&(other, node));
         if cluster.system == "redis" {
             let sentinels = cluster.group("sen");
-            let names_it = |it| cluster.node(&cluster.state(it)["On disk"]["Master"]) == Some(node);
-            let backers = filter(sentinels.intersection(contacts), names_it);
+            let backers = filter(sentinels.intersection(contacts), |it| {
+                let stored = || cluster.node(&cluster.state(it)["On disk"]["Master"]);
+                self.masters.get(&it).copied().or_else(stored) == Some(node)
+            });
             let is_majority = |nodes: NodeSet| sentinels.count() < 2 * nodes.count();
             let has_client = !cluster.group("c").intersection(contacts).is_empty();
-            return (is_majority(filter(backers, is_heard)), has_client || is_majority(backers));
+            // A client may find the new master before most Sentinels hear of it.
+            let has_other = |it| self.masters.get(&it).is_some_and(|master| *master != node);
+            let has_rival =
+                cluster.group("c").iter().any(has_other) && sentinels.iter().any(has_other);
+            let must = is_majority(filter(backers, is_heard)) && !has_rival;
+            return (must, has_client || is_majority(backers));
         }
         let voters = voters(cluster);
         let quorum = match cluster.system.as_str() {
@@ -135,6 +144,19 @@ impl Leaders {
             it == node || (follows && epoch == own && is_heard(it))
         });
         (quorum <= certain.count(), quorum <= possible.count())
+    }
+
+    /// A Sentinel acts on a change of master before it has reached its disk.
+    fn read_master(&mut self, node: NodeId, step: &Value, cluster: &Cluster) {
+        for (code, fields) in notes(step) {
+            if ["switched", "redirected"].contains(&code) {
+                let master = cluster.node(&fields["master"]).expect("the note names a server");
+                self.masters.insert(node, master);
+            }
+        }
+        if !cluster.up.contains(node) {
+            self.masters.remove(&node);
+        }
     }
 
     fn check_rank(&mut self, cluster: &Cluster, epoch: Epoch, rank: u64) -> Verdict {
@@ -160,6 +182,9 @@ impl Reader for Leaders {
                 false => self.lossy.insert((sender, node)),
             };
         }
+        if cluster.system == "redis" {
+            self.read_master(node, step, cluster);
+        }
         if voters(cluster).contains(node) {
             let entry = self.standings.entry(node).or_default();
             *entry = standing(cluster, node, step, *entry);
@@ -167,6 +192,8 @@ impl Reader for Leaders {
                 "javascript" => {
                     code == "committed" && number(&fields["from"]) < number(&fields["to"])
                 }
+                // A commit behind a gap is of no use yet.
+                "pbft" => code.starts_with("executed"),
                 _ => ["committed", "found-chosen"].contains(&code),
             };
             if notes(step).any(commits) {

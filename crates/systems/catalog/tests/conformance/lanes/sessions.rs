@@ -18,6 +18,8 @@ pub(super) struct Sessions {
     /// Those that a leader has found to be overdue.
     overdue: BTreeSet<String>,
     expired: NodeSet,
+    /// The owners of a Redis key when a server was last up.
+    key_owners: NodeSet,
 }
 
 impl Sessions {
@@ -36,7 +38,7 @@ impl Sessions {
     }
 
     /// Redis servers need not agree, so the lane is exact only where they do.
-    fn check_keys(&self, cluster: &Cluster, now: Instant<'_>) -> Verdict {
+    fn check_keys(&mut self, cluster: &Cluster, now: Instant<'_>) -> Verdict {
         let topic = Topic::Sessions(SessionKind::Key);
         let servers = cluster.group("s");
         let copies = |client| {
@@ -49,7 +51,12 @@ impl Sessions {
         let must = filter(cluster.group("c"), |client| copies(client) == servers);
         let may = filter(cluster.group("c"), |client| !copies(client).is_empty());
         let value = now.value(&topic);
-        between(&topic, value.nodes(), must, may)?;
+        if servers.intersection(cluster.up).is_empty() && cluster.config["persistence"] != "off" {
+            equal("the keys that may be on a disk", &value.nodes(), &self.key_owners)?;
+        } else {
+            between(&topic, value.nodes(), must, may)?;
+            self.key_owners = value.nodes();
+        }
         if servers.count() == 1 {
             return equal("the expired keys", &value.expired(), &self.expired);
         }
