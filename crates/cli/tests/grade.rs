@@ -85,29 +85,42 @@ fn failures_have_link_or_file() {
     assert_eq!(again, graded, "the folder of failures is no submission");
 }
 
+/// A submission that passes the first checks, and runs this code when a server restarts.
+fn after_restart(code: &str) -> String {
+    format!(
+        "{RANDOM}\nfunction onStart(node) {{ if (node.disk.read('up')) {{ {code} }}\n\
+         node.disk.write('up', true); node.disk.sync(); }}"
+    )
+}
+
+fn limits_reached(graded: &[Value]) -> Vec<Option<&str>> {
+    graded.iter().map(|it| it["steps"][0]["stopped"]["limit"].as_str()).collect()
+}
+
 #[test]
-fn limits_affect_one_submission() {
-    let after_restart = |code: &str| {
-        format!(
-            "{RANDOM}\nfunction onStart(node) {{ if (node.disk.read('up')) {{ {code} }}\n\
-             node.disk.write('up', true); node.disk.sync(); }}"
-        )
-    };
+fn memory_limit_affects_one_submission() {
     let files = [
         ("abort.js", after_restart("new Array(2 ** 32 - 1).join('x');")),
         ("good.js", RANDOM.to_owned()),
-        ("hang.js", after_restart("/(a+)+$/.test('a'.repeat(60) + 'b');")),
         ("hog.js", after_restart("const kept = []; for (;;) kept.push('x'.repeat(1e6));")),
         ("loop.js", after_restart("for (;;);")),
     ];
-    let folder = class("limits", IDS, &files.each_ref().map(|(name, code)| (*name, code.as_str())));
-    let graded = submissions(&folder, "--max-memory 100 --max-step-time 2s");
-    let no = "no verdict";
-    assert_eq!(column(&graded, "/verdict"), [no, "passed", no, no, "failed"]);
-    assert_eq!(graded.iter().map(|it| &it["points"]).collect::<Vec<_>>(), [2, 7, 2, 2, 2]);
-    let limits: Vec<_> =
-        graded.iter().map(|it| it["steps"][0]["stopped"]["limit"].as_str()).collect();
-    assert_eq!(limits, [Some("memory"), None, Some("time"), Some("memory"), None]);
+    let folder = class("memory", IDS, &files.each_ref().map(|(name, code)| (*name, code.as_str())));
+    // On a busy machine, a short time limit would be reached before the memory is full.
+    let graded = submissions(&folder, "--max-memory 100 --max-step-time 60s");
+    assert_eq!(column(&graded, "/verdict"), ["no verdict", "passed", "no verdict", "failed"]);
+    assert_eq!(graded.iter().map(|it| &it["points"]).collect::<Vec<_>>(), [2, 7, 2, 2]);
+    assert_eq!(limits_reached(&graded), [Some("memory"), None, Some("memory"), None]);
+}
+
+#[test]
+fn step_time_limit_affects_one_submission() {
+    let hang = after_restart("/(a+)+$/.test('a'.repeat(60) + 'b');");
+    let folder = class("hang", IDS, &[("hang.js", &hang), ("next.js", RANDOM)]);
+    let graded = submissions(&folder, "--max-step-time 2s");
+    assert_eq!(column(&graded, "/verdict"), ["no verdict", "passed"]);
+    assert_eq!(graded.iter().map(|it| &it["points"]).collect::<Vec<_>>(), [2, 7]);
+    assert_eq!(limits_reached(&graded), [Some("time"), None]);
 }
 
 #[test]
