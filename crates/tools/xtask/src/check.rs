@@ -63,12 +63,14 @@ const STEPS: &[Step] = &[
     Step { name: "build with Trunk", tier: Tier::Long, run: trunk_build },
 ];
 
-/// Runs the steps in order and stops at the first that fails.
-pub(crate) fn check(tier: Tier) -> TaskResult {
+/// Runs the steps in order and stops at the first that fails. `from` is the number of the step to
+/// begin with, as the user has typed it.
+pub(crate) fn check(tier: Tier, from: Option<&str>) -> TaskResult {
     let start = Instant::now();
     let mut context = Context { tier, counts: TestCounts::default(), page_build: Vec::new() };
     let steps = || STEPS.iter().filter(|step| step.tier <= tier);
-    for (index, step) in steps().enumerate() {
+    let skipped = from.map_or(Ok(0), |number| steps_before(number, steps().count()))?;
+    for (index, step) in steps().enumerate().skip(skipped) {
         println!("\n== {} of {}: {}", index + 1, steps().count(), step.name);
         let step_start = Instant::now();
         let outcome = (step.run)(&mut context);
@@ -79,9 +81,17 @@ pub(crate) fn check(tier: Tier) -> TaskResult {
         }
         println!("== {}: ok, {seconds:.1} s", step.name);
     }
-    println!("\nAll checks passed in {:.0} s.", start.elapsed().as_secs_f32());
+    let scope = if skipped == 0 { String::new() } else { format!(" from step {} on", skipped + 1) };
+    println!("\nAll checks{scope} passed in {:.0} s.", start.elapsed().as_secs_f32());
     println!("{} passed, {} failed", context.counts.passed, context.counts.failed);
     Ok(())
+}
+
+fn steps_before(number: &str, count: usize) -> TaskResult<usize> {
+    match number.parse::<usize>() {
+        Ok(number) if (1..=count).contains(&number) => Ok(number - 1),
+        _ => failure(format!("Invalid step `{number}`; enter a number from 1 to {count}")),
+    }
 }
 
 fn rust_tools(_: &mut Context) -> TaskResult {
@@ -217,6 +227,15 @@ fn last_number(text: &str) -> u32 {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn first_step_must_exist() {
+        assert_eq!(steps_before("1", 3).ok(), Some(0));
+        assert_eq!(steps_before("3", 3).ok(), Some(2));
+        for number in ["0", "4", "format"] {
+            assert!(steps_before(number, 3).is_err(), "{number}");
+        }
+    }
 
     #[test]
     fn counts_cargo_and_node_results() {

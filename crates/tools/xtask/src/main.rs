@@ -29,6 +29,7 @@ Usage:
   cargo xtask serve [--port N]   build the page, serve it on localhost, and rebuild on changes
   cargo xtask test [--quick]     lint and test every feature; --quick skips the browser tests
   cargo xtask test --long        also large fuzz runs, complete model checks, all themes and sizes
+  cargo xtask test … --from N    skip the steps before number N, to go on after a failure
   cargo xtask build [--base URL] build the site in dist/, including a single-file page;
                                  with its address, also a sitemap and preview images
   cargo xtask release            build the files of a release in target/archive/
@@ -54,9 +55,9 @@ fn dispatch(args: &[&str]) -> TaskResult {
             Ok(port) => serve::serve(Some(port)),
             Err(_) => failure(format!("Invalid port `{port}`; enter a number from 1 to 65535")),
         },
-        ["test"] => check::check(check::Tier::Default),
-        ["test", "--quick"] => check::check(check::Tier::Quick),
-        ["test", "--long"] => check::check(check::Tier::Long),
+        ["test", "--quick", options @ ..] => test(check::Tier::Quick, options),
+        ["test", "--long", options @ ..] => test(check::Tier::Long, options),
+        ["test", options @ ..] => test(check::Tier::Default, options),
         ["build"] => build(None),
         ["build", "--base", address] => build(Some(address)),
         // Scripts of users may still call it by its former name.
@@ -70,6 +71,14 @@ fn dispatch(args: &[&str]) -> TaskResult {
             println!("{USAGE}");
             Ok(())
         }
+        _ => failure(USAGE),
+    }
+}
+
+fn test(tier: check::Tier, options: &[&str]) -> TaskResult {
+    match options {
+        [] => check::check(tier, None),
+        ["--from", step] => check::check(tier, Some(step)),
         _ => failure(USAGE),
     }
 }
