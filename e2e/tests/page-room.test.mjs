@@ -57,9 +57,10 @@ test("a script with a very long caption has a higher row throughout, and the sam
 
 test("short logs, the explanation and the diagnosis leave the cluster its room", async () => {
   const page = await synod.openPage({ hash: "deck=raft&slide=3&pause=17&lecture=on", size: HALL });
-  // The logs are longest at the last pause point. The cluster gets all that they leave.
+  // The logs are longest at the last pause point, where legible entries take 0.29 of the width. They keep that room
+  // throughout the slide, so that the nodes never move. The cluster gets all that they leave.
   const [stage, logs] = [await box(page, ".stage-room"), await box(page, ".log-table")];
-  assert.ok(stage.width > 0.6 * HALL.width && stage.width + logs.width > 0.9 * HALL.width);
+  assert.ok(stage.width > 0.65 * HALL.width && stage.width + logs.width > 0.9 * HALL.width);
   await api(page).open("#deck=raft&slide=3&pause=9&lecture=on");
   for (const server of ["s1", "s2", "s3"]) {
     await api(page).inject(`crash ${server}`);
