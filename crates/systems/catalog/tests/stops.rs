@@ -176,6 +176,22 @@ action = [
 }
 
 #[test]
+fn dropped_task_keeps_the_commands_before_its_goal() {
+    let text = r#"system = "raft"
+until = "1s"
+action = [
+    { at = "1ms", ask = "Task: depose the first leader." },
+    { when = "leader elected", do = "crash follower" },
+    { when = "no leader", say = "Now it has no majority." },
+    { when = "leader elected", say = "Done.", pause = true },
+]
+"#;
+    let mut run = file::read(text).unwrap();
+    drop_stops(&mut run, &[0].into());
+    assert_eq!(run.script.last(), file::read(text).unwrap().script.get(1));
+}
+
+#[test]
 fn silent_action_survives_the_hide_of_its_slide() {
     let mut run = file::read(QUIZ).unwrap();
     drop_stops(&mut run, &[0].into());

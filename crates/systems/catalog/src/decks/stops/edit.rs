@@ -125,8 +125,11 @@ pub fn drop_stops(run: &mut SavedRun, dropped: &BTreeSet<usize>) {
     }
     if let Some(&task) = questions.iter().find(|index| script[**index].is_task()) {
         // Nobody is asked to reach the goal any more, so whatever waits for it would wait forever.
-        let is_conditional = |it: &Action| matches!(it.trigger, Trigger::When(_));
-        for action in script[task + 1..].iter_mut().filter(|it| is_conditional(it)) {
+        // The commands before the goal stay: they are part of the run without a solution too.
+        let goal = pause_points(script).find(|index| task < *index).unwrap_or(script.len());
+        let last_command = (task..goal).rfind(|index| !script[*index].statement.is_empty());
+        let rest = &mut script[last_command.unwrap_or(task) + 1..];
+        for action in rest.iter_mut().filter(|it| matches!(it.trigger, Trigger::When(_))) {
             *action = Action::new(action.trigger.clone(), "", "");
         }
     }
