@@ -57,6 +57,7 @@ impl<'a> Window<'a> {
             Health::Normal < topic.health(&it.value)
                 && !self.is_routine(topic, it)
                 && !self.is_start_up(topic, *index)
+                && !self.is_handover(topic, it)
         };
         self.intervals(topic).filter(is_incident).collect()
     }
@@ -133,6 +134,16 @@ impl<'a> Window<'a> {
             .is_none_or(|previous| intervals[previous].value == LaneValue::Idle);
         let interval = &intervals[index];
         is_first && interval.value == LaneValue::Nobody && interval.duration_us() < STALL_US_MAX
+    }
+
+    /// Whether a lock was free only while a request for it was on its way. If a fault itself has
+    /// taken the lock from its holder, even that is news.
+    fn is_handover(self, topic: &Topic, interval: &Interval) -> bool {
+        matches!(topic, Topic::Holder(_))
+            && interval.value == LaneValue::Nobody
+            && interval.to_us < self.lanes.end_us
+            && interval.duration_us() <= self.tolerance_us
+            && self.lanes.injections.iter().all(|it| it.step != interval.step)
     }
 
     /// Whether the baseline keeps having intervals like this one, such as the handover of a lock.

@@ -67,6 +67,15 @@ fn lock_of_dead_holder_is_not_called_free() {
 }
 
 #[test]
+fn round_trip_for_a_free_lock_is_no_outage() {
+    assert_outcome(
+        slide("redis", "first-lock", 1),
+        &["crash c1"],
+        "The service tolerates the crash: c2 holds the lock either way. c1 is only a client, and nobody waits for it.",
+    );
+}
+
+#[test]
 fn reconnected_leader_is_not_called_dispensable() {
     assert_outcome(
         slide("multipaxos", "adopted-slot", 3),
