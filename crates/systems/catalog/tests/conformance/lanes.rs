@@ -188,6 +188,30 @@ fn request_counts_after_pause_of_its_client() {
 }
 
 #[test]
+fn wait_for_first_leader_is_left_out_of_the_latency() {
+    let idle = "system = 'raft'\nconfig = { think = 'off' }";
+    let mut sim = Sim::open(&scripted(idle, &[(1, "c1 put x 1"), (1_000, "c1 put x 2")]));
+    sim.run_for(1_500 * MS);
+    let lanes = sim.0.timeline().lanes();
+    let intervals = &lanes.get(&Topic::Requests(None)).unwrap().intervals;
+    let succeeded: u32 = intervals.iter().map(|it| it.requests.succeeded).sum();
+    let timed: u32 = intervals.iter().map(|it| it.requests.timed).sum();
+    assert_eq!((succeeded, timed), (2, 1));
+}
+
+#[test]
+fn free_lock_is_no_outage_while_its_only_waiter_is_paused() {
+    let fields = "system = 'zookeeper'\nconfig = { clients = 2 }";
+    let commands =
+        [(400, "c1 lock /lock"), (800, "c2 lock /lock"), (1_000, "pause c2"), (1_100, "c1 unlock")];
+    let mut sim = Sim::open(&scripted(fields, &commands));
+    sim.run_for(1_500 * MS);
+    let lanes = sim.0.timeline().lanes();
+    assert_eq!(lanes.main().unwrap().last().value, LaneValue::Idle);
+    assert_eq!(compare(&Record::of(sim), &lanes), Ok(()));
+}
+
+#[test]
 fn value_is_chosen_when_acceptance_is_durable() {
     assert_eq!(compare_script("system = 'paxos'\nconfig = { roles = 'apart' }", &[], 200), Ok(()));
 }
