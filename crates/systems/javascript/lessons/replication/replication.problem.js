@@ -29,19 +29,23 @@ function valueIn({ request, reply }) {
 // wholly between it and every write of its own value.
 /** @type {(read: ClientCall, history: ClientCall[]) => boolean} */
 function isStale(read, history) {
-  /** @type {(a: ClientCall, b: ClientCall) => boolean} */
-  const precedes = (a, b) =>
-    (begun.get(a) ?? Infinity) <= history.lastIndexOf(b);
+  /** @param {ClientCall} call */
+  const endOf = (call) => begun.get(call) ?? Infinity;
   const { key } = read.request;
-  const calls = history.filter((call) => call.request.key === key);
-  const writes = calls.filter(
-    (c) => c.request.type === "write" && valueIn(c) === valueIn(read),
-  );
-  return calls.some(
+  const value = valueIn(read);
+  const writes = history.filter(
     (call) =>
-      valueIn(call) !== valueIn(read) &&
-      precedes(call, read) &&
-      writes.every((write) => precedes(write, call)),
+      call.request.type === "write" &&
+      call.request.key === key &&
+      valueIn(call) === value,
+  );
+  const later = history.slice(Math.max(0, ...writes.map(endOf)));
+  const start = history.lastIndexOf(read);
+  return later.some(
+    (call) =>
+      call.request.key === key &&
+      valueIn(call) !== value &&
+      endOf(call) <= start,
   );
 }
 
