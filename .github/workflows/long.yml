@@ -19,7 +19,7 @@ env:
 jobs:
   long:
     runs-on: ubuntu-24.04
-    timeout-minutes: 240
+    timeout-minutes: 360
     steps:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
