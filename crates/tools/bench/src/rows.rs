@@ -1,4 +1,7 @@
 //! The rows of the budget table, and how each is measured. Job A is the benchmark workload.
+//!
+//! A budget has the same name here as in `docs/results/budgets.md`, where `cargo xtask bench` looks
+//! up the cause of a miss.
 
 use protocol::Micros;
 use synod_bench::model_check::{self, Scope};
@@ -151,7 +154,7 @@ fn seek_latency(scale: Scale, long_run: &mut LongRun, wasm: &mut WasmHost) -> Ou
     let (seeks, steps_back) = long_run.time_seeks(scale.seeks);
     let native = quantile(&seeks, 0.99).max(quantile(&steps_back, 0.99));
     print_row(
-        "seek, and step back, anywhere in an hour of job A, native, p99",
+        "seek or step back in an hour of job A, native, p99",
         "5 ms, aim 1 ms",
         &format_latencies(&seeks, &steps_back),
         Some(native <= BUDGET_MS),
@@ -165,7 +168,7 @@ fn seek_latency(scale: Scale, long_run: &mut LongRun, wasm: &mut WasmHost) -> Ou
     let (seeks, steps_back) = all.split_at(all.len() / 2);
     let in_wasm = quantile(seeks, 0.99).max(quantile(steps_back, 0.99));
     print_row(
-        "seek, and step back, anywhere in an hour of job A, Wasm, p99",
+        "seek or step back in an hour of job A, Wasm, p99",
         "5 ms, aim 1 ms",
         &format_latencies(seeks, steps_back),
         Some(in_wasm <= BUDGET_MS),
@@ -186,7 +189,7 @@ fn memory(long_run: &LongRun) {
     let native =
         long_run.native_megabytes().map_or("unknown".to_owned(), |mb| format!("{mb:.1} MB"));
     print_row(
-        "memory for that hour",
+        "memory for an hour of job A, Wasm",
         "45 MB, aim 4.5 MB",
         &format!("{in_wasm:.1} MB in Wasm, {native} native, {} steps", long_run.hour.steps()),
         Some(in_wasm <= BUDGET_MB),
@@ -198,7 +201,7 @@ fn why_latency(wasm: &mut WasmHost) -> Outcome {
     let (answer_ms, test_ms) = (number(&response, 0)? / 1e3, number(&response, 1)? / 1e3);
     let incomplete = number(&response, 2)?;
     print_row(
-        "“Why?” in the slowest built-in scenario, Wasm: first answer; tested causes",
+        "“Why?” in the slowest built-in scenario: first answer; tested causes",
         "100 ms; 2 s, none untested",
         &format!("{answer_ms:.0} ms; {test_ms:.0} ms, {incomplete} untested"),
         Some(answer_ms <= 100.0 && test_ms <= 2_000.0 && incomplete == 0.0),
@@ -225,9 +228,9 @@ fn server_scaling(scale: Scale) {
     let growth = exponent(&points);
     let speedup = 1.0 / points.last().map_or(f64::NAN, |point| point.1);
     print_row(
-        "growth of time with servers, 5 to 101, native",
+        "growth of time with servers",
         "n^1.6",
-        &format!("n^{growth:.2}; 101 servers at {speedup:.0} times real time"),
+        &format!("n^{growth:.2} from 5 to 101 servers, which run at {speedup:.0} times real time"),
         Some(growth <= 1.6),
     );
 }
@@ -253,7 +256,7 @@ fn histories(scale: Scale) {
     let elapsed = median(&(0..scale.rounds).map(round).collect::<Vec<f64>>());
     let VerdictCounts { linearizable, not_linearizable, unknown } = counts;
     print_row(
-        &format!("{COUNT} histories of {CALLS} operations on {KEYS} keys, checked, native"),
+        &format!("{COUNT} histories of {CALLS} operations on {KEYS} keys, checked natively"),
         "10 s, none unknown",
         &format!(
             "{elapsed:.3} s; {linearizable} linearizable, {not_linearizable} not, {unknown} unknown"
@@ -272,9 +275,9 @@ fn model_checks(scale: Scale) {
     let [synod, baseline] =
         bytes_per_state.map(|bytes| bytes.map_or("unknown".to_owned(), |b| b.to_string()));
     print_row(
-        "peak bytes per state in a large search: this one and the `stateright` crate",
+        "peak bytes per state of a large model check, against the `stateright` crate",
         "a fifth, aim a tenth",
-        &format!("{synod} and {baseline}"),
+        &format!("{synod} against {baseline}"),
         bytes_per_state[0].zip(bytes_per_state[1]).map(|(synod, baseline)| 5 * synod <= baseline),
     );
 }
@@ -306,7 +309,7 @@ fn compare_checkers(
         }
     }
     let [synod, baseline] = rates;
-    let name = format!("search of {model} beside the `stateright` crate, one thread, native");
+    let name = format!("model check of {model}, against the `stateright` crate");
     print_ratio(&name, budget, min_ratio, "states per CPU second", [&synod, &baseline]);
 }
 
@@ -323,7 +326,7 @@ fn model_check_in_wasm(scale: Scale, wasm: &mut WasmHost) -> Outcome {
         synod.push(float(states) / (number(&response, 0)? / 1e6));
         baseline.push(float(states) / seconds);
     }
-    let name = "search of Paxos with 3 clients, Wasm, beside the native `stateright` crate";
+    let name = "model check of Paxos in Wasm, against the native `stateright` crate";
     print_ratio(name, "1x, aim 4x", 1.0, "states per CPU second", [&synod, &baseline]);
     Ok(())
 }
