@@ -121,3 +121,40 @@ test("the page in one file plays without a server", async () => {
   assert.deepEqual(page.complaints, []);
   await context.close();
 });
+
+/** The parts of a selector between these separators, ignoring those in brackets. */
+function split(selector, separators) {
+  const parts = [""];
+  let depth = 0;
+  for (const character of selector) {
+    depth += Number("([".includes(character)) - Number(")]".includes(character));
+    if (depth === 0 && separators.includes(character)) {
+      parts.push("");
+    } else {
+      parts[parts.length - 1] += character;
+    }
+  }
+  return parts.filter((part) => part.trim() !== "");
+}
+
+/** Runs in the page. Returns every selector of its style sheets, with those that it is nested in. */
+function allSelectors() {
+  const collect = (rules, outer) =>
+    [...rules].flatMap((rule) => {
+      const own = rule.selectorText?.replaceAll("&", `:is(${outer})`);
+      return [own ?? [], collect(rule.cssRules ?? [], own ?? outer)].flat();
+    });
+  return [...document.styleSheets].flatMap((sheet) => collect(sheet.cssRules, ""));
+}
+
+// One such rule slows down every frame: see "The picture" in docs/reference/design.md.
+test("no rule below a :has() applies to any element, or to a common one", async () => {
+  const page = await synod.openPage();
+  const selectors = (await page.evaluate(allSelectors)).flatMap((list) => split(list, ","));
+  const compounds = (selector) => split(selector, " >+~");
+  const dependent = selectors.filter((it) => compounds(it).slice(0, -1).join().includes(":has("));
+  assert.ok(dependent.length > 0);
+  const isBroad = (selector) => /^(\*|:(?!is\()|(span|div|g|text|rect|path)($|:))/.test(compounds(selector).at(-1));
+  assert.deepEqual(dependent.filter(isBroad), []);
+  await page.done();
+});

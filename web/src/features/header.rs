@@ -66,7 +66,7 @@ pub(crate) fn bug_badge(frame: &Frame) -> Html {
     let label = frame.bug.filter(|_| !frame.is_bug_hidden).map(|bug| bug.label);
     html! {
         if frame.bug.is_some() {
-            <p class="bug-badge" title={label}><b>{ "Injected bug" }</b> if let Some(label) = label { <span>{ ": " }{ label }</span> }</p>
+            <p class="bug-badge" title={label}><b>{ "Injected bug" }</b> if let Some(label) = label { <span class="bug-label">{ ": " }{ label }</span> }</p>
         }
     }
 }
