@@ -1,6 +1,8 @@
 //! Templates for messages and for notes, which are a node's reports of its decisions. A template is
 //! text with field names in braces. The event log, the stage and the inspector read the same fields.
 
+use std::cell::RefCell;
+
 use sim::{Names, Phrase, Reference, Sentence};
 use view_model::{Bug, Fact, FactGroup, MessageView, NoteText, Weight};
 
@@ -63,6 +65,27 @@ impl Sentences {
         self.files.iter().flat_map(|file| file.lines())
     }
 
+    /// The lines that begin with this code. They are kept, because a search of the files takes as
+    /// long as all the rest of a sentence.
+    fn lines_of(self, code: &'static str) -> &'static [&'static str] {
+        type Lines = &'static [&'static str];
+        thread_local! {
+            static FOUND: RefCell<Vec<(Lines, &'static str, Lines)>> =
+                const { RefCell::new(Vec::new()) };
+        }
+        FOUND.with_borrow_mut(|found| {
+            let known =
+                found.iter().find(|(files, it, _)| std::ptr::eq(*files, self.files) && *it == code);
+            if let Some((_, _, lines)) = known {
+                return *lines;
+            }
+            let lines: Vec<&str> = self.lines().filter(|line| line.starts_with(code)).collect();
+            let lines: Lines = lines.leak();
+            found.push((self.files, code, lines));
+            lines
+        })
+    }
+
     /// The errors that can be found in the table without running a system with these bugs.
     pub fn errors(self, bugs: &[Bug]) -> Vec<String> {
         let mut errors: Vec<String> = self.files.iter().flat_map(|file| errors_in(file)).collect();
@@ -81,8 +104,7 @@ impl Sentences {
     /// # Panics
     /// If no line matches the note, or that line is malformed.
     pub fn render(self, note: &NoteData, bug: Option<&Bug>, names: Names<'_>) -> NoteText {
-        let mut lines = self.lines().filter(|line| line.starts_with(note.code));
-        let line = lines.find(|line| note.matches(pattern(line), names));
+        let line = self.lines_of(note.code).iter().find(|line| note.matches(pattern(line), names));
         let line = line.unwrap_or_else(|| panic!("{} has no sentence", note.code));
         let mut parts = line.split('\t');
         let [pattern, weight, text, rule] =
