@@ -199,6 +199,8 @@ function dialogView() {
   dialog.addEventListener("keydown", (event) => event.stopPropagation());
   const open = () => {
     if (!dialog.isConnected) {
+      // A menu gives the focus back to its button, but not if a modal dialog closes it.
+      /** @type {HTMLElement | null} */ (document.querySelector(":popover-open"))?.hidePopover();
       find(document, "#shell", HTMLElement).append(dialog);
       dialog.showModal();
     }

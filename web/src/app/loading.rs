@@ -18,7 +18,7 @@ use crate::ports::api::Request;
 use crate::ports::engine;
 use crate::ports::parts::{self, Download, Requester};
 use crate::tools::dialogs::{Dialog, Needs, has_tools};
-use crate::ui::intent::{ComparisonIntent, Intent, Variation};
+use crate::ui::intent::{Action, ComparisonIntent, Intent, Variation};
 use crate::ui::intent::{DeckIntent, WorkbenchIntent};
 use crate::workspace::{Destination, Launch, Workspace};
 
@@ -126,9 +126,11 @@ fn missing_systems(needed: Systems) -> Vec<Download> {
     needed.into_iter().map(Download::System).chain(engine).filter(|it| !has_loaded(*it)).collect()
 }
 
-/// What an intent needs for the dialog that it may open, or for the job that it starts.
+/// What an intent needs for the dialog or window that it may open, or for the job that it starts.
 fn needs(intent: &Intent, workspace: &Workspace) -> Needs {
-    if let Intent::Do(action) = intent {
+    if *intent == Intent::Do(Action::Speaker) {
+        Needs::Tools
+    } else if let Intent::Do(action) = intent {
         Dialog::opened_by(*action, workspace).map_or(Needs::Nothing, |it| it.needs())
     } else if let Intent::LookUp(term) = intent {
         Dialog::glossary(term).needs()

@@ -57,6 +57,10 @@ impl Presenter {
     /// Lays out the handout of the open deck or run. A run without pause points has none.
     pub(crate) fn prepare_handout(&mut self, workspace: &mut Workspace, fx: &mut Effects) {
         workspace.session.pause(fx);
+        // The browser prints at once, and does not wait for a download.
+        if drawing().is_none() && workspace.deck.is_some() {
+            fx.notify("The handout is not loaded yet. Press O, and choose Print handout");
+        }
         let Some(drawing) = drawing().filter(|_| self.handout.is_none()) else { return };
         if let Some(open) = &workspace.deck {
             self.handout = Some((drawing.handout)(&open.deck));
