@@ -36,11 +36,14 @@ const FLAGS = [
 /** How often a browser that dies on starting is started in all. */
 const STARTS = 3;
 
-/** A headless Chromium: the one that xtask names, the system's, or the driver's own. */
-export async function launch() {
+/**
+ * A headless Chromium: the one that xtask names, the system's, or the driver's own.
+ * @param {string[]} moreFlags
+ */
+export async function launch(moreFlags = []) {
   for (let start = 1; ; start += 1) {
     try {
-      return await chromium.launch({ executablePath: executable(), headless: true, args: FLAGS });
+      return await chromium.launch({ executablePath: executable(), headless: true, args: [...FLAGS, ...moreFlags] });
     } catch (error) {
       if (start === STARTS) {
         throw error;

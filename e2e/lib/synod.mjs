@@ -15,7 +15,7 @@ import assert from "node:assert/strict";
 import { launch } from "./browser.mjs";
 import { serve } from "./server.mjs";
 import { pick } from "./tier.mjs";
-import { TIMEOUT_MS, settleAfterInput, trackSizes } from "./wait.mjs";
+import { TIMEOUT_MS, settleAfterInput, trackDownloads, trackSizes } from "./wait.mjs";
 
 /** The window sizes the page is tested in. */
 export const SIZES = {
@@ -37,12 +37,14 @@ export function variants(count = 1) {
 }
 
 const OUT = fileURLToPath(new URL("../out/", import.meta.url));
+/** A test's page lives for seconds, so optimising its Wasm code pays only for the hottest functions. */
+const LATE_OPTIMISATION = "--js-flags=--wasm-tiering-budget=200000000";
 const METHODS = ["open", "play", "pause", "step", "back", "seek", "inject", "state", "digest", "link", "frames"];
 
 /** A server and a browser, shared by the tests of one file. */
 export async function start(options) {
-  const server = await serve({ gzipLevel: 1, ...options });
-  const browser = await launch();
+  const server = await serve({ gzipLevel: 0, ...options });
+  const browser = await launch([LATE_OPTIMISATION]);
   return {
     server,
     browser,
@@ -59,10 +61,12 @@ export async function start(options) {
  * With `ready: false` the page is returned as soon as the document has loaded.
  * With `home: true` the home page stays, which otherwise gives way to the player.
  * With `settles: false` keys and clicks do not wait for their effect.
+ * With `skipsPrefetch` the page fetches only the parts that it needs, which saves a third of the time to open it.
  */
 async function openPage(browser, server, options = {}) {
   const { hash = "", size = SIZES.desktop, theme = "light", reducedMotion = false, touch = false } = options;
   const { ready = true, home = false, settles = true, prepare } = options;
+  const { skipsPrefetch = pick(settles, false) } = options;
   const context = await browser.newContext({
     viewport: size,
     colorScheme: theme === "dark" ? "dark" : "light",
@@ -76,6 +80,10 @@ async function openPage(browser, server, options = {}) {
     settleAfterInput(page);
   }
   await page.addInitScript(trackSizes);
+  if (skipsPrefetch) {
+    await page.addInitScript(saveData);
+    await page.addInitScript(trackDownloads);
+  }
   if (theme === "projector") {
     await page.addInitScript(() => localStorage.setItem("synod.theme", "projector"));
   }
@@ -108,6 +116,11 @@ async function openPage(browser, server, options = {}) {
   return page;
 }
 
+/** An init script that turns on Save-Data, with which the page fetches a part only when it needs one. */
+export function saveData() {
+  Object.defineProperty(navigator, "connection", { value: { saveData: true }, configurable: true });
+}
+
 /**
  * Waits until the program offers `window.synod` and has stopped fetching its parts, so that no test races those
  * downloads. Fails if that does not happen, or if the shell shows a failure.
@@ -115,7 +128,8 @@ async function openPage(browser, server, options = {}) {
 export async function hasStarted(page) {
   const settled = () => {
     const { synod, parts } = document.documentElement.dataset;
-    return (parts !== undefined && window.synod !== undefined && !window.synod.state().travelling) || synod === "failed";
+    const isIdle = () => !window.synod.state().travelling && !window.pendingDownloads;
+    return (parts !== undefined && window.synod !== undefined && isIdle()) || synod === "failed";
   };
   await page.waitForFunction(settled, null, { timeout: TIMEOUT_MS, polling: 50 }).catch(() => {
     throw new Error(`the page did not become ready: ${page.complaints.join("; ") || "no complaint"}`);

@@ -67,6 +67,25 @@ export function trackSizes() {
   };
 }
 
+/**
+ * An init script that counts in `window.pendingDownloads` the requests for parts that the page waits for. The engine
+ * is left out, because no page prefetches it, and its tests hold it back.
+ */
+export function trackDownloads() {
+  window.pendingDownloads = 0;
+  let shell;
+  const track = (value) => {
+    const { loadParts } = value;
+    shell = value;
+    shell.loadParts = (parts, ...rest) => {
+      const count = parts.includes("engine") ? 0 : 1;
+      window.pendingDownloads += count;
+      return loadParts(parts, ...rest).finally(() => (window.pendingDownloads -= count));
+    };
+  };
+  Object.defineProperty(window, "synodShell", { get: () => shell, set: track });
+}
+
 /** Waits until earlier input is handled and rendered. `synod.settled()` would redraw, and so hide a missing redraw. */
 async function settle(page) {
   const drain = async (timeoutMs) => {
@@ -78,7 +97,7 @@ async function settle(page) {
     const deadline = Date.now() + timeoutMs;
     do {
       await schedulerTurn();
-    } while ((document.querySelector("dialog:not([open])") || isBusy()) && Date.now() < deadline);
+    } while ((document.querySelector("dialog:not([open])") || window.pendingDownloads || isBusy()) && Date.now() < deadline);
     // The scheduler may yield again before the `rendered` hooks, which move the focus and scroll.
     await schedulerTurn();
     await window.laidOut?.();

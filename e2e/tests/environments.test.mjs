@@ -96,7 +96,9 @@ test("the embed code allows copying the link", async (t) => {
   await sharer.click("#do-share");
   const markup = (await sharer.inputValue("#share-embed")).replace('width="640" height="400"', 'width="1200" height="700"');
   await sharer.done();
-  const { frame } = await embed(t, markup);
+  const { page, frame } = await embed(t, markup);
+  // The headless shell has no permission by default. The frame's `allow` is needed all the same.
+  await page.context().grantPermissions(["clipboard-write"]);
   await frame.waitForURL(/#s=/);
   await isReady(frame);
   await frame.click("#do-share");

@@ -7,6 +7,7 @@ import { place, walk } from "../lib/decks.mjs";
 import { illegibleTexts, recordCanvasText, unseenSubjects } from "../lib/legibility.mjs";
 import { stopped } from "../lib/playback.mjs";
 import { SIZES, start } from "../lib/synod.mjs";
+import { pick } from "../lib/tier.mjs";
 
 const DECKS = new URL("../../crates/systems/catalog/decks/", import.meta.url);
 const LESSONS = new URL("../../crates/systems/javascript/lessons/", import.meta.url);
@@ -17,6 +18,10 @@ const FILES = new Map([
 ]);
 
 const HALL = { width: 1920, height: 1080 };
+const SCREENS = [
+  { where: "in a hall", options: "&lecture=on", size: HALL, sizesMin: { single: 24, comparison: 18 } },
+  { where: "on a phone", options: "", size: SIZES.phone, sizesMin: { single: 11, comparison: 11 } },
+];
 const prepare = (page) => page.addInitScript(recordCanvasText);
 
 let synod;
@@ -27,34 +32,22 @@ after(() => synod.stop());
 
 test("the course has 13 decks", () => assert.equal(FILES.size, 13));
 
-for (const [name, file] of FILES) {
-  test(`PageDown alone visits every slide and pause point of ${name}, legible in a hall`, async () => {
-    const slides = readFileSync(file, "utf8").match(/^\[\[slide\]\]/gm).length;
-    const page = await synod.openPage({ hash: `deck=${name}&lecture=on`, size: HALL, prepare });
-    const stops = await walkLegibly(page, { single: 24, comparison: 18 });
-    const counters = Array.from({ length: slides }, (_, index) => `${index + 1} of ${slides}`);
-    assert.deepEqual([...new Set(stops.map((stop) => stop.slide))], counters);
-    for (const [index, stop] of stops.entries()) {
-      assert.notEqual(stop.text, "");
-      const next = stops[index + 1];
-      const [reached, count] = stop.pause.split("/").map(Number);
-      if (stop.pause !== "" && next.slide === stop.slide) {
-        assert.ok(Number.parseInt(next.pause, 10) <= reached + 1, `${stop.slide} skips a pause point after ${stop.pause}`);
-      } else if (stop.pause !== "") {
-        assert.ok(reached === count || stop.text.startsWith("Task: "), `${stop.slide} ends at ${stop.pause}`);
+for (const [order, [name, file]] of [...FILES].entries()) {
+  // The default tier walks each deck on one screen, and Raft's in the hall, where it also walks back.
+  for (const screen of pick([SCREENS[name === "raft" ? 0 : order % SCREENS.length]], SCREENS)) {
+    test(`PageDown alone visits every slide and pause point of ${name}, legible ${screen.where}`, async () => {
+      const slides = readFileSync(file, "utf8").match(/^\[\[slide\]\]/gm).length;
+      const page = await synod.openPage({ hash: `deck=${name}${screen.options}`, size: screen.size, prepare });
+      const stops = await walkLegibly(page, screen.sizesMin);
+      const counters = Array.from({ length: slides }, (_, index) => `${index + 1} of ${slides}`);
+      assert.deepEqual([...new Set(stops.map((stop) => stop.slide))], counters);
+      assertNoneSkipped(stops);
+      if (name === "raft" && screen.size === HALL) {
+        await walkBack(page, stops);
       }
-    }
-    if (name === "raft") {
-      await walkBack(page, stops);
-    }
-    await page.done();
-  });
-
-  test(`every pause point of ${name} is legible on a phone`, async () => {
-    const page = await synod.openPage({ hash: `deck=${name}`, size: SIZES.phone, prepare });
-    await walkLegibly(page, { single: 11, comparison: 11 });
-    await page.done();
-  });
+      await page.done();
+    });
+  }
 }
 
 test("the legibility check finds small, clipped and overlapping text, and a covered subject", async () => {
@@ -90,6 +83,20 @@ async function walkLegibly(page, sizesMin) {
   });
   assert.deepEqual(problems, []);
   return stops;
+}
+
+/** Each stop has a text, and each slide is played through its pause points, or to a task. */
+function assertNoneSkipped(stops) {
+  for (const [index, stop] of stops.entries()) {
+    assert.notEqual(stop.text, "");
+    const next = stops[index + 1];
+    const [reached, count] = stop.pause.split("/").map(Number);
+    if (stop.pause !== "" && next.slide === stop.slide) {
+      assert.ok(Number.parseInt(next.pause, 10) <= reached + 1, `${stop.slide} skips a pause point after ${stop.pause}`);
+    } else if (stop.pause !== "") {
+      assert.ok(reached === count || stop.text.startsWith("Task: "), `${stop.slide} ends at ${stop.pause}`);
+    }
+  }
 }
 
 /** PageUp passes the same stops in reverse. Going forward also stops at a violation, which going back does not. */

@@ -5,6 +5,7 @@ import { after, before, test } from "node:test";
 import { betweenFrames, jumpToPausePoint, stopped } from "../lib/playback.mjs";
 import { arrive, recorded } from "../lib/scenarios.mjs";
 import { SIZES, api, axe, screenshot, start } from "../lib/synod.mjs";
+import { pick } from "../lib/tier.mjs";
 import { eventually } from "../lib/wait.mjs";
 
 const SYSTEMS = ["raft", "zookeeper", "etcd", "paxos", "multipaxos", "pbft", "redis", "registry"];
@@ -85,7 +86,7 @@ function pressAndPause(page, button) {
 const focused = (page) => page.evaluate(() => document.activeElement.id);
 
 for (const system of SYSTEMS) {
-  test(`${system}: the picture comes first on the home page and at the pause points of three scenarios`, async () => {
+  test(`${system}: the picture comes first on the home page and at the pause points of its first scenarios`, async () => {
     const page = await synod.openPage();
     await eventually.deepEqual(() => page.locator("#system-field option").evaluateAll((all) => all.map((it) => it.value)), SYSTEMS);
     await page.selectOption("#system-field", system);
@@ -93,7 +94,7 @@ for (const system of SYSTEMS) {
     await api(page).seek(400_000);
     await assertPictureFirst(page, "home");
     await pressAndPause(page, "#do-introduction");
-    for (let scenario = 1; scenario <= 3; scenario += 1) {
+    for (let scenario = 1; scenario <= pick(1, 3); scenario += 1) {
       const title = await page.textContent("h1");
       const count = (await api(page).state()).frame.plan.filter((it) => it.beat).length;
       assert.ok(count > 0, `${title} has pause points`);

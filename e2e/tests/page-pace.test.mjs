@@ -8,7 +8,7 @@ import { pick } from "../lib/tier.mjs";
 
 const FRAME_MS = 40;
 /** The sampling interval of scenarios. `crates/systems/catalog/tests/pace.rs` checks all of them without a browser. */
-const EVERY = process.env.SYNOD_ALL ? 1 : pick(52, 13);
+const EVERY = process.env.SYNOD_ALL ? 1 : pick(104, 13);
 
 let synod;
 before(async () => {

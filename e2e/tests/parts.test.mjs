@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { api, axe, isReady, start } from "../lib/synod.mjs";
+import { api, axe, isReady, saveData, start } from "../lib/synod.mjs";
 import { eventually } from "../lib/wait.mjs";
 
 const PART_FILES = "**/part.*.wasm";
@@ -16,9 +16,10 @@ after(() => synod.stop());
 
 /** Opens the page with Save-Data, so that it fetches a part only when it needs one. `page.parts` lists those files. */
 function openSaving({ prepare, ...options } = {}) {
-  const saveData = () => Object.defineProperty(navigator, "connection", { value: { saveData: true } });
   return synod.openPage({
     ...options,
+    // With it, keys and clicks would wait for the downloads that these tests hold back.
+    skipsPrefetch: false,
     prepare: async (page) => {
       page.parts = [];
       page.on("request", (request) => page.parts.push(...(request.url().match(/part\.[a-z.]+/) ?? [])));
@@ -52,7 +53,7 @@ test("with Save-Data, the home page fetches no part, and a link only its own", a
 });
 
 test("after the idle download, every system and the gallery work offline", async () => {
-  const page = await synod.openPage();
+  const page = await synod.openPage({ skipsPrefetch: false });
   assert.equal(await page.locator("html").getAttribute("data-parts"), "all");
   await page.context().setOffline(true);
   for (const name of SYSTEMS) {
@@ -116,6 +117,39 @@ test("a key that is repeated during a download acts once", async () => {
     return window.synod.settled();
   });
   await eventually.match(() => page.locator("#app").innerText(), /Added as slide 1\b/);
+  await page.done();
+});
+
+test("a dialog that a menu opens after a download gives the focus back to the menu's button", async () => {
+  const page = await openSaving();
+  const release = await hold(page, PART_FILES);
+  await page.focus("#tools-button");
+  for (const key of ["Enter", "ArrowDown", "Enter"]) {
+    await page.keyboard.press(key);
+  }
+  await dialog(page).waitFor();
+  release();
+  await eventually.match(() => page.textContent(".dialog-title"), /Compare/);
+  await page.keyboard.press("Escape");
+  await eventually.equal(() => page.evaluate(() => document.activeElement.id), "tools-button");
+  await page.done();
+});
+
+test("the speaker window loads what draws its picture", async () => {
+  const page = await openSaving({ hash: "deck=raft&slide=7" });
+  const [speaker] = await Promise.all([page.waitForEvent("popup"), page.keyboard.press("Shift+S")]);
+  await speaker.waitForSelector("#speaker-preview img");
+  await page.done();
+});
+
+test("printing a deck before its handout has loaded says how to get it", async () => {
+  const page = await openSaving({ hash: "deck=raft" });
+  await page.evaluate(() => ["beforeprint", "afterprint"].forEach((name) => dispatchEvent(new Event(name))));
+  await eventually.match(() => page.locator("#app").innerText(), /Press O, and choose Print handout/);
+  await page.keyboard.press("o");
+  await page.evaluate(() => void (window.print = () => {}));
+  await page.getByRole("button", { name: "Print handout" }).click();
+  await page.waitForSelector(".handout", { state: "attached" });
   await page.done();
 });
 

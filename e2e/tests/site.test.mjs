@@ -200,7 +200,7 @@ test("the published page reloads without a network, keeps the rest on request, a
   const folder = mkdtempSync(join(tmpdir(), "synod-site-"));
   t.after(() => rmSync(folder, { recursive: true }));
   cpSync(DIST, folder, { recursive: true, filter: (path) => !/posters|synod\.html/.test(path) });
-  let server = await serve({ folder, gzipLevel: 1 });
+  let server = await serve({ folder, gzipLevel: 0 });
   t.after(() => server.close());
   const { port } = new URL(server.url);
   // Browsers resolve this name to the loopback address, and the page takes it for a published site.
@@ -222,7 +222,7 @@ test("the published page reloads without a network, keeps the rest on request, a
   await reload();
   assert.equal(await api(page).digest(), digest);
 
-  server = await serve({ folder, gzipLevel: 1, port });
+  server = await serve({ folder, gzipLevel: 0, port });
   await page.click("#tools-button");
   await page.click("#keep-offline");
   await page.waitForSelector("dialog.download:has-text('ready for offline use')");
@@ -235,7 +235,7 @@ test("the published page reloads without a network, keeps the rest on request, a
   }
   names.forEach((name) => renameSync(join(folder, name), join(folder, `new-${name}`)));
   await server.close();
-  server = await serve({ folder, gzipLevel: 1, port });
+  server = await serve({ folder, gzipLevel: 0, port });
   const styleSheet = () => page.locator("link[rel=stylesheet]").getAttribute("href");
   await reload();
   assert.equal(await styleSheet(), `./new-${names[1]}`);

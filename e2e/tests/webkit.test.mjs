@@ -15,7 +15,7 @@ let server;
 let page;
 before(async () => {
   if (!skip) {
-    server = await serve({ gzipLevel: 1 });
+    server = await serve({ gzipLevel: 0 });
     page = await launchWebKit();
   }
 });
