@@ -42,10 +42,12 @@ fn translation_lists_unsupported_actions() {
 
 #[test]
 fn scenarios_translate_to_every_system() {
+    let stride = test_tier::pick(3, 1);
     for from in SYSTEMS {
-        for scenario in from.scenarios {
+        for (index, scenario) in from.scenarios.iter().enumerate() {
             let saved = file::read(scenario.toml).unwrap();
-            for to in SYSTEMS {
+            // The sample rotates, so it has every scenario and every pair of systems.
+            for to in SYSTEMS.iter().skip(index % stride).step_by(stride) {
                 let other = counterpart(&saved, to);
                 assert!(other.is_ok(), "{} in {}: {other:?}", scenario.slug, to.title);
             }

@@ -1,10 +1,11 @@
 //! `cargo xtask test`: runs all checks as a sequence of named, timed steps.
 
+use std::process::Command;
 use std::time::Instant;
 
 use crate::pages::{self, Pages};
 use crate::shell::{Background, Failure, TaskResult, command, failure, root, run, run_with_lines};
-use crate::site::{Profile, build, compile_command};
+use crate::site::{Profile, build, build_tools, compile_command};
 use crate::{engine, size, tools};
 
 /// How much to run. Each tier includes the ones before it.
@@ -51,10 +52,12 @@ const STEPS: &[Step] = &[
     Step { name: "clippy", tier: Tier::Quick, run: |_| clippy(&["--workspace"]) },
     Step { name: "clippy, WebAssembly", tier: Tier::Long, run: clippy_wasm },
     Step { name: "start compiling the page", tier: Tier::Default, run: start_page_build },
-    Step { name: "documentation", tier: Tier::Quick, run: documentation },
+    Step { name: "documentation", tier: Tier::Long, run: documentation },
     Step { name: "browser test tools", tier: Tier::Default, run: browser_tools },
     Step { name: "JavaScript lint", tier: Tier::Default, run: lint_javascript },
     Step { name: "JavaScript types", tier: Tier::Default, run: check_javascript_types },
+    Step { name: "compile the tests", tier: Tier::Quick, run: compile_tests },
+    Step { name: "start compiling the engine", tier: Tier::Default, run: start_engine_build },
     Step { name: "tests and tidy", tier: Tier::Quick, run: tests },
     Step { name: "page build", tier: Tier::Default, run: page },
     Step { name: "size budget", tier: Tier::Default, run: |_| size::check(&root().join("dist")) },
@@ -113,7 +116,15 @@ fn clippy(targets: &[&str]) -> TaskResult {
     run(clippy.args(tools::warnings_are_errors()))
 }
 
+fn compile_tests(context: &mut Context) -> TaskResult {
+    run(test_command(context).arg("--no-run"))
+}
+
 fn tests(context: &mut Context) -> TaskResult {
+    run_with_lines(&mut test_command(context), |line| context.counts.read_cargo(line))
+}
+
+fn test_command(context: &Context) -> Command {
     // Without a target option, this includes the doctests.
     let mut tests = command("cargo", &["test", "--workspace", "--no-fail-fast"]);
     // These four have no tests, and take minutes to compile for them.
@@ -132,7 +143,7 @@ fn tests(context: &mut Context) -> TaskResult {
         tests.args(["--exclude", "synod-bench"]);
     }
     tests.env("SYNOD_TIER", context.test_tier());
-    run_with_lines(&mut tests, |line| context.counts.read_cargo(line))
+    tests
 }
 
 fn documentation(_: &mut Context) -> TaskResult {
@@ -166,14 +177,20 @@ fn check_javascript_types(_: &mut Context) -> TaskResult {
 
 /// Link-time optimisation keeps only one core busy, so it overlaps with the next steps.
 fn start_page_build(context: &mut Context) -> TaskResult {
-    for mut command in [compile_command(Profile::Dist), engine::compile_command()] {
-        context.page_build.push(Background::start(&mut command)?);
-    }
+    context.page_build.push(Background::start(&mut compile_command(Profile::Dist))?);
+    Ok(())
+}
+
+/// Cargo runs one test binary at a time, and a core is idle while each ends. This build uses it.
+fn start_engine_build(context: &mut Context) -> TaskResult {
+    context.page_build.push(Background::start(&mut engine::compile_command())?);
     Ok(())
 }
 
 /// Cargo waits for the background build and reuses its output, or repeats and reports its errors.
 fn page(_: &mut Context) -> TaskResult {
+    // Writing the articles leaves a core free.
+    let _tools = build_tools(Profile::Dist)?;
     // The tests have built the command.
     build(&root().join("dist"), &Pages::generate(&pages::command(), None)?)
 }
@@ -189,6 +206,9 @@ fn reference_digests(_: &mut Context) -> TaskResult {
 fn end_to_end(context: &mut Context, files: &[&str]) -> TaskResult {
     let mut node = tools::node_with_browsers("e2e/run.mjs")?;
     node.args(files).env("SYNOD_TIER", context.test_tier());
+    if let Some(shell) = tools::headless_shell().filter(|_| context.tier < Tier::Long) {
+        node.env("SYNOD_BROWSER", shell);
+    }
     run_with_lines(&mut node, |line| context.counts.read_node(line))
 }
 

@@ -110,7 +110,7 @@ fn template() -> TaskResult<String> {
 
 /// Starts to compile the tools that process the module. The last crates of the page compile one
 /// after another, which leaves a core free for this.
-fn build_tools(profile: Profile) -> TaskResult<Vec<Background>> {
+pub(crate) fn build_tools(profile: Profile) -> TaskResult<Vec<Background>> {
     let split = (profile == Profile::Dist).then_some("synod-split");
     let start = |tool| Background::start(&mut cargo(&["build", "--package", tool]));
     ["synod-bindgen"].into_iter().chain(split).map(start).collect()

@@ -7,7 +7,7 @@ mod node;
 
 use std::path::Path;
 
-pub(crate) use browser::{browser, firefox, other_browsers};
+pub(crate) use browser::{browser, firefox, headless_shell, other_browsers};
 pub(crate) use node::{node_arch, node_with_browsers, npm_tools};
 
 use crate::shell::{Failure, TaskResult, capture, command, failure, run, tools_folder};

@@ -8,6 +8,8 @@ use crate::shell::{Failure, TaskResult, capture, command, failure, read, run};
 /// The executable names of Chromium on common distributions.
 const CHROMIUM_NAMES: &[&str] =
     &["chromium", "chromium-browser", "google-chrome-stable", "google-chrome"];
+/// The executable name of Chromium's headless shell, and the name of its package in Debian.
+const HEADLESS_SHELL: &str = "chromium-headless-shell";
 /// The executable names of Firefox.
 const FIREFOX_NAMES: &[&str] = &["firefox-esr", "firefox"];
 
@@ -28,9 +30,17 @@ pub(crate) fn browser() -> TaskResult<Option<String>> {
     }
     println!("Installing Chromium (a minute or two, once).");
     apt_install(&["chromium", "fonts-dejavu-core"])?;
+    if apt_install(&[HEADLESS_SHELL]).is_err() {
+        println!("Without {HEADLESS_SHELL}, the browser tests take longer.");
+    }
     find().map(Some).ok_or_else(|| {
         Failure("Chromium was installed, but is not found on PATH as `chromium`".to_owned())
     })
+}
+
+/// Chromium without its user interface, which opens a page in less time. It is used if it is there.
+pub(crate) fn headless_shell() -> Option<&'static str> {
+    is_runnable(HEADLESS_SHELL).then_some(HEADLESS_SHELL)
 }
 
 /// The Firefox executable. If none can be installed, its tests are skipped with a message.
