@@ -181,16 +181,15 @@ fn start_page_build(context: &mut Context) -> TaskResult {
     Ok(())
 }
 
-/// Cargo runs one test binary at a time, and a core is idle while each ends. This build uses it.
+/// Cargo runs one test binary at a time, and a core is idle while each ends. These builds use it.
 fn start_engine_build(context: &mut Context) -> TaskResult {
     context.page_build.push(Background::start(&mut engine::compile_command())?);
+    context.page_build.extend(build_tools(Profile::Dist)?);
     Ok(())
 }
 
 /// Cargo waits for the background build and reuses its output, or repeats and reports its errors.
 fn page(_: &mut Context) -> TaskResult {
-    // Writing the articles leaves a core free.
-    let _tools = build_tools(Profile::Dist)?;
     // The tests have built the command.
     build(&root().join("dist"), &Pages::generate(&pages::command(), None)?)
 }

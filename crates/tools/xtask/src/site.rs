@@ -108,12 +108,12 @@ fn template() -> TaskResult<String> {
     Ok(page.join("\n") + "\n")
 }
 
-/// Starts to compile the tools that process the module. The last crates of the page compile one
+/// Starts to compile the tools that process the modules. The last crates of the page compile one
 /// after another, which leaves a core free for this.
 pub(crate) fn build_tools(profile: Profile) -> TaskResult<Vec<Background>> {
-    let split = (profile == Profile::Dist).then_some("synod-split");
+    let others = if profile == Profile::Dist { &["synod-split", "synod-confine"][..] } else { &[] };
     let start = |tool| Background::start(&mut cargo(&["build", "--package", tool]));
-    ["synod-bindgen"].into_iter().chain(split).map(start).collect()
+    ["synod-bindgen"].iter().chain(others).copied().map(start).collect()
 }
 
 /// Builds the page for `synod` to embed, and returns the path of its single file.
