@@ -18,10 +18,10 @@ const FILES = new Map([
 ]);
 
 const HALL = { width: 1920, height: 1080 };
-const SCREENS = [
-  { where: "in a hall", options: "&lecture=on", size: HALL, sizesMin: { single: 24, comparison: 18 } },
-  { where: "on a phone", options: "", size: SIZES.phone, sizesMin: { single: 11, comparison: 11 } },
-];
+const IN_HALL = { where: "in a hall", options: "&lecture=on", size: HALL, sizesMin: { single: 24, comparison: 18 } };
+const ON_PHONE = { where: "on a phone", options: "", size: SIZES.phone, sizesMin: { single: 11, comparison: 11 } };
+/** The walks of the default tier. `crates/systems/catalog/tests/decks.rs` plays every slide without a browser. */
+const SAMPLE = { raft: [IN_HALL], zookeeper: [ON_PHONE], redis: [IN_HALL], registry: [ON_PHONE], gossip: [IN_HALL] };
 const prepare = (page) => page.addInitScript(recordCanvasText);
 
 let synod;
@@ -30,11 +30,13 @@ before(async () => {
 });
 after(() => synod.stop());
 
-test("the course has 13 decks", () => assert.equal(FILES.size, 13));
+test("the course has 13 decks, among them those of the sample", () => {
+  assert.equal(FILES.size, 13);
+  assert.deepEqual(Object.keys(SAMPLE).filter((name) => !FILES.has(name)), []);
+});
 
-for (const [order, [name, file]] of [...FILES].entries()) {
-  // The default tier walks each deck on one screen, and Raft's in the hall, where it also walks back.
-  for (const screen of pick([SCREENS[name === "raft" ? 0 : order % SCREENS.length]], SCREENS)) {
+for (const [name, file] of FILES) {
+  for (const screen of pick(SAMPLE[name] ?? [], [IN_HALL, ON_PHONE])) {
     test(`PageDown alone visits every slide and pause point of ${name}, legible ${screen.where}`, async () => {
       const slides = readFileSync(file, "utf8").match(/^\[\[slide\]\]/gm).length;
       const page = await synod.openPage({ hash: `deck=${name}${screen.options}`, size: screen.size, prepare });
@@ -42,7 +44,7 @@ for (const [order, [name, file]] of [...FILES].entries()) {
       const counters = Array.from({ length: slides }, (_, index) => `${index + 1} of ${slides}`);
       assert.deepEqual([...new Set(stops.map((stop) => stop.slide))], counters);
       assertNoneSkipped(stops);
-      if (name === "raft" && screen.size === HALL) {
+      if (name === "raft" && screen === IN_HALL) {
         await walkBack(page, stops);
       }
       await page.done();

@@ -8,7 +8,7 @@ import { pick } from "../lib/tier.mjs";
 import { eventually } from "../lib/wait.mjs";
 
 /** The sampling interval of scenarios; every system has more than this many. */
-const EVERY = pick(10, 1);
+const EVERY = pick(14, 1);
 
 let synod;
 before(async () => {

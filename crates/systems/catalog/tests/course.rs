@@ -137,7 +137,7 @@ fn stated_minutes(deck: &Deck) -> u32 {
 
 #[test]
 fn decks_take_their_stated_time() {
-    for built_in in course() {
+    for built_in in course().iter().step_by(test_tier::pick(2, 1)) {
         let deck = built_in.deck();
         let minutes = deck.slides.iter().map(estimate_s).sum::<u32>() / 60;
         assert!(minutes.abs_diff(stated_minutes(&deck)) <= 4, "{}: {minutes} min", deck.title);

@@ -61,7 +61,7 @@ fn course_slides() -> impl Iterator<Item = (String, Slide)> {
         names.zip(deck.slides)
     });
     let with_runs = slides.filter(|(_, slide)| !matches!(slide.content, Content::Card(_)));
-    with_runs.step_by(test_tier::pick(2, 1))
+    with_runs.step_by(test_tier::pick(4, 1))
 }
 
 /// The run with a fault at this pause point, if it accepts the fault and is suspended by it.

@@ -118,6 +118,7 @@ fn expected_violations_are_rare_and_blame_real_cause() {
             (Report::new(fuzzer.coverage_goals, fuzzer.stall_causes), Vec::new());
         let mut stalled = 0;
         for outcome in (0..pick(200, 3_000)).map(|seed| (fuzzer.run)(seed, None)) {
+            assert_eq!(outcome.failure, None, "{} seed {}", entry.name, outcome.seed);
             report.add(&outcome);
             stalled += u64::from(outcome.excuses.iter().any(|it| it.stall.is_some()));
             problems.extend(outcome.excuses.iter().filter_map(|it| false_excuse(&outcome.run, it)));

@@ -85,14 +85,15 @@ fn run_cost_grows_linearly() {
         let mut failures = Vec::new();
         for (index, deployment) in Deployment::all(entry).iter().enumerate() {
             let faults = faults(&mut deployment.warm_up()).into_iter();
-            // The default tier skips transient faults, and most faults of the other deployments.
+            // The default tier has every second lasting fault, and only pauses in the other deployments.
             let is_lasting = |it: &MenuItem| {
                 !with_faults(deployment, &[&it.action.command]).frame().faults.is_empty()
             };
             let is_sampled = |it: &MenuItem| {
                 if index == 0 { is_lasting(it) } else { it.action.verb == "pause" }
             };
-            for item in faults.filter(|it| test_tier::is_long() || is_sampled(it)) {
+            let sample = faults.filter(|it| test_tier::is_long() || is_sampled(it));
+            for item in sample.step_by(test_tier::pick(2, 1)) {
                 let command = item.action.command;
                 let reason = superlinear_growth(deployment, &[&command]);
                 failures

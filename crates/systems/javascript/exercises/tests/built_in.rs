@@ -134,7 +134,7 @@ fn other_rafts_pass() {
     let with_batches = edit(OTHER_RAFT, "BATCH = 1;", "BATCH = 100;");
     for key in ["raft/election", "raft/replication", "raft/commit", "raft/reads"] {
         for code in [OTHER_RAFT, &without_no_op, &with_batches] {
-            assert_passes(&step(key), code, test_tier::pick(2, 100));
+            assert_passes(&step(key), code, test_tier::pick(1, 100));
         }
     }
 }

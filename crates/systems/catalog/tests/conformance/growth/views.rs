@@ -154,7 +154,7 @@ fn frame_size_stays_bounded() {
         let mut failures = Vec::new();
         for (index, deployment) in Deployment::all(entry).iter().enumerate() {
             let all = BACKLOG_FAULTS.len();
-            let kinds = if index == 0 { all } else { test_tier::pick(1, all) };
+            let kinds = test_tier::pick(if index == 0 { 3 } else { 1 }, all);
             for fault in lasting_faults(deployment, &BACKLOG_FAULTS[..kinds]) {
                 let growth = confirmed_growth(&|| with_faults(deployment, &[&fault]), &OPERATIONS);
                 failures.extend(growth.iter().map(|it| format!("{deployment}, “{fault}”, {it}")));
