@@ -81,7 +81,7 @@ async function wasRead(page, title) {
   }
 }
 
-for (const name of SCENARIOS.filter((_, place) => (place + 1) % EVERY === 0)) {
+for (const name of SCENARIOS.filter((_, place) => place % EVERY === 0)) {
   const { text, untilUs } = recorded(name);
   test(`${name}: every planned sentence can be read, by PageDown and by Space`, async () => {
     for (const key of ["PageDown", "Space"]) {

@@ -13,8 +13,8 @@ fn fuzzing_passes_and_meets_coverage() {
     assert_all_systems(|entry| {
         let seeds = match entry.name {
             "raft" | "zookeeper" => return Vec::new(),
-            "etcd" | "redis" => pick(50, 20_000),
-            "registry" => pick(300, 20_000),
+            "etcd" => pick(50, 20_000),
+            "redis" | "registry" => pick(300, 20_000),
             _ => pick(50, 3_000),
         };
         let fuzzer = entry.fuzz.expect("every system is fuzzed");
