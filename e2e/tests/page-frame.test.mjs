@@ -149,6 +149,34 @@ test("Enter on Continue walks a scenario and opens the next one, and the focus s
   await page.done();
 });
 
+test("Escape closes a dialog that is rendered but not yet shown", async () => {
+  const page = await synod.openPage({ skipsPrefetch: false });
+  const openHelpAndEscape = () =>
+    new Promise((resolve) => {
+      const press = (key) => document.body.dispatchEvent(new KeyboardEvent("keydown", { key, bubbles: true }));
+      // As after a slow render, Yew's scheduler finds its time used up, and yields before it shows the dialog.
+      const { now } = Date;
+      let skippedMs = 0;
+      Date.now = () => now() + (skippedMs += 20);
+      const observer = new MutationObserver(() => {
+        const dialog = document.querySelector("#app dialog");
+        if (dialog) {
+          observer.disconnect();
+          Date.now = now;
+          resolve(dialog.open);
+          press("Escape");
+        }
+      });
+      observer.observe(document.body, { childList: true, subtree: true });
+      press("?");
+    });
+  assert.equal(await page.evaluate(openHelpAndEscape), false, "the dialog was not yet shown");
+  await eventually.equal(() => page.locator("#app dialog").count(), 0);
+  await page.keyboard.press("?");
+  assert.ok(await page.isVisible("#app dialog"), "the next dialog opens");
+  await page.done();
+});
+
 test("menus, the drawer and buttons that disappear hand the focus on", async () => {
   const page = await synod.openPage();
   await api(page).pause();

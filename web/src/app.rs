@@ -63,7 +63,7 @@ use crate::session::player::PLAY_BUDGET_MS;
 use crate::tools::dialogs::{CopyResult, Dialogs};
 use crate::tools::presenter::Presenter;
 use crate::tools::workbench;
-use crate::ui::effect::{Derived, Effects, JobKind};
+use crate::ui::effect::{Derived, Effect, Effects, JobKind};
 use crate::ui::intent::{Intent, WorkbenchIntent};
 use crate::ui::notice::Notice;
 use crate::ui::slot::Slot;
@@ -171,6 +171,8 @@ impl Component for App {
         needs_render |= self.release_held_actions(&mut fx);
         if !had_dialog && self.dialogs.open.is_some() {
             self.workspace.session.suspend(&mut fx);
+        } else if self.has_pending_dialog() && fx.queue.contains(&Effect::CloseDialog) {
+            needs_render |= self.receive(Msg::DialogClosed, &mut fx);
         }
         self.commit(fx);
         // While a run plays, the next frame repaints any canvas that this render replaces.
@@ -274,6 +276,12 @@ impl App {
             }
         }
         true
+    }
+
+    /// Whether the open dialog is not yet shown, so that the browser cannot close it. After a slow
+    /// render, Yew lets input through before it calls `rendered`.
+    const fn has_pending_dialog(&self) -> bool {
+        self.dialogs.open.is_some() && self.browser.modal.is_none()
     }
 
     /// Recomputes stale data, executes the effects, and brings the browser in line with the state.

@@ -16,6 +16,9 @@ pub(super) fn handler(link: &Scope<App>) -> Callback<KeyPress, bool> {
     Callback::from(move |press: KeyPress| {
         let intent = link.get_component().and_then(|app| {
             let intent = from_key_press(&press, app.preferences.single_keys)?;
+            if app.has_pending_dialog() && intent == Intent::Do(Action::Escape) {
+                return Some(intent);
+            }
             in_context(intent, &app.workspace, app.dialogs.open.as_ref())
         });
         intent.map(|intent| link.send_message(Msg::Intent(intent))).is_some()
