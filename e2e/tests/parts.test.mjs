@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { api, axe, isReady, saveData, start } from "../lib/synod.mjs";
-import { eventually } from "../lib/wait.mjs";
+import { eventually, trackDownloads } from "../lib/wait.mjs";
 
 const PART_FILES = "**/part.*.wasm";
 const SYSTEMS = ["zookeeper", "etcd", "paxos", "multipaxos", "pbft", "redis", "registry"];
@@ -142,15 +142,18 @@ test("the speaker window loads what draws its picture", async () => {
   await page.done();
 });
 
-test("printing a deck before its handout has loaded says how to get it", async () => {
-  const page = await openSaving({ hash: "deck=raft" });
-  await page.evaluate(() => ["beforeprint", "afterprint"].forEach((name) => dispatchEvent(new Event(name))));
-  await eventually.match(() => page.locator("#app").innerText(), /Press O, and choose Print handout/);
-  await page.keyboard.press("o");
-  await page.evaluate(() => void (window.print = () => {}));
-  await page.getByRole("button", { name: "Print handout" }).click();
-  await page.waitForSelector(".handout", { state: "attached" });
-  await page.done();
+test("printing before the handout has loaded says so, and works the second time", async () => {
+  for (const hash of ["deck=raft", "scenario=minority-leader"]) {
+    const page = await openSaving({ hash, prepare: (page) => page.addInitScript(trackDownloads) });
+    const send = (name) => page.evaluate((name) => dispatchEvent(new Event(name)), name);
+    await send("beforeprint");
+    await send("afterprint");
+    await eventually.match(() => page.locator("#app").innerText(), /Print again/, hash);
+    await page.waitForFunction(() => window.pendingDownloads === 0);
+    await send("beforeprint");
+    await page.waitForSelector(".handout", { state: "attached" });
+    await page.done();
+  }
 });
 
 test("a failed part keeps the run, and can be cancelled or tried again", async () => {

@@ -26,6 +26,7 @@ use crate::ports::hover_highlight::HoverHighlight;
 use crate::ports::job::Job;
 use crate::ports::listener::Listener;
 use crate::ports::media::{self, Theme};
+use crate::ports::parts::{self, Download, Requester};
 use crate::ports::shell;
 use crate::ports::{address, clipboard, frames, gauges, keyboard, storage};
 use crate::session::player::Player;
@@ -100,6 +101,9 @@ impl Browser {
             Effect::Notify(next) => *notice = next,
             Effect::PassKey(key) => shell::pass_key(key),
             Effect::CloseDialog => document::close_dialog(),
+            Effect::LoadTools => {
+                parts::load(&[Download::Tools], Requester::User, &Callback::noop());
+            }
             Effect::Focus(id) => document::focus(&id),
             Effect::FocusAfterRender(id) => self.focus.request(id),
             Effect::BlurDrawer if focus::is_within(".drawer") => self.focus.request("do-details"),

@@ -11,7 +11,7 @@ pub(crate) use self::speaker::Remote;
 use self::speaker::SpeakerWindow;
 use crate::ports::document;
 use crate::session::Session;
-use crate::ui::effect::Effects;
+use crate::ui::effect::{Effect, Effects};
 use crate::workspace::Workspace;
 
 /// The state of the tools. They work with and without a deck.
@@ -57,14 +57,18 @@ impl Presenter {
     /// Lays out the handout of the open deck or run. A run without pause points has none.
     pub(crate) fn prepare_handout(&mut self, workspace: &mut Workspace, fx: &mut Effects) {
         workspace.session.pause(fx);
-        // The browser prints at once, and does not wait for a download.
-        if drawing().is_none() && workspace.deck.is_some() {
-            fx.notify("The handout is not loaded yet. Press O, and choose Print handout");
+        let has_handout = workspace.deck.is_some() || workspace.pane().has_pause_points();
+        if !has_handout || self.handout.is_some() {
+            return;
         }
-        let Some(drawing) = drawing().filter(|_| self.handout.is_none()) else { return };
+        let Some(drawing) = drawing() else {
+            // The browser prints at once, and does not wait for a download.
+            fx.push(Effect::LoadTools);
+            return fx.notify("The handout had not loaded yet. Print again to get it");
+        };
         if let Some(open) = &workspace.deck {
             self.handout = Some((drawing.handout)(&open.deck));
-        } else if workspace.pane().has_pause_points() {
+        } else {
             let deck = Deck { slides: vec![workspace.current_slide()], ..Deck::default() };
             self.handout = Some((drawing.handout)(&deck));
         }

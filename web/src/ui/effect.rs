@@ -15,6 +15,8 @@ pub(crate) enum Effect {
     /// Replaces or clears the notice.
     Notify(Option<Notice>),
     CloseDialog,
+    /// Downloads the tools, for an action that cannot wait for them and has to be repeated.
+    LoadTools,
     /// Gives this key to the page that embeds this one.
     PassKey(&'static str),
     /// Focuses the element with this id at once.
