@@ -227,6 +227,19 @@ test("printing gives each pause point, with the questions apart, and text stays 
   await page.done();
 });
 
+test("the messages in flight are still drawn after printing", async () => {
+  const page = await synod.openPage({ hash: "scenario=minority-leader", skipsPrefetch: false });
+  const hasInk = () =>
+    page.locator("canvas.packets").evaluate((it) => it.getContext("2d").getImageData(0, 0, it.width, it.height).data.some(Boolean));
+  await eventually.ok(hasInk);
+  for (const [event, state] of [["beforeprint", "attached"], ["afterprint", "detached"]]) {
+    await page.evaluate((name) => dispatchEvent(new Event(name)), event);
+    await page.waitForSelector(".handout", { state });
+  }
+  await eventually.ok(hasInk);
+  await page.done();
+});
+
 test("a deck opens from a drop in the page on a disk, with its speaker window", async () => {
   const context = await synod.browser.newContext({ offline: true });
   const page = await context.newPage();

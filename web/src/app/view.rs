@@ -77,7 +77,8 @@ impl App {
                     <button type="button" class="blank" aria-label="Show the page again" onclick={intent.reform(|_| Intent::Do(Action::Blank))} />
                 }
             </div>
-            { self.presenter.handout.clone() }
+            // An `Option` would change the length of this list, and Yew would replace the page.
+            { self.presenter.handout.clone().unwrap_or_default() }
             </>
         }
     }
