@@ -152,6 +152,7 @@ test("printing before the handout has loaded says so, and works the second time"
     await page.waitForFunction(() => window.pendingDownloads === 0);
     await send("beforeprint");
     await page.waitForSelector(".handout", { state: "attached" });
+    assert.doesNotMatch(await page.locator("#app").innerText(), /Print again/);
     await page.done();
   }
 });

@@ -263,7 +263,7 @@ impl App {
                 (dialogs.open, browser.modal) = (None, None);
                 workspace.session.resume(fx);
             }
-            Msg::Printing(true) => presenter.prepare_handout(workspace, fx),
+            Msg::Printing(true) => self.prepare_print(fx),
             Msg::Printing(false) => presenter.handout = None,
             Msg::PartsLoaded(true) => browser.link.send_message_batch(self.loading.resume()),
             Msg::PartsLoaded(false) => {
@@ -276,6 +276,12 @@ impl App {
             }
         }
         true
+    }
+
+    /// Like any action of the user, printing dismisses the notice about the previous one.
+    fn prepare_print(&mut self, fx: &mut Effects) {
+        self.notice.take_if(|it| it.is_transient());
+        self.presenter.prepare_handout(&mut self.workspace, fx);
     }
 
     /// Whether the open dialog is not yet shown, so that the browser cannot close it. After a slow
