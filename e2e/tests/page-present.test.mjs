@@ -230,7 +230,12 @@ test("printing gives each pause point, with the questions apart, and text stays 
 test("the messages in flight are still drawn after printing", async () => {
   const page = await synod.openPage({ hash: "scenario=minority-leader", skipsPrefetch: false });
   const hasInk = () =>
-    page.locator("canvas.packets").evaluate((it) => it.getContext("2d").getImageData(0, 0, it.width, it.height).data.some(Boolean));
+    page.locator("canvas.packets").evaluate((canvas) => {
+      // Chromium warns if one canvas is read twice.
+      const copy = new OffscreenCanvas(canvas.width, canvas.height).getContext("2d");
+      copy.drawImage(canvas, 0, 0);
+      return copy.getImageData(0, 0, canvas.width, canvas.height).data.some(Boolean);
+    });
   await eventually.ok(hasInk);
   for (const [event, state] of [["beforeprint", "attached"], ["afterprint", "detached"]]) {
     await page.evaluate((name) => dispatchEvent(new Event(name)), event);
