@@ -227,6 +227,17 @@ test("printing gives each pause point, with the questions apart, and text stays 
   await page.done();
 });
 
+test("the overview's button prints once the handout is in the page", async () => {
+  const page = await openDeck();
+  await page.evaluate(() => {
+    window.print = () => (window.hadHandout = document.querySelector(".handout") !== null);
+  });
+  await page.keyboard.press("o");
+  await page.getByRole("button", { name: "Print handout" }).click();
+  await eventually.equal(() => page.evaluate(() => window.hadHandout), true);
+  await page.done();
+});
+
 test("the messages in flight are still drawn after printing", async () => {
   const page = await synod.openPage({ hash: "scenario=minority-leader", skipsPrefetch: false });
   const hasInk = () =>
