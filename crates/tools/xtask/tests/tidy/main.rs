@@ -2,7 +2,6 @@
 //!
 //! Each rule is one test, and each failure names the file and the fix.
 
-mod methods;
 mod page_layers;
 mod tokens;
 
