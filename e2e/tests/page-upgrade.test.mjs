@@ -15,6 +15,7 @@ import { eventually } from "../lib/wait.mjs";
 const fixture = (commit) => JSON.parse(readFileSync(new URL(`../fixtures/storage-${commit}.json`, import.meta.url), "utf8"));
 const RELEASE_C90AD958 = fixture("c90ad958");
 const RELEASE_6C36164C = fixture("6c36164c");
+const RELEASE_C3476A0C = fixture("c3476a0c");
 const CODE = ".code-editor textarea";
 
 let synod;
@@ -26,13 +27,13 @@ after(() => synod.stop());
 const slides = (page) => page.locator(".deck-slide-name b").allTextContents();
 const versions = (page) => page.locator(".versions li > span").allTextContents();
 
-function openReleased({ hash, state = null, local, session }) {
+function openReleased({ hash, state = null, local, session }, options) {
   const fill = ({ state, local, session }) => {
     history.replaceState(state, "");
     Object.assign(localStorage, local);
     Object.assign(sessionStorage, session);
   };
-  return synod.openPage({ hash, prepare: (page) => page.addInitScript(fill, { state, local, session }) });
+  return synod.openPage({ ...options, hash, prepare: (page) => page.addInitScript(fill, { state, local, session }) });
 }
 
 test("the run, drafts and preferences that c90ad958 stored open whole", async () => {
@@ -149,5 +150,28 @@ test("the exercise, code and progress that 6c36164c stored open whole", async ()
 test("a run that crashed in 6c36164c reopens at its moment", async () => {
   const page = await openReleased(RELEASE_6C36164C.crashed);
   assert.equal(await api(page).digest(), RELEASE_6C36164C.crashed.digest);
+  await page.done();
+});
+
+test("the run with a problem, and the width of the workbench, that c3476a0c stored open whole", async () => {
+  const { problem } = RELEASE_C3476A0C;
+  // Without its address, the run can only come from the storage.
+  const page = await openReleased({ ...problem, hash: "" });
+  await pressRun(page);
+  await eventually.equal(() => api(page).digest(), problem.digest);
+  assert.ok((await api(page).state()).frame.lamps.some((invariant) => invariant.name === "Monotonic Level"));
+  assert.equal(await page.getAttribute("#resize-workbench", "aria-valuenow"), problem.width);
+  await page.done();
+});
+
+test("the home page, the place in a lesson and the draft for its exercise that c3476a0c stored open whole", async () => {
+  const { home, lessonDraft } = RELEASE_C3476A0C;
+  const page = await openReleased({ ...home, local: { ...home.local, ...lessonDraft.local } }, { home: true });
+  assert.ok(await page.isVisible("#home-crash"));
+  await page.click("#do-lessons");
+  await page.click("#deck-raft");
+  await eventually.match(() => page.url(), /slide=replicated-state-machines/);
+  await api(page).open("#exercise=gossip/counter");
+  await eventually.equal(() => page.inputValue(CODE), "// My counter\n");
   await page.done();
 });

@@ -5,12 +5,17 @@
 //! A line has a scenario's `name`, its `file` (`synod scenarios NAME`), its `link` (`synod link`),
 //! and the exit `status` and `digests` of `synod run`. A comparison has two digests, and a deck has
 //! one for each slide. The decks are copies with another title, so that their links hold the whole
-//! deck. `6c36164c-shared.jsonl` has runs that are no scenarios: links with a suspended script or
-//! with code, and their files (`synod show`). `c90ad958-columns.jsonl` has the CSV `header` of the
-//! metrics of each deployment. Nothing rewrites these files: if a test here fails, fix the code.
+//! deck. The files `-shared.jsonl` have runs that are no scenarios: links with a suspended script,
+//! with code or with a problem, and their files (`synod show`). `c90ad958-columns.jsonl` has the CSV
+//! `header` of the metrics of each deployment. A release has only what the earlier ones lack: the
+//! scenarios of `c3476a0c` have the names and the runs of `6c36164c`.
+//!
+//! Nothing rewrites these files: if a test here fails, fix the code.
 
 pub(crate) mod corrections;
 mod exercises;
+mod grades;
+mod lessons;
 mod pause_points;
 
 use std::collections::BTreeMap;
@@ -18,7 +23,7 @@ use std::collections::BTreeMap;
 use serde_json::{Value, json};
 
 use self::corrections::{CORRECTIONS, REWRITTEN, current_digest};
-use crate::common::synod;
+use crate::common::{Folder, Output, synod};
 
 const SCENARIOS_C6335CA: &str = include_str!("compatibility/c6335ca.jsonl");
 const SCENARIOS_C90AD958: &str = include_str!("compatibility/c90ad958.jsonl");
@@ -26,9 +31,11 @@ const SCENARIOS_6C36164C: &str = include_str!("compatibility/6c36164c.jsonl");
 const DECKS_C90AD958: &str = include_str!("compatibility/c90ad958-decks.jsonl");
 const DECKS_6C36164C: &str = include_str!("compatibility/6c36164c-decks.jsonl");
 const SHARED_6C36164C: &str = include_str!("compatibility/6c36164c-shared.jsonl");
+const DECKS_C3476A0C: &str = include_str!("compatibility/c3476a0c-decks.jsonl");
+const SHARED_C3476A0C: &str = include_str!("compatibility/c3476a0c-shared.jsonl");
 
 /// The fixtures whose digests a correction may name.
-const RELEASED_RUNS: [&str; 8] = [
+const RELEASED_RUNS: [&str; 13] = [
     SCENARIOS_C6335CA,
     SCENARIOS_C90AD958,
     SCENARIOS_6C36164C,
@@ -37,6 +44,11 @@ const RELEASED_RUNS: [&str; 8] = [
     SHARED_6C36164C,
     exercises::EXERCISES_6C36164C,
     pause_points::PAUSE_POINTS_6C36164C,
+    DECKS_C3476A0C,
+    SHARED_C3476A0C,
+    grades::GRADES_C3476A0C,
+    lessons::LESSONS_C3476A0C,
+    pause_points::PAUSE_POINTS_C3476A0C,
 ];
 
 fn fixtures(file: &str) -> impl Iterator<Item = Value> {
@@ -48,7 +60,18 @@ fn scenarios() -> impl Iterator<Item = Value> {
 }
 
 fn decks() -> impl Iterator<Item = Value> {
-    [DECKS_C90AD958, DECKS_6C36164C].into_iter().flat_map(fixtures)
+    [DECKS_C90AD958, DECKS_6C36164C, DECKS_C3476A0C].into_iter().flat_map(fixtures)
+}
+
+fn shared_runs() -> impl Iterator<Item = Value> {
+    [SHARED_6C36164C, SHARED_C3476A0C].into_iter().flat_map(fixtures)
+}
+
+/// A folder with the `files` of a fixture.
+fn folder_of(test: &str, fixture: &Value) -> Folder {
+    let files = fixture["files"].as_object().unwrap().iter();
+    let files: Vec<_> = files.map(|(name, text)| (name.as_str(), text.as_str().unwrap())).collect();
+    Folder::new(&format!("released-{test}-{}", text(fixture, "name")), &files)
 }
 
 fn text<'a>(fixture: &'a Value, field: &str) -> &'a str {
@@ -71,8 +94,7 @@ fn play(source: &str) -> Value {
 }
 
 /// The exit status of a deck, and the digest of each slide.
-fn play_deck(source: &str) -> Value {
-    let run = synod(&["run", "-", "--json"], source);
+fn deck_result(run: &Output) -> Value {
     let report = run.json();
     let digests: Vec<_> =
         report["slides"].as_array().unwrap().iter().map(|slide| &slide["digest"]).collect();
@@ -107,7 +129,7 @@ fn released_files_keep_their_digests() {
 /// These files need not be played, because their links are.
 #[test]
 fn released_links_match_files() {
-    let runs = [SCENARIOS_6C36164C, SHARED_6C36164C].into_iter().flat_map(fixtures);
+    let runs = fixtures(SCENARIOS_6C36164C).chain(shared_runs());
     assert_equal_results(decks().chain(runs), |fixture| {
         ["link", "file"]
             .map(|field| json!(synod(&["show", "-"], text(fixture, field)).assert_status(0).stdout))
@@ -116,7 +138,7 @@ fn released_links_match_files() {
 
 #[test]
 fn shared_links_keep_their_digests() {
-    assert_equal_results(fixtures(SHARED_6C36164C), |it| [expected(it), play(text(it, "link"))]);
+    assert_equal_results(shared_runs(), |it| [expected(it), play(text(it, "link"))]);
 }
 
 /// A link records digests before its interventions and at its moment, which the final one does not
@@ -124,7 +146,7 @@ fn shared_links_keep_their_digests() {
 #[test]
 fn shared_links_keep_their_moments() {
     let is_uncorrected = |fixture: &Value| expected(fixture)[1] == fixture["digests"];
-    assert_equal_results(fixtures(SHARED_6C36164C).filter(is_uncorrected), |fixture| {
+    assert_equal_results(shared_runs().filter(is_uncorrected), |fixture| {
         let report = synod(&["run", "-", "--json"], text(fixture, "link")).json();
         [Value::Null, report["diverges"].clone()]
     });
@@ -146,7 +168,9 @@ fn scenarios_keep_names_and_digests() {
 
 #[test]
 fn released_decks_keep_their_digests() {
-    assert_equal_results(decks(), |it| [expected(it), play_deck(text(it, "link"))]);
+    assert_equal_results(decks(), |deck| {
+        [expected(deck), deck_result(&synod(&["run", "-", "--json"], text(deck, "link")))]
+    });
 }
 
 #[test]
@@ -184,7 +208,12 @@ fn fixtures_are_unmodified() {
             (9, 0x118b_2c64),
             (25, 0xb885_c705),
             (6, 0x21b1_8d17),
-            (124, 0xedee_c08c)
+            (124, 0xedee_c08c),
+            (1, 0xed49_a05e),
+            (4, 0x5d7e_8e1c),
+            (1, 0x7da4_7a3d),
+            (4, 0xbc3b_35d8),
+            (85, 0xb600_60ed)
         ]
     );
 }

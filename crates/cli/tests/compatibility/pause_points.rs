@@ -1,5 +1,5 @@
 //! A released link to a slide or a scenario opens the same run at the same moment, unless that run
-//! was corrected. `c90ad958` named a slide by its number, and `6c36164c` by its id. If a test of
+//! was corrected. `c90ad958` named a slide by its number, and later releases by its id. If a test of
 //! the numbers fails after a change to a lesson's pause points, add their recorded times to
 //! `PAUSE_POINTS` in the catalog. If a test of the ids fails, give the changed slide a new id, and
 //! move the old one to the catalog's `retired_slides.toml`.
@@ -7,24 +7,29 @@
 //! A line of a fixture has the final `digest` of a run. For a `slide` of a `deck`, `moments` has
 //! the time and the digest that the page showed for `&pause=0`, `&pause=1` and so on. `values`
 //! has them for `&pause=1` with each other value of its slider. A `scenario` may have the times of
-//! its pause points, and a `link` to one `moment`.
+//! its pause points, and a `link` to one `moment`. `last_stop` has the number for `&stop=` of a slide's
+//! last stop, and its moment.
 
 use catalog::decks::slider::SliderRuns;
+use catalog::decks::stops::Counter;
 use catalog::decks::{Place, Runs, Target, seek_time};
 use catalog::links::{Link, LinkContent};
 use playback::{Seek, Simulation, StopReason};
 use run_format::deck::{Content, Deck, NamedScenario};
+use scene::Window;
 use serde_json::{Value, json};
 
 use super::{assert_equal_results, current_digest, fixtures, text};
 
 const PAUSE_POINTS_C90AD958: &str = include_str!("c90ad958-pause-points.jsonl");
 pub(super) const PAUSE_POINTS_6C36164C: &str = include_str!("6c36164c-pause-points.jsonl");
+pub(super) const PAUSE_POINTS_C3476A0C: &str = include_str!("c3476a0c-pause-points.jsonl");
 
 /// The lines that have this field, except those of corrected runs.
 fn recorded(field: &'static str) -> impl Iterator<Item = Value> {
     let is_same = |it: &Value| it["digest"].as_str().is_none_or(|it| current_digest(it) == it);
-    let all = [PAUSE_POINTS_C90AD958, PAUSE_POINTS_6C36164C].into_iter().flat_map(fixtures);
+    let files = [PAUSE_POINTS_C90AD958, PAUSE_POINTS_6C36164C, PAUSE_POINTS_C3476A0C];
+    let all = files.into_iter().flat_map(fixtures);
     all.filter(move |it| it.get(field).is_some() && is_same(it)).map(|mut it| {
         it["name"] =
             it.get("scenario").cloned().unwrap_or_else(|| json!([it["deck"], it["slide"]]));
@@ -34,6 +39,7 @@ fn recorded(field: &'static str) -> impl Iterator<Item = Value> {
 
 /// The deck that a link opens.
 fn linked_deck(link: &str) -> Deck {
+    catalog::user_node::install_engine(javascript_engine::execute);
     let LinkContent::Deck(linked) = Link::parse(link).content else { panic!("{link}") };
     linked.checked().unwrap()
 }
@@ -59,13 +65,28 @@ fn slide_link(fixture: &Value, pause: usize) -> String {
 
 #[test]
 fn slides_keep_their_moments() {
-    assert_equal_results(recorded("deck"), |fixture| {
+    assert_equal_results(recorded("moments"), |fixture| {
         let expected = &fixture["moments"];
         let deck = linked_deck(&slide_link(fixture, 0));
         let link = |pause| slide_link(fixture, pause);
         let pauses = 0..expected.as_array().unwrap().len().max(1);
         let actual = pauses.filter_map(|pause| open(&deck, &link(pause))).map(|sim| moment(&sim));
         [expected.clone(), actual.collect()]
+    });
+}
+
+#[test]
+fn stops_keep_their_numbers() {
+    assert_equal_results(recorded("last_stop"), |fixture| {
+        let link = slide_link(fixture, 0);
+        let deck = linked_deck(&link);
+        let slide = &deck.slides[Target::find(&deck, &Place::parse(&link)).unwrap().slide];
+        let mut sim = open(&deck, &link).unwrap();
+        let counter =
+            Counter::new(&Runs::of(slide).unwrap().unwrap(), &sim.frame(Window::default()));
+        let expected = &fixture["last_stop"];
+        counter.seek(&mut sim, usize::try_from(expected[0].as_u64().unwrap()).unwrap());
+        [expected.clone(), json!([expected[0], moment(&sim)])]
     });
 }
 
