@@ -1,7 +1,7 @@
 //! `synod-bindgen PROGRAM.wasm FOLDER [--split]`: writes a Wasm module and its JavaScript
 //! bindings to a folder. `--split` is for the main module that `synod-split` writes: it keeps the
 //! exports that the parts import, strips the function names, which are a tenth of the module,
-//! and orders the functions for gzip.
+//! and orders for gzip the functions of every module in the folder.
 //!
 //! Otherwise it is equivalent to `wasm-bindgen --target web`. That command would have to be installed in the
 //! exact version of the crate, whereas cargo builds this one from the workspace's lock file.
@@ -48,8 +48,12 @@ fn generate(module: &Path, folder: &Path, kind: Kind) -> Result<(), Box<dyn Erro
     bindgen.input_path(module).typescript(false).omit_default_module_path(true).web(true)?;
     bindgen.generate(folder)?;
     if is_split {
-        let written = folder.join(format!("{}_bg.wasm", bindgen.stem()?));
-        fs::write(&written, order::reorder(&fs::read(&written)?)?)?;
+        for entry in fs::read_dir(folder)? {
+            let written = entry?.path();
+            if written != module && written.extension().is_some_and(|it| it == "wasm") {
+                fs::write(&written, order::reorder(&fs::read(&written)?)?)?;
+            }
+        }
     }
     Ok(())
 }

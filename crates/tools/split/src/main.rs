@@ -2,16 +2,57 @@
 //! The module must have been linked with `--emit-relocs`. The main module is for `synod-bindgen`.
 //!
 //! Code that only some parts use goes into a file of the folder that is named after them:
-//! `part.etcd.wasm`, or `part.etcd.redis.wasm` for what those two share.
+//! `part.etcd.wasm`, or `part.etcd.registry.wasm` for what those two share. The library makes a
+//! module for each set of parts that share anything. That is over a hundred, so most are [merged](Group).
 #![expect(clippy::print_stderr, reason = "this is a command-line tool")]
 
-use std::collections::BTreeMap;
+mod merge;
+
+use std::collections::{BTreeMap, BTreeSet};
 use std::error::Error;
+use std::fs::File;
+use std::io::Write;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 use std::{env, fs};
 
 use wasm_split_cli_support::{Options, transform};
+
+/// A smaller module is not worth a request of its own.
+const SMALL_BYTES_MAX: usize = 50_000;
+/// The part that the page fetches first, and without which the tools and the workbench do not open.
+const CONTROLS: &str = "controls";
+
+/// The modules that become one file.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+enum Group<'a> {
+    /// All small ones that several parts share.
+    Small,
+    /// All others that the controls need.
+    Controls,
+    /// The one that these parts need.
+    Alone(BTreeSet<&'a str>),
+}
+
+impl<'a> Group<'a> {
+    fn of(parts: &BTreeSet<&'a str>, bytes: usize) -> Self {
+        if 1 < parts.len() && bytes <= SMALL_BYTES_MAX {
+            Self::Small
+        } else if parts.contains(CONTROLS) {
+            Self::Controls
+        } else {
+            Self::Alone(parts.clone())
+        }
+    }
+}
+
+/// A file of the page.
+#[derive(Default)]
+struct PartFile<'a> {
+    /// The parts that need any of its modules.
+    parts: BTreeSet<&'a str>,
+    modules: Vec<Vec<u8>>,
+}
 
 fn main() -> ExitCode {
     let arguments: Vec<PathBuf> = env::args_os().skip(1).map(PathBuf::from).collect();
@@ -32,18 +73,27 @@ fn split(module: &Path, main: &Path, folder: &Path) -> Result<(), Box<dyn Error>
     let (input, staging) = (fs::read(module)?, folder.join("staging"));
     let mut options = Options::new(&input);
     (options.output_dir, options.main_out_path) = (&staging, main);
-    let files_by_part = BTreeMap::from_iter(transform(options)?.prefetch_map);
+    let modules_by_part = BTreeMap::from_iter(transform(options)?.prefetch_map);
 
-    let mut parts_by_file = BTreeMap::<&str, Vec<&str>>::new();
-    for (part, files) in &files_by_part {
-        files.iter().for_each(|file| parts_by_file.entry(file).or_default().push(part));
+    let mut parts_by_module = BTreeMap::<&str, BTreeSet<&str>>::new();
+    for (part, names) in &modules_by_part {
+        for name in names {
+            parts_by_module.entry(name).or_default().insert(part);
+        }
     }
-    // As `synod-bindgen` does for the main module, this drops the names and the linker's padding.
-    let mut config = walrus::ModuleConfig::new();
-    config.generate_name_section(false).generate_producers_section(false);
-    for (file, parts) in parts_by_file {
-        let mut module = config.parse_file(staging.join(file).with_extension("wasm"))?;
-        module.emit_wasm_file(folder.join(format!("part.{}.wasm", parts.join("."))))?;
+    let mut files = BTreeMap::<Group<'_>, PartFile<'_>>::new();
+    for (name, parts) in parts_by_module {
+        let module = fs::read(staging.join(name).with_extension("wasm"))?;
+        // Alone, it is rid of its names, which can be longer than its code.
+        let module = merge::merge(&[module])?;
+        let file = files.entry(Group::of(&parts, module.len())).or_default();
+        file.parts.extend(parts);
+        file.modules.push(module);
+    }
+    for PartFile { parts, modules } in files.into_values() {
+        let name = format!("part.{}.wasm", Vec::from_iter(parts).join("."));
+        // Two groups could have the same parts, and then the same name.
+        File::create_new(folder.join(name))?.write_all(&merge::merge(&modules)?)?;
     }
     Ok(fs::remove_dir_all(staging)?)
 }
