@@ -42,8 +42,12 @@ window.synodShell = {
   },
   /** Downloads the code of more systems: see `Downloads.load`. */
   loadParts: (parts, titles, requester) => downloads.load(parts, titles, requester),
-  /** The page has all that it needs for its first run. */
-  started() {
+  /**
+   * The page has all that it needs for its first run.
+   * @param {() => void} restart see `e2e/lib/reuse.mjs`
+   */
+  started(restart) {
+    window.synodShell.restart = restart;
     document.documentElement.dataset.synod = "running";
     const isMoving = afterFirstFrames();
     workerScript = isMoving.then(() => Promise.all([own.glue, own.search].map(text)));

@@ -51,10 +51,13 @@ export class Downloads {
   }
 
   /**
-   * Fetches the parts when the page is idle, so that it works offline, unless the user has asked to save data. The
-   * engine and the code of the lessons wait until they are needed.
+   * Fetches the controls at once, because nearly any input needs them. The other parts follow when the page is idle, so
+   * that it works offline, unless the user has asked to save data. The engine and the code of the lessons wait until
+   * they are needed.
    */
-  prefetch() {
+  async prefetch() {
+    // A failure is reported at the first input.
+    await this.#loadPart("controls").catch(() => {});
     const parts = new Set(this.#files.flatMap((file) => file.parts).filter((part) => part !== "engine" && part !== "lessons"));
     const hasAll = () => [...parts].every((part) => this.ready.has(part));
     const loadAll = async () => {

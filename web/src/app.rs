@@ -24,7 +24,9 @@
 mod api;
 mod browser;
 mod callbacks;
+mod controls;
 mod dispatch;
+mod explanations;
 mod held_actions;
 mod history;
 mod key_metrics;
@@ -52,7 +54,7 @@ use self::preferences::Preferences;
 use crate::features::deck::progress;
 use crate::features::header::SYSTEM_FIELD;
 use crate::features::home::TITLE;
-use crate::pane::pointer::Pointer;
+use crate::pane::pointer::{Gesture, Pointer};
 use crate::pane::stage::PointerInput;
 use crate::ports::api::{Reply, Request};
 use crate::ports::frames::AnimationFrame;
@@ -75,6 +77,8 @@ pub(crate) enum Msg {
     /// An intent from one pane, which becomes the active one.
     PaneIntent(Slot, Intent),
     Pointer(Slot, PointerInput),
+    /// What the pointer's inputs have added up to, in the active pane.
+    Gesture(Gesture),
     /// A call of `window.synod`.
     ApiCall(Request, Reply),
     /// An animation frame: the browser's timestamp, and the time at which its callback started.
@@ -212,6 +216,7 @@ impl App {
                 self.dispatch(intent, fx);
             }
             Msg::Pointer(slot, event) => return self.dispatch_pointer(slot, &event, fx),
+            Msg::Gesture(gesture) => (controls::loaded().route_gesture)(self, gesture, fx),
             Msg::ApiCall(request, reply) => {
                 home::leave(workspace, fx);
                 self.handle_api_call(request, reply, fx);
@@ -234,12 +239,7 @@ impl App {
                 }
                 return false;
             }
-            Msg::MediaChanged => {
-                workspace.session.player.set_motion(browser::motion(), workspace.session.at_us());
-                if self.preferences.follow_system_theme(media::theme()) {
-                    browser::apply_theme(self.preferences.theme, workspace);
-                }
-            }
+            Msg::MediaChanged => self.follow_media(),
             Msg::Resized(region, size) => return browser.resize(region, size, workspace, fx),
             Msg::Navigated => return history.navigate(workspace, fx),
             Msg::StorageChanged => {
@@ -276,6 +276,15 @@ impl App {
             }
         }
         true
+    }
+
+    /// Follows the operating system's preferences for motion and for dark mode.
+    fn follow_media(&mut self) {
+        let session = &mut self.workspace.session;
+        session.player.set_motion(browser::motion(), session.at_us());
+        if self.preferences.follow_system_theme(media::theme()) {
+            browser::apply_theme(self.preferences.theme, &mut self.workspace);
+        }
     }
 
     /// Like any action of the user, printing dismisses the notice about the previous one.
@@ -333,7 +342,8 @@ fn tick(workspace: &mut Workspace, frame: AnimationFrame, fx: &mut Effects) -> b
     let session = &mut workspace.session;
     shell::position(session.at_us());
     let has_moved = session.runs.move_nodes(frame.elapsed_ms);
-    let has_causes = workspace.view.explanation.tick(session, fx);
+    let has_causes = controls::entries()
+        .is_some_and(|part| (part.test_causes)(&mut workspace.view.explanation, session, fx));
     session.enforce_memory_limit(memory_used_mb(), fx)
         || session.tick(frame, fx)
         || has_moved

@@ -44,9 +44,16 @@ fn main() {
     }
     ports::shell::report_panics();
     ports::engine::require_consent();
+    start();
+}
+
+fn start() {
     app::when_ready(|launch| {
         let root = ports::document::root().expect("index.html has a root element");
-        yew::Renderer::<app::App>::with_root_and_props(root, launch).render();
-        ports::shell::started();
+        let page = yew::Renderer::<app::App>::with_root_and_props(root, launch).render();
+        ports::shell::started(|| {
+            page.destroy();
+            start();
+        });
     });
 }

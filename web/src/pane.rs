@@ -13,6 +13,7 @@ pub(crate) mod surface;
 pub(crate) mod table;
 pub(crate) mod tree;
 
+use render::svg::Theme;
 use scene::{ActorId, Group, Point, Prominence, Spotlight, Window};
 use view_model::{Frame, Narration, Position, Selection};
 
@@ -187,6 +188,11 @@ impl Pane {
     pub(crate) fn sync_diagram(&mut self) {
         let overlay = sequence_diagram::scripted_overlay(&self.run.saved, &self.data.frame);
         self.diagram.sync(&mut self.run.simulation, &self.data.frame.scene, overlay);
+    }
+
+    pub(crate) fn paint_diagram(&mut self, at_us: u64, theme: &Theme) {
+        self.sync_diagram();
+        self.diagram.paint(at_us, theme);
     }
 
     pub(crate) fn select(&mut self, selection: Option<Selection>) {

@@ -37,6 +37,7 @@ use crate::features::questions::{Answers, Quiz};
 use crate::features::spotlight;
 use crate::features::strip::Strips;
 use crate::features::view_state::ViewState;
+use crate::features::why::ExplanationPanel;
 use crate::pane::Pane;
 use crate::session::Session;
 use crate::ui::effect::{Derived, Effects};
@@ -73,6 +74,25 @@ pub(crate) struct Workspace {
     pub(crate) replaced: Option<HistoryEntry>,
     pub(crate) previous_runs: PreviousRuns,
     pub(crate) links: PageLinks,
+}
+
+/// What refreshes the panels whose code is in the part `controls`.
+struct Details {
+    refresh_explanation: fn(&mut ExplanationPanel, &mut Session),
+    refresh_others: fn(&mut Workspace),
+}
+
+/// `None` until that part has loaded. None of its panels is open before.
+fn details() -> Option<Details> {
+    system_api::in_part!(
+        controls,
+        fn workspace_details() -> Details {
+            Details {
+                refresh_explanation: ExplanationPanel::refresh,
+                refresh_others: Workspace::refresh_details,
+            }
+        }
+    )
 }
 
 impl Workspace {
@@ -180,7 +200,10 @@ impl Workspace {
     }
 
     fn refresh_panels(&mut self) {
-        self.view.explanation.refresh(&mut self.session);
+        let details = details();
+        if let Some(details) = &details {
+            (details.refresh_explanation)(&mut self.view.explanation, &mut self.session);
+        }
         spotlight::refresh(&mut self.session, &self.view);
         let is_withheld =
             self.session.runs.iter_mut().any(|it| it.run.simulation.script().withholds_diagnosis());
@@ -189,6 +212,13 @@ impl Workspace {
             pane.diagnosis = pane.run.simulation.inspector().diagnosis().filter(|_| !is_withheld);
         }
         self.session.runs.active.refresh_panels();
+        if let Some(details) = &details {
+            (details.refresh_others)(self);
+        }
+    }
+
+    /// Refreshes the strips, the sequence diagrams, and the tab of the drawer.
+    fn refresh_details(&mut self) {
         let tab = self.view.shows_drawer().then_some(self.view.drawer.tab);
         self.strips.refresh(&self.session, self.deck.as_ref(), tab);
         if self.arrangement() != Arrangement::Cluster {

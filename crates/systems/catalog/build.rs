@@ -11,9 +11,12 @@ const LESSONS: &str = "../javascript/lessons";
 fn main() -> io::Result<()> {
     println!("cargo::rerun-if-changed={DECKS}\ncargo::rerun-if-changed={LESSONS}");
     let out = PathBuf::from(env::var_os("OUT_DIR").expect("cargo sets it"));
+    let mut plain = String::new();
     for deck in entries(Path::new(DECKS))? {
-        fs::write(out.join(name(&deck)), deck_text(&deck)?)?;
+        writeln!(plain, "({:?}, {:?}),", name(&deck.with_extension("")), deck_text(&deck)?)
+            .expect("a string can grow");
     }
+    fs::write(out.join("decks.rs"), format!("&[{plain}]"))?;
     let (mut decks, mut others) = (String::new(), String::new());
     for lesson in entries(Path::new(LESSONS))?.iter().filter(|path| path.is_dir()) {
         for file in entries(lesson)? {

@@ -102,7 +102,8 @@ impl Browser {
             Effect::PassKey(key) => shell::pass_key(key),
             Effect::CloseDialog => document::close_dialog(),
             Effect::LoadTools => {
-                parts::load(&[Download::Tools], Requester::User, &Callback::noop());
+                let downloads = [Download::Controls, Download::Tools];
+                parts::load(&downloads, Requester::User, &Callback::noop());
             }
             Effect::Focus(id) => document::focus(&id),
             Effect::FocusAfterRender(id) => self.focus.request(id),

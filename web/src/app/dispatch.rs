@@ -4,16 +4,16 @@ use catalog::job::JobProgress;
 use playback::{RunEdit, Seek};
 use view_model::Selection;
 
-use super::App;
 use super::browser::{self, FILE_FIELD};
+use super::{App, Msg, controls};
 use crate::features::faults::buttons;
 use crate::features::faults::partition::PartitionEdit;
 use crate::features::header::SYSTEM_FIELD;
 use crate::pane::pointer::Gesture;
 use crate::pane::stage::{PointerInput, actor_id};
 use crate::ports::{document, focus};
-use crate::session::candidates;
 use crate::session::intervention::Intervention;
+use crate::session::{Session, candidates};
 use crate::tools::dialogs::{Dialog, Shelf};
 use crate::tools::export;
 use crate::ui::effect::{Derived, Effect, Effects, JobKind};
@@ -26,7 +26,7 @@ impl App {
     pub(super) fn dispatch(&mut self, intent: Intent, fx: &mut Effects) {
         // Only the user's own input closes a menu or a notice, or ends a blank screen.
         if intent.is_from_timer() {
-            self.route_intent(intent, fx);
+            self.route(intent, fx);
             return;
         }
         let closed_menu = !intent.keeps_menu_open() && document::close_popover();
@@ -41,7 +41,7 @@ impl App {
             && let Some(intent) = self.held_actions.admit(intent, &self.workspace.session.runs)
         {
             let keeps_home_page = intent.keeps_home_page();
-            self.route_intent(intent, fx);
+            self.route(intent, fx);
             if !keeps_home_page && !self.dialogs.open.as_ref().is_some_and(Dialog::keeps_home_page)
             {
                 home::leave(&mut self.workspace, fx);
@@ -59,8 +59,16 @@ impl App {
         !actions.is_empty()
     }
 
+    fn route(&mut self, intent: Intent, fx: &mut Effects) {
+        if let Intent::Do(action) = intent {
+            self.route_action(action, fx);
+        } else {
+            (controls::loaded().route_intent)(self, intent, fx);
+        }
+    }
+
     #[expect(clippy::too_many_lines, reason = "one arm for each intent")]
-    fn route_intent(&mut self, intent: Intent, fx: &mut Effects) {
+    pub(super) fn route_intent(&mut self, intent: Intent, fx: &mut Effects) {
         let Self { workspace, dialogs, preferences, .. } = self;
         let Workspace { session, deck, answers, view, strips, .. } = workspace;
         let pane = &mut session.runs.active;
@@ -137,9 +145,8 @@ impl App {
         }
     }
 
-    #[expect(clippy::too_many_lines, reason = "one arm for each action")]
     fn route_action(&mut self, action: Action, fx: &mut Effects) {
-        let Self { workspace, dialogs, presenter, preferences, browser, .. } = self;
+        let Self { workspace, dialogs, .. } = self;
         if matches!(dialogs.open, Some(Dialog::Qr { .. })) {
             // Any key of the remote or the speaker window closes the QR code.
             return fx.push(Effect::CloseDialog);
@@ -153,20 +160,23 @@ impl App {
         if workspace.handle_in_deck(action, fx) {
             return;
         }
+        match playback_action(action) {
+            Some(act) => act(&mut workspace.session, fx),
+            None => (controls::loaded().route_action)(self, action, fx),
+        }
+    }
+
+    #[expect(clippy::too_many_lines, reason = "one arm for each action")]
+    pub(super) fn route_control(&mut self, action: Action, fx: &mut Effects) {
+        let Self { workspace, dialogs, presenter, preferences, browser, .. } = self;
         let (session, view) = (&mut workspace.session, &mut workspace.view);
         match action {
-            Action::PlayPause => session.toggle_playing(fx),
-            Action::StepForward => session.seek(Seek::Step, fx),
-            Action::StepBack => session.seek(Seek::Back, fx),
             Action::NextKeyEvent => session.seek(Seek::NextMark, fx),
             Action::PreviousKeyEvent => session.seek(Seek::PreviousMark, fx),
             Action::GoToStart => session.seek(Seek::To(0), fx),
             Action::GoToEnd => {
                 session.seek(Seek::AfterStep(session.runs.active.position().tip_step), fx);
             }
-            Action::Continue => session.continue_lesson(fx),
-            Action::NextPausePoint => session.next_pause_point(fx),
-            Action::PreviousPausePoint => session.seek(Seek::PreviousPausePoint, fx),
             Action::PausePoints => preferences.toggle_pause_points(&mut session.player),
             Action::Crash => buttons::press("crash", session, fx),
             Action::Isolate => buttons::press("cut", session, fx),
@@ -268,6 +278,12 @@ impl App {
             Action::ShowAnswer | Action::CheckTask | Action::RetryTask => {
                 unreachable!("`handle_in_question` always takes these")
             }
+            Action::PlayPause
+            | Action::StepForward
+            | Action::StepBack
+            | Action::Continue
+            | Action::NextPausePoint
+            | Action::PreviousPausePoint => unreachable!("these are playback actions"),
         }
     }
 
@@ -334,21 +350,28 @@ impl App {
         event: &PointerInput,
         fx: &mut Effects,
     ) -> bool {
-        let Workspace { session, view, .. } = &mut self.workspace;
+        let session = &mut self.workspace.session;
         let has_switched = event.starts_gesture() && session.activate(slot, fx);
-        match self.pointer.update(event, &session.runs.active, fx) {
-            None => return has_switched,
-            Some(Gesture::Select(selection)) => {
+        if let Some(gesture) = self.pointer.update(event, &session.runs.active, fx) {
+            // Unlike the inputs that it is made of, it may have to wait for a download.
+            self.browser.link.send_message(Msg::Gesture(gesture));
+        }
+        has_switched
+    }
+
+    pub(super) fn route_gesture(&mut self, gesture: Gesture, fx: &mut Effects) {
+        let Workspace { session, view, .. } = &mut self.workspace;
+        match gesture {
+            Gesture::Select(selection) => {
                 view.select(selection, &mut session.runs.active, fx);
             }
-            Some(Gesture::Partition(names)) => PartitionEdit::Split(names).apply(session, fx),
-            Some(Gesture::Cut(nodes)) => PartitionEdit::Cut(nodes).apply(session, fx),
-            Some(Gesture::Move(id, side)) => PartitionEdit::Move(id, side).apply(session, fx),
-            Some(Gesture::Menu(..)) if self.dialogs.open.is_some() => {}
-            Some(Gesture::Menu(selection, position)) => self.open_menu(selection, position, fx),
+            Gesture::Partition(names) => PartitionEdit::Split(names).apply(session, fx),
+            Gesture::Cut(nodes) => PartitionEdit::Cut(nodes).apply(session, fx),
+            Gesture::Move(id, side) => PartitionEdit::Move(id, side).apply(session, fx),
+            Gesture::Menu(..) if self.dialogs.open.is_some() => {}
+            Gesture::Menu(selection, position) => self.open_menu(selection, position, fx),
         }
         home::leave(&mut self.workspace, fx);
-        true
     }
 
     /// Returns whether the job is still wanted. Otherwise its progress is ignored.
@@ -388,4 +411,19 @@ impl App {
         view.select_for_menu(selection, &mut session.runs.active, fx);
         self.dialogs.open = Some(Dialog::Menu { position });
     }
+}
+
+/// What an action does that only plays or steps the run. These need no download, so that a link can
+/// be followed through its pause points as soon as it is on screen.
+#[expect(clippy::wildcard_enum_match_arm, reason = "all others are in the part `controls`")]
+pub(super) fn playback_action(action: Action) -> Option<fn(&mut Session, &mut Effects)> {
+    Some(match action {
+        Action::PlayPause => Session::toggle_playing,
+        Action::StepForward => |session, fx| session.seek(Seek::Step, fx),
+        Action::StepBack => |session, fx| session.seek(Seek::Back, fx),
+        Action::Continue => Session::continue_lesson,
+        Action::NextPausePoint => Session::next_pause_point,
+        Action::PreviousPausePoint => |session, fx| session.seek(Seek::PreviousPausePoint, fx),
+        _ => return None,
+    })
 }

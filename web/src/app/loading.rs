@@ -1,10 +1,13 @@
-//! Holds a message back until the systems that it may open have loaded, and the JavaScript
-//! engine if it may run code.
+//! Holds a message back until the code for it has loaded: the controls, the tools, the systems that
+//! it may open, and the JavaScript engine if it may run code.
 //!
-//! The release page fetches most systems after it has started: see [`catalog::Listing`].
+//! The release page fetches all of those after it has started: see [`catalog::Listing`].
 //!
 //! Invariant: the systems of the open runs and of the open deck have loaded. Only a message that
-//! leads to other runs has to wait, and [`needed_systems`] lists those.
+//! leads to other runs has to wait for a system, and [`needed_systems`] lists those.
+//!
+//! Invariant: until the controls have loaded, the page shows one run that follows its script, without
+//! a panel or a dialog, and that run can only be played.
 
 use catalog::lessons;
 use catalog::links::systems_of_deck;
@@ -12,7 +15,8 @@ use catalog::links::systems_of_lessons;
 use catalog::{LISTINGS, Listing, user_node};
 use yew::html::Scope;
 
-use super::{App, Msg, api, history};
+use super::dispatch::playback_action;
+use super::{App, Msg, api, controls, history};
 use crate::features::deck::enclosing_deck;
 use crate::ports::api::Request;
 use crate::ports::engine;
@@ -24,11 +28,14 @@ use crate::workspace::{Destination, Launch, Workspace};
 
 type Systems = Vec<&'static Listing>;
 
-/// Calls `start` once the systems that the page's address and history entry name have loaded.
+/// Calls `start` once all that the page's address and history entry need has loaded.
 pub(crate) fn when_ready(start: fn(Launch)) {
     let launch = history::launch();
-    let missing =
+    let mut missing =
         missing_systems(launch.destination.iter().flat_map(Destination::systems).collect());
+    if launch.needs_controls() && !has_loaded(Download::Controls) {
+        missing.push(Download::Controls);
+    }
     if missing.is_empty() {
         start(launch);
     } else {
@@ -45,7 +52,7 @@ pub(crate) fn when_ready(start: fn(Launch)) {
 /// The messages that wait for a download.
 #[derive(Default)]
 pub(super) struct Loading {
-    /// The user's latest message that needs a download, and all pending calls of `window.synod`.
+    /// The user's messages that need a download, and all pending calls of `window.synod`, in order.
     waiting: Vec<Msg>,
 }
 
@@ -68,11 +75,10 @@ impl Loading {
             let requester = if is_call { Requester::Script } else { Requester::User };
             parts::load(&missing, requester, &link.callback(Msg::PartsLoaded));
         }
-        if !is_call {
-            // An impatient user repeats a key, which must not turn several slides afterwards.
-            self.waiting.retain(|earlier| matches!(earlier, Msg::ApiCall(..)));
+        // An impatient user repeats a key, which must not turn several slides afterwards.
+        if !self.waiting.last().is_some_and(|earlier| is_repetition(earlier, &msg)) {
+            self.waiting.push(msg);
         }
-        self.waiting.push(msg);
         None
     }
 
@@ -81,13 +87,13 @@ impl Loading {
         std::mem::take(&mut self.waiting)
     }
 
-    /// Drops the waiting messages that still lack a system, and returns the others.
+    /// Drops the waiting messages that still lack a download, and returns the others.
     pub(super) fn give_up(&mut self, workspace: &Workspace) -> Vec<Msg> {
         let mut waiting = self.resume();
         waiting.retain(|msg| {
             let missing = missing(msg, workspace);
-            if let (Msg::ApiCall(_, reply), [system, ..]) = (msg, missing.as_slice()) {
-                let error = format!("{} did not load. Check your connection", system.title());
+            if let (Msg::ApiCall(_, reply), [download, ..]) = (msg, missing.as_slice()) {
+                let error = format!("{} did not load. Check your connection", download.title());
                 api::resolve(reply, Err(error));
             }
             missing.is_empty()
@@ -96,9 +102,18 @@ impl Loading {
     }
 }
 
+fn is_repetition(earlier: &Msg, msg: &Msg) -> bool {
+    match (earlier, msg) {
+        (Msg::Intent(earlier), Msg::Intent(intent))
+        | (Msg::PaneIntent(_, earlier), Msg::PaneIntent(_, intent)) => earlier == intent,
+        _ => false,
+    }
+}
+
 fn has_loaded(download: Download) -> bool {
     match download {
         Download::System(listing) => listing.entry().is_some(),
+        Download::Controls => controls::entries().is_some(),
         Download::Tools => has_tools(),
         Download::Engine => engine::is_ready(),
     }
@@ -107,6 +122,9 @@ fn has_loaded(download: Download) -> bool {
 /// What a message has to wait for.
 fn missing(msg: &Msg, workspace: &Workspace) -> Vec<Download> {
     let mut missing = missing_systems(needed_systems(msg, workspace));
+    if needs_controls(msg) && !has_loaded(Download::Controls) {
+        missing.push(Download::Controls);
+    }
     let (Msg::Intent(intent) | Msg::PaneIntent(_, intent)) = msg else { return missing };
     if needs_engine(intent) {
         let downloads = [Download::System(&user_node::LISTING), Download::Engine];
@@ -116,6 +134,39 @@ fn missing(msg: &Msg, workspace: &Workspace) -> Vec<Download> {
         missing.push(Download::Tools);
     }
     missing
+}
+
+/// Whether a message may do more than play the open run.
+fn needs_controls(msg: &Msg) -> bool {
+    match msg {
+        Msg::Intent(Intent::Do(action)) | Msg::PaneIntent(_, Intent::Do(action)) => {
+            playback_action(*action).is_none()
+        }
+        Msg::ApiCall(request, _) => {
+            matches!(request, Request::Open(_) | Request::Load(_) | Request::Inject(_))
+        }
+        Msg::Intent(_)
+        | Msg::PaneIntent(..)
+        | Msg::Gesture(_)
+        | Msg::Navigated
+        | Msg::FileRead(_) => true,
+        Msg::Pointer(..)
+        | Msg::Frame(_)
+        | Msg::Job(..)
+        | Msg::Hidden(_)
+        | Msg::MediaChanged
+        | Msg::Resized(..)
+        | Msg::StorageChanged
+        | Msg::WriteAddress
+        | Msg::Copied(_)
+        | Msg::FullScreenDenied
+        | Msg::FileChosen
+        | Msg::NoticeExpired
+        | Msg::DialogClosed
+        | Msg::Printing(_)
+        | Msg::SpeakerTick
+        | Msg::PartsLoaded(_) => false,
+    }
 }
 
 /// Those of the needed systems that have not loaded.

@@ -4,6 +4,7 @@ use render::svg::Theme;
 use run_format::Arrangement;
 use scene::Point;
 
+use super::controls;
 use crate::features::timeline::{CLOCK_ID, PLAYHEAD_ID, Scale};
 use crate::pane::paint::{paint_gauges, paint_message_halos, paint_messages};
 use crate::ports::gauges;
@@ -24,8 +25,7 @@ pub(super) fn paint_canvases(workspace: &mut Workspace, theme: &Theme) {
             paint_messages(pane, at_us, motion);
         }
         if arrangement != Arrangement::Cluster {
-            pane.sync_diagram();
-            pane.diagram.paint(at_us, theme);
+            (controls::loaded().paint_diagram)(pane, at_us, theme);
         }
     }
 }

@@ -3,21 +3,17 @@
 
 use run_format::Arrangement;
 use scene::Panel;
-use sequence_diagram::Target;
 use yew::{Callback, Html, TouchEvent, classes, html};
 
 use super::callbacks::Callbacks;
-use super::key_metrics;
+use super::{controls, key_metrics};
 use crate::features::caption::diagnosis;
-use crate::features::why::Why;
 use crate::pane::Pane;
-use crate::pane::diagram::view::Sequence;
 use crate::pane::stage::{Picture, Stage};
 use crate::pane::table::grid::reserve_grid;
 use crate::pane::table::logs::{Logs, reserve_logs};
 use crate::pane::tree::candidate_buttons;
 use crate::session::open_runs::OpenRuns;
-use crate::session::player::Player;
 use crate::tools::dialogs::Dialog;
 use crate::ui::intent::{Action, ComparisonIntent, Intent, MainView, action_info};
 use crate::ui::slot::Slot;
@@ -43,14 +39,8 @@ pub(super) fn view(workspace: &Workspace, dialog: Option<&Dialog>, callbacks: &C
     }
 }
 
-/// The "Why?" card, if it is open. It shares a column with the table of a single run, and in a
-/// comparison takes the place of the other run.
 fn explanation(workspace: &Workspace, callbacks: &Callbacks) -> Html {
-    html! {
-        if let Some(content) = workspace.view.explanation.content.clone() {
-            <Why {content} frame={workspace.pane().data.panel_frame.clone()} has_diagram={workspace.arrangement() != Arrangement::Cluster} intent={callbacks.intent.clone()} />
-        }
-    }
+    controls::entries().map(|part| (part.explanation)(workspace, callbacks)).unwrap_or_default()
 }
 
 fn pane(pane: &Pane, workspace: &Workspace, callbacks: &Callbacks) -> Html {
@@ -92,7 +82,7 @@ fn pane(pane: &Pane, workspace: &Workspace, callbacks: &Callbacks) -> Html {
                 <div class="tree-tools">{ candidate_buttons(pane, &intent) }{ main_view_switch(MainView::Tree, &intent) }</div>
             }
             if is_comparison && !has_chart() { { key_metrics::view(&data.panel_frame.metrics, session.runs.in_order().iter().map(|it| &it.data.panel_frame.metrics)) } }
-            if arrangement != Arrangement::Cluster { { sequence(pane, &session.player, &intent) } }
+            if arrangement != Arrangement::Cluster { { (controls::loaded().diagram)(pane, &session.player, &intent) } }
             if !is_comparison { { explanation(workspace, callbacks) } }
         </div>
     }
@@ -123,21 +113,6 @@ fn title(pane: &Pane, runs: &OpenRuns, callbacks: &Callbacks) -> Html {
                 { icon_button(Action::EndComparison, action_info(Action::EndComparison).label, "quiet small", html! { "✕" }, intent) }
             }
         </div>
-    }
-}
-
-fn sequence(
-    Pane { slot, diagram, data, .. }: &Pane,
-    player: &Player,
-    intent: &Callback<Intent>,
-) -> Html {
-    // A screen reader cannot follow a list that changes in every frame.
-    let events = if player.is_playing() { Vec::new() } else { diagram.recent_events() };
-    let selected =
-        diagram.target().map(|it| (diagram.describe(it), matches!(it, Target::Arrow(_))));
-    html! {
-        <Sequence slot={*slot} container={diagram.container.node.clone()} canvas={diagram.canvas_node.clone()}
-            halos={crate::ui::spotlight::Layer::Sequence.view(*slot, &data.frame.scene)} {events} selected={selected} options={diagram.options.clone()} intent={intent.clone()} />
     }
 }
 

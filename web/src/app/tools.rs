@@ -10,7 +10,7 @@ use crate::ui::intent::{Action, DeckIntent, Intent};
 type Route = fn(&mut App, Intent, &mut Effects);
 
 fn router() -> Option<Route> {
-    catalog::in_part!(
+    system_api::in_part!(
         tools,
         fn tool_intents() -> Route {
             App::route_tool

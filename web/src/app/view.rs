@@ -5,7 +5,7 @@ use strip::Density;
 use yew::{AttrValue, Event, Html, classes, html};
 
 use super::browser::FILE_FIELD;
-use super::{App, Msg, picture};
+use super::{App, Msg, controls, picture};
 use crate::features::caption::{
     Caption, CaptionText, Controls, Instruction, Navigation, Violation, diagnosis, has_long_answer,
     is_long, suspension_badge,
@@ -34,10 +34,7 @@ fn is_suspended(frame: &view_model::Frame) -> bool {
 impl App {
     pub(super) fn page(&self) -> Html {
         let (workspace, intent) = (&self.workspace, &self.callbacks.intent);
-        let card = workspace
-            .deck
-            .as_ref()
-            .and_then(|deck| Some((deck.card()?, deck.action_after_slide())));
+        let card = workspace.deck.as_ref().and_then(OpenDeck::card);
         let long_choices =
             has_long_choices(&workspace.pane().run.saved.script).then_some("has-long-choices");
         let workbench = workspace
@@ -54,22 +51,20 @@ impl App {
                 <main class={classes!("main", workbench.map(|_| "has-workbench"), workbench.and(shown_code(workspace)).map(|_| "has-listing"))}>
                     if workspace.is_home {
                         <Introduction intent={intent.clone()} />
-                    } else if let Some((card, next)) = card {
-                        { card::card(card, next, intent) }
+                    } else if card.is_some() {
+                        { (controls::loaded().card)(self) }
                     } else {
                         { self.caption() }
                     }
                     { workbench.map(|it| it.view(workspace, intent)) }
                     { picture::view(workspace, self.dialogs.open.as_ref(), &self.callbacks) }
-                    if let Some(it) = workspace.deck.as_ref().and_then(|deck| deck.slider.as_ref()) {
-                        { slider::view::row(&it.runs, it.index, it.shown_outcome(&workspace.pane().data.frame), intent) }
-                    }
-                    { self.strip() }
+                    if workspace.deck.is_some() { { (controls::loaded().slider)(self) } }
+                    if workspace.strips.main.is_some() { { (controls::loaded().strip)(self) } }
                     if workspace.is_home { <Cards theme={self.preferences.theme} intent={intent.clone()} /> }
                 </main>
                 { self.footer() }
-                if workspace.view.shows_drawer() { { self.drawer() } }
-                { self.dialog() }
+                if workspace.view.shows_drawer() { { (controls::loaded().drawer)(self) } }
+                if self.dialogs.open.is_some() { { (controls::loaded().dialog)(self) } }
                 <input class="unseen" type="file" id={FILE_FIELD} tabindex="-1" aria-hidden="true" aria-label="Saved run"
                     multiple=true accept=".toml,.js,.cjs,.mjs,.json,.yml,.yaml,.conf,.cfg,.properties,text/plain" onchange={self.browser.link.callback(|_: Event| Msg::FileChosen)} />
                 <p class="unseen" role="status" aria-live="polite">{ workspace.announcer.text.clone() }</p>
@@ -115,6 +110,24 @@ impl App {
             <Notices notice={self.notice.clone()} {divergence} {warnings} is_seeking={session.player.pending_seek.is_some()}
                 intent={self.callbacks.intent.clone()} />
         }
+    }
+
+    /// The title card of the current slide, if it is one.
+    pub(super) fn card(&self) -> Html {
+        let Some(deck) = &self.workspace.deck else { return Html::default() };
+        html! {
+            if let Some(card) = deck.card() {
+                { card::card(card, deck.action_after_slide(), &self.callbacks.intent) }
+            }
+        }
+    }
+
+    /// The slider of the current slide, if it has one.
+    pub(super) fn slider(&self) -> Html {
+        let slider = self.workspace.deck.as_ref().and_then(|deck| deck.slider.as_ref());
+        let Some(slider) = slider else { return Html::default() };
+        let outcome = slider.shown_outcome(&self.workspace.pane().data.frame);
+        slider::view::row(&slider.runs, slider.index, outcome, &self.callbacks.intent)
     }
 
     fn caption(&self) -> Html {
@@ -233,7 +246,7 @@ impl App {
     }
 
     /// The strip below the picture. It is low wherever height is scarce.
-    fn strip(&self) -> Html {
+    pub(super) fn strip(&self) -> Html {
         let view = &self.workspace.view;
         let is_comparison = self.workspace.session.runs.comparison.is_some();
         let is_compact = view.is_lecture || (view.is_narrow)() || is_comparison;
@@ -261,7 +274,7 @@ impl App {
         Some(position.at_us).filter(|at_us| *at_us < position.tip_us)
     }
 
-    fn drawer(&self) -> Html {
+    pub(super) fn drawer(&self) -> Html {
         let (view, Pane { run, data, selection, command_error, .. }) =
             (&self.workspace.view, self.workspace.pane());
         let compared = view
@@ -311,7 +324,7 @@ impl App {
         }
     }
 
-    fn dialog(&self) -> Html {
+    pub(super) fn dialog(&self) -> Html {
         let context = DialogContext {
             workspace: &self.workspace,
             notice: self.notice.as_ref().and_then(Notice::dialog_text),

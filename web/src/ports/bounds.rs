@@ -33,7 +33,9 @@ fn enclosing_page(element: &Element) -> Option<HtmlElement> {
 fn zoom_of(page: &HtmlElement) -> f64 {
     let style = window().get_computed_style(page).ok().flatten();
     let zoom = style.and_then(|style| style.get_property_value("zoom").ok());
-    zoom.and_then(|zoom| zoom.parse().ok()).unwrap_or(1.0)
+    // Rust's own parser of numbers has a large table, which nothing else in the main module needs.
+    let zoom = js_sys::parse_float(&zoom.unwrap_or_default());
+    if zoom.is_nan() { 1.0 } else { zoom }
 }
 
 /// The zoom factor that the browser omitted, given the page's layout width and its reported width.

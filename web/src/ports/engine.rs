@@ -90,7 +90,7 @@ type FilesFn = fn(&str) -> Vec<(String, String)>;
 
 /// The files that run a problem. Any run with code has loaded their part.
 fn problem_files() -> Option<FilesFn> {
-    catalog::in_part!(
+    system_api::in_part!(
         javascript,
         fn files_of_problem() -> FilesFn {
             catalog::user_node::problem_files

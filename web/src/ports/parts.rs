@@ -12,6 +12,8 @@ use super::{engine, promise, shell};
 #[derive(Clone, Copy)]
 pub(crate) enum Download {
     System(&'static Listing),
+    /// All that a run does not need in order to play, except the tools.
+    Controls,
     /// Most dialogs, the model checker and the experiments.
     Tools,
     Engine,
@@ -21,6 +23,7 @@ impl Download {
     pub(crate) const fn title(self) -> &'static str {
         match self {
             Self::System(listing) => listing.title,
+            Self::Controls => "the controls",
             Self::Tools => "the tools",
             Self::Engine => "the JavaScript engine",
         }
@@ -29,6 +32,7 @@ impl Download {
     const fn part(self) -> Option<&'static str> {
         match self {
             Self::System(listing) => listing.part,
+            Self::Controls => Some("controls"),
             Self::Tools => Some("tools"),
             Self::Engine => Some(engine::PART),
         }

@@ -4,14 +4,16 @@
 use std::panic;
 
 use js_sys::{Function, Reflect};
+use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
 
 use super::window;
 use crate::base::{round_to_u64, to_f64};
 
 /// Tells the shell that the page has started, so that it can fetch the rest of the program.
-pub(crate) fn started() {
-    call("started", &JsValue::UNDEFINED);
+/// `restart` drops the page's state and starts it again, which the browser tests do in place of a load.
+pub(crate) fn started(restart: impl FnOnce() + 'static) {
+    call("started", &Closure::once_into_js(restart));
 }
 
 /// Passes the current run to the shell, which offers to reopen it after a crash.

@@ -394,7 +394,7 @@ impl Dialogs {
 type ContentFn = fn(&Dialogs, DialogContext<'_>) -> Option<Content>;
 
 fn tool_content() -> Option<ContentFn> {
-    catalog::in_part!(
+    system_api::in_part!(
         tools,
         fn tool_dialogs() -> ContentFn {
             Dialogs::tool_content

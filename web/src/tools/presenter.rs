@@ -35,7 +35,7 @@ struct Drawing {
 
 /// `None` until the part `tools` has loaded.
 fn drawing() -> Option<Drawing> {
-    catalog::in_part!(
+    system_api::in_part!(
         tools,
         fn slide_drawing() -> Drawing {
             Drawing { handout: handout::render, preview: speaker::preview }

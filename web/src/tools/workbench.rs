@@ -21,7 +21,7 @@ const TASK_ID: &str = "task";
 
 /// A workbench on the browser's storage. `None` until its part of the page has loaded.
 pub(crate) fn create() -> Option<Box<dyn Workbench>> {
-    catalog::in_part!(
+    system_api::in_part!(
         javascript,
         fn workbench() -> Box<dyn Workbench> {
             Box::new(state::State::new(StorageArea::Local))

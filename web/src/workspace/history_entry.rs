@@ -1,6 +1,5 @@
 //! Saves a workspace as a [`HistoryEntry`] for the browser's Back button, and restores it.
 
-use catalog::Listing;
 use catalog::links::{Link, LinkContent, LinkOptions, LinkedRuns};
 use playback::OpensAt;
 use serde::{Deserialize, Serialize};
@@ -57,8 +56,8 @@ pub(crate) struct ParsedEntry {
 }
 
 impl ParsedEntry {
-    pub(crate) fn systems(&self) -> Vec<&'static Listing> {
-        std::iter::once(&self.link).chain(&self.runs).flat_map(Link::systems).collect()
+    pub(super) fn links(&self) -> impl Iterator<Item = &Link> {
+        std::iter::once(&self.link).chain(&self.runs)
     }
 }
 

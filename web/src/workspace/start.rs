@@ -39,13 +39,18 @@ impl Destination {
         if entry.is_home { Self::Home } else { Self::Entry(entry.parse(legacy_deck)) }
     }
 
-    /// The systems that are needed to open it.
-    pub(crate) fn systems(&self) -> Vec<&'static Listing> {
+    /// The links and files that it opens.
+    pub(crate) fn links(&self) -> Vec<&Link> {
         match self {
             Self::Home => Vec::new(),
-            Self::Entry(entry) => entry.systems(),
-            Self::Link(link) => link.systems(),
+            Self::Entry(entry) => entry.links().collect(),
+            Self::Link(link) => vec![link],
         }
+    }
+
+    /// The systems that are needed to open it.
+    pub(crate) fn systems(&self) -> Vec<&'static Listing> {
+        self.links().into_iter().flat_map(Link::systems).collect()
     }
 }
 
@@ -62,6 +67,12 @@ pub(crate) struct Launch {
 }
 
 impl Launch {
+    /// Whether the page has to wait for its part `controls` before it starts.
+    pub(crate) fn needs_controls(&self) -> bool {
+        let mut links = self.destination.iter().flat_map(Destination::links);
+        self.is_lecture || links.any(Link::needs_controls)
+    }
+
     /// Whether nothing asks for a run or a view.
     const fn is_plain(&self) -> bool {
         matches!(self.destination, None | Some(Destination::Home))

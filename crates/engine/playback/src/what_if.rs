@@ -22,7 +22,7 @@ use run_format::SavedRun;
 use system_api::ParsedCommand;
 use view_model::{Outcome, WhatIf};
 
-use self::planner::{Plan, Planner};
+use self::planner::{Plan, Planner, Progress};
 use self::stops::{Caption, Stop};
 pub(crate) use self::stops::{StopPosition, Stops};
 use crate::script::Departure;
@@ -60,6 +60,22 @@ struct Episode {
     departure: Departure,
     /// The index of the first that is narrated. Those long before the last are not.
     narrated: usize,
+}
+
+/// The functions of the [`Planner`], whose code the release page has in a part.
+struct Planning {
+    start: fn(&Timeline, Episode) -> Planner,
+    resume: fn(Planner, u32) -> Progress,
+}
+
+fn planning() -> Planning {
+    let planning = system_api::in_part!(
+        controls,
+        fn what_if_planning() -> Planning {
+            Planning { start: Planner::new, resume: Planner::resume }
+        }
+    );
+    planning.expect("the page loads its controls before a run has an intervention")
 }
 
 impl Consequences {
@@ -115,7 +131,7 @@ impl Consequences {
         if !self.subject.as_ref().is_some_and(is_known) {
             *self = Self {
                 subject: Some(Subject::new(timeline, episode)),
-                planner: Some(Box::new(Planner::new(timeline, episode))),
+                planner: Some(Box::new((planning().start)(timeline, episode))),
                 stops: Stops::new(stop_at_playhead(timeline).into_iter().collect()),
                 outcome: None,
             };
@@ -124,7 +140,7 @@ impl Consequences {
 
     /// Plans for at most this many steps, and returns whether planning has ended.
     pub(crate) fn resume(&mut self, steps_max: u32) -> bool {
-        match self.planner.take().map(|planner| planner.resume(steps_max)) {
+        match self.planner.take().map(|planner| (planning().resume)(*planner, steps_max)) {
             Some(ControlFlow::Continue(planner)) => self.planner = Some(Box::new(planner)),
             Some(ControlFlow::Break(plan)) => {
                 self.subject.as_mut().expect("a planner has a subject").has_failed = plan.is_none();

@@ -301,12 +301,18 @@ const fn encoded_len(bytes: usize) -> usize {
     (bytes * 4).div_ceil(3)
 }
 
-/// CRC-32 (IEEE 802.3) over flag and body.
+/// CRC-32 (IEEE 802.3) over flag and body. It goes bit by bit, because a link is short, and the
+/// tables of a fast library would add 16 kB to the page.
 fn checksum(flag: u8, body: &[u8]) -> u32 {
-    let mut sum = crc32fast::Hasher::new();
-    sum.update(&[flag]);
-    sum.update(body);
-    sum.finalize()
+    const REVERSED_POLYNOMIAL: u32 = 0xedb8_8320;
+    let mut sum = u32::MAX;
+    for byte in std::iter::once(&flag).chain(body) {
+        sum ^= u32::from(*byte);
+        for _ in 0..8 {
+            sum = if sum & 1 == 0 { sum >> 1 } else { (sum >> 1) ^ REVERSED_POLYNOMIAL };
+        }
+    }
+    !sum
 }
 
 fn inflate(body: &[u8]) -> Result<Vec<u8>, LinkError> {

@@ -206,7 +206,7 @@ pub trait Description: Adapter + Presentation + Debug + Sync {
     fn command_line(&self) -> Option<&dyn CommandLine> {
         None
     }
-    /// `Some(self)` if the system can be fuzzed.
+    /// `Some(self)`, or [`crate::fuzzing_hooks`] of it, if the system can be fuzzed.
     fn fuzzing(&self) -> Option<&dyn Fuzzing> {
         None
     }

@@ -174,6 +174,13 @@ pub fn pick_node(world: &World<Cluster>, rng: &mut Rng, nodes: NodeSet) -> Optio
     rng.pick(&nodes.iter().collect::<Vec<_>>()).map(|node| world.name(node))
 }
 
+/// The result of [`crate::Description::fuzzing`] for a system that is part of the page. Unlike
+/// `Some(hooks)`, it keeps their code out of the release page, which never fuzzes.
+#[inline]
+pub const fn fuzzing_hooks(hooks: &dyn Fuzzing) -> Option<&dyn Fuzzing> {
+    if cfg!(feature = "split") { None } else { Some(hooks) }
+}
+
 fn hooks(system: SystemRef) -> &'static dyn Fuzzing {
     system.fuzzing().expect("a system that lists a fuzzer implements `Fuzzing`")
 }

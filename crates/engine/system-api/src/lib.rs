@@ -55,6 +55,7 @@ pub mod json_lines;
 mod lanes;
 mod model_checking;
 mod parsed_command;
+mod parts;
 mod paste;
 #[cfg(debug_assertions)]
 mod precompile;
@@ -85,11 +86,13 @@ pub use diagnosis::{Quorum, can_deliver, diagnose_election, outage, round_trip_u
 pub use drift::{BOUNDED_DRIFT, ExcessDrift};
 pub use electorate::Electorate;
 pub use entry::SystemEntry;
-pub use fuzzing::{FuzzSpec, Fuzzing, draw_settings, pick_node};
+pub use fuzzing::{FuzzSpec, Fuzzing, draw_settings, fuzzing_hooks, pick_node};
 pub use invariants::{Events, Finding, Invariant, InvariantBuilder, Unhashed, invariant};
 pub use lanes::{Claim, Reading, SessionLog, contention};
 pub use model_checking::{CheckPreset, ModelChecking};
 pub use parsed_command::{ParsedCommand, plain_choice, requote};
+#[cfg(feature = "split")]
+pub use parts::without_waiting;
 pub use paste::{Layout, PastedLine, QUEUED, Syntax, is_dash, may_be_several, read_commands};
 #[cfg(debug_assertions)]
 pub use precompile::precompile;

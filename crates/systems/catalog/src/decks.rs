@@ -26,26 +26,28 @@ pub use self::target::{Moment, Place, Target};
 pub struct BuiltIn {
     /// The name in links. A deck about one system has the name of that system.
     pub name: &'static str,
-    /// The TOML source, unless it is one of the [lessons] in JavaScript.
-    toml: Option<&'static str>,
+    /// Whether it is one of the [lessons] in JavaScript.
+    has_code: bool,
 }
 
 impl BuiltIn {
     /// Whether its runs have code, which the page has to download first.
     pub const fn has_code(&self) -> bool {
-        self.toml.is_none()
+        self.has_code
     }
 
-    /// The TOML source. That of a deck with code is empty until the workbench has loaded.
+    /// The TOML source. It is empty until the page has loaded its controls, or for a deck with code
+    /// the workbench.
     pub fn toml(&self) -> &'static str {
-        self.toml.or_else(|| lessons::deck_text(self.name)).unwrap_or_default()
+        let text = if self.has_code { lessons::deck_text(self.name) } else { deck_text(self.name) };
+        text.unwrap_or_default()
     }
 
-    fn has_loaded(&self) -> bool {
-        !self.has_code() || lessons::LISTING.entry().is_some()
+    pub(crate) fn has_loaded(&self) -> bool {
+        if self.has_code { lessons::LISTING.entry().is_some() } else { !self.toml().is_empty() }
     }
 
-    /// Parses the deck. Any code must have loaded.
+    /// Parses the deck. Its file and any code must have loaded.
     pub fn deck(&self) -> Deck {
         let deck = deck::read_with(self.toml(), &|name| lessons::file(self.name, name));
         deck.unwrap_or_else(|error| panic!("deck {}: {error}", self.name))
@@ -68,11 +70,22 @@ impl BuiltIn {
     }
 }
 
+/// The file of a deck without code, if it has loaded.
+fn deck_text(name: &str) -> Option<&'static str> {
+    let files = system_api::in_part!(
+        controls,
+        fn deck_files() -> &'static [(&'static str, &'static str)] {
+            include!(concat!(env!("OUT_DIR"), "/decks.rs"))
+        }
+    );
+    files?.iter().find(|(deck, _)| *deck == name).map(|(_, text)| *text)
+}
+
 macro_rules! course {
     ($($name:literal),*; with code: $($lesson:literal),*) => {
         &[
-            $(BuiltIn { name: $name, toml: Some(include_str!(concat!(env!("OUT_DIR"), "/", $name, ".toml"))) },)*
-            $(BuiltIn { name: $lesson, toml: None },)*
+            $(BuiltIn { name: $name, has_code: false },)*
+            $(BuiltIn { name: $lesson, has_code: true },)*
         ]
     };
 }

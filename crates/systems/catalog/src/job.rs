@@ -7,9 +7,9 @@ use serde::{Deserialize, Serialize};
 
 use crate::batch::{Batch, Outcome};
 use crate::experiment::{Experiment, ExperimentRequest};
-use crate::in_part;
 use crate::model_check::{ModelCheck, ModelCheckProgress, ModelCheckRequest};
 use crate::seeds::{Seeds, SeedsRequest};
+use system_api::in_part;
 
 /// The cost of one run of a batch, relative to one state of a model check.
 const RUN_COST: u32 = 500;

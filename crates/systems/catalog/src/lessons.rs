@@ -22,7 +22,7 @@ pub static LISTING: Listing = Listing::new(
 );
 
 fn decks() -> Option<&'static [File]> {
-    crate::in_part!(
+    system_api::in_part!(
         javascript,
         fn lesson_decks() -> &'static [File] {
             include!(concat!(env!("OUT_DIR"), "/lesson_decks.rs"))
@@ -31,7 +31,7 @@ fn decks() -> Option<&'static [File]> {
 }
 
 fn code() -> Option<&'static [File]> {
-    crate::in_part!(
+    system_api::in_part!(
         lessons,
         fn lesson_code() -> &'static [File] {
             include!(concat!(env!("OUT_DIR"), "/lesson_code.rs"))

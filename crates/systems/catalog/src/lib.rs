@@ -17,7 +17,6 @@ pub mod job;
 pub mod lessons;
 pub mod links;
 pub mod model_check;
-mod parts;
 mod seeds;
 mod settings;
 mod systems;
@@ -28,8 +27,6 @@ pub use counterpart::{Counterpart, counterpart, names_message, without_target};
 pub use differences::differences;
 pub use exercises;
 pub use gallery::{COMPARISONS, Card, comparisons, gallery, slide_card, thumbnail};
-#[cfg(feature = "split")]
-pub use parts::without_waiting;
 use playback::Simulation;
 use run_format::SavedRun;
 use scene::Window;

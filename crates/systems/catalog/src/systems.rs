@@ -1,7 +1,7 @@
 //! The list of all systems, and the part of the page that each of them is in.
 //!
 //! With the feature `split`, the code and the scenarios of every system but the first are in a
-//! [part](crate::in_part). A [`Listing`] is there from the start, and its
+//! [part](system_api::in_part). A [`Listing`] is there from the start, and its
 //! [`SystemEntry`] once its part has loaded. In any other build, all entries are always there.
 
 use system_api::SystemEntry;
@@ -66,14 +66,13 @@ macro_rules! systems {
             Listing::new($first::ENTRY, slugs!($first), None, || Some(&DEFAULT_SYSTEM)),
             $(Listing::new($model::ENTRY, slugs!($model), Some(stringify!($part)), || {
                 static ENTRY: SystemEntry = strip_tools(&$model::ENTRY);
-                crate::in_part!($part, fn $model() -> &'static SystemEntry { &ENTRY })
+                system_api::in_part!($part, fn $model() -> &'static SystemEntry { &ENTRY })
             })),*
         ];
     };
 }
 
-// The code that several parts share becomes a file of its own for each set of them, so there are
-// few parts, and systems that share a core are in the same one.
+// Code that several parts share becomes a further file, so small systems share a part.
 systems![
     raft_model,
     zookeeper_model in zookeeper,
@@ -82,7 +81,7 @@ systems![
     multipaxos_model in consensus,
     pbft_model in consensus,
     redis_model in redis,
-    registry_model in etcd,
+    registry_model in registry,
 ];
 
 /// The systems that have loaded, in the order of the page.

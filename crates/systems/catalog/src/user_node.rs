@@ -18,7 +18,7 @@ pub const NAME: &str = javascript_model::ENTRY.name;
 pub static LISTING: Listing =
     Listing::new(javascript_model::ENTRY, &[], Some("javascript"), || {
         static ENTRY: SystemEntry = strip_tools(&javascript_model::ENTRY);
-        crate::in_part!(
+        system_api::in_part!(
             javascript,
             fn javascript_model() -> &'static SystemEntry {
                 &ENTRY

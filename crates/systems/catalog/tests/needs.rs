@@ -1,9 +1,12 @@
-//! The systems that the page loads before it opens a link or a file.
+//! What the page loads before it opens a link or a file.
 
+use playback::OpensAt;
 use run_format::{deck, pair};
 use synod_catalog::decks::{COURSE, Runs};
-use synod_catalog::links::Link;
+use synod_catalog::links::{Link, LinkContent};
 use synod_catalog::{LISTINGS, SYSTEMS, scenarios, user_node};
+
+use crate::harness::{Sim, scenario};
 
 fn names(text: &str) -> Vec<&'static str> {
     Link::parse(text).systems().iter().map(|system| system.name).collect()
@@ -86,4 +89,32 @@ fn file_that_cites_deck_needs_own_system() {
     let cited = deck::read("deck = 1\n[[slide]]\nscenario = \"duel\"").unwrap();
     let link = deck::link::encode(&cited).unwrap();
     assert_eq!(names(&format!("system = \"redis\"\nsource = \"#{link}\"")), ["redis"]);
+}
+
+#[test]
+fn only_a_single_scripted_run_opens_without_the_controls() {
+    let raft = "system = 'raft'\n";
+    for (text, needs_controls) in [
+        ("#scenario=first-put", false),
+        ("#scenario=first-put&show=cluster&pauses=on", false),
+        ("#s=1.broken", false),
+        (raft, false),
+        ("#scenario=first-put&show=both", true),
+        ("#scenario=first-put&lecture=on", true),
+        ("#scenario=leader-failover", true),
+        ("#deck=raft", true),
+        ("#exercise=raft", true),
+        (&format!("{raft}clock = 'stopped'"), true),
+        (&format!("{raft}[[action]]\nat = '1s'\ndo = 'view sequence'"), true),
+        (&format!("{raft}[with]\nsystem = 'etcd'"), true),
+    ] {
+        let link = Link::parse(text);
+        assert!(text.contains("broken") || !matches!(link.content, LinkContent::Unreadable(_)));
+        assert_eq!(link.needs_controls(), needs_controls, "{text}");
+    }
+    let mut sim = Sim::open(&scenario("leader-crash"));
+    sim.run_for(1_000);
+    sim.intervene("crash s2");
+    let with_fault = pair::encode_optional(&sim.0.save(OpensAt::Playhead), None);
+    assert!(Link::parse(&format!("#{with_fault}")).needs_controls());
 }

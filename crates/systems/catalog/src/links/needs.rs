@@ -1,7 +1,7 @@
-//! The systems that a link, a file or a deck needs, found without opening any run.
+//! What the page has to download for a link, a file or a deck, found without opening any run.
 
-use run_format::SavedRun;
 use run_format::deck::{Content, Deck, Slide};
+use run_format::{Arrangement, ClockMode, SavedRun};
 
 use super::link::DeckSource;
 use super::{Link, LinkContent};
@@ -24,6 +24,10 @@ impl Link {
             LinkContent::Scenario(scenario) => systems_of_scenario(&scenario.name),
             LinkContent::Deck(deck) => match deck.source {
                 Ok(DeckSource::BuiltIn(built_in)) if built_in.has_code() => systems_of_lessons(),
+                // The page asks again once it has the file. Most decks need only their namesake.
+                Ok(DeckSource::BuiltIn(built_in)) if !built_in.has_loaded() => {
+                    listings_named(&[built_in.name])
+                }
                 Ok(_) | Err(_) => deck.unchecked().iter().flat_map(systems_of_deck).collect(),
             },
             LinkContent::Exercise(key) if lessons::has_exercise(key) => systems_of_lessons(),
@@ -33,6 +37,38 @@ impl Link {
             LinkContent::Unreadable(_) | LinkContent::StoredDeck(_) => Vec::new(),
         }
     }
+
+    /// Whether the page needs its part `controls` to show this. Only a single run that follows its
+    /// script, in the picture of the cluster, does without.
+    pub fn needs_controls(&self) -> bool {
+        let has_diagram = self.options.arrangement.is_some_and(|it| it != Arrangement::Cluster);
+        if has_diagram || self.options.lecture {
+            return true;
+        }
+        match &self.content {
+            LinkContent::Runs(runs) => runs.second.is_some() || run_needs_controls(&runs.first),
+            LinkContent::Scenario(scenario) => match scenario.runs() {
+                Ok(runs) => runs.second.is_some() || run_needs_controls(&runs.first),
+                // Its file comes with its system, and the page then asks again.
+                Err(_) => scenario.has_changes(),
+            },
+            LinkContent::Deck(_)
+            | LinkContent::StoredDeck(_)
+            | LinkContent::Exercise(_)
+            | LinkContent::ExerciseFile(_) => true,
+            LinkContent::Unreadable(_) => false,
+        }
+    }
+}
+
+/// Whether a run has what-if mode, the workbench, the drawer with the inboxes, or a diagram.
+fn run_needs_controls(run: &SavedRun) -> bool {
+    let mut views = run.script.iter().filter_map(run_format::Action::view);
+    !run.interventions.is_empty()
+        || run.suspension.is_some()
+        || run.program.is_some()
+        || run.clock == ClockMode::Stopped && run.script.is_empty()
+        || views.any(|view| view != Arrangement::Cluster)
 }
 
 /// What a lesson in JavaScript needs, and so does its exercise.

@@ -184,7 +184,7 @@ impl Description for MultiPaxos {
     }
 
     fn fuzzing(&self) -> Option<&dyn Fuzzing> {
-        Some(self)
+        system_api::fuzzing_hooks(self)
     }
 
     fn model_checking(&self) -> Option<&dyn ModelChecking> {

@@ -172,7 +172,7 @@ impl Description for Paxos {
     }
 
     fn fuzzing(&self) -> Option<&dyn Fuzzing> {
-        Some(self)
+        system_api::fuzzing_hooks(self)
     }
 
     fn model_checking(&self) -> Option<&dyn ModelChecking> {

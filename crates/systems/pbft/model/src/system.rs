@@ -216,7 +216,7 @@ impl Description for Pbft {
     }
 
     fn fuzzing(&self) -> Option<&dyn Fuzzing> {
-        Some(self)
+        system_api::fuzzing_hooks(self)
     }
 
     fn model_checking(&self) -> Option<&dyn ModelChecking> {

@@ -221,7 +221,7 @@ impl Description for Registry {
     }
 
     fn fuzzing(&self) -> Option<&dyn Fuzzing> {
-        Some(self)
+        system_api::fuzzing_hooks(self)
     }
 
     fn command_line(&self) -> Option<&dyn CommandLine> {

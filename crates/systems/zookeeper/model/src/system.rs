@@ -253,7 +253,7 @@ impl Description for ZooKeeper {
     }
 
     fn fuzzing(&self) -> Option<&dyn Fuzzing> {
-        Some(self)
+        system_api::fuzzing_hooks(self)
     }
 
     fn model_checking(&self) -> Option<&dyn ModelChecking> {

@@ -1,0 +1,38 @@
+//! Renders what explains a run beside its picture: the "Why?" card and the sequence diagram.
+
+use run_format::Arrangement;
+use sequence_diagram::Target;
+use yew::{Callback, Html, html};
+
+use super::callbacks::Callbacks;
+use crate::features::why::Why;
+use crate::pane::Pane;
+use crate::pane::diagram::view::Sequence;
+use crate::session::player::Player;
+use crate::ui::intent::Intent;
+use crate::workspace::Workspace;
+
+/// The "Why?" card, if it is open. It shares a column with the table of a single run, and in a
+/// comparison takes the place of the other run.
+pub(super) fn why(workspace: &Workspace, callbacks: &Callbacks) -> Html {
+    html! {
+        if let Some(content) = workspace.view.explanation.content.clone() {
+            <Why {content} frame={workspace.pane().data.panel_frame.clone()} has_diagram={workspace.arrangement() != Arrangement::Cluster} intent={callbacks.intent.clone()} />
+        }
+    }
+}
+
+pub(super) fn sequence(
+    Pane { slot, diagram, data, .. }: &Pane,
+    player: &Player,
+    intent: &Callback<Intent>,
+) -> Html {
+    // A screen reader cannot follow a list that changes in every frame.
+    let events = if player.is_playing() { Vec::new() } else { diagram.recent_events() };
+    let selected =
+        diagram.target().map(|it| (diagram.describe(it), matches!(it, Target::Arrow(_))));
+    html! {
+        <Sequence slot={*slot} container={diagram.container.node.clone()} canvas={diagram.canvas_node.clone()}
+            halos={crate::ui::spotlight::Layer::Sequence.view(*slot, &data.frame.scene)} {events} selected={selected} options={diagram.options.clone()} intent={intent.clone()} />
+    }
+}
