@@ -3,7 +3,7 @@
 //! `--quick` takes under a minute once built; without it there are more rounds and longer runs.
 //! `--rows` omits the table header, for `cargo xtask bench`. Compared implementations are measured
 //! alternately, and their medians and the worst round are printed. The row of a missed budget ends
-//! in `MISSED`, which `cargo xtask bench` then judges.
+//! in `MISSED` or `MISSED by 1.20x`, which `cargo xtask bench` then judges.
 //!
 //! `--digests` measures nothing: it builds the Wasm module and writes the digests of all runs
 //! beside it, for `e2e/tests/hosts.test.mjs`. `--memory-of-synod` and `--memory-of-stateright`

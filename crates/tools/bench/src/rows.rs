@@ -1,7 +1,7 @@
 //! The rows of the budget table, and how each is measured. Job A is the benchmark workload.
 //!
 //! A budget has the same name here as in `docs/results/budgets.md`, where `cargo xtask bench` looks
-//! up the cause of a miss.
+//! up the cause and the ceiling of a miss.
 
 use protocol::Micros;
 use synod_bench::model_check::{self, Scope};
@@ -51,6 +51,15 @@ fn print_row(name: &str, budget: &str, measured: &str, is_met: Option<bool>) {
     println!("| {name} | {budget} | {measured}{verdict} |");
 }
 
+/// Prints a row whose measured value is `factor` times as bad as its limit.
+fn print_figure(name: &str, budget: &str, measured: &str, factor: f64) {
+    if factor <= 1.0 {
+        print_row(name, budget, measured, Some(true));
+    } else {
+        println!("| {name} | {budget} | {measured}, MISSED by {factor:.2}x |");
+    }
+}
+
 /// Prints the ratio of the medians, and the ratio of the worst round.
 fn print_ratio(name: &str, budget: &str, min_ratio: f64, unit: &str, samples: [&[f64]; 2]) {
     let [synod, baseline] = samples;
@@ -62,7 +71,7 @@ fn print_ratio(name: &str, budget: &str, min_ratio: f64, unit: &str, samples: [&
         median(synod),
         median(baseline)
     );
-    print_row(name, budget, &measured, Some(min_ratio <= ratio));
+    print_figure(name, budget, &measured, min_ratio / ratio);
 }
 
 /// Both implementations must do the same work before their times are compared.
@@ -153,11 +162,11 @@ fn seek_latency(scale: Scale, long_run: &mut LongRun, wasm: &mut WasmHost) -> Ou
     const BUDGET_MS: f64 = 5.0;
     let (seeks, steps_back) = long_run.time_seeks(scale.seeks);
     let native = quantile(&seeks, 0.99).max(quantile(&steps_back, 0.99));
-    print_row(
+    print_figure(
         "seek or step back in an hour of job A, native, p99",
         "5 ms, aim 1 ms",
         &format_latencies(&seeks, &steps_back),
-        Some(native <= BUDGET_MS),
+        native / BUDGET_MS,
     );
     let played = wasm.request(&format!("hour {SEED} {}", Hour::SECONDS))?;
     // The second field is the memory in kibibytes.
@@ -167,11 +176,11 @@ fn seek_latency(scale: Scale, long_run: &mut LongRun, wasm: &mut WasmHost) -> Ou
     let all = all.collect::<Result<Vec<f64>, String>>()?;
     let (seeks, steps_back) = all.split_at(all.len() / 2);
     let in_wasm = quantile(seeks, 0.99).max(quantile(steps_back, 0.99));
-    print_row(
+    print_figure(
         "seek or step back in an hour of job A, Wasm, p99",
         "5 ms, aim 1 ms",
         &format_latencies(seeks, steps_back),
-        Some(in_wasm <= BUDGET_MS),
+        in_wasm / BUDGET_MS,
     );
     Ok(())
 }
@@ -188,11 +197,11 @@ fn memory(long_run: &LongRun) {
     let in_wasm = long_run.wasm_megabytes;
     let native =
         long_run.native_megabytes().map_or("unknown".to_owned(), |mb| format!("{mb:.1} MB"));
-    print_row(
+    print_figure(
         "memory for an hour of job A, Wasm",
         "45 MB, aim 4.5 MB",
         &format!("{in_wasm:.1} MB in Wasm, {native} native, {} steps", long_run.hour.steps()),
-        Some(in_wasm <= BUDGET_MB),
+        in_wasm / BUDGET_MB,
     );
 }
 
@@ -200,12 +209,15 @@ fn why_latency(wasm: &mut WasmHost) -> Outcome {
     let response = wasm.request("why")?;
     let (answer_ms, test_ms) = (number(&response, 0)? / 1e3, number(&response, 1)? / 1e3);
     let incomplete = number(&response, 2)?;
-    print_row(
-        "“Why?” in the slowest built-in scenario: first answer; tested causes",
-        "100 ms; 2 s, none untested",
-        &format!("{answer_ms:.0} ms; {test_ms:.0} ms, {incomplete} untested"),
-        Some(answer_ms <= 100.0 && test_ms <= 2_000.0 && incomplete == 0.0),
-    );
+    let name = "“Why?” in the slowest built-in scenario: first answer; tested causes";
+    let budget = "100 ms; 2 s, none untested";
+    let measured = format!("{answer_ms:.0} ms; {test_ms:.0} ms, {incomplete} untested");
+    // A ceiling of this row is for the first answer alone.
+    if test_ms <= 2_000.0 && incomplete == 0.0 {
+        print_figure(name, budget, &measured, answer_ms / 100.0);
+    } else {
+        print_row(name, budget, &measured, Some(false));
+    }
     Ok(())
 }
 
@@ -227,11 +239,11 @@ fn server_scaling(scale: Scale) {
     let points: Vec<(f64, f64)> = COUNTS.map(f64::from).into_iter().zip(medians).collect();
     let growth = exponent(&points);
     let speedup = 1.0 / points.last().map_or(f64::NAN, |point| point.1);
-    print_row(
+    print_figure(
         "growth of time with servers",
         "n^1.6",
         &format!("n^{growth:.2} from 5 to 101 servers, which run at {speedup:.0} times real time"),
-        Some(growth <= 1.6),
+        growth / 1.6,
     );
 }
 

@@ -1,21 +1,26 @@
 //! `cargo xtask bench`: measures the rows of `docs/results/budgets.md`.
 //!
-//! It fails for a missed limit, unless that page lists the row with its cause.
+//! It fails for a missed limit, unless that page lists the row with its cause, and the miss is within
+//! the ceiling that is given there.
+
+mod misses;
 
 use std::process::Command;
 use std::sync::OnceLock;
 
+use self::misses::{BUDGETS, Miss, judge};
 use crate::pages::Pages;
+use crate::release::NATIVE_PROFILE;
 use crate::shell::{Failure, TaskResult, capture, command, failure, read, root, run_with_lines};
-use crate::site::{Profile, build};
+use crate::site::build;
 use crate::{size, tools};
-
-const BUDGETS: &str = "docs/results/budgets.md";
 
 /// The result of measuring a row.
 enum Measurement {
-    /// The value, and whether it meets the budget.
-    Value(String, bool),
+    /// The value as text, and as a multiple of its limit.
+    Value(String, f64),
+    /// A condition that has no degrees, as text, and whether it holds.
+    Condition(String, bool),
     /// The measurement failed, for this reason.
     Failed(&'static str),
     /// Checked elsewhere, as described by this text.
@@ -30,10 +35,13 @@ const MANUAL: Measurement =
 
 /// To add a row, add a line here and the function that measures it.
 const ROWS: &[Row] = &[
-    ("download before the first movement, gzip: home page", "1.8 MB", || {
+    ("download before the first movement, gzip: home page", "1.3 MB", || {
         download_size(size::Sizes::home, size::HOME_MAX)
     }),
-    ("download before the first movement, gzip: any system", "2.4 MB", || {
+    ("download before the first movement, gzip: any Rust system", "1.9 MB", || {
+        download_size(size::Sizes::system, size::SYSTEM_MAX)
+    }),
+    ("download of any system with the controls, gzip", "2.4 MB", || {
         download_size(size::Sizes::link, size::LINK_MAX)
     }),
     ("download of the JavaScript engine, on demand", "1.5 MB", || {
@@ -72,9 +80,9 @@ const ROWS: &[Row] = &[
     ("a run 10x as long: any system, any lasting fault", "12x", || {
         Ok(Measurement::Elsewhere("checked by the growth tests of `synod-catalog`"))
     }),
-    ("`cargo xtask serve` on a bare machine, until the page is up", "5 min", || Ok(MANUAL)),
+    ("`cargo xtask serve` on a bare machine, until the page is up", "4 min", || Ok(MANUAL)),
     ("`cargo install --git`, processor time", "15 min", || Ok(MANUAL)),
-    ("`.ci/run` with nothing compiled", "45 min", || Ok(MANUAL)),
+    ("`.ci/run` with nothing compiled", "30 to 48 min", || Ok(MANUAL)),
 ];
 
 /// This row comes last, because it needs the Wasm module that the engine's rows build.
@@ -92,63 +100,40 @@ pub(crate) fn bench() -> TaskResult {
     }
     missed.extend(engine_rows()?);
     missed.extend(print(&HOSTS)?);
-    judge(missed, &read(&root().join(BUDGETS))?)
+    judge(&missed, &read(&root().join(BUDGETS))?)
 }
 
-/// Fails if one of the missed rows is not among the known misses on the page of the budgets.
-fn judge(mut missed: Vec<String>, budgets: &str) -> TaskResult {
-    let known = known_misses(budgets);
-    missed.retain(|name| !known.contains(&name.as_str()));
-    if missed.is_empty() {
-        println!("\nEvery limit is met, or {BUDGETS} gives the cause.");
-        return Ok(());
-    }
-    failure(format!("Limits missed, with no cause in {BUDGETS}:\n  {}", missed.join("\n  ")))
-}
-
-/// The names of the rows that have a cause in the table under "Missed limits".
-fn known_misses(budgets: &str) -> Vec<&str> {
-    let section = budgets.split("\n## ").find(|section| section.starts_with("Missed limits"));
-    let rows = section.into_iter().flat_map(str::lines).map(cells);
-    let explained = rows.filter_map(|cells| match cells[..] {
-        [name, cause] if !cause.is_empty() => Some(name),
-        _ => None,
-    });
-    explained.collect()
-}
-
-/// The cells of a row of a Markdown table; none for any other line.
-fn cells(line: &str) -> Vec<&str> {
-    let row = line.strip_prefix('|').and_then(|row| row.strip_suffix('|'));
-    row.into_iter().flat_map(|row| row.split('|')).map(str::trim).collect()
-}
-
-/// Prints a row, and returns its name if the budget is missed.
-fn print((name, budget, measure): &Row) -> TaskResult<Option<String>> {
-    let (text, is_met) = match measure()? {
-        Measurement::Value(value, true) => (format!("{value}, met"), true),
-        Measurement::Value(value, false) => (format!("{value}, MISSED"), false),
+/// Prints a row, and returns its miss if it has one.
+fn print((name, budget, measure): &Row) -> TaskResult<Option<Miss>> {
+    let text = match measure()? {
+        Measurement::Value(value, factor) if 1.0 < factor => {
+            format!("{value}, MISSED by {factor:.2}x")
+        }
+        Measurement::Value(value, _) | Measurement::Condition(value, true) => {
+            format!("{value}, met")
+        }
+        Measurement::Condition(value, false) => format!("{value}, MISSED"),
         // A known miss must not hide a measurement that is broken.
         Measurement::Failed(reason) => return failure(format!("Cannot measure {name}: {reason}")),
-        Measurement::Elsewhere(note) => (note.to_owned(), true),
+        Measurement::Elsewhere(note) => note.to_owned(),
     };
-    println!("| {name} | {budget} | {text} |");
-    Ok((!is_met).then(|| (*name).to_owned()))
+    let line = format!("| {name} | {budget} | {text} |");
+    println!("{line}");
+    Ok(Miss::of_row(&line))
 }
 
-/// Builds and runs `synod-bench`, which prints the engine's rows. Returns the missed ones.
-fn engine_rows() -> TaskResult<Vec<String>> {
-    let mut bench = command("cargo", &["run", "--quiet", "--profile", Profile::Dist.name()]);
+/// Builds and runs `synod-bench`, which prints the engine's rows. Returns their misses.
+fn engine_rows() -> TaskResult<Vec<Miss>> {
+    let mut bench = command("cargo", &["run", "--quiet", "--profile", NATIVE_PROFILE]);
     bench.args(["--package", "synod-bench", "--", "--quick", "--rows"]);
     let mut missed = Vec::new();
-    run_with_lines(&mut bench, |line| {
-        if let [name, _, measured] = cells(line)[..]
-            && measured.ends_with(", MISSED")
-        {
-            missed.push(name.to_owned());
-        }
-    })?;
+    run_with_lines(&mut bench, |line| missed.extend(Miss::of_row(line)))?;
     Ok(missed)
+}
+
+/// A value that must not exceed a limit.
+fn at_most(limit: u32, value: u32, text: String) -> Measurement {
+    Measurement::Value(text, f64::from(value) / f64::from(limit))
 }
 
 fn download_size(measure: fn(&size::Sizes) -> usize, limit: usize) -> TaskResult<Measurement> {
@@ -156,7 +141,8 @@ fn download_size(measure: fn(&size::Sizes) -> usize, limit: usize) -> TaskResult
 }
 
 fn download(bytes: usize, limit: usize) -> Measurement {
-    Measurement::Value(format!("{:.0} kB", size::kilobytes(bytes)), bytes <= limit)
+    let kilobytes = size::kilobytes(bytes);
+    Measurement::Value(format!("{kilobytes:.0} kB"), kilobytes / size::kilobytes(limit))
 }
 
 /// Runs a browser script, and returns a lookup for its output: lines of a name and an integer.
@@ -181,7 +167,7 @@ fn frame_time(stage: &str) -> TaskResult<Measurement> {
 
 fn opening_time() -> TaskResult<Measurement> {
     Ok(match in_browser("e2e/bench/frames.mjs", &["open"])?("longest_ms") {
-        Some(ms) => Measurement::Value(format!("at most {ms} ms"), ms <= 100),
+        Some(ms) => at_most(100, ms, format!("at most {ms} ms")),
         None => Measurement::Failed("the page reported no result"),
     })
 }
@@ -190,7 +176,7 @@ fn fault_time() -> TaskResult<Measurement> {
     let number = in_browser("e2e/bench/fault.mjs", &[])?;
     Ok(match (number("longest_caption_ms"), number("longest_plan_ms")) {
         (Some(ms), Some(plan_ms)) => {
-            Measurement::Value(format!("at most {ms} ms; all stops after {plan_ms} ms"), ms <= 100)
+            at_most(100, ms, format!("at most {ms} ms; all stops after {plan_ms} ms"))
         }
         _ => Measurement::Failed("the page reported no result"),
     })
@@ -209,10 +195,9 @@ fn script_time(
 ) -> Measurement {
     let ms = |tenths: u32| format!("{}.{} ms", tenths / 10, tenths % 10);
     match (number("median_tenths"), number("p95_tenths")) {
-        (Some(median), Some(p95)) => Measurement::Value(
-            format!("{prefix}median {}, p95 {}", ms(median), ms(p95)),
-            p95 <= limit_tenths,
-        ),
+        (Some(median), Some(p95)) => {
+            at_most(limit_tenths, p95, format!("{prefix}median {}, p95 {}", ms(median), ms(p95)))
+        }
         _ => Measurement::Failed("the page reported no result"),
     }
 }
@@ -227,7 +212,7 @@ fn hosts() -> TaskResult<Measurement> {
         Some(host) => differ(host).unwrap_or_else(|| format!("{host} is not installed")),
     };
     let is_met = hosts.iter().all(|host| number(host) == Some(0));
-    Ok(Measurement::Value(value, is_met))
+    Ok(Measurement::Condition(value, is_met))
 }
 
 fn first_picture(page: &str) -> TaskResult<Measurement> {
@@ -236,7 +221,9 @@ fn first_picture(page: &str) -> TaskResult<Measurement> {
     let [ms, kb] =
         ["ms", "kb"].map(|unit| shared_value(&OUTPUT, &mut node, &format!("{page}_{unit}")));
     Ok(match ms.zip(kb) {
-        Some((ms, kb)) => Measurement::Value(format!("{ms} ms, {kb} kB"), ms <= 1_400 && kb <= 100),
+        // Bytes do not vary between machines, so the ceiling is for the time alone.
+        Some((_, kb)) if 100 < kb => Measurement::Condition(format!("{kb} kB"), false),
+        Some((ms, kb)) => at_most(1_400, ms, format!("{ms} ms, {kb} kB")),
         None => Measurement::Failed("no picture appeared"),
     })
 }
@@ -246,7 +233,7 @@ fn user_node(name: &str, unit: &str, limit: u32) -> TaskResult<Measurement> {
     static OUTPUT: OnceLock<Option<String>> = OnceLock::new();
     let mut node = tools::node_with_browsers("e2e/bench/user-node.mjs")?;
     Ok(match shared_value(&OUTPUT, &mut node, name) {
-        Some(value) => Measurement::Value(format!("{value} {unit}"), value <= limit),
+        Some(value) => at_most(limit, value, format!("{value} {unit}")),
         None => Measurement::Failed("the page reported no result"),
     })
 }
@@ -263,20 +250,8 @@ fn shared_value(
 
 #[cfg(test)]
 mod tests {
+    use super::misses::cells;
     use super::*;
-
-    #[test]
-    fn only_miss_with_cause_passes() {
-        let budgets = "# Budgets\n\n| listed | 1 s |\n\n## Missed limits\n\n\
-            | what | cause |\n| --- | --- |\n| known; slow | It waits. |\n| unexplained | |\n\n\
-            ## Long runs\n\n| later | 10x |\n";
-        assert!(judge(Vec::new(), budgets).is_ok());
-        assert!(judge(vec!["known; slow".to_owned()], budgets).is_ok());
-        for name in ["listed", "unexplained", "later", "known"] {
-            let error = judge(vec![name.to_owned()], budgets).unwrap_err();
-            assert!(error.0.ends_with(name), "{error}");
-        }
-    }
 
     #[test]
     fn budgets_page_has_every_row_with_its_limit() {
