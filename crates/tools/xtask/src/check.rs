@@ -1,11 +1,17 @@
 //! `cargo xtask test`: runs all checks as a sequence of named, timed steps.
 
+mod report;
+
+use std::num::NonZero;
 use std::process::Command;
+use std::thread;
 use std::time::Instant;
 
+use self::report::Report;
 use crate::pages::{self, Pages};
 use crate::shell::{Background, Failure, TaskResult, command, failure, root, run, run_with_lines};
-use crate::site::{Profile, build, build_tools, compile_command};
+use crate::site::{Profile, build, compile_command};
+use crate::wasm_tools::WasmTools;
 use crate::{engine, size, tools};
 
 /// How much to run. Each tier includes the ones before it.
@@ -22,7 +28,7 @@ pub(crate) enum Tier {
 /// The state that the steps share.
 struct Context {
     tier: Tier,
-    counts: TestCounts,
+    report: Report,
     page_build: Vec<Background>,
 }
 
@@ -31,13 +37,6 @@ impl Context {
     fn test_tier(&self) -> &'static str {
         if self.tier == Tier::Long { "long" } else { "default" }
     }
-}
-
-/// The test totals for the summary line.
-#[derive(Default)]
-struct TestCounts {
-    passed: u32,
-    failed: u32,
 }
 
 struct Step {
@@ -70,23 +69,25 @@ const STEPS: &[Step] = &[
 /// begin with, as the user has typed it.
 pub(crate) fn check(tier: Tier, from: Option<&str>) -> TaskResult {
     let start = Instant::now();
-    let mut context = Context { tier, counts: TestCounts::default(), page_build: Vec::new() };
+    let mut context = Context { tier, report: Report::default(), page_build: Vec::new() };
     let steps = || STEPS.iter().filter(|step| step.tier <= tier);
     let skipped = from.map_or(Ok(0), |number| steps_before(number, steps().count()))?;
     for (index, step) in steps().enumerate().skip(skipped) {
         println!("\n== {} of {}: {}", index + 1, steps().count(), step.name);
         let step_start = Instant::now();
         let outcome = (step.run)(&mut context);
-        let seconds = step_start.elapsed().as_secs_f32();
+        let time = step_start.elapsed();
+        context.report.steps.push((step.name.to_owned(), time));
         if let Err(Failure(error)) = outcome {
-            println!("\n{} passed, {} failed", context.counts.passed, context.counts.failed.max(1));
-            return failure(format!("Step \"{}\" failed after {seconds:.0} s: {error}", step.name));
+            context.report.failed = context.report.failed.max(1);
+            println!("{}", context.report);
+            return failure(format!("Step {}, \"{}\", failed: {error}", index + 1, step.name));
         }
-        println!("== {}: ok, {seconds:.1} s", step.name);
+        println!("== {}: ok, {:.1} s", step.name, time.as_secs_f32());
     }
     let scope = if skipped == 0 { String::new() } else { format!(" from step {} on", skipped + 1) };
     println!("\nAll checks{scope} passed in {:.0} s.", start.elapsed().as_secs_f32());
-    println!("{} passed, {} failed", context.counts.passed, context.counts.failed);
+    println!("{}", context.report);
     Ok(())
 }
 
@@ -121,7 +122,11 @@ fn compile_tests(context: &mut Context) -> TaskResult {
 }
 
 fn tests(context: &mut Context) -> TaskResult {
-    run_with_lines(&mut test_command(context), |line| context.counts.read_cargo(line))
+    // The report needs this number to tell when each test started.
+    let threads = thread::available_parallelism().map_or(1, NonZero::get);
+    let mut tests = test_command(context);
+    tests.env("RUST_TEST_THREADS", threads.to_string());
+    run_with_lines(&mut tests, |line| context.report.read_cargo(line, Instant::now(), threads))
 }
 
 fn test_command(context: &Context) -> Command {
@@ -177,14 +182,14 @@ fn check_javascript_types(_: &mut Context) -> TaskResult {
 
 /// Link-time optimisation keeps only one core busy, so it overlaps with the next steps.
 fn start_page_build(context: &mut Context) -> TaskResult {
-    context.page_build.push(Background::start(&mut compile_command(Profile::Dist))?);
+    context.page_build.push(Background::start(&mut compile_command(Profile::Page))?);
     Ok(())
 }
 
 /// Cargo runs one test binary at a time, and a core is idle while each ends. These builds use it.
 fn start_engine_build(context: &mut Context) -> TaskResult {
     context.page_build.push(Background::start(&mut engine::compile_command())?);
-    context.page_build.extend(build_tools(Profile::Dist)?);
+    context.page_build.push(Background::start(&mut WasmTools::ALL.compile_command())?);
     Ok(())
 }
 
@@ -208,7 +213,7 @@ fn end_to_end(context: &mut Context, files: &[&str]) -> TaskResult {
     if let Some(shell) = tools::headless_shell().filter(|_| context.tier < Tier::Long) {
         node.env("SYNOD_BROWSER", shell);
     }
-    run_with_lines(&mut node, |line| context.counts.read_node(line))
+    run_with_lines(&mut node, |line| context.report.read_node(line))
 }
 
 /// Replaces `dist/`, so it comes last. The tests load the page, its worker and the engine.
@@ -216,31 +221,6 @@ fn trunk_build(context: &mut Context) -> TaskResult {
     tools::trunk()?;
     run(&mut command("trunk", &["build", "--release"]))?;
     end_to_end(context, &["shell.test", "page-workbench.test"])
-}
-
-impl TestCounts {
-    /// Parses `test result: ok. 12 passed; 0 failed; …`, which each test binary prints.
-    fn read_cargo(&mut self, line: &str) {
-        if let Some(result) = line.strip_prefix("test result: ") {
-            let counted = |word: &str| result.split("; ").find_map(|part| part.strip_suffix(word));
-            self.passed += counted(" passed").map_or(0, last_number);
-            self.failed += counted(" failed").map_or(0, last_number);
-        }
-    }
-
-    /// Parses `pass 12` and `fail 0`, which Node's reporter prints after a symbol.
-    fn read_node(&mut self, line: &str) {
-        let mut tokens = line.split(' ').skip(1);
-        match (tokens.next(), tokens.next().map(str::parse::<u32>), tokens.next()) {
-            (Some("pass"), Some(Ok(count)), None) => self.passed += count,
-            (Some("fail" | "cancelled"), Some(Ok(count)), None) => self.failed += count,
-            _ => {}
-        }
-    }
-}
-
-fn last_number(text: &str) -> u32 {
-    text.rsplit(' ').next().and_then(|word| word.parse().ok()).unwrap_or(0)
 }
 
 #[cfg(test)]
@@ -254,18 +234,5 @@ mod tests {
         for number in ["0", "4", "format"] {
             assert!(steps_before(number, 3).is_err(), "{number}");
         }
-    }
-
-    #[test]
-    fn counts_cargo_and_node_results() {
-        let mut counts = TestCounts::default();
-        counts
-            .read_cargo("test result: ok. 12 passed; 3 failed; 0 ignored; 0 measured; 0 filtered");
-        counts.read_cargo("test a_test ... ok");
-        counts.read_node("\u{2139} pass 5");
-        counts.read_node("\u{2139} fail 1");
-        counts.read_node("\u{2139} duration_ms 120");
-        counts.read_node("# a line of a test that says pass 5 times");
-        assert_eq!((counts.passed, counts.failed), (17, 4));
     }
 }

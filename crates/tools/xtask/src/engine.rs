@@ -7,6 +7,7 @@ use std::process::Command;
 use crate::progress::run_with_progress;
 use crate::shell::{TaskResult, cargo, files_below, read_bytes, root, target_folder};
 use crate::site::{TARGET, remap_path_flags};
+use crate::wasm_tools::{CONFINE, WasmTools};
 
 /// The name of its file, before a hash is added.
 pub(crate) const FILE: &str = "engine.bin";
@@ -37,9 +38,7 @@ pub(crate) fn build() -> TaskResult<Vec<u8>> {
     inputs.push(module.clone());
     let modified = |file: &PathBuf| file.metadata().and_then(|it| it.modified()).ok();
     if inputs.iter().any(|input| modified(&output) <= modified(input)) {
-        let mut confine = cargo(&["run", "--package", "synod-confine", "--"]);
-        let estimate = "a minute the first time, then seconds";
-        run_with_progress(confine.args([&module, &output]), "Confining the engine", estimate)?;
+        WasmTools::ALL.run(CONFINE, &[module.as_ref(), output.as_ref()], "Confining the engine")?;
     }
     read_bytes(&output)
 }

@@ -18,6 +18,7 @@ mod site;
 mod size;
 mod titles;
 mod tools;
+mod wasm_tools;
 
 use std::env;
 use std::process::ExitCode;

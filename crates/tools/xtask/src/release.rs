@@ -17,13 +17,16 @@ use crate::shell::{
 use crate::site::{self, Profile, VERSION};
 use crate::{notices, tools};
 
+/// The build profile of the published command.
+pub(crate) const NATIVE_PROFILE: &str = "dist";
+
 /// The file of checksums, in the format that `sha256sum --check` reads.
 const CHECKSUMS: &str = "SHA256SUMS";
 
 /// Builds the page, `synod` with the page inside it, and the site, and packs them.
 pub(crate) fn release() -> TaskResult {
     tools::wasm_target()?;
-    let page = site::build_single_file(Profile::Dist)?;
+    let page = site::build_single_file(Profile::Page)?;
     let program = build_program(&page)?;
     let site = target_folder().join("release-site");
     site::build(&site, &Pages::generate(&program, None)?)?;
@@ -38,7 +41,7 @@ pub(crate) fn release() -> TaskResult {
 }
 
 fn build_program(page: &Path) -> TaskResult<PathBuf> {
-    let profile = Profile::Dist.name();
+    let profile = NATIVE_PROFILE;
     let mut build = cargo(&["build", "--locked", "--profile", profile, "--package", "synod-cli"]);
     build.env("SYNOD_PAGE", page).env("SYNOD_BUILD", site::build_name());
     run_with_progress(&mut build, "Compiling synod", "several minutes")?;

@@ -1,6 +1,7 @@
 //! `cargo xtask serve`: serves the page on localhost, and rebuilds it when a source file changes.
 //!
-//! Until the first build finishes, the server shows a placeholder that reloads itself.
+//! Until the first build finishes, the server shows a placeholder that reloads itself. The first
+//! page is an unoptimised draft, because that compiles in half the time.
 
 use std::path::{Path, PathBuf};
 use std::thread;
@@ -10,7 +11,7 @@ use page_server::{PageServer, Site};
 
 use crate::pages::Pages;
 use crate::shell::{Failure, TaskResult, file_error, files_below, root, target_folder, write};
-use crate::site::ServedSite;
+use crate::site::{Profile, ServedSite, module_path};
 use crate::tools;
 
 /// How often the source files are checked for changes.
@@ -43,7 +44,7 @@ pub(crate) fn serve(port: Option<u16>) -> TaskResult {
     );
     tools::wasm_target()?;
     let mut last_change = newest_source();
-    let first = rebuild(&site, &format!("Synod is at http://{address}/ (Ctrl+C stops it)."))?;
+    let first = first_build(&site, &format!("Synod is at http://{address}/ (Ctrl+C stops it)."))?;
     // They take minutes, so they are written once, and not after each change.
     let pages = Pages::build(None)
         .inspect_err(|failure| println!("{failure}. The page has no articles."))
@@ -59,18 +60,34 @@ pub(crate) fn serve(port: Option<u16>) -> TaskResult {
         if newest != last_change {
             last_change = newest;
             println!("A source file changed; rebuilding.");
-            if let Err(failure) = rebuild(&site, "Reload the page.").and_then(add_pages) {
+            let built = build(Profile::Serve, &site, "Reload the page.");
+            if let Err(failure) = built.and_then(add_pages) {
                 println!("{failure}. Still serving the last successful build.");
             }
         }
     }
 }
 
+/// Serves a draft while it optimises the page, unless an earlier build makes that quick.
+fn first_build(folder: &Path, announcement: &str) -> TaskResult<ServedSite> {
+    if module_path(Profile::Serve).exists() {
+        return build(Profile::Serve, folder, announcement);
+    }
+    let mut site = build(Profile::Draft, folder, announcement)?;
+    println!("Long seeks and “Why?” are slow until the page has been optimised, which comes next.");
+    // An open page is never reloaded for the user, who may be presenting it.
+    match site.optimise(folder) {
+        Ok(()) => println!("The optimised page is ready. A reload keeps your run and your drafts."),
+        Err(failure) => println!("{failure}. Still serving the unoptimised page."),
+    }
+    Ok(site)
+}
+
 /// Prints the announcement as soon as the page works. The engine takes as long again, and only the
 /// workbench needs it, so it follows afterwards.
-fn rebuild(folder: &Path, announcement: &str) -> TaskResult<ServedSite> {
+fn build(profile: Profile, folder: &Path, announcement: &str) -> TaskResult<ServedSite> {
     let start = Instant::now();
-    let mut site = ServedSite::build(folder)?;
+    let mut site = ServedSite::build(profile, folder)?;
     println!("Built in {:.1} s.\n{announcement}", start.elapsed().as_secs_f32());
     println!("Only running your own node has to wait for the next step.");
     match site.add_engine(folder) {

@@ -19,26 +19,38 @@ use crate::shell::{
     Background, Failure, TaskResult, capture, cargo, clear, command, file_error, files_below, read,
     read_bytes, root, target_folder, write,
 };
+use crate::wasm_tools::{BINDGEN, SPLIT, WasmTools};
 use crate::{engine, font, titles};
 
 /// The build profile of the page.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Profile {
+    /// Not optimised at all, for the first page of `cargo xtask serve`.
+    Draft,
     /// Lightly optimised, and quick to build again after a change.
     Serve,
     /// For `cargo install`: optimised, but without the slow steps that only shorten a download.
     Release,
     /// The published build, which is as small as possible and split into parts.
-    Dist,
+    Page,
 }
 
 impl Profile {
     /// Its name in `Cargo.toml`, which is also that of its output folder.
     pub(crate) fn name(self) -> &'static str {
         match self {
+            Self::Draft => "draft",
             Self::Serve => "serve",
             Self::Release => "release",
-            Self::Dist => "dist",
+            Self::Page => "page",
+        }
+    }
+
+    /// Only the page of `cargo xtask serve` opens before its engine is built.
+    const fn tools(self) -> WasmTools {
+        match self {
+            Self::Draft | Self::Serve => WasmTools::FIRST,
+            Self::Release | Self::Page => WasmTools::ALL,
         }
     }
 }
@@ -56,7 +68,7 @@ pub(crate) const SINGLE_FILE: &str = "synod.html";
 
 /// Builds the release page, and replaces the content of a folder with it.
 pub(crate) fn build(folder: &Path, pages: &Pages) -> TaskResult {
-    build_with_engine(Profile::Dist, folder, Some(pages))
+    build_with_engine(Profile::Page, folder, Some(pages))
 }
 
 fn build_with_engine(profile: Profile, folder: &Path, pages: Option<&Pages>) -> TaskResult {
@@ -72,8 +84,8 @@ pub(crate) struct ServedSite(Bindings);
 
 impl ServedSite {
     /// Builds the page, and replaces the content of a folder with it.
-    pub(crate) fn build(folder: &Path) -> TaskResult<Self> {
-        let bindings = build_program(Profile::Serve)?;
+    pub(crate) fn build(profile: Profile, folder: &Path) -> TaskResult<Self> {
+        let bindings = build_program(profile)?;
         clear(folder)?;
         finish(&template()?, &bindings, None, folder)?;
         Ok(Self(bindings))
@@ -90,6 +102,14 @@ impl ServedSite {
         finish(&template()?, &self.0, None, folder)
     }
 
+    /// Gives the site an optimised program. The files of the draft stay in that folder, because a
+    /// page that is open may still ask for them.
+    pub(crate) fn optimise(&mut self, folder: &Path) -> TaskResult {
+        let optimised = build_program(Profile::Serve)?;
+        self.0 = Bindings { engine: self.0.engine.take(), ..optimised };
+        finish(&template()?, &self.0, None, folder)
+    }
+
     /// Adds the generated pages to the site in that folder.
     pub(crate) fn add_pages(&self, pages: &Pages, folder: &Path) -> TaskResult {
         finish(&template()?, &self.0, Some(pages), folder)
@@ -97,7 +117,8 @@ impl ServedSite {
 }
 
 fn build_program(profile: Profile) -> TaskResult<Bindings> {
-    let _tools = build_tools(profile)?;
+    // The last crates of the page compile one after another, which leaves a core free for this.
+    let _tools = Background::start(&mut profile.tools().compile_command())?;
     generate_bindings(profile, &compile(profile)?)
 }
 
@@ -106,14 +127,6 @@ fn template() -> TaskResult<String> {
     let page = read(&root().join("index.html"))?;
     let page: Vec<&str> = page.lines().filter(|line| !line.contains("data-trunk")).collect();
     Ok(page.join("\n") + "\n")
-}
-
-/// Starts to compile the tools that process the modules. The last crates of the page compile one
-/// after another, which leaves a core free for this.
-pub(crate) fn build_tools(profile: Profile) -> TaskResult<Vec<Background>> {
-    let others = if profile == Profile::Dist { &["synod-split", "synod-confine"][..] } else { &[] };
-    let start = |tool| Background::start(&mut cargo(&["build", "--package", tool]));
-    ["synod-bindgen"].iter().chain(others).copied().map(start).collect()
 }
 
 /// Builds the page for `synod` to embed, and returns the path of its single file.
@@ -138,10 +151,10 @@ pub(crate) fn finish_staged() -> TaskResult {
 pub(crate) fn compile_command(profile: Profile) -> Command {
     let mut build = cargo(&["rustc", "--profile", profile.name()]);
     build.args(["--package", "synod-web", "--target", TARGET]).env("SYNOD_BUILD", build_name());
-    if profile != Profile::Serve {
+    if matches!(profile, Profile::Release | Profile::Page) {
         build.env("CARGO_ENCODED_RUSTFLAGS", remap_path_flags());
     }
-    if profile == Profile::Dist {
+    if profile == Profile::Page {
         // The splitter reads the relocations. Only the last crate gets this flag.
         build.args(["--features", "split", "--", "-Clink-arg=--emit-relocs"]);
     }
@@ -151,11 +164,17 @@ pub(crate) fn compile_command(profile: Profile) -> Command {
 /// Compiles the Wasm module, and returns its path.
 fn compile(profile: Profile) -> TaskResult<PathBuf> {
     let estimate = match profile {
+        Profile::Draft => "two or three minutes",
         Profile::Serve => "a few minutes the first time, less after a change",
-        Profile::Release | Profile::Dist => "several minutes",
+        Profile::Release | Profile::Page => "several minutes",
     };
     run_with_progress(&mut compile_command(profile), "Compiling the page", estimate)?;
-    Ok(target_folder().join(TARGET).join(profile.name()).join("synod-web.wasm"))
+    Ok(module_path(profile))
+}
+
+/// Where cargo leaves the Wasm module.
+pub(crate) fn module_path(profile: Profile) -> PathBuf {
+    target_folder().join(TARGET).join(profile.name()).join("synod-web.wasm")
 }
 
 /// The output of `synod-bindgen`, and the other Wasm modules.
@@ -193,17 +212,15 @@ pub(crate) fn parts_of(file: &str) -> Vec<&str> {
 fn generate_bindings(profile: Profile, wasm: &Path) -> TaskResult<Bindings> {
     let folder = target_folder().join("bound");
     clear(&folder)?;
-    let mut bindgen = cargo(&["run", "--package", "synod-bindgen", "--"]);
-    let estimate = "a minute the first time, then seconds";
-    if profile == Profile::Dist {
+    let tools = profile.tools();
+    let label = "Generating the JavaScript bindings";
+    if profile == Profile::Page {
         let main = folder.join(wasm.file_name().expect("the path names a file"));
-        let mut split = cargo(&["run", "--package", "synod-split", "--"]);
-        run_with_progress(split.args([wasm, &main, &folder]), "Splitting the page", estimate)?;
-        bindgen.args([&main, &folder]).arg("--split");
+        tools.run(SPLIT, &[wasm.as_ref(), main.as_ref(), folder.as_ref()], "Splitting the page")?;
+        tools.run(BINDGEN, &[main.as_ref(), folder.as_ref(), "--split".as_ref()], label)?;
     } else {
-        bindgen.args([wasm, &folder]);
+        tools.run(BINDGEN, &[wasm.as_ref(), folder.as_ref()], label)?;
     }
-    run_with_progress(&mut bindgen, "Generating the JavaScript bindings", estimate)?;
     Bindings::read(&folder)
 }
 

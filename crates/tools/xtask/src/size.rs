@@ -10,14 +10,23 @@ use crate::shell::{TaskResult, failure, files_below, read_bytes};
 use crate::site::{SINGLE_FILE, parts_of};
 
 /// The budget for the download before the home page moves, in bytes.
-pub(crate) const HOME_MAX: usize = 1_800_000;
-/// The same for a link to a run of any system.
+pub(crate) const HOME_MAX: usize = 1_300_000;
+/// The same for a link to a run of any system that is written in Rust.
+pub(crate) const SYSTEM_MAX: usize = 1_900_000;
+/// The same for a link that also waits for the controls, such as one with a fault or with code.
 pub(crate) const LINK_MAX: usize = 2_400_000;
+/// The most Wasm modules that a link to a run of one system needs, with the controls.
+const MODULES_MAX: usize = 6;
 /// The budget for the JavaScript engine, which is fetched when code is first run.
 pub(crate) const ENGINE_MAX: usize = 1_500_000;
 
 /// The budget for an article with its figures.
 pub(crate) const ARTICLE_MAX: usize = 300_000;
+
+/// The part that the page fetches after it has started, unless its link needs it before.
+const CONTROLS: &str = "controls";
+/// The parts that have no system in Rust.
+const OTHER_PARTS: [&str; 4] = [CONTROLS, "tools", "javascript", "lessons"];
 
 /// How the names begin of the files that the home page does not request before it moves.
 /// `e2e/tests/site.test.mjs` checks that.
@@ -57,7 +66,7 @@ impl Sizes {
 
     /// The download before the home page moves: every file that belongs to no part, but the engine.
     pub(crate) fn home(&self) -> usize {
-        self.sum(<[&str]>::is_empty) - self.engine()
+        self.download(&[])
     }
 
     /// The download of the JavaScript engine.
@@ -65,16 +74,38 @@ impl Sizes {
         self.0.iter().filter(|(name, _)| engine::is_file(name)).map(|(_, bytes)| bytes).sum()
     }
 
-    /// The largest download before a run of one system moves.
-    pub(crate) fn link(&self) -> usize {
-        let parts: BTreeSet<&str> = self.0.iter().flat_map(|(name, _)| parts_of(name)).collect();
-        let sizes = parts.iter().map(|part| self.sum(|parts| parts.contains(part)));
-        self.home() + sizes.max().unwrap_or(0)
+    /// The largest download before a run of one system in Rust moves.
+    pub(crate) fn system(&self) -> usize {
+        let systems = self.parts().into_iter().filter(|part| !OTHER_PARTS.contains(part));
+        systems.map(|system| self.download(&[system])).max().unwrap_or(0)
     }
 
-    /// The total size of the files that are chosen by the parts that need them.
-    fn sum<'a>(&'a self, is_chosen: impl Fn(&[&'a str]) -> bool) -> usize {
-        self.0.iter().filter(|(name, _)| is_chosen(&parts_of(name))).map(|(_, bytes)| bytes).sum()
+    /// The largest download of one part together with the controls.
+    pub(crate) fn link(&self) -> usize {
+        self.parts().into_iter().map(|part| self.download(&[part, CONTROLS])).max().unwrap_or(0)
+    }
+
+    /// The most modules that one part needs together with the controls, including the main one.
+    fn modules(&self) -> usize {
+        let count = |part| self.files_of(&[part, CONTROLS]).len();
+        1 + self.parts().into_iter().map(count).max().unwrap_or(0)
+    }
+
+    fn parts(&self) -> BTreeSet<&str> {
+        self.0.iter().flat_map(|(name, _)| parts_of(name)).collect()
+    }
+
+    /// The size of each file that any of these parts needs.
+    fn files_of(&self, parts: &[&str]) -> Vec<usize> {
+        let is_needed = |name: &str| parts_of(name).iter().any(|part| parts.contains(part));
+        self.0.iter().filter(|(name, _)| is_needed(name)).map(|(_, bytes)| *bytes).collect()
+    }
+
+    /// The download of the page with these parts.
+    fn download(&self, parts: &[&str]) -> usize {
+        let is_at_start = |name: &str| parts_of(name).is_empty() && !engine::is_file(name);
+        let at_start = self.0.iter().filter(|(name, _)| is_at_start(name));
+        at_start.map(|(_, bytes)| *bytes).chain(self.files_of(parts)).sum()
     }
 }
 
@@ -100,10 +131,12 @@ pub(crate) fn check(site: &Path) -> TaskResult {
     for (name, bytes) in &sizes.0 {
         println!("  {:>7.1} kB  {name}", kilobytes(*bytes));
     }
-    println!("  {:>7.1} kB  total (gzip)", kilobytes(sizes.sum(|_| true)));
+    let total = sizes.0.iter().map(|(_, bytes)| bytes).sum();
+    println!("  {:>7.1} kB  total (gzip)", kilobytes(total));
     let budgets = [
         ("the download before the home page moves", sizes.home(), HOME_MAX),
-        ("the download before a run of any system moves", sizes.link(), LINK_MAX),
+        ("the download before a run of any Rust system moves", sizes.system(), SYSTEM_MAX),
+        ("the download of any system with the controls", sizes.link(), LINK_MAX),
         ("the JavaScript engine", sizes.engine(), ENGINE_MAX),
         ("the largest article", article(site)?, ARTICLE_MAX),
     ];
@@ -113,6 +146,11 @@ pub(crate) fn check(site: &Path) -> TaskResult {
         if limit < bytes {
             return failure(format!("{what} has {bytes} bytes, gzipped; the limit is {limit}"));
         }
+    }
+    let modules = sizes.modules();
+    println!("  {modules:>7} modules for any system with the controls; the limit is {MODULES_MAX}");
+    if MODULES_MAX < modules {
+        return failure(format!("a link needs {modules} modules; the limit is {MODULES_MAX}"));
     }
     Ok(())
 }
@@ -136,8 +174,11 @@ mod tests {
             ("part.b-0f.wasm", 90),
             ("part.b.c-0f.wasm", 20),
             ("part.c-0f.wasm", 5),
+            ("part.controls.javascript-0f.wasm", 200),
+            ("part.javascript-0f.wasm", 300),
         ];
         let sizes = Sizes(files.map(|(name, bytes)| (name.to_owned(), bytes)).into());
-        assert_eq!((sizes.home(), sizes.link(), sizes.engine()), (1000, 1110, 500));
+        assert_eq!((sizes.home(), sizes.system(), sizes.link()), (1000, 1110, 1500));
+        assert_eq!((sizes.engine(), sizes.modules()), (500, 4));
     }
 }

@@ -81,7 +81,7 @@ fn apt_install(packages: &[&str]) -> TaskResult {
         return failure(hint);
     }
     let mut update = command("apt-get", &["update", "-qq"]);
-    let mut install = command("apt-get", &["install", "-y", "-qq"]);
+    let mut install = command("apt-get", &["install", "-y", "-qq", "--no-install-recommends"]);
     install.args(packages);
     for step in [&mut update, &mut install] {
         run(step.env("DEBIAN_FRONTEND", "noninteractive"))
