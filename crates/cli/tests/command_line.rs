@@ -90,12 +90,11 @@ fn every_command_has_help() {
 fn lists_and_prints_scenarios() {
     let list = synod(&["scenarios"], "").stdout;
     assert!(list.contains("first-election") && list.contains("First election"), "{list}");
+    // `compatibility.rs` prints and plays each of them.
     let names = list.lines().filter_map(|line| line.split_whitespace().next());
-    for name in names {
-        let toml = synod(&["scenarios", name], "").stdout;
-        let violates =
-            ["breaks", "violates"].iter().any(|it| toml.contains(&format!("expect = \"{it} ")));
-        assert_eq!(synod(&["run", "-"], &toml).status, i32::from(violates), "{name}");
+    assert!(names.eq(catalog::scenarios().map(|scenario| scenario.slug)), "{list}");
+    for (name, status) in [("first-election", 0), ("double-vote", 1)] {
+        synod(&["run", "-"], &synod(&["scenarios", name], "").stdout).assert_status(status);
     }
     synod(&["scenarios", "nonesuch"], "").assert_error("nonesuch");
 }

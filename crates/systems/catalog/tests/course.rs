@@ -1,9 +1,7 @@
-//! The questions of the built-in scenarios and decks can be answered, and a deck takes as long as
-//! it says.
+//! The questions of the built-in scenarios and decks can be answered, and not guessed.
 
-use run_format::deck::{Content, Deck, Slide};
+use run_format::deck::Content;
 use run_format::{Action, file};
-use synod_catalog::decks::{Runs, dry_run};
 
 use crate::harness::course;
 
@@ -11,15 +9,6 @@ use crate::harness::course;
 const ANSWER_CHARS_MAX: usize = 200;
 const HINT_CHARS_MAX: usize = 130;
 const CHOICES_CHARS_MAX: usize = 120;
-
-/// The time that a lecturer is assumed to spend on each kind of stop, in seconds.
-const CAPTION_S: u32 = 10;
-const QUESTION_S: u32 = 60;
-const TASK_S: u32 = 150;
-const CARD_S: u32 = 45;
-const SLIDER_S: u32 = 45;
-/// The duration of a deck whose title states none, as the guide gives it.
-const DEFAULT_MINUTES: u32 = 20;
 
 /// Every question and task of the scenarios, and of the runs that only a deck has.
 fn prompts() -> Vec<Action> {
@@ -115,31 +104,5 @@ fn form_of_choice_tells_nothing() {
             excess.abs() < 2.0 * variance.sqrt(),
             "“{name}” is correct {excess:+.0} times more often than by chance"
         );
-    }
-}
-
-/// The playback time of a slide plus the assumed time for talking, in seconds.
-fn estimate_s(slide: &Slide) -> u32 {
-    let Some(runs) = Runs::of(slide).unwrap() else { return CARD_S };
-    let steps = dry_run(&runs, slide.start_us).unwrap().steps;
-    let talk_s = |text: &str| match runs.first.script.iter().find(|it| it.question == text) {
-        Some(action) if action.is_task() => TASK_S,
-        Some(_) => QUESTION_S,
-        None => CAPTION_S,
-    };
-    let stops_s: u32 = steps.iter().map(|it| it.playback_ms / 1_000 + talk_s(&it.text)).sum();
-    stops_s + slide.slider.as_ref().map_or(0, |_| SLIDER_S)
-}
-
-fn stated_minutes(deck: &Deck) -> u32 {
-    deck.title.split(' ').find_map(|word| word.parse().ok()).unwrap_or(DEFAULT_MINUTES)
-}
-
-#[test]
-fn decks_take_their_stated_time() {
-    for built_in in course().iter().step_by(test_tier::pick(2, 1)) {
-        let deck = built_in.deck();
-        let minutes = deck.slides.iter().map(estimate_s).sum::<u32>() / 60;
-        assert!(minutes.abs_diff(stated_minutes(&deck)) <= 4, "{}: {minutes} min", deck.title);
     }
 }

@@ -1,4 +1,4 @@
-//! The built-in decks are complete lessons, and every slide follows its script.
+//! The built-in decks are complete lessons, and their slides show what their captions say.
 
 use playback::Simulation;
 use run_format::Action;
@@ -6,12 +6,10 @@ use run_format::deck::{self, Content};
 use scene::{Panel, Window};
 use synod_catalog::SYSTEMS;
 use synod_catalog::decks::slider::{self, SliderRuns};
-use synod_catalog::decks::{self, Runs, dry_run};
+use synod_catalog::decks::{self, Runs};
 use synod_catalog::links::{Link, LinkContent};
 
 use crate::harness::course;
-
-const STEP_MS_MAX: u32 = 15_000;
 
 /// A slide about requests, whose leader commits a write in 22 ms.
 const WRITES: &str = r#"
@@ -55,22 +53,6 @@ fn decks_have_required_sections() {
         let (tasks, questions): (Vec<_>, Vec<_>) = prompts.partition(Action::is_task);
         assert!(!tasks.is_empty() && 3 <= questions.len(), "{name}");
     }
-}
-
-#[test]
-fn slides_pass_dry_run() {
-    let mut problems = Vec::new();
-    for built_in in course() {
-        for (slide, number) in built_in.deck().slides.iter().zip(1..) {
-            let Some(runs) = Runs::of(slide).unwrap() else { continue };
-            let dry_run = dry_run(&runs, slide.start_us).unwrap();
-            assert!(!dry_run.steps.is_empty(), "{} {number}", built_in.name);
-            let long = dry_run.steps.iter().filter(|step| STEP_MS_MAX < step.playback_ms);
-            let found = long.map(|step| format!("{step:?}")).chain(dry_run.problems.clone());
-            problems.extend(found.map(|it| format!("{} {number}: {it}", built_in.name)));
-        }
-    }
-    assert!(problems.is_empty(), "{problems:#?}");
 }
 
 /// A default id would change with the title, and break links.

@@ -27,6 +27,7 @@ mod overlays;
 mod pace;
 mod picture;
 mod recovery;
+mod rehearsal;
 mod roles;
 mod scenarios;
 mod sentences;

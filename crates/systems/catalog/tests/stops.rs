@@ -61,7 +61,13 @@ fn course_slides() -> impl Iterator<Item = (String, Slide)> {
         names.zip(deck.slides)
     });
     let with_runs = slides.filter(|(_, slide)| !matches!(slide.content, Content::Card(_)));
-    with_runs.step_by(test_tier::pick(4, 1))
+    let sample = with_runs.step_by(test_tier::pick(4, 1));
+    sample.filter(|(_, slide)| test_tier::is_long() || !is_large(&runs(slide).first))
+}
+
+/// A run of 25 servers in JavaScript takes longer than the rest of the sample together.
+fn is_large(run: &SavedRun) -> bool {
+    run.config.iter().any(|setting| setting.key == "servers" && setting.value == "25")
 }
 
 /// The run with a fault at this pause point, if it accepts the fault and is suspended by it.

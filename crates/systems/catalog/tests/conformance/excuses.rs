@@ -4,7 +4,7 @@
 use run_format::{Intervention, SavedRun};
 use system_api::SystemEntry;
 use test_tier::pick;
-use verify::fuzz::{Excuse, Report};
+use verify::fuzz::{Excuse, Outcome, Report};
 use view_model::{InvariantState, ViolationReport};
 
 use crate::harness::{Sim, assert_all_systems, scenario, scripted};
@@ -110,21 +110,34 @@ fn false_excuse(run: &SavedRun, excuse: &Excuse) -> Option<String> {
         .then(|| format!("{} without {verbs:?}: {}", run.title, excuse.reason))
 }
 
-#[test]
-fn expected_violations_are_rare_and_blame_real_cause() {
-    assert_all_systems(|entry| {
+/// Checks that the expected violations of a system's fuzz runs are rare, and blame the real cause.
+pub(super) struct ExcusedRuns {
+    entry: &'static SystemEntry,
+    report: Report,
+    /// The number of runs with an excused stall.
+    stalled: u64,
+    false_excuses: Vec<String>,
+}
+
+impl ExcusedRuns {
+    pub(super) fn new(entry: &'static SystemEntry) -> Self {
         let fuzzer = entry.fuzz.expect("every system is fuzzed");
-        let (mut report, mut problems) =
-            (Report::new(fuzzer.coverage_goals, fuzzer.stall_causes), Vec::new());
-        let mut stalled = 0;
-        for outcome in (0..pick(200, 3_000)).map(|seed| (fuzzer.run)(seed, None)) {
-            assert_eq!(outcome.failure, None, "{} seed {}", entry.name, outcome.seed);
-            report.add(&outcome);
-            stalled += u64::from(outcome.excuses.iter().any(|it| it.stall.is_some()));
-            problems.extend(outcome.excuses.iter().filter_map(|it| false_excuse(&outcome.run, it)));
+        let report = Report::new(fuzzer.coverage_goals, fuzzer.stall_causes);
+        Self { entry, report, stalled: 0, false_excuses: Vec::new() }
+    }
+
+    pub(super) fn add(&mut self, outcome: &Outcome) {
+        self.report.add(outcome);
+        self.stalled += u64::from(outcome.excuses.iter().any(|excuse| excuse.stall.is_some()));
+        for excuse in &outcome.excuses {
+            self.false_excuses.extend(false_excuse(&outcome.run, excuse));
         }
-        let (Report { runs, excused, histories, .. }, (cap, stall_cap)) =
-            (report, percentage_limits(entry));
+    }
+
+    pub(super) fn problems(self) -> Vec<String> {
+        let Self { entry, report, stalled, false_excuses: mut problems } = self;
+        let Report { runs, excused, histories, .. } = report;
+        let (cap, stall_cap) = percentage_limits(entry);
         if cap * runs < 100 * excused || stall_cap * runs < 100 * stalled {
             problems
                 .push(format!("{}: {excused} of {runs} excused, {stalled} stalled", entry.name));
@@ -134,7 +147,7 @@ fn expected_violations_are_rare_and_blame_real_cause() {
             problems.push(format!("{}: {histories} of {runs} histories checked", entry.name));
         }
         problems
-    });
+    }
 }
 
 #[test]

@@ -132,8 +132,12 @@ fn repaired_bugs_pass() {
 fn other_rafts_pass() {
     let without_no_op = edit(OTHER_RAFT, "HAS_NO_OP = true", "HAS_NO_OP = false");
     let with_batches = edit(OTHER_RAFT, "BATCH = 1;", "BATCH = 100;");
-    for key in ["raft/election", "raft/replication", "raft/commit", "raft/reads"] {
-        for code in [OTHER_RAFT, &without_no_op, &with_batches] {
+    let codes = [OTHER_RAFT, &without_no_op, &with_batches];
+    let keys = ["raft/election", "raft/replication", "raft/commit", "raft/reads"];
+    for (index, key) in keys.into_iter().enumerate() {
+        // The last step has the schedules of the earlier ones, so those take turns in a sample.
+        let sample = codes.get(index..=index).unwrap_or(&codes);
+        for code in test_tier::pick(sample, &codes) {
             assert_passes(&step(key), code, test_tier::pick(1, 100));
         }
     }

@@ -52,18 +52,15 @@ fn correct_runs_report_no_stall() {
 
 #[test]
 fn stalls_are_reproducible() {
-    let fuzz = || {
-        let mut report = Report::new(FUZZER.coverage_goals, stall::CAUSES);
-        let mut digests = Vec::new();
-        for seed in 0..400 {
-            let outcome = (FUZZER.run)(seed, None);
-            report.add(&outcome);
-            digests.push((outcome.digest, outcome.run));
+    let mut report = Report::new(FUZZER.coverage_goals, stall::CAUSES);
+    for seed in 0..400 {
+        let outcome = (FUZZER.run)(seed, None);
+        report.add(&outcome);
+        let has_stalled = outcome.excuses.iter().any(|excuse| excuse.stall.is_some());
+        if has_stalled || test_tier::is_long() {
+            assert!((FUZZER.run)(seed, None) == outcome, "seed {seed}");
         }
-        (report, digests)
-    };
-    let (report, digests) = fuzz();
-    assert_eq!(fuzz(), (report.clone(), digests));
+    }
     assert_eq!(report.failed, 0);
     assert!(report.stalls.iter().any(|stall| stall.times > 0), "some do not recover");
 }

@@ -173,7 +173,7 @@ fn evicted_events_are_restored_without_duplicates() {
     digest_at(&mut early, 5 * SECOND);
     let first_lines = event_log(&mut early, usize::MAX);
     let mut sim = open(&default_run());
-    digest_at(&mut sim, 200 * SECOND);
+    digest_at(&mut sim, test_tier::pick(80, 200) * SECOND);
     let mut all = event_log(&mut sim, usize::MAX);
     assert!(first_lines[0].0 < all[0].0, "the beginning is forgotten by now");
     while first_lines[0].0 < all[0].0 {

@@ -1,0 +1,67 @@
+//! Plays every built-in deck as a lecturer would: each slide follows its script, no step is too long
+//! to watch, and the deck takes as long as it says.
+
+use run_format::deck::{Deck, Slide};
+use synod_catalog::decks::{Runs, SlideStep, dry_run};
+
+use crate::harness::course;
+
+const STEP_MS_MAX: u32 = 15_000;
+
+/// The time that a lecturer is assumed to spend on each kind of stop, in seconds.
+const CAPTION_S: u32 = 10;
+const QUESTION_S: u32 = 60;
+const TASK_S: u32 = 150;
+const CARD_S: u32 = 45;
+const SLIDER_S: u32 = 45;
+/// The duration of a deck whose title states none, as the guide gives it.
+const DEFAULT_MINUTES: u32 = 20;
+
+/// The playback time of a slide's steps plus the assumed time for talking, in seconds.
+fn estimate_s(slide: &Slide, runs: &Runs, steps: &[SlideStep]) -> u32 {
+    let talk_s = |text: &str| match runs.first.script.iter().find(|action| action.question == text)
+    {
+        Some(action) if action.is_task() => TASK_S,
+        Some(_) => QUESTION_S,
+        None => CAPTION_S,
+    };
+    let stops_s: u32 = steps.iter().map(|step| step.playback_ms / 1_000 + talk_s(&step.text)).sum();
+    stops_s + slide.slider.as_ref().map_or(0, |_| SLIDER_S)
+}
+
+fn stated_minutes(deck: &Deck) -> u32 {
+    deck.title.split(' ').find_map(|word| word.parse().ok()).unwrap_or(DEFAULT_MINUTES)
+}
+
+/// What goes wrong in a talk with this deck.
+fn rehearse(deck: &Deck) -> Vec<String> {
+    let mut problems = Vec::new();
+    let mut total_s = 0;
+    for slide in &deck.slides {
+        let Some(runs) = Runs::of(slide).unwrap() else {
+            total_s += CARD_S;
+            continue;
+        };
+        let played = dry_run(&runs, slide.start_us).unwrap();
+        assert!(!played.steps.is_empty(), "{} has no stop", slide.id);
+        total_s += estimate_s(slide, &runs, &played.steps);
+        let long = played.steps.iter().filter(|step| STEP_MS_MAX < step.playback_ms);
+        let found = long.map(|step| format!("{step:?}")).chain(played.problems);
+        problems.extend(found.map(|problem| format!("{}: {problem}", slide.id)));
+    }
+    let minutes = total_s / 60;
+    if 4 < minutes.abs_diff(stated_minutes(deck)) {
+        problems.push(format!("it takes {minutes} min"));
+    }
+    problems
+}
+
+#[test]
+fn decks_follow_their_scripts_in_their_stated_time() {
+    let mut problems = Vec::new();
+    for built_in in course() {
+        let found = rehearse(&built_in.deck()).into_iter();
+        problems.extend(found.map(|problem| format!("{}, {problem}", built_in.name)));
+    }
+    assert!(problems.is_empty(), "{problems:#?}");
+}
