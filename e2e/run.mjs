@@ -1,23 +1,70 @@
-// Runs every file in tests/, or those named on the command line. Files run in parallel, each with its own browser.
+// Runs every file in tests/, or those named on the command line.
+//
+// The files `page-*` run in batches. A batch has one process, one browser and the same pages, which saves starting
+// those for each file. Every other file has a process of its own. Several processes run at a time.
 
-import { spawnSync } from "node:child_process";
+import { spawn } from "node:child_process";
 import { readdirSync } from "node:fs";
 import { availableParallelism } from "node:os";
+import { createInterface } from "node:readline";
 import { fileURLToPath } from "node:url";
 import { pick } from "./lib/tier.mjs";
 
-/** After this time a file counts as hung. The random walk of the long tier can take 20 minutes. */
+/** After this time a process counts as hung. The random walk of the long tier can take 20 minutes. */
 const TIMEOUT_MS = pick(20, 60) * 60_000;
+/** The long tier reuses no page, and some of its files take many minutes. */
+const BATCH_SIZE = pick(12, 1);
+const PROCESSES = Math.min(availableParallelism(), 4);
 
-const folder = fileURLToPath(new URL("tests/", import.meta.url));
+const folder = new URL("tests/", import.meta.url);
 const named = process.argv.slice(2);
 const files = readdirSync(folder)
   .filter((name) => name.endsWith(".test.mjs"))
   .filter((name) => named.length === 0 || named.some((word) => name.includes(word)))
-  .sort()
-  .map((name) => folder + name);
+  .sort();
+if (files.length === 0) {
+  console.error(`No file in e2e/tests has ${named.join(" or ")} in its name.`);
+  process.exit(2);
+}
 
-const concurrency = Math.min(availableParallelism(), 4);
-const flags = ["--test", `--test-concurrency=${concurrency}`, `--test-timeout=${TIMEOUT_MS}`, "--test-reporter=spec"];
-const { status } = spawnSync(process.execPath, [...flags, ...files], { stdio: "inherit" });
-process.exit(status ?? 1);
+/**
+ * The files of each process. The batches take longest, so they come first.
+ * @returns {string[][]}
+ */
+function batches() {
+  const pageFiles = files.filter((name) => name.startsWith("page-"));
+  const count = Math.min(pageFiles.length, Math.max(PROCESSES, Math.ceil(pageFiles.length / BATCH_SIZE)));
+  const dealt = Array.from({ length: count }, (_, batch) => pageFiles.filter((_, index) => index % count === batch));
+  return [...dealt, ...files.filter((name) => !pageFiles.includes(name)).map((name) => [name])];
+}
+
+/**
+ * Runs the tests of these files, and resolves with whether they have passed.
+ * @param {string[]} batch
+ * @returns {Promise<boolean>}
+ */
+function run(batch) {
+  const paths = batch.map((name) => fileURLToPath(new URL(name, folder)));
+  const script = fileURLToPath(new URL("lib/batch.mjs", import.meta.url));
+  const flags = [...process.execArgv, "--test-reporter=spec"];
+  const child = spawn(process.execPath, [...flags, script, ...paths], { stdio: ["ignore", "pipe", "inherit"], timeout: TIMEOUT_MS });
+  // Whole lines, so that those of two processes do not mix.
+  createInterface({ input: child.stdout }).on("line", (line) => console.log(line));
+  return new Promise((resolve) => child.on("close", (status) => resolve(status === 0)));
+}
+
+const waiting = batches();
+/** @type {string[][]} */
+const failed = [];
+const work = async () => {
+  for (let batch = waiting.shift(); batch; batch = waiting.shift()) {
+    if (!(await run(batch))) {
+      failed.push(batch);
+    }
+  }
+};
+await Promise.all(Array.from({ length: PROCESSES }, work));
+for (const batch of failed) {
+  console.log(`A test has failed or hung in: ${batch.join(" ")}`);
+}
+process.exitCode = failed.length === 0 ? 0 : 1;

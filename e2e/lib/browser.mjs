@@ -9,6 +9,8 @@ const DISABLED_FEATURES = [
   // Every new window would render the address bar's popups, which costs as much as loading Synod.
   "WebUIOmniboxPopup",
   "WebUIOmniboxAimPopup",
+  // A test's context has one page, so the process that waits for a second one is never used.
+  "SpareRendererForSitePerProcess",
   // The flag replaces Playwright's own list. These keep navigation predictable, and the browser off the network.
   "AimEnabled",
   "AvoidUnnecessaryBeforeUnloadCheckSync",

@@ -1,5 +1,7 @@
 // Measures the text of the picture as it appears on screen: in the DOM, and on the canvases.
 
+import { whilePainted } from "./paint.mjs";
+
 /** Runs in the page before it loads, and keeps the texts of each canvas's last painting in `canvas.texts`. */
 export function recordCanvasText() {
   const prototype = CanvasRenderingContext2D.prototype;
@@ -81,7 +83,7 @@ const overlap = (a, b) =>
 
 /** One line for each text that is clipped, overlaps another, or is in the picture and smaller than `sizeMin` pixels. */
 export async function illegibleTexts(page, sizeMin) {
-  const texts = await page.evaluate(visibleTexts);
+  const texts = await whilePainted(page, () => page.evaluate(visibleTexts));
   const problems = texts.flatMap(({ text, box, size, inPicture, isClipped }, index) => [
     ...(inPicture && size < sizeMin - 0.1 ? [`“${text}” has ${size.toFixed(1)} px`] : []),
     ...(isClipped ? [`“${text}” is clipped`] : []),

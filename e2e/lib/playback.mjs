@@ -1,12 +1,15 @@
 // Control of a playing run, independent of the speed of the machine.
 
+import { passTime } from "./clock.mjs";
+
 /** The page ignores PageDown and Continue for this long after a question has appeared. */
 export const QUESTION_DEBOUNCE_MS = 600;
 
-/** Waits until the run neither plays nor seeks. */
+/** Waits until the run neither plays nor seeks. If the clock can skip, it plays at about ten frames a second of that clock. */
 export function stopped(page) {
   return page.waitForFunction(() => {
     const { playing, travelling } = window.synod.state();
+    window.skipTime?.(playing ? 80 : 0);
     return !playing && !travelling;
   });
 }
@@ -57,7 +60,7 @@ export async function showAnswer(page) {
 export async function jumpToPausePoint(page) {
   await showAnswer(page);
   if ((await page.locator(".question").count()) > 0) {
-    await page.waitForTimeout(QUESTION_DEBOUNCE_MS);
+    await passTime(page, QUESTION_DEBOUNCE_MS);
   }
   await betweenFrames(page, async () => {
     await page.keyboard.press("PageDown");

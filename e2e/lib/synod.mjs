@@ -1,6 +1,6 @@
 // Helpers for tests of the page: open it, call its functions, and inspect it.
 //
-//   const synod = await start();                      once for each file of tests
+//   const synod = await start();                      once in each file of tests
 //   const page = await synod.openPage({ hash, size, theme, reducedMotion });
 //   await api(page).step();                           window.synod, with its values
 //   await eventually.equal(() => rows.count(), 3);    assertions on the DOM wait: see wait.mjs
@@ -13,6 +13,9 @@ import { createRequire } from "node:module";
 import { fileURLToPath } from "node:url";
 import assert from "node:assert/strict";
 import { launch } from "./browser.mjs";
+import { skippableClock } from "./clock.mjs";
+import { stopPainting, whilePainted } from "./paint.mjs";
+import { IdlePages, restart } from "./reuse.mjs";
 import { serve } from "./server.mjs";
 import { pick } from "./tier.mjs";
 import { TIMEOUT_MS, settleAfterInput, trackDownloads, trackSizes } from "./wait.mjs";
@@ -41,17 +44,26 @@ const OUT = fileURLToPath(new URL("../out/", import.meta.url));
 const LATE_OPTIMISATION = "--js-flags=--wasm-tiering-budget=200000000";
 const METHODS = ["open", "play", "pause", "step", "back", "seek", "inject", "state", "digest", "link", "frames"];
 
-/** A server and a browser, shared by the tests of one file. */
-export async function start(options) {
-  const server = await serve({ gzipLevel: 0, ...options });
-  const browser = await launch([LATE_OPTIMISATION]);
+/** The server and the browser of this process, while any of its files uses them. */
+let running;
+let users = 0;
+
+/** A server and a browser, shared by the tests of one file or one batch. */
+export async function start() {
+  users += 1;
+  running ??= Promise.all([serve({ gzipLevel: 0 }), launch([LATE_OPTIMISATION]), new IdlePages()]);
+  const [server, browser, idle] = await running;
   return {
     server,
     browser,
-    openPage: (options) => openPage(browser, server, options),
+    openPage: (options) => openPage({ browser, server, idle }, options),
     stop: async () => {
-      await browser.close();
-      await server.close();
+      users -= 1;
+      if (users === 0) {
+        running = undefined;
+        await browser.close();
+        await server.close();
+      }
     },
   };
 }
@@ -61,32 +73,66 @@ export async function start(options) {
  * With `ready: false` the page is returned as soon as the document has loaded.
  * With `home: true` the home page stays, which otherwise gives way to the player.
  * With `settles: false` keys and clicks do not wait for their effect.
- * With `skipsPrefetch` the page fetches only the parts that it needs, which saves a third of the time to open it.
+ * A page that `isQuick`, as most are in the default tier, fetches only the parts that it needs, is not painted
+ * (`paint.mjs`), and has a clock that can skip (`clock.mjs`). Without `prepare`, it may be reused (`reuse.mjs`).
  */
-async function openPage(browser, server, options = {}) {
+async function openPage({ browser, server, idle }, options = {}) {
   const { hash = "", size = SIZES.desktop, theme = "light", reducedMotion = false, touch = false } = options;
   const { ready = true, home = false, settles = true, prepare } = options;
-  const { skipsPrefetch = pick(settles, false) } = options;
-  const context = await browser.newContext({
-    viewport: size,
-    colorScheme: theme === "dark" ? "dark" : "light",
-    hasTouch: touch,
-    isMobile: touch,
-    reducedMotion: reducedMotion ? "reduce" : "no-preference",
-  });
+  const { isQuick = pick(settles, false) } = options;
+  const url = server.url + (hash ? `#${hash.replace(/^#/, "")}` : "");
+  const media = { colorScheme: theme === "dark" ? "dark" : "light", reducedMotion: reducedMotion ? "reduce" : "no-preference" };
+  const stored = theme === "projector" ? { "synod.theme": "projector" } : {};
+  const isReusable = isQuick && settles && ready && !prepare;
+  const kind = JSON.stringify({ touch, stored });
+
+  let page = isReusable ? idle.take(kind) : undefined;
+  const isNew = page === undefined;
+  if (isNew) {
+    const context = await browser.newContext({ viewport: size, hasTouch: touch, isMobile: touch, ...media });
+    page = await newPage(context, { settles, isQuick, stored });
+    page.done = async () => {
+      const blocked = await page.evaluate(() => window.blockedByPolicy);
+      const isClean = page.complaints.length === 0 && blocked?.length === 0 && context.pages().length === 1;
+      if (!(isClean && (await idle.release(kind, page)))) {
+        await context.close();
+      }
+      assert.deepEqual(page.complaints, [], "the console stays empty");
+      assert.deepEqual(blocked, [], "the content policy blocks nothing of ours");
+    };
+    page.abandon = () => context.close();
+    await prepare?.(page);
+    await page.goto(url);
+  } else {
+    await Promise.all([page.setViewportSize(size), page.emulateMedia({ media: null, ...media }), page.mouse.move(-1, -1)]);
+    await restart(page, url, stored);
+  }
+  if (ready) {
+    await (home ? hasStarted(page) : isReady(page));
+  }
+  if (isReusable) {
+    await idle.watch(page);
+  }
+  return page;
+}
+
+/** An empty page with the scripts of the tests, which collects its `complaints`. */
+async function newPage(context, { settles, isQuick, stored }) {
   const page = await context.newPage();
   page.setDefaultTimeout(TIMEOUT_MS);
   if (settles) {
     settleAfterInput(page);
   }
   await page.addInitScript(trackSizes);
-  if (skipsPrefetch) {
+  if (isQuick) {
     await page.addInitScript(saveData);
     await page.addInitScript(trackDownloads);
+    await page.addInitScript(skippableClock);
+    await page.addInitScript(stopPainting);
+    const screenshot = page.screenshot.bind(page);
+    page.screenshot = (options) => whilePainted(page, () => screenshot(options));
   }
-  if (theme === "projector") {
-    await page.addInitScript(() => localStorage.setItem("synod.theme", "projector"));
-  }
+  await page.addInitScript((stored) => Object.keys(stored).forEach((key) => localStorage.setItem(key, stored[key])), stored);
   page.complaints = [];
   page.on("console", (message) => {
     if (message.type() === "error" || message.type() === "warning") {
@@ -100,19 +146,6 @@ async function openPage(browser, server, options = {}) {
       window.blockedByPolicy.push(`${event.effectiveDirective} ${event.blockedURI}`);
     });
   });
-  page.done = async () => {
-    const complaints = page.complaints;
-    const blocked = await page.evaluate(() => window.blockedByPolicy);
-    await context.close();
-    assert.deepEqual(complaints, [], "the console stays empty");
-    assert.deepEqual(blocked, [], "the content policy blocks nothing of ours");
-  };
-  page.abandon = () => context.close();
-  await prepare?.(page);
-  await page.goto(server.url + (hash ? `#${hash.replace(/^#/, "")}` : ""));
-  if (ready) {
-    await (home ? hasStarted(page) : isReady(page));
-  }
   return page;
 }
 
@@ -154,28 +187,31 @@ export async function isReady(page) {
  * plain value. `openPaused` opens a run and pauses it before its first frame.
  */
 export function api(page) {
-  const call = (...names) => (...words) =>
-    page.evaluate(async ([names, words]) => {
-      await window.synod.settled();
-      const [answer] = await Promise.all(names.map((name) => window.synod[name](...words)));
-      await window.laidOut?.();
-      return answer;
-    }, [names, words]);
+  const inPage = async ([names, words]) => {
+    await window.synod.settled();
+    const [answer] = await Promise.all(names.map((name) => window.synod[name](...words)));
+    await window.laidOut?.();
+    // The driver takes far longer to transfer a large object than a text.
+    return JSON.stringify({ answer });
+  };
+  const call = (...names) => async (...words) => JSON.parse(await page.evaluate(inPage, [names, words])).answer;
   return { ...Object.fromEntries(METHODS.map((name) => [name, call(name)])), openPaused: call("open", "pause") };
 }
 
 /** What axe-core finds on the current page, one line for each finding. */
 export async function axe(page, within = "document") {
-  const source = await readFile(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
-  await page.evaluate(source);
-  return page.evaluate(async (within) => {
+  if (await page.evaluate(() => window.axe === undefined)) {
+    await page.evaluate(await readFile(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8"));
+  }
+  const run = async (within) => {
     const context = within === "document" ? document : within;
     // `preload` would fetch the style sheets again, and the page must make no request after load.
     const { violations } = await window.axe.run(context, { preload: false, resultTypes: ["violations"] });
     return violations.flatMap((rule) =>
       rule.nodes.map((node) => `${rule.id}: ${rule.help} at ${node.target.join(" ")}`),
     );
-  }, within);
+  };
+  return whilePainted(page, () => page.evaluate(run, within));
 }
 
 /** Saves a screenshot in `e2e/out/`, and returns its path. */

@@ -77,10 +77,12 @@ export function trackDownloads() {
   const track = (value) => {
     const { loadParts } = value;
     shell = value;
-    shell.loadParts = (parts, ...rest) => {
+    shell.loadParts = (parts, titles, requester) => {
+      // After a restart there is no loading screen to show the download.
+      const isRestart = requester === "launch" && shell.restart !== undefined;
       const count = parts.includes("engine") ? 0 : 1;
       window.pendingDownloads += count;
-      return loadParts(parts, ...rest).finally(() => (window.pendingDownloads -= count));
+      return loadParts(parts, titles, isRestart ? "script" : requester).finally(() => (window.pendingDownloads -= count));
     };
   };
   Object.defineProperty(window, "synodShell", { get: () => shell, set: track });

@@ -22,7 +22,7 @@ test("nothing is requested after load, and nothing from anyone else", async () =
   const hosts = new Set();
   const prepare = (page) => page.on("request", (request) => hosts.add(new URL(request.url()).host));
   synod.server.requests.length = 0;
-  const page = await synod.openPage({ prepare, skipsPrefetch: false });
+  const page = await synod.openPage({ prepare, isQuick: false });
   await page.waitForLoadState("networkidle");
   const loaded = synod.server.requests.length;
   await page.evaluate(() => window.synod.play());
@@ -34,7 +34,7 @@ test("nothing is requested after load, and nothing from anyone else", async () =
 
 test("each file is requested once", async () => {
   synod.server.requests.length = 0;
-  const page = await synod.openPage({ skipsPrefetch: false });
+  const page = await synod.openPage({ isQuick: false });
   await page.waitForLoadState("networkidle");
   assert.deepEqual(synod.server.requests.toSorted(), [...new Set(synod.server.requests)].sort());
   await page.done();

@@ -6,7 +6,7 @@ import { after, before, test } from "node:test";
 import { place, walk } from "../lib/decks.mjs";
 import { illegibleTexts, recordCanvasText, unseenSubjects } from "../lib/legibility.mjs";
 import { stopped } from "../lib/playback.mjs";
-import { SIZES, start } from "../lib/synod.mjs";
+import { SIZES, api, start } from "../lib/synod.mjs";
 import { pick } from "../lib/tier.mjs";
 
 const DECKS = new URL("../../crates/systems/catalog/decks/", import.meta.url);
@@ -20,8 +20,8 @@ const FILES = new Map([
 const HALL = { width: 1920, height: 1080 };
 const IN_HALL = { where: "in a hall", options: "&lecture=on", size: HALL, sizesMin: { single: 24, comparison: 18 } };
 const ON_PHONE = { where: "on a phone", options: "", size: SIZES.phone, sizesMin: { single: 11, comparison: 11 } };
-/** The walks of the default tier. `crates/systems/catalog/tests/decks.rs` plays every slide without a browser. */
-const SAMPLE = { raft: [IN_HALL], zookeeper: [ON_PHONE], redis: [IN_HALL], registry: [ON_PHONE], gossip: [IN_HALL] };
+/** The walks of the default tier. `crates/systems/catalog/tests/rehearsal.rs` plays every slide without a browser. */
+const SAMPLE = { raft: [IN_HALL], zookeeper: [ON_PHONE] };
 const prepare = (page) => page.addInitScript(recordCanvasText);
 
 let synod;
@@ -52,6 +52,20 @@ for (const [name, file] of FILES) {
   }
 }
 
+test("the first run of every deck is legible in a hall, at its last pause point", async () => {
+  const page = await synod.openPage({ hash: "lecture=on", size: HALL, prepare });
+  const problems = [];
+  for (const [name, file] of FILES) {
+    const slides = readFileSync(file, "utf8").split(/^\[\[slide\]\]/m);
+    const [, id] = slides.find((slide) => /^(scenario = |\[slide\.run\])/m.test(slide)).match(/^id = "(.*)"/m);
+    assert.deepEqual(await api(page).open(`#deck=${name}&slide=${id}&pause=99`), { ok: true, error: null });
+    assert.match((await place(page)).pause, /^[1-9]/, `${name} is at a pause point`);
+    problems.push(...(await problemsAtRest(page, IN_HALL.sizesMin)).map((problem) => `${name}, ${id}: ${problem}`));
+  }
+  assert.deepEqual(problems, []);
+  await page.done();
+});
+
 test("the legibility check finds small, clipped and overlapping text, and a covered subject", async () => {
   const page = await synod.openPage({ hash: "deck=raft&slide=7&pause=2&lecture=on", size: HALL, prepare });
   await page.evaluate(() => {
@@ -68,6 +82,16 @@ test("the legibility check finds small, clipped and overlapping text, and a cove
   await page.done();
 });
 
+/** The illegible texts and the hidden subjects, once the picture has stopped moving. */
+async function problemsAtRest(page, sizesMin) {
+  await page.waitForFunction(() => document.querySelector(".is-moving") === null);
+  await page.evaluate(() => window.laidOut());
+  // A znode slides to its new place when the tree gains a level.
+  await page.waitForFunction(() => document.getAnimations().every((it) => it.transitionProperty !== "transform"));
+  const sizeMin = (await page.locator(".is-pair").count()) === 0 ? sizesMin.single : sizesMin.comparison;
+  return [...(await illegibleTexts(page, sizeMin)), ...(await page.evaluate(unseenSubjects))];
+}
+
 /** Walks a deck, and fails if a pause point has illegible text or hides a subject. `sizesMin` are in pixels. */
 async function walkLegibly(page, sizesMin) {
   const problems = [];
@@ -75,12 +99,7 @@ async function walkLegibly(page, sizesMin) {
     if (!(0 < Number.parseInt(pause, 10))) {
       return;
     }
-    await page.waitForFunction(() => document.querySelector(".is-moving") === null);
-    await page.evaluate(() => window.laidOut());
-    // A znode slides to its new place when the tree gains a level.
-    await page.waitForFunction(() => document.getAnimations().every((it) => it.transitionProperty !== "transform"));
-    const sizeMin = (await page.locator(".is-pair").count()) === 0 ? sizesMin.single : sizesMin.comparison;
-    const found = [...(await illegibleTexts(page, sizeMin)), ...(await page.evaluate(unseenSubjects))];
+    const found = await problemsAtRest(page, sizesMin);
     problems.push(...found.map((problem) => `slide ${slide}, pause point ${pause}: ${problem}`));
   });
   assert.deepEqual(problems, []);

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { arrive, recorded } from "../lib/scenarios.mjs";
+import { recorded } from "../lib/scenarios.mjs";
 import { SIZES, api, axe, screenshot, start, variants } from "../lib/synod.mjs";
 import { eventually } from "../lib/wait.mjs";
 
@@ -44,23 +44,11 @@ test("a system is chosen by keyboard; its run plays, steps back, and is shared w
   const other = await synod.openPage({ hash: await link(true) });
   await other.waitForFunction(() => window.synod.state().at_us > 3e6 && !window.synod.state().travelling);
   assert.equal(await api(other).digest(), next, "the link replays it");
+  await eventually.equal(() => shown(other), "zookeeper");
   await other.done();
   await page.locator("#stage").focus();
   await page.keyboard.press("Control+z");
   assert.equal((await state()).frame.faults.length, 0, "the crash is undone");
-  await page.done();
-});
-
-test("a scenario of another system has the digest that it has without a browser", async () => {
-  const { text, untilUs, digest } = ELECTION;
-  const page = await synod.openPage();
-  assert.deepEqual(await api(page).openPaused(text), { ok: true, error: null });
-  await arrive(api(page).seek, untilUs);
-  assert.equal(await api(page).digest(), digest);
-  const again = await synod.openPage({ hash: await api(page).link(true) });
-  await again.waitForFunction(() => !window.synod.state().travelling && 1e6 < window.synod.state().at_us);
-  assert.equal(await api(again).digest(), digest);
-  await again.done();
   await page.done();
 });
 
@@ -90,19 +78,6 @@ test("the gallery shows the scenarios of all systems, those of this one first, a
   await eventually.equal(() => shown(page), "raft");
   await page.selectOption("#system-field", "zookeeper");
   await page.waitForSelector(".tree");
-  await page.done();
-});
-
-test("a link to a run of another system opens at the shared time", async () => {
-  const first = await synod.openPage();
-  await api(first).openPaused(ELECTION.text);
-  await api(first).seek(2e6);
-  const [hash, digest] = [await api(first).link(true), await api(first).digest()];
-  await first.done();
-  const page = await synod.openPage({ hash });
-  await page.waitForFunction(() => !window.synod.state().travelling);
-  await eventually.equal(() => shown(page), "zookeeper");
-  assert.equal(await api(page).digest(), digest);
   await page.done();
 });
 

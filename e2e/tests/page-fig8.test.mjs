@@ -3,6 +3,7 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
+import { passTime } from "../lib/clock.mjs";
 import { QUESTION_DEBOUNCE_MS, betweenFrames, jumpToPausePoint, showAnswer } from "../lib/playback.mjs";
 import { SIZES, api, start } from "../lib/synod.mjs";
 import { eventually } from "../lib/wait.mjs";
@@ -105,7 +106,7 @@ test("with a bug: the page names the bug, stops at the violation, and names the 
       await page.press("#do-play", "Space");
     } else {
       await tabTo(page, "Continue");
-      await page.waitForTimeout(QUESTION_DEBOUNCE_MS);
+      await passTime(page, QUESTION_DEBOUNCE_MS);
       await betweenFrames(page, async () => {
         await page.keyboard.press("Enter");
         // The run now plays towards the next pause point; this skips ahead.

@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
+import { passTime } from "../lib/clock.mjs";
 import { betweenFrames, jumpToPausePoint, stopped } from "../lib/playback.mjs";
 import { arrive, recorded } from "../lib/scenarios.mjs";
 import { SIZES, api, axe, screenshot, start } from "../lib/synod.mjs";
@@ -133,7 +134,7 @@ test("Enter on Continue walks a scenario and opens the next one, and the focus s
     if ((await page.locator(".question").count()) > 0) {
       asked = true;
       // A press right after a question has appeared is ignored.
-      await page.waitForTimeout(700);
+      await passTime(page, 700);
     }
     await betweenFrames(page, async () => {
       await page.keyboard.press("Enter");
@@ -150,7 +151,7 @@ test("Enter on Continue walks a scenario and opens the next one, and the focus s
 });
 
 test("Escape closes a dialog that is rendered but not yet shown", async () => {
-  const page = await synod.openPage({ skipsPrefetch: false });
+  const page = await synod.openPage({ isQuick: false });
   const openHelpAndEscape = () =>
     new Promise((resolve) => {
       const press = (key) => document.body.dispatchEvent(new KeyboardEvent("keydown", { key, bubbles: true }));

@@ -7,8 +7,8 @@ import { api, start } from "../lib/synod.mjs";
 import { pick } from "../lib/tier.mjs";
 
 const FRAME_MS = 40;
-/** The sampling interval of scenarios. `crates/systems/catalog/tests/pace.rs` checks all of them without a browser. */
-const EVERY = process.env.SYNOD_ALL ? 1 : pick(104, 13);
+/** A sample of the scenarios. `crates/systems/catalog/tests/pace.rs` checks all of them without a browser. */
+const SAMPLE = process.env.SYNOD_ALL ? SCENARIOS : pick(["split-vote.toml"], SCENARIOS.filter((_, place) => place % 13 === 0));
 
 let synod;
 before(async () => {
@@ -81,7 +81,7 @@ async function wasRead(page, title) {
   }
 }
 
-for (const name of SCENARIOS.filter((_, place) => place % EVERY === 0)) {
+for (const name of SAMPLE) {
   const { text, untilUs } = recorded(name);
   test(`${name}: every planned sentence can be read, by PageDown and by Space`, async () => {
     for (const key of ["PageDown", "Space"]) {

@@ -42,28 +42,24 @@ async function paste(page, text) {
 
 const texts = (page, selector) => () => page.locator(`.transcript ${selector}`).allTextContents();
 
-for (const [name, file, text, commands, outputs] of [
-  ["two etcdctl lines", ETCD, "$ etcdctl put a “b c”\r\n$ etcdctl get \\\n  a –prefix\n", ["put a 'b c'", "get a --prefix"], ["OK", "a\nb c"]],
-  ["a here-document", ETCD, "etcdctl txn <<EOF\n\nput a 1\n\n\nEOF", ["txn then put a 1"], ["SUCCESS\n\nOK"]],
-  ["two Redis lines", REDIS, "DEL a\n127.0.0.1:6379> SET k 1", ["DEL a", "SET k 1"], ["(integer) 0", "OK"]],
-]) {
-  test(`${name}: the console and window.synod give the same run`, async () => {
-    const page = await openConsole(file);
-    await paste(page, text);
-    await eventually.equal(() => page.inputValue(".command"), "", "it is sent");
-    await api(page).seek(ANSWERED_US);
-    await eventually.deepEqual(texts(page, "b"), commands);
-    await eventually.deepEqual(texts(page, "samp"), outputs);
-    const digest = await api(page).digest();
-    await page.done();
+// `crates/systems/catalog/tests/conformance/paste.rs` has the other forms of text, such as here-documents and prompts.
+test("two etcdctl lines: the console and window.synod give the same run", async () => {
+  const text = "$ etcdctl put a “b c”\r\n$ etcdctl get \\\n  a –prefix\n";
+  const page = await openConsole(ETCD);
+  await paste(page, text);
+  await eventually.equal(() => page.inputValue(".command"), "", "it is sent");
+  await api(page).seek(ANSWERED_US);
+  await eventually.deepEqual(texts(page, "b"), ["put a 'b c'", "get a --prefix"]);
+  await eventually.deepEqual(texts(page, "samp"), ["OK", "a\nb c"]);
+  const digest = await api(page).digest();
+  await page.done();
 
-    const other = await openConsole(file);
-    assert.deepEqual(await api(other).inject(`c1 ${text}`), { ok: true, error: null });
-    await api(other).seek(ANSWERED_US);
-    assert.deepEqual(await api(other).digest(), digest);
-    await other.done();
-  });
-}
+  const other = await openConsole(ETCD);
+  assert.deepEqual(await api(other).inject(`c1 ${text}`), { ok: true, error: null });
+  await api(other).seek(ANSWERED_US);
+  assert.deepEqual(await api(other).digest(), digest);
+  await other.done();
+});
 
 test("a line that is no command refuses the whole paste", async () => {
   const page = await openConsole(REDIS);

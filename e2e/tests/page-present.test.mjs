@@ -239,7 +239,7 @@ test("the overview's button prints once the handout is in the page", async () =>
 });
 
 test("the messages in flight are still drawn after printing", async () => {
-  const page = await synod.openPage({ hash: "scenario=minority-leader", skipsPrefetch: false });
+  const page = await synod.openPage({ hash: "scenario=minority-leader", isQuick: false });
   const hasInk = () =>
     page.locator("canvas.packets").evaluate((canvas) => {
       // Chromium warns if one canvas is read twice.

@@ -46,7 +46,7 @@ async function edited(page) {
 /** Checks that the talk and the handout have the stops of the editor, and returns the reader's page. */
 async function assertAgreement(page) {
   const expected = await edited(page);
-  const reader = await synod.openPage({ hash: (await page.inputValue("#deck-link")).split("#")[1], skipsPrefetch: false });
+  const reader = await synod.openPage({ hash: (await page.inputValue("#deck-link")).split("#")[1], isQuick: false });
   await reader.evaluate(() => dispatchEvent(new Event("beforeprint")));
   await reader.waitForSelector(".handout", { state: "attached" });
   const read = (all) => all.map((it) => `${it.firstChild.textContent} ${it.lastChild.textContent}`);

@@ -118,7 +118,7 @@ test("the deck editor gives a slide a strip, which its handout has too", async (
   await eventually.ok(async () => (await page.inputValue("#deck-link")) !== link);
 
   for (const [address, hasStrip] of [[link, false], [await page.inputValue("#deck-link"), true]]) {
-    const reader = await synod.openPage({ hash: address.split("#")[1], skipsPrefetch: false });
+    const reader = await synod.openPage({ hash: address.split("#")[1], isQuick: false });
     await jumpToPausePoint(reader);
     await eventually.deepEqual(() => reader.locator("#strip .strip-title").allTextContents(), hasStrip ? ["Leader"] : []);
     await reader.evaluate(() => dispatchEvent(new Event("beforeprint")));

@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
+import { passTime } from "../lib/clock.mjs";
 import { inMenu, openTab } from "../lib/controls.mjs";
 import { QUESTION_DEBOUNCE_MS, betweenFrames, jumpToPausePoint, stopped } from "../lib/playback.mjs";
 import { api, isReady, start } from "../lib/synod.mjs";
@@ -56,7 +57,7 @@ test("from one pause point to the next by keyboard; a question waits until the r
   assert.equal(await pausePoint(page), 1);
   await eventually.match(() => page.textContent(".question"), /Who leads after this one/);
   assert.deepEqual((await api(page).state()).frame.faults, [], "it has not happened yet");
-  await page.waitForTimeout(QUESTION_DEBOUNCE_MS);
+  await passTime(page, QUESTION_DEBOUNCE_MS);
   await page.focus("#do-continue");
   await page.keyboard.press("Enter");
   await page.waitForFunction(() => window.synod.state().frame.faults.length === 1);
@@ -277,7 +278,7 @@ test("a task stays in the caption until it is done, and a pause announces the ev
   await stopped(page);
   await eventually.match(() => page.textContent(".question"), /Make another server lead/);
   assert.equal(await page.textContent("#do-continue"), "Start");
-  await page.waitForTimeout(QUESTION_DEBOUNCE_MS);
+  await passTime(page, QUESTION_DEBOUNCE_MS);
   await betweenFrames(page, async () => {
     await page.click("#do-continue");
     assert.equal((await api(page).state()).playing, true);

@@ -5,7 +5,9 @@ import { after, before, test } from "node:test";
 import { api, axe, isReady, saveData, start } from "../lib/synod.mjs";
 import { eventually, trackDownloads } from "../lib/wait.mjs";
 
-const PART_FILES = "**/part.*.wasm";
+/** The files of the parts, without those that the controls need, which every page fetches. */
+const PART_FILES = /\/part\.(?![a-z.]*controls)[^/]*\.wasm$/;
+const CONTROLS_FILES = /\/part\.[a-z.]*controls[^/]*\.wasm$/;
 const SYSTEMS = ["zookeeper", "etcd", "paxos", "multipaxos", "pbft", "redis", "registry"];
 
 let synod;
@@ -19,7 +21,7 @@ function openSaving({ prepare, ...options } = {}) {
   return synod.openPage({
     ...options,
     // With it, keys and clicks would wait for the downloads that these tests hold back.
-    skipsPrefetch: false,
+    isQuick: false,
     prepare: async (page) => {
       page.parts = [];
       page.on("request", (request) => page.parts.push(...(request.url().match(/part\.[a-z.]+/) ?? [])));
@@ -41,19 +43,81 @@ const dialog = (page) => page.locator("dialog.download");
 const system = (page) => page.locator("#system-field");
 const file = (name) => `system = "${name}"\ntitle = "A run of ${name}"\n`;
 
-test("with Save-Data, the home page fetches no part, and a link only its own", async () => {
+test("with Save-Data, the home page fetches only the controls, and a link also its own system", async () => {
+  const withoutControls = (page) => page.parts.filter((name) => !name.includes(".controls"));
   const home = await openSaving({ home: true });
-  assert.deepEqual(home.parts, []);
+  assert.deepEqual([home.parts.length, withoutControls(home)], [2, []]);
   await home.done();
   const page = await openSaving({ hash: "scenario=first-put" });
   assert.equal(await system(page).inputValue(), "etcd");
-  assert.ok(page.parts.includes("part.etcd"), `${page.parts}`);
-  assert.deepEqual(page.parts.filter((name) => !name.includes(".etcd")), []);
+  assert.deepEqual(withoutControls(page).sort(), ["part.etcd", "part.etcd.registry"]);
   await page.done();
 });
 
+/** Opens the page with the largest file of the controls held back until `page.release()`. */
+async function openWithoutControls(hash) {
+  const prepare = async (page) => (page.release = await hold(page, "**/part.controls.*"));
+  const page = await openSaving({ hash, ready: false, prepare });
+  await page.waitForFunction(() => window.synod !== undefined);
+  return page;
+}
+
+const state = (page) => page.evaluate(() => window.synod.state());
+
+test("the home page moves without the controls, and its button waits for them", async () => {
+  const page = await openWithoutControls("");
+  const { at_us: startUs } = await state(page);
+  await eventually.ok(async () => (await state(page)).at_us > startUs);
+  await page.click("#home-crash");
+  await eventually.match(() => dialog(page).innerText(), /Loading the controls/);
+  assert.deepEqual((await state(page)).frame.faults, []);
+  page.release();
+  await page.waitForSelector(".guide.what-if");
+  assert.equal((await state(page)).frame.faults.length, 1);
+  await page.done();
+});
+
+test("a scenario plays without the controls, and other inputs wait for them in their order", async () => {
+  const page = await openWithoutControls("scenario=first-put");
+  const { at_us: startUs } = await state(page);
+  await page.keyboard.press("PageDown");
+  await eventually.ok(async () => (await state(page)).at_us > startUs);
+  await page.evaluate(() => {
+    for (const key of ["3", "x", "x"]) {
+      document.body.dispatchEvent(new KeyboardEvent("keydown", { key, bubbles: true }));
+    }
+  });
+  page.release();
+  await eventually.deepEqual(async () => (await state(page)).frame.faults.map((fault) => fault.text), ["s3 is down"]);
+  await page.done();
+});
+
+test("a link with a fault waits for the controls, and opens with its caption", async () => {
+  const author = await synod.openPage({ hash: "scenario=leader-crash" });
+  await author.keyboard.press("x");
+  const [hash, caption] = [await api(author).link(true), await author.textContent(".headline")];
+  await author.done();
+  const prepare = async (page) => (page.release = await hold(page, CONTROLS_FILES));
+  const page = await openSaving({ hash, ready: false, prepare });
+  await eventually.match(() => page.locator("#shell-progress").innerText(), /^Loading the controls/);
+  page.release();
+  await isReady(page);
+  assert.equal(await page.textContent(".headline"), caption);
+  await page.done();
+});
+
+test("controls that failed to download are tried again at the first input", async () => {
+  const page = await openSaving({ prepare: (page) => page.route(CONTROLS_FILES, (route) => route.abort()) });
+  await page.keyboard.press("x");
+  await eventually.match(() => dialog(page).innerText(), /Could not load the controls/);
+  await page.unroute(CONTROLS_FILES);
+  await page.keyboard.press("Enter");
+  await eventually.equal(async () => (await state(page)).frame.faults.length, 1);
+  await page.abandon();
+});
+
 test("after the idle download, every system and the gallery work offline", async () => {
-  const page = await synod.openPage({ skipsPrefetch: false });
+  const page = await synod.openPage({ isQuick: false });
   assert.equal(await page.locator("html").getAttribute("data-parts"), "all");
   await page.context().setOffline(true);
   for (const name of SYSTEMS) {

@@ -10,11 +10,18 @@ import { after, before, test } from "node:test";
 import { HtmlValidate } from "html-validate";
 import { DIST, serve } from "../lib/server.mjs";
 import { SIZES, api, axe, hasStarted, isReady, start } from "../lib/synod.mjs";
+import { pick } from "../lib/tier.mjs";
 import { TIMEOUT_MS, eventually } from "../lib/wait.mjs";
 
 const LESSONS = readdirSync(`${DIST}learn`).filter((name) => !name.includes("."));
 const ARTICLES = ["learn/", ...LESSONS.map((name) => `learn/${name}/`)];
 const MAIN_MODULE = "**/synod-web_bg-*.wasm";
+
+/** The embed snippets and the offline cache of a release, for a site at this address. Nothing rewrites that file. */
+function released(url) {
+  const text = readFileSync(new URL("../fixtures/site-c3476a0c.json", import.meta.url), "utf8");
+  return JSON.parse(text.replaceAll("https://example.org/synod/", url));
+}
 
 let synod;
 before(async () => {
@@ -90,6 +97,10 @@ test("every article is valid, accessible in both themes, and fits a phone, and i
       const slide = /slide=([\w-]+)/.exec(hash)?.[1];
       assert.ok(hash.includes("=") ? !slide || ids.includes(`#${slide}`) : hash === "" || ids.includes(hash), `${path}: ${hash}`);
     }
+    // All articles have the same markup around their text, so the default tier takes a sample with both themes.
+    if (index % pick(5, 1) !== 0) {
+      continue;
+    }
     // Each picture is one image with a title, and checking its thousands of shapes would take minutes.
     await page.evaluate(() => document.querySelectorAll("svg > :not(title)").forEach((it) => it.remove()));
     assert.deepEqual(await axe(page), [], path);
@@ -161,6 +172,41 @@ test("Share's snippet shows its picture in another origin, and downloads the pro
   await page.frameLocator("synod-run iframe").locator("#do-play").waitFor();
   await page.keyboard.press("PageDown");
   await eventually.ok(() => page.evaluate(() => scrollY > 0), "a run without stops passes the key on");
+});
+
+test("the snippets of c3476a0c show their pictures, and open their run and their deck", async (t) => {
+  const { run, deck } = released(synod.server.url);
+  const page = await visit(t, await host(t, `<!DOCTYPE html><title>Blog</title>${run.snippet}${deck.snippet}`));
+  for (const embed of await page.locator("synod-run").all()) {
+    await embed.scrollIntoViewIfNeeded();
+    await eventually.ok(() => embed.locator("img").evaluate((image) => image.naturalWidth > 0));
+    await embed.locator("button").click();
+  }
+  const live = (index) => page.locator("synod-run").nth(index).frameLocator("iframe").locator(".page:not(.first-page)");
+  await eventually.equal(() => live(0).evaluate(() => window.synod.digest()), run.digest);
+  assert.match(await live(1).locator(".slide-title").innerText(), /Paxos/);
+});
+
+test("the offline cache of c3476a0c serves its open tabs, and its successor is as complete", async (t) => {
+  const url = synod.server.url.replace("127.0.0.1", "site.localhost");
+  const { worker, cache, entries } = released(url).offline;
+  const page = await visit(t, `${url}embed.js`);
+  const fill = async ({ cache, entries }) => {
+    const opened = await caches.open(cache);
+    await Promise.all(entries.map((entry) => opened.put(entry, new Response("released"))));
+  };
+  await page.evaluate(fill, { cache, entries });
+  await page.goto(url);
+  await page.waitForSelector("html[data-offline=ready]", { state: "attached" });
+  assert.equal(await page.evaluate(() => navigator.serviceWorker.controller.scriptURL), worker);
+
+  const program = entries.find((entry) => entry.includes("synod-web_bg"));
+  assert.equal(await page.evaluate(async (url) => (await fetch(url)).text(), program), "released");
+  const newest = async () => (await (await caches.open((await caches.keys()).at(-1))).keys()).map((request) => request.url);
+  const kept = await page.evaluate(newest);
+  const withoutHash = entries.filter((entry) => !/-[0-9a-f]{8,}\./.test(entry));
+  assert.ok(withoutHash.includes(`${url}learn/gossip/`) && !kept.includes(program));
+  assert.deepEqual(withoutHash.filter((entry) => !kept.includes(entry)), []);
 });
 
 test("PageDown alone enters an embed in reveal.js, steps through it, and leaves it", async (t) => {
