@@ -64,6 +64,15 @@ async function openWithoutControls(hash) {
 
 const state = (page) => page.evaluate(() => window.synod.state());
 
+/** Presses the keys before the dialog of a download can open and take them. */
+function pressAtOnce(page, keys) {
+  return page.evaluate((keys) => {
+    for (const key of keys) {
+      document.body.dispatchEvent(new KeyboardEvent("keydown", { key, bubbles: true }));
+    }
+  }, keys);
+}
+
 test("the home page moves without the controls, and its button waits for them", async () => {
   const page = await openWithoutControls("");
   const { at_us: startUs } = await state(page);
@@ -82,13 +91,30 @@ test("a scenario plays without the controls, and other inputs wait for them in t
   const { at_us: startUs } = await state(page);
   await page.keyboard.press("PageDown");
   await eventually.ok(async () => (await state(page)).at_us > startUs);
-  await page.evaluate(() => {
-    for (const key of ["3", "x", "x"]) {
-      document.body.dispatchEvent(new KeyboardEvent("keydown", { key, bubbles: true }));
-    }
-  });
+  await pressAtOnce(page, ["3", "x", "x"]);
   page.release();
   await eventually.deepEqual(async () => (await state(page)).frame.faults.map((fault) => fault.text), ["s3 is down"]);
+  await page.done();
+});
+
+test("an input that needs no download does not overtake one that waits", async () => {
+  const page = await openWithoutControls("scenario=first-put");
+  const { at_us: startUs } = await state(page);
+  await pressAtOnce(page, ["3", "PageDown"]);
+  await eventually.match(() => dialog(page).innerText(), /Loading the controls/);
+  assert.equal((await state(page)).at_us, startUs);
+  page.release();
+  await eventually.ok(async () => (await state(page)).at_us > startUs);
+  await page.done();
+});
+
+test("an input shows the dialog even if a script has started the download", async () => {
+  const page = await openWithoutControls("scenario=first-put");
+  await page.evaluate(() => void window.synod.inject("crash s1"));
+  await page.keyboard.press("3");
+  await eventually.match(() => dialog(page).innerText(), /Loading the controls/);
+  page.release();
+  await eventually.equal(async () => (await state(page)).frame.faults.length, 1);
   await page.done();
 });
 

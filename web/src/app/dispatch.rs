@@ -352,11 +352,15 @@ impl App {
     ) -> bool {
         let session = &mut self.workspace.session;
         let has_switched = event.starts_gesture() && session.activate(slot, fx);
-        if let Some(gesture) = self.pointer.update(event, &session.runs.active, fx) {
-            // Unlike the inputs that it is made of, it may have to wait for a download.
-            self.browser.link.send_message(Msg::Gesture(gesture));
+        let Some(gesture) = self.pointer.update(event, &session.runs.active, fx) else {
+            return has_switched;
+        };
+        // Unlike the inputs that it is made of, a gesture may have to wait for a download.
+        let link = &self.browser.link;
+        if let Some(msg) = self.loading.admit(Msg::Gesture(gesture), &self.workspace, link) {
+            self.receive(msg, fx);
         }
-        has_switched
+        true
     }
 
     pub(super) fn route_gesture(&mut self, gesture: Gesture, fx: &mut Effects) {

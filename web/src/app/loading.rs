@@ -52,7 +52,7 @@ pub(crate) fn when_ready(start: fn(Launch)) {
 /// The messages that wait for a download.
 #[derive(Default)]
 pub(super) struct Loading {
-    /// The user's messages that need a download, and all pending calls of `window.synod`, in order.
+    /// The inputs and the calls of `window.synod` that need a download or follow one that does.
     waiting: Vec<Msg>,
 }
 
@@ -64,18 +64,21 @@ impl Loading {
         workspace: &Workspace,
         link: &Scope<App>,
     ) -> Option<Msg> {
-        let is_call = matches!(msg, Msg::ApiCall(..));
         let missing = missing(&msg, workspace);
-        // The calls of a script keep their order.
-        let is_ready = missing.is_empty() && (self.waiting.is_empty() || !is_call);
-        if is_ready {
+        // The user never waits behind a script, whose download shows no dialog.
+        let (requester, has_earlier) = if is_call(&msg) {
+            (Requester::Script, !self.waiting.is_empty())
+        } else {
+            (Requester::User, !self.waiting.iter().all(is_call))
+        };
+        let would_overtake = has_earlier && keeps_order(&msg);
+        if missing.is_empty() && !would_overtake {
             return Some(msg);
         }
-        if self.waiting.is_empty() {
-            let requester = if is_call { Requester::Script } else { Requester::User };
+        if !has_earlier {
             parts::load(&missing, requester, &link.callback(Msg::PartsLoaded));
         }
-        // An impatient user repeats a key, which must not turn several slides afterwards.
+        // An impatient user repeats a key or a click, and means it only once.
         if !self.waiting.last().is_some_and(|earlier| is_repetition(earlier, &msg)) {
             self.waiting.push(msg);
         }
@@ -102,10 +105,25 @@ impl Loading {
     }
 }
 
+const fn is_call(msg: &Msg) -> bool {
+    matches!(msg, Msg::ApiCall(..))
+}
+
+/// Whether a message is an input or a call, which takes effect only after those before it.
+const fn keeps_order(msg: &Msg) -> bool {
+    if let Msg::Intent(intent) | Msg::PaneIntent(_, intent) = msg {
+        !intent.is_from_timer()
+    } else {
+        matches!(msg, Msg::Gesture(_) | Msg::ApiCall(..))
+    }
+}
+
 fn is_repetition(earlier: &Msg, msg: &Msg) -> bool {
     match (earlier, msg) {
-        (Msg::Intent(earlier), Msg::Intent(intent))
-        | (Msg::PaneIntent(_, earlier), Msg::PaneIntent(_, intent)) => earlier == intent,
+        (Msg::Intent(earlier), Msg::Intent(intent)) => earlier == intent,
+        (Msg::PaneIntent(earlier_slot, earlier), Msg::PaneIntent(slot, intent)) => {
+            earlier_slot == slot && earlier == intent
+        }
         _ => false,
     }
 }
