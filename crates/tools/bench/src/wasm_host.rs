@@ -81,11 +81,11 @@ pub(crate) fn write_digests() -> Result<Vec<String>, String> {
 fn build() -> Result<PathBuf, String> {
     let (target, site) = (folder().join("target"), folder().join("site"));
     run(Command::new("cargo")
-        .args(["rustc", "--quiet", "--profile", "page", "--package", "synod-bench", "--lib"])
+        .args(["rustc", "--quiet", "--profile", "web", "--package", "synod-bench", "--lib"])
         .args(["--target", "wasm32-unknown-unknown", "--crate-type", "cdylib", "--target-dir"])
         .arg(&target)
         .current_dir(crate_folder()))?;
-    let wasm = target.join("wasm32-unknown-unknown/page/synod_bench.wasm");
+    let wasm = target.join("wasm32-unknown-unknown/web/synod_bench.wasm");
     run(Command::new("cargo")
         .args(["run", "--quiet", "--package", "synod-bindgen", "--"])
         .args([&wasm, &site])

@@ -182,7 +182,7 @@ fn check_javascript_types(_: &mut Context) -> TaskResult {
 
 /// Link-time optimisation keeps only one core busy, so it overlaps with the next steps.
 fn start_page_build(context: &mut Context) -> TaskResult {
-    context.page_build.push(Background::start(&mut compile_command(Profile::Page))?);
+    context.page_build.push(Background::start(&mut compile_command(Profile::Web))?);
     Ok(())
 }
 

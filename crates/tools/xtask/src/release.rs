@@ -26,7 +26,7 @@ const CHECKSUMS: &str = "SHA256SUMS";
 /// Builds the page, `synod` with the page inside it, and the site, and packs them.
 pub(crate) fn release() -> TaskResult {
     tools::wasm_target()?;
-    let page = site::build_single_file(Profile::Page)?;
+    let page = site::build_single_file(Profile::Web)?;
     let program = build_program(&page)?;
     let site = target_folder().join("release-site");
     site::build(&site, &Pages::generate(&program, None)?)?;

@@ -32,7 +32,7 @@ pub(crate) enum Profile {
     /// For `cargo install`: optimised, but without the slow steps that only shorten a download.
     Release,
     /// The published build, which is as small as possible and split into parts.
-    Page,
+    Web,
 }
 
 impl Profile {
@@ -42,7 +42,7 @@ impl Profile {
             Self::Draft => "draft",
             Self::Serve => "serve",
             Self::Release => "release",
-            Self::Page => "page",
+            Self::Web => "web",
         }
     }
 
@@ -50,7 +50,7 @@ impl Profile {
     const fn tools(self) -> WasmTools {
         match self {
             Self::Draft | Self::Serve => WasmTools::FIRST,
-            Self::Release | Self::Page => WasmTools::ALL,
+            Self::Release | Self::Web => WasmTools::ALL,
         }
     }
 }
@@ -68,7 +68,7 @@ pub(crate) const SINGLE_FILE: &str = "synod.html";
 
 /// Builds the release page, and replaces the content of a folder with it.
 pub(crate) fn build(folder: &Path, pages: &Pages) -> TaskResult {
-    build_with_engine(Profile::Page, folder, Some(pages))
+    build_with_engine(Profile::Web, folder, Some(pages))
 }
 
 fn build_with_engine(profile: Profile, folder: &Path, pages: Option<&Pages>) -> TaskResult {
@@ -151,10 +151,10 @@ pub(crate) fn finish_staged() -> TaskResult {
 pub(crate) fn compile_command(profile: Profile) -> Command {
     let mut build = cargo(&["rustc", "--profile", profile.name()]);
     build.args(["--package", "synod-web", "--target", TARGET]).env("SYNOD_BUILD", build_name());
-    if matches!(profile, Profile::Release | Profile::Page) {
+    if matches!(profile, Profile::Release | Profile::Web) {
         build.env("CARGO_ENCODED_RUSTFLAGS", remap_path_flags());
     }
-    if profile == Profile::Page {
+    if profile == Profile::Web {
         // The splitter reads the relocations. Only the last crate gets this flag.
         build.args(["--features", "split", "--", "-Clink-arg=--emit-relocs"]);
     }
@@ -166,7 +166,7 @@ fn compile(profile: Profile) -> TaskResult<PathBuf> {
     let estimate = match profile {
         Profile::Draft => "two or three minutes",
         Profile::Serve => "a few minutes the first time, less after a change",
-        Profile::Release | Profile::Page => "several minutes",
+        Profile::Release | Profile::Web => "several minutes",
     };
     run_with_progress(&mut compile_command(profile), "Compiling the page", estimate)?;
     Ok(module_path(profile))
@@ -214,7 +214,7 @@ fn generate_bindings(profile: Profile, wasm: &Path) -> TaskResult<Bindings> {
     clear(&folder)?;
     let tools = profile.tools();
     let label = "Generating the JavaScript bindings";
-    if profile == Profile::Page {
+    if profile == Profile::Web {
         let main = folder.join(wasm.file_name().expect("the path names a file"));
         tools.run(SPLIT, &[wasm.as_ref(), main.as_ref(), folder.as_ref()], "Splitting the page")?;
         tools.run(BINDGEN, &[main.as_ref(), folder.as_ref(), "--split".as_ref()], label)?;
