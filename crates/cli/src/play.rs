@@ -115,6 +115,8 @@ pub(crate) struct RunResult {
     pub(crate) frame: Frame,
     /// What the service did for its users.
     pub(crate) lanes: Lanes,
+    /// Its outcome in words. Empty if the report is JSON.
+    pub(crate) summary: String,
     /// The alerts that fired.
     pub(crate) alerts: Vec<Alert>,
     /// The replies to the commands, if no console prints them and the report is text.
@@ -261,6 +263,7 @@ fn play_one(mut saved: SavedRun, options: &Run) -> Result<RunResult, Failure> {
         seed: saved.seed,
         frame: sim.frame(scene::Window::default()),
         lanes: sim.timeline().lanes(),
+        summary: if replays { summary(&mut sim) } else { String::new() },
         alerts: sim.metrics().series().alerts,
         replies: if replays { playback::replies(sim.timeline()) } else { Vec::new() },
         lists_invariants: options.invariants,
@@ -345,5 +348,15 @@ impl From<TraceError> for Failure {
             TraceError::Unsupported(_) | TraceError::Open(_) => Self::Input(error.to_string()),
             TraceError::Write(error) => Self::Output(error),
         }
+    }
+}
+
+/// The outcome of the user's last fault, if the run has reached it. Otherwise that of the whole run.
+fn summary(sim: &mut Simulation) -> String {
+    while !sim.plan_consequences(STEPS) {}
+    match sim.consequences().outcome() {
+        Some(outcome) if outcome.lanes.end_us <= sim.position().at_us => outcome.text().into(),
+        Some(_) | None if sim.timeline().lanes().lanes.is_empty() => String::new(),
+        Some(_) | None => sim.summary(0, None).text().into(),
     }
 }

@@ -65,6 +65,9 @@ fn report(result: &RunResult, out: &mut dyn Write) -> io::Result<()> {
     let position = &result.frame.position;
     let title = if result.title.is_empty() { "Untitled run" } else { &result.title };
     writeln!(out, "{title} ({}, seed {})", result.system, result.seed)?;
+    if !result.summary.is_empty() {
+        writeln!(out, "{}", result.summary)?;
+    }
     report_lanes::write(&result.lanes, out)?;
     let steps = position.step;
     writeln!(out, "Ran to {} in {steps} steps.", show_us(position.at_us))?;

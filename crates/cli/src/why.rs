@@ -3,7 +3,7 @@
 use std::io::{self, Write};
 
 use playback::{
-    CauseKind, CauseTest, Causes, Finding, Necessity, Seek, Simulation, StopReason, Subject,
+    CauseKind, CauseSet, CauseTest, Causes, Necessity, Seek, Simulation, StopReason, Subject,
 };
 use sequence_diagram::{Diagram, Explanation, Inquiry, Question, Reason};
 use serde_json::{Value, json};
@@ -125,16 +125,8 @@ impl Answer {
             Some(title) => writeln!(out, "{}: {title}", self.steps.when)?,
             None => writeln!(out, "At {}: Nothing has happened yet.", format_duration(self.at_us))?,
         }
-        self.steps.remarks.iter().try_for_each(|remark| writeln!(out, "  {remark}"))?;
         if let Some(event) = &self.steps.event {
             write!(out, "{}", event.rule_text(2))?;
-        }
-        if let Some(causes) = &self.causes {
-            writeln!(out, "\nCauses\n  {}", causes.summary)?;
-            causes.findings.iter().try_for_each(|finding| write_finding(finding, out))?;
-            if !causes.method.is_empty() {
-                writeln!(out, "  {}", causes.method)?;
-            }
         }
         if !self.steps.reasons.is_empty() {
             writeln!(out, "\nSteps")?;
@@ -142,6 +134,13 @@ impl Answer {
         for (number, reason) in (1..).zip(&self.steps.reasons) {
             let time = format_duration(reason.at_us);
             write!(out, "  {number}. {time}: {}\n{}", reason.text, reason.rule_text(5))?;
+        }
+        if let Some(causes) = self.causes.as_ref().filter(|causes| !causes.is_obvious) {
+            writeln!(out, "\nCauses\n  {}", causes.summary)?;
+            causes.findings.iter().try_for_each(|finding| write_finding(finding, out))?;
+            if !causes.method.is_empty() {
+                writeln!(out, "  {}", causes.method)?;
+            }
         }
         for Waiting { question, needs, .. } in &self.waiting {
             writeln!(out, "\n{question}")?;
@@ -184,7 +183,7 @@ impl Answer {
     }
 }
 
-fn write_finding(finding: &Finding, out: &mut dyn Write) -> io::Result<()> {
+fn write_finding(finding: &CauseSet, out: &mut dyn Write) -> io::Result<()> {
     let indent = if finding.heading().is_some() { "    " } else { "  " };
     finding.heading().into_iter().try_for_each(|heading| writeln!(out, "  - {heading}"))?;
     for cause in &finding.causes {
@@ -194,7 +193,7 @@ fn write_finding(finding: &Finding, out: &mut dyn Write) -> io::Result<()> {
     Ok(())
 }
 
-fn finding_json(test: &CauseTest, finding: &Finding) -> Value {
+fn finding_json(test: &CauseTest, finding: &CauseSet) -> Value {
     let causes = finding.causes.iter().map(|cause| {
         let kind = match cause.kind {
             CauseKind::Bug => "bug",

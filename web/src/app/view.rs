@@ -25,8 +25,8 @@ use crate::ui::intent::{Action, Intent, Tab};
 use crate::ui::notice::Notice;
 use crate::ui::notice::view::{Notices, Warnings};
 use crate::ui::slot::Slot;
-use crate::workspace::Headline;
 use crate::workspace::slides::shown_code;
+use crate::workspace::{Headline, home};
 
 fn is_suspended(frame: &view_model::Frame) -> bool {
     frame.what_if.is_some_and(|it| it.is_suspended) && !frame.script.is_empty()
@@ -158,7 +158,8 @@ impl App {
         };
         let outcome = workspace.session.runs.active.run.simulation.outcome();
         // An outcome states the violation and the diagnosis itself, and needs their room.
-        let is_outcome = outcome.is_some() && matches!(content, CaptionText::Event(_));
+        let is_outcome =
+            outcome.is_some() && matches!(content, CaptionText::Event(_) | CaptionText::Pair(_));
         // A report could give the answer away, and a verdict needs the whole row.
         let shows_report =
             !(is_verdict || is_about_code || is_outcome || workspace.quiz().is_asking());
@@ -168,9 +169,8 @@ impl App {
         let is_alone = self.has_controls_in_footer();
         let frames: Vec<_> = panes.iter().map(|it| it.data.panel_frame.clone()).collect();
         let diagnosis = self.diagnosis().filter(|_| !is_alone && !has_second_line && !is_outcome);
-        let why = crate::features::why::link_text(outcome.map(AsRef::as_ref));
         html! {
-            <Caption {content} {frames} {why} {violation} {diagnosis}
+            <Caption {content} {frames} {violation} {diagnosis}
                 is_suspended={is_suspended(frame) && !is_alone} {instruction} {is_tall} intent={self.callbacks.intent.clone()}>
                 if !is_alone { { self.controls() } }
             </Caption>
@@ -199,9 +199,10 @@ impl App {
             && !workspace.environment.is_embedded;
         let suggests_inspector = !workspace.view.drawer.is_open && !workspace.view.is_lecture;
         let question_action = workspace.quiz().main_action();
+        let has_script = deck.is_some() || !pane.data.frame.script.is_empty();
         let side_action = match question_action == Some(Action::RetryTask) {
             true => workspace.quiz().is_answer_next().then_some(Action::ShowAnswer),
-            false => workspace.is_off_script().then_some(Action::BackToScript),
+            false => (workspace.is_off_script() && has_script).then_some(Action::BackToScript),
         };
         let navigation = Navigation {
             frame: pane.data.panel_frame.clone(),
@@ -211,6 +212,12 @@ impl App {
             question_action,
             side_action,
             shows_baseline: session.runs.changed_run().is_some(),
+            repair: pane
+                .run
+                .simulation
+                .outcome()
+                .and_then(|outcome| outcome.cancelled_repair.clone()),
+            is_first_crash: home::is_first_crash(pane),
             next: session
                 .runs
                 .lesson

@@ -117,8 +117,6 @@ pub(crate) struct CaptionProps {
     pub(crate) violation: Option<Violation>,
     /// Why the cluster is stalled, if it is.
     pub(crate) diagnosis: Option<String>,
-    /// The text of the link that opens the explanation.
-    pub(crate) why: &'static str,
     /// Whether to say that the script is suspended.
     pub(crate) is_suspended: bool,
     pub(crate) instruction: Option<Instruction>,
@@ -140,7 +138,7 @@ pub(crate) fn Caption(props: &CaptionProps) -> Html {
     html! {
         <div class={classes!("caption-row", kind.map(VerdictKind::class), is_question.then_some("question"), is_scripted.then_some("is-scripted"), is_failed_check.then_some("is-failed-check"), props.is_tall.then_some("is-tall"), props.violation.is_some().then_some("has-violation"))}>
             <div class="narration">
-                { content(&props.content, &scenes, props.why, &props.intent) }
+                { content(&props.content, &scenes, &props.intent) }
                 if props.is_suspended { { suspension_badge() } }
                 if let Some(text) = &props.diagnosis {
                     { diagnosis(text, &props.intent) }
@@ -182,18 +180,13 @@ pub(crate) fn diagnosis(text: &str, intent: &Callback<Intent>) -> Html {
     }
 }
 
-fn content(
-    content: &CaptionText,
-    scenes: &[&Scene],
-    why: &'static str,
-    intent: &Callback<Intent>,
-) -> Html {
+fn content(content: &CaptionText, scenes: &[&Scene], intent: &Callback<Intent>) -> Html {
     match content {
         CaptionText::Event(Narration { headline: text, detail: reason, rule, .. }) => {
-            html! { <>{ headline(text, spotlight::sentence(text, scenes[0])) }{ detail(reason, rule, why, intent) }</> }
+            html! { <>{ headline(text, spotlight::sentence(text, scenes[0])) }{ detail(reason, rule, intent) }</> }
         }
         CaptionText::Scripted(text, source) => {
-            html! { <>{ headline(text, spotlight::caption(text, scenes)) }{ detail("", source, why, intent) }</> }
+            html! { <>{ headline(text, spotlight::caption(text, scenes)) }{ detail("", source, intent) }</> }
         }
         CaptionText::SlideIntro(title, description) => html! {
             <div class="slide-intro"><h2>{ title.clone() }</h2><p title={description.clone()}>{ description.clone() }</p></div>
@@ -221,11 +214,11 @@ fn headline(text: &str, with_highlights: Html) -> Html {
     html! { <p class="headline" tabindex={is_long(text).then_some("0")}>{ with_highlights }</p> }
 }
 
-fn detail(reason: &str, source: &str, why: &'static str, intent: &Callback<Intent>) -> Html {
+fn detail(reason: &str, source: &str, intent: &Callback<Intent>) -> Html {
     html! {
         <p class="detail" title={format!("{source} {reason}")}>
             <button type="button" id="do-why" class="why-link" title={action_info(Action::Why).title()}
-                onclick={intent.reform(|_| Intent::Do(Action::Why))}>{ why }</button>
+                onclick={intent.reform(|_| Intent::Do(Action::Why))}>{ "Why?" }</button>
             if !source.is_empty() { <cite class="rule" title={citation(source)}>{ source.to_owned() }</cite> }
             if !source.is_empty() && !reason.is_empty() { { " · " } }
             { reason.to_owned() }

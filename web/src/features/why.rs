@@ -9,7 +9,7 @@ mod view;
 use playback::{CauseTest, Seek, Subject};
 use run_format::SavedRun;
 use sequence_diagram::{Inquiry, Question};
-use view_model::{Health, Interval, Outcome, Topic};
+use view_model::{Interval, Topic};
 
 pub(crate) use self::causes::Tested;
 pub(crate) use self::view::{Why, WhyContent};
@@ -30,21 +30,6 @@ pub(crate) struct ExplanationPanel {
     question: Option<Question>,
     /// `None` while the panel is closed or the run plays.
     inquiry: Option<Inquiry>,
-}
-
-/// An outage of this length makes the reader wonder what it waited for.
-const LONG_OUTAGE_US: u64 = 1_000_000;
-
-/// The text of the link that opens the panel, at this outcome or elsewhere.
-pub(crate) fn link_text(outcome: Option<&Outcome>) -> &'static str {
-    let was_long = |outcome: &Outcome| {
-        outcome.subject.as_ref().is_some_and(|(topic, it)| {
-            topic.health(&it.value) == Health::Outage
-                && LONG_OUTAGE_US <= it.duration_us()
-                && it.to_us < outcome.lanes.end_us
-        })
-    };
-    if outcome.is_some_and(was_long) { "Why did it take so long?" } else { "Why?" }
 }
 
 /// Identifies a point in a run: the run, the time, the digest, and whether an outcome is there.

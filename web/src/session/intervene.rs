@@ -5,6 +5,7 @@ use playback::RunEdit;
 use super::Session;
 use super::comparison::latest_intervention_us;
 use super::intervention::Intervention;
+use super::outcome;
 use crate::ui::effect::{Derived, Effects};
 
 impl Session {
@@ -72,5 +73,6 @@ impl Session {
             // The change may have moved or removed the next pause point.
             self.play_towards_pause_point(fx);
         }
+        outcome::pass_stops_in_free_play(self);
     }
 }

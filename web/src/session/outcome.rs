@@ -19,6 +19,15 @@ pub(crate) fn play_to(session: &mut Session, fx: &mut Effects) {
     session.refresh(fx);
 }
 
+/// Lets a run that plays without an author's pause points go on after a fault, up to its outcome.
+pub(super) fn pass_stops_in_free_play(session: &mut Session) {
+    let frame = &session.runs.active.data.frame;
+    let is_free = frame.what_if.is_some() && frame.script.iter().all(|action| !action.pause_point);
+    if is_free && session.player.mode == Mode::Playing && session.player.stops_at_pause_points {
+        session.player.mode = Mode::ToOutcome;
+    }
+}
+
 /// Whether the run is playing to an outcome that it has yet to reach.
 pub(super) fn is_ahead(session: &Session) -> bool {
     session.player.mode == Mode::ToOutcome

@@ -56,13 +56,15 @@ impl OpenRuns {
 
     /// Plans for this many steps in each run, and returns whether all plans are complete.
     fn plan_steps(&mut self, steps_max: u32) -> bool {
+        // A baseline may have earlier faults, whose consequences are not what is told.
+        let is_beside_baseline = self.changed_run().is_some();
         let (active, mut other) = self.simulations();
         let mut is_complete = active.plan_consequences(steps_max);
         if let Some(other) = &mut other {
             is_complete &= other.plan_consequences(steps_max);
             other.share_stops(None);
         }
-        active.share_stops(other.as_deref());
+        active.share_stops(other.as_deref().filter(|_| !is_beside_baseline));
         is_complete
     }
 }

@@ -1,7 +1,7 @@
 //! The home page: the default run with an introduction in place of the player's controls.
 
 use playback::{OpensAt, Seek, TargetEvent};
-use run_format::{SavedRun, Suspension};
+use run_format::SavedRun;
 
 use super::Workspace;
 use super::start::default_run;
@@ -44,16 +44,16 @@ fn run_with_crash(pane: &mut Pane) -> Result<SavedRun, String> {
     if pane.data.frame.metrics.requests.succeeded == 0 {
         simulation.seek(Seek::Until(TargetEvent::Response, FIRST_RESPONSE_US_MAX), u32::MAX);
     }
-    simulation.intervene("crash leader").map_err(|error| error.to_string())?;
-    let mut saved = simulation.save(OpensAt::Playhead);
-    // What-if mode begins at a suspension, and a fault makes none in a run without a script.
-    saved.suspension = saved.interventions.last().map(|crash| Suspension {
-        at_us: crash.at_us,
-        nth: crash.nth,
-        pause_points: 0,
-        kept_us: Vec::new(),
-    });
-    Ok(saved)
+    simulation.what_if("crash leader").map_err(|error| error.to_string())?;
+    Ok(simulation.save(OpensAt::Playhead))
+}
+
+/// Whether a pane shows the default run with one crash, after which the page suggests a partition.
+pub(crate) fn is_first_crash(pane: &Pane) -> bool {
+    let saved = &pane.run.saved;
+    let is_default = saved.system == default_run().system.name && saved.script.is_empty();
+    let has_one_fault = saved.interventions.len() == 1 && pane.data.panel_frame.faults.len() == 1;
+    is_default && has_one_fault && saved.interventions[0].command.starts_with("crash ")
 }
 
 #[cfg(test)]

@@ -30,7 +30,7 @@ use verify::Run;
 use self::effect::Effect;
 pub use self::period::Period;
 use self::record::{Record, Recorder};
-pub use self::report::{Cause, CauseKind, Causes, Finding, Necessity};
+pub use self::report::{Cause, CauseKind, CauseSet, Causes, Necessity};
 use self::search::{Conclusions, Occurrence, Search, Timing, Trial};
 pub use self::subject::{LastEvent, Subject};
 pub use self::timeouts::Timeout;
@@ -75,8 +75,8 @@ impl CauseTest {
     /// The most work of a test, in steps. Candidates that remain after it are untested.
     pub const WORK_MAX: u64 = 400_000;
 
-    /// Starts a test of the causes of a subject. None for a single event, and for an outcome that is
-    /// about no interval.
+    /// Starts a test of the causes of a subject. None for a single event, and for the outcome of a
+    /// single fault that violates nothing.
     pub fn start(simulation: &Simulation, subject: &Subject) -> Option<Self> {
         let effect = Effect::of(simulation, subject)?;
         let timeline = simulation.timeline();
@@ -153,14 +153,21 @@ impl CauseTest {
 
     /// The result. None until the test has ended.
     pub fn causes(&self) -> Option<Causes> {
+        if !self.has_ended() {
+            return None;
+        }
         let (candidates, replays) = (&self.record.candidates, self.results.len());
-        self.has_ended()
-            .then(|| Causes::new(&self.conclusions, candidates, &self.effect.absence(), replays))
+        let causes = Causes::new(&self.conclusions, candidates, &self.effect.absence(), replays);
+        // It goes without saying that the only fault of a run has caused its outage.
+        let faults = candidates.iter().filter(|candidate| candidate.kind == CauseKind::Fault);
+        let is_only_fault = matches!(&causes.findings[..], [only] if only.causes.iter().all(|cause| cause.kind == CauseKind::Fault))
+            && faults.count() == 1;
+        Some(Causes { is_obvious: is_only_fault && !self.effect.is_violation(), ..causes })
     }
 
     /// The run without a finding, as it was tested: every other action up to the event happens at
     /// its recorded time.
-    pub fn run_without(&self, finding: &Finding) -> SavedRun {
+    pub fn run_without(&self, finding: &CauseSet) -> SavedRun {
         let removed = finding.causes.iter().map(|cause| cause.candidate).collect();
         let trial = Trial { removed, timing: Timing::Recorded, seed_offset: 0 };
         SavedRun { title: finding.replay_title(), ..self.variant(&trial) }
@@ -180,12 +187,7 @@ impl CauseTest {
         let Experiment { replay, lanes, purpose } =
             self.experiment.take().expect("one is in progress");
         match purpose {
-            Purpose::Recording(recorder) => {
-                recorder.finish(replay.run(), &mut self.record);
-                if self.effect.is_new_latency() {
-                    self.record.candidates.retain(|it| it.kind != CauseKind::Setting);
-                }
-            }
+            Purpose::Recording(recorder) => recorder.finish(replay.run(), &mut self.record),
             Purpose::Trial(trial) => {
                 self.results.insert(trial, self.effect.occurrence(replay.run(), lanes.as_ref()));
             }

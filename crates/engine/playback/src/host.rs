@@ -6,7 +6,7 @@ use std::cell::Cell;
 use run_format::{Program, SavedRun};
 
 /// This much real time in a program counts as one step against a limit on steps.
-pub(crate) const STEP_US: u64 = 50;
+const STEP_US: u64 = 50;
 
 thread_local! {
     static HOST: Cell<Option<Host>> = const { Cell::new(None) };
@@ -44,7 +44,7 @@ impl ProgramClock {
         Self(saved.program.as_ref().and_then(|_| HOST.get()))
     }
 
-    pub(crate) fn now_us(self) -> u64 {
+    fn now_us(self) -> u64 {
         self.0.map_or(0, |host| (host.program_time_us)())
     }
 

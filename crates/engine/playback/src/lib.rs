@@ -93,7 +93,7 @@ mod views;
 mod what_if;
 
 pub use causes::{
-    Cause, CauseKind, CauseTest, Causes, Finding, LastEvent, Necessity, Period, Subject, Timeout,
+    Cause, CauseKind, CauseSet, CauseTest, Causes, LastEvent, Necessity, Period, Subject, Timeout,
 };
 pub use control::{
     NarratedAdvance, NextNarration, NextPausePoint, Novelty, OpensAt, RecordedScenario, RunEdit,

@@ -98,6 +98,10 @@ impl Replay {
         &self.run
     }
 
+    pub(crate) fn script(&self) -> &Script<Cluster> {
+        &self.script
+    }
+
     pub(crate) const fn world(&self) -> &World<Cluster> {
         self.run.world()
     }

@@ -73,6 +73,11 @@ impl<'a> ScriptProgress<'a> {
         Some(self.passed.iter().nth_back(1).map_or(Micros(0), |previous| previous.at))
     }
 
+    /// Whether the author has a pause point behind the playhead and one ahead, and no task is open.
+    pub(crate) fn is_between_pause_points(self) -> bool {
+        !self.passed.is_empty() && self.open_task().is_none() && self.has_pause_point_left()
+    }
+
     pub(crate) fn has_pause_point_left(self) -> bool {
         let mut rest = self.run.actions().iter().zip(&self.saved.script).enumerate();
         rest.any(|(index, (state, action))| {

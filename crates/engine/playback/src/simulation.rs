@@ -7,7 +7,7 @@ use protocol::{Micros, NodeId};
 use run_format::{Detail, SavedPosition, SavedRun, Suspension};
 use scene::{ActorId, Panel, Scene, Window};
 use system_api::SystemRef;
-use view_model::{EventLog, Frame, Outcome, Position, StepRecord, Waiting};
+use view_model::{EventLog, Frame, Outcome, Position, StepRecord, Topic, Waiting};
 
 use crate::command::Command;
 use crate::narration::Narrator;
@@ -20,7 +20,7 @@ use crate::views::{event_log, frame, waiting};
 use crate::{
     Captions, Consequences, Faults, Inspector, NarratedAdvance, NextNarration, NextPausePoint,
     Novelty, OpenError, OpensAt, Refused, RunEdit, RunMetrics, RunSetup, ScriptProgress, Seek,
-    SeekResult, StopReason, Timeline,
+    SeekResult, StopReason, Timeline, what_if,
 };
 
 /// A run of one system, as the page and the command line drive it.
@@ -125,12 +125,19 @@ impl Simulation {
         Captions::new(&self.timeline, self.consequences.stops())
     }
 
-    /// The outcome of the user's interventions, while the playhead is at its stop.
+    /// The outcome of the user's interventions, while the playhead is at its stop, or at the later
+    /// outcome of a compared run.
     pub fn outcome(&self) -> Option<&Rc<Outcome>> {
-        let playhead = self.timeline.playhead();
-        let is_here =
-            |it: &&Rc<Outcome>| (it.step, it.lanes.end_us) == (playhead.steps(), playhead.at.0);
-        self.consequences.outcome().filter(is_here)
+        let outcome = self.consequences.outcome()?;
+        let here = self.timeline.playhead().moment();
+        let is_here = (outcome.step, outcome.lanes.end_us) == (here.step, here.at.0);
+        (is_here || self.consequences.stops().ends_at(here)).then_some(outcome)
+    }
+
+    /// What has happened from this time up to the playhead, in one lane or else in the main one. It
+    /// replays the incident that it is about.
+    pub fn summary(&self, from_us: u64, topic: Option<&Topic>) -> Outcome {
+        what_if::summary(&self.timeline, from_us, topic)
     }
 
     /// What [`Self::plan_consequences`] has found.
@@ -289,8 +296,8 @@ impl Simulation {
         self.require_playable()?;
         let playhead = self.timeline.playhead();
         for command in Command::read_all(&playhead.run, playhead.at, text)? {
-            let suspends = effect == ScriptEffect::Suspend
-                && self.script().is_suspended_by(&command.choice, &self.added_pause_points);
+            let suspends =
+                effect == ScriptEffect::Suspend && self.script().is_suspended_by(&command.choice);
             let suspension = suspends.then(|| self.suspension_here());
             self.edit(|timeline| timeline.intervene(command, suspension));
         }

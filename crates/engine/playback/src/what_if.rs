@@ -1,35 +1,38 @@
 //! What-if mode: narrates what follows from the user's interventions, in place of the script.
 //!
-//! Two replays are played ahead: the run as it is, and the *baseline* without the interventions
-//! (`planner`). Each is recorded with its lanes (`look_ahead`), and those are compared (`comparison`).
-//! The differences become *stops*, which act as pause points: each intervention, a few changes of the
-//! lanes (`consequences`), and the outcome (`outcome`) once the service has settled (`settling`).
+//! The run is played ahead beside its *baseline*, which lacks the last intervention (`planner`,
+//! `record`). Where their lanes differ (`comparison`), and which key notes only the run has, are its
+//! *findings* (`findings`). Each is a *stop*, which acts as a pause point, and so is the outcome once
+//! the run has settled (`settling`). The words are those of [`Outcome`].
 //!
-//! Invariant: a stop changes nothing in the run, and its caption is about the step at which it is.
+//! Invariant: nothing here knows a system, or gives a reason that the system has not given. A weak
+//! outcome is repaired in the system's key notes.
 
+mod actions;
 mod comparison;
-mod consequences;
-mod look_ahead;
-mod outcome;
+mod findings;
 mod planner;
+mod record;
 mod settling;
 mod stops;
+mod summary;
 
 use std::ops::ControlFlow;
 use std::rc::Rc;
 
 use run_format::SavedRun;
-use system_api::ParsedCommand;
 use view_model::{Outcome, WhatIf};
 
 use self::planner::{Plan, Planner, Progress};
-use self::stops::{Caption, Stop};
 pub(crate) use self::stops::{StopPosition, Stops};
+pub(crate) use self::summary::summary;
 use crate::script::Departure;
 use crate::{OpensAt, ScriptProgress, Timeline};
 
 /// The most steps that are played after the last intervention, and between the first and the last.
 const STEPS_MAX: u64 = 16_000;
+/// The first of those limits for a run with a program, whose steps take far longer.
+const PROGRAM_STEPS_MAX: u64 = 1_000;
 
 /// What follows from the user's interventions, as far as it has been planned.
 #[derive(Default)]
@@ -46,7 +49,7 @@ pub struct Consequences {
 struct Subject {
     episode: Episode,
     baseline: SavedRun,
-    /// The narrated interventions in a few words.
+    /// What the baseline lacks, in a few words.
     text: String,
     /// The number of interventions before the playhead when planning began.
     interventions_done: usize,
@@ -55,11 +58,14 @@ struct Subject {
 }
 
 /// The interventions since the run has left its script.
-#[derive(Clone, Copy, PartialEq, Eq)]
+#[derive(Clone, PartialEq, Eq)]
 struct Episode {
     departure: Departure,
     /// The index of the first that is narrated. Those long before the last are not.
     narrated: usize,
+    /// The indices of those that the baseline lacks: the last one that is no read, and the others
+    /// of its instant.
+    removed: Vec<usize>,
 }
 
 /// The functions of the [`Planner`], whose code the release page has in a part.
@@ -84,7 +90,7 @@ impl Consequences {
         self.planner.is_some()
     }
 
-    /// The same run without the narrated interventions. Its script stays suspended.
+    /// The same run without its last intervention. Its script stays suspended.
     pub fn baseline(&self) -> Option<SavedRun> {
         Some(self.subject.as_ref()?.baseline.clone())
     }
@@ -100,7 +106,7 @@ impl Consequences {
             && saved.script == baseline.script
     }
 
-    /// The narrated interventions in a few words: `“crash s1”`.
+    /// What the baseline lacks, in a few words: `“crash s1”`.
     pub fn interventions_text(&self) -> Option<String> {
         Some(self.subject.as_ref()?.text.clone())
     }
@@ -130,9 +136,9 @@ impl Consequences {
         };
         if !self.subject.as_ref().is_some_and(is_known) {
             *self = Self {
-                subject: Some(Subject::new(timeline, episode)),
+                subject: Some(Subject::new(timeline, episode.clone())),
                 planner: Some(Box::new((planning().start)(timeline, episode))),
-                stops: Stops::new(stop_at_playhead(timeline).into_iter().collect()),
+                stops: Stops::at_playhead(timeline),
                 outcome: None,
             };
         }
@@ -144,9 +150,10 @@ impl Consequences {
             Some(ControlFlow::Continue(planner)) => self.planner = Some(Box::new(planner)),
             Some(ControlFlow::Break(plan)) => {
                 self.subject.as_mut().expect("a planner has a subject").has_failed = plan.is_none();
-                let Plan { stops, outcome } = plan.unwrap_or_default();
-                self.stops = Stops::new(stops);
-                self.outcome = outcome.map(Rc::new);
+                self.stops = plan.as_ref().map(Stops::of_plan).unwrap_or_default();
+                if let Some(Plan { outcome, is_reached: true }) = plan {
+                    self.outcome = Some(Rc::new(outcome));
+                }
             }
             None => {}
         }
@@ -169,10 +176,11 @@ impl Consequences {
 impl Subject {
     fn new(timeline: &Timeline, episode: Episode) -> Self {
         let mut baseline = SavedRun { digests: Vec::new(), ..timeline.save(OpensAt::Start) };
-        let text = match &baseline.interventions.split_off(episode.narrated)[..] {
-            [only] => format!("“{}”", only.command),
-            several => format!("the {} interventions", several.len()),
+        let text = match episode.removed[..] {
+            [only] => format!("“{}”", baseline.interventions[only].command),
+            ref several => format!("the {} interventions", several.len()),
         };
+        episode.remove_from(&mut baseline.interventions);
         let interventions_done = timeline.playhead().run.interventions_done();
         Self { episode, baseline, text, interventions_done, has_failed: false }
     }
@@ -180,28 +188,43 @@ impl Subject {
 
 impl Episode {
     fn of(timeline: &Timeline) -> Option<Self> {
-        let departure = ScriptProgress::of(timeline).departure()?;
-        let interventions = &timeline.script().interventions[departure.first..];
-        let last = timeline.steps_until(interventions.last()?.saved.at_us);
-        let distant = interventions
-            .partition_point(|it| timeline.steps_until(it.saved.at_us) + STEPS_MAX < last);
-        Some(Self { departure, narrated: departure.first + distant })
+        let script = ScriptProgress::of(timeline);
+        let departure = script.departure()?;
+        let interventions = &timeline.script().interventions;
+        let at_us = |index: &usize| interventions[*index].saved.at_us;
+        let is_read = |index: &usize| {
+            interventions[*index].command.choice().is_some_and(|choice| script.is_read(choice))
+        };
+        let all = departure.first..interventions.len();
+        let mut removed: Vec<usize> = all.clone().filter(|index| !is_read(index)).collect();
+        // An attempt at a task may consist of reads.
+        if removed.is_empty() {
+            removed.extend(all.clone());
+        }
+        let last_us = at_us(removed.last()?);
+        removed.retain(|index| at_us(index) == last_us);
+
+        let last_step = timeline.steps_until(last_us);
+        let is_near = |index: &usize| last_step <= timeline.steps_until(at_us(index)) + STEPS_MAX;
+        Some(Self { departure, narrated: all.into_iter().find(is_near)?, removed })
+    }
+
+    /// Turns the interventions of the run into those of its baseline.
+    fn remove_from<T>(&self, interventions: &mut Vec<T>) {
+        for index in self.removed.iter().rev() {
+            interventions.remove(*index);
+        }
     }
 }
 
-/// The stop of the intervention that the user has just made. It needs no planning, so its caption is
-/// shown at once.
-fn stop_at_playhead(timeline: &Timeline) -> Option<Stop> {
-    let playhead = timeline.playhead();
-    let last = timeline.script().interventions.last()?;
-    let ParsedCommand::Choice(choice) = &last.command else { return None };
-    let here = playhead.saved_position();
-    let is_last_step =
-        last.saved.at_us == here.at_us && Some(last.saved.nth) == here.nth.checked_sub(1);
-    is_last_step.then(|| Stop {
-        position: StopPosition { at: playhead.at, step: Some(playhead.steps()) },
-        caption: Caption::Intervention(choice.clone()),
-    })
+/// The most steps of one replay. Only counted work ends it, so it is the same on every machine.
+fn steps_max(timeline: &Timeline) -> u64 {
+    if timeline.saved().program.is_some() { PROGRAM_STEPS_MAX } else { STEPS_MAX }
+}
+
+/// The time of two round trips, in microseconds.
+fn round_trips_us(timeline: &Timeline) -> u64 {
+    4 * timeline.saved().network.delay.draw(u64::MAX / 2).max(1_000)
 }
 
 #[cfg(test)]
@@ -237,7 +260,7 @@ mod tests {
         let slices = (1..10_000).find(|_| sliced.plan_consequences(97)).unwrap();
         assert!(20 < slices, "{slices} slices");
         let expected = stops(&mut whole);
-        assert!(expected.last().unwrap().1.contains("took over from"), "{expected:?}");
+        assert!(expected.last().unwrap().1.contains("took over"), "{expected:?}");
         assert_eq!(stops(&mut sliced), expected);
     }
 

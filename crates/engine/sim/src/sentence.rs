@@ -139,6 +139,16 @@ impl Sentence {
         self
     }
 
+    /// A clause as a sentence, with a capital letter and a full stop.
+    #[must_use]
+    pub fn finished(self) -> Self {
+        let mut sentence = self.capitalised();
+        if !sentence.ends_with(['.', '?', '!']) {
+            sentence.push_str(".");
+        }
+        sentence
+    }
+
     /// Makes its whole text a reference.
     #[must_use]
     pub fn referring_to(mut self, reference: Reference) -> Self {

@@ -37,7 +37,12 @@ pub fn diagnose_election(world: &World<Cluster>, timeout: &'static str) -> Optio
         return None;
     }
     let mut quorums = system.quorums(world).into_iter();
-    quorums.find_map(|it| Quorum { timeout, ..Quorum::new("servers", it) }.diagnose(world))
+    quorums.find_map(|(voters, size)| {
+        // Observers and learners run too, but do not count.
+        let has_others = world.config().roster.servers().any(|server| !voters.contains(server));
+        let noun = if has_others { "voters" } else { "servers" };
+        Quorum { timeout, ..Quorum::new(noun, (voters, size)) }.diagnose(world)
+    })
 }
 
 impl Quorum {

@@ -27,6 +27,11 @@ pub enum ParsedCommand {
 }
 
 impl ParsedCommand {
+    /// What it does, unless that depends on the state.
+    pub const fn choice(&self) -> Option<&Choice<Node>> {
+        if let Self::Choice(choice) = self { Some(choice) } else { None }
+    }
+
     /// Reads the text of one stored or typed command.
     pub(super) fn read(world: &World<Cluster>, text: &str) -> Self {
         let parsed = paste::read_commands(world, text).and_then(|lines| match &lines[..] {

@@ -7,7 +7,7 @@ use protocol::{Micros, NodeId, NodeSet};
 use scene::{Gauge, Panel, Tone, Window};
 use sim::{Event, Sentence, World};
 use view_model::{
-    ConsoleOutput, Fact, FactGroup, MarkKind, MenuGroup, MessageView, Narration, NodeView,
+    ConsoleOutput, Fact, FactGroup, KeyNote, MarkKind, MenuGroup, MessageView, Narration, NodeView,
     NoteText, SourceLine,
 };
 
@@ -66,6 +66,15 @@ pub trait Presentation {
     /// Adds fields that only the sentence of a note needs, and only the world knows. The field `self`
     /// is always the node itself.
     fn add_context(&self, _: &World<Cluster>, _: NodeId, _: &Note, _context: &mut Data) {}
+    /// Fields that only the sentence of a [key note](crate::KeyNotes) needs. The world is the one
+    /// after the step.
+    fn key_note_values(&self, _: &World<Cluster>, _: &Observed, _: NodeId, _: &Note) -> Data {
+        Data::new()
+    }
+    /// The note as a key note, if the run's program has marked it as one.
+    fn marked_key_note(&self, _: &Config, _: NodeId, _: &Note) -> Option<KeyNote> {
+        None
+    }
     /// Values that only the [`Rules`](crate::Rules) of a note need, as `{state.name}`. The world is
     /// the one before the step.
     fn rule_values(&self, _before: &World<Cluster>, _: NodeId, _: &Note) -> Data {
@@ -119,9 +128,8 @@ pub trait Presentation {
     fn diagnosis(&self, world: &World<Cluster>) -> Option<String> {
         diagnose_election(world, "election timeout")
     }
-    /// Why the service goes on although these nodes are down or cut off, as a clause: `s3 is only a
-    /// replica`. None leaves it to playback, which counts the quorum.
-    fn tolerance(&self, _: &World<Cluster>, _absent: NodeSet) -> Option<Sentence> {
+    /// What the run's problem says has become of the run, in place of its main lane.
+    fn outcome(&self, _: &Config, _: &Observed) -> Option<Sentence> {
         None
     }
     /// What users suffer although no lane shows it, as a clause: `the watch of c2 is stalled`.

@@ -3,7 +3,7 @@
 use scene::Shape;
 use view_model::{Counter, LaneTerms};
 
-use crate::{RoleAlias, Rules, Sentences, SettingSpec};
+use crate::{KeyNotes, RoleAlias, Rules, Sentences, SettingSpec};
 
 /// The constants of a system. Start from [`Spec::new`].
 #[derive(Clone, Copy, Debug)]
@@ -27,6 +27,8 @@ pub struct Spec {
     pub condition_examples: &'static [&'static str],
     /// The sentence templates for its notes: the decisions that its nodes report to the event log.
     pub sentences: Sentences,
+    /// The notes that explain a fault to an audience. Without any, an outcome gives no reason.
+    pub key_notes: KeyNotes,
     /// The pseudocode behind its notes, which "Why?" shows. It is optional.
     pub rules: Rules,
 }
@@ -65,6 +67,7 @@ impl Spec {
             role_aliases: &[],
             condition_examples: &[],
             sentences: Sentences { files: &[], bug_notes: &[] },
+            key_notes: KeyNotes(&[]),
             rules: Rules(&[]),
         }
     }

@@ -218,9 +218,13 @@ impl NoteData {
         Datum::find(&self.fields, path).or_else(|| Datum::find(&self.context, path))
     }
 
-    pub(crate) fn fill_text(&self, template: &str, names: Names<'_>) -> String {
+    pub(crate) fn fill(&self, template: &str, names: Names<'_>) -> Sentence {
         let find = &mut |path: &str| self.find(path).map(|it| (it.phrase(names), it.is_one()));
-        fill_with(template, find).into()
+        fill_with(template, find)
+    }
+
+    pub(crate) fn fill_text(&self, template: &str, names: Names<'_>) -> String {
+        self.fill(template, names).into()
     }
 }
 

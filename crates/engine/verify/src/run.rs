@@ -336,8 +336,14 @@ impl<S: SystemUnderTest> Run<S> {
     }
 
     /// The choice that the action with this index would make now.
-    fn choice_of(&self, script: &Script<S>, index: usize) -> Option<Choice<S::Node>> {
+    pub fn choice_of(&self, script: &Script<S>, index: usize) -> Option<Choice<S::Node>> {
         S::resolve(&self.world, script.actions[index].command.as_ref()?).ok()
+    }
+
+    /// Whether the last step was an intervention, given how many were done before that step.
+    pub fn is_intervention(&self, done_before: usize) -> bool {
+        let done = self.interventions_done();
+        done_before < done && self.skipped().last().is_none_or(|skipped| skipped.index + 1 < done)
     }
 
     /// Returns what is due first. At equal times, an intervention goes first if the world has

@@ -6,6 +6,7 @@ use scene::Group;
 use sequence_diagram::{Diagram, Explanation, Inquiry, Question};
 use synod_catalog::SYSTEMS;
 use verify::Rng;
+use view_model::Effect;
 
 use crate::harness::{MS, SECOND, Sim, assert_all_systems, scenario, scripted};
 
@@ -84,58 +85,37 @@ fn registry(settings: &str, actions: &[(u64, &str)]) -> SavedRun {
 }
 
 #[test]
-fn long_outage_has_fault_expiry_and_takeover() {
+fn outcome_opens_on_its_findings() {
     let answer = at_outcome("election", 1_160, "crash c1");
-    assert_eq!(answer.why.title, "Nobody led for 2.1 s.");
-    assert_eq!(answer.causes(), ["c1 crashes."]);
-    let steps = answer.steps();
-    assert_eq!(steps[..2], ["c1 crashes.", "The session of c1 expires."]);
-    assert!(steps[2].starts_with("c2 is notified"), "{steps:?}");
-    assert_eq!(steps.last(), Some(&"c2 leads."));
+    let Subject::Outcome(outcome) = &answer.inquiry.subjects()[0] else {
+        panic!("{}", answer.headline())
+    };
+    assert_eq!(answer.why.title, outcome.narration().headline);
+    let steps: Vec<u64> = answer.why.reasons.iter().map(|reason| reason.step).collect();
+    assert_eq!(steps, outcome.findings.iter().map(|finding| finding.step).collect::<Vec<_>>());
     assert_eq!(answer.settings(), ["Session timeout: 2s"]);
+    assert!(answer.why.reasons.iter().any(|reason| reason.pseudocode.is_some()));
 }
 
 #[test]
-fn outcome_is_explained_instead_of_last_event() {
-    let answer = at_outcome("lease-leader-change", 1_400, "crash s1");
-    assert!(answer.why.title.starts_with("There was no working leader"), "{}", answer.headline());
-    assert_eq!(answer.causes(), ["s1 crashes; its disk survives."]);
-    assert_eq!(answer.settings(), ["Election timeout: 1s"]);
+fn single_fault_needs_no_test() {
+    for fault in ["crash c1", "slow s1 2"] {
+        assert_eq!(at_outcome("election", 1_160, fault).causes, None, "{fault}");
+    }
 }
 
 #[test]
-fn harmless_fault_is_compared_with_baseline() {
-    let answer = at_outcome("election", 1_160, "slow s1 2");
-    assert!(matches!(answer.inquiry.subjects()[0], Subject::Outcome(_)), "{}", answer.headline());
-    assert_eq!(answer.why.remarks, ["Leader: c1, as without the slowdown."]);
-    assert_eq!(answer.steps()[0], "s1 slows down.");
+fn only_fault_of_a_run_is_an_obvious_cause() {
+    let outage = |actions| Answer::at(&lock_queue(actions), 3_000).causes.unwrap();
+    assert!(outage(&[(2_000, "crash c1")]).is_obvious);
+    assert!(!outage(&[(1_500, "skew s1 1s"), (2_000, "crash c1")]).is_obvious);
 }
 
 #[test]
-fn outcome_says_if_fault_did_not_matter() {
-    let answer = at_outcome("paused-holder", 13_005, "crash s1");
-    let assumption = "The lock assumes bounded pauses, but c1 was paused beyond its validity time.";
-    let expected = ["This does not depend on the crash.", assumption];
-    assert_eq!(answer.why.remarks, expected, "{}", answer.headline());
-}
-
-#[test]
-fn slow_request_is_explained_by_its_latency() {
-    let answer = at_outcome("first-put", 400, "slow c1 10");
-    let summary = &answer.causes.as_ref().unwrap().summary;
-    assert!(summary.starts_with("Remove this, and a request does not take "), "{summary}");
-}
-
-#[test]
-fn no_setting_is_blamed_for_a_slow_client() {
-    let answer = at_outcome("lease-read", 219, "slow c1 10");
-    assert_eq!(answer.causes(), ["The network latency of c1 rises by a factor of 10."]);
-}
-
-#[test]
-fn earlier_conflict_is_traced_to_its_fault_and_expiry() {
-    let answer = at_outcome("fencing-token", 12_500, "slow s1 10");
-    assert_eq!(answer.steps()[..2], ["c1 pauses.", "The key of c1 expires."]);
+fn conflict_is_traced_to_an_earlier_fault() {
+    let answer = at_outcome("fencing-token", 12_000, "slow s1 10");
+    assert!(answer.causes().contains(&"c1 is paused."), "{:?}", answer.causes());
+    assert_eq!(answer.steps()[0], "c1 pauses.");
 }
 
 #[test]
@@ -146,16 +126,6 @@ fn group_among_causes_is_not_told_as_any_one() {
     assert_eq!(
         causes.findings[0].heading(),
         Some("One of these two, since each has the same effect:")
-    );
-}
-
-#[test]
-fn changing_leader_is_not_explained_by_the_first_election() {
-    let answer = at_outcome("introduction", 120, "loss 200");
-    assert!(
-        answer.causes().contains(&"The network now drops 20% of all messages."),
-        "{}",
-        answer.headline()
     );
 }
 
@@ -186,11 +156,13 @@ fn outcome_names_fault_that_made_the_difference() {
             if !play_to_outcome(&mut sim.0, &fault) {
                 continue;
             }
-            let Some((topic, interval)) = sim.0.outcome().unwrap().subject.clone() else {
+            let outcome = sim.0.outcome().unwrap().clone();
+            let (Effect::Incident(index), Some(lane)) = (outcome.effect, outcome.lane()) else {
                 continue;
             };
+            let interval = &lane.intervals[index];
             // A fault can also end or shorten what the baseline has for longer.
-            let usual = sim.0.outcome().unwrap().baseline.get(&topic).cloned();
+            let usual = outcome.baseline.as_ref().unwrap().lanes.get(&lane.topic);
             let is_usual = usual.iter().flat_map(|it| &it.intervals).any(|it| {
                 it.value.is_like(&interval.value)
                     && it.from_us <= interval.to_us
@@ -201,7 +173,9 @@ fn outcome_names_fault_that_made_the_difference() {
             let causes = answer.causes.iter().flat_map(|it| &it.findings).flat_map(|it| &it.causes);
             let is_named =
                 causes.filter(|it| it.at_us == Some(at_us)).any(|it| it.text.contains(&node.name));
-            if !is_named && !is_usual || answer.why.title.contains("0x") {
+            // Only after several faults are the causes of an incident tested.
+            let is_tested = answer.causes.is_some() && outcome.violation().is_none();
+            if is_tested && !is_named && !is_usual || answer.why.title.contains("0x") {
                 failures.push(format!(
                     "{slug}, {fault}: {} {:?}",
                     answer.headline(),

@@ -39,8 +39,6 @@ pub struct Explanation {
     pub when: String,
     /// The time at which it happened or began, in microseconds.
     pub at_us: Option<u64>,
-    /// At an outcome, how the run compares with its baseline, unless the causes say that.
-    pub remarks: Vec<Sentence>,
     /// The steps that led to the event, oldest first, and never the event itself. For a violation,
     /// the last one is the decision that violated the invariant, if there was one.
     pub reasons: Vec<Reason>,
@@ -93,7 +91,7 @@ fn of_event<'a>(
     let title = last.as_ref().map(|it| it.text.clone()).unwrap_or_default();
     let when = format!("At {}", format_duration(event.at_us));
     let at_us = Some(event.at_us);
-    Explanation { title, when, at_us, remarks: Vec::new(), reasons, event: last, steps }
+    Explanation { title, when, at_us, reasons, event: last, steps }
 }
 
 impl Explanation {

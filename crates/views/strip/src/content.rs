@@ -8,8 +8,6 @@ use view_model::{Health, Lane, Lanes, Outcome, Topic};
 
 use crate::marks::{self, Mark};
 
-/// The most lanes of an outcome. The picture above them needs the rest of the height.
-const OUTCOME_LANES_MAX: usize = 2;
 /// The most rows of a strip with all lanes.
 const ROWS_MAX: usize = 32;
 
@@ -46,7 +44,7 @@ pub struct ComparedRun {
 }
 
 impl Strip {
-    /// The lanes that an outcome is about, each above its baseline, from just before the fault.
+    /// The lane that an outcome is about, above its baseline, from just before the fault.
     pub fn of_outcome(outcome: &Outcome) -> Self {
         let range_us = lead_in_us(outcome)..outcome.lanes.end_us;
         Self::after_outcome(outcome, outcome.lanes.clone(), range_us)
@@ -55,23 +53,18 @@ impl Strip {
     /// The same for a run that has played on to these lanes. Its baseline ends with the outcome.
     pub fn after_outcome(outcome: &Outcome, lanes: Lanes, range_us: Range<u64>) -> Self {
         let lanes = Rc::new(lanes);
-        let baseline = Rc::new(outcome.baseline.clone());
         let range_us = range_us.start.max(lanes.start_us)..range_us.end;
-        let mut topics: Vec<Topic> =
-            outcome.topics.iter().take(OUTCOME_LANES_MAX).cloned().collect();
-        if topics.is_empty() {
-            topics.extend(main_topic(&lanes, &range_us));
-        }
-        let rows = topics.into_iter().flat_map(|topic| {
-            let without = Row {
-                lanes: baseline.clone(),
-                topic: Some(topic.clone()),
-                titles: vec![format!("without {}", outcome.cause), "otherwise".to_owned()],
-                run: None,
-            };
-            [Row::new(&lanes, Some(topic)), without]
-        });
-        Self::new(rows.collect(), range_us)
+        let Some(topic) = outcome.topic.clone().or_else(|| main_topic(&lanes, &range_us)) else {
+            return Self::new(Vec::new(), range_us);
+        };
+        let mut rows = vec![Row::new(&lanes, Some(topic.clone()))];
+        rows.extend(outcome.baseline.as_ref().map(|baseline| Row {
+            lanes: Rc::new(baseline.lanes.clone()),
+            topic: Some(topic),
+            titles: vec![format!("without {}", baseline.lacks), "otherwise".to_owned()],
+            run: None,
+        }));
+        Self::new(rows, range_us)
     }
 
     /// One lane of a run: that of this topic, or else the main one.
@@ -170,8 +163,7 @@ impl Row {
 pub fn lead_in_us(outcome: &Outcome) -> u64 {
     let length_us = outcome.lanes.end_us.saturating_sub(outcome.from_us);
     let before = |divisor: u64| outcome.from_us.saturating_sub((length_us / divisor).max(1_000));
-    let lane = outcome.topics.first().and_then(|topic| outcome.lanes.get(topic));
-    let previous = lane.or_else(|| outcome.lanes.main()).and_then(|lane| lane.at(before(40)));
+    let previous = outcome.lane().and_then(|lane| lane.at(before(40)));
     before(4).max(previous.map_or(0, |interval| interval.from_us))
 }
 

@@ -47,6 +47,8 @@ fn of_run(rows: &[&Row]) -> Vec<Mark> {
     let shown: Vec<&Lane> = rows.iter().filter_map(|row| row.lane()).collect();
     let mut marks: Vec<Mark> = injections.chain(expiries(lanes, &shown)).collect();
     marks.order_by_key(|it| it.at_us);
+    // One action may slow down several links.
+    marks.dedup();
     marks
 }
 

@@ -5,7 +5,7 @@ use render::layout::Anchor;
 use render::measure;
 use render::svg::Theme;
 use view_model::{
-    Injection, Interval, Lane, LaneValue, Lanes, Narration, Outcome, RequestTally, Resource,
+    Baseline, Effect, Injection, Interval, Lane, LaneValue, Lanes, Outcome, RequestTally, Resource,
     ResourceKind, SessionKind, Topic,
 };
 
@@ -72,17 +72,21 @@ fn failover() -> Outcome {
     let open = [(sessions(&[C1, C2], &[]), 12_090 * MS), (sessions(&[C2], &[C1]), 10 * MS)];
     let actual = vec![lane(lock(), holder), lane(Topic::Sessions(SessionKind::Session), open)];
     Outcome {
-        narration: Narration::default(),
-        step: 2,
+        findings: Vec::new(),
+        lanes: lanes(actual, &[(10_000 * MS, "c1 crashes")]),
+        baseline: Some(Baseline {
+            lanes: lanes(vec![lane(lock(), [(LaneValue::Holder(C1), 12_100 * MS)])], &[]),
+            lacks: "the crash",
+            averted: None,
+        }),
+        topic: Some(lock()),
+        effect: Effect::Incident(1),
+        own_sentence: None,
         from_us: 10_000 * MS,
         from_step: 0,
-        lanes: lanes(actual, &[(10_000 * MS, "c1 crashes")]),
-        baseline: lanes(vec![lane(lock(), [(LaneValue::Holder(C1), 12_100 * MS)])], &[]),
-        cause: "the crash",
-        topics: vec![lock()],
-        subject: None,
-        violation: None,
-        remarks: Vec::new(),
+        step: 2,
+        is_cut_short: false,
+        cancelled_repair: None,
     }
 }
 

@@ -2,8 +2,9 @@
 //!
 //! A *lane* follows one [`Topic`], such as who holds a lock, as a list of intervals that each have
 //! one [`LaneValue`]. The strip draws lanes, and outcomes, "Why?" and the metrics of outages are
-//! derived from them. `text` has the words for them.
+//! derived from them. `text` and `reading` have the words for them.
 
+mod reading;
 mod text;
 mod value;
 
@@ -12,6 +13,7 @@ use std::ops::Range;
 use protocol::NodeId;
 use sim::Sentence;
 
+pub use self::reading::held;
 pub use self::text::rounded_duration;
 pub use self::value::{Health, LaneValue, Resource, ResourceKind, SessionKind, Topic, Waiter};
 
@@ -153,10 +155,21 @@ impl Lane {
         down.map(|run| run[0].from_us..run[run.len() - 1].to_us).collect()
     }
 
-    /// The whole time around the interval at `index` in which a list is wrong as in `value`: about
-    /// its dead instances, or else its missing ones. What else is wrong may change meanwhile.
-    pub fn span_of(&self, index: usize, value: &LaneValue) -> Range<u64> {
-        let is_alike = |it: &&Interval| match (value, &it.value) {
+    /// The indices of its intervals.
+    pub const fn indices(&self) -> Range<usize> {
+        0..self.intervals.len()
+    }
+
+    /// How good the interval with this index is.
+    pub fn health(&self, index: usize) -> Health {
+        self.topic.health(&self.intervals[index].value)
+    }
+
+    /// The whole time around the interval at `index` in which the same is wrong: there is no working
+    /// leader, or a list has these dead instances, or else lacks these. Other things may change
+    /// meanwhile.
+    pub fn span(&self, index: usize) -> Range<u64> {
+        let is_alike = |other: &&Interval| match (&self.intervals[index].value, &other.value) {
             (LaneValue::List { dead, .. }, LaneValue::List { dead: other, .. })
                 if !dead.is_empty() =>
             {
@@ -165,6 +178,10 @@ impl Lane {
             (LaneValue::List { missing, .. }, LaneValue::List { missing: other, .. }) => {
                 !missing.is_empty() && missing.without(*other).is_empty()
             }
+            (
+                LaneValue::Nobody | LaneValue::Stuck { .. },
+                LaneValue::Nobody | LaneValue::Stuck { .. },
+            ) => true,
             _ => false,
         };
         let own = &self.intervals[index];

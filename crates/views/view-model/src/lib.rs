@@ -38,14 +38,14 @@ pub use inspector::{
 };
 pub use lanes::{
     Health, Injection, Interval, Lane, LaneTerms, LaneValue, Lanes, RequestTally, Resource,
-    ResourceKind, SessionKind, Topic, Waiter, rounded_duration,
+    ResourceKind, SessionKind, Topic, Waiter, held, rounded_duration,
 };
 pub use metrics::{
     Alert, Counter, Csv, Durations, Histogram, Leadership, LongestStalls, MetricRow, MetricTable,
     Metrics, RequestEvent, Requests, Series, Signal, Unit, exact_seconds, format_duration,
 };
 pub use operations::{ClientOperation, OperationEnd, Operations, Ordering};
-pub use outcome::Outcome;
+pub use outcome::{Baseline, Effect, Finding, FindingKind, KeyNote, NoteSource, Outcome};
 pub use pseudocode::{CodeLine, Pseudocode};
 pub use sim::{Reference, Sentence};
 pub use source_line::{SourceKind, SourceLine};

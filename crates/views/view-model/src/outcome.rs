@@ -1,40 +1,191 @@
-//! The outcome of the user's interventions, with the lanes that it is derived from.
+//! The one account of a run: its findings, and what they add up to.
+//!
+//! The stops of what-if mode, the outcome, "Why?", the line of a slider and the command line are all
+//! views of an [`Outcome`]. `text` is their only writer.
+
+mod text;
+
+use std::ops::RangeInclusive;
 
 use sim::Sentence;
 
-use crate::{Injection, Interval, Lanes, Narration, Topic};
+use crate::{Health, Injection, Lane, Lanes, Narration, Topic};
 
-/// How a run differs from its *baseline*: the same run without the user's interventions.
+/// What the user's last intervention has done, or what happened in a run without one.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Outcome {
-    /// What happened to the service in the headline, and what the baseline does in the detail.
-    pub narration: Narration,
-    /// The number of steps up to its stop. The time of that stop is the end of the lanes.
-    pub step: u64,
-    /// The time of the first intervention that is narrated, in microseconds.
+    /// What is worth telling, in order of time.
+    pub findings: Vec<Finding>,
+    /// The lanes of the run. They end at the time of the outcome.
+    pub lanes: Lanes,
+    /// None if the run has no intervention.
+    pub baseline: Option<Baseline>,
+    /// The lane that is read aloud. None if the run has no lane.
+    pub topic: Option<Topic>,
+    /// What is news in that lane.
+    pub effect: Effect,
+    /// What the run's problem says in place of that lane.
+    pub own_sentence: Option<Sentence>,
+    /// The time of the intervention, or from which a run without one is told, in microseconds.
     pub from_us: u64,
     /// Its step. The script may have injected a fault earlier in the same instant.
     pub from_step: u64,
-    /// The lanes of the run.
+    /// The number of steps up to the outcome.
+    pub step: u64,
+    /// Whether the limit on steps has ended the look-ahead before the run had settled.
+    pub is_cut_short: bool,
+    /// A repair that the suspended script has left out, as a command.
+    pub cancelled_repair: Option<String>,
+}
+
+/// The same run without its last intervention.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Baseline {
+    /// Its lanes, up to the time of the outcome.
     pub lanes: Lanes,
-    /// The lanes of the baseline, up to the same time.
-    pub baseline: Lanes,
-    /// What the baseline lacks: `the crash`.
-    pub cause: &'static str,
-    /// The lanes that the headline is about, the most important one first.
-    pub topics: Vec<Topic>,
-    /// The interval of the run that the headline is about, which "Why?" explains. None if the
-    /// headline is about a violation, or the interventions have caused no interval that matters.
-    pub subject: Option<(Topic, Interval)>,
-    /// The step of the violation that the headline is about, if it is about one.
-    pub violation: Option<u64>,
-    /// The sentences that the headline has no room for. "Why?" shows them.
-    pub remarks: Vec<Sentence>,
+    /// What it lacks: `the crash`.
+    pub lacks: &'static str,
+    /// An invariant that only it violates.
+    pub averted: Option<&'static str>,
+}
+
+/// How a lane differs from that of the baseline.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Effect {
+    /// It does not, apart from chance.
+    None,
+    /// Something is wrong in the interval with this index.
+    Incident(usize),
+    /// It ends with another value.
+    Ending,
+    /// Its requests take another time.
+    Latency {
+        /// Their mean latency, in microseconds.
+        mean_us: u64,
+        /// That in the baseline.
+        usual_us: u64,
+    },
+}
+
+/// One thing that happened.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Finding {
+    /// Its step.
+    pub step: u64,
+    /// Its time, in microseconds.
+    pub at_us: u64,
+    /// Whether the baseline has nothing of its kind after the intervention. False for an action.
+    pub is_new: bool,
+    /// What it is.
+    pub kind: FindingKind,
+}
+
+/// The kinds of findings.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum FindingKind {
+    /// The faults or commands that the user has entered at one instant.
+    Intervention(Narration),
+    /// A command of the suspended script that has changed a lane.
+    Scripted(Sentence),
+    /// The interval with this index begins in the lane that is read aloud.
+    Change(usize),
+    /// A key note.
+    Note(KeyNote, NoteSource),
+    /// A violation of an invariant.
+    Violation {
+        /// The name of the invariant.
+        invariant: &'static str,
+        /// The evidence.
+        evidence: Sentence,
+    },
+    /// What the system says is in the way, at the time of the outcome.
+    Diagnosis(Sentence),
+}
+
+/// A note that its system marks as one that explains a run.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct KeyNote {
+    /// Equal for notes that differ only in their nodes and values.
+    pub kind: String,
+    /// One of [`Self::RANKS`]. An outcome quotes the highest.
+    pub rank: u8,
+    /// Whether it keeps the service going, so that it is worth quoting even if it is not new.
+    pub is_routine: bool,
+    /// Its sentence while it happens.
+    pub present: Sentence,
+    /// Its sentence in an outcome.
+    pub past: Sentence,
+}
+
+/// Where a key note comes from, for "Why?".
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct NoteSource {
+    /// The rule behind it, with its source.
+    pub rule: String,
+    /// Its index among the notes of its step that are not silent. None if it is silent.
+    pub index: Option<usize>,
+    /// The name of the timer that has expired in that step.
+    pub timer: Option<&'static str>,
+}
+
+impl KeyNote {
+    /// The ranks, from the lowest to the highest.
+    pub const RANKS: RangeInclusive<u8> = 1..=9;
+}
+
+impl Finding {
+    /// Its key note, if it is one.
+    pub const fn note(&self) -> Option<&KeyNote> {
+        if let FindingKind::Note(note, _) = &self.kind { Some(note) } else { None }
+    }
+
+    /// Orders key notes: a new one before any other, and then by rank.
+    pub fn priority(&self) -> Option<(bool, u8)> {
+        Some((self.is_new, self.note()?.rank))
+    }
 }
 
 impl Outcome {
-    /// The interventions that it is about.
+    /// The lane that is read aloud.
+    pub fn lane(&self) -> Option<&Lane> {
+        self.lanes.get(self.topic.as_ref()?)
+    }
+
+    /// The intervention that it is about, and any reads after it.
     pub fn interventions(&self) -> impl Iterator<Item = &Injection> + Clone {
-        self.lanes.injections.iter().filter(|it| self.from_step <= it.step)
+        self.lanes.injections.iter().filter(|injection| self.from_step <= injection.step)
+    }
+
+    /// The violation that follows the intervention.
+    pub fn violation(&self) -> Option<&Finding> {
+        self.findings.iter().find(|finding| matches!(finding.kind, FindingKind::Violation { .. }))
+    }
+
+    /// Whether it is about a time with two holders or two chosen values.
+    pub fn is_conflict(&self) -> bool {
+        let Some(lane) = self.lane() else { return false };
+        let index = if let Effect::Incident(index) = self.effect {
+            index
+        } else {
+            lane.intervals.len() - 1
+        };
+        lane.health(index) == Health::Unsafe
+    }
+
+    /// The finding that the second sentence quotes: the diagnosis, or else the best key note.
+    pub fn reason(&self) -> Option<&Finding> {
+        let mut findings = self.findings.iter();
+        let diagnosis = findings.find(|finding| matches!(finding.kind, FindingKind::Diagnosis(_)));
+        // Of equal notes the first is chosen, because it has led to the others.
+        let notes = self.findings.iter().rev().filter(|finding| finding.note().is_some());
+        diagnosis.or_else(|| notes.max_by_key(|finding| finding.priority()))
+    }
+
+    /// Whether the run and its baseline differ in nothing that an audience would notice.
+    pub fn changes_nothing(&self) -> bool {
+        let Some(baseline) = &self.baseline else { return false };
+        self.effect == Effect::None
+            && baseline.averted.is_none()
+            && !self.findings.iter().any(|finding| finding.is_new)
     }
 }

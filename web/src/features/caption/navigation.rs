@@ -25,6 +25,10 @@ pub(crate) struct Navigation {
     pub(crate) side_action: Option<Action>,
     /// Whether the same run without the user's changes is beside it.
     pub(crate) shows_baseline: bool,
+    /// At an outcome, the command of a repair that the suspended script has left out.
+    pub(crate) repair: Option<String>,
+    /// Whether this is the crash of the home page.
+    pub(crate) is_first_crash: bool,
     /// The title of the next scenario in the gallery.
     pub(crate) next: Option<AttrValue>,
     /// In a deck, the action after the last pause point of the slide.
@@ -38,7 +42,11 @@ pub(crate) struct Navigation {
 impl Navigation {
     pub(super) fn buttons(&self, intent: &Callback<Intent>) -> Html {
         if let Some(what_if) = self.frame.what_if.filter(|it| it.is_suspended) {
-            return self.what_if_buttons(what_if, intent);
+            // Without a story to return to, the run simply goes on after the outcome.
+            let is_over = what_if.is_finished() && !what_if.is_at_stop && !self.has_story();
+            if !is_over {
+                return self.what_if_buttons(what_if, intent);
+            }
         }
         let (reached, count) = self.progress.unwrap_or_else(|| pause_points_reached(&self.frame));
         html! {

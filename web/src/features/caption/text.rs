@@ -38,7 +38,7 @@ impl CaptionText {
         {
             return Self::SlideIntro(text(deck.title()), text(&deck.subtitle));
         }
-        if let Some(caption) = Self::of_what_if(runs) {
+        if let Some(caption) = Self::of_outcomes(runs).or_else(|| Self::of_what_if(runs)) {
             return caption;
         }
         let question = question(frame).filter(|_| !session.player.is_playing());
@@ -56,6 +56,22 @@ impl CaptionText {
             [first, second] => Self::Pair([labelled(first), labelled(second)]),
             _ => Self::Event(frame.narration.clone()),
         }
+    }
+
+    /// The outcomes of both runs of a comparison, at the later of them.
+    fn of_outcomes(runs: &OpenRuns) -> Option<Self> {
+        let [first, second] = runs.in_order()[..] else { return None };
+        if runs.changed_run().is_some() {
+            return None;
+        }
+        let now_us =
+            runs.active.run.simulation.outcome().and(Some(runs.active.position().at_us))?;
+        let labelled = |pane: &Pane| {
+            let outcome = pane.run.simulation.consequences().outcome()?;
+            (outcome.lanes.end_us <= now_us)
+                .then(|| (runs.label(pane).into(), outcome.text().to_string().into()))
+        };
+        Some(Self::Pair([labelled(first)?, labelled(second)?]))
     }
 
     /// The consequence at the playhead, or else the latest event. `None` outside what-if mode, and

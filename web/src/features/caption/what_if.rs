@@ -2,12 +2,12 @@
 
 use catalog::home::AFTER_CRASH;
 use catalog::links::Link;
-use view_model::{ActionStatus, WhatIf};
+use view_model::{ActionStatus, Sentence, WhatIf};
 use yew::{Callback, Html, classes, html};
 
 use super::Navigation;
 use crate::ui::intent::{Action, Intent, action_info};
-use crate::ui::widgets::{icon_button, on_action};
+use crate::ui::widgets::{button, icon_button, on_action};
 
 /// Says that the script is suspended.
 pub(crate) fn suspension_badge() -> Html {
@@ -23,6 +23,7 @@ impl Navigation {
             .map_or_else(|| "…".to_owned(), |(reached, count)| format!("{reached}/{count}"));
         let is_finished = what_if.is_finished() && !self.has_pause_point_left();
         let (action, label) = match (is_finished, self.playing) {
+            (true, _) if !self.has_story() => (Action::PlayPause, "Play on"),
             (true, _) if self.off_script => (Action::BackToScript, "Back to the script"),
             (true, _) => (Action::NextSlide, "Next slide"),
             (false, true) => (Action::Continue, "Skip ahead"),
@@ -30,9 +31,7 @@ impl Navigation {
         };
         let is_back = action == Action::BackToScript;
         let previous = Action::PreviousPausePoint;
-        // The crash of the home page has no script to return to.
-        let has_script = !self.frame.script.is_empty();
-        let suggests_next = is_finished && !has_script;
+        let suggests_next = is_finished && self.is_first_crash;
         let (title, onclick) = if suggests_next {
             (None, intent.reform(|_| Intent::Open(Link::parse(AFTER_CRASH))))
         } else {
@@ -44,7 +43,15 @@ impl Navigation {
                     title={action_info(Action::CompareWithBaseline).title()} onclick={on_action(Action::CompareWithBaseline, intent)}>
                     { "Compare" }{ key(Action::CompareWithBaseline) }
                 </button>
-                if self.off_script && has_script && !is_back {
+                if let Some(command) = self.repair.clone() {
+                    <button type="button" id="do-repair" class="button" title="The script would have done this next"
+                        onclick={intent.reform({ let command = command.clone(); move |_| Intent::Intervene(command.clone()) })}>
+                        { Sentence::from(command).capitalised().to_string() }
+                    </button>
+                }
+                if !self.has_story() {
+                    { button(Action::Undo, "wide-only", intent) }
+                } else if self.off_script && !is_back {
                     <button type="button" id="do-back-to-plan" class="button" aria-label="Back to the script"
                         title={action_info(Action::BackToScript).title()} onclick={on_action(Action::BackToScript, intent)}>
                         { "Back" }{ key(Action::BackToScript) }
@@ -64,6 +71,11 @@ impl Navigation {
                 </div>
             </div>
         }
+    }
+
+    /// Whether the run is a slide, or has pause points that its author has set.
+    pub(super) fn has_story(&self) -> bool {
+        self.after_slide.is_some() || self.frame.script.iter().any(|action| action.pause_point)
     }
 
     /// Whether a pause point that the user has added is ahead.

@@ -63,7 +63,7 @@ impl<'a> Source<'a> {
     fn comparison(&self, panes: [&Pane; 2]) -> Strip {
         let changed = self.runs.changed_run();
         let outcome = changed.and_then(|pane| pane.run.simulation.consequences().outcome());
-        let topic = outcome.and_then(|it| it.topics.first().cloned());
+        let topic = outcome.and_then(|it| it.topic.clone());
         let topic = topic.or_else(|| self.deck.and_then(OpenDeck::topic));
         let runs =
             panes.map(|pane| ComparedRun { label: self.runs.label(pane), lanes: self.lanes(pane) });

@@ -1,6 +1,6 @@
 //! The tested causes in the Why card, each with its replay.
 
-use playback::{Cause, Causes, Finding};
+use playback::{Cause, CauseSet, Causes};
 use scene::Scene;
 use view_model::format_duration;
 use yew::{Callback, Html, html};
@@ -15,6 +15,9 @@ pub(crate) enum Tested {
 }
 
 pub(crate) fn section(tested: &Tested, scene: &Scene, intent: &Callback<Intent>) -> Html {
+    if matches!(tested, Tested::Done(causes) if causes.is_obvious) {
+        return Html::default();
+    }
     html! {
         <div class="causes" aria-busy={matches!(tested, Tested::Pending).to_string()}>
             <h3 class="unseen">{ "Causes" }</h3>
@@ -30,7 +33,7 @@ pub(crate) fn section(tested: &Tested, scene: &Scene, intent: &Callback<Intent>)
 /// Commands only set the situation up, so they are folded if there are other causes.
 fn findings(causes: &Causes, scene: &Scene, intent: &Callback<Intent>) -> Html {
     let count = causes.findings.len();
-    let shown = causes.findings.iter().position(Finding::is_command).filter(|first| 0 < *first);
+    let shown = causes.findings.iter().position(CauseSet::is_command).filter(|first| 0 < *first);
     let shown = shown.unwrap_or(count);
     let list = |range: std::ops::Range<usize>| {
         let items = range.map(|index| finding(index, &causes.findings[index], scene, intent));
@@ -52,7 +55,7 @@ fn findings(causes: &Causes, scene: &Scene, intent: &Callback<Intent>) -> Html {
     }
 }
 
-fn finding(index: usize, finding: &Finding, scene: &Scene, intent: &Callback<Intent>) -> Html {
+fn finding(index: usize, finding: &CauseSet, scene: &Scene, intent: &Callback<Intent>) -> Html {
     let causes = finding.causes.iter().map(|it| cause(it, scene));
     let label =
         if finding.causes.len() == 1 { "Replay without this" } else { "Replay without these" };

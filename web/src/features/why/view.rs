@@ -96,13 +96,12 @@ fn explanation(
         <>
             <p class="why-time">{ why.when.clone() }</p>
             <h2>{ sentence(&why.title, scene) }</h2>
-            { for why.remarks.iter().map(|it| html! { <p class="hint">{ sentence(it, scene) }</p> }) }
             if let Some(event) = &why.event { <StepRule reason={event.clone()} /> }
-            if let Some(tested) = tested { { causes::section(tested, scene, intent) } }
             if !why.reasons.is_empty() {
                 <h3>{ "How it happened" }</h3>
                 <ol class="reasons">{ for why.reasons.iter().map(|it| reason(it, scene, intent)) }</ol>
             }
+            if let Some(tested) = tested { { causes::section(tested, scene, intent) } }
         </>
     }
 }

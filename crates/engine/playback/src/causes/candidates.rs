@@ -10,9 +10,9 @@ use view_model::{Bug, SettingForm, SettingKind};
 
 use super::report::CauseKind;
 
-/// The setting that makes clients send requests by themselves. Restoring it in a scripted run would
+/// The settings that make clients send requests by themselves. Restoring one in a scripted run would
 /// add requests, not remove a cause.
-const WORKLOAD_KEY: &str = "think";
+const WORKLOAD_KEYS: [&str; 2] = ["think", "requests"];
 
 /// Something that may have caused the event.
 pub(super) struct Candidate {
@@ -100,7 +100,7 @@ pub(super) fn of_settings(saved: &SavedRun, config: &Config) -> Vec<Candidate> {
             return Some(of_bug(bug, form, without.as_ref()));
         }
         let without = without.filter(|it| {
-            form.key != WORKLOAD_KEY
+            !WORKLOAD_KEYS.contains(&form.key.as_str())
                 && (it.roster == config.roster || is_too_small(config, it, &form.key))
         })?;
         let default = without.settings.form().into_iter().find(|it| it.key == form.key)?;

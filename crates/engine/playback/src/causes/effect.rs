@@ -1,12 +1,10 @@
 //! The event whose causes are tested, and how a replay shows it.
 
-use std::rc::Rc;
-
 use protocol::Micros;
 use run_format::check::TIME_US_MAX;
 use system_api::Cluster;
 use verify::{Property, Run};
-use view_model::{LaneValue, Outcome};
+use view_model::Outcome;
 
 use super::pattern::{DELAY_US, Pattern};
 use super::period::Period;
@@ -44,17 +42,12 @@ impl Effect {
     /// None if the subject has no causes to test.
     pub(super) fn of(simulation: &Simulation, subject: &Subject) -> Option<Self> {
         let playhead = simulation.timeline().playhead();
-        // The bar of an outcome has the same causes as its headline, wherever the playhead is.
-        let outcome = if let Subject::Period(period) = subject {
-            let is_about_it =
-                |it: &&Rc<Outcome>| Period::of_outcome(it).is_some_and(|it| it.is_same(period));
-            simulation.consequences().outcome().filter(is_about_it)
-        } else {
-            simulation.outcome()
-        };
+        let outcome = simulation.outcome();
         let interventions = outcome.into_iter().flat_map(|it| it.interventions());
         let mut direct: Vec<u64> = interventions.map(|it| it.step).collect();
-        let (kind, step, at) = match subject {
+        let tested =
+            if let Subject::Outcome(outcome) = subject { &tested_part(outcome)? } else { subject };
+        let (kind, step, at) = match tested {
             Subject::Violation(step) => {
                 let violations = || playhead.run.violations().iter();
                 let violation = violations().find(|it| it.step == *step)?;
@@ -64,8 +57,10 @@ impl Effect {
             }
             Subject::Period(period) => {
                 let mut pattern = Pattern::new(period);
-                if let Some(outcome) = outcome {
-                    pattern = pattern.unlike(&outcome.baseline);
+                if let Subject::Outcome(outcome) = subject
+                    && let Some(baseline) = &outcome.baseline
+                {
+                    pattern = pattern.unlike(&baseline.lanes);
                 }
                 direct.extend(period.trigger().map(|it| it.step));
                 let kind = EffectKind::Interval(Box::new((period.clone(), pattern)));
@@ -77,16 +72,13 @@ impl Effect {
         Some(Self { kind, step, at, direct })
     }
 
+    pub(super) const fn is_violation(&self) -> bool {
+        matches!(self.kind, EffectKind::Violation { .. })
+    }
+
     /// The interval, if it is one.
     pub(super) fn period(&self) -> Option<&Period> {
         if let EffectKind::Interval(it) = &self.kind { Some(&it.0) } else { None }
-    }
-
-    /// Whether it is the latency that interventions have led to. Nearly any setting changes a
-    /// latency, so none is a candidate.
-    pub(super) fn is_new_latency(&self) -> bool {
-        !self.direct.is_empty()
-            && self.period().is_some_and(|it| it.interval().value == LaneValue::Served)
     }
 
     /// The time at which a replay ends. A violation may take half as long again.
@@ -102,8 +94,7 @@ impl Effect {
     /// The time at which a replay with a default setting ends. A setting that only hastens a
     /// violation is not its cause.
     pub(super) fn horizon_with_defaults(&self) -> Micros {
-        let is_violation = matches!(self.kind, EffectKind::Violation { .. });
-        let delay_us = if is_violation { SETTING_DELAY_US } else { 0 };
+        let delay_us = if self.is_violation() { SETTING_DELAY_US } else { 0 };
         Micros((self.horizon().0 + delay_us).min(TIME_US_MAX))
     }
 
@@ -148,4 +139,17 @@ impl Effect {
         };
         if occurs { Occurrence::Same } else { Occurrence::Absent }
     }
+}
+
+/// What of an outcome has causes worth testing: its violation, or an incident after several faults.
+/// With one fault, the baseline has already shown the cause.
+fn tested_part(outcome: &Outcome) -> Option<Subject> {
+    if let Some(violation) = outcome.violation() {
+        return Some(Subject::Violation(violation.step));
+    }
+    let faults = outcome.lanes.injections.iter().filter(|injection| !injection.is_repair);
+    if faults.count() <= 1 {
+        return None;
+    }
+    Period::of_outcome(outcome).map(Subject::Period)
 }

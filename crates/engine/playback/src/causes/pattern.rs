@@ -107,9 +107,7 @@ impl Pattern {
         match (&interval.value, &other.value) {
             (LaneValue::Served, LaneValue::Served) => {
                 let latencies = interval.requests.latency_us().zip(other.requests.latency_us());
-                // An outcome asks why requests are slow, so what makes them slower still is no cause.
-                let is_slower = |(a, b)| self.usual.is_some() && a < b;
-                latencies.is_none_or(|(a, b)| is_slower((a, b)) || 2 * a.max(b) <= 3 * a.min(b))
+                latencies.is_none_or(|(a, b)| 2 * a.max(b) <= 3 * a.min(b))
             }
             (LaneValue::Failing, _) => Health::Degraded <= other_health,
             (LaneValue::List { dead, .. }, LaneValue::List { dead: other, .. })

@@ -4,9 +4,10 @@ use std::ops::{Range, RangeInclusive};
 use std::rc::Rc;
 
 use protocol::NodeSet;
-use view_model::{Health, Injection, Interval, Lane, LaneValue, Lanes, Outcome, Topic, Waiter};
+use view_model::{
+    Effect, Health, Injection, Interval, Lane, LaneValue, Lanes, Outcome, Topic, Waiter,
+};
 
-use super::pattern::Pattern;
 use crate::Simulation;
 
 /// One interval among the lanes of a run.
@@ -21,22 +22,12 @@ pub struct Period {
     is_lasting: bool,
     /// The system's diagnosis, if this is an outage that lasts up to the playhead.
     pub(super) diagnosis: Option<String>,
-    /// The dead instances that a list has in the baseline too, if this is the subject of an outcome.
-    usual_dead: NodeSet,
 }
 
 impl Period {
     pub(super) fn new(lanes: &Rc<Lanes>, steps: u64, lane: usize, index: usize) -> Self {
         let lanes = Rc::clone(lanes);
-        let period = Self {
-            lanes,
-            steps,
-            lane,
-            index,
-            is_lasting: false,
-            diagnosis: None,
-            usual_dead: NodeSet::default(),
-        };
+        let period = Self { lanes, steps, lane, index, is_lasting: false, diagnosis: None };
         let is_lasting = match period.health() {
             Health::Degraded | Health::Outage => true,
             Health::Normal if matches!(period.topic(), Topic::Queue(_)) => {
@@ -63,29 +54,14 @@ impl Period {
 
     /// The interval in which the run differs from its baseline.
     pub(super) fn of_outcome(outcome: &Outcome) -> Option<Self> {
-        let (topic, interval) = outcome.subject.as_ref()?;
-        let mut period =
-            Self::find(&Rc::new(outcome.lanes.clone()), outcome.step, topic, interval)?;
-        let middle_us = interval.from_us.max(outcome.from_us).midpoint(interval.to_us);
-        let usual = outcome.baseline.get(topic).and_then(|lane| lane.at(middle_us));
-        if let Some(Interval { value: LaneValue::List { dead, .. }, .. }) = usual {
-            period.usual_dead = *dead;
-        }
-        if period.is_lasting || !Pattern::new(&period).is_in(&outcome.baseline) {
-            return Some(period);
-        }
-        // The baseline has this value too, so the news is that it came later, or stayed longer.
-        let is_usual = |it: &Self| {
-            let mut usual =
-                outcome.baseline.get(topic).into_iter().flat_map(|lane| &lane.intervals);
-            let Interval { from_us, to_us, .. } = *it.interval();
-            usual.any(|other| (other.from_us, other.to_us) == (from_us, to_us))
-        };
-        let delay = period
-            .previous()
-            .filter(|it| it.is_trouble() && outcome.from_us < it.interval().to_us && !is_usual(it));
-        let is_turn = matches!(interval.value, LaneValue::Holder(_));
-        Some(delay.unwrap_or(Self { is_lasting: is_turn, ..period }))
+        let Effect::Incident(index) = outcome.effect else { return None };
+        let lane = outcome.lane()?;
+        Self::find(
+            &Rc::new(outcome.lanes.clone()),
+            outcome.step,
+            &lane.topic,
+            &lane.intervals[index],
+        )
     }
 
     /// Adds the diagnosis at the playhead, at which the lanes end.
@@ -112,19 +88,9 @@ impl Period {
         &self.lane().intervals[self.index]
     }
 
-    /// Its value. A list is told without the dead instances of the baseline, if it has others.
-    pub(super) fn told_value(&self) -> LaneValue {
-        if let LaneValue::List { dead, missing } = self.interval().value
-            && !dead.without(self.usual_dead).is_empty()
-        {
-            return LaneValue::List { dead: dead.without(self.usual_dead), missing };
-        }
-        self.interval().value.clone()
-    }
-
-    /// The time for which that value holds, in microseconds. For a list it may exceed the interval.
+    /// The time for which its value holds, in microseconds. It may exceed the interval.
     pub(super) fn span(&self) -> Range<u64> {
-        self.lane().span_of(self.index, &self.told_value())
+        self.lane().span(self.index)
     }
 
     /// Whether both begin alike. One may know more of what follows.
@@ -196,6 +162,32 @@ impl Period {
         let at_us = if self.is_ongoing() { interval.to_us } else { ended_us };
         let turn = self.lanes.get(&topic)?.at(at_us).filter(|it| !it.value.nodes().is_empty())?;
         Self::find(&self.lanes, self.steps, &topic, turn)
+    }
+
+    /// The interval since which its holder or leader has had that role. A time with a second holder,
+    /// or one in which a leader cannot commit, does not interrupt it.
+    #[expect(clippy::wildcard_enum_match_arm, reason = "only these values are roles")]
+    pub fn tenure_start(&self) -> Self {
+        let (intervals, value) = (&self.lane().intervals, &self.interval().value);
+        let start = match *value {
+            LaneValue::Leader { epoch, .. } if 0 < epoch => {
+                intervals.iter().position(|it| it.value == *value)
+            }
+            LaneValue::Holder(holder) => {
+                let earlier = intervals[..self.index].iter().rev();
+                let held = earlier.take_while(|it| it.value.nodes().contains(holder)).count();
+                Some(self.index - held)
+            }
+            _ => None,
+        };
+        start.map_or_else(|| self.clone(), |index| self.sibling(index))
+    }
+
+    /// Whether a node gets a role at its start, rather than going on in it after trouble.
+    pub(super) fn is_takeover(&self) -> bool {
+        matches!(self.topic(), Topic::Holder(_) | Topic::Leader | Topic::Chosen)
+            && self.health() == Health::Normal
+            && self.tenure_start().index == self.index
     }
 
     /// The intervals of another lane that begin in these steps.

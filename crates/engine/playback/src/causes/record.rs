@@ -157,9 +157,9 @@ impl Recorder {
         events: &[Event<Node>],
         record: &mut Record,
     ) {
-        let (scripted, done) = (self.new_action(run, &record.saved), run.interventions_done());
-        let is_intervention = std::mem::replace(&mut self.interventions_done, done) < done
-            && run.skipped().last().is_none_or(|it| it.index + 1 < done);
+        let scripted = self.new_action(run, &record.saved);
+        let is_intervention = run.is_intervention(self.interventions_done);
+        self.interventions_done = run.interventions_done();
         if is_intervention || scripted.is_some() {
             let intervention = intervention(run, &step.choice);
             record.candidates.extend(self.candidate(run, step, record));

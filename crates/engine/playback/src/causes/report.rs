@@ -12,9 +12,11 @@ use super::search::Conclusions;
 pub struct Causes {
     /// Removing any one of these removes the event. The bug comes first, then faults and lost
     /// messages in order of time, then settings, then commands.
-    pub findings: Vec<Finding>,
+    pub findings: Vec<CauseSet>,
     /// False if the test reached its limit, so that some candidates are untested.
     pub is_complete: bool,
+    /// Whether they would only repeat the steps, so that people are not shown them.
+    pub is_obvious: bool,
     /// How many replays were made.
     pub replays: usize,
     /// The sentence that introduces the findings, or says why there are none.
@@ -25,7 +27,7 @@ pub struct Causes {
 
 /// One cause, or several that replace each other.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Finding {
+pub struct CauseSet {
     /// Its causes, in order of time.
     pub causes: Vec<Cause>,
     /// How many of them the event needs.
@@ -86,11 +88,11 @@ impl Causes {
             let (step, at_us) = moment.unzip();
             Cause { kind: *kind, text: text.clone(), step, at_us, name: name.clone(), candidate }
         };
-        let finding = |(set, necessity): &(Vec<usize>, Necessity)| Finding {
+        let finding = |(set, necessity): &(Vec<usize>, Necessity)| CauseSet {
             causes: set.iter().map(cause).collect(),
             necessity: *necessity,
         };
-        let mut findings: Vec<Finding> = found.sets.iter().map(finding).collect();
+        let mut findings: Vec<CauseSet> = found.sets.iter().map(finding).collect();
         findings.order_by_key(|it| (it.rank(), it.causes[0].step));
         let summary = match &findings[..] {
             [] => summary_without_findings(found, candidates).to_owned(),
@@ -108,7 +110,14 @@ impl Causes {
             (false, true) => format!("Tested in {replays} replays."),
             (false, false) => "Other causes are untested: the limit on replays was reached.".into(),
         };
-        Self { findings, is_complete: found.is_complete, replays, summary, method }
+        Self {
+            findings,
+            is_complete: found.is_complete,
+            is_obvious: false,
+            replays,
+            summary,
+            method,
+        }
     }
 
     /// The steps of all causes. None if some are untested.
@@ -130,7 +139,7 @@ const fn summary_without_findings(found: &Conclusions, candidates: &[Candidate])
     }
 }
 
-impl Finding {
+impl CauseSet {
     /// Whether it has only commands, which set a situation up rather than break anything.
     pub fn is_command(&self) -> bool {
         self.causes.iter().all(|it| it.kind == CauseKind::Command)

@@ -21,7 +21,7 @@ pub enum Subject {
     Period(Period),
     /// The system's diagnosis of a stall that no lane shows, because no user has noticed it yet.
     Diagnosis(String),
-    /// An outcome that is about no interval, as when a fault has changed nothing.
+    /// The outcome of the user's intervention.
     Outcome(Rc<Outcome>),
     /// The decision or the fault in this step.
     Event(u64),
@@ -52,7 +52,7 @@ impl Subject {
         let step = event.map(|it| it.step).or(last_fault);
         let outcome = Self::of_outcome(simulation);
 
-        let takeover = periods().find(|it| is_takeover(it) && Some(it.interval().step) == step);
+        let takeover = periods().find(|it| it.is_takeover() && Some(it.interval().step) == step);
         let wait = event.filter(|_| takeover.is_none()).and_then(|it| wait_of(it, periods()));
         let incident = periods().find(|it| is_incident(it, event));
         let is_diagnosed = incident.as_ref().is_some_and(|it| it.diagnosis.is_some());
@@ -136,10 +136,10 @@ impl Subject {
     /// What the headline of the outcome at the playhead is about.
     fn of_outcome(simulation: &Simulation) -> Option<Self> {
         let outcome = simulation.outcome()?;
-        if let Some(period) = Period::of_outcome(outcome) {
-            return Some(Self::Period(period.diagnosed(simulation)));
+        match outcome.violation() {
+            Some(violation) if !outcome.is_conflict() => Some(Self::Violation(violation.step)),
+            Some(_) | None => Some(Self::Outcome(Rc::clone(outcome))),
         }
-        Some(outcome.violation.map_or_else(|| Self::Outcome(Rc::clone(outcome)), Self::Violation))
     }
 }
 
@@ -153,11 +153,6 @@ fn latest_periods<'a>(
         let latest = (0..it.intervals.len()).rev().take(2);
         latest.map(move |index| Period::new(lanes, steps, lane, index).diagnosed(simulation))
     })
-}
-
-fn is_takeover(period: &Period) -> bool {
-    matches!(period.topic(), Topic::Holder(_) | Topic::Leader | Topic::Chosen)
-        && period.health() == Health::Normal
 }
 
 /// Whether it is current trouble, and more than the first election or the handover of a lock.

@@ -1,7 +1,7 @@
 //! The words for a [`Period`]: its title, its name, and a clause for a replay without it.
 
 use sim::{Sentence, sentence};
-use view_model::{Health, LaneValue, ResourceKind, Topic, format_duration, rounded_duration};
+use view_model::{Health, LaneValue, ResourceKind, Topic, format_duration, held, rounded_duration};
 
 use super::period::Period;
 
@@ -10,7 +10,7 @@ impl Period {
     pub fn title(&self) -> Sentence {
         let diagnosis = self.diagnosis.as_deref().map(Sentence::from);
         let clauses = diagnosis.into_iter().chain([self.clause()]).chain(self.obstacle());
-        Sentence::join(clauses.map(finished), " ")
+        Sentence::join(clauses.map(Sentence::finished), " ")
     }
 
     /// Its time: `At 2 s`, `Since 2 s` or `From 2 s to 3 s`.
@@ -30,7 +30,7 @@ impl Period {
 
     /// What changes at its start, in a sentence.
     pub fn change(&self) -> Sentence {
-        finished(self.change_clause())
+        self.change_clause().finished()
     }
 
     /// Its name among other subjects.
@@ -50,7 +50,7 @@ impl Period {
         let lanes = self.lanes();
         let names = lanes.list(self.interval().value.nodes());
         let request = lanes.terms.request;
-        match (&self.told_value(), self.topic()) {
+        match (&self.interval().value, self.topic()) {
             (LaneValue::List { dead, .. }, _) if !dead.is_empty() => {
                 format!("the list does not keep an unusable {} this long", lanes.list(*dead))
             }
@@ -98,20 +98,20 @@ impl Period {
     }
 
     fn clause(&self) -> Sentence {
-        let clause = match (self.is_lasting(), self.topic()) {
-            (false, Topic::Masters) if self.diagnosis.is_some() => {
-                Some(sentence!(self.lanes(), "only {}", self.change_clause()))
-            }
-            (false, _) => self.takeover(),
-            (true, _) if self.is_trouble() && self.interval().duration_us() == 0 => None,
-            (true, Topic::Requests(_)) => self.requests(),
-            (true, _) => self.state(),
-        };
-        clause.unwrap_or_else(|| self.change_clause())
+        if self.is_lasting() {
+            return self.lanes().duration_clause(self.lane(), self.index());
+        }
+        if *self.topic() == Topic::Masters && self.diagnosis.is_some() {
+            return sentence!(self.lanes(), "only {}", self.change_clause());
+        }
+        self.takeover().unwrap_or_else(|| self.change_clause())
     }
 
     fn takeover(&self) -> Option<Sentence> {
         let lanes = self.lanes();
+        if !self.is_takeover() {
+            return None;
+        }
         let (node, verb) = match (&self.interval().value, self.topic()) {
             (LaneValue::Leader { node, .. }, _) => {
                 (node, format!("becomes the {}", lanes.leader_noun()))
@@ -123,77 +123,6 @@ impl Period {
             _ => return None,
         };
         Some(sentence!(lanes, "{} {verb}{}", node, self.gap()))
-    }
-
-    fn requests(&self) -> Option<Sentence> {
-        let (lanes, interval) = (self.lanes(), self.interval());
-        let (request, whose) = (lanes.terms.request, self.of_client());
-        let length = rounded_duration(interval.duration_us());
-        Some(if interval.value == LaneValue::Stalled {
-            let has = self.tense("has ", "");
-            sentence!(lanes, "no {request}{} {has}succeeded for {length}", whose)
-        } else if interval.value == LaneValue::Failing {
-            let have = self.tense("have ", "");
-            let fate = if lanes.is_unknown(interval.requests) {
-                "ended with an unknown outcome"
-            } else {
-                "failed"
-            };
-            match interval.requests.failed() {
-                0 => sentence!(lanes, "for {length}, some {request}s{} {have}had to wait", whose),
-                1 => sentence!(lanes, "one {request}{} {fate}", whose),
-                count => sentence!(lanes, "in {length}, {count} {request}s{} {have}{fate}", whose),
-            }
-        } else {
-            let takes = self.tense("takes", "took");
-            let latency = rounded_duration(interval.requests.latency_us()?);
-            let mean = if 1 < interval.requests.timed { " on average" } else { "" };
-            sentence!(lanes, "a {request}{} {takes} {latency}{mean}", whose)
-        })
-    }
-
-    /// What lasted in a lane that is not about requests.
-    fn state(&self) -> Option<Sentence> {
-        let (lanes, interval) = (self.lanes(), self.interval());
-        let nodes = interval.value.nodes();
-        let leader = lanes.leader_noun();
-        let length = rounded_duration(self.span().end - self.span().start);
-        let (has, was) = (self.tense("has ", ""), self.tense("has been", "was"));
-        Some(match (&self.told_value(), self.topic()) {
-            (LaneValue::Nobody | LaneValue::Holder(_), Topic::Holder(it)) => {
-                sentence!(lanes, "{} {has}{} for {length}", lanes.list(nodes), held(it.kind))
-            }
-            (LaneValue::Custom(clause, _), _) => sentence!(lanes, "for {length}, {}", clause),
-            (LaneValue::Nobody, Topic::Leader) => {
-                format!("there {was} no working {leader} for {length}").into()
-            }
-            (LaneValue::Nobody, Topic::Chosen) => {
-                format!("no value {was} chosen for {length}").into()
-            }
-            (LaneValue::Nobody, Topic::List(caller)) => {
-                sentence!(lanes, "{} {has}had no list of instances for {length}", caller)
-            }
-            (LaneValue::Stuck { node, .. }, _) => {
-                sentence!(lanes, "the {leader} {} {has}committed nothing for {length}", node)
-            }
-            (LaneValue::List { dead, .. }, Topic::List(caller)) if !dead.is_empty() => {
-                let dead = lanes.list(*dead);
-                sentence!(lanes, "{} {has}kept the unusable {} listed for {length}", caller, dead)
-            }
-            (LaneValue::List { missing, .. }, Topic::List(caller)) => {
-                let missing = lanes.list(*missing);
-                sentence!(lanes, "the list of {} {has}lacked {} for {length}", caller, missing)
-            }
-            (LaneValue::Queue(_), _) => {
-                let verbs = ["has to wait", "have to wait"].map(|it| self.tense(it, "had to wait"));
-                lanes.subject_and_verb(nodes, verbs)
-            }
-            _ => return None,
-        })
-    }
-
-    fn tense(&self, ongoing: &'static str, ended: &'static str) -> &'static str {
-        if self.goes_on() { ongoing } else { ended }
     }
 
     /// Whether what is told of it lasts up to the end of the lanes.
@@ -210,11 +139,6 @@ impl Period {
         length.map(|us| format!(", after a gap of {}", rounded_duration(us))).unwrap_or_default()
     }
 
-    fn of_client(&self) -> Sentence {
-        let Topic::Requests(Some(client)) = self.topic() else { return Sentence::default() };
-        sentence!(self.lanes(), " of {}", client)
-    }
-
     /// What keeps clients from a lock or an election: its holder, or the session of an earlier one.
     fn obstacle(&self) -> Option<Sentence> {
         let lanes = self.lanes();
@@ -222,7 +146,7 @@ impl Period {
             let tenure = self.tenure()?;
             let verbs = if tenure.is_ongoing() { ["has", "have"] } else { ["had", "had"] };
             let holders = lanes.subject_and_verb(tenure.interval().value.nodes(), verbs);
-            let since = format_duration(tenure.interval().from_us);
+            let since = format_duration(tenure.tenure_start().interval().from_us);
             return Some(sentence!(lanes, "{} {} since {since}", holders, held(resource.kind)));
         }
         let is_vacant = matches!(self.topic(), Topic::Holder(_))
@@ -233,17 +157,4 @@ impl Period {
         let stopped = self.trigger()?.label.nodes().intersection(sessions.last().value.nodes());
         Some(sentence!(lanes, "the {} of {} has not expired yet", kind.noun(), stopped.first()?))
     }
-}
-
-const fn held(kind: ResourceKind) -> &'static str {
-    match kind {
-        ResourceKind::Election => "led",
-        ResourceKind::Lock => "held the lock",
-    }
-}
-
-fn finished(clause: Sentence) -> Sentence {
-    let mut sentence = clause.capitalised();
-    sentence.push_str(".");
-    sentence
 }

@@ -3,8 +3,8 @@
 use protocol::{NodeId, NodeSet};
 use run_format::duration::show_us;
 use sim::{
-    Bridge, Choice, Fault, FaultTarget, FlapPeriod, Phrase, Reference, SelectiveLoss, Sentence,
-    World, sentence,
+    Bridge, Choice, Fault, FaultTarget, FlapPeriod, PacketId, Phrase, Reference, SelectiveLoss,
+    Sentence, World, sentence,
 };
 use system_api::{Cluster, Node, command_text};
 
@@ -136,24 +136,29 @@ impl<'a> Sentences<'a> {
 
     #[expect(clippy::wildcard_enum_match_arm, reason = "the others are in link_sentence")]
     fn message_sentence(self, fault: &Fault) -> Sentence {
+        // An id such as s1>s2#3 is for commands.
+        let message = |id: &PacketId| {
+            sentence!(self.world, "message from {} to {}", id.from(), id.to())
+                .referring_to(Reference::Message(*id))
+        };
         match fault {
-            Fault::Drop(id) => sentence!(self.world, "Message {} is dropped.", id),
-            Fault::Duplicate(id) => sentence!(self.world, "Message {} is duplicated.", id),
+            Fault::Drop(id) => sentence!(self.world, "A {} is dropped.", message(id)),
+            Fault::Duplicate(id) => sentence!(self.world, "A {} is duplicated.", message(id)),
             Fault::Replay(id, after) => {
                 sentence!(
                     self.world,
-                    "A copy of message {} will arrive in {}.",
-                    id,
+                    "A copy of a {} will arrive in {}.",
+                    message(id),
                     show_us(after.0)
                 )
             }
             Fault::Swap(one, other) => {
                 sentence!(self.world, "Messages {} and {} are reordered.", one, other)
             }
-            Fault::Hold(id) => sentence!(self.world, "Message {} is held.", id),
-            Fault::Release(id) => sentence!(self.world, "Message {} is released.", id),
+            Fault::Hold(id) => sentence!(self.world, "A {} is held.", message(id)),
+            Fault::Release(id) => sentence!(self.world, "A {} is released.", message(id)),
             Fault::DeliverNow(id) => {
-                sentence!(self.world, "Message {} is delivered immediately.", id)
+                sentence!(self.world, "A {} is delivered immediately.", message(id))
             }
             _ => self.link_sentence(fault),
         }

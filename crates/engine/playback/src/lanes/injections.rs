@@ -12,9 +12,6 @@ use crate::faults::{Sentences, percent};
 pub(super) fn of_step(run: &Run<Cluster>, step: &Step<Node>, earlier: usize) -> Option<Injection> {
     let world = run.world();
     let config = world.config();
-    let done = run.interventions_done();
-    let is_intervention =
-        earlier < done && run.skipped().last().is_none_or(|it| it.index + 1 < done);
     let is_fault = match &step.choice {
         Choice::Fault(_) => true,
         // Only a command that makes a node Byzantine has a harmless substitute.
@@ -25,7 +22,7 @@ pub(super) fn of_step(run: &Run<Cluster>, step: &Step<Node>, earlier: usize) -> 
         | Choice::Expire(..)
         | Choice::DetectDisconnect(..) => false,
     };
-    (is_fault || is_intervention).then(|| Injection {
+    (is_fault || run.is_intervention(earlier)).then(|| Injection {
         at_us: step.at.0,
         step: world.steps(),
         label: label(world, &step.choice),
@@ -75,7 +72,17 @@ fn summary(world: &World<Cluster>, fault: &Fault) -> Option<String> {
         Fault::Fsync(node, None) | Fault::DiskStall(node, None) => {
             format!("disk of {} recovers", name(node))
         }
-        _ if fault.is_repair() => return None,
+        Fault::SelectiveLoss(loss) if loss.permille == 0 => {
+            format!("loss of “{}” messages ends", loss.kind)
+        }
+        Fault::Release(id) => format!("message to {} is released", name(&id.to())),
+        Fault::DeliverNow(id) => format!("message to {} is delivered", name(&id.to())),
+        Fault::ResetDelay(a, b) => format!("link of {} and {} is fast again", name(a), name(b)),
+        Fault::Skew(node, 0) | Fault::Drift(node, 0) => {
+            format!("clock of {} is right again", name(node))
+        }
+        Fault::Cpu(node, None) => format!("{} has its CPU again", name(node)),
+        _ if fault.is_repair() => "a fault ends".to_owned(),
         Fault::Loss(permille) => format!("{} message loss begins", percent(*permille)),
         Fault::SelectiveLoss(loss) => format!("loss of “{}” messages begins", loss.kind),
         Fault::Duplication(..) => "duplication begins".to_owned(),
@@ -88,6 +95,13 @@ fn summary(world: &World<Cluster>, fault: &Fault) -> Option<String> {
         Fault::Skew(node, _) | Fault::Jump(node, _) => format!("clock of {} jumps", name(node)),
         Fault::Drift(node, _) => format!("clock of {} drifts", name(node)),
         Fault::Drop(id) => format!("message to {} is dropped", name(&id.to())),
+        Fault::Hold(id) => format!("message to {} is held", name(&id.to())),
+        Fault::Duplicate(id) | Fault::Replay(id, _) => {
+            format!("message to {} is duplicated", name(&id.to()))
+        }
+        Fault::Swap(..) => "messages are reordered".to_owned(),
+        Fault::Flap(..) => "a link starts flapping".to_owned(),
+        Fault::Clog(_) => "a link is clogged".to_owned(),
         _ => return None,
     })
 }

@@ -225,9 +225,9 @@ impl LaneRecorder {
         Self { tracker: tracker.clone(), log }
     }
 
-    /// Whether the last step has ended an interval.
-    pub(crate) const fn has_changed(&self) -> bool {
-        self.tracker.has_changed()
+    /// Whether the last step has changed a lane that is not about requests.
+    pub(crate) fn has_changed_service(&self) -> bool {
+        self.tracker.ended.iter().any(|(topic, _)| !matches!(topic, Topic::Requests(_)))
     }
 
     /// The lanes of the replay, which has been played up to this moment.

@@ -15,7 +15,7 @@ use crate::timeline::playhead::Playhead;
 use crate::what_if::Stops;
 use crate::{ScriptProgress, Timeline};
 
-/// A caption of the script is shown this long, unless a key event happens.
+/// After the last pause point, a caption of the script is shown this long, unless a key event happens.
 const CAPTION_US: u64 = 400_000;
 
 /// The part of a narration that tells what has happened. Unlike the state beside it, it stays true
@@ -59,12 +59,23 @@ impl<'a> Captions<'a> {
             return News::Stop(narration);
         }
         let Playhead { run, at: now, .. } = self.playhead;
+        if self.script.pause_point_here().is_none()
+            && let Some(narration) = self.stops.lingering_caption(self.playhead.moment())
+        {
+            return News::Stop(narration);
+        }
         // A suspended script has no captions but those of the pause points that the user has added.
         let is_shown =
             |at| !run.is_suspended() || at == *now && self.script.pause_point_here().is_some();
-        let caption = caption(*now, self.script.actions(), run.actions());
-        let caption = caption.filter(|(at, _)| is_shown(*at));
-        News::Latest { caption, event: self.latest_event() }
+        let caption = caption(self.script.actions(), run.actions());
+        let event = self.latest_event();
+        let caption = match caption.filter(|(at, _)| is_shown(*at)) {
+            // The author's caption stays until the next pause point, whatever happens on the way.
+            Some((_, text)) if self.script.is_between_pause_points() => Some((*now, text)),
+            Some((at, text)) if now.0 <= at.0 + CAPTION_US => Some((at, text)),
+            Some(_) | None => None,
+        };
+        News::Latest { caption, event }
     }
 
     /// The narration of this news, which may be older, beside the state at the playhead.
@@ -98,7 +109,7 @@ impl<'a> Captions<'a> {
     /// The time of the next stop in microseconds, and its caption unless a compared run has it.
     pub fn upcoming_stop(&self) -> Option<(u64, Option<Narration>)> {
         let stop = self.stops.upcoming(self.playhead.moment())?;
-        Some((stop.position.at.0, stop.narration(&self.playhead.run)))
+        Some((stop.position.at.0, stop.caption.clone()))
     }
 
     /// The cue of the pause point at the playhead, if there is one.
@@ -211,8 +222,8 @@ fn combine(
     }
 }
 
-/// The last caption, until `CAPTION_US` have passed.
-fn caption(now: Micros, script: &[Action], states: &[ActionState]) -> Option<(Micros, Sentence)> {
+/// The last caption, with its time.
+fn caption(script: &[Action], states: &[ActionState]) -> Option<(Micros, Sentence)> {
     let done = states.iter().zip(script);
     let shown = done.filter_map(|(state, action)| match state {
         ActionState::Done(at) if !action.caption.is_empty() => Some((*at, &action.caption)),
@@ -223,5 +234,5 @@ fn caption(now: Micros, script: &[Action], states: &[ActionState]) -> Option<(Mi
         | ActionState::Suspended => None,
     });
     let (at, text) = shown.max_by_key(|(at, _)| *at)?;
-    (now.0 <= at.0 + CAPTION_US).then(|| (at, text.as_str().into()))
+    Some((at, text.as_str().into()))
 }

@@ -1,6 +1,5 @@
 //! When the user's commands suspend the script, and where the run has left it.
 
-use run_format::Trigger;
 use sim::Choice;
 use system_api::Node;
 use verify::ActionState;
@@ -36,12 +35,16 @@ impl ScriptProgress<'_> {
     }
 
     /// Whether this choice suspends the script. A read does not, and neither does an attempt at a
-    /// task, which the script expects. `added_us` are the times of the user's own pause points.
-    pub(crate) fn is_suspended_by(self, choice: &Choice<Node>, added_us: &[u64]) -> bool {
+    /// task, which the script expects.
+    pub(crate) fn is_suspended_by(self, choice: &Choice<Node>) -> bool {
+        !self.is_read(choice) && !self.expects_intervention()
+    }
+
+    /// Whether this choice is a command that changes nothing.
+    pub(crate) fn is_read(self, choice: &Choice<Node>) -> bool {
+        let Choice::Command(_, command) = choice else { return false };
         let command_line = self.run.world().config().system.command_line();
-        let is_read = matches!(choice, Choice::Command(_, command)
-            if command_line.is_some_and(|it| it.is_read(command)));
-        !is_read && !self.expects_intervention() && self.has_something_to_suspend(added_us)
+        command_line.is_some_and(|command_line| command_line.is_read(command))
     }
 
     /// Whether a task is open, or is the next pause point.
@@ -49,18 +52,5 @@ impl ScriptProgress<'_> {
         let mut actions = self.saved.script.iter().zip(self.run.actions());
         let next = actions.find(|(action, state)| action.is_pause_point() && state.is_open());
         self.open_task().is_some() || next.is_some_and(|(action, _)| action.is_task())
-    }
-
-    /// Whether the script tells a story of its author's, or has a fault left.
-    fn has_something_to_suspend(self, added_us: &[u64]) -> bool {
-        self.saved.script.iter().enumerate().any(|(index, action)| {
-            let is_added = matches!(action.trigger, Trigger::At(us) if added_us.contains(&us));
-            let is_told = action.is_pause_point() || !action.caption.is_empty();
-            let is_fault = || {
-                !action.command().is_empty()
-                    && self.run.is_request(self.parsed, index) != Some(true)
-            };
-            is_told && !is_added || self.run.actions()[index].is_open() && is_fault()
-        })
     }
 }

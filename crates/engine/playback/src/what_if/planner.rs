@@ -1,4 +1,7 @@
-//! Plans the stops of what-if mode, one slice at a time, as a sequence of replays.
+//! Finds the outcome of an intervention, one slice at a time, as a sequence of replays.
+//!
+//! The first replay leads up to the intervention. Four more continue it: the run and its baseline
+//! far ahead, which tells the time of the outcome, and then both again up to that time.
 
 use std::ops::ControlFlow;
 
@@ -6,260 +9,186 @@ use protocol::Micros;
 use run_format::ClockMode;
 use view_model::Outcome;
 
-use super::look_ahead::{Approach, LookAhead, Recorder};
-use super::outcome::{Ending, Sources};
-use super::stops::{Caption, Stop, StopPosition};
-use super::{Episode, STEPS_MAX, consequences, settling};
-use crate::host::{Budget, ProgramClock, STEP_US};
-use crate::lanes::LaneRecorder;
-use crate::replay::{Moment, Observation, Observer, Replay};
+use super::findings::{Fork, Runs};
+use super::record::{Goal, Record, Recorder};
+use super::{Episode, actions, round_trips_us, settling, steps_max};
+use crate::host::ProgramClock;
+use crate::replay::Replay;
 use crate::{ScriptProgress, StopReason, Timeline};
 
 /// The time that is played after the last intervention, unless thrice the script's length is more.
 const HORIZON_US: u64 = 40_000_000;
-/// The real time that a user's program may take in one look-ahead. Playback waits for the plan, so a
-/// slow program gets a shorter one.
-const PROGRAM_US_MAX: u64 = STEPS_MAX * STEP_US;
+/// The same for a run with a program, unless its script is longer. By default, progress is due
+/// within this time.
+const PROGRAM_HORIZON_US: u64 = 6_000_000;
 
 /// The planner, if it needs another slice. Otherwise the plan, or `None` if the interventions are
 /// too far beyond the tip.
 pub(super) type Progress = ControlFlow<Option<Plan>, Planner>;
 
 /// What planning has found.
-#[derive(Default)]
 pub(super) struct Plan {
-    pub(super) stops: Vec<Stop>,
-    /// The last stop. None if a task is solved before it, or if time stands still.
-    pub(super) outcome: Option<Outcome>,
+    pub(super) outcome: Outcome,
+    /// False if a task is solved or has run out before the outcome, or if time stands still. Only
+    /// its findings are told then.
+    pub(super) is_reached: bool,
 }
 
 /// A plan in the making.
 pub(super) struct Planner {
-    goal: Goal,
-    replay: Replay,
-    phase: Phase,
-    /// The real time that a user's program has taken in this phase.
-    program_us: u64,
-}
-
-/// What is planned.
-#[derive(Clone, Copy)]
-struct Goal {
     episode: Episode,
-    /// The number of all interventions.
-    interventions: usize,
+    fork: Fork,
     /// The time up to which the run is played ahead.
     horizon: Micros,
-    script_end: Micros,
+    /// The most steps of a replay after the intervention.
+    steps_max: u64,
     clock_mode: ClockMode,
     program_clock: ProgramClock,
+    current: Recording,
+    /// The first replay, once it has arrived just before the intervention.
+    origin: Option<Recording>,
+    /// The records of the replays that have continued it.
+    records: Vec<Record>,
 }
 
-/// What the current replay is for. Each phase keeps the results of those before it.
-enum Phase {
-    /// Plays up to the *origin*: the state just before the first narrated intervention.
-    Approach(Box<Approach>),
-    /// Plays the run ahead from the origin.
-    Actual { origin: Box<Origin>, recorder: Box<Recorder> },
-    /// Plays the baseline ahead from the origin, for as long as the run.
-    Baseline { origin: Box<Origin>, actual: Box<LookAhead>, recorder: Box<Recorder> },
-    /// Plays the run again, up to the time of the outcome, which only both look-aheads tell.
-    ActualEnding { findings: Box<Findings>, lanes: Box<LaneRecorder> },
-    /// Does the same for the baseline.
-    BaselineEnding { findings: Box<Findings>, actual: Box<Ending>, lanes: Box<LaneRecorder> },
-}
-
-struct Origin {
+struct Recording {
     replay: Replay,
-    state: LookAhead,
-}
-
-/// All but the outcome.
-struct Findings {
-    origin: Origin,
-    actual: LookAhead,
-    baseline: LookAhead,
-    stops: Vec<Stop>,
-    outcome_at: Micros,
+    recorder: Recorder,
+    until: Micros,
 }
 
 impl Planner {
     pub(super) fn new(timeline: &Timeline, episode: Episode) -> Self {
         let interventions = &timeline.script().interventions;
-        let first = &interventions[episode.narrated].saved;
-        let last_us = interventions[interventions.len() - 1].saved.at_us;
+        let last = &interventions[episode.removed[0]].saved;
         let script = ScriptProgress::of(timeline);
+        let end_us = interventions[interventions.len() - 1].saved.at_us;
         let horizon_us = match episode.departure.task {
-            Some(_) => script.task().map_or(0, |it| it.deadline_us).max(last_us),
-            None => last_us + HORIZON_US.max(3 * script.end().0),
+            Some(_) => script.task().map_or(0, |task| task.deadline_us).max(end_us),
+            None if timeline.saved().program.is_some() => {
+                script.end().0.max(end_us + PROGRAM_HORIZON_US)
+            }
+            None => end_us + HORIZON_US.max(3 * script.end().0),
         };
-        let goal = Goal {
+        let removed = episode.removed.iter().map(|index| &interventions[*index].command);
+        let choices: Vec<_> = removed.filter_map(system_api::ParsedCommand::choice).collect();
+        let fork = Fork {
+            from_us: last.at_us,
+            // Only the first replay tells.
+            from_step: 0,
+            round_trips_us: round_trips_us(timeline),
+            changes_delays: choices.iter().any(|choice| actions::changes_delays(choice)),
+            noun: actions::noun(timeline.playhead().world().config(), &choices),
+            script_end_us: script.end().0,
+        };
+
+        let first_us = interventions[episode.narrated].saved.at_us;
+        let start = first_us.checked_sub(1).map_or(0, |us| timeline.steps_until(us));
+        let until = Micros(if last.nth == 0 { last.at_us.saturating_sub(1) } else { last.at_us });
+        let replay = timeline.replay_before(start).until(until);
+        let steps_max = steps_max(timeline);
+        let lanes = timeline.history().lane_recorder(start);
+        let recorder = Recorder::new(replay.run(), lanes, episode.narrated)
+            .fork(Goal::before(last), start + 2 * super::STEPS_MAX);
+        Self {
             episode,
-            interventions: interventions.len(),
+            fork,
             horizon: Micros(horizon_us),
-            script_end: script.end(),
+            steps_max,
             clock_mode: timeline.saved().clock,
             program_clock: ProgramClock::of(timeline.saved()),
-        };
-        let from = first.at_us.checked_sub(1).map_or(0, |us| timeline.steps_until(us));
-        let hop_us = timeline.saved().network.delay.draw(u64::MAX / 2);
-        let lanes = timeline.history().lane_recorder(from);
-        let approach = Box::new(Approach::new(first, from + 2 * STEPS_MAX, hop_us, lanes));
-        let replay = timeline.replay_before(from).until(approach.until());
-        Self { goal, replay, phase: Phase::Approach(approach), program_us: 0 }
+            current: Recording { replay, recorder, until },
+            origin: None,
+            records: Vec::new(),
+        }
     }
 
     /// Plans for at most this many steps.
     pub(super) fn resume(mut self, steps_max: u32) -> Progress {
-        let mut budget = self.goal.program_clock.budget(steps_max);
+        let mut budget = self.program_clock.budget(steps_max);
         loop {
-            let reason = self.play(&mut budget);
+            let Recording { replay, recorder, .. } = &mut self.current;
+            let reason = if recorder.has_reached_goal(replay.run()) {
+                StopReason::Reached
+            } else {
+                replay.play(&mut budget, recorder)
+            };
             if reason == StopReason::StepLimit {
                 return ControlFlow::Continue(self);
             }
-            self = self.next_phase(reason)?;
+            self = self.next_replay(reason)?;
         }
-    }
-
-    /// Plays the current replay. Returns [`StopReason::Reached`] if its observer or the limit on a
-    /// program's time has ended it.
-    fn play(&mut self, budget: &mut Budget) -> StopReason {
-        let observer: &mut dyn Observer = match &mut self.phase {
-            Phase::Approach(approach) if approach.has_arrived(self.replay.world()) => {
-                return StopReason::TimedOut;
-            }
-            Phase::Approach(approach) => &mut **approach,
-            Phase::Actual { recorder, .. } | Phase::Baseline { recorder, .. } => &mut **recorder,
-            // They repeat steps of the look-aheads, so they need no limit of their own.
-            Phase::ActualEnding { lanes, .. } | Phase::BaselineEnding { lanes, .. } => {
-                return self.replay.play(budget, &mut **lanes);
-            }
-        };
-        let clock = self.goal.program_clock;
-        let started_us = clock.now_us();
-        let earlier_us = self.program_us;
-        let used_us = || earlier_us + clock.now_us().saturating_sub(started_us);
-        let reason = self.replay.play(budget, &mut |seen: Observation<'_>| {
-            observer.observe(seen).or((PROGRAM_US_MAX < used_us()).then_some(StopReason::Reached))
-        });
-        self.program_us = used_us();
-        reason
     }
 
     /// Takes the result of the replay, which has ended for this reason, and begins the next.
-    fn next_phase(self, reason: StopReason) -> Progress {
-        let Self { goal, replay, phase, .. } = self;
-        let (replay, phase) = match phase {
-            Phase::Approach(approach) => {
-                if reason != StopReason::TimedOut && !approach.has_arrived(replay.world()) {
-                    return ControlFlow::Break(None);
-                }
-                let origin = Box::new(Origin { state: approach.finish(replay.run()), replay });
-                let recorder = Box::new(Recorder::new(
-                    &origin.state,
-                    goal.horizon,
-                    goal.episode.departure.task,
-                ));
-                (origin.actual(goal.horizon), Phase::Actual { origin, recorder })
+    fn next_replay(mut self, reason: StopReason) -> Progress {
+        let Recording { replay, recorder, until } = self.current;
+        let origin = match self.origin {
+            Some(origin) => {
+                self.records.push(recorder.finish(replay.run(), until, reason));
+                origin
             }
-            Phase::Actual { origin, recorder } => {
-                let actual = Box::new(recorder.finish(replay.run(), reason));
-                if actual.run.interventions_done() < goal.interventions && !actual.record.is_solved
-                {
-                    return ControlFlow::Break(None);
-                }
-                let recorder = Box::new(Recorder::new(&origin.state, actual.record.end, None));
-                (
-                    origin.baseline(goal, actual.record.end),
-                    Phase::Baseline { origin, actual, recorder },
-                )
+            None if reason == StopReason::TimedOut || recorder.has_reached_goal(replay.run()) => {
+                self.fork.from_step = replay.world().steps() + 1;
+                Recording { replay, recorder, until }
             }
-            Phase::Baseline { origin, actual, recorder } => {
-                let baseline = recorder.finish(replay.run(), reason);
-                let findings = Findings::compare(goal, *origin, *actual, baseline)?;
-                let lanes = findings.origin.lanes();
-                (
-                    findings.origin.actual(findings.outcome_at),
-                    Phase::ActualEnding { findings, lanes },
-                )
+            None => return ControlFlow::Break(None),
+        };
+        let fork = self.fork;
+        let goal = self.episode.departure.task.map_or(Goal::None, Goal::Solution);
+        let last_step = fork.from_step + self.steps_max;
+        let actual = |until_us| origin.continued(until_us, goal, last_step);
+        let baseline = |until_us| {
+            let recording = origin.continued(until_us, Goal::None, last_step);
+            let edit = |script: &mut verify::Script<_>| {
+                self.episode.remove_from(&mut script.interventions)
+            };
+            Recording { replay: recording.replay.edited(edit), ..recording }
+        };
+        let settled_us = |actual, baseline| {
+            settling::outcome_us(Runs { fork, actual, baseline, whole_baseline: baseline })
+        };
+        let current = match &self.records[..] {
+            [] => actual(self.horizon.0),
+            [ahead] => baseline(ahead.lanes.end_us),
+            [ahead, usual] if goal.is_reached(&ahead.run) => actual(usual.lanes.end_us),
+            [ahead, usual] => {
+                // A replay that was stopped early has not shown the whole of its last instant.
+                let is_whole = !ahead.has_stopped_early && !usual.has_stopped_early;
+                let known_us = usual.lanes.end_us.saturating_sub(u64::from(!is_whole));
+                actual(settled_us(ahead, usual).min(known_us).max(fork.from_us + 1))
             }
-            Phase::ActualEnding { findings, lanes } => {
-                let actual = Box::new(findings.ending(&replay, &lanes));
-                let replay = findings.origin.baseline(goal, findings.outcome_at);
-                let lanes = findings.origin.lanes();
-                (replay, Phase::BaselineEnding { findings, actual, lanes })
-            }
-            Phase::BaselineEnding { findings, actual, lanes } => {
-                let baseline = findings.ending(&replay, &lanes);
-                return ControlFlow::Break(Some(findings.plan(goal, *actual, baseline)));
+            [_, _, ending] => baseline(ending.lanes.end_us),
+            [ahead, usual, ending, usual_ending, ..] => {
+                let runs =
+                    Runs { fork, actual: ending, baseline: usual_ending, whole_baseline: usual };
+                let settled_us = settled_us(ahead, usual);
+                let outcome = Outcome {
+                    is_cut_short: (ahead.has_stopped_early || usual.has_stopped_early)
+                        && ending.lanes.end_us < settled_us,
+                    cancelled_repair: actions::cancelled_repair(
+                        &ending.run,
+                        origin.replay.script(),
+                    ),
+                    ..runs.outcome()
+                };
+                let is_task_over = self.episode.departure.task.is_some()
+                    && (goal.is_reached(&ahead.run) || self.horizon.0 < settled_us);
+                let is_reached = !is_task_over && self.clock_mode != ClockMode::Stopped;
+                return ControlFlow::Break(Some(Plan { outcome, is_reached }));
             }
         };
-        ControlFlow::Continue(Self { goal, replay, phase, program_us: 0 })
+        ControlFlow::Continue(Self { current, origin: Some(origin), ..self })
     }
 }
 
-impl Origin {
-    /// A replay of the run as it is.
-    fn actual(&self, until: Micros) -> Replay {
-        self.replay.clone().until(until)
-    }
-
-    /// The recorder of the lanes for such a replay.
-    fn lanes(&self) -> Box<LaneRecorder> {
-        Box::new(self.state.record.lanes.clone())
-    }
-
-    /// A replay without the narrated interventions.
-    fn baseline(&self, goal: Goal, until: Micros) -> Replay {
-        self.actual(until).edited(|script| script.interventions.truncate(goal.episode.narrated))
-    }
-}
-
-impl Findings {
-    /// Finds the consequences. Ends the planning if no outcome follows them.
-    fn compare(
-        goal: Goal,
-        origin: Origin,
-        actual: LookAhead,
-        baseline: LookAhead,
-    ) -> ControlFlow<Option<Plan>, Box<Self>> {
-        if actual.record.interventions.is_empty() {
-            return ControlFlow::Break(None);
+impl Recording {
+    fn continued(&self, until_us: u64, goal: Goal, last_step: u64) -> Self {
+        let until = Micros(until_us);
+        Self {
+            replay: self.replay.clone().until(until),
+            recorder: self.recorder.fork(goal, last_step),
+            until,
         }
-        let both = [&actual, &baseline];
-        let comparison = actual.record.comparison(both.map(|it| &it.lanes), &baseline.lanes);
-        let outcome_at = settling::outcome_time(&origin.state, both, comparison, goal.script_end);
-        let has_outcome = !actual.record.is_solved
-            && outcome_at <= goal.horizon
-            && goal.clock_mode != ClockMode::Stopped;
-        let until = if has_outcome { outcome_at } else { Micros(baseline.record.end.0 + 1) };
-        let mut stops = consequences::stops(both, comparison, until);
-        if !has_outcome {
-            // The pause point after the task tells of the step that has solved it.
-            let is_told = |stop: &Stop| {
-                stop.position.step == Some(actual.run.world().steps())
-                    && matches!(stop.caption, Caption::Text(_))
-            };
-            stops.retain(|stop| !(actual.record.is_solved && is_told(stop)));
-            return ControlFlow::Break(Some(Plan { stops, outcome: None }));
-        }
-        ControlFlow::Continue(Box::new(Self { origin, actual, baseline, stops, outcome_at }))
-    }
-
-    /// The result of a replay up to the time of the outcome.
-    fn ending(&self, replay: &Replay, lanes: &LaneRecorder) -> Ending {
-        let world = replay.world();
-        let end = Moment { step: world.steps(), at: self.outcome_at };
-        Ending { run: replay.run().clone(), lanes: lanes.lanes(world.config(), end) }
-    }
-
-    fn plan(self, goal: Goal, actual: Ending, baseline: Ending) -> Plan {
-        let ahead = [&self.actual, &self.baseline];
-        let sources = Sources { origin: &self.origin.state, ahead, script_end: goal.script_end };
-        let outcome = sources.outcome(actual, baseline);
-        let position = StopPosition { at: self.outcome_at, step: Some(outcome.step) };
-        let mut stops = self.stops;
-        stops.push(Stop { position, caption: Caption::Text(outcome.narration.clone()) });
-        Plan { stops, outcome: Some(outcome) }
     }
 }

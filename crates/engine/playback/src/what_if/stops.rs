@@ -1,15 +1,13 @@
 //! The positions at which what-if mode pauses, with their captions.
 
 use protocol::Micros;
-use sim::Choice;
-use system_api::{Cluster, Node};
-use verify::Run;
 use view_model::Narration;
 
-use crate::faults::Sentences;
+use super::actions;
+use super::planner::Plan;
 use crate::replay::Moment;
 use crate::timeline::playhead::Playhead;
-use crate::{ScriptProgress, ignored};
+use crate::{ScriptProgress, Timeline};
 
 /// The stops of a run in order, including those of a compared run.
 #[derive(Default)]
@@ -17,7 +15,8 @@ pub(crate) struct Stops(Vec<Stop>);
 
 pub(crate) struct Stop {
     pub(crate) position: StopPosition,
-    pub(super) caption: Caption,
+    /// None if the compared run has it.
+    pub(crate) caption: Option<Narration>,
 }
 
 /// A position at which playback pauses.
@@ -28,15 +27,34 @@ pub(crate) struct StopPosition {
     pub(crate) step: Option<u64>,
 }
 
-pub(super) enum Caption {
-    Intervention(Choice<Node>),
-    Text(Narration),
-    /// The compared run has the caption.
-    Other,
-}
-
 impl Stops {
-    pub(super) const fn new(stops: Vec<Stop>) -> Self {
+    /// The stop of the interventions that the user has just made. It needs no planning, so its
+    /// caption is shown at once.
+    pub(super) fn at_playhead(timeline: &Timeline) -> Self {
+        let playhead = timeline.playhead();
+        let here = playhead.saved_position();
+        let interventions = &timeline.script().interventions;
+        let is_last_step = interventions.last().is_some_and(|last| {
+            last.saved.at_us == here.at_us && Some(last.saved.nth) == here.nth.checked_sub(1)
+        });
+        let simultaneous = interventions.iter().filter(|other| other.saved.at_us == here.at_us);
+        let choices: Vec<_> = simultaneous.filter_map(|other| other.command.choice()).collect();
+        if !is_last_step || choices.is_empty() {
+            return Self::default();
+        }
+        let caption = actions::narration(&playhead.run, &choices);
+        Self(vec![Stop::new(playhead.at.0, playhead.steps(), caption)])
+    }
+
+    /// A stop at each finding, and one at the outcome.
+    pub(super) fn of_plan(Plan { outcome, is_reached }: &Plan) -> Self {
+        let findings = outcome.stops().into_iter();
+        let mut stops: Vec<Stop> = findings
+            .map(|(finding, caption)| Stop::new(finding.at_us, finding.step, caption))
+            .collect();
+        if *is_reached {
+            stops.push(Stop::new(outcome.lanes.end_us, outcome.step, outcome.caption()));
+        }
         Self(stops)
     }
 
@@ -46,12 +64,12 @@ impl Stops {
 
     /// Replaces the stops that come from a compared run.
     pub(super) fn share(&mut self, other: Option<&Self>) {
-        let is_own = |stop: &Stop| !matches!(stop.caption, Caption::Other);
+        let is_own = |stop: &Stop| stop.caption.is_some();
         self.0.retain(is_own);
         for stop in other.iter().flat_map(|it| &it.0).filter(|stop| is_own(stop)) {
             let position = StopPosition { at: stop.position.at, step: None };
             if let Err(index) = self.0.binary_search_by_key(&position.at, |it| it.position.at) {
-                self.0.insert(index, Stop { position, caption: Caption::Other });
+                self.0.insert(index, Stop { position, caption: None });
             }
         }
     }
@@ -72,7 +90,18 @@ impl Stops {
         if script.pause_point_here().is_some_and(|action| !script.actions()[action].is_task()) {
             return None;
         }
-        stop.narration(&playhead.run)
+        stop.caption.clone()
+    }
+
+    /// The caption of the latest stop, while another is to come.
+    pub(crate) fn lingering_caption(&self, here: Moment) -> Option<Narration> {
+        self.upcoming(here)?;
+        self.0[..self.reached(here)].iter().rev().find_map(|stop| stop.caption.clone())
+    }
+
+    /// Whether the last stop is at this moment.
+    pub(crate) fn ends_at(&self, here: Moment) -> bool {
+        self.0.last().is_some_and(|stop| stop.position.is_at(here))
     }
 
     /// The first stop after this moment.
@@ -108,24 +137,10 @@ impl StopPosition {
 }
 
 impl Stop {
-    /// Its caption in this run. None if a compared run has it.
-    pub(crate) fn narration(&self, run: &Run<Cluster>) -> Option<Narration> {
-        let sentences = Sentences::of(run.world());
-        match &self.caption {
-            Caption::Intervention(Choice::Fault(fault)) => {
-                let (summary, effect) = sentences.fault_summary(fault);
-                let detail = effect.unwrap_or_default().into();
-                Some(Narration { detail, ..Narration::new(summary, "") })
-            }
-            Caption::Intervention(choice) => {
-                let ignored = ignored::sentence(run, choice);
-                Some(Narration::new(
-                    ignored.unwrap_or_else(|| sentences.choice_sentence(choice)),
-                    "",
-                ))
-            }
-            Caption::Text(narration) => Some(narration.clone()),
-            Caption::Other => None,
+    const fn new(at_us: u64, step: u64, caption: Narration) -> Self {
+        Self {
+            position: StopPosition { at: Micros(at_us), step: Some(step) },
+            caption: Some(caption),
         }
     }
 }

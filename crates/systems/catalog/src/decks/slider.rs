@@ -4,7 +4,6 @@
 //! and its sentences are removed.
 
 mod outcome;
-mod summary;
 
 use playback::Simulation;
 use run_format::alias::standard_key;

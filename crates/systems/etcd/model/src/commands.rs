@@ -139,6 +139,17 @@ impl CommandLine for Etcd {
         })
     }
 
+    #[expect(clippy::wildcard_enum_match_arm, reason = "the other commands read well as typed")]
+    fn effect(&self, command: &system_api::Message) -> Option<String> {
+        let effect = match command.get() {
+            Action::Acquire => "asks for the lock",
+            Action::Campaign => "stands for election",
+            Action::Release => "gives up its key",
+            _ => return None,
+        };
+        Some(effect.to_owned())
+    }
+
     fn is_read(&self, command: &system_api::Message) -> bool {
         let action: &Action = command.get();
         matches!(action, Action::Observe | Action::Discover(_))

@@ -1,6 +1,7 @@
 //! The lanes of etcd: who holds and who waits in each election or lock, and the leases.
 
 use etcd::{Contender, ContenderPhase, MemberNote, Note, Primitive};
+use mvcc::LeaseId;
 use protocol::{NodeId, majority};
 use sim::{Sentence, World, sentence};
 use system_api::{
@@ -25,10 +26,7 @@ pub(crate) fn read(
     }
     let newest = world.members().map(|(_, member)| member).max_by_key(|member| member.applied());
     if let Some(member) = newest {
-        let observations = Observations::get(observed);
-        // Only the latest grants are observed, but a client knows the lease that it keeps alive.
-        let holder = |lease| world.contenders().find(|(_, it)| it.lease() == Some(lease));
-        let client = |lease| observations.grantee(lease).or_else(|| Some(holder(lease)?.0));
+        let client = |lease| lease_owner(world, observed, lease);
         let owned =
             member.store().leases().filter_map(|(lease, _)| Some((lease.0, client(lease)?)));
         leases.update(member.applied().0, owned);
@@ -36,6 +34,16 @@ pub(crate) fn read(
     let mut readings = contention(world, world.contenders().filter_map(claim));
     readings.extend(leases.reading(SessionKind::Lease));
     readings
+}
+
+/// Only the latest grants are observed, but a client knows the lease that it keeps alive.
+pub(crate) fn lease_owner(
+    world: &World<Cluster>,
+    observed: &Observed,
+    lease: LeaseId,
+) -> Option<NodeId> {
+    let holder = || world.contenders().find(|(_, contender)| contender.lease() == Some(lease));
+    Observations::get(observed).grantee(lease).or_else(|| Some(holder()?.0))
 }
 
 /// What a client believes, which may be outdated: it learns late that its lease has expired.

@@ -7,7 +7,9 @@ mod member;
 
 use etcd::{CallId, ClientNote, MemberNote, Note, WatchResponse};
 use fenced_storage::Outcome;
-use system_api::{Config, NoteData, data};
+use protocol::NodeId;
+use sim::World;
+use system_api::{Cluster, Config, Data, NoteData, Observed, data};
 use view_model::MarkKind;
 
 use crate::display;
@@ -25,6 +27,27 @@ pub(crate) fn data(config: &Config, note: &Note) -> NoteData {
             "write_rejected",
             data! { client: write.client, token: write.fence, highest: *highest },
         ),
+    }
+}
+
+/// The client of an expired lease, and whether a new leader has any lease to restart.
+pub(crate) fn key_note_values(
+    world: &World<Cluster>,
+    observed: &Observed,
+    node: NodeId,
+    note: &Note,
+) -> Data {
+    let Note::Member(note) = note else { return Data::new() };
+    if let MemberNote::Raft(note) = note {
+        raft_view::key_note_values(world, node, note)
+    } else if let MemberNote::Promoted { leases, .. } = note {
+        data! { held: 0 < *leases }
+    } else if let MemberNote::Expired(lease) = note {
+        let owner = crate::lanes::lease_owner(world, observed, *lease);
+        let is_paused = owner.and_then(|owner| world.host(owner)).is_some_and(|host| host.paused);
+        data! { owner: owner, paused: is_paused }
+    } else {
+        Data::new()
     }
 }
 

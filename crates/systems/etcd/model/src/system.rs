@@ -9,7 +9,7 @@ use scene::{Panel, Window};
 use sim::{Link, Step, World};
 use system_api::{
     AnyState, Cluster, CommandLine, Config, Data, Description, Epoch, Events, Fields, Fuzzing,
-    LeaderElection, ModelChecking, NoteData, Observed, Predicate, Presentation, Protocol,
+    KeyNotes, LeaderElection, ModelChecking, NoteData, Observed, Predicate, Presentation, Protocol,
     ReplicatedLog, Role, Roster, Rules, Sentences, SettingError, Settings, Spec, Status, SystemRef,
     Texts, TimerSpec,
 };
@@ -57,6 +57,7 @@ pub(crate) const SPEC: Spec = Spec {
         files: &[include_str!("notes.txt"), raft_view::SENTENCES],
         bug_notes: bugs::NOTES,
     },
+    key_notes: KeyNotes(&[include_str!("key_notes.txt"), raft_view::KEY_NOTES]),
     rules: Rules(&[include_str!("rules.txt"), raft_view::RULES]),
 };
 
@@ -275,6 +276,16 @@ impl Presentation for Etcd {
 
     fn note(&self, config: &Config, note: &system_api::Note) -> NoteData {
         notes::data(config, note.get())
+    }
+
+    fn key_note_values(
+        &self,
+        world: &World<Cluster>,
+        observed: &Observed,
+        node: NodeId,
+        note: &system_api::Note,
+    ) -> Data {
+        notes::key_note_values(world, observed, node, note.get())
     }
 
     fn rule_values(&self, before: &World<Cluster>, node: NodeId, note: &system_api::Note) -> Data {

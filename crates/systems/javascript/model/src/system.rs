@@ -8,9 +8,9 @@ use protocol::NodeId;
 use scene::LogCell;
 use sim::{Link, World};
 use system_api::{
-    AnyState, Cluster, CommandLine, Config, Description, Events, Invariant, LeaderElection,
-    Observed, Predicate, Protocol, Reading, ReplicatedLog, RoleAlias, Roster, Sentences,
-    SettingError, Settings, Spec, Status, Texts, TimerSpec,
+    AnyState, Cluster, CommandLine, Config, Description, Events, Invariant, KeyNotes,
+    LeaderElection, Observed, Predicate, Protocol, Reading, ReplicatedLog, RoleAlias, Roster,
+    Sentences, SettingError, Settings, Spec, Status, Texts, TimerSpec,
 };
 use verify::linearizability::HistoryEvent;
 use view_model::RequestEvent;
@@ -41,6 +41,7 @@ pub(crate) const SPEC: Spec = Spec {
         files: &[include_str!("notes.txt"), include_str!("client_notes.txt")],
         bug_notes: &[],
     },
+    key_notes: KeyNotes(&[include_str!("key_notes.txt")]),
     ..Spec::new("javascript", "Your node")
 };
 

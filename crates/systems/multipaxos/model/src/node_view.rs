@@ -70,6 +70,16 @@ fn server_view(world: &World<Cluster>, node: NodeId, server: &Server) -> NodeVie
     }
 }
 
+/// Whether a server has the role of leader without the lease that its reads need.
+pub(crate) fn leads_without_lease(world: &World<Cluster>, node: NodeId) -> bool {
+    let Some(server) = world.process(node).map(Value::get).and_then(Node::server) else {
+        return false;
+    };
+    core_config(world.config()).lease.is_some()
+        && world.config().system.status(world, node).role == system_api::Role::Leader
+        && lease(world, node, server).is_none()
+}
+
 /// The lease that a leader holds or a follower has granted, while it lasts.
 fn lease(world: &World<Cluster>, node: NodeId, server: &Server) -> Option<(StateLine, Gauge)> {
     let config = core_config(world.config()).lease?;

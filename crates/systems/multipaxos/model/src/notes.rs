@@ -6,7 +6,8 @@ use multipaxos::{BallotReason, LostRequest, Note, Proposal, Slot, Value, ValueSo
 use paxos::Ballot;
 use protocol::{NodeId, NodeSet};
 use scene::Tone;
-use system_api::{Data, Datum, Roster};
+use sim::World;
+use system_api::{Cluster, Data, Datum, Roster, data};
 use view_model::MarkKind;
 
 type Field<V = Datum> = (&'static str, V);
@@ -299,4 +300,17 @@ pub(crate) const fn mark(note: &Note) -> Option<MarkKind> {
         }
         _ => None,
     }
+}
+
+/// A former leader whose lease has ended, although it still calls itself the leader.
+pub(crate) fn key_note_values(world: &World<Cluster>, node: NodeId, note: &Note) -> Data {
+    if !matches!(note, Note::BecameLeader { .. }) {
+        return Data::new();
+    }
+    let config = world.config();
+    let former = config
+        .roster
+        .servers()
+        .find(|server| *server != node && crate::node_view::leads_without_lease(world, *server));
+    data! { former: former }
 }

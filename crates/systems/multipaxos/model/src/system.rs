@@ -9,10 +9,10 @@ use protocol::{Micros, NodeId, NodeSet};
 use scene::{Panel, Shape, Window};
 use sim::{Step, World};
 use system_api::{
-    Cluster, CommandLine, Config, Data, Description, Electorate, Fields, Fuzzing, LeaderElection,
-    ModelChecking, NoteData, Observed, Presentation, Protocol, ReplicatedLog, RoleAlias, Roster,
-    RoundEvent, Rules, Sentences, SettingError, Settings, Spec, Status, SystemRef, Texts,
-    TimerSpec, Value, fields_to_data,
+    Cluster, CommandLine, Config, Data, Description, Electorate, Fields, Fuzzing, KeyNotes,
+    LeaderElection, ModelChecking, NoteData, Observed, Presentation, Protocol, ReplicatedLog,
+    RoleAlias, Roster, RoundEvent, Rules, Sentences, SettingError, Settings, Spec, Status,
+    SystemRef, Texts, TimerSpec, Value, fields_to_data,
 };
 use verify::linearizability::HistoryEvent;
 use verify::{Monitor, NamedSystem};
@@ -79,6 +79,7 @@ pub(crate) const SPEC: Spec = Spec {
         "ended get x",
     ],
     sentences: Sentences { files: &[include_str!("notes.txt")], bug_notes: bugs::AFFECTED_NOTES },
+    key_notes: KeyNotes(&[include_str!("key_notes.txt")]),
     rules: Rules(&[include_str!("rules.txt")]),
 };
 
@@ -234,6 +235,16 @@ impl Presentation for MultiPaxos {
     fn note(&self, config: &Config, note: &system_api::Note) -> NoteData {
         let (code, fields) = notes::fields(&config.roster, note.get());
         NoteData { code, fields, context: notes::sentence_fields(&config.roster, note.get()) }
+    }
+
+    fn key_note_values(
+        &self,
+        world: &World<Cluster>,
+        _: &Observed,
+        node: NodeId,
+        note: &system_api::Note,
+    ) -> Data {
+        notes::key_note_values(world, node, note.get())
     }
 
     fn rule_values(&self, before: &World<Cluster>, node: NodeId, _: &system_api::Note) -> Data {

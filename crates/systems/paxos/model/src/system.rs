@@ -9,9 +9,9 @@ use scene::{Panel, Shape, Window};
 use sim::{Event, Step, World};
 use system_api::{
     AnyState, Cluster, CommandLine, Config, Data, Description, Electorate, Fields, Fuzzing,
-    ModelChecking, NoteData, Observed, Presentation, Protocol, RoleAlias, Roster, RoundEvent,
-    Rules, Sentences, SettingError, Settings, Spec, Status, SystemRef, Texts, TimerSpec,
-    fields_to_data,
+    KeyNotes, ModelChecking, NoteData, Observed, Presentation, Protocol, RoleAlias, Roster,
+    RoundEvent, Rules, Sentences, SettingError, Settings, Spec, Status, SystemRef, Texts,
+    TimerSpec, fields_to_data,
 };
 use verify::{Monitor, NamedSystem};
 use view_model::{FactGroup, MarkKind, MessageView, Narration, NodeView, RequestEvent};
@@ -67,6 +67,7 @@ pub(crate) const SPEC: Spec = Spec {
         "answered x",
     ],
     sentences: Sentences { files: &[include_str!("notes.txt")], bug_notes: bugs::AFFECTED_NOTES },
+    key_notes: KeyNotes(&[include_str!("key_notes.txt")]),
     rules: Rules(&[include_str!("rules.txt")]),
 };
 

@@ -10,9 +10,9 @@ use scene::{Panel, Shape, Window};
 use sim::{Step, World};
 use system_api::{
     AnyState, Cluster, CommandLine, Config, Data, Description, Electorate, Events, Fields, Fuzzing,
-    LeaderElection, ModelChecking, NoteData, Observed, Presentation, Protocol, ReplicatedLog,
-    RoleAlias, Roster, Rules, Sentences, SettingError, Settings, Spec, Status, SystemRef, Texts,
-    TimerSpec, fields_to_data,
+    KeyNotes, LeaderElection, ModelChecking, NoteData, Observed, Presentation, Protocol,
+    ReplicatedLog, RoleAlias, Roster, Rules, Sentences, SettingError, Settings, Spec, Status,
+    SystemRef, Texts, TimerSpec, fields_to_data,
 };
 use verify::linearizability::HistoryEvent;
 use verify::{Monitor, NamedSystem};
@@ -101,6 +101,7 @@ pub(crate) const SPEC: Spec = Spec {
         "done 2",
     ],
     sentences: Sentences { files: &[include_str!("notes.txt")], bug_notes: bugs::REVEALING_NOTES },
+    key_notes: KeyNotes(&[include_str!("key_notes.txt")]),
     rules: Rules(&[include_str!("rules.txt")]),
 };
 
@@ -257,6 +258,17 @@ impl Presentation for Pbft {
         let (code, fields) = notes::fields(&config.roster, note.get());
         let context = fields_to_data(note_context::context(config, note.get()));
         NoteData { code, fields, context }
+    }
+
+    fn key_note_values(
+        &self,
+        world: &World<Cluster>,
+        _: &Observed,
+        node: NodeId,
+        _: &system_api::Note,
+    ) -> Data {
+        // What a Byzantine replica decides may never reach the others.
+        system_api::data! { correct: byzantine(world).all(|faulty| faulty != node) }
     }
 
     fn rule_values(&self, before: &World<Cluster>, _: NodeId, note: &system_api::Note) -> Data {

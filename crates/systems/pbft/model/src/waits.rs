@@ -1,13 +1,13 @@
 //! What each replica and client is waiting for. The page shows it under "Why not?".
 
-use pbft::{Client, Phase, SeqNo, Signed, SlotStatus};
+use pbft::{Adversary, Behaviour, Client, Phase, SeqNo, Signed, SlotStatus};
 use protocol::{NodeId, NodeSet};
 use sim::World;
-use system_api::{Cluster, Exchange, Quorum, Requirement, Wait};
+use system_api::{Cluster, Exchange, Quorum, Requirement, Wait, outage};
 
 use crate::panels::phase;
 use crate::service::Store;
-use crate::system::{Node, Replica, byzantine, core_config, replica};
+use crate::system::{Node, Replica, adversary, byzantine, core_config, replica};
 
 const REQUEST: Exchange =
     Exchange { request: ("request", &["request"]), reply: ("reply", &["reply"]) };
@@ -23,8 +23,13 @@ pub(crate) fn node_wait(world: &World<Cluster>, node: NodeId) -> Option<Wait> {
         Node::Replica(local, _) if local.is_active() => ordering_wait(world, node, local)?,
         Node::Replica(local, _) => view_change_wait(world, node, local),
     };
+    // What such a replica believes says nothing about what it sends.
     for requirement in &mut wait.requirements {
-        requirement.obstacles.extend(byzantine(world).map(|it| (it, "is Byzantine".to_owned())));
+        for faulty in byzantine(world) {
+            let state = if is_silent(world, faulty) { "is silent" } else { "is Byzantine" };
+            requirement.obstacles.retain(|(other, _)| *other != faulty);
+            requirement.obstacles.push((faulty, state.to_owned()));
+        }
     }
     Some(wait)
 }
@@ -116,5 +121,28 @@ fn view_change_wait(world: &World<Cluster>, node: NodeId, local: &Replica) -> Wa
 pub(crate) fn diagnosis(world: &World<Cluster>) -> Option<String> {
     let config = core_config(world.config());
     let replicas = Quorum::new("replicas", (config.replicas(), config.quorum()));
-    Quorum { timeout: "view-change timeout", ..replicas }.diagnose(world)
+    let diagnosis = Quorum { timeout: "view-change timeout", ..replicas }.diagnose(world);
+    diagnosis.or_else(|| silence(world))
+}
+
+/// Says so if the replicas that run are a quorum only with those that stay silent.
+fn silence(world: &World<Cluster>) -> Option<String> {
+    let config = core_config(world.config());
+    let is_running = |node: &NodeId| outage(world, *node, NodeSet::default()).is_none();
+    let running: NodeSet = config.replicas().iter().filter(is_running).collect();
+    let silent: NodeSet = running.iter().filter(|node| is_silent(world, *node)).collect();
+    let (left, total) = (running.without(silent).count(), config.replicas().count());
+    if config.quorum() <= left {
+        return None;
+    }
+    let who = match silent.count() {
+        1 => format!("{} is", world.name(silent.first()?)),
+        count => format!("{count} are"),
+    };
+    let verb = if left == 1 { "takes" } else { "take" };
+    Some(format!("No quorum: {left} of {total} replicas {verb} part, and {who} silent"))
+}
+
+fn is_silent(world: &World<Cluster>, node: NodeId) -> bool {
+    adversary(world, node).and_then(Adversary::behaviour) == Some(Behaviour::Silent)
 }

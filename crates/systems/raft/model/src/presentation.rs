@@ -34,6 +34,17 @@ impl Presentation for RaftKv {
         notes::note_data(config, note.get())
     }
 
+    fn key_note_values(
+        &self,
+        world: &World<Cluster>,
+        _: &Observed,
+        node: NodeId,
+        note: &system_api::Note,
+    ) -> Data {
+        let Some(note) = Self::raft_note(note.get()) else { return Data::new() };
+        raft_view::key_note_values(world, node, note)
+    }
+
     fn rule_values(&self, before: &World<Cluster>, node: NodeId, note: &system_api::Note) -> Data {
         let Some(note) = Self::raft_note(note.get()) else { return Data::new() };
         raft_view::rule_values::<Self>(before, node, note)

@@ -11,7 +11,7 @@ use raft_view::HasRaft;
 use run_format::Setting;
 use sim::{Choice, Event, Step, World};
 use system_api::{
-    AnyState, Cluster, CommandLine, Config, Data, Description, Fuzzing, LeaderElection,
+    AnyState, Cluster, CommandLine, Config, Data, Description, Fuzzing, KeyNotes, LeaderElection,
     ModelChecking, Observed, Predicate, Protocol, ReplicatedLog, Role, Roster, Rules, Sentences,
     SettingError, Settings, Spec, Status, SystemRef, Texts, TimerSpec,
 };
@@ -53,6 +53,7 @@ pub(crate) const SPEC: Spec = Spec {
         files: &[include_str!("notes.txt"), raft_view::SENTENCES],
         bug_notes: bugs::AFFECTED_NOTES,
     },
+    key_notes: KeyNotes(&[include_str!("key_notes.txt"), raft_view::KEY_NOTES]),
     rules: Rules(&[include_str!("rules.txt"), raft_view::RULES]),
 };
 

@@ -84,6 +84,16 @@ impl CommandLine for Redis {
         Ok(command)
     }
 
+    #[expect(clippy::wildcard_enum_match_arm, reason = "the other commands read well as typed")]
+    fn effect(&self, command: &system_api::Message) -> Option<String> {
+        let effect = match command.get() {
+            Action::Acquire(_) => "asks for the lock",
+            Action::Release => "releases the lock",
+            _ => return None,
+        };
+        Some(effect.to_owned())
+    }
+
     fn is_read(&self, command: &system_api::Message) -> bool {
         matches!(command.get(), Action::Console { args, .. } if Command::parse(args).is_ok_and(|it| it.is_read()))
     }

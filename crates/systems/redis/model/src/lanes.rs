@@ -77,26 +77,6 @@ fn serving_masters(world: &World<Cluster>) -> NodeSet {
     status::masters(world).filter(serves).collect()
 }
 
-/// Why the lock works without these nodes, where that is not a matter of a quorum.
-pub(crate) fn tolerance(world: &World<Cluster>, absent: NodeSet) -> Option<Sentence> {
-    let config = world.redis();
-    let node = absent.first()?;
-    if node == config.storage_id() {
-        return Some("the lock does not depend on the storage".into());
-    }
-    let is_replica = config.deployment == Deployment::Sentinel
-        && config.server_ids().contains(node)
-        && status::master(world) != Some(node);
-    let waits_for_replicas = 0 < config.min_replicas.max(config.wait_replicas);
-    match (is_replica, waits_for_replicas) {
-        (false, _) => None,
-        (true, false) => {
-            Some(sentence!(world, "the master does not wait for its replica {}", node))
-        }
-        (true, true) => Some(sentence!(world, "the master has enough replicas without {}", node)),
-    }
-}
-
 /// A holder that cannot write to the storage.
 pub(crate) fn impairment(world: &World<Cluster>) -> Option<Sentence> {
     let storage = world.redis().storage_id();

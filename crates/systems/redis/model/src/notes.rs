@@ -2,8 +2,10 @@
 //! change. Their sentences are in `notes.txt`.
 
 use fenced_storage::Outcome;
+use protocol::NodeId;
 use redis::{ClientNote, EndReason, Entry, Note, SentinelNote, ServerNote, join_line};
-use system_api::{Config, Data, Datum, NoteData, data};
+use sim::World;
+use system_api::{Cluster, Config, Data, Datum, NoteData, data};
 use view_model::MarkKind;
 
 use crate::nodes;
@@ -37,6 +39,14 @@ pub(crate) fn data(config: &Config, note: &Note) -> NoteData {
         context.push(("duration", duration(us.unsigned_abs()).into()));
     }
     NoteData { code, fields, context }
+}
+
+/// Why the holder of an expired key may not know: it is paused, or the server's clock is ahead.
+pub(crate) fn key_note_values(world: &World<Cluster>, server: NodeId, note: &Note) -> Data {
+    let Note::Server(ServerNote::Expired(entry)) = note else { return Data::new() };
+    let wall_us = |node| world.host(node).map(|host| host.clocks.at(world.now()).wall);
+    let is_paused = world.host(entry.writer).is_some_and(|host| host.paused);
+    data! { early: wall_us(entry.writer) < wall_us(server), paused: is_paused }
 }
 
 fn key(entry: &Entry) -> Data {

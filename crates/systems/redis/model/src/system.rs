@@ -8,8 +8,8 @@ use scene::{Panel, Shape, Window};
 use sim::{Event, Link, World};
 use system_api::{
     AnyState, Cluster, CommandLine, Config, Data, Description, Electorate, Events, Fields, Fuzzing,
-    LeaderElection, ModelChecking, NoteData, Observed, Presentation, Protocol, Roster, Rules,
-    Sentences, SettingError, Settings, Spec, Status, SystemRef, Texts, TimerSpec,
+    KeyNotes, LeaderElection, ModelChecking, NoteData, Observed, Presentation, Protocol, Roster,
+    Rules, Sentences, SettingError, Settings, Spec, Status, SystemRef, Texts, TimerSpec,
 };
 use verify::{Monitor, NamedSystem};
 use view_model::{FactGroup, LaneTerms, MarkKind, MessageView, Narration, NodeView, RequestEvent};
@@ -56,6 +56,7 @@ pub(crate) const SPEC: Spec = Spec {
     role_aliases: status::ROLE_ALIASES,
     condition_examples: status::CONDITION_EXAMPLES,
     sentences: Sentences { files: &[include_str!("notes.txt")], bug_notes: bugs::BUG_NOTES },
+    key_notes: KeyNotes(&[include_str!("key_notes.txt")]),
     rules: Rules(&[include_str!("rules.txt")]),
 };
 
@@ -221,6 +222,16 @@ impl Presentation for Redis {
         notes::data(config, note.get())
     }
 
+    fn key_note_values(
+        &self,
+        world: &World<Cluster>,
+        _: &Observed,
+        node: NodeId,
+        note: &system_api::Note,
+    ) -> Data {
+        notes::key_note_values(world, node, note.get())
+    }
+
     fn rule_values(&self, before: &World<Cluster>, node: NodeId, note: &system_api::Note) -> Data {
         crate::rules::values(before, node, note.get())
     }
@@ -262,10 +273,6 @@ impl Presentation for Redis {
 
     fn wait(&self, world: &World<Cluster>, node: NodeId) -> Option<system_api::Wait> {
         waits::node_wait(world, node)
-    }
-
-    fn tolerance(&self, world: &World<Cluster>, absent: NodeSet) -> Option<sim::Sentence> {
-        crate::lanes::tolerance(world, absent)
     }
 
     fn impairment(&self, world: &World<Cluster>) -> Option<sim::Sentence> {

@@ -9,7 +9,7 @@ use registry::{Backend, Disk, Node, Output, Timer};
 use scene::{Panel, Shape, Window};
 use sim::{Link, World};
 use system_api::{
-    AnyState, Cluster, CommandLine, Config, Data, Description, Events, Fields, Fuzzing,
+    AnyState, Cluster, CommandLine, Config, Data, Description, Events, Fields, Fuzzing, KeyNotes,
     LeaderElection, ModelChecking, NoteData, Observed, Presentation, Protocol, ReplicatedLog,
     Roster, Rules, Sentences, SettingError, Settings, Spec, Status, SystemRef, Texts, TimerSpec,
 };
@@ -61,6 +61,7 @@ pub(crate) const SPEC: Spec = Spec {
         files: &[include_str!("notes.txt"), raft_view::SENTENCES],
         bug_notes: bugs::NOTES,
     },
+    key_notes: KeyNotes(&[include_str!("key_notes.txt"), raft_view::KEY_NOTES]),
     rules: Rules(&[include_str!("rules.txt"), raft_view::RULES]),
 };
 
@@ -275,6 +276,17 @@ impl Presentation for Registry {
         notes::data(config, note.get())
     }
 
+    fn key_note_values(
+        &self,
+        world: &World<Cluster>,
+        _: &Observed,
+        node: NodeId,
+        note: &system_api::Note,
+    ) -> Data {
+        let Some(note) = Self::raft_note(note.get()) else { return Data::new() };
+        raft_view::key_note_values(world, node, note)
+    }
+
     fn rule_values(&self, before: &World<Cluster>, node: NodeId, note: &system_api::Note) -> Data {
         let Some(note) = Self::raft_note(note.get()) else { return Data::new() };
         raft_view::rule_values::<Self>(before, node, note)
@@ -322,10 +334,6 @@ impl Presentation for Registry {
 
     fn wait(&self, world: &World<Cluster>, node: NodeId) -> Option<system_api::Wait> {
         waits::wait(world, node)
-    }
-
-    fn tolerance(&self, world: &World<Cluster>, absent: NodeSet) -> Option<sim::Sentence> {
-        crate::lanes::tolerance(world, absent)
     }
 
     fn diagnosis(&self, world: &World<Cluster>) -> Option<String> {

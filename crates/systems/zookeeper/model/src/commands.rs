@@ -4,7 +4,7 @@ use protocol::NodeId;
 use system_api::{CommandLine, Config};
 use verify::ActionError;
 use zookeeper::command::{self, ParseError};
-use zookeeper::{ClientCommand, WalkAction};
+use zookeeper::{ClientCommand, LockKind, RecipeSpec, WalkAction};
 
 use crate::system::{ZooKeeper, core_config};
 
@@ -66,6 +66,23 @@ impl CommandLine for ZooKeeper {
                 ActionError::Invalid(error.to_string())
             }
         })
+    }
+
+    fn effect(&self, command: &system_api::Message) -> Option<String> {
+        let effect = match command.get() {
+            ClientCommand::StartRecipe(RecipeSpec::Contend {
+                lock_kind: LockKind::Leader | LockKind::Herd,
+                ..
+            }) => "stands for election",
+            ClientCommand::StartRecipe(RecipeSpec::Contend { .. }) => "asks for the lock",
+            ClientCommand::Release => "gives up its znode",
+            ClientCommand::StartRecipe(_)
+            | ClientCommand::Request { .. }
+            | ClientCommand::Connect { .. }
+            | ClientCommand::Renew
+            | ClientCommand::Walk { .. } => return None,
+        };
+        Some(effect.to_owned())
     }
 
     fn is_read(&self, command: &system_api::Message) -> bool {

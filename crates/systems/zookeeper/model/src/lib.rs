@@ -15,6 +15,7 @@ mod facts;
 mod format;
 mod fuzz;
 pub mod invariants;
+mod key_notes;
 mod lanes;
 mod log_lookup;
 mod messages;

@@ -5,7 +5,7 @@ use protocol::{Micros, NodeId, NodeSet, Process};
 use scene::{Panel, Window};
 use sim::{Choice, Event, Host, Link, Reference, Sentence, Step, World, sentence};
 use system_api::{
-    AnyState, Cluster, CommandLine, Config, Data, Description, Epoch, Fields, Fuzzing,
+    AnyState, Cluster, CommandLine, Config, Data, Description, Epoch, Fields, Fuzzing, KeyNotes,
     LeaderElection, ModelChecking, Node, NoteData, Observed, Predicate, Presentation, Protocol,
     ReplicatedLog, Roster, Rules, Sentences, SettingError, Settings, Spec, Status, SystemRef,
     Texts, TimerSpec, Value,
@@ -100,6 +100,7 @@ pub(crate) const SPEC: Spec = Spec {
     settings: settings::SETTINGS,
     message_kinds: Message::KINDS,
     sentences: Sentences { files: &[include_str!("notes.txt")], bug_notes: bugs::REVEALING_NOTES },
+    key_notes: KeyNotes(&[include_str!("key_notes.txt")]),
     rules: Rules(&[include_str!("rules.txt")]),
     ..Spec::new("zookeeper", "ZooKeeper")
 };
@@ -313,6 +314,16 @@ impl Presentation for ZooKeeper {
         data: &mut Data,
     ) {
         notes::add_context(world, node, note.get(), data);
+    }
+
+    fn key_note_values(
+        &self,
+        world: &World<Cluster>,
+        observed: &Observed,
+        _: NodeId,
+        note: &system_api::Note,
+    ) -> Data {
+        crate::key_notes::values(world, &ObservedState::from_observed(observed), note.get())
     }
 
     fn rule_values(&self, before: &World<Cluster>, node: NodeId, note: &system_api::Note) -> Data {

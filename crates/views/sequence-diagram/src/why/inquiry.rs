@@ -114,14 +114,13 @@ impl Inquiry {
         let tested = self.test().and_then(CauseTest::causes).and_then(|it| it.step_numbers());
         let timeouts = self.test().into_iter().flat_map(CauseTest::timeouts).collect();
         let story = Story { diagram, tested: tested.as_deref(), timeouts, simulation };
-        let mut explanation = match subject {
+        let explanation = match subject {
             Subject::Violation(step) => story.of_violation(*step),
             Subject::Event(step) => why(diagram, *step, None),
             Subject::Period(period) => story.of_period(period),
             Subject::Diagnosis(diagnosis) => story.of_stall(diagnosis),
             Subject::Outcome(outcome) => story.of_outcome(outcome),
         };
-        explanation.remarks.extend(story.remarks().filter(|_| self.chosen == 0));
         explanation.with_rules(simulation)
     }
 }

@@ -7,8 +7,8 @@ use protocol::{NodeId, NodeSet};
 use serde_json::{Value, json};
 use sim::{LossReason, Reference, Sentence, sentence};
 use view_model::{
-    Injection, Lanes, MarkKind, NoteText, Pseudocode, StepInput, StepRecord, Transmission, Weight,
-    loss_text,
+    Finding, FindingKind, Injection, Lanes, MarkKind, NoteText, Outcome, Pseudocode, StepInput,
+    StepRecord, Transmission, Weight, loss_text,
 };
 
 use super::causes::note_about_key;
@@ -206,6 +206,14 @@ impl Reason {
             text
         });
         Self { step: *step, at_us: *at_us, text, ..Self::default() }
+    }
+
+    /// A finding of an outcome. A key note has its rule.
+    pub(super) fn finding(outcome: &Outcome, finding: &Finding) -> Self {
+        let text = outcome.clause(finding).finished();
+        let plain = Self { step: finding.step, at_us: finding.at_us, text, ..Self::default() };
+        let FindingKind::Note(_, source) = &finding.kind else { return plain };
+        Self { rule: source.rule.clone(), note: source.index, timer: source.timer, ..plain }
     }
 
     /// The start of an interval.

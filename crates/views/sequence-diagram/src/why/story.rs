@@ -9,21 +9,18 @@ use std::ops::RangeInclusive;
 use playback::{Period, Simulation, Timeout};
 use protocol::NodeId;
 use scene::Order;
-use sim::{Sentence, sentence};
 use view_model::{
-    Health, Injection, Interval, LaneValue, Lanes, MarkKind, NoteText, Outcome, RequestEvent,
-    StepRecord, Topic, Weight, format_duration,
+    Injection, LaneValue, MarkKind, NoteText, Outcome, RequestEvent, StepRecord, Topic, Weight,
+    format_duration,
 };
 
 use super::causes::{History, commits};
 use super::reason::StepPart;
-use super::{Explanation, Reason, is_decision, of_event, select, why};
+use super::{Explanation, HOPS_MAX, Reason, is_decision, of_event, select, why};
 use crate::diagram::Diagram;
 
 /// The most timeouts in a story.
 const TIMEOUTS_MAX: usize = 3;
-/// The most lanes that are compared with the baseline.
-const COMPARED_MAX: usize = 2;
 
 /// What a story is told from.
 pub(super) struct Story<'a> {
@@ -72,7 +69,6 @@ impl Story<'_> {
             title: period.title(),
             when: period.when(),
             at_us: Some(period.interval().from_us),
-            remarks: Vec::new(),
             steps: highlighted.into_iter().chain(reasons.iter().map(|it| it.step)).collect(),
             reasons,
             event,
@@ -112,58 +108,34 @@ impl Story<'_> {
         }
     }
 
-    /// The lanes beside those of the baseline, and how the nodes went on after the interventions.
+    /// The findings of an outcome, after the earlier faults that mattered.
     pub(super) fn of_outcome(&self, outcome: &Outcome) -> Explanation {
-        let history = History(self.diagram);
-        let injections =
-            earlier_faults(outcome).chain(outcome.interventions().take(select::CAUSES_MAX));
-        let first = outcome.from_step;
-        let since = || history.before(outcome.step + 1).take_while(|it| first <= it.step);
+        let inspector = self.simulation.inspector();
+        let is_cause = |injection: &&Injection| {
+            self.tested.is_some_and(|steps| steps.contains(&injection.step))
+                && outcome.findings.iter().all(|finding| finding.at_us != injection.at_us)
+        };
+        let causes = outcome.lanes.injections.iter().filter(is_cause);
         let mut reasons: Vec<Reason> =
-            injections.map(|it| Reason::injection(it, &self.simulation.inspector())).collect();
-        let loss = history.losses(&mut since().collect::<Vec<_>>().into_iter().rev(), &|_| true);
-        // Other faults lose messages too.
-        let mut caused = loss.into_iter().filter(|it| it.origin.is_some_and(|it| first <= it.step));
-        // Nothing is known of a message that was lost with its connection.
-        let loss = caused.find_map(|it| it.loss.filter(|loss| !loss.is_lost_with_connection()));
-        reasons.extend(loss.map(|it| it.reason(self.diagram)));
-        // A quorum that forms all the same shows best why the service goes on.
-        let goes_on = !is_about_holder(outcome) && !ends_in_trouble(outcome);
-        let commit = since().filter(|it| goes_on && commits(it) && is_decision(it));
-        if let Some(commit) = commit.filter(|it| !history.quorum(it).is_empty()).last() {
-            reasons.extend(Reason::quorum(self.diagram, commit, &history.quorum(commit)));
-            let decision =
-                StepPart::outcome(commit).filter(|it| it.note().is_some_and(is_speakable));
-            reasons.extend(decision.map(|it| it.reason(self.diagram)));
+            causes.map(|cause| Reason::injection(cause, &inspector)).collect();
+        reasons.extend(outcome.findings.iter().map(|finding| Reason::finding(outcome, finding)));
+        reasons.order_by_key(|reason| reason.step);
+        // The messages behind each key note are highlighted.
+        let mut steps: BTreeSet<u64> = reasons.iter().map(|reason| reason.step).collect();
+        let history = History(self.diagram);
+        for finding in outcome.findings.iter().filter(|finding| finding.note().is_some()) {
+            if let Some(record) = history.get(finding.step) {
+                history.trace(record, HOPS_MAX, &mut steps);
+            }
         }
-        reasons.extend(expiry_behind_conflict(outcome));
-        reasons.order_by_key(|it| it.step);
         Explanation {
-            title: outcome.narration.headline.clone(),
+            title: outcome.narration().headline,
             when: format!("Since {}", format_duration(outcome.from_us)),
             at_us: Some(outcome.from_us),
-            remarks: comparison(outcome),
-            steps: reasons.iter().map(|it| it.step).collect(),
+            steps,
             reasons,
             event: None,
         }
-    }
-
-    /// What an outcome adds to the explanation of its subject.
-    pub(super) fn remarks(&self) -> impl Iterator<Item = Sentence> {
-        let omitted = self.simulation.outcome().into_iter().flat_map(|it| it.remarks.clone());
-        self.disclaimer().into_iter().chain(omitted)
-    }
-
-    /// Says so if the subject of an outcome has other causes than the interventions.
-    fn disclaimer(&self) -> Option<Sentence> {
-        let (outcome, tested) = self.simulation.outcome().zip(self.tested)?;
-        // Repairs are not tested.
-        let is_harmless = |it: &Injection| !it.is_repair && !tested.contains(&it.step);
-        outcome
-            .interventions()
-            .all(is_harmless)
-            .then(|| format!("This does not depend on {}.", outcome.cause).into())
     }
 
     /// The faults that mattered, the interventions of an outcome, and the repair that ended an outage.
@@ -340,7 +312,7 @@ fn span(period: &Period, faults: &[&Injection]) -> RangeInclusive<u64> {
 /// The changes of other lanes that a period had to wait for: the turn of the holder, or a new leader
 /// among the servers.
 fn other_changes(period: &Period, steps: &RangeInclusive<u64>) -> Vec<Period> {
-    let tenure = period.tenure().filter(|_| period.is_lasting());
+    let tenure = period.tenure().filter(|_| period.is_lasting()).map(|turn| turn.tenure_start());
     let needs_leader = matches!(
         period.topic(),
         Topic::Holder(_) | Topic::Requests(_) | Topic::Sessions(_) | Topic::StaleLeaders
@@ -357,83 +329,4 @@ fn expiry_in(period: &Period, steps: &RangeInclusive<u64>) -> Option<Period> {
     let (kind, _) = period.lanes().sessions().filter(|_| needs_sessions)?;
     let sessions = period.changes_of(&Topic::Sessions(kind), steps);
     sessions.into_iter().rfind(|it| !it.newly_expired().is_empty())
-}
-
-fn ends_in_trouble(outcome: &Outcome) -> bool {
-    outcome.lanes.main().is_some_and(|it| Health::Normal < it.topic.health(&it.last().value))
-}
-
-/// The script's faults that a headline rests on: those of the nodes that it names, or the latest ones
-/// if the service is in trouble anyway.
-fn earlier_faults(outcome: &Outcome) -> impl Iterator<Item = &Injection> {
-    let (named, is_troubled) = (outcome.narration.headline.nodes(), ends_in_trouble(outcome));
-    let earlier = outcome.lanes.injections.iter().filter(|it| it.step < outcome.from_step);
-    let is_told = move |it: &&Injection| {
-        let is_named = !it.label.nodes().intersection(named).is_empty();
-        is_named || is_troubled && !it.is_repair
-    };
-    earlier.filter(is_told).rev().take(select::CAUSES_MAX)
-}
-
-/// The expiry that let a second holder in, if the main lane has two.
-fn expiry_behind_conflict(outcome: &Outcome) -> Option<Reason> {
-    let lanes = &outcome.lanes;
-    let mut turns = lanes.main()?.intervals.iter().filter(|it| outcome.from_us < it.to_us);
-    let conflict = turns.find(|it| matches!(it.value, LaneValue::Conflict(_)))?;
-    let (_, sessions) = lanes.sessions()?;
-    let expires = |pair: &[Interval]| {
-        let expired = pair[1].value.expired().without(pair[0].value.expired());
-        pair[1].step <= conflict.step && !expired.intersection(conflict.value.nodes()).is_empty()
-    };
-    let index = sessions.intervals.windows(2).rposition(expires)? + 1;
-    let mut text = lanes.change(sessions, index).capitalised();
-    text.push_str(".");
-    let Interval { step, from_us, .. } = sessions.intervals[index];
-    Some(Reason { step, at_us: from_us, text, ..Reason::default() })
-}
-
-fn is_about_holder(outcome: &Outcome) -> bool {
-    matches!(outcome.topics.first(), Some(Topic::Holder(_)))
-}
-
-/// How the lanes of the headline end, with the interventions and without them, and whether requests
-/// succeed in both runs.
-fn comparison(outcome: &Outcome) -> Vec<Sentence> {
-    let Outcome { lanes, baseline, cause, .. } = outcome;
-    let ending = |lanes: &Lanes, topic: &Topic| {
-        let intervals = &lanes.get(topic)?.intervals;
-        let mut since = intervals.iter().rev().take_while(|it| outcome.from_us < it.to_us);
-        let last = since.find(|it| it.value != LaneValue::Idle)?;
-        // Trouble that has ended says nothing about how the lane ends.
-        let is_current = last.to_us == lanes.end_us || topic.health(&last.value) == Health::Normal;
-        is_current.then(|| lanes.short_label(topic, last))
-    };
-    let has_recovered = |topic: &Topic| {
-        let intervals = lanes.get(topic).into_iter().flat_map(|lane| &lane.intervals);
-        let mut ended =
-            intervals.filter(|it| outcome.from_us < it.to_us && it.to_us < lanes.end_us);
-        ended.any(|it| Health::Normal < topic.health(&it.value))
-    };
-    let compare = |topic: &Topic| {
-        let (title, label) = (lanes.title(topic), ending(lanes, topic)?);
-        match ending(baseline, topic)? {
-            usual if usual == label => {
-                Some(sentence!(lanes, "{title}: {label}, as without {cause}."))
-            }
-            // One run may have had the trouble in which the other one ends.
-            _ if matches!(topic, Topic::Requests(_)) && has_recovered(topic) => None,
-            usual if outcome.topics.contains(topic) => {
-                Some(sentence!(lanes, "{title}: {label}. Without {cause}: {usual}."))
-            }
-            // The headline has found that they differ only by chance.
-            _ => None,
-        }
-    };
-    let requests = Topic::Requests(None);
-    // Requests that wait in both runs wait for something else.
-    let is_stalled =
-        lanes.get(&requests).is_some_and(|it| Health::Normal < requests.health(&it.last().value));
-    let more = Some(&requests)
-        .filter(|it| !is_stalled && !is_about_holder(outcome) && !outcome.topics.contains(it));
-    outcome.topics.iter().chain(more).filter_map(compare).take(COMPARED_MAX).collect()
 }

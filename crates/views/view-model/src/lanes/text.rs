@@ -73,6 +73,8 @@ impl Lanes {
             (LaneValue::Idle, _) => String::new(),
             (LaneValue::Nobody, Topic::Chosen | Topic::Masters) => "none".into(),
             (LaneValue::Nobody, Topic::List(_)) => "no list".into(),
+            // The picture may still label a server as the leader.
+            (LaneValue::Nobody, Topic::Leader) => format!("no working {}", self.terms.leader),
             (LaneValue::Nobody, _) => "nobody".into(),
             (LaneValue::Stuck { node, .. }, _) => format!("{} commits nothing", self.name(*node)),
             (LaneValue::Custom(clause, _), _) => clause.to_string(),
@@ -137,7 +139,24 @@ impl Lanes {
                     waiting.map(|it| it.value.nodes()).unwrap_or_default(),
                 )
             }
+            Topic::Holder(resource)
+                if matches!(previous, LaneValue::Conflict(_))
+                    && matches!(value, LaneValue::Holder(_)) =>
+            {
+                sentence!(self, "only {} now", self.holder_clause(resource.kind, value))
+            }
             Topic::Holder(resource) => self.holder_clause(resource.kind, value),
+            Topic::Leader
+                if matches!(value, LaneValue::Leader { epoch: 1.., .. })
+                    && lane.intervals[..index].iter().any(|it| it.value == *value) =>
+            {
+                sentence!(
+                    self,
+                    "{}, still the {}, can commit again",
+                    value.nodes(),
+                    self.leader_noun()
+                )
+            }
             Topic::Leader if *value == LaneValue::Nobody && !previous.nodes().is_empty() => {
                 sentence!(
                     self,

@@ -4,9 +4,8 @@ use std::ops::Range;
 
 use playback::{Seek, Simulation, StopReason};
 use scene::Window;
-use view_model::{Frame, InvariantState, Lanes, Topic, rounded_duration};
+use view_model::{InvariantState, Narration, Topic, rounded_duration};
 
-use super::summary;
 use crate::decks::{Runs, seek_time};
 
 /// The steps that all values of a slider share, so that moving it never freezes the page.
@@ -19,7 +18,7 @@ pub struct Outcome {
     pub end_us: u64,
     /// The lane that the sentences are about, unless it is the main one.
     pub topic: Option<Topic>,
-    /// `Nobody leads for 2.1 s, until c2 takes over.`, and the invariants that are violated.
+    /// `Nobody led for 2.1 s. Then c2 took over.`, its reason, and the invariants that are violated.
     pub sentences: Vec<String>,
 }
 
@@ -30,11 +29,10 @@ impl Outcome {
     }
 }
 
-/// The last frame and the lanes of a run, and of the one that it is compared with.
+/// A run at its end, and the one that it is compared with.
 struct End {
     at_us: u64,
-    frames: Vec<Frame>,
-    lanes: Vec<Lanes>,
+    runs: Vec<Simulation>,
 }
 
 /// Describes all runs by the same lane: the given one, or else the main one. If only their
@@ -42,24 +40,26 @@ struct End {
 pub(super) fn compare(all: &[&Runs], range_us: &Range<u64>, topic: Option<&Topic>) -> Vec<Outcome> {
     let steps_max = STEPS_MAX / all.len() as u64;
     let ends: Vec<End> = all.iter().map(|runs| End::of(runs, range_us, steps_max)).collect();
-    let differs = |topic: Option<&Topic>| {
-        let first = ends[0].summary(topic, range_us.start);
-        ends[1..].iter().any(|end| end.summary(topic, range_us.start) != first)
+    let summaries = |topic: Option<&Topic>| -> Vec<Vec<String>> {
+        ends.iter().map(|end| end.summary(topic, range_us.start)).collect()
     };
-    let requests = Topic::Requests(None);
-    let topic = topic.or_else(|| Some(&requests).filter(|it| !differs(None) && differs(Some(it))));
-    let outcome = |end: &End| {
-        let mut sentences = end.summary(topic, range_us.start);
-        sentences.extend(end.violations().map(|text| format!("{text}.")));
-        if sentences.is_empty() {
-            sentences.push("No invariant is violated.".to_owned());
+    let differ = |summaries: &[Vec<String>]| summaries.iter().any(|other| *other != summaries[0]);
+    let (mut topic, mut told) = (topic.cloned(), summaries(topic));
+    if topic.is_none() && !differ(&told) {
+        let requests = Topic::Requests(None);
+        let of_requests = summaries(Some(&requests));
+        if differ(&of_requests) {
+            (topic, told) = (Some(requests), of_requests);
         }
+    }
+    let outcome = |(end, mut sentences): (&End, Vec<String>)| {
+        sentences.extend(end.violations().map(|text| format!("{text}.")));
         if end.at_us < range_us.end {
             sentences.push(format!("The replay stops at {}.", rounded_duration(end.at_us)));
         }
-        Outcome { end_us: end.at_us, topic: topic.cloned(), sentences }
+        Outcome { end_us: end.at_us, topic: topic.clone(), sentences }
     };
-    ends.iter().map(outcome).collect()
+    ends.iter().zip(told).map(outcome).collect()
 }
 
 impl End {
@@ -70,35 +70,33 @@ impl End {
             seek_time(sim, range_us.start);
             at_us = play(sim, at_us, sim.position().step + steps_max);
         }
-        let read = |mut sim: Simulation| {
-            seek_time(&mut sim, at_us);
-            (sim.frame(Window::default()), sim.timeline().lanes())
-        };
-        let (frames, lanes) = std::iter::once(first).chain(second).map(read).unzip();
-        Self { at_us, frames, lanes }
+        let mut runs: Vec<Simulation> = std::iter::once(first).chain(second).collect();
+        for run in &mut runs {
+            seek_time(run, at_us);
+        }
+        Self { at_us, runs }
     }
 
     /// The sentences about a lane, or about the main one. Each compared run gets one.
     fn summary(&self, topic: Option<&Topic>, from_us: u64) -> Vec<String> {
-        let of_run = |lanes: &Lanes| {
-            let topic = topic.or_else(|| lanes.main().map(|lane| &lane.topic));
-            topic.map(|topic| summary::of_lane(lanes, topic, from_us)).unwrap_or_default()
-        };
-        if let [only] = &self.lanes[..] {
-            return of_run(only);
+        let narration = |run: &Simulation| run.summary(from_us, topic).narration();
+        if let [only] = &self.runs[..] {
+            let Narration { headline, detail, .. } = narration(only);
+            return [headline, detail]
+                .into_iter()
+                .filter(|text| !text.is_empty())
+                .map(String::from)
+                .collect();
         }
-        let runs = ["First", "Second"].into_iter().zip(&self.lanes);
-        runs.filter_map(|(place, it)| Some(format!("{place} run: {}", of_run(it).first()?)))
-            .collect()
+        let runs = ["First", "Second"].into_iter().zip(&self.runs);
+        runs.map(|(place, run)| format!("{place} run: {}", narration(run).headline)).collect()
     }
 
     fn violations(&self) -> Option<String> {
-        let places: &[&str] = if self.frames.len() == 1 {
-            &[""]
-        } else {
-            &[" in the first run", " in the second run"]
-        };
-        let violation = |(frame, place): (&Frame, &&str)| {
+        let places: &[&str] =
+            if self.runs.len() == 1 { &[""] } else { &[" in the first run", " in the second run"] };
+        let violation = |(run, place): (&Simulation, &&str)| {
+            let frame = run.frame(Window::default());
             let mut violated =
                 frame.invariants.iter().filter(|it| it.state == InvariantState::Violated);
             let name = &violated.next()?.name;
@@ -110,8 +108,7 @@ impl End {
                 }
             })
         };
-        let violations: Vec<String> =
-            self.frames.iter().zip(places).filter_map(violation).collect();
+        let violations: Vec<String> = self.runs.iter().zip(places).filter_map(violation).collect();
         (!violations.is_empty()).then(|| violations.join(", and "))
     }
 }

@@ -1,0 +1,187 @@
+//! Records of a replay what an outcome may mention: its lanes, its actions and its key notes.
+
+use protocol::Micros;
+use run_format::Intervention;
+use sim::{Choice, Event, Step, World};
+use system_api::{Cluster, Node, key_note, note_text};
+use verify::Run;
+use view_model::{Finding, FindingKind, Lanes, NoteSource, Weight};
+
+use super::actions::narration;
+use crate::StopReason;
+use crate::faults::Sentences;
+use crate::lanes::LaneRecorder;
+use crate::replay::{Moment, Observation, Observer};
+
+/// A replay that has ended.
+pub(super) struct Record {
+    pub(super) run: Run<Cluster>,
+    /// They end at the time up to which the record is complete.
+    pub(super) lanes: Lanes,
+    /// The interventions, and the commands of the script that have changed a lane.
+    pub(super) actions: Vec<Finding>,
+    /// One key note of each kind: the first, or of a routine kind the last.
+    pub(super) notes: Vec<Finding>,
+    /// The time of the last intervention or command, in microseconds.
+    pub(super) last_action_us: u64,
+    /// Whether the limit on steps or the solution of a task has ended it.
+    pub(super) has_stopped_early: bool,
+}
+
+/// Follows a replay, until it has used up its steps or has reached its goal.
+#[derive(Clone)]
+pub(super) struct Recorder {
+    lanes: LaneRecorder,
+    actions: Vec<Finding>,
+    notes: Vec<Finding>,
+    last_action_us: u64,
+    /// The index of the first intervention that is recorded.
+    first_intervention: usize,
+    /// The interventions of the latest instant that has any.
+    simultaneous: Vec<Step<Node>>,
+    /// As of the last observation.
+    interventions_done: usize,
+    now: Micros,
+    goal: Goal,
+    last_step: u64,
+}
+
+/// What ends a replay before its time.
+#[derive(Clone, Copy)]
+pub(super) enum Goal {
+    None,
+    /// The next step is the intervention at this time, with this many steps of its instant before it.
+    Before(Micros, u32),
+    /// The run has passed the pause point after the task with this index in the script.
+    Solution(usize),
+}
+
+impl Goal {
+    pub(super) const fn before(intervention: &Intervention) -> Self {
+        Self::Before(Micros(intervention.at_us), intervention.nth)
+    }
+
+    pub(super) fn is_reached(self, run: &Run<Cluster>) -> bool {
+        match self {
+            Self::None => false,
+            Self::Before(at, nth) => at <= run.world().now() && nth <= run.world().nth(),
+            Self::Solution(task) => run.pause_points().last().is_some_and(|last| task < *last),
+        }
+    }
+}
+
+impl Recorder {
+    /// For a replay that continues this run, which has these lanes.
+    pub(super) fn new(run: &Run<Cluster>, lanes: LaneRecorder, first_intervention: usize) -> Self {
+        Self {
+            lanes,
+            actions: Vec::new(),
+            notes: Vec::new(),
+            last_action_us: 0,
+            first_intervention,
+            simultaneous: Vec::new(),
+            interventions_done: run.interventions_done(),
+            now: run.world().now(),
+            goal: Goal::None,
+            last_step: u64::MAX,
+        }
+    }
+
+    /// A copy without the notes so far, which stops at a goal or after the step with this number.
+    pub(super) fn fork(&self, goal: Goal, last_step: u64) -> Self {
+        Self { notes: Vec::new(), goal, last_step, ..self.clone() }
+    }
+
+    pub(super) fn has_reached_goal(&self, run: &Run<Cluster>) -> bool {
+        self.goal.is_reached(run)
+    }
+
+    /// The record of a replay with this time limit, which has ended for this reason.
+    pub(super) fn finish(self, run: &Run<Cluster>, until: Micros, reason: StopReason) -> Record {
+        let has_stopped_early = reason != StopReason::TimedOut;
+        // The last instant of such a replay may have further steps.
+        let at = if has_stopped_early { self.now } else { until };
+        let world = run.world();
+        Record {
+            run: run.clone(),
+            lanes: self.lanes.lanes(world.config(), Moment { step: world.steps(), at }),
+            actions: self.actions,
+            notes: self.notes,
+            last_action_us: self.last_action_us,
+            has_stopped_early,
+        }
+    }
+
+    fn add_intervention(&mut self, run: &Run<Cluster>, step: &Step<Node>) {
+        self.simultaneous.retain(|earlier| earlier.at == step.at);
+        self.simultaneous.push(step.clone());
+        // Interventions at one instant are one.
+        self.actions.retain(|action| {
+            action.at_us < step.at.0 || !matches!(action.kind, FindingKind::Intervention(_))
+        });
+        let choices: Vec<_> = self.simultaneous.iter().map(|step| &step.choice).collect();
+        let kind = FindingKind::Intervention(narration(run, &choices));
+        self.actions.push(finding(run.world(), kind));
+    }
+
+    fn add_notes(&mut self, run: &Run<Cluster>, step: &Step<Node>, events: &[Event<Node>]) {
+        let world = run.world();
+        for (position, event) in events.iter().enumerate() {
+            let Event::Note { node, note } = event else { continue };
+            let Some(key) = key_note(world, run.observed(), *node, note) else { continue };
+            let is_alike = |other: &Finding| other.note().is_some_and(|note| note.kind == key.kind);
+            if key.is_routine {
+                self.notes.retain(|other| !is_alike(other));
+            } else if self.notes.iter().any(is_alike) {
+                continue;
+            }
+            let text = note_text(world, *node, note);
+            let source = NoteSource {
+                rule: text.rule,
+                index: (text.weight != Weight::Silent).then(|| listed(world, &events[..position])),
+                timer: if let Choice::Expire(_, timer) = &step.choice {
+                    Some(timer.name())
+                } else {
+                    None
+                },
+            };
+            self.notes.push(finding(world, FindingKind::Note(key, source)));
+        }
+    }
+}
+
+impl Observer for Recorder {
+    fn observe(&mut self, seen: Observation<'_>) -> Option<StopReason> {
+        let (run, world) = (seen.run, seen.run.world());
+        self.lanes.observe(seen);
+        if let Some(step) = seen.step() {
+            let is_told = self.first_intervention < run.interventions_done();
+            if is_told && run.is_intervention(self.interventions_done) {
+                self.add_intervention(run, step);
+                self.last_action_us = step.at.0;
+            } else if is_told && matches!(step.choice, Choice::Command(..)) {
+                if self.lanes.has_changed_service() {
+                    let command = Sentences::of(world).choice_sentence(&step.choice);
+                    self.actions.push(finding(world, FindingKind::Scripted(command)));
+                }
+                self.last_action_us = step.at.0;
+            }
+            self.add_notes(run, step, seen.events);
+        }
+        self.interventions_done = run.interventions_done();
+        self.now = seen.advance.at();
+        let is_over = self.goal.is_reached(run) || self.last_step <= world.steps();
+        is_over.then_some(StopReason::Reached)
+    }
+}
+
+/// A finding about the last step. Whether it is new is not known yet.
+fn finding(world: &World<Cluster>, kind: FindingKind) -> Finding {
+    Finding { step: world.steps(), at_us: world.now().0, is_new: false, kind }
+}
+
+/// How many of these events are notes that the event log lists.
+fn listed(world: &World<Cluster>, events: &[Event<Node>]) -> usize {
+    let is_listed = |event: &&Event<Node>| matches!(event, Event::Note { node, note } if note_text(world, *node, note).weight != Weight::Silent);
+    events.iter().filter(is_listed).count()
+}

@@ -1,0 +1,174 @@
+//! Key notes: the few kinds of notes that explain to an audience what a fault has done.
+
+use protocol::NodeId;
+use sim::{Names, World};
+use view_model::KeyNote;
+
+use crate::presentation::note_data;
+use crate::templates::{code, covers, is_template};
+use crate::{Cluster, Datum, Note, NoteData, Observed, Sentences};
+
+/// The key notes of a system: text files with a line for each kind. Tabs separate four parts:
+/// - the code of a note and conditions, as in [`Sentences`]. `restarted=true` holds for a node that
+///   has been restarted. The first matching line is used;
+/// - its rank, from 1 to 9. An outcome quotes the highest;
+/// - `new` if it is worth quoting only where the baseline lacks it, or `routine` if it keeps the
+///   service going;
+/// - a sentence without its first capital, with the placeholders of [`Sentences`]. `[wins|won]` gives a word for the
+///   note's own stop, and one for the outcome.
+#[derive(Clone, Copy, Debug)]
+pub struct KeyNotes(pub &'static [&'static str]);
+
+struct Line {
+    pattern: &'static str,
+    rank: u8,
+    is_routine: bool,
+    text: &'static str,
+}
+
+#[derive(Clone, Copy)]
+enum Tense {
+    Present,
+    Past,
+}
+
+/// The note as a key note, if its system or the run's program marks it as one.
+pub fn key_note(
+    world: &World<Cluster>,
+    observed: &Observed,
+    node: NodeId,
+    note: &Note,
+) -> Option<KeyNote> {
+    let (config, system) = (world.config(), note.system);
+    if let Some(marked) = system.marked_key_note(config, node, note) {
+        return Some(marked);
+    }
+    // Most notes are none, so their fields are not completed.
+    let table = system.spec().key_notes;
+    let own_code = system.note(config, note).code;
+    if table.lines().all(|line| code(line.pattern) != own_code) {
+        return None;
+    }
+    let mut data = note_data(world, node, note);
+    data.context.extend(system.key_note_values(world, observed, node, note));
+    data.context.push(("restarted", world.host(node).is_some_and(|host| 1 < host.boots).into()));
+    // A lecturer says "s1 and s2", where the event log has "s1, s2".
+    for (_, value) in data.fields.iter_mut().chain(&mut data.context) {
+        if let Some(nodes) = listed_nodes(value) {
+            *value = config.roster.list(nodes).into();
+        }
+    }
+    table.render(&data, &|node| config.roster.name(node))
+}
+
+fn listed_nodes(value: &Datum) -> Option<Vec<NodeId>> {
+    let Datum::List(items) = value else { return None };
+    let node = |item: &Datum| if let Datum::Node(node) = item { Some(*node) } else { None };
+    items.iter().map(node).collect::<Option<Vec<_>>>().filter(|nodes| 1 < nodes.len())
+}
+
+impl KeyNotes {
+    /// The errors that can be found without running the system that has these sentences.
+    pub fn errors(self, sentences: Sentences) -> Vec<String> {
+        let mut errors = Vec::new();
+        let mut earlier: Vec<&str> = Vec::new();
+        for text in self.0.iter().flat_map(|file| file.lines()) {
+            let Some(line) = Line::parse(text) else {
+                errors.push(format!("malformed line: {text}"));
+                continue;
+            };
+            let pattern = line.pattern;
+            if sentences.notes().all(|note| code(note) != code(pattern)) {
+                errors.push(format!("{pattern}: unknown note"));
+            } else if earlier.iter().any(|other| covers(other, pattern)) {
+                errors.push(format!("{pattern}: an earlier line always matches first"));
+            } else if !is_template(line.text) || in_tense(line.text, Tense::Past).contains('[') {
+                errors.push(format!("{pattern}: malformed placeholder"));
+            }
+            earlier.push(pattern);
+        }
+        errors
+    }
+
+    fn lines(self) -> impl Iterator<Item = Line> {
+        self.0.iter().flat_map(|file| file.lines()).filter_map(Line::parse)
+    }
+
+    fn render(self, note: &NoteData, names: Names<'_>) -> Option<KeyNote> {
+        let line = self.lines().find(|line| note.matches(line.pattern, names))?;
+        Some(KeyNote {
+            kind: line.pattern.to_owned(),
+            rank: line.rank,
+            is_routine: line.is_routine,
+            present: note.fill(&in_tense(line.text, Tense::Present), names),
+            past: note.fill(&in_tense(line.text, Tense::Past), names),
+        })
+    }
+}
+
+impl Line {
+    fn parse(line: &'static str) -> Option<Self> {
+        let mut parts = line.split('\t');
+        let pattern = parts.next()?;
+        let rank = parts.next()?.parse().ok().filter(|rank| KeyNote::RANKS.contains(rank))?;
+        let is_routine = match parts.next()? {
+            "new" => false,
+            "routine" => true,
+            _ => return None,
+        };
+        Some(Self { pattern, rank, is_routine, text: parts.next()? })
+    }
+}
+
+/// Replaces each `[wins|won]` by one of its words.
+fn in_tense(template: &str, tense: Tense) -> String {
+    let mut text = String::new();
+    let mut rest = template;
+    while let Some((before, from)) = rest.split_once('[')
+        && let Some((words, after)) = from.split_once(']')
+        && let Some((present, past)) = words.split_once('|')
+    {
+        text.push_str(before);
+        text.push_str(match tense {
+            Tense::Present => present,
+            Tense::Past => past,
+        });
+        rest = after;
+    }
+    text + rest
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::data;
+
+    const SENTENCES: Sentences = Sentences { files: &["won\tsilent\twins.\t"], bug_notes: &[] };
+
+    #[test]
+    fn renders_both_tenses() {
+        let table = KeyNotes(&["won by=s2\t3\tnew\tNo.\nwon\t5\troutine\t{by} [wins|won] {what}."]);
+        let note = NoteData::new("won", data! { by: NodeId(0), what: "[a|b]" });
+        let rendered = table.render(&note, &|_| "s1".to_owned()).unwrap();
+        assert_eq!((rendered.rank, rendered.is_routine), (5, true));
+        assert_eq!(rendered.present, "s1 wins [a|b].");
+        assert_eq!(rendered.past, "s1 won [a|b].");
+    }
+
+    #[test]
+    fn reports_malformed_lines() {
+        let cases: [(&'static [&'static str], &str); 5] = [
+            (&["won\t0\tnew\tx"], "malformed line: won\t0\tnew\tx"),
+            (&["won\t1\told\tx"], "malformed line: won\t1\told\tx"),
+            (&["lost\t1\tnew\tx"], "lost: unknown note"),
+            (&["won\t1\tnew\t[wins]"], "won: malformed placeholder"),
+            (
+                &["won\t1\tnew\tx", "won by\t1\tnew\tx"],
+                "won by: an earlier line always matches first",
+            ),
+        ];
+        for (files, error) in cases {
+            assert_eq!(KeyNotes(files).errors(SENTENCES), [error]);
+        }
+    }
+}

@@ -1,0 +1,198 @@
+//! Reads a lane aloud, with one template for each kind of value.
+
+use protocol::NodeSet;
+use sim::{Sentence, sentence};
+
+use super::{Health, Lane, LaneValue, Lanes, ResourceKind, Topic, rounded_duration};
+
+/// From this many outages on, their number says more than the longest of them.
+const REPEATS_MIN: usize = 3;
+
+#[expect(clippy::wildcard_enum_match_arm, reason = "each topic takes only a few of the values")]
+impl Lanes {
+    /// What has lasted in the interval with this index, and for how long: `nobody led for 2.1 s`.
+    pub fn duration_clause(&self, lane: &Lane, index: usize) -> Sentence {
+        let (interval, span) = (&lane.intervals[index], lane.span(index));
+        let length = rounded_duration(span.end - span.start);
+        let goes_on = span.end == self.end_us;
+        let tense = |ongoing, ended| if goes_on { ongoing } else { ended };
+        let (has, was) = (tense("has ", ""), tense("has been", "was"));
+        let names = self.list(interval.value.nodes());
+        let leader = self.leader_noun();
+        match (&interval.value, &lane.topic) {
+            _ if span.is_empty() => self.change(lane, index),
+            (_, Topic::Requests(_)) => self.requests_in(lane, index),
+            (LaneValue::Conflict(holders), Topic::Holder(resource)) => {
+                let all = if holders.count() == 2 { "both" } else { "all" };
+                let (have, verb) =
+                    (tense("have ", ""), tense(hold(resource.kind), held(resource.kind)));
+                sentence!(self, "{} {have}{all} believed for {length} that they {verb}", names)
+            }
+            (LaneValue::Nobody | LaneValue::Holder(_), Topic::Holder(resource)) => {
+                sentence!(self, "{} {has}{} for {length}", names, held(resource.kind))
+            }
+            (LaneValue::Stuck { .. }, _) if span == (interval.from_us..interval.to_us) => {
+                sentence!(self, "the {leader} {} {has}committed nothing for {length}", names)
+            }
+            (LaneValue::Nobody | LaneValue::Stuck { .. }, Topic::Leader | Topic::Masters) => {
+                format!("there {was} no working {leader} for {length}").into()
+            }
+            (LaneValue::Nobody, Topic::Chosen) => {
+                format!("no value {was} chosen for {length}").into()
+            }
+            (LaneValue::Nobody, Topic::List(caller)) => {
+                sentence!(self, "{} {has}had no list of instances for {length}", caller)
+            }
+            (LaneValue::List { dead, .. }, Topic::List(caller)) if !dead.is_empty() => {
+                let dead = self.list(*dead);
+                sentence!(self, "{} {has}kept the unusable {} listed for {length}", caller, dead)
+            }
+            (LaneValue::List { missing, .. }, Topic::List(caller)) if !missing.is_empty() => {
+                let missing = self.list(*missing);
+                sentence!(self, "the list of {} {has}lacked {} for {length}", caller, missing)
+            }
+            (LaneValue::Queue(_), _) => {
+                let verbs = ["has to wait", "have to wait"].map(|verb| tense(verb, "had to wait"));
+                self.subject_and_verb(interval.value.nodes(), verbs)
+            }
+            (LaneValue::Custom(clause, _), _) => {
+                sentence!(self, "for {length}{}, {}", tense(" so far", ""), clause)
+            }
+            _ => self.change(lane, index),
+        }
+    }
+
+    /// What has ended the trouble in the interval with this index: `then c2 took over`.
+    pub(crate) fn sequel(&self, lane: &Lane, index: usize) -> Option<Sentence> {
+        let last = lane.intervals.len() - 1;
+        let next = (index + 1..=last).find(|next| lane.health(*next) <= Health::Normal)?;
+        let value = &lane.intervals[next].value;
+        let names = self.list(value.nodes());
+        let previous = (0..index).rfind(|previous| lane.health(*previous) == Health::Normal);
+        let is_return =
+            previous.is_some_and(|previous| lane.intervals[previous].value.is_like(value));
+        let is_lock = matches!(&lane.topic, Topic::Holder(held) if held.kind == ResourceKind::Lock);
+        let verb = match value {
+            LaneValue::Custom(..) => {
+                return Some(sentence!(self, "now {}", self.change(lane, last)));
+            }
+            LaneValue::Chosen(values) => {
+                return Some(format!("then {} was chosen", values[0]).into());
+            }
+            LaneValue::Holder(_) if lane.health(index) == Health::Unsafe => {
+                return Some(sentence!(self, "then only {} did", names));
+            }
+            LaneValue::Holder(_) if is_lock && is_return => "got it again",
+            LaneValue::Holder(_) if is_lock => "got it",
+            LaneValue::Holder(_) | LaneValue::Leader { .. } if is_return => "led again",
+            LaneValue::Holder(_) | LaneValue::Leader { .. } => "took over",
+            _ => return None,
+        };
+        Some(sentence!(self, "then {} {verb}", names))
+    }
+
+    /// How often the servers have lost their leader since this time, if the interval with this
+    /// index is only one of many such outages.
+    pub(crate) fn repeated_outage(
+        &self,
+        lane: &Lane,
+        index: usize,
+        from_us: u64,
+    ) -> Option<Sentence> {
+        let mut outages = lane.outages();
+        outages.retain(|outage| from_us < outage.end);
+        let count = outages.len();
+        let total_us: u64 = outages.iter().map(|outage| outage.end - outage.start).sum();
+        let own = lane.span(index);
+        let dominates = total_us <= 2 * (own.end - own.start);
+        if lane.topic != Topic::Leader || count < REPEATS_MIN || dominates {
+            return None;
+        }
+        let (leader, total) = (self.leader_noun(), rounded_duration(total_us));
+        Some(format!("there was no working {leader} {count} times, for {total} in all").into())
+    }
+
+    /// How a lane ends: `c1 still leads`, if it has since before this step.
+    pub(crate) fn ending(&self, lane: &Lane, from_step: u64) -> Sentence {
+        let index = lane.intervals.len() - 1;
+        let last = lane.last();
+        let still = if last.step < from_step { "still " } else { "" };
+        match (&last.value, &lane.topic) {
+            _ if Health::Normal < lane.health(index) => self.duration_clause(lane, index),
+            (LaneValue::Leader { node, .. }, _) => {
+                sentence!(self, "{} is {still}the {}", node, self.leader_noun())
+            }
+            (LaneValue::Holder(node), Topic::Holder(resource)) => {
+                let verb =
+                    if resource.kind == ResourceKind::Lock { "holds the lock" } else { "leads" };
+                sentence!(self, "{} {still}{verb}", node)
+            }
+            (LaneValue::Idle, Topic::Holder(resource)) => {
+                self.turns(lane, resource.kind, from_step)
+            }
+            (_, Topic::Requests(_)) => {
+                let served =
+                    lane.intervals.iter().rposition(|interval| 0 < interval.requests.timed);
+                self.requests_in(lane, served.unwrap_or(index))
+            }
+            _ => self.change(lane, index),
+        }
+    }
+
+    /// Who has had a resource since this step that nobody wants any more.
+    fn turns(&self, lane: &Lane, kind: ResourceKind, from_step: u64) -> Sentence {
+        let first = lane.intervals.partition_point(|interval| interval.step <= from_step);
+        let turns = lane.intervals[first.saturating_sub(1)..].iter();
+        let holders = turns.fold(NodeSet::default(), |all, turn| all.union(turn.value.nodes()));
+        match holders.count() {
+            0 => self.change(lane, lane.intervals.len() - 1),
+            1 => sentence!(self, "only {} {}", self.list(holders), held(kind)),
+            _ => sentence!(self, "{} {} in turn", self.list(holders), held(kind)),
+        }
+    }
+
+    /// How the requests of an interval have fared.
+    fn requests_in(&self, lane: &Lane, index: usize) -> Sentence {
+        let interval = &lane.intervals[index];
+        let request = self.terms.request;
+        let whose = match lane.topic {
+            Topic::Requests(Some(client)) => sentence!(self, " of {}", client),
+            _ => Sentence::default(),
+        };
+        let length = rounded_duration(interval.duration_us());
+        let has = if interval.to_us == self.end_us { "has " } else { "" };
+        let fate = if self.is_unknown(interval.requests) { "got no answer" } else { "failed" };
+        match (&interval.value, interval.requests.failed(), interval.requests.latency_us()) {
+            (LaneValue::Stalled, ..) => {
+                sentence!(self, "no {request}{} {has}succeeded for {length}", whose)
+            }
+            (LaneValue::Failing, 0, _) => {
+                sentence!(self, "for {length}, some {request}s{} had to wait", whose)
+            }
+            (LaneValue::Failing, 1, _) => sentence!(self, "one {request}{} {fate}", whose),
+            (LaneValue::Failing, count, _) => {
+                sentence!(self, "in {length}, {count} {request}s{} {fate}", whose)
+            }
+            (.., Some(latency_us)) => {
+                let mean = if 1 < interval.requests.timed { " on average" } else { "" };
+                sentence!(self, "a {request}{} takes {}{mean}", whose, rounded_duration(latency_us))
+            }
+            _ => self.change(lane, index),
+        }
+    }
+}
+
+const fn hold(kind: ResourceKind) -> &'static str {
+    match kind {
+        ResourceKind::Election => "lead",
+        ResourceKind::Lock => "hold the lock",
+    }
+}
+
+/// `led`, or `held the lock`.
+pub const fn held(kind: ResourceKind) -> &'static str {
+    match kind {
+        ResourceKind::Election => "led",
+        ResourceKind::Lock => "held the lock",
+    }
+}

@@ -1,0 +1,157 @@
+//! Writes an outcome and its findings.
+//!
+//! Invariant: it gives no reason of its own. It reads a lane aloud, and quotes the system.
+
+use sim::{Sentence, sentence};
+
+use super::{Effect, Finding, FindingKind, Outcome};
+use crate::{Health, Lane, Narration, rounded_duration};
+
+/// Two findings that are less far apart happen at once.
+const INSTANT_US: u64 = 50;
+
+impl Outcome {
+    /// The first sentence as the headline, and the second as the detail.
+    pub fn narration(&self) -> Narration {
+        let mut headline = self.first_sentence();
+        if self.is_cut_short {
+            let length = rounded_duration(self.lanes.end_us - self.from_us);
+            headline.push_str(&format!(" The look-ahead ends after {length}."));
+        }
+        let detail = match self.reason().map(|finding| &finding.kind) {
+            Some(FindingKind::Note(note, _)) => note.past.clone(),
+            Some(FindingKind::Diagnosis(diagnosis)) => diagnosis.clone().finished(),
+            _ => Sentence::default(),
+        };
+        Narration { headline, detail, ..Narration::default() }
+    }
+
+    /// Both sentences as one text.
+    pub fn text(&self) -> Sentence {
+        let Narration { headline, detail, .. } = self.narration();
+        Sentence::join([headline, detail].into_iter().filter(|text| !text.is_empty()), " ")
+    }
+
+    /// The caption of its stop. Both sentences are the headline, which every view has room for.
+    pub fn caption(&self) -> Narration {
+        let repair = self.cancelled_repair.as_ref();
+        let detail =
+            repair.map(|command| format!("The script would have gone on with “{command}”."));
+        Narration { detail: detail.unwrap_or_default().into(), ..Narration::new(self.text(), "") }
+    }
+
+    /// A finding as a clause in the present tense, with or without a full stop.
+    pub fn clause(&self, finding: &Finding) -> Sentence {
+        match &finding.kind {
+            FindingKind::Intervention(narration) => narration.headline.clone(),
+            FindingKind::Scripted(command) => sentence!(self.lanes, "as scripted, {}", command),
+            FindingKind::Change(index) => {
+                self.lanes.change(self.lane().expect("a change has a lane"), *index)
+            }
+            FindingKind::Note(note, _) => note.present.clone(),
+            FindingKind::Violation { invariant, .. } => format!("{invariant} is violated").into(),
+            FindingKind::Diagnosis(diagnosis) => diagnosis.clone(),
+        }
+    }
+
+    /// The caption of each step that has findings, with the first of them.
+    pub fn stops(&self) -> Vec<(&Finding, Narration)> {
+        let mut stops: Vec<(&Finding, Narration)> = Vec::new();
+        for findings in self.findings.chunk_by(|one, next| one.step == next.step) {
+            // A diagnosis belongs to the outcome, which has a stop of its own.
+            let mut told = findings
+                .iter()
+                .filter(|finding| !matches!(finding.kind, FindingKind::Diagnosis(_)));
+            if let Some(first) = told.next() {
+                let previous = stops.last().map(|(previous, _)| *previous);
+                stops.push((first, self.stop_caption(first, told.next(), previous)));
+            }
+        }
+        stops
+    }
+
+    /// `beside` is another finding of the same step, and `previous` that of the stop before.
+    fn stop_caption(
+        &self,
+        finding: &Finding,
+        beside: Option<&Finding>,
+        previous: Option<&Finding>,
+    ) -> Narration {
+        if let FindingKind::Intervention(narration) = &finding.kind {
+            return narration.clone();
+        }
+        let elapsed_us = finding.at_us - previous.map_or(self.from_us, |previous| previous.at_us);
+        let opening = match elapsed_us {
+            0..INSTANT_US => "At once".to_owned(),
+            _ => format!("{} later", rounded_duration(elapsed_us)),
+        };
+        let headline = sentence!(self.lanes, "{opening}, {}", self.clause(finding)).finished();
+        let detail = match (&finding.kind, beside) {
+            (FindingKind::Violation { evidence, .. }, _) => evidence.clone(),
+            (_, Some(beside)) => self.clause(beside).finished(),
+            (_, None) => Sentence::default(),
+        };
+        Narration { headline, detail, ..Narration::default() }
+    }
+
+    fn first_sentence(&self) -> Sentence {
+        let reading = self.violation_clause().unwrap_or_else(|| self.reading());
+        if self.changes_nothing() {
+            return sentence!(self.lanes, "Nothing changes: {}", reading).finished();
+        }
+        let mut sentence = reading;
+        // Trouble that the baseline has too must not be taken for the effect of the fault.
+        let is_troubled =
+            self.lane().is_some_and(|lane| Health::Normal < lane.health(lane.intervals.len() - 1));
+        let is_usual = match self.violation() {
+            Some(violation) if !self.is_conflict() => !violation.is_new,
+            Some(_) | None => is_troubled && self.effect == Effect::None,
+        };
+        if let Some(baseline) = self.baseline.as_ref().filter(|_| is_usual) {
+            sentence = sentence!(self.lanes, "with or without {}, {}", baseline.lacks, sentence);
+        }
+        let mut sentence = sentence.finished();
+        if let Some(invariant) = self.baseline.as_ref().and_then(|baseline| baseline.averted) {
+            sentence.push_str(&format!(" This time {invariant} holds."));
+        }
+        sentence
+    }
+
+    fn violation_clause(&self) -> Option<Sentence> {
+        let FindingKind::Violation { invariant, evidence } = &self.violation()?.kind else {
+            return None;
+        };
+        // Two holders are the violation itself, so telling both would say it twice.
+        if self.is_conflict() {
+            return None;
+        }
+        Some(sentence!(self.lanes, "{invariant} is violated. {}", evidence.clone().finished()))
+    }
+
+    /// The lane, read aloud.
+    fn reading(&self) -> Sentence {
+        if let Some(sentence) = &self.own_sentence {
+            return sentence.clone();
+        }
+        let Some(lane) = self.lane() else { return "no client has made a request".into() };
+        match self.effect {
+            Effect::Incident(index) => self.incident(lane, index),
+            Effect::Latency { mean_us, usual_us } => {
+                let [mean, usual] = [mean_us, usual_us].map(rounded_duration);
+                format!("a {} takes {mean} instead of {usual}", self.lanes.terms.request).into()
+            }
+            Effect::Ending | Effect::None => self.lanes.ending(lane, self.from_step),
+        }
+    }
+
+    fn incident(&self, lane: &Lane, index: usize) -> Sentence {
+        if let Some(clause) = self.lanes.repeated_outage(lane, index, self.from_us) {
+            return clause;
+        }
+        let clause = self.lanes.duration_clause(lane, index);
+        match self.lanes.sequel(lane, index) {
+            Some(sequel) => sentence!(self.lanes, "{}. {}", clause, sequel.capitalised()),
+            None => clause,
+        }
+    }
+}
