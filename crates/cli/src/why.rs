@@ -25,6 +25,9 @@ pub(crate) struct Options {
     /// The moment to explain, such as 583ms [default: the first violation, else the shared moment, else the end of the run]
     #[arg(long = "at", value_name = "TIME", value_parser = values::time)]
     at_us: Option<u64>,
+    /// What to explain: a node's last decision, such as c2, or a lane, such as requests [default: whatever matters most]
+    #[arg(long, value_name = "NODE|LANE")]
+    about: Option<String>,
     /// Print the explanation as JSON
     #[arg(long)]
     json: bool,
@@ -63,7 +66,12 @@ pub(crate) fn why(options: &Options, out: &mut dyn Write) -> Result<u8, Failure>
     }
     // The moment may be the outcome of the run's interventions.
     while !simulation.plan_consequences(play::STEPS) {}
-    let answer = Answer::new(&mut simulation);
+    let question = match &options.about {
+        Some(name) => Question::about(&simulation.timeline().lanes(), name)
+            .map_err(|reason| Failure::Input(format!("--about: {reason}")))?,
+        None => Question::Playhead,
+    };
+    let answer = Answer::new(&mut simulation, &question);
     if options.json {
         output::json(&answer.json(), out)?;
     } else {
@@ -87,19 +95,20 @@ fn has_violation(simulation: &mut Simulation) -> bool {
 }
 
 impl Answer {
-    fn new(simulation: &mut Simulation) -> Self {
+    fn new(simulation: &mut Simulation, question: &Question) -> Self {
         let (scene, now) =
             (simulation.frame(scene::Window::default()).scene, simulation.position());
         let diagram = Diagram::of_last_steps(simulation, &scene, Diagram::EXPLAINED_STEPS);
-        let mut inquiry = Inquiry::new(simulation, diagram, &Question::Playhead);
+        let mut inquiry = Inquiry::new(simulation, diagram, question);
         let mut others = Vec::new();
-        for index in (0..inquiry.subjects().len()).rev() {
+        let chosen = inquiry.chosen();
+        for index in (0..inquiry.subjects().len()).filter(|index| *index != chosen) {
             inquiry.choose(index, simulation);
-            others.extend((0 < index).then(|| inquiry.explanation(simulation)));
+            others.push(inquiry.explanation(simulation));
         }
-        others.reverse();
+        inquiry.choose(chosen, simulation);
         let causes = inquiry.finish();
-        let is_stalled = match inquiry.subjects().first() {
+        let is_stalled = match inquiry.subjects().get(chosen) {
             Some(Subject::Period(it)) => it.is_lasting() && it.is_ongoing(),
             Some(Subject::Diagnosis(_)) => true,
             Some(Subject::Violation(_) | Subject::Outcome(_) | Subject::Event(_)) | None => false,

@@ -9,6 +9,12 @@ use crate::harness::{Sim, scenario};
 fn templates_are_valid_and_filled() {
     for entry in SYSTEMS {
         assert_eq!(entry.sentences.errors(entry.bugs), [""; 0], "{}", entry.name);
+        assert_eq!(
+            entry.system.spec().key_notes.errors(entry.sentences),
+            [""; 0],
+            "{}",
+            entry.name
+        );
         for slug in entry.scenarios.iter().map(|it| it.slug) {
             for line in Sim::played(&scenario(slug)).0.event_log(10_000).lines {
                 let text = format!("{} {}", line.text, line.rule);

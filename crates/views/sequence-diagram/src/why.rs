@@ -81,6 +81,7 @@ fn of_event<'a>(
     let mut items = [&selection.causes[..], &selection.steps].concat();
     items.order_by_key(|it| it.position());
     let mut reasons: Vec<Reason> = items.iter().map(describe).collect();
+    reasons.extend(Reason::copy(diagram, event));
     steps.extend(reasons.iter().map(|it| it.step));
 
     let mut last = selection.last.as_ref().map(describe);

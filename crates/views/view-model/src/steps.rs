@@ -91,6 +91,8 @@ pub struct Transmission {
     pub sent_in: Option<u64>,
     /// The step that produced it: earlier than `sent_in` if it waited for an fsync.
     pub produced_in: Option<u64>,
+    /// Whether the network has made it by duplicating another.
+    pub is_copy: bool,
     /// Its kind, as in commands. Empty if it was never sent, because its connection was broken.
     pub kind: &'static str,
     /// Its appearance.

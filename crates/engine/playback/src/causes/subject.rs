@@ -157,14 +157,20 @@ fn latest_periods<'a>(
 
 /// Whether it is current trouble, and more than the first election or the handover of a lock.
 fn is_incident(period: &Period, event: Option<LastEvent>) -> bool {
-    // The failure of a request also ends its interval.
-    let has_just_ended =
-        period.is_about_requests() && event.is_some_and(|it| it.at_us == period.interval().to_us);
+    // The failure of a request also ends its interval, and each success interrupts a long time of
+    // waits.
+    let (to_us, is_long) =
+        (period.interval().to_us, STALL_US_MAX < period.interval().duration_us());
+    let has_just_ended = period.is_about_requests()
+        && (event.is_some_and(|it| it.at_us == to_us)
+            || is_long
+                && period.interval().value == LaneValue::Failing
+                && period.lanes().end_us - to_us < STALL_US_MAX);
     let is_serious = period.diagnosis.is_some()
         || period.health() == Health::Unsafe
         || period.trigger().is_some()
         || 0 < period.interval().requests.failed()
-        || STALL_US_MAX < period.interval().duration_us();
+        || is_long;
     period.is_trouble() && (period.is_ongoing() || has_just_ended) && is_serious
 }
 

@@ -326,6 +326,7 @@ fn transmission(
         due_us: packet.map_or(world.now(), |it| it.due).0,
         sent_in,
         produced_in,
+        is_copy: id.copy() != 0,
         kind: packet.map_or("", |it| system.message_kind(&it.message)),
         view: packet.map_or_else(unsent, |it| system.message_view(&it.message)),
         source: packet.and_then(|it| system.message_source(&it.message)),

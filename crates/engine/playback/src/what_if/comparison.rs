@@ -101,7 +101,9 @@ impl<'a> Comparison<'a> {
 
     /// Whether the lane ends with another value, or had another before it fell idle.
     fn ends_otherwise(self, lane: &Lane) -> bool {
-        let Some(other) = self.baseline.get(&lane.topic) else { return true };
+        let Some(other) = self.baseline.get(&lane.topic) else {
+            return !self.baseline.lanes.is_empty();
+        };
         let [own, usual] = [lane, other].map(|lane| {
             let mut values = lane.intervals.iter().map(|interval| &interval.value);
             values.rfind(|value| **value != LaneValue::Idle).unwrap_or(&LaneValue::Idle)

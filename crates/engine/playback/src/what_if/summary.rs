@@ -32,7 +32,14 @@ pub(crate) fn summary(timeline: &Timeline, from_us: u64, topic: Option<&Topic>) 
         comparison.from_us = from_us.max(lane.intervals[first].from_us);
         comparison.from_step = comparison.from_step.max(lane.intervals[first].step);
     }
-    let told = comparison.effect(topic);
+    let mut told = comparison.effect(topic);
+    // A lane that was asked for is read aloud, even if only another has trouble.
+    if topic.is_some()
+        && let Some(lane) = lane
+        && told.is_some_and(|(told, _)| !told.topic.is_like(&lane.topic))
+    {
+        told = Some((lane, Effect::None));
+    }
     let run = &timeline.playhead().run;
     let mut findings: Vec<Finding> = diagnosis(run, lanes.end_us).into_iter().collect();
     if let Some((lane, effect @ Effect::Incident(index))) = told {

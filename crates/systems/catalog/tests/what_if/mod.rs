@@ -1,11 +1,17 @@
 //! What-if mode: a fault suspends the script, and its consequences are narrated truthfully.
 
+mod examples;
+mod findings;
+mod truth;
+
+use std::rc::Rc;
+
 use playback::{NextPausePoint, OpensAt, RunEdit, Seek};
 use run_format::{SavedRun, file, link};
-use synod_catalog::decks::seek_pause_point;
-use view_model::ActionStatus;
+use synod_catalog::decks::{Runs, seek_pause_point, seek_time};
+use view_model::{ActionStatus, Outcome};
 
-use crate::harness::{Sim, scenario};
+use crate::harness::{Sim, course, scenario};
 
 /// The most stops of one fault: itself, three key notes, two changes of a lane, two commands of the
 /// script, a violation and the outcome.
@@ -34,6 +40,22 @@ impl Sim {
         self.0.plan_consequences(u32::MAX);
     }
 
+    /// Enters these commands at one instant, and goes to their outcome.
+    fn outcome_of(&mut self, commands: &[&str]) -> Rc<Outcome> {
+        for command in commands {
+            self.what_if(command);
+        }
+        self.page_down();
+        Rc::clone(self.0.outcome().expect("the last stop is the outcome"))
+    }
+
+    fn time_to_next_stop(&self) -> u64 {
+        let NextPausePoint::At(at_us) = self.0.next_pause_point(20_000) else {
+            panic!("none is left")
+        };
+        at_us - self.now()
+    }
+
     fn stop(&mut self) -> Stop {
         let frame = self.frame();
         Stop {
@@ -57,6 +79,16 @@ impl Sim {
         }
         stops
     }
+}
+
+/// The run of a slide at one of its pause points.
+fn slide(deck: &str, id: &str, pause_point: usize) -> Sim {
+    let deck = course().iter().find(|other| other.name == deck).unwrap().deck_with(Some(id));
+    let slide = deck.slides.iter().find(|slide| slide.id == id).unwrap();
+    let mut sim = Sim::open(&Runs::of(slide).unwrap().unwrap().first);
+    seek_time(&mut sim.0, slide.start_us);
+    seek_pause_point(&mut sim.0, pause_point);
+    sim
 }
 
 /// The introduction to Raft, in which the leader crashes during the first write.

@@ -72,8 +72,27 @@ pub(crate) fn add_context(world: &World<Cluster>, node: NodeId, note: &Note, con
             };
             context.push(("manner", name.into()));
         }
+        Note::Server(ServerNote::Read { .. }) => {
+            context.push(("ahead", distant_server_ahead(world, node).into()));
+        }
         _ => {}
     }
+}
+
+/// A server that has applied more than this one, whose link to it a fault has slowed or cut. Any
+/// follower is behind for a moment after each commit, which is not worth telling.
+fn distant_server_ahead(world: &World<Cluster>, node: NodeId) -> Option<NodeId> {
+    let applied = server(world, node)?.applied();
+    let faults = world.active_faults();
+    let is_distant = |other: NodeId| {
+        faults.delay(other, node).is_some()
+            || 1 < faults.slowdown(other, node)
+            || !system_api::can_deliver(world, other, node)
+    };
+    let mut others = crate::system::servers(world);
+    others
+        .find(|(other, server)| applied < server.applied() && is_distant(*other))
+        .map(|(other, _)| other)
 }
 
 #[expect(clippy::too_many_lines, reason = "a row for each note")]

@@ -36,6 +36,7 @@ fn arrow(to: u8, sent_us: u64, tag: Tag, loss: Option<LossReason>) -> Arrow {
         due_us,
         sent_in,
         produced_in,
+        is_copy: false,
         kind: "a",
         view,
         source,

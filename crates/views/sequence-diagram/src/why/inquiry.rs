@@ -2,11 +2,11 @@
 
 use playback::{CauseTest, Causes, LastEvent, Simulation, Subject};
 use protocol::NodeId;
-use view_model::{Interval, Topic};
+use view_model::{Health, Interval, Lanes, Topic};
 
 use super::causes::History;
 use super::story::Story;
-use super::{Explanation, is_fault, why};
+use super::{Explanation, is_fault, of_event, why};
 use crate::diagram::Diagram;
 
 /// What the reader asks about.
@@ -17,8 +17,35 @@ pub enum Question {
     Playhead,
     /// The last event.
     Event,
+    /// The last thing that this node has noted.
+    Node(NodeId),
     /// An interval of a lane.
     Interval(Topic, Interval),
+}
+
+impl Question {
+    /// The question about the node with this name, or the lane with this title: its latest trouble, or
+    /// else its latest value.
+    ///
+    /// # Errors
+    /// A message for the user, if the run has no such node or lane.
+    pub fn about(lanes: &Lanes, name: &str) -> Result<Self, String> {
+        let is_named = |other: &str| other.eq_ignore_ascii_case(name.trim());
+        if let Some((node, _)) = (0..).zip(&lanes.names).find(|(_, node)| is_named(node)) {
+            return Ok(Self::Node(NodeId(node)));
+        }
+        let Some(lane) = lanes.lanes.iter().find(|lane| is_named(&lanes.title(&lane.topic))) else {
+            let titles = lanes.lanes.iter().map(|lane| format!("“{}”", lanes.title(&lane.topic)));
+            let known: Vec<String> = lanes.names.iter().cloned().chain(titles).collect();
+            return Err(format!(
+                "this run has no node or lane “{name}”. It has {}",
+                known.join(", ")
+            ));
+        };
+        let latest = |least: Health| lane.indices().rfind(|index| least <= lane.health(*index));
+        let index = latest(Health::Degraded).or_else(|| latest(Health::Normal)).unwrap_or(0);
+        Ok(Self::Interval(lane.topic.clone(), lane.intervals[index].clone()))
+    }
 }
 
 /// The subjects at one moment, and the explanation of one of them. The page and the command line
@@ -50,6 +77,17 @@ impl Inquiry {
                     .iter()
                     .position(|it| [Subject::Violation(step), Subject::Event(step)].contains(it))
             }),
+            Question::Node(node) => {
+                let mut steps = History(&recent).before(simulation.position().step + 1);
+                let last =
+                    steps.find(|record| record.node == Some(node.0) && !record.notes.is_empty());
+                last.map(|record| {
+                    let asked = Subject::Event(record.step);
+                    subjects.retain(|offered| *offered != asked);
+                    subjects.insert(0, asked);
+                    0
+                })
+            }
             Question::Interval(topic, interval) => {
                 Subject::of_interval(simulation, topic, interval).map(|asked| {
                     // The offered one ends at the playhead, and may know less.
@@ -116,7 +154,10 @@ impl Inquiry {
         let story = Story { diagram, tested: tested.as_deref(), timeouts, simulation };
         let explanation = match subject {
             Subject::Violation(step) => story.of_violation(*step),
-            Subject::Event(step) => why(diagram, *step, None),
+            Subject::Event(step) => match History(diagram).get(*step) {
+                Some(record) => of_event(diagram, record, None),
+                None => why(diagram, *step, None),
+            },
             Subject::Period(period) => story.of_period(period),
             Subject::Diagnosis(diagnosis) => story.of_stall(diagnosis),
             Subject::Outcome(outcome) => story.of_outcome(outcome),

@@ -8,10 +8,10 @@ use serde_json::{Value, json};
 use sim::{LossReason, Reference, Sentence, sentence};
 use view_model::{
     Finding, FindingKind, Injection, Lanes, MarkKind, NoteText, Outcome, Pseudocode, StepInput,
-    StepRecord, Transmission, Weight, loss_text,
+    StepRecord, Transmission, Weight, format_duration, loss_text,
 };
 
-use super::causes::note_about_key;
+use super::causes::{History, note_about_key};
 use super::is_fault;
 use crate::diagram::Diagram;
 
@@ -121,6 +121,11 @@ impl<'a> StepPart<'a> {
 
     pub(super) fn is_lost_with_connection(self) -> bool {
         matches!(self.kind, PartKind::Loss(index) if self.record.losses[index].1 == LossReason::Broken)
+    }
+
+    /// Whether it is a message that was lost on a link that a fault had cut.
+    pub(super) fn is_cut(self) -> bool {
+        matches!(self.kind, PartKind::Loss(index) if self.record.losses[index].1 == LossReason::Cut)
     }
 
     fn mark(self) -> Option<MarkKind> {
@@ -243,6 +248,29 @@ impl Reason {
     pub(super) fn violation(diagram: &Diagram, record: &StepRecord) -> Option<Self> {
         let (name, evidence) = record.violations.first()?;
         Some(Self::plain(record, sentence!(NodeNames(diagram), "{name} violated: {}.", evidence)))
+    }
+
+    /// Says so if a step has delivered a message that its node had received before.
+    pub(super) fn copy(diagram: &Diagram, record: &StepRecord) -> Option<Self> {
+        let message = record.delivered().filter(|message| message.produced_in.is_some())?;
+        let is_same = |other: &Transmission| {
+            (message.is_copy || other.is_copy)
+                && (other.produced_in, other.to, other.kind, &other.view)
+                    == (message.produced_in, message.to, message.kind, &message.view)
+        };
+        let first = History(diagram)
+            .before(record.step)
+            .find(|earlier| earlier.delivered().is_some_and(|other| is_same(other)))?;
+        let (label, when) = (&message.view.label, format_duration(first.at_us));
+        let [from, to] = [message.from, message.to].map(NodeId);
+        let names = NodeNames(diagram);
+        let text = sentence!(
+            names,
+            "A copy of “{label}” from {} arrives. {} had received it at {when}.",
+            from,
+            to
+        );
+        Some(Self::plain(record, text))
     }
 
     /// Names all senders of a quorum, if there are several.

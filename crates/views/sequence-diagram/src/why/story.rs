@@ -81,6 +81,27 @@ impl Story<'_> {
         let Some(tested) = self.tested else { return explanation };
         // The tested causes are listed above the steps.
         explanation.reasons.retain(|it| !it.is_cause);
+        // The message that a fault has cost may be far from the step at which its lack shows.
+        let history = History(self.diagram);
+        let has_loss = |reason: &Reason| {
+            reason.note.is_none()
+                && history.get(reason.step).is_some_and(|record| !record.losses.is_empty())
+        };
+        if !explanation.reasons.iter().any(has_loss) {
+            let mut oldest_first = self
+                .diagram
+                .steps
+                .iter()
+                .map(|record| &**record)
+                .filter(|record| record.step < step);
+            let losses = history.losses(&mut oldest_first, &|_| true);
+            let caused = losses
+                .iter()
+                .filter(|lost| lost.origin.is_some_and(|fault| tested.contains(&fault.step)));
+            let loss = caused.filter_map(|lost| lost.loss).find(|loss| loss.is_cut());
+            explanation.reasons.extend(loss.map(|loss| loss.reason(self.diagram)));
+            explanation.reasons.order_by_key(|reason| reason.step);
+        }
         let first = self.diagram.steps.first().map_or(0, |it| it.step);
         let cause = tested.iter().copied().max().unwrap_or(first);
         let lanes = self.simulation.timeline().lanes();

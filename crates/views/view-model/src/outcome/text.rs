@@ -19,7 +19,7 @@ impl Outcome {
             headline.push_str(&format!(" The look-ahead ends after {length}."));
         }
         let detail = match self.reason().map(|finding| &finding.kind) {
-            Some(FindingKind::Note(note, _)) => note.past.clone(),
+            Some(FindingKind::Note(note, _)) => note.past.clone().finished(),
             Some(FindingKind::Diagnosis(diagnosis)) => diagnosis.clone().finished(),
             _ => Sentence::default(),
         };
