@@ -161,15 +161,17 @@ impl Outcome {
         self.findings.iter().find(|finding| matches!(finding.kind, FindingKind::Violation { .. }))
     }
 
-    /// Whether it is about a time with two holders or two chosen values.
-    pub fn is_conflict(&self) -> bool {
-        let Some(lane) = self.lane() else { return false };
-        let index = if let Effect::Incident(index) = self.effect {
-            index
-        } else {
-            lane.intervals.len() - 1
-        };
-        lane.health(index) == Health::Unsafe
+    /// The index of the time with two holders or two chosen values that it is about. One that the
+    /// baseline has too is told as well, because whoever is left may only believe that it holds.
+    pub fn conflict(&self) -> Option<usize> {
+        let lane = self.lane()?;
+        let mut conflicts = lane.indices().filter(|index| lane.health(*index) == Health::Unsafe);
+        match self.effect {
+            Effect::Incident(incident) => conflicts.find(|index| *index == incident),
+            Effect::None | Effect::Ending | Effect::Latency { .. } => {
+                conflicts.rfind(|index| self.from_us < lane.intervals[*index].to_us)
+            }
+        }
     }
 
     /// The finding that the second sentence quotes: the diagnosis, or else the best key note.

@@ -1,1 +1,91 @@
-//! x
+//! The wording of stops and outcomes, by example. No other test of what-if mode fixes it.
+
+use std::fmt::Write;
+
+use expect_test::expect_file;
+
+use super::slide;
+use crate::harness::Sim;
+
+/// A deck, a slide, a stop, and the commands that are entered there. Those after a `;` are entered at
+/// the same instant, and those after `, then` at the outcome of the earlier ones.
+const EXAMPLES: &[(&str, &str, usize, &str)] = &[
+    ("raft", "introduction", 11, "crash s3"),
+    ("raft", "introduction", 9, "isolate s1"),
+    ("raft", "split-vote", 4, "crash s2"),
+    ("raft", "leader-crash", 1, "crash s1, then restart s1"),
+    ("raft", "log-repair", 4, "crash s2"),
+    ("zookeeper", "election", 1, "crash c1; crash c2"),
+    ("zookeeper", "election", 1, "crash s3"),
+    ("zookeeper", "election", 1, "isolate c1"),
+    ("zookeeper", "election", 1, "crash c1; restart c1"),
+    ("zookeeper", "election", 1, "crash s1; crash s2"),
+    ("zookeeper", "election", 4, "drop the Watch notification"),
+    ("zookeeper", "herd", 1, "pause c1, then resume c1"),
+    ("zookeeper", "queue", 6, "slow c1 10"),
+    ("etcd", "first-put", 6, "crash s1"),
+    ("etcd", "election-queue", 1, "partition s1 c1"),
+    ("etcd", "mutex-with-fencing", 1, "pause c1, then resume c1"),
+    ("paxos", "two-phases", 7, "crash a1; crash a2"),
+    ("paxos", "duel", 2, "crash p2"),
+    ("paxos", "two-phases", 7, "drop the Accept"),
+    ("multipaxos", "lease-read", 2, "isolate s1"),
+    ("multipaxos", "one-phase", 6, "fsync s2 constant 100ms"),
+    ("pbft", "normal-case", 3, "s1 byzantine silent"),
+    ("pbft", "normal-case", 6, "s3 byzantine wrong-reply"),
+    ("pbft", "normal-case", 4, "crash s3; crash s4"),
+    ("redis", "first-lock", 4, "jump s1 10s"),
+    ("redis", "fencing-token", 2, "crash s1; restart s1"),
+    ("redis", "clock-jump", 1, "crash s2"),
+    ("registry", "register-and-discover", 6, "cut r1 i1"),
+    ("operations", "write-latency", 1, "fsync s1 constant 100ms"),
+    ("operations", "five-instead-of-three", 1, "crash s3"),
+    ("atomic-commit", "two-phases", 3, "crash s1"),
+    ("atomic-commit", "two-phases", 3, "isolate s3"),
+    ("atomic-commit", "two-phases", 1, "crash s2"),
+    ("time-and-order", "wall-clocks", 1, "skew s2 -1s"),
+    ("time-and-order", "chandy-lamport", 1, "drop the Marker"),
+    ("time-and-order", "causal-broadcast", 1, "crash s1"),
+    ("replication", "asynchronous", 2, "crash s1"),
+    ("replication", "write-back", 2, "crash s1"),
+    ("replication", "r-and-w", 1, "crash s2"),
+    ("gossip", "rumour", 1, "crash s1"),
+    ("gossip", "indirect-ping", 1, "crash s3"),
+    ("gossip", "or-set", 2, "isolate s2"),
+    ("zookeeper", "election", 1, "c1 resign"),
+    ("zookeeper", "queue", 6, "c6 elect /election; c7 elect /election"),
+];
+
+impl Sim {
+    /// Turns `drop the LABEL` into the command for the first such message in flight.
+    fn with_message_id(&mut self, command: &str) -> String {
+        let Some(label) = command.strip_prefix("drop the ") else { return command.to_owned() };
+        let packets = self.frame().scene.packets;
+        let packet = packets.iter().find(|packet| packet.label.starts_with(label)).unwrap();
+        format!("drop {}", packet.id)
+    }
+}
+
+#[test]
+fn examples() {
+    let mut table = String::new();
+    for (deck, id, stop, steps) in EXAMPLES {
+        writeln!(table, "# {deck}, {id}, stop {stop}: {steps}").unwrap();
+        let mut sim = slide(deck, id, *stop);
+        for step in steps.split(", then ") {
+            for command in step.split("; ") {
+                let command = sim.with_message_id(command);
+                sim.what_if(&command);
+            }
+            let stops = sim.page_down();
+            let (outcome, earlier) = stops.split_last().unwrap();
+            for stop in earlier {
+                writeln!(table, "- {}", stop.caption).unwrap();
+            }
+            writeln!(table, "= {}", [&*outcome.caption, &outcome.detail].join(" ").trim_end())
+                .unwrap();
+        }
+        table.push('\n');
+    }
+    expect_file!["examples.txt"].assert_eq(&table);
+}

@@ -6,9 +6,9 @@ mod truth;
 
 use std::rc::Rc;
 
-use playback::{NextPausePoint, OpensAt, RunEdit, Seek};
+use playback::{NextPausePoint, OpensAt, RunEdit, Seek, StopReason};
 use run_format::{SavedRun, file, link};
-use synod_catalog::decks::{Runs, seek_pause_point, seek_time};
+use synod_catalog::decks::{Place, SlideRun, seek_pause_point};
 use view_model::{ActionStatus, Outcome};
 
 use crate::harness::{Sim, course, scenario};
@@ -81,13 +81,12 @@ impl Sim {
     }
 }
 
-/// The run of a slide at one of its pause points.
-fn slide(deck: &str, id: &str, pause_point: usize) -> Sim {
+/// The run of a slide, at the stop with this number on its counter.
+fn slide(deck: &str, id: &str, stop: usize) -> Sim {
+    let place = Place::parse(&format!("#deck={deck}&slide={id}&stop={stop}"));
     let deck = course().iter().find(|other| other.name == deck).unwrap().deck_with(Some(id));
-    let slide = deck.slides.iter().find(|slide| slide.id == id).unwrap();
-    let mut sim = Sim::open(&Runs::of(slide).unwrap().unwrap().first);
-    seek_time(&mut sim.0, slide.start_us);
-    seek_pause_point(&mut sim.0, pause_point);
+    let mut sim = Sim::open(&SlideRun::find(&deck, &place).unwrap().first_at_stop().unwrap());
+    while sim.0.seek(Seek::SavedPosition, u32::MAX).stop == StopReason::Violation {}
     sim
 }
 
