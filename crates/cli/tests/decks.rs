@@ -101,7 +101,7 @@ fn link_keeps_id_figure_and_slider() {
     }
     synod(&["run", link.trim()], "")
         .assert_status(0)
-        .assert_prints("Acceptors: 5. No value is chosen");
+        .assert_prints("Acceptors: 5. No value has been chosen");
     assert_eq!(synod(&["run", link.trim(), "--json"], "").json()["slides"][1]["id"], "duel");
 }
 

@@ -19,7 +19,8 @@ fn begins_with_incidents() {
         config = { clients = 1, session = "10ms" }
         action = [{ at = "1s", do = "c1 lock /lock" }]"#;
     let result = result(&run(file, &[]));
-    assert_eq!(result[0], "Lock holder 1s to the end nobody, 9 s");
+    assert_eq!(result[0], "Nobody has held the lock for 9 s.");
+    assert_eq!(result[1], "Lock holder 1s to the end nobody, 9 s");
     assert!(result.contains(&"Waiting at the end c1".to_owned()), "{result:?}");
 }
 
@@ -27,7 +28,7 @@ fn begins_with_incidents() {
 fn tells_lanes_of_a_problem() {
     let link = "#deck=atomic-commit&slide=coordinator-crashes";
     let result = result(&synod(&["run", link, "--slide"], "").assert_status(0));
-    assert!(result[0].starts_with("Blocked ") && result[0].contains("s2 and s3 are blocked, "));
+    assert!(result[1].starts_with("Blocked ") && result[1].contains("s2 and s3 are blocked, "));
     assert!(
         result.contains(&"Decision at the end the transfer is aborted".to_owned()),
         "{result:?}"
@@ -44,7 +45,7 @@ fn counts_incidents_beyond_the_limit() {
     let actions: Vec<String> = (5..15).map(crash).collect();
     let result = result(&run(&file.replace("ACTIONS", &actions.join(", ")), &[]));
     assert!(result.iter().any(|line| line.contains("1s to 4.")), "{result:?}");
-    assert_eq!(result[6], "and 6 more, which --json has");
+    assert_eq!(result[7], "and 6 more, which --json has");
 }
 
 #[test]

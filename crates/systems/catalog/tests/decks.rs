@@ -79,7 +79,7 @@ fn slider_values_change_outcome() {
 }
 
 #[test]
-fn slider_states_unlike_latencies_apart() {
+fn slider_does_not_average_unlike_latencies() {
     let outcome = |client_delays_ms: &[u64]| {
         let write = |(index, delay_ms): (usize, &u64)| {
             let at = format!("[[slide.run.action]]\nat = '{}00ms'\n", 2 * index + 1);
@@ -91,8 +91,7 @@ fn slider_states_unlike_latencies_apart() {
     };
     assert_eq!(outcome(&[11]), "A request takes 44 ms.");
     assert_eq!(outcome(&[11, 13]), "A request takes 46 ms on average.");
-    assert_eq!(outcome(&[11, 40]), "A request takes 44 ms, and later 102 ms.");
-    assert_eq!(outcome(&[40, 11, 40]), "A request takes between 44 ms and 102 ms.");
+    assert_eq!(outcome(&[11, 40]), "A request takes 102 ms.");
 }
 
 #[test]

@@ -147,7 +147,7 @@ fn stale_leader_divides_bar_of_its_successor() {
 
 #[test]
 fn texts_of_marks_never_overlap() {
-    let times_ms = [0, 0, 3, 40, 90, 400, 420, 700, 990, 1_000];
+    let times_ms = [0, 1, 3, 40, 90, 400, 420, 700, 990, 1_000];
     let faults = times_ms.map(|ms| (ms * MS, "c1 is isolated"));
     for width in [240.0, 360.0, 700.0, 1_900.0] {
         let held = lane(lock(), [(LaneValue::Holder(C1), 1_000 * MS)]);

@@ -122,7 +122,7 @@ pub struct KeyNote {
 pub struct NoteSource {
     /// The rule behind it, with its source.
     pub rule: String,
-    /// Its index among the notes of its step that are not silent. None if it is silent.
+    /// Its index among the notes that the record of its step lists.
     pub index: Option<usize>,
     /// The name of the timer that has expired in that step.
     pub timer: Option<&'static str>,
@@ -161,17 +161,22 @@ impl Outcome {
         self.findings.iter().find(|finding| matches!(finding.kind, FindingKind::Violation { .. }))
     }
 
-    /// The index of the time with two holders or two chosen values that it is about. One that the
-    /// baseline has too is told as well, because whoever is left may only believe that it holds.
-    pub fn conflict(&self) -> Option<usize> {
-        let lane = self.lane()?;
-        let mut conflicts = lane.indices().filter(|index| lane.health(*index) == Health::Unsafe);
-        match self.effect {
-            Effect::Incident(incident) => conflicts.find(|index| *index == incident),
-            Effect::None | Effect::Ending | Effect::Latency { .. } => {
-                conflicts.rfind(|index| self.from_us < lane.intervals[*index].to_us)
-            }
+    /// The index of the interval with trouble that it reads aloud. A conflict is told even if the
+    /// baseline has it too, because whoever is left may only believe that it holds.
+    pub fn incident(&self) -> Option<usize> {
+        if let Effect::Incident(index) = self.effect {
+            return Some(index);
         }
+        let lane = self.lane()?;
+        lane.indices().rfind(|index| {
+            lane.health(*index) == Health::Unsafe && self.from_us < lane.intervals[*index].to_us
+        })
+    }
+
+    /// Whether it is about a time with two holders or two chosen values.
+    pub fn is_conflict(&self) -> bool {
+        let told = self.lane().zip(self.incident());
+        told.is_some_and(|(lane, index)| lane.health(index) == Health::Unsafe)
     }
 
     /// The finding that the second sentence quotes: the diagnosis, or else the best key note.

@@ -94,7 +94,7 @@ fn link_and_reload_keep_slider_value() {
     for workspace in [&mut linked, &mut reloaded] {
         assert_eq!(position(workspace), "slide=holder&value=30s&pause=1");
         let caption = workspace.caption().announcement();
-        assert!(caption.starts_with("The lock never has two holders"), "{caption}");
+        assert!(caption.starts_with("Nobody held the lock for"), "{caption}");
     }
 }
 

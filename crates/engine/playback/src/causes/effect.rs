@@ -59,6 +59,7 @@ impl Effect {
                 let mut pattern = Pattern::new(period);
                 if let Subject::Outcome(outcome) = subject
                     && let Some(baseline) = &outcome.baseline
+                    && outcome.effect != view_model::Effect::None
                 {
                     pattern = pattern.unlike(&baseline.lanes);
                 }

@@ -4,9 +4,7 @@ use std::ops::{Range, RangeInclusive};
 use std::rc::Rc;
 
 use protocol::NodeSet;
-use view_model::{
-    Effect, Health, Injection, Interval, Lane, LaneValue, Lanes, Outcome, Topic, Waiter,
-};
+use view_model::{Health, Injection, Interval, Lane, LaneValue, Lanes, Outcome, Topic, Waiter};
 
 use crate::Simulation;
 
@@ -52,9 +50,9 @@ impl Period {
         Some(Self::new(lanes, steps, lane, index))
     }
 
-    /// The interval in which the run differs from its baseline.
+    /// The interval that an outcome reads aloud.
     pub(super) fn of_outcome(outcome: &Outcome) -> Option<Self> {
-        let Effect::Incident(index) = outcome.effect else { return None };
+        let index = outcome.incident()?;
         let lane = outcome.lane()?;
         Self::find(
             &Rc::new(outcome.lanes.clone()),

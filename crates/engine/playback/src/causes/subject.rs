@@ -137,9 +137,7 @@ impl Subject {
     fn of_outcome(simulation: &Simulation) -> Option<Self> {
         let outcome = simulation.outcome()?;
         match outcome.violation() {
-            Some(violation) if outcome.conflict().is_none() => {
-                Some(Self::Violation(violation.step))
-            }
+            Some(violation) if !outcome.is_conflict() => Some(Self::Violation(violation.step)),
             Some(_) | None => Some(Self::Outcome(Rc::clone(outcome))),
         }
     }

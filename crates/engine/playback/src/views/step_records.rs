@@ -8,10 +8,11 @@ use std::rc::Rc;
 use protocol::{NodeId, WriteId};
 use scene::{ActorId, Lifecycle, PacketKind, Tone};
 use sim::{Choice, Event, Fault, PacketId, Step, World, executing_node, fault_syntax};
-use system_api::{Cluster, Node, Role, command_text, note_text};
+use system_api::{Cluster, Node, Note, Role, command_text, key_note, note_text};
 use verify::Run;
 use view_model::{
-    LaneBar, LaneState, MessageView, NodeView, StepInput, StepRecord, Transmission, Weight,
+    LaneBar, LaneState, MessageView, NodeView, NoteText, StepInput, StepRecord, Transmission,
+    Weight,
 };
 
 use super::picture::lifecycle;
@@ -86,6 +87,17 @@ impl StepRecords {
     }
 }
 
+/// The text of a note, if the record of its step lists it. That includes a key note whose kind is
+/// too frequent for the event log.
+pub(crate) fn listed_note(run: &Run<Cluster>, node: NodeId, note: &Note) -> Option<NoteText> {
+    let text = note_text(run.world(), node, note);
+    if text.weight != Weight::Silent {
+        return Some(text);
+    }
+    let key = key_note(run.world(), run.observed(), node, note)?;
+    (!key.is_routine).then_some(NoteText { weight: Weight::KeyEvent, ..text })
+}
+
 impl Span {
     /// An empty span after this many steps.
     fn new(timeline: &Timeline, steps: u64) -> Self {
@@ -149,7 +161,7 @@ impl Recorder {
         };
         let mut released = VecDeque::new();
         for event in events {
-            self.observe(world, event, &mut released, &mut record);
+            self.observe(run, event, &mut released, &mut record);
         }
         if let Some(id) = arrival(&step.choice) {
             self.in_flight.remove(&id);
@@ -215,11 +227,12 @@ impl Recorder {
     /// `released` has the steps that produced the next sends, if those waited for an fsync.
     fn observe(
         &mut self,
-        world: &World<Cluster>,
+        run: &Run<Cluster>,
         event: &Event<Node>,
         released: &mut VecDeque<Option<u64>>,
         record: &mut StepRecord,
     ) {
+        let world = run.world();
         let step = record.step;
         match event {
             Event::Sent(id) => _ = self.send(world, *id, released, record),
@@ -252,13 +265,10 @@ impl Recorder {
                 record.requests.extend(world.config().system.request_event(output));
             }
             Event::Note { node, note } => {
-                let text = note_text(world, *node, note);
                 record.milestone =
                     world.config().system.milestone(note).or(record.milestone.take());
-                record.notes.extend(
-                    (text.weight != Weight::Silent)
-                        .then(|| (text, world.config().system.mark(note))),
-                );
+                let text = listed_note(run, *node, note);
+                record.notes.extend(text.map(|text| (text, world.config().system.mark(note))));
             }
             Event::Stopped(node) => *self.pending(*node) = Pending::default(),
             Event::TimerCancelled { .. } | Event::Started(_) => {}

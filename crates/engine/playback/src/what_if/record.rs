@@ -5,13 +5,14 @@ use run_format::Intervention;
 use sim::{Choice, Event, Step, World};
 use system_api::{Cluster, Node, key_note, note_text};
 use verify::Run;
-use view_model::{Finding, FindingKind, Lanes, NoteSource, Weight};
+use view_model::{Finding, FindingKind, Lanes, NoteSource};
 
 use super::actions::narration;
 use crate::StopReason;
 use crate::faults::Sentences;
 use crate::lanes::LaneRecorder;
 use crate::replay::{Moment, Observation, Observer};
+use crate::views::step_records::listed_note;
 
 /// A replay that has ended.
 pub(super) struct Record {
@@ -135,10 +136,10 @@ impl Recorder {
             } else if self.notes.iter().any(is_alike) {
                 continue;
             }
-            let text = note_text(world, *node, note);
+            let earlier = events[..position].iter().filter(|event| is_listed(run, event));
             let source = NoteSource {
-                rule: text.rule,
-                index: (text.weight != Weight::Silent).then(|| listed(world, &events[..position])),
+                rule: note_text(world, *node, note).rule,
+                index: is_listed(run, event).then(|| earlier.count()),
                 timer: if let Choice::Expire(_, timer) = &step.choice {
                     Some(timer.name())
                 } else {
@@ -180,8 +181,6 @@ fn finding(world: &World<Cluster>, kind: FindingKind) -> Finding {
     Finding { step: world.steps(), at_us: world.now().0, is_new: false, kind }
 }
 
-/// How many of these events are notes that the event log lists.
-fn listed(world: &World<Cluster>, events: &[Event<Node>]) -> usize {
-    let is_listed = |event: &&Event<Node>| matches!(event, Event::Note { node, note } if note_text(world, *node, note).weight != Weight::Silent);
-    events.iter().filter(is_listed).count()
+fn is_listed(run: &Run<Cluster>, event: &Event<Node>) -> bool {
+    matches!(event, Event::Note { node, note } if listed_note(run, *node, note).is_some())
 }

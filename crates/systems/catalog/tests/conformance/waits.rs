@@ -156,12 +156,12 @@ fn leaderless_cluster_counts_current_voters() {
     let fields = "system = 'raft'\n[config]\nservers = 3\nspare = 2\nthink = 'off'";
     let cases: [(&str, &[&str], _); 6] = [
         ("member add s4", &["s1"], None),
-        ("member add s4", &["s1", "s2"], Some("2 of 4 servers are up")),
-        ("member add s4", &["s1", "s2", "s3", "s4"], Some("0 of 4 servers are up")),
-        ("member add s4", &["s1", "s2", "s3", "s4", "s5"], Some("0 of 4 servers are up")),
-        ("member learn s4", &["s1", "s2"], Some("1 of 3 servers is up")),
+        ("member add s4", &["s1", "s2"], Some("2 of 4 voters are up")),
+        ("member add s4", &["s1", "s2", "s3", "s4"], Some("0 of 4 voters are up")),
+        ("member add s4", &["s1", "s2", "s3", "s4", "s5"], Some("0 of 4 voters are up")),
+        ("member learn s4", &["s1", "s2"], Some("1 of 3 voters is up")),
         // s3 never learns that it is removed, and campaigns among the three old voters.
-        ("member remove s3", &["s1"], Some("1 of 2 servers is up")),
+        ("member remove s3", &["s1"], Some("1 of 2 voters is up")),
     ];
     for (change, crashed, expected) in cases {
         let mut sim = Sim::open(&scripted(fields, &[(50, "timeout s1 election"), (500, change)]));

@@ -21,6 +21,8 @@ use crate::diagram::Diagram;
 
 /// The most timeouts in a story.
 const TIMEOUTS_MAX: usize = 3;
+/// The most lost messages that are added to the steps of a violation: one for each way of a link.
+const LOSSES_MAX: usize = 2;
 
 /// What a story is told from.
 pub(super) struct Story<'a> {
@@ -94,12 +96,14 @@ impl Story<'_> {
                 .iter()
                 .map(|record| &**record)
                 .filter(|record| record.step < step);
-            let losses = history.losses(&mut oldest_first, &|_| true);
+            let named = explanation.title.nodes();
+            let losses =
+                history.losses(&mut oldest_first, &|message| named.contains(NodeId(message.to)));
             let caused = losses
                 .iter()
                 .filter(|lost| lost.origin.is_some_and(|fault| tested.contains(&fault.step)));
-            let loss = caused.filter_map(|lost| lost.loss).find(|loss| loss.is_cut());
-            explanation.reasons.extend(loss.map(|loss| loss.reason(self.diagram)));
+            let cut = caused.filter_map(|lost| lost.loss).filter(|loss| loss.is_cut());
+            explanation.reasons.extend(cut.take(LOSSES_MAX).map(|loss| loss.reason(self.diagram)));
             explanation.reasons.order_by_key(|reason| reason.step);
         }
         let first = self.diagram.steps.first().map_or(0, |it| it.step);

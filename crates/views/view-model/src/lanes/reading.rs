@@ -13,7 +13,10 @@ impl Lanes {
     /// What has lasted in the interval with this index, and for how long: `nobody led for 2.1 s`.
     pub fn duration_clause(&self, lane: &Lane, index: usize) -> Sentence {
         let (interval, span) = (&lane.intervals[index], lane.span(index));
-        let length = rounded_duration(span.end - span.start);
+        let length = match span.end - span.start {
+            0..1_000 => "a moment".to_owned(),
+            length_us => rounded_duration(length_us),
+        };
         let goes_on = span.end == self.end_us;
         let tense = |ongoing, ended| if goes_on { ongoing } else { ended };
         let (has, was) = (tense("has ", ""), tense("has been", "was"));
@@ -91,21 +94,13 @@ impl Lanes {
         Some(sentence!(self, "then {} {verb}", names))
     }
 
-    /// How often the servers have lost their leader since this time, if the interval with this
-    /// index is only one of many such outages.
-    pub(crate) fn repeated_outage(
-        &self,
-        lane: &Lane,
-        index: usize,
-        from_us: u64,
-    ) -> Option<Sentence> {
+    /// How often the servers have lost their leader since this time, if that was often.
+    pub(crate) fn repeated_outage(&self, lane: &Lane, from_us: u64) -> Option<Sentence> {
         let mut outages = lane.outages();
         outages.retain(|outage| from_us < outage.end);
         let count = outages.len();
         let total_us: u64 = outages.iter().map(|outage| outage.end - outage.start).sum();
-        let own = lane.span(index);
-        let dominates = total_us <= 2 * (own.end - own.start);
-        if lane.topic != Topic::Leader || count < REPEATS_MIN || dominates {
+        if lane.topic != Topic::Leader || count < REPEATS_MIN {
             return None;
         }
         let (leader, total) = (self.leader_noun(), rounded_duration(total_us));

@@ -101,12 +101,12 @@ impl Outcome {
         }
         let mut sentence = reading;
         // Trouble that the baseline has too must not be taken for the effect of the fault.
-        let is_troubled = self.conflict().is_some()
+        let is_troubled = self.is_conflict()
             || self
                 .lane()
                 .is_some_and(|lane| Health::Normal < lane.health(lane.intervals.len() - 1));
         let is_usual = match self.violation() {
-            Some(violation) if self.conflict().is_none() => !violation.is_new,
+            Some(violation) if !self.is_conflict() => !violation.is_new,
             Some(_) | None => is_troubled && self.effect == Effect::None,
         };
         if let Some(baseline) = self.baseline.as_ref().filter(|_| is_usual) {
@@ -124,7 +124,7 @@ impl Outcome {
             return None;
         };
         // Two holders are the violation itself, so telling both would say it twice.
-        if self.conflict().is_some() {
+        if self.is_conflict() {
             return None;
         }
         Some(sentence!(self.lanes, "{invariant} is violated. {}", evidence.clone().finished()))
@@ -136,8 +136,8 @@ impl Outcome {
             return sentence.clone();
         }
         let Some(lane) = self.lane() else { return "no client has made a request".into() };
-        match self.conflict().map_or(self.effect, Effect::Incident) {
-            Effect::Incident(index) => self.incident(lane, index),
+        match self.incident().map_or(self.effect, Effect::Incident) {
+            Effect::Incident(index) => self.incident_clause(lane, index),
             Effect::Latency { mean_us, usual_us } => {
                 let [mean, usual] = [mean_us, usual_us].map(rounded_duration);
                 format!("a {} takes {mean} instead of {usual}", self.lanes.terms.request).into()
@@ -146,8 +146,8 @@ impl Outcome {
         }
     }
 
-    fn incident(&self, lane: &Lane, index: usize) -> Sentence {
-        if let Some(clause) = self.lanes.repeated_outage(lane, index, self.from_us) {
+    fn incident_clause(&self, lane: &Lane, index: usize) -> Sentence {
+        if let Some(clause) = self.lanes.repeated_outage(lane, self.from_us) {
             return clause;
         }
         let clause = self.lanes.duration_clause(lane, index);
