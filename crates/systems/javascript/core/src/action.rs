@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use javascript_wire::{Change, Effect, Failure, Location};
+use javascript_wire::{Change, Effect, Failure, KeyMark, Location};
 use protocol::{Micros, NodeId, Span};
 
 use crate::config::node_id;
@@ -26,7 +26,7 @@ pub(crate) enum Action {
     Write(Rc<str>, Edit),
     Sync,
     Report(Rc<str>, Edit),
-    Say(Rc<str>, Option<Location>),
+    Say(Rc<str>, Option<Location>, Option<KeyMark>),
     Label(Rc<str>),
     Show(Shown),
     Print(Rc<str>),
@@ -54,7 +54,7 @@ impl Action {
             Effect::Write(key, change) => Self::Write(key.into(), change.into()),
             Effect::Sync => Self::Sync,
             Effect::Report(key, change) => Self::Report(key.into(), change.into()),
-            Effect::Say(text, location) => Self::Say(text.into(), location),
+            Effect::Say(text, location, mark) => Self::Say(text.into(), location, mark),
             Effect::Label(text) => Self::Label(text.into()),
             Effect::Show { row, tone } => Self::Show(Shown { row: Json::new(&row), tone }),
             Effect::Print(line) => Self::Print(line.into()),
@@ -79,7 +79,7 @@ pub(crate) fn bytes(effect: &Effect) -> u64 {
         Effect::SetTimer { name, .. } | Effect::ClearTimer(name) | Effect::Print(name) => {
             name.len()
         }
-        Effect::Say(text, _) | Effect::Label(text) | Effect::Show { row: text, .. } => text.len(),
+        Effect::Say(text, ..) | Effect::Label(text) | Effect::Show { row: text, .. } => text.len(),
         Effect::Write(key, change) | Effect::Report(key, change) => match change {
             Change::Set(json) => key.len() + json.len(),
             Change::Splice { append, .. } => {

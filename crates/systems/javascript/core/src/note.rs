@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use javascript_wire::{Failure, Location};
+use javascript_wire::{Failure, KeyMark, Location};
 use protocol::{NodeId, NodeSet};
 
 use crate::client::ClientNote;
@@ -44,8 +44,8 @@ pub enum ServerNote {
     Restored,
     /// Its timer `election` expired.
     TimedOut,
-    /// Its code has narrated the step with this predicate, at this line.
-    Said(Rc<str>, Option<Location>),
+    /// Its code has narrated the step with this predicate, at this line, and perhaps as a key note.
+    Said(Rc<str>, Option<Location>, Option<KeyMark>),
     /// Its code has given the step this label.
     Labelled(Rc<str>),
     /// Its role or its term changed.

@@ -279,8 +279,8 @@ impl Server {
                 self.report.apply(key, edit);
                 turn.edits.push((Rc::clone(key), edit.clone()));
             }
-            Action::Say(text, line) => {
-                turn.said.push(ServerNote::Said(Rc::clone(text), line.clone()));
+            Action::Say(text, line, mark) => {
+                turn.said.push(ServerNote::Said(Rc::clone(text), line.clone(), *mark));
             }
             Action::Label(text) => turn.said.push(ServerNote::Labelled(Rc::clone(text))),
             Action::Show(shown) => self.shown = Some(shown.clone()),

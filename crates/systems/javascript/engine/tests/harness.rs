@@ -107,7 +107,7 @@ fn line(effect: &Effect) -> String {
         Effect::Write(key, change) => format!("write {key} {}", change_text(change)),
         Effect::Sync => "sync".to_owned(),
         Effect::Report(key, change) => format!("report {key} {}", change_text(change)),
-        Effect::Say(text, _) => format!("say {text}"),
+        Effect::Say(text, ..) => format!("say {text}"),
         Effect::Label(text) => format!("label {text}"),
         Effect::Show { row, tone } => format!("show {row} {tone:?}"),
         Effect::Print(text) => text.clone(),

@@ -113,7 +113,7 @@ impl Clause {
                 .any(|(server, note)| server == *node && is_change_of(note, key)),
             Self::Says(node, words) => server_notes(events).any(|(server, note)| {
                 node.is_none_or(|it| it == server)
-                    && matches!(note, ServerNote::Said(text, _) if text.to_lowercase().starts_with(words))
+                    && matches!(note, ServerNote::Said(text, ..) if text.to_lowercase().starts_with(words))
             }),
             Self::Gets(node, value) => system_api::notes(events)
                 .any(|(client, note)| client == *node && is_answer_with(note, value)),

@@ -3,7 +3,7 @@
 use javascript::{Json, Message, RoleChange, ServerNote, Value, printable};
 use protocol::{NodeId, NodeSet, majority};
 use system_api::{Config, Data, Datum, NoteData, data};
-use view_model::MarkKind;
+use view_model::{KeyNote, MarkKind};
 
 use crate::problem::with_references;
 use crate::{facts, failure, messages, panels};
@@ -24,7 +24,7 @@ pub(crate) fn data(config: &Config, note: &ServerNote) -> NoteData {
     match note {
         ServerNote::Restored => NoteData::new("restarted", Data::new()),
         ServerNote::TimedOut => NoteData::new("timed_out", Data::new()),
-        ServerNote::Said(text, _) => {
+        ServerNote::Said(text, ..) => {
             NoteData::new("said", data! { text: with_references(config, text) })
         }
         ServerNote::Labelled(text) => {
@@ -62,6 +62,20 @@ pub(crate) fn data(config: &Config, note: &ServerNote) -> NoteData {
             context: Data::new(),
         },
     }
+}
+
+/// The note as a key note, if the code has marked it as one.
+pub(crate) fn key_note(config: &Config, node: NodeId, note: &ServerNote) -> Option<KeyNote> {
+    let ServerNote::Said(text, location, Some(mark)) = note else { return None };
+    let sentence = with_references(config, &format!("{} {text}.", config.roster.name(node)));
+    Some(KeyNote {
+        // The text has names and values in it, so the line says which notes are alike.
+        kind: location.as_ref().map_or_else(|| text.to_string(), failure::place),
+        rank: mark.rank,
+        is_routine: mark.is_routine,
+        present: sentence.clone(),
+        past: sentence,
+    })
 }
 
 fn short(value: &impl ToString) -> String {

@@ -118,7 +118,7 @@ impl Observations {
 /// The line that a step says last, or else that of its first message.
 fn running_line(events: &Events) -> Option<(NodeId, Location)> {
     let said = server_notes(events).filter_map(|(node, note)| {
-        if let ServerNote::Said(_, line) = note { Some((node, line.clone()?)) } else { None }
+        if let ServerNote::Said(_, line, _) = note { Some((node, line.clone()?)) } else { None }
     });
     said.last().or_else(|| {
         server_notes(events).find_map(|(node, note)| {

@@ -11,7 +11,7 @@ use system_api::{
     AnyState, Cluster, Config, Events, Message, NoteData, Observed, Presentation, diagnose_election,
 };
 use view_model::{
-    ConsoleOutput, Fact, FactGroup, MarkKind, MenuGroup, MessageView, Narration, NodeView,
+    ConsoleOutput, Fact, FactGroup, KeyNote, MarkKind, MenuGroup, MessageView, Narration, NodeView,
     SourceLine,
 };
 
@@ -52,6 +52,16 @@ impl Presentation for UserNode {
             Note::Client(note) => clients::note(config, note),
             Note::Service(note) => maelstrom::note(note),
         }
+    }
+
+    fn marked_key_note(
+        &self,
+        config: &Config,
+        node: NodeId,
+        note: &system_api::Note,
+    ) -> Option<KeyNote> {
+        let Note::Server(note) = note.get() else { return None };
+        notes::key_note(config, node, note)
     }
 
     fn mark(&self, note: &system_api::Note) -> Option<MarkKind> {

@@ -151,8 +151,8 @@ pub enum Effect {
     Sync,
     /// One of the values that it reports has changed.
     Report(String, Change),
-    /// It narrated its step with this predicate, at this line.
-    Say(String, Option<Location>),
+    /// It narrated its step with this predicate, at this line, and perhaps as a key note.
+    Say(String, Option<Location>, Option<KeyMark>),
     /// It gave its step this label.
     Label(String),
     /// It changed its row in the table of states.
@@ -166,6 +166,15 @@ pub enum Effect {
     Print(String),
     /// It has a likely mistake that does not stop it, such as a misspelt handler.
     Warn(String),
+}
+
+/// The second argument of `node.say`, which makes its text a key note.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct KeyMark {
+    /// From 1 to [`limits::RANK`]. An outcome quotes the highest.
+    pub rank: u8,
+    /// Whether it keeps the service going, so that it is worth quoting even if it is not new.
+    pub is_routine: bool,
 }
 
 /// A colour that a program can give to its node.

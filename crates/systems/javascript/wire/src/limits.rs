@@ -42,6 +42,8 @@ pub const LINE_CHARS: usize = 1_000;
 pub const PICTURE_CALLS: usize = 1_000;
 /// The characters of a sentence of `node.say`. The rest is dropped.
 pub const SAID_CHARS: usize = 160;
+/// The highest rank of a key note.
+pub const RANK: u8 = 9;
 /// The characters of a label. The rest is dropped.
 pub const LABEL_CHARS: usize = 32;
 /// The JSON text of a row of `node.show`.

@@ -2,19 +2,40 @@
 //! affects the run.
 
 use boa_engine::{Context, JsArgs, JsResult, JsValue};
-use javascript_wire::{Effect, Tone, limits};
+use javascript_wire::{Effect, KeyMark, Tone, limits};
 
 use super::node::{forbid_in_report, misuse};
 use crate::host::{Host, Quota, location};
 use crate::json;
-use crate::native::as_text;
+use crate::native::{as_text, key};
 use crate::text::{grouped, printable};
 
 pub(super) fn say(_: &JsValue, args: &[JsValue], context: &mut Context) -> JsResult<JsValue> {
     let text = text("node.say", "\"votes yes\"", args.get_or_undefined(0), context)?;
     let text = printable(text.trim_end_matches('.'), limits::SAID_CHARS);
-    Host::of(context).emit(Effect::Say(text, location(context)));
+    let mark = key_mark(args.get_or_undefined(1), context)?;
+    Host::of(context).emit(Effect::Say(text, location(context), mark));
     Ok(JsValue::undefined())
+}
+
+/// Reads `{ rank, routine }`. Any other value is ignored, because released programs may pass one,
+/// such as a message that happens to have a rank.
+fn key_mark(value: &JsValue, context: &mut Context) -> JsResult<Option<KeyMark>> {
+    let Some(options) = value.as_object().filter(boa_engine::JsObject::is_ordinary) else {
+        return Ok(None);
+    };
+    let names = options.own_property_keys(context)?;
+    let known = ["rank", "routine"].map(key);
+    if !names.contains(&known[0]) || !names.iter().all(|name| known.contains(name)) {
+        return Ok(None);
+    }
+    let given = options.get(key("rank"), context)?;
+    let Some(rank) = (1..=limits::RANK).find(|rank| given.strict_equals(&(*rank).into())) else {
+        let need = format!("node.say needs a whole number from 1 to {} as its rank", limits::RANK);
+        return Err(misuse(&need, &given, context));
+    };
+    let is_routine = options.get(key("routine"), context)?.to_boolean();
+    Ok(Some(KeyMark { rank, is_routine }))
 }
 
 pub(super) fn label(_: &JsValue, args: &[JsValue], context: &mut Context) -> JsResult<JsValue> {
