@@ -29,10 +29,13 @@ interface ProblemRun {
   reports: Record<string, Record<string, any>>;
   /** The requests of all clients, in the order in which they were sent. */
   history: ClientCall[];
+  /** Whether the node `to` is neither down nor paused, and the link to it from `from` is not cut. */
+  canReach(from: string, to: string): boolean;
 }
 
 type ProblemEvent =
-  | { type: "start" | "stop"; node: string }
+  | { type: "start"; node: string; lostDisk: boolean }
+  | { type: "stop"; node: string }
   | { type: "receive"; node: string; from: string; message: Message }
   | { type: "report"; node: string; before: Record<string, any>; report: Record<string, any> }
   | { type: "send"; node: string; to: string; message: Message }
@@ -41,6 +44,8 @@ type ProblemEvent =
 /** Returns a sentence while the property does not hold. */
 type ProblemCheck = (run: ProblemRun) => string | false | null | undefined | void;
 type ProblemLane = (run: ProblemRun) => string | { text: string; health?: string } | null | undefined;
+type ProblemMainLane = (run: ProblemRun) => string | false | null | undefined;
+type ProblemOutcome = (run: ProblemRun) => string | false | null | undefined;
 type ProblemObserver = (event: ProblemEvent, run: ProblemRun) => void;
 type ProblemRequests = (client: string, number: number, run: ProblemRun) => (Message & { server?: string }) | null | undefined;
 
@@ -55,6 +60,10 @@ interface Problem {
   drop(name: string): void;
   /** Adds a lane, whose value is a clause such as "s2 is blocked". */
   lane(title: string, read: ProblemLane): void;
+  /** Chooses the main lane by its title, once, before the servers start. */
+  mainLane(choose: ProblemMainLane): void;
+  /** Says what has become of the run, in a clause such as "the transfer is aborted". */
+  outcome(describe: ProblemOutcome): void;
   /** Calls a function with every event. */
   observe(observer: ProblemObserver): void;
 }

@@ -32,6 +32,13 @@ const lanes = [];
 const observers = [];
 /** @type {Callback<ProblemRequests> | undefined} */
 let generator;
+/** @type {{ outcome?: Callback<ProblemOutcome>, mainLane?: Callback<ProblemMainLane> }} */
+const once = {};
+/**
+ * The nodes that are down or paused, and those to which the links of each node are cut.
+ * @type {{ silent: string[], cuts: Record<string, string[] | undefined> }}
+ */
+let reach = { silent: [], cuts: {} };
 
 /**
  * The requests that have not ended, by their client and their id.
@@ -42,7 +49,7 @@ const openCalls = new Map();
 let run;
 let hasStarted = false;
 
-/** @type {{ findings?: Record<string, string>, lanes?: Record<string, unknown>, hasRequests?: true, hasObserver?: true, misuse?: object }} */
+/** @type {{ findings?: Record<string, string>, lanes?: Record<string, unknown>, outcome?: string | null, hasRequests?: true, hasObserver?: true, misuse?: object }} */
 const results = {};
 
 /** The line of the problem that is running. */
@@ -98,6 +105,20 @@ function addCheck(method, name, call, setup) {
 }
 
 /**
+ * The callback of a method that a problem may call only once.
+ * @template F
+ * @param {keyof typeof once} method
+ * @param {F} call
+ */
+function onlyCallback(method, call) {
+  const only = callback(method, method, call);
+  if (once[method]) {
+    refuse(`the problem calls problem.${method} twice`, only.line);
+  }
+  return only;
+}
+
+/**
  * @param {Setup} setup
  * @returns {Problem}
  */
@@ -114,6 +135,12 @@ function createInterface(setup) {
       if (lanes.push(callback("lane", title, read)) > LANES_MAX) {
         refuse(`a problem has at most ${LANES_MAX} lanes`, currentLine());
       }
+    },
+    mainLane(choose) {
+      once.mainLane = onlyCallback("mainLane", choose);
+    },
+    outcome(describeRun) {
+      once.outcome = onlyCallback("outcome", describeRun);
     },
     observe(observer) {
       observers.push(callback("observe", "observe", observer).call);
@@ -156,6 +183,21 @@ function plan({ call, line }, client, count) {
   return requests;
 }
 
+/**
+ * Makes the lane that the problem chooses the first.
+ * @param {Callback<ProblemMainLane>} choice
+ */
+function promoteLane({ call, line }) {
+  const title = call(run);
+  const index = lanes.findIndex((lane) => lane.name === title);
+  if (index >= 0) {
+    lanes.unshift(...lanes.splice(index, 1));
+  } else if (title) {
+    const found = typeof title === "string" ? `“${title}”` : describe(title);
+    refuse(`problem.mainLane must return the title of a lane, or nothing, but returned ${found}`, line);
+  }
+}
+
 /** @type {OnStart} */
 function onStart(node) {
   const setup = /** @type {Setup} */ (/** @type {unknown} */ (node.parameters));
@@ -168,6 +210,7 @@ function onStart(node) {
     healthy: [],
     reports: Object.fromEntries(node.all.map((server) => [server, {}])),
     history: [],
+    canReach: (from, to) => !reach.silent.includes(to) && !reach.cuts[from]?.includes(to),
   };
   Reflect.set(globalThis, "problem", createInterface(setup));
   for (const name of ["setTimeout", "setInterval", "setImmediate"]) {
@@ -180,6 +223,10 @@ function onStart(node) {
   const idle = setup.declared.find((name) => checks.every((check) => check.name !== name));
   if (idle !== undefined) {
     refuse(`the call that declares “${idle}” has not run; move it to the top level`, undefined);
+  }
+
+  if (once.mainLane && !results.misuse) {
+    promoteLane(once.mainLane);
   }
 
   for (const client of setup.clients) {
@@ -276,10 +323,20 @@ function readLane({ name, call, line }) {
   return { text, health };
 }
 
+/** @param {Callback<ProblemOutcome>} outcome */
+function readOutcome({ call, line }) {
+  const clause = /** @type {unknown} */ (call(run));
+  if (clause && typeof clause !== "string") {
+    refuse(`problem.outcome must return a text, or nothing, but returned ${describe(clause)}`, line);
+  }
+  return (typeof clause === "string" && clause.trim()) || null;
+}
+
 /** @type {OnMessage} */
 function onMessage(node, _from, step) {
   run.now = node.now();
   run.healthy = step.healthy ?? run.healthy;
+  reach = step.reach ?? reach;
   for (const told of step.events) {
     const event = record(told);
     observers.forEach((observer) => observer(event, run));
@@ -287,6 +344,9 @@ function onMessage(node, _from, step) {
   results.findings = findViolations();
   if (lanes.length > 0) {
     results.lanes = Object.fromEntries(lanes.map((lane) => [lane.name, readLane(lane)]));
+  }
+  if (once.outcome) {
+    results.outcome = readOutcome(once.outcome);
   }
 }
 

@@ -208,6 +208,11 @@ impl Judge {
         self.report.json("lanes").map(Json::fields).unwrap_or_default()
     }
 
+    /// What it says has become of the run, as a clause.
+    pub fn outcome(&self) -> Option<String> {
+        self.report.json("outcome").filter(|_| self.failure.is_none())?.as_text()
+    }
+
     /// The lines that it has printed in the latest step of the run.
     pub fn printed(&self) -> impl Iterator<Item = &Rc<str>> {
         let actions = self.history.actions().iter().filter(|_| !self.is_behind);

@@ -77,6 +77,10 @@ fn error_in_problem_gives_no_verdict() {
         ("problem.drop('Agreement');", "cannot drop"),
         ("problem.requests(() => ({ type: 'a' }));", "needs the workload custom"),
         ("problem.lane('A', () => 1);", "must return a text"),
+        ("problem.outcome('A');", "problem.outcome needs a function"),
+        ("problem.outcome(() => ['A']);", "returned an array"),
+        ("problem.outcome(() => ''); problem.outcome(() => '');", "problem.outcome twice"),
+        ("problem.mainLane(() => 'A');", "the title of a lane"),
         ("setTimeout(() => {}, 1);", "has no setTimeout"),
         ("export const x = 1;", "is one file"),
     ] {

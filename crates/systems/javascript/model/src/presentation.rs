@@ -6,7 +6,7 @@ use javascript::problem::Judge;
 use javascript::{Note, ServerNote};
 use protocol::NodeId;
 use scene::{Panel, Window};
-use sim::World;
+use sim::{Sentence, World};
 use system_api::{
     AnyState, Cluster, Config, Events, Message, NoteData, Observed, Presentation, diagnose_election,
 };
@@ -138,6 +138,10 @@ impl Presentation for UserNode {
     /// Without a leader, nothing says that the code needs a quorum.
     fn diagnosis(&self, world: &World<Cluster>) -> Option<String> {
         world.config().election().and_then(|_| diagnose_election(world, "election timeout"))
+    }
+
+    fn outcome(&self, config: &Config, observed: &Observed) -> Option<Sentence> {
+        Observations::of(observed)?.problem.outcome(config)
     }
 
     fn node_actions(&self, world: &World<Cluster>, node: NodeId) -> Vec<MenuGroup> {

@@ -35,6 +35,39 @@ pub(crate) struct ProblemWatch {
     period: Option<Healthy>,
     /// The reports as the problem knows them.
     reports: Vec<Report>,
+    reach: Reach,
+    /// The servers that have lost their disk since they last ran.
+    wiped: NodeSet,
+}
+
+/// What keeps messages from being handled, for `run.canReach`.
+#[derive(Clone, Default, PartialEq, Eq)]
+struct Reach {
+    /// The nodes that have crashed or are paused.
+    silent: NodeSet,
+    /// The nodes to which the links of each node are cut. Empty while no link has a fault.
+    cuts: Vec<(NodeId, NodeSet)>,
+}
+
+impl Reach {
+    fn of(world: &World<Cluster>) -> Self {
+        let (faults, nodes) = (world.active_faults(), || world.hosts().map(|(node, _)| node));
+        let silent =
+            world.hosts().filter(|(_, host)| host.paused || 0 < host.boots && !host.is_up());
+        let cut_from = |from: NodeId| {
+            let is_cut = |to: &NodeId| from != *to && faults.blocks(from, *to, world.now());
+            (from, nodes().filter(is_cut).collect())
+        };
+        let cuts =
+            if faults.has_link_faults() { nodes().map(cut_from).collect() } else { Vec::new() };
+        Self { silent: silent.map(|(node, _)| node).collect(), cuts }
+    }
+
+    fn to_json(&self, world: &World<Cluster>) -> serde_json::Value {
+        let cuts = self.cuts.iter().map(|(from, to)| (world.name(*from), names(world, *to)));
+        let cuts: serde_json::Map<_, _> = cuts.collect();
+        serde_json::json!({ "silent": names(world, self.silent), "cuts": cuts })
+    }
 }
 
 impl ProblemWatch {
@@ -61,7 +94,8 @@ impl ProblemWatch {
         let before =
             healthy(std::mem::replace(&mut self.period, self.health.observe(world, events)));
         let tells_messages = self.judge().is_some_and(Judge::has_observer);
-        let mut told = Told { world, tells_messages, received: None, events: Vec::new() };
+        let wiped = self.replace_wiped(world);
+        let mut told = Told { world, tells_messages, wiped, received: None, events: Vec::new() };
         let mut sends = Vec::new();
         for event in events {
             told.add(event, &mut sends);
@@ -77,11 +111,29 @@ impl ProblemWatch {
             );
         }
         let now = healthy(self.period);
+        let earlier_reach = std::mem::replace(&mut self.reach, Reach::of(world));
         if let Some(judge) = &mut self.judge {
+            let reach = (self.reach != earlier_reach)
+                .then(|| format!(r#""reach":{},"#, self.reach.to_json(world)));
+            let reach = reach.unwrap_or_default();
             let healthy = (now != before).then(|| format!(r#""healthy":{},"#, names(world, now)));
             let (healthy, events) = (healthy.unwrap_or_default(), told.events.join(","));
-            judge.observe(config, world.now(), &format!(r#"{{{healthy}"events":[{events}]}}"#));
+            judge.observe(
+                config,
+                world.now(),
+                &format!(r#"{{{healthy}{reach}"events":[{events}]}}"#),
+            );
         }
+    }
+
+    /// Brings `wiped` up to date, and returns it as it was before this step.
+    fn replace_wiped(&mut self, world: &World<Cluster>) -> NodeSet {
+        let before = self.wiped;
+        let wiped = world.hosts().filter(|(node, host)| {
+            !host.is_up() && (host.status().lost_disk || before.contains(*node))
+        });
+        self.wiped = wiped.map(|(node, _)| node).collect();
+        before
     }
 
     /// The server of this step, and the fields for the changes of its report, if there are any.
@@ -102,6 +154,12 @@ impl ProblemWatch {
         (!fields.is_empty()).then(|| (node, fields.join(",")))
     }
 
+    /// What the problem says has become of the run.
+    pub(crate) fn outcome(&self, config: &Config) -> Option<Sentence> {
+        let text = self.judge()?.outcome()?;
+        Some(with_references(config, text.trim_end_matches('.')))
+    }
+
     /// The values of the problem's lanes.
     pub(crate) fn lanes(&self, world: &World<Cluster>) -> Vec<Reading> {
         let lanes = self.judge().map(Judge::lanes).unwrap_or_default();
@@ -117,6 +175,8 @@ impl ProblemWatch {
 struct Told<'a> {
     world: &'a World<Cluster>,
     tells_messages: bool,
+    /// The servers that would start with an empty disk in place of their own.
+    wiped: NodeSet,
     /// The message that the step has delivered.
     received: Option<&'a Message>,
     events: Vec<String>,
@@ -135,10 +195,14 @@ impl<'a> Told<'a> {
         sends: &mut Vec<(NodeId, NodeId, &'a Message)>,
     ) {
         let is_server = |node: &NodeId| !self.world.config().roster.is_client(*node);
-        if let Event::Started(node) | Event::Stopped(node) = event
+        if let Event::Started(node) = event
             && is_server(node)
         {
-            self.push(if matches!(event, Event::Started(_)) { "start" } else { "stop" }, *node, "");
+            self.push("start", *node, &format!(r#","lostDisk":{}"#, self.wiped.contains(*node)));
+        } else if let Event::Stopped(node) = event
+            && is_server(node)
+        {
+            self.push("stop", *node, "");
         }
         let Event::Note { node, note } = event else { return };
         match note.get() {
