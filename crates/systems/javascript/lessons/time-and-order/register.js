@@ -36,7 +36,7 @@ function keepLatest(node, update) {
   const { value, time, by } = update;
   // Names break ties, so that all servers choose alike.
   const tie = time === latest.time && by > latest.by;
-  if (time > latest.time || tie) {
+  if (latest.by === "" || time > latest.time || tie) {
     latest = update;
     node.say(`stores ${value} with timestamp ${time}`);
     node.label(`stores ${value}, t=${time}`);
