@@ -14,7 +14,7 @@ use crate::harness::{course, lesson_runs};
 /// The task of a claim that has no flawed design.
 const NO_FLAW: &str = "-";
 
-const PROTOCOL_LINES_MAX: usize = 150;
+const PROTOCOL_LINES_MAX: usize = 160;
 /// The longest line that a slide shows whole.
 const COLUMNS_MAX: usize = 72;
 

@@ -50,6 +50,7 @@ function store(node, op) {
   op.awaits = "Ack";
   op.heard = new Set();
   const { id, copy, request } = op;
+  node.setTimer(id, TIMEOUT_MS); // Each phase has its own time.
   tellAll(node, { type: "Store", key: request.key, ...copy, id });
 }
 

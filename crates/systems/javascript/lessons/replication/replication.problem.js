@@ -53,6 +53,7 @@ function isStale(read, history) {
 function describe(call, run) {
   const { client, request } = call;
   if (!call.ok) {
+    lastWrite = request.type === "write" ? "" : lastWrite;
     const what = call.reply ? "an error" : "no answer";
     const text = `${client} has ${what} for its ${request.type}`;
     return { text, health: "outage" };
