@@ -1,9 +1,6 @@
 // Atomic commit of one transfer. s1 coordinates, and the other
 // servers vote with the messages Yes and No. Each reports its `state`.
 
-// A participant that is uncertain for this long counts as blocked.
-const BLOCKED_MS = 150;
-
 /** @type {Record<string, string | undefined>} */
 const DECISIONS = { Commit: "committed", Abort: "aborted" };
 
@@ -12,8 +9,6 @@ const DECISIONS = { Commit: "committed", Abort: "aborted" };
 /** @type {{ node: string, decision: string, heard: boolean }[]} */
 let decisions = [];
 const votedYes = new Set();
-/** @type {Record<string, number>} */
-const uncertainSince = {};
 let requested = false;
 let withdrawn = "";
 
@@ -51,16 +46,11 @@ problem.observe((event, run) => {
   if (event.type === "stop") {
     decisions = decisions.filter((d) => d.heard || d.node !== node);
     requested &&= node !== "s1";
-  } else if (event.type === "start") {
-    uncertainSince[node] = run.now;
   } else if (event.type === "report") {
     const { state } = event.report;
     const earlier = decisions.find((other) => other.node === node);
     if (earlier && !isDecision(state)) {
       withdrawn = `${node} had ${earlier.decision}, but is ${state}`;
-    }
-    if (event.before.state !== state) {
-      uncertainSince[node] = run.now;
     }
     record(node, state, false);
   } else if (event.type === "send" && event.message.type === "Yes") {
@@ -140,13 +130,42 @@ function are(servers) {
   return rest ? `${rest} and ${last} are` : `${last} is`;
 }
 
+/** @type {(run: ProblemRun, state: string) => string[]} */
+function inState(run, state) {
+  return run.up.filter((s) => run.reports[s].state === state);
+}
+
+/**
+ * The uncertain participants that reach nobody who could decide.
+ * @param {ProblemRun} run
+ * @param {string[]} uncertain
+ */
+function blockedAmong(run, uncertain) {
+  /** @type {(a: string, b: string) => boolean} */
+  const talk = (a, b) => run.canReach(a, b) && run.canReach(b, a);
+  // A paused participant waits for nobody but itself.
+  let blocked = uncertain.filter((s) => run.canReach(s, s));
+  // A coordinator that has yet to decide will tell them unasked.
+  if (run.reports.s1.state === "waiting" && run.canReach("s1", "s1")) {
+    blocked = blocked.filter((s) => !run.canReach("s1", s));
+  }
+  if (!run.parameters.cooperative) {
+    return blocked.filter((s) => !talk(s, "s1"));
+  }
+  // Whoever can learn the decision can pass it on.
+  for (;;) {
+    const helpers = run.up.filter((s) => !blocked.includes(s));
+    const rest = blocked.filter((s) => !helpers.some((h) => talk(s, h)));
+    if (rest.length === blocked.length) {
+      return rest;
+    }
+    blocked = rest;
+  }
+}
+
 problem.lane("Blocked", (run) => {
-  const uncertain = run.up.filter(
-    (server) => run.reports[server].state === "uncertain",
-  );
-  const blocked = uncertain.filter(
-    (server) => run.now - uncertainSince[server] >= BLOCKED_MS,
-  );
+  const uncertain = inState(run, "uncertain");
+  const blocked = blockedAmong(run, uncertain);
   if (blocked.length > 0) {
     return { text: `${are(blocked)} blocked`, health: "outage" };
   }
