@@ -49,7 +49,10 @@ function see(server, news) {
 
 problem.observe((event, run) => {
   const { node } = event;
-  if (event.type === "start") {
+  if (event.type === "start" && event.lostDisk) {
+    seen[node] = NOTHING;
+    acknowledged[node] = 0n;
+  } else if (event.type === "start") {
     const { maybe } = seen[node] ?? NOTHING;
     seen[node] = { sure: acknowledged[node] ?? 0n, maybe };
   } else if (event.type === "send" && run.servers.includes(event.to)) {
