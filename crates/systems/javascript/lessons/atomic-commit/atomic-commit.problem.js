@@ -11,6 +11,8 @@ let decisions = [];
 const votedYes = new Set();
 let requested = false;
 let withdrawn = "";
+// How a decision has arrived, unless a running s1 has delivered it.
+let detour = "";
 
 /** @param {unknown} state */
 function isDecision(state) {
@@ -32,6 +34,15 @@ function record(node, decision, heard) {
 /** @param {string} decision */
 function first(decision) {
   return decisions.find((other) => other.decision === decision)?.node;
+}
+
+/** @type {(run: ProblemRun, from: string, to: string) => void} */
+function noteDetour(run, from, to) {
+  if (from !== "s1") {
+    detour = `${to} has learnt the decision from ${from}`;
+  } else if (!run.up.includes("s1")) {
+    detour = "the decision had left s1 before it went down";
+  }
 }
 
 // s2 can afford most transfers, but not all.
@@ -59,6 +70,9 @@ problem.observe((event, run) => {
     const { type, amount } = event.message;
     if (run.servers.includes(event.from)) {
       record(event.from, DECISIONS[type], true);
+      if (DECISIONS[type] && run.reports[node].state === "uncertain") {
+        noteDetour(run, event.from, node);
+      }
     } else if (node === "s1" && type === "transfer") {
       requested ||= Number.isInteger(amount) && amount > 0;
     }
@@ -182,4 +196,63 @@ problem.lane("Decision", () => {
     return `the transfer is ${yes ? "committed" : "aborted"}`;
   }
   return "no decision is known";
+});
+
+// The runs that say whom a participant may ask are about blocking.
+problem.mainLane((run) =>
+  "cooperative" in run.parameters ? "Blocked" : "Decision",
+);
+
+/**
+ * Who still waits for the decision, if anybody does.
+ * @param {ProblemRun} run
+ */
+function waiters(run) {
+  const uncertain = inState(run, "uncertain");
+  if (uncertain.length === 0) {
+    return "";
+  }
+  const blocked = blockedAmong(run, uncertain);
+  if (blocked.length === 0) {
+    return `${are(uncertain)} still uncertain`;
+  }
+  const whom = run.parameters.cooperative ? "anybody who can decide" : "s1";
+  return `${are(blocked)} blocked, out of touch with ${whom}`;
+}
+
+/**
+ * What a commit has left undone, if nobody waits for the decision.
+ * @param {ProblemRun} run
+ */
+function shortfall(run) {
+  const late = run.servers
+    .slice(1)
+    .find((s) => run.reports[s].state !== "committed");
+  if (!late) {
+    // A participant that has forgotten its part commits nothing.
+    const accounts = run.servers.slice(1).map((s) => run.reports[s].balance);
+    const total = accounts.reduce((sum, balance) => sum + (balance ?? 100), 0);
+    const due = 100 * accounts.length;
+    return total === due ? "" : `the accounts hold ${total} instead of ${due}`;
+  }
+  return run.up.includes(late)
+    ? `${late} knows nothing of it`
+    : `${late} is down, and has not done its part`;
+}
+
+problem.outcome((run) => {
+  const [yes, no] = [first("committed"), first("aborted")];
+  if (yes && no) {
+    return yes !== no && `${yes} has committed, but ${no} has aborted`;
+  }
+  if (!yes && !no) {
+    return waiters(run) || "no running server knows a decision";
+  }
+  const verdict = `the transfer is ${yes ? "committed" : "aborted"}`;
+  const rest = waiters(run) || (yes && shortfall(run));
+  if (rest) {
+    return `${verdict}, but ${rest}`;
+  }
+  const end = yes ? `${verdict} on all accounts` : `${verdict}, and no money moves`;
+  return detour ? `${end}: ${detour}` : end;
 });

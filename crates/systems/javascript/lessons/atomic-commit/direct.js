@@ -28,7 +28,7 @@ function transfer(node, amount) {
 function onMessage(node, from, { type, amount }) {
   const change = type === "Debit" ? -amount : amount;
   if (balance + change < 0) {
-    node.say("refuses to overdraw its account");
+    node.say("refuses to overdraw its account", { rank: 6 });
     node.label("refuses");
     return;
   }

@@ -31,3 +31,16 @@ problem.lane("Money", (run) => {
   const text = imbalance(run);
   return text ? { text, health: "degraded" } : "the total is right";
 });
+
+problem.outcome((run) => {
+  const accounts = run.servers.slice(1);
+  const balances = accounts.map((s) => run.reports[s].balance ?? 100);
+  const excess = balances.reduce((sum, own) => sum + own - 100, 0);
+  if (excess === 0) {
+    const moved = balances.some((balance) => balance !== 100);
+    return moved ? "the transfer is complete" : "no money has moved";
+  }
+  const amount = excess < 0 ? `${-excess} is missing` : `${excess} is invented`;
+  const held = accounts.map((s, i) => `${s} has ${balances[i]}`);
+  return accounts.length > 3 ? amount : `${held.join(" and ")}, so ${amount}`;
+});

@@ -75,9 +75,11 @@ function onTimer(node) {
     // It has voted yes, so it must not decide alone.
     ask(node);
   } else if (transfer && retries-- > 0) {
+    node.say("lacks a vote, so it asks again", { rank: 5 });
     prepare(node, transfer.amount);
   } else if (state === "waiting") {
-    decide(node, "aborted"); // s1 still lacks a vote.
+    node.say("times out, because a vote is missing", { rank: 7 });
+    decide(node, "aborted");
   }
 }
 
@@ -86,7 +88,7 @@ function ask(node) {
   // Cooperative termination also asks the other participants.
   const others = node.parameters.cooperative ? node.peers : ["s1"];
   others.forEach((other) => node.send(other, { type: "Query" }));
-  node.say("asks for the decision");
+  node.say("asks for the decision, having voted yes", { rank: 4 });
   node.setTimer("timeout", TIMEOUT_MS);
 }
 
@@ -94,6 +96,7 @@ function ask(node) {
 function onQuery(node, from) {
   if (state === "idle") {
     // Nobody can commit without this vote, so abort is safe.
+    node.say("knows of no vote, so it may abort", { rank: 6 });
     decide(node, "aborted");
   }
   tell(node, from);
@@ -124,6 +127,7 @@ function onStart(node) {
   [state, change] = node.disk.read("record") ?? ["idle", 0];
   if (state === "waiting") {
     // No decision is in the log, so s1 has announced none.
+    node.say("restarts with no decision in its log", { rank: 7 });
     decide(node, "aborted");
   } else if (state === "uncertain") {
     ask(node);

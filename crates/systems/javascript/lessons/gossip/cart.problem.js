@@ -205,3 +205,40 @@ problem.lane("Replicas", (run) => {
   const cart = value === "{}" ? "an empty cart" : value;
   return `all servers agree on ${cart}`.slice(0, 80);
 });
+
+/**
+ * The running servers, by what they hold.
+ * @param {ProblemRun} run
+ */
+function groupsOf(run) {
+  /** @type {Map<string, string[]>} */
+  const groups = new Map();
+  for (const server of run.up) {
+    const value = itemsOf(run, server).sort().join(" and ") || "an empty cart";
+    groups.set(value, [...(groups.get(value) ?? []), server]);
+  }
+  return [...groups];
+}
+
+/** @param {[string, string[]]} group */
+function describeGroup([value, servers]) {
+  const who =
+    servers.length > 2 ? `${servers.length} servers` : servers.join(" and ");
+  return `${who} ${servers.length === 1 ? "has" : "have"} ${value}`;
+}
+
+problem.outcome((run) => {
+  const groups = groupsOf(run);
+  if (groups.length === 0 || groups.length > 3) {
+    return undefined;
+  }
+  if (groups.length === 1) {
+    return `every running server has ${groups[0][0]}`;
+  }
+  const [[, ours], [, theirs]] = groups;
+  const isSplit =
+    groups.length === 2 &&
+    !ours.some((a) => theirs.some((b) => run.canReach(a, b) || run.canReach(b, a)));
+  const text = groups.map(describeGroup).join(groups.length > 2 ? ", " : ", but ");
+  return isSplit ? `${text}, until they can reach each other again` : text;
+});

@@ -45,7 +45,8 @@ function onMessage(node, from, msg) {
   }
   if (value() !== before) {
     save(node);
-    node.say(`merges ${from}'s state and has ${value()}`);
+    const text = `merges ${from}'s state and has ${value()}`;
+    node.say(text, { rank: 2, routine: true });
   }
 }
 

@@ -149,3 +149,47 @@ problem.lane("Replicas", (run) => {
     ? { text: `${text} instead of ${due}`, health: "degraded" }
     : text;
 });
+
+/**
+ * The running servers, by what they hold.
+ * @param {ProblemRun} run
+ */
+function groupsOf(run) {
+  /** @type {Map<string, string[]>} */
+  const groups = new Map();
+  for (const server of run.up) {
+    const value = String(held(run, server));
+    groups.set(value, [...(groups.get(value) ?? []), server]);
+  }
+  return [...groups];
+}
+
+/** @param {[string, string[]]} group */
+function describeGroup([value, servers]) {
+  const who =
+    servers.length > 2 ? `${servers.length} servers` : servers.join(" and ");
+  return `${who} ${servers.length === 1 ? "counts" : "count"} ${value}`;
+}
+
+problem.outcome((run) => {
+  const groups = groupsOf(run);
+  if (groups.length === 0 || groups.length > 3) {
+    return undefined;
+  }
+  if (groups.length === 1) {
+    const [value, due] = [held(run, run.up[0]), owed(run)];
+    const text = `every running server counts ${value}`;
+    const down = run.servers.find((s) => !run.up.includes(s));
+    const lack = `${text} of the ${due} that were acknowledged`;
+    if (value >= due) {
+      return text;
+    }
+    return down ? `${lack}, while ${down} is down` : lack;
+  }
+  const [[, ours], [, theirs]] = groups;
+  const isSplit =
+    groups.length === 2 &&
+    !ours.some((a) => theirs.some((b) => run.canReach(a, b) || run.canReach(b, a)));
+  const text = groups.map(describeGroup).join(groups.length > 2 ? ", " : ", but ");
+  return isSplit ? `${text}, until they can reach each other again` : text;
+});

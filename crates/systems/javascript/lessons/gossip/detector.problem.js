@@ -9,6 +9,11 @@ const restarted = {};
 const stopped = new Set();
 /** @type {string | undefined} */
 let mistake;
+// The open PingReq of each server, and the last that a helper answered.
+/** @type {Record<string, Message | undefined>} */
+const asked = {};
+/** @type {{ helper: string, target: string } | undefined} */
+let vouched;
 
 /**
  * @param {Record<string, any>} report
@@ -32,6 +37,21 @@ problem.observe((event, run) => {
     );
     if (wronged) {
       mistake = `${event.node} suspects ${wronged}, which is alive`;
+    }
+  }
+});
+
+problem.observe((event) => {
+  if (event.type === "send" && event.message.type === "PingReq") {
+    asked[event.node] = event.message;
+  } else if (event.type === "receive" && event.message.type === "Ack") {
+    const { probe, path } = event.message;
+    const request = asked[event.node];
+    if (request && request.probe === probe && path?.length === 0) {
+      asked[event.node] = undefined;
+      if (event.from !== request.target) {
+        vouched = { helper: event.from, target: request.target };
+      }
     }
   }
 });
@@ -77,4 +97,24 @@ problem.lane("Suspicion", (run) => {
   return all.length > 0
     ? "only crashed servers are suspected"
     : "nobody is suspected";
+});
+
+problem.outcome((run) => {
+  const all = run.up.flatMap((s) => suspectsOf(run.reports[s]));
+  const wronged = all.find((s) => !stopped.has(s));
+  if (wronged) {
+    return `${wronged} is suspected, although it is alive`;
+  }
+  const missed = [...stopped].find((s) => !all.includes(s));
+  if (missed) {
+    return `${missed} is down, but no running server suspects it`;
+  }
+  const verb = stopped.size === 1 ? "is" : "are";
+  const text =
+    stopped.size === 0
+      ? "nobody is suspected"
+      : `${[...stopped].sort().join(" and ")} ${verb} rightly suspected`;
+  return vouched && !stopped.has(vouched.target) && !stopped.has(vouched.helper)
+    ? `${text}, and ${vouched.helper} has vouched for ${vouched.target}`
+    : text;
 });

@@ -34,7 +34,8 @@ function add(node, item) {
   const tag = `${node.id}.${added.size + 1}`;
   added.add(`${item}@${tag}`);
   save(node);
-  node.say(`adds ${item} with the tag ${tag}`);
+  const text = `adds ${item} with the tag ${tag}`;
+  node.say(text, { rank: 3, routine: true });
 }
 
 /**

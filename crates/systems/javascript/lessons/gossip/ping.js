@@ -30,7 +30,7 @@ function onTimer(node, name) {
     node.setTimer("period", PERIOD_MS);
   } else {
     suspects.add(target);
-    node.say(`suspects ${target}`);
+    node.say(`suspects ${target}, whose Ack is overdue`, { rank: 6 });
     node.label(`suspects ${target}`);
   }
 }

@@ -13,6 +13,8 @@ let firstRound = 0;
 let rounds = 0;
 /** @type {string | undefined} */
 let invented;
+// The server whose last message has kept the rumour alive.
+let lastSender = "";
 
 problem.observe((event, run) => {
   if (event.type === "receive" && !reached.has(event.node)) {
@@ -20,6 +22,9 @@ problem.observe((event, run) => {
       const round = Math.floor(run.now / ROUND_MS);
       firstRound = reached.size === 0 ? round : firstRound;
       rounds = round - firstRound;
+      if (reached.size > 0 && !run.up.some((s) => reached.has(s))) {
+        lastSender = event.message.type === "Rumour" ? event.from : "";
+      }
       reached.add(event.node);
     }
   } else if (event.type === "report" && event.report.knows) {
@@ -66,4 +71,22 @@ problem.lane("Informed", (run) => {
   const know = run.up.filter((s) => run.reports[s].knows).length;
   const verb = know === 1 ? "knows" : "know";
   return `${know} of ${run.up.length} running servers ${verb} it`;
+});
+
+problem.outcome((run) => {
+  const left = run.up.filter((s) => !run.reports[s].knows);
+  const all = run.up.length;
+  if (left.length === all) {
+    return "no running server knows the rumour";
+  }
+  if (left.length > 0) {
+    return left.length === 1
+      ? `every running server but ${left[0]} knows the rumour`
+      : `${left.length} of ${all} running servers lack the rumour`;
+  }
+  const time = rounds > 1 ? ` in ${rounds} rounds` : "";
+  const text = `the rumour reaches all ${all} running servers${time}`;
+  return lastSender
+    ? `${text}: a message had left ${lastSender} before it went down, and one is enough`
+    : text;
 });

@@ -50,7 +50,7 @@ function askHelpers(node) {
   const helpers = node.peers
     .filter((peer) => peer !== target)
     .slice(0, HELPERS);
-  node.say(`has no Ack from ${target}`);
+  node.say(`has no Ack from ${target}, and asks others`, { rank: 4 });
   for (const helper of helpers) {
     node.send(helper, { type: "PingReq", probe, target });
   }
@@ -61,7 +61,7 @@ function askHelpers(node) {
 /** @param {SynodNode} node */
 function suspect(node) {
   suspects.add(target);
-  node.say(`suspects ${target}`);
+  node.say(`suspects ${target}: no path brought an Ack`, { rank: 6 });
   node.label(`suspects ${target}`);
 }
 

@@ -32,6 +32,9 @@ function add(node, item) {
   added.add(item);
   save(node);
   node.say(`adds ${item}`);
+  if (removed.has(item)) {
+    node.say(`has a tombstone that hides ${item}`, { rank: 6 });
+  }
 }
 
 /**

@@ -25,7 +25,8 @@ function onRequest(node, request) {
     keep(node, key, { value, version, writer: node.id });
     node.reply(request);
   } else {
-    node.say(`answers ${client}: ${key} = ${old.value}`);
+    const text = `answers ${client}: ${key} = ${old.value}`;
+    node.say(`${text}, from its own copy`, { rank: 3, routine: true });
     node.reply(request, { value: old.value });
   }
 }
@@ -52,6 +53,10 @@ function keep(node, key, copy) {
   const old = copies.get(key) ?? EMPTY;
   const tie = copy.version === old.version;
   if (tie ? copy.writer > old.writer : copy.version > old.version) {
+    if (tie) {
+      const why = `the name ${copy.writer} breaks the tie`;
+      node.say(`discards ${old.value}, because ${why}`, { rank: 6 });
+    }
     copies.set(key, copy);
     node.disk.write("copies", [...copies]);
     node.disk.sync();

@@ -21,7 +21,7 @@ function onStart(node) {
 /** @type {OnTimer} */
 function onTimer(node) {
   if (follow(node, node.all.indexOf(node.id))) {
-    node.say("is promoted to primary");
+    node.say("is promoted to primary", { rank: 5 });
     node.label("promoted");
   }
 }
@@ -32,6 +32,8 @@ function onRequest(node, request) {
   if (leader === node.id) {
     serve(node, request);
   } else {
+    const why = `it takes ${leader} for the primary`;
+    node.say(`refuses ${request.client}, because ${why}`, { rank: 6 });
     node.reply(request, { type: "error", code: 11, leader });
   }
 }
@@ -73,6 +75,7 @@ function replicate(node, key, value, done) {
 function onMessage(node, from, { type, key, value, by, version }) {
   follow(node, by);
   if (type === "Copy" && by < primary) {
+    node.say(`rejects a copy from the retired ${from}`, { rank: 7 });
     node.send(from, { type: "Retire", by: primary });
   } else if (type === "Copy") {
     keep(node, key, { value, by, version });

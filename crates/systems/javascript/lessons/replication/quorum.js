@@ -55,10 +55,12 @@ function store(node, op) {
 }
 
 /** @type {(node: SynodNode, op: Operation) => void} */
-function answer(node, { id, request, copy: { value } }) {
+function answer(node, { id, request, heard, copy: { value } }) {
   open.delete(id);
   node.clearTimer(id);
-  node.say(`answers ${request.client}: ${request.key} = ${value}`);
+  const text = `answers ${request.client}: ${request.key} = ${value}`;
+  const quorum = [...heard].sort().join(", ");
+  node.say(`${text} (quorum: ${quorum})`, { rank: 3, routine: true });
   node.reply(request, request.type === "read" ? { value } : {});
 }
 
@@ -98,7 +100,9 @@ function onTimer(node, id) {
   const op = open.get(id);
   if (op) {
     open.delete(id);
-    node.say(`finds no quorum for ${op.request.client}`);
+    const only = `only ${[...op.heard].sort().join(", ")} replied`;
+    const { client } = op.request;
+    node.say(`finds no quorum for ${client}: ${only}`, { rank: 7 });
     node.label("no quorum");
     const code = op.awaits === "Value" ? 11 : 0;
     node.reply(op.request, { type: "error", code });

@@ -11,7 +11,8 @@ problem.drop("State Machine Safety");
 
 /** @type {ReturnType<ProblemLane>} */
 let outcome;
-let anyStale = false;
+/** @type {ClientCall | undefined} */
+let staleRead;
 let lastWrite = "";
 
 // How many calls had begun when each successful one ended. Times
@@ -66,7 +67,7 @@ function describe(call, run) {
     return `${client} has written ${value} in ${took}`;
   }
   if (isStale(call, run.history)) {
-    anyStale = true;
+    staleRead = call;
     const text = `${client} has read the stale value ${value}`;
     return { text: text + lastWrite, health: "unsafe" };
   }
@@ -74,7 +75,7 @@ function describe(call, run) {
 }
 
 problem.observe((event, run) => {
-  if (anyStale) {
+  if (staleRead) {
     return; // No later answer makes up for a stale one.
   }
   if (event.type === "reply" || event.type === "timeout") {
@@ -89,4 +90,119 @@ problem.lane("Copies of x", (run) => {
   return values.size > 1
     ? { text: "the copies of x differ", health: "degraded" }
     : "the copies of x agree";
+});
+
+// A longer history is generated, so its last calls are chance.
+const STORY_CALLS = 8;
+
+/** @param {string[]} names */
+function list(names) {
+  const rest = names.slice(0, -1).join(", ");
+  return rest ? `${rest} and ${names[names.length - 1]}` : names[0];
+}
+
+/**
+ * Where R and W are chosen, the time that they cost is the point.
+ * @type {(run: ProblemRun, call: ClientCall) => string}
+ */
+function took(run, { ended = 0, sent }) {
+  return run.parameters.r ? ` in ${Math.round(ended - sent)} ms` : "";
+}
+
+/**
+ * What stands in the way of a call that has no answer, if anything.
+ * @type {(run: ProblemRun, call: ClientCall) => string}
+ */
+function obstacle(run, { client, server }) {
+  if (!run.up.includes(server)) {
+    return `, while ${server} is down`;
+  }
+  if (!run.canReach(client, server)) {
+    return `, while ${server} is out of reach`;
+  }
+  if (run.reports[server].role !== "primary") {
+    return "";
+  }
+  const backups = run.servers.slice(run.servers.indexOf(server) + 1);
+  const lost = backups.find((s) => !run.canReach(server, s));
+  return lost ? `, while ${server} cannot reach its backup ${lost}` : "";
+}
+
+/** @param {ClientCall} call */
+function failure({ reply, ended }) {
+  if (ended === undefined) {
+    return "has no answer yet";
+  }
+  return reply ? "gets an error" : "gets no answer";
+}
+
+/** @type {(run: ProblemRun, write: ClientCall) => string} */
+function describeWrite(run, write) {
+  const value = valueIn(write);
+  const holders = run.up.filter((s) => run.reports[s].x === value);
+  if (write.ok) {
+    const done = `${write.client} writes ${value}${took(run, write)}`;
+    if (holders.length === 0) {
+      return `${done}, but no running server has it`;
+    }
+    const isEverywhere = holders.length === run.servers.length;
+    // A server that is down may have it too.
+    const only = run.up.length === run.servers.length ? "only " : "";
+    return isEverywhere || run.parameters.r
+      ? done
+      : `${done}, which is ${only}on ${list(holders)}`;
+  }
+  const failed = `the write of ${value} ${failure(write)}`;
+  // Where the value has got to matters more than a server that is gone.
+  const reason = write.reply ? "" : obstacle(run, write);
+  return holders.length === 0 || (reason && run.up.includes(write.server))
+    ? failed + reason
+    : `${failed}, but ${value} is on ${list(holders)}`;
+}
+
+/** @type {(run: ProblemRun, reads: ClientCall[]) => string} */
+function describeReads(run, reads) {
+  const [read, earlier] = reads.slice(-2).reverse();
+  const { client } = read;
+  if (!read.ok) {
+    const failed = `the read of ${client} ${failure(read)}`;
+    if (!read.reply) {
+      return failed + obstacle(run, read);
+    }
+    const { role } = run.reports[read.server];
+    const isLed = run.up.some((s) => run.reports[s].role === "primary");
+    return role === "backup" && !isLed ? `with no primary, ${failed}` : failed;
+  }
+  const value = valueIn(read) ?? "nothing";
+  const what = read === staleRead ? `the stale value ${value}` : value;
+  if (!earlier?.ok || earlier.client !== client) {
+    return `${client} reads ${what}${took(run, read)}`;
+  }
+  const before = valueIn(earlier) ?? "nothing";
+  return before === what
+    ? `${client} reads ${what} twice`
+    : `${client} reads ${before} and then ${what}`;
+}
+
+problem.outcome((run) => {
+  const { history } = run;
+  if (history.length > STORY_CALLS) {
+    return undefined;
+  }
+  // Like the lane, the story ends at a stale read.
+  const end = staleRead ? history.indexOf(staleRead) + 1 : history.length;
+  const calls = history.slice(0, end).filter((c) => c.request.key === "x");
+  const write = calls.filter((c) => c.request.type === "write").pop();
+  // A read that is merely under way is no news.
+  const reads = calls
+    .slice(write ? calls.indexOf(write) + 1 : 0)
+    .filter((call) => call.ended !== undefined || obstacle(run, call));
+  if (staleRead && !reads.includes(staleRead)) {
+    return undefined;
+  }
+  const clauses = [
+    write && describeWrite(run, write),
+    reads.length > 0 && describeReads(run, reads),
+  ];
+  return clauses.filter(Boolean).join("; ");
 });

@@ -59,7 +59,8 @@ function onMessage(node, from, { text, clock }) {
     node.say(`delivers ${texts}`);
     node.label(`delivers ${texts}`);
   } else if (clock[by] > seen[by]) {
-    node.say(`holds ${text} back`);
+    const why = `its vector [${clock}] is ahead of [${seen}]`;
+    node.say(`holds ${text} back: ${why}`, { rank: 5 });
     node.label(`holds ${text}`);
   }
 }

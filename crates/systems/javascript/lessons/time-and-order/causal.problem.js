@@ -104,3 +104,24 @@ problem.lane("Posts", (run) => {
   }
   return "every running server has every post";
 });
+
+problem.outcome((run) => {
+  if (early || posts.size === 0 || run.up.length === 0) {
+    return early;
+  }
+  for (const server of run.up) {
+    const [text] = run.reports[server].held ?? [];
+    const past = posts.get(text)?.past;
+    const missing = past?.find((t) => !lists[server].includes(t));
+    if (missing !== undefined) {
+      return `${server} holds “${text}” back until “${missing}” comes`;
+    }
+  }
+  for (const server of run.up) {
+    const call = lacking(run, server);
+    if (call) {
+      return `${server} lacks “${call.request.text}”`;
+    }
+  }
+  return "every running server has delivered every post in causal order";
+});

@@ -111,3 +111,17 @@ problem.lane("Clocks", (run) => {
   const count = received === 1 ? "1 message" : `${received} messages`;
   return `the clocks respect causality after ${count}`;
 });
+
+problem.outcome((run) => {
+  // Without a script, the readings of the clocks are chance.
+  if (violation || run.parameters.idle === undefined) {
+    return violation || "the clocks respect causality";
+  }
+  const readings = run.up.slice(0, 4).map((server) => {
+    const { clock } = run.reports[server];
+    return `${server} is at ${Array.isArray(clock) ? `[${clock}]` : clock}`;
+  });
+  return ["the clocks respect causality", readings.join(", ")]
+    .filter(Boolean)
+    .join(": ");
+});

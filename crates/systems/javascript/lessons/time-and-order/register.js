@@ -41,7 +41,8 @@ function keepLatest(node, update) {
     node.say(`stores ${value} with timestamp ${time}`);
     node.label(`stores ${value}, t=${time}`);
   } else {
-    node.say(`ignores ${value} with timestamp ${time}`);
+    const text = `ignores ${value} with timestamp ${time}`;
+    node.say(`${text}, and keeps ${latest.value}`, { rank: 6 });
     node.label(`ignores ${value}, t=${time}`);
   }
 }

@@ -1,7 +1,7 @@
 // A write that is made in knowledge of another must beat it.
 // Who knows which write follows from requests and messages.
 
-/** @typedef {{ value: unknown, by: string, past: Set<Made> }} Made */
+/** @typedef {{ value: unknown, by: string, past: Set<Made>, time?: number }} Made */
 
 /** @type {Record<string, Set<Made>>} */
 const known = {};
@@ -22,7 +22,11 @@ problem.observe((event, run) => {
     known[node] = new Set();
   } else if (event.type === "send" && run.servers.includes(event.to)) {
     const key = node + JSON.stringify(event.message);
-    carried.set(key, writes[writes.length - 1]);
+    const write = writes[writes.length - 1];
+    carried.set(key, write);
+    if (write && write.value === event.message.value) {
+      write.time = event.message.time;
+    }
   } else if (event.type === "receive") {
     const { from, message } = event;
     const write = carried.get(from + JSON.stringify(message));
@@ -37,8 +41,11 @@ problem.observe((event, run) => {
   }
 });
 
-/** @param {ProblemRun} run */
-function overtaken(run) {
+/**
+ * A write that a server ignores in favour of an earlier one.
+ * @param {ProblemRun} run
+ */
+function lostWrite(run) {
   for (const server of run.up) {
     const all = [...(known[server] ?? [])];
     const { value } = run.reports[server];
@@ -47,13 +54,20 @@ function overtaken(run) {
       .map((kept) => all.find((write) => write.past.has(kept)));
     const [lost] = later;
     if (lost && later.every(Boolean)) {
-      return (
-        `${server} keeps ${value}, although ${lost.by} ` +
-        `wrote ${lost.value} after it had seen ${value}`
-      );
+      return { server, value, lost };
     }
   }
   return undefined;
+}
+
+/** @param {ProblemRun} run */
+function overtaken(run) {
+  const found = lostWrite(run);
+  return (
+    found &&
+    `${found.server} keeps ${found.value}, although ${found.lost.by} ` +
+      `wrote ${found.lost.value} after it had seen ${found.value}`
+  );
 }
 
 /** @type {(run: ProblemRun, servers: string[]) => unknown[]} */
@@ -86,4 +100,30 @@ problem.lane("Register", (run) => {
   }
   const value = String(stored[0] ?? "nothing").slice(0, 40);
   return `every running server stores ${value}`;
+});
+
+problem.outcome((run) => {
+  const found = lostWrite(run);
+  if (found) {
+    const { server, value, lost } = found;
+    const { time } = run.reports[server];
+    const text = `the later write ${lost.value} is lost`;
+    return lost.time !== undefined && lost.time < time
+      ? `${text}, because its timestamp ${lost.time} is below the ${time} of ${value}`
+      : text;
+  }
+  if (run.up.length === 0 || run.servers.length > 3) {
+    return undefined;
+  }
+  const stored = values(run, run.up);
+  if (stored.length === 1 && run.up.length === run.servers.length) {
+    return `every server stores ${stored[0] ?? "nothing"}`;
+  }
+  return run.servers
+    .map((s) =>
+      run.up.includes(s)
+        ? `${s} stores ${run.reports[s].value ?? "nothing"}`
+        : `${s} is down`,
+    )
+    .join(", and ");
 });

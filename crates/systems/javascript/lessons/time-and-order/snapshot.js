@@ -81,6 +81,7 @@ function onTransfer(node, from, amount) {
   for (const part of Object.values(snapshots)) {
     if (part.waiting.includes(from)) {
       part.channels[from].push(amount);
+      node.say(`notes ${amount} in flight`, { rank: 4, routine: true });
       node.label(`notes ${amount} in flight`);
     }
   }

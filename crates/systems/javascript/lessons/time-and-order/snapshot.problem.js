@@ -6,6 +6,9 @@ const OPENING_BALANCE = 100;
 
 /** @type {Set<string>} */
 const started = new Set();
+// Each server with each snapshot for which it has sent markers.
+/** @type {Set<string>} */
+const recorded = new Set();
 
 problem.requests((client, number, run) => {
   if (number % 3 === 0) {
@@ -25,6 +28,8 @@ problem.requests((client, number, run) => {
 problem.observe((event) => {
   if (event.type === "receive" && event.message.type === "snapshot") {
     started.add(String(event.message.id ?? 1));
+  } else if (event.type === "send" && event.message.type === "Marker") {
+    recorded.add(`${event.node} ${event.message.id}`);
   }
 });
 
@@ -64,10 +69,29 @@ problem.invariant(
   },
 );
 
+/**
+ * What an unfinished snapshot lacks.
+ * @type {(run: ProblemRun, id: string) => string}
+ */
+function obstacle(run, id) {
+  const absent = run.servers.find((s) => !run.reports[s].snapshots?.[id]);
+  if (absent) {
+    return recorded.has(`${absent} ${id}`)
+      ? `${absent} has lost its recording in a crash`
+      : `${absent} has not recorded`;
+  }
+  const server = String(unfinished(run, id));
+  if (!run.up.includes(server)) {
+    return `${server} has gone down before its part was complete`;
+  }
+  const [peer] = run.reports[server].snapshots[id].waiting ?? [];
+  return `${server} still waits for the marker of ${peer ?? "a peer"}`;
+}
+
 problem.progress("Completion", "Every snapshot completes", (run) => {
   const id = [...started].find((i) => unfinished(run, i));
   const due = id !== undefined && run.healthy.length > 0;
-  return due && `${unfinished(run, id)} is still in snapshot ${id}`;
+  return due && `${obstacle(run, id)}, so snapshot ${id} is still open`;
 });
 
 problem.lane("Snapshot", (run) => {
@@ -83,4 +107,19 @@ problem.lane("Snapshot", (run) => {
   const text = `the snapshot counts ${balances + inFlight} of ${total}`;
   const correct = balances + inFlight === total;
   return correct ? text : { text, health: "unsafe" };
+});
+
+problem.outcome((run) => {
+  const id = [...started].pop();
+  if (id === undefined) {
+    return undefined;
+  }
+  if (unfinished(run, id)) {
+    return `${obstacle(run, id)}, so the snapshot is incomplete`;
+  }
+  const [balances, inFlight] = sums(run, id);
+  const total = OPENING_BALANCE * run.servers.length;
+  const sum = balances + inFlight;
+  const verdict = sum === total ? `all ${total}` : `${sum} instead of ${total}`;
+  return `the snapshot has ${balances} in balances and ${inFlight} in flight: ${verdict}`;
 });
