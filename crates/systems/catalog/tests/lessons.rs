@@ -5,11 +5,13 @@
 //! task names an invariant has a flawed design as its starter.
 
 use exercises::{Check, CheckKind, Options, Report, Status, Step, StepVerdict};
-use run_format::{Expect, SavedRun};
+use playback::Seek;
+use run_format::{Action, Expect, SavedRun, Trigger};
 use synod_catalog::decks::{self, Runs};
 use synod_catalog::{lessons, slide_checks};
+use view_model::{Health, Lane};
 
-use crate::harness::{course, lesson_runs};
+use crate::harness::{Sim, course, lesson_runs};
 
 /// The task of a claim that has no flawed design.
 const NO_FLAW: &str = "-";
@@ -185,5 +187,93 @@ fn protocols_are_short() {
         assert!(code.lines().count() <= PROTOCOL_LINES_MAX, "{}", run.title);
         let long = code.lines().find(|line| COLUMNS_MAX < line.chars().count());
         assert_eq!(long, None, "{}", run.title);
+    }
+}
+
+/// The run of a slide.
+fn slide_run(lesson: &str, id: &str) -> SavedRun {
+    course();
+    let deck = decks::built_in(lesson).unwrap().deck_with(Some(id));
+    let slide = deck.slides.iter().find(|slide| slide.id == id).unwrap();
+    Runs::of(slide).unwrap().unwrap().first
+}
+
+/// Plays a run with further commands at times in milliseconds, up to this time.
+fn played_with(run: &SavedRun, commands: &[(u64, &str)], until_ms: u64) -> Sim {
+    let mut sim = Sim::open(run);
+    for (at_ms, command) in commands {
+        sim.seek(Seek::To(at_ms * 1_000));
+        sim.intervene(command);
+    }
+    sim.seek(Seek::To(until_ms * 1_000));
+    sim
+}
+
+fn main_lane(sim: &Sim) -> Lane {
+    sim.0.summary(0, None).lanes.main().unwrap().clone()
+}
+
+/// What the problem says has become of the run.
+fn own_sentence(sim: &Sim) -> String {
+    sim.0.summary(0, None).own_sentence.unwrap().to_string()
+}
+
+#[test]
+fn slow_wall_clock_loses_write() {
+    let run = slide_run("time-and-order", "wall-clocks");
+    let sim = played_with(&run, &[(40, "skew s2 -1s")], 110);
+    let expected = "the later write B is lost, because its timestamp -928 is below the 512 of A";
+    assert_eq!(own_sentence(&sim), expected);
+
+    // A first write is stored, however low its timestamp.
+    let sim = played_with(&run, &[(5, "skew s1 -1s")], 50);
+    assert_eq!(own_sentence(&sim), "every server stores A");
+}
+
+#[test]
+fn distant_quorum_is_only_slower() {
+    let sim = played_with(&slide_run("replication", "r-and-w"), &[(192, "crash s2")], 1_000);
+    assert_eq!(own_sentence(&sim), "c1 writes B in 422 ms; c2 reads B in 321 ms");
+}
+
+#[test]
+fn blocked_while_nobody_can_decide() {
+    let outages = |sim: &Sim| -> Vec<(u64, u64)> {
+        let lane = main_lane(sim);
+        let blocked = lane.indices().filter(|index| lane.health(*index) == Health::Outage);
+        let spans = blocked.map(|index| &lane.intervals[index]);
+        spans.map(|span| (span.from_us / 1_000, span.to_us / 1_000)).collect()
+    };
+    let slide = |id| slide_run("atomic-commit", id);
+    assert_eq!(outages(&Sim::played(&slide("coordinator-crashes"))), [(27, 270)]);
+    assert_eq!(outages(&played_with(&slide("all-uncertain"), &[], 240))[0].0, 27);
+    // s2 could end the wait of s3, and s3 that of s2.
+    assert_eq!(outages(&Sim::played(&slide("peer-has-not-voted"))), []);
+
+    // A coordinator that is only slow blocks nobody.
+    let mut slow = slide("coordinator-crashes");
+    slow.script.truncate(1);
+    assert_eq!(outages(&played_with(&slow, &[(27, "delay s1 s3 constant 300ms")], 400)), []);
+}
+
+#[test]
+fn problem_chooses_main_lane() {
+    let titles = ["two-phases", "coordinator-crashes"].map(|id| {
+        let topic = main_lane(&Sim::played(&slide_run("atomic-commit", id))).topic;
+        let view_model::Topic::Custom(_, title) = topic else { panic!("{topic:?}") };
+        title.to_string()
+    });
+    assert_eq!(titles, ["Decision", "Blocked"]);
+}
+
+#[test]
+fn wiped_server_has_seen_nothing() {
+    for (slide, request) in
+        [("g-counter", "c1 add delta=40 to s1"), ("or-set", "c1 add item=tea to s1")]
+    {
+        let script = vec![Action::new(Trigger::At(10_000), request, "")];
+        let run = SavedRun { script, ..slide_run("gossip", slide) };
+        let mut sim = played_with(&run, &[(230, "wipe s1"), (240, "return s1")], 500);
+        assert!(sim.frame().violation.is_none(), "{slide}");
     }
 }

@@ -179,7 +179,7 @@ fn what_if_narrates_the_next_election() {
         sim.seek(Seek::NextPausePoint, u32::MAX);
         narration.push(sim.captions().narration().headline.to_string());
     }
-    assert!(narration.iter().any(|it| it.contains("becomes leader of term")), "{narration:#?}");
+    assert!(narration.iter().any(|it| it.contains("is the leader")), "{narration:#?}");
 }
 
 #[test]
@@ -290,5 +290,49 @@ fn fifo_channels_keep_order() {
         let mut sim = played(&run, 100);
         assert_eq!(violation(&mut sim).is_none(), is_ordered, "{channels}");
         assert_eq!(frame(&mut sim).scene.actors[1].state[0].text.ends_with("20"), is_ordered);
+    }
+}
+
+/// A server says something at its restart, with this second argument.
+fn said_at_restart(argument: &str) -> playback::Simulation {
+    let code = format!(
+        "function onStart(node) {{
+           if (node.disk.read('ran')) node.say('is back', {argument});
+           node.disk.write('ran', true);
+           node.disk.sync();
+         }}"
+    );
+    let mut sim = played(&bare(&code, &[(100, "crash s1")]), 200);
+    sim.what_if("restart s1").unwrap();
+    sim
+}
+
+#[test]
+fn say_marks_key_note() {
+    let outcome_notes = |argument| {
+        let mut sim = said_at_restart(argument);
+        let digest = sim.position().digest;
+        sim.plan_consequences(u32::MAX);
+        for _ in 0..5 {
+            if sim.outcome().is_none() {
+                sim.seek(Seek::NextPausePoint, u32::MAX);
+            }
+        }
+        let notes = sim.outcome().unwrap().findings.iter().filter_map(view_model::Finding::note);
+        let notes = notes.map(|note| (note.past.to_string(), note.rank, note.is_routine));
+        (digest, notes.collect::<Vec<_>>())
+    };
+    let (digest, notes) = outcome_notes("{ rank: 4 }");
+    assert_eq!(notes, [("s1 is back.".to_owned(), 4, false)]);
+    for ignored in ["undefined", "7", "[1]", "{ routine: true }", "{ type: 'Hello', rank: 12 }"] {
+        assert_eq!(outcome_notes(ignored), (digest.clone(), Vec::new()), "{ignored}");
+    }
+}
+
+#[test]
+fn say_rejects_bad_rank() {
+    for rank in ["0", "10", "1.5", "'3'"] {
+        let log = sentences(&mut said_at_restart(&format!("{{ rank: {rank} }}"))).join("\n");
+        assert!(log.contains("node.say needs a whole number from 1 to 9 as its rank"), "{log}");
     }
 }
