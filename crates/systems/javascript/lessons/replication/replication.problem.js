@@ -160,14 +160,16 @@ function describeWrite(run, write) {
     : `${failed}, but ${value} is on ${list(holders)}`;
 }
 
-/** @type {(run: ProblemRun, reads: ClientCall[]) => string} */
-function describeReads(run, reads) {
+/** @type {(run: ProblemRun, reads: ClientCall[], write?: ClientCall) => string} */
+function describeReads(run, reads, write) {
   const [read, earlier] = reads.slice(-2).reverse();
   const { client } = read;
   if (!read.ok) {
     const failed = `the read of ${client} ${failure(read)}`;
     if (!read.reply) {
-      return failed + obstacle(run, read);
+      // An unanswered write to the same server has named the obstacle.
+      const isTold = write && !write.reply && write.server === read.server;
+      return isTold ? failed : failed + obstacle(run, read);
     }
     const { role } = run.reports[read.server];
     const isLed = run.up.some((s) => run.reports[s].role === "primary");
@@ -202,7 +204,7 @@ problem.outcome((run) => {
   }
   const clauses = [
     write && describeWrite(run, write),
-    reads.length > 0 && describeReads(run, reads),
+    reads.length > 0 && describeReads(run, reads, write),
   ];
   return clauses.filter(Boolean).join("; ");
 });
