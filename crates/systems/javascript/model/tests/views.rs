@@ -303,7 +303,7 @@ fn said_at_restart(argument: &str) -> playback::Simulation {
          }}"
     );
     let mut sim = played(&bare(&code, &[(100, "crash s1")]), 200);
-    sim.what_if("restart s1").unwrap();
+    sim.what_if("restart s1").expect("s1 is down");
     sim
 }
 
