@@ -217,7 +217,7 @@ impl App {
                 .simulation
                 .outcome()
                 .and_then(|outcome| outcome.cancelled_repair.clone()),
-            is_first_crash: home::is_first_crash(pane),
+            sequel: home::is_first_crash(pane).then_some(catalog::home::AFTER_CRASH),
             next: session
                 .runs
                 .lesson

@@ -45,7 +45,7 @@ pub use metrics::{
     Metrics, RequestEvent, Requests, Series, Signal, Unit, exact_seconds, format_duration,
 };
 pub use operations::{ClientOperation, OperationEnd, Operations, Ordering};
-pub use outcome::{Baseline, Effect, Finding, FindingKind, KeyNote, NoteSource, Outcome};
+pub use outcome::{Baseline, Effect, Finding, FindingKind, KeyNote, NoteSource, Outcome, Repair};
 pub use pseudocode::{CodeLine, Pseudocode};
 pub use sim::{Reference, Sentence};
 pub use source_line::{SourceKind, SourceLine};

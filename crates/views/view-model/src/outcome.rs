@@ -34,8 +34,17 @@ pub struct Outcome {
     pub step: u64,
     /// Whether the limit on steps has ended the look-ahead before the run had settled.
     pub is_cut_short: bool,
-    /// A repair that the suspended script has left out, as a command.
-    pub cancelled_repair: Option<String>,
+    /// A repair that the suspended script has left out.
+    pub cancelled_repair: Option<Repair>,
+}
+
+/// An action that ends a fault.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Repair {
+    /// `resume c1`.
+    pub command: String,
+    /// `c1 resumes.`
+    pub sentence: Sentence,
 }
 
 /// The same run without its last intervention.
@@ -137,6 +146,11 @@ impl Finding {
     /// Its key note, if it is one.
     pub const fn note(&self) -> Option<&KeyNote> {
         if let FindingKind::Note(note, _) = &self.kind { Some(note) } else { None }
+    }
+
+    /// Whether it is a key note that keeps the service going.
+    pub fn is_routine(&self) -> bool {
+        self.note().is_some_and(|note| note.is_routine)
     }
 
     /// Orders key notes: a new one before any other, and then by rank.

@@ -2,7 +2,7 @@
 //! the scenario), or without a scenario the introduction.
 
 use catalog::decks::pause_points_reached;
-use view_model::Frame;
+use view_model::{Frame, Repair};
 use yew::{AttrValue, Callback, Html, classes, html};
 
 use crate::base::ByAddress;
@@ -25,10 +25,10 @@ pub(crate) struct Navigation {
     pub(crate) side_action: Option<Action>,
     /// Whether the same run without the user's changes is beside it.
     pub(crate) shows_baseline: bool,
-    /// At an outcome, the command of a repair that the suspended script has left out.
-    pub(crate) repair: Option<String>,
-    /// Whether this is the crash of the home page.
-    pub(crate) is_first_crash: bool,
+    /// At an outcome, a repair that the suspended script has left out.
+    pub(crate) repair: Option<Repair>,
+    /// The link that is suggested after the crash of the home page.
+    pub(crate) sequel: Option<&'static str>,
     /// The title of the next scenario in the gallery.
     pub(crate) next: Option<AttrValue>,
     /// In a deck, the action after the last pause point of the slide.

@@ -1,8 +1,7 @@
 //! The controls while the script is suspended.
 
-use catalog::home::AFTER_CRASH;
 use catalog::links::Link;
-use view_model::{ActionStatus, Sentence, WhatIf};
+use view_model::{ActionStatus, Repair, WhatIf};
 use yew::{Callback, Html, classes, html};
 
 use super::Navigation;
@@ -31,9 +30,10 @@ impl Navigation {
         };
         let is_back = action == Action::BackToScript;
         let previous = Action::PreviousPausePoint;
-        let suggests_next = is_finished && self.is_first_crash;
-        let (title, onclick) = if suggests_next {
-            (None, intent.reform(|_| Intent::Open(Link::parse(AFTER_CRASH))))
+        let sequel = self.sequel.filter(|_| is_finished);
+        let suggests_next = sequel.is_some();
+        let (title, onclick) = if let Some(link) = sequel {
+            (None, intent.reform(move |_| Intent::Open(Link::parse(link))))
         } else {
             (Some(action_info(action).title()), on_action(action, intent))
         };
@@ -43,10 +43,10 @@ impl Navigation {
                     title={action_info(Action::CompareWithBaseline).title()} onclick={on_action(Action::CompareWithBaseline, intent)}>
                     { "Compare" }{ key(Action::CompareWithBaseline) }
                 </button>
-                if let Some(command) = self.repair.clone() {
-                    <button type="button" id="do-repair" class="button" title="The script would have done this next"
-                        onclick={intent.reform({ let command = command.clone(); move |_| Intent::Intervene(command.clone()) })}>
-                        { Sentence::from(command).capitalised().to_string() }
+                if let Some(Repair { command, sentence }) = self.repair.clone() {
+                    <button type="button" id="do-repair" class="button" title={sentence.to_string()}
+                        onclick={intent.reform(move |_| Intent::Intervene(command.clone()))}>
+                        { "Repair" }
                     </button>
                 }
                 if !self.has_story() {

@@ -165,6 +165,7 @@ impl Period {
     /// The interval since which its holder or leader has had that role. A time with a second holder,
     /// or one in which a leader cannot commit, does not interrupt it.
     #[expect(clippy::wildcard_enum_match_arm, reason = "only these values are roles")]
+    #[must_use]
     pub fn tenure_start(&self) -> Self {
         let (intervals, value) = (&self.lane().intervals, &self.interval().value);
         let start = match *value {

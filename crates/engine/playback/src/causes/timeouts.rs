@@ -4,10 +4,10 @@ use std::collections::{BTreeSet, VecDeque};
 
 use protocol::NodeId;
 use sim::{Choice, Event};
-use system_api::note_text;
 use view_model::{NoteText, Weight};
 
 use crate::replay::Observation;
+use crate::views::step_records::listed_note;
 
 /// The most timeouts that are kept. The oldest are dropped first.
 const TIMEOUTS_MAX: usize = 32;
@@ -57,7 +57,7 @@ impl Timeouts {
         }
         let notes = seen.events.iter().filter_map(|event| {
             let Event::Note { node, note } = event else { return None };
-            Some(note_text(world, *node, note)).filter(|it| it.weight != Weight::Silent)
+            listed_note(seen.run, *node, note)
         });
         let decision = notes.enumerate().find(|(_, it)| it.weight == Weight::KeyEvent);
         let Some((index, note)) = decision else { return };

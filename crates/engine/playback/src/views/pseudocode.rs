@@ -1,11 +1,11 @@
 //! The rule behind a past note. Its values come from a replay of that step.
 
 use sim::Event;
-use system_api::{note_text, pseudocode};
-use view_model::{Pseudocode, Weight};
+use system_api::pseudocode;
+use view_model::Pseudocode;
 
 use super::Inspector;
-use super::step_records::arrival;
+use super::step_records::{arrival, listed_note};
 use crate::replay::Replay;
 
 impl Inspector<'_> {
@@ -26,8 +26,7 @@ impl Inspector<'_> {
             let made = replay.step()?;
             let mut listed = replay.events().iter().filter_map(|event| {
                 let Event::Note { node, note } = event else { return None };
-                let weight = note_text(replay.world(), *node, note).weight;
-                (weight != Weight::Silent).then_some((*node, note))
+                listed_note(replay.run(), *node, note).map(|_| (*node, note))
             });
             let (node, note) = listed.nth(index)?;
             pseudocode((&before, replay.world()), arrival(&made.choice), node, note)

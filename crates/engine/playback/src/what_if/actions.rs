@@ -4,7 +4,7 @@ use protocol::NodeSet;
 use sim::{Choice, Fault, Sentence, sentence};
 use system_api::{Cluster, Config, Node, command_text};
 use verify::{ActionState, Run, Script};
-use view_model::Narration;
+use view_model::{Narration, Repair};
 
 use crate::faults::Sentences;
 use crate::ignored;
@@ -98,8 +98,8 @@ pub(super) fn changes_delays(choice: &Choice<Node>) -> bool {
     )
 }
 
-/// The command with which the script would have ended a fault that it has begun.
-pub(super) fn cancelled_repair(run: &Run<Cluster>, script: &Script<Cluster>) -> Option<String> {
+/// The action with which the script would have ended a fault that it has begun.
+pub(super) fn cancelled_repair(run: &Run<Cluster>, script: &Script<Cluster>) -> Option<Repair> {
     let mut cancelled = (0..run.actions().len())
         .filter(|index| matches!(run.actions()[*index], ActionState::Suspended))
         .filter_map(|index| run.choice_of(script, index));
@@ -107,5 +107,8 @@ pub(super) fn cancelled_repair(run: &Run<Cluster>, script: &Script<Cluster>) -> 
     let next = cancelled.find(|choice| matches!(choice, Choice::Fault(_)))?;
     let is_repair = matches!(&next, Choice::Fault(fault) if fault.is_repair());
     let world = run.world();
-    (is_repair && world.check(&next).is_ok()).then(|| command_text(world.config(), &next))
+    (is_repair && world.check(&next).is_ok()).then(|| Repair {
+        command: command_text(world.config(), &next),
+        sentence: Sentences::of(world).choice_sentence(&next),
+    })
 }

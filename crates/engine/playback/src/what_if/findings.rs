@@ -90,8 +90,13 @@ impl<'a> Runs<'a> {
         );
         let is_troubled = self.violation().is_some()
             || told.is_some_and(|(lane, _)| Health::Normal < lane.health(lane.intervals.len() - 1));
-        findings.extend(self.notes(is_troubled));
-        findings.extend(self.diagnosis(is_troubled));
+        let mut notes = self.candidate_notes();
+        if is_troubled {
+            // What keeps the service going explains no trouble that lasts.
+            notes.retain(|finding| !finding.is_routine());
+        }
+        findings.extend(best_notes(notes));
+        findings.extend(self.diagnosis().filter(|finding| finding.is_new || is_troubled));
         findings.order_by_key(|finding| finding.step);
         Outcome {
             findings,
@@ -158,33 +163,30 @@ impl<'a> Runs<'a> {
         })
     }
 
-    /// The best new key notes. Without any, the one that has kept the service going.
-    fn notes(self, is_troubled: bool) -> Vec<Finding> {
+    /// The key notes that are new, and those that keep the service going.
+    fn candidate_notes(self) -> Vec<Finding> {
         let marked =
             |finding: &Finding| Finding { is_new: self.is_new(finding), ..finding.clone() };
-        let mut notes: Vec<Finding> = self.actual.notes.iter().map(marked).collect();
-        notes.retain(|finding| {
-            let is_routine = finding.note().is_some_and(|note| note.is_routine);
-            if is_routine { !is_troubled } else { finding.is_new }
-        });
-        notes.order_by_key(|finding| Reverse(finding.priority()));
-        // A routine note is worth a stop only if it is the one that the outcome quotes.
-        let others = notes.split_off(notes.len().min(1));
-        let news = others
-            .into_iter()
-            .filter(|finding| finding.note().is_some_and(|note| !note.is_routine));
-        notes.extend(news.take(NOTES_MAX - 1));
-        notes
+        let notes = self.actual.notes.iter().map(marked);
+        notes.filter(|finding| finding.is_new || finding.is_routine()).collect()
     }
 
-    /// The diagnosis of the trouble at the end, or one that only this run has.
-    fn diagnosis(self, is_troubled: bool) -> Option<Finding> {
+    /// The diagnosis at the end of the run.
+    fn diagnosis(self) -> Option<Finding> {
         let at_us = self.actual.lanes.end_us;
         let finding = diagnosis(&self.actual.run, at_us)?;
         let is_new =
             diagnosis(&self.baseline.run, at_us).is_none_or(|usual| usual.kind != finding.kind);
-        (is_new || is_troubled).then_some(Finding { is_new, ..finding })
+        Some(Finding { is_new, ..finding })
     }
+}
+
+/// The notes that get a stop. A routine one does only if it is the one that the outcome quotes.
+fn best_notes(mut notes: Vec<Finding>) -> Vec<Finding> {
+    notes.order_by_key(|finding| Reverse(finding.priority()));
+    let others = notes.split_off(notes.len().min(1));
+    notes.extend(others.into_iter().filter(|finding| !finding.is_routine()).take(NOTES_MAX - 1));
+    notes
 }
 
 /// The start and the end of the incident that is read aloud, or else the last change of its lane.

@@ -141,7 +141,7 @@ impl Planner {
         let baseline = |until_us| {
             let recording = origin.continued(until_us, Goal::None, last_step);
             let edit = |script: &mut verify::Script<_>| {
-                self.episode.remove_from(&mut script.interventions)
+                self.episode.remove_from(&mut script.interventions);
             };
             Recording { replay: recording.replay.edited(edit), ..recording }
         };

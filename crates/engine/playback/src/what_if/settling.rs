@@ -34,8 +34,7 @@ pub(super) fn outcome_us(runs: Runs<'_>) -> u64 {
     if let Some(at_us) = violation_us {
         return at_us + 1;
     }
-    let notes =
-        runs.new_notes().filter(|finding| finding.note().is_some_and(|note| !note.is_routine));
+    let notes = runs.new_notes().filter(|finding| !finding.is_routine());
     let news_us = (notes.map(|finding| finding.at_us))
         .chain(changes_us(comparison))
         .chain(changes_us(comparison.reversed()))

@@ -83,7 +83,7 @@ fn best_note(timeline: &Timeline, lane: &Lane, index: usize) -> Option<Finding> 
     let mut notes = recorder.finish(replay.run(), until, reason).notes;
     // What keeps the service going explains only trouble that has ended.
     if is_conflict || until.0 == lane.last().to_us {
-        notes.retain(|finding| finding.note().is_some_and(|note| !note.is_routine));
+        notes.retain(|finding| !finding.is_routine());
     }
     notes.into_iter().rev().max_by_key(Finding::priority)
 }

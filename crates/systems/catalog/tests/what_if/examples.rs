@@ -52,8 +52,7 @@ const EXAMPLES: &[(&str, &str, usize, &str)] = &[
     ("gossip", "rumour", 1, "crash s1"),
     ("gossip", "indirect-ping", 1, "crash s3"),
     ("gossip", "or-set", 2, "isolate s2"),
-    ("zookeeper", "election", 1, "c1 release"),
-    ("zookeeper", "queue", 1, "c4 elect /election"),
+    ("zookeeper", "election", 1, "c1 release, then c1 elect /election"),
 ];
 
 impl Sim {

@@ -60,7 +60,7 @@ fn scripted_command_that_changes_a_lane_is_a_finding() {
 fn cancelled_repair_is_offered_until_it_is_made() {
     let mut sim = slide("redis", "fencing-token", 2);
     let outcome = sim.outcome_of(&["crash s1", "restart s1"]);
-    assert_eq!(outcome.cancelled_repair.as_deref(), Some("resume c1"));
+    assert_eq!(outcome.cancelled_repair.as_ref().unwrap().command, "resume c1");
     assert_eq!(sim.outcome_of(&["resume c1"]).cancelled_repair, None);
     // The script's restart belongs to a crash that is cancelled too.
     assert_eq!(slide("raft", "leader-crash", 1).outcome_of(&["crash s2"]).cancelled_repair, None);

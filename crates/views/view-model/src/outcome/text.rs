@@ -4,7 +4,7 @@
 
 use sim::{Sentence, sentence};
 
-use super::{Effect, Finding, FindingKind, Outcome};
+use super::{Baseline, Effect, Finding, FindingKind, Outcome};
 use crate::{Health, Lane, Narration, rounded_duration};
 
 /// Two findings that are less far apart happen at once.
@@ -35,8 +35,7 @@ impl Outcome {
     /// The caption of its stop. Both sentences are the headline, which every view has room for.
     pub fn caption(&self) -> Narration {
         let repair = self.cancelled_repair.as_ref();
-        let detail =
-            repair.map(|command| format!("The script would have gone on with “{command}”."));
+        let detail = repair.map(|repair| format!("Next, the script had: “{}”", repair.sentence));
         Narration { detail: detail.unwrap_or_default().into(), ..Narration::new(self.text(), "") }
     }
 
@@ -113,8 +112,8 @@ impl Outcome {
             sentence = sentence!(self.lanes, "with or without {}, {}", baseline.lacks, sentence);
         }
         let mut sentence = sentence.finished();
-        if let Some(invariant) = self.baseline.as_ref().and_then(|baseline| baseline.averted) {
-            sentence.push_str(&format!(" This time {invariant} holds."));
+        if let Some(Baseline { lacks, averted: Some(invariant), .. }) = &self.baseline {
+            sentence.push_str(&format!(" Without {lacks}, {invariant} would have been violated."));
         }
         sentence
     }

@@ -48,6 +48,10 @@ const SECTIONS: [(&str, Rows); 4] = [
                 "Narrates this step: `\"votes yes\"`; labels it in the sequence diagram.",
             ),
             (
+                "node.say(text, { rank })",
+                "Also lets an outcome quote it. The highest rank, up to 9, wins.",
+            ),
+            (
                 "node.show({ … }, colour)",
                 "Sets its row in the table, and may colour it `\"good\"`, `\"warning\"` or `\"bad\"`.",
             ),
