@@ -86,8 +86,11 @@ test("a three-slide talk with a question opens from its link with the same runs 
   await closed(page);
   const presented = await stops(page);
   const pauses = presented.filter((stop) => /^[1-9]/.test(stop.pause));
-  assert.deepEqual(pauses.map((stop) => stop.text), ["Who leads next?", "A follower takes over.", "The acceptors reply."]);
-  assert.deepEqual(pauses.slice(0, 2).map((stop) => stop.digest), [asked, answered]);
+  const authored = ["Who leads next?", "A follower takes over.", "The acceptors reply."];
+  const own = pauses.filter((stop) => authored.includes(stop.text));
+  assert.deepEqual(own.map((stop) => stop.text), authored);
+  assert.deepEqual(own.slice(0, 2).map((stop) => stop.digest), [asked, answered]);
+  assert.ok(pauses.some((stop) => /took over/.test(stop.text)), "the slide has the outcome of its fault");
 
   const reader = await synod.openPage({ hash: link.split("#")[1] });
   assert.deepEqual(await stops(reader), presented);

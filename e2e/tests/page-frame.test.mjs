@@ -206,7 +206,7 @@ test("menus, the drawer and buttons that disappear hand the focus on", async () 
   await page.focus("#faults-button");
   await press("Enter", "Tab", "Enter");
   await eventually.equal(() => page.locator("#faults-button").count(), 0, "the only fault is healed");
-  assert.equal(await focused(page), "do-play");
+  assert.equal(await focused(page), "do-continue", "the restart has its own stops");
   await page.focus("#do-lecture");
   await press("Enter");
   assert.equal(await focused(page), "do-lecture", "the button that leaves the lecture view");

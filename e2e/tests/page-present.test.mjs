@@ -92,7 +92,7 @@ test("a fault from the audience is narrated up to its outcome, and compared", as
     await jumpToPausePoint(page);
     stops.push(await place(page));
   }
-  assert.match(stops.map((stop) => stop.text).join(" "), /^s1 crashes.* a timer expires: .* wins term .*There was no leader for .* took over from s1/);
+  assert.match(stops.map((stop) => stop.text).join(" "), /^s1 crashes.* asks for votes .* is the leader.*There was no working leader for .* took over/);
   assert.deepEqual(await axe(page), []);
   await page.keyboard.press("Shift+C");
   await eventually.deepEqual(() => page.locator(".pane-name").allTextContents(), ["With “crash s1”", "Without “crash s1”"]);
@@ -144,7 +144,7 @@ test("PageDown narrates a task that is begun but not solved, and stays on its sl
     await jumpToPausePoint(page);
     stops.push(await place(page));
   } while (stops.at(-1).button === "Continue");
-  assert.match(stops.map((stop) => stop.text).join(" "), /a timer expires: .* wins term .* took over from/);
+  assert.match(stops.map((stop) => stop.text).join(" "), /asks for votes .* is the leader.* took over/);
   assert.deepEqual([stops.at(-1).slide, stops.at(-1).button], [slide, "Check"]);
   assert.equal(await page.locator(".suspended").count(), 0);
   await page.done();

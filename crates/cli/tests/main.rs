@@ -39,3 +39,4 @@ mod trace;
 mod trace_checker;
 mod trace_zookeeper;
 mod why;
+mod why_subjects;

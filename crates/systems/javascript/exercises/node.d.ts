@@ -43,10 +43,7 @@ interface SynodNode {
   random(): number;
   /** The monotonic clock, in milliseconds. */
   now(): number;
-  /**
-   * Narrates this step. The text follows the node's name: `"votes yes"`.
-   * A `rank` from 1 to 9 lets an outcome quote it. With `routine`, it may do so even if the fault has not caused it.
-   */
+  /** Narrates this step, after the node's name: `"votes yes"`. A `rank` from 1 to 9 lets an outcome quote it. */
   say(text: string, keyNote?: { rank: number; routine?: boolean }): void;
   /** Labels this step in the sequence diagram. */
   label(text: string | number): void;

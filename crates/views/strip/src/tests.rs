@@ -77,7 +77,7 @@ fn failover() -> Outcome {
         baseline: Some(Baseline {
             lanes: lanes(vec![lane(lock(), [(LaneValue::Holder(C1), 12_100 * MS)])], &[]),
             lacks: "the crash",
-            averted: None,
+            has_own_violation: false,
         }),
         topic: Some(lock()),
         effect: Effect::Incident(1),

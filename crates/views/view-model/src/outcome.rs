@@ -54,8 +54,8 @@ pub struct Baseline {
     pub lanes: Lanes,
     /// What it lacks: `the crash`.
     pub lacks: &'static str,
-    /// An invariant that only it violates.
-    pub averted: Option<&'static str>,
+    /// Whether only it violates an invariant.
+    pub has_own_violation: bool,
 }
 
 /// How a lane differs from that of the baseline.
@@ -206,7 +206,7 @@ impl Outcome {
     pub fn changes_nothing(&self) -> bool {
         let Some(baseline) = &self.baseline else { return false };
         self.effect == Effect::None
-            && baseline.averted.is_none()
+            && !baseline.has_own_violation
             && !self.findings.iter().any(|finding| finding.is_new)
     }
 }

@@ -1,7 +1,8 @@
 //! Tests of the navigation in a deck.
 
 use catalog::links::Link;
-use run_format::deck;
+use playback::OpensAt;
+use run_format::deck::{self, Content};
 
 use crate::test_support::{address, last_notice, workspace};
 use crate::ui::effect::Effects;
@@ -118,4 +119,16 @@ fn outcome_does_not_answer_question() {
         let slider = workspace.deck.as_ref().unwrap().slider.as_ref().unwrap();
         assert_eq!(slider.shown_outcome(&workspace.pane().data.frame).is_some(), is_shown);
     }
+}
+
+#[test]
+fn stop_beyond_the_last_opens_the_outcome() {
+    let mut page = workspace("#deck=raft&slide=leader-crash&stop=1");
+    let fx = &mut Effects::default();
+    page.session.inject("crash s2", fx);
+    let mut talk = deck::read(DECK).unwrap();
+    talk.slides[0].content = Content::Run(Box::new(page.session.save(OpensAt::Start)));
+    let link = deck::link::encode(&talk).unwrap();
+    let page = workspace(&format!("#{link}&slide=1&stop=99"));
+    assert!(page.pane().run.simulation.outcome().is_some());
 }

@@ -146,3 +146,32 @@ fn only_some_slides_have_a_strip() {
         assert_eq!(shown.map(|it| it.rows.len()), rows, "{slide}");
     }
 }
+
+#[test]
+fn fault_in_a_run_without_a_script_has_its_outcome() {
+    let mut page = workspace("#system=raft");
+    page.session.seek(Seek::To(1_000_000), &mut Effects::default());
+    play_to_outcome(&mut page, "crash leader");
+    assert!(page.caption().announcement().contains("took over"));
+    assert_eq!(layout(&mut page).unwrap().rows.len(), 2);
+}
+
+#[test]
+fn comparison_tells_the_outcomes_of_both_runs() {
+    let mut page = workspace("#deck=operations&slide=five-instead-of-three&stop=1");
+    let fx = &mut Effects::default();
+    page.session.inject("crash s3", fx);
+    page.session.finish_planning(fx);
+    let mut captions = Vec::new();
+    for _ in 0..10 {
+        page.session.seek(Seek::NextPausePoint, fx);
+        page.refresh(fx);
+        captions.push(page.caption().announcement());
+    }
+    let has_both = |caption: &String| {
+        caption.matches("leader").count() >= 2
+            && caption.matches("Servers: ").count() == 2
+            && caption.contains("took over")
+    };
+    assert!(captions.iter().any(has_both), "{captions:#?}");
+}

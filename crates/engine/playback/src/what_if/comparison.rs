@@ -114,16 +114,24 @@ impl<'a> Comparison<'a> {
     /// The lane of the requests, if they take clearly more or less time than in the baseline.
     fn latency(self) -> Option<(&'a Lane, Effect)> {
         let topic = Topic::Requests(None);
-        // A fault that changes the latency begins a new interval.
-        let latest = |lanes: &Lanes| {
-            let served = lanes.get(&topic)?.intervals.iter().rfind(|interval| {
-                interval.value == LaneValue::Served && 0 < interval.requests.timed
-            })?;
-            let is_sample = self.changes_delays || SAMPLE_MIN <= served.requests.timed;
-            if is_sample && self.includes(served) { served.requests.latency_us() } else { None }
+        let (lane, other) = (self.actual.get(&topic)?, self.baseline.get(&topic)?);
+        let is_timed = |interval: &&Interval| {
+            interval.value == LaneValue::Served && 0 < interval.requests.timed
         };
-        let (mean_us, usual_us) = (latest(self.actual)?, latest(self.baseline)?);
-        let lane = self.actual.get(&topic)?;
+        // A fault that changes the latency begins a new interval, but only in the run.
+        let own = lane.intervals.iter().rfind(is_timed).filter(|own| self.includes(own))?;
+        let usual = other.intervals.iter().rfind(is_timed).filter(|usual| self.includes(usual))?;
+        let mut earlier = lane.intervals.iter().filter(|earlier| earlier.step < own.step);
+        let shared =
+            earlier.rfind(|earlier| earlier.step == usual.step && earlier.step < self.from_step);
+        let shared = shared.map(|interval| interval.requests).unwrap_or_default();
+        let usual_count = usual.requests.timed.checked_sub(shared.timed)?;
+        if !self.changes_delays && own.requests.timed.min(usual_count) < SAMPLE_MIN {
+            return None;
+        }
+        let usual_sum_us = usual.requests.latency_sum_us.checked_sub(shared.latency_sum_us)?;
+        let usual_us = usual_sum_us.checked_div(usual_count.into())?;
+        let mean_us = own.requests.latency_us()?;
         differ_clearly(mean_us, usual_us).then_some((lane, Effect::Latency { mean_us, usual_us }))
     }
 }

@@ -104,7 +104,7 @@ impl<'a> Runs<'a> {
             baseline: Some(Baseline {
                 lanes: self.baseline.lanes.clone(),
                 lacks: noun,
-                averted: self.averted().map(|violation| violation.invariant.name),
+                has_own_violation: self.averted().is_some(),
             }),
             topic: told.map(|(lane, _)| lane.topic.clone()),
             effect,

@@ -89,7 +89,8 @@ fn falsehood(text: &str, outcome: &Outcome, [run, baseline]: &[Replayed; 2]) -> 
         match words.get(index + 1) {
             Some(unit @ &("s" | "ms")) => {
                 let mut known_us = durations_us(lane, outcome.from_us);
-                known_us.extend(baseline.lanes.get(&lane.topic).into_iter().flat_map(latencies_us));
+                let usual = baseline.lanes.get(&lane.topic);
+                known_us.extend(usual.iter().flat_map(|usual| usual_latencies_us(usual, lane)));
                 !known_us.iter().any(|us| is_about(words[*index], unit, *us))
             }
             _ => !names_and_counts(&run.lanes, lane, outcome.from_us)
@@ -101,6 +102,16 @@ fn falsehood(text: &str, outcome: &Outcome, [run, baseline]: &[Replayed; 2]) -> 
 
 fn latencies_us(lane: &Lane) -> impl Iterator<Item = u64> {
     lane.intervals.iter().filter_map(|interval| interval.requests.latency_us())
+}
+
+/// The latencies of a baseline's lane, also without the requests that it shares with the run's.
+fn usual_latencies_us(usual: &Lane, own: &Lane) -> Vec<u64> {
+    let since_fault = usual.intervals.iter().filter_map(|whole| {
+        let shared = own.intervals.iter().find(|part| part.step == whole.step)?.requests;
+        let count = whole.requests.timed.checked_sub(shared.timed)?;
+        whole.requests.latency_sum_us.checked_sub(shared.latency_sum_us)?.checked_div(count.into())
+    });
+    since_fault.chain(latencies_us(usual)).collect()
 }
 
 /// The latencies of a lane, the length of each time of trouble, and their total since a time.

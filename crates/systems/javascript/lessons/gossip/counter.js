@@ -46,7 +46,7 @@ function onMessage(node, from, msg) {
   if (value() !== before) {
     save(node);
     const text = `merges ${from}'s state and has ${value()}`;
-    node.say(text, { rank: 2, routine: true });
+    node.say(text);
   }
 }
 

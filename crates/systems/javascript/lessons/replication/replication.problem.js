@@ -171,9 +171,8 @@ function describeReads(run, reads, write) {
       const isTold = write && !write.reply && write.server === read.server;
       return isTold ? failed : failed + obstacle(run, read);
     }
-    const { role } = run.reports[read.server];
-    const isLed = run.up.some((s) => run.reports[s].role === "primary");
-    return role === "backup" && !isLed ? `with no primary, ${failed}` : failed;
+    const isBackup = run.reports[read.server].role === "backup";
+    return isBackup ? `${read.server} is only a backup, so ${failed}` : failed;
   }
   const value = valueIn(read) ?? "nothing";
   const what = read === staleRead ? `the stale value ${value}` : value;

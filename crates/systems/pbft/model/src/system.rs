@@ -318,6 +318,10 @@ impl Presentation for Pbft {
         waits::diagnosis(world)
     }
 
+    fn impairment(&self, world: &World<Cluster>) -> Option<sim::Sentence> {
+        waits::unnoticed_loss(world)
+    }
+
     fn electorate(&self, world: &World<Cluster>, _: NodeSet) -> Option<Electorate> {
         let config = core_config(world.config());
         Some(Electorate::new("replicas", (config.replicas(), config.quorum())))

@@ -2,7 +2,7 @@
 
 use pbft::{Adversary, Behaviour, Client, Phase, SeqNo, Signed, SlotStatus};
 use protocol::{NodeId, NodeSet};
-use sim::World;
+use sim::{Sentence, World, sentence};
 use system_api::{Cluster, Exchange, Quorum, Requirement, Wait, outage};
 
 use crate::panels::phase;
@@ -123,6 +123,22 @@ pub(crate) fn diagnosis(world: &World<Cluster>) -> Option<String> {
     let replicas = Quorum::new("replicas", (config.replicas(), config.quorum()));
     let diagnosis = Quorum { timeout: "view-change timeout", ..replicas }.diagnose(world);
     diagnosis.or_else(|| silence(world))
+}
+
+/// Says so if the primary is lost while no backup expects anything of it.
+pub(crate) fn unnoticed_loss(world: &World<Cluster>) -> Option<Sentence> {
+    let replicas = core_config(world.config()).replicas();
+    let running = || replicas.iter().filter_map(|node| replica(world, node));
+    let primary = running().next()?.primary();
+    let state = outage(world, primary, replicas.without([primary].into_iter().collect()))?;
+    let is_idle = world.hosts().all(|(node, _)| node_wait(world, node).is_none());
+    (is_idle && running().all(|local| local.primary() == primary)).then(|| {
+        sentence!(
+            world,
+            "{} is {state}, but no request is waiting, so no backup times out",
+            primary
+        )
+    })
 }
 
 /// Says so if the replicas that run are a quorum only with those that stay silent.

@@ -46,7 +46,8 @@ pub(crate) fn key_note_values(world: &World<Cluster>, server: NodeId, note: &Not
     let Note::Server(ServerNote::Expired(entry)) = note else { return Data::new() };
     let wall_us = |node| world.host(node).map(|host| host.clocks.at(world.now()).wall);
     let is_paused = world.host(entry.writer).is_some_and(|host| host.paused);
-    data! { early: wall_us(entry.writer) < wall_us(server), paused: is_paused }
+    let (own_us, holders_us) = (wall_us(server), wall_us(entry.writer));
+    data! { early: holders_us < own_us, late: own_us < holders_us, paused: is_paused }
 }
 
 fn key(entry: &Entry) -> Data {

@@ -47,8 +47,13 @@ impl Lanes {
                 sentence!(self, "{} {has}had no list of instances for {length}", caller)
             }
             (LaneValue::List { dead, .. }, Topic::List(caller)) if !dead.is_empty() => {
-                let dead = self.list(*dead);
-                sentence!(self, "{} {has}kept the unusable {} listed for {length}", caller, dead)
+                let (dead, cannot) = (self.list(*dead), tense("cannot", "could not"));
+                sentence!(
+                    self,
+                    "for {length}, {} {has}kept listing {}, which {cannot} serve it",
+                    caller,
+                    dead
+                )
             }
             (LaneValue::List { missing, .. }, Topic::List(caller)) if !missing.is_empty() => {
                 let missing = self.list(*missing);
@@ -78,6 +83,9 @@ impl Lanes {
         let verb = match value {
             LaneValue::Custom(..) => {
                 return Some(sentence!(self, "now {}", self.change(lane, last)));
+            }
+            LaneValue::Served if lane.health(index) == Health::Outage => {
+                return Some(format!("then {}s succeeded again", self.terms.request).into());
             }
             LaneValue::Chosen(values) => {
                 return Some(format!("then {} was chosen", values[0]).into());

@@ -4,7 +4,7 @@
 
 use sim::{Sentence, sentence};
 
-use super::{Baseline, Effect, Finding, FindingKind, Outcome};
+use super::{Effect, Finding, FindingKind, Outcome};
 use crate::{Health, Lane, Narration, rounded_duration};
 
 /// Two findings that are less far apart happen at once.
@@ -111,11 +111,7 @@ impl Outcome {
         if let Some(baseline) = self.baseline.as_ref().filter(|_| is_usual) {
             sentence = sentence!(self.lanes, "with or without {}, {}", baseline.lacks, sentence);
         }
-        let mut sentence = sentence.finished();
-        if let Some(Baseline { lacks, averted: Some(invariant), .. }) = &self.baseline {
-            sentence.push_str(&format!(" Without {lacks}, {invariant} would have been violated."));
-        }
-        sentence
+        sentence.finished()
     }
 
     fn violation_clause(&self) -> Option<Sentence> {
