@@ -36,7 +36,7 @@ test("keyboard only: crash the leader, isolate a server, step, step back, share"
   assert.equal((await faults(page)).length, 2);
   await page.keyboard.press("l");
   const link = await page.inputValue("#share-link");
-  assert.match(link, /#s=1\./);
+  assert.match(link, /#s=3\./);
   await eventually.match(() => page.textContent("#share-length"), new RegExp(`^${link.length} characters`));
   await page.keyboard.press("Escape");
   await page.waitForSelector("dialog", { state: "detached" });

@@ -49,7 +49,7 @@ test("a slider replays the run, survives a reload, and leaves PageDown to the de
   const page = await openDeck();
   await page.keyboard.press("PageDown");
   await page.locator("#slide-slider").press("ArrowRight");
-  await eventually.match(() => page.textContent(".slider-outcome"), /The lock never has two holders/);
+  await eventually.match(() => page.textContent(".slider-outcome"), /^Nobody held the lock for \d+ ms\. Then c2 got it/);
   await page.keyboard.press("PageDown");
   await eventually.match(() => address(page), /&slide=holder&value=30s&pause=1$/);
   const digest = await api(page).digest();

@@ -73,8 +73,10 @@ test("the editor, the talk, the handout and the address number generated stops a
   assert.deepEqual(await axe(page), []);
 
   const reader = await assertAgreement(page);
+  // The stop before the last is the author's own, whose number as a pause point happens to be the same.
   await reader.keyboard.press("PageUp");
-  await eventually.match(() => reader.evaluate(() => location.hash), new RegExp(`&stop=${names.length - 5}$`));
+  await reader.keyboard.press("PageUp");
+  await eventually.match(() => reader.evaluate(() => location.hash), new RegExp(`&stop=${names.length - 6}$`));
   const left = await place(reader);
   await reader.reload();
   await isReady(reader);

@@ -183,7 +183,7 @@ impl Outcome {
         }
         let lane = self.lane()?;
         lane.indices().rfind(|index| {
-            lane.health(*index) == Health::Unsafe && self.from_us < lane.intervals[*index].to_us
+            lane.health(*index) == Health::Unsafe && self.from_us <= lane.intervals[*index].to_us
         })
     }
 

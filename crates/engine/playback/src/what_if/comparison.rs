@@ -16,6 +16,8 @@ pub(super) struct Comparison<'a> {
     pub(super) actual: &'a Lanes,
     /// Empty for a run without an intervention, in which everything is news.
     pub(super) baseline: &'a Lanes,
+    /// The lanes that both have, up to the intervention.
+    pub(super) before: &'a Lanes,
     /// The time of the intervention, in microseconds.
     pub(super) from_us: u64,
     /// Its step. Both runs have the same steps before it.
@@ -53,7 +55,7 @@ impl<'a> Comparison<'a> {
         found.or_else(|| self.latency()).or(Some((main, Effect::None)))
     }
 
-    /// The indices of the intervals in which something is wrong, after the intervention.
+    /// The indices of the intervals in which something is wrong, up to or after the intervention.
     pub(super) fn incidents(self, lane: &'a Lane) -> impl Iterator<Item = usize> + Clone {
         (0..lane.intervals.len()).filter(move |index| {
             let (health, span) = (lane.health(*index), lane.span(*index));
@@ -61,7 +63,7 @@ impl<'a> Comparison<'a> {
                 && span.end < self.actual.end_us
                 && health < Health::Unsafe
                 && lane.intervals[*index].requests.failed() == 0;
-            Health::Normal < health && !is_brief && self.includes(&lane.intervals[*index])
+            Health::Normal < health && !is_brief && self.from_us <= lane.intervals[*index].to_us
         })
     }
 
@@ -81,11 +83,6 @@ impl<'a> Comparison<'a> {
         let usual_us = usual().map(Interval::duration_us).sum();
         let is_explained = self.has_new_note || self.changes_delays;
         if is_explained && differ_clearly(own_us, usual_us) { own().collect() } else { Vec::new() }
-    }
-
-    /// Whether an interval reaches beyond the intervention.
-    pub(super) const fn includes(self, interval: &Interval) -> bool {
-        self.from_us < interval.to_us || self.from_step <= interval.step
     }
 
     fn worst_incident(self, lanes: impl Iterator<Item = &'a Lane>) -> Option<(&'a Lane, Effect)> {
@@ -112,28 +109,33 @@ impl<'a> Comparison<'a> {
     }
 
     /// The lane of the requests, if they take clearly more or less time than in the baseline.
-    fn latency(self) -> Option<(&'a Lane, Effect)> {
+    pub(super) fn latency(self) -> Option<(&'a Lane, Effect)> {
         let topic = Topic::Requests(None);
-        let (lane, other) = (self.actual.get(&topic)?, self.baseline.get(&topic)?);
-        let is_timed = |interval: &&Interval| {
-            interval.value == LaneValue::Served && 0 < interval.requests.timed
-        };
-        // A fault that changes the latency begins a new interval, but only in the run.
-        let own = lane.intervals.iter().rfind(is_timed).filter(|own| self.includes(own))?;
-        let usual = other.intervals.iter().rfind(is_timed).filter(|usual| self.includes(usual))?;
-        let mut earlier = lane.intervals.iter().filter(|earlier| earlier.step < own.step);
-        let shared =
-            earlier.rfind(|earlier| earlier.step == usual.step && earlier.step < self.from_step);
-        let shared = shared.map(|interval| interval.requests).unwrap_or_default();
-        let usual_count = usual.requests.timed.checked_sub(shared.timed)?;
-        if !self.changes_delays && own.requests.timed.min(usual_count) < SAMPLE_MIN {
-            return None;
-        }
-        let usual_sum_us = usual.requests.latency_sum_us.checked_sub(shared.latency_sum_us)?;
-        let usual_us = usual_sum_us.checked_div(usual_count.into())?;
-        let mean_us = own.requests.latency_us()?;
+        let (mean_us, usual_us) = (self.latency_us(self.actual)?, self.latency_us(self.baseline)?);
+        let lane = self.actual.get(&topic)?;
         differ_clearly(mean_us, usual_us).then_some((lane, Effect::Latency { mean_us, usual_us }))
     }
+
+    /// The mean latency of the last requests that were served, without those before the intervention.
+    fn latency_us(self, lanes: &Lanes) -> Option<u64> {
+        let served = last_served(lanes)?;
+        let earlier = last_served(self.before).filter(|earlier| earlier.step == served.step);
+        let earlier = earlier.map(|interval| interval.requests).unwrap_or_default();
+        let count = served.requests.timed.checked_sub(earlier.timed)?;
+        if served.to_us <= self.from_us || (count < SAMPLE_MIN && !self.changes_delays) {
+            return None;
+        }
+        served
+            .requests
+            .latency_sum_us
+            .checked_sub(earlier.latency_sum_us)?
+            .checked_div(count.into())
+    }
+}
+
+fn last_served(lanes: &Lanes) -> Option<&Interval> {
+    let mut intervals = lanes.get(&Topic::Requests(None))?.intervals.iter();
+    intervals.rfind(|interval| interval.value == LaneValue::Served && 0 < interval.requests.timed)
 }
 
 /// Whether trouble in this lane is worth telling although the main lane has none.

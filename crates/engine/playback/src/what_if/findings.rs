@@ -6,7 +6,7 @@ use scene::Order;
 use sim::Sentence;
 use system_api::Cluster;
 use verify::{Run, Violation};
-use view_model::{Baseline, Effect, Finding, FindingKind, Health, Lane, Outcome, Topic};
+use view_model::{Baseline, Effect, Finding, FindingKind, Health, Lane, Lanes, Outcome, Topic};
 
 use super::comparison::Comparison;
 use super::record::Record;
@@ -16,8 +16,9 @@ const NOTES_MAX: usize = 3;
 const SCRIPTED_MAX: usize = 2;
 
 /// What is known of the intervention that a baseline lacks.
-#[derive(Clone, Copy)]
 pub(super) struct Fork {
+    /// The lanes up to it.
+    pub(super) lanes: Lanes,
     pub(super) from_us: u64,
     pub(super) from_step: u64,
     /// See [`Comparison::round_trips_us`].
@@ -32,7 +33,7 @@ pub(super) struct Fork {
 /// A run and its baseline, up to the same time.
 #[derive(Clone, Copy)]
 pub(super) struct Runs<'a> {
-    pub(super) fork: Fork,
+    pub(super) fork: &'a Fork,
     pub(super) actual: &'a Record,
     pub(super) baseline: &'a Record,
     /// The baseline as far as it was played, which decides what is new.
@@ -41,10 +42,11 @@ pub(super) struct Runs<'a> {
 
 impl<'a> Runs<'a> {
     pub(super) fn comparison(self) -> Comparison<'a> {
-        let Fork { from_us, from_step, round_trips_us, changes_delays, .. } = self.fork;
+        let Fork { from_us, from_step, round_trips_us, changes_delays, .. } = *self.fork;
         Comparison {
             actual: &self.actual.lanes,
             baseline: &self.baseline.lanes,
+            before: &self.fork.lanes,
             from_us,
             from_step,
             round_trips_us,
@@ -72,7 +74,7 @@ impl<'a> Runs<'a> {
 
     /// The outcome at the end of both runs.
     pub(super) fn outcome(self) -> Outcome {
-        let Fork { from_us, from_step, noun, .. } = self.fork;
+        let Fork { from_us, from_step, noun, .. } = *self.fork;
         let comparison = self.comparison();
         // An intervention that stops all clients leaves the run without its main lane.
         let main = self.baseline.lanes.main().map(|lane| &lane.topic);

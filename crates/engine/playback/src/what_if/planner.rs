@@ -7,7 +7,7 @@ use std::ops::ControlFlow;
 
 use protocol::Micros;
 use run_format::ClockMode;
-use view_model::Outcome;
+use view_model::{Lanes, Outcome};
 
 use super::findings::{Fork, Runs};
 use super::record::{Goal, Record, Recorder};
@@ -74,8 +74,9 @@ impl Planner {
         let choices: Vec<_> = removed.filter_map(system_api::ParsedCommand::choice).collect();
         let fork = Fork {
             from_us: last.at_us,
-            // Only the first replay tells.
+            // Only the first replay tells these two.
             from_step: 0,
+            lanes: Lanes::default(),
             round_trips_us: round_trips_us(timeline),
             changes_delays: choices.iter().any(|choice| actions::changes_delays(choice)),
             noun: actions::noun(timeline.playhead().world().config(), &choices),
@@ -130,11 +131,12 @@ impl Planner {
             }
             None if reason == StopReason::TimedOut || recorder.has_reached_goal(replay.run()) => {
                 self.fork.from_step = replay.world().steps() + 1;
+                self.fork.lanes = recorder.clone().finish(replay.run(), until, reason).lanes;
                 Recording { replay, recorder, until }
             }
             None => return ControlFlow::Break(None),
         };
-        let fork = self.fork;
+        let fork = &self.fork;
         let goal = self.episode.departure.task.map_or(Goal::None, Goal::Solution);
         let last_step = fork.from_step + self.steps_max;
         let actual = |until_us| origin.continued(until_us, goal, last_step);

@@ -1,6 +1,6 @@
 //! Chooses the time of the outcome: when the run has settled, or will not do so any more.
 
-use view_model::{Health, Lane};
+use view_model::{Effect, Health, Lane};
 
 use super::comparison::{Comparison, concerns_users};
 use super::findings::Runs;
@@ -8,6 +8,8 @@ use crate::lanes::STALL_US_MAX;
 
 /// If a lane keeps failing, the outcome waits for this many incidents.
 const INCIDENTS_MAX: usize = 4;
+/// If requests take another time, it waits for as long as this many of them take.
+const LATENCIES_SHOWN: u64 = 10;
 
 /// The time of the outcome, in microseconds, from runs that were played beyond it.
 pub(super) fn outcome_us(runs: Runs<'_>) -> u64 {
@@ -51,7 +53,8 @@ fn first_conflict(comparison: Comparison<'_>) -> Option<(u64, u64)> {
     (comparison.from_step <= conflict.step).then_some((conflict.from_us, conflict.to_us))
 }
 
-/// When the first incidents of the main lane end, and the new ones of the other lanes.
+/// When the first incidents of the main lane end, and the new ones of the other lanes, and when
+/// another latency shows.
 fn changes_us(comparison: Comparison<'_>) -> Vec<u64> {
     let Some(main) = comparison.actual.main() else { return Vec::new() };
     let mut times = Vec::new();
@@ -62,6 +65,9 @@ fn changes_us(comparison: Comparison<'_>) -> Vec<u64> {
     for lane in comparison.actual.lanes.iter().filter(|lane| concerns_users(lane)) {
         let incidents = comparison.new_incidents(lane).into_iter().take(INCIDENTS_MAX);
         times.extend(incidents.map(|index| end_us(comparison, lane, index)));
+    }
+    if let Some((_, Effect::Latency { mean_us, .. })) = comparison.latency() {
+        times.push(comparison.from_us + LATENCIES_SHOWN * mean_us);
     }
     times
 }

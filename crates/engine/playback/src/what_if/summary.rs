@@ -18,6 +18,7 @@ pub(crate) fn summary(timeline: &Timeline, from_us: u64, topic: Option<&Topic>) 
     let mut comparison = Comparison {
         actual: &lanes,
         baseline: &Lanes::default(),
+        before: &Lanes::default(),
         from_us,
         from_step: timeline.steps_until(from_us) + 1,
         round_trips_us: round_trips_us(timeline),

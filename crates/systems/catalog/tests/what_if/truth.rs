@@ -19,6 +19,8 @@ use crate::harness::{Sim, course};
 /// A run up to the time of an outcome.
 struct Replayed {
     lanes: Lanes,
+    /// Its lanes just before the intervention.
+    before: Lanes,
     /// Every key note, with its step.
     notes: Vec<(u64, KeyNote)>,
     /// What the system says at the end: its diagnosis, the evidence of its violations, and so on.
@@ -26,7 +28,7 @@ struct Replayed {
 }
 
 impl Replayed {
-    fn of(saved: &SavedRun, end_us: u64) -> Self {
+    fn of(saved: &SavedRun, from_step: u64, end_us: u64) -> Self {
         let system = synod_catalog::find(&saved.system).unwrap().system;
         let (mut run, script) = Run::<Cluster>::open(system, saved).unwrap();
         let (mut notes, mut events) = (Vec::new(), Vec::new());
@@ -45,8 +47,10 @@ impl Replayed {
             statements.extend([violation.message.to_string(), violation.invariant.name.to_owned()]);
         }
         let mut sim = Sim::open(saved);
+        while sim.0.seek(Seek::AfterStep(from_step - 1), u32::MAX).stop == StopReason::Violation {}
+        let before = sim.0.timeline().lanes();
         while sim.0.seek(Seek::To(end_us), u32::MAX).stop == StopReason::Violation {}
-        Self { lanes: sim.0.timeline().lanes(), notes, statements }
+        Self { lanes: sim.0.timeline().lanes(), before, notes, statements }
     }
 }
 
@@ -89,8 +93,8 @@ fn falsehood(text: &str, outcome: &Outcome, [run, baseline]: &[Replayed; 2]) -> 
         match words.get(index + 1) {
             Some(unit @ &("s" | "ms")) => {
                 let mut known_us = durations_us(lane, outcome.from_us);
-                let usual = baseline.lanes.get(&lane.topic);
-                known_us.extend(usual.iter().flat_map(|usual| usual_latencies_us(usual, lane)));
+                known_us.extend(latencies_us(&run.lanes, &run.before));
+                known_us.extend(latencies_us(&baseline.lanes, &baseline.before));
                 !known_us.iter().any(|us| is_about(words[*index], unit, *us))
             }
             _ => !names_and_counts(&run.lanes, lane, outcome.from_us)
@@ -100,24 +104,23 @@ fn falsehood(text: &str, outcome: &Outcome, [run, baseline]: &[Replayed; 2]) -> 
     Some(format!("“{}” is not in the lane", words[unknown]))
 }
 
-fn latencies_us(lane: &Lane) -> impl Iterator<Item = u64> {
-    lane.intervals.iter().filter_map(|interval| interval.requests.latency_us())
-}
-
-/// The latencies of a baseline's lane, also without the requests that it shares with the run's.
-fn usual_latencies_us(usual: &Lane, own: &Lane) -> Vec<u64> {
-    let since_fault = usual.intervals.iter().filter_map(|whole| {
-        let shared = own.intervals.iter().find(|part| part.step == whole.step)?.requests;
-        let count = whole.requests.timed.checked_sub(shared.timed)?;
-        whole.requests.latency_sum_us.checked_sub(shared.latency_sum_us)?.checked_div(count.into())
+/// The mean latencies of a lane, also without the requests that the earlier lanes have.
+fn latencies_us(lanes: &Lanes, earlier: &Lanes) -> Vec<u64> {
+    let [all, earlier] = [lanes, earlier]
+        .map(|lanes| lanes.get(&Topic::Requests(None)).map_or(&[][..], |lane| &lane.intervals));
+    let since = all.iter().filter_map(|whole| {
+        let part = earlier.iter().find(|part| part.step == whole.step)?.requests;
+        let count = whole.requests.timed.checked_sub(part.timed)?;
+        whole.requests.latency_sum_us.checked_sub(part.latency_sum_us)?.checked_div(count.into())
     });
-    since_fault.chain(latencies_us(usual)).collect()
+    since.chain(all.iter().filter_map(|interval| interval.requests.latency_us())).collect()
 }
 
 /// The latencies of a lane, the length of each time of trouble, and their total since a time.
 fn durations_us(lane: &Lane, from_us: u64) -> Vec<u64> {
     let is_trouble = |interval: &&Interval| Health::Normal < lane.topic.health(&interval.value);
-    let mut durations: Vec<u64> = latencies_us(lane).collect();
+    let mut durations: Vec<u64> =
+        lane.intervals.iter().filter_map(|interval| interval.requests.latency_us()).collect();
     for (index, first) in lane.intervals.iter().enumerate() {
         let later = lane.intervals[index..].iter().take_while(is_trouble);
         durations.extend(
@@ -175,7 +178,7 @@ impl Sim {
     /// The run and its baseline up to the outcome, at which the playhead is.
     fn replayed(&self) -> [Replayed; 2] {
         let saved = [self.0.save(OpensAt::Start), self.0.consequences().baseline().unwrap()];
-        saved.map(|saved| Replayed::of(&saved, self.now()))
+        saved.map(|saved| Replayed::of(&saved, self.0.outcome().unwrap().from_step, self.now()))
     }
 }
 

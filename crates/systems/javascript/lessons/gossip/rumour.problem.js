@@ -82,7 +82,7 @@ problem.outcome((run) => {
   if (left.length > 0) {
     return left.length === 1
       ? `every running server but ${left[0]} knows the rumour`
-      : `${left.length} of ${all} running servers lack the rumour`;
+      : `${left.length} running servers lack the rumour`;
   }
   const time = rounds > 1 ? ` in ${rounds} rounds` : "";
   const text = `the rumour reaches all ${all} running servers${time}`;

@@ -9,6 +9,8 @@ const started = new Set();
 // Each server with each snapshot for which it has sent markers.
 /** @type {Set<string>} */
 const recorded = new Set();
+// The money that has been sent and not received.
+let unreceived = 0;
 
 problem.requests((client, number, run) => {
   if (number % 3 === 0) {
@@ -30,6 +32,10 @@ problem.observe((event) => {
     started.add(String(event.message.id ?? 1));
   } else if (event.type === "send" && event.message.type === "Marker") {
     recorded.add(`${event.node} ${event.message.id}`);
+  } else if (event.type === "send" && event.message.type === "Transfer") {
+    unreceived += Number(event.message.amount);
+  } else if (event.type === "receive" && event.message.type === "Transfer") {
+    unreceived -= Number(event.message.amount);
   }
 });
 
@@ -109,11 +115,8 @@ problem.lane("Snapshot", (run) => {
   return correct ? text : { text, health: "unsafe" };
 });
 
-problem.outcome((run) => {
-  const id = [...started].pop();
-  if (id === undefined) {
-    return undefined;
-  }
+/** @type {(run: ProblemRun, id: string) => string} */
+function describe(run, id) {
   if (unfinished(run, id)) {
     return `${obstacle(run, id)}, so the snapshot is incomplete`;
   }
@@ -122,4 +125,13 @@ problem.outcome((run) => {
   const sum = balances + inFlight;
   const verdict = sum === total ? `all ${total}` : `${sum} instead of ${total}`;
   return `the snapshot has ${balances} in balances and ${inFlight} in flight: ${verdict}`;
+}
+
+problem.outcome((run) => {
+  const id = [...started].pop();
+  const clauses = [
+    unreceived > 0 && `a payment of ${unreceived} has not arrived`,
+    id !== undefined && describe(run, id),
+  ];
+  return clauses.filter(Boolean).join("; ") || undefined;
 });

@@ -3,7 +3,7 @@
 use protocol::{NodeId, NodeSet};
 use raft::Note;
 use sim::World;
-use system_api::{Cluster, Data, data, outage};
+use system_api::{Cluster, Data, Role, data, outage};
 
 /// A file for [`KeyNotes`](system_api::KeyNotes).
 pub const KEY_NOTES: &str = include_str!("key_notes.txt");
@@ -11,7 +11,12 @@ pub const KEY_NOTES: &str = include_str!("key_notes.txt");
 /// See [`system_api::Presentation::key_note_values`].
 pub fn key_note_values(world: &World<Cluster>, node: NodeId, note: &Note) -> Data {
     if let Note::WonElection { voters, .. } = note {
-        return data! { votes: voters.count() };
+        let leads = |server: &NodeId| {
+            let is_running = outage(world, *server, NodeSet::default()).is_none();
+            is_running && world.config().system.status(world, *server).role == Role::Leader
+        };
+        let former = world.config().roster.servers().filter(|server| *server != node).find(leads);
+        return data! { votes: voters.count(), former: former };
     }
     if !matches!(note, Note::Heartbeat { .. }) {
         return Data::new();

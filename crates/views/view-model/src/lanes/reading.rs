@@ -125,7 +125,9 @@ impl Lanes {
             (LaneValue::Leader { node, .. }, _) => {
                 sentence!(self, "{} is {still}the {}", node, self.leader_noun())
             }
-            (LaneValue::Holder(node), Topic::Holder(resource)) => {
+            (LaneValue::Holder(node), Topic::Holder(resource))
+                if index == 0 || lane.health(index - 1) != Health::Unsafe =>
+            {
                 let verb =
                     if resource.kind == ResourceKind::Lock { "holds the lock" } else { "leads" };
                 sentence!(self, "{} {still}{verb}", node)
@@ -149,7 +151,7 @@ impl Lanes {
         let holders = turns.fold(NodeSet::default(), |all, turn| all.union(turn.value.nodes()));
         match holders.count() {
             0 => self.change(lane, lane.intervals.len() - 1),
-            1 => sentence!(self, "only {} {}", self.list(holders), held(kind)),
+            1 => sentence!(self, "only {} acted as {}", self.list(holders), role(kind)),
             _ => sentence!(self, "{} {} in turn", self.list(holders), held(kind)),
         }
     }
@@ -189,6 +191,13 @@ const fn hold(kind: ResourceKind) -> &'static str {
     match kind {
         ResourceKind::Election => "lead",
         ResourceKind::Lock => "hold the lock",
+    }
+}
+
+pub(super) const fn role(kind: ResourceKind) -> &'static str {
+    match kind {
+        ResourceKind::Election => "the leader",
+        ResourceKind::Lock => "the lock's holder",
     }
 }
 

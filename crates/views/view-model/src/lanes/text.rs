@@ -3,6 +3,7 @@
 use protocol::{NodeId, NodeSet};
 use sim::{Phrase, Sentence, sentence};
 
+use super::reading::role;
 use super::{
     Health, Interval, Lane, LaneValue, Lanes, RequestTally, ResourceKind, SessionKind, Topic,
     Waiter,
@@ -143,7 +144,13 @@ impl Lanes {
                 if matches!(previous, LaneValue::Conflict(_))
                     && matches!(value, LaneValue::Holder(_)) =>
             {
-                sentence!(self, "only {} now", self.holder_clause(resource.kind, value))
+                // It may be the one that is wrong.
+                sentence!(
+                    self,
+                    "only {} still acts as {}",
+                    self.list(value.nodes()),
+                    role(resource.kind)
+                )
             }
             Topic::Holder(resource) => self.holder_clause(resource.kind, value),
             Topic::Leader
