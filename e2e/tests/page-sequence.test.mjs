@@ -151,14 +151,14 @@ test("at an outcome Why? explains the outage, and offers the last event", async 
   await page.click(handle("c1"));
   await page.keyboard.press("x");
   await eventually.match(() => page.textContent(".headline"), /c1 crashes/);
-  for (let presses = 0; presses < 20 && (await page.textContent("#do-why")) === "Why?"; presses += 1) {
+  for (let presses = 0; presses < 20 && !/^Nobody led for/.test(await page.textContent(".headline")); presses += 1) {
     await page.keyboard.press("PageDown");
     await page.evaluate(() => window.synod.settled());
   }
-  assert.equal(await page.textContent("#do-why"), "Why did it take so long?");
   await page.click("#do-why");
   await eventually.match(() => page.textContent(".why h2"), /^Nobody led for/);
-  await eventually.match(() => page.textContent(".why .causes"), /c1 crashes/);
+  assert.match(await page.textContent(".why .reasons"), /c1 crashes.*session of c1 expires/);
+  assert.equal(await page.locator(".why .causes").count(), 0, "the only fault needs no test");
   assert.equal(await page.textContent(".why .setting"), "Session timeout: 2s");
   assert.deepEqual(await axe(page), []);
   await page.getByRole("button", { name: "Last event" }).press("Enter");

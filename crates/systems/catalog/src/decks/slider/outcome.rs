@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use playback::{Seek, Simulation, StopReason};
 use scene::Window;
-use view_model::{InvariantState, Narration, Topic, rounded_duration};
+use view_model::{InvariantState, Topic, rounded_duration};
 
 use crate::decks::{Runs, seek_time};
 
@@ -18,7 +18,7 @@ pub struct Outcome {
     pub end_us: u64,
     /// The lane that the sentences are about, unless it is the main one.
     pub topic: Option<Topic>,
-    /// `Nobody led for 2.1 s. Then c2 took over.`, its reason, and the invariants that are violated.
+    /// `Nobody led for 2.1 s. Then c2 took over.`, and the invariants that are violated.
     pub sentences: Vec<String>,
 }
 
@@ -79,17 +79,13 @@ impl End {
 
     /// The sentences about a lane, or about the main one. Each compared run gets one.
     fn summary(&self, topic: Option<&Topic>, from_us: u64) -> Vec<String> {
-        let narration = |run: &Simulation| run.summary(from_us, topic).narration();
+        // The reason is left out, because it is the same for nearly all values.
+        let reading = |run: &Simulation| run.summary(from_us, topic).narration().headline;
         if let [only] = &self.runs[..] {
-            let Narration { headline, detail, .. } = narration(only);
-            return [headline, detail]
-                .into_iter()
-                .filter(|text| !text.is_empty())
-                .map(String::from)
-                .collect();
+            return vec![reading(only).into()];
         }
         let runs = ["First", "Second"].into_iter().zip(&self.runs);
-        runs.map(|(place, run)| format!("{place} run: {}", narration(run).headline)).collect()
+        runs.map(|(place, run)| format!("{place} run: {}", reading(run))).collect()
     }
 
     fn violations(&self) -> Option<String> {
