@@ -164,7 +164,9 @@ impl App {
         let shows_report =
             !(is_verdict || is_about_code || is_outcome || workspace.quiz().is_asking());
         let violation = panes.iter().find_map(|pane| self.violation(pane)).filter(|_| shows_report);
-        let is_tall = frame.script.iter().any(|it| is_long(&it.caption) || is_long(&it.question))
+        let has_two_outcomes = is_outcome && matches!(content, CaptionText::Pair(_));
+        let is_tall = has_two_outcomes
+            || frame.script.iter().any(|it| is_long(&it.caption) || is_long(&it.question))
             || has_long_answer(&workspace.pane().run.saved.script);
         let is_alone = self.has_controls_in_footer();
         let frames: Vec<_> = panes.iter().map(|it| it.data.panel_frame.clone()).collect();

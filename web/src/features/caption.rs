@@ -200,11 +200,14 @@ fn content(content: &CaptionText, scenes: &[&Scene], intent: &Callback<Intent>) 
         },
         CaptionText::Verdict(verdict) => verdict.view(scenes),
         CaptionText::Pair(both) => html! {
-            <div class="headlines" tabindex="0">
-                { for both.iter().map(|(name, text)| html! {
-                    <p class="headline is-one-of-two" title={text.clone()}><b>{ name.clone() }{ ": " }</b>{ text.clone() }</p>
-                }) }
-            </div>
+            <>
+                <div class="headlines" tabindex="0">
+                    { for both.iter().map(|(name, text)| html! {
+                        <p class="headline is-one-of-two" title={text.clone()}><b>{ name.clone() }{ ": " }</b>{ text.clone() }</p>
+                    }) }
+                </div>
+                { detail("", "", intent) }
+            </>
         },
     }
 }
