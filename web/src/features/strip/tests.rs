@@ -149,7 +149,7 @@ fn only_some_slides_have_a_strip() {
 
 #[test]
 fn fault_in_a_run_without_a_script_has_its_outcome() {
-    let mut page = workspace("#system=raft");
+    let mut page = workspace("");
     page.session.seek(Seek::To(1_000_000), &mut Effects::default());
     play_to_outcome(&mut page, "crash leader");
     assert!(page.caption().announcement().contains("took over"));
