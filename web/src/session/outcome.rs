@@ -23,7 +23,8 @@ pub(crate) fn play_to(session: &mut Session, fx: &mut Effects) {
 pub(super) fn pass_stops_in_free_play(session: &mut Session) {
     let frame = &session.runs.active.data.frame;
     let is_free = frame.what_if.is_some() && frame.script.iter().all(|action| !action.pause_point);
-    if is_free && session.player.mode == Mode::Playing && session.player.stops_at_pause_points {
+    let may_pause = session.player.pause_preference != Some(false);
+    if is_free && may_pause && session.player.mode == Mode::Playing {
         session.player.mode = Mode::ToOutcome;
     }
 }

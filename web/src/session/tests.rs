@@ -142,3 +142,18 @@ fn ending_comparison_keeps_active_run() {
     let (first, second) = session.save(OpensAt::Start);
     assert_eq!((first.seed, second), (7, None));
 }
+
+#[test]
+fn run_without_pause_points_plays_up_to_the_outcome_of_a_fault() {
+    let (mut session, fx) = (workspace("").session, &mut Effects::default());
+    session.seek(Seek::To(1_000_000), fx);
+    session.player.set_speed(9, session.at_us());
+    session.play();
+    session.inject("crash leader", fx);
+    session.finish_planning(fx);
+    for _ in 0..200 {
+        session.tick(AnimationFrame { elapsed_ms: 50.0, started_ms: 0.0, budget_ms: None }, fx);
+    }
+    assert!(!session.player.is_playing());
+    assert!(session.runs.active.run.simulation.outcome().is_some());
+}
