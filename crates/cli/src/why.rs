@@ -72,6 +72,11 @@ pub(crate) fn why(options: &Options, out: &mut dyn Write) -> Result<u8, Failure>
         None => Question::Playhead,
     };
     let answer = Answer::new(&mut simulation, &question);
+    if let Some(name) = options.about.as_ref().filter(|_| !answer.inquiry.is_as_asked()) {
+        let reason =
+            format!("“{name}” has decided nothing in the last steps. Choose a moment with --at");
+        return Err(Failure::Input(format!("--about: {reason}")));
+    }
     if options.json {
         output::json(&answer.json(), out)?;
     } else {

@@ -50,6 +50,8 @@ fn user_names_a_node_or_a_lane() {
     let about = |name| why(STALE_READ, &["--at", "2080ms", "--about", name]);
     assert!(subject(&about("C1")).contains(": c1 "), "{}", about("C1"));
     assert!(subject(&about("leader")).contains("no working leader"), "{}", about("leader"));
+    synod(&["why", "session-expiry", "--at", "60s", "--about", "c1"], "")
+        .assert_error("has decided nothing");
     let output = synod(&["why", "-", "--about", "s9"], STALE_READ).assert_status(2);
     assert!(output.stderr.contains("no node or lane “s9”. It has s1, s2"), "{}", output.stderr);
 }

@@ -1,4 +1,4 @@
-//! Shows the *baseline* (the same run without the user's interventions) or a replay without a cause
+//! Shows the *baseline* (the same run without the last intervention) or a replay without a cause
 //! beside the active run, and returns to the script.
 
 use playback::{OpensAt, RunEdit};

@@ -125,7 +125,7 @@ impl Simulation {
         Captions::new(&self.timeline, self.consequences.stops())
     }
 
-    /// The outcome of the user's interventions, while the playhead is at its stop, or at the later
+    /// The outcome of the last intervention, while the playhead is at its stop, or at the later
     /// outcome of a compared run.
     pub fn outcome(&self) -> Option<&Rc<Outcome>> {
         let outcome = self.consequences.outcome()?;

@@ -111,8 +111,8 @@ impl Consequences {
         Some(self.subject.as_ref()?.text.clone())
     }
 
-    /// The outcome of the interventions, wherever the playhead is. None until it is planned, and
-    /// during a task that they solve.
+    /// The outcome of the last intervention, wherever the playhead is. None until it is planned, and
+    /// during a task that it solves.
     pub const fn outcome(&self) -> Option<&Rc<Outcome>> {
         self.outcome.as_ref()
     }

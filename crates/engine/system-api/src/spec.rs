@@ -27,7 +27,7 @@ pub struct Spec {
     pub condition_examples: &'static [&'static str],
     /// The sentence templates for its notes: the decisions that its nodes report to the event log.
     pub sentences: Sentences,
-    /// The notes that explain a fault to an audience. Without any, an outcome gives no reason.
+    /// The notes that explain a fault to an audience. Without any, an outcome quotes no note.
     pub key_notes: KeyNotes,
     /// The pseudocode behind its notes, which "Why?" shows. It is optional.
     pub rules: Rules,

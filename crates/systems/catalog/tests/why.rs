@@ -248,7 +248,10 @@ fn quiet_run_offers_what_happened_long_ago() {
     answer.inquiry.choose(1, &mut sim.0);
     answer.causes = answer.inquiry.finish();
     answer.why = answer.inquiry.explanation(&sim.0);
-    assert_eq!(answer.headline(), "From 130 s to 140 s: c1 kept the unusable i1 listed for 10 s.");
+    assert_eq!(
+        answer.headline(),
+        "From 130 s to 140 s: For 10 s, c1 kept listing i1, which could not serve it."
+    );
     assert_eq!(answer.causes(), ["i1 crashes."]);
 }
 

@@ -187,8 +187,16 @@ impl Outcome {
         })
     }
 
+    /// The violation that its first sentence tells. Two holders are the violation that begins with
+    /// them, so telling both would say it twice.
+    pub fn told_violation(&self) -> Option<&Finding> {
+        let told = self.lane().zip(self.incident()).filter(|_| self.is_conflict());
+        let conflict_step = told.map(|(lane, index)| lane.intervals[index].step);
+        self.violation().filter(|violation| Some(violation.step) != conflict_step)
+    }
+
     /// Whether it is about a time with two holders or two chosen values.
-    pub fn is_conflict(&self) -> bool {
+    fn is_conflict(&self) -> bool {
         let told = self.lane().zip(self.incident());
         told.is_some_and(|(lane, index)| lane.health(index) == Health::Unsafe)
     }

@@ -192,7 +192,7 @@ pub(crate) static ACTIONS: [ActionInfo; 88] = [
     row(Action::Undo, "undo", "Undo", "Undo your last fault or command", &[control("z")]).in_section(HelpSection::Faults).repeating(),
     row(Action::Redo, "redo", "Redo", "Redo it", &[control_shift("z"), control("y")]).in_section(HelpSection::Faults).repeating(),
     row(Action::BackToScript, "back-to-plan", "Back to the script", "Undo all your changes and return to where you left the scenario", &[key("j")]).in_section(HelpSection::Faults),
-    row(Action::CompareWithBaseline, "baseline", "Compare with the baseline", "Show the same run without your faults and commands beside this one, or hide it", &[shift("c")]).in_section(HelpSection::Faults),
+    row(Action::CompareWithBaseline, "baseline", "Compare with the baseline", "Show the same run without your last fault beside this one, or hide it", &[shift("c")]).in_section(HelpSection::Faults),
     row(Action::Restart, "reset", "Restart", "Restart this run without your faults and commands", &[]).in_section(HelpSection::Run),
     row(Action::NewSeed, "new-seed", "Restart with a new seed", "Restart with a new random seed", &[key("n")]).in_section(HelpSection::Run),
     row(Action::PreviousRun, "earlier-run", "Reopen the previous run", "Return to the run that this one replaced", &[]).in_section(HelpSection::Run),

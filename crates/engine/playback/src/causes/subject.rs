@@ -136,10 +136,10 @@ impl Subject {
     /// What the headline of the outcome at the playhead is about.
     fn of_outcome(simulation: &Simulation) -> Option<Self> {
         let outcome = simulation.outcome()?;
-        match outcome.violation() {
-            Some(violation) if !outcome.is_conflict() => Some(Self::Violation(violation.step)),
-            Some(_) | None => Some(Self::Outcome(Rc::clone(outcome))),
-        }
+        Some(match outcome.told_violation() {
+            Some(violation) => Self::Violation(violation.step),
+            None => Self::Outcome(Rc::clone(outcome)),
+        })
     }
 }
 

@@ -44,7 +44,8 @@ pub(super) fn outcome_us(runs: Runs<'_>) -> u64 {
     with_margin(news_us.fold(from_us, u64::max)).max(quiet_us)
 }
 
-/// The start and the end of a new time with two holders or two chosen values.
+/// The start and the end of a time with two holders or two chosen values that begins after the
+/// intervention.
 fn first_conflict(comparison: Comparison<'_>) -> Option<(u64, u64)> {
     let lane = comparison.actual.main()?;
     let mut conflicts =

@@ -52,6 +52,7 @@ const EXAMPLES: &[(&str, &str, usize, &str)] = &[
     ("gossip", "rumour", 1, "crash s1"),
     ("gossip", "indirect-ping", 1, "crash s3"),
     ("gossip", "or-set", 2, "isolate s2"),
+    ("redis", "ttl", 1, "crash c2, then resume c1"),
     ("zookeeper", "election", 1, "c1 release, then c1 elect /election"),
 ];
 

@@ -53,6 +53,7 @@ impl Question {
 pub struct Inquiry {
     subjects: Vec<Subject>,
     chosen: usize,
+    is_as_asked: bool,
     /// The steps that end at the playhead.
     recent: Diagram,
     /// The steps that end at the chosen subject. None if `recent` has enough of them.
@@ -99,9 +100,16 @@ impl Inquiry {
                 })
             }
         };
-        let mut inquiry = Self { subjects, chosen: 0, recent, earlier: None, test: None };
+        let is_as_asked = chosen.is_some() || *question == Question::Playhead;
+        let mut inquiry =
+            Self { subjects, chosen: 0, is_as_asked, recent, earlier: None, test: None };
         inquiry.choose(chosen.unwrap_or(0), simulation);
         inquiry
+    }
+
+    /// Whether its subject is the one that the question asked for, if that named any.
+    pub const fn is_as_asked(&self) -> bool {
+        self.is_as_asked
     }
 
     /// What can be explained, the most useful first. Empty if nothing has happened yet.

@@ -128,8 +128,11 @@ impl Lanes {
             (LaneValue::Holder(node), Topic::Holder(resource))
                 if index == 0 || lane.health(index - 1) != Health::Unsafe =>
             {
-                let verb =
-                    if resource.kind == ResourceKind::Lock { "holds the lock" } else { "leads" };
+                // The lane does not know whether the key of a paused holder has expired.
+                let verb = match resource.kind {
+                    ResourceKind::Election => "leads",
+                    ResourceKind::Lock => "acts as the lock's holder",
+                };
                 sentence!(self, "{} {still}{verb}", node)
             }
             (LaneValue::Idle, Topic::Holder(resource)) => {

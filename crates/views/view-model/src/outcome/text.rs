@@ -104,9 +104,9 @@ impl Outcome {
             || self
                 .lane()
                 .is_some_and(|lane| Health::Normal < lane.health(lane.intervals.len() - 1));
-        let is_usual = match self.violation() {
-            Some(violation) if !self.is_conflict() => !violation.is_new,
-            Some(_) | None => is_troubled && self.effect == Effect::None,
+        let is_usual = match self.told_violation() {
+            Some(violation) => !violation.is_new,
+            None => is_troubled && self.effect == Effect::None,
         };
         if let Some(baseline) = self.baseline.as_ref().filter(|_| is_usual) {
             sentence = sentence!(self.lanes, "with or without {}, {}", baseline.lacks, sentence);
@@ -115,13 +115,9 @@ impl Outcome {
     }
 
     fn violation_clause(&self) -> Option<Sentence> {
-        let FindingKind::Violation { invariant, evidence } = &self.violation()?.kind else {
+        let FindingKind::Violation { invariant, evidence } = &self.told_violation()?.kind else {
             return None;
         };
-        // Two holders are the violation itself, so telling both would say it twice.
-        if self.is_conflict() {
-            return None;
-        }
         Some(sentence!(self.lanes, "{invariant} is violated. {}", evidence.clone().finished()))
     }
 
