@@ -60,7 +60,7 @@ function answer(node, { id, request, heard, copy: { value } }) {
   node.clearTimer(id);
   const text = `answers ${request.client}: ${request.key} = ${value}`;
   const quorum = [...heard].sort().join(", ");
-  node.say(`${text}, from a quorum: ${quorum}`, { rank: 3, routine: true });
+  node.say(`${text} (quorum: ${quorum})`, { rank: 3, routine: true });
   node.reply(request, request.type === "read" ? { value } : {});
 }
 
