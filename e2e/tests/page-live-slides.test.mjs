@@ -56,7 +56,7 @@ test("a slider replays the run, survives a reload, and leaves PageDown to the de
 
   await page.reload();
   await isReady(page);
-  await eventually.match(async () => (await place(page)).text, /^The lock never has two holders/);
+  await eventually.match(async () => (await place(page)).text, /^Nobody held the lock for/);
   assert.deepEqual([await api(page).digest(), await page.inputValue("#slide-slider")], [digest, "2"]);
   assert.deepEqual(await axe(page), []);
   await page.locator("#slide-slider").press("PageDown");

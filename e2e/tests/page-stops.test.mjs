@@ -73,7 +73,7 @@ test("the editor, the talk, the handout and the address number generated stops a
   assert.deepEqual(await axe(page), []);
 
   const reader = await assertAgreement(page);
-  // The stop before the last is the author's own, whose number as a pause point happens to be the same.
+  // This is a generated stop, whose number happens to be that of the last pause point.
   await reader.keyboard.press("PageUp");
   await reader.keyboard.press("PageUp");
   await eventually.match(() => reader.evaluate(() => location.hash), new RegExp(`&stop=${names.length - 6}$`));

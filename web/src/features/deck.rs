@@ -121,11 +121,15 @@ impl OpenDeck {
     pub(crate) fn fragment(&self, session: &Session) -> String {
         let passed =
             session.first_change.unwrap_or_else(|| session.runs.active.pause_points_passed());
-        let stop = self.stops.read(&session.runs.active.data.frame).0;
+        let frame = &session.runs.active.data.frame;
+        let stop = self.stops.read(frame).0;
+        let is_generated =
+            frame.pause_point.is_none() && frame.what_if.is_some_and(|it| 0 < it.reached);
+        let is_pause_point = stop == passed && !is_generated;
         // Every release knows `pause`, but it counts from the start of the run, and only the script.
         let place = match self.card() {
             Some(_) => "pause=0".to_owned(),
-            None if session.first_change.is_some() || stop == passed => format!("pause={passed}"),
+            None if session.first_change.is_some() || is_pause_point => format!("pause={passed}"),
             None => format!("stop={stop}"),
         };
         let deck = self.link.as_deref().unwrap_or(DECK_IN_STORAGE);
