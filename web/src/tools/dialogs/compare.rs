@@ -64,19 +64,23 @@ fn SettingPicker(props: &SettingPickerProps) -> Html {
     let forms = props.forms.clone();
     // The most common comparison is with another seed.
     let seed_index = forms.iter().position(|form| form.key == "seed").unwrap_or(0);
-    let selected = use_state(|| (seed_index, suggest_value(&forms[seed_index])));
-    let (index, value) = (*selected).clone();
+    // A link may open another system while the dialog is up, so the choice is kept by its key.
+    let selected = use_state(|| None::<(String, String)>);
+    let chosen = (*selected)
+        .clone()
+        .and_then(|(key, value)| Some((forms.iter().position(|form| form.key == key)?, value)));
+    let (index, value) = chosen.unwrap_or_else(|| (seed_index, suggest_value(&forms[seed_index])));
     let form = &props.forms[index];
     let on_setting = {
         let (selected, forms) = (selected.clone(), forms.clone());
         move |event: Event| {
-            let index = events::input_value(&event).parse().unwrap_or(0);
-            selected.set((index, suggest_value(&forms[index])));
+            let index: usize = events::input_value(&event).parse().unwrap_or(0);
+            selected.set(forms.get(index).map(|form| (form.key.clone(), suggest_value(form))));
         }
     };
     let set_value = {
-        let selected = selected.clone();
-        Callback::from(move |value: String| selected.set((index, value)))
+        let (selected, key) = (selected.clone(), form.key.clone());
+        Callback::from(move |value: String| selected.set(Some((key.clone(), value))))
     };
     let oninput = set_value.reform(|event: InputEvent| events::input_value(&event));
     let onchange = set_value.reform(|event: Event| events::input_value(&event));
