@@ -9,7 +9,7 @@ use std::ops::RangeInclusive;
 
 use sim::Sentence;
 
-use crate::{Health, Injection, Lane, Lanes, Narration, Topic};
+use crate::{Health, Injection, Interval, Lane, Lanes, Narration, Topic};
 
 /// What the user's last intervention has done, or what happened in a run without one.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -190,15 +190,14 @@ impl Outcome {
     /// The violation that its first sentence tells. Two holders are the violation that begins with
     /// them, so telling both would say it twice.
     pub fn told_violation(&self) -> Option<&Finding> {
-        let told = self.lane().zip(self.incident()).filter(|_| self.is_conflict());
-        let conflict_step = told.map(|(lane, index)| lane.intervals[index].step);
+        let conflict_step = self.conflict().map(|interval| interval.step);
         self.violation().filter(|violation| Some(violation.step) != conflict_step)
     }
 
-    /// Whether it is about a time with two holders or two chosen values.
-    fn is_conflict(&self) -> bool {
-        let told = self.lane().zip(self.incident());
-        told.is_some_and(|(lane, index)| lane.health(index) == Health::Unsafe)
+    /// Its incident, if that is a time with two holders or two chosen values.
+    fn conflict(&self) -> Option<&Interval> {
+        let (lane, index) = (self.lane()?, self.incident()?);
+        (lane.health(index) == Health::Unsafe).then(|| &lane.intervals[index])
     }
 
     /// The finding that the second sentence quotes: the diagnosis, or else the best key note.

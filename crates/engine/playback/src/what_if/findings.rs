@@ -78,8 +78,8 @@ impl<'a> Runs<'a> {
         let comparison = self.comparison();
         // An intervention that stops all clients leaves the run without its main lane.
         let main = self.baseline.lanes.main().map(|lane| &lane.topic);
-        let told = comparison.effect(main);
-        let mut effect = told.map_or(Effect::None, |(_, effect)| effect);
+        let reported = comparison.effect(main);
+        let mut effect = reported.map_or(Effect::None, |(_, effect)| effect);
         let own_sentence = own_sentence(&self.actual.run);
         if effect == Effect::None && own_sentence != self::own_sentence(&self.baseline.run) {
             effect = Effect::Ending;
@@ -88,10 +88,11 @@ impl<'a> Runs<'a> {
         let mut findings = self.actions();
         findings.extend(self.violation());
         findings.extend(
-            told.map(|(lane, effect)| changes(comparison, lane, effect)).unwrap_or_default(),
+            reported.map(|(lane, effect)| changes(comparison, lane, effect)).unwrap_or_default(),
         );
         let is_troubled = self.violation().is_some()
-            || told.is_some_and(|(lane, _)| Health::Normal < lane.health(lane.intervals.len() - 1));
+            || reported
+                .is_some_and(|(lane, _)| Health::Normal < lane.health(lane.intervals.len() - 1));
         let mut notes = self.candidate_notes();
         if is_troubled {
             // What keeps the service going explains no trouble that lasts.
@@ -108,7 +109,7 @@ impl<'a> Runs<'a> {
                 lacks: noun,
                 has_own_violation: self.averted().is_some(),
             }),
-            topic: told.map(|(lane, _)| lane.topic.clone()),
+            topic: reported.map(|(lane, _)| lane.topic.clone()),
             effect,
             own_sentence,
             from_us,

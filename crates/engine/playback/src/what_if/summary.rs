@@ -33,17 +33,17 @@ pub(crate) fn summary(timeline: &Timeline, from_us: u64, topic: Option<&Topic>) 
         comparison.from_us = from_us.max(lane.intervals[first].from_us);
         comparison.from_step = comparison.from_step.max(lane.intervals[first].step);
     }
-    let mut told = comparison.effect(topic);
+    let mut reported = comparison.effect(topic);
     // A lane that was asked for is read aloud, even if only another has trouble.
     if topic.is_some()
         && let Some(lane) = lane
-        && told.is_some_and(|(told, _)| !told.topic.is_like(&lane.topic))
+        && reported.is_some_and(|(other, _)| !other.topic.is_like(&lane.topic))
     {
-        told = Some((lane, Effect::None));
+        reported = Some((lane, Effect::None));
     }
     let run = &timeline.playhead().run;
     let mut findings: Vec<Finding> = diagnosis(run, lanes.end_us).into_iter().collect();
-    if let Some((lane, effect @ Effect::Incident(index))) = told {
+    if let Some((lane, effect @ Effect::Incident(index))) = reported {
         findings.extend(changes(comparison, lane, effect));
         findings.extend(best_note(timeline, lane, index));
     }
@@ -51,8 +51,8 @@ pub(crate) fn summary(timeline: &Timeline, from_us: u64, topic: Option<&Topic>) 
     Outcome {
         findings,
         baseline: None,
-        topic: told.map(|(lane, _)| lane.topic.clone()),
-        effect: told.map_or(Effect::None, |(_, effect)| effect),
+        topic: reported.map(|(lane, _)| lane.topic.clone()),
+        effect: reported.map_or(Effect::None, |(_, effect)| effect),
         own_sentence: own_sentence(run),
         from_us: comparison.from_us,
         from_step: 0,
@@ -66,8 +66,8 @@ pub(crate) fn summary(timeline: &Timeline, from_us: u64, topic: Option<&Topic>) 
 /// The highest key note of an incident. That of a conflict is among the steps that led to it.
 fn best_note(timeline: &Timeline, lane: &Lane, index: usize) -> Option<Finding> {
     let is_conflict = lane.health(index) == Health::Unsafe;
-    let told = if is_conflict { index.saturating_sub(1) } else { index };
-    let (first_step, until) = (lane.intervals[told].step, Micros(lane.span(told).end));
+    let searched = if is_conflict { index.saturating_sub(1) } else { index };
+    let (first_step, until) = (lane.intervals[searched].step, Micros(lane.span(searched).end));
     let start = first_step.saturating_sub(1);
     let mut replay = timeline.replay_before(start).until(until);
     let mut recorder =

@@ -100,7 +100,7 @@ impl Outcome {
         }
         let mut sentence = reading;
         // Trouble that the baseline has too must not be taken for the effect of the fault.
-        let is_troubled = self.is_conflict()
+        let is_troubled = self.conflict().is_some()
             || self
                 .lane()
                 .is_some_and(|lane| Health::Normal < lane.health(lane.intervals.len() - 1));
