@@ -3,6 +3,19 @@
 //! [`layout`] computes the positions on the stage, of a cluster or of a tree, and [`svg`] and
 //! [`text`] paint them. The page paints the same layout with the DOM and a canvas.
 //!
+//! | term | meaning |
+//! | --- | --- |
+//! | stage | the area in which the cluster is drawn |
+//! | ring | the arrangement of peers: a regular polygon |
+//! | tiers | the arrangement with a column for each kind of node |
+//! | directory | the arrangement of a service registry, above its instances and callers |
+//! | wall | the line between the sides of a partition |
+//! | tag | the short text on a message |
+//! | pill | the rounded label that holds a tag |
+//! | tally | a node's count of votes towards a quorum |
+//! | pip | the dot for one vote of a tally |
+//! | tone | a colour by meaning, such as a term's or a failure's |
+//!
 //! Invariant: this crate knows no protocol.
 
 pub mod layout;
