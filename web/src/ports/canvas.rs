@@ -23,9 +23,6 @@ pub(crate) struct CanvasFrame<'a> {
     pub(crate) has_trails: bool,
 }
 
-/// With more messages than this, they have no tails, which only blur a crowd and cost two fifths of
-/// the calls into the browser.
-const TAILS_MAX: usize = 100;
 /// With at least this many messages, each is drawn as a plain square.
 const SIMPLIFY_FROM: usize = 1_500;
 
@@ -137,8 +134,7 @@ impl Canvas {
         let opacity = pose.opacity * if packet.tag.is_empty() { FAINT_OPACITY } else { 1.0 };
         let is_receded = frame.spotlight.of_packet(packet) == Prominence::Receded;
         let opacity = opacity * if is_receded { RECEDED_OPACITY } else { 1.0 };
-        let has_line = frame.has_trails || frame.packets.len() <= TAILS_MAX;
-        if has_line && packet.delivery.is_moving() {
+        if packet.delivery.is_moving() {
             let colour = self.palette.tone(packet.tone);
             self.context.set_global_alpha(0.5 * opacity);
             let trail = frame.has_trails.then(|| frame.layout.packet_route(packet));
