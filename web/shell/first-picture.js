@@ -90,13 +90,13 @@
     return element;
   };
 
-  /** @type {(file: FirstFile, home: NonNullable<FirstFile["home"]>) => HTMLElement[]} */
+  /** @type {(file: FirstFile, home: NonNullable<FirstFile["home"]>) => Node[]} */
   const homeContent = (file, { heading, summary, lesson, cards }) => [
     create("div.home-text", create("h1", ...heading.map((line) => create("span", line))), create("p", summary)),
     create(
       "div.home-actions",
       button("home-crash", "large.primary", "Crash the leader"),
-      link("a.button.large", lesson, "Start the first lesson"),
+      link("a.button.large", lesson, "Start the Raft lesson"),
     ),
     create("p.home-hint", "The cluster starts in a moment."),
     picture(file, file.stops[0]),
@@ -106,6 +106,7 @@
         create("li", link("a.home-card", href, create("div.home-preview"), create("b", question), create("span", subject))),
       ),
     ),
+    /** @type {HTMLTemplateElement} */ (document.getElementById("home-footer")).content.cloneNode(true),
   ];
 
   /** @type {(file: FirstFile, card: NonNullable<FirstFile["card"]>) => HTMLElement[]} */
@@ -129,7 +130,7 @@
 
   /** @type {(title: string, buttons: HTMLElement[]) => HTMLElement} */
   const header = (title, buttons) => {
-    const mark = create("span.mark", create("span.logo"), create("span.mark-name", "Synod"));
+    const mark = link("a.mark", "#", create("span.logo"), create("span.mark-name", "Synod"));
     return create("header.header", mark, create("div.crumb", create("span.crumb-title", title)), create("nav.header-buttons", ...buttons));
   };
 

@@ -1,12 +1,13 @@
-//! The parts of the home page that surround the live cluster: the introduction and the cards.
+//! The parts of the home page that surround the live cluster: the introduction, the cards and the footer.
 
-use catalog::home::{CARDS, Card, HEADING, Preview, SUMMARY, first_lesson};
+use catalog::home::{CARDS, Card, HEADING, Preview, SUMMARY, lesson_link};
 use catalog::links::Link;
 use yew::{Callback, Html, MouseEvent, Properties, function_component, html};
 
 use crate::ports::media::Theme;
+use crate::ports::shell;
 use crate::ui::intent::{Intent, RunIntent};
-use crate::ui::widgets::forward;
+use crate::ui::widgets::{never_empty, on_link};
 
 /// The title of the document, which `index.html` has too.
 pub(crate) const TITLE: &str = "Synod: a consensus cluster you can break";
@@ -22,7 +23,7 @@ pub(crate) struct IntroductionProps {
 /// Says what Synod is, and offers the first action.
 #[function_component]
 pub(crate) fn Introduction(IntroductionProps { intent }: &IntroductionProps) -> Html {
-    let lesson = first_lesson();
+    let lesson = lesson_link();
     html! {
         <>
             <div class="home-text">
@@ -44,7 +45,7 @@ pub(crate) fn Introduction(IntroductionProps { intent }: &IntroductionProps) -> 
                     href={lesson.clone()}
                     onclick={on_follow(&lesson, intent)}
                 >
-                    { "Start the first lesson" }
+                    { "Start the Raft lesson" }
                 </a>
             </div>
             <p class="home-hint">
@@ -83,16 +84,15 @@ pub(crate) fn Cards(CardsProps { theme, intent }: &CardsProps) -> Html {
     }
 }
 
-/// Opens a link in this page. With a modifier key, the browser opens it in another tab or window.
+/// The links to the editor of talks, and to the rest of the site.
+#[function_component]
+pub(crate) fn SiteFooter() -> Html {
+    never_empty(shell::home_footer().unwrap_or_default())
+}
+
 fn on_follow(link: &str, intent: &Callback<Intent>) -> Callback<MouseEvent> {
     let link = link.to_owned();
-    forward(intent, move |event: MouseEvent| {
-        if event.ctrl_key() || event.meta_key() || event.shift_key() {
-            return None;
-        }
-        event.prevent_default();
-        Some(Intent::Run(RunIntent::Open(Link::parse(&link))))
-    })
+    on_link(intent, move || Intent::Run(RunIntent::Open(Link::parse(&link))))
 }
 
 fn preview(preview: &Preview, theme: Theme) -> Html {

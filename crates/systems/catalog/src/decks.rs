@@ -84,27 +84,32 @@ fn deck_text(name: &str) -> Option<&'static str> {
     files?.iter().find(|(deck, _)| *deck == name).map(|(_, text)| *text)
 }
 
-macro_rules! course {
-    ($($name:literal),*; with code: $($lesson:literal),*) => {
-        &[
-            $(BuiltIn { name: $name, has_code: false },)*
-            $(BuiltIn { name: $lesson, has_code: true },)*
-        ]
-    };
+const fn without_code(name: &'static str) -> BuiltIn {
+    BuiltIn { name, has_code: false }
 }
 
-/// The course, in order.
-pub const COURSE: &[BuiltIn] = course![
-    "raft",
-    "zookeeper",
-    "etcd",
-    "paxos",
-    "multipaxos",
-    "pbft",
-    "redis",
-    "registry",
-    "operations";
-    with code: "atomic-commit", "time-and-order", "replication", "gossip"
+const fn with_code(name: &'static str) -> BuiltIn {
+    BuiltIn { name, has_code: true }
+}
+
+/// The course, in order. No lesson assumes a later one.
+pub const COURSE: &[BuiltIn] = &[
+    // The basics, which end with the need for consensus.
+    with_code("time-and-order"),
+    with_code("replication"),
+    with_code("gossip"),
+    with_code("atomic-commit"),
+    // Consensus protocols.
+    without_code("raft"),
+    without_code("paxos"),
+    without_code("multipaxos"),
+    without_code("pbft"),
+    // Systems in practice.
+    without_code("zookeeper"),
+    without_code("etcd"),
+    without_code("redis"),
+    without_code("registry"),
+    without_code("operations"),
 ];
 
 /// The deck of this name, or the deck about the system of this name.
@@ -232,9 +237,17 @@ fn is_blank(action: &Action) -> bool {
 
 /// Whether this is the description of a built-in scenario, or of a run in a built-in deck.
 pub fn is_built_in_description(text: &str) -> bool {
-    let line = format!("about = \"{text}\"");
+    is_in_built_in_file(&format!("about = \"{text}\""))
+}
+
+/// Whether this is a whole text of a built-in scenario or deck, such as a caption.
+pub fn is_built_in_text(text: &str) -> bool {
+    is_in_built_in_file(&format!("= \"{text}\""))
+}
+
+fn is_in_built_in_file(part: &str) -> bool {
     let mut files = crate::scenarios().map(|it| it.toml).chain(COURSE.iter().map(BuiltIn::toml));
-    files.any(|file| file.contains(&line))
+    files.any(|file| file.contains(part))
 }
 
 /// The slide whose picture stands for a deck: its second run, because the first is often a trivial
@@ -269,7 +282,8 @@ pub fn subtitle(slide: &Slide) -> String {
     heading(slide).1
 }
 
-fn heading(slide: &Slide) -> (String, String) {
+/// The title and the subtitle of a slide. Both may be empty.
+pub fn heading(slide: &Slide) -> (String, String) {
     match &slide.content {
         Content::Card(card) => (card.title.clone(), card.subtitle.clone()),
         Content::Run(runs) => (runs.0.title.clone(), runs.0.about.clone()),

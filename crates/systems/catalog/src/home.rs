@@ -108,9 +108,9 @@ function onRequestVote(node, from) {
 /// The cards, in the order of the page.
 pub static CARDS: [Card; 4] = [ELECTION, PARTITION, BYZANTINE, EXERCISE];
 
-/// The link to the first lesson of the course.
-pub fn first_lesson() -> String {
-    format!("#deck={}", crate::decks::COURSE[0].name)
+/// The link to the lesson that explains the cluster of the home page.
+pub fn lesson_link() -> String {
+    format!("#deck={}", crate::DEFAULT_SYSTEM.name)
 }
 
 /// Goes to the first reply of the default run, by which it has a leader that everybody knows.

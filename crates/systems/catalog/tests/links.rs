@@ -62,7 +62,7 @@ fn names_changed_comparison_run() {
 
 #[test]
 fn names_changed_slide() {
-    let (links, mut deck) = (Links::default(), decks::COURSE[0].deck());
+    let (links, mut deck) = (Links::default(), decks::built_in("raft").unwrap().deck());
     assert_eq!(links.to_deck(&deck).unwrap(), "deck=raft");
     // With its prose, a copy of this deck is too long for a link.
     deck.remove_prose();
@@ -130,6 +130,7 @@ fn kind(link: &Link) -> &'static str {
         LinkContent::StoredDeck(_) => "stored deck",
         LinkContent::Exercise(_) => "exercise",
         LinkContent::ExerciseFile(_) => "exercise file",
+        LinkContent::TalkEditor => "talk editor",
         LinkContent::Unreadable(_) => "unreadable",
     }
 }
@@ -170,6 +171,7 @@ fn page_and_command_line_differ_on_single_lines() {
     for (text, on_page, in_file) in [
         ("system = \"raft\"", "unreadable", "runs"),
         ("#exercise=raft", "exercise", "unreadable"),
+        ("https://example.org/#make", "talk editor", "unreadable"),
         ("#deck=file&slide=2", "stored deck", "deck"),
     ] {
         let kinds = [Link::parse(text), Link::parse_file(text)].map(|link| kind(&link));
