@@ -26,12 +26,11 @@ const titles = (page) => page.locator(".gallery-card b").allTextContents();
 test("the gallery is short, leads with the current system, and opens decks and scenarios", async () => {
   const page = await openGallery();
   assert.match(await page.locator(".gallery-heading").first().textContent(), /^Raft/);
-  assert.match(await page.locator(".gallery-card").first().textContent(), /Introduction/);
   const height = await page.locator(".dialog-body").evaluate((body) => body.scrollHeight);
   assert.ok(height < 2500, `${height} px`);
   await page.press("#shelf-lessons", "Enter");
   await eventually.equal(() => page.locator(".deck-tile").count(), 13);
-  await page.locator(".deck-tile", { hasText: "PBFT in" }).press("Enter");
+  await page.getByRole("button", { name: "Slides: PBFT in" }).press("Enter");
   await page.waitForSelector("dialog", { state: "detached" });
   await eventually.match(() => page.title(), /^PBFT in 20 minutes/);
   await page.keyboard.press("g");
@@ -95,6 +94,34 @@ test("the search covers lessons, scenarios, exercises and the glossary, and find
   await page.done();
 });
 
+test("the arrows lead from the search field through the results, and Enter opens the best one", async () => {
+  const page = await openGallery();
+  const focusAfter = async (key) => {
+    await page.keyboard.press(key);
+    return page.evaluate(() => document.activeElement.id);
+  };
+  await page.fill("#gallery-filter", "2pc");
+  await page.waitForSelector(".results");
+  const results = await page.locator(".lesson-slides, .exercise-tile").evaluateAll((all) => all.map((it) => it.id));
+  assert.deepEqual([await focusAfter("ArrowDown"), await focusAfter("ArrowDown")], results.slice(0, 2));
+  assert.deepEqual([await focusAfter("ArrowUp"), await focusAfter("ArrowUp")], [results[0], "gallery-filter"]);
+  await page.fill("#gallery-filter", "election tree");
+  await page.keyboard.press("Enter");
+  await eventually.equal(() => page.title(), "Leader election with ephemeral znodes · Synod");
+  await page.done();
+});
+
+test("a lesson offers its article, and the rest of its row opens its slides", async () => {
+  const page = await synod.openPage();
+  await page.click("#do-lessons");
+  await page.click("#read-paxos", { trial: true });
+  const article = await page.request.get(await page.locator("#read-paxos").evaluate((link) => link.href));
+  assert.match(await article.text(), /<h1[^>]*>Paxos/);
+  await page.click(".deck-tile:has(#deck-paxos)");
+  await eventually.match(() => page.title(), /^Paxos in 20 minutes/);
+  await page.done();
+});
+
 test("a scenario's link opens on its first caption, and a script opens it at its start", async () => {
   const page = await synod.openPage({ hash: "scenario=election", size: SIZES.phone });
   const { playing, at_us: atUs, digest, frame } = await api(page).state();
@@ -118,8 +145,8 @@ test("the course remembers the reader's place", async () => {
   await page.reload();
   await isReady(page);
   await page.keyboard.press("Shift+L");
-  assert.equal(await page.textContent("#deck-paxos .lesson-status"), `Continue at slide ${slide}`);
-  assert.match(await page.textContent("#deck-raft .lesson-status"), /^\d+ slides$/);
+  assert.equal(await page.textContent(".deck-tile:has(#deck-paxos) .lesson-status b"), `Continue at slide ${slide}`);
+  assert.match(await page.textContent(".deck-tile:has(#deck-raft) .lesson-status"), /^\d+ slides$/);
   assert.deepEqual(await axe(page), []);
   await page.click("#deck-paxos");
   await eventually.equal(async () => (await place(page)).slide, slide);

@@ -11,8 +11,8 @@ mod search;
 use std::cell::OnceCell;
 
 use yew::{
-    AttrValue, Callback, Html, InputEvent, Properties, function_component, html, use_effect_with,
-    use_memo,
+    AttrValue, Callback, Html, InputEvent, KeyboardEvent, Properties, SubmitEvent,
+    function_component, html, use_effect_with, use_memo,
 };
 
 use self::index::Index;
@@ -20,13 +20,16 @@ pub(super) use self::lessons::Lesson;
 use super::frame::BODY_ID;
 use super::thumbnail::Card;
 use crate::base::ByAddress;
-use crate::ports::{document, events, media};
+use crate::ports::{document, events, focus, media};
 use crate::ui::intent::{Action, DialogAction, DialogIntent, Intent, action_info};
-use crate::ui::widgets::on_action;
+use crate::ui::widgets::{forward, on_action};
 use crate::workspace::ExerciseSummary;
 
 /// The id of the search field.
 const SEARCH_FIELD: &str = "gallery-filter";
+/// What the up and down arrows visit: the field, and one control of each result.
+const ARROW_STOPS: &str = ".gallery :is(#gallery-filter, .lesson-slides, .gallery-card, \
+    .exercise-tile, .suggestions button, summary):not(details:not([open]) > :not(summary) *)";
 
 /// A page of the gallery.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -82,11 +85,22 @@ pub(super) fn Gallery(props: &GalleryProps) -> Html {
         (None, Shelf::Scenarios) => scenarios::shelf(cards, system, intent),
         (None, Shelf::Exercises) => exercises::shelf(exercises, intent),
     };
+    let open_best = results.as_ref().and_then(|results| results::open_best(results, props));
+    let onsubmit = forward(intent, move |event: SubmitEvent| {
+        event.prevent_default();
+        open_best.clone()
+    });
+    let onkeydown = |event: KeyboardEvent| {
+        // An input method uses the arrows to choose among its candidates.
+        if !event.is_composing() && focus::is_within(ARROW_STOPS) {
+            document::focus_by_arrow_key(&event, ARROW_STOPS);
+        }
+    };
     // On a phone, the keyboard would cover the list.
     let autofocus = !media::is_narrow();
     html! {
-        <div class="gallery">
-            <div class="gallery-search">
+        <div class="gallery" {onkeydown}>
+            <form class="gallery-search" role="search" {onsubmit}>
                 <div class="shelves" role="group" aria-label="Show">
                     { for Shelf::ALL.into_iter().map(|it| shelf_button(it, current, intent)) }
                 </div>
@@ -104,7 +118,7 @@ pub(super) fn Gallery(props: &GalleryProps) -> Html {
                 <span class="unseen" role="status">
                     { results.as_ref().map(results::count_label) }
                 </span>
-            </div>
+            </form>
             if let Some(notice) = &props.notice {
                 <p class="dialog-notice" role="alert">{ notice.clone() }</p>
             }

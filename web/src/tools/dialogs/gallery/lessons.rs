@@ -5,6 +5,7 @@ use run_format::deck::Deck;
 use yew::{Callback, Html, classes, html};
 
 use crate::features::deck::progress::Progress;
+use crate::ports::shell;
 use crate::ports::storage::Store;
 use crate::ui::intent::{DeckIntent, Intent};
 
@@ -25,13 +26,23 @@ impl Lesson {
         };
         COURSE.iter().map(load).collect()
     }
+
+    /// Opens its slides, at the one where the reader has left it.
+    pub(super) const fn open(&self) -> Intent {
+        Intent::Deck(match self.progress {
+            Progress::Started { slide, .. } => DeckIntent::Resume(self.name, slide),
+            Progress::NotStarted | Progress::Finished => DeckIntent::Open(self.name),
+        })
+    }
 }
 
 pub(super) fn course(lessons: &[Lesson], intent: &Callback<Intent>) -> Html {
     let finished = lessons.iter().filter(|it| it.progress == Progress::Finished).count();
-    let next = lessons.iter().position(|it| it.progress != Progress::Finished);
+    // A reader may have begun in the middle, as the home page suggests.
+    let started = lessons.iter().position(|it| matches!(it.progress, Progress::Started { .. }));
+    let next = started.or_else(|| lessons.iter().position(|it| it.progress != Progress::Finished));
     let summary = match finished {
-        0 => "Slides with live runs and questions. Take them in this order, or pick a topic."
+        0 => "Live runs with questions, basics first. Take them in order, or pick a topic."
             .to_owned(),
         _ => format!("You have finished {finished} of {} lessons.", lessons.len()),
     };
@@ -52,64 +63,79 @@ pub(super) fn list(
 ) -> Html {
     let item = |index: usize| {
         let lesson = &lessons[index];
-        let name = lesson.name;
         let class = classes!(
+            "deck-tile",
             (next == Some(index)).then_some("is-next"),
             (lesson.progress == Progress::Finished).then_some("is-finished")
         );
         html! {
-            <li key={name} {class}>
-                { tile(lesson, index + 1, intent) }
-                if matches!(lesson.progress, Progress::Started { .. }) {
-                    <button
-                        type="button"
-                        class="button quiet small"
-                        id={format!("restart-{name}")}
-                        aria-label={format!("From the start: {}", lesson.deck.title)}
-                        onclick={intent.reform(move |_| Intent::Deck(DeckIntent::Open(name)))}
-                    >
-                        { "From the start" }
-                    </button>
-                }
+            <li key={lesson.name} {class}>
+                <span class="lesson-number">{ index + 1 }</span>
+                <span class="card-text">
+                    <b>{ lesson.deck.title.clone() }</b>
+                    <span class="card-about">{ lesson.deck.about.clone() }</span>
+                </span>
+                <span class="lesson-status">{ status(lesson, intent) }</span>
+                <span class="lesson-buttons">{ buttons(lesson, intent) }</span>
             </li>
         }
     };
     html! { <ol class="course">{ for indices.map(item) }</ol> }
 }
 
-fn tile(lesson: &Lesson, number: usize, intent: &Callback<Intent>) -> Html {
-    let Lesson { name, deck, progress } = lesson;
+fn status(Lesson { name, deck, progress }: &Lesson, intent: &Callback<Intent>) -> Html {
+    let name = *name;
     let slides = deck.slides.len();
-    let (open, status) = match *progress {
-        Progress::NotStarted => (DeckIntent::Open(name), html! { format!("{slides} slides") }),
-        Progress::Started { seen, slide } => {
-            let status = html! {
-                <>
-                    <b>{ format!("Continue at slide {} of {slides}", slide + 1) }</b>
-                    <progress
-                        max={slides.to_string()}
-                        value={seen.to_string()}
-                        aria-label={format!("{seen} of {slides} slides seen")}
-                    />
-                </>
-            };
-            (DeckIntent::Resume(name, slide), status)
-        }
-        Progress::Finished => (DeckIntent::Open(name), html! { <b>{ "✓ Finished" }</b> }),
-    };
+    match *progress {
+        Progress::NotStarted => html! { format!("{slides} slides") },
+        Progress::Started { seen, slide } => html! {
+            <>
+                <b>{ format!("Continue at slide {} of {slides}", slide + 1) }</b>
+                <progress
+                    max={slides.to_string()}
+                    value={seen.to_string()}
+                    aria-label={format!("{seen} of {slides} slides seen")}
+                />
+                <button
+                    type="button"
+                    class="link-button"
+                    id={format!("restart-{name}")}
+                    aria-label={format!("From the start: {}", deck.title)}
+                    onclick={intent.reform(move |_| Intent::Deck(DeckIntent::Open(name)))}
+                >
+                    { "From the start" }
+                </button>
+            </>
+        },
+        Progress::Finished => html! { <b>{ "✓ Finished" }</b> },
+    }
+}
+
+/// The two forms of a lesson. A single file has no articles beside it.
+fn buttons(lesson: &Lesson, intent: &Callback<Intent>) -> Html {
+    let Lesson { name, deck, .. } = lesson;
+    let open = lesson.open();
     html! {
-        <button
-            type="button"
-            class="deck-tile"
-            id={format!("deck-{name}")}
-            onclick={intent.reform(move |_| Intent::Deck(open.clone()))}
-        >
-            <span class="lesson-number">{ number }</span>
-            <span class="card-text">
-                <b>{ deck.title.clone() }</b>
-                <span class="card-about">{ deck.about.clone() }</span>
-            </span>
-            <span class="lesson-status">{ status }</span>
-        </button>
+        <>
+            if shell::has_site() {
+                <a
+                    class="button"
+                    id={format!("read-{name}")}
+                    href={format!("learn/{name}/")}
+                    aria-label={format!("Read: {}", deck.title)}
+                >
+                    { "Read" }
+                </a>
+            }
+            <button
+                type="button"
+                class="button lesson-slides"
+                id={format!("deck-{name}")}
+                aria-label={format!("Slides: {}", deck.title)}
+                onclick={intent.reform(move |_| open.clone())}
+            >
+                { "Slides" }
+            </button>
+        </>
     }
 }

@@ -8,7 +8,7 @@ use super::scenarios::Overline;
 use super::{GalleryProps, SEARCH_FIELD, exercises, lessons, scenarios};
 use crate::ports::document;
 use crate::tools::dialogs::glossary::definition;
-use crate::ui::intent::{DialogIntent, Intent};
+use crate::ui::intent::{DialogIntent, Intent, ToolIntent, WorkbenchIntent};
 
 pub(super) fn view(results: &Results, props: &GalleryProps) -> Html {
     let query = props.query.trim();
@@ -26,6 +26,18 @@ pub(super) fn view(results: &Results, props: &GalleryProps) -> Html {
             }
             <div>{ for results.groups.iter().map(|it| group(it, props)) }</div>
         </>
+    }
+}
+
+/// Opens the best result. A term of the glossary is on screen already.
+pub(super) fn open_best(results: &Results, props: &GalleryProps) -> Option<Intent> {
+    let Group { kind, indices } = results.groups.first()?;
+    let index = *indices.first()?;
+    match kind {
+        Kind::Lesson => Some(props.lessons[index].open()),
+        Kind::Scenario => Some(Intent::Tool(ToolIntent::Scenario(index))),
+        Kind::Exercise => Some(WorkbenchIntent::Open(props.exercises[index].id.clone()).into()),
+        Kind::Term => None,
     }
 }
 

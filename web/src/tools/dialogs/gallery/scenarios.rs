@@ -7,7 +7,7 @@ use yew::{Callback, Html, html};
 
 use crate::base::ByAddress;
 use crate::tools::dialogs::thumbnail::{Card, Thumbnail};
-use crate::ui::intent::{DialogAction, ExportAction, Intent, PageAction, ToolAction, ToolIntent};
+use crate::ui::intent::{DialogAction, Intent, PageAction, ToolIntent};
 use crate::ui::widgets::{button, open_link_on_submit};
 
 /// The id of the field for a link.
@@ -17,8 +17,6 @@ const LINK_FIELD: &str = "dialog-link";
 #[derive(Clone, Copy)]
 pub(super) enum Overline {
     None,
-    /// The position in its section.
-    Step,
     /// The system, where cards of several systems are mixed.
     System,
 }
@@ -43,7 +41,7 @@ pub(super) fn shelf(cards: &ByAddress<Vec<Card>>, system: &str, intent: &Callbac
     html! {
         <>
             <h3 class="gallery-heading">{ first(current).heading() }</h3>
-            { grid(cards, current.clone(), Overline::Step, intent) }
+            { grid(cards, current.clone(), Overline::None, intent) }
             <h3 class="gallery-heading">{ "More scenarios" }</h3>
             <div class="gallery-sections">{ for others.iter().map(collapsed) }</div>
             <h3 class="gallery-heading">{ "Your own scenarios and decks" }</h3>
@@ -70,16 +68,14 @@ pub(super) fn grid(
     overline: Overline,
     intent: &Callback<Intent>,
 ) -> Html {
-    let item = |(position, index): (usize, usize)| {
-        let overline = match (overline, position) {
-            (Overline::None, _) => None,
-            (Overline::Step, 0) => Some("1 · Introduction".to_owned()),
-            (Overline::Step, _) => Some((position + 1).to_string()),
-            (Overline::System, _) => Some(cards[index].scenario.heading()),
+    let item = |index: usize| {
+        let overline = match overline {
+            Overline::None => None,
+            Overline::System => Some(cards[index].scenario.heading()),
         };
         card(cards, index, overline, intent)
     };
-    html! { <ul class="cards">{ for indices.enumerate().map(item) }</ul> }
+    html! { <ul class="cards">{ for indices.map(item) }</ul> }
 }
 
 fn card(
@@ -121,15 +117,13 @@ fn count_label(scenarios: usize) -> String {
     if scenarios == 1 { "1 scenario".to_owned() } else { format!("{scenarios} scenarios") }
 }
 
-/// The other ways to open a run: the editor, a file, a link.
+/// The other ways to open a run: your deck, a file, a link.
 fn import_controls(intent: &Callback<Intent>) -> Html {
     html! {
         <>
             <div class="button-row">
                 { button(DialogAction::DeckEditor, "", intent) }
-                { button(ToolAction::Editor, "", intent) }
                 { button(PageAction::OpenFile, "", intent) }
-                { button(ExportAction::SaveFile, "", intent) }
             </div>
             <form class="link-form" onsubmit={open_link_on_submit(LINK_FIELD, intent)}>
                 <label class="form-field wide">

@@ -42,13 +42,22 @@ fn of_lesson(lesson: &decks::BuiltIn) -> Option<ExerciseSummary> {
         let Content::Card(card) = slide.content else { return None };
         (!card.exercise.is_empty()).then(|| ExerciseSummary {
             id: lesson.name.to_owned(),
-            title: card.title.trim_start_matches("Exercise: ").to_owned(),
+            title: title_of_card(&card.title),
             about: card.subtitle,
             step_titles: Vec::new(),
             steps_passed: 0,
             is_from_file: false,
         })
     })
+}
+
+/// “Two-phase commit” for the card “Exercise: two-phase commit”.
+fn title_of_card(title: &str) -> String {
+    let mut title = title.trim_start_matches("Exercise: ").to_owned();
+    if let Some(initial) = title.get_mut(..1) {
+        initial.make_ascii_uppercase();
+    }
+    title
 }
 
 fn summary(Entry { exercise, is_built_in }: &Entry, passed: &[String]) -> ExerciseSummary {
@@ -59,5 +68,18 @@ fn summary(Entry { exercise, is_built_in }: &Entry, passed: &[String]) -> Exerci
         step_titles: exercise.steps.iter().map(|step| step.title.clone()).collect(),
         steps_passed: exercise.steps.iter().filter(|step| passed.contains(&step.key)).count(),
         is_from_file: !is_built_in,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn card_gives_title_of_exercise() {
+        for lesson in lessons::all() {
+            let exercise = lessons::exercise(lesson.name).unwrap();
+            assert_eq!(of_lesson(lesson).unwrap().title, exercise.title);
+        }
     }
 }
