@@ -94,14 +94,15 @@ for (const system of SYSTEMS) {
     await api(page).pause();
     await api(page).seek(400_000);
     await assertPictureFirst(page, "home");
-    await pressAndPause(page, "#do-introduction");
-    for (let scenario = 1; scenario <= pick(1, 3); scenario += 1) {
+    for (let scenario = 0; scenario < pick(1, 3); scenario += 1) {
+      await page.click("#do-gallery");
+      await pressAndPause(page, `.gallery-card >> nth=${scenario}`);
       const title = await page.textContent("h1");
       const count = (await api(page).state()).frame.plan.filter((it) => it.beat).length;
       assert.ok(count > 0, `${title} has pause points`);
       // The stage changes only when the servers of a tree open out into the cluster with its logs.
       const stages = { tree: new Set(), cluster: new Set() };
-      for (let presses = 0; (await page.textContent("#do-continue")) !== "Next scenario"; presses += 1) {
+      for (let presses = 0; (await page.textContent("#do-continue")) !== "More lessons"; presses += 1) {
         // A violation stops the run, too.
         assert.ok(presses < count + 4, `${title} comes to its end`);
         await jumpToPausePoint(page);
@@ -111,18 +112,17 @@ for (const system of SYSTEMS) {
       for (const boxes of Object.values(stages)) {
         assert.ok(boxes.size <= 1, `${title}: the layout does not jump: ${[...boxes].join(" / ")}`);
       }
-      await pressAndPause(page, "#do-continue");
     }
     await page.done();
   });
 }
 
-test("Enter on Continue walks a scenario and opens the next one, and the focus stays on the button", async () => {
+test("Enter on Continue walks a scenario and leads to the lessons, and the focus stays on the button", async () => {
   const page = await synod.openPage();
-  await page.focus("#do-introduction");
-  await page.keyboard.press("Enter");
+  await page.click("#do-gallery");
+  await page.locator(".gallery-card").first().press("Enter");
+  await page.waitForSelector("dialog", { state: "detached" });
   await stopped(page);
-  const title = await page.textContent("h1");
   let asked = false;
   while (["Continue", "Show answer"].includes(await page.textContent("#do-continue"))) {
     assert.equal(await focused(page), "do-continue");
@@ -145,8 +145,9 @@ test("Enter on Continue walks a scenario and opens the next one, and the focus s
   }
   assert.ok(asked, "the introduction asks a question");
   await page.keyboard.press("Enter");
-  await eventually.notEqual(() => page.textContent("h1"), title);
-  assert.equal(await focused(page), "do-continue");
+  await page.waitForSelector(".course");
+  await page.click("#dialog-close");
+  await eventually.equal(() => focused(page), "do-continue");
   await page.done();
 });
 

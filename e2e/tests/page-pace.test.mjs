@@ -97,8 +97,8 @@ for (const name of SAMPLE) {
           await page.keyboard.press(key);
           await page.evaluate(() => window.pass(1000));
         }
-        // A script may end before its run does, and the key would then open another scenario.
-        if ((await page.textContent("#do-continue")) === "Next scenario") {
+        // A script may end before its run does.
+        if ((await page.textContent("#do-continue")) === "More lessons") {
           break;
         }
         await page.keyboard.press(key);

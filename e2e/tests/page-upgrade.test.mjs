@@ -43,7 +43,7 @@ test("the run, drafts and preferences that c90ad958 stored open whole", async ()
   await page.keyboard.press("e");
   assert.equal(await page.locator("dialog").count(), 0, "single keys are off");
   await page.click("#tools-button");
-  await page.click("#tools >> text=Your deck");
+  await page.click("#tools >> text=Your talk");
   assert.deepEqual(await slides(page), ["Welcome", "Stored run"]);
   await page.click(".deck-slide-name >> nth=0");
   assert.equal(await page.inputValue("#slide-notes"), "Line one.\nLine two.");
@@ -89,7 +89,6 @@ test("the suspended run, drafts and preferences that 6c36164c stored open whole"
 test("a new tab gets the editor's text and the choices that 6c36164c stored", async () => {
   const { local } = RELEASE_6C36164C.run;
   const page = await openReleased({ local, session: {} });
-  assert.doesNotMatch(await page.getAttribute("#do-introduction", "class"), /primary/, "the introduction was seen");
   await choose(page, "tools", "editor");
   assert.equal(await page.inputValue("#editor-text"), local["synod.editor"]);
   await page.click("#dialog-close");

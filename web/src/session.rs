@@ -10,7 +10,6 @@ pub(crate) mod comparison;
 mod input;
 mod intervene;
 pub(crate) mod intervention;
-mod lesson;
 pub(crate) mod open_runs;
 mod outcome;
 mod pause_points;
@@ -18,6 +17,7 @@ mod planning;
 mod play;
 pub(crate) mod player;
 mod rerun;
+mod scenario;
 #[cfg(test)]
 mod tests;
 mod variant;

@@ -21,10 +21,6 @@ impl App {
                 }
             }
             PageAction::PausePoints => preferences.toggle_pause_points(&mut session.player),
-            PageAction::Introduction => {
-                preferences.mark_introduction_seen();
-                workspace.open_lesson(0, fx);
-            }
             PageAction::Menu => self.open_menu_at_selection(fx),
             PageAction::System => {
                 workspace.view.show_level(Level::AllControls, fx);

@@ -14,7 +14,6 @@ use crate::features::navigation::{Bar, Guide};
 use crate::features::questions::view::Choices;
 use crate::features::timeline::{Footer, Playback};
 use crate::pane::diagram::view::switch;
-use crate::pane::run::Origin;
 use crate::pane::tree::candidate_button;
 use crate::ui::intent::{DeckIntent, Intent, PageAction, ViewAction, ViewIntent, action_info};
 use crate::ui::widgets::{icon_button, on_action};
@@ -36,7 +35,7 @@ impl App {
         }
         // The settings of a slide or a scenario are its author's, and a comparison names its own.
         let has_own_settings = workspace.deck.is_none()
-            && runs.lesson.is_none()
+            && runs.scenario.is_none()
             && runs.comparison.is_none()
             && pane.run.program().is_none();
         html! {
@@ -132,6 +131,11 @@ impl App {
     /// What the bar has at a stop that asks for nothing.
     fn hint(&self) -> Html {
         let workspace = &self.workspace;
+        let talk = workspace.deck.as_ref().filter(|deck| !deck.is_built_in());
+        let is_end = talk.is_some_and(|deck| deck.is_at_end(&workspace.session));
+        if is_end && !workspace.environment.is_embedded() {
+            return html! { <>{ self.code_button() }<p class="bar-hint">{ "The end" }</p></> };
+        }
         if self.is_card() {
             return Html::default();
         }
@@ -217,12 +221,6 @@ impl App {
     pub(super) fn guide(&self) -> Html {
         let (workspace, pane) = (&self.workspace, self.workspace.pane());
         let runs = &workspace.session.runs;
-        let suggests_introduction = pane.run.origin == Origin::Page
-            && runs.comparison.is_none()
-            && workspace.deck.is_none()
-            && pane.run.program().is_none()
-            && !workspace.environment.is_embedded();
-        let introduction = suggests_introduction.then_some(!self.preferences.has_seen_introduction);
         let inspection = pane
             .data
             .inspection
@@ -232,7 +230,6 @@ impl App {
             <Guide
                 navigation={workspace.navigation()}
                 shows_baseline={runs.changed_run().is_some()}
-                {introduction}
                 selected={inspection.map(|inspection| AttrValue::from(inspection.title.clone()))}
                 intent={self.callbacks.intent.clone()}
             />

@@ -13,13 +13,11 @@ const PAUSE_POINTS_KEY: &str = "synod.beats";
 const SINGLE_KEYS_KEY: &str = "synod.keys";
 /// `web/shell/first-picture.js` reads it too.
 const CONTROLS_KEY: &str = "synod.controls";
-const INTRODUCTION_KEY: &str = "synod.welcomed";
 
 /// The preferences, and the storage that keeps them.
 pub(crate) struct Preferences<S = StorageArea> {
     pub(super) theme: Theme,
     pub(super) single_keys: SingleKeys,
-    pub(super) has_seen_introduction: bool,
     /// Whether the theme is the operating system's, because the user has not chosen one.
     follows_system: bool,
     store: S,
@@ -33,7 +31,6 @@ impl<S: Store> Preferences<S> {
         Self {
             theme: theme.unwrap_or(system_theme),
             single_keys: if are_keys_off { SingleKeys::Off } else { SingleKeys::On },
-            has_seen_introduction: store.read(INTRODUCTION_KEY).is_some(),
             follows_system: theme.is_none(),
             store,
         }
@@ -63,11 +60,6 @@ impl<S: Store> Preferences<S> {
     pub(super) fn set_single_keys(&mut self, single_keys: SingleKeys) {
         self.single_keys = single_keys;
         self.store.write(SINGLE_KEYS_KEY, if single_keys == SingleKeys::On { "on" } else { "off" });
-    }
-
-    pub(super) fn mark_introduction_seen(&mut self) {
-        self.has_seen_introduction = true;
-        self.store.write(INTRODUCTION_KEY, "yes");
     }
 
     /// Switches to the next theme, and returns it.

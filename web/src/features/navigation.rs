@@ -9,7 +9,7 @@ mod guide;
 use catalog::decks::pause_points_reached;
 use catalog::links::Link;
 use view_model::{ActionStatus, Frame, Repair, WhatIf};
-use yew::{AttrValue, Callback, Html, classes, html};
+use yew::{Callback, Html, classes, html};
 
 pub(crate) use self::bar::Bar;
 pub(crate) use self::guide::Guide;
@@ -48,10 +48,10 @@ pub(crate) struct Navigation {
     pub(crate) repair: Option<Repair>,
     /// The link that is suggested after the crash of the home page.
     pub(crate) sequel: Option<&'static str>,
+    /// Whether the outcome of a fault comes with an offer to make a slide of it.
+    pub(crate) offers_talk: bool,
     /// The action after the last stop.
     pub(crate) at_end: Action,
-    /// The title of the scenario that it opens, if it opens one.
-    pub(crate) next_title: Option<AttrValue>,
 }
 
 /// How far the stops are played.
@@ -108,6 +108,10 @@ impl Navigation {
         );
         let at_end = if self.at_end == DialogAction::Lessons.into() {
             (self.at_end, "More lessons")
+        } else if self.at_end == DialogAction::DeckEditor.into() {
+            (self.at_end, "End the talk")
+        } else if self.at_end == PlaybackAction::PlayPause.into() {
+            (self.at_end, if self.is_playing { "Pause" } else { "Play on" })
         } else if self.at_end == RunAction::NextSlide.into() && self.context == Context::Card {
             (self.at_end, "Continue")
         } else {
@@ -155,10 +159,7 @@ impl Navigation {
             let open = intent.reform(move |_| Intent::Run(RunIntent::Open(Link::parse(link))));
             ("Next: cut the network", None, open)
         } else {
-            let next = self.next_title.as_ref().filter(|_| action == self.at_end);
-            let title =
-                next.map_or_else(|| action_info(action).title(), |next| format!("Next: {next}"));
-            (label, Some(title), on_action(action, intent))
+            (label, Some(action_info(action).title()), on_action(action, intent))
         };
         let class = classes!(
             "button",

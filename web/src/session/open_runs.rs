@@ -3,10 +3,11 @@
 use playback::{OpensAt, Simulation};
 use publish::run_label;
 use run_format::SavedRun;
+use system_api::Scenario;
 use view_model::MetricTable;
 
 use super::comparison::{Comparison, ComparisonResults};
-use super::lesson::ScenarioInfo;
+use super::scenario;
 use crate::pane::Pane;
 use crate::pane::run::Run;
 use crate::ui::effect::Effects;
@@ -19,20 +20,20 @@ pub(crate) struct OpenRuns {
     pub(crate) active: Pane,
     pub(crate) comparison: Option<Comparison>,
     /// The built-in scenario that is open.
-    pub(crate) lesson: Option<ScenarioInfo>,
+    pub(crate) scenario: Option<&'static Scenario>,
     /// Whether faults and commands apply to both runs of a comparison.
     pub(crate) mirrors_interventions: bool,
 }
 
 impl OpenRuns {
     pub(crate) fn new(active: Pane) -> Self {
-        let lesson = ScenarioInfo::find(&active.run);
-        Self { active, comparison: None, lesson, mirrors_interventions: true }
+        let scenario = scenario::find(&active.run);
+        Self { active, comparison: None, scenario, mirrors_interventions: true }
     }
 
     /// Replaces the active run.
     pub(super) fn load(&mut self, run: Run) {
-        self.lesson = ScenarioInfo::find(&run);
+        self.scenario = scenario::find(&run);
         self.active.load(run);
         if let Some(comparison) = &mut self.comparison {
             comparison.divergence = None;
@@ -142,7 +143,7 @@ impl OpenRuns {
 
     /// The main view of a system with a tree, unless the user chooses another.
     pub(crate) fn default_main_view(&self) -> MainView {
-        self.lesson.as_ref().map_or(MainView::Tree, |lesson| lesson.view.into())
+        self.scenario.map_or(MainView::Tree, |scenario| scenario.thumbnail.into())
     }
 
     /// The main view that a pane shows. `None` if its system has no tree.

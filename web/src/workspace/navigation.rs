@@ -2,7 +2,7 @@
 
 use super::Workspace;
 use crate::features::navigation::{Context, Navigation};
-use crate::ui::intent::{Action, DialogAction, QuestionAction, RunAction};
+use crate::ui::intent::{Action, DialogAction, PlaybackAction, QuestionAction, RunAction};
 
 impl Workspace {
     pub(crate) fn navigation(&self) -> Navigation {
@@ -17,8 +17,7 @@ impl Workspace {
         };
         let is_first_crash =
             catalog::home::is_first_crash(&pane.run.saved) && frame.faults.len() == 1;
-        let at_end = self.action_at_end();
-        let next_title = session.runs.lesson.as_ref().and_then(|lesson| lesson.next_title.clone());
+        let is_slide = self.deck.is_some() || self.edited_slide.is_some();
         Navigation {
             frame: frame.clone(),
             context: match &self.deck {
@@ -36,21 +35,24 @@ impl Workspace {
                 .simulation
                 .outcome()
                 .and_then(|outcome| outcome.cancelled_repair.clone()),
-            sequel: is_first_crash.then_some(catalog::home::AFTER_CRASH),
-            at_end,
-            next_title: next_title.filter(|_| at_end == RunAction::NextScenario.into()),
+            sequel: (is_first_crash && !is_slide).then_some(catalog::home::AFTER_CRASH),
+            // The faults of a slide are its author's, and a talk has them already.
+            offers_talk: self.is_off_script()
+                && !self.view.is_lecture
+                && !self.environment.is_embedded(),
+            at_end: self.action_at_end(),
         }
     }
 
     fn action_at_end(&self) -> Action {
-        let lesson = self.session.runs.lesson.as_ref();
         match &self.deck {
             Some(deck) if deck.has_next_slide() => RunAction::NextSlide.into(),
             // An embed stays with what its host has chosen.
             _ if self.environment.is_embedded() => RunAction::StartAgain.into(),
-            None if lesson.is_some_and(|lesson| lesson.next_title.is_some()) => {
-                RunAction::NextScenario.into()
-            }
+            Some(deck) if deck.is_own => DialogAction::DeckEditor.into(),
+            // Somebody's talk is no part of the course.
+            Some(deck) if !deck.is_built_in() => RunAction::StartAgain.into(),
+            None if self.edited_slide.is_some() => PlaybackAction::PlayPause.into(),
             Some(_) | None => DialogAction::Lessons.into(),
         }
     }

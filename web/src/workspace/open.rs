@@ -2,13 +2,13 @@
 
 use catalog::decks::Runs;
 use catalog::links::{Link, LinkContent, LinkOptions};
-use run_format::{SavedRun, file};
+use run_format::SavedRun;
 
 use super::Workspace;
 use super::restart::{FieldError, Restart};
 use crate::pane::run::{self, Origin, Run};
 use crate::ui::effect::{Derived, Effect, Effects};
-use crate::ui::intent::{Tab, WorkbenchIntent};
+use crate::ui::intent::{DialogAction, Intent, Tab, WorkbenchIntent};
 use crate::ui::notice::{LoadError, Notice};
 
 pub(super) const NO_STORED_DECK: &str = "This deck is too long for a link. Open its file instead";
@@ -31,6 +31,7 @@ impl Workspace {
     /// Replaces the runs and the deck.
     pub(super) fn load(&mut self, run: Run, fx: &mut Effects) {
         self.deck = None;
+        self.edited_slide = None;
         self.view.adapt_to(&run);
         self.session.load(run, fx);
         fx.invalidate(Derived::Level);
@@ -46,7 +47,10 @@ impl Workspace {
         let replaced = self.history_entry();
         self.session.record_change();
         let Some(run) = fx.report(Run::open(saved, self.pane().run.origin)) else { return false };
-        self.replaced = Some(replaced);
+        // A slide has no older version for Back to return to. The talk has Undo for that.
+        if self.edited_slide.is_none() {
+            self.replaced = Some(replaced);
+        }
         self.previous_runs.remember(&self.session.runs.active.run);
         self.view.adapt_to(&run);
         self.session.replace_active(run, fx);
@@ -75,10 +79,7 @@ impl Workspace {
                     self.compare_with(other, fx);
                 }
             }
-            Restart::ToggleClock => {
-                fx.push(Effect::CloseDialog);
-                self.reopen(saved, fx);
-            }
+            Restart::ToggleClock => _ = self.reopen(saved, fx),
             Restart::Settings(_) | Restart::Bug(_) => {
                 if self.reopen(saved.clone(), fx) {
                     fx.push(Effect::CloseDialog);
@@ -101,21 +102,6 @@ impl Workspace {
             let result = catalog::require_system(name)
                 .and_then(|it| self.open((it.default_run)(), Origin::Page, fx));
             fx.report(result);
-        }
-    }
-
-    /// Opens a built-in scenario of this system by its index.
-    pub(crate) fn open_lesson(&mut self, index: usize, fx: &mut Effects) {
-        let Some(scenario) = self.pane().run.system.scenarios.get(index) else { return };
-        if let Some(first) = fx.report(file::read(scenario.toml).map_err(|error| error.to_string()))
-        {
-            self.start_scenario(Runs { first, second: None, view: scenario.thumbnail }, fx);
-        }
-    }
-
-    pub(crate) fn open_next_lesson(&mut self, fx: &mut Effects) {
-        if let Some(lesson) = &self.session.runs.lesson {
-            self.open_lesson(lesson.index + 1, fx);
         }
     }
 
@@ -182,6 +168,10 @@ impl Workspace {
             }
             LinkContent::ExerciseFile(text) => {
                 self.update_workbench(WorkbenchIntent::open_exercise(text), fx)?;
+            }
+            // As an input of its own, it waits for the code of the editor.
+            LinkContent::TalkEditor => {
+                fx.push(Effect::SendLater(0, Intent::of(DialogAction::DeckEditor)));
             }
         }
         self.links.report_divergence(link, fx);

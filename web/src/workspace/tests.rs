@@ -28,7 +28,7 @@ fn history_entry_restores_interventions() {
 fn replaced_runs_can_be_restored() {
     let replacements: [fn(&mut Workspace, &mut Effects); 7] = [
         |it, fx| it.open_system("paxos", fx),
-        |it, fx| it.open_lesson(0, fx),
+        |it, fx| it.open_from_dialog(&Link::parse("#scenario=introduction"), fx),
         |it, fx| it.open_built_in_deck("raft", fx),
         |it, fx| it.open_from_dialog(&Link::parse("system = \"raft\"\n"), fx),
         |it, fx| it.restart(&Restart::Settings(vec![("seed".to_owned(), "77".to_owned())]), fx),
@@ -69,7 +69,7 @@ fn suspension_keeps_added_pause_point() {
     let answer_after = "5ms".to_owned();
     let pause =
         NewPausePoint { caption, question, answer, answer_after, choices, correct, goal, hint };
-    pause.add_to(&mut workspace, fx);
+    pause.add_to(&mut workspace.session, fx);
     workspace.session.inject("crash s1", fx);
     workspace.session.seek(Seek::NextPausePoint, fx);
     assert!(workspace.caption().announcement().contains("Mine"));

@@ -5,8 +5,8 @@ use yew::{AttrValue, Callback, Html, Properties, function_component, html};
 
 use super::{Context, Navigation, Progress, repair_button};
 use crate::ui::intent::{
-    Action, ComparisonAction, FaultAction, Intent, PageAction, PlaybackAction, RunAction,
-    ViewAction, action_info,
+    Action, ComparisonAction, FaultAction, Intent, PlaybackAction, RunAction, ViewAction,
+    action_info,
 };
 use crate::ui::widgets::{button, icon_button, on_action};
 
@@ -15,8 +15,6 @@ pub(crate) struct GuideProps {
     pub(crate) navigation: Navigation,
     /// Whether the same run without the user's changes is beside it.
     pub(crate) shows_baseline: bool,
-    /// If the Introduction button is shown, whether it is highlighted.
-    pub(crate) introduction: Option<bool>,
     /// The name of the selection, while the inspector is closed.
     pub(crate) selected: Option<AttrValue>,
     pub(crate) intent: Callback<Intent>,
@@ -61,12 +59,6 @@ pub(crate) fn Guide(props: &GuideProps) -> Html {
                 { stops(navigation, "Pause points", "Pause point ", intent) }
             } else if let Some(main) = navigation.main_action() {
                 { navigation.main_button(main, intent) }
-            } else if let Some(is_highlighted) = props.introduction {
-                { button(
-                    PageAction::Introduction,
-                    if is_highlighted { "large primary" } else { "large" },
-                    intent,
-                ) }
             }
         </div>
     }

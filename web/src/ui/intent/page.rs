@@ -5,7 +5,6 @@
 pub(crate) enum PageAction {
     AllControls,
     PausePoints,
-    Introduction,
     Menu,
     System,
     OpenFile,

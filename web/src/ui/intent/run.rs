@@ -6,7 +6,6 @@ use view_model::Bug;
 /// An action that opens another run, or starts this one again.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum RunAction {
-    NextScenario,
     NextSlide,
     ManualScheduling,
     BackToScript,
@@ -19,6 +18,8 @@ pub(crate) enum RunAction {
 /// An input that names the run to open.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum RunIntent {
+    /// Goes to the home page, as a new entry of the tab's history.
+    Home,
     /// Crashes the leader of the home page's cluster, and plays on to the outcome.
     CrashLeader,
     /// Opens the default run of the system with this name.
