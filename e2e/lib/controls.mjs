@@ -13,12 +13,7 @@ export async function choose(page, menu, action) {
   if (!(await page.isVisible(`#${menu}`))) {
     await page.click(`#${menu}-button`);
   }
-  const item = page.locator(`#${menu} [data-action=${action}]`);
-  // A phone folds most of the tools.
-  if (await item.evaluate((element) => element.closest("details:not([open])") !== null)) {
-    await page.click(`#${menu} summary`);
-  }
-  await item.click();
+  await page.click(`#${menu} [data-action=${action}]`);
 }
 
 /** Opens the menu `tools`, `more`, `faults` or `invariants`, calls `read`, and closes it again. */

@@ -63,7 +63,9 @@ test("a cell opens the run that gave its value", async () => {
 test("a system without experiments says why, and names those that have them", async () => {
   const page = await synod.openPage();
   await page.selectOption(".crumb-lab", "zookeeper");
-  await choose(page, "tools", "experiments");
+  await choose(page, "tools", "compare");
+  await page.click("#do-experiments");
+  await page.waitForSelector("#dialog-close:focus");
   assert.match(await page.textContent("#try-unavailable"), /continuously, which ZooKeeper does not have.*Raft.*PBFT/);
   assert.equal(await page.locator("#try").count(), 0);
   await page.done();

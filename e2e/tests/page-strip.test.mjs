@@ -81,6 +81,20 @@ test("Compare puts both runs on one axis, and a bar makes its run the active one
   await page.done();
 });
 
+test("the dialog Compare leads to the baseline, and then to many seeds", async () => {
+  const page = await atOutcome();
+  await page.keyboard.press("o");
+  assert.ok(await page.isDisabled("#rival-seeds"));
+  await page.click("#rival-baseline");
+  await page.waitForSelector("dialog", { state: "detached" });
+  await page.waitForSelector(".picture.is-pair");
+  await page.keyboard.press("o");
+  await page.click("#rival-seeds");
+  await page.waitForSelector("dialog", { state: "detached" });
+  await eventually.match(() => page.textContent(".many-seeds"), /of 200 runs/);
+  await page.done();
+});
+
 test("a slider has a strip, and Details has every lane", async () => {
   const page = await synod.openPage({ hash: "deck=redis&slide=ttl&value=2s&pause=1" });
   await eventually.match(() => page.textContent("#strip .is-unsafe title"), /^c1 and c2, 1 s, from/);
@@ -93,6 +107,7 @@ test("a slider has a strip, and Details has every lane", async () => {
 test("Share saves the strip of the outcome", async () => {
   const page = await atOutcome();
   await page.keyboard.press("l");
+  await page.click("#share-show-more");
   const [download] = await Promise.all([page.waitForEvent("download"), page.click("#save-strip-svg")]);
   const svg = await readFile(await download.path(), "utf8");
   assert.match(svg, />nobody, [\d.]+ s<[^]*>without the crash</);
@@ -114,6 +129,7 @@ test("the deck editor gives a slide a strip, which its handout has too", async (
   await page.keyboard.press("Shift+E");
   const link = await page.inputValue("#deck-link");
   await page.click(".deck-slide-name");
+  await page.click(".slide-more > summary");
   await page.selectOption("#slide-strip", { label: "The leader" });
   await eventually.ok(async () => (await page.inputValue("#deck-link")) !== link);
 

@@ -8,7 +8,7 @@ use crate::ports::focus;
 use crate::ui::effect::{Derived, Effect, Effects};
 use crate::ui::intent::{
     Action, ComparisonAction, ComparisonIntent, DeckIntent, PlaybackAction, RunAction, RunIntent,
-    Tab, ViewAction, ViewIntent, WhyIntent,
+    Tab, ToolAction, ViewAction, ViewIntent, WhyIntent,
 };
 
 impl Workspace {
@@ -26,6 +26,9 @@ impl Workspace {
         } else if is_page_down && self.talk().is_some() && !self.pane().has_pause_points() {
             // The run of a slide loses its pause points in the workbench.
             PlaybackAction::PlayPause.into()
+        } else if action == ViewAction::Lecture.into() && self.edited_index().is_some() {
+            // A fault that is shown to an audience must not end up in the slide.
+            ToolAction::PresentDraft.into()
         } else {
             action
         }
@@ -50,7 +53,8 @@ impl Workspace {
 
     pub(crate) fn perform_run_action(&mut self, action: RunAction, fx: &mut Effects) {
         match action {
-            RunAction::NextScenario | RunAction::NextSlide => self.open_next_lesson(fx),
+            // An open deck has taken it, and nothing else has slides.
+            RunAction::NextSlide => {}
             RunAction::ManualScheduling => self.restart(&Restart::ToggleClock, fx),
             RunAction::BackToScript => self.return_to_script(fx),
             RunAction::Restart => self.restart(&Restart::Same, fx),
@@ -66,6 +70,7 @@ impl Workspace {
 
     pub(crate) fn handle_run(&mut self, intent: RunIntent, fx: &mut Effects) {
         match intent {
+            RunIntent::Home => self.go_home(fx),
             RunIntent::CrashLeader => self.crash_leader(fx),
             RunIntent::System(name) => self.open_system(&name, fx),
             RunIntent::Settings(values) => self.restart(&Restart::Settings(values), fx),
@@ -92,7 +97,10 @@ impl Workspace {
 
     pub(crate) fn perform_comparison_action(&mut self, action: ComparisonAction, fx: &mut Effects) {
         match action {
-            ComparisonAction::CompareWithBaseline => self.session.toggle_baseline(fx),
+            ComparisonAction::CompareWithBaseline => {
+                fx.push(Effect::CloseDialog);
+                self.session.toggle_baseline(fx);
+            }
             ComparisonAction::OtherRun => self.session.activate_other(fx),
             ComparisonAction::EndComparison => {
                 self.replaced = Some(self.history_entry());
@@ -102,8 +110,14 @@ impl Workspace {
     }
 
     pub(crate) fn handle_comparison(&mut self, intent: &ComparisonIntent, fx: &mut Effects) {
-        if matches!(intent, ComparisonIntent::Compare(_)) {
-            self.replaced = Some(self.history_entry());
+        match intent {
+            ComparisonIntent::Compare(_) => self.replaced = Some(self.history_entry()),
+            // The Metrics tab has the progress and the results.
+            ComparisonIntent::RunSeeds => {
+                fx.push(Effect::CloseDialog);
+                self.view.open_tab(Tab::Metrics, fx);
+            }
+            ComparisonIntent::Mirror(_) | ComparisonIntent::Activate(_) => {}
         }
         self.session.handle_comparison(intent, fx);
     }

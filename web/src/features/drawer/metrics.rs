@@ -10,8 +10,8 @@ use yew::{Callback, Html, classes, html};
 use super::DrawerProps;
 use super::charts::Charts;
 use crate::session::comparison::ComparisonResults;
-use crate::ui::intent::{ComparisonIntent, Intent, PlaybackIntent};
-use crate::ui::widgets::seconds;
+use crate::ui::intent::{ComparisonIntent, ExportAction, Intent, PlaybackIntent};
+use crate::ui::widgets::{button, seconds};
 
 pub(crate) fn metrics(drawer: &DrawerProps) -> Html {
     let frame = &drawer.frame;
@@ -97,6 +97,7 @@ fn comparison(compared: &ComparisonResults, at_us: u64, intent: &Callback<Intent
             }
             { comparison_table("compared", "Totals", &table.names, &table.main, spreads) }
             { comparison_table("compared", "Messages by type", &table.names, &table.kinds, &[]) }
+            <p class="button-row">{ button(ExportAction::CopyTable, "small", intent) }</p>
         </>
     }
 }

@@ -6,7 +6,7 @@ use yew::{Callback, Html, classes, html};
 use crate::ui::intent::{Action, FaultAction, Intent, action_info};
 
 /// The faults that have keyboard shortcuts, by the verb of their menu action.
-pub(crate) const VERBS: [(&str, Action); 5] = [
+const VERBS: [(&str, Action); 5] = [
     ("crash", Action::Fault(FaultAction::Crash)),
     ("cut", Action::Fault(FaultAction::Isolate)),
     ("slow", Action::Fault(FaultAction::Slow)),

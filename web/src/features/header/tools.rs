@@ -3,10 +3,9 @@
 use yew::{Callback, Html, Properties, function_component, html};
 
 use super::FEWER_CONTROLS;
-use crate::ports::{media, shell};
+use crate::ports::shell;
 use crate::ui::intent::{
-    Action, ComparisonIntent, DialogAction, ExportAction, Intent, PageAction, ToolAction,
-    ViewAction,
+    Action, ComparisonIntent, DialogAction, Intent, PageAction, ToolAction, ViewAction,
 };
 use crate::ui::menu::{checkbox_item, item, labelled_item, use_menu};
 use crate::ui::widgets::{Enabled, never_empty};
@@ -17,32 +16,22 @@ const OF_HEADER: [Action; 3] = [
     Action::View(ViewAction::Lecture),
     Action::Dialog(DialogAction::Share),
 ];
-const HELP: [Action; 3] = [
-    Action::Dialog(DialogAction::Glossary),
-    Action::View(ViewAction::Legend),
-    Action::Page(PageAction::Theme),
-];
-/// The groups that are mostly used at a desk.
-const FURTHER: [&[Action]; 4] = [
+/// Each job has one entry, and none repeats a tab of Details or a button of Share.
+const GROUPS: [&[Action]; 3] = [
     &[
         Action::Dialog(DialogAction::Compare),
-        Action::Dialog(DialogAction::Experiments),
         Action::Dialog(DialogAction::ModelCheck),
         Action::Dialog(DialogAction::Bugs),
         Action::Tool(ToolAction::Editor),
-    ],
-    &[
-        Action::Dialog(DialogAction::AddPause),
-        Action::Tool(ToolAction::AddToDeck),
-        Action::Dialog(DialogAction::DeckEditor),
-    ],
-    &[
-        Action::View(ViewAction::Metrics),
-        Action::View(ViewAction::Settings),
         Action::Page(PageAction::OpenFile),
-        Action::Export(ExportAction::SaveFile),
     ],
-    &[Action::Dialog(DialogAction::Help), Action::Page(PageAction::FullScreen)],
+    &[Action::Dialog(DialogAction::DeckEditor)],
+    &[
+        Action::Dialog(DialogAction::Glossary),
+        Action::Dialog(DialogAction::Help),
+        Action::Page(PageAction::Theme),
+        Action::Page(PageAction::FullScreen),
+    ],
 ];
 
 #[derive(Properties, PartialEq)]
@@ -88,35 +77,20 @@ fn body(ToolsProps { is_mirrored, intent }: &ToolsProps) -> Html {
                         *is_mirrored,
                         &on_mirror,
                     ) }
-                    { item(ExportAction::CopyTable, intent) }
                 </div>
             }
-            // A phone has them folded, so that the menu fits its screen.
-            <details class="menu-group further-tools" open={!media::is_narrow()}>
-                <summary class="menu-item narrow-only menu-further">{ "More tools" }</summary>
-                { for FURTHER.map(|group| html! {
-                    <div class="menu-group">{ items(group) }</div>
-                }) }
-            </details>
-            <div class="menu-group">{ items(&HELP) }</div>
-            if shell::has_site() {
-                <div class="menu-group">
-                    <a class="menu-item" id="read-lessons" href="learn/">
-                        { "Lessons as articles" }
-                    </a>
-                    if shell::can_keep_offline() {
-                        <button
-                            type="button"
-                            class="menu-item"
-                            id="keep-offline"
-                            popovertarget="tools"
-                            popovertargetaction="hide"
-                            onclick={|_| shell::keep_offline()}
-                        >
-                            { "Keep for offline use" }
-                        </button>
-                    }
-                </div>
+            { for GROUPS.map(|group| html! { <div class="menu-group">{ items(group) }</div> }) }
+            if shell::can_keep_offline() {
+                <button
+                    type="button"
+                    class="menu-item"
+                    id="keep-offline"
+                    popovertarget="tools"
+                    popovertargetaction="hide"
+                    onclick={|_| shell::keep_offline()}
+                >
+                    { "Keep for offline use" }
+                </button>
             }
         </>
     }

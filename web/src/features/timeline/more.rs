@@ -1,10 +1,9 @@
-//! The More menu of the player: further faults, restarts, and seeking.
+//! The More menu of the player: undo, seeking and restarts.
 
 use view_model::Branch;
 use yew::{Callback, Html, html};
 
 use super::{FooterProps, speeds};
-use crate::features::faults::buttons::VERBS;
 use crate::ui::intent::{
     Action, DialogAction, FaultAction, Intent, PageAction, PlaybackAction, PlaybackIntent,
     RunAction, ViewAction, action_info,
@@ -14,55 +13,44 @@ use crate::ui::widgets::{Enabled, seconds};
 
 /// The body of the menu.
 pub(super) fn more(footer: &FooterProps) -> Html {
-    let FooterProps { frame, actions, playback, intent, .. } = footer;
+    let FooterProps { frame, playback, intent, .. } = footer;
     let item_if = |action, enabled: bool| {
         labelled_item(action, action_info(action).label, Enabled::from(enabled), intent)
     };
-    let faults = VERBS.iter().filter_map(|(verb, action)| {
-        let entry = actions.iter().find(|entry| entry.verb == *verb)?;
-        Some(labelled_item(*action, &entry.label, Enabled::Yes, intent))
-    });
     let seeks = [
-        Action::Playback(PlaybackAction::GoToStart),
         Action::Playback(PlaybackAction::PreviousKeyEvent),
         Action::Playback(PlaybackAction::NextKeyEvent),
-        Action::Playback(PlaybackAction::GoToEnd),
         Action::Dialog(DialogAction::PlayUntil),
         Action::Run(RunAction::ManualScheduling),
     ];
     let pauses = intent.reform(|_| Intent::of(PageAction::PausePoints));
     html! {
         <>
-            <div role="group" aria-label="Faults">
-                <div class="menu-group">{ for faults }{ item(ViewAction::Faults, intent) }</div>
-                <div class="menu-group">
-                    { item_if(Action::Fault(FaultAction::HealAll), !frame.faults.is_empty()) }
-                    { item_if(Action::Fault(FaultAction::Undo), frame.can_undo) }
-                    { item_if(Action::Fault(FaultAction::Redo), frame.can_redo) }
-                </div>
-                { branches(&footer.timeline.branches, intent) }
+            <div class="menu-group">
+                { item(ViewAction::Faults, intent) }
+                { item_if(Action::Fault(FaultAction::Undo), frame.can_undo) }
+                { item_if(Action::Fault(FaultAction::Redo), frame.can_redo) }
             </div>
-            <div role="group" aria-label="Playback">
-                <div class="menu-group">
-                    <div class="menu-item narrow-only">
-                        <span aria-hidden="true">{ "Speed" }</span>
-                        { speeds(footer) }
-                    </div>
-                    { for seeks.map(|action| item(action, intent)) }
-                    if frame.script.iter().any(|it| it.pause_point) {
-                        { checkbox_item(
-                            "pause-points",
-                            action_info(PageAction::PausePoints).label,
-                            playback.pauses,
-                            &pauses,
-                        ) }
-                    }
+            { branches(&footer.timeline.branches, intent) }
+            <div class="menu-group">
+                <div class="menu-item narrow-only">
+                    <span aria-hidden="true">{ "Speed" }</span>
+                    { speeds(footer) }
                 </div>
-                <div class="menu-group">
-                    { item(RunAction::Restart, intent) }
-                    { item(RunAction::NewSeed, intent) }
-                    if playback.can_return { { item(RunAction::PreviousRun, intent) } }
-                </div>
+                { for seeks.map(|action| item(action, intent)) }
+                if frame.script.iter().any(|action| action.pause_point) {
+                    { checkbox_item(
+                        "pause-points",
+                        action_info(PageAction::PausePoints).label,
+                        playback.pauses,
+                        &pauses,
+                    ) }
+                }
+            </div>
+            <div class="menu-group">
+                { item(RunAction::Restart, intent) }
+                { item(RunAction::NewSeed, intent) }
+                if playback.can_return { { item(RunAction::PreviousRun, intent) } }
             </div>
         </>
     }

@@ -1,4 +1,5 @@
-//! The compare dialog: chooses a second run to show beside this one.
+//! The compare dialog, which leads to every way of varying a run: a second run beside this one,
+//! many seeds, and experiments.
 
 use catalog::{LISTINGS, Listing};
 use view_model::{SettingForm, SettingKind};
@@ -8,24 +9,28 @@ use yew::{
 };
 
 use crate::base::ByAddress;
+use crate::pane::Pane;
 use crate::ports::events;
-use crate::ui::intent::{ComparisonIntent, DialogAction, Intent, Variation};
-use crate::ui::widgets;
-use crate::ui::widgets::never_empty;
+use crate::session::open_runs::OpenRuns;
+use crate::ui::intent::{ComparisonAction, ComparisonIntent, DialogAction, Intent, Variation};
+use crate::ui::widgets::{self, never_empty, on_action};
 
 #[derive(Properties, PartialEq)]
-pub(crate) struct CompareProps {
+struct CompareProps {
     /// The name of the active run's system.
-    pub(crate) system: &'static str,
+    system: &'static str,
     /// The settings of the active run.
-    pub(crate) forms: ByAddress<Vec<SettingForm>>,
-    pub(crate) notice: Option<AttrValue>,
-    pub(crate) intent: Callback<Intent>,
+    forms: ByAddress<Vec<SettingForm>>,
+    /// The user's last fault, as in `crash s1`, if the run without it can be put beside this one.
+    fault: Option<AttrValue>,
+    /// Whether there is a second run already.
+    is_pair: bool,
+    notice: Option<AttrValue>,
+    intent: Callback<Intent>,
 }
 
-/// A button for each other system, and a form to change one setting.
 #[function_component]
-pub(crate) fn Compare(props: &CompareProps) -> Html {
+fn Compare(props: &CompareProps) -> Html {
     let is_built_in = LISTINGS.iter().any(|system| system.name == props.system);
     let others = LISTINGS.iter().filter(|system| system.name != props.system);
     let button = |system: &Listing| {
@@ -42,9 +47,20 @@ pub(crate) fn Compare(props: &CompareProps) -> Html {
             if let Some(notice) = &props.notice {
                 <p class="dialog-notice" role="alert">{ notice.clone() }</p>
             }
-            <h3 class="panel-title">
-                { "Another system" }
-            </h3>
+            if let Some(fault) = &props.fault {
+                <h3 class="panel-title">{ "Without your fault" }</h3>
+                <p class="button-row">
+                    <button
+                        type="button"
+                        class="button"
+                        id="rival-baseline"
+                        onclick={on_action(ComparisonAction::CompareWithBaseline, &props.intent)}
+                    >
+                        { format!("Without {fault}") }
+                    </button>
+                </p>
+            }
+            <h3 class="panel-title">{ "Another system" }</h3>
             if is_built_in {
                 <p>
                     { "The second system gets the same network, faults and common settings. The Metrics tab lists what still differs." }
@@ -57,15 +73,46 @@ pub(crate) fn Compare(props: &CompareProps) -> Html {
             }
             <h3 class="panel-title">{ "Same system, one setting changed" }</h3>
             <SettingPicker forms={props.forms.clone()} intent={props.intent.clone()} />
-            <h3 class="panel-title">{ "Many runs" }</h3>
-            <p>
-                { "A single run depends on its seed. The Metrics tab repeats a comparison with many seeds, and experiments do so for cluster sizes or timeouts." }
-            </p>
-            <p class="button-row">
-                { widgets::button(DialogAction::Experiments, "", &props.intent) }
-            </p>
+            { many_runs(props) }
         </>
     })
+}
+
+fn many_runs(CompareProps { is_pair, intent, .. }: &CompareProps) -> Html {
+    let onclick = intent.reform(|_| Intent::Comparison(ComparisonIntent::RunSeeds));
+    html! {
+        <>
+            <h3 class="panel-title">{ "Many runs" }</h3>
+            <p>
+                { "One run depends on its seed. Once you compare two, you can repeat both with \
+                many seeds. Experiments measure cluster sizes or timeouts." }
+            </p>
+            <p class="button-row">
+                <button type="button" class="button" id="rival-seeds" disabled={!is_pair} {onclick}>
+                    { "Run many seeds" }
+                </button>
+                { widgets::button(DialogAction::Experiments, "", intent) }
+            </p>
+        </>
+    }
+}
+
+/// The dialog for the open runs.
+pub(super) fn view(runs: &OpenRuns, notice: Option<AttrValue>, intent: Callback<Intent>) -> Html {
+    let Pane { run, data, .. } = &runs.active;
+    let shows_baseline = runs.changed_run().is_some();
+    let fault =
+        if shows_baseline { None } else { run.simulation.consequences().interventions_text() };
+    html! {
+        <Compare
+            system={run.system.name}
+            forms={data.settings.clone()}
+            fault={fault.map(AttrValue::from)}
+            is_pair={runs.comparison.is_some()}
+            {notice}
+            {intent}
+        />
+    }
 }
 
 #[derive(Properties, PartialEq)]

@@ -1,10 +1,10 @@
-//! The Playback dialog: playing until an event, and manual scheduling.
+//! The dialog "Play until": chooses the event at which playback stops.
 
 use playback::TargetEvent;
 use yew::{Callback, Html, Properties, function_component, html};
 
-use crate::ui::intent::{Intent, PlaybackIntent, RunAction, action_info};
-use crate::ui::widgets::{button, never_empty};
+use crate::ui::intent::{Intent, PlaybackIntent};
+use crate::ui::widgets::never_empty;
 
 const TARGETS: [(TargetEvent, &str); 4] = [
     (TargetEvent::Leader, "A leader is elected"),
@@ -34,7 +34,6 @@ pub(crate) fn PlaybackOptions(props: &PlaybackOptionsProps) -> Html {
             if props.is_manual {
                 <p>{ "The clock is stopped: you choose every event." }</p>
             } else {
-                <h3 class="panel-title">{ "Play until" }</h3>
                 <p class="button-row">
                     { for TARGETS.iter().filter(|(target, _)| {
                         props.has_leader || *target != TargetEvent::Leader
@@ -44,14 +43,6 @@ pub(crate) fn PlaybackOptions(props: &PlaybackOptionsProps) -> Html {
                     { "The run also stops at an invariant violation, after 10 minutes of simulated time, or when you press Esc." }
                 </p>
             }
-            <h3 class="panel-title">
-                { action_info(RunAction::ManualScheduling).label }
-            </h3>
-            <p>
-                { action_info(RunAction::ManualScheduling).help }
-                { ". Each node's inbox lists its in-flight messages and other pending events." }
-            </p>
-            <p class="button-row">{ button(RunAction::ManualScheduling, "", &props.intent) }</p>
         </>
     })
 }
