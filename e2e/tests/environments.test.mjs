@@ -94,6 +94,7 @@ test("a sandboxed frame reports what the browser refuses, and goes on working", 
 test("the embed code allows copying the link", async (t) => {
   const sharer = await synod.openPage();
   await sharer.click("#do-share");
+  await sharer.click("#share-show-embed");
   const markup = (await sharer.inputValue("#share-embed")).replace('width="640" height="400"', 'width="1200" height="700"');
   await sharer.done();
   const { page, frame } = await embed(t, markup);
@@ -122,6 +123,7 @@ test("letter keys work in a Russian keyboard layout, and a Latin layout keeps it
 test("a saved file has the title that was typed, in any script", async () => {
   const page = await synod.openPage();
   await page.click("#do-share");
+  await page.click("#share-show-more");
   await page.fill("#share-title", "Выборы лидера");
   const [file] = await Promise.all([page.waitForEvent("download"), page.click("dialog >> role=button[name=/^Save as/]")]);
   await page.waitForSelector("text=Downloading выборы-лидера.toml");

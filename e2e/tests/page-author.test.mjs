@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
-import { forward, place } from "../lib/decks.mjs";
+import { forward, isEnd, place } from "../lib/decks.mjs";
 import { api, axe, isReady, screenshot, start } from "../lib/synod.mjs";
 import { eventually } from "../lib/wait.mjs";
 
@@ -17,13 +17,11 @@ after(() => synod.stop());
 const closed = (page) => page.waitForSelector("dialog", { state: "detached" });
 const names = (page) => page.locator(".deck-slide-name b").allTextContents();
 
-async function tool(page, name) {
-  await page.click("role=button[name='Tools']");
-  await page.click(`#tools >> text=${name}`);
-}
-
 async function addPause(page, fields) {
-  await tool(page, "Add a pause here");
+  await page.keyboard.press("Shift+P");
+  if (fields.question) {
+    await page.click(".pause-question > summary");
+  }
   for (const [id, text] of Object.entries(fields)) {
     await page.fill(`#pause-${id}`, text);
   }
@@ -36,8 +34,10 @@ async function addPause(page, fields) {
 async function stops(page) {
   const seen = [];
   for (let stop = await place(page); ; stop = await forward(page)) {
-    seen.push({ ...stop, digest: stop.pause === "" ? null : await api(page).digest() });
-    if (stop.button === "More lessons") {
+    // The author's talk ends in the editor, and the reader's at its start.
+    const button = isEnd(stop) ? "" : stop.button;
+    seen.push({ ...stop, button, digest: stop.pause === "" ? null : await api(page).digest() });
+    if (isEnd(stop)) {
       return seen;
     }
   }
@@ -55,13 +55,14 @@ test("a three-slide talk with a question opens from its link with the same runs 
   await page.keyboard.press("x");
   await api(page).seek(1_100_001);
   const answered = await api(page).digest();
-  await tool(page, "Add to deck");
+  await page.keyboard.press("Shift+A");
   await page.selectOption("#system-field", "paxos");
   await api(page).pause();
   await api(page).seek(60_000);
   await addPause(page, { caption: "The acceptors reply." });
-  await tool(page, "Add to deck");
-  await tool(page, "Your deck");
+  await page.keyboard.press("Shift+A");
+  await page.click("role=button[name='Tools']");
+  await page.click("#tools >> text=Your talk");
   await page.fill("#deck-title", "Two ways to agree");
   await page.click("#deck-add-card");
   await page.locator("#slide-title").pressSequentially("Hello all");
@@ -95,6 +96,35 @@ test("a three-slide talk with a question opens from its link with the same runs 
   const reader = await synod.openPage({ hash: link.split("#")[1], isSimple: true });
   assert.deepEqual(await stops(reader), presented);
   await reader.done();
+  await page.done();
+});
+
+test("pauses go to the edited slide through a reload and Back, and move nothing", async () => {
+  const page = await synod.openPage({ hash: "make", isSimple: true });
+  assert.equal(await page.isDisabled("#do-present-draft"), true);
+  await page.click("#deck-add-card");
+  await page.click("#deck-add-run");
+  await closed(page);
+  await api(page).pause();
+  await api(page).seek(400_000);
+  const boxes = () => Promise.all([".stage-room", ".key-table"].map((part) => page.locator(part).boundingBox()));
+  const before = await boxes();
+  await addPause(page, { caption: "One." });
+  assert.deepEqual(await boxes(), before);
+
+  await page.reload();
+  await isReady(page);
+  await page.evaluate(() => (location.hash = "scenario=duel"));
+  await page.waitForSelector(".edited-slide", { state: "detached" });
+  await page.goBack();
+  await page.waitForSelector(".edited-slide >> text=Slide 2 of your talk");
+  await api(page).seek(900_000);
+  await addPause(page, { caption: "Two." });
+  await page.click("#do-lecture");
+  await page.waitForSelector(".is-lecture.has-card");
+  assert.deepEqual((await stops(page)).slice(1).map((stop) => stop.text), ["One.", "Two."]);
+  await page.click("text=End the talk");
+  await page.waitForSelector("#deck-link");
   await page.done();
 });
 
@@ -140,6 +170,8 @@ test("a damaged deck names its slide, and the draft is kept", async () => {
 test("a copy of a built-in deck keeps the deck that it replaces, also after a reload", async () => {
   const page = await synod.openPage({ hash: "deck=paxos&slide=3" });
   await page.keyboard.press("Shift+A");
+  await page.click("#dialog-close");
+  await closed(page);
   for (let copy = 0; copy < 2; copy += 1) {
     await page.keyboard.press("o");
     await page.click("text=Edit a copy");
@@ -176,8 +208,9 @@ test("a deck that is too long for a link survives a reload, and is offered as a 
   await page.reload();
   await isReady(page);
   assert.equal((await place(page)).slide, "2 of 10");
-  await page.keyboard.press("o");
-  await Promise.all([page.waitForEvent("download"), page.click("#do-copy-deck")]);
+  await page.keyboard.press("l");
+  await page.click("#share-whole-deck");
+  await Promise.all([page.waitForEvent("download"), page.click("#do-save-deck")]);
   await page.waitForSelector("dialog >> text=too long for a link");
   await page.done();
 });
@@ -203,6 +236,9 @@ test("a text that is too long stays whole in its field, with a message", async (
     await page.keyboard.press("Escape");
     await page.waitForSelector("dialog", { state: "detached" });
     await page.keyboard.press(key);
+    if (key === "l") {
+      await page.click("#share-show-more");
+    }
     await page.fill(field, long);
     if (submit) {
       await page.press(field, "Enter");

@@ -35,9 +35,8 @@ test("keyboard only: crash the leader, isolate a server, step, step back, share"
   await page.keyboard.press("Control+Shift+Z");
   assert.equal((await faults(page)).length, 2);
   await page.keyboard.press("l");
-  const link = await page.inputValue("#share-link");
-  assert.match(link, /#s=3\./);
-  await eventually.match(() => page.textContent("#share-length"), new RegExp(`^${link.length} characters`));
+  assert.match(await page.inputValue("#share-link"), /#s=3\./);
+  await eventually.equal(() => page.evaluate(() => document.activeElement.id), "do-copy");
   await page.keyboard.press("Escape");
   await page.waitForSelector("dialog", { state: "detached" });
   await page.done();

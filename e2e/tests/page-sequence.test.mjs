@@ -107,6 +107,7 @@ test("Mermaid's parser accepts the export, whatever the user has typed", async (
   for (const [text, ms] of texts) {
     const page = await open(text, ms);
     await page.click("#do-share");
+    await page.click("#share-show-more");
     const [file] = await Promise.all([page.waitForEvent("download"), page.click("dialog >> text=Mermaid")]);
     const source = await readFile(await file.path(), "utf8");
     assert.ok(source.includes("->>") && !source.includes("<b>"), source);

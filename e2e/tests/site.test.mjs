@@ -15,7 +15,7 @@ import { pick } from "../lib/tier.mjs";
 import { TIMEOUT_MS, eventually } from "../lib/wait.mjs";
 
 const LESSONS = readdirSync(`${DIST}learn`).filter((name) => !name.includes("."));
-const ARTICLES = ["learn/", ...LESSONS.map((name) => `learn/${name}/`)];
+const ARTICLES = ["learn/", "teach/", ...LESSONS.map((name) => `learn/${name}/`)];
 const MAIN_MODULE = "**/synod-web_bg-*.wasm";
 
 /** The embed snippets and the offline cache of a release, for a site at this address. Nothing rewrites that file. */
@@ -99,7 +99,7 @@ test("every article is valid, accessible in both themes, and fits a phone, and i
       const file = pathname.replace("/a/b/", "").replace(/(^|\/)$/, "$1index.html");
       assert.ok(statSync(DIST + file).isFile());
       const slide = /slide=([\w-]+)/.exec(hash)?.[1];
-      assert.ok(hash.includes("=") ? !slide || ids.includes(`#${slide}`) : hash === "" || ids.includes(hash), `${path}: ${hash}`);
+      assert.ok(file === "index.html" ? !slide || ids.includes(`#${slide}`) : hash === "" || ids.includes(hash), `${path}: ${hash}`);
     }
     // All articles have the same markup around their text, so the default tier takes a sample with both themes.
     if (index % pick(5, 1) !== 0) {
@@ -108,6 +108,38 @@ test("every article is valid, accessible in both themes, and fits a phone, and i
     // Each picture is one image with a title, and checking its thousands of shapes would take minutes.
     await page.evaluate(() => document.querySelectorAll("svg > :not(title)").forEach((it) => it.remove()));
     assert.deepEqual(await axe(page), [], path);
+  }
+});
+
+test("without JavaScript the home page leads to each article, and that back home", async (t) => {
+  const page = await visit(t, synod.server.url, { javaScriptEnabled: false });
+  assert.doesNotMatch(await page.innerText("body"), /Loading|not loaded/);
+  assert.equal(await page.locator(".first-frame-lessons a:visible").count(), LESSONS.length);
+  await page.getByRole("link", { name: "Gossip and CRDTs" }).click();
+  await page.waitForURL(`${synod.server.url}learn/gossip/`);
+  await page.getByRole("link", { name: "Synod", exact: true }).click();
+  await page.waitForURL(synod.server.url);
+});
+
+test("the footer leads to the single file, and through the index to a lesson's slides", async (t) => {
+  const page = await visit(t, synod.server.url);
+  await hasStarted(page);
+  const footer = page.locator("#app .home-footer");
+  const [download] = await Promise.all([page.waitForEvent("download"), footer.getByText("Download").click()]);
+  assert.deepEqual([download.url(), download.suggestedFilename()], [`${synod.server.url}synod.html`, "synod.html"]);
+  await download.cancel();
+  await footer.getByText("Lessons as articles").click();
+  await page.getByRole("link", { name: "Slides: Raft" }).click();
+  await eventually.match(() => page.locator("#app .slide-title").innerText(), /Raft/);
+});
+
+test("each link for teachers starts its task", async (t) => {
+  const page = await visit(t, "about:blank");
+  const tasks = { present: ".is-lecture.has-card", make: "dialog[open]", "hand-out": ".has-workbench" };
+  for (const [task, selector] of Object.entries(tasks)) {
+    await page.goto(`${synod.server.url}teach/`);
+    await page.click(`#${task} .button`);
+    await page.waitForSelector(`#app ${selector}`);
   }
 });
 
@@ -156,11 +188,13 @@ for (const [hash, text] of [
     const page = await openHeld({ hash });
     const read = async () => ({ text: await page.locator(text).innerText(), ...(await page.locator(text).boundingBox()) });
     await page.waitForSelector(".first-page");
-    const before = await read();
+    const footer = (root) => page.$$eval(`${root} .home-footer a`, (links) => links.map((link) => [link.href, link.getBoundingClientRect().y]));
+    const [before, footerBefore] = [await read(), await footer(".first-page")];
     page.release();
     await hasStarted(page);
     await page.waitForSelector(".first-page", { state: "detached" });
     const after = await read();
+    assert.deepEqual(await footer("#app"), footerBefore);
     assert.equal(after.text.replace(/\s+/g, " "), before.text.replace(/\s+/g, " "));
     assert.ok(Math.hypot(after.x - before.x, after.y - before.y) <= 16, JSON.stringify([before, after]));
     await page.done();
@@ -185,6 +219,7 @@ test("a button that is pressed before the program waits, and then takes effect",
 test("Share's snippet shows its picture in another origin, and downloads the program only when it is used", async (t) => {
   const author = await synod.openPage();
   await author.click("#do-share");
+  await author.click("#share-show-embed");
   const snippet = await author.inputValue("#share-snippet");
   await author.done();
   const requests = synod.server.requests.length;
@@ -374,6 +409,8 @@ test("the published page reloads without a network, keeps the rest on request, a
   await goOffline();
   await page.goto(`${url}learn/gossip/`);
   assert.equal(await page.innerText("h1"), "Gossip and CRDTs");
+  await page.getByRole("link", { name: "For teachers" }).click();
+  await eventually.equal(() => page.innerText("h1"), "Teach with Synod");
   await page.goto(`${url}#deck=gossip&slide=rumour&stop=1`);
   await page.waitForSelector(".listing .is-marked");
   assert.equal(await styleSheet(), `./new-${names[1]}`);

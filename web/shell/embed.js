@@ -14,7 +14,7 @@
     @container (max-width: 559px) { div::before { height: 600px; } }
     button, iframe { position: absolute; inset: 0; box-sizing: border-box; width: 100%; height: 100%; padding: 0;
       overflow: hidden; border: 1px solid #85898f; border-radius: 12px; background: #fbfaf6; }
-    button { cursor: pointer; }
+    button { color: #1b1f27; font: 600 24px system-ui, sans-serif; cursor: pointer; }
     button:focus-visible { outline-offset: -3px; }
     img, ::slotted(img) { width: 100% !important; max-width: none !important; height: 100% !important;
       max-height: none !important; margin: 0 !important; object-fit: contain; }

@@ -8,6 +8,7 @@
 mod bookmark;
 mod code;
 pub(crate) mod consent;
+mod edited_slide;
 mod embedding;
 mod first_caption;
 mod history_entry;
@@ -19,6 +20,7 @@ mod navigation;
 mod open;
 mod previous_runs;
 mod restart;
+mod short_link;
 mod slide_code;
 mod slides;
 mod start;
@@ -29,10 +31,12 @@ use run_format::Arrangement;
 
 pub(crate) use self::bookmark::{Bookmark, RUN_IN_STORAGE};
 pub(crate) use self::code::{ExerciseSummary, Headline, Workbench, WorkbenchView};
+pub(crate) use self::edited_slide::{EditedSlide, SlideRuns, SlideStatus};
 pub(crate) use self::history_entry::{HistoryEntry, ParsedEntry};
 use self::links::PageLinks;
 use self::previous_runs::PreviousRuns;
 pub(crate) use self::restart::Restart;
+pub(crate) use self::short_link::{Opens, ShortLink};
 use self::slide_code::Talk;
 pub(crate) use self::start::{Destination, Launch};
 use crate::features::caption::CaptionText;
@@ -75,6 +79,8 @@ impl Environment {
 pub(crate) struct Workspace {
     pub(crate) session: Session,
     pub(crate) deck: Option<OpenDeck>,
+    /// The slide of the user's talk that the open runs are. Never set while a deck is open.
+    pub(crate) edited_slide: Option<EditedSlide>,
     /// `None` until it is first needed.
     pub(crate) workbench: Option<Box<dyn Workbench>>,
     talk: Option<Talk>,
@@ -170,6 +176,10 @@ impl Workspace {
         if self.deck.is_some() {
             return self.session.first_change.is_some();
         }
+        // The faults of an author are part of the slide, which a return to the script would empty.
+        if self.edited_slide.is_some() {
+            return false;
+        }
         let pane = self.pane();
         pane.data.frame.what_if.is_some()
             || pane.data.panel_frame.can_undo
@@ -185,7 +195,7 @@ impl Workspace {
 
     /// Recomputes the stale data that the components show.
     pub(crate) fn refresh(&mut self, fx: &mut Effects) {
-        if self.replaced.is_some() {
+        if self.replaced.as_ref().is_some_and(|entry| entry.is_home) {
             self.leave_home(fx);
         }
         if fx.take_stale(Derived::Level) {

@@ -76,7 +76,7 @@ impl App {
             Intent::Run(intent) => workspace.handle_run(intent, fx),
             Intent::Deck(intent) => workspace.handle_deck(&intent, fx),
             Intent::Workbench(intent) => _ = workspace.update_workbench(intent, fx),
-            Intent::Dialog(intent) => dialogs.handle(intent, workspace),
+            Intent::Dialog(intent) => dialogs.handle(intent, workspace, fx),
             Intent::Tool(intent) => {
                 dialogs.handle_tool(intent, workspace, preferences.export_theme(), fx);
             }

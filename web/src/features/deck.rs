@@ -2,6 +2,7 @@
 
 pub(crate) mod card;
 pub(crate) mod figure;
+mod link;
 pub(crate) mod progress;
 pub(crate) mod slider;
 #[cfg(test)]
@@ -30,6 +31,8 @@ pub(crate) struct OpenDeck {
     pub(crate) deck: ByAddress<Deck>,
     /// Its name, if it is a deck of the course.
     built_in: Option<&'static str>,
+    /// Whether it is the user's own talk, whose later changes it follows.
+    pub(crate) is_own: bool,
     /// The title of each slide.
     pub(crate) titles: ByAddress<Vec<String>>,
     /// The id of each slide.
@@ -75,6 +78,7 @@ impl OpenDeck {
         Self {
             titles: ByAddress::new(deck.slides.iter().map(decks::title).collect()),
             built_in: decks::name(&deck),
+            is_own: false,
             ids: deck.ids(),
             slider: deck.slides.first().and_then(SliderState::of),
             deck: ByAddress::new(deck),
@@ -85,6 +89,10 @@ impl OpenDeck {
             stops: Counter::default(),
             has_empty_start: false,
         }
+    }
+
+    pub(crate) const fn is_built_in(&self) -> bool {
+        self.built_in.is_some()
     }
 
     pub(crate) fn slide(&self) -> &Slide {
@@ -149,9 +157,7 @@ impl OpenDeck {
             None => format!("stop={stop}"),
         };
         let deck = self.link.as_deref().unwrap_or(DECK_IN_STORAGE);
-        let value =
-            self.moved_slider().map(|it| format!("&value={}", it.runs.values[it.index].name));
-        format!("#{deck}&slide={}{}&{place}", self.ids[self.index], value.unwrap_or_default())
+        format!("#{deck}{}&{place}", self.slide_parameters())
     }
 
     /// Shows a position, paused. A slide that does not exist is ignored.

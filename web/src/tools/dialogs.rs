@@ -28,13 +28,11 @@ use std::cell::OnceCell;
 
 use catalog::decks::Runs;
 use playback::OpensAt;
-use render::svg::BelowStage;
 use render::svg::Theme;
 use run_format::pair;
 use yew::{AttrValue, Callback, Html, html};
 
 use self::bugs::Bugs;
-use self::compare::Compare;
 use self::deck_editor::DeckDraft;
 use self::editor::EditorState;
 use self::experiments::ExperimentState;
@@ -50,7 +48,7 @@ use self::overview::Overview;
 use self::pause_point_form::PauseForm;
 use self::playback_options::PlaybackOptions;
 pub(crate) use self::share::CopyResult;
-use self::share::{Share, ShareState};
+use self::share::ShareState;
 use self::thumbnail::Card;
 use super::export;
 use crate::base::ByAddress;
@@ -96,8 +94,9 @@ pub(crate) enum Dialog {
     Overview,
     Partition,
     Playback,
+    /// A QR code. There is no URL if only a file can hold what is on screen.
     Qr {
-        url: String,
+        url: Option<String>,
     },
     Share,
 }
@@ -113,9 +112,10 @@ pub(crate) enum Needs {
 }
 
 impl Dialog {
-    /// Whether it has nothing to do with the run, so that the home page stays behind it.
+    /// Whether it does not act on the run, so that the home page stays behind it.
     pub(crate) const fn keeps_home_page(&self) -> bool {
         matches!(self, Self::Gallery { .. } | Self::Glossary { .. } | Self::Help)
+            || matches!(self, Self::Share | Self::Qr { .. })
     }
 
     /// The dialog that an action may open, before its handler has filled in any field.
@@ -147,7 +147,7 @@ impl Dialog {
             DialogAction::Overview | DialogAction::DeckEditor => Self::DeckEditor,
             DialogAction::Partition => Self::Partition,
             DialogAction::PlayUntil => Self::Playback,
-            DialogAction::QrCode => Self::Qr { url: String::new() },
+            DialogAction::QrCode => Self::Qr { url: None },
             DialogAction::Share => Self::Share,
         }
     }
@@ -260,18 +260,16 @@ impl Dialogs {
     pub(crate) fn open_share(&mut self, workspace: &mut Workspace, fx: &mut Effects) {
         workspace.session.pause(fx);
         (self.open, self.share) = (Some(Dialog::Share), ShareState::new(workspace));
-        self.share.picture = workspace
-            .environment
-            .has_site
-            .then(|| export::picture(workspace, &Theme::LIGHT, BelowStage::Nothing));
     }
 
     pub(crate) fn open_qr_code(&mut self, workspace: &mut Workspace, fx: &mut Effects) {
         workspace.session.pause(fx);
-        let scenario = workspace.session.runs.scenario_name();
-        let fragment =
-            workspace.bookmark(OpensAt::Playhead).shortest_fragment(scenario, &workspace.links);
-        self.switch_to(Dialog::Qr { url: workspace.links.url(&fragment) }, fx);
+        let url = if self.open == Some(Dialog::Share) {
+            self.share.scannable_link(workspace)
+        } else {
+            ShareState::new(workspace).scannable_link(workspace)
+        };
+        self.switch_to(Dialog::Qr { url }, fx);
     }
 
     pub(crate) fn open_pause_point_form(&mut self, session: &mut Session, fx: &mut Effects) {
@@ -302,7 +300,7 @@ impl Dialogs {
             return fx.push(export::toml("draft", self.editor.draft.text.to_string()));
         }
         let (first, second) = if self.open == Some(Dialog::Share) {
-            self.share.bookmark(OpensAt::Playhead, workspace).runs
+            self.share.bookmark(workspace).runs
         } else {
             workspace.session.save(OpensAt::Playhead)
         };
@@ -335,7 +333,7 @@ impl Dialogs {
                 ("Cut the network", "small", partition::form(&data.frame.scene, &intent))
             }
             Dialog::Share => {
-                ("Share this run", "", html! { <Share state={self.share.clone()} {intent} /> })
+                ("Share", "share", self.share.view(context.workspace, context.notice, &intent))
             }
             _ => return tool_content()?(self, context),
         };
@@ -364,10 +362,9 @@ impl Dialogs {
                 ("Inject a bug", "wide", body)
             }
             Dialog::Compare => {
-                let (system, forms) = (system.name, data.settings.clone());
-                ("Compare this run", "", html! { <Compare {system} {forms} {notice} {intent} /> })
+                ("Compare this run", "", compare::view(&workspace.session.runs, notice, intent))
             }
-            Dialog::DeckEditor => ("Your deck", "", self.deck.view(workspace, notice, &intent)),
+            Dialog::DeckEditor => ("Your talk", "", self.deck.view(workspace, notice, &intent)),
             Dialog::Editor => ("Scenario editor", "wide", self.editor.view(notice, &intent)),
             Dialog::Experiments => ("Experiments", "wide", self.experiment.view(system, intent)),
             Dialog::Gallery { shelf, query } => {
@@ -401,13 +398,16 @@ impl Dialogs {
                 let open = workspace.deck.as_ref()?;
                 let (deck, titles, index) = (open.deck.clone(), open.titles.clone(), open.index);
                 let title = if open.deck.title.is_empty() { "Slides" } else { &open.deck.title };
-                (title, "wide", html! { <Overview {deck} {titles} {index} {notice} {intent} /> })
+                let is_own = open.is_own;
+                let body =
+                    html! { <Overview {deck} {titles} {index} {is_own} {notice} {intent} /> };
+                (title, "wide", body)
             }
             Dialog::Playback => {
                 let (is_manual, has_leader) = (run.is_manual(), system.has_leader);
-                ("Playback", "", html! { <PlaybackOptions {is_manual} {has_leader} {intent} /> })
+                ("Play until", "", html! { <PlaybackOptions {is_manual} {has_leader} {intent} /> })
             }
-            Dialog::Qr { url } => ("Continue on your phone", "qr", qr::qr_code(url)),
+            Dialog::Qr { url } => ("Continue on your phone", "qr", qr::qr_code(url.as_deref())),
             Dialog::Menu { .. } | Dialog::Partition | Dialog::Share => return None,
         };
         Some(Content { title: title.to_owned(), class, body })

@@ -23,7 +23,8 @@ pub(crate) use self::comparison::{ComparisonAction, ComparisonIntent, Variation}
 pub(crate) use self::deck::{DeckIntent, Edit, Field, NewPausePoint, SolutionField};
 pub(crate) use self::diagram::{DiagramFile, DiagramIntent, DiagramOption};
 pub(crate) use self::dialog::{
-    DialogAction, DialogIntent, ExportAction, Image, ShareIntent, ToolAction, ToolIntent,
+    DialogAction, DialogIntent, ExportAction, Image, ShareIntent, SharePanel, ShareScope,
+    ToolAction, ToolIntent,
 };
 pub(crate) use self::fault::{FaultAction, FaultIntent};
 pub(crate) use self::page::{PageAction, SingleKeys};
@@ -70,7 +71,9 @@ impl Intent {
         use PageAction::{Escape, FullScreen, OpenFile, Theme};
         matches!(
             self,
-            Self::Dismiss | Self::Do(Action::Page(Escape | FullScreen | OpenFile | Theme))
+            Self::Dismiss
+                | Self::Run(RunIntent::Home)
+                | Self::Do(Action::Page(Escape | FullScreen | OpenFile | Theme))
         )
     }
 

@@ -28,34 +28,16 @@ struct SlideMark {
     fragment: String,
     /// The deck, if it is too long for a link.
     long_deck: Option<ByAddress<Deck>>,
-    state: SlideState,
     /// Whether the presenter has changed the runs of the slide.
     is_changed: bool,
 }
 
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum SlideState {
-    Card,
-    /// At the start of the slide, or at a pause point.
-    AtStop,
-    BetweenStops,
-}
-
 impl Workspace {
     pub(crate) fn bookmark(&self, opens_at: OpensAt) -> Bookmark {
-        let slide = self.deck.as_ref().map(|deck| {
-            let is_at_stop = self.pane().data.frame.pause_point.is_some()
-                || deck.is_at_slide_start(&self.session);
-            SlideMark {
-                fragment: deck.fragment(&self.session),
-                long_deck: deck.link.is_none().then(|| deck.deck.clone()),
-                state: match deck.card() {
-                    Some(_) => SlideState::Card,
-                    None if is_at_stop => SlideState::AtStop,
-                    None => SlideState::BetweenStops,
-                },
-                is_changed: self.is_off_script(),
-            }
+        let slide = self.deck.as_ref().map(|deck| SlideMark {
+            fragment: deck.fragment(&self.session),
+            long_deck: deck.link.is_none().then(|| deck.deck.clone()),
+            is_changed: self.is_off_script(),
         });
         Bookmark { runs: self.session.save(opens_at), options: self.link_options(), slide }
     }
@@ -134,38 +116,14 @@ impl Bookmark {
         self.slide.as_ref()?.long_deck.as_deref().map(deck::write)
     }
 
-    /// The shortest fragment, which gives the QR code that scans from furthest away. `scenario` is
-    /// the name of the built-in scenario that the runs started as.
-    pub(crate) fn shortest_fragment(&self, scenario: Option<&str>, links: &PageLinks) -> String {
-        let mut candidates = Vec::new();
-        if let Some(slide) = self.slide.as_ref().filter(|slide| slide.long_deck.is_none()) {
-            match slide.state {
-                SlideState::Card => return slide.fragment.clone(),
-                SlideState::AtStop if !slide.is_changed => candidates.push(slide.fragment.clone()),
-                SlideState::AtStop | SlideState::BetweenStops => {}
-            }
-        }
-        // The audience uses phones, so the lecture view is left out.
-        let options = LinkOptions { lecture: false, ..self.options }.encode();
+    /// The fragment of the runs in full for someone else, unless they are too long for a link.
+    pub(crate) fn shared_fragment(&self, active: &Run, links: &PageLinks) -> Option<String> {
+        // The recipient of a link is not the one who is giving the talk.
+        let options = LinkOptions { lecture: false, ..self.options };
         let (first, second) = &self.runs;
-        let suffix = links.encoder.digest_part(first, second.as_ref()) + &options;
-        let has_same_changes = second.as_ref().is_none_or(|second| {
-            (&second.interventions, &second.suspension) == (&first.interventions, &first.suspension)
-        });
-        if let Some(name) = scenario.filter(|_| has_same_changes) {
-            let SavedRun { interventions, suspension, digests, position, .. } = first.clone();
-            let changes = SavedRun {
-                interventions,
-                suspension,
-                digests,
-                position,
-                ..SavedRun::new(&first.system)
-            };
-            let changes = link::encode(&changes).replacen('s', "then", 1);
-            candidates.push(format!("#scenario={name}&{changes}{suffix}"));
-        }
-        let full = format!("#{}{suffix}", self.encode_runs());
-        candidates.into_iter().fold(full, |a, b| if a.len() < b.len() { a } else { b })
+        let runs = links.encoder.to_runs(first, second.as_ref());
+        let fits = fits_in_link(&runs) && !active.is_code_too_long_for_link();
+        fits.then(|| format!("#{runs}{}", options.encode()))
     }
 
     fn encode_runs(&self) -> String {
@@ -194,28 +152,14 @@ mod tests {
 
     const SLIDE: &str = "#deck=raft&slide=a&pause=1";
 
-    fn on_slide(state: SlideState) -> Bookmark {
-        let slide =
-            SlideMark { fragment: SLIDE.to_owned(), long_deck: None, state, is_changed: false };
-        let options = LinkOptions { lecture: true, pauses: true, ..LinkOptions::default() };
-        Bookmark { runs: (SavedRun::new("raft"), None), options, slide: Some(slide) }
-    }
-
     #[test]
     fn slide_stands_for_its_runs_until_they_change() {
-        let mut bookmark = on_slide(SlideState::AtStop);
+        let slide = SlideMark { fragment: SLIDE.to_owned(), long_deck: None, is_changed: false };
+        let options = LinkOptions { lecture: true, pauses: true, ..LinkOptions::default() };
+        let runs = (SavedRun::new("raft"), None);
+        let mut bookmark = Bookmark { runs, options, slide: Some(slide) };
         assert_eq!(bookmark.stored_runs(), (format!("{SLIDE}&lecture=on"), None));
         bookmark.slide.as_mut().unwrap().is_changed = true;
         assert!(bookmark.stored_runs().1.is_some());
-    }
-
-    #[test]
-    fn shortest_fragment_names_slide_only_at_stop() {
-        let links = PageLinks::new(String::new());
-        let shortest = |state| on_slide(state).shortest_fragment(None, &links);
-        assert_eq!(shortest(SlideState::Card), SLIDE);
-        assert_eq!(shortest(SlideState::AtStop), SLIDE);
-        let between = shortest(SlideState::BetweenStops);
-        assert!(between.starts_with("#s=") && !between.contains("lecture"), "{between}");
     }
 }

@@ -2,6 +2,7 @@
 
 use catalog::job::JobProgress;
 use catalog::links::Link;
+use run_format::SavedRun;
 use yew::{Callback, Html};
 
 use super::Workspace;
@@ -38,6 +39,9 @@ pub(crate) trait WorkbenchView {
 
     /// The exercises for the gallery, and then free mode.
     fn exercises(&self) -> Vec<ExerciseSummary>;
+
+    /// The run with which the current step opens for a newcomer, if its exercise is built in.
+    fn built_in_starter(&self) -> Option<SavedRun>;
 }
 
 /// The reducer of the workbench. Errors are messages for the user.

@@ -21,7 +21,11 @@ impl Workspace {
         runs.filter_map(|run| run.program.as_ref()).for_each(engine::allow);
         fx.push(Effect::FocusAfterRender("stage"));
         if let Some(deck) = self.deck.as_mut().filter(|_| self.session.first_change.is_none()) {
-            return deck.restart_slide(&mut self.session, &mut self.view, fx);
+            deck.restart_slide(&mut self.session, &mut self.view, fx);
+            // Only a link gives the run of a slide a moment of its own.
+            if first.position.is_none() {
+                return;
+            }
         }
         let Some(run) = fx.report(Run::open(first, self.pane().run.origin)) else { return };
         self.session.end_comparison(fx);

@@ -3,8 +3,6 @@
 use catalog::links::{Link, Links};
 use run_format::deck::Deck;
 
-use crate::features::deck::OpenDeck;
-use crate::session::open_runs::OpenRuns;
 use crate::ui::effect::Effects;
 use crate::ui::notice::Notice;
 
@@ -28,19 +26,6 @@ impl PageLinks {
     /// The URL of a deck. `None` if the deck is too long for a link.
     pub(crate) fn deck_url(&self, deck: &Deck) -> Option<String> {
         self.encoder.to_deck(deck).map(|link| self.url(&format!("#{link}")))
-    }
-
-    /// The label and URL of a link to the whole deck, or to the scenario by name.
-    pub(crate) fn short_link(
-        &self,
-        runs: &OpenRuns,
-        deck: Option<&OpenDeck>,
-    ) -> Option<(&'static str, String)> {
-        let (label, fragment) = match deck.and_then(|deck| deck.link.as_ref()) {
-            Some(link) => ("Link to the whole deck", format!("#{link}")),
-            None => ("Short link to the scenario", format!("#scenario={}", runs.scenario_name()?)),
-        };
-        Some((label, self.url(&fragment)))
     }
 
     /// Warns if this version replays a link differently from the version that created it.

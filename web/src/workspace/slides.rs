@@ -1,16 +1,18 @@
 //! Opens decks, and turns the open runs into a slide.
 
-use catalog::decks::{self, Moment, Target};
-use catalog::links::{LinkOptions, LinkedDeck};
+use catalog::decks::{self, Moment, Runs, Target};
+use catalog::links::{Changes, LinkOptions, LinkedDeck};
 use playback::OpensAt;
-use run_format::deck::ShownCode;
-use run_format::deck::{Content, Deck, NamedScenario, Slide, Table};
+use run_format::SavedRun;
+use run_format::deck::{Content, Deck, NamedScenario, ShownCode, Slide, Table};
 
 use super::Workspace;
+use super::edited_slide::TalkPart;
 use crate::features::deck::{Cursor, OpenDeck, enclosing_deck};
+use crate::pane::run::{Origin, Run};
 use crate::ports::address::Host;
 use crate::ports::engine;
-use crate::ui::effect::{Effect, Effects};
+use crate::ui::effect::{Derived, Effect, Effects};
 use crate::ui::intent::{Action, MainView, RunAction};
 
 impl Workspace {
@@ -30,6 +32,7 @@ impl Workspace {
         }
         fx.push(Effect::Notify(None));
         self.deck = Some(OpenDeck::new(deck, link));
+        self.edited_slide = None;
         // Where a slide begins depends on the level.
         self.choose_level(fx);
         let Self { deck: Some(deck), session, view, .. } = self else { return };
@@ -71,7 +74,32 @@ impl Workspace {
         if let Some((deck, number)) = self.deck.as_ref().zip(linked.place.stop) {
             deck.seek_stop(number, &mut self.session, fx);
         }
+        if let Some(changes) = linked.place.changes.clone() {
+            let result = changes.and_then(|changes| self.change_slide(&changes, fx));
+            fx.report(result);
+        }
+        if options.arrangement.is_some() {
+            self.view.pin_arrangement(options.arrangement);
+        }
+        if let Some(view) = options.main_view {
+            self.session.runs.suggest_main_view(Some(view.into()));
+        }
         Ok(())
+    }
+
+    /// Gives the runs of the current slide the faults and the moment of a link.
+    fn change_slide(&mut self, changes: &Changes, fx: &mut Effects) -> Result<(), String> {
+        let Some(own) = self.deck.as_ref().and_then(OpenDeck::own_runs) else { return Ok(()) };
+        let is_altered = changes.alter(&own);
+        let Runs { first, second, .. } = changes.apply(own);
+        let run = Run::open(first, Origin::Scenario)?;
+        if is_altered {
+            self.session.record_change();
+        }
+        self.session.end_comparison(fx);
+        self.session.replace_active(run, fx);
+        self.session.player.stops_at_pause_points = true;
+        second.map_or(Ok(()), |second| self.session.compare_with(second, fx))
     }
 
     pub(crate) fn open_built_in_deck(&mut self, name: &str, fx: &mut Effects) {
@@ -81,11 +109,40 @@ impl Workspace {
         }
     }
 
-    /// Opens a deck in the lecture view.
-    pub(crate) fn present(&mut self, deck: Deck, fx: &mut Effects) {
+    /// Opens the user's talk in the lecture view.
+    pub(crate) fn present(&mut self, talk: Deck, fx: &mut Effects) {
         fx.push(Effect::CloseDialog);
+        // Back returns to the editing, which is not in the lecture view.
+        let replaced = self.history_entry();
         self.view.is_lecture = true;
-        self.open_deck(deck, None, fx);
+        self.open_deck(talk, None, fx);
+        self.restore_talk_part(&TalkPart::Whole);
+        self.replaced = Some(replaced);
+    }
+
+    /// Replaces the user's talk on screen by its latest version, at the same slide.
+    pub(crate) fn follow_talk(&mut self, talk: Deck, fx: &mut Effects) {
+        let Some(open) = self.deck.as_mut().filter(|open| open.is_own && *open.deck != talk) else {
+            return;
+        };
+        let (old_ids, ids) = (open.deck.ids(), talk.ids());
+        let is_same_talk = old_ids.iter().any(|id| ids.contains(id))
+            || open.deck.title == talk.title && old_ids.len() == ids.len();
+        if !is_same_talk {
+            open.is_own = false;
+            return fx.invalidate(Derived::SavedRun);
+        }
+        // A fault of the presenter stays on screen until the slide is left.
+        if self.session.first_change.is_some() || decks::check(&talk).is_err() {
+            return;
+        }
+        let same_slide = ids.iter().position(|id| *id == old_ids[open.index]);
+        let slide = same_slide.unwrap_or_else(|| open.index.min(ids.len() - 1));
+        let cursor = Cursor { slide, pause_point: self.pane().pause_points_passed() };
+        let replaced = self.replaced.take();
+        self.open_deck(talk, Some(cursor), fx);
+        self.restore_talk_part(&TalkPart::Whole);
+        self.replaced = replaced;
     }
 
     pub(crate) fn go_to_slide(&mut self, index: usize, fx: &mut Effects) {
@@ -122,14 +179,28 @@ impl Workspace {
             .is_some_and(|deck| deck.handle(action, &mut self.session, &mut self.view, fx))
     }
 
-    /// The open runs as a slide. An unchanged built-in scenario is referred to by name.
-    pub(crate) fn current_slide(&mut self) -> Slide {
+    /// The open runs as a slide has them.
+    pub(crate) fn runs_for_slide(&self) -> (SavedRun, Option<SavedRun>) {
         let mut runs = self.session.save(OpensAt::Start);
         // The lesson describes a script that this run has left.
         if runs.0.suspension.is_some() && decks::is_built_in_description(&runs.0.about) {
             runs.0.about.clear();
             runs.0.questions.clear();
         }
+        runs
+    }
+
+    /// The key table on screen, in a system that has two.
+    pub(super) fn shown_table(&self) -> Option<Table> {
+        self.session.runs.main_view(self.pane()).map(|view| match view {
+            MainView::Tree => Table::Tree,
+            MainView::Logs => Table::Logs,
+        })
+    }
+
+    /// The open runs as a slide. An unchanged built-in scenario is referred to by name.
+    pub(crate) fn current_slide(&self) -> Slide {
+        let runs = self.runs_for_slide();
         let is_changed =
             std::iter::once(&runs.0).chain(&runs.1).any(|it| !it.interventions.is_empty());
         let content = match self.session.runs.scenario_name().filter(|_| !is_changed) {
@@ -139,11 +210,8 @@ impl Workspace {
             }),
             None => Content::Run(Box::new(runs)),
         };
-        let table = self.session.runs.main_view(self.pane()).map(|view| match view {
-            MainView::Tree => Table::Tree,
-            MainView::Logs => Table::Logs,
-        });
-        Slide { view: self.view.custom_arrangement(self.pane()), table, ..content.into() }
+        let view = self.view.custom_arrangement(self.pane());
+        Slide { view, table: self.shown_table(), ..content.into() }
     }
 }
 

@@ -12,6 +12,7 @@
 //!
 //! Invariant: `end_us` and `STEPS_MAX` never change, because stored links depend on them.
 
+mod changes;
 mod link;
 mod needs;
 mod options;
@@ -22,6 +23,7 @@ use playback::{Seek, StopReason};
 use run_format::deck::Deck;
 use run_format::{SavedRun, Trigger, normalize, pair};
 
+pub use self::changes::Changes;
 pub use self::link::{
     DECK_IN_STORAGE, EXERCISE_PARAMETER, Form, Link, LinkContent, LinkedDeck, LinkedRuns,
     LinkedScenario, Unreadable,
@@ -177,6 +179,7 @@ fn labelled_runs(content: &LinkContent) -> Option<Vec<(String, SavedRun)>> {
         LinkContent::StoredDeck(_)
         | LinkContent::Exercise(_)
         | LinkContent::ExerciseFile(_)
+        | LinkContent::TalkEditor
         | LinkContent::Unreadable(_) => return None,
     };
     Some(match second {

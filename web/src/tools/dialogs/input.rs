@@ -1,17 +1,23 @@
 //! Handles the inputs that open a dialog or come from one.
 
 use render::svg::Theme;
+use yew::{Callback, Html};
 
-use super::{Dialog, Dialogs, Shelf};
+use super::{DeckDraft, Dialog, Dialogs, Shelf};
 use crate::tools::export;
-use crate::ui::effect::{Effect, Effects};
-use crate::ui::intent::{DialogAction, DialogIntent, ExportAction, Image, ToolAction, ToolIntent};
-use crate::workspace::Workspace;
+use crate::ui::effect::Effects;
+use crate::ui::intent::{
+    DialogAction, DialogIntent, ExportAction, Image, Intent, ToolAction, ToolIntent,
+};
+use crate::workspace::{SlideStatus, Workspace};
 
 /// The handlers in the part `tools`. A direct call would move their code out of that part.
 struct ToolHandlers {
     perform: fn(&mut Dialogs, ToolAction, &mut Workspace, &mut Effects),
     handle: fn(&mut Dialogs, ToolIntent, &mut Workspace, &Theme, &mut Effects),
+    open_talk: fn(&mut Dialogs, &mut Workspace, &mut Effects),
+    sync_talk: fn(&mut Dialogs, &mut Workspace, &mut Effects),
+    slide_banner: fn(&DeckDraft, SlideStatus, &Callback<Intent>) -> Html,
 }
 
 /// Each input for them comes from a dialog of that part, or has waited for it to load.
@@ -19,7 +25,13 @@ fn tool_handlers() -> ToolHandlers {
     let handlers = system_api::in_part!(
         tools,
         fn tool_intents() -> ToolHandlers {
-            ToolHandlers { perform: Dialogs::perform_in_part, handle: Dialogs::handle_in_part }
+            ToolHandlers {
+                perform: Dialogs::perform_in_part,
+                handle: Dialogs::handle_in_part,
+                open_talk: Dialogs::open_talk,
+                sync_talk: Dialogs::sync_talk_in_part,
+                slide_banner: DeckDraft::banner,
+            }
         }
     );
     handlers.expect("the tools have loaded")
@@ -35,30 +47,43 @@ impl Dialogs {
         match action {
             DialogAction::PlayUntil
             | DialogAction::ModelCheck
-            | DialogAction::Experiments
             | DialogAction::Compare
             | DialogAction::Help
             | DialogAction::Glossary
             | DialogAction::Partition
             | DialogAction::Bugs => self.open = Some(Dialog::of_action(action, workspace)),
+            // The button in Compare that has the focus disappears.
+            DialogAction::Experiments => self.switch_to(Dialog::Experiments, fx),
             DialogAction::Lessons => self.open_gallery(Shelf::Lessons, workspace),
             DialogAction::Gallery => self.open_gallery(Shelf::Scenarios, workspace),
             DialogAction::Exercises => self.open_gallery(Shelf::Exercises, workspace),
             DialogAction::Overview if workspace.deck.is_some() => {
                 self.open = Some(Dialog::Overview);
             }
-            DialogAction::Overview | DialogAction::DeckEditor => self.open_deck_editor(fx),
-            DialogAction::Share => self.open_share(workspace, fx),
+            DialogAction::Overview | DialogAction::DeckEditor => {
+                (tool_handlers().open_talk)(self, workspace, fx);
+            }
+            DialogAction::Share => {
+                self.open_share(workspace, fx);
+                if workspace.edited_index().is_some() {
+                    fx.notify("This is one slide. To send your whole talk, choose “All slides”");
+                }
+            }
             DialogAction::QrCode => self.open_qr_code(workspace, fx),
             DialogAction::AddPause => self.open_pause_point_form(&mut workspace.session, fx),
         }
     }
 
-    pub(crate) fn handle(&mut self, intent: DialogIntent, workspace: &mut Workspace) {
+    pub(crate) fn handle(
+        &mut self,
+        intent: DialogIntent,
+        workspace: &mut Workspace,
+        fx: &mut Effects,
+    ) {
         match intent {
             DialogIntent::LookUp(term) => self.open = Some(Dialog::glossary(&term)),
             DialogIntent::SetQuery(query) => self.set_query(query),
-            DialogIntent::Share(intent) => self.share.update(intent, workspace),
+            DialogIntent::Share(intent) => self.share.update(intent, workspace, fx),
         }
     }
 
@@ -76,10 +101,25 @@ impl Dialogs {
                 export::copy_deck_link(&self.current_deck(workspace), workspace, fx);
             }
             ExportAction::SaveDeck => export::deck(&self.current_deck(workspace), fx),
-            ExportAction::CopyLink => fx.push(Effect::Copy(self.share.link().to_owned())),
+            ExportAction::CopyLink => self.share.copy_link(fx),
             ExportAction::SaveFile => self.save_file(workspace, fx),
             ExportAction::SavePng => self.save_picture(Image::Png, workspace, theme, fx),
             ExportAction::SaveSvg => self.save_picture(Image::Svg, workspace, theme, fx),
+        }
+    }
+
+    /// Keeps the user's talk and what is on screen of it equal.
+    pub(crate) fn sync_talk(&mut self, workspace: &mut Workspace, fx: &mut Effects) {
+        if workspace.has_own_talk() {
+            (tool_handlers().sync_talk)(self, workspace, fx);
+        }
+    }
+
+    /// The banner of the slide that is being edited, if one is.
+    pub(crate) fn slide_banner(&self, workspace: &Workspace, intent: &Callback<Intent>) -> Html {
+        match &workspace.edited_slide {
+            Some(edited) => (tool_handlers().slide_banner)(&self.deck, edited.status, intent),
+            None => Html::default(),
         }
     }
 
@@ -105,7 +145,7 @@ impl Dialogs {
 
     fn perform_in_part(&mut self, action: ToolAction, workspace: &mut Workspace, fx: &mut Effects) {
         match action {
-            ToolAction::Editor => self.open_editor(&mut workspace.session, fx),
+            ToolAction::Editor => self.open_editor(workspace, fx),
             ToolAction::Apply => self.apply_editor_text(workspace, fx),
             ToolAction::Record => self.editor.load_recording(&mut workspace.session, fx),
             ToolAction::ResetDraft => self.editor.load_run(&workspace.session),
@@ -142,15 +182,16 @@ impl Dialogs {
             ToolIntent::DraftVersion(intent) => {
                 self.editor.handle_version(intent, &workspace.session, fx);
             }
-            ToolIntent::EditDeck(edit) => self.deck.edit(edit, || workspace.current_slide(), fx),
+            ToolIntent::EditDeck(edit) => self.deck.edit_in_form(edit, workspace, fx),
             ToolIntent::DeckVersion(intent) => self.handle_deck_version(intent, fx),
             ToolIntent::ExpandSlide(index) => {
                 // A playing run renders the page again, which would reset a time that is being typed.
                 workspace.session.pause(fx);
                 self.deck.toggle_expanded(index);
             }
-            ToolIntent::OpenSlideRun(index) => self.deck.open_run(index, workspace, fx),
-            ToolIntent::AddPause(pause) => pause.add_to(workspace, fx),
+            ToolIntent::OpenSlideRun(index) => self.edit_run(index, workspace, fx),
+            ToolIntent::AddNewRun => self.deck.add_new_run(workspace, fx),
+            ToolIntent::AddPause(pause) => self.add_pause(&pause, workspace, fx),
         }
     }
 }

@@ -5,10 +5,8 @@ use yew::{AttrValue, Callback, Html, Properties, function_component, html, use_m
 
 use super::thumbnail::{Card, Thumbnail};
 use crate::base::ByAddress;
-use crate::ui::intent::{
-    Action, DeckIntent, DialogAction, ExportAction, Intent, PageAction, ToolAction,
-};
-use crate::ui::widgets::button;
+use crate::ui::intent::{Action, DeckIntent, DialogAction, Intent, PageAction, ToolAction};
+use crate::ui::widgets::{button, on_action};
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct OverviewProps {
@@ -17,17 +15,16 @@ pub(crate) struct OverviewProps {
     pub(crate) titles: ByAddress<Vec<String>>,
     /// The current slide.
     pub(crate) index: usize,
+    /// Whether it is the user's talk, which needs no copy to be edited.
+    pub(crate) is_own: bool,
     pub(crate) notice: Option<AttrValue>,
     pub(crate) intent: Callback<Intent>,
 }
 
-const TOOLS: [Action; 6] = [
+const TOOLS: [Action; 3] = [
     Action::Page(PageAction::Speaker),
     Action::Dialog(DialogAction::QrCode),
     Action::Page(PageAction::Print),
-    Action::Export(ExportAction::CopyDeckLink),
-    Action::Export(ExportAction::SaveDeck),
-    Action::Tool(ToolAction::EditOpenDeck),
 ];
 
 #[function_component]
@@ -79,6 +76,18 @@ pub(crate) fn Overview(props: &OverviewProps) -> Html {
         <div class="overview">
             <div class="button-row">
                 { for TOOLS.map(|action| button(action, "", &props.intent)) }
+                if props.is_own {
+                    <button
+                        type="button"
+                        id="edit-talk"
+                        class="button"
+                        onclick={on_action(DialogAction::DeckEditor, &props.intent)}
+                    >
+                        { "Edit your talk" }
+                    </button>
+                } else {
+                    { button(ToolAction::EditOpenDeck, "", &props.intent) }
+                }
             </div>
             if let Some(notice) = &props.notice {
                 <p class="dialog-status" role="status">{ notice.clone() }</p>

@@ -9,10 +9,14 @@ use yew::{Html, html};
 const QUIET_ZONE: i32 = 4;
 /// A link up to this long is also shown as text, so that it can be typed.
 const PRINTED_LINK_MAX: usize = 100;
-/// Beyond this version the modules are too small to scan from the back of a room.
-const SCANNABLE_VERSION_MAX: u8 = 20;
+/// A longer link needs modules that are too small to scan from the back of a room.
+pub(super) const SCANNABLE_LENGTH_MAX: usize = 858;
 
-pub(crate) fn qr_code(link: &str) -> Html {
+pub(crate) fn qr_code(link: Option<&str>) -> Html {
+    let Some(link) = link else {
+        let message = "This is too long for a link. Share it as a file instead.";
+        return html! { <p class="dialog-notice" role="alert">{ message }</p> };
+    };
     let Ok(code) = QrCode::encode_binary(link.as_bytes(), QrCodeEcc::Low) else {
         let message = format!(
             "This link has {} characters, and a QR code holds 2,953. Share the link or the file instead.",
@@ -36,7 +40,7 @@ pub(crate) fn qr_code(link: &str) -> Html {
                 class="qr-code"
                 viewBox={format!("0 0 {side} {side}")}
                 role="img"
-                aria-label="QR code of the link to this moment"
+                aria-label="QR code of the link"
             >
                 <path d={path} />
             </svg>
@@ -45,7 +49,7 @@ pub(crate) fn qr_code(link: &str) -> Html {
                 <p class="hint">
                     { "Phones cannot reach this local page. Present from a published one." }
                 </p>
-            } else if SCANNABLE_VERSION_MAX < code.version().value() {
+            } else if SCANNABLE_LENGTH_MAX < link.len() {
                 <p class="hint">{ "The link is long, so this code scans only from nearby." }</p>
             }
         </>

@@ -78,20 +78,29 @@ fn draw(card: &catalog::Card) -> Html {
 
 /// A frame as a picture that fills its parent.
 pub(super) fn picture(frame: &ByAddress<view_model::Frame>, view: MainView) -> Html {
+    picture_of_size(frame, view, SIZE)
+}
+
+/// The same, laid out for another size.
+pub(super) fn picture_of_size(
+    frame: &ByAddress<view_model::Frame>,
+    view: MainView,
+    size: (f64, f64),
+) -> Html {
     html! {
         <svg
             width="100%"
             height="100%"
             aria-hidden="true"
-            viewBox={format!("0 0 {} {}", number(SIZE.0), number(SIZE.1))}
+            viewBox={format!("0 0 {} {}", number(size.0), number(size.1))}
         >
-            { stage(frame, view) }
+            { stage(frame, view, size) }
         </svg>
     }
 }
 
-fn stage(frame: &ByAddress<view_model::Frame>, view: MainView) -> Html {
-    let layout = ByAddress::new(view.arrange(&frame.scene, SIZE));
+fn stage(frame: &ByAddress<view_model::Frame>, view: MainView, size: (f64, f64)) -> Html {
+    let layout = ByAddress::new(view.arrange(&frame.scene, size));
     let picture = Picture {
         slot: Slot::First,
         frame: frame.clone(),

@@ -45,6 +45,11 @@ impl<S: Store> WorkbenchView for State<S> {
         headline::headline(self, workspace)
     }
 
+    fn built_in_starter(&self) -> Option<run_format::SavedRun> {
+        let place = self.place.as_ref().filter(|place| place.entry.is_built_in)?;
+        Some(place.run_with(&place.step().program(&place.step().starter)))
+    }
+
     fn exercises(&self) -> Vec<ExerciseSummary> {
         summaries(&self.library, &self.passed)
     }

@@ -87,6 +87,8 @@ pub(crate) enum ToolIntent {
     ExpandSlide(usize),
     /// Opens the run of a slide of the user's deck.
     OpenSlideRun(usize),
+    /// Appends a new run to the user's deck, and opens it.
+    AddNewRun,
     /// Adds a pause point at the playhead.
     AddPause(Box<NewPausePoint>),
 }
@@ -98,9 +100,34 @@ pub(crate) enum Image {
     Svg,
 }
 
+/// How much of a deck is shared.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) enum ShareScope {
+    #[default]
+    Moment,
+    WholeDeck,
+}
+
+/// A part of the share dialog that opens below its buttons.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum SharePanel {
+    Embed,
+    Slides,
+    Picture,
+    More,
+}
+
 /// An input in the share dialog.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum ShareIntent {
+    Scope(ShareScope),
+    /// Opens a panel, or closes it.
+    Toggle(SharePanel),
+    /// Copies the text of the field with this id.
+    Copy {
+        field: &'static str,
+        text: String,
+    },
     Title(String),
     Note(String),
     OpenAtPlayhead(bool),

@@ -11,7 +11,7 @@ use super::{Moment, Place, Runs, Target, seek_time};
 
 /// A slide with a run, and the place in it that a link names.
 pub struct SlideRun {
-    /// Its runs, with the value of the slider that the link names.
+    /// Its runs, with the value of the slider and the changes that the link has.
     pub runs: Runs,
     start_us: u64,
     moment: Moment,
@@ -39,6 +39,11 @@ impl SlideRun {
         };
         if let Some(value) = &place.value {
             runs = runs_with_value(slide, value)?;
+        }
+        if let Some(changes) = place.changes.clone() {
+            // They have the moment too.
+            let runs = changes?.apply(runs);
+            return Ok(Self { runs, start_us: 0, moment: Moment::default(), stop: None });
         }
         Ok(Self { runs, start_us: slide.start_us, moment, stop: place.stop })
     }

@@ -7,6 +7,7 @@ use scene::Window;
 
 use super::dry_run::{LOOKAHEAD_STEPS, seek};
 use super::{built_in, numbered, pause_points_reached, seek_pause_point, seek_time};
+use crate::links::Changes;
 
 /// A place in a deck as a link names it. The deck may not have it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -20,6 +21,8 @@ pub struct Place {
     pub stop: Option<usize>,
     /// The value of the slide's slider.
     pub value: Option<String>,
+    /// The faults and the moment that the link gives the slide's runs, or why they cannot be read.
+    pub changes: Option<Result<Changes, String>>,
 }
 
 impl Place {
@@ -33,6 +36,7 @@ impl Place {
             pause_point: number("pause").filter(|_| stop.is_none()).unwrap_or(0),
             stop,
             value: parameter(link, "value").map(str::to_owned),
+            changes: Changes::parse(link),
         }
     }
 

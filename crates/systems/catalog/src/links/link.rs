@@ -7,7 +7,7 @@ use run_format::deck::link::parameter;
 use run_format::deck::{self, Deck};
 use run_format::{SavedRun, has_system_field, is_link, link, normalize, pair};
 
-use super::LinkOptions;
+use super::{Changes, LinkOptions};
 use crate::decks::{self, Place, Runs};
 use crate::{ReadError, config_file};
 
@@ -15,6 +15,9 @@ use crate::{ReadError, config_file};
 pub const EXERCISE_PARAMETER: &str = "exercise=";
 /// Replaces the link of a deck that is too long for one. The tab's storage then holds its file.
 pub const DECK_IN_STORAGE: &str = "deck=file";
+
+/// The fragment that opens the editor of the user's own talk.
+const MAKE: &str = "#make";
 
 /// A parsed link, or the text of a file, which is accepted wherever a link is.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -54,6 +57,8 @@ pub enum LinkContent {
     /// The text of an exercise file, also from `#exercise=1.…`. Its parser comes with the system that
     /// runs a user's node.
     ExerciseFile(String),
+    /// The editor of the user's own talk: `#make`.
+    TalkEditor,
     /// None of these.
     Unreadable(Unreadable),
 }
@@ -72,8 +77,7 @@ pub struct LinkedRuns {
 pub struct LinkedScenario {
     /// Its name or title, which may be unknown.
     pub(super) name: String,
-    /// The interventions and the saved position of `&then=`.
-    changes: Option<Result<SavedRun, String>>,
+    changes: Option<Result<Changes, String>>,
 }
 
 /// The deck that a link or a file holds or names.
@@ -109,6 +113,9 @@ impl Link {
         }
         if let Some(exercise) = exercise(text) {
             return Self::new(exercise, form_by_lines(text), text);
+        }
+        if is_link_to_editor(text) {
+            return Self::new(LinkContent::TalkEditor, Form::Link, text);
         }
         if text.strip_prefix('#').is_some_and(|rest| rest.starts_with(DECK_IN_STORAGE)) {
             return Self::new(LinkContent::StoredDeck(Place::parse(text)), Form::Link, text);
@@ -152,7 +159,8 @@ impl Link {
     /// Whether the fragment or the query of an address is meant as a link, and not as an anchor.
     pub fn is_in(part: &str) -> bool {
         let keys = ["s=", "d=1.", "deck=", "scenario=", EXERCISE_PARAMETER];
-        part.split(['#', '?', '&']).any(|it| keys.iter().any(|key| it.starts_with(key)))
+        is_link_to_editor(part)
+            || part.split(['#', '?', '&']).any(|it| keys.iter().any(|key| it.starts_with(key)))
     }
 
     /// Completes a [`LinkContent::StoredDeck`] with the file of its deck, if there is one.
@@ -178,8 +186,7 @@ impl LinkContent {
 impl LinkedScenario {
     fn parse(text: &str) -> Option<Self> {
         let name = parameter(text, "scenario").filter(|_| form_by_lines(text) == Form::Link)?;
-        let changes = parameter(text, "then").map(|it| run_format::read(&format!("#s={it}")));
-        Some(Self { name: name.to_owned(), changes })
+        Some(Self { name: name.to_owned(), changes: Changes::parse(text) })
     }
 
     /// Whether the link has a moment or interventions of its own.
@@ -189,16 +196,11 @@ impl LinkedScenario {
 
     /// Its runs, with the changes of the link. The error is a message for the user.
     pub fn runs(&self) -> Result<Runs, String> {
-        let mut runs = Runs::of_scenario(crate::require_scenario(&self.name)?);
-        if let Some(changes) = self.changes.clone() {
-            let SavedRun { interventions, suspension, digests, position, .. } = changes?;
-            if let Some(second) = &mut runs.second {
-                second.interventions.clone_from(&interventions);
-                second.suspension.clone_from(&suspension);
-            }
-            runs.first = SavedRun { interventions, suspension, digests, position, ..runs.first };
+        let runs = Runs::of_scenario(crate::require_scenario(&self.name)?);
+        match self.changes.clone() {
+            Some(changes) => Ok(changes?.apply(runs)),
+            None => Ok(runs),
         }
-        Ok(runs)
     }
 }
 
@@ -249,6 +251,10 @@ impl Unreadable {
 /// Only a link that holds runs or an exercise is recognised after a line break has been put into it.
 fn form_by_lines(text: &str) -> Form {
     if text.trim().contains(['\n', '\r']) { Form::File } else { Form::Link }
+}
+
+fn is_link_to_editor(text: &str) -> bool {
+    form_by_lines(text) == Form::Link && text.trim().ends_with(MAKE)
 }
 
 /// The exercise that a link holds in full.

@@ -34,7 +34,9 @@ impl Link {
             LinkContent::Exercise(_) | LinkContent::ExerciseFile(_) => vec![&user_node::LISTING],
             // Any system may recognise it as a configuration file.
             LinkContent::Unreadable(text) if text.file.is_some() => LISTINGS.iter().collect(),
-            LinkContent::Unreadable(_) | LinkContent::StoredDeck(_) => Vec::new(),
+            LinkContent::Unreadable(_) | LinkContent::StoredDeck(_) | LinkContent::TalkEditor => {
+                Vec::new()
+            }
         }
     }
 
@@ -55,7 +57,8 @@ impl Link {
             LinkContent::Deck(_)
             | LinkContent::StoredDeck(_)
             | LinkContent::Exercise(_)
-            | LinkContent::ExerciseFile(_) => true,
+            | LinkContent::ExerciseFile(_)
+            | LinkContent::TalkEditor => true,
             LinkContent::Unreadable(_) => false,
         }
     }

@@ -1,0 +1,291 @@
+//! The share dialog: what is shared, its link, and the row of other ways to pass it on.
+
+use yew::{AttrValue, Callback, Html, html};
+
+use super::{CopyResult, LINK_ID, PANEL_ID, Panel, ShareState, Subject};
+use crate::features::caption::CaptionText;
+use crate::features::deck::{OpenDeck, figure};
+use crate::tools::dialogs::thumbnail;
+use crate::ui::intent::{
+    DialogAction, DialogIntent, ExportAction, Intent, MainView, ShareIntent, SharePanel, ShareScope,
+};
+use crate::ui::widgets::{button, on_action, seconds};
+use crate::workspace::{Opens, ShortLink, Workspace};
+
+/// Some chat apps cut off a longer link.
+const SAFE_LENGTH: usize = 2_000;
+/// The size of the layout of the preview, which is scaled down.
+const PREVIEW_SIZE: (f64, f64) = (440.0, 330.0);
+
+const PANELS: [(SharePanel, &str, &str); 4] = [
+    (SharePanel::Embed, "share-show-embed", "Embed"),
+    (SharePanel::Slides, "share-show-slides", "Slides"),
+    (SharePanel::Picture, "share-show-picture", "Picture"),
+    (SharePanel::More, "share-show-more", "More"),
+];
+
+/// Renders the dialog.
+pub(super) struct View<'a> {
+    pub(super) state: &'a ShareState,
+    pub(super) workspace: &'a Workspace,
+    pub(super) intent: &'a Callback<Intent>,
+}
+
+impl ShareState {
+    pub(crate) fn view(
+        &self,
+        workspace: &Workspace,
+        notice: Option<AttrValue>,
+        intent: &Callback<Intent>,
+    ) -> Html {
+        let view = View { state: self, workspace, intent };
+        html! {
+            <>
+                { workspace.deck.as_ref().map(|deck| view.scopes(deck)) }
+                <div class="share-subject">
+                    <div class="share-preview" aria-hidden="true">{ view.preview() }</div>
+                    <div>
+                        <h3 id="share-heading">{ self.heading(workspace) }</h3>
+                        <p id="share-opens">{ self.description(workspace) }</p>
+                    </div>
+                </div>
+                { view.link() }
+                { for self.warnings(workspace).into_iter().map(|warning| html! {
+                    <p class="share-warning">{ warning }</p>
+                }) }
+                { view.ways() }
+                if let Some(panel) = &self.panel {
+                    <div class="share-panel" id={PANEL_ID} tabindex="-1">{ view.panel(panel) }</div>
+                }
+                if let Some(notice) = notice {
+                    <p class="dialog-status" role="status">{ notice }</p>
+                }
+            </>
+        }
+    }
+
+    /// Where the link opens.
+    pub(super) fn description(&self, workspace: &Workspace) -> String {
+        let opens = self.link.as_ref().map(|link| link.opens);
+        let place = match (self.subject, &workspace.deck) {
+            (Subject::Home, _) => return "Opens the home page.".to_owned(),
+            (Subject::Deck, Some(open)) if open.deck.slides.len() == 1 => {
+                return "One slide.".to_owned();
+            }
+            (Subject::Deck, Some(open)) => {
+                return format!("{} slides. Opens at the first.", open.deck.slides.len());
+            }
+            _ if opens == Some(Opens::Exercise) => {
+                return "Opens this step of the exercise, without any code of yours.".to_owned();
+            }
+            (_, Some(open)) if matches!(opens, Some(Opens::Lesson | Opens::OwnDeck)) => {
+                match open.deck.title.as_str() {
+                    "" => format!("Slide {}", open.counter()),
+                    title => format!("{title}, slide {}", open.index + 1),
+                }
+            }
+            (_, Some(_)) => "Without the other slides".to_owned(),
+            (_, None) if workspace.pane().run.program().is_some() => "With the code".to_owned(),
+            (_, None) if workspace.session.runs.other().is_some() => "Both runs".to_owned(),
+            (_, None) => workspace.pane().run.system.title.to_owned(),
+        };
+        if self.subject == Subject::Card {
+            return format!("{place}.");
+        }
+        let has_changes = workspace.session.first_change.is_some() || workspace.is_off_script();
+        let changes = if has_changes { ", with your changes" } else { "" };
+        format!("{place}{changes}. Opens at {}", self.moment(workspace))
+    }
+
+    /// The stop or the time at which the runs open, as the end of a sentence.
+    fn moment(&self, workspace: &Workspace) -> String {
+        let (frame, session) = (&workspace.pane().data.frame, &workspace.session);
+        let stop = workspace.deck.as_ref().and_then(|deck| deck.exact_stop(session));
+        let is_at_stop =
+            frame.pause_point.is_some() || frame.what_if.is_some_and(|what_if| what_if.is_at_stop);
+        if is_at_stop && !self.opens_at_start {
+            // The recipient has not answered any question yet.
+            let caption = CaptionText::choose(session, workspace.deck.as_ref(), None);
+            format!("“{}”", caption.announcement())
+        } else if self.opens_at_start || stop == Some(0) || session.at_us() == 0 {
+            "the start.".to_owned()
+        } else {
+            format!("{}.", seconds(session.at_us()))
+        }
+    }
+
+    /// What the user should know before they send the link.
+    pub(super) fn warnings(&self, workspace: &Workspace) -> Vec<String> {
+        let mut warnings = Vec::new();
+        if let Some(error) = workspace.pane().run.code_error() {
+            warnings.push(format!("{error}. The run is shared with the earlier code."));
+        }
+        let Some(ShortLink { url, opens }) = &self.link else { return warnings };
+        if url.starts_with("file:") {
+            let text = "This link points to a file, so it works on this machine only.";
+            warnings.push(text.to_owned());
+        } else if SAFE_LENGTH < url.len() {
+            warnings.push(format!(
+                "Some chat apps cut off a link of {} characters. A file is safer.",
+                url.len()
+            ));
+        }
+        let has_notes =
+            |open: &OpenDeck| open.deck.slides.iter().any(|slide| !slide.notes.is_empty());
+        if *opens == Opens::OwnDeck && workspace.deck.as_ref().is_some_and(has_notes) {
+            warnings.push("The link includes the speaker notes.".to_owned());
+        }
+        warnings
+    }
+}
+
+impl View<'_> {
+    pub(super) fn send<E: 'static>(
+        &self,
+        read: impl Fn(E) -> ShareIntent + 'static,
+    ) -> Callback<E> {
+        self.intent.reform(move |event| Intent::Dialog(DialogIntent::Share(read(event))))
+    }
+
+    fn scopes(&self, deck: &OpenDeck) -> Html {
+        let whole = if deck.is_built_in() { "The whole lesson" } else { "The whole deck" };
+        let choice = |id: &'static str, label: &'static str, scope: ShareScope| {
+            html! {
+                <button
+                    type="button"
+                    {id}
+                    aria-pressed={(self.state.scope == scope).to_string()}
+                    onclick={self.send(move |_| ShareIntent::Scope(scope))}
+                >
+                    { label }
+                </button>
+            }
+        };
+        html! {
+            <div class="share-scopes" role="group" aria-label="What to share">
+                { choice("share-this-moment", "This moment", ShareScope::Moment) }
+                { choice("share-whole-deck", whole, ShareScope::WholeDeck) }
+            </div>
+        }
+    }
+
+    fn preview(&self) -> Html {
+        let Self { state, workspace, .. } = self;
+        let card = workspace.deck.as_ref().and_then(OpenDeck::card);
+        match (state.subject, card.and_then(|card| card.figure)) {
+            (Subject::Card, Some(shown)) => figure::thumbnail(shown),
+            (Subject::Card | Subject::Deck, _) => html! { <b>{ state.heading(workspace) }</b> },
+            (Subject::Home | Subject::Runs, _) => {
+                let runs = &workspace.session.runs;
+                let pictures = runs.in_order().into_iter().map(|pane| {
+                    let view = runs.main_view(pane).unwrap_or(MainView::Logs);
+                    thumbnail::picture_of_size(&pane.data.frame, view, PREVIEW_SIZE)
+                });
+                pictures.collect()
+            }
+        }
+    }
+
+    /// The link with the main button, or else the file.
+    fn link(&self) -> Html {
+        let Some(link) = &self.state.link else {
+            let (subject, save) = match self.state.subject {
+                Subject::Deck | Subject::Card => ("deck", ExportAction::SaveDeck),
+                Subject::Home | Subject::Runs => ("run", ExportAction::SaveFile),
+            };
+            return html! {
+                <div class="share-field" id="share-too-long">
+                    <p>{ format!("This {subject} is too long for a link. Synod opens its file.") }</p>
+                    { button(save, "primary", self.intent) }
+                </div>
+            };
+        };
+        let copy = html! {
+            <button
+                type="button"
+                id="do-copy"
+                class="button primary"
+                autofocus=true
+                onclick={on_action(ExportAction::CopyLink, self.intent)}
+            >
+                { if self.is_copied(LINK_ID) { "✓ Copied" } else { "Copy link" } }
+            </button>
+        };
+        self.field_with(LINK_ID, "Link", &link.url, copy)
+    }
+
+    fn copy_result(&self, field: &str) -> Option<CopyResult> {
+        self.state.copy_result.filter(|_| self.state.copied_field == field)
+    }
+
+    fn is_copied(&self, field: &str) -> bool {
+        self.copy_result(field) == Some(CopyResult::Copied)
+    }
+
+    /// A text to copy, with its label and its button.
+    pub(super) fn field(&self, id: &'static str, label: &'static str, text: &str) -> Html {
+        let copied = text.to_owned();
+        let copy = html! {
+            <button
+                type="button"
+                id={format!("{id}-copy")}
+                class="button"
+                aria-describedby={format!("{id}-label")}
+                onclick={self.send(move |_| ShareIntent::Copy { field: id, text: copied.clone() })}
+            >
+                { if self.is_copied(id) { "✓ Copied" } else { "Copy" } }
+            </button>
+        };
+        html! {
+            <div>
+                <label class="hint" id={format!("{id}-label")} for={id}>{ label }</label>
+                { self.field_with(id, label, text, copy) }
+            </div>
+        }
+    }
+
+    fn field_with(&self, id: &'static str, label: &'static str, text: &str, copy: Html) -> Html {
+        let result = self.copy_result(id);
+        let status = match result {
+            None => "",
+            Some(CopyResult::Copied) => "Copied",
+            Some(CopyResult::Denied) => "The browser blocked copying. Select the text and copy it.",
+        };
+        let class = if result == Some(CopyResult::Denied) { "share-warning" } else { "unseen" };
+        html! {
+            <div class="share-field">
+                <input
+                    class="field"
+                    type="text"
+                    {id}
+                    readonly=true
+                    aria-label={label}
+                    value={text.to_owned()}
+                />
+                { copy }
+                <p {class} role="status">{ status }</p>
+            </div>
+        }
+    }
+
+    fn ways(&self) -> Html {
+        let open = self.state.panel.as_ref().map(Panel::kind);
+        let offered = PANELS.into_iter().filter(|(panel, ..)| self.state.offers(*panel));
+        html! {
+            <div class="share-ways">
+                if self.state.link.is_some() { { button(DialogAction::QrCode, "", self.intent) } }
+                { for offered.map(|(panel, id, label)| html! {
+                    <button
+                        type="button"
+                        {id}
+                        class="button"
+                        aria-expanded={(open == Some(panel)).to_string()}
+                        onclick={self.send(move |_| ShareIntent::Toggle(panel))}
+                    >
+                        { label }
+                    </button>
+                }) }
+            </div>
+        }
+    }
+}

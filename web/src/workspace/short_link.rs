@@ -1,0 +1,160 @@
+//! The shortest link that opens what is on screen.
+//!
+//! It names what the recipient's page has already: a lesson and its stop, a scenario, an exercise.
+//! [`Changes`] add the user's faults and the moment. Only a run that has no name is written in full.
+
+use catalog::decks::{self, Runs};
+use catalog::links::{Changes, EXERCISE_PARAMETER, LinkOptions};
+use run_format::SavedRun;
+use run_format::deck::{Deck, Slide};
+use system_api::ThumbnailView;
+
+use super::{Bookmark, Workspace};
+use crate::features::deck::OpenDeck;
+use crate::ui::slot::Slot;
+
+/// A link, and what it opens.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct ShortLink {
+    pub(crate) url: String,
+    pub(crate) opens: Opens,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Opens {
+    Home,
+    /// A step of a built-in exercise, without code.
+    Exercise,
+    /// A built-in scenario.
+    Scenario,
+    /// A built-in deck.
+    Lesson,
+    /// A deck that the link holds.
+    OwnDeck,
+    /// The runs or the title card that the link holds, without any deck around them.
+    Alone,
+}
+
+impl Workspace {
+    /// The link to a bookmark of what is on screen. It leaves out a deck that would make it longer
+    /// than `length_max`. `None` if only a file can hold the runs.
+    pub(crate) fn short_link(&self, bookmark: &Bookmark, length_max: usize) -> Option<ShortLink> {
+        if self.is_home {
+            return Some(self.link("", Opens::Home));
+        }
+        let in_deck = self.deck.as_ref().and_then(|deck| self.link_to_slide(deck, bookmark));
+        if in_deck.as_ref().is_some_and(|link| link.url.len() <= length_max) {
+            return in_deck;
+        }
+        in_deck
+            .into_iter()
+            .chain(self.link_without_deck(bookmark))
+            .min_by_key(|link| link.url.len())
+    }
+
+    /// The link to the start of the open deck, unless only a file can hold it.
+    pub(crate) fn link_to_deck(&self) -> Option<ShortLink> {
+        self.link_into(self.deck.as_ref()?, "")
+    }
+
+    fn link(&self, fragment: &str, opens: Opens) -> ShortLink {
+        ShortLink { url: self.links.url(fragment), opens }
+    }
+
+    fn link_into(&self, deck: &OpenDeck, parameters: &str) -> Option<ShortLink> {
+        let opens = if deck.is_built_in() { Opens::Lesson } else { Opens::OwnDeck };
+        Some(self.link(&format!("#{}{parameters}", deck.link.as_ref()?), opens))
+    }
+
+    fn link_to_slide(&self, deck: &OpenDeck, bookmark: &Bookmark) -> Option<ShortLink> {
+        let slide = deck.slide_parameters();
+        if deck.card().is_some() {
+            return self.link_into(deck, if deck.index == 0 { "" } else { &slide });
+        }
+        let (own, (first, second)) = (deck.own_runs()?, &bookmark.runs);
+        let changes = Changes::between(&own, first, second.as_ref())?;
+        let is_held = self.pane().run.simulation.is_held();
+        // A run that waits for consent cannot look for its stop, but it keeps a saved position.
+        let needs_consent = first.program.is_some() && !deck.is_built_in();
+        let moment = match (deck.exact_stop(&self.session), self.session.first_change) {
+            // A run from its start is no moment of a slide, which may begin later.
+            _ if first.position.is_none() && !is_held => return None,
+            _ if first.position.is_none() && !changes.alter(&own) => String::new(),
+            (Some(0), _) => String::new(),
+            (Some(stop), _) if !needs_consent => format!("&stop={stop}"),
+            // "Back to the script" returns to this pause point.
+            (_, Some(passed @ 1..)) => format!("&pause={passed}{}", changes.encode()),
+            (_, Some(0) | None) => changes.encode(),
+        };
+        let arrangement = match deck.slide().view {
+            Some(view) => Some(self.arrangement()).filter(|shown| *shown != view),
+            None => self.view.custom_arrangement(self.pane()),
+        };
+        let options = LinkOptions { arrangement, ..self.options_beyond(&own) }.encode();
+        self.link_into(deck, &format!("{slide}{moment}{options}"))
+    }
+
+    fn link_without_deck(&self, bookmark: &Bookmark) -> Option<ShortLink> {
+        if let Some(deck) = self.deck.as_ref().filter(|deck| deck.card().is_some()) {
+            let card = Slide { notes: String::new(), ..deck.slide().clone() };
+            let alone =
+                Deck { title: deck.deck.title.clone(), slides: vec![card], ..Deck::default() };
+            return Some(ShortLink { url: self.links.deck_url(&alone)?, opens: Opens::Alone });
+        }
+        self.link_to_exercise(bookmark).or_else(|| self.link_to_scenario(bookmark)).or_else(|| {
+            let fragment = bookmark.shared_fragment(&self.pane().run, &self.links)?;
+            Some(self.link(&fragment, Opens::Alone))
+        })
+    }
+
+    /// An exercise goes by its name until its code is edited or its run is played.
+    fn link_to_exercise(&self, bookmark: &Bookmark) -> Option<ShortLink> {
+        let (first, second) = &bookmark.runs;
+        let step = &first.program.as_ref()?.step;
+        let starter = self.workbench.as_ref()?.built_in_starter()?;
+        let starter = Runs { first: starter, second: None, view: ThumbnailView::Cluster };
+        let changes = Changes::between(&starter, first, second.as_ref())?;
+        if changes.alter(&starter) || 0 < self.session.at_us() {
+            return None;
+        }
+        Some(self.link(&format!("#{EXERCISE_PARAMETER}{step}"), Opens::Exercise))
+    }
+
+    fn link_to_scenario(&self, bookmark: &Bookmark) -> Option<ShortLink> {
+        let (first, second) = &bookmark.runs;
+        // The text search avoids parsing every file.
+        let title_line = format!("title = \"{}\"", first.title);
+        let mut candidates = catalog::scenarios().filter(|named| named.toml.contains(&title_line));
+        let (name, own, changes) = candidates.find_map(|scenario| {
+            let own = Runs::of_scenario(scenario);
+            let changes = Changes::between(&own, first, second.as_ref())?;
+            Some((scenario.slug, own, changes))
+        })?;
+        let is_as_opened = !changes.alter(&own) && self.is_at_first_caption(first);
+        let changes = if is_as_opened { String::new() } else { changes.encode() };
+        let options = self.options_beyond(&own).encode();
+        Some(self.link(&format!("#scenario={name}{changes}{options}"), Opens::Scenario))
+    }
+
+    /// Whether a run is saved where its name alone would open it.
+    fn is_at_first_caption(&self, run: &SavedRun) -> bool {
+        if run.position.is_none() {
+            return true;
+        }
+        let unplayed = SavedRun { position: None, ..run.clone() };
+        let Ok(mut simulation) = catalog::open(&unplayed) else { return false };
+        decks::seek_first_caption(&mut simulation, &unplayed);
+        let (opening, here) = (simulation.position(), self.pane().position());
+        self.pane().slot == Slot::First && (opening.at_us, opening.step) == (here.at_us, here.step)
+    }
+
+    /// The view options in which the page differs from what these runs open with.
+    fn options_beyond(&self, own: &Runs) -> LinkOptions {
+        let main_view = self.session.runs.main_view(self.pane()).map(ThumbnailView::from);
+        LinkOptions {
+            main_view: main_view.filter(|view| *view != own.view),
+            arrangement: self.view.custom_arrangement(self.pane()),
+            ..LinkOptions::default()
+        }
+    }
+}
