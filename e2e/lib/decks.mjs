@@ -17,6 +17,9 @@ export const place = (page) =>
     };
   });
 
+/** Whether a place is the end of a lesson, of one's own talk, or of somebody else's. */
+export const isEnd = ({ button }) => ["More lessons", "End the talk", "Start again"].includes(button);
+
 /** Goes one stop forward with PageDown, and returns the new place. */
 export async function forward(page) {
   const before = await place(page);
@@ -34,7 +37,7 @@ export async function forward(page) {
 /** Goes to the end of the deck with PageDown alone, and returns every stop. `visit` is called at each but the first. */
 export async function walk(page, visit) {
   const stops = [await place(page)];
-  while (stops.at(-1).button !== "More lessons" && stops.length < 200) {
+  while (!isEnd(stops.at(-1)) && stops.length < 200) {
     stops.push(await forward(page));
     await visit?.(stops.at(-1));
   }

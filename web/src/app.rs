@@ -170,6 +170,7 @@ impl Component for App {
             browser: Browser::new(ctx.link()),
             callbacks: Callbacks::new(ctx.link()),
         };
+        app.dialogs.sync_talk(&mut app.workspace, &mut fx);
         app.commit(fx);
         app
     }
@@ -185,6 +186,10 @@ impl Component for App {
             self.workspace.session.suspend(&mut fx);
         } else if self.has_pending_dialog() && fx.queue.contains(&Effect::CloseDialog) {
             needs_render |= self.receive(Msg::DialogClosed, &mut fx);
+        }
+        // A frame only plays the run.
+        if needs_render && !is_frame {
+            self.dialogs.sync_talk(&mut self.workspace, &mut fx);
         }
         self.commit(fx);
         // While a run plays, the next frame repaints any canvas that this render replaces.
@@ -252,7 +257,9 @@ impl App {
             Msg::Navigated => return history.navigate(workspace, fx),
             Msg::StorageChanged => {
                 workspace.workbench.iter_mut().for_each(|it| it.reload_storage());
-                return dialogs.reload_drafts(fx) || workspace.pane().run.program().is_some();
+                return dialogs.reload_drafts(fx)
+                    || workspace.pane().run.program().is_some()
+                    || workspace.has_own_talk();
             }
             Msg::WriteAddress => {
                 history.write_address(workspace);

@@ -100,6 +100,15 @@ impl Pane {
         self.data.continue_picture(earlier);
     }
 
+    /// Replaces the run by the same one with further pause points. The picture stays as it is.
+    pub(crate) fn load_script(&mut self, mut run: Run) {
+        if self.table_room.is_planned {
+            self.table_room = TableRoom::plan(&mut run.simulation);
+        }
+        self.diagram.reset(&run.saved);
+        self.run = run;
+    }
+
     /// Moves the pane to another stage, whose elements are yet to be rendered.
     pub(crate) fn move_to(&mut self, slot: Slot) {
         if std::mem::replace(&mut self.slot, slot) != slot {

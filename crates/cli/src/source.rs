@@ -234,8 +234,8 @@ fn validate(content: &LinkContent, part: Part<'_>, prefix: &str) -> Result<Input
                 &"This is an exercise. Enter it as --exercise, with --node FILE.js",
             ));
         }
-        LinkContent::StoredDeck(_) => {
-            unreachable!("only the page reads the address of a stored deck")
+        LinkContent::StoredDeck(_) | LinkContent::TalkEditor => {
+            unreachable!("only the page reads these addresses")
         }
         LinkContent::Unreadable(text) => return Err(failure(&text.error())),
     };

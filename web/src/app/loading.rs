@@ -37,6 +37,7 @@ pub(crate) fn when_ready(start: fn(Launch)) {
     if launch.needs_controls() && !has_loaded(Download::Controls) {
         missing.push(Download::Controls);
     }
+    missing.extend(missing_for_talk(launch.destination.as_ref()));
     if missing.is_empty() {
         start(launch);
     } else {
@@ -144,6 +145,9 @@ fn missing(msg: &Msg, workspace: &Workspace) -> Vec<Download> {
     if needs_controls(msg) && !has_loaded(Download::Controls) {
         missing.push(Download::Controls);
     }
+    if matches!(msg, Msg::Navigated) {
+        missing.extend(missing_for_talk(history::destination().as_ref()));
+    }
     let (Msg::Intent(intent) | Msg::PaneIntent(_, intent)) = msg else { return missing };
     if needs_engine(intent) {
         let downloads = [Download::System(&user_node::LISTING), Download::Engine];
@@ -152,6 +156,16 @@ fn missing(msg: &Msg, workspace: &Workspace) -> Vec<Download> {
     if needs(intent, workspace) != Needs::Nothing && !has_loaded(Download::Tools) {
         missing.push(Download::Tools);
     }
+    missing
+}
+
+/// What is still needed to keep the user's talk up to date, if an entry shows some of it.
+fn missing_for_talk(destination: Option<&Destination>) -> Vec<Download> {
+    let mut missing = Vec::new();
+    if destination.is_some_and(Destination::has_own_talk) {
+        missing.extend([Download::Controls, Download::Tools]);
+    }
+    missing.retain(|download| !has_loaded(*download));
     missing
 }
 

@@ -7,7 +7,7 @@ use super::browser::FILE_FIELD;
 use super::{App, Msg, controls, picture};
 use crate::features::deck::{OpenDeck, card, slider};
 use crate::features::drawer::Drawer;
-use crate::features::home::{Cards, Introduction};
+use crate::features::home::{Cards, Introduction, SiteFooter};
 use crate::features::questions::view::has_long_choices;
 use crate::features::strip::StripView;
 use crate::pane::Pane;
@@ -101,6 +101,7 @@ impl App {
                 if workspace.strips.main.is_some() { { (controls::loaded().strip)(self) } }
                 if workspace.is_home {
                     <Cards theme={self.preferences.theme} intent={intent.clone()} />
+                    <SiteFooter />
                 }
             </main>
         }
@@ -118,9 +119,12 @@ impl App {
         // The run behind a title card belongs to another slide.
         let is_card = self.workspace.deck.as_ref().and_then(OpenDeck::card).is_some();
         let warnings = html! {
-            if !messages.is_empty() && !is_card {
-                <Warnings run={session.runs.active.run.saved.clone()} {messages} />
-            }
+            <>
+                { self.dialogs.slide_banner(&self.workspace, &self.callbacks.intent) }
+                if !messages.is_empty() && !is_card {
+                    <Warnings run={session.runs.active.run.saved.clone()} {messages} />
+                }
+            </>
         };
         html! {
             <Notices

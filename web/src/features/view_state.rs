@@ -175,6 +175,11 @@ impl ViewState {
         }
     }
 
+    /// The user's arrangement, wherever the playhead is.
+    pub(crate) fn chosen_arrangement(&self) -> Option<Arrangement> {
+        self.arrangement.map(|chosen| chosen.arrangement)
+    }
+
     /// The arrangement, if it differs from the script's.
     pub(crate) fn custom_arrangement(&self, pane: &Pane) -> Option<Arrangement> {
         Some(self.arrangement(pane)).filter(|it| *it != scripted(pane))

@@ -91,7 +91,7 @@ impl Session {
         self.player.pending_seek.take().inspect(|_| self.pause(fx)).is_some()
     }
 
-    pub(super) fn continue_seek(&mut self, fx: &mut Effects) {
+    pub(crate) fn continue_seek(&mut self, fx: &mut Effects) {
         let finished = self.player.continue_seek(&mut self.runs.active.run.simulation);
         self.refresh(fx);
         let Some((PendingSeek { reply, resumes, .. }, stop)) = finished else { return };

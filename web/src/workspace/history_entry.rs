@@ -5,6 +5,7 @@ use playback::OpensAt;
 use serde::{Deserialize, Serialize};
 
 use super::Workspace;
+use super::edited_slide::TalkPart;
 use super::open::NO_STORED_DECK;
 use crate::features::view_state::Level;
 use crate::pane::run::{self, Origin, Run};
@@ -30,6 +31,9 @@ pub(crate) struct HistoryEntry {
     /// `None` in an entry of a release that had one level.
     #[serde(default)]
     level: Option<Level>,
+    /// What it is of the user's talk, if anything.
+    #[serde(default)]
+    talk: Option<TalkPart>,
 }
 
 impl HistoryEntry {
@@ -46,6 +50,7 @@ impl HistoryEntry {
             is_playing: self.is_playing,
             has_invalid_code: self.has_invalid_code,
             level: self.level,
+            talk: self.talk,
         }
     }
 }
@@ -59,9 +64,14 @@ pub(crate) struct ParsedEntry {
     is_playing: bool,
     has_invalid_code: bool,
     level: Option<Level>,
+    talk: Option<TalkPart>,
 }
 
 impl ParsedEntry {
+    pub(super) const fn has_own_talk(&self) -> bool {
+        self.talk.is_some()
+    }
+
     pub(super) fn links(&self) -> impl Iterator<Item = &Link> {
         std::iter::once(&self.link).chain(&self.runs)
     }
@@ -82,11 +92,12 @@ impl Workspace {
             has_invalid_code: self.pane().run.code_error().is_some(),
             is_home: false,
             level: Some(self.view.level),
+            talk: self.talk_part(),
         }
     }
 
     pub(crate) fn restore(&mut self, entry: &ParsedEntry, fx: &mut Effects) {
-        let ParsedEntry { link, runs, is_playing, has_invalid_code, level } = entry;
+        let ParsedEntry { link, runs, is_playing, has_invalid_code, level, talk } = entry;
         let result = if let LinkContent::Deck(deck) = &link.content {
             self.open_linked_deck(deck, link.options, fx).and_then(|()| {
                 runs.as_ref().map_or(Ok(()), |runs| self.restore_changed_slide(runs, fx))
@@ -96,6 +107,9 @@ impl Workspace {
         };
         if fx.report(result).is_none() {
             return;
+        }
+        if let Some(part) = talk {
+            self.restore_talk_part(part);
         }
         if let Some(level) = level {
             fx.take_stale(Derived::Level);

@@ -54,7 +54,7 @@ impl Workspace {
         let is_followed = self.session.player.stops_at_pause_points
             && self.pane().has_pause_points()
             && self.pane().run.origin != Origin::Page;
-        self.deck.is_some() || is_followed
+        self.deck.is_some() || self.edited_slide.is_some() || is_followed
     }
 }
 

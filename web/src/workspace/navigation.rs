@@ -2,6 +2,7 @@
 
 use super::Workspace;
 use crate::features::navigation::{Context, Navigation};
+use crate::pane::run::Origin;
 use crate::ui::intent::{Action, DialogAction, PlaybackAction, QuestionAction, RunAction};
 
 impl Workspace {
@@ -52,7 +53,10 @@ impl Workspace {
             Some(deck) if deck.is_own => DialogAction::DeckEditor.into(),
             // Somebody's talk is no part of the course.
             Some(deck) if !deck.is_built_in() => RunAction::StartAgain.into(),
-            None if self.edited_slide.is_some() => PlaybackAction::PlayPause.into(),
+            // An author goes on to the next moment to speak about.
+            None if self.edited_slide.is_some() || self.pane().run.origin == Origin::Page => {
+                PlaybackAction::PlayPause.into()
+            }
             Some(_) | None => DialogAction::Lessons.into(),
         }
     }

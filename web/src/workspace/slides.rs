@@ -120,7 +120,7 @@ impl Workspace {
         self.replaced = Some(replaced);
     }
 
-    /// Replaces the user's talk on screen by its latest version, at the same slide.
+    /// Replaces the user's talk on screen by its latest version, at the same stop.
     pub(crate) fn follow_talk(&mut self, talk: Deck, fx: &mut Effects) {
         let Some(open) = self.deck.as_mut().filter(|open| open.is_own && *open.deck != talk) else {
             return;
@@ -138,9 +138,12 @@ impl Workspace {
         }
         let same_slide = ids.iter().position(|id| *id == old_ids[open.index]);
         let slide = same_slide.unwrap_or_else(|| open.index.min(ids.len() - 1));
-        let cursor = Cursor { slide, pause_point: self.pane().pause_points_passed() };
+        let progress = open.progress(&self.session, &self.session.runs.active.data.frame);
         let replaced = self.replaced.take();
-        self.open_deck(talk, Some(cursor), fx);
+        self.open_deck(talk, Some(Cursor::start_of(slide)), fx);
+        if let (Some(open), Some((stop @ 1.., _))) = (&self.deck, progress) {
+            open.seek_stop(stop, &mut self.session, fx);
+        }
         self.restore_talk_part(&TalkPart::Whole);
         self.replaced = replaced;
     }

@@ -48,8 +48,17 @@ impl Destination {
         }
     }
 
+    /// Whether it shows some of the user's talk, which the part `tools` keeps up to date.
+    pub(crate) const fn has_own_talk(&self) -> bool {
+        matches!(self, Self::Entry(entry) if entry.has_own_talk())
+    }
+
     /// The systems that are needed to open it.
     pub(crate) fn systems(&self) -> Vec<&'static Listing> {
+        if self.has_own_talk() {
+            // The talk may have got a run of any system since.
+            return catalog::LISTINGS.iter().chain([&catalog::user_node::LISTING]).collect();
+        }
         self.links().into_iter().flat_map(Link::systems).collect()
     }
 }
@@ -119,6 +128,7 @@ impl Workspace {
         let mut workspace = Self {
             session,
             deck: None,
+            edited_slide: None,
             workbench: None,
             talk: None,
             answers: Answers::default(),
@@ -148,6 +158,7 @@ impl Workspace {
                 | LinkContent::StoredDeck(_)
                 | LinkContent::Exercise(_)
                 | LinkContent::ExerciseFile(_)
+                | LinkContent::TalkEditor
                 | LinkContent::Unreadable(_) => _ = workspace.follow_link(link, fx),
             },
             None if launch.needs_stored_entry => {

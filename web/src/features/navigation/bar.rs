@@ -6,7 +6,7 @@ use view_model::ActiveFault;
 use yew::{Callback, Html, Properties, classes, function_component, html};
 
 use super::{Navigation, Progress, repair_button};
-use crate::ui::intent::{Intent, PlaybackAction, RunAction, action_info};
+use crate::ui::intent::{Intent, PlaybackAction, RunAction, ToolAction, action_info};
 use crate::ui::widgets::{button, icon_button, on_action};
 
 /// The longest command that can be the label of a button.
@@ -81,6 +81,9 @@ fn side_buttons(navigation: &Navigation, intent: &Callback<Intent>) -> Option<Ht
     }
     if navigation.can_skip_task() {
         buttons.push(button(RunAction::NextSlide, "", intent));
+    }
+    if navigation.offers_talk && navigation.is_after_outcome() {
+        buttons.push(button(ToolAction::AddToDeck, "quiet", intent));
     }
     (!buttons.is_empty()).then(|| buttons.into_iter().collect())
 }

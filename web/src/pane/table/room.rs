@@ -12,6 +12,8 @@ pub(crate) struct TableRoom {
     pub(crate) log_width: Option<u16>,
     /// In a run without logs, the table of rounds as the script leaves it.
     pub(crate) grid: Option<GridPanel>,
+    /// Whether it fits the pause points of a script. Otherwise it has room for whatever may come.
+    pub(crate) is_planned: bool,
 }
 
 impl TableRoom {
@@ -19,13 +21,14 @@ impl TableRoom {
     pub(crate) fn plan(simulation: &mut Simulation) -> Self {
         let Some(panels) = simulation.plan_tables() else {
             let has_logs = super::logs::has_logs(&simulation.scene(Window::default()));
-            return Self { log_width: has_logs.then_some(OPEN_ENDED_ROOM), grid: None };
+            let log_width = has_logs.then_some(OPEN_ENDED_ROOM);
+            return Self { log_width, grid: None, is_planned: false };
         };
         if panels.iter().any(|panel| matches!(panel, Panel::Log(_))) {
-            return Self { log_width: room(&panels), grid: None };
+            return Self { log_width: room(&panels), grid: None, is_planned: true };
         }
         let grid = |panel| if let Panel::Grid(grid) = panel { Some(grid) } else { None };
-        Self { log_width: None, grid: panels.into_iter().rev().find_map(grid) }
+        Self { log_width: None, grid: panels.into_iter().rev().find_map(grid), is_planned: true }
     }
 }
 

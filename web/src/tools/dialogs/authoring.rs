@@ -7,16 +7,20 @@ use run_format::{FileError, file};
 
 use super::{Dialog, Dialogs};
 use crate::pane::run::{Origin, linked_runs};
-use crate::session::Session;
 use crate::ui::effect::{Effect, Effects};
-use crate::ui::intent::VersionIntent;
+use crate::ui::intent::{NewPausePoint, VersionIntent};
 use crate::workspace::Workspace;
 
 impl Dialogs {
-    /// Opens the editor with the user's draft, or else with the active run.
-    pub(crate) fn open_editor(&mut self, session: &mut Session, fx: &mut Effects) {
-        session.pause(fx);
-        self.editor.open(session);
+    /// Opens the editor with the edited slide, the user's draft, or else the active run.
+    pub(crate) fn open_editor(&mut self, workspace: &mut Workspace, fx: &mut Effects) {
+        workspace.session.pause(fx);
+        if workspace.edited_slide.is_some() {
+            // An older text would take the later changes from the slide.
+            self.editor.load_run(&workspace.session);
+        } else {
+            self.editor.open(&workspace.session);
+        }
         self.open = Some(Dialog::Editor);
     }
 
@@ -41,7 +45,61 @@ impl Dialogs {
         self.editor.show_error(line, message, fx);
     }
 
-    pub(crate) fn open_deck_editor(&mut self, fx: &mut Effects) {
+    /// Opens the editor of the user's talk, which ends its presentation.
+    pub(super) fn open_talk(&mut self, workspace: &mut Workspace, fx: &mut Effects) {
+        self.open_deck_editor(fx);
+        if workspace.presents_own_talk() && workspace.view.is_lecture {
+            workspace.view.toggle_lecture(&mut workspace.session.runs.active, fx);
+        }
+    }
+
+    /// Saves a change of the edited slide, or shows a change that the talk has got elsewhere.
+    pub(super) fn sync_talk_in_part(&mut self, workspace: &mut Workspace, fx: &mut Effects) {
+        self.deck.reload(&mut self.editor, fx);
+        self.deck.save_screen(workspace, fx);
+        // Behind a dialog, the run would be opened again for each key that is typed.
+        if self.open.is_none() {
+            self.deck.update_screen(workspace, fx);
+        }
+    }
+
+    pub(super) fn add_pause(
+        &mut self,
+        pause: &NewPausePoint,
+        workspace: &mut Workspace,
+        fx: &mut Effects,
+    ) {
+        // The runs of a presented slide are thrown away at the next one.
+        let presented = workspace.deck.as_ref().filter(|deck| {
+            let is_as_stored = !workspace.is_off_script() && deck.moved_slider().is_none();
+            deck.is_own && deck.card().is_none() && is_as_stored
+        });
+        if let Some(index) = presented.map(|deck| deck.index) {
+            self.deck.open_run(index, workspace.session.at_us(), workspace, fx);
+            while workspace.session.player.pending_seek.is_some() {
+                workspace.session.continue_seek(fx);
+            }
+        }
+        if pause.add_to(&mut workspace.session, fx) {
+            fx.notify(match workspace.edited_index() {
+                Some(index) => format!("Pause added to slide {}", index + 1),
+                None => "Pause added. This run is not in your talk: Shift+A adds it".to_owned(),
+            });
+        }
+    }
+
+    /// Opens the run of a slide where the talk enters it.
+    pub(super) fn edit_run(&mut self, index: usize, workspace: &mut Workspace, fx: &mut Effects) {
+        if workspace.edited_index() == Some(index) {
+            // It is behind the dialog already, at the moment at which the user has left it.
+            fx.push(Effect::CloseDialog);
+        } else {
+            self.deck.open_run(index, self.deck.first_stop_us(index), workspace, fx);
+        }
+        fx.push(Effect::FocusAfterRender("stage"));
+    }
+
+    fn open_deck_editor(&mut self, fx: &mut Effects) {
         self.deck.reload(&mut self.editor, fx);
         self.switch_to(Dialog::DeckEditor, fx);
     }
@@ -68,13 +126,16 @@ impl Dialogs {
 
     pub(crate) fn add_to_deck(&mut self, workspace: &mut Workspace, fx: &mut Effects) {
         self.deck.reload(&mut self.editor, fx);
-        let number = self.deck.append(workspace.current_slide(), fx);
-        let Some(number) = number.filter(|_| self.open != Some(Dialog::DeckEditor)) else { return };
-        if self.deck.is_unsaved {
-            // The deck editor reports the failure, and can save the deck as a file.
+        let Some(index) = self.deck.add_open_runs(workspace, fx) else { return };
+        // Only the editor reports that the storage has failed, and can save the talk as a file.
+        if workspace.view.is_lecture && !self.deck.is_unsaved {
+            return fx.notify(format!("Added as slide {} of your talk (Shift+E)", index + 1));
+        }
+        // Any run but that of a deck has got a banner, which says what has happened.
+        if workspace.deck.is_some() || self.open.is_some() || self.deck.is_unsaved {
             self.open = Some(Dialog::DeckEditor);
         } else {
-            fx.notify(format!("Added as slide {number}. Your deck is under Tools (Shift+E)"));
+            fx.push(Effect::FocusAfterRender("slide-done"));
         }
     }
 
@@ -100,6 +161,7 @@ fn open_run(
     let runs = linked_runs(link)
         .map_err(|error| locate(file::read(text).err(), error.cause.to_string()))?;
     let saved = &runs.first;
+    let edited_slide = workspace.edited_slide.clone();
     workspace.open(saved.clone(), Origin::Page, fx).map_err(|message| {
         let system = catalog::require_system(&saved.system).ok();
         let location =
@@ -107,6 +169,11 @@ fn open_run(
         (location.map_or(1, |location| file::line_of(text, &location.to_string())), message)
     })?;
     workspace.session.open_second_run(runs, fx);
+    if edited_slide.is_some() {
+        // The text is the new script of that slide.
+        workspace.edited_slide = edited_slide;
+        workspace.replaced = None;
+    }
     workspace.links.report_divergence(link, fx);
     fx.push(Effect::CloseDialog);
     Ok(())

@@ -1,26 +1,36 @@
-//! The editor of the user's deck: its slides in order, and the fields of one of them.
+//! The editor of the user's deck, which the page calls their talk: its slides in order, and the
+//! fields of one of them.
 
+mod banner;
 mod draft;
 mod options;
+mod slide_sync;
 mod solution;
 mod stop_row;
 mod stop_tiles;
+#[cfg(test)]
+mod tests;
 mod working_copy;
 
 use catalog::decks;
-use run_format::Arrangement;
 use run_format::check::{TEXT_MAX, TITLE_MAX};
-use run_format::deck::{Content, NOTES_MAX, Slide};
+use run_format::deck::{Content, NOTES_MAX, PROSE_MAX, Slide};
 use run_format::solution::ANSWER_MAX;
-use yew::{AttrValue, Callback, Event, Html, MouseEvent, html};
+use yew::{AttrValue, Callback, Html, MouseEvent, html};
 
 pub(crate) use self::draft::DeckDraft;
 use super::limited_text::LimitedText;
-use crate::ports::events;
+use crate::base::ByAddress;
+use crate::tools::slide_files::SlideFiles;
 use crate::tools::versions::version_list;
 use crate::ui::intent::{Edit, ExportAction, Field, Intent, SolutionField, ToolAction, ToolIntent};
-use crate::ui::widgets::{Enabled, button, button_enabled_if};
+use crate::ui::widgets::{Enabled, button, button_enabled_if, on_action};
 use crate::workspace::Workspace;
+
+const UNSAVED: &str =
+    "The browser's storage is full or denied, so a reload would lose this talk. Save it as a file.";
+const EMPTY: &str = "A slide is a title card, or a run: a live cluster in which you crash a node \
+    or cut the network. Your talk is kept in this browser.";
 
 impl DeckDraft {
     pub(super) fn view(
@@ -31,68 +41,79 @@ impl DeckDraft {
     ) -> Html {
         let form = Form { draft: self, intent };
         let deck = &self.copy.deck;
-        let link = workspace.links.deck_url(&self.normalized());
-        let can_undo = Enabled::from(!self.undo_stack.is_empty());
         let has_slides = Enabled::from(!deck.slides.is_empty());
         html! {
             <div class="deck-editor">
                 if self.is_unsaved {
-                    <p class="dialog-notice" role="alert">
-                        { "The browser's storage is full or denied, so a reload would lose this deck. Save it as a file." }
-                    </p>
+                    <p class="dialog-notice" role="alert">{ UNSAVED }</p>
                 }
+                { form.input("deck-title", "Title of the talk", Field::DeckTitle, &deck.title) }
+                <ol class="deck-slides">
+                    { for deck.slides.iter().enumerate().map(|(index, slide)| {
+                        form.slide(index, slide)
+                    }) }
+                </ol>
+                if deck.slides.is_empty() { <p class="empty">{ EMPTY }</p> }
+                { form.additions(workspace) }
                 { version_list(
                     "deck",
                     &self.other_versions(),
                     intent,
                     |it| Intent::Tool(ToolIntent::DeckVersion(it)),
                 ) }
-                { form.input("deck-title", "Title of the deck", Field::DeckTitle, &deck.title) }
-                <ol class="deck-slides">
-                    { for deck.slides.iter().enumerate().map(|(index, slide)| {
-                        form.slide(index, slide)
-                    }) }
-                </ol>
-                if deck.slides.is_empty() {
-                    <p class="empty">{ "No slides yet. Add the open run or a title card." }</p>
-                }
-                <div class="button-row">
-                    { button(ToolAction::AddToDeck, "", intent) }
-                    { form.edit_button(
-                        "deck-add-card",
-                        "Add a title card",
-                        Edit::AddCard,
-                        Enabled::Yes,
-                    ) }
-                    { form.edit_button("deck-undo", "Undo", Edit::Undo, can_undo) }
-                    { form.edit_button("deck-clear", "Start a new deck", Edit::Clear, has_slides) }
+                <div class="button-row deck-file">
+                    { button_enabled_if(has_slides, ExportAction::SaveDeck, "quiet", intent) }
+                    { button(ToolAction::DeckAsText, "quiet", intent) }
+                    <button
+                        type="button"
+                        id="deck-clear"
+                        class="button quiet"
+                        title="This talk is kept under “Other drafts”"
+                        disabled={has_slides == Enabled::No}
+                        onclick={form.on_click(ToolIntent::EditDeck(Edit::Clear))}
+                    >
+                        { "Start a new talk" }
+                    </button>
                 </div>
+                { self.ways_out(workspace, notice, intent) }
+            </div>
+        }
+    }
+
+    /// Presents the talk or sends it. This stays in sight, and with it the notice about an edit.
+    fn ways_out(
+        &self,
+        workspace: &Workspace,
+        notice: Option<AttrValue>,
+        intent: &Callback<Intent>,
+    ) -> Html {
+        let deck = self.normalized();
+        let link = workspace.links.deck_url(&deck).map(AttrValue::from);
+        let has_slides = Enabled::from(!deck.slides.is_empty());
+        html! {
+            <div class="deck-out">
                 if let Some(notice) = notice {
                     <p class="dialog-status" role="status">{ notice }</p>
                 }
-                if let Some(link) = link.clone().filter(|_| has_slides == Enabled::Yes) {
-                    <label class="form-field wide">
-                        { "Link" }
-                        <input
-                            class="field"
-                            type="text"
-                            id="deck-link"
-                            readonly=true
-                            value={link}
-                        />
-                    </label>
-                } else if link.is_none() {
-                    <p class="dialog-status">
-                        { "This deck is too long for a link. Share it as a file." }
-                    </p>
-                }
                 <div class="button-row">
                     { button_enabled_if(has_slides, ToolAction::PresentDraft, "primary", intent) }
-                    if link.is_some() {
-                        { button_enabled_if(has_slides, ExportAction::CopyDeckLink, "", intent) }
+                    if has_slides == Enabled::Yes {
+                        if let Some(link) = link.clone() {
+                            { button(ExportAction::CopyDeckLink, "", intent) }
+                            // The browser may refuse to copy.
+                            <input
+                                class="field"
+                                type="text"
+                                id="deck-link"
+                                aria-label="Link"
+                                readonly=true
+                                value={link}
+                            />
+                        } else {
+                            <p class="hint">{ "Too long for a link. Send it as a file." }</p>
+                        }
+                        <SlideFiles deck={ByAddress::new(deck)} {link} />
                     }
-                    { button_enabled_if(has_slides, ExportAction::SaveDeck, "", intent) }
-                    { button(ToolAction::DeckAsText, "", intent) }
                 </div>
             </div>
         }
@@ -106,6 +127,48 @@ struct Form<'a> {
 }
 
 impl Form<'_> {
+    /// The buttons that add a slide, and Undo.
+    fn additions(&self, workspace: &Workspace) -> Html {
+        let on_screen = match (workspace.edited_index(), &workspace.deck) {
+            (Some(index), _) => Some(format!("Add a copy of slide {}", index + 1)),
+            // The run behind a title card is not on screen.
+            (None, Some(deck)) if deck.card().is_some() => None,
+            (None, Some(deck)) if deck.is_own && !workspace.is_off_script() => None,
+            (None, Some(_) | None) => Some("Add the run on screen".to_owned()),
+        };
+        let can_undo = Enabled::from(!self.draft.undo_stack.is_empty());
+        html! {
+            <div class="button-row">
+                { self.edit_button(
+                    "deck-add-card",
+                    "Add a title card",
+                    Edit::AddCard,
+                    Enabled::Yes,
+                ) }
+                <button
+                    type="button"
+                    id="deck-add-run"
+                    class="button"
+                    title={format!("A {} cluster without faults", workspace.pane().run.system.title)}
+                    onclick={self.on_click(ToolIntent::AddNewRun)}
+                >
+                    { "Add a new run" }
+                </button>
+                if let Some(label) = on_screen {
+                    <button
+                        type="button"
+                        id="deck-add-open"
+                        class="button"
+                        onclick={on_action(ToolAction::AddToDeck, self.intent)}
+                    >
+                        { label }
+                    </button>
+                }
+                { self.edit_button("deck-undo", "Undo", Edit::Undo, can_undo) }
+            </div>
+        }
+    }
+
     fn slide(&self, index: usize, slide: &Slide) -> Html {
         let is_open = self.draft.expanded == Some(index);
         let kind = match &slide.content {
@@ -114,20 +177,9 @@ impl Form<'_> {
             Content::Run(runs) if runs.1.is_some() => "Comparison",
             Content::Run(_) => "Run",
         };
-        let icon_button = |icon: &'static str, template: &str, edit: Edit, is_enabled: bool| {
+        let icon_button = |icon, template: &str, edit, is_enabled: bool| {
             let label = template.replace('#', &format!("slide {}", index + 1));
-            html! {
-                <button
-                    type="button"
-                    class="button sign"
-                    aria-label={label.clone()}
-                    title={label}
-                    disabled={!is_enabled}
-                    onclick={self.on_click(ToolIntent::EditDeck(edit))}
-                >
-                    { icon }
-                </button>
-            }
+            self.icon_button(icon, label, edit, is_enabled.into())
         };
         html! {
             <li class="deck-slide">
@@ -136,12 +188,23 @@ impl Form<'_> {
                         type="button"
                         class="deck-slide-name"
                         aria-expanded={is_open.to_string()}
-                        title="Edit this slide"
+                        title="Edit its text, stops and notes"
                         onclick={self.on_click(ToolIntent::ExpandSlide(index))}
                     >
                         <b>{ decks::title(slide) }</b>
                         <span class="hint">{ kind }</span>
                     </button>
+                    if !matches!(slide.content, Content::Card(_)) {
+                        <button
+                            type="button"
+                            class="button small slide-open"
+                            aria-label={format!("Edit the run of slide {}", index + 1)}
+                            title="Add faults and pauses, or change its settings"
+                            onclick={self.on_click(ToolIntent::OpenSlideRun(index))}
+                        >
+                            { "Edit the run" }
+                        </button>
+                    }
                     { icon_button(
                         "↑",
                         "Move # up",
@@ -161,109 +224,71 @@ impl Form<'_> {
         }
     }
 
-    fn fields(&self, index: usize, slide: &Slide) -> Html {
-        let content = match &slide.content {
-            Content::Card(card) => html! {
-                <>
-                    { self.input("slide-title", "Title", Field::Title(index), &card.title) }
-                    { self.input(
-                        "slide-subtitle",
-                        "Subtitle",
-                        Field::Subtitle(index),
-                        &card.subtitle,
-                    ) }
-                    { self.text_area(
-                        "slide-points",
-                        "Points, one per line",
-                        Field::Points(index),
-                        card.points.join("\n"),
-                    ) }
-                    { self.figure_field(index, card) }
-                </>
-            },
-            Content::Scenario(named) => html! {
-                <>
-                    { self.input(
-                        "slide-title",
-                        "Title, in place of its own",
-                        Field::Title(index),
-                        &named.title,
-                    ) }
-                    { self.input(
-                        "slide-subtitle",
-                        "Description, in place of its own",
-                        Field::Subtitle(index),
-                        &named.subtitle,
-                    ) }
-                    { self.stops(index, slide) }
-                    { self.run_controls(index, slide) }
-                    { self.slider_fields(index, slide) }
-                    { self.strip_field(index, slide) }
-                </>
-            },
-            Content::Run(runs) => html! {
-                <>
-                    { self.input("slide-title", "Title", Field::Title(index), &runs.0.title) }
-                    { self.input(
-                        "slide-subtitle",
-                        "Description",
-                        Field::Subtitle(index),
-                        &runs.0.about,
-                    ) }
-                    { self.stops(index, slide) }
-                    { self.run_controls(index, slide) }
-                    { self.slider_fields(index, slide) }
-                    { self.strip_field(index, slide) }
-                </>
-            },
-        };
+    fn icon_button(&self, icon: &'static str, label: String, edit: Edit, enabled: Enabled) -> Html {
         html! {
-            <>
-                { content }
-                { self.text_area(
-                    "slide-notes",
-                    "Speaker notes",
-                    Field::Notes(index),
-                    slide.notes.clone(),
-                ) }
-                { self.id_field(index, slide) }
-            </>
+            <button
+                type="button"
+                class="button sign"
+                aria-label={label.clone()}
+                title={label}
+                disabled={enabled == Enabled::No}
+                onclick={self.on_click(ToolIntent::EditDeck(edit))}
+            >
+                { icon }
+            </button>
         }
     }
 
-    fn run_controls(&self, index: usize, slide: &Slide) -> Html {
-        let onchange = self
-            .intent
-            .reform(move |event: Event| set_text(Field::View(index), events::input_value(&event)));
-        let option = |view: Option<Arrangement>| {
-            let name = view.map_or("default", Arrangement::name);
-            html! {
-                <option value={name} selected={slide.view == view}>
-                    { format!("View: {name}") }
-                </option>
-            }
+    fn fields(&self, index: usize, slide: &Slide) -> Html {
+        let ([title_label, subtitle_label], title, subtitle) = match &slide.content {
+            Content::Card(card) => (["Title", "Subtitle"], &card.title, &card.subtitle),
+            Content::Scenario(named) => (
+                ["Title, in place of its own", "Description, in place of its own"],
+                &named.title,
+                &named.subtitle,
+            ),
+            Content::Run(runs) => (["Title", "Description"], &runs.0.title, &runs.0.about),
         };
+        let area = |id, label, field, text: &str| self.text_area(id, label, field, text.to_owned());
         html! {
-            <div class="button-row">
-                <select class="field" id="slide-view" aria-label="View" {onchange}>
-                    { option(None) }
-                    { for Arrangement::ALL.map(Some).map(option) }
-                </select>
-                <button
-                    type="button"
-                    id="slide-open"
-                    class="button"
-                    onclick={self.on_click(ToolIntent::OpenSlideRun(index))}
-                >
-                    { "Open its run" }
-                </button>
-                { self.edit_button(
-                    "slide-replace",
-                    "Replace with the open run",
-                    Edit::UseOpenRun(index),
-                    Enabled::Yes,
-                ) }
-            </div>
+            <>
+                { self.input("slide-title", title_label, Field::Title(index), title) }
+                { self.input("slide-subtitle", subtitle_label, Field::Subtitle(index), subtitle) }
+                if let Content::Card(card) = &slide.content {
+                    { area(
+                        "slide-points",
+                        "Points, one per line",
+                        Field::Points(index),
+                        &card.points.join("\n"),
+                    ) }
+                } else {
+                    { self.stops(index, slide) }
+                }
+                { area("slide-notes", "Speaker notes", Field::Notes(index), &slide.notes) }
+                <details class="slide-more">
+                    <summary>{ "Prose for the article, and more" }</summary>
+                    { area(
+                        "slide-prose",
+                        "Prose before the picture",
+                        Field::Prose(index),
+                        &slide.prose,
+                    ) }
+                    { area(
+                        "slide-conclusion",
+                        "Prose after it",
+                        Field::Conclusion(index),
+                        &slide.conclusion,
+                    ) }
+                    if let Content::Card(card) = &slide.content {
+                        { self.figure_field(index, card) }
+                    } else {
+                        { self.view_field(index, slide) }
+                        { self.slider_fields(index, slide) }
+                        { self.strip_field(index, slide) }
+                    }
+                    { self.id_field(index, slide) }
+                </details>
+            </>
         }
     }
 
@@ -287,13 +312,14 @@ impl Form<'_> {
     }
 
     fn text_area(&self, id: &'static str, label: &str, field: Field, value: String) -> Html {
+        let is_prose = matches!(field, Field::Prose(_) | Field::Conclusion(_));
         html! {
             <label class="form-field wide">
                 { label }
                 <LimitedText
                     {id}
                     is_area=true
-                    max={NOTES_MAX}
+                    max={if is_prose { PROSE_MAX } else { NOTES_MAX }}
                     {value}
                     on_change={self.on_text(field)}
                 />

@@ -9,7 +9,7 @@ use crate::ui::effect::Effects;
 use crate::ui::intent::{
     DialogAction, DialogIntent, ExportAction, Image, Intent, ToolAction, ToolIntent,
 };
-use crate::workspace::{SlideStatus, Workspace};
+use crate::workspace::Workspace;
 
 /// The handlers in the part `tools`. A direct call would move their code out of that part.
 struct ToolHandlers {
@@ -17,7 +17,7 @@ struct ToolHandlers {
     handle: fn(&mut Dialogs, ToolIntent, &mut Workspace, &Theme, &mut Effects),
     open_talk: fn(&mut Dialogs, &mut Workspace, &mut Effects),
     sync_talk: fn(&mut Dialogs, &mut Workspace, &mut Effects),
-    slide_banner: fn(&DeckDraft, SlideStatus, &Callback<Intent>) -> Html,
+    slide_banner: fn(&DeckDraft, &Workspace, &Callback<Intent>) -> Html,
 }
 
 /// Each input for them comes from a dialog of that part, or has waited for it to load.
@@ -115,11 +115,12 @@ impl Dialogs {
         }
     }
 
-    /// The banner of the slide that is being edited, if one is.
+    /// The banner above a slide of the user's talk, if it has one.
     pub(crate) fn slide_banner(&self, workspace: &Workspace, intent: &Callback<Intent>) -> Html {
-        match &workspace.edited_slide {
-            Some(edited) => (tool_handlers().slide_banner)(&self.deck, edited.status, intent),
-            None => Html::default(),
+        if workspace.has_own_talk() {
+            (tool_handlers().slide_banner)(&self.deck, workspace, intent)
+        } else {
+            Html::default()
         }
     }
 
@@ -190,6 +191,7 @@ impl Dialogs {
                 self.deck.toggle_expanded(index);
             }
             ToolIntent::OpenSlideRun(index) => self.edit_run(index, workspace, fx),
+            ToolIntent::KeepChange => self.deck.keep_change(workspace, fx),
             ToolIntent::AddNewRun => self.deck.add_new_run(workspace, fx),
             ToolIntent::AddPause(pause) => self.add_pause(&pause, workspace, fx),
         }

@@ -81,19 +81,25 @@ pub(crate) fn PauseForm(props: &PauseFormProps) -> Html {
     html! {
         <form {onsubmit}>
             { field("pause-caption", "Caption", AttrValue::default()) }
-            <p class="pause-or">{ "or" }</p>
-            { field("pause-question", "Question", AttrValue::default()) }
-            { field("pause-answer", "Answer", AttrValue::default()) }
-            { field("pause-after", "Simulated time until the answer", props.answer_after.clone()) }
-            { rows }
-            <details class="task-fields">
-                <summary>{ "Make the question a task" }</summary>
+            <details class="pause-question">
+                <summary>{ "Ask a question instead" }</summary>
+                { field("pause-question", "Question", AttrValue::default()) }
+                { field("pause-answer", "Answer", AttrValue::default()) }
                 { field(
-                    "pause-goal",
-                    "Condition that solves it",
-                    "leader elected, invariant violated, …".into(),
+                    "pause-after",
+                    "Simulated time until the answer",
+                    props.answer_after.clone(),
                 ) }
-                { field("pause-hint", "Hint after a failure", AttrValue::default()) }
+                { rows }
+                <details class="task-fields">
+                    <summary>{ "Make the question a task" }</summary>
+                    { field(
+                        "pause-goal",
+                        "Condition that solves it",
+                        "leader elected, invariant violated, …".into(),
+                    ) }
+                    { field("pause-hint", "Hint after a failure", AttrValue::default()) }
+                </details>
             </details>
             if let Some(notice) = &props.notice {
                 <p class="dialog-notice" role="alert">{ notice.clone() }</p>

@@ -26,8 +26,6 @@ pub(crate) enum Edit {
     AddCard,
     Swap(usize, usize),
     Remove(usize),
-    /// Replaces the content of a slide with the open run.
-    UseOpenRun(usize),
     /// Drops a stop of a slide, or keeps it again. The second number is its tile in the editor.
     ToggleStop(usize, usize),
     /// Sets a field to this text.
@@ -46,6 +44,10 @@ pub(crate) enum Field {
     Subtitle(usize),
     Points(usize),
     Notes(usize),
+    Prose(usize),
+    Conclusion(usize),
+    /// The program of the run, which is typed in the workbench.
+    Code(usize),
     View(usize),
     Id(usize),
     Figure(usize),
@@ -79,6 +81,9 @@ impl Field {
             | Self::Subtitle(slide)
             | Self::Points(slide)
             | Self::Notes(slide)
+            | Self::Prose(slide)
+            | Self::Conclusion(slide)
+            | Self::Code(slide)
             | Self::View(slide)
             | Self::Id(slide)
             | Self::Figure(slide)
@@ -93,7 +98,7 @@ impl Field {
 }
 
 /// The form "Add a pause here", as typed.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct NewPausePoint {
     pub(crate) caption: String,
     pub(crate) question: String,

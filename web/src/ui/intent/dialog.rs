@@ -89,6 +89,8 @@ pub(crate) enum ToolIntent {
     OpenSlideRun(usize),
     /// Appends a new run to the user's deck, and opens it.
     AddNewRun,
+    /// Saves a change of the presented slide to the user's deck.
+    KeepChange,
     /// Adds a pause point at the playhead.
     AddPause(Box<NewPausePoint>),
 }

@@ -1,6 +1,6 @@
 //! The user's own deck: its edits, their undo, and its copy in the browser's storage.
 
-use catalog::decks::{self, Runs};
+use catalog::decks;
 use run_format::Arrangement;
 use run_format::deck::{self, Card, Content, Deck, Figure, Slide};
 use run_format::duration::parse_us;
@@ -40,7 +40,7 @@ pub(crate) struct DeckDraft<S = StorageArea> {
 
 /// How a new version of the draft relates to the previous one.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Revision {
+pub(super) enum Revision {
     Edit,
     Typing(Field),
     /// An unrelated deck. The previous one stays in the storage as another version.
@@ -76,7 +76,7 @@ impl<S: Store> DeckDraft<S> {
             Err(error) => {
                 editor.replace(file);
                 fx.notify(format!(
-                    "The stored deck does not open, so it is in the text editor. {error}"
+                    "The stored talk does not open, so it is in the text editor. {error}"
                 ));
             }
         }
@@ -114,13 +114,7 @@ impl<S: Store> DeckDraft<S> {
         self.row = slide.as_ref().and_then(StopRow::of);
     }
 
-    /// Applies an edit. `current_slide` makes a slide of the open runs.
-    pub(crate) fn edit(
-        &mut self,
-        edit: Edit,
-        current_slide: impl FnOnce() -> Slide,
-        fx: &mut Effects,
-    ) {
+    pub(crate) fn edit(&mut self, edit: Edit, fx: &mut Effects) {
         let mut copy = self.copy.clone();
         let mut revision = Revision::Edit;
         let count = copy.deck.slides.len();
@@ -143,11 +137,7 @@ impl<S: Store> DeckDraft<S> {
                 copy.remove(index);
                 self.expanded = None;
             }
-            Edit::UseOpenRun(index) if index < count => {
-                let Slide { id, slider, strip, notes, .. } = copy.deck.slides[index].clone();
-                copy.replace(index, Slide { id, slider, strip, notes, ..current_slide() });
-            }
-            Edit::Swap(..) | Edit::Remove(_) | Edit::UseOpenRun(_) => return,
+            Edit::Swap(..) | Edit::Remove(_) => return,
             Edit::ToggleStop(index, tile) => match self.claim_stop(&mut copy, index, tile) {
                 Ok(action) => copy.stops[index].toggle(action),
                 Err(error) => return refuse(&error, index, fx),
@@ -222,7 +212,12 @@ impl<S: Store> DeckDraft<S> {
     }
 
     /// Makes this deck the draft unless it exceeds a limit of the format. Returns whether it did.
-    fn commit(&mut self, copy: WorkingCopy, revision: Revision, fx: &mut Effects) -> bool {
+    pub(super) fn commit(
+        &mut self,
+        copy: WorkingCopy,
+        revision: Revision,
+        fx: &mut Effects,
+    ) -> bool {
         if let Err(error) = deck::read(&copy.file()) {
             let cause = line_and_message(&error).map(|(_, cause)| format!("Not changed: {cause}"));
             fx.notify(cause.unwrap_or_else(|| error.to_string()));
@@ -268,13 +263,15 @@ impl<S: Store> DeckDraft<S> {
         deck::read(&self.copy.file()).expect("every version of the draft was parsed before")
     }
 
-    /// Opens the run of a slide, so that the user can change it with the page's controls.
-    pub(crate) fn open_run(&self, index: usize, workspace: &mut Workspace, fx: &mut Effects) {
-        let deck = self.normalized();
-        let Some(slide) = deck.slides.get(index) else { return };
-        if let Some(runs) = fx.report(Runs::of(slide)).flatten() {
-            workspace.open_scenario(runs, fx);
+    /// A slide, whose id stays the same from now on, whatever becomes of its title and its place.
+    pub(super) fn slide_with_id(&mut self, index: usize, fx: &mut Effects) -> Slide {
+        if self.copy.deck.slides[index].id.is_empty() {
+            let mut copy = self.copy.clone();
+            copy.deck.slides[index].id = copy.deck.ids().swap_remove(index);
+            // Nothing has changed that the user could want to undo.
+            self.save(copy, Revision::Edit, fx);
         }
+        self.normalized().slides.swap_remove(index)
     }
 
     pub(crate) fn present(&self, workspace: &mut Workspace, fx: &mut Effects) {
@@ -291,7 +288,7 @@ impl<S: Store> DeckDraft<S> {
         };
         let version = |file: String| {
             let label =
-                deck::read(&file).map_or_else(|_| "A deck with errors".to_owned(), describe);
+                deck::read(&file).map_or_else(|_| "A talk with errors".to_owned(), describe);
             Version { label, text: file.into() }
         };
         self.shared.other_versions(&self.store).into_iter().map(version).collect()
@@ -323,6 +320,8 @@ fn set_text(deck: &mut Deck, field: Field, text: String) -> Result<(), String> {
         (Field::Start(_), _) if matches!(text.trim(), "" | "0") => slide.start_us = 0,
         (Field::Start(_), _) => slide.start_us = parse_us(&text).map_err(|it| it.to_string())?,
         (Field::Notes(_), _) => slide.notes = text,
+        (Field::Prose(_), _) => slide.prose = text,
+        (Field::Conclusion(_), _) => slide.conclusion = text,
         (Field::View(_), _) => {
             slide.view = Arrangement::ALL.into_iter().find(|it| it.name() == text);
         }
@@ -347,7 +346,7 @@ mod tests {
 
     fn apply(draft: &mut DeckDraft<MemoryStore>, edits: impl IntoIterator<Item = Edit>) {
         for edit in edits {
-            draft.edit(edit, || unreachable!("no edit uses the open run"), &mut Effects::default());
+            draft.edit(edit, &mut Effects::default());
         }
     }
 
@@ -362,9 +361,9 @@ mod tests {
     #[test]
     fn keeps_id_figure_and_slider() {
         let (mut draft, fx) = (DeckDraft::new(MemoryStore::default()), &mut Effects::default());
-        let run = || Slide::from(Content::Run(Box::new((run_format::SavedRun::new("raft"), None))));
+        let run = Slide::from(Content::Run(Box::new((run_format::SavedRun::new("raft"), None))));
         let set = |field, text: &str| Edit::SetText(field, text.to_owned());
-        draft.append(run(), fx);
+        draft.append(run, fx);
         apply(&mut draft, [set(Field::Id(0), "My Run"), set(Field::SliderSetting(0), "servers")]);
         apply(
             &mut draft,
@@ -374,7 +373,6 @@ mod tests {
             &mut draft,
             [Edit::AddCard, set(Field::Figure(1), "3f+1"), set(Field::Id(1), "my-run")],
         );
-        draft.edit(Edit::UseOpenRun(0), run, fx);
         let file = deck::write(&draft.normalized());
         assert_eq!(file.matches("id = \"my-run\"").count(), 1, "{file}");
         for line in

@@ -1,6 +1,7 @@
-//! The fields of a slide that are checked as a whole: its id, its figure, its slider and its strip.
+//! The fields of a slide that are checked as a whole: its id, figure, view, slider and strip.
 
 use catalog::decks::slider::{self, SliderRuns};
+use run_format::Arrangement;
 use run_format::deck::{Card, Figure, Slide, Slider, StripLane};
 use yew::{Callback, Event, Html, html};
 
@@ -44,6 +45,22 @@ impl Form<'_> {
                 >
                     { option(None) }
                     { for Figure::ALL.map(Some).map(option) }
+                </select>
+            </label>
+        }
+    }
+
+    pub(super) fn view_field(&self, index: usize, slide: &Slide) -> Html {
+        let option = |view: Option<Arrangement>| {
+            let name = view.map_or("default", Arrangement::name);
+            html! { <option value={name} selected={slide.view == view}>{ name }</option> }
+        };
+        html! {
+            <label class="form-field wide">
+                { "View" }
+                <select class="field" id="slide-view" onchange={self.on_change(Field::View(index))}>
+                    { option(None) }
+                    { for Arrangement::ALL.map(Some).map(option) }
                 </select>
             </label>
         }

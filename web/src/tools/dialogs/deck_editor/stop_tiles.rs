@@ -82,7 +82,7 @@ impl Form<'_> {
                 <h3 id="slide-stops">{ "Stops" }</h3>
                 if row.tiles.is_empty() {
                     <p class="hint">
-                        { "This run has none. Open it, and choose “Add a pause here” under Tools." }
+                        { "None yet. Choose “Edit the run”, and crash a node or add a pause." }
                     </p>
                 } else {
                     <ol class="stop-row">{ for (0..row.tiles.len()).map(tile) }</ol>

@@ -1,5 +1,6 @@
 //! Inserts a caption, a question and its answer, or a task into the script at the playhead.
 
+use catalog::decks::seek_time;
 use playback::{OpensAt, Seek, Simulation, StopReason};
 use run_format::alias::stored_condition;
 use run_format::check::{clean_text, validate};
@@ -8,44 +9,52 @@ use run_format::{Action, SavedRun, Solution, Trigger, normalize};
 use scene::Window;
 use view_model::ActionStatus;
 
+use crate::pane::run::Run;
+use crate::session::Session;
 use crate::session::player::Mode;
-use crate::ui::effect::{Effect, Effects};
+use crate::ui::effect::{Derived, Effect, Effects};
 use crate::ui::intent::NewPausePoint;
-use crate::workspace::Workspace;
 
 /// The most steps from a question to its answer.
 const STEPS_MAX: u32 = 100_000;
 const TASK: &str = Action::TASK_PREFIX;
 
 impl NewPausePoint {
-    pub(crate) fn add_to(&self, workspace: &mut Workspace, fx: &mut Effects) {
+    /// Adds it to the active run. Returns whether it did.
+    pub(crate) fn add_to(&self, session: &mut Session, fx: &mut Effects) -> bool {
         // One microsecond later, every event of the current instant has happened.
-        let at_us = workspace.session.at_us() + 1;
-        let simulation = &mut workspace.session.runs.active.run.simulation;
-        let saved = pause_points(self, at_us).and_then(|it| insert(simulation, it));
-        let validated =
-            |saved| run_format::validate(&saved).map(|()| saved).map_err(|it| it.to_string());
-        match fx.report(saved.and_then(validated)) {
+        let at_us = session.at_us() + 1;
+        let Some(mut run) = fx.report(self.added_to(&mut session.runs.active.run, at_us)) else {
             // Inserting has moved the playhead.
-            None => workspace.session.seek(Seek::To(at_us - 1), fx),
-            Some(saved) => {
-                let added = simulation.added_pause_points().clone();
-                if workspace.reopen(saved, fx) {
-                    // To the user this is still the same run.
-                    workspace.replaced = None;
-                    *workspace.session.runs.active.run.simulation.added_pause_points() = added;
-                    (
-                        workspace.session.player.mode,
-                        workspace.session.player.stops_at_pause_points,
-                    ) = (Mode::Paused, true);
-                    workspace.session.seek(Seek::To(at_us), fx);
-                    fx.notify("Pause point added");
-                    fx.push(Effect::CloseDialog);
-                    // Space must resume playback, not press the button that has just appeared.
-                    fx.push(Effect::FocusAfterRender("stage"));
-                }
-            }
+            session.seek(Seek::To(at_us - 1), fx);
+            return false;
+        };
+        // The run gets there unseen, or the picture would pass through its start.
+        seek_time(&mut run.simulation, at_us);
+        session.record_change();
+        session.runs.active.load_script(run);
+        session.player.mode = Mode::Paused;
+        session.player.stops_at_pause_points = true;
+        session.seek(Seek::To(at_us), fx);
+        fx.invalidate(Derived::SavedRun);
+        fx.invalidate(Derived::Answers);
+        fx.push(Effect::CloseDialog);
+        // Space must resume playback, not press the button that has just appeared.
+        fx.push(Effect::FocusAfterRender("stage"));
+        true
+    }
+
+    /// The same run with this pause point. The error is a message for the user.
+    fn added_to(&self, run: &mut Run, at_us: u64) -> Result<Run, String> {
+        if let Some(error) = run.code_error() {
+            return Err(error);
         }
+        let saved = insert(&mut run.simulation, pause_points(self, at_us)?)?;
+        run_format::validate(&saved).map_err(|error| error.to_string())?;
+        let mut longer = Run::open(saved, run.origin)?;
+        longer.simulation.added_pause_points().clone_from(run.simulation.added_pause_points());
+        longer.edited = run.edited.take();
+        Ok(longer)
     }
 }
 

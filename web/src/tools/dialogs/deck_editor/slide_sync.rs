@@ -1,0 +1,231 @@
+//! Keeps the user's talk and what is on screen of it equal.
+//!
+//! Invariant: after each input, the [edited slide](EditedSlide) has the runs that are on screen, or
+//! its status says that it does not. So nothing waits to be saved when the user leaves, and wherever
+//! the two differ after a reload or Back, the slide is the newer one.
+
+use catalog::decks::Runs;
+use catalog::decks::slider::SliderRuns;
+use catalog::decks::stops::Walk;
+use playback::OpensAt;
+use run_format::SavedRun;
+use run_format::deck::{Content, Deck, Slide};
+use view_model::ActionStatus;
+
+use super::DeckDraft;
+use super::draft::Revision;
+use crate::ports::storage::Store;
+use crate::ui::effect::{Derived, Effect, Effects};
+use crate::ui::intent::{Edit, Field};
+use crate::workspace::{EditedSlide, SlideRuns, SlideStatus, Workspace};
+
+impl<S: Store> DeckDraft<S> {
+    /// Appends the open runs as a slide, and returns its index unless the talk would exceed a limit.
+    /// An open deck stays open. Any other run is that slide from now on.
+    pub(crate) fn add_open_runs(
+        &mut self,
+        workspace: &mut Workspace,
+        fx: &mut Effects,
+    ) -> Option<usize> {
+        let start_us = workspace.deck.as_ref().map_or(0, |deck| deck.slide().start_us);
+        let index = self.append(Slide { start_us, ..workspace.current_slide() }, fx)? - 1;
+        if workspace.deck.is_none() {
+            workspace.edit_slide(&self.slide_with_id(index, fx), index, fx);
+        }
+        Some(index)
+    }
+
+    /// Appends a run of the current system without faults, and opens it to be edited.
+    pub(crate) fn add_new_run(&mut self, workspace: &mut Workspace, fx: &mut Effects) {
+        let run = (workspace.pane().run.system.default_run)();
+        if let Some(number) = self.append(Content::Run(Box::new((run, None))).into(), fx) {
+            self.open_run(number - 1, 0, workspace, fx);
+            workspace.session.play();
+        }
+    }
+
+    /// The time of the first stop that a slide shows, or else that of its start.
+    pub(crate) fn first_stop_us(&self, index: usize) -> u64 {
+        let talk = self.normalized();
+        let Some(slide) = talk.slides.get(index) else { return 0 };
+        let first_stop = || {
+            let mut walk = Walk::open(&Runs::of(slide).ok()??).ok()?;
+            walk.start_at(slide.start_us).or_else(|| walk.next_stop())
+        };
+        first_stop().map_or(slide.start_us, |stop| stop.at_us)
+    }
+
+    /// Opens the run of a slide at this time, so that the user can change it with the page's controls.
+    pub(crate) fn open_run(
+        &mut self,
+        index: usize,
+        at_us: u64,
+        workspace: &mut Workspace,
+        fx: &mut Effects,
+    ) {
+        if self.copy.deck.slides.len() <= index {
+            return;
+        }
+        let slide = self.slide_with_id(index, fx);
+        let replaced = workspace.history_entry();
+        if workspace.load_slide(&slide, at_us, fx) {
+            workspace.replaced = Some(replaced);
+            workspace.edit_slide(&slide, index, fx);
+            fx.push(Effect::CloseDialog);
+            fx.push(Effect::FocusAfterRender("stage"));
+        }
+    }
+
+    /// Saves what the presenter has changed to the slide on screen, and goes on to edit it.
+    pub(crate) fn keep_change(&mut self, workspace: &mut Workspace, fx: &mut Effects) {
+        let replaced = workspace.history_entry();
+        let Some(open) = workspace.deck.take() else { return };
+        workspace.replaced = Some(replaced);
+        fx.invalidate(Derived::Title);
+        fx.push(Effect::FocusAfterRender("slide-done"));
+        // These runs must not replace a newer slide, or one whose slider has taken their captions.
+        let is_same_slide = self.normalized().slides.get(open.index) == Some(open.slide());
+        if !is_same_slide || open.moved_slider().is_some() {
+            self.add_open_runs(workspace, fx);
+            return;
+        }
+        workspace.edit_slide(&self.slide_with_id(open.index, fx), open.index, fx);
+        if let Some(edited) = &mut workspace.edited_slide {
+            edited.shown.clone_from(&edited.stored);
+        }
+    }
+
+    /// Applies an edit of the form. The edited slide stays the same one if its id changes.
+    pub(crate) fn edit_in_form(&mut self, edit: Edit, workspace: &mut Workspace, fx: &mut Effects) {
+        let renamed =
+            if let Edit::SetText(Field::Id(index), _) = edit { Some(index) } else { None };
+        self.edit(edit, fx);
+        if let Some(index) = renamed.filter(|index| workspace.edited_index() == Some(*index))
+            && let Some(edited) = &mut workspace.edited_slide
+        {
+            edited.id = self.slide_with_id(index, fx).id;
+            fx.invalidate(Derived::SavedRun);
+        }
+    }
+
+    /// Saves a change of the open runs to their slide.
+    pub(crate) fn save_screen(&mut self, workspace: &mut Workspace, fx: &mut Effects) {
+        let shown = workspace.slide_runs();
+        let Some(edited) = &mut workspace.edited_slide else { return };
+        let before = edited.shown.get_or_insert_with(|| shown.clone()).clone();
+        let was_refused = matches!(edited.status, SlideStatus::Refused(_));
+        let Some((index, slide, stored)) = find(&self.normalized(), edited) else {
+            edited.status = SlideStatus::Missing;
+            return;
+        };
+        edited.status = SlideStatus::Saved(index);
+        if shown == before {
+            return;
+        }
+        // A refused change is tried again after each input, and reported once.
+        let mut repeated = Effects::default();
+        let fx = if was_refused { &mut repeated } else { fx };
+        let saved_index = if edited.stored.as_ref() == Some(&stored) {
+            self.write(index, slide, &before, workspace, fx).then_some(index)
+        } else {
+            // The slide has changed too, as in another tab. Neither may overwrite the other.
+            self.append(workspace.current_slide(), fx).map(|number| {
+                fx.notify(format!(
+                    "Slide {} was changed elsewhere, so this run is now slide {number}",
+                    index + 1
+                ));
+                number - 1
+            })
+        };
+        if let Some(index) = saved_index {
+            workspace.edit_slide(&self.slide_with_id(index, fx), index, fx);
+        } else if let Some(edited) = &mut workspace.edited_slide {
+            edited.status = SlideStatus::Refused(index);
+        }
+    }
+
+    /// Gives a slide what is on screen. Returns whether the talk has room for it.
+    fn write(
+        &mut self,
+        index: usize,
+        mut slide: Slide,
+        before: &SlideRuns,
+        workspace: &Workspace,
+        fx: &mut Effects,
+    ) -> bool {
+        let shown = workspace.slide_runs();
+        (slide.view, slide.table) = (shown.view, shown.table);
+        // A built-in scenario stays a name for as long as only its view changes.
+        if shown.runs != before.runs {
+            slide.content = Content::Run(Box::new(workspace.runs_for_slide()));
+        }
+        let has_lost_slider = SliderRuns::of(&slide).is_err() && slide.slider.take().is_some();
+        let mut copy = self.copy.clone();
+        copy.replace(index, slide);
+        let is_typing = shown.runs.0.program != before.runs.0.program;
+        let revision =
+            if is_typing { Revision::Typing(Field::Code(index)) } else { Revision::Edit };
+        // Its row of stops would be played again for nobody.
+        self.expanded = None;
+        if !self.commit(copy, revision, fx) {
+            return false;
+        }
+        let loss = if has_lost_slider {
+            Some("its slider".to_owned())
+        } else {
+            loss(&before.runs.0, &shown.runs.0, workspace)
+        };
+        if let Some(loss) = loss {
+            let number = index + 1;
+            fx.notify(format!("Slide {number} has lost {loss}. Undo is under “All slides”"));
+        }
+        true
+    }
+
+    /// Shows on screen what the editor, or another tab, has changed in the talk.
+    pub(crate) fn update_screen(&self, workspace: &mut Workspace, fx: &mut Effects) {
+        let talk = self.normalized();
+        let Some(edited) = &workspace.edited_slide else {
+            return workspace.follow_talk(talk, fx);
+        };
+        let Some((index, slide, stored)) = find(&talk, edited) else { return };
+        if edited.stored.as_ref() == Some(&stored) || edited.status != SlideStatus::Saved(index) {
+            return;
+        }
+        // After a reload, the playhead may still be on its way.
+        let position = workspace.session.save(OpensAt::Playhead).0.position;
+        let at_us = position.map_or(0, |position| position.at_us);
+        if stored != workspace.slide_runs() {
+            let level = workspace.view.level;
+            if !workspace.load_slide(&slide, at_us, fx) {
+                return;
+            }
+            // To the user this is still the same run, so the controls stay as they are.
+            fx.take_stale(Derived::Level);
+            workspace.view.set_level(level, fx);
+        }
+        workspace.edit_slide(&slide, index, fx);
+    }
+}
+
+/// The edited slide in this talk, with its index and its runs.
+fn find(talk: &Deck, edited: &EditedSlide) -> Option<(usize, Slide, SlideRuns)> {
+    let index = talk.slides.iter().position(|slide| slide.id == edited.id)?;
+    let slide = talk.slides[index].clone();
+    let runs = SlideRuns::of(&slide)?;
+    Some((index, slide, runs))
+}
+
+/// What a change has taken from a run, as a restart does with faults, and a fault with the script.
+fn loss(before: &SavedRun, after: &SavedRun, workspace: &Workspace) -> Option<String> {
+    let lost = before.interventions.iter().filter(|fault| !after.interventions.contains(fault));
+    let commands: Vec<String> = lost.map(|fault| format!("“{}”", fault.command)).collect();
+    let frame = &workspace.pane().data.frame;
+    // A fault that can be redone was taken back on purpose.
+    if !commands.is_empty() && !frame.can_redo {
+        return Some(commands.join(", "));
+    }
+    let is_cut = before.suspension.is_none()
+        && frame.script.iter().any(|action| action.state == ActionStatus::Suspended);
+    is_cut.then(|| "the rest of its script, which this fault replaces".to_owned())
+}

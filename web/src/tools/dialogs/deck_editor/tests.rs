@@ -1,0 +1,221 @@
+//! Edits of a slide's run reach that slide, whatever happens to the talk meanwhile.
+
+use catalog::links::Link;
+use playback::Seek;
+use run_format::deck::{Content, Deck};
+
+use super::DeckDraft;
+use super::stop_row::StopRow;
+use crate::test_support::{MemoryStore, last_notice, workspace};
+use crate::tools::dialogs::editor::EditorState;
+use crate::ui::effect::Effects;
+use crate::ui::intent::{Edit, Field, NewPausePoint, RunAction};
+use crate::workspace::{Destination, HistoryEntry, Restart, SlideStatus, Workspace};
+
+/// A tab of the browser, without a dialog.
+struct Tab {
+    page: Workspace,
+    draft: DeckDraft<MemoryStore>,
+    editor: EditorState<MemoryStore>,
+    fx: Effects,
+}
+
+impl Tab {
+    fn open(store: &MemoryStore) -> Self {
+        let mut tab = Self {
+            page: workspace(""),
+            draft: DeckDraft::new(store.clone()),
+            editor: EditorState::load(store.clone(), MemoryStore::default()),
+            fx: Effects::default(),
+        };
+        tab.sync();
+        tab
+    }
+
+    /// A tab that edits the second slide of a new talk, which follows a title card.
+    fn editing(store: &MemoryStore) -> Self {
+        let mut tab = Self::open(store);
+        tab.edit(Edit::AddCard);
+        tab.draft.add_open_runs(&mut tab.page, &mut tab.fx);
+        tab
+    }
+
+    /// What the page does after each input.
+    fn sync(&mut self) {
+        let Self { page, draft, editor, fx } = self;
+        draft.reload(editor, fx);
+        draft.save_screen(page, fx);
+        draft.update_screen(page, fx);
+        page.refresh(fx);
+    }
+
+    fn edit(&mut self, edit: Edit) {
+        self.draft.edit_in_form(edit, &mut self.page, &mut self.fx);
+        self.sync();
+    }
+
+    fn seek(&mut self, at_ms: u64) {
+        self.page.session.pause(&mut self.fx);
+        self.page.session.seek(Seek::To(at_ms * 1_000), &mut self.fx);
+    }
+
+    fn inject(&mut self, at_ms: u64, command: &str) {
+        self.seek(at_ms);
+        self.page.session.inject(command, &mut self.fx);
+        self.sync();
+    }
+
+    fn pause(&mut self, at_ms: u64, caption: &str) {
+        self.seek(at_ms);
+        let pause = NewPausePoint { caption: caption.to_owned(), ..NewPausePoint::default() };
+        assert!(pause.add_to(&mut self.page.session, &mut self.fx));
+        self.sync();
+    }
+
+    /// A reload, Back or Forward.
+    fn restore(&mut self, entry: HistoryEntry) {
+        let Destination::Entry(entry) = Destination::of_entry(entry, || None) else {
+            panic!("a slide is not the home page")
+        };
+        self.page.restore(&entry, &mut self.fx);
+        self.sync();
+    }
+
+    fn status(&self) -> Option<SlideStatus> {
+        self.page.edited_slide.as_ref().map(|edited| edited.status)
+    }
+
+    /// The faults of each slide of the talk.
+    fn faults(&self) -> Vec<String> {
+        let of_slide = |content: &Content| {
+            let Content::Run(runs) = content else { return String::new() };
+            let commands: Vec<&str> = runs.0.interventions.iter().map(|it| &*it.command).collect();
+            commands.join(", ")
+        };
+        self.draft.normalized().slides.iter().map(|slide| of_slide(&slide.content)).collect()
+    }
+}
+
+fn captions(talk: &Deck, index: usize) -> Vec<String> {
+    let tiles = StopRow::of(&talk.slides[index]).unwrap().tiles;
+    tiles.into_iter().filter(|tile| tile.index.is_some()).map(|tile| tile.action.caption).collect()
+}
+
+#[test]
+fn pauses_reach_the_presentation() {
+    let mut tab = Tab::editing(&MemoryStore::default());
+    tab.draft.open_run(1, 0, &mut tab.page, &mut tab.fx);
+    tab.pause(400, "One.");
+    tab.pause(900, "Two.");
+    tab.draft.present(&mut tab.page, &mut tab.fx);
+    assert_eq!(captions(&tab.page.deck.as_ref().unwrap().deck, 1), ["One.", "Two."]);
+
+    tab.edit(Edit::SetText(Field::DeckTitle, "Renamed".to_owned()));
+    assert_eq!(tab.page.deck.as_ref().unwrap().deck.title, "Renamed");
+}
+
+#[test]
+fn earlier_fault_keeps_the_authors_pauses() {
+    let mut tab = Tab::editing(&MemoryStore::default());
+    tab.pause(900, "Mine.");
+    tab.draft.open_run(1, 0, &mut tab.page, &mut tab.fx);
+    tab.inject(500, "crash s2");
+    assert_eq!(captions(&tab.draft.normalized(), 1), ["Mine."]);
+}
+
+#[test]
+fn edits_follow_the_slide() {
+    let mut tab = Tab::editing(&MemoryStore::default());
+    tab.edit(Edit::Swap(0, 1));
+    tab.edit(Edit::SetText(Field::Title(0), "Renamed".to_owned()));
+    tab.edit(Edit::SetText(Field::Id(0), "other".to_owned()));
+    tab.inject(500, "crash s2");
+    assert_eq!(tab.faults(), ["crash s2", ""]);
+    assert_eq!(tab.page.title(), "Renamed");
+
+    tab.edit(Edit::Remove(0));
+    tab.inject(600, "crash s3");
+    assert_eq!((tab.status(), tab.faults().len()), (Some(SlideStatus::Missing), 1));
+    tab.edit(Edit::Undo);
+    assert_eq!(tab.faults(), ["crash s2, crash s3", ""]);
+}
+
+#[test]
+fn old_history_entry_takes_nothing_back() {
+    let store = MemoryStore::default();
+    let mut tab = Tab::editing(&store);
+    let old = tab.page.history_entry();
+    tab.inject(500, "crash s2");
+    tab.page.follow_link(&Link::parse("#scenario=duel"), &mut tab.fx).unwrap();
+    tab.inject(10, "crash a1");
+    assert_eq!(tab.status(), None);
+
+    let mut reloaded = Tab::open(&store);
+    reloaded.restore(old);
+    reloaded.inject(600, "crash s3");
+    assert_eq!(reloaded.faults(), ["", "crash s2, crash s3"]);
+}
+
+#[test]
+fn two_tabs_overwrite_nothing() {
+    let store = MemoryStore::default();
+    let mut first = Tab::editing(&store);
+    let mut second = Tab::open(&store);
+    second.draft.open_run(1, 0, &mut second.page, &mut second.fx);
+    second.inject(500, "crash s2");
+    first.sync();
+    first.inject(600, "crash s3");
+    assert_eq!(first.faults(), ["", "crash s2, crash s3"]);
+
+    // The second tab has not heard of that.
+    second.inject(700, "crash s4");
+    assert_eq!(second.faults(), ["", "crash s2, crash s3", "crash s2, crash s4"]);
+    assert_eq!(second.status(), Some(SlideStatus::Saved(2)));
+}
+
+#[test]
+fn lost_fault_is_reported_and_can_be_undone() {
+    let mut tab = Tab::editing(&MemoryStore::default());
+    tab.inject(500, "crash s2");
+    tab.page.perform_run_action(RunAction::BackToScript, &mut tab.fx);
+    tab.sync();
+    assert_eq!(tab.faults()[1], "crash s2");
+
+    let settings = Restart::Settings(vec![("servers".to_owned(), "3".to_owned())]);
+    tab.page.restart(&settings, &mut tab.fx);
+    tab.sync();
+    assert!(last_notice(&tab.fx).unwrap().contains("“crash s2”"));
+    tab.edit(Edit::Undo);
+    assert_eq!(tab.faults()[1], "crash s2");
+    assert_eq!(tab.page.pane().run.saved.interventions.len(), 1);
+}
+
+#[test]
+fn presenters_fault_is_saved_only_on_request() {
+    let mut tab = Tab::editing(&MemoryStore::default());
+    tab.draft.present(&mut tab.page, &mut tab.fx);
+    tab.page.go_to_slide(1, &mut tab.fx);
+    tab.inject(500, "crash s2");
+    assert_eq!(tab.faults(), ["", ""]);
+    tab.draft.keep_change(&mut tab.page, &mut tab.fx);
+    tab.sync();
+    assert_eq!(tab.faults(), ["", "crash s2"]);
+}
+
+#[test]
+fn playing_is_no_edit() {
+    let mut tab = Tab::editing(&MemoryStore::default());
+    tab.inject(500, "crash s2");
+    let steps = tab.draft.undo_stack.len();
+    tab.seek(3_000);
+    tab.sync();
+    assert_eq!(tab.draft.undo_stack.len(), steps);
+}
+
+#[test]
+fn first_pause_leaves_the_table_its_room() {
+    let mut tab = Tab::editing(&MemoryStore::default());
+    let before = tab.page.pane().table_room.log_width;
+    tab.pause(400, "One.");
+    assert_eq!(tab.page.pane().table_room.log_width, before);
+}

@@ -1,0 +1,182 @@
+//! The slide of the user's talk whose run is on screen to be edited.
+//!
+//! The workspace only knows which slide that is. The talk is stored by the editor, which keeps the
+//! slide and the screen equal after each input.
+
+use catalog::decks::{self, Runs};
+use playback::{OpensAt, Seek};
+use run_format::deck::{Slide, Table};
+use run_format::{Action, Arrangement, SavedRun, Trigger};
+use serde::{Deserialize, Serialize};
+
+use super::Workspace;
+use crate::pane::run::{Origin, Run};
+use crate::ui::effect::{Derived, Effects};
+
+/// How much of the user's talk is open. An entry of the tab's history stores these names.
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) enum TalkPart {
+    /// All of it, to be presented.
+    Whole,
+    /// The run of the slide with this id, to be edited.
+    Slide(String),
+}
+
+/// The slide to which changes of the open runs are saved.
+#[derive(Clone)]
+pub(crate) struct EditedSlide {
+    /// Unlike its number, this survives when slides are moved, added or removed.
+    pub(crate) id: String,
+    pub(crate) status: SlideStatus,
+    /// What the slide had when it last agreed with the screen. `None` after a reload.
+    pub(crate) stored: Option<SlideRuns>,
+    /// What the screen had then. Opening a run may spell it differently.
+    pub(crate) shown: Option<SlideRuns>,
+}
+
+/// Whether the slide has what is on screen. A number is the index of the slide.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum SlideStatus {
+    Saved(usize),
+    /// The last change exceeds a limit of the talk.
+    Refused(usize),
+    /// The talk has no such slide, at least until its removal is undone.
+    Missing,
+}
+
+impl EditedSlide {
+    /// A slide that is yet to be looked up in the talk.
+    pub(crate) const fn new(id: String) -> Self {
+        Self { id, status: SlideStatus::Missing, stored: None, shown: None }
+    }
+
+    pub(crate) const fn index(&self) -> Option<usize> {
+        match self.status {
+            SlideStatus::Saved(index) | SlideStatus::Refused(index) => Some(index),
+            SlideStatus::Missing => None,
+        }
+    }
+}
+
+/// The part of a slide that the controls of the page can change.
+#[derive(Clone, PartialEq, Eq)]
+pub(crate) struct SlideRuns {
+    pub(crate) runs: (SavedRun, Option<SavedRun>),
+    pub(crate) view: Option<Arrangement>,
+    pub(crate) table: Option<Table>,
+}
+
+impl SlideRuns {
+    fn new(
+        (first, second): (SavedRun, Option<SavedRun>),
+        view: Option<Arrangement>,
+        table: Option<Table>,
+    ) -> Self {
+        // Playing a run adds digests, and is no edit.
+        let unplayed = |run| SavedRun { digests: Vec::new(), ..run };
+        Self { runs: (unplayed(first), second.map(unplayed)), view, table }
+    }
+
+    /// `None` for a title card, and for a slide that does not open.
+    pub(crate) fn of(slide: &Slide) -> Option<Self> {
+        let Runs { first, second, .. } = runs_with_heading(slide).ok()??;
+        Some(Self::new((first, second), slide.view, slide.table))
+    }
+}
+
+impl Workspace {
+    /// The index of the slide that is being edited, if the talk still has it.
+    pub(crate) fn edited_index(&self) -> Option<usize> {
+        self.edited_slide.as_ref()?.index()
+    }
+
+    /// Whether the open deck is the user's talk.
+    pub(crate) fn presents_own_talk(&self) -> bool {
+        self.deck.as_ref().is_some_and(|deck| deck.is_own)
+    }
+
+    /// Whether the user's talk is on screen, or a slide of it.
+    pub(crate) fn has_own_talk(&self) -> bool {
+        self.edited_slide.is_some() || self.presents_own_talk()
+    }
+
+    pub(super) fn talk_part(&self) -> Option<TalkPart> {
+        match &self.edited_slide {
+            Some(edited) => Some(TalkPart::Slide(edited.id.clone())),
+            None => self.presents_own_talk().then_some(TalkPart::Whole),
+        }
+    }
+
+    pub(super) fn restore_talk_part(&mut self, part: &TalkPart) {
+        match part {
+            TalkPart::Whole => self.deck.iter_mut().for_each(|deck| deck.is_own = true),
+            TalkPart::Slide(id) => self.edited_slide = Some(EditedSlide::new(id.clone())),
+        }
+    }
+
+    /// What is on screen, to be compared with a slide.
+    pub(crate) fn slide_runs(&self) -> SlideRuns {
+        let runs = self.session.save(OpensAt::Start);
+        SlideRuns::new(runs, self.view.chosen_arrangement(), self.shown_table())
+    }
+
+    /// Replaces what is open by the runs of a slide, paused at this time. Returns whether it did.
+    pub(crate) fn load_slide(&mut self, slide: &Slide, at_us: u64, fx: &mut Effects) -> bool {
+        let Some(Runs { first, second, view }) = fx.report(runs_with_heading(slide)).flatten()
+        else {
+            return false;
+        };
+        let Some(run) = fx.report(Run::open(first, Origin::Scenario)) else { return false };
+        self.load(run, fx);
+        self.view.pin_arrangement(slide.view);
+        self.session.runs.suggest_main_view(Some(view.into()));
+        if let Some(second) = second {
+            let result = self.session.compare_with(second, fx);
+            fx.report(result);
+        }
+        self.session.pause(fx);
+        self.session.seek(Seek::To(at_us), fx);
+        true
+    }
+
+    /// Saves the changes of the open runs to this slide from now on.
+    pub(crate) fn edit_slide(&mut self, slide: &Slide, index: usize, fx: &mut Effects) {
+        self.edited_slide = Some(EditedSlide {
+            id: slide.id.clone(),
+            status: SlideStatus::Saved(index),
+            stored: SlideRuns::of(slide),
+            shown: Some(self.slide_runs()),
+        });
+        self.view.is_lecture = false;
+        let run = &mut self.session.runs.active.run;
+        *run.simulation.added_pause_points() = own_pauses(&run.saved.script);
+        fx.invalidate(Derived::SavedRun);
+    }
+}
+
+/// The runs of a slide, under the title that the slide gives them.
+fn runs_with_heading(slide: &Slide) -> Result<Option<Runs>, String> {
+    let Some(mut runs) = Runs::of(slide)? else { return Ok(None) };
+    (runs.first.title, runs.first.about) = decks::heading(slide);
+    runs.first.position = None;
+    runs.second.iter_mut().for_each(|second| second.position = None);
+    Ok(Some(runs))
+}
+
+/// The times of the pause points that the author has written, which a new fault must not suspend.
+/// Those of a lesson describe a run that the fault has left.
+fn own_pauses(script: &[Action]) -> Vec<u64> {
+    let mut times = Vec::new();
+    let mut is_own = false;
+    for action in script.iter().filter(|action| action.is_pause_point()) {
+        let text = if action.question.is_empty() { &action.caption } else { &action.question };
+        // A bare answer goes with its question.
+        if !text.is_empty() {
+            is_own = !decks::is_built_in_text(text);
+        }
+        if is_own && let Trigger::At(at_us) = action.trigger {
+            times.push(at_us);
+        }
+    }
+    times
+}
