@@ -114,6 +114,8 @@ test("the page in one file plays without a server", async () => {
   page.complaints = [];
   page.on("pageerror", (error) => page.complaints.push(error.message));
   await page.goto(new URL("../../dist/synod.html", import.meta.url).href);
+  const links = await page.waitForSelector(".home-footer").then(() => page.$$eval("a", (all) => all.map((link) => link.getAttribute("href"))));
+  assert.deepEqual(links.filter((href) => !href.startsWith("#")), [], "no link needs a site");
   await isReady(page);
   const before = await api(page).digest();
   await api(page).step();

@@ -173,6 +173,8 @@ start();
 
 async function start() {
   document.getElementById("shell-no-script").remove();
+  // Where no script runs, nothing is loading.
+  progress.hidden = bar.hidden = false;
   if (typeof WebAssembly !== "object") {
     showFailure({
       title: "This browser cannot run Synod",

@@ -7,12 +7,15 @@ use std::fs;
 use std::io::Write;
 use std::path::{Path, PathBuf};
 
-use publish::site::{self, File, PAGE, UNPACKED_PAGE};
+use publish::site::{self, Addresses, File, FolderUrl, PAGE, Preview, Repository, UNPACKED_PAGE};
 
 use self::unpack::unpack;
 use crate::deck::DeckReport;
 use crate::source::{self, Input};
 use crate::{Failure, serve};
+
+/// The picture that an author may put beside an export, for chat previews.
+const PREVIEW_IMAGE: &str = "preview.png";
 
 /// Write a deck as a web page, for any static host
 ///
@@ -26,25 +29,24 @@ pub(crate) struct Options {
     /// The folder to write. Its other files stay
     #[arg(short, long, value_name = "FOLDER")]
     out: PathBuf,
-    /// The address at which the folder will be published, for search engines and chat previews
-    #[arg(long, value_name = "URL", value_parser = read_address)]
-    base: Option<String>,
+    /// The address at which the folder will be published, for search engines and chat previews.
+    /// Those show the folder's preview.png, if it has one
+    #[arg(long, value_name = "URL")]
+    base: Option<FolderUrl>,
     /// Write the generated files of Synod's own site instead, for `cargo xtask build`
     #[arg(long, hide = true, conflicts_with = "deck")]
     course: bool,
-}
-
-fn read_address(text: &str) -> Result<String, &'static str> {
-    let text = text.trim();
-    let host = ["https://", "http://"].iter().find_map(|scheme| text.strip_prefix(scheme));
-    let is_plain = !text.contains(|it: char| it.is_whitespace() || "#?\"<>".contains(it));
-    let is_valid = is_plain && host.is_some_and(|it| !it.is_empty());
-    is_valid.then(|| text.to_owned()).ok_or("enter an address such as https://example.org/talk/")
+    /// The repository of Synod's source, to which that site links
+    #[arg(long, hide = true, conflicts_with = "deck", value_name = "URL")]
+    source: Option<Repository>,
 }
 
 pub(crate) fn export(options: &Options, out: &mut dyn Write) -> Result<(), Failure> {
-    let (folder, base) = (&options.out, options.base.as_deref());
-    let Some(name) = &options.deck else { return write_all(folder, &site::course(base)) };
+    let folder = &options.out;
+    let Some(name) = &options.deck else {
+        let addresses = Addresses { site: options.base.clone(), source: options.source.clone() };
+        return write_all(folder, &site::course(&addresses));
+    };
     let Input::Deck(deck) = source::open_any(name)? else {
         let message = "This is a run, and `synod export` takes a deck. `synod draw` draws a run";
         return Err(Failure::Input(message.to_owned()));
@@ -69,7 +71,7 @@ pub(crate) fn export(options: &Options, out: &mut dyn Write) -> Result<(), Failu
         source::print_warning(&format!("Slide {number}: "), problem);
     }
     let page = serve::single_file();
-    let export = site::export(&deck, page.as_ref().map(|_| PAGE), base);
+    let export = site::export(&deck, page.as_ref().map(|_| PAGE), preview(options));
     write_all(folder, &export.files)?;
     match page {
         Some(page) => write_player(folder, &page)?,
@@ -85,6 +87,14 @@ pub(crate) fn export(options: &Options, out: &mut dyn Write) -> Result<(), Failu
         );
     }
     Ok(writeln!(out, "Wrote {}. Publish its folder on any static host.", index.display())?)
+}
+
+/// The command draws no PNG, and chat programs show no SVG. So a picture has to be the author's.
+fn preview(options: &Options) -> Preview {
+    let Some(base) = &options.base else { return Preview::default() };
+    let has_image = options.out.join(PREVIEW_IMAGE).is_file();
+    let image = has_image.then(|| format!("{base}{PREVIEW_IMAGE}"));
+    Preview { url: Some(base.to_string()), image }
 }
 
 /// Writes the page as one file, which also works from a disk, and as the files that a figure loads.

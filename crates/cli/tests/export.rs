@@ -63,6 +63,19 @@ fn question_opens_a_figure_and_only_its_answer_is_folded() {
 }
 
 #[test]
+fn preview_names_only_a_picture_that_exists() {
+    let (folder, page) = exported("export-preview", "plain");
+    assert!(page.contains(r#"<meta property="og:url" content="https://example.org/talk/">"#));
+    assert!(page.contains(r#"<meta property="og:type" content="article">"#));
+    assert!(!page.contains("og:image") && !page.contains("<footer"));
+
+    folder.write("site/preview.png", "");
+    folder.synod("export talk.toml -o site --base https://example.org/talk").assert_status(0);
+    let page = fs::read_to_string(folder.0.join("site/index.html")).unwrap();
+    assert!(page.contains(r#""og:image" content="https://example.org/talk/preview.png""#));
+}
+
+#[test]
 fn replaces_only_its_own_page() {
     let (folder, _) = exported("export-again", "plain");
     folder.synod("export talk.toml -o site").assert_status(0);
@@ -78,6 +91,7 @@ fn mistakes_get_messages() {
         ("export duel -o site", "takes a deck"),
         ("export paxos -o file", "Cannot write"),
         ("export paxos -o site --base example.org", "enter an address such as"),
+        ("export --course -o site --source ada/synod", "enter the address of a repository"),
     ] {
         folder.synod(line).assert_error(message);
     }

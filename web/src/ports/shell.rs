@@ -6,6 +6,8 @@ use std::panic;
 use js_sys::{Function, Reflect};
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
+use web_sys::Node;
+use yew::Html;
 
 use super::window;
 use crate::base::{round_to_u64, to_f64};
@@ -44,6 +46,15 @@ pub(crate) fn keep_offline() {
 /// Whether the articles and `embed.js` are beside the page. They are not beside a single file.
 pub(crate) fn has_site() -> bool {
     super::page().get_element_by_id("site-index").is_some()
+}
+
+/// A copy of the home page's footer. It is part of `index.html`, because only the build knows which
+/// pages are beside this one.
+pub(crate) fn home_footer() -> Option<Html> {
+    let template = super::page().get_element_by_id("home-footer")?;
+    let content: Node =
+        Reflect::get(&template, &JsValue::from_str("content")).ok()?.unchecked_into();
+    content.first_child()?.clone_node_with_deep(true).ok().map(Html::VRef)
 }
 
 /// The address of the notices of third-party code.

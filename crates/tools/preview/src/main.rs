@@ -18,7 +18,9 @@ fn main() -> Result<(), Box<dyn Error>> {
     fonts.set_sans_serif_family(&family);
     fonts.set_monospace_family(family);
     for path in env::args_os().skip(1).map(PathBuf::from) {
-        let tree = Tree::from_data(&fs::read(&path)?, &options)?;
+        // The font lacks this cross, which a browser takes from another font.
+        let svg = fs::read_to_string(&path)?.replace('✕', "×");
+        let tree = Tree::from_str(&svg, &options)?;
         let size = tree.size().to_int_size();
         let mut image = Pixmap::new(size.width(), size.height()).ok_or("the picture is empty")?;
         resvg::render(&tree, Transform::identity(), &mut image.as_mut());

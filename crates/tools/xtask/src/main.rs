@@ -23,6 +23,7 @@ mod wasm_tools;
 use std::env;
 use std::process::ExitCode;
 
+use pages::Addresses;
 use shell::{Failure, TaskResult, failure, root};
 
 const USAGE: &str = "\
@@ -31,8 +32,9 @@ Usage:
   cargo xtask test [--quick]     lint and test every feature; --quick skips the browser tests
   cargo xtask test --long        also large fuzz runs, complete model checks, all themes and sizes
   cargo xtask test … --from N    skip the steps before number N, to go on after a failure
-  cargo xtask build [--base URL] build the site in dist/, including a single-file page;
-                                 with its address, also a sitemap and preview images
+  cargo xtask build              build the site in dist/, including a single-file page
+  cargo xtask build --base URL   with the site's address, also a sitemap and preview images
+  cargo xtask build --source URL with the repository's, also links to the source and the manual
   cargo xtask release            build the files of a release in target/archive/
   cargo xtask notices            collect the licences of third-party code again
   cargo xtask bench              measure the performance budgets and print them as a table";
@@ -59,8 +61,7 @@ fn dispatch(args: &[&str]) -> TaskResult {
         ["test", "--quick", options @ ..] => test(check::Tier::Quick, options),
         ["test", "--long", options @ ..] => test(check::Tier::Long, options),
         ["test", options @ ..] => test(check::Tier::Default, options),
-        ["build"] => build(None),
-        ["build", "--base", address] => build(Some(address)),
+        ["build", options @ ..] => build(&addresses(options)?),
         // Scripts of users may still call it by its former name.
         ["release" | "archive"] => release::release(),
         ["notices"] => notices::update(),
@@ -84,12 +85,50 @@ fn test(tier: check::Tier, options: &[&str]) -> TaskResult {
     }
 }
 
-fn build(address: Option<&str>) -> TaskResult {
+/// Reads the options of `build`, as `--base URL` or `--base=URL`.
+fn addresses<'a>(options: &[&'a str]) -> TaskResult<Addresses<'a>> {
+    let mut addresses = Addresses::default();
+    let mut words = options.iter().copied();
+    while let Some(word) = words.next() {
+        let (option, address) = match word.split_once('=') {
+            Some((option, address)) => (option, Some(address)),
+            None => (word, words.next()),
+        };
+        let field = match option {
+            "--base" => &mut addresses.base,
+            "--source" => &mut addresses.source,
+            _ => return failure(USAGE),
+        };
+        *field = address.filter(|address| !address.is_empty() && !address.starts_with("--"));
+        if field.is_none() {
+            return failure(format!(
+                "`{option}` needs an address, such as https://example.org/synod"
+            ));
+        }
+    }
+    Ok(addresses)
+}
+
+fn build(addresses: &Addresses<'_>) -> TaskResult {
     let site = root().join("dist");
     tools::wasm_target()?;
-    site::build(&site, &pages::Pages::build(address)?)?;
+    site::build(&site, &pages::Pages::build(Some(addresses))?)?;
     size::check(&site)?;
     println!("Built the site in dist/. It can be served from any host and path.");
     println!("dist/synod.html is a self-contained copy that needs no server.");
     Ok(())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn build_takes_its_addresses_in_any_order() {
+        let both = Addresses { base: Some("a?b=c"), source: Some("d") };
+        assert_eq!(addresses(&["--source=d", "--base", "a?b=c"]).unwrap(), both);
+        for wrong in [&["--base"][..], &["--base", "--source=d"], &["--source", ""], &["a"]] {
+            assert!(addresses(wrong).is_err(), "{wrong:?}");
+        }
+    }
 }

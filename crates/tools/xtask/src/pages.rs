@@ -1,4 +1,4 @@
-//! The generated files of the site: articles, first pictures and posters. `synod` writes them.
+//! The generated files of the site: articles, the page for teachers, first pictures and posters. `synod` writes them.
 
 use std::env::consts::EXE_SUFFIX;
 use std::path::{Path, PathBuf};
@@ -12,16 +12,27 @@ use crate::site::hash;
 
 /// The folder in which `synod` writes the first pictures.
 const FIRST: &str = "first/";
+/// The folder of the pieces of `index.html`, each of which replaces a comment with its path.
+const PIECES: &str = "pieces/";
+/// The folders of the pages that are kept for offline use.
+const PAGE_FOLDERS: [&str; 2] = ["learn/", "teach/"];
 /// The scripts whose addresses must not change, because other pages or the browser store them.
 pub(crate) const SCRIPTS: [&str; 2] = ["embed.js", "service-worker.js"];
+
+/// Where a site is published. `synod` reads the addresses, and rejects a wrong one.
+#[derive(Debug, Default, PartialEq, Eq)]
+pub(crate) struct Addresses<'a> {
+    /// That of the site, for the sitemap and the previews.
+    pub(crate) base: Option<&'a str>,
+    /// That of the repository, for the links to the source and the manual.
+    pub(crate) source: Option<&'a str>,
+}
 
 /// The generated files, each with its path in the site.
 pub(crate) struct Pages {
     files: Vec<(String, Vec<u8>)>,
     /// The folder of the first pictures. Its name holds a hash, like those of the page's files.
     first_folder: String,
-    /// The address of the site, with a slash at its end.
-    address: Option<String>,
 }
 
 /// The path of `synod`, as the tests or [`Pages::build`] leave it.
@@ -31,28 +42,32 @@ pub(crate) fn command() -> PathBuf {
 
 impl Pages {
     /// Compiles `synod`, and generates the files.
-    pub(crate) fn build(address: Option<&str>) -> TaskResult<Self> {
+    pub(crate) fn build(addresses: Option<&Addresses<'_>>) -> TaskResult<Self> {
         let mut build = cargo(&["build", "--profile", "test", "--package", "synod-cli"]);
         run_with_progress(
             &mut build,
             "Compiling synod for the articles",
             "several minutes the first time",
         )?;
-        Self::generate(&command(), address)
+        Self::generate(&command(), addresses)
     }
 
     /// Generates the files with this program. With the address of the site, there are also a sitemap and preview images.
-    pub(crate) fn generate(program: &Path, address: Option<&str>) -> TaskResult<Self> {
+    pub(crate) fn generate(program: &Path, addresses: Option<&Addresses<'_>>) -> TaskResult<Self> {
         let folder = target_folder().join("generated");
         clear(&folder)?;
         let mut export = Command::new(program);
         export.args(["export", "--course", "--out"]).arg(&folder);
-        export.args(address.iter().flat_map(|address| ["--base", address]));
+        let base = addresses.and_then(|addresses| addresses.base);
+        let source = addresses.and_then(|addresses| addresses.source);
+        export.args(base.map(|base| format!("--base={base}")));
+        export.args(source.map(|source| format!("--source={source}")));
         run_with_progress(&mut export, "Writing the articles", "a minute")?;
-        if address.is_some() {
+        if base.is_some() {
             let mut posters = files_below(&folder.join("posters"))?;
-            posters.retain(|it| {
-                it.file_name().is_some_and(|name| name.to_string_lossy().starts_with("deck."))
+            // A scenario has no page of its own, and so no preview.
+            posters.retain(|poster| {
+                !poster.file_name().unwrap_or_default().to_string_lossy().starts_with("scenario.")
             });
             let mut preview = cargo(&["run", "--package", "synod-preview", "--"]);
             run_with_progress(
@@ -74,10 +89,7 @@ impl Pages {
         for name in SCRIPTS {
             files.push((name.to_owned(), read_bytes(&root().join("web/shell").join(name))?));
         }
-        let address = address.map(|it| {
-            format!("{}/", it.trim().trim_end_matches("index.html").trim_end_matches('/'))
-        });
-        Ok(Self { files, first_folder, address })
+        Ok(Self { files, first_folder })
     }
 
     /// Writes the files into a site, and completes its `index.html`. `assets` are the page's own files.
@@ -87,7 +99,13 @@ impl Pages {
         page: &str,
         assets: &[String],
     ) -> TaskResult<String> {
+        let mut page = page.to_owned();
         for (path, content) in &self.files {
+            if path.starts_with(PIECES) {
+                let comment = format!("<!-- data-site: {path} -->");
+                page = page.replace(&comment, &String::from_utf8_lossy(content));
+                continue;
+            }
             let file = folder.join(path);
             let parent = file.parent().expect("the file is in the folder");
             std::fs::create_dir_all(parent).map_err(|error| file_error(parent, &error))?;
@@ -96,21 +114,20 @@ impl Pages {
         let first = self.files.iter().filter_map(|(path, _)| path.strip_prefix(&self.first_folder));
         let names: Vec<&str> =
             first.filter_map(|name| name.strip_prefix("wide/")?.strip_suffix(".json")).collect();
-        let page = page
+        Ok(page
             .replace("data-folder=\"\"", &format!("data-folder=\"./{}\"", self.first_folder))
             .replace("data-names=\"\"", &format!("data-names=\"{}\"", names.join(" ")))
             .replace(
                 "data-files=\"\"",
                 &format!("data-files=\"./{}\"", self.write_list(folder, assets)?),
             )
-            .replace("worker-src blob:", "worker-src 'self' blob:");
-        let tags = self.address.as_ref().map(|address| self.preview_tags(address));
-        Ok(page.replacen("<title>", &format!("{}<title>", tags.unwrap_or_default()), 1))
+            .replace("worker-src blob:", "worker-src 'self' blob:"))
     }
 
     /// Writes the list of the files for offline use, and returns its name, which differs between deployments.
     fn write_list(&self, folder: &Path, assets: &[String]) -> TaskResult<String> {
-        let articles = || self.files.iter().filter(|(path, _)| path.starts_with("learn/"));
+        let is_page = |path: &str| PAGE_FOLDERS.iter().any(|folder| path.starts_with(folder));
+        let articles = || self.files.iter().filter(|(path, _)| is_page(path));
         let paths = articles().map(|(path, _)| path.trim_end_matches("index.html"));
         let list =
             format!("{:?}", assets.iter().map(String::as_str).chain(paths).collect::<Vec<_>>());
@@ -118,18 +135,5 @@ impl Pages {
         let name = format!("files-{}.json", hash(contents.chain([list.as_bytes()])));
         write(&folder.join(&name), list.as_bytes())?;
         Ok(name)
-    }
-
-    fn preview_tags(&self, address: &str) -> String {
-        let image = self
-            .files
-            .iter()
-            .find(|(path, _)| Path::new(path).extension().is_some_and(|it| it == "png"));
-        let image = image.map_or("", |(path, _)| path);
-        format!(
-            "<link rel=\"canonical\" href=\"{address}\">\n\
-             <meta property=\"og:image\" content=\"{address}{image}\">\n\
-             <meta name=\"twitter:card\" content=\"summary_large_image\">\n"
-        )
     }
 }

@@ -4,7 +4,7 @@
 
 use catalog::DEFAULT_SYSTEM;
 use catalog::decks::{self, seek_first_caption, seek_time};
-use catalog::home::{CARDS, HEADING, SUMMARY, first_lesson, seek_first_reply};
+use catalog::home::{CARDS, HEADING, SUMMARY, lesson_link, seek_first_reply};
 use render::svg::Theme;
 use run_format::deck::{Content, Deck, NamedScenario, ShownCode, Slide};
 use run_format::{Action, Detail, file};
@@ -16,22 +16,28 @@ use crate::player::{Room, SlidePlayer};
 
 /// The room of the picture in windows of 1280 × 800 and 360 × 740. In others it is scaled.
 const ROOMS: [(f64, f64); 2] = [(1160.0, 580.0), (360.0, 498.0)];
-const HOME_ROOMS: [(f64, f64); 2] = [(635.0, 494.0), (360.0, 310.0)];
+const HOME_ROOMS: [(f64, f64); 2] = [(635.0, 470.0), (360.0, 310.0)];
 const ROOMS_ABOVE_CODE: [(f64, f64); 2] = [(1160.0, 430.0), (360.0, 378.0)];
 const COVER_ROOMS: [(f64, f64); 2] = [(580.0, 541.0), (360.0, 292.0)];
 
 /// The first picture of the home page.
 pub fn of_home() -> Value {
+    let mut player = home_player();
+    let card = |it: &catalog::home::Card| json!([it.link, it.question, it.subject]);
+    let cards: Vec<Value> = CARDS.iter().map(card).collect();
+    let home =
+        json!({ "heading": HEADING, "summary": SUMMARY, "lesson": lesson_link(), "cards": cards });
+    let stop = json!({ "pictures": pictures(&mut player, HOME_ROOMS) });
+    with_stops(json!({ "home": home }), vec![stop])
+}
+
+/// The cluster of the home page, as a visitor first sees it.
+pub(crate) fn home_player() -> SlidePlayer {
     let mut slide: Slide = Content::Run(Box::new(((DEFAULT_SYSTEM.default_run)(), None))).into();
     slide.presentation.hide = Some(vec![Detail::Logs]);
     let mut player = SlidePlayer::open(&slide).expect("the default run is valid");
     seek_first_reply(player.simulation());
-    let card = |it: &catalog::home::Card| json!([it.link, it.question, it.subject]);
-    let cards: Vec<Value> = CARDS.iter().map(card).collect();
-    let home =
-        json!({ "heading": HEADING, "summary": SUMMARY, "lesson": first_lesson(), "cards": cards });
-    let stop = json!({ "pictures": pictures(&mut player, HOME_ROOMS) });
-    with_stops(json!({ "home": home }), vec![stop])
+    player
 }
 
 /// That of a scenario, which opens at its first caption or question.

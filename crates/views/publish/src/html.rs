@@ -5,7 +5,7 @@ use std::fmt::Write;
 use maud::{DOCTYPE, Markup, html};
 use render::svg::Theme;
 
-use crate::site::File;
+use crate::site::{Addresses, File};
 
 /// By this tag, an export knows a page that it may replace.
 pub(crate) const GENERATOR: &str = r#"<meta name="generator" content="Synod">"#;
@@ -18,11 +18,39 @@ const POLICY: &str = "default-src 'none'; script-src 'self'; style-src 'self'; i
 pub(crate) struct Head<'a> {
     pub(crate) title: &'a str,
     pub(crate) description: &'a str,
+    /// Its type in Open Graph: `article` or `website`.
+    pub(crate) kind: &'static str,
     /// The path from the page to the folder of the style sheet and the script.
     pub(crate) assets: &'a str,
-    /// The full addresses of the page and of its preview image, if they are known.
-    pub(crate) address: Option<String>,
-    pub(crate) image: Option<String>,
+    pub(crate) preview: Preview,
+}
+
+/// The full addresses that the preview of a link needs, as far as they are known.
+#[derive(Default)]
+pub struct Preview {
+    /// That of the page.
+    pub url: Option<String>,
+    /// That of a PNG file. Chat programs show no SVG.
+    pub image: Option<String>,
+}
+
+impl Preview {
+    /// That of a page of the site, given its path and that of its poster, without the extension.
+    pub(crate) fn on_site(addresses: &Addresses, path: &str, poster: &str) -> Self {
+        let Some(site) = &addresses.site else { return Self::default() };
+        Self { url: Some(format!("{site}{path}")), image: Some(format!("{site}{poster}.png")) }
+    }
+}
+
+pub(crate) fn preview_tags(Preview { url, image }: &Preview) -> Markup {
+    html! {
+        @if let Some(url) = url {
+            link rel="canonical" href=(url);
+            meta property="og:url" content=(url);
+        }
+        @if let Some(image) = image { meta property="og:image" content=(image); }
+        meta name="twitter:card" content=(if image.is_some() { "summary_large_image" } else { "summary" });
+    }
 }
 
 pub(crate) fn page(head: &Head<'_>, body: &Markup) -> String {
@@ -38,20 +66,13 @@ pub(crate) fn page(head: &Head<'_>, body: &Markup) -> String {
                 meta name="referrer" content="no-referrer";
                 (maud::PreEscaped(GENERATOR))
                 title { (head.title) " · Synod" }
-                meta property="og:type" content="article";
+                meta property="og:type" content=(head.kind);
                 meta property="og:title" content=(head.title);
                 @if !head.description.is_empty() {
                     meta name="description" content=(head.description);
                     meta property="og:description" content=(head.description);
                 }
-                @if let Some(address) = &head.address {
-                    link rel="canonical" href=(address);
-                    meta property="og:url" content=(address);
-                }
-                @if let Some(image) = &head.image {
-                    meta property="og:image" content=(image);
-                    meta name="twitter:card" content="summary_large_image";
-                }
+                (preview_tags(&head.preview))
                 link rel="icon" href="data:,";
                 link rel="stylesheet" href=(style);
                 script defer src=(script) {}

@@ -1,29 +1,39 @@
 //! The files of the published course, and those of one exported deck.
 
+mod address;
+mod home;
+mod navigation;
+mod poster;
+mod teachers;
+#[cfg(test)]
+mod tests;
+
 use catalog::decks::{BuiltIn, COURSE};
 use catalog::links::Links as Encoder;
 use maud::{Markup, html};
-use render::svg::{Theme, document, escape};
 use run_format::deck::{Deck, Slide};
 use run_format::file;
 
+pub use self::address::{Addresses, FolderUrl, Repository};
+use self::navigation::{footer, header, logo, trail};
 use crate::article::{self, Links, article};
 use crate::first_picture;
+pub use crate::html::Preview;
 use crate::html::{self, GENERATOR, Head};
-use crate::player::{PRINT_THEME, Room, SlidePlayer};
+use crate::player::{PRINT_THEME, SlidePlayer};
 
 /// The name of the live page beside an exported deck.
 pub const PAGE: &str = "synod.html";
 /// The same page with its files apart, so that a figure fetches only those that it needs.
 pub const UNPACKED_PAGE: &str = "player/index.html";
 
+/// The folders of the articles, and of the page for teachers.
+const ARTICLES: &str = "learn/";
+const TEACHERS: &str = "teach/";
+
 const INDEX_TITLE: &str = "Lessons on distributed systems";
 const INDEX_DESCRIPTION: &str = "How servers agree, and how they fail. Every figure is a moment of a \
     simulated cluster, which you can run and break.";
-
-/// The size that chat previews prefer, and the room of the picture below a poster's title.
-const POSTER_SIZE: (f64, f64) = (1200.0, 630.0);
-const POSTER_ROOM: Room = Room { width: 800.0, height: Some(350.0), theme: &Theme::LIGHT };
 
 /// The size at which the picture of a lesson is laid out for the index.
 const THUMBNAIL_SIZE: (f64, f64) = (560.0, 340.0);
@@ -49,8 +59,8 @@ pub fn is_generated(page: &str) -> bool {
     page.contains(GENERATOR)
 }
 
-/// A deck as `index.html`. `page` is the address of the live page, and `address` that of the folder.
-pub fn export(deck: &Deck, page: Option<&str>, address: Option<&str>) -> Export {
+/// A deck as `index.html`. `page` is the address of the live page.
+pub fn export(deck: &Deck, page: Option<&str>, preview: Preview) -> Export {
     let name = catalog::decks::name(deck);
     // Each slide is a deck of its own, because a whole deck is often too long for a link.
     let slide = |slide: &Slide, id: &str| {
@@ -71,11 +81,11 @@ pub fn export(deck: &Deck, page: Option<&str>, address: Option<&str>) -> Export 
         name.map(|name| format!("deck={name}")).or_else(|| Encoder::default().to_deck(&talk));
     let talk = page.zip(talk);
     let body = html! {
-        (header(&html! { b { "Synod" } }, talk.map(|(page, link)| format!("{page}#{link}"))))
+        (header(&logo(page), talk.map(|(page, link)| format!("{page}#{link}"))))
         main { (article(deck, &Links { page, player: page.map(|_| UNPACKED_PAGE), slide: &slide })) }
     };
-    let (title, address) = (&article::title(deck), address.map(folder));
-    let head = Head { title, description: &deck.about, assets: "", address, image: None };
+    let title = &article::title(deck);
+    let head = Head { title, description: &deck.about, kind: "article", assets: "", preview };
     let index = File { path: "index.html".to_owned(), text: html::page(&head, &body) };
     Export {
         files: std::iter::once(index).chain(html::assets()).collect(),
@@ -83,19 +93,22 @@ pub fn export(deck: &Deck, page: Option<&str>, address: Option<&str>) -> Export 
     }
 }
 
-/// The articles with their index, the first pictures, and the posters of embeds. With the address of
-/// the site, also a sitemap, and tags that name a PNG copy of each deck's poster.
-pub fn course(address: Option<&str>) -> Vec<File> {
-    let address = address.map(folder);
+/// The articles with their index, the page for teachers, the pieces of the home page, the first
+/// pictures, and the posters. With the address of the site, also a sitemap, and tags that name a PNG
+/// copy of the home page's poster and of each deck's.
+pub fn course(addresses: &Addresses) -> Vec<File> {
     let decks: Vec<(&BuiltIn, Deck)> = COURSE.iter().map(|it| (it, it.deck())).collect();
     let mut files = Vec::new();
     let mut add = |path: String, text: String| files.push(File { path, text });
-    html::assets().into_iter().for_each(|it| add(format!("learn/{}", it.path), it.text));
-    add("learn/index.html".to_owned(), index(&decks, address.as_deref()));
+    html::assets().into_iter().for_each(|file| add(format!("{ARTICLES}{}", file.path), file.text));
+    home::pieces(addresses).into_iter().for_each(|file| add(file.path, file.text));
+    add(format!("{}.svg", poster::HOME), poster::of_home());
+    add(format!("{TEACHERS}index.html"), teachers::page(addresses));
+    add(format!("{ARTICLES}index.html"), index(&decks, addresses));
     let mut firsts = vec![("home".to_owned(), first_picture::of_home())];
     for (index, (BuiltIn { name, .. }, deck)) in decks.iter().enumerate() {
         let next = decks.get(index + 1).map(|(it, deck)| (it.name, article::title(deck)));
-        add(format!("learn/{name}/index.html"), lesson(name, deck, next, address.as_deref()));
+        add(format!("{ARTICLES}{name}/index.html"), lesson(name, deck, next, addresses));
         for (position, id) in deck.ids().into_iter().enumerate() {
             let first = first_picture::of_slide(deck, position);
             if position == 0 {
@@ -103,7 +116,7 @@ pub fn course(address: Option<&str>) -> Vec<File> {
             }
             firsts.push((format!("deck.{name}.{id}"), first));
         }
-        add(format!("posters/deck.{name}.svg"), deck_poster(deck));
+        add(format!("{}.svg", poster::path_of_lesson(name)), poster::of_deck(deck));
     }
     for scenario in catalog::scenarios() {
         let slug = scenario.slug;
@@ -112,7 +125,7 @@ pub fn course(address: Option<&str>) -> Vec<File> {
             file::read(scenario.toml).expect("every built-in scenario is a valid file").title;
         add(
             format!("posters/scenario.{slug}.svg"),
-            poster(&title, &mut first_picture::scenario_player(scenario)),
+            poster::of_run(&title, &mut first_picture::scenario_player(scenario)),
         );
     }
     for (name, first) in &firsts {
@@ -120,69 +133,66 @@ pub fn course(address: Option<&str>) -> Vec<File> {
             add(format!("first/{window}/{name}.json"), text);
         }
     }
-    if let Some(address) = &address {
+    if let Some(address) = &addresses.site {
         add("sitemap.xml".to_owned(), sitemap(address));
     }
     files
 }
 
-/// An address that ends with one slash.
-fn folder(address: &str) -> String {
-    format!("{}/", address.trim_end_matches("index.html").trim_end_matches('/'))
-}
-
-fn header(trail: &Markup, talk: Option<String>) -> Markup {
-    html! {
-        header {
-            nav aria-label="Site" { (trail) }
-            @if let Some(talk) = talk { a href={ (talk) "&lecture=on" } { "Present as slides" } }
-        }
-    }
-}
-
-fn lesson(name: &str, deck: &Deck, next: Option<(&str, String)>, address: Option<&str>) -> String {
+fn lesson(name: &str, deck: &Deck, next: Option<(&str, String)>, addresses: &Addresses) -> String {
+    const ROOT: &str = "../../";
     let slide = |_: &Slide, id: &str| Some(format!("deck={name}&slide={id}"));
-    let trail = html! { a href="../../" { b { "Synod" } } a href="../" { "Lessons" } };
     let body = html! {
-        (header(&trail, Some(format!("../../#deck={name}"))))
-        main { (article(deck, &Links { page: Some("../../"), player: None, slide: &slide })) }
-        @if let Some((name, title)) = next {
-            footer { a href={ "../" (name) "/" } { "Next lesson: " (title) } }
+        (header(&trail(ROOT), Some(format!("{ROOT}#deck={name}"))))
+        main {
+            (article(deck, &Links { page: Some(ROOT), player: None, slide: &slide }))
+            @if let Some((name, title)) = next {
+                p.next { a href={ "../" (name) "/" } { "Next lesson: " (title) } }
+            }
         }
+        (footer(ROOT, addresses))
     };
+    let path = format!("{ARTICLES}{name}/");
     let head = Head {
         title: &article::title(deck),
         description: &deck.about,
+        kind: "article",
         assets: "../",
-        address: address.map(|site| format!("{site}learn/{name}/")),
-        image: address.map(|site| format!("{site}posters/deck.{name}.png")),
+        preview: Preview::on_site(addresses, &path, &poster::path_of_lesson(name)),
     };
     html::page(&head, &body)
 }
 
-fn index(decks: &[(&BuiltIn, Deck)], address: Option<&str>) -> String {
+fn index(decks: &[(&BuiltIn, Deck)], addresses: &Addresses) -> String {
+    const ROOT: &str = "../";
     let body = html! {
-        (header(&html! { a href="../" { b { "Synod" } } }, None))
+        (header(&logo(Some(ROOT)), None))
         main {
             h1 { (INDEX_TITLE) }
             p.lead { (INDEX_DESCRIPTION) }
             ol.course {
-                @for (it, deck) in decks {
+                @for (BuiltIn { name, .. }, deck) in decks {
+                    @let title = article::title(deck);
                     li {
-                        div aria-hidden="true" { (thumbnail(it.name, deck)) }
-                        a href={ (it.name) "/" } { (article::title(deck)) }
+                        div aria-hidden="true" { (thumbnail(name, deck)) }
+                        h2 { (title) }
                         p { (deck.about) }
+                        p.forms {
+                            a.read href={ (name) "/" } aria-label={ "Read: " (title) } { "Read" }
+                            a href={ (ROOT) "#deck=" (name) } aria-label={ "Slides: " (title) } { "Slides" }
+                        }
                     }
                 }
             }
         }
+        (footer(ROOT, addresses))
     };
     let head = Head {
         title: INDEX_TITLE,
         description: INDEX_DESCRIPTION,
+        kind: "website",
         assets: "",
-        address: address.map(|site| format!("{site}learn/")),
-        image: address.map(|site| format!("{site}posters/deck.{}.png", COURSE[0].name)),
+        preview: Preview::on_site(addresses, ARTICLES, poster::HOME),
     };
     html::page(&head, &body)
 }
@@ -193,32 +203,12 @@ fn thumbnail(name: &str, deck: &Deck) -> Markup {
     html::inline_svg(&cover.unwrap_or_default(), name)
 }
 
-fn sitemap(address: &str) -> String {
-    let lessons = COURSE.iter().map(|it| format!("learn/{}/", it.name));
-    let paths = [String::new(), "learn/".to_owned()].into_iter().chain(lessons);
+fn sitemap(address: &FolderUrl) -> String {
+    let lessons = COURSE.iter().map(|lesson| format!("{ARTICLES}{}/", lesson.name));
+    let paths = ["", TEACHERS, ARTICLES].map(str::to_owned).into_iter().chain(lessons);
     let urls = html! { @for path in paths { url { loc { (address) (path) } } } }.into_string();
     format!(
         "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n\
          <urlset xmlns=\"http://www.sitemaps.org/schemas/sitemap/0.9\">{urls}</urlset>\n"
     )
-}
-
-fn deck_poster(deck: &Deck) -> String {
-    let cover = catalog::decks::cover(deck).expect("every built-in deck has a run");
-    let mut player = SlidePlayer::open(cover).expect("every built-in slide opens");
-    catalog::decks::seek_cover(player.simulation(), cover);
-    poster(&article::title(deck), &mut player)
-}
-
-/// A title above the picture at the playhead. A comparison shows its first run.
-fn poster(title: &str, player: &mut SlidePlayer) -> String {
-    let (theme, scale) = (Theme::LIGHT, POSTER_SIZE.0 / POSTER_ROOM.width);
-    let body = format!(
-        "<text x=\"40\" y=\"64\" font-size=\"36\" font-weight=\"700\" fill=\"{}\">{}</text>\n\
-         <g transform=\"translate(0 95) scale({scale})\">{}</g>\n",
-        theme.ink,
-        escape(title),
-        player.pictures(POSTER_ROOM)[0].images[0],
-    );
-    document(POSTER_SIZE, &theme, title, &body)
 }

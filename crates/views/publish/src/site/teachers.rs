@@ -1,0 +1,116 @@
+//! The page for teachers: three tasks, each with a link that starts it.
+
+use catalog::decks::COURSE;
+use catalog::home::lesson_link;
+use maud::{Markup, html};
+
+use super::navigation::{footer, header, trail};
+use super::{ARTICLES, Addresses, PAGE, TEACHERS, poster};
+use crate::html::{self, Head, Preview};
+
+const TITLE: &str = "Teach with Synod";
+const DESCRIPTION: &str = "Slides that run, and exercises that check themselves. \
+    Your students need only a browser, and no account.";
+const ROOT: &str = "../";
+
+pub(super) fn page(addresses: &Addresses) -> String {
+    let body = html! {
+        (header(&trail(ROOT), None))
+        main.tasks {
+            h1 { (TITLE) }
+            p.lead { (DESCRIPTION) }
+            (present(addresses))
+            (make(addresses))
+            (hand_out(addresses))
+        }
+        (footer(ROOT, addresses))
+    };
+    let head = Head {
+        title: TITLE,
+        description: DESCRIPTION,
+        kind: "website",
+        assets: &format!("{ROOT}{ARTICLES}"),
+        preview: Preview::on_site(addresses, TEACHERS, poster::HOME),
+    };
+    html::page(&head, &body)
+}
+
+fn present(addresses: &Addresses) -> Markup {
+    html! {
+        section #present {
+            h2 { "Present a deck" }
+            ol {
+                li {
+                    "Open the slides of one of the " a href={ (ROOT) (ARTICLES) } { (COURSE.len()) " lessons" }
+                    ", and press " b { "Present" } ". Each takes 20 to 30 minutes."
+                }
+                li {
+                    "Step with " kbd { "PageDown" } " or your remote. "
+                    kbd { "Shift+S" } " opens your notes in a second window."
+                }
+                li {
+                    "When someone asks “what if?”, click a node and crash it. "
+                    kbd { "J" } " returns to the talk."
+                }
+            }
+            p {
+                "For a room without a network, take "
+                a href={ (ROOT) (PAGE) } download=(PAGE) { "Synod as one file" } ". "
+                b { "Share" } " also saves a deck for PowerPoint, or as a PDF."
+            }
+            (start("Present the Raft lesson", &format!("{}&lecture=on", lesson_link()), "teaching.md", addresses))
+        }
+    }
+}
+
+fn make(addresses: &Addresses) -> Markup {
+    html! {
+        section #make {
+            h2 { "Make your own" }
+            ol {
+                li {
+                    "Press " b { "Add a new run" } ", click a node and crash it. "
+                    "Each consequence becomes a stop of the slide, with a caption."
+                }
+                li { "Press " b { "All slides" } " to reword the stops, and to add notes, title cards and more runs." }
+                li { b { "Present" } " the talk, send it with " b { "Copy link" } ", or take its " b { "PowerPoint file" } "." }
+            }
+            p { "Your talk is stored only in this browser. " b { "Save as file" } " makes a copy." }
+            (start("Make a talk", "#make", "teaching.md", addresses))
+        }
+    }
+}
+
+fn hand_out(addresses: &Addresses) -> Markup {
+    html! {
+        section #hand-out {
+            h2 { "Hand out an exercise" }
+            ol {
+                li {
+                    "Give your students the link below. They write Raft in JavaScript, in five steps. "
+                    b { "Exercises" } " has others."
+                }
+                li { b { "Run checks" } " tries their code under faults, and opens the run in which it fails." }
+                li { "They hand in the file that the " b { "Code" } " menu saves." }
+            }
+            p {
+                "The built-in exercises come with their solutions. For graded work, write your own: the command "
+                code { "synod link" } " hands it out without its solution, and "
+                code { "synod grade" } " marks a whole class."
+            }
+            (start("Open the Raft exercise", "#exercise=raft", "assignments.md", addresses))
+        }
+    }
+}
+
+/// The link that starts a task, and that to its guide if the manual is published.
+fn start(label: &str, fragment: &str, guide: &str, addresses: &Addresses) -> Markup {
+    let source = addresses.source.as_ref();
+    let guide = source.and_then(|source| source.file(&format!("docs/guide/{guide}")));
+    html! {
+        p.start {
+            a.button href={ (ROOT) (fragment) } { (label) }
+            @if let Some(guide) = guide { a href=(guide) { "More in the manual" } }
+        }
+    }
+}
