@@ -65,7 +65,7 @@ test("each card and the first lesson take one tap, and Back returns", async () =
     "Can there be two leaders?": "h1:has-text('Two leaders')",
     "What if a server lies?": "h1:has-text('equivocating')",
     "Can you write Raft?": ".has-workbench",
-    "Start the first lesson": ".has-card",
+    "Start the Raft lesson": ".has-card",
     "Crash the leader": ".guide.what-if",
   };
   for (const [label, selector] of Object.entries(destinations)) {
@@ -109,6 +109,24 @@ test("the home page stays behind the lessons and after a reload, and its cluster
   await eventually.ok(async () => (await state(page)).at_us > startUs);
   await page.done();
 });
+
+for (const [size, isSimple] of [["phone", true], ["desktop", false]]) {
+  test(`the logo leads home, and Back returns to the slide and its fault, ${size}`, async () => {
+    const page = await synod.openPage({ hash: "deck=raft&slide=split-vote&stop=1", size: SIZES[size], isSimple });
+    await api(page).inject("crash s2");
+    const digest = await api(page).digest();
+    await page.press("#go-home", "Enter");
+    await page.waitForSelector("#home-crash");
+    assert.equal(page.url(), synod.server.url);
+    assert.deepEqual((await state(page)).frame.faults, []);
+    await page.goBack();
+    await eventually.equal(() => api(page).digest(), digest);
+    assert.match(page.url(), /slide=split-vote/);
+    await page.goForward();
+    await page.waitForSelector("#home-crash");
+    await page.done();
+  });
+}
 
 test("links skip the home page", async () => {
   for (const hash of ["scenario=split-vote", "s=damaged", "lecture=on"]) {

@@ -11,10 +11,10 @@ use yew::{AttrValue, Callback, Event, Html, Properties, function_component, html
 use self::tools::Tools;
 use super::faults;
 use crate::base::ByAddress;
-use crate::ports::events;
+use crate::ports::{address, events};
 use crate::ui::intent::{DialogAction, Intent, PageAction, RunIntent, ViewAction, action_info};
 use crate::ui::menu::use_menu;
-use crate::ui::widgets::{button, on_action};
+use crate::ui::widgets::{button, on_action, on_link};
 
 /// The id of the system selector.
 pub(crate) const SYSTEM_FIELD: &str = "system-field";
@@ -41,7 +41,7 @@ pub(crate) fn Header(props: &HeaderProps) -> Html {
     let toggle = intent.reform(|_| Intent::of(ViewAction::Details));
     html! {
         <header class="header">
-            { mark() }
+            { mark(intent) }
             <div class="crumb">
                 { systems(system, intent) }
                 <h1 class="crumb-title" title={title.clone()}>{ title.clone() }</h1>
@@ -97,7 +97,7 @@ pub(crate) fn SimpleHeader(
 ) -> Html {
     html! {
         <header class="header">
-            { mark() }
+            { mark(intent) }
             <div class="crumb">
                 <h1 class="crumb-title" title={title.clone()}>{ title.clone() }</h1>
                 { bug_badge(frame) }
@@ -181,8 +181,19 @@ fn systems(current: &str, intent: &Callback<Intent>) -> Html {
     }
 }
 
-fn mark() -> Html {
-    html! { <span class="mark">{ logo() }<span class="mark-name">{ "Synod" }</span></span> }
+/// The link to the home page.
+fn mark(intent: &Callback<Intent>) -> Html {
+    // A frame has no home page, and no history of its own that could keep its run.
+    let (target, onclick) = if address::is_embedded() {
+        (Some("_blank"), None)
+    } else {
+        (None, Some(on_link(intent, || Intent::Run(RunIntent::Home))))
+    };
+    html! {
+        <a id="go-home" class="mark" href="#" aria-label="Synod: home page" {target} {onclick}>
+            { logo() }<span class="mark-name">{ "Synod" }</span>
+        </a>
+    }
 }
 
 fn logo() -> Html {

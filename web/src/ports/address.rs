@@ -130,8 +130,10 @@ impl AddressBar {
     /// Returns whether the browser allowed that.
     pub(crate) fn push(&self, left: &str, id: &str, fragment: &str) -> bool {
         self.replace(left);
+        // The home page has no fragment, and an empty URL would keep that of the entry before.
+        let url = if fragment.is_empty() { &base() } else { fragment };
         let history = window().history();
-        history.and_then(|it| it.push_state_with_url(&id.into(), "", Some(fragment))).is_ok()
+        history.and_then(|it| it.push_state_with_url(&id.into(), "", Some(url))).is_ok()
     }
 
     /// Writes a run into the URL, unless the user has left this entry.

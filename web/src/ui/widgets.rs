@@ -85,6 +85,20 @@ pub(crate) fn forward<E: 'static, T: 'static>(
     Callback::from(move |event| read(event).into_iter().for_each(|value| target.emit(value)))
 }
 
+/// Follows a link within this page. With a modifier key, the browser opens another tab or window.
+pub(crate) fn on_link(
+    target: &Callback<Intent>,
+    intent: impl Fn() -> Intent + 'static,
+) -> Callback<MouseEvent> {
+    forward(target, move |event: MouseEvent| {
+        if event.ctrl_key() || event.meta_key() || event.shift_key() {
+            return None;
+        }
+        event.prevent_default();
+        Some(intent())
+    })
+}
+
 /// A button whose label, tooltip and shortcut come from the intent table.
 pub(crate) fn button(
     action: impl Into<Action>,

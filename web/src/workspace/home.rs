@@ -7,6 +7,15 @@ use crate::pane::run::Origin;
 use crate::ui::effect::{Derived, Effect, Effects};
 
 impl Workspace {
+    /// Follows the logo. What was open stays in the tab's history, so Back returns to it.
+    pub(crate) fn go_home(&mut self, fx: &mut Effects) {
+        if !self.is_home {
+            self.replaced = Some(self.history_entry());
+            self.previous_runs.remember(&self.session.runs.active.run);
+            self.open_home(fx);
+        }
+    }
+
     /// Returns to the home page, with a new run.
     pub(crate) fn open_home(&mut self, fx: &mut Effects) {
         self.view = ViewState::new(self.environment.is_narrow);
@@ -41,7 +50,7 @@ impl Workspace {
 
 #[cfg(test)]
 mod tests {
-    use catalog::home::{CARDS, first_lesson};
+    use catalog::home::{CARDS, lesson_link};
     use catalog::links::Link;
 
     use view_model::Topic;
@@ -50,6 +59,7 @@ mod tests {
     use crate::features::view_state::Level;
     use crate::ports::frames::AnimationFrame;
     use crate::test_support::workspace;
+    use crate::ui::intent::FaultIntent;
     use crate::workspace::Destination;
 
     fn home() -> Workspace {
@@ -103,10 +113,27 @@ mod tests {
     }
 
     #[test]
+    fn logo_leaves_the_slide_and_its_fault_in_history() {
+        let mut workspace = workspace("#deck=raft&slide=split-vote&stop=1");
+        let fx = &mut Effects::default();
+        FaultIntent::Intervene("crash s2".to_owned()).apply(&mut workspace.session, fx);
+        workspace.refresh(fx);
+        let left = workspace.history_entry();
+        workspace.go_home(fx);
+        workspace.refresh(fx);
+        assert!(workspace.is_home && workspace.deck.is_none());
+        assert!(workspace.pane().data.frame.faults.is_empty());
+        assert!(workspace.replaced.take() == Some(left));
+
+        workspace.go_home(fx);
+        assert!(workspace.replaced.is_none(), "a second click adds no entry");
+    }
+
+    #[test]
     fn every_link_opens_and_leaves_home_page_in_history() {
         // One card opens an exercise.
         crate::test_support::install_engine();
-        let links = CARDS.iter().map(|card| card.link.to_owned()).chain([first_lesson()]);
+        let links = CARDS.iter().map(|card| card.link.to_owned()).chain([lesson_link()]);
         for link in links {
             let mut workspace = home();
             let fx = &mut Effects::default();
