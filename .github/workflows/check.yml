@@ -36,12 +36,6 @@ jobs:
       - run: sudo apt-get update && sudo apt-get install -y webkit2gtk-driver xvfb xauth
       - run: .ci/run
       - uses: actions/upload-artifact@v7
-        with:
-          name: site
-          path: dist
-          if-no-files-found: error
-          overwrite: true
-      - uses: actions/upload-artifact@v7
         if: failure()
         with:
           name: pictures

@@ -1,5 +1,6 @@
-# Publishes the page that `check` built and tested. In the repository's settings, the source of
-# Pages must be "GitHub Actions".
+# Publishes a commit that has passed `check`. It is built again, because previews, the sitemap and the
+# link to the source need addresses. In the repository's settings, the source of Pages must be
+# "GitHub Actions".
 name: pages
 
 on:
@@ -10,29 +11,57 @@ on:
 
 permissions: {}
 
+env:
+  # As in check.yml and .ci/run, so that their cache fits.
+  RUSTUP_TOOLCHAIN: 1.95.0
+  CARGO_INCREMENTAL: 0
+  CARGO_PROFILE_TEST_CODEGEN_UNITS: 1
+
 jobs:
-  publish:
+  build:
     # A pull request can come from a fork's branch named main, so the event is checked too.
     if: github.event.workflow_run.conclusion == 'success' && github.event.workflow_run.event == 'push'
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    concurrency: pages-build
+    permissions:
+      contents: read
+      pages: read
+    steps:
+      - name: Read the address of Pages
+        env:
+          GH_TOKEN: ${{ github.token }}
+        run: |
+          address=$(gh api "repos/$GITHUB_REPOSITORY/pages" --jq .html_url)
+          echo "SITE_URL=$address" >> "$GITHUB_ENV"
+      - uses: actions/checkout@v6
+        with:
+          ref: ${{ github.event.workflow_run.head_sha }}
+          persist-credentials: false
+      - uses: actions/cache/restore@v5
+        with:
+          path: |
+            ~/.cargo/registry
+            .tools
+            target
+          key: check-${{ runner.os }}-${{ hashFiles('Cargo.lock') }}
+      - run: rustup toolchain install "$RUSTUP_TOOLCHAIN" --profile minimal --target wasm32-unknown-unknown
+      - run: cargo xtask build --base "$SITE_URL" --source "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY"
+      - uses: actions/upload-pages-artifact@v5
+        with:
+          path: dist
+
+  publish:
+    needs: build
     runs-on: ubuntu-24.04
     timeout-minutes: 15
     concurrency: pages
     permissions:
-      actions: read
       pages: write
       id-token: write
     environment:
       name: github-pages
       url: ${{ steps.deployment.outputs.page_url }}
     steps:
-      - uses: actions/download-artifact@v8
-        with:
-          name: site
-          path: dist
-          run-id: ${{ github.event.workflow_run.id }}
-          github-token: ${{ github.token }}
-      - uses: actions/upload-pages-artifact@v5
-        with:
-          path: dist
       - id: deployment
         uses: actions/deploy-pages@v5

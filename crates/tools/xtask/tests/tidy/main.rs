@@ -653,12 +653,14 @@ fn publishing_requires_passed_checks() {
     };
     let (check, pages) = (workflow("check.yml"), workflow("pages.yml"));
     assert!(check.starts_with("name: check "));
-    assert!(check.contains("run: .ci/run - uses: actions/upload-artifact@v7 with: name: site "));
+    assert!(check.contains("run: .ci/run "));
     for needed in [
         "on: workflow_run: workflows: [check] types: [completed] branches: [main] permissions:",
-        "publish: if: github.event.workflow_run.conclusion == 'success' \
+        "build: if: github.event.workflow_run.conclusion == 'success' \
          && github.event.workflow_run.event == 'push' runs-on:",
-        "name: site path: dist run-id: ${{ github.event.workflow_run.id }}",
+        "ref: ${{ github.event.workflow_run.head_sha }}",
+        r#"cargo xtask build --base "$SITE_URL" --source "#,
+        "publish: needs: build",
     ] {
         assert!(pages.contains(needed), "pages.yml lacks `{needed}`");
     }
