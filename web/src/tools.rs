@@ -7,5 +7,6 @@ pub(crate) mod dialogs;
 pub(crate) mod export;
 pub(crate) mod presenter;
 mod shared_draft;
+pub(crate) mod slide_files;
 mod versions;
 pub(crate) mod workbench;

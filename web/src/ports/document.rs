@@ -78,11 +78,15 @@ pub(crate) fn print() {
 }
 
 /// Calls `printing` with true before the browser lays out the page for printing, and with false
-/// afterwards.
+/// afterwards. Slides that are printed in place of the page do not count.
 pub(crate) fn on_print(printing: &Callback<bool>) -> [Listener; 2] {
     [("beforeprint", true), ("afterprint", false)].map(|(kind, is_printing)| {
         let printing = printing.clone();
-        Listener::new(&super::window(), kind, move |_| printing.emit(is_printing))
+        Listener::new(&super::window(), kind, move |_| {
+            if !super::slide_print::has_slides() {
+                printing.emit(is_printing);
+            }
+        })
     })
 }
 

@@ -14,21 +14,27 @@ use web_sys::{
 use yew::Callback;
 
 use super::listener::Listener;
-use super::page;
+use super::{page, window};
+use crate::base::round_to_u64;
 
 /// Larger files are rejected: a saved run is a few kilobytes.
 const BYTES_MAX: f64 = 1_000_000.0;
 
 /// Downloads the text as a file. Returns whether the browser allowed it.
 pub(crate) fn save(name: &str, mime_type: &str, text: &str) -> bool {
-    try_save(name, mime_type, text).is_ok()
+    save_bytes(name, mime_type, text.as_bytes())
 }
 
-fn try_save(name: &str, mime_type: &str, text: &str) -> Result<(), JsValue> {
-    let parts = Array::of1(&JsValue::from_str(text));
+/// Downloads the bytes as a file. Returns whether the browser allowed it.
+pub(crate) fn save_bytes(name: &str, mime_type: &str, bytes: &[u8]) -> bool {
+    try_save(name, mime_type, bytes).is_ok()
+}
+
+fn try_save(name: &str, mime_type: &str, bytes: &[u8]) -> Result<(), JsValue> {
+    let parts = Array::of1(&Uint8Array::from(bytes));
     let options = BlobPropertyBag::new();
     options.set_type(mime_type);
-    let blob = Blob::new_with_str_sequence_and_options(&parts, &options)?;
+    let blob = Blob::new_with_u8_array_sequence_and_options(&parts, &options)?;
     let url = Url::create_object_url_with_blob(&blob)?;
     download(name, &url)?;
     Url::revoke_object_url(&url)
@@ -71,17 +77,55 @@ pub(crate) fn image_url(svg: &str) -> String {
 }
 
 fn save_png(name: &str, image: &HtmlImageElement) -> Result<(), JsValue> {
-    let canvas: HtmlCanvasElement = page().create_element("canvas")?.unchecked_into();
     // Browsers refuse a larger canvas.
     let scaled = |side: u32| (side * PngExport::SCALE).min(side * 16_384 / image.width().max(1));
-    let (width, height) = (scaled(image.width()), scaled(image.height()));
+    download(name, &png_url(image, (scaled(image.width()), scaled(image.height())))?)
+}
+
+/// A data URL of an image that has loaded, as a PNG of this size in pixels.
+fn png_url(image: &HtmlImageElement, (width, height): (u32, u32)) -> Result<String, JsValue> {
+    let canvas: HtmlCanvasElement = page().create_element("canvas")?.unchecked_into();
     canvas.set_width(width);
     canvas.set_height(height);
     let context = canvas.get_context("2d")?.ok_or(JsValue::NULL)?;
     let context: CanvasRenderingContext2d = context.unchecked_into();
     let (width, height) = (width.into(), height.into());
     context.draw_image_with_html_image_element_and_dw_and_dh(image, 0.0, 0.0, width, height)?;
-    download(name, &canvas.to_data_url()?)
+    let url = canvas.to_data_url();
+    // Safari limits the memory of all canvases, and is slow to collect those that are unused.
+    canvas.set_width(0);
+    url
+}
+
+/// A pending conversion of an SVG document to the bytes of a PNG.
+pub(crate) struct PngConversion {
+    _listeners: [Listener; 2],
+}
+
+impl PngConversion {
+    /// Calls `done` with a PNG of this size in pixels, or with `None` if the browser fails.
+    pub(crate) fn start(
+        svg: &str,
+        (width, height): (f64, f64),
+        done: &Callback<Option<Vec<u8>>>,
+    ) -> Option<Self> {
+        let pixels = |length| u32::try_from(round_to_u64(length)).ok();
+        let size = (pixels(width)?, pixels(height)?);
+        let image = HtmlImageElement::new().ok()?;
+        // A broken image cannot be drawn, so both events end the same way.
+        let listeners = ["load", "error"].map(|kind| {
+            let (source, done) = (image.clone(), done.clone());
+            Listener::new(&image, kind, move |_| done.emit(png_bytes(&source, size)))
+        });
+        image.set_src(&image_url(svg));
+        Some(Self { _listeners: listeners })
+    }
+}
+
+fn png_bytes(image: &HtmlImageElement, size: (u32, u32)) -> Option<Vec<u8>> {
+    let url = png_url(image, size).ok()?;
+    let binary = window().atob(url.strip_prefix("data:image/png;base64,")?).ok()?;
+    binary.chars().map(|byte| u8::try_from(byte).ok()).collect()
 }
 
 /// Receives at least one file, or an error message.

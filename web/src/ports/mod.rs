@@ -27,6 +27,7 @@ pub(crate) mod popup;
 mod promise;
 pub(crate) mod shell;
 pub(crate) mod size;
+pub(crate) mod slide_print;
 pub(crate) mod storage;
 pub(crate) mod text_area;
 pub(crate) mod visibility;

@@ -6,11 +6,12 @@
 //! - [`article`] writes a deck as a web page that needs no script.
 //! - [`first_picture`] writes what a link shows while the program is still downloading.
 //! - [`site`] lists the files of the whole course, and those of one exported deck.
+//! - [`slides`] lays a deck out in 16:9, for a PPTX file and for a PDF.
 //! - The page lays them out for the handout and the speaker window.
 //!
 //! ```
 //! let deck = run_format::deck::read("deck = 1\n[[slide]]\ntitle = 'Hello'").unwrap();
-//! let files = synod_publish::site::export(&deck, None, None).files;
+//! let files = synod_publish::site::export(&deck, None, Default::default()).files;
 //! assert!(files.iter().any(|file| file.path == "index.html" && file.text.contains("Hello")));
 //! ```
 
@@ -22,5 +23,6 @@ mod label;
 pub mod listing;
 pub mod player;
 pub mod site;
+pub mod slides;
 
 pub use label::run_label;

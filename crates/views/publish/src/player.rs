@@ -64,11 +64,11 @@ impl Room {
 
 /// The runs of a slide.
 pub struct SlidePlayer {
-    runs: Runs,
+    pub(crate) runs: Runs,
     /// The view that the slide imposes.
     view: Option<Arrangement>,
     strip: Option<StripChoice>,
-    walk: Walk,
+    pub(crate) walk: Walk,
 }
 
 /// A stop, with what was drawn at it.
@@ -147,9 +147,7 @@ impl SlidePlayer {
         start_us: u64,
         mut draw: impl FnMut(&mut Self) -> T,
     ) -> Vec<DrawnStop<T>> {
-        let at_start = self.walk.start_at(start_us);
-        let counter = Counter::new(&self.runs, &self.walk.frame());
-        let mut next = at_start.or_else(|| self.walk.next_stop());
+        let (counter, mut next) = self.first_stop(start_us);
         let mut stops = Vec::new();
         while let Some(stop) = next {
             let frame = self.walk.frame();
@@ -167,6 +165,34 @@ impl SlidePlayer {
         stops
     }
 
+    /// Goes to the first stop from this time on. Returns it with the counter of the slide.
+    pub(crate) fn first_stop(&mut self, start_us: u64) -> (Counter, Option<Stop>) {
+        let at_start = self.walk.start_at(start_us);
+        let counter = Counter::new(&self.runs, &self.walk.frame());
+        (counter, at_start.or_else(|| self.walk.next_stop()))
+    }
+
+    /// What the picture of each run shows: its scene, without the panels that are not drawn.
+    pub(crate) fn drawn_scenes(&self) -> Vec<Scene> {
+        let has_panels = self.arrangement() == Arrangement::Cluster;
+        let drawn = |simulation: &Simulation| {
+            let mut scene = simulation.frame(Window::default()).scene;
+            let shows_tree = shows_tree(&scene, self.runs.view);
+            scene.panels.retain(|panel| match panel {
+                Panel::Tree(_) => has_panels && shows_tree,
+                Panel::Log(_) | Panel::Grid(_) | Panel::Chart(_) => has_panels && !shows_tree,
+                Panel::Table(_) | Panel::Quorum(_) | Panel::Console(_) => false,
+            });
+            scene
+        };
+        std::iter::once(&self.walk.first).chain(&self.walk.second).map(drawn).collect()
+    }
+
+    /// The view at the playhead.
+    pub(crate) fn arrangement(&self) -> Arrangement {
+        self.view.unwrap_or_else(|| scripted_view(&self.runs.first, &self.walk.frame()))
+    }
+
     /// Goes on to the pause point of this number, counted from 1, and returns whether it is reached.
     pub fn seek_pause_point(&mut self, number: usize) -> bool {
         seek_pause_point(&mut self.walk.first, number);
@@ -176,9 +202,8 @@ impl SlidePlayer {
 
     /// The picture of the run, or one for each run of a comparison.
     pub fn pictures(&mut self, room: Room) -> Vec<Picture> {
-        let Self { runs, view, strip, walk: Walk { first, second, .. } } = self;
-        let frame = first.frame(Window::default());
-        let arrangement = view.unwrap_or_else(|| scripted_view(&runs.first, &frame));
+        let arrangement = self.arrangement();
+        let Self { runs, strip, walk: Walk { first, second, .. }, .. } = self;
         let shown = ViewChoice { arrangement, main_view: runs.view };
         let draw = |simulation: &mut Simulation, run: &SavedRun, room: Room| {
             let mut images = images(simulation, run, shown, room);
@@ -188,7 +213,7 @@ impl SlidePlayer {
         let Some((second, second_run)) = second.as_mut().zip(runs.second.as_ref()) else {
             return vec![Picture { label: String::new(), images: draw(first, &runs.first, room) }];
         };
-        seek_time(second, frame.position.at_us);
+        seek_time(second, first.position().at_us);
         let settings = [first.setup().settings(), second.setup().settings()];
         let (one, other) = ((&runs.first, &settings[0][..]), (second_run, &settings[1][..]));
         let halves =
@@ -278,5 +303,6 @@ fn diagram(simulation: &mut Simulation, run: &SavedRun, scene: &Scene, room: Roo
         view.zoom_to_fit(&diagram);
     }
     let drawing = sequence_diagram::draw(&diagram, &view, room.theme);
-    sequence_diagram::svg(&drawing, room.theme, &run.title)
+    // The title of the run may answer a question that this picture goes with.
+    sequence_diagram::svg(&drawing, room.theme, "Sequence diagram")
 }

@@ -1,0 +1,172 @@
+//! Tests what the pages of a deck say, and that it fits.
+
+use run_format::check::{TEXT_MAX, TITLE_MAX};
+use run_format::deck::{self, POINTS_MAX};
+use run_format::solution::{ANSWER_MAX, CHOICE_MAX, CHOICES_MAX};
+
+use super::*;
+
+const SITE: &str = "https://example.org/synod/";
+
+const QUIZ: &str = r#"deck = 1
+[[slide]]
+title = "Elections"
+notes = "Welcome."
+
+[[slide]]
+view = "both"
+notes = "Private.\nCollect votes."
+[slide.run]
+system = "raft"
+title = "Spoiler"
+action = [
+    { at = "10ms", say = "Nobody leads.", pause = true },
+    { at = "20ms", ask = "Who wins?", choices = ["One", "Two"], correct = "Two", answer = "Because." },
+    { at = "30ms", say = "They vote.", pause = true },
+    { at = "40ms", say = "It is over.", pause = true },
+]
+"#;
+
+fn build(deck: &str, address: &str) -> Builder {
+    let mut builder = Builder::new(deck::read(deck).unwrap(), address).unwrap();
+    let mut progress = builder.progress();
+    while builder.step() {
+        assert!(progress <= builder.progress());
+        progress = builder.progress();
+    }
+    builder
+}
+
+fn titles(builder: &Builder) -> Vec<&str> {
+    builder.pages().iter().map(|page| page.texts[0].paragraphs[0].text.as_str()).collect()
+}
+
+/// All that the audience can see or hear of a page.
+fn shown(page: &Page) -> String {
+    format!("{:?} {:?}", page.texts, page.images)
+}
+
+#[test]
+fn each_card_and_stop_is_a_page_with_notes() {
+    let builder = build(QUIZ, SITE);
+    let expected = ["Elections", "Nobody leads.", "Who wins?", "They vote.", "It is over."];
+    assert_eq!(titles(&builder), expected);
+    assert_eq!(builder.pages()[0].notes, "Welcome.");
+    for page in &builder.pages()[1..] {
+        assert!(page.notes.ends_with("Private.\nCollect votes."), "{}", page.notes);
+        let description = &page.images[0].description;
+        assert!(description.contains("s1, follower"), "{description}");
+        assert!(!description.contains("State machines"), "the picture has no such table");
+    }
+}
+
+#[test]
+fn title_and_answer_wait_for_the_reveal() {
+    let builder = build(QUIZ, SITE);
+    let (last, earlier) = builder.pages().split_last().unwrap();
+    for secret in ["Spoiler", "Because.", "Answer: Two"] {
+        assert!(earlier.iter().all(|page| !shown(page).contains(secret)), "{secret}");
+        assert!(shown(last).contains(secret), "{secret}");
+    }
+    assert!(earlier[2].notes.starts_with("Answer: Two\nBecause."));
+}
+
+#[test]
+fn answer_without_later_stop_gets_its_own_page() {
+    let (before, _) = QUIZ.split_once("    { at = \"30ms\"").unwrap();
+    let builder = build(&format!("{before}]"), SITE);
+    assert_eq!(titles(&builder)[2..], ["Who wins?", "Who wins?"]);
+    assert!(!shown(&builder.pages()[2]).contains("Because."));
+    assert!(shown(&builder.pages()[3]).contains("Because."));
+}
+
+#[test]
+fn link_opens_the_stop_without_the_notes() {
+    let builder = build(QUIZ, SITE);
+    let link = catalog::links::Link::parse(builder.pages()[3].link.as_ref().unwrap());
+    let catalog::links::LinkContent::Deck(linked) = link.content else { panic!("{link:?}") };
+    let mut expected = deck::read(QUIZ).unwrap().slides.remove(1);
+    expected.notes.clear();
+    assert_eq!(linked.checked().unwrap().slides, [expected]);
+    assert_eq!(linked.place.stop, Some(3));
+    assert!(build(QUIZ, "http://localhost/").pages().iter().all(|page| page.link.is_none()));
+}
+
+#[test]
+fn built_in_deck_is_linked_by_name() {
+    let deck = decks::built_in("raft").unwrap().deck();
+    let mut builder = Builder::new(deck, &format!("{SITE}#deck=raft")).unwrap();
+    while builder.pages().len() < 2 && builder.step() {}
+    let expected = format!("{SITE}#deck=raft&slide=one-server&stop=1");
+    assert_eq!(builder.pages()[1].link, Some(expected));
+}
+
+#[test]
+fn link_that_is_too_long_is_left_out_with_a_warning() {
+    let builder = build(QUIZ, &format!("{SITE}{}", "a".repeat(1_900)));
+    assert_eq!(builder.pages()[1].link, None);
+    assert!(builder.warnings()[0].contains("no link for slide 2"));
+}
+
+#[test]
+fn longest_texts_fit_their_boxes() {
+    for letter in ["W", "漢", "wide "] {
+        let text = |length| letter.repeat(length / letter.chars().count()).trim().to_owned();
+        let (title, sentence, answer) = (text(TITLE_MAX), text(TEXT_MAX), text(ANSWER_MAX));
+        let choices: Vec<_> =
+            (0..CHOICES_MAX).map(|n| format!("{n}{}", text(CHOICE_MAX - 1))).collect();
+        let points = vec![&sentence; POINTS_MAX];
+        let deck = format!(
+            "deck = 1\n[[slide]]\ntitle = {title:?}\nsubtitle = {sentence:?}\npoints = {points:?}\n\
+             [[slide]]\n[slide.run]\nsystem = 'raft'\ntitle = {title:?}\n\
+             [[slide.run.action]]\nat = '1ms'\nask = {sentence:?}\nchoices = {choices:?}\n\
+             correct = {:?}\nanswer = {answer:?}\n\
+             [[slide.run.action]]\nat = '2ms'\nsay = {sentence:?}\npause = true",
+            choices[0]
+        );
+        for page in build(&deck, SITE).pages() {
+            for text in &page.texts {
+                assert!(text.needed_height() <= text.area.height, "{text:?}");
+                assert!(text.area.y + text.area.height <= SIZE.1);
+            }
+            let below = page.texts.iter().filter(|text| text.role.fill().is_some());
+            let top = below.map(|text| text.area.y).fold(SIZE.1, f64::min);
+            assert!(page.images.iter().all(|image| image.area.y + image.area.height < top));
+        }
+    }
+}
+
+#[test]
+fn run_without_stops_and_slider_get_a_page_each() {
+    let deck = "deck = 1\n[[slide]]\nslider = { setting = 'servers', values = ['3', '5'] }\n\
+                run = { system = 'raft', title = 'Plain', until = '500ms' }";
+    let builder = build(deck, SITE);
+    assert_eq!(titles(&builder), ["Plain", "Servers: the same run with each value"]);
+    assert_eq!(builder.pages()[1].texts[1].paragraphs.len(), 2);
+}
+
+#[test]
+fn file_ends_at_the_limit_with_a_warning() {
+    let mut builder = Builder::new(deck::read(QUIZ).unwrap(), SITE).unwrap();
+    builder.pages_max = 3;
+    while builder.step() {}
+    assert_eq!(titles(&builder), ["Elections", "Nobody leads.", "Who wins?"]);
+    assert_eq!(builder.warnings(), ["The file ends after 3 slides. Split the deck."]);
+}
+
+#[test]
+fn pptx_keeps_text_as_text() {
+    let mut pages = build(QUIZ, SITE).pages()[..1].to_vec();
+    pages[0].texts[0].paragraphs[0].text = "שלום </a:t>&\u{1}🎉".to_owned();
+    pages[0].notes = "<b>\n\u{b}\u{ffff}".to_owned();
+    let file = pptx::write("\"&", &pages, &[]);
+    let file = String::from_utf8_lossy(&file);
+    for expected in [
+        "algn=\"r\" rtl=\"1\"",
+        "<a:t>שלום &lt;/a:t&gt;&amp; 🎉</a:t>",
+        "<a:t>&lt;b&gt;</a:t></a:r></a:p><a:p><a:r><a:t> \u{fffd}</a:t>",
+        "<dc:title>&quot;&amp;</dc:title>",
+    ] {
+        assert!(file.contains(expected), "{expected}");
+    }
+}
