@@ -9,13 +9,14 @@ mod scenarios;
 mod search;
 
 use std::cell::OnceCell;
+use std::rc::Rc;
 
 use yew::{
     AttrValue, Callback, Html, InputEvent, KeyboardEvent, Properties, SubmitEvent,
     function_component, html, use_effect_with, use_memo,
 };
 
-use self::index::Index;
+use self::index::{Index, Results};
 pub(super) use self::lessons::Lesson;
 use super::frame::BODY_ID;
 use super::thumbnail::Card;
@@ -52,7 +53,7 @@ impl Shelf {
     }
 }
 
-#[derive(Properties, PartialEq)]
+#[derive(Clone, Properties, PartialEq)]
 pub(super) struct GalleryProps {
     pub(super) shelf: Shelf,
     /// While it has any text, its results replace the shelf.
@@ -66,6 +67,18 @@ pub(super) struct GalleryProps {
     pub(super) intent: Callback<Intent>,
 }
 
+impl GalleryProps {
+    /// `None` for a blank query. The index reads every slide, so only a search builds it.
+    fn search(&self, index: &OnceCell<Index>, query: &str) -> Option<Results> {
+        let query = query.trim();
+        if query.is_empty() {
+            return None;
+        }
+        let build = || Index::new(&self.lessons, &self.cards, &self.exercises);
+        Some(index.get_or_init(build).search(query))
+    }
+}
+
 #[function_component]
 pub(super) fn Gallery(props: &GalleryProps) -> Html {
     let GalleryProps { shelf, lessons, cards, exercises, system, intent, .. } = props;
@@ -73,11 +86,9 @@ pub(super) fn Gallery(props: &GalleryProps) -> Html {
         Intent::Dialog(DialogIntent::SetQuery(events::input_value(&event)))
     });
     use_effect_with((*shelf, props.query.clone()), |_| document::scroll_to_top(&[BODY_ID]));
-    // The index reads every slide, so only a search builds it.
     let index = use_memo(exercises.clone(), |_| OnceCell::new());
-    let query = props.query.trim();
-    let results = (!query.is_empty())
-        .then(|| index.get_or_init(|| Index::new(lessons, cards, exercises)).search(query));
+    let results = props.search(&index, &props.query);
+    let onsubmit = open_best_on_submit(props, index);
     let current = results.is_none().then_some(*shelf);
     let body = match (&results, shelf) {
         (Some(results), _) => results::view(results, props),
@@ -85,11 +96,6 @@ pub(super) fn Gallery(props: &GalleryProps) -> Html {
         (None, Shelf::Scenarios) => scenarios::shelf(cards, system, intent),
         (None, Shelf::Exercises) => exercises::shelf(exercises, intent),
     };
-    let open_best = results.as_ref().and_then(|results| results::open_best(results, props));
-    let onsubmit = forward(intent, move |event: SubmitEvent| {
-        event.prevent_default();
-        open_best.clone()
-    });
     let onkeydown = |event: KeyboardEvent| {
         // An input method uses the arrows to choose among its candidates.
         if !event.is_composing() && focus::is_within(ARROW_STOPS) {
@@ -127,6 +133,16 @@ pub(super) fn Gallery(props: &GalleryProps) -> Html {
             </div>
         </div>
     }
+}
+
+fn open_best_on_submit(props: &GalleryProps, index: Rc<OnceCell<Index>>) -> Callback<SubmitEvent> {
+    let gallery = props.clone();
+    forward(&props.intent, move |event: SubmitEvent| {
+        event.prevent_default();
+        // After fast typing, the results on screen are still those of an earlier query.
+        let results = gallery.search(&index, &events::value_of(SEARCH_FIELD))?;
+        results::open_best(&results, &gallery)
+    })
 }
 
 fn shelf_button(shelf: Shelf, current: Option<Shelf>, intent: &Callback<Intent>) -> Html {

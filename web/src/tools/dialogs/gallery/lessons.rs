@@ -87,7 +87,7 @@ fn status(Lesson { name, deck, progress }: &Lesson, intent: &Callback<Intent>) -
     let name = *name;
     let slides = deck.slides.len();
     match *progress {
-        Progress::NotStarted => html! { format!("{slides} slides") },
+        Progress::NotStarted => Html::default(),
         Progress::Started { seen, slide } => html! {
             <>
                 <b>{ format!("Continue at slide {} of {slides}", slide + 1) }</b>
