@@ -6,6 +6,7 @@ use run_format::SavedRun;
 
 use super::Session;
 use super::comparison::Comparison;
+use super::player::Mode;
 use super::variant::Variant;
 use crate::pane::Pane;
 use crate::pane::run::{Origin, Run};
@@ -27,6 +28,8 @@ impl Session {
                 }
             }
             ComparisonIntent::RunSeeds => {
+                // The results are those of the playhead, so the dialog must not resume playback.
+                self.player.suspended = Mode::Paused;
                 self.pause(fx);
                 self.runs.analyse_comparison();
                 let until_us = self.at_us();

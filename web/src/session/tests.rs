@@ -157,3 +157,13 @@ fn run_without_pause_points_plays_up_to_the_outcome_of_a_fault() {
     assert!(!session.player.is_playing());
     assert!(session.runs.active.run.simulation.outcome().is_some());
 }
+
+#[test]
+fn many_seeds_keep_playhead_after_dialog() {
+    let (mut session, mut fx) = comparison();
+    session.play();
+    session.suspend(&mut fx);
+    session.handle_comparison(&ComparisonIntent::RunSeeds, &mut fx);
+    session.resume(&mut fx);
+    assert!(!session.player.is_playing());
+}
