@@ -43,7 +43,7 @@ function measure(page) {
       fills: [extent("left", "right") / stage.width, extent("top", "bottom") / stage.height],
       stage: [stage.x, stage.y, stage.width, stage.height],
       words: outside(".page *").flatMap((it) => ownText(it).split(/\s+/)).filter((word) => /\w/.test(word)),
-      controls: outside("button, select, input:not([type=radio]), [role=radiogroup], summary, a[href], [tabindex='0']:not(.mention)").map((it) => it.ariaLabel ?? it.textContent),
+      controls: outside("button, select, input:not([type=radio]), [role=radiogroup], summary, a[href]:not(.mark), [tabindex='0']:not(.mention)").map((it) => it.ariaLabel ?? it.textContent),
       cut: texts
         .filter((it) => isVisible(it) && (it.scrollWidth > it.clientWidth + 1 || it.scrollHeight > it.clientHeight + 2))
         .map((it) => it.textContent),
