@@ -17,7 +17,8 @@ before(async () => {
 after(() => synod.stop());
 
 const open = (options) => synod.openPage({ ...options, isSimple: true });
-const controls = (page) => page.locator(".page :is(button:not(.choice), select, input:not(.unseen), a:not(.skip)):visible").count();
+/** The logo is a link, but no control of the player. */
+const controls = (page) => page.locator(".page :is(button:not(.choice), select, input:not(.unseen), a:not(.skip, .mark)):visible").count();
 const isSimple = async (page) => (await page.locator(".is-simple").count()) === 1;
 
 test("a lesson opens with a picture, has no empty stop, and keeps Continue in one place among few controls", async () => {
@@ -45,7 +46,9 @@ test("the first crash can be paused, ends at one lane with its reason, and offer
   assert.match(await page.innerText(".headline"), /no working leader for \d+\sms/);
   assert.equal(await page.locator("#strip .strip-title").count(), 1);
   await page.click("#do-why");
-  assert.ok((await controls(page)) - (await page.locator(".why button:visible").count()) <= 8);
+  // Only the outcome of one's own fault has the way to a talk.
+  assert.ok(await page.isVisible("#do-add-to-deck"));
+  assert.ok((await controls(page)) - (await page.locator(".why button:visible, #do-add-to-deck").count()) <= 8);
   assert.deepEqual(await axe(page), []);
   await page.click("#do-repair");
   assert.deepEqual((await api(page).state()).frame.faults, []);
