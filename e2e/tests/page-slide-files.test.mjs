@@ -6,7 +6,7 @@ import { readFile } from "node:fs/promises";
 import { posix } from "node:path";
 import { after, before, test } from "node:test";
 import { PNG } from "pngjs";
-import { api, isReady, start } from "../lib/synod.mjs";
+import { api, isReady, saveData, start } from "../lib/synod.mjs";
 import { eventually } from "../lib/wait.mjs";
 import { unzip } from "../lib/zip.mjs";
 
@@ -16,6 +16,7 @@ before(async () => {
 });
 after(() => synod.stop());
 
+const PUBLIC_SITE = "http://synod.test/";
 const MARKUP = "</a:t><img src=x onerror=alert(1)> & שלום 🎉";
 const LONG_QUESTION = `${"Who will win? ".repeat(14)}Who?`;
 const DECK = `deck = 1
@@ -96,9 +97,17 @@ test("the page on a disk saves a well-formed PPTX without a network", async () =
   assert.ok(1920 < width && data.some((value) => value < 64), "the picture is sharp, and not blank");
 });
 
-test("the PDF has a 16:9 page for each slide, in place of the handout", async () => {
-  const prepare = (page) => page.addInitScript(() => (window.print = () => (window.printedAs = document.title)));
-  const page = await synod.openPage({ prepare, isQuick: false });
+test("the PDF has a 16:9 page and a link for each slide, in place of the handout", async () => {
+  // Only a public address gets links, so our own server answers for one.
+  const page = await synod.browser.newPage();
+  await page.route("**", async (route) => {
+    const url = route.request().url().replace(PUBLIC_SITE, synod.server.url);
+    await route.fulfill({ response: await route.fetch({ url }) });
+  });
+  await page.addInitScript(saveData);
+  await page.addInitScript(() => (window.print = () => (window.printedAs = document.title)));
+  await page.goto(PUBLIC_SITE);
+  await isReady(page);
   await api(page).open(DECK);
   await showButtons(page);
   await page.click("#print-slides");
@@ -113,9 +122,10 @@ test("the PDF has a 16:9 page for each slide, in place of the handout", async ()
 
   const pdf = (await page.pdf({ preferCSSPageSize: true })).toString("latin1");
   assert.deepEqual(pdf.match(/MediaBox \[.*\]/g), TITLES.map(() => "MediaBox [0 0 960 540]"));
+  assert.match(pdf, /URI \(http:\/\/synod\.test\/\?#d=.*&stop=2\)/);
   await page.waitForSelector("#printed-slides", { state: "detached" });
   assert.notEqual(await page.title(), "A <talk>");
-  await page.done();
+  await page.close();
 });
 
 test("Cancel ends the work, and returns the focus", async () => {

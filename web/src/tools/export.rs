@@ -112,7 +112,7 @@ pub(crate) fn diagram(
 }
 
 /// Turns a title into a file name.
-fn slug(title: &str) -> String {
+pub(super) fn slug(title: &str) -> String {
     let mut slug = String::new();
     for letter in title.chars().flat_map(char::to_lowercase).take(NAME_MAX) {
         if letter.is_alphanumeric() {

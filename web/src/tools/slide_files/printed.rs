@@ -74,11 +74,17 @@ fn page(page: &Page, on_load: &Callback<()>) -> Html {
         <svg viewBox={format!("0 0 {} {}", SIZE.0, SIZE.1)}>
             { for page.texts.iter().map(text_box) }
             { for page.images.iter().map(|own| image(own, on_load)) }
-            if let Some((url, text)) = page.link.clone().zip(page.link_box()) {
-                <a href={url}>{ text_box(&text) }</a>
+            if let Some((url, text)) = page.link.as_deref().zip(page.link_box()) {
+                <a href={outward(url)}>{ text_box(&text) }</a>
             }
         </svg>
     }
+}
+
+/// Chromium takes a link that differs from the page's address only in its fragment for a jump within
+/// the PDF, and drops it. An empty query makes it another address.
+fn outward(url: &str) -> String {
+    url.replacen('#', "?#", 1)
 }
 
 fn image(Image { area, svg, description }: &Image, on_load: &Callback<()>) -> Html {
