@@ -19,6 +19,7 @@ use run_format::solution::ANSWER_MAX;
 use yew::{AttrValue, Callback, Html, MouseEvent, html};
 
 pub(crate) use self::draft::DeckDraft;
+use self::slide_sync::system_of_new_run;
 use super::limited_text::LimitedText;
 use crate::base::ByAddress;
 use crate::tools::slide_files::SlideFiles;
@@ -149,7 +150,7 @@ impl Form<'_> {
                     type="button"
                     id="deck-add-run"
                     class="button"
-                    title={format!("A {} cluster without faults", workspace.pane().run.system.title)}
+                    title={format!("{} without faults", system_of_new_run(workspace).title)}
                     onclick={self.on_click(ToolIntent::AddNewRun)}
                 >
                     { "Add a new run" }

@@ -14,6 +14,7 @@ use view_model::ActionStatus;
 
 use super::DeckDraft;
 use super::draft::Revision;
+use crate::pane::run::System;
 use crate::ports::storage::Store;
 use crate::ui::effect::{Derived, Effect, Effects};
 use crate::ui::intent::{Edit, Field};
@@ -35,9 +36,9 @@ impl<S: Store> DeckDraft<S> {
         Some(index)
     }
 
-    /// Appends a run of the current system without faults, and opens it to be edited.
+    /// Appends a run without faults, and opens it to be edited.
     pub(crate) fn add_new_run(&mut self, workspace: &mut Workspace, fx: &mut Effects) {
-        let run = (workspace.pane().run.system.default_run)();
+        let run = (system_of_new_run(workspace).default_run)();
         if let Some(number) = self.append(Content::Run(Box::new((run, None))).into(), fx) {
             self.open_run(number - 1, 0, workspace, fx);
             workspace.session.play();
@@ -206,6 +207,12 @@ impl<S: Store> DeckDraft<S> {
         }
         workspace.edit_slide(&slide, index, fx);
     }
+}
+
+/// The system on screen, unless that is the user's own node, which starts without any code.
+pub(super) fn system_of_new_run(workspace: &Workspace) -> System {
+    let run = &workspace.pane().run;
+    if run.program().is_some() { &catalog::DEFAULT_SYSTEM } else { run.system }
 }
 
 /// The edited slide in this talk, with its index and its runs.
