@@ -64,7 +64,8 @@
   const fileName = (/** @type {URLSearchParams} */ parameters) => {
     const { scenario, deck, slide, stop: _stop, pause: _pause, ...others } = Object.fromEntries(parameters);
     const name = scenario ? `scenario.${scenario}` : ["deck", deck, slide].filter(Boolean).join(".");
-    if (location.search !== "" || Object.keys(others).length > 0) {
+    // The file of a scenario has only its first stop.
+    if (location.search !== "" || Object.keys(others).length > 0 || (scenario && parameters.has("stop"))) {
       return "";
     }
     // A reload of the home page's address may restore a run, and a frame has no home page.

@@ -217,7 +217,7 @@ fn validate(content: &LinkContent, part: Part<'_>, prefix: &str) -> Result<Input
         }
         LinkContent::Runs(runs) => (runs.first.clone(), runs.second.clone()),
         LinkContent::Scenario(scenario) => {
-            let runs = scenario.runs().map_err(|error| failure(&error))?;
+            let runs = scenario.runs_at_stop().map_err(|error| failure(&error))?;
             (normalize::run(&runs.first), runs.second.map(Ok))
         }
         LinkContent::Deck(deck) if matches!(part, Part::Whole) => {

@@ -74,7 +74,7 @@ mod tests {
             let mut page = workspace("#scenario=election");
             page.session.seek(Seek::To(at_us), &mut Effects::default());
             let bookmark = page.bookmark(OpensAt::Playhead);
-            let link = page.short_link(&bookmark, usize::MAX).unwrap().url;
+            let link = page.short_link(&bookmark).unwrap().url;
             assert!(link.starts_with("#scenario=election&then="), "{link}");
             assert_eq!(workspace(&link).session.at_us(), at_us);
         }

@@ -1,11 +1,12 @@
 //! Replaces the open runs by a scenario, a link, a file, or the same script with other settings.
 
-use catalog::decks::Runs;
+use catalog::decks::{Moment, Runs};
 use catalog::links::{Link, LinkContent, LinkOptions};
 use run_format::SavedRun;
 
 use super::Workspace;
 use super::restart::{FieldError, Restart};
+use crate::features::deck::OpenDeck;
 use crate::pane::run::{self, Origin, Run};
 use crate::ui::effect::{Derived, Effect, Effects};
 use crate::ui::intent::{DialogAction, Intent, Tab, WorkbenchIntent};
@@ -152,6 +153,9 @@ impl Workspace {
                 let runs = scenario.runs().map_err(|cause| report(failure(cause), fx))?;
                 let view = options.main_view.unwrap_or(runs.view);
                 self.open_scenario(Runs { view, ..runs }, fx);
+                if let Some(number) = scenario.stop {
+                    OpenDeck::seek(Moment::PausePoint(number), &mut self.session, fx);
+                }
                 self.view.pin_arrangement(options.arrangement);
                 self.view.is_lecture |= options.lecture;
             }

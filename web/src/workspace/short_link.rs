@@ -7,7 +7,9 @@ use catalog::decks::{self, Runs};
 use catalog::links::{Changes, EXERCISE_PARAMETER, LinkOptions};
 use run_format::SavedRun;
 use run_format::deck::{Deck, Slide};
+use scene::Window;
 use system_api::ThumbnailView;
+use view_model::Frame;
 
 use super::{Bookmark, Workspace};
 use crate::features::deck::OpenDeck;
@@ -36,20 +38,25 @@ pub(crate) enum Opens {
 }
 
 impl Workspace {
-    /// The link to a bookmark of what is on screen. It leaves out a deck that would make it longer
-    /// than `length_max`. `None` if only a file can hold the runs.
-    pub(crate) fn short_link(&self, bookmark: &Bookmark, length_max: usize) -> Option<ShortLink> {
+    /// The link to a bookmark of what is on screen. `None` if only a file can hold the runs.
+    pub(crate) fn short_link(&self, bookmark: &Bookmark) -> Option<ShortLink> {
         if self.is_home {
             return Some(self.link("", Opens::Home));
         }
         let in_deck = self.deck.as_ref().and_then(|deck| self.link_to_slide(deck, bookmark));
-        if in_deck.as_ref().is_some_and(|link| link.url.len() <= length_max) {
-            return in_deck;
+        in_deck.or_else(|| self.link_without_deck(bookmark))
+    }
+
+    /// The same for a QR code. The shorter its link, the further away it scans, so a run leaves
+    /// behind a deck that the link would have to hold.
+    pub(crate) fn scannable_link(&self, bookmark: &Bookmark) -> Option<ShortLink> {
+        let link = self.short_link(bookmark)?;
+        let is_card = self.deck.as_ref().is_some_and(|deck| deck.card().is_some());
+        if link.opens != Opens::OwnDeck || is_card {
+            return Some(link);
         }
-        in_deck
-            .into_iter()
-            .chain(self.link_without_deck(bookmark))
-            .min_by_key(|link| link.url.len())
+        let alone = self.link_without_deck(bookmark);
+        Some(alone.filter(|alone| alone.url.len() < link.url.len()).unwrap_or(link))
     }
 
     /// The link to the start of the open deck, unless only a file can hold it.
@@ -130,10 +137,18 @@ impl Workspace {
             let changes = Changes::between(&own, first, second.as_ref())?;
             Some((scenario.slug, own, changes))
         })?;
-        let is_as_opened = !changes.alter(&own) && self.is_at_first_caption(first);
-        let changes = if is_as_opened { String::new() } else { changes.encode() };
+        let pane = self.pane();
+        let moment = if changes.alter(&own) || pane.slot == Slot::Second {
+            changes.encode()
+        } else if self.is_at_first_caption(first) {
+            String::new()
+        } else if pane.data.frame.pause_point.is_some() {
+            format!("&stop={}", pane.pause_points_passed())
+        } else {
+            changes.encode()
+        };
         let options = self.options_beyond(&own).encode();
-        Some(self.link(&format!("#scenario={name}{changes}{options}"), Opens::Scenario))
+        Some(self.link(&format!("#scenario={name}{moment}{options}"), Opens::Scenario))
     }
 
     /// Whether a run is saved where its name alone would open it.
@@ -144,8 +159,12 @@ impl Workspace {
         let unplayed = SavedRun { position: None, ..run.clone() };
         let Ok(mut simulation) = catalog::open(&unplayed) else { return false };
         decks::seek_first_caption(&mut simulation, &unplayed);
-        let (opening, here) = (simulation.position(), self.pane().position());
-        self.pane().slot == Slot::First && (opening.at_us, opening.step) == (here.at_us, here.step)
+        // A pause point takes no step, so the position alone does not tell it from a caption.
+        let moment = |frame: &Frame| {
+            (frame.position.at_us, frame.position.step, decks::pause_points_reached(frame).0)
+        };
+        let opening = simulation.frame(Window::default());
+        moment(&opening) == moment(&self.pane().data.frame)
     }
 
     /// The view options in which the page differs from what these runs open with.

@@ -10,7 +10,7 @@ const QUIET_ZONE: i32 = 4;
 /// A link up to this long is also shown as text, so that it can be typed.
 const PRINTED_LINK_MAX: usize = 100;
 /// A longer link needs modules that are too small to scan from the back of a room.
-pub(super) const SCANNABLE_LENGTH_MAX: usize = 858;
+const SCANNABLE_LENGTH_MAX: usize = 858;
 
 pub(crate) fn qr_code(link: Option<&str>) -> Html {
     let Some(link) = link else {

@@ -11,7 +11,6 @@ use playback::OpensAt;
 use render::svg::{BelowStage, Theme};
 use run_format::deck::{Deck, Slide};
 
-use super::qr;
 use crate::base::ByAddress;
 use crate::tools::export;
 use crate::ui::effect::{Effect, Effects};
@@ -129,16 +128,13 @@ impl ShareState {
         fx.push(Effect::Copy(text));
     }
 
-    /// The link for a QR code, which does without a long deck where it can.
+    /// The link for a QR code.
     pub(super) fn scannable_link(&self, workspace: &Workspace) -> Option<String> {
-        self.find_link(qr::SCANNABLE_LENGTH_MAX, workspace).map(|link| link.url)
-    }
-
-    fn find_link(&self, length_max: usize, workspace: &Workspace) -> Option<ShortLink> {
-        match self.scope {
+        let link = match self.scope {
             ShareScope::WholeDeck => workspace.link_to_deck(),
-            ShareScope::Moment => workspace.short_link(&self.bookmark(workspace), length_max),
-        }
+            ShareScope::Moment => workspace.scannable_link(&self.bookmark(workspace)),
+        };
+        link.map(|link| link.url)
     }
 
     fn refresh(&mut self, panel: Option<SharePanel>, workspace: &mut Workspace) {
@@ -148,20 +144,26 @@ impl ShareState {
             (Some(deck), ShareScope::Moment) if deck.card().is_some() => Subject::Card,
             (Some(_), ShareScope::Moment) | (None, _) => Subject::Runs,
         };
-        self.link = self.find_link(usize::MAX, workspace);
+        self.link = match self.scope {
+            ShareScope::WholeDeck => workspace.link_to_deck(),
+            ShareScope::Moment => workspace.short_link(&self.bookmark(workspace)),
+        };
         self.copy_result = None;
         let panel = panel.filter(|panel| self.offers(*panel));
         self.panel = panel.map(|panel| self.prepare(panel, workspace));
     }
 
     fn offers(&self, panel: SharePanel) -> bool {
-        match (self.subject, panel) {
-            (Subject::Home, _) => false,
-            (_, SharePanel::Embed) => self.link.is_some(),
-            (_, SharePanel::Slides) | (Subject::Runs, _) => true,
-            // Without a link, saving the file is the main button.
-            (Subject::Deck, SharePanel::More) => self.link.is_some(),
-            (Subject::Deck | Subject::Card, SharePanel::Picture | SharePanel::More) => false,
+        let has_link = self.link.is_some();
+        match panel {
+            _ if self.subject == Subject::Home => false,
+            SharePanel::Embed => has_link,
+            SharePanel::Slides => true,
+            SharePanel::Picture => self.subject == Subject::Runs,
+            // A deck has only its file there, which is the main button if there is no link.
+            SharePanel::More => {
+                self.subject == Subject::Runs || self.subject == Subject::Deck && has_link
+            }
         }
     }
 

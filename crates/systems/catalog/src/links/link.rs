@@ -3,6 +3,7 @@
 //! Invariant: parsing calls no system, because the page parses a link to learn which systems it has
 //! to download. Whatever needs a system is a method of the parsed value.
 
+use playback::OpensAt;
 use run_format::deck::link::parameter;
 use run_format::deck::{self, Deck};
 use run_format::{SavedRun, has_system_field, is_link, link, normalize, pair};
@@ -78,6 +79,8 @@ pub struct LinkedScenario {
     /// Its name or title, which may be unknown.
     pub(super) name: String,
     changes: Option<Result<Changes, String>>,
+    /// The number of the pause point at which it opens, counted from 1.
+    pub stop: Option<usize>,
 }
 
 /// The deck that a link or a file holds or names.
@@ -186,12 +189,15 @@ impl LinkContent {
 impl LinkedScenario {
     fn parse(text: &str) -> Option<Self> {
         let name = parameter(text, "scenario").filter(|_| form_by_lines(text) == Form::Link)?;
-        Some(Self { name: name.to_owned(), changes: Changes::parse(text) })
+        let changes = Changes::parse(text);
+        let stop = parameter(text, "stop").and_then(|number| number.parse().ok());
+        let stop = stop.filter(|number| 0 < *number && changes.is_none());
+        Some(Self { name: name.to_owned(), changes, stop })
     }
 
     /// Whether the link has a moment or interventions of its own.
     pub const fn has_changes(&self) -> bool {
-        self.changes.is_some()
+        self.changes.is_some() || self.stop.is_some()
     }
 
     /// Its runs, with the changes of the link. The error is a message for the user.
@@ -201,6 +207,15 @@ impl LinkedScenario {
             Some(changes) => Ok(changes?.apply(runs)),
             None => Ok(runs),
         }
+    }
+
+    /// The same, with the first run saved at the stop of the link. If there is one, this plays it.
+    pub fn runs_at_stop(&self) -> Result<Runs, String> {
+        let runs = self.runs()?;
+        let Some(number) = self.stop else { return Ok(runs) };
+        let mut simulation = crate::open(&runs.first)?;
+        decks::seek_pause_point(&mut simulation, number);
+        Ok(Runs { first: simulation.save(OpensAt::Playhead), ..runs })
     }
 }
 

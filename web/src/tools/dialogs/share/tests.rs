@@ -251,12 +251,16 @@ action = [{ at = "1ms", say = "One", beat = true }, { at = "2ms", say = "Two", b
 
 #[test]
 fn scenario_and_exercise_are_shared_by_name() {
-    use Act::{Crash, Edit, NextStop, Outcome, Play, Reload};
+    use Act::{Crash, Edit, NextStop, Outcome, Play, Reload, Step};
     assert_links(&[
         ("#scenario=election", &[], "#scenario=election"),
         ("#scenario=election", &[Reload], "#scenario=election"),
-        ("#scenario=election", &[NextStop], "#scenario=election&then=*"),
+        ("#scenario=election", &[NextStop], "#scenario=election&stop=2"),
+        ("#scenario=election", &[Play], "#scenario=election&then=*"),
+        // The next pause point follows the same step.
+        ("#scenario=minority-leader", &[NextStop; 3], "#scenario=minority-leader&stop=4"),
         ("#scenario=election", &[NextStop, Crash, Outcome], "#scenario=election&then=*"),
+        ("#scenario=slow-disk", &[Step], "#scenario=slow-disk&stop=1"),
         ("", &[Play, Crash], "#s=*"),
         ("#exercise=raft", &[], "#exercise=raft/heartbeats"),
         ("#exercise=raft", &[Edit, Play], "#s=*&show=both"),
@@ -265,7 +269,7 @@ fn scenario_and_exercise_are_shared_by_name() {
 }
 
 #[test]
-fn random_moments_of_lessons_open_again() {
+fn random_moments_open_again() {
     const ACTS: [Act; 7] = [
         Act::NextStop,
         Act::NextStop,
@@ -276,19 +280,20 @@ fn random_moments_of_lessons_open_again() {
         Act::Reload,
     ];
     let rng = &mut Rng::new(1);
-    let mut slides = Vec::new();
+    let mut starts: Vec<String> =
+        catalog::scenarios().map(|scenario| format!("#scenario={}", scenario.slug)).collect();
     for lesson in catalog::decks::COURSE.iter().filter(|lesson| !lesson.has_code()) {
         let ids = lesson.deck().ids();
-        slides.extend(ids.into_iter().map(|id| format!("#deck={}&slide={id}", lesson.name)));
+        starts.extend(ids.into_iter().map(|id| format!("#deck={}&slide={id}", lesson.name)));
     }
-    let slides: Vec<&str> = slides.iter().map(String::as_str).collect();
-    for seed in 0..test_tier::pick(8, 400) {
-        let start = rng.pick(&slides).unwrap();
-        let has_run = open(start).deck.is_some_and(|deck| deck.card().is_none());
+    let starts: Vec<&str> = starts.iter().map(String::as_str).collect();
+    for seed in 0..test_tier::pick(10, 1_000) {
+        let start = rng.pick(&starts).unwrap();
+        let has_run = open(start).deck.is_none_or(|deck| deck.card().is_none());
         let count = if has_run { rng.below(5) } else { 0 };
         let acts: Vec<Act> = (0..count).map(|_| rng.choose(ACTS)).collect();
         let link = assert_round_trip(start, &acts, &mut Rng::new(seed));
-        assert!(link.starts_with("#deck=") && link.len() < 300, "{start} after {acts:?}: {link}");
+        assert!(link.len() < 300, "{start} after {acts:?}: {link}");
     }
 }
 
