@@ -193,9 +193,10 @@ impl View<'_> {
                 Subject::Deck | Subject::Card => ("deck", ExportAction::SaveDeck),
                 Subject::Home | Subject::Runs => ("run", ExportAction::SaveFile),
             };
+            let text = format!("This {subject} is too long for a link. Send it as a file.");
             return html! {
                 <div class="share-field" id="share-too-long">
-                    <p>{ format!("This {subject} is too long for a link. Synod opens its file.") }</p>
+                    <p>{ text }</p>
                     { button(save, "primary", self.intent) }
                 </div>
             };
