@@ -218,7 +218,7 @@ impl ShareState {
         let has_new_title = self.title != workspace.session.runs.in_order()[0].run.saved.title;
         match (self.subject, &workspace.deck) {
             (Subject::Home, _) => "Synod",
-            (Subject::Deck, Some(open)) if open.deck.title.is_empty() => "Untitled deck",
+            (Subject::Deck, Some(open)) if open.deck.title.is_empty() => "Untitled talk",
             (Subject::Deck, Some(open)) => &open.deck.title,
             (Subject::Card, Some(open)) => &open.titles[open.index],
             _ if has_new_title && !self.title.trim().is_empty() => &self.title,

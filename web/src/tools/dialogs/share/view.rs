@@ -148,7 +148,7 @@ impl View<'_> {
     }
 
     fn scopes(&self, deck: &OpenDeck) -> Html {
-        let whole = if deck.is_built_in() { "The whole lesson" } else { "The whole deck" };
+        let whole = if deck.is_built_in() { "The whole lesson" } else { "The whole talk" };
         let choice = |id: &'static str, label: &'static str, scope: ShareScope| {
             html! {
                 <button
