@@ -99,6 +99,11 @@ impl<'a> Captions<'a> {
         let best = notes.reduce(|best, other| if best.0 < other.0 { other } else { best });
         match (best.filter(|(weight, _)| *weight != Weight::Silent), self.playhead.single_step()) {
             (Some((_, narration)), _) => narration,
+            (None, Some(Choice::Deliver(id))) if self.playhead.log.has_lost(world.steps(), *id) => {
+                let headline =
+                    sentence!(world, "A message from {} to {} is lost.", id.from(), id.to());
+                Narration { headline, ..Narration::default() }
+            }
             (None, Some(choice)) => {
                 Narration { headline: step_sentence(world, choice), ..Narration::default() }
             }

@@ -181,11 +181,22 @@ impl EventBuffer {
 
     /// The notes of this step.
     pub(crate) fn notes_of(&self, step: u64) -> impl Iterator<Item = (NodeId, &Note)> {
-        let logged =
-            self.chunks.iter().filter_map(move |chunk| Some(chunk.events_of(chunk.find(step)?)));
-        logged.flatten().filter_map(|event| {
+        self.events_of(step).filter_map(|event| {
             if let EventKind::Note(node, note) = event.kind { Some((node, note)) } else { None }
         })
+    }
+
+    /// Whether this step has lost this message, as one does that ends at a cut link.
+    pub(crate) fn has_lost(&self, step: u64, packet: PacketId) -> bool {
+        self.events_of(step)
+            .any(|event| matches!(event.kind, EventKind::Lost(lost, _) if lost == packet))
+    }
+
+    fn events_of(&self, step: u64) -> impl Iterator<Item = LoggedEvent<'_>> {
+        self.chunks
+            .iter()
+            .filter_map(move |chunk| Some(chunk.events_of(chunk.find(step)?)))
+            .flatten()
     }
 }
 

@@ -99,3 +99,16 @@ fn labels_respect_length_limits() {
     }
     assert!(clipped);
 }
+
+#[test]
+fn step_at_a_cut_link_is_no_delivery() {
+    let mut sim = open(&scenario("first-election"));
+    assert_eq!(tags(&scene_at(&mut sim, 166)), ["RequestVote t1"; 4]);
+    sim.intervene("isolate s3").unwrap();
+    sim.seek(playback::Seek::Step, 1);
+    let headline = sim.captions().step_narration().headline.to_string();
+    assert!(
+        headline.starts_with("A message from s3") && headline.ends_with("is lost."),
+        "{headline}"
+    );
+}
