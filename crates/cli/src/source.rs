@@ -220,7 +220,8 @@ fn validate(content: &LinkContent, part: Part<'_>, prefix: &str) -> Result<Input
             let runs = scenario.runs_at_stop().map_err(|error| failure(&error))?;
             (normalize::run(&runs.first), runs.second.map(Ok))
         }
-        LinkContent::Deck(deck) if matches!(part, Part::Whole) => {
+        // A link with faults or a moment of its own is about that run, and not about its deck.
+        LinkContent::Deck(deck) if matches!(part, Part::Whole) && deck.place.changes.is_none() => {
             let deck = deck.checked().map_err(|error| failure(&error))?;
             warn(prefix, &decks::warnings(&deck));
             return Ok(Input::Deck(deck));
