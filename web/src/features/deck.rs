@@ -47,6 +47,8 @@ pub(crate) struct OpenDeck {
     pub(crate) link: Option<String>,
     /// Whether the reader has asked for the code of the current slide.
     pub(crate) is_code_requested: bool,
+    /// The stop that a link has asked for. A run whose code is not allowed yet cannot go there.
+    pub(crate) linked_stop: Option<usize>,
     /// Numbers the stops of the current slide.
     stops: Counter,
     /// Whether the current slide has stops, but none at its start.
@@ -86,6 +88,7 @@ impl OpenDeck {
             subtitle: String::new(),
             link,
             is_code_requested: false,
+            linked_stop: None,
             stops: Counter::default(),
             has_empty_start: false,
         }
@@ -176,6 +179,7 @@ impl OpenDeck {
         self.subtitle =
             self.moved_slider().map_or_else(|| decks::subtitle(slide), SliderState::subtitle);
         (session.first_change, view.explanation.content) = (None, None);
+        self.linked_stop = None;
         session.pause(fx);
         fx.invalidate(Derived::Title);
         fx.invalidate(Derived::SavedRun);

@@ -5,6 +5,7 @@ pub(crate) mod view;
 use playback::OpensAt;
 
 use super::Workspace;
+use crate::features::deck::Cursor;
 use crate::pane::run::Run;
 use crate::ports::engine;
 use crate::ui::effect::{Effect, Effects};
@@ -21,6 +22,10 @@ impl Workspace {
         runs.filter_map(|run| run.program.as_ref()).for_each(engine::allow);
         fx.push(Effect::FocusAfterRender("stage"));
         if let Some(deck) = self.deck.as_mut().filter(|_| self.session.first_change.is_none()) {
+            if let Some(stop) = deck.linked_stop {
+                deck.show(Cursor::start_of(deck.index), &mut self.session, &mut self.view, fx);
+                return deck.seek_stop(stop, &mut self.session, fx);
+            }
             deck.restart_slide(&mut self.session, &mut self.view, fx);
             // Only a link gives the run of a slide a moment of its own.
             if first.position.is_none() {

@@ -28,6 +28,8 @@ pub(crate) struct EditedSlide {
     /// Unlike its number, this survives when slides are moved, added or removed.
     pub(crate) id: String,
     pub(crate) status: SlideStatus,
+    /// The slide as the talk had it after the last input, with the texts that are not on screen.
+    pub(crate) slide: Option<Slide>,
     /// What the slide had when it last agreed with the screen. `None` after a reload.
     pub(crate) stored: Option<SlideRuns>,
     /// What the screen had then. Opening a run may spell it differently.
@@ -47,7 +49,7 @@ pub(crate) enum SlideStatus {
 impl EditedSlide {
     /// A slide that is yet to be looked up in the talk.
     pub(crate) const fn new(id: String) -> Self {
-        Self { id, status: SlideStatus::Missing, stored: None, shown: None }
+        Self { id, status: SlideStatus::Missing, slide: None, stored: None, shown: None }
     }
 
     pub(crate) const fn index(&self) -> Option<usize> {
@@ -144,6 +146,7 @@ impl Workspace {
         self.edited_slide = Some(EditedSlide {
             id: slide.id.clone(),
             status: SlideStatus::Saved(index),
+            slide: Some(slide.clone()),
             stored: SlideRuns::of(slide),
             shown: Some(self.slide_runs()),
         });

@@ -29,6 +29,21 @@ impl Workspace {
         Ok(())
     }
 
+    /// Like [`Self::open`], but a slide that is being edited gets the run.
+    pub(crate) fn open_in_place(
+        &mut self,
+        saved: SavedRun,
+        fx: &mut Effects,
+    ) -> Result<(), String> {
+        let edited_slide = self.edited_slide.clone();
+        self.open(saved, Origin::Page, fx)?;
+        if edited_slide.is_some() {
+            // A slide has no older version for Back to return to.
+            (self.edited_slide, self.replaced) = (edited_slide, None);
+        }
+        Ok(())
+    }
+
     /// Replaces the runs and the deck.
     pub(super) fn load(&mut self, run: Run, fx: &mut Effects) {
         self.deck = None;
@@ -101,7 +116,7 @@ impl Workspace {
     pub(crate) fn open_system(&mut self, name: &str, fx: &mut Effects) {
         if name != self.pane().run.system.name || self.deck.is_some() {
             let result = catalog::require_system(name)
-                .and_then(|it| self.open((it.default_run)(), Origin::Page, fx));
+                .and_then(|system| self.open_in_place((system.default_run)(), fx));
             fx.report(result);
         }
     }

@@ -81,17 +81,15 @@ impl Workspace {
         let (own, (first, second)) = (deck.own_runs()?, &bookmark.runs);
         let changes = Changes::between(&own, first, second.as_ref())?;
         let is_held = self.pane().run.simulation.is_held();
-        // A run that waits for consent cannot look for its stop, but it keeps a saved position.
-        let needs_consent = first.program.is_some() && !deck.is_built_in();
         let moment = match (deck.exact_stop(&self.session), self.session.first_change) {
             // A run from its start is no moment of a slide, which may begin later.
             _ if first.position.is_none() && !is_held => return None,
             _ if first.position.is_none() && !changes.alter(&own) => String::new(),
             (Some(0), _) => String::new(),
-            (Some(stop), _) if !needs_consent => format!("&stop={stop}"),
+            (Some(stop), _) => format!("&stop={stop}"),
             // "Back to the script" returns to this pause point.
-            (_, Some(passed @ 1..)) => format!("&pause={passed}{}", changes.encode()),
-            (_, Some(0) | None) => changes.encode(),
+            (None, Some(passed @ 1..)) => format!("&pause={passed}{}", changes.encode()),
+            (None, Some(0) | None) => changes.encode(),
         };
         let arrangement = match deck.slide().view {
             Some(view) => Some(self.arrangement()).filter(|shown| *shown != view),
@@ -104,8 +102,9 @@ impl Workspace {
     fn link_without_deck(&self, bookmark: &Bookmark) -> Option<ShortLink> {
         if let Some(deck) = self.deck.as_ref().filter(|deck| deck.card().is_some()) {
             let card = Slide { notes: String::new(), ..deck.slide().clone() };
-            let alone =
+            let mut alone =
                 Deck { title: deck.deck.title.clone(), slides: vec![card], ..Deck::default() };
+            alone.remove_prose();
             return Some(ShortLink { url: self.links.deck_url(&alone)?, opens: Opens::Alone });
         }
         self.link_to_exercise(bookmark).or_else(|| self.link_to_scenario(bookmark)).or_else(|| {

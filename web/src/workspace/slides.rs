@@ -71,8 +71,9 @@ impl Workspace {
         } else if matches!(moment, Moment::Time { .. }) {
             OpenDeck::seek(moment, &mut self.session, fx);
         }
-        if let Some((deck, number)) = self.deck.as_ref().zip(linked.place.stop) {
+        if let Some((deck, number)) = self.deck.as_mut().zip(linked.place.stop) {
             deck.seek_stop(number, &mut self.session, fx);
+            deck.linked_stop = Some(number);
         }
         if let Some(changes) = linked.place.changes.clone() {
             let result = changes.and_then(|changes| self.change_slide(&changes, fx));

@@ -55,11 +55,12 @@ impl Destination {
 
     /// The systems that are needed to open it.
     pub(crate) fn systems(&self) -> Vec<&'static Listing> {
+        let mut systems: Vec<_> = self.links().into_iter().flat_map(Link::systems).collect();
         if self.has_own_talk() {
             // The talk may have got a run of any system since.
-            return catalog::LISTINGS.iter().chain([&catalog::user_node::LISTING]).collect();
+            systems.extend(catalog::LISTINGS.iter().chain([&catalog::user_node::LISTING]));
         }
-        self.links().into_iter().flat_map(Link::systems).collect()
+        systems
     }
 }
 

@@ -12,6 +12,7 @@
 //!
 //! Invariant: `end_us` and `STEPS_MAX` never change, because stored links depend on them.
 
+mod address;
 mod changes;
 mod link;
 mod needs;
@@ -23,6 +24,7 @@ use playback::{Seek, StopReason};
 use run_format::deck::Deck;
 use run_format::{SavedRun, Trigger, normalize, pair};
 
+pub use self::address::is_local;
 pub use self::changes::Changes;
 pub use self::link::{
     DECK_IN_STORAGE, EXERCISE_PARAMETER, Form, Link, LinkContent, LinkedDeck, LinkedRuns,

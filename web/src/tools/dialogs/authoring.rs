@@ -6,7 +6,7 @@ use run_format::deck::{self, Deck, DeckError};
 use run_format::{FileError, file};
 
 use super::{Dialog, Dialogs};
-use crate::pane::run::{Origin, linked_runs};
+use crate::pane::run::linked_runs;
 use crate::ui::effect::{Effect, Effects};
 use crate::ui::intent::{NewPausePoint, VersionIntent};
 use crate::workspace::Workspace;
@@ -17,11 +17,20 @@ impl Dialogs {
         workspace.session.pause(fx);
         if workspace.edited_slide.is_some() {
             // An older text would take the later changes from the slide.
-            self.editor.load_run(&workspace.session);
+            self.reset_editor(workspace);
         } else {
             self.editor.open(&workspace.session);
         }
         self.open = Some(Dialog::Editor);
+    }
+
+    /// Gives the editor the active run. The text replaces an edited slide, so it has all of its runs.
+    pub(super) fn reset_editor(&mut self, workspace: &Workspace) {
+        if workspace.edited_slide.is_some() {
+            self.editor.load_runs(&workspace.session);
+        } else {
+            self.editor.load_run(&workspace.session);
+        }
     }
 
     /// Opens the editor's text as a run or as the user's deck, or marks the line of its error.
@@ -161,19 +170,13 @@ fn open_run(
     let runs = linked_runs(link)
         .map_err(|error| locate(file::read(text).err(), error.cause.to_string()))?;
     let saved = &runs.first;
-    let edited_slide = workspace.edited_slide.clone();
-    workspace.open(saved.clone(), Origin::Page, fx).map_err(|message| {
+    workspace.open_in_place(saved.clone(), fx).map_err(|message| {
         let system = catalog::require_system(&saved.system).ok();
         let location =
             system.and_then(|system| Simulation::open(system.system, saved).err()?.location);
         (location.map_or(1, |location| file::line_of(text, &location.to_string())), message)
     })?;
     workspace.session.open_second_run(runs, fx);
-    if edited_slide.is_some() {
-        // The text is the new script of that slide.
-        workspace.edited_slide = edited_slide;
-        workspace.replaced = None;
-    }
     workspace.links.report_divergence(link, fx);
     fx.push(Effect::CloseDialog);
     Ok(())

@@ -66,7 +66,7 @@ impl Dialogs {
             DialogAction::Share => {
                 self.open_share(workspace, fx);
                 if workspace.edited_index().is_some() {
-                    fx.notify("This is one slide. To send your whole talk, choose “All slides”");
+                    fx.notify("This is one slide. For your whole talk, close this and choose “All slides”");
                 }
             }
             DialogAction::QrCode => self.open_qr_code(workspace, fx),
@@ -149,7 +149,7 @@ impl Dialogs {
             ToolAction::Editor => self.open_editor(workspace, fx),
             ToolAction::Apply => self.apply_editor_text(workspace, fx),
             ToolAction::Record => self.editor.load_recording(&mut workspace.session, fx),
-            ToolAction::ResetDraft => self.editor.load_run(&workspace.session),
+            ToolAction::ResetDraft => self.reset_editor(workspace),
             ToolAction::OpenCounterexample => self.model_check.open_counterexample(workspace, fx),
             ToolAction::StopModelCheck => self.model_check.stop(),
             ToolAction::StopExperiment => self.experiment.stop(),

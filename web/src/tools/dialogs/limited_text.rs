@@ -20,6 +20,9 @@ pub(super) struct LimitedTextProps {
     /// Its name, unless it is inside a label.
     #[prop_or_default]
     pub(super) label: Option<AttrValue>,
+    /// What an empty area shows.
+    #[prop_or_default]
+    pub(super) placeholder: Option<AttrValue>,
     pub(super) on_change: Callback<String>,
 }
 
@@ -32,7 +35,7 @@ struct Excess {
 
 #[function_component]
 pub(super) fn LimitedText(props: &LimitedTextProps) -> Html {
-    let LimitedTextProps { id, value, max, is_area, label, on_change } = props;
+    let LimitedTextProps { id, value, max, is_area, label, placeholder, on_change } = props;
     let excess = use_state(|| None::<Excess>);
     let shown =
         excess.as_ref().filter(|it| it.hides == *value).map_or(value, |it| &it.text).clone();
@@ -59,6 +62,7 @@ pub(super) fn LimitedText(props: &LimitedTextProps) -> Html {
                     class="field"
                     {id}
                     rows="3"
+                    {placeholder}
                     aria-label={label}
                     aria-invalid={invalid}
                     value={shown}

@@ -32,8 +32,6 @@ pub(crate) fn qr_code(link: Option<&str>) -> Html {
         }
     }
     let side = code.size() + 2 * QUIET_ZONE;
-    let is_local =
-        ["file:", "http://localhost", "http://127."].iter().any(|it| link.starts_with(it));
     html! {
         <>
             <svg
@@ -45,7 +43,7 @@ pub(crate) fn qr_code(link: Option<&str>) -> Html {
                 <path d={path} />
             </svg>
             if link.len() <= PRINTED_LINK_MAX { <p class="qr-link">{ link.to_owned() }</p> }
-            if is_local {
+            if catalog::links::is_local(link) {
                 <p class="hint">
                     { "Phones cannot reach this local page. Present from a published one." }
                 </p>

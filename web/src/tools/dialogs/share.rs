@@ -203,10 +203,7 @@ impl ShareState {
             Some(open) if open.shows_own_slide(&workspace.session) => {
                 (Slide { id: open.slide_id().to_owned(), ..open.slide().clone() }, deck_link)
             }
-            Some(open) => {
-                (Slide { start_us: open.slide().start_us, ..workspace.current_slide() }, page)
-            }
-            None => (workspace.current_slide(), page),
+            Some(_) | None => (changed_slide(workspace), page),
         };
         let title = self.heading(workspace).to_owned();
         let deck = Deck { title, slides: vec![slide], ..Deck::default() };
@@ -239,4 +236,16 @@ impl ShareState {
     pub(super) const fn picture_footer(&self) -> BelowStage {
         if self.includes_logs { BelowStage::Logs } else { BelowStage::Nothing }
     }
+}
+
+/// The open runs as a slide, with what the slide that they came from adds to them.
+fn changed_slide(workspace: &Workspace) -> Slide {
+    let origin = match (&workspace.deck, &workspace.edited_slide) {
+        (Some(open), _) => Some(open.slide()),
+        (None, Some(edited)) => edited.slide.as_ref(),
+        (None, None) => None,
+    };
+    let Some(origin) = origin else { return workspace.current_slide() };
+    let Slide { start_us, strip, code, notes, .. } = origin.clone();
+    Slide { start_us, strip, code, notes, ..workspace.current_slide() }
 }

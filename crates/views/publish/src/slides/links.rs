@@ -1,7 +1,7 @@
 //! The links from a slide file to the live page.
 
 use catalog::decks;
-use catalog::links::Links;
+use catalog::links::{Links, is_local};
 use run_format::deck::link::parameter;
 use run_format::deck::{Deck, Slide};
 
@@ -45,14 +45,8 @@ impl LiveLinks {
 
 /// Whether an address may open the page on another machine, and has no password in it.
 fn is_public(address: &str) -> bool {
-    let Some(("http" | "https", rest)) = address.split_once("://") else { return false };
-    let authority = rest.split('/').next().unwrap_or_default();
-    let host = authority.split(':').next().unwrap_or_default().trim_end_matches('.');
-    let is_local = host.rsplit('.').next() == Some("localhost")
-        || host == "0.0.0.0"
-        || host.starts_with("127.") && host.ends_with(|last: char| last.is_ascii_digit())
-        || authority.starts_with("[::1]");
-    !is_local && !authority.contains('@')
+    let authority = address.split('/').nth(2).unwrap_or_default();
+    !is_local(address) && !authority.contains('@')
 }
 
 #[cfg(test)]

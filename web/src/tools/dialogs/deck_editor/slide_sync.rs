@@ -22,18 +22,39 @@ use crate::workspace::{EditedSlide, SlideRuns, SlideStatus, Workspace};
 
 impl<S: Store> DeckDraft<S> {
     /// Appends the open runs as a slide, and returns its index unless the talk would exceed a limit.
-    /// An open deck stays open. Any other run is that slide from now on.
+    /// An open deck or a lecture goes on. Any other run is that slide from now on.
     pub(crate) fn add_open_runs(
         &mut self,
         workspace: &mut Workspace,
         fx: &mut Effects,
     ) -> Option<usize> {
+        if let Some(SlideStatus::Saved(index)) =
+            workspace.edited_slide.as_ref().map(|slide| slide.status)
+        {
+            return self.add_copy(index, workspace, fx);
+        }
         let start_us = workspace.deck.as_ref().map_or(0, |deck| deck.slide().start_us);
         let index = self.append(Slide { start_us, ..workspace.current_slide() }, fx)? - 1;
-        if workspace.deck.is_none() {
+        if workspace.deck.is_none() && !workspace.view.is_lecture {
             workspace.edit_slide(&self.slide_with_id(index, fx), index, fx);
         }
         Some(index)
+    }
+
+    /// Appends a copy of the edited slide, with its texts, and goes on to edit the copy.
+    fn add_copy(
+        &mut self,
+        index: usize,
+        workspace: &mut Workspace,
+        fx: &mut Effects,
+    ) -> Option<usize> {
+        let slide = Slide { id: String::new(), ..self.normalized().slides.get(index)?.clone() };
+        let copy_index = self.append(slide, fx)? - 1;
+        let edited = workspace.edited_slide.as_mut()?;
+        edited.id = self.slide_with_id(copy_index, fx).id;
+        edited.status = SlideStatus::Saved(copy_index);
+        fx.invalidate(Derived::SavedRun);
+        Some(copy_index)
     }
 
     /// Appends a run without faults, and opens it to be edited.
@@ -85,9 +106,11 @@ impl<S: Store> DeckDraft<S> {
         fx.invalidate(Derived::Title);
         fx.push(Effect::FocusAfterRender("slide-done"));
         // These runs must not replace a newer slide, or one whose slider has taken their captions.
-        let is_same_slide = self.normalized().slides.get(open.index) == Some(open.slide());
-        if !is_same_slide || open.moved_slider().is_some() {
-            self.add_open_runs(workspace, fx);
+        let stored = self.normalized().slides.get(open.index).and_then(SlideRuns::of);
+        if stored != SlideRuns::of(open.slide()) || open.moved_slider().is_some() {
+            if let Some(index) = self.add_open_runs(workspace, fx) {
+                fx.notify(format!("This run is now a slide of its own, number {}", index + 1));
+            }
             return;
         }
         workspace.edit_slide(&self.slide_with_id(open.index, fx), open.index, fx);
@@ -120,6 +143,7 @@ impl<S: Store> DeckDraft<S> {
             return;
         };
         edited.status = SlideStatus::Saved(index);
+        edited.slide = Some(slide.clone());
         if shown == before {
             return;
         }
@@ -160,6 +184,12 @@ impl<S: Store> DeckDraft<S> {
         if shown.runs != before.runs {
             slide.content = Content::Run(Box::new(workspace.runs_for_slide()));
         }
+        let has_other_system = shown.runs.0.system != before.runs.0.system;
+        if has_other_system {
+            // Its start, its lane and its highlights were chosen for the other run.
+            let Slide { id, content, view, table, notes, prose, conclusion, .. } = slide;
+            slide = Slide { id, view, table, notes, prose, conclusion, ..content.into() };
+        }
         let has_lost_slider = SliderRuns::of(&slide).is_err() && slide.slider.take().is_some();
         let mut copy = self.copy.clone();
         copy.replace(index, slide);
@@ -171,14 +201,22 @@ impl<S: Store> DeckDraft<S> {
         if !self.commit(copy, revision, fx) {
             return false;
         }
-        let loss = if has_lost_slider {
+        let loss = if has_other_system {
+            Some("its run of the other system".to_owned())
+        } else if has_lost_slider {
             Some("its slider".to_owned())
+        } else if before.runs.1.is_some() && shown.runs.1.is_none() {
+            Some("its second run".to_owned())
         } else {
             loss(&before.runs.0, &shown.runs.0, workspace)
         };
+        let number = index + 1;
         if let Some(loss) = loss {
-            let number = index + 1;
             fx.notify(format!("Slide {number} has lost {loss}. Undo is under “All slides”"));
+        } else if has_fault_before_pause(&before.runs.0, &shown.runs.0) {
+            fx.notify(format!(
+                "The later captions of slide {number} may no longer be true. Check them under “All slides”"
+            ));
         }
         true
     }
@@ -217,8 +255,13 @@ pub(super) fn system_of_new_run(workspace: &Workspace) -> System {
 
 /// The edited slide in this talk, with its index and its runs.
 fn find(talk: &Deck, edited: &EditedSlide) -> Option<(usize, Slide, SlideRuns)> {
-    let index = talk.slides.iter().position(|slide| slide.id == edited.id)?;
-    let slide = talk.slides[index].clone();
+    // Undo can go back to before the id was written down. An id that is only derived may also have
+    // passed to another slide, so it counts only with the same runs.
+    let is_edited = |(slide, id): (&Slide, String)| {
+        id == edited.id && (!slide.id.is_empty() || SlideRuns::of(slide) == edited.stored)
+    };
+    let index = talk.slides.iter().zip(talk.ids()).position(is_edited)?;
+    let slide = Slide { id: edited.id.clone(), ..talk.slides[index].clone() };
     let runs = SlideRuns::of(&slide)?;
     Some((index, slide, runs))
 }
@@ -228,11 +271,21 @@ fn loss(before: &SavedRun, after: &SavedRun, workspace: &Workspace) -> Option<St
     let lost = before.interventions.iter().filter(|fault| !after.interventions.contains(fault));
     let commands: Vec<String> = lost.map(|fault| format!("“{}”", fault.command)).collect();
     let frame = &workspace.pane().data.frame;
-    // A fault that can be redone was taken back on purpose.
-    if !commands.is_empty() && !frame.can_redo {
+    // A fault that can be redone was taken back on purpose, and a longer script has taken it over.
+    let has_longer_script = before.script.len() < after.script.len();
+    if !commands.is_empty() && !frame.can_redo && !has_longer_script {
         return Some(commands.join(", "));
     }
     let is_cut = before.suspension.is_none()
         && frame.script.iter().any(|action| action.state == ActionStatus::Suspended);
     is_cut.then(|| "the rest of its script, which this fault replaces".to_owned())
+}
+
+/// Whether a new fault comes before a pause that the author has written for the run without it.
+fn has_fault_before_pause(before: &SavedRun, after: &SavedRun) -> bool {
+    let Some(suspension) = &after.suspension else { return false };
+    let Some(last_pause_us) = suspension.kept_us.iter().max() else { return false };
+    let mut added =
+        after.interventions.iter().filter(|fault| !before.interventions.contains(fault));
+    added.any(|fault| fault.at_us < *last_pause_us)
 }

@@ -132,6 +132,7 @@ impl Form<'_> {
                 <LimitedText
                     id={format!("slide-stop-{tile}")}
                     label={kind}
+                    placeholder={action.solution.reveals.then_some("Shows the answer below")}
                     is_area=true
                     max={TEXT_MAX}
                     value={typed.unwrap_or(own).to_owned()}

@@ -1,12 +1,12 @@
 //! Edits of a slide's run reach that slide, whatever happens to the talk meanwhile.
 
-use catalog::links::Link;
+use catalog::links::{Link, LinkContent};
 use playback::Seek;
 use run_format::deck::{Content, Deck};
 
 use super::DeckDraft;
 use super::stop_row::StopRow;
-use crate::test_support::{MemoryStore, last_notice, workspace};
+use crate::test_support::{MemoryStore, install_engine, last_notice, workspace};
 use crate::tools::dialogs::editor::EditorState;
 use crate::ui::effect::Effects;
 use crate::ui::intent::{Edit, Field, NewPausePoint, RunAction};
@@ -121,6 +121,19 @@ fn earlier_fault_keeps_the_authors_pauses() {
     tab.draft.open_run(1, 0, &mut tab.page, &mut tab.fx);
     tab.inject(500, "crash s2");
     assert_eq!(captions(&tab.draft.normalized(), 1), ["Mine."]);
+    assert!(last_notice(&tab.fx).unwrap().contains("may no longer be true"));
+}
+
+#[test]
+fn another_system_goes_to_the_slide() {
+    let mut tab = Tab::editing(&MemoryStore::default());
+    tab.edit(Edit::SetText(Field::Notes(1), "Mine".to_owned()));
+    tab.page.open_system("paxos", &mut tab.fx);
+    tab.sync();
+    assert!(last_notice(&tab.fx).unwrap().contains("has lost its run"));
+    tab.inject(10, "crash a1");
+    assert_eq!(tab.faults(), ["", "crash a1"]);
+    assert_eq!(tab.draft.normalized().slides[1].notes, "Mine");
 }
 
 #[test]
@@ -218,4 +231,69 @@ fn first_pause_leaves_the_table_its_room() {
     let before = tab.page.pane().table_room.log_width;
     tab.pause(400, "One.");
     assert_eq!(tab.page.pane().table_room.log_width, before);
+}
+
+#[test]
+fn copy_has_the_texts_and_takes_the_edits() {
+    let mut tab = Tab::editing(&MemoryStore::default());
+    tab.edit(Edit::SetText(Field::Notes(1), "Mine".to_owned()));
+    tab.draft.add_open_runs(&mut tab.page, &mut tab.fx);
+    tab.inject(500, "crash s2");
+    assert_eq!(tab.faults(), ["", "", "crash s2"]);
+    assert_eq!(tab.draft.normalized().slides[2].notes, "Mine");
+}
+
+#[test]
+fn undo_keeps_the_edited_slide() {
+    let mut tab = Tab::open(&MemoryStore::default());
+    tab.draft.append(tab.page.current_slide(), &mut tab.fx);
+    tab.edit(Edit::SetText(Field::DeckTitle, "Mine".to_owned()));
+    tab.draft.open_run(0, 0, &mut tab.page, &mut tab.fx);
+    tab.edit(Edit::Undo);
+    tab.inject(500, "crash s2");
+    assert_eq!(tab.faults(), ["crash s2"]);
+}
+
+#[test]
+fn run_added_in_a_lecture_is_not_edited() {
+    let mut tab = Tab::open(&MemoryStore::default());
+    tab.page.view.is_lecture = true;
+    tab.draft.add_open_runs(&mut tab.page, &mut tab.fx);
+    tab.inject(500, "crash s2");
+    assert_eq!(tab.faults(), [""]);
+    assert!(tab.page.view.is_lecture);
+}
+
+#[test]
+fn kept_fault_joins_a_slide_with_new_notes() {
+    let mut tab = Tab::editing(&MemoryStore::default());
+    tab.draft.present(&mut tab.page, &mut tab.fx);
+    tab.page.go_to_slide(1, &mut tab.fx);
+    tab.inject(500, "crash s2");
+    tab.edit(Edit::SetText(Field::Notes(1), "Mine".to_owned()));
+    tab.draft.keep_change(&mut tab.page, &mut tab.fx);
+    tab.sync();
+    assert_eq!(tab.faults(), ["", "crash s2"]);
+}
+
+#[test]
+fn text_of_a_comparison_has_both_runs() {
+    let mut tab = Tab::open(&MemoryStore::default());
+    tab.page.follow_link(&Link::parse("#scenario=five-instead-of-three"), &mut tab.fx).unwrap();
+    tab.editor.load_runs(&tab.page.session);
+    let LinkContent::Runs(runs) = Link::parse_file(&tab.editor.draft.text).content else {
+        panic!("it is a scenario file")
+    };
+    assert!(runs.second.is_some());
+}
+
+#[test]
+fn reloaded_copy_of_a_lesson_needs_its_code() {
+    install_engine();
+    let mut tab = Tab::open(&MemoryStore::default());
+    tab.page.present(catalog::decks::built_in("gossip").unwrap().deck(), &mut tab.fx);
+    let needed = Destination::of_entry(tab.page.history_entry(), || None).systems();
+    for listing in Link::parse("#deck=gossip").systems() {
+        assert!(needed.iter().any(|other| std::ptr::eq(*other, listing)));
+    }
 }

@@ -124,6 +124,12 @@ impl<S: Store> EditorState<S> {
         self.show_generated(file::write(&session.runs.active.run.simulation.save(OpensAt::Start)));
     }
 
+    /// Shows both runs of a comparison, or else the only one.
+    pub(crate) fn load_runs(&mut self, session: &Session) {
+        let (first, second) = session.save(OpensAt::Start);
+        self.show_generated(run_format::pair::write_optional(&first, second.as_ref()));
+    }
+
     /// Shows a deck: as the user typed it, unless it has changed since. A text that still waits to
     /// be corrected or applied stays instead.
     pub(crate) fn load_deck(&mut self, deck: &Deck, fx: &mut Effects) {

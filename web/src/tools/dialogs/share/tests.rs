@@ -244,6 +244,7 @@ action = [{ at = "1ms", say = "One", beat = true }, { at = "2ms", say = "Two", b
     perform(Act::NextStop, &mut page, rng);
     let (link, expected) = (copied(&mut share(&mut page, [])), screen(&page));
     assert_eq!(page.pane().pause_points_passed(), 2);
+    assert!(link.ends_with("&stop=2"), "as in the links of a slide file: {link}");
     // Consent is kept for each thread.
     let recipient = std::thread::spawn(move || screen(&open(&link)));
     assert_eq!(recipient.join().unwrap(), expected);
@@ -293,6 +294,7 @@ fn random_moments_open_again() {
         let count = if has_run { rng.below(5) } else { 0 };
         let acts: Vec<Act> = (0..count).map(|_| rng.choose(ACTS)).collect();
         let link = assert_round_trip(start, &acts, &mut Rng::new(seed));
+        assert_eq!(link.starts_with("#deck="), start.starts_with("#deck="), "{start}: {link}");
         assert!(link.len() < 300, "{start} after {acts:?}: {link}");
     }
 }
@@ -399,13 +401,24 @@ fn long_deck_gives_way_to_its_slide() {
     page.go_to_slide(1, &mut Effects::default());
     let state = share(page, []);
     assert_eq!(state.link.as_ref().unwrap().opens, Opens::OwnDeck);
-    assert_eq!(state.warnings(page).len(), 2, "its length and its notes");
+    assert_eq!(state.warnings(page).len(), 3, "its address, its length and its notes");
     assert!(state.scannable_link(page).unwrap().starts_with("#scenario=split-vote"));
 
     let page = &mut deck_with_noise(12);
     assert_eq!(share(page, [ShareIntent::Scope(ShareScope::WholeDeck)]).link, None);
     let mut state = share(page, []);
-    assert_eq!(state.warnings(page), [""; 0]);
+    assert_eq!(state.warnings(page).len(), 1, "its address");
     assert_eq!(state.description(page), "Without the other slides.");
     assert_eq!(open(&copied(&mut state)).deck.unwrap().card().unwrap().title, "Welcome");
+}
+
+#[test]
+fn slide_file_keeps_the_notes_after_a_fault() {
+    let mut page = open("#deck=raft&slide=split-vote&stop=2");
+    let notes = page.deck.as_ref().unwrap().slide().notes.clone();
+    assert!(!notes.is_empty());
+    perform(Act::Crash, &mut page, &mut Rng::new(1));
+    let state = share(&mut page, [ShareIntent::Toggle(SharePanel::Slides)]);
+    let Some(Panel::Slides { deck, .. }) = &state.panel else { panic!("the panel is open") };
+    assert_eq!(deck.slides[0].notes, notes);
 }

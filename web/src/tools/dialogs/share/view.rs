@@ -121,10 +121,11 @@ impl ShareState {
             warnings.push(format!("{error}. The run is shared with the earlier code."));
         }
         let Some(ShortLink { url, opens }) = &self.link else { return warnings };
-        if url.starts_with("file:") {
-            let text = "This link points to a file, so it works on this machine only.";
+        if catalog::links::is_local(url) {
+            let text = "This page is not published, so its link works on this machine only.";
             warnings.push(text.to_owned());
-        } else if SAFE_LENGTH < url.len() {
+        }
+        if SAFE_LENGTH < url.len() {
             warnings.push(format!(
                 "Some chat apps cut off a link of {} characters. A file is safer.",
                 url.len()
