@@ -206,7 +206,7 @@ test("a key that is repeated during a download acts once", async () => {
     }
     return window.synod.settled();
   });
-  await eventually.match(() => page.locator("#app").innerText(), /Added as slide 1\b/);
+  await eventually.match(() => page.locator("#app").innerText(), /Slide 1 of your talk/);
   await page.done();
 });
 

@@ -112,13 +112,36 @@ impl Workspace {
         }
     }
 
-    /// Opens the default run of another system.
+    /// Opens the default run of another system. An edited slide gets it only if that costs no work.
     pub(crate) fn open_system(&mut self, name: &str, fx: &mut Effects) {
-        if name != self.pane().run.system.name || self.deck.is_some() {
-            let result = catalog::require_system(name)
-                .and_then(|system| self.open_in_place((system.default_run)(), fx));
-            fx.report(result);
+        if name == self.pane().run.system.name && self.deck.is_none() {
+            return;
         }
+        let Some(system) = fx.report(catalog::require_system(name)) else { return };
+        let run = (system.default_run)();
+        let Some(index) = self.edited_index().filter(|_| !self.is_plain_run()) else {
+            let result = self.open_in_place(run, fx);
+            fx.report(result);
+            return;
+        };
+        let result = self.open(run, Origin::Page, fx);
+        if fx.report(result).is_some() {
+            let number = index + 1;
+            fx.notify(format!(
+                "Slide {number} is saved. This run is not in your talk: Shift+A adds it"
+            ));
+        }
+    }
+
+    /// Whether the only run is its system's default, apart from its settings.
+    fn is_plain_run(&self) -> bool {
+        let (run, second) = self.session.save(playback::OpensAt::Start);
+        let default = (self.pane().run.system.default_run)();
+        second.is_none()
+            && run.interventions.is_empty()
+            && run.program.is_none()
+            && run.script == default.script
+            && run.title == default.title
     }
 
     /// Opens a built-in scenario or comparison at its first caption.

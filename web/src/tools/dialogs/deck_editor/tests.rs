@@ -134,6 +134,23 @@ fn another_system_goes_to_the_slide() {
     tab.inject(10, "crash a1");
     assert_eq!(tab.faults(), ["", "crash a1"]);
     assert_eq!(tab.draft.normalized().slides[1].notes, "Mine");
+
+    // Now it has work to lose.
+    tab.page.open_system("raft", &mut tab.fx);
+    tab.sync();
+    assert!(last_notice(&tab.fx).unwrap().contains("not in your talk"));
+    assert_eq!((tab.status(), tab.faults()[1].as_str()), (None, "crash a1"));
+}
+
+#[test]
+fn new_run_of_any_system_can_change_its_system() {
+    let mut tab = Tab::open(&MemoryStore::default());
+    tab.draft.add_new_run(&mut tab.page, &mut tab.fx);
+    for listing in catalog::LISTINGS.iter().rev() {
+        tab.page.open_system(listing.name, &mut tab.fx);
+        tab.sync();
+        assert_eq!(tab.status(), Some(SlideStatus::Saved(0)), "{}", listing.name);
+    }
 }
 
 #[test]
