@@ -13,6 +13,8 @@ const server = await serve();
 const browser = await launch();
 try {
   const page = await browser.newPage({ viewport: { width: 1280, height: 800 } });
+  // Only all controls show the counter that says when the stops are known.
+  await page.addInitScript(() => localStorage.setItem("synod.controls", "all"));
   await page.goto(server.url);
   await page.waitForFunction(() => document.documentElement.dataset.parts);
   const results = [];
