@@ -1,7 +1,7 @@
 //! The features that act on the whole workspace, each with its state, its actions and its view.
 //!
 //! Most of their code is in a part that the release page fetches later. What puts code there is
-//! not this folder, but that only [`catalog::in_part`] leads to it.
+//! not this folder, but that only [`system_api::in_part!`] leads to it.
 
 pub(crate) mod dialogs;
 pub(crate) mod export;

@@ -39,7 +39,7 @@ impl Mention {
     }
 }
 
-/// The [`names`] in an author's text that stand only for what is in the spotlight. Tints on their
+/// The [`names()`] in an author's text that stand only for what is in the spotlight. Tints on their
 /// context would dilute them.
 pub fn highlighted_names(text: &str, scene: &Scene) -> Vec<Mention> {
     if scene.spotlight.is_empty() {
