@@ -2,6 +2,7 @@
 //! and suppresses repeats. [`Captions`] has the sentences.
 
 mod captions;
+mod look_ahead;
 
 use std::collections::BTreeSet;
 
@@ -14,11 +15,12 @@ use view_model::Weight;
 
 pub use self::captions::Captions;
 pub(crate) use self::captions::News;
+pub(crate) use self::look_ahead::LookAhead;
 use crate::pause_points::PauseFinder;
 use crate::replay::{Observation, Observer};
-use crate::timeline::{Granularity, has_new_violation};
+use crate::timeline::Granularity;
 use crate::what_if::Stops;
-use crate::{NarratedAdvance, NextNarration, Novelty, StopReason, Timeline};
+use crate::{NarratedAdvance, Novelty, StopReason, Timeline};
 
 /// Remembers what has been narrated.
 #[derive(Clone)]
@@ -81,42 +83,6 @@ impl Narrator {
             novelty = Novelty::Scripted;
         }
         NarratedAdvance { at_us: playhead.at.0, stop, novelty }
-    }
-
-    /// Finds the next narrated event that is not a repeat, at most `steps_max` steps ahead.
-    pub(crate) fn look_ahead(
-        &self,
-        timeline: &Timeline,
-        stops: &Stops,
-        steps_max: u32,
-    ) -> NextNarration {
-        let here = timeline.playhead().moment();
-        let hop_us = timeline.saved().network.delay.draw(u64::MAX / 2);
-        let next = |at_us: u64, is_sent: bool, novelty| {
-            let from_us = if is_sent { at_us.saturating_sub(hop_us) } else { at_us };
-            NextNarration { at_us, from_us, novelty, hop_us }
-        };
-        if let Some(stop) = stops.awaited(here) {
-            return next(stop.at.0, true, Novelty::Scripted);
-        }
-        let mut narrator = self.clone();
-        let mut found = next(here.at.0, false, Novelty::None);
-        let mut observer = |seen: Observation<'_>| {
-            narrator.observe(seen);
-            let at_us = found.at_us.max(seen.advance.at().0);
-            if narrator.novelty < Novelty::New
-                && !has_new_violation(seen.run, timeline.violation_reported())
-            {
-                found = next(at_us, false, Novelty::None);
-                return None;
-            }
-            let choice = seen.step().map(|step| &step.choice);
-            let is_sent = matches!(choice, Some(Choice::Deliver(_) | Choice::Sync(_)));
-            found = next(at_us, is_sent, narrator.novelty.max(Novelty::New));
-            Some(StopReason::Reached)
-        };
-        let reason = timeline.replay_ahead().play(&mut timeline.budget(steps_max), &mut observer);
-        if reason == StopReason::TimedOut { next(u64::MAX, false, Novelty::None) } else { found }
     }
 
     fn rate_choice(&mut self, choice: &Choice<Node>) -> Novelty {
@@ -202,16 +168,5 @@ mod tests {
     fn only_captions_ahead_are_scripted() {
         let caption = |seconds| Action { caption: "Look.".to_owned(), ..action(seconds, "") };
         assert_eq!(novelties(&[caption(1), caption(2)]), [Novelty::Scripted]);
-    }
-
-    #[test]
-    fn look_ahead_predicts_where_play_stops() {
-        let mut timeline = timeline_at(1, &[action(2, "crash leader")]);
-        let mut narrator = narrator(&timeline);
-        let stops = Stops::default();
-        let next = narrator.look_ahead(&timeline, &stops, u32::MAX);
-        assert_eq!((next.at_us, next.novelty), (2 * SECOND_US, Novelty::New));
-        let played = narrator.play(&mut timeline, &stops, Micros(9 * SECOND_US), u32::MAX);
-        assert_eq!((played.at_us, played.novelty), (next.at_us, next.novelty));
     }
 }

@@ -11,7 +11,7 @@
 
 use view_model::Narration;
 
-use crate::narration::News;
+use crate::narration::{LookAhead, News};
 use crate::{Captions, NarratedAdvance, NextNarration, Novelty, Simulation, StopReason};
 
 /// The minimum time for which a narration is shown.
@@ -51,7 +51,6 @@ pub struct PairedRun<'a> {
 /// Plays a run at the automatic speed.
 ///
 /// Times that end in `_us` are simulated, those that end in `_ms` are real.
-#[derive(Debug)]
 pub struct Pace {
     at_us: f64,
     /// The narration on screen, and the time at which it counts as read.
@@ -66,7 +65,7 @@ pub struct Pace {
     last_us: f64,
     /// The smoothed interval between repeated narrations.
     repeat_interval_us: f64,
-    next: NextNarration,
+    look_ahead: LookAhead,
     steps_ahead: u32,
 }
 
@@ -80,9 +79,9 @@ impl Pace {
     pub fn new(simulation: &mut Simulation, now_ms: f64, steps_ahead: u32) -> Self {
         simulation.start_narration();
         let at_us = to_float(simulation.position().at_us);
-        let next = simulation.next_narration(steps_ahead);
+        let look_ahead = start_look_ahead(simulation, steps_ahead);
         // Start as if the last event were two hops ago, so that playback accelerates at once.
-        let last_us = at_us - 2.0 * hop(next);
+        let last_us = at_us - 2.0 * hop(look_ahead.next);
         let captions = simulation.captions();
         let news = captions.news();
         Self {
@@ -94,7 +93,7 @@ impl Pace {
             new_us: last_us,
             last_us,
             repeat_interval_us: 0.0,
-            next,
+            look_ahead,
             steps_ahead,
         }
     }
@@ -128,17 +127,17 @@ impl Pace {
 
     /// The current speed, in simulated microseconds per real millisecond.
     pub fn speed(&self, now_ms: f64) -> f64 {
-        let slow = hop(self.next) / HOP_MS;
-        let awaited = self.next.novelty != Novelty::None;
-        let just_after = self.at_us < self.new_us + 2.0 * hop(self.next);
-        let just_before = awaited && to_float(self.next.from_us) <= self.at_us;
+        let slow = hop(self.next()) / HOP_MS;
+        let awaited = self.next().novelty != Novelty::None;
+        let just_after = self.at_us < self.new_us + 2.0 * hop(self.next());
+        let just_before = awaited && to_float(self.next().from_us) <= self.at_us;
         let speed = if just_after || just_before {
             slow
         } else {
             let accelerated = (self.at_us - self.last_us) / ACCELERATION_MS;
             accelerated.max(self.repeat_interval_us / REPEAT_MS).clamp(slow, FASTEST.max(slow))
         };
-        let (left_us, left_ms) = (to_float(self.next.at_us) - self.at_us, self.read_ms - now_ms);
+        let (left_us, left_ms) = (to_float(self.next().at_us) - self.at_us, self.read_ms - now_ms);
         match awaited && 0.0 < left_ms {
             true if left_us < 1.0 => 0.0,
             true => speed.min(left_us / left_ms),
@@ -156,6 +155,10 @@ impl Pace {
         at_pause_points: AtPausePoints,
         has_time: &mut dyn FnMut() -> bool,
     ) -> Option<StopReason> {
+        self.look_further(simulation, has_time);
+        if let Some(PairedRun { pace, simulation }) = &mut paired {
+            pace.look_further(simulation, has_time);
+        }
         let mut left_ms = passed_ms;
         while SHORTEST_MS < left_ms {
             let mut speed = self.speed(now_ms - left_ms);
@@ -165,9 +168,12 @@ impl Pace {
             if speed <= 0.0 {
                 return None;
             }
-            let mut target_us = self.clamp_to_speed_change(self.at_us + speed * left_ms);
+            let mut target_us = self.clamp_target(self.at_us + speed * left_ms);
             if let Some(paired) = &paired {
-                target_us = paired.pace.clamp_to_speed_change(target_us);
+                target_us = paired.pace.clamp_target(target_us);
+            }
+            if target_us <= self.at_us {
+                return None;
             }
             left_ms -= (target_us - self.at_us) / speed;
             let advanced = advance_in_slices(simulation, to_integer(target_us), has_time);
@@ -224,9 +230,28 @@ impl Pace {
         }
     }
 
-    /// This time, or an earlier one at which the speed changes.
-    fn clamp_to_speed_change(&self, target_us: f64) -> f64 {
-        let edges = [self.next.from_us, self.next.at_us].map(to_float);
+    const fn next(&self) -> NextNarration {
+        self.look_ahead.next
+    }
+
+    /// Goes on with the look-ahead for one slice, and then while there is time.
+    fn look_further(&mut self, simulation: &Simulation, has_time: &mut dyn FnMut() -> bool) {
+        while self.look_ahead.is_searching() {
+            self.look_ahead.resume(simulation.timeline(), simulation.steps_per_slice(), u64::MAX);
+            if !has_time() {
+                return;
+            }
+        }
+    }
+
+    /// This time, or an earlier one at which the speed changes or may have to.
+    fn clamp_target(&self, target_us: f64) -> f64 {
+        let next = self.next();
+        if self.look_ahead.is_searching() {
+            // The very next step of the search may find an event, whose message must be seen.
+            return target_us.min(to_float(next.at_us.saturating_sub(next.hop_us)));
+        }
+        let edges = [next.from_us, next.at_us].map(to_float);
         edges.into_iter().filter(|edge| self.at_us < *edge).fold(target_us, f64::min)
     }
 
@@ -243,13 +268,13 @@ impl Pace {
         if Novelty::New <= novelty {
             (self.new_us, self.last_us, self.repeat_interval_us) = (self.at_us, self.at_us, 0.0);
         }
-        if Novelty::New <= novelty || self.next.at_us <= to_integer(self.at_us) {
-            self.next = simulation.next_narration(self.steps_ahead);
+        if Novelty::New <= novelty || self.next().at_us <= to_integer(self.at_us) {
+            self.look_ahead = start_look_ahead(simulation, self.steps_ahead);
         }
         let captions = simulation.captions();
         match novelty {
             // A caption of the script about the same event takes precedence.
-            Novelty::New if self.next.novelty == Novelty::Scripted && self.hops_left() <= 1.0 => {
+            Novelty::New if self.next().novelty == Novelty::Scripted && self.hops_left() <= 1.0 => {
                 self.is_behind = false;
             }
             Novelty::New | Novelty::Scripted => return self.show(&captions, now_ms),
@@ -265,8 +290,8 @@ impl Pace {
     fn on_repeat(&mut self, captions: &Captions<'_>, now_ms: f64) {
         let latest = captions.narration();
         let is_read = self.is_read(now_ms);
-        let left_ms = (to_float(self.next.at_us) - self.at_us) / self.speed(now_ms);
-        if is_read && (self.next.novelty == Novelty::None || reading_ms(&latest) <= left_ms) {
+        let left_ms = (to_float(self.next().at_us) - self.at_us) / self.speed(now_ms);
+        if is_read && (self.next().novelty == Novelty::None || reading_ms(&latest) <= left_ms) {
             self.show(captions, now_ms);
         } else if self.narration.is_caption {
             self.is_behind = false;
@@ -278,7 +303,7 @@ impl Pace {
     }
 
     fn hops_left(&self) -> f64 {
-        (to_float(self.next.at_us) - self.at_us) / hop(self.next)
+        (to_float(self.next().at_us) - self.at_us) / hop(self.next())
     }
 
     /// Takes the news at the playhead, without more time to read it.
@@ -296,6 +321,19 @@ impl Pace {
         }
         self.narration = narration;
     }
+}
+
+/// Looks ahead from the playhead. A user's code is too slow to do all of that in one frame, so it
+/// only covers the next hop, on which the present narration depends.
+fn start_look_ahead(simulation: &Simulation, steps_max: u32) -> LookAhead {
+    let mut look_ahead = simulation.look_ahead(steps_max);
+    let until_us = if simulation.runs_program() {
+        simulation.position().at_us.saturating_add(look_ahead.next.hop_us)
+    } else {
+        u64::MAX
+    };
+    look_ahead.resume(simulation.timeline(), steps_max, until_us);
+    look_ahead
 }
 
 /// Plays up to this time or the next narrated event, but no longer than there is time.

@@ -10,7 +10,7 @@ use system_api::SystemRef;
 use view_model::{EventLog, Frame, Outcome, Position, StepRecord, Topic, Waiting};
 
 use crate::command::Command;
-use crate::narration::Narrator;
+use crate::narration::{LookAhead, Narrator};
 use crate::pause_points::Navigator;
 use crate::split::single_commands;
 use crate::views::operations::OperationLog;
@@ -76,8 +76,11 @@ impl Simulation {
     /// How many steps to play between two checks of a frame's time budget. A step of a user's code
     /// takes far longer than one of a built-in system.
     pub fn steps_per_slice(&self) -> u32 {
-        let runs_program = self.timeline.playhead().world().config().system.runs_program();
-        if runs_program { 10 } else { 200 }
+        if self.runs_program() { 10 } else { 200 }
+    }
+
+    pub(crate) fn runs_program(&self) -> bool {
+        self.timeline.playhead().world().config().system.runs_program()
     }
 
     /// Short for [`Timeline::position`].
@@ -209,9 +212,16 @@ impl Simulation {
     /// Finds the next narrated event that is not a repeat, at most `steps_max` steps ahead. The
     /// playhead does not move.
     pub fn next_narration(&self, steps_max: u32) -> NextNarration {
+        let mut look_ahead = self.look_ahead(steps_max);
+        look_ahead.resume(&self.timeline, steps_max, u64::MAX);
+        look_ahead.next
+    }
+
+    /// Prepares the search of [`Self::next_narration`].
+    pub(crate) fn look_ahead(&self, steps_max: u32) -> LookAhead {
         // The stops will replace whatever it would find, and an empty result is asked for again.
         let steps_max = if self.consequences.is_planning() { 0 } else { steps_max };
-        self.narrator.look_ahead(&self.timeline, self.consequences.stops(), steps_max)
+        LookAhead::new(&self.narrator, &self.timeline, self.consequences.stops(), steps_max)
     }
 
     fn navigate<'a>(
