@@ -39,7 +39,9 @@ impl FrameLoop {
 
     pub(crate) fn start(&mut self, times: (f64, f64), budget_ms: f64) -> AnimationFrame {
         let frame = self.source.take(times, budget_ms);
-        self.started_ms = Some(frame.started_ms);
+        // After a long update, Yew lets the next frame begin before it renders. Both then count as
+        // one, or the longest frames would never be reported.
+        self.started_ms.get_or_insert(frame.started_ms);
         frame
     }
 
