@@ -319,6 +319,18 @@ test("PageDown alone shows the fragments of a slide, the stops of its embed from
   await eventually.equal(slide, 2);
 });
 
+test("PageDown starts an embed whose fragment has not begun to fade in yet", async (t) => {
+  const { page, slide, ready } = await talk(t, embed("deck=raft&slide=sources", 'class="fragment"'));
+  // On a busy machine, two presses can come before the next frame.
+  await page.evaluate(() => {
+    const press = { key: "PageDown", keyCode: 34, bubbles: true, cancelable: true };
+    document.body.dispatchEvent(new KeyboardEvent("keydown", press));
+    document.body.dispatchEvent(new KeyboardEvent("keydown", press));
+  });
+  assert.equal(await slide(), 1);
+  await ready(1);
+});
+
 test("PageDown passes two embeds of a slide in turn, at the height that the host has given them", async (t) => {
   const { page, slide, ready } = await talk(t, embed("deck=raft&slide=sources", 'style="height: 300px"').repeat(2));
   assert.equal(await page.locator("synod-run").first().evaluate((element) => element.offsetHeight), 300);

@@ -104,7 +104,10 @@
       if (!isSlideShow()) {
         return document.activeElement === this;
       }
-      const isHidden = getComputedStyle(this).visibility !== "visible" || this.closest('[aria-hidden="true"], [hidden]') !== null;
+      // A fragment of reveal.js that fades in is invisible until the next frame.
+      const isFading = (this.closest(".fragment.visible")?.getAnimations().length ?? 0) > 0;
+      const isVisible = isFading || getComputedStyle(this).visibility === "visible";
+      const isHidden = !isVisible || this.closest('[aria-hidden="true"], [hidden]') !== null;
       // reveal.js says which slide is shown, even while they move, and when it shows none.
       if (this.closest(".reveal")) {
         return !isHidden && this.closest(".reveal:not(.overview, .paused) .slides section.present") !== null;
