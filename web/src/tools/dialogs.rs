@@ -55,7 +55,9 @@ use crate::base::ByAddress;
 use crate::ports::storage::StorageArea;
 use crate::session::Session;
 use crate::ui::effect::{Effect, Effects};
-use crate::ui::intent::{Action, DialogAction, Image, Intent, SingleKeys, ToolAction};
+use crate::ui::intent::{
+    Action, DialogAction, Image, Intent, NewPausePoint, SingleKeys, ToolAction,
+};
 use crate::ui::slot::Slot;
 use crate::workspace::Workspace;
 
@@ -189,6 +191,8 @@ pub(crate) struct Dialogs {
     pub(crate) share: ShareState,
     pub(crate) model_check: ModelCheckState,
     pub(crate) experiment: ExperimentState,
+    /// What has been typed into "Add a pause here", until it is added.
+    pause: NewPausePoint,
     /// The scenarios of the gallery with their thumbnails. They are parsed on first use.
     cards: OnceCell<ByAddress<Vec<Card>>>,
     /// The course, with the reader's progress when the gallery was opened.
@@ -214,6 +218,7 @@ impl Dialogs {
             share: ShareState::default(),
             model_check: ModelCheckState::Idle,
             experiment: ExperimentState::default(),
+            pause: NewPausePoint::default(),
             cards: OnceCell::new(),
             lessons: ByAddress::new(Vec::new()),
         }
@@ -259,7 +264,8 @@ impl Dialogs {
 
     pub(crate) fn open_share(&mut self, workspace: &mut Workspace, fx: &mut Effects) {
         workspace.session.pause(fx);
-        (self.open, self.share) = (Some(Dialog::Share), ShareState::new(workspace));
+        self.share = ShareState::new(workspace, self.edited_talk(workspace));
+        self.open = Some(Dialog::Share);
     }
 
     pub(crate) fn open_qr_code(&mut self, workspace: &mut Workspace, fx: &mut Effects) {
@@ -267,7 +273,7 @@ impl Dialogs {
         let url = if self.open == Some(Dialog::Share) {
             self.share.scannable_link(workspace)
         } else {
-            ShareState::new(workspace).scannable_link(workspace)
+            ShareState::new(workspace, None).scannable_link(workspace)
         };
         self.switch_to(Dialog::Qr { url }, fx);
     }
@@ -391,8 +397,9 @@ impl Dialogs {
                 ("Model check", "", self.model_check.view(system, &data.frame, &intent))
             }
             Dialog::NewPausePoint { answer_after } => {
-                let answer_after = answer_after.clone();
-                ("Add a pause here", "", html! { <PauseForm {answer_after} {notice} {intent} /> })
+                let (typed, answer_after) = (self.pause.clone(), answer_after.clone());
+                let body = html! { <PauseForm {typed} {answer_after} {notice} {intent} /> };
+                ("Add a pause here", "", body)
             }
             Dialog::Overview => {
                 let open = workspace.deck.as_ref()?;

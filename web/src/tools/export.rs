@@ -42,7 +42,7 @@ pub(crate) fn copy_deck_link(open_deck: &Deck, workspace: &Workspace, fx: &mut E
         fx.push(Effect::Copy(url));
     } else {
         deck(open_deck, fx);
-        fx.notify("The deck is too long for a link, so it is saved as a file");
+        fx.notify("The talk is too long for a link, so it is saved as a file");
     }
 }
 

@@ -20,7 +20,7 @@ mod workbench;
 
 pub(crate) use self::action::Action;
 pub(crate) use self::comparison::{ComparisonAction, ComparisonIntent, Variation};
-pub(crate) use self::deck::{DeckIntent, Edit, Field, NewPausePoint, SolutionField};
+pub(crate) use self::deck::{DeckIntent, Edit, Field, NewPausePoint, PauseEdit, SolutionField};
 pub(crate) use self::diagram::{DiagramFile, DiagramIntent, DiagramOption};
 pub(crate) use self::dialog::{
     DialogAction, DialogIntent, ExportAction, Image, ShareIntent, SharePanel, ShareScope,

@@ -72,12 +72,12 @@ impl Dialogs {
         }
     }
 
-    pub(super) fn add_pause(
-        &mut self,
-        pause: &NewPausePoint,
-        workspace: &mut Workspace,
-        fx: &mut Effects,
-    ) {
+    pub(super) fn add_pause(&mut self, workspace: &mut Workspace, fx: &mut Effects) {
+        let Some(Dialog::NewPausePoint { answer_after }) = &self.open else { return };
+        let mut pause = self.pause.clone();
+        if pause.answer_after.trim().is_empty() {
+            pause.answer_after.clone_from(answer_after);
+        }
         // The runs of a presented slide are thrown away at the next one.
         let presented = workspace.deck.as_ref().filter(|deck| {
             let is_as_stored = !workspace.is_off_script() && deck.moved_slider().is_none();
@@ -90,6 +90,7 @@ impl Dialogs {
             }
         }
         if pause.add_to(&mut workspace.session, fx) {
+            self.pause = NewPausePoint::default();
             fx.notify(match workspace.edited_index() {
                 Some(index) => format!("Pause added to slide {}", index + 1),
                 None => "Pause added. This run is not in your talk: Shift+A adds it".to_owned(),

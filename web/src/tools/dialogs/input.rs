@@ -1,6 +1,7 @@
 //! Handles the inputs that open a dialog or come from one.
 
 use render::svg::Theme;
+use run_format::deck::Deck;
 use yew::{Callback, Html};
 
 use super::{DeckDraft, Dialog, Dialogs, Shelf};
@@ -17,6 +18,7 @@ struct ToolHandlers {
     handle: fn(&mut Dialogs, ToolIntent, &mut Workspace, &Theme, &mut Effects),
     open_talk: fn(&mut Dialogs, &mut Workspace, &mut Effects),
     sync_talk: fn(&mut Dialogs, &mut Workspace, &mut Effects),
+    talk: fn(&DeckDraft) -> Deck,
     slide_banner: fn(&DeckDraft, &Workspace, &Callback<Intent>) -> Html,
 }
 
@@ -30,6 +32,7 @@ fn tool_handlers() -> ToolHandlers {
                 handle: Dialogs::handle_in_part,
                 open_talk: Dialogs::open_talk,
                 sync_talk: Dialogs::sync_talk_in_part,
+                talk: DeckDraft::normalized,
                 slide_banner: DeckDraft::banner,
             }
         }
@@ -63,12 +66,7 @@ impl Dialogs {
             DialogAction::Overview | DialogAction::DeckEditor => {
                 (tool_handlers().open_talk)(self, workspace, fx);
             }
-            DialogAction::Share => {
-                self.open_share(workspace, fx);
-                if workspace.edited_index().is_some() {
-                    fx.notify("This is one slide. For your whole talk, close this and choose “All slides”");
-                }
-            }
+            DialogAction::Share => self.open_share(workspace, fx),
             DialogAction::QrCode => self.open_qr_code(workspace, fx),
             DialogAction::AddPause => self.open_pause_point_form(&mut workspace.session, fx),
         }
@@ -113,6 +111,11 @@ impl Dialogs {
         if workspace.has_own_talk() {
             (tool_handlers().sync_talk)(self, workspace, fx);
         }
+    }
+
+    /// The user's talk, if a slide of it is being edited.
+    pub(super) fn edited_talk(&self, workspace: &Workspace) -> Option<Deck> {
+        workspace.edited_index().map(|_| (tool_handlers().talk)(&self.deck))
     }
 
     /// The banner above a slide of the user's talk, if it has one.
@@ -193,7 +196,8 @@ impl Dialogs {
             ToolIntent::OpenSlideRun(index) => self.edit_run(index, workspace, fx),
             ToolIntent::KeepChange => self.deck.keep_change(workspace, fx),
             ToolIntent::AddNewRun => self.deck.add_new_run(workspace, fx),
-            ToolIntent::AddPause(pause) => self.add_pause(&pause, workspace, fx),
+            ToolIntent::EditPause(edit) => self.pause.edit(edit),
+            ToolIntent::AddPause => self.add_pause(workspace, fx),
         }
     }
 }

@@ -66,8 +66,28 @@ impl Panel {
     }
 }
 
+/// The deck to which the screen belongs.
+struct WholeDeck {
+    deck: ByAddress<Deck>,
+    /// `None` if only a file can hold it.
+    link: Option<ShortLink>,
+}
+
+impl WholeDeck {
+    fn of(workspace: &Workspace, edited_talk: Option<Deck>) -> Option<Self> {
+        if let Some(open) = &workspace.deck {
+            return Some(Self { deck: open.deck.clone(), link: workspace.link_to_deck() });
+        }
+        let talk = edited_talk?;
+        let url = workspace.links.deck_url(&talk);
+        let link = url.map(|url| ShortLink { url, opens: Opens::OwnDeck });
+        Some(Self { deck: ByAddress::new(talk), link })
+    }
+}
+
 #[derive(Default)]
 pub(crate) struct ShareState {
+    whole: Option<WholeDeck>,
     scope: ShareScope,
     subject: Subject,
     /// `None` if only a file can hold the subject.
@@ -85,10 +105,15 @@ pub(crate) struct ShareState {
 }
 
 impl ShareState {
-    pub(super) fn new(workspace: &mut Workspace) -> Self {
+    /// `edited_talk` is the user's talk, if the screen has a slide of it to be edited.
+    pub(super) fn new(workspace: &mut Workspace, edited_talk: Option<Deck>) -> Self {
         let first = &workspace.session.runs.in_order()[0].run.saved;
-        let mut state =
-            Self { title: first.title.clone(), note: first.about.clone(), ..Self::default() };
+        let mut state = Self {
+            whole: WholeDeck::of(workspace, edited_talk),
+            title: first.title.clone(),
+            note: first.about.clone(),
+            ..Self::default()
+        };
         state.refresh(None, workspace);
         state
     }
@@ -131,21 +156,31 @@ impl ShareState {
     /// The link for a QR code.
     pub(super) fn scannable_link(&self, workspace: &Workspace) -> Option<String> {
         let link = match self.scope {
-            ShareScope::WholeDeck => workspace.link_to_deck(),
+            ShareScope::WholeDeck => self.link_to_deck(),
             ShareScope::Moment => workspace.scannable_link(&self.bookmark(workspace)),
         };
         link.map(|link| link.url)
     }
 
+    fn link_to_deck(&self) -> Option<ShortLink> {
+        self.whole.as_ref()?.link.clone()
+    }
+
+    /// The deck, if all of it is shared.
+    fn shared_deck(&self) -> Option<&ByAddress<Deck>> {
+        let whole = self.whole.as_ref()?;
+        (self.scope == ShareScope::WholeDeck).then_some(&whole.deck)
+    }
+
     fn refresh(&mut self, panel: Option<SharePanel>, workspace: &mut Workspace) {
-        self.subject = match (&workspace.deck, self.scope) {
+        self.subject = match &workspace.deck {
             _ if workspace.is_home => Subject::Home,
-            (Some(_), ShareScope::WholeDeck) => Subject::Deck,
-            (Some(deck), ShareScope::Moment) if deck.card().is_some() => Subject::Card,
-            (Some(_), ShareScope::Moment) | (None, _) => Subject::Runs,
+            _ if self.shared_deck().is_some() => Subject::Deck,
+            Some(deck) if deck.card().is_some() => Subject::Card,
+            Some(_) | None => Subject::Runs,
         };
         self.link = match self.scope {
-            ShareScope::WholeDeck => workspace.link_to_deck(),
+            ShareScope::WholeDeck => self.link_to_deck(),
             ShareScope::Moment => workspace.short_link(&self.bookmark(workspace)),
         };
         self.copy_result = None;
@@ -194,11 +229,11 @@ impl ShareState {
     /// The whole deck, or a deck whose only slide is what is on screen.
     fn slides(&self, workspace: &Workspace) -> Panel {
         let page = workspace.links.url("");
-        let deck_link = workspace.link_to_deck().map_or_else(|| page.clone(), |link| link.url);
+        let deck_link = self.link_to_deck().map_or_else(|| page.clone(), |link| link.url);
+        if let Some(deck) = self.shared_deck() {
+            return Panel::Slides { deck: deck.clone(), link: deck_link };
+        }
         let (slide, link) = match &workspace.deck {
-            Some(open) if self.subject == Subject::Deck => {
-                return Panel::Slides { deck: open.deck.clone(), link: deck_link };
-            }
             // With its id, the link to the deck leads to its live stops.
             Some(open) if open.shows_own_slide(&workspace.session) => {
                 (Slide { id: open.slide_id().to_owned(), ..open.slide().clone() }, deck_link)
@@ -212,11 +247,12 @@ impl ShareState {
 
     /// The title of what is shared.
     fn heading<'a>(&'a self, workspace: &'a Workspace) -> &'a str {
+        if let Some(deck) = self.shared_deck() {
+            return if deck.title.is_empty() { "Untitled talk" } else { &deck.title };
+        }
         let has_new_title = self.title != workspace.session.runs.in_order()[0].run.saved.title;
         match (self.subject, &workspace.deck) {
             (Subject::Home, _) => "Synod",
-            (Subject::Deck, Some(open)) if open.deck.title.is_empty() => "Untitled talk",
-            (Subject::Deck, Some(open)) => &open.deck.title,
             (Subject::Card, Some(open)) => &open.titles[open.index],
             _ if has_new_title && !self.title.trim().is_empty() => &self.title,
             _ => workspace.title(),

@@ -112,3 +112,16 @@ pub(crate) struct NewPausePoint {
     pub(crate) goal: String,
     pub(crate) hint: String,
 }
+
+/// The new value of one field of a [`NewPausePoint`].
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) enum PauseEdit {
+    Caption(String),
+    Question(String),
+    Answer(String),
+    AnswerAfter(String),
+    Choice(usize, String),
+    Correct(usize),
+    Goal(String),
+    Hint(String),
+}

@@ -3,7 +3,7 @@
 use catalog::experiment::ExperimentRequest;
 use catalog::model_check::ModelCheckRequest;
 
-use super::deck::{Edit, NewPausePoint};
+use super::deck::{Edit, PauseEdit};
 use super::diagram::DiagramFile;
 use super::version::VersionIntent;
 
@@ -91,8 +91,9 @@ pub(crate) enum ToolIntent {
     AddNewRun,
     /// Saves a change of the presented slide to the user's deck.
     KeepChange,
-    /// Adds a pause point at the playhead.
-    AddPause(Box<NewPausePoint>),
+    EditPause(PauseEdit),
+    /// Adds the pause point of the form at the playhead.
+    AddPause,
 }
 
 /// A file format for images.

@@ -48,7 +48,7 @@ fn open(link: &str) -> Workspace {
 
 fn share(page: &mut Workspace, intents: impl IntoIterator<Item = ShareIntent>) -> ShareState {
     settle(page);
-    let mut state = ShareState::new(page);
+    let mut state = ShareState::new(page, None);
     for intent in intents {
         state.update(intent, page, &mut Effects::default());
     }
@@ -353,6 +353,21 @@ fn link_code_and_slides_follow_the_scope() {
         let Some(Panel::Slides { deck, .. }) = state.panel else { panic!("Slides has closed") };
         assert_eq!(deck.slides.len(), slides);
     }
+}
+
+#[test]
+fn edited_slide_offers_its_whole_talk() {
+    let talk = Deck::clone(&open("#deck=paxos").deck.unwrap().deck);
+    let mut page = open("#scenario=election");
+    let mut state = ShareState::new(&mut page, Some(talk.clone()));
+    assert!(state.description(&page).starts_with("Without the other slides"));
+
+    let fx = &mut Effects::default();
+    state.update(ShareIntent::Scope(ShareScope::WholeDeck), &mut page, fx);
+    state.update(ShareIntent::Toggle(SharePanel::Slides), &mut page, fx);
+    assert!(matches!(&state.panel, Some(Panel::Slides { deck, .. }) if **deck == talk));
+    assert_eq!(open(&copied(&mut state)).deck.unwrap().deck.ids(), talk.ids());
+    assert!(state.warnings(&page).iter().any(|warning| warning.contains("speaker notes")));
 }
 
 #[test]

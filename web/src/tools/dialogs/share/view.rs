@@ -2,7 +2,7 @@
 
 use yew::{AttrValue, Callback, Html, html};
 
-use super::{CopyResult, LINK_ID, PANEL_ID, Panel, ShareState, Subject};
+use super::{CopyResult, LINK_ID, PANEL_ID, Panel, ShareState, Subject, WholeDeck};
 use crate::features::caption::CaptionText;
 use crate::features::deck::{OpenDeck, figure};
 use crate::tools::dialogs::thumbnail;
@@ -41,7 +41,7 @@ impl ShareState {
         let view = View { state: self, workspace, intent };
         html! {
             <>
-                { workspace.deck.as_ref().map(|deck| view.scopes(deck)) }
+                if self.whole.is_some() { { view.scopes() } }
                 <div class="share-subject">
                     <div class="share-preview" aria-hidden="true">{ view.preview() }</div>
                     <div>
@@ -66,15 +66,15 @@ impl ShareState {
 
     /// Where the link opens.
     pub(super) fn description(&self, workspace: &Workspace) -> String {
+        if let Some(deck) = self.shared_deck() {
+            return match deck.slides.len() {
+                1 => "One slide.".to_owned(),
+                count => format!("{count} slides. Opens at the first."),
+            };
+        }
         let opens = self.link.as_ref().map(|link| link.opens);
         let place = match (self.subject, &workspace.deck) {
             (Subject::Home, _) => return "Opens the home page.".to_owned(),
-            (Subject::Deck, Some(open)) if open.deck.slides.len() == 1 => {
-                return "One slide.".to_owned();
-            }
-            (Subject::Deck, Some(open)) => {
-                return format!("{} slides. Opens at the first.", open.deck.slides.len());
-            }
             _ if opens == Some(Opens::Exercise) => {
                 return "Opens this step of the exercise, without any code of yours.".to_owned();
             }
@@ -84,10 +84,10 @@ impl ShareState {
                     title => format!("{title}, slide {}", open.index + 1),
                 }
             }
-            (_, Some(_)) => "Without the other slides".to_owned(),
-            (_, None) if workspace.pane().run.program().is_some() => "With the code".to_owned(),
-            (_, None) if workspace.session.runs.other().is_some() => "Both runs".to_owned(),
-            (_, None) => workspace.pane().run.system.title.to_owned(),
+            _ if self.whole.is_some() => "Without the other slides".to_owned(),
+            _ if workspace.pane().run.program().is_some() => "With the code".to_owned(),
+            _ if workspace.session.runs.other().is_some() => "Both runs".to_owned(),
+            _ => workspace.pane().run.system.title.to_owned(),
         };
         if self.subject == Subject::Card {
             return format!("{place}.");
@@ -132,8 +132,8 @@ impl ShareState {
             ));
         }
         let has_notes =
-            |open: &OpenDeck| open.deck.slides.iter().any(|slide| !slide.notes.is_empty());
-        if *opens == Opens::OwnDeck && workspace.deck.as_ref().is_some_and(has_notes) {
+            |whole: &WholeDeck| whole.deck.slides.iter().any(|slide| !slide.notes.is_empty());
+        if *opens == Opens::OwnDeck && self.whole.as_ref().is_some_and(has_notes) {
             warnings.push("The link includes the speaker notes.".to_owned());
         }
         warnings
@@ -148,8 +148,9 @@ impl View<'_> {
         self.intent.reform(move |event| Intent::Dialog(DialogIntent::Share(read(event))))
     }
 
-    fn scopes(&self, deck: &OpenDeck) -> Html {
-        let whole = if deck.is_built_in() { "The whole lesson" } else { "The whole talk" };
+    fn scopes(&self) -> Html {
+        let is_lesson = self.workspace.deck.as_ref().is_some_and(OpenDeck::is_built_in);
+        let whole = if is_lesson { "The whole lesson" } else { "The whole talk" };
         let choice = |id: &'static str, label: &'static str, scope: ShareScope| {
             html! {
                 <button
@@ -191,7 +192,7 @@ impl View<'_> {
     fn link(&self) -> Html {
         let Some(link) = &self.state.link else {
             let (subject, save) = match self.state.subject {
-                Subject::Deck | Subject::Card => ("deck", ExportAction::SaveDeck),
+                Subject::Deck | Subject::Card => ("talk", ExportAction::SaveDeck),
                 Subject::Home | Subject::Runs => ("run", ExportAction::SaveFile),
             };
             let text = format!("This {subject} is too long for a link. Send it as a file.");
