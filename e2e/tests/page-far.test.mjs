@@ -78,6 +78,10 @@ test("the gallery shows the scenarios of all systems, those of this one first, a
   await eventually.equal(() => shown(page), "raft");
   await page.selectOption("#system-field", "zookeeper");
   await page.waitForSelector(".tree");
+  await page.goBack();
+  await eventually.equal(() => shown(page), "raft");
+  await page.goForward();
+  await eventually.equal(() => shown(page), "zookeeper");
   await page.done();
 });
 

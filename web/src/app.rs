@@ -324,6 +324,8 @@ impl App {
         if fx.take_stale(Derived::Title) {
             let title = format!("{} · Synod", self.workspace.title());
             document::set_title(if self.workspace.is_home { TITLE } else { &title });
+            // Once the user has chosen in the list, it no longer follows what is rendered.
+            document::select_option(SYSTEM_FIELD, self.workspace.pane().run.system.name);
             if let Some(deck) = &self.workspace.deck {
                 progress::record(&StorageArea::Local, deck);
             }
