@@ -112,8 +112,16 @@ test("pauses go to the edited slide through a reload and Back, and move nothing"
   await addPause(page, { caption: "One." });
   assert.deepEqual(await boxes(), before);
 
+  await page.keyboard.press("Shift+P");
+  await page.fill("#pause-caption", "Half a thou");
+  await page.keyboard.press("Escape");
+  await closed(page);
   await page.reload();
   await isReady(page);
+  await page.keyboard.press("Shift+P");
+  assert.equal(await page.inputValue("#pause-caption"), "Half a thou");
+  await page.keyboard.press("Escape");
+  await closed(page);
   await page.evaluate(() => (location.hash = "scenario=duel"));
   await page.waitForSelector(".edited-slide", { state: "detached" });
   await page.goBack();

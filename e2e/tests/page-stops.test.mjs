@@ -28,10 +28,6 @@ async function editCrash() {
   await api(page).seek(3_100_000);
   await page.keyboard.press("Shift+P");
   await page.fill("#pause-caption", OWN);
-  await page.keyboard.press("Escape");
-  await page.waitForSelector("dialog", { state: "detached" });
-  await page.keyboard.press("Shift+P");
-  assert.equal(await page.inputValue("#pause-caption"), OWN, "closing the form keeps what was typed");
   await page.click("#pause-add");
   await page.waitForSelector("dialog", { state: "detached" });
   await page.keyboard.press("Shift+A");

@@ -214,7 +214,7 @@ impl Dialogs {
         Self {
             open: None,
             editor: EditorState::load(StorageArea::Local, StorageArea::Session),
-            deck: DeckDraft::new(StorageArea::Local),
+            deck: DeckDraft::new(StorageArea::Local, StorageArea::Session),
             share: ShareState::default(),
             model_check: ModelCheckState::Idle,
             experiment: ExperimentState::default(),
@@ -282,6 +282,7 @@ impl Dialogs {
         session.pause(fx);
         // The first run of a comparison has the captions.
         session.activate(Slot::First, fx);
+        self.pause.restore();
         let answer_after = pause_point_form::suggested_delay(session);
         self.open = Some(Dialog::NewPausePoint { answer_after });
     }

@@ -10,6 +10,7 @@ mod stop_row;
 mod stop_tiles;
 #[cfg(test)]
 mod tests;
+mod undo_stack;
 mod working_copy;
 
 use catalog::decks;
@@ -21,6 +22,7 @@ use yew::{AttrValue, Callback, Html, MouseEvent, html};
 pub(crate) use self::draft::DeckDraft;
 use self::slide_sync::system_of_new_run;
 use super::limited_text::LimitedText;
+use super::share::{NOTES_WARNING, has_notes};
 use crate::base::ByAddress;
 use crate::tools::slide_files::SlideFiles;
 use crate::tools::versions::version_list;
@@ -93,6 +95,7 @@ impl DeckDraft {
         let has_slides = Enabled::from(!deck.slides.is_empty());
         html! {
             <div class="deck-out">
+                if link.is_some() && has_notes(&deck) { <p class="hint">{ NOTES_WARNING }</p> }
                 if let Some(notice) = notice {
                     <p class="dialog-status" role="status">{ notice }</p>
                 }

@@ -11,8 +11,11 @@ use yew::{
 
 use super::choice_rows::{ChoiceRows, set_choice};
 use crate::ports::events::input_value;
+use crate::ports::storage::{StorageArea, Store};
 use crate::session::Session;
 use crate::ui::intent::{Intent, NewPausePoint, PauseEdit, ToolIntent};
+
+const KEY: &str = "synod.pause-form";
 
 /// The suggested delay is a positive multiple of this, so that the audience sees the answer develop.
 const DELAY_STEP_US: u64 = 50_000;
@@ -46,6 +49,19 @@ impl NewPausePoint {
             PauseEdit::Goal(text) => self.goal = text,
             PauseEdit::Hint(text) => self.hint = text,
         }
+        StorageArea::Session.write_json(KEY, self);
+    }
+
+    /// Takes what was typed before a reload.
+    pub(super) fn restore(&mut self) {
+        if *self == Self::default() {
+            *self = StorageArea::Session.read_json(KEY).unwrap_or_default();
+        }
+    }
+
+    pub(super) fn clear(&mut self) {
+        *self = Self::default();
+        StorageArea::Session.remove(KEY);
     }
 }
 

@@ -20,6 +20,7 @@ use crate::workspace::{Bookmark, Opens, ShortLink, Workspace};
 /// The id of the field with the main link.
 const LINK_ID: &str = "share-link";
 const PANEL_ID: &str = "share-panel";
+pub(super) const NOTES_WARNING: &str = "The link includes the speaker notes.";
 
 /// The result of copying to the clipboard.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -272,6 +273,10 @@ impl ShareState {
     pub(super) const fn picture_footer(&self) -> BelowStage {
         if self.includes_logs { BelowStage::Logs } else { BelowStage::Nothing }
     }
+}
+
+pub(super) fn has_notes(deck: &Deck) -> bool {
+    deck.slides.iter().any(|slide| !slide.notes.is_empty())
 }
 
 /// The open runs as a slide, with what the slide that they came from adds to them.

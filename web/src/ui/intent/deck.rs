@@ -1,5 +1,7 @@
 //! User input about decks.
 
+use serde::{Deserialize, Serialize};
+
 /// An input about a deck.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum DeckIntent {
@@ -98,7 +100,7 @@ impl Field {
 }
 
 /// The form "Add a pause here", as typed.
-#[derive(Clone, Debug, Default, PartialEq)]
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub(crate) struct NewPausePoint {
     pub(crate) caption: String,
     pub(crate) question: String,

@@ -8,6 +8,7 @@ use run_format::duration::parse_us;
 use super::options::{set_slider, set_slider_values};
 use super::solution;
 use super::stop_row::{StopRow, claim_stop};
+use super::undo_stack::UndoStack;
 use super::working_copy::WorkingCopy;
 use crate::ports::storage::{StorageArea, Store};
 use crate::tools::dialogs::authoring::line_and_message;
@@ -19,13 +20,11 @@ use crate::ui::intent::{Edit, Field, VersionIntent};
 use crate::workspace::Workspace;
 
 const KEY: &str = "synod.deck";
-const UNDO_MAX: usize = 100;
 
 /// The state of the deck editor.
 pub(crate) struct DeckDraft<S = StorageArea> {
     pub(super) copy: WorkingCopy,
-    /// The earlier versions, newest last.
-    pub(super) undo_stack: Vec<WorkingCopy>,
+    pub(super) undo_stack: UndoStack<S>,
     /// The slide whose fields are shown.
     pub(super) expanded: Option<usize>,
     /// The stops of that slide, if it has a run.
@@ -49,8 +48,9 @@ pub(super) enum Revision {
 
 impl<S: Store> DeckDraft<S> {
     /// An empty draft. [`Self::reload`] reads the stored one.
-    pub(crate) fn new(store: S) -> Self {
-        let (copy, undo_stack, expanded, row, is_unsaved, typing) = Default::default();
+    pub(crate) fn new(store: S, tab_store: S) -> Self {
+        let undo_stack = UndoStack::new(tab_store);
+        let (copy, expanded, row, is_unsaved, typing) = Default::default();
         let shared = SharedDraft::new(KEY, String::new());
         Self { copy, undo_stack, expanded, row, is_unsaved, typing, shared, store }
     }
@@ -69,8 +69,8 @@ impl<S: Store> DeckDraft<S> {
         match deck::read(&file) {
             Ok(deck) => {
                 self.expanded.take_if(|index| deck.slides.len() <= *index);
-                // Undo must not revert the edits of another tab.
-                (self.copy, self.undo_stack, self.typing) = (deck.into(), Vec::new(), None);
+                (self.copy, self.typing) = (deck.into(), None);
+                self.undo_stack.load(&file);
                 self.play_expanded();
             }
             Err(error) => {
@@ -135,6 +135,7 @@ impl<S: Store> DeckDraft<S> {
             }
             Edit::Remove(index) if index < count => {
                 copy.remove(index);
+                fx.notify(format!("Slide {} is removed. Undo brings it back", index + 1));
                 self.expanded = None;
             }
             Edit::Swap(..) | Edit::Remove(_) => return,
@@ -226,7 +227,6 @@ impl<S: Store> DeckDraft<S> {
         let typing = if let Revision::Typing(field) = revision { Some(field) } else { None };
         if typing.is_none() || typing != self.typing {
             self.undo_stack.push(self.copy.clone());
-            self.undo_stack.drain(..self.undo_stack.len().saturating_sub(UNDO_MAX));
         }
         // Of all typing, only the first key in the field of a stop can give a slide another script.
         let keeps_stops = typing.is_some_and(|field| {
@@ -247,6 +247,7 @@ impl<S: Store> DeckDraft<S> {
         } else {
             self.shared.save(&self.store, &file)
         };
+        self.undo_stack.set_current(&file);
         (self.copy, self.is_unsaved) = (copy, result == SaveResult::Failed);
         report_conflict(result, fx);
     }
@@ -344,6 +345,10 @@ mod tests {
     use super::*;
     use crate::test_support::MemoryStore;
 
+    fn empty_draft() -> DeckDraft<MemoryStore> {
+        DeckDraft::new(MemoryStore::default(), MemoryStore::default())
+    }
+
     fn apply(draft: &mut DeckDraft<MemoryStore>, edits: impl IntoIterator<Item = Edit>) {
         for edit in edits {
             draft.edit(edit, &mut Effects::default());
@@ -352,15 +357,35 @@ mod tests {
 
     #[test]
     fn typing_is_undone_in_one_step() {
-        let mut draft = DeckDraft::new(MemoryStore::default());
+        let mut draft = empty_draft();
         let title = |text: &str| Edit::SetText(Field::DeckTitle, text.to_owned());
         apply(&mut draft, [Edit::AddCard, title("R"), title("Ra"), Edit::Undo]);
         assert_eq!((draft.copy.deck.title.as_str(), draft.copy.deck.slides.len()), ("", 1));
     }
 
     #[test]
+    fn undo_survives_a_reload_unless_another_tab_has_edited() {
+        let (store, tab_store) = (MemoryStore::default(), MemoryStore::default());
+        let load = |tab_store: &MemoryStore| {
+            let mut editor = EditorState::load(store.clone(), tab_store.clone());
+            let mut draft = DeckDraft::new(store.clone(), tab_store.clone());
+            draft.reload(&mut editor, &mut Effects::default());
+            draft
+        };
+        let notes = Edit::SetText(Field::Notes(0), "Mine".to_owned());
+        apply(&mut load(&tab_store), [Edit::AddCard, notes, Edit::Remove(0), Edit::AddCard]);
+        let mut reloaded = load(&tab_store);
+        apply(&mut reloaded, [Edit::Undo, Edit::Undo]);
+        assert_eq!(reloaded.normalized().slides[0].notes, "Mine");
+
+        assert!(!load(&tab_store).undo_stack.is_empty());
+        apply(&mut load(&MemoryStore::default()), [Edit::AddCard]);
+        assert!(load(&tab_store).undo_stack.is_empty());
+    }
+
+    #[test]
     fn keeps_id_figure_and_slider() {
-        let (mut draft, fx) = (DeckDraft::new(MemoryStore::default()), &mut Effects::default());
+        let (mut draft, fx) = (empty_draft(), &mut Effects::default());
         let run = Slide::from(Content::Run(Box::new((run_format::SavedRun::new("raft"), None))));
         let set = |field, text: &str| Edit::SetText(field, text.to_owned());
         draft.append(run, fx);
@@ -384,7 +409,7 @@ mod tests {
 
     /// A draft whose only slide is a built-in scenario, and is expanded.
     fn scenario_draft() -> DeckDraft<MemoryStore> {
-        let mut draft = DeckDraft::new(MemoryStore::default());
+        let mut draft = empty_draft();
         let deck = deck::read("deck = 1\n[[slide]]\nscenario = \"duel\"").unwrap();
         draft.replace(deck, &mut Effects::default());
         draft.toggle_expanded(0);
@@ -435,7 +460,7 @@ mod tests {
 
     #[test]
     fn cleared_deck_can_be_restored() {
-        let mut draft = DeckDraft::new(MemoryStore::default());
+        let mut draft = empty_draft();
         apply(&mut draft, [Edit::AddCard, Edit::Clear]);
         assert!(draft.copy.deck.slides.is_empty());
         assert_eq!(draft.other_versions()[0].label, "“Untitled”, 1 slide");

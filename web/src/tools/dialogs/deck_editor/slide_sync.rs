@@ -271,9 +271,9 @@ fn loss(before: &SavedRun, after: &SavedRun, workspace: &Workspace) -> Option<St
     let lost = before.interventions.iter().filter(|fault| !after.interventions.contains(fault));
     let commands: Vec<String> = lost.map(|fault| format!("“{}”", fault.command)).collect();
     let frame = &workspace.pane().data.frame;
-    // A fault that can be redone was taken back on purpose, and a longer script has taken it over.
+    // Recording moves the faults into the script.
     let has_longer_script = before.script.len() < after.script.len();
-    if !commands.is_empty() && !frame.can_redo && !has_longer_script {
+    if !commands.is_empty() && !has_longer_script {
         return Some(commands.join(", "));
     }
     let is_cut = before.suspension.is_none()

@@ -24,7 +24,7 @@ impl Tab {
     fn open(store: &MemoryStore) -> Self {
         let mut tab = Self {
             page: workspace(""),
-            draft: DeckDraft::new(store.clone()),
+            draft: DeckDraft::new(store.clone(), MemoryStore::default()),
             editor: EditorState::load(store.clone(), MemoryStore::default()),
             fx: Effects::default(),
         };
@@ -221,6 +221,16 @@ fn lost_fault_is_reported_and_can_be_undone() {
 }
 
 #[test]
+fn fault_that_is_taken_back_is_reported() {
+    let mut tab = Tab::editing(&MemoryStore::default());
+    tab.inject(500, "crash s2");
+    tab.pause(600, "It is down.");
+    tab.page.session.change(playback::RunEdit::Undo, &mut tab.fx);
+    tab.sync();
+    assert!(last_notice(&tab.fx).unwrap().contains("has lost “crash s2”"));
+}
+
+#[test]
 fn presenters_fault_is_saved_only_on_request() {
     let mut tab = Tab::editing(&MemoryStore::default());
     tab.draft.present(&mut tab.page, &mut tab.fx);
@@ -236,10 +246,10 @@ fn presenters_fault_is_saved_only_on_request() {
 fn playing_is_no_edit() {
     let mut tab = Tab::editing(&MemoryStore::default());
     tab.inject(500, "crash s2");
-    let steps = tab.draft.undo_stack.len();
     tab.seek(3_000);
     tab.sync();
-    assert_eq!(tab.draft.undo_stack.len(), steps);
+    tab.edit(Edit::Undo);
+    assert_eq!(tab.faults(), ["", ""], "the fault was the last edit");
 }
 
 #[test]

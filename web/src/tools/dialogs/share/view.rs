@@ -2,7 +2,7 @@
 
 use yew::{AttrValue, Callback, Html, html};
 
-use super::{CopyResult, LINK_ID, PANEL_ID, Panel, ShareState, Subject, WholeDeck};
+use super::{CopyResult, LINK_ID, NOTES_WARNING, PANEL_ID, Panel, ShareState, Subject, has_notes};
 use crate::features::caption::CaptionText;
 use crate::features::deck::{OpenDeck, figure};
 use crate::tools::dialogs::thumbnail;
@@ -131,10 +131,10 @@ impl ShareState {
                 url.len()
             ));
         }
-        let has_notes =
-            |whole: &WholeDeck| whole.deck.slides.iter().any(|slide| !slide.notes.is_empty());
-        if *opens == Opens::OwnDeck && self.whole.as_ref().is_some_and(has_notes) {
-            warnings.push("The link includes the speaker notes.".to_owned());
+        if *opens == Opens::OwnDeck
+            && self.whole.as_ref().is_some_and(|whole| has_notes(&whole.deck))
+        {
+            warnings.push(NOTES_WARNING.to_owned());
         }
         warnings
     }
