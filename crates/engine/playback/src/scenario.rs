@@ -4,7 +4,7 @@ mod captioned;
 
 use protocol::Micros;
 use run_format::check::ACTIONS_MAX;
-use run_format::{Action, Expect, Intervention, SavedRun, Trigger};
+use run_format::{Action, Expect, Intervention, SavedRun, Suspension, Trigger};
 use system_api::SystemRef;
 use verify::ActionState;
 
@@ -31,6 +31,8 @@ struct Outcome {
     /// For each intervention, the last script action with an effect that ran before it at the same
     /// time.
     preceding: Vec<Option<usize>>,
+    /// The suspension that the run had before its script was cut there.
+    suspension: Option<Suspension>,
 }
 
 impl RecordedScenario {
@@ -43,11 +45,12 @@ impl RecordedScenario {
         let system = timeline.playhead().world().config().system;
         let play = |saved: &SavedRun| Outcome::play(system, saved, timeline.history().tip);
         let mut saved = timeline.save(OpensAt::Start);
-        let is_suspended = saved.suspension.is_some();
+        let suspension = saved.suspension.clone();
+        let is_suspended = suspension.is_some();
         if is_suspended {
             saved = play(&saved)?.without_suspension(saved);
         }
-        let whole = play(&saved)?;
+        let whole = Outcome { suspension, ..play(&saved)? };
         let is_same =
             |other: Outcome| other.replay.world().digest() == whole.replay.world().digest();
         let run = whole.to_script(&saved, LateTrigger::Immediately)?;
@@ -83,7 +86,7 @@ impl Outcome {
                 });
             }
             if replay.step().is_none() {
-                return Ok(Self { replay, tip, preceding });
+                return Ok(Self { replay, tip, preceding, suspension: None });
             }
         }
     }
@@ -144,8 +147,11 @@ impl Outcome {
         let at_us = intervention.at_us;
         match late {
             None => {
-                let is_simultaneous = |action: &Action| action.trigger == Trigger::At(at_us);
-                let next = saved.script.iter().position(is_simultaneous);
+                let seen = self.pause_points_before(intervention);
+                let next = saved.script.iter().enumerate().position(|(index, action)| {
+                    let is_seen = action.statement.is_empty() && seen.contains(&index);
+                    action.trigger == Trigger::At(at_us) && !is_seen
+                });
                 (next.map_or(usize::MAX, |next| 2 * next), Trigger::At(at_us))
             }
             Some((LateTrigger::Immediately, preceding))
@@ -156,6 +162,18 @@ impl Outcome {
             Some((LateTrigger::Immediately | LateTrigger::NextMicrosecond, _)) => {
                 (usize::MAX, Trigger::At(at_us + 1))
             }
+        }
+    }
+
+    /// The pause points that the user had seen before an intervention. One at its own instant must
+    /// keep the picture without it.
+    fn pause_points_before(&self, intervention: &Intervention) -> &[usize] {
+        match &self.suspension {
+            Some(suspension) if suspension.precedes(intervention) => {
+                let reached = self.replay.run().pause_points();
+                &reached[..reached.len().min(suspension.pause_points.into())]
+            }
+            Some(_) | None => &[],
         }
     }
 

@@ -115,6 +115,20 @@ fn pauses_reach_the_presentation() {
 }
 
 #[test]
+fn pause_stays_before_the_fault_of_its_instant() {
+    let mut tab = Tab::editing(&MemoryStore::default());
+    tab.pause(400, "All are up.");
+    tab.page.session.inject("crash leader", &mut tab.fx);
+    tab.sync();
+    tab.draft.toggle_expanded(1);
+    tab.edit(Edit::SetText(Field::Stop(1, 2), "Reworded.".to_owned()));
+    let tiles = StopRow::of(&tab.draft.normalized().slides[1]).unwrap().tiles;
+    let faults = |tile: usize| tiles[tile].frame.as_ref().unwrap().faults.len();
+    assert_eq!(tiles[2].action.caption, "Reworded.");
+    assert_eq!((faults(0), faults(1)), (0, 1));
+}
+
+#[test]
 fn earlier_fault_keeps_the_authors_pauses() {
     let mut tab = Tab::editing(&MemoryStore::default());
     tab.pause(900, "Mine.");
