@@ -56,8 +56,9 @@ impl App {
                 .any(|action| is_long(&action.caption) || is_long(&action.question))
             || has_long_answer(&workspace.pane().run.saved.script);
         let diagnosis = self.diagnosis().filter(|_| !has_second_line && !is_outcome);
-        let is_suspended =
-            frame.what_if.is_some_and(|what_if| what_if.is_suspended) && !frame.script.is_empty();
+        let is_suspended = frame.what_if.is_some_and(|what_if| what_if.is_suspended)
+            && !frame.script.is_empty()
+            && workspace.is_off_script();
         html! {
             <Caption
                 {content}

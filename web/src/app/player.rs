@@ -149,9 +149,9 @@ impl App {
                 if has_hint {
                     <p class="bar-hint">
                         <span class="for-mouse">
-                            { "Click a node to crash it, or drag a line to cut the network." }
+                            { "Click a node and crash it, or drag a line to cut the network." }
                         </span>
-                        <span class="for-touch">{ "Tap a node to crash it." }</span>
+                        <span class="for-touch">{ "Tap a node and crash it." }</span>
                     </p>
                 }
             </>
