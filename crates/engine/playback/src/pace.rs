@@ -118,6 +118,8 @@ impl Pace {
 
     /// Plays one event, for users who prefer reduced motion.
     pub fn step(&mut self, simulation: &mut Simulation, now_ms: f64) -> Option<StopReason> {
+        // Nothing moves between two events, so the search needs no slices.
+        self.look_ahead.resume(simulation.timeline(), self.steps_ahead, u64::MAX);
         let advanced = simulation.advance_narrated(u64::MAX, 1);
         self.at_us = to_float(advanced.at_us);
         self.on_narration(simulation, advanced.novelty, now_ms);
@@ -172,7 +174,9 @@ impl Pace {
             if let Some(paired) = &paired {
                 target_us = paired.pace.clamp_target(target_us);
             }
-            if target_us <= self.at_us {
+            let is_searching = self.look_ahead.is_searching()
+                || paired.as_ref().is_some_and(|paired| paired.pace.look_ahead.is_searching());
+            if is_searching && target_us <= self.at_us {
                 return None;
             }
             left_ms -= (target_us - self.at_us) / speed;
@@ -291,7 +295,8 @@ impl Pace {
         let latest = captions.narration();
         let is_read = self.is_read(now_ms);
         let left_ms = (to_float(self.next().at_us) - self.at_us) / self.speed(now_ms);
-        if is_read && (self.next().novelty == Novelty::None || reading_ms(&latest) <= left_ms) {
+        let is_quiet = self.next().novelty == Novelty::None && !self.look_ahead.is_searching();
+        if is_read && (is_quiet || reading_ms(&latest) <= left_ms) {
             self.show(captions, now_ms);
         } else if self.narration.is_caption {
             self.is_behind = false;
