@@ -120,6 +120,8 @@ test("pauses go to the edited slide through a reload and Back, and move nothing"
   await isReady(page);
   await page.keyboard.press("Shift+P");
   assert.equal(await page.inputValue("#pause-caption"), "Half a thou");
+  await page.click("#pause-clear");
+  await eventually.equal(() => page.inputValue("#pause-caption"), "");
   await page.keyboard.press("Escape");
   await closed(page);
   await page.evaluate(() => (location.hash = "scenario=duel"));

@@ -8,7 +8,7 @@ use run_format::{FileError, file};
 use super::{Dialog, Dialogs};
 use crate::pane::run::linked_runs;
 use crate::ui::effect::{Effect, Effects};
-use crate::ui::intent::VersionIntent;
+use crate::ui::intent::{PauseEdit, VersionIntent};
 use crate::workspace::Workspace;
 
 impl Dialogs {
@@ -90,7 +90,7 @@ impl Dialogs {
             }
         }
         if pause.add_to(&mut workspace.session, fx) {
-            self.pause.clear();
+            self.pause.edit(PauseEdit::Clear);
             fx.notify(match workspace.edited_index() {
                 Some(index) => format!("Pause added to slide {}", index + 1),
                 None => "Pause added. This run is not in your talk: Shift+A adds it".to_owned(),

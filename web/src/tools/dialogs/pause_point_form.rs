@@ -11,7 +11,7 @@ use yew::{
 
 use super::choice_rows::{ChoiceRows, set_choice};
 use crate::ports::events::input_value;
-use crate::ports::storage::{StorageArea, Store};
+use crate::ports::storage::StorageArea;
 use crate::session::Session;
 use crate::ui::intent::{Intent, NewPausePoint, PauseEdit, ToolIntent};
 
@@ -48,6 +48,7 @@ impl NewPausePoint {
             PauseEdit::Correct(index) => self.correct = index,
             PauseEdit::Goal(text) => self.goal = text,
             PauseEdit::Hint(text) => self.hint = text,
+            PauseEdit::Clear => *self = Self::default(),
         }
         StorageArea::Session.write_json(KEY, self);
     }
@@ -57,11 +58,6 @@ impl NewPausePoint {
         if *self == Self::default() {
             *self = StorageArea::Session.read_json(KEY).unwrap_or_default();
         }
-    }
-
-    pub(super) fn clear(&mut self) {
-        *self = Self::default();
-        StorageArea::Session.remove(KEY);
     }
 }
 
@@ -107,6 +103,7 @@ pub(crate) fn PauseForm(props: &PauseFormProps) -> Html {
         event.prevent_default();
         Intent::Tool(ToolIntent::AddPause)
     });
+    let onclick = on_edit.reform(|_| PauseEdit::Clear);
     let field = |id, label, value, edit| {
         TextField { id, label, value, placeholder: "", edit }.view(&on_edit)
     };
@@ -152,6 +149,9 @@ pub(crate) fn PauseForm(props: &PauseFormProps) -> Html {
             <div class="button-row">
                 <button type="submit" id="pause-add" class="button primary">
                     { "Add the pause" }
+                </button>
+                <button type="button" id="pause-clear" class="button quiet" {onclick}>
+                    { "Clear" }
                 </button>
             </div>
         </form>

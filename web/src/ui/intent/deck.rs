@@ -115,7 +115,7 @@ pub(crate) struct NewPausePoint {
     pub(crate) hint: String,
 }
 
-/// The new value of one field of a [`NewPausePoint`].
+/// A change of a [`NewPausePoint`]: mostly the new value of one field.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum PauseEdit {
     Caption(String),
@@ -126,4 +126,5 @@ pub(crate) enum PauseEdit {
     Correct(usize),
     Goal(String),
     Hint(String),
+    Clear,
 }

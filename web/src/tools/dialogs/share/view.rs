@@ -84,6 +84,9 @@ impl ShareState {
                     title => format!("{title}, slide {}", open.index + 1),
                 }
             }
+            _ if self.whole.is_some() && workspace.pane().run.program().is_some() => {
+                "With the code, without the other slides".to_owned()
+            }
             _ if self.whole.is_some() => "Without the other slides".to_owned(),
             _ if workspace.pane().run.program().is_some() => "With the code".to_owned(),
             _ if workspace.session.runs.other().is_some() => "Both runs".to_owned(),
