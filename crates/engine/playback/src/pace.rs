@@ -238,7 +238,7 @@ impl Pace {
         self.look_ahead.next
     }
 
-    /// Goes on with the look-ahead for one slice, and then while there is time.
+    /// Resumes the look-ahead: at least one slice, and more while the frame has time.
     fn look_further(&mut self, simulation: &Simulation, has_time: &mut dyn FnMut() -> bool) {
         while self.look_ahead.is_searching() {
             self.look_ahead.resume(simulation.timeline(), simulation.steps_per_slice(), u64::MAX);
