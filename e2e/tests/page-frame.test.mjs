@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { passTime } from "../lib/clock.mjs";
 import { betweenFrames, jumpToPausePoint, stopped } from "../lib/playback.mjs";
-import { arrive, recorded } from "../lib/scenarios.mjs";
+import { SCENARIOS, arrive, recorded } from "../lib/scenarios.mjs";
 import { SIZES, api, axe, screenshot, start } from "../lib/synod.mjs";
 import { pick } from "../lib/tier.mjs";
 import { eventually } from "../lib/wait.mjs";
@@ -116,6 +116,26 @@ for (const system of SYSTEMS) {
     await page.done();
   });
 }
+
+test("a scenario's title is whole beside its badges", async () => {
+  const page = await synod.openPage();
+  // These have long titles, and faults at their first stop.
+  const crowded = ["dead-stay-listed.toml", "empty-list.toml", "redlock-restart.toml"];
+  const cut = [];
+  for (const file of pick(crowded, SCENARIOS)) {
+    // A stop past the end is the last one.
+    for (const stop of pick([1], [1, 99])) {
+      const link = `#scenario=${file.replace(".toml", "")}&stop=${stop}`;
+      await api(page).openPaused(link);
+      await eventually.equal(() => page.textContent(".crumb-title"), recorded(file).text.match(/^title = "(.*)"$/m)[1]);
+      if (await page.$eval(".crumb-title", (title) => title.scrollHeight > title.clientHeight + 2)) {
+        cut.push(link);
+      }
+    }
+  }
+  assert.deepEqual(cut, []);
+  await page.done();
+});
 
 test("Enter on Continue walks a scenario and leads to the lessons, and the focus stays on the button", async () => {
   const page = await synod.openPage();
