@@ -55,7 +55,10 @@ test("a three-slide talk with a question opens from its link with the same runs 
   await page.keyboard.press("x");
   await api(page).seek(1_100_001);
   const answered = await api(page).digest();
+  await page.waitForSelector(".suspended");
   await page.keyboard.press("Shift+A");
+  // The author's fault is now part of the slide, and no departure from it.
+  await page.waitForSelector(".suspended", { state: "detached" });
   await page.selectOption("#system-field", "paxos");
   await api(page).pause();
   await api(page).seek(60_000);
