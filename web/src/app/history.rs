@@ -8,8 +8,6 @@
 //! Whatever replaces the open runs starts a new entry, so Back returns to them. Playing, faults,
 //! edits of code and the slides of a deck stay within one entry.
 
-use std::hash::{DefaultHasher, Hash, Hasher};
-
 use catalog::links::Link;
 use playback::OpensAt;
 use yew::Callback;
@@ -17,7 +15,7 @@ use yew::Callback;
 use crate::ports::address::{self, AddressBar};
 use crate::ports::delayed::Delayed;
 use crate::ports::shell;
-use crate::ports::storage::{StorageArea, Store};
+use crate::ports::storage::{StorageArea, Store, hex_hash};
 use crate::ui::effect::Effects;
 use crate::workspace::{Destination, HistoryEntry, Launch, RUN_IN_STORAGE, Workspace};
 
@@ -228,9 +226,7 @@ fn id_before_reload() -> Option<String> {
         return StorageArea::Session.read(CURRENT_KEY).filter(|_| address::is_reloaded());
     }
     // A frame gets a new entry when its parent page reloads, so its address identifies it.
-    let mut hasher = DefaultHasher::new();
-    address::shared_run().hash(&mut hasher);
-    Some(format!("frame-{:016x}", hasher.finish()))
+    Some(format!("frame-{}", hex_hash(address::shared_run())))
 }
 
 /// The run that an earlier release kept in this tab, if it is newer than the address.

@@ -1,6 +1,8 @@
 //! Local and session storage. A sandbox or a browser setting may forbid storage; reads then return
 //! nothing, and writes fail without an error. `gloo-storage` would throw instead.
 
+use std::hash::{DefaultHasher, Hash, Hasher};
+
 use js_sys::JSON;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
@@ -18,6 +20,13 @@ pub(crate) trait Store {
     fn remove(&self, key: &str);
     /// The keys that begin with this prefix, sorted.
     fn keys(&self, prefix: &str) -> Vec<String>;
+}
+
+/// A short name for a value that is too long to be a key, or to be stored twice.
+pub(crate) fn hex_hash(value: impl Hash) -> String {
+    let mut hasher = DefaultHasher::new();
+    value.hash(&mut hasher);
+    format!("{:016x}", hasher.finish())
 }
 
 #[derive(Clone, Copy)]

@@ -4,9 +4,7 @@
 //! The current version is under the draft's key, such as `synod.deck`. Each other version is under
 //! that key, a dot and a suffix.
 
-use std::hash::{DefaultHasher, Hash, Hasher};
-
-use crate::ports::storage::Store;
+use crate::ports::storage::{Store, hex_hash};
 
 /// One tab's handle on a draft.
 pub(crate) struct SharedDraft {
@@ -118,9 +116,7 @@ impl SharedDraft {
 
     /// The key is a hash of the content, so two tabs never choose the same one for different texts.
     fn store_version(&self, store: &impl Store, text: &str) -> bool {
-        let mut hasher = DefaultHasher::new();
-        text.hash(&mut hasher);
-        text.is_empty() || store.write(&format!("{}.{:016x}", self.key, hasher.finish()), text)
+        text.is_empty() || store.write(&format!("{}.{}", self.key, hex_hash(text)), text)
     }
 
     fn remove_version(&self, store: &impl Store, text: &str) {

@@ -1,11 +1,9 @@
 //! The earlier versions of the user's talk. The newest of them survive a reload of their tab.
 
-use std::hash::{DefaultHasher, Hash, Hasher};
-
 use run_format::deck;
 
 use super::working_copy::WorkingCopy;
-use crate::ports::storage::Store;
+use crate::ports::storage::{Store, hex_hash};
 
 /// The files of the stored versions, newest first.
 const FILES_KEY: &str = "synod.undo";
@@ -48,13 +46,13 @@ impl<S: Store> UndoStack<S> {
 
     /// Notes the file to which the versions have led.
     pub(super) fn set_current(&self, file: &str) {
-        self.tab_store.write(CURRENT_KEY, &hash(file));
+        self.tab_store.write(CURRENT_KEY, &hex_hash(file));
     }
 
     /// Takes the stored versions if they have led to this file, and else none, because Undo must not
     /// revert the edits of another tab.
     pub(super) fn load(&mut self, file: &str) {
-        if self.tab_store.read(CURRENT_KEY) != Some(hash(file)) {
+        if self.tab_store.read(CURRENT_KEY) != Some(hex_hash(file)) {
             self.tab_store.remove(FILES_KEY);
         }
         let stored = self.tab_store.read(FILES_KEY).unwrap_or_default();
@@ -77,10 +75,4 @@ impl<S: Store> UndoStack<S> {
             self.tab_store.remove(FILES_KEY);
         }
     }
-}
-
-fn hash(file: &str) -> String {
-    let mut hasher = DefaultHasher::new();
-    file.hash(&mut hasher);
-    format!("{:016x}", hasher.finish())
 }
