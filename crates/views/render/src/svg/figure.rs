@@ -22,6 +22,8 @@ const ZOOM_MIN: f64 = 0.95;
 const LOGS_WIDTH: f64 = 340.0;
 /// The most of its width that the page gives to logs, as in `frame.css`.
 const LOGS_SHARE_MAX: f64 = 0.38;
+/// More logs than this, below the stage, would take half of a slide's height.
+const ROWS_BELOW_MAX: usize = 3;
 /// The height of the page's tables, against that of the painted ones.
 const PAGE_TABLE_RATIO: f64 = 0.9;
 /// A figure is wide from this width on.
@@ -48,8 +50,10 @@ pub fn paint_screen(
     planned: Option<&[Panel]>,
     theme: &Theme,
 ) -> String {
-    let room = planned.map_or(Some(OPEN_ENDED_ROOM), log_columns::room).filter(|_| WIDE <= width);
-    if let Some((log, room)) = log_of(&scene.panels).zip(room) {
+    if WIDE <= width
+        && let Some(log) = log_of(&scene.panels)
+        && let Some(room) = room_beside(log, planned)
+    {
         let side = f64::from(room).min(LOGS_SHARE_MAX * width);
         return beside(scene, &arrange(scene, width - side, height), log, side, theme);
     }
@@ -60,6 +64,16 @@ pub fn paint_screen(
         &arrange(scene, width, (height - PAGE_TABLE_RATIO * panels).max(height / 2.0)),
         theme,
     )
+}
+
+/// The width of logs beside the stage. `None` if they belong below it.
+fn room_beside(log: &LogPanel, planned: Option<&[Panel]>) -> Option<u16> {
+    match planned.map(log_columns::room) {
+        Some(Some(room)) => Some(room),
+        // They outgrow every room, and show more of their entries below.
+        Some(None) if log.rows.len() <= ROWS_BELOW_MAX => None,
+        Some(None) | None => Some(OPEN_ENDED_ROOM),
+    }
 }
 
 fn log_of(panels: &[Panel]) -> Option<&LogPanel> {

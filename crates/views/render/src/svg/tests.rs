@@ -5,7 +5,7 @@ use scene::{
     Shape, TimerArc, Tone, VoteMark,
 };
 
-use super::{Theme, escape, paint, paint_with_logs};
+use super::{Theme, escape, paint, paint_screen, paint_with_logs};
 use crate::layout::arrange;
 use crate::text::tests::{log_cell, log_row};
 
@@ -228,6 +228,17 @@ fn long_log_shows_last_entries() {
     let svg = super::logs::paint(&Scene::default(), &log, corner, 900.0, &Theme::LIGHT);
     let has_column = |index: u64| svg.contains(&format!(">{index}</text>"));
     assert!(has_column(27) && has_column(38) && !has_column(13) && !has_column(39));
+}
+
+#[test]
+fn long_logs_go_below_the_stage_only_if_few() {
+    for (servers, is_beside) in [(3, false), (5, true)] {
+        let panels = vec![Panel::Log(LogPanel { last: 38, ..logs(servers) })];
+        let scene = Scene { panels, ..busy_scene(servers, 2) };
+        let screen = |planned| paint_screen(&scene, (780.0, 360.0), planned, &Theme::LIGHT);
+        // Without a plan, logs are always beside it.
+        assert_eq!(screen(Some(&scene.panels)) == screen(None), is_beside, "{servers} servers");
+    }
 }
 
 #[test]
