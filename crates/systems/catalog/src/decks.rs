@@ -263,12 +263,16 @@ pub fn cover_of_card(deck: &Deck) -> Option<&Slide> {
     cover(deck).filter(|_| card.figure.is_none())
 }
 
-/// Goes to the moment that a cover shows: the middle stop of its slide. By then its nodes are at
-/// work, and the end is not given away.
+/// Goes to the moment that a cover shows: the middle stop of its slide, or an earlier question. By
+/// then its nodes are at work, and neither the end nor an answer is given away.
 pub fn seek_cover(simulation: &mut Simulation, cover: &Slide) {
     seek_time(simulation, cover.start_us);
-    let (passed, count) = pause_points_reached(&simulation.frame(Window::default()));
-    seek_pause_point(simulation, (passed + count).div_ceil(2));
+    let start = simulation.frame(Window::default());
+    let (passed, count) = pause_points_reached(&start);
+    let middle = (passed + count).div_ceil(2);
+    let mut points = (1..=middle).zip(start.script.iter().filter(|action| action.pause_point));
+    let question = points.find(|(number, action)| passed < *number && !action.question.is_empty());
+    seek_pause_point(simulation, question.map_or(middle, |(number, _)| number));
 }
 
 /// The title of a slide.

@@ -7,7 +7,7 @@ use run_format::deck::{self, Content, Deck, Slide};
 use run_format::solution::reveal_point;
 use run_format::{Detail, SavedRun, file};
 use synod_catalog::decks::stops::{Counter, Stop, Walk, drop_stops, editable, with_dependants};
-use synod_catalog::decks::{Runs, dry_run, seek_pause_point, seek_time};
+use synod_catalog::decks::{Runs, dry_run, seek_cover, seek_pause_point, seek_time};
 
 use crate::harness::course;
 
@@ -215,4 +215,13 @@ fn answer_about_another_run_is_removed() {
         let questions = script.iter().filter(|it| !it.question.is_empty());
         assert_eq!(questions.map(|it| &it.solution.answer).collect::<Vec<_>>(), answers);
     }
+}
+
+#[test]
+fn cover_shows_nothing_after_a_question() {
+    let run = file::read(QUIZ).unwrap();
+    let slide = Slide::from(Content::Run(Box::new((run, None))));
+    let (mut simulation, _) = runs(&slide).open().unwrap();
+    seek_cover(&mut simulation, &slide);
+    assert_eq!(simulation.position().at_us, stops(&runs(&slide))[0].at_us);
 }
