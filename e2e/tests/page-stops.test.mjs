@@ -99,6 +99,7 @@ test("an author drops and rewords inherited and generated stops, and the run sta
   const kept = texts.filter((_, tile) => ![0, 3, 6].includes(tile)).map((it, index) => `${index + 1} ${it}`);
   await eventually.deepEqual(() => edited(page), kept);
   assert.ok(kept.some((it) => it.endsWith(OWN)));
+  assert.equal(await page.isVisible("#slide-dropped"), true);
   assert.deepEqual(await axe(page), []);
 
   const reader = await assertAgreement(page);

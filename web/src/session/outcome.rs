@@ -10,9 +10,7 @@ use crate::ui::effect::Effects;
 impl Session {
     /// Plays a run that was just opened at an intervention, and pauses at the outcome.
     pub(crate) fn play_to_outcome(&mut self, fx: &mut Effects) {
-        while self.player.pending_seek.is_some() {
-            self.continue_seek(fx);
-        }
+        self.finish_seek(fx);
         self.player.mode = Mode::ToOutcome;
         let (active, other) = self.runs.simulations();
         self.player.narrate_change(active, other);

@@ -91,6 +91,13 @@ impl Session {
         self.player.pending_seek.take().inspect(|_| self.pause(fx)).is_some()
     }
 
+    /// Completes the pending seek at once, for a caller that goes on from its target.
+    pub(crate) fn finish_seek(&mut self, fx: &mut Effects) {
+        while self.player.pending_seek.is_some() {
+            self.continue_seek(fx);
+        }
+    }
+
     pub(crate) fn continue_seek(&mut self, fx: &mut Effects) {
         let finished = self.player.continue_seek(&mut self.runs.active.run.simulation);
         self.refresh(fx);

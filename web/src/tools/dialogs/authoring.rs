@@ -85,9 +85,7 @@ impl Dialogs {
         });
         if let Some(index) = presented.map(|deck| deck.index) {
             self.deck.open_run(index, workspace.session.at_us(), workspace, fx);
-            while workspace.session.player.pending_seek.is_some() {
-                workspace.session.continue_seek(fx);
-            }
+            workspace.session.finish_seek(fx);
         }
         if pause.add_to(&mut workspace.session, fx) {
             self.pause.edit(PauseEdit::Clear);
@@ -104,7 +102,7 @@ impl Dialogs {
             // It is behind the dialog already, at the moment at which the user has left it.
             fx.push(Effect::CloseDialog);
         } else {
-            self.deck.open_run(index, self.deck.first_stop_us(index), workspace, fx);
+            self.deck.open_run_at_first_stop(index, workspace, fx);
         }
         fx.push(Effect::FocusAfterRender("stage"));
     }

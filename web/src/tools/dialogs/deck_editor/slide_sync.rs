@@ -4,10 +4,8 @@
 //! its status says that it does not. So nothing waits to be saved when the user leaves, and wherever
 //! the two differ after a reload or Back, the slide is the newer one.
 
-use catalog::decks::Runs;
 use catalog::decks::slider::SliderRuns;
-use catalog::decks::stops::Walk;
-use playback::OpensAt;
+use playback::{OpensAt, Seek};
 use run_format::SavedRun;
 use run_format::deck::{Content, Deck, Slide};
 use view_model::ActionStatus;
@@ -66,15 +64,27 @@ impl<S: Store> DeckDraft<S> {
         }
     }
 
-    /// The time of the first stop that a slide shows, or else that of its start.
-    pub(crate) fn first_stop_us(&self, index: usize) -> u64 {
-        let talk = self.normalized();
-        let Some(slide) = talk.slides.get(index) else { return 0 };
-        let first_stop = || {
-            let mut walk = Walk::open(&Runs::of(slide).ok()??).ok()?;
-            walk.start_at(slide.start_us).or_else(|| walk.next_stop())
-        };
-        first_stop().map_or(slide.start_us, |stop| stop.at_us)
+    /// Opens the run of a slide at the first stop that it shows, or else at its start.
+    pub(crate) fn open_run_at_first_stop(
+        &mut self,
+        index: usize,
+        workspace: &mut Workspace,
+        fx: &mut Effects,
+    ) {
+        let Some(slide) = self.copy.deck.slides.get(index) else { return };
+        self.open_run(index, slide.start_us, workspace, fx);
+        if workspace.edited_index() != Some(index) {
+            return;
+        }
+        // The time of the stop would not do: a fault can follow a pause at the same instant.
+        let session = &mut workspace.session;
+        session.finish_seek(fx);
+        session.finish_planning(fx);
+        let frame = &session.runs.active.data.frame;
+        let is_at_generated_stop = frame.what_if.is_some_and(|what_if| what_if.is_at_stop);
+        if frame.pause_point.is_none() && !is_at_generated_stop {
+            session.seek(Seek::NextPausePoint, fx);
+        }
     }
 
     /// Opens the run of a slide at this time, so that the user can change it with the page's controls.
@@ -211,12 +221,17 @@ impl<S: Store> DeckDraft<S> {
             loss(&before.runs.0, &shown.runs.0, workspace)
         };
         let number = index + 1;
-        if let Some(loss) = loss {
-            fx.notify(format!("Slide {number} has lost {loss}. Undo is under “All slides”"));
-        } else if has_fault_before_pause(&before.runs.0, &shown.runs.0) {
-            fx.notify(format!(
+        match (loss, has_fault_before_pause(&before.runs.0, &shown.runs.0)) {
+            (None, false) => {}
+            (Some(loss), false) => {
+                fx.notify(format!("Slide {number} has lost {loss}. Undo is under “All slides”"));
+            }
+            (None, true) => fx.notify(format!(
                 "The later captions of slide {number} may no longer be true. Check them under “All slides”"
-            ));
+            )),
+            (Some(loss), true) => fx.notify(format!(
+                "Slide {number} has lost {loss}, and its later captions may no longer be true. Check them, or Undo, under “All slides”"
+            )),
         }
         true
     }
@@ -276,9 +291,14 @@ fn loss(before: &SavedRun, after: &SavedRun, workspace: &Workspace) -> Option<St
     if !commands.is_empty() && !has_longer_script {
         return Some(commands.join(", "));
     }
-    let is_cut = before.suspension.is_none()
-        && frame.script.iter().any(|action| action.state == ActionStatus::Suspended);
-    is_cut.then(|| "the rest of its script, which this fault replaces".to_owned())
+    let cut = || frame.script.iter().filter(|action| action.state == ActionStatus::Suspended);
+    if before.suspension.is_some() || cut().next().is_none() {
+        return None;
+    }
+    Some(match cut().find(|action| !action.command.is_empty()) {
+        Some(first) => format!("“{}” and the rest of its script", first.command),
+        None => "the rest of its script".to_owned(),
+    })
 }
 
 /// Whether a new fault comes before a pause that the author has written for the run without it.

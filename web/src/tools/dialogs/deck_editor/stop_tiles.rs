@@ -14,6 +14,9 @@ use crate::tools::dialogs::thumbnail::picture;
 use crate::ui::intent::{Edit, Field, Intent, MainView, ToolIntent};
 use crate::ui::widgets::seconds;
 
+const DROPPED_HINT: &str =
+    "A dropped stop is not saved. After a reload or a change of the run, only Undo brings it back.";
+
 impl Form<'_> {
     /// The checkbox that keeps a stop of a slide, or drops it.
     fn keep_switch(&self, index: usize, tile: usize, fate: Fate) -> Html {
@@ -86,6 +89,9 @@ impl Form<'_> {
                     </p>
                 } else {
                     <ol class="stop-row">{ for (0..row.tiles.len()).map(tile) }</ol>
+                }
+                if fates.contains(&Fate::Dropped) {
+                    <p class="hint" id="slide-dropped">{ DROPPED_HINT }</p>
                 }
                 <label class="form-field">
                     { "The slide starts at" }

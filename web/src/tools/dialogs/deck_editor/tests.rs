@@ -129,6 +129,35 @@ fn pause_stays_before_the_fault_of_its_instant() {
 }
 
 #[test]
+fn run_opens_at_its_first_stop() {
+    // The first stop is the pause before the fault, or else the fault itself.
+    for (has_pause, faults) in [(true, 0), (false, 1)] {
+        let mut tab = Tab::editing(&MemoryStore::default());
+        tab.seek(400);
+        if has_pause {
+            tab.pause(400, "All are up.");
+        }
+        tab.page.session.inject("crash leader", &mut tab.fx);
+        tab.sync();
+        tab.draft.open_run_at_first_stop(1, &mut tab.page, &mut tab.fx);
+        tab.page.session.finish_seek(&mut tab.fx);
+        let frame = &tab.page.pane().data.frame;
+        assert_eq!((frame.position.at_us / 1_000, frame.faults.len()), (400, faults));
+    }
+}
+
+#[test]
+fn replaced_fault_is_named_with_its_stale_captions() {
+    let mut tab = Tab::editing(&MemoryStore::default());
+    tab.inject(500, "crash s5");
+    tab.draft.toggle_expanded(1);
+    tab.edit(Edit::SetText(Field::Stop(1, 0), "Reworded.".to_owned()));
+    tab.inject(400, "crash s4");
+    let notice = last_notice(&tab.fx).unwrap();
+    assert!(notice.contains("“crash s5”") && notice.contains("no longer be true"), "{notice}");
+}
+
+#[test]
 fn earlier_fault_keeps_the_authors_pauses() {
     let mut tab = Tab::editing(&MemoryStore::default());
     tab.pause(900, "Mine.");
