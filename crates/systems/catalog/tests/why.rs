@@ -188,6 +188,15 @@ fn outcome_names_fault_that_made_the_difference() {
 }
 
 #[test]
+fn requests_that_fail_anyway_are_no_outcome() {
+    // The partition of the script leaves both requests unanswered: as one stall without the fault.
+    let mut sim = Sim::open(&scenario("old-term-entry-broken"));
+    sim.0.seek(Seek::NextPausePoint, u32::MAX);
+    assert!(play_to_outcome(&mut sim.0, "isolate s5"));
+    assert_eq!(sim.0.outcome().unwrap().effect, Effect::None);
+}
+
+#[test]
 fn two_holders_follow_from_pause_and_expiry() {
     let answer = Answer::at(&lock_queue(&[(2_000, "pause c1"), (12_000, "resume c1")]), 6_000);
     assert_eq!(answer.why.title, "c1 and c2 both believe that they hold the lock.");

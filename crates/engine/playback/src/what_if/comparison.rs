@@ -72,9 +72,8 @@ impl<'a> Comparison<'a> {
         let own = || self.incidents(lane);
         let Some(other) = self.baseline.get(&lane.topic) else { return own().collect() };
         let usual = || self.reversed().incidents(other).map(|index| &other.intervals[index]);
-        let is_unusual = |index: &usize| {
-            usual().all(|usual| !usual.value.is_like(&lane.intervals[*index].value))
-        };
+        let is_unusual =
+            |index: &usize| usual().all(|usual| !has_trouble_of(usual, &lane.intervals[*index]));
         if own().any(|index| is_unusual(&index)) {
             return own().filter(is_unusual).collect();
         }
@@ -130,6 +129,17 @@ impl<'a> Comparison<'a> {
             .latency_sum_us
             .checked_sub(earlier.latency_sum_us)?
             .checked_div(count.into())
+    }
+}
+
+/// Whether an incident of the baseline makes one of the run no news.
+fn has_trouble_of(usual: &Interval, own: &Interval) -> bool {
+    match (&usual.value, &own.value) {
+        // Timing decides whether the same unanswered requests are one stall, or a row of failures.
+        (LaneValue::Stalled, LaneValue::Failing) => {
+            own.requests.failed() <= usual.requests.failed()
+        }
+        (usual, own) => usual.is_like(own),
     }
 }
 
