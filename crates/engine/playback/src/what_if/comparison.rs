@@ -157,3 +157,23 @@ pub(super) const fn concerns_users(lane: &Lane) -> bool {
 fn differ_clearly(one: u64, other: u64) -> bool {
     3 * one.min(other) < 2 * one.max(other)
 }
+
+#[cfg(test)]
+mod tests {
+    use view_model::LaneValue::{Failing, Stalled};
+    use view_model::RequestTally;
+
+    use super::*;
+
+    fn incident(value: LaneValue, indeterminate: u32) -> Interval {
+        let requests = RequestTally { indeterminate, ..RequestTally::default() };
+        Interval { from_us: 0, to_us: 1_000, step: 0, value, requests }
+    }
+
+    #[test]
+    fn worse_trouble_than_in_the_baseline_is_news() {
+        assert!(has_trouble_of(&incident(Stalled, 2), &incident(Failing, 2)));
+        assert!(!has_trouble_of(&incident(Stalled, 2), &incident(Failing, 3)));
+        assert!(!has_trouble_of(&incident(Failing, 2), &incident(Stalled, 2)));
+    }
+}
