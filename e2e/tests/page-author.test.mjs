@@ -86,6 +86,8 @@ test("a three-slide talk with a question opens from its link with the same runs 
   await page.keyboard.press("Shift+E");
   await eventually.deepEqual(() => names(page), order);
   const link = await page.inputValue("#deck-link");
+  await page.getByLabel("Include speaker notes").check();
+  await eventually.ok(async () => link.length < (await page.inputValue("#deck-link")).length, "the notes are added on request");
   await page.click("#do-present-draft");
   await closed(page);
   const presented = await stops(page);

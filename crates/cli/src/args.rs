@@ -45,6 +45,9 @@ pub(crate) enum Command {
         /// Print a full URL that begins with this one, not only the fragment from #s= on
         #[arg(long, value_name = "URL")]
         base: Option<String>,
+        /// Leave the speaker notes out of the link of a deck
+        #[arg(long)]
+        no_notes: bool,
     },
     /// Convert a link to a scenario file or a deck file
     ///

@@ -2,14 +2,32 @@
 
 use std::io::Write;
 
+use catalog::decks::has_private_notes;
 use run_format::{deck, link, pair};
 
 use crate::Failure;
 use crate::source::{self, Content, Input, Source};
 
+pub(crate) const NOTES_WARNING: &str =
+    "The link includes the speaker notes. `synod link --no-notes` leaves them out";
+
 /// Prints the link, after this address.
-pub(crate) fn link(source: &Source, base: &str, out: &mut dyn Write) -> Result<(), Failure> {
+pub(crate) fn link(
+    source: &Source,
+    base: &str,
+    omits_notes: bool,
+    out: &mut dyn Write,
+) -> Result<(), Failure> {
     let link = match source.open_content()? {
+        Content::Input(Input::Deck(deck)) if has_private_notes(&deck) => {
+            if omits_notes {
+                Input::Deck(deck.for_audience()).link()?
+            } else {
+                let link = Input::Deck(deck).link()?;
+                source::print_warning("", NOTES_WARNING);
+                link
+            }
+        }
         Content::Input(input) => input.link()?,
         Content::StudentCopy(file) => {
             let message = "The exercise is too long for a link. `synod show` writes it as one file";

@@ -8,6 +8,7 @@ use run_format::deck::{Deck, Slide};
 use run_format::duration::show_us;
 use serde_json::{Value, json};
 
+use crate::convert::NOTES_WARNING;
 use crate::{Failure, output, source};
 
 /// The results of playing a deck. A title card has no dry run.
@@ -66,6 +67,9 @@ impl<'a> DeckReport<'a> {
         }
         writeln!(out, "\nSlides checked: {}. Failed: {}.", self.slides.len(), self.failed())?;
         match source::deck_link(self.deck) {
+            Some(link) if decks::has_private_notes(self.deck) => {
+                writeln!(out, "\n{NOTES_WARNING}.\n\nLink\n  {link}")
+            }
             Some(link) => writeln!(out, "\nLink\n  {link}"),
             None => writeln!(out, "\nThe deck is too long for a link. Share its file."),
         }

@@ -103,8 +103,8 @@ fn execute(command: &Command) -> Result<u8, Failure> {
             clap_complete::generate(*shell, &mut args::definition(), "synod", &mut script);
             out.write_all(&script)?;
         }
-        Command::Link { source, base } => {
-            convert::link(source, base.as_deref().unwrap_or_default(), &mut out)?;
+        Command::Link { source, base, no_notes } => {
+            convert::link(source, base.as_deref().unwrap_or_default(), *no_notes, &mut out)?;
         }
         Command::Show { source } => convert::show(source, &mut out)?,
         Command::Draw(options) => draw::draw(options)?,

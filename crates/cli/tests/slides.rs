@@ -76,3 +76,22 @@ fn export_warns_of_broken_code() {
     let export = folder.synod("export deck.toml -o site").assert_status(0);
     export.assert_stderr(&format!("warning: Slide 1: {problem}"));
 }
+
+#[test]
+fn link_keeps_the_notes_unless_asked() {
+    const TALK: &str = "deck = 1\n[[slide]]\ntitle = 'Hello'\nnotes = 'Secret'\nprose = 'Public'";
+    for (arguments, has_notes) in
+        [(&["link", "-"][..], true), (&["link", "-", "--no-notes"], false)]
+    {
+        let link = synod(arguments, TALK).assert_status(0);
+        assert_eq!(link.stderr.contains("--no-notes"), has_notes);
+        let file = synod(&["show", "-"], &link.stdout).assert_status(0).stdout;
+        assert_eq!((file.contains("Secret"), file.contains("Public")), (has_notes, true));
+        let report = synod(&["run", "-"], &file).stdout;
+        assert_eq!(report.contains("--no-notes"), has_notes);
+    }
+    for arguments in [&["link", "raft"][..], &["link", "raft", "--no-notes"]] {
+        let link = synod(arguments, "");
+        assert_eq!((link.stdout.trim(), link.stderr.trim()), ("#deck=raft", ""));
+    }
+}

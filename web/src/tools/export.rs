@@ -9,7 +9,7 @@ use crate::features::strip::Strips;
 use crate::pane::Pane;
 use crate::session::open_runs::OpenRuns;
 use crate::ui::effect::{Effect, Effects};
-use crate::ui::intent::{DiagramFile, Image, MainView};
+use crate::ui::intent::{DiagramFile, Image, MainView, SpeakerNotes};
 use crate::ui::widgets::seconds;
 use crate::workspace::Workspace;
 
@@ -37,8 +37,13 @@ pub(crate) fn deck(deck: &Deck, fx: &mut Effects) {
     fx.push(toml(if deck.title.is_empty() { "deck" } else { &deck.title }, deck::write(deck)));
 }
 
-pub(crate) fn copy_deck_link(open_deck: &Deck, workspace: &Workspace, fx: &mut Effects) {
-    if let Some(url) = workspace.links.deck_url(open_deck) {
+pub(crate) fn copy_deck_link(
+    open_deck: &Deck,
+    notes: SpeakerNotes,
+    workspace: &Workspace,
+    fx: &mut Effects,
+) {
+    if let Some(url) = workspace.links.deck_url(open_deck, notes) {
         fx.push(Effect::Copy(url));
     } else {
         deck(open_deck, fx);

@@ -24,7 +24,7 @@ pub(crate) use self::deck::{DeckIntent, Edit, Field, NewPausePoint, PauseEdit, S
 pub(crate) use self::diagram::{DiagramFile, DiagramIntent, DiagramOption};
 pub(crate) use self::dialog::{
     DialogAction, DialogIntent, ExportAction, Image, ShareIntent, SharePanel, ShareScope,
-    ToolAction, ToolIntent,
+    SpeakerNotes, ToolAction, ToolIntent,
 };
 pub(crate) use self::fault::{FaultAction, FaultIntent};
 pub(crate) use self::page::{PageAction, SingleKeys};

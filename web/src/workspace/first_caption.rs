@@ -28,6 +28,7 @@ mod tests {
 
     use super::*;
     use crate::test_support::workspace;
+    use crate::ui::intent::SpeakerNotes;
 
     #[test]
     fn every_scenario_opens_on_its_first_caption() {
@@ -74,7 +75,7 @@ mod tests {
             let mut page = workspace("#scenario=election");
             page.session.seek(Seek::To(at_us), &mut Effects::default());
             let bookmark = page.bookmark(OpensAt::Playhead);
-            let link = page.short_link(&bookmark).unwrap().url;
+            let link = page.short_link(&bookmark, SpeakerNotes::Omitted).unwrap().url;
             assert!(link.starts_with("#scenario=election&then="), "{link}");
             assert_eq!(workspace(&link).session.at_us(), at_us);
         }

@@ -1,9 +1,11 @@
 //! Writes the addresses of this page, and checks the digests in a link.
 
+use catalog::decks::has_private_notes;
 use catalog::links::{Link, Links};
 use run_format::deck::Deck;
 
 use crate::ui::effect::Effects;
+use crate::ui::intent::SpeakerNotes;
 use crate::ui::notice::Notice;
 
 /// The links to this page.
@@ -23,9 +25,14 @@ impl PageLinks {
         format!("{}{fragment}", self.base_url)
     }
 
-    /// The URL of a deck. `None` if the deck is too long for a link.
-    pub(crate) fn deck_url(&self, deck: &Deck) -> Option<String> {
-        self.encoder.to_deck(deck).map(|link| self.url(&format!("#{link}")))
+    /// The URL of a deck for someone else. `None` if the deck is too long for a link.
+    pub(crate) fn deck_url(&self, deck: &Deck, notes: SpeakerNotes) -> Option<String> {
+        let link = if notes == SpeakerNotes::Omitted && has_private_notes(deck) {
+            self.encoder.to_deck(&deck.clone().for_audience())?
+        } else {
+            self.encoder.to_deck(deck)?
+        };
+        Some(self.url(&format!("#{link}")))
     }
 
     /// Warns if this version replays a link differently from the version that created it.

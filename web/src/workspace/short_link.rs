@@ -6,13 +6,14 @@
 use catalog::decks::{self, Runs};
 use catalog::links::{Changes, EXERCISE_PARAMETER, LinkOptions};
 use run_format::SavedRun;
-use run_format::deck::{Deck, Slide};
 use scene::Window;
 use system_api::ThumbnailView;
 use view_model::Frame;
 
 use super::{Bookmark, Workspace};
 use crate::features::deck::OpenDeck;
+use crate::ports::address::Host;
+use crate::ui::intent::SpeakerNotes;
 use crate::ui::slot::Slot;
 
 /// A link, and what it opens.
@@ -39,18 +40,22 @@ pub(crate) enum Opens {
 
 impl Workspace {
     /// The link to a bookmark of what is on screen. `None` if only a file can hold the runs.
-    pub(crate) fn short_link(&self, bookmark: &Bookmark) -> Option<ShortLink> {
+    pub(crate) fn short_link(&self, bookmark: &Bookmark, notes: SpeakerNotes) -> Option<ShortLink> {
         if self.is_home {
             return Some(self.link("", Opens::Home));
         }
-        let in_deck = self.deck.as_ref().and_then(|deck| self.link_to_slide(deck, bookmark));
+        let in_deck = self.deck.as_ref().and_then(|deck| self.link_to_slide(deck, bookmark, notes));
         in_deck.or_else(|| self.link_without_deck(bookmark))
     }
 
     /// The same for a QR code. The shorter its link, the further away it scans, so a run leaves
     /// behind a deck that the link would have to hold.
-    pub(crate) fn scannable_link(&self, bookmark: &Bookmark) -> Option<ShortLink> {
-        let link = self.short_link(bookmark)?;
+    pub(crate) fn scannable_link(
+        &self,
+        bookmark: &Bookmark,
+        notes: SpeakerNotes,
+    ) -> Option<ShortLink> {
+        let link = self.short_link(bookmark, notes)?;
         let is_card = self.deck.as_ref().is_some_and(|deck| deck.card().is_some());
         if link.opens != Opens::OwnDeck || is_card {
             return Some(link);
@@ -60,23 +65,39 @@ impl Workspace {
     }
 
     /// The link to the start of the open deck, unless only a file can hold it.
-    pub(crate) fn link_to_deck(&self) -> Option<ShortLink> {
-        self.link_into(self.deck.as_ref()?, "")
+    pub(crate) fn link_to_deck(&self, notes: SpeakerNotes) -> Option<ShortLink> {
+        self.link_into(self.deck.as_ref()?, "", notes)
     }
 
     fn link(&self, fragment: &str, opens: Opens) -> ShortLink {
         ShortLink { url: self.links.url(fragment), opens }
     }
 
-    fn link_into(&self, deck: &OpenDeck, parameters: &str) -> Option<ShortLink> {
+    fn link_into(
+        &self,
+        deck: &OpenDeck,
+        parameters: &str,
+        notes: SpeakerNotes,
+    ) -> Option<ShortLink> {
         let opens = if deck.is_built_in() { Opens::Lesson } else { Opens::OwnDeck };
-        Some(self.link(&format!("#{}{parameters}", deck.link.as_ref()?), opens))
+        let url = if self.environment.host == Some(Host::Figure) {
+            // A figure has kept only one slide of the deck that its article has published.
+            self.links.url(&format!("#{}", deck.link.as_ref()?))
+        } else {
+            self.links.deck_url(&deck.deck, notes)?
+        };
+        Some(ShortLink { url: url + parameters, opens })
     }
 
-    fn link_to_slide(&self, deck: &OpenDeck, bookmark: &Bookmark) -> Option<ShortLink> {
+    fn link_to_slide(
+        &self,
+        deck: &OpenDeck,
+        bookmark: &Bookmark,
+        notes: SpeakerNotes,
+    ) -> Option<ShortLink> {
         let slide = deck.slide_parameters();
         if deck.card().is_some() {
-            return self.link_into(deck, if deck.index == 0 { "" } else { &slide });
+            return self.link_into(deck, if deck.index == 0 { "" } else { &slide }, notes);
         }
         let (own, (first, second)) = (deck.own_runs()?, &bookmark.runs);
         let changes = Changes::between(&own, first, second.as_ref())?;
@@ -96,16 +117,13 @@ impl Workspace {
             None => self.view.custom_arrangement(self.pane()),
         };
         let options = LinkOptions { arrangement, ..self.options_beyond(&own) }.encode();
-        self.link_into(deck, &format!("{slide}{moment}{options}"))
+        self.link_into(deck, &format!("{slide}{moment}{options}"), notes)
     }
 
     fn link_without_deck(&self, bookmark: &Bookmark) -> Option<ShortLink> {
         if let Some(deck) = self.deck.as_ref().filter(|deck| deck.card().is_some()) {
-            let card = Slide { notes: String::new(), ..deck.slide().clone() };
-            let mut alone =
-                Deck { title: deck.deck.title.clone(), slides: vec![card], ..Deck::default() };
-            alone.remove_prose();
-            return Some(ShortLink { url: self.links.deck_url(&alone)?, opens: Opens::Alone });
+            let url = self.links.deck_url(&deck.deck.excerpt(deck.index), SpeakerNotes::Omitted)?;
+            return Some(ShortLink { url, opens: Opens::Alone });
         }
         self.link_to_exercise(bookmark).or_else(|| self.link_to_scenario(bookmark)).or_else(|| {
             let fragment = bookmark.shared_fragment(&self.pane().run, &self.links)?;

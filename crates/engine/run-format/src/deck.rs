@@ -37,6 +37,24 @@ pub struct Deck {
 }
 
 impl Deck {
+    /// The copy that an audience gets, which has no speaker notes.
+    #[must_use]
+    pub fn for_audience(mut self) -> Self {
+        for slide in &mut self.slides {
+            slide.notes.clear();
+        }
+        self
+    }
+
+    /// One slide as a deck without prose, which fits into a link where the whole deck may not.
+    #[must_use]
+    pub fn excerpt(&self, index: usize) -> Self {
+        let slides = vec![self.slides[index].clone()];
+        let mut excerpt = Self { title: self.title.clone(), slides, ..Self::default() };
+        excerpt.remove_prose();
+        excerpt
+    }
+
     /// Removes the texts that only an article shows.
     pub fn remove_prose(&mut self) {
         for slide in &mut self.slides {

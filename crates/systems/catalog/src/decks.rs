@@ -133,6 +133,11 @@ pub fn name(deck: &Deck) -> Option<&'static str> {
     candidates.find(|it| it.deck_with(retired::restored_id(deck)) == *deck).map(|it| it.name)
 }
 
+/// Whether a link to this deck would hold speaker notes. That of a built-in deck has only its name.
+pub fn has_private_notes(deck: &Deck) -> bool {
+    deck.slides.iter().any(|slide| !slide.notes.is_empty()) && name(deck).is_none()
+}
+
 /// Checks that a deck has slides, and that each of them opens, with every value of its slider.
 pub fn check(deck: &Deck) -> Result<(), String> {
     if deck.slides.is_empty() {

@@ -31,8 +31,8 @@ pub struct Links<'a> {
     pub page: Option<&'a str>,
     /// The address of a page that a figure loads sooner, but which needs a web server.
     pub player: Option<&'a str>,
-    /// The fragment that opens a slide there, given the slide and its id. `None` if it has none.
-    pub slide: &'a dyn Fn(&Slide, &str) -> Option<String>,
+    /// The fragment that opens a slide there, given its id. `None` if it has none.
+    pub slide: &'a dyn Fn(&str) -> Option<String>,
 }
 
 /// The text and the figures of a deck, without the rest of their page.
@@ -149,7 +149,7 @@ impl Writer<'_> {
             decks::seek_time(player.simulation(), slide.start_us);
             self.both_widths(&mut player)
         });
-        let live = self.links.page.zip((self.links.slide)(slide, id));
+        let live = self.links.page.zip((self.links.slide)(id));
         let live = live.map(|(page, fragment)| LiveLink {
             url: format!("{page}#{fragment}"),
             player: self.links.player,

@@ -11,7 +11,7 @@ mod tests;
 use catalog::decks::{BuiltIn, COURSE};
 use catalog::links::Links as Encoder;
 use maud::{Markup, html};
-use run_format::deck::{Deck, Slide};
+use run_format::deck::Deck;
 use run_format::file;
 
 pub use self::address::{Addresses, FolderUrl, Repository};
@@ -62,24 +62,22 @@ pub fn is_generated(page: &str) -> bool {
 /// A deck as `index.html`. `page` is the address of the live page.
 pub fn export(deck: &Deck, page: Option<&str>, preview: Preview) -> Export {
     let name = catalog::decks::name(deck);
-    // Each slide is a deck of its own, because a whole deck is often too long for a link.
-    let slide = |slide: &Slide, id: &str| {
-        let alone = Slide { id: id.to_owned(), notes: String::new(), ..slide.clone() };
-        let mut alone = Deck { title: deck.title.clone(), slides: vec![alone], ..Deck::default() };
-        alone.remove_prose();
-        let link =
-            name.map(|name| format!("deck={name}")).or_else(|| Encoder::default().to_deck(&alone));
-        Some(format!("{}&slide={id}", link?))
+    let link_to = |copy: Deck| match name {
+        Some(name) => Some(format!("deck={name}")),
+        None => Encoder::default().to_deck(&copy.for_audience()),
     };
-    let slides = deck.slides.iter().zip(deck.ids()).zip(1..);
-    let too_long = slides.filter(|((it, id), _)| slide(it, id).is_none()).map(|(_, number)| number);
-    // The link to the talk must not publish the speaker notes.
+    let ids = deck.ids();
+    // Each slide is a deck of its own, because a whole deck is often too long for a link.
+    let slide = |id: &str| {
+        let mut alone = deck.excerpt(ids.iter().position(|other| other == id)?);
+        id.clone_into(&mut alone.slides[0].id);
+        Some(format!("{}&slide={id}", link_to(alone)?))
+    };
+    let slides = ids.iter().zip(1..);
+    let too_long = slides.filter(|(id, _)| slide(id).is_none()).map(|(_, number)| number);
     let mut talk = deck.clone();
     talk.remove_prose();
-    talk.slides.iter_mut().for_each(|slide| slide.notes.clear());
-    let talk =
-        name.map(|name| format!("deck={name}")).or_else(|| Encoder::default().to_deck(&talk));
-    let talk = page.zip(talk);
+    let talk = page.zip(link_to(talk));
     let body = html! {
         (header(&logo(page), talk.map(|(page, link)| format!("{page}#{link}"))))
         main { (article(deck, &Links { page, player: page.map(|_| UNPACKED_PAGE), slide: &slide })) }
@@ -141,7 +139,7 @@ pub fn course(addresses: &Addresses) -> Vec<File> {
 
 fn lesson(name: &str, deck: &Deck, next: Option<(&str, String)>, addresses: &Addresses) -> String {
     const ROOT: &str = "../../";
-    let slide = |_: &Slide, id: &str| Some(format!("deck={name}&slide={id}"));
+    let slide = |id: &str| Some(format!("deck={name}&slide={id}"));
     let body = html! {
         (header(&trail(ROOT), Some(format!("{ROOT}#deck={name}"))))
         main {

@@ -22,11 +22,13 @@ use yew::{AttrValue, Callback, Html, MouseEvent, html};
 pub(crate) use self::draft::DeckDraft;
 use self::slide_sync::system_of_new_run;
 use super::limited_text::LimitedText;
-use super::share::{NOTES_WARNING, has_notes};
+use super::share::notes_switch;
 use crate::base::ByAddress;
 use crate::tools::slide_files::SlideFiles;
 use crate::tools::versions::version_list;
-use crate::ui::intent::{Edit, ExportAction, Field, Intent, SolutionField, ToolAction, ToolIntent};
+use crate::ui::intent::{
+    DialogIntent, Edit, ExportAction, Field, Intent, SolutionField, ToolAction, ToolIntent,
+};
 use crate::ui::widgets::{Enabled, button, button_enabled_if, on_action};
 use crate::workspace::Workspace;
 
@@ -91,11 +93,14 @@ impl DeckDraft {
         intent: &Callback<Intent>,
     ) -> Html {
         let deck = self.normalized();
-        let link = workspace.links.deck_url(&deck).map(AttrValue::from);
+        let link = workspace.links.deck_url(&deck, self.notes_in_link).map(AttrValue::from);
         let has_slides = Enabled::from(!deck.slides.is_empty());
+        let on_notes = intent.reform(|notes| Intent::Dialog(DialogIntent::NotesInTalkLink(notes)));
         html! {
             <div class="deck-out">
-                if link.is_some() && has_notes(&deck) { <p class="hint">{ NOTES_WARNING }</p> }
+                if decks::has_private_notes(&deck) {
+                    { notes_switch(self.notes_in_link, &on_notes) }
+                }
                 if let Some(notice) = notice {
                     <p class="dialog-status" role="status">{ notice }</p>
                 }

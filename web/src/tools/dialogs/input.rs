@@ -81,6 +81,7 @@ impl Dialogs {
         match intent {
             DialogIntent::LookUp(term) => self.open = Some(Dialog::glossary(&term)),
             DialogIntent::SetQuery(query) => self.set_query(query),
+            DialogIntent::NotesInTalkLink(notes) => self.deck.notes_in_link = notes,
             DialogIntent::Share(intent) => self.share.update(intent, workspace, fx),
         }
     }
@@ -96,7 +97,8 @@ impl Dialogs {
         match action {
             ExportAction::CopyTable => export::copy_metrics(&workspace.session.runs, fx),
             ExportAction::CopyDeckLink => {
-                export::copy_deck_link(&self.current_deck(workspace), workspace, fx);
+                let deck = self.current_deck(workspace);
+                export::copy_deck_link(&deck, self.deck.notes_in_link, workspace, fx);
             }
             ExportAction::SaveDeck => export::deck(&self.current_deck(workspace), fx),
             ExportAction::CopyLink => self.share.copy_link(fx),

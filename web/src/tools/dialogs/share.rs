@@ -7,20 +7,21 @@ mod panels;
 mod tests;
 mod view;
 
+use catalog::decks::has_private_notes;
 use playback::OpensAt;
 use render::svg::{BelowStage, Theme};
 use run_format::deck::{Deck, Slide};
 
+pub(super) use self::view::notes_switch;
 use crate::base::ByAddress;
 use crate::tools::export;
 use crate::ui::effect::{Effect, Effects};
-use crate::ui::intent::{ShareIntent, SharePanel, ShareScope};
+use crate::ui::intent::{ShareIntent, SharePanel, ShareScope, SpeakerNotes};
 use crate::workspace::{Bookmark, Opens, ShortLink, Workspace};
 
 /// The id of the field with the main link.
 const LINK_ID: &str = "share-link";
 const PANEL_ID: &str = "share-panel";
-pub(super) const NOTES_WARNING: &str = "The link includes the speaker notes.";
 
 /// The result of copying to the clipboard.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -67,28 +68,11 @@ impl Panel {
     }
 }
 
-/// The deck to which the screen belongs.
-struct WholeDeck {
-    deck: ByAddress<Deck>,
-    /// `None` if only a file can hold it.
-    link: Option<ShortLink>,
-}
-
-impl WholeDeck {
-    fn of(workspace: &Workspace, edited_talk: Option<Deck>) -> Option<Self> {
-        if let Some(open) = &workspace.deck {
-            return Some(Self { deck: open.deck.clone(), link: workspace.link_to_deck() });
-        }
-        let talk = edited_talk?;
-        let url = workspace.links.deck_url(&talk);
-        let link = url.map(|url| ShortLink { url, opens: Opens::OwnDeck });
-        Some(Self { deck: ByAddress::new(talk), link })
-    }
-}
-
 #[derive(Default)]
 pub(crate) struct ShareState {
-    whole: Option<WholeDeck>,
+    /// The deck to which the screen belongs.
+    whole: Option<ByAddress<Deck>>,
+    notes: SpeakerNotes,
     scope: ShareScope,
     subject: Subject,
     /// `None` if only a file can hold the subject.
@@ -109,8 +93,12 @@ impl ShareState {
     /// `edited_talk` is the user's talk, if the screen has a slide of it to be edited.
     pub(super) fn new(workspace: &mut Workspace, edited_talk: Option<Deck>) -> Self {
         let first = &workspace.session.runs.in_order()[0].run.saved;
+        let whole = match &workspace.deck {
+            Some(open) => Some(open.deck.clone()),
+            None => edited_talk.map(ByAddress::new),
+        };
         let mut state = Self {
-            whole: WholeDeck::of(workspace, edited_talk),
+            whole,
             title: first.title.clone(),
             note: first.about.clone(),
             ..Self::default()
@@ -129,6 +117,7 @@ impl ShareState {
         match intent {
             ShareIntent::Copy { field, text } => return self.copy(field, text, fx),
             ShareIntent::IncludeLogs(is_on) => return self.includes_logs = is_on,
+            ShareIntent::Notes(notes) => self.notes = notes,
             ShareIntent::Scope(scope) => self.scope = scope,
             ShareIntent::Toggle(chosen) if panel == Some(chosen) => panel = None,
             ShareIntent::Toggle(chosen) => {
@@ -157,20 +146,30 @@ impl ShareState {
     /// The link for a QR code.
     pub(super) fn scannable_link(&self, workspace: &Workspace) -> Option<String> {
         let link = match self.scope {
-            ShareScope::WholeDeck => self.link_to_deck(),
-            ShareScope::Moment => workspace.scannable_link(&self.bookmark(workspace)),
+            ShareScope::WholeDeck => self.link_to_deck(workspace),
+            ShareScope::Moment => workspace.scannable_link(&self.bookmark(workspace), self.notes),
         };
         link.map(|link| link.url)
     }
 
-    fn link_to_deck(&self) -> Option<ShortLink> {
-        self.whole.as_ref()?.link.clone()
+    /// `None` without a deck, or if only a file can hold it.
+    fn link_to_deck(&self, workspace: &Workspace) -> Option<ShortLink> {
+        if workspace.deck.is_some() {
+            return workspace.link_to_deck(self.notes);
+        }
+        let url = workspace.links.deck_url(self.whole.as_ref()?, self.notes)?;
+        Some(ShortLink { url, opens: Opens::OwnDeck })
     }
 
     /// The deck, if all of it is shared.
     fn shared_deck(&self) -> Option<&ByAddress<Deck>> {
-        let whole = self.whole.as_ref()?;
-        (self.scope == ShareScope::WholeDeck).then_some(&whole.deck)
+        self.whole.as_ref().filter(|_| self.scope == ShareScope::WholeDeck)
+    }
+
+    /// Whether the link could hold speaker notes. That of an edited run has no deck around it.
+    fn offers_notes(&self, workspace: &Workspace) -> bool {
+        let has_deck = workspace.deck.is_some() || self.scope == ShareScope::WholeDeck;
+        has_deck && self.whole.as_deref().is_some_and(has_private_notes)
     }
 
     fn refresh(&mut self, panel: Option<SharePanel>, workspace: &mut Workspace) {
@@ -181,8 +180,8 @@ impl ShareState {
             Some(_) | None => Subject::Runs,
         };
         self.link = match self.scope {
-            ShareScope::WholeDeck => self.link_to_deck(),
-            ShareScope::Moment => workspace.short_link(&self.bookmark(workspace)),
+            ShareScope::WholeDeck => self.link_to_deck(workspace),
+            ShareScope::Moment => workspace.short_link(&self.bookmark(workspace), self.notes),
         };
         self.copy_result = None;
         let panel = panel.filter(|panel| self.offers(*panel));
@@ -230,7 +229,7 @@ impl ShareState {
     /// The whole deck, or a deck whose only slide is what is on screen.
     fn slides(&self, workspace: &Workspace) -> Panel {
         let page = workspace.links.url("");
-        let deck_link = self.link_to_deck().map_or_else(|| page.clone(), |link| link.url);
+        let deck_link = self.link_to_deck(workspace).map_or_else(|| page.clone(), |link| link.url);
         if let Some(deck) = self.shared_deck() {
             return Panel::Slides { deck: deck.clone(), link: deck_link };
         }
@@ -273,10 +272,6 @@ impl ShareState {
     pub(super) const fn picture_footer(&self) -> BelowStage {
         if self.includes_logs { BelowStage::Logs } else { BelowStage::Nothing }
     }
-}
-
-pub(super) fn has_notes(deck: &Deck) -> bool {
-    deck.slides.iter().any(|slide| !slide.notes.is_empty())
 }
 
 /// The open runs as a slide, with what the slide that they came from adds to them.

@@ -28,7 +28,7 @@ pub(crate) enum DialogAction {
     Partition,
 }
 
-/// An input in the glossary, the gallery or Share.
+/// An input in the glossary, the gallery, Share or the deck editor.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum DialogIntent {
     /// Looks up a term in the glossary.
@@ -36,6 +36,8 @@ pub(crate) enum DialogIntent {
     /// Filters the gallery or the glossary.
     SetQuery(String),
     Share(ShareIntent),
+    /// Chooses what the link in the deck editor holds.
+    NotesInTalkLink(SpeakerNotes),
 }
 
 /// An action that copies or saves something.
@@ -111,6 +113,14 @@ pub(crate) enum ShareScope {
     WholeDeck,
 }
 
+/// Whether the link to a deck holds its speaker notes.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) enum SpeakerNotes {
+    #[default]
+    Omitted,
+    Included,
+}
+
 /// A part of the share dialog that opens below its buttons.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum SharePanel {
@@ -135,4 +145,5 @@ pub(crate) enum ShareIntent {
     Note(String),
     OpenAtPlayhead(bool),
     IncludeLogs(bool),
+    Notes(SpeakerNotes),
 }

@@ -2,8 +2,8 @@
 
 use catalog::decks;
 use catalog::links::{Links, is_local};
+use run_format::deck::Deck;
 use run_format::deck::link::parameter;
-use run_format::deck::{Deck, Slide};
 
 // PowerPoint reports a file as damaged if it has a link of more than about 2,080 characters.
 const LENGTH_MAX: usize = 2_000;
@@ -32,11 +32,9 @@ impl LiveLinks {
         let fragment = if let Some(name) = self.name {
             format!("deck={name}&slide={}", deck.ids()[index])
         } else {
-            // One slide is short enough where its deck is not. The audience gets no notes.
-            let slide = Slide { notes: String::new(), ..deck.slides[index].clone() };
-            let mut alone = Deck { slides: vec![slide], ..Deck::default() };
-            alone.remove_prose();
-            Links::default().to_deck(&alone).ok_or(TooLong)?
+            // The title of the deck would take room that the slide may need.
+            let alone = Deck { title: String::new(), ..deck.excerpt(index) };
+            Links::default().to_deck(&alone.for_audience()).ok_or(TooLong)?
         };
         let url = format!("{address}#{fragment}");
         if url.len() <= LENGTH_MAX { Ok(Some(url)) } else { Err(TooLong) }

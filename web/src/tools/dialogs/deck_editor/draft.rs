@@ -16,7 +16,7 @@ use crate::tools::dialogs::editor::EditorState;
 use crate::tools::shared_draft::{SaveResult, SharedDraft};
 use crate::tools::versions::{Version, report_conflict};
 use crate::ui::effect::{Effect, Effects};
-use crate::ui::intent::{Edit, Field, VersionIntent};
+use crate::ui::intent::{Edit, Field, SpeakerNotes, VersionIntent};
 use crate::workspace::Workspace;
 
 const KEY: &str = "synod.deck";
@@ -31,6 +31,8 @@ pub(crate) struct DeckDraft<S = StorageArea> {
     pub(super) row: Option<StopRow>,
     /// Whether storing the latest version failed.
     pub(crate) is_unsaved: bool,
+    /// The choice for the link that the editor offers. It is not stored.
+    pub(crate) notes_in_link: SpeakerNotes,
     /// The field that was edited last. Consecutive typing in it is undone in one step.
     typing: Option<Field>,
     shared: SharedDraft,
@@ -50,9 +52,9 @@ impl<S: Store> DeckDraft<S> {
     /// An empty draft. [`Self::reload`] reads the stored one.
     pub(crate) fn new(store: S, tab_store: S) -> Self {
         let undo_stack = UndoStack::new(tab_store);
-        let (copy, expanded, row, is_unsaved, typing) = Default::default();
+        let (copy, expanded, row, is_unsaved, notes_in_link, typing) = Default::default();
         let shared = SharedDraft::new(KEY, String::new());
-        Self { copy, undo_stack, expanded, row, is_unsaved, typing, shared, store }
+        Self { copy, undo_stack, expanded, row, is_unsaved, notes_in_link, typing, shared, store }
     }
 
     /// Reads the stored draft, which another tab may have changed.

@@ -23,6 +23,8 @@ scenario = "split-vote"
 title = "Thanks"
 "#;
 
+const WITH_NOTES: ShareIntent = ShareIntent::Notes(SpeakerNotes::Included);
+
 /// Finishes what the page would do over its next frames.
 fn settle(page: &mut Workspace) {
     let fx = &mut Effects::default();
@@ -357,7 +359,7 @@ fn link_code_and_slides_follow_the_scope() {
 
 #[test]
 fn edited_slide_offers_its_whole_talk() {
-    let talk = Deck::clone(&open("#deck=paxos").deck.unwrap().deck);
+    let talk = Deck::clone(&open(OWN_DECK).deck.unwrap().deck);
     let mut page = open("#scenario=election");
     let mut state = ShareState::new(&mut page, Some(talk.clone()));
     assert!(state.description(&page).starts_with("Without the other slides"));
@@ -367,6 +369,9 @@ fn edited_slide_offers_its_whole_talk() {
     state.update(ShareIntent::Toggle(SharePanel::Slides), &mut page, fx);
     assert!(matches!(&state.panel, Some(Panel::Slides { deck, .. }) if **deck == talk));
     assert_eq!(open(&copied(&mut state)).deck.unwrap().deck.ids(), talk.ids());
+    assert!(!holds_notes(&copied(&mut state)));
+    state.update(WITH_NOTES, &mut page, fx);
+    assert!(holds_notes(&copied(&mut state)));
     assert!(state.warnings(&page).iter().any(|warning| warning.contains("speaker notes")));
 }
 
@@ -414,14 +419,15 @@ fn deck_with_noise(cards: usize) -> Workspace {
 fn long_deck_gives_way_to_its_slide() {
     let page = &mut deck_with_noise(3);
     page.go_to_slide(1, &mut Effects::default());
-    let state = share(page, []);
+    let state = share(page, [WITH_NOTES]);
     assert_eq!(state.link.as_ref().unwrap().opens, Opens::OwnDeck);
     assert_eq!(state.warnings(page).len(), 3, "its address, its length and its notes");
     assert!(state.scannable_link(page).unwrap().starts_with("#scenario=split-vote"));
 
     let page = &mut deck_with_noise(12);
-    assert_eq!(share(page, [ShareIntent::Scope(ShareScope::WholeDeck)]).link, None);
-    let mut state = share(page, []);
+    assert_eq!(share(page, [WITH_NOTES, ShareIntent::Scope(ShareScope::WholeDeck)]).link, None);
+    assert_eq!(share(page, []).link.unwrap().opens, Opens::OwnDeck, "it fits without its notes");
+    let mut state = share(page, [WITH_NOTES]);
     assert_eq!(state.warnings(page).len(), 1, "its address");
     assert_eq!(state.description(page), "Without the other slides.");
     assert_eq!(open(&copied(&mut state)).deck.unwrap().card().unwrap().title, "Welcome");
@@ -436,4 +442,31 @@ fn slide_file_keeps_the_notes_after_a_fault() {
     let state = share(&mut page, [ShareIntent::Toggle(SharePanel::Slides)]);
     let Some(Panel::Slides { deck, .. }) = &state.panel else { panic!("the panel is open") };
     assert_eq!(deck.slides[0].notes, notes);
+}
+
+fn holds_notes(link: &str) -> bool {
+    let deck = run_format::deck::link::decode(link).unwrap().unwrap();
+    deck.slides.iter().any(|slide| !slide.notes.is_empty())
+}
+
+#[test]
+fn link_and_code_hold_notes_only_on_request() {
+    let page = &mut open(OWN_DECK);
+    for scope in [ShareScope::Moment, ShareScope::WholeDeck] {
+        let mut state = share(page, [ShareIntent::Scope(scope)]);
+        assert!(state.offers_notes(page));
+        assert!(!holds_notes(&copied(&mut state)));
+        assert!(!holds_notes(&state.scannable_link(page).unwrap()));
+
+        state.update(WITH_NOTES, page, &mut Effects::default());
+        assert!(holds_notes(&copied(&mut state)));
+        assert!(holds_notes(&state.scannable_link(page).unwrap()));
+    }
+
+    page.go_to_slide(1, &mut Effects::default());
+    perform(Act::Crash, page, &mut Rng::new(1));
+    assert!(!holds_notes(&copied(&mut share(page, []))));
+
+    let lesson = &mut open("#deck=raft");
+    assert!(!share(lesson, []).offers_notes(lesson));
 }

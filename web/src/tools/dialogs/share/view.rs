@@ -2,12 +2,13 @@
 
 use yew::{AttrValue, Callback, Html, html};
 
-use super::{CopyResult, LINK_ID, NOTES_WARNING, PANEL_ID, Panel, ShareState, Subject, has_notes};
+use super::{CopyResult, LINK_ID, PANEL_ID, Panel, ShareState, Subject};
 use crate::features::caption::CaptionText;
 use crate::features::deck::{OpenDeck, figure};
 use crate::tools::dialogs::thumbnail;
 use crate::ui::intent::{
-    DialogAction, DialogIntent, ExportAction, Intent, MainView, ShareIntent, SharePanel, ShareScope,
+    DialogAction, DialogIntent, ExportAction, Intent, MainView, ShareIntent, SharePanel,
+    ShareScope, SpeakerNotes,
 };
 use crate::ui::widgets::{button, on_action, seconds};
 use crate::workspace::{Opens, ShortLink, Workspace};
@@ -50,6 +51,9 @@ impl ShareState {
                     </div>
                 </div>
                 { view.link() }
+                if self.offers_notes(workspace) {
+                    { notes_switch(self.notes, &view.send(ShareIntent::Notes)) }
+                }
                 { for self.warnings(workspace).into_iter().map(|warning| html! {
                     <p class="share-warning">{ warning }</p>
                 }) }
@@ -134,12 +138,23 @@ impl ShareState {
                 url.len()
             ));
         }
-        if *opens == Opens::OwnDeck
-            && self.whole.as_ref().is_some_and(|whole| has_notes(&whole.deck))
-        {
-            warnings.push(NOTES_WARNING.to_owned());
+        if *opens == Opens::OwnDeck && self.notes == SpeakerNotes::Included {
+            warnings.push("Anyone with this link can read the speaker notes.".to_owned());
         }
         warnings
+    }
+}
+
+/// The tick box that puts the speaker notes into a link.
+pub(crate) fn notes_switch(notes: SpeakerNotes, on_change: &Callback<SpeakerNotes>) -> Html {
+    let checked = notes == SpeakerNotes::Included;
+    let toggled = if checked { SpeakerNotes::Omitted } else { SpeakerNotes::Included };
+    let onchange = on_change.reform(move |_| toggled);
+    html! {
+        <label class="switch">
+            <input type="checkbox" id="include-notes" {checked} {onchange} />
+            { "Include speaker notes in the link" }
+        </label>
     }
 }
 
