@@ -183,3 +183,21 @@ fn suggests_initial_flag_for_zero_register() {
     let stale = check(&format!("0 :invoke :write 1\n0 :ok :write 1\n{read}"));
     assert_eq!((stale.status, &*stale.stderr), (1, ""));
 }
+
+#[test]
+fn names_entry_within_shared_line() {
+    let entries = [
+        r#"{"process":"nemesis","type":"info","f":"start"}"#,
+        r#"{"process":0,"type":"invoke","f":"read"}"#,
+        r#"{"process":0,"type":"ok","f":"read","value":7}"#,
+    ];
+    let json = format!("[{}]", entries.join(","));
+    let edn = "[{:process :nemesis :type :info :f :start} {:process 0 :type :invoke :f :read} \
+               {:process 0 :type :ok :f :read :value 7}]";
+    for history in [&json, edn] {
+        check(history).assert_prints(
+            "line 1, entry 3: process 0, read returned 7, invoked on line 1, entry 2",
+        );
+        check(&history.replace("invoke", "call")).assert_error("Line 1: in entry 2, unknown type");
+    }
+}

@@ -9,15 +9,23 @@ use verify::linearizability::{
     CallId, Completion, History, Key, Model, Operation, Position, Process, Value,
 };
 
-/// A history, with the line numbers of its operations.
+/// A history, with the locations of its operations.
 #[derive(Debug)]
 pub struct ParsedHistory {
     /// The history.
     pub history: History,
-    /// The line of each start and end of an operation, counted from 1.
-    line_numbers: Vec<usize>,
+    /// Where each start and end of an operation is.
+    locations: Vec<Location>,
     /// The processes as they are written in the file, indexed by their numbers.
     processes: Vec<Value>,
+}
+
+/// Where an entry begins. Both numbers count from 1.
+#[derive(Clone, Copy, Debug)]
+struct Location {
+    line: usize,
+    /// Its number among the entries of that line, which may hold a whole history.
+    entry: usize,
 }
 
 /// Why a history cannot be read.
@@ -42,16 +50,26 @@ pub fn read(from: &mut dyn BufRead, model: Model) -> Result<ParsedHistory, Histo
 }
 
 impl ParsedHistory {
-    /// Describes an operation, with its line numbers.
+    /// Describes an operation, with its place in the file.
     pub fn describe(&self, id: CallId) -> String {
         let call = self.history.call(id);
         let process = &self.processes[usize::try_from(call.process.0).expect("it was read")];
         let operation = self.history.describe(id);
-        let line = |position: Position| self.line_numbers[position.0 as usize];
-        let (invoked, text) = (line(call.invoked), format!("process {process}, {operation}"));
+        let invoked = self.locate(call.invoked);
+        let text = format!("process {process}, {operation}");
         match &call.completion {
-            Some((end, _)) => format!("line {}: {text}, invoked on line {invoked}", line(*end)),
-            None => format!("line {invoked}: {text}"),
+            Some((end, _)) => format!("{}: {text}, invoked on {invoked}", self.locate(*end)),
+            None => format!("{invoked}: {text}"),
+        }
+    }
+
+    /// Names the line of an entry, and the entry too if the line has several.
+    fn locate(&self, position: Position) -> String {
+        let Location { line, entry } = self.locations[position.0 as usize];
+        if self.locations.iter().any(|other| other.line == line && 1 < other.entry) {
+            format!("line {line}, entry {entry}")
+        } else {
+            format!("line {line}")
         }
     }
 }
@@ -65,6 +83,8 @@ pub struct Reader {
     keys: BTreeSet<Key>,
     /// Whether the values of invocations without a `key` are pairs of a key and a value.
     has_pairs: Option<bool>,
+    /// The location of the latest entry, even if it was a fault.
+    latest: Option<Location>,
 }
 
 impl Reader {
@@ -72,10 +92,17 @@ impl Reader {
     pub fn new(model: Model, initial: Option<Json>) -> Self {
         let parsed = ParsedHistory {
             history: History::new(model),
-            line_numbers: Vec::new(),
+            locations: Vec::new(),
             processes: Vec::new(),
         };
-        Self { parsed, numbers: BTreeMap::new(), initial, keys: BTreeSet::new(), has_pairs: None }
+        Self {
+            parsed,
+            numbers: BTreeMap::new(),
+            initial,
+            keys: BTreeSet::new(),
+            has_pairs: None,
+            latest: None,
+        }
     }
 
     /// Adds the entry that begins on this line.
@@ -84,11 +111,20 @@ impl Reader {
         line: usize,
         fields: &Map<String, Json>,
     ) -> Result<(), HistoryError> {
+        let entry = match self.latest {
+            Some(latest) if latest.line == line => latest.entry + 1,
+            Some(_) | None => 1,
+        };
+        let location = Location { line, entry };
+        self.latest = Some(location);
         if self.is_fault(fields) {
             return Ok(());
         }
-        self.entry(line, fields).map_err(|reason| HistoryError::Invalid { line, reason })?;
-        self.parsed.line_numbers.push(line);
+        if let Err(reason) = self.entry(location, fields) {
+            let reason = if entry == 1 { reason } else { format!("in entry {entry}, {reason}") };
+            return Err(HistoryError::Invalid { line, reason });
+        }
+        self.parsed.locations.push(location);
         Ok(())
     }
 
@@ -139,7 +175,7 @@ impl Reader {
     }
 
     /// Writes the initial value before the first operation on a key.
-    fn initialise(&mut self, line: usize, key: &Key) -> Result<(), String> {
+    fn initialise(&mut self, location: Location, key: &Key) -> Result<(), String> {
         let Some(initial) = &self.initial else { return Ok(()) };
         if self.parsed.history.model() != Model::Mutex && self.keys.insert(key.clone()) {
             let value =
@@ -149,12 +185,12 @@ impl Reader {
             let write = Operation::Write(value);
             history.invoke(process, key.clone(), write).map_err(|reason| reason.to_string())?;
             history.complete(process, Completion::Ok(None)).map_err(|reason| reason.to_string())?;
-            self.parsed.line_numbers.extend([line, line]);
+            self.parsed.locations.extend([location, location]);
         }
         Ok(())
     }
 
-    fn entry(&mut self, line: usize, fields: &Map<String, Json>) -> Result<(), String> {
+    fn entry(&mut self, location: Location, fields: &Map<String, Json>) -> Result<(), String> {
         let name = scalar(fields.get("process").ok_or("missing field `process`")?);
         let name = name.filter(|name| *name != Value::Null);
         let name = name.ok_or("`process` must be a number or a string")?;
@@ -170,7 +206,7 @@ impl Reader {
                 if model == Model::Kv && key.0 == Value::Null {
                     return Err(format!("{f} needs a `key`"));
                 }
-                self.initialise(line, &key)?;
+                self.initialise(location, &key)?;
                 let invoked = self.parsed.history.invoke(process, key, operation);
                 invoked.map_err(|reason| misuse(reason.to_string()))?;
             }
