@@ -8,7 +8,16 @@ import { eventually } from "../lib/wait.mjs";
 const UNKNOWN = 'lab = "raft"\n[[action]]\nat = "1s"\ndo = "crash node1"\n';
 const UNUSED = 'lab = "redis"\n[config]\nwait-replicas = 1\n';
 const ZOO_CFG = "tickTime=2000\nsyncLimit=2\n";
-const SUGGESTED = 'system = "zookeeper"\n\n[config]\nservers = 1\ntick = "2000ms"\nsync-limit = 2';
+const SUGGESTED = `system = "zookeeper"
+
+# Settings that are not listed have Synod's defaults.
+[config]
+servers = 1
+tick = "2000ms"
+sync-limit = 2
+snapshot-count = 100000 # not found, so the real default
+ttl-nodes = "off" # not found, so the real default
+container-check = "60s" # not found, so the real default`;
 
 let synod;
 before(async () => {
@@ -63,7 +72,7 @@ test("a chosen or dropped configuration file shows a scenario that opens", async
     dataTransfer.items.add(new File(["sentinel monitor mymaster 127.0.0.1 6379 2"], "sentinel.conf"));
     document.body.dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true, cancelable: true }));
   });
-  await eventually.match(suggested, /^system = "redis"\n\n\[config\]\ndeployment = "sentinel"\n/);
+  await eventually.match(suggested, /^system = "redis"\n\n#.*\n\[config\]\npersistence = "off" #.*\ndeployment = "sentinel"\n/);
   await page.click("text=Open this scenario");
   await eventually.equal(() => page.inputValue("#system-field"), "redis");
   assert.equal(await page.locator(".bad-link").count(), 0);

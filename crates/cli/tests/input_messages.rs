@@ -109,7 +109,8 @@ fn errors_name_the_cause() {
         ("#".repeat(2 << 20), "The file has more than 1 MiB"),
         (
             "tickTime=2000".to_owned(),
-            "settings:\n\nsystem = \"zookeeper\"\n\n[config]\nservers = 1\ntick = \"2000ms\"\n",
+            "settings:\n\nsystem = \"zookeeper\"\n\n# Settings that are not listed have Synod's \
+             defaults.\n[config]\nservers = 1\ntick = \"2000ms\"\n",
         ),
     ] {
         synod(&["run", "-"], &input).assert_error(message);

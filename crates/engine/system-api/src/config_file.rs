@@ -13,6 +13,8 @@ pub struct Recognised {
     pub description: &'static str,
     /// The matching settings, by key. A value is `None` if the file has none.
     pub settings: Vec<(&'static str, Option<String>)>,
+    /// The real server's default for each of those settings whose default in the model differs.
+    pub defaults: Vec<(&'static str, &'static str)>,
 }
 
 /// The words of each line, without comments.

@@ -37,34 +37,45 @@ pub(crate) fn explain(text: &str) -> Option<ReadError> {
     }
     let file = ConfigFile::new(text);
     let found = loaded_systems().find_map(|entry| Some((entry, (entry.config_file?)(&file)?)));
-    let Some((entry, Recognised { description, settings })) = found else {
+    let Some((entry, Recognised { description, settings, defaults })) = found else {
         let message = "This is a Compose file, not a scenario, and Synod simulates none of its \
                        images. A scenario begins like this:";
-        let suggestion = Some(scenario(&DEFAULT_SYSTEM, &[]));
+        let suggestion = Some(scenario(&DEFAULT_SYSTEM, &[], &[]));
         return file.is_compose().then(|| ReadError { message: message.to_owned(), suggestion });
     };
     let description = if file.is_compose() { "a Compose file" } else { description };
-    let settings = settings
-        .into_iter()
-        .filter_map(|(key, value)| Some(Setting { key: key.to_owned(), value: value? }));
+    let mut suggested = Vec::new();
+    let mut defaulted = Vec::new();
+    for (key, value) in settings {
+        if let Some(value) = value {
+            suggested.push(Setting { key: key.to_owned(), value });
+        } else if let Some((_, default)) = defaults.iter().find(|(known, _)| *known == key) {
+            suggested.push(Setting { key: key.to_owned(), value: (*default).to_owned() });
+            defaulted.push(key);
+        }
+    }
     let message = format!(
         "This is {description}, not a scenario. Start from this scenario, which has the matching \
          settings:"
     );
-    Some(ReadError { message, suggestion: Some(scenario(entry, &settings.collect::<Vec<_>>())) })
+    Some(ReadError { message, suggestion: Some(scenario(entry, &suggested, &defaulted)) })
 }
 
-/// A scenario file with these settings. Rejected settings become comments.
-fn scenario(entry: &SystemEntry, settings: &[Setting]) -> String {
+/// A scenario file with these settings. Rejected settings become comments. `defaulted` has the keys
+/// whose values are not from the user's file.
+fn scenario(entry: &SystemEntry, settings: &[Setting], defaulted: &[&str]) -> String {
     let rejections = rejections(entry, settings);
     let mut text = format!("system = \"{}\"", entry.name);
     if !settings.is_empty() {
-        text.push_str("\n\n[config]");
+        text.push_str("\n\n# Settings that are not listed have Synod's defaults.\n[config]");
     }
     for (Setting { key, value }, rejection) in settings.iter().zip(rejections) {
         let quote = if value.parse::<u64>().is_ok() { "" } else { "\"" };
         let line = format!("{key} = {quote}{value}{quote}");
         let written = match rejection {
+            None if defaulted.contains(&key.as_str()) => {
+                write!(text, "\n{line} # not found, so the real default")
+            }
             None => write!(text, "\n{line}"),
             Some(reason) => {
                 write!(text, "\n# {} is left out. {reason}", line.replace(char::is_control, ""))

@@ -94,7 +94,7 @@ const FILES: &[(&str, &str, &str, &str)] = &[
         SENTINEL,
         "a configuration file of Redis Sentinel",
         "redis",
-        "deployment=sentinel sentinels=4 quorum=4 down-after=5000ms failover-timeout=60000ms",
+        "persistence=off deployment=sentinel sentinels=4 quorum=4 down-after=5000ms failover-timeout=60000ms",
     ),
     (
         "appendonly yes\nappendfsync always\n",
@@ -106,50 +106,61 @@ const FILES: &[(&str, &str, &str, &str)] = &[
         "min-slaves-to-write 1\nmin-slaves-max-lag 5\n",
         "a configuration file of Redis",
         "redis",
-        "deployment=sentinel min-replicas-to-write=1 min-replicas-max-lag=5s",
+        "persistence=off deployment=sentinel down-after=30s failover-timeout=3min min-replicas-to-write=1 min-replicas-max-lag=5s",
     ),
     (
         REDIS_COMPOSE,
         "a Compose file",
         "redis",
-        "deployment=sentinel servers=2 sentinels=1 quorum=1",
+        "persistence=off deployment=sentinel servers=2 sentinels=1 quorum=1 down-after=30s failover-timeout=3min",
     ),
     (
         ZOO,
         "a configuration file of ZooKeeper",
         "zookeeper",
-        "servers=3 observers=1 tick=2000ms init-limit=5 sync-limit=2",
+        "servers=3 observers=1 tick=2000ms init-limit=5 sync-limit=2 snapshot-count=100000 ttl-nodes=off container-check=60s",
     ),
     (
         "services:\n  zk:\n    image: zookeeper:3.9\n    environment:\n      ZOO_TICK_TIME: 3000\n",
         "a Compose file",
         "zookeeper",
-        "servers=1 tick=3000ms",
+        "servers=1 tick=3000ms init-limit=5 sync-limit=2 snapshot-count=100000 ttl-nodes=off container-check=60s",
     ),
     (
         EUREKA,
         "a configuration file of Eureka",
         "registry",
-        "backend=available heartbeat=5s ttl=15s eviction-interval=60s doubled-lease=on self-preservation=off renewal-percent=49 poll-interval=5s",
+        "backend=available heartbeat=5s ttl=15s eviction-interval=60s doubled-lease=on self-preservation=off renewal-percent=49 expected-heartbeat=30s poll-interval=5s",
     ),
     (
         EUREKA_YAML,
         "a configuration file of Eureka",
         "registry",
-        "backend=available heartbeat=30s ttl=90s eviction-interval=4000ms doubled-lease=on",
+        "backend=available heartbeat=30s ttl=90s eviction-interval=4000ms doubled-lease=on expected-heartbeat=30s",
     ),
     (
         "dataDir=data\nclientPort=2181\n",
         "a configuration file of ZooKeeper",
         "zookeeper",
+        "servers=1 tick=3000ms snapshot-count=100000 ttl-nodes=off container-check=60s",
+    ),
+    (
+        "bind 127.0.0.1\nport 6379\ndaemonize yes\n",
+        "a configuration file of Redis",
+        "redis",
+        "persistence=off",
+    ),
+    (
+        "listen-client-urls: http://localhost:2379\n",
+        "a configuration file of etcd",
+        "etcd",
         "servers=1",
     ),
-    ("bind 127.0.0.1\nport 6379\ndaemonize yes\n", "a configuration file of Redis", "redis", ""),
     (
         "services:\n  a:\n    image: redis\n  b:\n    image: redis\n  c:\n    image: redis\n    command: >\n      sh -c \"redis-sentinel /s.conf\"\n",
         "a Compose file",
         "redis",
-        "deployment=sentinel servers=2 sentinels=1 quorum=1",
+        "persistence=off deployment=sentinel servers=2 sentinels=1 quorum=1 down-after=30s failover-timeout=3min",
     ),
     ("services:\n  db:\n    image: postgres\n", "a Compose file", "raft", ""),
 ];
@@ -203,7 +214,15 @@ fn rejected_value_becomes_comment() {
     let error = read_run("tickTime=2000\nsyncLimit=500\n").expect_err("not a scenario");
     let comment =
         "# sync-limit = 500 is left out. Setting “sync-limit”: enter a whole number from 1 to 100";
-    assert!(error.to_string().ends_with(comment), "{error}");
+    assert!(error.to_string().lines().any(|line| line == comment), "{error}");
+}
+
+#[test]
+fn missing_value_gets_real_default() {
+    let compose = "services:\n  a:\n    image: zookeeper:3.8\n  b:\n    image: zookeeper:3.8\n";
+    let error = read_run(compose).expect_err("not a scenario").to_string();
+    let expected = "servers = 2\ntick = \"2000ms\" # not found, so the real default\n";
+    assert!(error.contains(expected), "{error}");
 }
 
 #[test]

@@ -23,6 +23,8 @@ pub(crate) fn recognise(file: &ConfigFile<'_>) -> Option<Recognised> {
     // In the mode `periodic`, which is the default, the retention is a number of hours.
     let keeps_revisions = file.value("auto-compaction-mode") == Some("revision");
     let retention = file.number("auto-compaction-retention", "").filter(|_| keeps_revisions);
+    // A member that is told of no others forms a cluster of its own.
+    let has_peers = file.has_any(&["initial-cluster", "discovery", "discovery-srv"]);
     Some(Recognised {
         description: "a configuration file of etcd",
         settings: vec![
@@ -33,6 +35,7 @@ pub(crate) fn recognise(file: &ConfigFile<'_>) -> Option<Recognised> {
             ("snapshot-count", file.number("snapshot-count", "")),
             ("auto-compaction-retention", retention),
         ],
+        defaults: if has_peers { Vec::new() } else { vec![("servers", "1")] },
     })
 }
 

@@ -53,7 +53,9 @@ pub(crate) fn recognise(file: &ConfigFile<'_>) -> Option<Recognised> {
             ("min-replicas-max-lag", max_lag),
         ]);
     }
-    Some(Recognised { description, settings })
+    let defaults =
+        vec![("persistence", "off"), ("down-after", "30s"), ("failover-timeout", "3min")];
+    Some(Recognised { description, settings, defaults })
 }
 
 /// A number under its current name or its deprecated one.

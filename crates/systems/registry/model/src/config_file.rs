@@ -10,8 +10,6 @@ pub(crate) fn recognise(file: &ConfigFile<'_>) -> Option<Recognised> {
     if file.containers(&["eureka", "eureka-server"]) == 0 && !file.lines().any(is_eureka_key) {
         return None;
     }
-    let seconds = |key, default: &str| file.number(key, "s").or(Some(default.to_owned()));
-    let eviction = file.number("eviction-interval-timer-in-ms", "ms").or(Some("60s".into()));
     let threshold = file.value("renewal-percent-threshold").and_then(|it| it.parse::<f64>().ok());
     let cache = match file.switch("use-read-only-response-cache") {
         Some(switch) if switch == "off" => Some(switch),
@@ -21,16 +19,21 @@ pub(crate) fn recognise(file: &ConfigFile<'_>) -> Option<Recognised> {
         description: "a configuration file of Eureka",
         settings: vec![
             ("backend", Some("available".to_owned())),
-            // Values that the file does not set get Eureka's defaults.
-            ("heartbeat", seconds("lease-renewal-interval-in-seconds", "30s")),
-            ("ttl", seconds("lease-expiration-duration-in-seconds", "90s")),
-            ("eviction-interval", eviction),
+            ("heartbeat", file.number("lease-renewal-interval-in-seconds", "s")),
+            ("ttl", file.number("lease-expiration-duration-in-seconds", "s")),
+            ("eviction-interval", file.number("eviction-interval-timer-in-ms", "ms")),
             ("doubled-lease", Some("on".to_owned())),
             ("self-preservation", file.switch("enable-self-preservation")),
             ("renewal-percent", threshold.map(|share| format!("{:.0}", share * 100.0))),
             ("expected-heartbeat", file.number("expected-client-renewal-interval-seconds", "s")),
             ("response-cache", cache),
             ("poll-interval", file.number("registry-fetch-interval-seconds", "s")),
+        ],
+        defaults: vec![
+            ("heartbeat", "30s"),
+            ("ttl", "90s"),
+            ("eviction-interval", "60s"),
+            ("expected-heartbeat", "30s"),
         ],
     })
 }

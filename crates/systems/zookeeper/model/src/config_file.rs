@@ -31,6 +31,29 @@ pub(crate) fn recognise(file: &ConfigFile<'_>) -> Option<Recognised> {
             ("sync-limit", file.number("syncLimit", "")),
             ("snapshot-count", file.number("snapCount", "")),
             ("ttl-nodes", file.switch("extendedTypesEnabled")),
+            ("container-check", file.number("container.checkIntervalMs", "ms")),
         ],
+        defaults: defaults(file),
     })
+}
+
+/// The defaults of the server, or those that its image writes into `zoo.cfg`.
+fn defaults(file: &ConfigFile<'_>) -> Vec<(&'static str, &'static str)> {
+    let tick = if file.containers(&["zookeeper"]) == 0 { "3000ms" } else { "2000ms" };
+    let mut defaults = vec![
+        ("tick", tick),
+        ("snapshot-count", "100000"),
+        ("ttl-nodes", "off"),
+        ("container-check", "60s"),
+    ];
+    // The server has no default limits, and the model has those of the sample configuration.
+    if file.after("image").flatten().copied().any(is_official_image) {
+        defaults.extend([("init-limit", "5"), ("sync-limit", "2")]);
+    }
+    defaults
+}
+
+fn is_official_image(image: &str) -> bool {
+    let name = image.trim_start_matches("docker.io/").trim_start_matches("library/");
+    name.split([':', '@']).next() == Some("zookeeper")
 }
