@@ -70,14 +70,23 @@ impl<S: System> World<S> {
             Fault::LoseDisk(node) => self.check_disk(*node),
             Fault::Restart(node) => {
                 self.check_disk_intact(*node)?;
-                require!(!self.host_status(*node)?.is_up, AlreadyUp)
+                let status = self.host_status(*node)?;
+                if status.is_up && status.paused {
+                    return Err(StepError::NeedsResume);
+                }
+                require!(!status.is_up, AlreadyUp)
             }
             Fault::Rejoin(node) => require!(self.host_status(*node)?.lost_disk, DiskIntact),
             Fault::Pause(node) => {
                 self.check_up(*node)?;
                 if self.host_status(*node)?.paused { Err(StepError::Paused) } else { Ok(()) }
             }
-            Fault::Resume(node) => require!(self.host_status(*node)?.paused, NotPaused),
+            Fault::Resume(node) => {
+                if self.check_up(*node) == Err(StepError::Down) {
+                    return Err(StepError::NeedsRestart);
+                }
+                require!(self.host_status(*node)?.paused, NotPaused)
+            }
             Fault::Partition(groups) => {
                 self.check_nodes(groups.iter().flat_map(|group| group.iter()))?;
                 if groups.len() > Fault::GROUPS_MAX { Err(StepError::OutOfRange) } else { Ok(()) }

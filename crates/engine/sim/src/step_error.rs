@@ -27,6 +27,10 @@ pub enum StepError {
     Paused,
     /// The node is not paused.
     NotPaused,
+    /// The node cannot resume, because it is down.
+    NeedsRestart,
+    /// The node cannot restart, because it is only paused.
+    NeedsResume,
     /// The message is not held.
     NotHeld,
     /// The message is already held, or has arrived and waits.
@@ -78,6 +82,8 @@ impl fmt::Display for StepError {
             Self::AlreadyUp => "The node is already running",
             Self::Paused => "The node is paused",
             Self::NotPaused => "The node is not paused",
+            Self::NeedsRestart => "The node is down, not paused; restart it instead",
+            Self::NeedsResume => "The node is paused, not down; resume it instead",
             Self::NotHeld => "The message is not held",
             Self::NotInFlight => "The message is held, or has already arrived",
             Self::TooManyCopies => "A message has at most 15 duplicates",

@@ -34,7 +34,7 @@ fn impossible_steps_change_nothing() {
     let none = PacketId::new(id.from(), id.to(), 999).with_copy(id.copy());
     let copies = vec![Fault::Duplicate(id); usize::from(PacketId::COPIES_MAX)];
     let groups = Fault::Partition(vec![set(&[A]); Fault::GROUPS_MAX + 1]);
-    let cases: [(&[Fault], Fault, StepError); 24] = [
+    let cases: [(&[Fault], Fault, StepError); 26] = [
         (&[], Fault::Loss(1_001), StepError::OutOfRange),
         (&[], Fault::Slow(A, 1_001), StepError::OutOfRange),
         (&[], Fault::Slow(A, 1), StepError::OutOfRange),
@@ -52,6 +52,8 @@ fn impossible_steps_change_nothing() {
         (&[Fault::Pause(A)], Fault::Pause(A), StepError::Paused),
         (&[Fault::Pause(B)], Fault::DeliverNow(id), StepError::Paused),
         (&[], Fault::Resume(A), StepError::NotPaused),
+        (&[Fault::Crash(A)], Fault::Resume(A), StepError::NeedsRestart),
+        (&[Fault::Pause(A)], Fault::Restart(A), StepError::NeedsResume),
         (&[], Fault::EndPartition, StepError::NothingToHeal),
         (&[Fault::Cut(A, B)], Fault::HealLink(A, C), StepError::NothingToHeal),
         (&[], Fault::HealAll, StepError::NothingToHeal),
