@@ -145,6 +145,17 @@ pub fn closest_match<'a>(input: &str, names: impl Iterator<Item = &'a str>) -> O
     scored.max_by(|a, b| a.0.total_cmp(&b.0)).map(|(_, name)| name)
 }
 
+/// Like [`closest_match`], but only if the input resembles that name enough to be a slip for it.
+pub fn likely_match<'a>(input: &str, names: impl Iterator<Item = &'a str>) -> Option<&'a str> {
+    const SIMILARITY_MIN: f64 = 0.8;
+    let name = closest_match(input, names)?;
+    let input = input.to_lowercase();
+    let is_similar = strsim::osa_distance(&input, name) <= 1
+        || SIMILARITY_MIN <= strsim::jaro_winkler(&input, name)
+        || name.contains(&input);
+    is_similar.then_some(name)
+}
+
 /// Whether the invariants of a system hold in a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Expect {

@@ -187,10 +187,11 @@ impl Settings {
             let key = standard_key(key);
             let Some(index) = position else {
                 let keys: Vec<&str> = specs.iter().map(|spec| standard_key(spec.key)).collect();
-                let nearest =
-                    run_format::closest_match(key, keys.iter().copied()).unwrap_or_default();
-                let keys = keys.join(", ");
-                let reason = format!("unknown key (choose from {keys}). Did you mean “{nearest}”?");
+                let unknown = format!("unknown key (choose from {})", keys.join(", "));
+                let reason = match run_format::likely_match(key, keys.iter().copied()) {
+                    Some(likely) => format!("{unknown}. Did you mean “{likely}”?"),
+                    None => unknown,
+                };
                 return Err(SettingError::new(key, reason));
             };
             let read = specs[index].values.read(value);
