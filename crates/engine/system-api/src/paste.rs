@@ -380,7 +380,9 @@ impl<'a> Reader<'a> {
             && layout != Layout::Input
             && let Some(sign) = prompt::shell_operator(&entry.text)
         {
-            return Err(format!("The shell's {sign} is not simulated. Remove or quote it"));
+            // Quotes would make data of a variable's name, which is seldom what its author wants.
+            let advice = if sign == "$" { "Enter the value itself" } else { "Remove or quote it" };
+            return Err(format!("The shell's {sign} is not simulated. {advice}"));
         }
         let text = lines::flatten(&entry.text, layout)?;
         let text = typography::straighten(&text, self.syntax.is_data)?;

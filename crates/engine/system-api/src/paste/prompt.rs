@@ -10,7 +10,7 @@ pub(super) fn find<'a>(text: &'a str, programs: &[&str]) -> Option<&'a str> {
     let line = text.split('\n').next()?;
     let first = line.split(' ').next()?;
     let is_address = |it: &str| it.chars().all(|c| c.is_alphanumeric() || ".:-_[]".contains(c));
-    let length = if line.starts_with("[zk:") {
+    let length = if line.starts_with("[zk:") || line.starts_with("[zkshell:") {
         line.find(']')? + 1
     } else if first.starts_with('#') {
         return None;
@@ -84,6 +84,7 @@ mod tests {
             "redis 127.0.0.1:6379>",
             "not connected>",
             "[zk: localhost:2181(CONNECTED) 12]",
+            "[zkshell: 7]",
         ] {
             assert_eq!(find(&format!("{prompt} put a 5% > b"), &["redis-cli"]), Some(prompt));
         }

@@ -8,6 +8,14 @@ use super::table::{self, CommandName};
 use super::{txn, unsupported};
 use crate::ParseError;
 
+/// How etcd's tutorials address the whole cluster, which a client does here without the flag.
+const ALL_ENDPOINTS: [&str; 4] = [
+    "--endpoints=$ENDPOINTS",
+    "--endpoints=${ENDPOINTS}",
+    "--endpoints=\"$ENDPOINTS\"",
+    "--endpoints=\"${ENDPOINTS}\"",
+];
+
 /// Quotes an argument for a shell, if necessary.
 pub fn quote(arg: &str) -> Cow<'_, str> {
     let is_plain = |c: char| c.is_alphanumeric() || "-_=/.,:@%+".contains(c);
@@ -72,14 +80,32 @@ fn is_txn(argv: &[String]) -> bool {
     table::find(&argv).is_ok_and(|found| found.spec.name == CommandName::Txn)
 }
 
+/// The line without an argument that is one of [`ALL_ENDPOINTS`].
+fn without_all_endpoints(line: &str) -> String {
+    let spaces = unquoted(line).filter(|(_, c)| *c == ' ').map(|(index, _)| index);
+    let mut start = 0;
+    for end in spaces.chain([line.len()]) {
+        if ALL_ENDPOINTS.contains(&&line[start..end]) {
+            return [&line[..start], &line[end..]].concat();
+        }
+        start = end + 1;
+    }
+    line.to_owned()
+}
+
 /// Splits a line into arguments, dropping comments and `ETCDCTL_API=3`.
 fn split_args(line: &str) -> Result<Vec<String>, ParseError> {
     let starts_comment = |&(index, c): &(usize, char)| c == '#' && line[..index].ends_with(' ');
     let line = &line[..unquoted(line).find(starts_comment).map_or(line.len(), |(index, _)| index)];
     // Every command runs in the background here.
     let line = line.trim_end().strip_suffix(" &").unwrap_or(line);
+    let line = &without_all_endpoints(line);
     if let Some((_, operator)) = unquoted(line).find(|(_, c)| "|&;<>$`".contains(*c)) {
-        return unsupported(format!("The shell's {operator} is not simulated. Remove or quote it"));
+        let advice = match operator {
+            '$' => "Enter the value itself, or quote a $ that is data",
+            _ => "Remove or quote it",
+        };
+        return unsupported(format!("The shell's {operator} is not simulated. {advice}"));
     }
     let Some(mut argv) = shlex::split(line) else { return unsupported("A quote is not closed") };
     let variables = argv.iter().take_while(|arg| is_variable(arg)).count();
