@@ -59,9 +59,9 @@ pub trait CommandLine {
     fn is_read(&self, _command: &Message) -> bool {
         false
     }
-    /// What the servers grant in place of a value that this command asks for, as a clause: `asks
-    /// for a TTL of 1s, but the servers grant 2s`.
-    fn changed_value(&self, _: &Config, _command: &Message) -> Option<String> {
+    /// What takes the place of a value that this command seems to ask for, as a clause: `asks for a
+    /// TTL of 1s, but the servers grant 2s`. `text` is the action as it was written.
+    fn changed_value(&self, _: &Config, _command: &Message, _text: &str) -> Option<String> {
         None
     }
     /// Why the node cannot run this command in its current state. A script waits until it can.

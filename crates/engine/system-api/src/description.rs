@@ -138,6 +138,11 @@ pub trait Description: Adapter + Presentation + Debug + Sync {
     fn condition(&self, _: &Config, _text: &str) -> Option<Result<Predicate, String>> {
         None
     }
+    /// Why a well-formed condition never holds with these settings, as a clause that follows “but”.
+    /// [`Spec::node_conditions`] already covers a condition on the wrong kind of node.
+    fn condition_obstacle(&self, _: &Config, _text: &str) -> Option<String> {
+        None
+    }
 
     /// Why a node would ignore this command or forced timeout without a note, as a sentence with no
     /// full stop: `c1 holds no lock`. The button for such a step is disabled.

@@ -55,6 +55,7 @@ pub mod json_lines;
 mod key_notes;
 mod lanes;
 mod model_checking;
+mod node_conditions;
 mod parsed_command;
 mod parts;
 mod paste;
@@ -93,6 +94,7 @@ pub use invariants::{Events, Finding, Invariant, InvariantBuilder, Unhashed, inv
 pub use key_notes::{KeyNotes, key_note};
 pub use lanes::{Claim, Reading, SessionLog, contention};
 pub use model_checking::{CheckPreset, ModelChecking};
+pub use node_conditions::{NodeConditions, condition_obstacle};
 pub use parsed_command::{ParsedCommand, plain_choice, requote};
 #[cfg(feature = "split")]
 pub use parts::without_waiting;

@@ -8,7 +8,7 @@ use sim::{Bridge, Choice, Event, Fault, Step, World, fault_syntax};
 use verify::ActionError;
 use view_model::{MenuAction, MenuGroup};
 
-use super::roles;
+use super::{node_conditions, roles};
 use crate::{Cluster, CommandLine, Config, LeaderElection, Node, plain_choice};
 
 /// Tests whether a condition holds after a step with these events.
@@ -45,11 +45,7 @@ impl Condition {
             return predicate.map(Self::Custom);
         }
         let (name, state) = first_word(text);
-        let shape =
-            |state: &str| (state.split(' ').next().map(str::to_owned), state.split(' ').count());
-        let states = config.system.spec().condition_examples;
-        let known = states.iter().any(|known| shape(known) == shape(state));
-        let node = config.roster.node(name).filter(|_| known);
+        let node = config.roster.node(name).filter(|_| node_conditions::is_known(config, state));
         let node = node.ok_or_else(|| format!("Unknown condition “{text}”"))?;
         Ok(Self::NodeValue(node, state.to_owned()))
     }

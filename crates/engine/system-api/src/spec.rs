@@ -3,7 +3,7 @@
 use scene::Shape;
 use view_model::{Counter, LaneTerms};
 
-use crate::{KeyNotes, RoleAlias, Rules, Sentences, SettingSpec};
+use crate::{KeyNotes, NodeConditions, RoleAlias, Rules, Sentences, SettingSpec};
 
 /// The constants of a system. Start from [`Spec::new`].
 #[derive(Clone, Copy, Debug)]
@@ -22,9 +22,9 @@ pub struct Spec {
     pub message_kinds: &'static [&'static str],
     /// Its role aliases. They take precedence over common ones, such as `leader`.
     pub role_aliases: &'static [RoleAlias],
-    /// An example condition for each of its [values](crate::Description::condition_values):
-    /// `accepted x`. A condition must have the first word and the word count of an example.
-    pub condition_examples: &'static [&'static str],
+    /// The conditions on each kind of node. They cover all its
+    /// [values](crate::Description::condition_values).
+    pub node_conditions: &'static [NodeConditions],
     /// The sentence templates for its notes: the decisions that its nodes report to the event log.
     pub sentences: Sentences,
     /// The notes that explain a fault to an audience. Without any, an outcome quotes no note.
@@ -65,7 +65,7 @@ impl Spec {
             settings: &[],
             message_kinds: &[],
             role_aliases: &[],
-            condition_examples: &[],
+            node_conditions: &[],
             sentences: Sentences { files: &[], bug_notes: &[] },
             key_notes: KeyNotes(&[]),
             rules: Rules(&[]),

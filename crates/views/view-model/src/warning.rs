@@ -21,10 +21,12 @@ pub enum WarningKind {
     RefusedAction,
     /// A setting does not apply to this deployment.
     UnusedSetting,
-    /// The servers grant another value than a setting or a command asks for.
+    /// A setting or a command takes effect with another value than it seems to ask for.
     ChangedValue,
     /// A partition leaves out clients, which then reach no server.
     CutOffClients,
+    /// A condition does not apply to its node, or never holds with these settings.
+    ImpossibleCondition,
 }
 
 impl Warning {
@@ -38,9 +40,10 @@ impl Warning {
     pub fn fails_expectation(&self) -> bool {
         match self.kind {
             WarningKind::UnknownNode | WarningKind::RefusedAction => true,
-            WarningKind::UnusedSetting | WarningKind::ChangedValue | WarningKind::CutOffClients => {
-                false
-            }
+            WarningKind::UnusedSetting
+            | WarningKind::ChangedValue
+            | WarningKind::CutOffClients
+            | WarningKind::ImpossibleCondition => false,
         }
     }
 }

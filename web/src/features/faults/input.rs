@@ -30,10 +30,36 @@ impl FaultIntent {
             Self::Intervene(command) => session.inject(&command, fx),
             Self::SendCommand(command) => {
                 let result = session.intervene(&Intervention::what_if(&command), fx);
+                if result.is_ok()
+                    && let Some(warning) =
+                        session.runs.active.run.simulation.setup().changed_value(&command)
+                {
+                    fx.notify(warning);
+                }
                 session.runs.active.command_error = result.err();
             }
             Self::Partition(names) => PartitionEdit::Split(names).apply(session, fx),
             Self::AddCandidate => session.add_candidate(fx),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use playback::Seek;
+
+    use super::*;
+    use crate::test_support::{last_notice, workspace};
+
+    #[test]
+    fn console_warns_of_changed_value() {
+        let mut session = workspace("#scenario=election").session;
+        session.seek(Seek::NextPausePoint, &mut Effects::default());
+        for (command, is_warned) in [("c1 set /a 'two 7'", false), ("c1 set /a two 7", true)] {
+            let fx = &mut Effects::default();
+            FaultIntent::SendCommand(command.to_owned()).apply(&mut session, fx);
+            assert_eq!(session.runs.active.command_error, None);
+            assert_eq!(last_notice(fx).is_some_and(|text| text.contains("set -v 7")), is_warned);
         }
     }
 }

@@ -5,7 +5,9 @@ use std::collections::BTreeSet;
 use protocol::NodeId;
 use run_format::{Action, Detail, Focus, Presentation, SavedRun, Trigger};
 use sim::{Fault, World};
-use system_api::{Cluster, action_warning, condition_warning, surprises};
+use system_api::{
+    Cluster, action_warning, condition_obstacle, condition_warning, read_commands, surprises,
+};
 use view_model::{SettingForm, SettingKind, Warning, WarningKind};
 
 use crate::Timeline;
@@ -50,13 +52,24 @@ impl<'a> RunSetup<'a> {
                 }
                 WarningKind::UnusedSetting
                 | WarningKind::ChangedValue
-                | WarningKind::CutOffClients => {
+                | WarningKind::CutOffClients
+                | WarningKind::ImpossibleCondition => {
                     format!("{location} {reason}")
                 }
             };
             warnings.push(Warning { kind, message });
         }
         warnings
+    }
+
+    /// A warning about typed text, if one of its commands takes effect with another value than it
+    /// seems to ask for. [`Self::warnings`] covers only the run as it was opened.
+    pub fn changed_value(&self, text: &str) -> Option<String> {
+        let commands = read_commands(self.start, text).ok()?;
+        let commands: Vec<&str> = commands.iter().map(String::as_str).collect();
+        let mut found = surprises(self.start, &commands).into_iter().flatten();
+        let (_, clause) = found.find(|(kind, _)| *kind == WarningKind::ChangedValue)?;
+        Some(format!("This command {clause}"))
     }
 
     fn unknown_node(&self, presentation: &Presentation) -> Option<(WarningKind, String)> {
@@ -66,6 +79,15 @@ impl<'a> RunSetup<'a> {
         let (name, field) =
             names.find(|(name, _)| self.start.config().roster.node(name).is_none())?;
         Some((WarningKind::UnknownNode, format!("Unknown node “{name}” in `{field}`")))
+    }
+
+    fn doubtful_condition(&self, condition: &str) -> Option<(WarningKind, String)> {
+        let config = self.start.config();
+        if let Some(reason) = condition_warning(config, condition) {
+            return Some((WarningKind::UnknownNode, reason));
+        }
+        let obstacle = condition_obstacle(config, condition)?;
+        Some((WarningKind::ImpossibleCondition, format!("waits for “{condition}”, but {obstacle}")))
     }
 
     /// Each distinct reason, with the first action to which it applies.
@@ -79,10 +101,9 @@ impl<'a> RunSetup<'a> {
         let mut found = Vec::new();
         for (action, number) in self.saved.script.iter().zip(1..) {
             let in_condition = match &action.trigger {
-                Trigger::When(condition) => condition_warning(world.config(), condition),
+                Trigger::When(condition) => self.doubtful_condition(condition),
                 Trigger::At(_) => None,
             };
-            let in_condition = in_condition.map(|reason| (WarningKind::UnknownNode, reason));
             let reasons = in_condition.into_iter().chain(in_command(action.command()));
             let reasons = reasons.chain(self.unknown_node(&action.presentation));
             found.extend(reasons.map(|reason| (format!("Action {number}"), reason)));

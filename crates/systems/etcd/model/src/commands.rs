@@ -124,7 +124,12 @@ impl CommandLine for Etcd {
         }
     }
 
-    fn changed_value(&self, config: &Config, command: &system_api::Message) -> Option<String> {
+    fn changed_value(
+        &self,
+        config: &Config,
+        command: &system_api::Message,
+        _: &str,
+    ) -> Option<String> {
         let mut action: &Action = command.get();
         if let Action::Queued(queued) = action {
             action = queued;
@@ -235,6 +240,10 @@ fn parse_etcdctl(config: &Config, text: &str) -> Result<Action, ActionError> {
         }
         ParseError::Ignored(reason) => ActionError::Ambiguous(reason.clone()),
     })?;
+    if invocation.endpoints.iter().any(|endpoint| endpoint.contains('$')) {
+        let reason = "Variables are not simulated. Remove --endpoints, or enter --endpoints=s1";
+        return Err(ActionError::UnknownNode(reason.to_owned()));
+    }
     let line = ConsoleLine::new(nodes::core_config(config), invocation)
         .map_err(ActionError::UnknownNode)?;
     Ok(Action::Console(Rc::new(line)))

@@ -6,7 +6,7 @@ use etcd::{ContenderPhase, Note};
 use mvcc::Bytes;
 use protocol::NodeId;
 use sim::World;
-use system_api::{Cluster, Config, Fields, Predicate, RoleAlias};
+use system_api::{Cluster, Config, Fields, NodeConditions, Predicate, RoleAlias};
 
 use crate::nodes::Nodes;
 use crate::notes;
@@ -21,8 +21,10 @@ pub(crate) const ROLE_ALIASES: &[RoleAlias] = &[
 ];
 
 /// An example of each predicate on a client that scripts can wait for: see [`condition_values`].
-pub(crate) const CONDITION_EXAMPLES: &[&str] =
-    &["holds", "waits", "registered", "answered", "watches s1"];
+pub(crate) const NODE_CONDITIONS: &[NodeConditions] = &[NodeConditions {
+    prefixes: &["c"],
+    examples: &["holds", "waits", "registered", "answered", "watches s1"],
+}];
 
 pub(crate) fn condition_values(world: &World<Cluster>, id: NodeId) -> Fields {
     let Some(app) = world.app(id) else { return Fields::new() };

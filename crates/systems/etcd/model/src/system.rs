@@ -52,7 +52,7 @@ pub(crate) const SPEC: Spec = Spec {
     settings: settings::SETTINGS,
     message_kinds: messages::KINDS,
     role_aliases: conditions::ROLE_ALIASES,
-    condition_examples: conditions::CONDITION_EXAMPLES,
+    node_conditions: conditions::NODE_CONDITIONS,
     sentences: Sentences {
         files: &[include_str!("notes.txt"), raft_view::SENTENCES],
         bug_notes: bugs::NOTES,

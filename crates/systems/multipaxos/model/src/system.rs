@@ -10,9 +10,9 @@ use scene::{Panel, Shape, Window};
 use sim::{Step, World};
 use system_api::{
     Cluster, CommandLine, Config, Data, Description, Electorate, Fields, Fuzzing, KeyNotes,
-    LeaderElection, ModelChecking, NoteData, Observed, Presentation, Protocol, ReplicatedLog,
-    RoleAlias, Roster, RoundEvent, Rules, Sentences, SettingError, Settings, Spec, Status,
-    SystemRef, Texts, TimerSpec, Value, fields_to_data,
+    LeaderElection, ModelChecking, NodeConditions, NoteData, Observed, Presentation, Protocol,
+    ReplicatedLog, RoleAlias, Roster, RoundEvent, Rules, Sentences, SettingError, Settings, Spec,
+    Status, SystemRef, Texts, TimerSpec, Value, fields_to_data,
 };
 use verify::linearizability::HistoryEvent;
 use verify::{Monitor, NamedSystem};
@@ -65,18 +65,22 @@ pub(crate) const SPEC: Spec = Spec {
     settings: settings::SETTINGS,
     message_kinds: messages::KINDS,
     role_aliases: &[RoleAlias::ANY_FOLLOWER],
-    condition_examples: &[
-        "leads",
-        "follows",
-        "prepares",
-        "promised 1.1",
-        "open 3",
-        "accepted 3",
-        "executed 3",
-        "lacks 2",
-        "members s1,s2,s3",
-        "ended x=1",
-        "ended get x",
+    node_conditions: &[
+        NodeConditions {
+            prefixes: &["s"],
+            examples: &[
+                "leads",
+                "follows",
+                "prepares",
+                "promised 1.1",
+                "open 3",
+                "accepted 3",
+                "executed 3",
+                "lacks 2",
+                "members s1,s2,s3",
+            ],
+        },
+        NodeConditions { prefixes: &["c"], examples: &["ended x=1", "ended get x"] },
     ],
     sentences: Sentences { files: &[include_str!("notes.txt")], bug_notes: bugs::AFFECTED_NOTES },
     key_notes: KeyNotes(&[include_str!("key_notes.txt")]),

@@ -9,8 +9,8 @@ use scene::{Panel, Shape, Window};
 use sim::{Event, Step, World};
 use system_api::{
     AnyState, Cluster, CommandLine, Config, Data, Description, Electorate, Fields, Fuzzing,
-    KeyNotes, ModelChecking, NoteData, Observed, Presentation, Protocol, RoleAlias, Roster,
-    RoundEvent, Rules, Sentences, SettingError, Settings, Spec, Status, SystemRef, Texts,
+    KeyNotes, ModelChecking, NodeConditions, NoteData, Observed, Presentation, Protocol, RoleAlias,
+    Roster, RoundEvent, Rules, Sentences, SettingError, Settings, Spec, Status, SystemRef, Texts,
     TimerSpec, fields_to_data,
 };
 use verify::{Monitor, NamedSystem};
@@ -58,13 +58,11 @@ pub(crate) const SPEC: Spec = Spec {
     settings: settings::SETTINGS,
     message_kinds: messages::KINDS,
     role_aliases: &[RoleAlias::ANY_FOLLOWER],
-    condition_examples: &[
-        "prepares",
-        "proposes",
-        "promised 1.1",
-        "accepted x",
-        "learned x",
-        "answered x",
+    node_conditions: &[
+        NodeConditions { prefixes: &["s", "p"], examples: &["prepares", "proposes"] },
+        NodeConditions { prefixes: &["s", "a"], examples: &["promised 1.1", "accepted x"] },
+        NodeConditions { prefixes: &["s", "p", "l"], examples: &["learned x"] },
+        NodeConditions { prefixes: &["c"], examples: &["answered x"] },
     ],
     sentences: Sentences { files: &[include_str!("notes.txt")], bug_notes: bugs::AFFECTED_NOTES },
     key_notes: KeyNotes(&[include_str!("key_notes.txt")]),
@@ -145,6 +143,10 @@ impl Description for Paxos {
         _: &mut AnyState,
     ) -> Vec<system_api::Reading> {
         crate::lanes::read(world, observed)
+    }
+
+    fn condition_obstacle(&self, _: &Config, text: &str) -> Option<String> {
+        (text == "leader elected").then(|| "Paxos elects no leader".to_owned())
     }
 
     fn condition_values(&self, world: &World<Cluster>, node: NodeId) -> Fields {

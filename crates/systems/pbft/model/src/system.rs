@@ -10,9 +10,9 @@ use scene::{Panel, Shape, Window};
 use sim::{Step, World};
 use system_api::{
     AnyState, Cluster, CommandLine, Config, Data, Description, Electorate, Events, Fields, Fuzzing,
-    KeyNotes, LeaderElection, ModelChecking, NoteData, Observed, Presentation, Protocol,
-    ReplicatedLog, RoleAlias, Roster, Rules, Sentences, SettingError, Settings, Spec, Status,
-    SystemRef, Texts, TimerSpec, fields_to_data,
+    KeyNotes, LeaderElection, ModelChecking, NodeConditions, NoteData, Observed, Presentation,
+    Protocol, ReplicatedLog, RoleAlias, Roster, Rules, Sentences, SettingError, Settings, Spec,
+    Status, SystemRef, Texts, TimerSpec, fields_to_data,
 };
 use verify::linearizability::HistoryEvent;
 use verify::{Monitor, NamedSystem};
@@ -89,16 +89,20 @@ pub(crate) const SPEC: Spec = Spec {
     settings: settings::SETTINGS,
     message_kinds: messages::KINDS,
     role_aliases: &[RoleAlias::ANY_FOLLOWER],
-    condition_examples: &[
-        "view 1",
-        "wants view 1",
-        "accepted 3",
-        "prepared 3",
-        "committed 3",
-        "executed 3",
-        "stable 10",
-        "answered 7",
-        "done 2",
+    node_conditions: &[
+        NodeConditions {
+            prefixes: &["s"],
+            examples: &[
+                "view 1",
+                "wants view 1",
+                "accepted 3",
+                "prepared 3",
+                "committed 3",
+                "executed 3",
+                "stable 10",
+            ],
+        },
+        NodeConditions { prefixes: &["c"], examples: &["answered 7", "done 2"] },
     ],
     sentences: Sentences { files: &[include_str!("notes.txt")], bug_notes: bugs::REVEALING_NOTES },
     key_notes: KeyNotes(&[include_str!("key_notes.txt")]),

@@ -48,7 +48,7 @@ pub(crate) const SPEC: Spec = Spec {
     settings: settings::SETTINGS,
     message_kinds: kinds::ALL,
     role_aliases: &[raft_view::candidate::<RaftKv>()],
-    condition_examples: &[],
+    node_conditions: &[],
     sentences: Sentences {
         files: &[include_str!("notes.txt"), raft_view::SENTENCES],
         bug_notes: bugs::AFFECTED_NOTES,

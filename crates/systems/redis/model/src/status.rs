@@ -3,7 +3,7 @@
 use protocol::{NodeId, majority};
 use redis::{Client, Deployment, Failover, Node, Phase, Sentinel, SentinelConfig, Upstream};
 use sim::World;
-use system_api::{Cluster, Epoch, Fields, Role, RoleAlias, Status};
+use system_api::{Cluster, Epoch, Fields, NodeConditions, Role, RoleAlias, Status};
 
 use crate::nodes::Nodes;
 
@@ -16,24 +16,29 @@ pub(crate) const ROLE_ALIASES: &[RoleAlias] = &[
 ];
 
 /// An example condition for each of [`condition_values`]. Saved runs store these keywords.
-pub(crate) const CONDITION_EXAMPLES: &[&str] = &[
-    "idle",
-    "acquires",
-    "waits",
-    "holds",
-    "writes",
-    "renewals 1",
-    "answered",
-    "lock c1",
-    "leads",
-    "follows s1",
-    "serves",
-    "sdown",
-    "odown",
-    "campaigns",
-    "promotes",
-    "master s1",
-    "written c1",
+pub(crate) const NODE_CONDITIONS: &[NodeConditions] = &[
+    NodeConditions {
+        prefixes: &["c"],
+        examples: &[
+            "idle",
+            "acquires",
+            "waits",
+            "holds",
+            "writes",
+            "renewals 1",
+            "answered",
+            "master s1",
+        ],
+    },
+    NodeConditions {
+        prefixes: &["s"],
+        examples: &["lock c1", "lock free", "leads", "follows s1", "serves"],
+    },
+    NodeConditions {
+        prefixes: &["sen"],
+        examples: &["sdown", "odown", "campaigns", "promotes", "master s1"],
+    },
+    NodeConditions { prefixes: &["db"], examples: &["written c1"] },
 ];
 
 pub(crate) fn node_status(world: &World<Cluster>, id: NodeId) -> Status {

@@ -54,7 +54,7 @@ pub(crate) const SPEC: Spec = Spec {
     settings: settings::SETTINGS,
     message_kinds: messages::KINDS,
     role_aliases: status::ROLE_ALIASES,
-    condition_examples: status::CONDITION_EXAMPLES,
+    node_conditions: status::NODE_CONDITIONS,
     sentences: Sentences { files: &[include_str!("notes.txt")], bug_notes: bugs::BUG_NOTES },
     key_notes: KeyNotes(&[include_str!("key_notes.txt")]),
     rules: Rules(&[include_str!("rules.txt")]),

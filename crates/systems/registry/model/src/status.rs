@@ -4,7 +4,7 @@ use protocol::{NodeId, NodeSet};
 use raft_view::HasRaft;
 use registry::{Caller, Health, InstancePhase, Node, Server};
 use sim::World;
-use system_api::{Cluster, Fields, Role, RoleAlias, Status};
+use system_api::{Cluster, Fields, NodeConditions, Role, RoleAlias, Status};
 
 use crate::facts::phase;
 use crate::messages::health;
@@ -17,24 +17,27 @@ pub(crate) const ROLE_ALIASES: &[RoleAlias] = &[
 ];
 
 /// An example of each predicate on a node that scripts can wait for: see [`condition_values`].
-pub(crate) const CONDITION_EXAMPLES: &[&str] = &[
-    "passing i1",
-    "critical i1",
-    "lacks i1",
-    "serves i1",
-    "ready",
-    "leads",
-    "preserves",
-    "stopped",
-    "starting",
-    "serving",
-    "draining",
-    "registered",
-    "lists i1",
-    "uses i1",
-    "avoids i1",
-    "ejects i1",
-    "calls i1",
+pub(crate) const NODE_CONDITIONS: &[NodeConditions] = &[
+    NodeConditions {
+        prefixes: &["r"],
+        examples: &[
+            "passing i1",
+            "critical i1",
+            "lacks i1",
+            "serves i1",
+            "ready",
+            "leads",
+            "preserves",
+        ],
+    },
+    NodeConditions {
+        prefixes: &["i"],
+        examples: &["stopped", "starting", "serving", "draining", "registered"],
+    },
+    NodeConditions {
+        prefixes: &["c"],
+        examples: &["lists i1", "uses i1", "avoids i1", "ejects i1", "calls i1"],
+    },
 ];
 
 pub(crate) fn status(world: &World<Cluster>, id: NodeId) -> Status {

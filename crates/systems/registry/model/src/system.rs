@@ -56,7 +56,7 @@ pub(crate) const SPEC: Spec = Spec {
     settings: settings::SETTINGS,
     message_kinds: messages::KINDS,
     role_aliases: status::ROLE_ALIASES,
-    condition_examples: status::CONDITION_EXAMPLES,
+    node_conditions: status::NODE_CONDITIONS,
     sentences: Sentences {
         files: &[include_str!("notes.txt"), raft_view::SENTENCES],
         bug_notes: bugs::NOTES,
@@ -188,6 +188,24 @@ impl Description for Registry {
         _: &mut AnyState,
     ) -> Vec<system_api::Reading> {
         crate::lanes::read(world)
+    }
+
+    fn condition_obstacle(&self, config: &Config, text: &str) -> Option<String> {
+        let backend = nodes::core_config(config).backend;
+        let words: Vec<&str> = text.split(' ').collect();
+        let obstacle = match words[..] {
+            ["leader", "elected"] | [_, "leads"] if backend != Backend::Consistent => {
+                "only the backend “consistent” has a leader"
+            }
+            [_, "preserves"] if backend != Backend::Available => {
+                "only the backend “available” has self-preservation"
+            }
+            [_, "serves", _] if backend == Backend::Consistent => {
+                "the backend “consistent” has no such condition. Use “passing”"
+            }
+            _ => return None,
+        };
+        Some(obstacle.to_owned())
     }
 
     fn condition_values(&self, world: &World<Cluster>, node: NodeId) -> Fields {

@@ -46,6 +46,8 @@ pub struct Client {
     next_recipe: Option<RecipeSpec>,
     /// The `ls -R` or `deleteall` in progress.
     walk: Option<Box<Walk>>,
+    /// The pasted lines that wait for earlier commands.
+    queue: VecDeque<Rc<ClientCommand>>,
 }
 
 impl Client {
@@ -69,6 +71,7 @@ impl Client {
             recipes_started: 0,
             next_recipe: None,
             walk: None,
+            queue: VecDeque::new(),
         }
     }
 
@@ -119,7 +122,11 @@ impl Client {
             {
                 Some("has nothing to release")
             }
+            ClientCommand::Queued(line) if self.queue.is_empty() && self.can_start(line) => {
+                self.ignore_reason(line)
+            }
             ClientCommand::StartRecipe(_)
+            | ClientCommand::Queued(_)
             | ClientCommand::Release
             | ClientCommand::Request { .. }
             | ClientCommand::Connect { .. }
@@ -171,7 +178,39 @@ impl Client {
                 self.walk = Some(Box::new(walk));
                 self.submit(Rc::new(first), Rc::from(WALK), out);
             }
+            ClientCommand::Queued(line) => self.queue.push_back(line),
         }
+    }
+
+    /// Starts the pasted lines whose turn has come.
+    pub(crate) fn start_queued(&mut self, out: &mut impl Effects<Node>) {
+        while self.queue.front().is_some_and(|line| self.can_start(line)) {
+            let line = self.queue.pop_front().expect("the queue has a first line");
+            self.command(Rc::unwrap_or_clone(line), out);
+        }
+    }
+
+    /// Whether a command that starts now takes effect after all earlier ones, as in `zkCli`.
+    fn can_start(&self, command: &ClientCommand) -> bool {
+        // No reply arrives before a `connect`, which may itself be in the queue.
+        if self.link == Link::Idle && !self.should_reconnect() {
+            return true;
+        }
+        // Leaving the connection would lose the outstanding replies.
+        if matches!(command, ClientCommand::Connect { .. } | ClientCommand::Renew) {
+            return self.pending.is_empty();
+        }
+        // A recipe sends its first request only once the client is connected.
+        let has_recipe = self.recipe().is_some_and(|recipe| !recipe.is_over());
+        if has_recipe && !matches!(self.link, Link::Connected(_)) {
+            return false;
+        }
+        // A session keeps its requests in order (Hunt et al. §2.3), so a command can only overtake
+        // those that a walk or a recipe has yet to send.
+        let may_continue = |request: &Pending| {
+            *request.watcher == *WALK || self.is_recipe_watcher(&request.watcher)
+        };
+        !self.pending.iter().any(may_continue)
     }
 
     /// Does nothing if the same recipe is already running. A different one is released first.
@@ -486,12 +525,16 @@ impl Client {
     fn reconnect(&self, out: &mut impl Effects<Node>) {
         out.cancel_timer(Timer::Client(ClientTimer::Ping));
         out.cancel_timer(Timer::Client(ClientTimer::ReadTimeout));
-        let should_reconnect =
-            self.session.is_some() || self.config.connect_policy == ConnectPolicy::Always;
-        if should_reconnect && self.state != SessionState::Closed {
+        if self.should_reconnect() {
             let span = Span { min: Micros(0), max: self.config.reconnect_max };
             out.set_timer(Timer::Client(ClientTimer::Reconnect), span);
         }
+    }
+
+    fn should_reconnect(&self) -> bool {
+        let wants_session =
+            self.session.is_some() || self.config.connect_policy == ConnectPolicy::Always;
+        wants_session && self.state != SessionState::Closed
     }
 
     fn fail_pending(&mut self, code: Code, out: &mut impl Effects<Node>) {

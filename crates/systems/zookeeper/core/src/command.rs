@@ -44,6 +44,8 @@ const CONTAINER: &str = "a container cannot be ephemeral or sequential, or have 
 const EPHEMERAL: &str = "an ephemeral znode cannot have a TTL";
 const ACLS: &str = "ACLs are not simulated";
 const NO_DATA: &str = "set needs data; set /a \"\" empties the znode";
+const OLD_VERSION: &str = "a version needs -v, as in delete -v 3 /a";
+const OLD_WATCH: &str = "unexpected argument after the path; to set a watch, use -w";
 const RECONFIG: &str = "reconfiguration is not simulated";
 const QUOTAS: &str = "quotas are not simulated";
 const EVENT_LOG: &str = "here the event log lists past commands";
@@ -58,6 +60,7 @@ const UNSUPPORTED: &[(&str, &str)] = &[
     ("delquota", QUOTAS),
     ("config", RECONFIG),
     ("reconfig", RECONFIG),
+    ("ls2", "ls -s has replaced it"),
     ("rmr", "deleteall has replaced it"),
     ("getAllChildrenNumber", "here the tree shows the children"),
     ("history", EVENT_LOG),
@@ -74,9 +77,10 @@ pub fn parse(
     let mut tokens = Tokens { rest: text };
     let name = tokens.next().ok_or(ParseError::Empty)?;
     let command = match name {
+        "&&" => ClientCommand::Queued(Rc::new(parse(std::mem::take(&mut tokens.rest), server)?)),
         "connect" => connect(&mut tokens, server)?,
         "renew" => ClientCommand::Renew,
-        "unlock" | "release" | "leave" => ClientCommand::Release,
+        "unlock" | "release" | "leave" | "resign" => ClientCommand::Release,
         "elect" | "herd" | "lock" | "read-lock" | "write-lock" => contend(name, &mut tokens)?,
         "take" => participate(ParticipantKind::Take, &mut tokens)?,
         "await" => participate(ParticipantKind::Barrier, &mut tokens)?,
@@ -109,6 +113,7 @@ pub fn show(command: &ClientCommand, name: &dyn Fn(NodeId) -> String) -> String 
             let server = server.map_or(String::new(), |server| format!(" {}", name(server)));
             format!("connect{timeout}{server}")
         }
+        ClientCommand::Queued(line) => format!("&& {}", show(line, name)),
         ClientCommand::Renew => "renew".to_owned(),
         ClientCommand::StartRecipe(RecipeSpec::Contend { lock_kind, root }) => {
             let token = match lock_kind {
@@ -144,6 +149,14 @@ pub fn check_interactive(text: &str) -> Result<(), ParseError> {
     tokens.path()?;
     let data = tokens.peek().filter(|(token, _)| *token != "-v" && *token != "-s");
     data.map(|_| ()).ok_or(ParseError::Invalid(NO_DATA))
+}
+
+/// Splits the data of `set` into a value and a version, if it has the form that older clients read
+/// in that way: `set /a value 7`.
+pub fn split_positional_version(data: &str) -> Option<(&str, &str)> {
+    let (value, version) = data.rsplit_once(' ')?;
+    let is_one_argument = !value.contains(' ') || unquoted(value) != value;
+    (is_one_argument && version.parse::<i32>().is_ok()).then_some((value, version))
 }
 
 /// Formats an operation as in `zkCli`.
@@ -314,6 +327,7 @@ fn parse_op(name: &str, tokens: &mut Tokens<'_>) -> Result<Op, ParseError> {
     if name == "create" && tokens.rest.split_whitespace().next_back().is_some_and(is_acl) {
         return Err(ParseError::Invalid(ACLS));
     }
+    options.read_positional(name, tokens)?;
     let watch = if options.watch.is_some() { Watch::Yes } else { Watch::No };
     let version = options.version.filter(|version| *version != -1);
     Ok(match name {
@@ -369,6 +383,23 @@ impl<'a> Options<'a> {
                 "-m" => self.mode = Some(tokens.next().ok_or(ParseError::Missing("mode"))?),
                 _ => self.version = Some(tokens.number("version")?),
             }
+        }
+        Ok(())
+    }
+
+    /// Reads what `zkCli` took after the path before it had options, as in `get /a true`.
+    fn read_positional(&mut self, name: &str, tokens: &mut Tokens<'a>) -> Result<(), ParseError> {
+        let Some((argument, rest)) = tokens.peek() else { return Ok(()) };
+        let can_watch = matches!(name, "get" | "ls" | "stat" | "exists");
+        if can_watch && matches!(argument, "true" | "watch") {
+            self.watch = Some(());
+            tokens.rest = rest;
+        } else if can_watch && argument.chars().all(char::is_alphanumeric) {
+            // 3.8.0 sets a watch for any word, even `false`, which its author hardly means.
+            return Err(ParseError::Invalid(OLD_WATCH));
+        } else if name == "delete" && argument.parse::<i32>().is_ok() {
+            // Older clients check this version, but 3.8.0 ignores it.
+            return Err(ParseError::Invalid(OLD_VERSION));
         }
         Ok(())
     }
@@ -489,6 +520,7 @@ mod tests {
             "await /b",
             "join /g me",
             "release",
+            "&& deleteall /a",
         ] {
             let command = parsed(text).unwrap();
             assert_eq!(show(&command, &|_| "s1".to_owned()), text);

@@ -152,6 +152,7 @@ fn step_client(client: &mut Client, input: Input<Node>, out: &mut impl Effects<N
         | Input::Timer(Timer::Zab(_) | Timer::Server(_))
         | Input::Synced(_) => {}
     }
+    client.start_queued(out);
 }
 
 impl From<zab::Timer> for Timer {

@@ -39,6 +39,15 @@ pub enum ClientCommand {
     Release,
     /// Applies an action to the subtree at `root`.
     Walk { action: WalkAction, root: Path },
+    /// A pasted line, which must take effect after the lines above it.
+    Queued(Rc<Self>),
+}
+
+impl ClientCommand {
+    /// The command itself, whether or not it is queued.
+    pub fn unqueued(&self) -> &Self {
+        if let Self::Queued(command) = self { command } else { self }
+    }
 }
 
 /// The timers of a client.
@@ -126,6 +135,9 @@ impl Canonical for ClientCommand {
             Self::Release => digest.word(4),
             Self::Renew => digest.word(5),
             Self::Walk { action, root } => digest.variant(6, &(action, root)),
+            // A line that need not wait is the same step as the plain command, and saved runs
+            // have that digest. One that waits differs in its effects.
+            Self::Queued(command) => command.canonical(digest),
         }
     }
 }

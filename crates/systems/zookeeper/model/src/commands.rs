@@ -1,10 +1,12 @@
 //! The commands that nodes accept.
 
+use std::collections::BTreeSet;
+
 use protocol::NodeId;
-use system_api::{CommandLine, Config};
+use system_api::{CommandLine, Config, QUEUED};
 use verify::ActionError;
 use zookeeper::command::{self, ParseError};
-use zookeeper::{ClientCommand, LockKind, RecipeSpec, WalkAction};
+use zookeeper::{ClientCommand, LockKind, Op, RecipeSpec, WalkAction};
 
 use crate::system::{ZooKeeper, core_config};
 
@@ -62,6 +64,12 @@ impl CommandLine for ZooKeeper {
         parsed.map(|command| config.command(command)).map_err(|error| {
             if let ParseError::Server(name) = &error {
                 ActionError::unknown_node(name)
+            } else if let ParseError::Unknown(_) = &error {
+                let examples = self.examples().iter();
+                let names: BTreeSet<&str> =
+                    examples.filter_map(|(example, _)| example.split(' ').next()).collect();
+                let names: Vec<&str> = names.into_iter().collect();
+                ActionError::Invalid(format!("{error} (try {})", names.join(", ")))
             } else {
                 ActionError::Invalid(error.to_string())
             }
@@ -69,7 +77,7 @@ impl CommandLine for ZooKeeper {
     }
 
     fn effect(&self, command: &system_api::Message) -> Option<String> {
-        let effect = match command.get() {
+        let effect = match command.get::<ClientCommand>().unqueued() {
             ClientCommand::StartRecipe(RecipeSpec::Contend {
                 lock_kind: LockKind::Leader | LockKind::Herd,
                 ..
@@ -80,15 +88,36 @@ impl CommandLine for ZooKeeper {
             | ClientCommand::Request { .. }
             | ClientCommand::Connect { .. }
             | ClientCommand::Renew
+            | ClientCommand::Queued(_)
             | ClientCommand::Walk { .. } => return None,
         };
         Some(effect.to_owned())
     }
 
     fn is_read(&self, command: &system_api::Message) -> bool {
-        let command: &ClientCommand = command.get();
+        let command = command.get::<ClientCommand>().unqueued();
         matches!(command, ClientCommand::Request { op, .. } if !op.is_write())
             || matches!(command, ClientCommand::Walk { action: WalkAction::List(_), .. })
+    }
+
+    fn changed_value(
+        &self,
+        _: &Config,
+        command: &system_api::Message,
+        text: &str,
+    ) -> Option<String> {
+        let ClientCommand::Request { op, .. } = command.get::<ClientCommand>().unqueued() else {
+            return None;
+        };
+        let Op::Set { path, data, version: None } = &**op else { return None };
+        let (value, version) = command::split_positional_version(data)?;
+        // A closing quote after the number shows that it is meant as data.
+        if !text.split(' ').any(|word| word == version) {
+            return None;
+        }
+        Some(format!(
+            "stores “{data}” as the data. If {version} is a version, enter set -v {version} {path} {value}"
+        ))
     }
 
     fn print(&self, config: &Config, command: &system_api::Message) -> String {
@@ -96,6 +125,7 @@ impl CommandLine for ZooKeeper {
     }
 
     fn validate_user_input(&self, text: &str) -> Result<(), String> {
+        let text = text.strip_prefix(QUEUED).unwrap_or(text);
         command::check_interactive(text).map_err(|error| error.to_string())
     }
 }

@@ -5,11 +5,31 @@ use std::rc::Rc;
 
 use protocol::NodeId;
 use sim::{Event, World};
-use system_api::{Cluster, Config, Node, Predicate, outputs};
+use system_api::{Cluster, Config, Node, NodeConditions, Predicate, RoleAlias, outputs};
 use zab::{LearnerPhase, Role, ServerState, Zab};
 use zookeeper::{Client, ContenderState, Output, Path, SessionState, Transaction, Tree};
 
-use crate::system::{all_servers, client, disk, server, servers};
+use crate::system::{all_servers, client, core_config, disk, server, servers};
+
+pub(crate) const ROLE_ALIASES: &[RoleAlias] = &[RoleAlias { name: "holder", find: holder }];
+
+/// The conditions of [`parse`] that begin with a node.
+pub(crate) const NODE_CONDITIONS: &[NodeConditions] = &[
+    NodeConditions {
+        prefixes: &["s"],
+        examples: &["leads", "looks", "discovers", "synchronises", "serves", "has /a", "lacks /a"],
+    },
+    NodeConditions {
+        prefixes: &["c"],
+        examples: &["acts", "waits", "connected", "suspended", "lost", "answered", "done", "told"],
+    },
+];
+
+/// The first client that believes that it leads an election or holds a lock.
+fn holder(world: &World<Cluster>) -> Option<NodeId> {
+    let state = |node| Some(&client(world, node)?.recipe()?.contender()?.state);
+    world.config().roster.clients().find(|node| state(*node) == Some(&ContenderState::Holding))
+}
 
 fn when(predicate: impl Fn(&World<Cluster>, &[Event<Node>]) -> bool + 'static) -> Predicate {
     Rc::new(predicate)
@@ -104,6 +124,25 @@ pub(crate) fn parse(config: &Config, condition: &str) -> Result<Predicate, Strin
         [name, "told"] => emits(node(name)?, |it| matches!(it, Output::Notified { .. })),
         _ => return Err(format!("Unknown condition “{condition}”; try “leader elected”")),
     })
+}
+
+/// Why a condition that [`parse`] accepts cannot mean what it says.
+pub(crate) fn obstacle(config: &Config, condition: &str) -> Option<String> {
+    let zab = &core_config(config).zab;
+    let tokens: Vec<&str> = condition.split_whitespace().collect();
+    let obstacle = match tokens[..] {
+        [name, "leads"] if zab.observers.contains(config.roster.node(name)?) => {
+            "an observer never leads"
+        }
+        ["open", "on", count] if config.roster.servers().count() < count.parse().ok()? => {
+            "this run has fewer servers"
+        }
+        ["exists" | "gone", path] | [_, "has" | "lacks", path] if !path.starts_with('/') => {
+            "the path of a znode begins with /"
+        }
+        _ => return None,
+    };
+    Some(obstacle.to_owned())
 }
 
 /// The phase of a learner, or `None` for any other server.

@@ -4,10 +4,10 @@ use system_api::{Config, Layout, PastedLine, Syntax, is_dash};
 
 pub(crate) const SYNTAX: Syntax = Syntax {
     programs: &["zkCli.sh", "zkCli.cmd", "zkCli"],
+    has_queue: true,
     layout,
     is_data,
     rewrite,
-    ..Syntax::PLAIN
 };
 
 fn layout(line: &str) -> Layout {

@@ -99,6 +99,8 @@ pub(crate) const SPEC: Spec = Spec {
         forgotten an accepted epoch and acknowledged transactions (Zab §IV)",
     settings: settings::SETTINGS,
     message_kinds: Message::KINDS,
+    role_aliases: conditions::ROLE_ALIASES,
+    node_conditions: conditions::NODE_CONDITIONS,
     sentences: Sentences { files: &[include_str!("notes.txt")], bug_notes: bugs::REVEALING_NOTES },
     key_notes: KeyNotes(&[include_str!("key_notes.txt")]),
     rules: Rules(&[include_str!("rules.txt")]),
@@ -206,6 +208,10 @@ impl Description for ZooKeeper {
 
     fn condition(&self, config: &Config, text: &str) -> Option<Result<Predicate, String>> {
         Some(conditions::parse(config, text))
+    }
+
+    fn condition_obstacle(&self, config: &Config, text: &str) -> Option<String> {
+        conditions::obstacle(config, text)
     }
 
     fn ignore_reason(
