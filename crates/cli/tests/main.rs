@@ -30,6 +30,7 @@ mod node;
 mod parser_fuzz;
 mod replay;
 mod results;
+mod script_input;
 mod serve;
 mod slides;
 mod strip;
