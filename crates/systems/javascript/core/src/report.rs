@@ -77,6 +77,18 @@ impl Report {
         }
     }
 
+    /// The edit as an array would have made it. The engine sends a `Set`, or any other value that is an
+    /// array only as JSON, in one piece.
+    pub(crate) fn normalize(&self, key: &str, edit: &Edit) -> Edit {
+        let items = match edit {
+            Edit::Set(json) if json.is_array() => json.items(),
+            Edit::Set(_) | Edit::Splice(..) | Edit::Remove => return edit.clone(),
+        };
+        let earlier = self.list(key).into_iter().flatten();
+        let kept = earlier.zip(&items).take_while(|(old, new)| old == new).count();
+        Edit::Splice(u32::try_from(kept).expect("a report is limited"), items[kept..].into())
+    }
+
     pub(crate) fn apply(&mut self, key: &Rc<str>, edit: &Edit) {
         self.values.apply(key, edit);
         if &**key == "role" {

@@ -283,8 +283,9 @@ impl Server {
             Action::Sync if self.last_sync == out.last_write() => {}
             Action::Sync => self.last_sync = out.persist(Record::Sync),
             Action::Report(key, edit) => {
-                self.report.apply(key, edit);
-                turn.edits.push((Rc::clone(key), edit.clone()));
+                let edit = self.report.normalize(key, edit);
+                self.report.apply(key, &edit);
+                turn.edits.push((Rc::clone(key), edit));
             }
             Action::Say(text, line, mark) => {
                 turn.said.push(ServerNote::Said(Rc::clone(text), line.clone(), *mark));

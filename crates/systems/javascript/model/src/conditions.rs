@@ -184,10 +184,12 @@ impl Test {
         Some(Self { key: key.to_owned(), accepted, operand: operand.to_owned() })
     }
 
-    /// A list compares by its length. Values that are not both numbers are only equal or unequal.
+    /// A list compares by its length, unless the operand is one too, such as `[]`. Values that are not
+    /// both numbers are only equal or unequal.
     fn passes(&self, report: &Report) -> bool {
         let value = match (report.role(), reported(report, &self.key)) {
             (Some(role), _) if self.key == "role" => role.to_string(),
+            (_, Some(list @ Value::List(_))) if self.operand.starts_with('[') => list.to_string(),
             (_, Some(Value::List(items))) => items.len().to_string(),
             (_, Some(Value::One(json))) => text(json),
             (_, None) => "none".to_owned(),
