@@ -53,6 +53,16 @@ pub(super) const MISTAKES: &[Mistake] = &[
         violates: None,
     },
     Mistake {
+        name: "acknowledges before the sync",
+        step: "broadcast/broadcast",
+        edits: &[
+            ("deliver(node, from, msg.messages);", ""),
+            (r#"type: "Ack" });"#, r#"type: "Ack" }); deliver(node, from, msg.messages);"#),
+        ],
+        schedule: "A receiver loses power at once",
+        violates: None,
+    },
+    Mistake {
         name: "always proposes its client's value",
         step: "paxos/paxos",
         edits: &[("const value = chooseValue();", "const value = waiting[0].value;")],
