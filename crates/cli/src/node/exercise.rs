@@ -37,8 +37,11 @@ pub(crate) fn exercises(options: &Options, out: &mut dyn Write) -> Result<(), Fa
         let exercises: Vec<Exercise> = lessons::all_exercises().collect();
         return Ok(write_columns(&exercises.iter().flat_map(rows).collect::<Vec<_>>(), out)?);
     };
-    let Step { title, task, starter, .. } =
-        step(name, options.step.as_deref()).map_err(Failure::Input)?;
+    let step = step(name, options.step.as_deref()).map_err(Failure::Input)?;
+    for warning in step.marker_warnings() {
+        source::print_warning("", &warning);
+    }
+    let Step { title, task, starter, .. } = step;
     let comment = |line: &str| format!("// {line}").trim_end().to_owned() + "\n";
     let heading = [title.as_str(), ""].into_iter();
     let task: String = heading.chain(task.lines()).flat_map(wrap).map(|it| comment(&it)).collect();

@@ -22,6 +22,7 @@ mod evidence;
 mod exercise;
 mod fault_class;
 mod hint;
+mod markers;
 mod misstep;
 mod player;
 mod points;

@@ -81,14 +81,7 @@ fn withhold_starters(steps: &mut [Step]) -> Vec<String> {
                 step.title, solved.title
             ));
         }
-        if steps[index].starter.lines().any(|line| line.trim().eq_ignore_ascii_case("// SOLUTION"))
-        {
-            warnings.push(format!(
-                "The starter of “{}” has a part that is marked as its solution, and students can \
-                 read it. Only `// SOLUTION` in `code` or `code_file` hides one",
-                step.title
-            ));
-        }
+        warnings.extend(steps[index].marker_warnings());
     }
     warnings
 }

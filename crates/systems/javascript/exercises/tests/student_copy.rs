@@ -95,3 +95,24 @@ fn warns_of_marked_solution_in_a_starter() {
     let (warnings, _) = copy(&with_steps(&["starter = \"// SOLUTION\\na()\\n// END\""]), &[]);
     assert!(warnings[0].contains("marked as its solution"), "{warnings:?}");
 }
+
+#[test]
+fn warns_of_near_markers() {
+    for (comment, count) in [
+        ("// SOLUTION: helpers", 1),
+        ("// SOLUTION for the helpers", 1),
+        ("// Solution: helpers", 1),
+        ("//SOLUTION", 1),
+        ("/* SOLUTION */", 1),
+        ("// --- begin solution ---", 1),
+        ("a(); // SOLUTION", 1),
+        ("// SOLUTION\n// STARTER: a stub\n// END", 1),
+        ("// YOUR SOLUTION HERE", 0),
+        ("// Solution goes here.", 0),
+        ("// STARTER CODE", 0),
+    ] {
+        let code = format!("{comment}\nb()\n// END helpers\n// SOLUTION\nc()\n// END\n");
+        let (warnings, _) = copy(&with_steps(&[&format!("code = {code:?}")]), &[]);
+        assert_eq!(warnings.len(), count, "{comment}: {warnings:?}");
+    }
+}
