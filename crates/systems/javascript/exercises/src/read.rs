@@ -56,6 +56,7 @@ const STEP_FIELDS: &[&str] = &[
     "schedules_of",
     "random",
     "search",
+    "search_points",
 ];
 
 /// Whether the text looks like an exercise, even an invalid one.
@@ -138,17 +139,17 @@ fn read_step(step: &Fields<'_>, exercise: &Exercise, files: &Files<'_>) -> Resul
         solution,
         run: read_shown_run(step, SavedRun { title: exercise.title.clone(), ..base.clone() })?,
         checks: checks::read(step, &base)?,
-        points: read_points(step)?,
+        points: read_points(step, "points")?,
         earns: read_earns(step, &exercise.steps)?,
         title,
     })
 }
 
 /// The points of a step or a check; 0 if the field is absent.
-fn read_points(table: &Fields<'_>) -> Result<u32, FileError> {
-    let points = table.narrow_integer("points")?.unwrap_or(0);
+fn read_points(table: &Fields<'_>, field: &str) -> Result<u32, FileError> {
+    let points = table.narrow_integer(field)?.unwrap_or(0);
     if POINTS_MAX < points {
-        return Err(table.error("points", format!("`points` must be at most {POINTS_MAX}")));
+        return Err(table.error(field, format!("`{field}` must be at most {POINTS_MAX}")));
     }
     Ok(points)
 }

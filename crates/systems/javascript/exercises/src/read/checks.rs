@@ -35,13 +35,15 @@ pub(super) fn read(step: &Fields<'_>, base: &SavedRun) -> Result<Vec<Check>, Fil
         checks = default_checks(base);
     }
     if step.boolean("search")? == Some(true) {
-        checks.push(search_check(base, &checks));
+        checks.push(search_check(base, &checks, read_points(step, "search_points")?));
+    } else if step.has("search_points") {
+        return Err(step.error("search_points", "`search_points` needs `search = true`"));
     }
     Ok(checks)
 }
 
 /// The search of a step, which has the faults of its random runs.
-fn search_check(base: &SavedRun, others: &[Check]) -> Check {
+fn search_check(base: &SavedRun, others: &[Check], points: u32) -> Check {
     let allows = |check: &Check, class: &FaultClass| {
         matches!(&check.kind, CheckKind::Random { faults, .. } if faults.contains(class))
             && !asks_for_less(&check.run, base)
@@ -59,7 +61,7 @@ fn search_check(base: &SavedRun, others: &[Check]) -> Check {
         },
         kind: CheckKind::Search { faults, seeds: search::seeds(base) },
         is_opt_in: false,
-        points: 0,
+        points,
     }
 }
 
@@ -149,7 +151,7 @@ fn read_schedule(table: &Fields<'_>, base: SavedRun) -> Result<Check, FileError>
         run: player.saved,
         kind: CheckKind::Schedule(schedule),
         is_opt_in: false,
-        points: read_points(table)?,
+        points: read_points(table, "points")?,
     })
 }
 
@@ -257,6 +259,6 @@ fn read_group(table: &Fields<'_>, base: SavedRun) -> Result<Check, FileError> {
         hint: read_line(table, "hint", HINT_MAX)?,
         kind: CheckKind::Random { faults, seeds, duration_us },
         is_opt_in: false,
-        points: read_points(table)?,
+        points: read_points(table, "points")?,
     })
 }
