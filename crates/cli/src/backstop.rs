@@ -32,6 +32,14 @@ pub(crate) fn plan_runs(runs: u64) {
     PLANNED_RUNS.fetch_add(runs, Ordering::Relaxed);
 }
 
+static IS_SHORT_OF_TIME: AtomicBool = AtomicBool::new(false);
+
+/// Whether the code has used half the time for all its steps. The rest is kept for the work that
+/// decides a verdict.
+pub(crate) fn is_short_of_time() -> bool {
+    IS_SHORT_OF_TIME.load(Ordering::Relaxed)
+}
+
 /// The limits on the real time of a user's code.
 #[derive(Clone, Copy)]
 pub(crate) struct TimeLimits {
@@ -111,6 +119,12 @@ impl CodeSampler {
         let (slowest, _) = self.busy.iter().max_by_key(|(_, busy)| **busy)?;
         (Duration::from_micros(total_us) < self.total())
             .then_some(Stop::TotalTime(total_us, slowest))
+    }
+
+    /// Updates [`is_short_of_time`].
+    pub(crate) fn note_time_used(&self, limits: TimeLimits) {
+        let half = Duration::from_micros(limits.total_us() / 2);
+        IS_SHORT_OF_TIME.store(half < self.total(), Ordering::Relaxed);
     }
 
     /// Says how far the code has come, if the command has shown no progress for some time.

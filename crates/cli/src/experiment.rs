@@ -72,7 +72,7 @@ pub(crate) fn experiment(options: &Options, out: &mut dyn Write) -> Result<(), F
     let results = experiment.results(&options.jobs.play(&experiment));
     if let Some(mut file) = file {
         file.write_all(experiment.csv(&results.rows).as_bytes())?;
-        file.flush()?;
+        file.finish()?;
     }
     if options.json {
         output::json(&results_json(&experiment, &results), out)?;

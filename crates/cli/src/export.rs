@@ -12,7 +12,7 @@ use publish::site::{self, Addresses, File, FolderUrl, PAGE, Preview, Repository,
 use self::unpack::unpack;
 use crate::deck::DeckReport;
 use crate::source::{self, Input};
-use crate::{Failure, serve};
+use crate::{Failure, output, serve};
 
 /// The picture that an author may put beside an export, for chat previews.
 const PREVIEW_IMAGE: &str = "preview.png";
@@ -113,7 +113,6 @@ fn write_all(folder: &Path, files: &[File]) -> Result<(), Failure> {
 }
 
 fn write(path: &Path, content: &[u8]) -> Result<(), Failure> {
-    let written =
-        path.parent().map_or(Ok(()), fs::create_dir_all).and_then(|()| fs::write(path, content));
-    written.map_err(|error| Failure::Input(format!("Cannot write “{}”: {error}", path.display())))
+    output::write_with_folders(path, content)
+        .map_err(|error| Failure::Input(format!("Cannot write “{}”: {error}", path.display())))
 }

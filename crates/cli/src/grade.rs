@@ -9,6 +9,7 @@ mod feedback;
 mod program;
 mod results;
 mod review;
+mod script;
 mod spreadsheet;
 mod submissions;
 mod table;
@@ -31,6 +32,7 @@ use self::results::{Grade, StepResult, Verdict};
 use self::submissions::Submission;
 use self::worker::{Interruption, Job, Outcome};
 use crate::batch::Jobs;
+use crate::node::seeds::Seeds;
 use crate::node::{check, exercise};
 use crate::progress::Progress;
 use crate::{Failure, fuzz, output, source};
@@ -41,8 +43,9 @@ use crate::{Failure, fuzz, output, source};
 /// named as Moodle, Canvas, Blackboard or Brightspace export them.
 ///
 /// The table has the points, the failed checks, and a link or a file that replays the first failure.
-/// Read the rows that have a text under `review`: their program was a guess, could not be judged, or
-/// failed for a reason outside its logic. The exit status is 0 once the table is written.
+/// Read the rows that have a text under `review`: their program was a guess, could not be judged,
+/// failed for a reason outside its logic, or failed and lost no points. The exit status is 0 once the
+/// table is written.
 #[derive(clap::Args)]
 pub(crate) struct Options {
     /// The file or the link of an exercise, or a built-in exercise or step, such as raft or raft/election
@@ -55,7 +58,10 @@ pub(crate) struct Options {
     /// The main file of a submission that has several programs
     #[arg(long, value_name = "FILE.js")]
     main: Option<String>,
-    /// Use the seeds from A up to, but not including, B in each random check
+    /// After its own seeds, give each random check and the search as many again, from this one on
+    #[arg(long, value_name = "NUMBER", conflicts_with = "seeds")]
+    extra_seeds_from: Option<u64>,
+    /// Use only the seeds from A up to, but not including, B in each random check and in the search
     #[arg(long, value_name = "A..B", value_parser = fuzz::read_seeds)]
     seeds: Option<Range<u64>>,
     /// Also crash and restart programs written for Maelstrom, which have no disk
@@ -76,10 +82,14 @@ pub(crate) struct Options {
 }
 
 impl Options {
+    fn seeds(&self) -> Seeds {
+        Seeds::new(self.seeds.as_ref(), self.extra_seeds_from)
+    }
+
     /// The checks of a step, for an empty program.
     fn request(&self, step: &Step) -> CheckRequest {
         let crashes = if self.crashes { Crashes::Always } else { Crashes::Default };
-        check::request(step, &step.program(""), self.seeds.as_ref(), crashes)
+        check::request(step, &step.program(""), self.seeds(), crashes)
     }
 
     fn job(&self, submission: &Submission, exercise: &Exercise, step: &Step) -> Job {
@@ -127,6 +137,7 @@ pub(crate) fn grade(options: &Options) -> Result<(), Failure> {
     }
     let feedback = Feedback::new(&options.feedback, &found.submissions)?;
     let mut out = output::create(&options.out)?;
+    options.seeds().warn_if_fewer(&steps);
     if !found.ignored.is_empty() {
         note(&format!("Not graded, as they are no submissions: {}", found.ignored.join(", ")));
     }
@@ -143,7 +154,7 @@ pub(crate) fn grade(options: &Options) -> Result<(), Failure> {
         let mark = if source::is_dash(&options.out) { "" } else { "\u{feff}" };
         write!(out, "{mark}{}", table::csv(&steps, &grades))?;
     }
-    out.flush()?;
+    out.finish()?;
     summarise(&grades);
     Ok(())
 }
@@ -172,17 +183,17 @@ impl<'a> Class<'a> {
         let total = count as u64 * self.runs.iter().copied().map(u64::from).sum::<u64>();
         let progress = Progress::new(Some(total));
         let tally = Mutex::new(Tally { progress, runs: 0, submissions: 0 });
-        let add = |runs: u32, submissions: usize| {
+        let add = |runs: u32, submissions: usize, activity: &str| {
             let tally = &mut *tally.lock().unwrap_or_else(PoisonError::into_inner);
             tally.runs += u64::from(runs);
             tally.submissions += submissions;
             let (done, runs) = (tally.submissions, tally.runs);
-            let text = format!("{done} of {count} submissions, {runs} of {total} runs");
+            let text = format!("{done} of {count} submissions, {runs} of {total} runs{activity}");
             tally.progress.set(runs, text);
         };
         let grade = |submission: &'a Submission| {
-            let grade = self.grade(submission, &|runs| add(runs, 0));
-            add(0, 1);
+            let grade = self.grade(submission, &|runs, activity| add(runs, 0, activity));
+            add(0, 1, "");
             grade
         };
         // One at a time, so that no submission waits behind a slow one.
@@ -190,19 +201,29 @@ impl<'a> Class<'a> {
         pool.install(|| submissions.par_iter().with_max_len(1).map(grade).collect())
     }
 
-    /// `add_runs` takes the number of runs that have just been played, or are no longer needed.
-    fn grade(&self, submission: &'a Submission, add_runs: &dyn Fn(u32)) -> Grade<'a> {
+    /// `add_runs` takes the number of runs that have just been played, or are no longer needed, and
+    /// the end of the progress line.
+    fn grade(&self, submission: &'a Submission, add_runs: &dyn Fn(u32, &str)) -> Grade<'a> {
         let mut results: Vec<StepResult<'a>> = Vec::new();
         // From the last step on, because a step that a later one has earned needs no checks.
         for (step, runs) in self.steps.iter().zip(self.runs).rev() {
             let mut done = 0;
-            let mut advance =
-                |to: u32| add_runs(to.saturating_sub(std::mem::replace(&mut done, to)));
+            let mut advance = |to: u32, shrink_attempt: Option<u32>| {
+                let activity = match shrink_attempt {
+                    Some(attempt) => {
+                        let name = output::printable(&clean_text(&submission.name));
+                        format!(", shrinking a failure of {name} (attempt {attempt})")
+                    }
+                    None => String::new(),
+                };
+                add_runs(to.saturating_sub(done), &activity);
+                done = to;
+            };
             let result = match results.iter().find(|later| later.earns(step)) {
                 Some(later) => StepResult::earned(step, later),
                 None => self.check(submission, step, &mut advance),
             };
-            advance(*runs);
+            advance(*runs, None);
             results.push(result);
         }
         results.reverse();
@@ -213,7 +234,7 @@ impl<'a> Class<'a> {
         &self,
         submission: &Submission,
         step: &'a Step,
-        advance: &mut dyn FnMut(u32),
+        advance: &mut dyn FnMut(u32, Option<u32>),
     ) -> StepResult<'a> {
         let outcome = if let Some(error) = submission.error.clone() {
             Outcome { interruption: Some(Interruption::Error(error)), ..Outcome::default() }

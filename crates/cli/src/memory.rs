@@ -62,6 +62,7 @@ impl MemoryLimit {
                 if let Some(stop) = code.exceeded(time) {
                     stop.exit();
                 }
+                code.note_time_used(time);
                 code.show_progress(time);
             }
         });

@@ -4,6 +4,7 @@ pub(crate) mod check;
 pub(crate) mod exercise;
 pub(crate) mod files;
 pub(crate) mod report;
+pub(crate) mod seeds;
 pub(crate) mod watch;
 
 use std::ffi::{OsStr, OsString};

@@ -1,12 +1,15 @@
 //! Output files, and text that is safe to print.
 
+mod file;
+
 use std::ffi::OsStr;
-use std::fs::File;
-use std::io::{self, BufWriter, Write};
-use std::path::{Path, PathBuf};
+use std::fs;
+use std::io::{self, Write};
+use std::path::Path;
 
 use same_file::Handle;
 
+use self::file::{OutputFile, regular_target};
 use crate::source::is_dash;
 use crate::{Failure, backstop};
 
@@ -56,33 +59,38 @@ fn is_same_path(one: &OsStr, other: &OsStr) -> bool {
     if one.exists() || other.exists() {
         one.is_file() && other.is_file() && same_file::is_same_file(one, other).unwrap_or(false)
     } else {
-        resolved(one).is_some_and(|one| Some(one) == resolved(other))
+        match (regular_target(one), regular_target(other)) {
+            (Ok(Some(one)), Ok(Some(other))) => one == other,
+            _ => false,
+        }
     }
 }
 
-/// The absolute path of a file that does not exist yet, following a dangling symlink.
-fn resolved(path: &Path) -> Option<PathBuf> {
-    let path = std::path::absolute(path).ok()?;
-    let path = path.read_link().map_or_else(|_| path.clone(), |target| path.with_file_name(target));
-    Some(path.parent()?.canonicalize().ok()?.join(path.file_name()?))
-}
-
-/// Creates an output file, or opens standard output for `-`. Call it before the work begins, so that a
+/// Prepares an output file, or standard output for `-`. Call it before the work begins, so that a
 /// wrong path costs no time.
-pub(crate) fn create(path: &OsStr) -> Result<Box<dyn Write>, Failure> {
+pub(crate) fn create(path: &OsStr) -> Result<OutputFile, Failure> {
     if is_dash(path) {
-        return Ok(Box::new(BufWriter::new(io::stdout())));
+        return Ok(OutputFile::stream(io::stdout()));
     }
-    let file = File::create(path)
-        .map_err(|error| Failure::Input(format!("Cannot write {}: {error}", path.display())))?;
-    Ok(Box::new(BufWriter::new(file)))
+    OutputFile::create(Path::new(path))
+        .map_err(|error| Failure::Input(format!("Cannot write {}: {error}", path.display())))
 }
 
 /// Writes a whole file, or standard output for `-`.
 pub(crate) fn write(path: &OsStr, text: &str) -> Result<(), Failure> {
     let mut out = create(path)?;
     out.write_all(text.as_bytes())?;
-    Ok(out.flush()?)
+    Ok(out.finish()?)
+}
+
+/// Writes a whole file, and creates the folders that it lacks.
+pub(crate) fn write_with_folders(path: &Path, content: &[u8]) -> io::Result<()> {
+    if let Some(folder) = path.parent() {
+        fs::create_dir_all(folder)?;
+    }
+    let mut out = OutputFile::create(path)?;
+    out.write_all(content)?;
+    out.finish()
 }
 
 /// Writes a result for `--json`.

@@ -279,7 +279,7 @@ fn play_one(mut saved: SavedRun, options: &Run) -> Result<RunResult, Failure> {
     };
     if let Some((mut out, format)) = metrics {
         format.write(&sim, &mut out)?;
-        out.flush()?;
+        out.finish()?;
     }
     if let Some(violation) = result.frame.violation.as_ref().filter(|_| saved.program.is_some()) {
         result.source = source_at(&mut sim, Seek::AfterStep(violation.step));
@@ -292,10 +292,12 @@ fn play_one(mut saved: SavedRun, options: &Run) -> Result<RunResult, Failure> {
         let trace_options = TraceOptions { end, build: BUILD, link: result.link.as_deref() };
         let replayed = playback::trace::write(entry, &saved, &trace_options, &mut out)?;
         assert_eq!(&replayed, digest, "a replay is deterministic");
+        out.finish()?;
     }
     if let Some(mut out) = history {
         let replayed = playback::history::write(entry.system, &saved, end, &mut out)?;
         assert_eq!(&replayed, digest, "a replay is deterministic");
+        out.finish()?;
     }
     Ok(result)
 }

@@ -404,3 +404,140 @@ fn raft_with_elections_earns_heartbeats() {
     }
     folder.synod("grade raft class --seeds 1..2").assert_prints("\nada,2,5,failed,1,1,0,0,0,");
 }
+
+#[test]
+fn script_never_replaces_the_program() {
+    let exported = format!("{ECHO}\nmodule.exports = {{ onRequest }};");
+    let folder = echo_class(
+        "scripts",
+        &[
+            ("broken/node.js", "function ("),
+            ("broken/sample.js", ECHO),
+            ("calls/mine.js", &exported),
+            ("calls/try.js", "require('./mine').onRequest({ reply() {} }, {});"),
+            ("checks/scripts/check.js", "require('child_process').execSync('synod fuzz');"),
+            ("checks/src/mine.js", ECHO),
+            ("exports/entry.js", "module.exports = require('./mine');"),
+            ("exports/mine.js", &exported),
+            ("loads/run.js", "console.log(require('./src/mine.js'));"),
+            ("loads/src/mine.js", &exported),
+            ("named/lab.js", ECHO),
+            ("named/old.js", SILENT),
+        ],
+    );
+    expect![[r"
+        broken | 1 | passed | guess: sample.js was graded, and not node.js | node.js
+        calls | 1 | passed |  | try.js
+        checks | 1 | passed |  | scripts/check.js
+        exports | 1 | passed
+        loads | 1 | passed |  | run.js
+        named | 1 | passed | guess: lab.js was graded, and not old.js | old.js
+    "]]
+    .assert_eq(&reviews(&folder, ""));
+}
+
+#[test]
+fn document_from_canvas_needs_no_review() {
+    let files = [("a_41200_9900100_mine.js", ECHO), ("a_41200_9900109_report.pdf", "")];
+    assert_eq!(
+        reviews(&echo_class("document", &files), ""),
+        "a_41200 | 1 | passed |  | report.pdf\n"
+    );
+}
+
+/// A class whose exercise has one calm run for 2 points, a search, and these fields.
+fn search_class(test: &str, fields: &str, code: &str) -> Folder {
+    let exercise = format!(
+        "exercise = 1\ntitle = 'Lab'\n[[step]]\ntitle = 'Echo'\ntask = 'Reply.'\n\
+         workload = 'echo'\nstarter = '//'\nsearch = true\n{fields}\n[[step.random]]\nseeds = 1\n\
+         points = 2\nduration = '100ms'\nconfig = {{ servers = 1 }}\n"
+    );
+    class(test, &exercise, &[("ada.js", code)])
+}
+
+/// Fails only the search of [`search_class`], which alone has several servers.
+const ECHO_IF_ALONE: &str =
+    "function onRequest(node, r) { node.reply(r, { echo: node.peers.length ? 0 : r.echo }); }";
+
+#[test]
+fn extra_seeds_follow_the_students_own() {
+    // Seed 1 has three servers, and seed 5000 has two.
+    let [own, unseen] = [3, 2]
+        .map(|servers| ECHO_IF_ALONE.replace("peers.length", &format!("all.length === {servers}")));
+    let step = ECHO_STEP.replace("config = { servers = 1 }", "");
+    let exercise = format!("exercise = 1\ntitle = 'Lab'\n{step}");
+    let folder = class("extra-seeds", &exercise, &[("own.js", &own), ("unseen.js", &unseen)]);
+    let graded = submissions(&folder, "--extra-seeds-from 5000");
+    let seeds = [0, 1].map(|row| &graded[row]["steps"][0]["checks"][0]["failure"]["seed"]);
+    assert_eq!(seeds, [1, 5000]);
+}
+
+#[test]
+fn extra_seeds_double_the_search() {
+    let command = "fuzz --node class/ada.js --exercise lab.toml --json --extra-seeds-from 5000";
+    let output = search_class("extra-search", "", ECHO_IF_ALONE).synod(command).assert_status(1);
+    assert!(!output.stderr.contains("warning"), "{}", output.stderr);
+    let checks = &output.json()["checks"];
+    assert_eq!([&checks[0]["seeds"], &checks[1]["seeds"]], [2, 100]);
+}
+
+#[test]
+fn fewer_seeds_get_a_warning() {
+    let folder = search_class("few-seeds", "", ECHO_IF_ALONE);
+    for command in ["grade lab.toml class", "fuzz --node class/ada.js --exercise lab.toml"] {
+        let command = format!("{command} --seeds 5000..5002");
+        folder.synod(&command).assert_stderr("leaves “Any order” 2 of its 50 runs");
+        folder
+            .synod(&format!("{command} --extra-seeds-from 1"))
+            .assert_error("cannot be used with");
+    }
+}
+
+#[test]
+fn failure_with_full_points_is_reviewed() {
+    assert_eq!(
+        reviews(&search_class("full-points", "", ECHO_IF_ALONE), ""),
+        "ada | 2 | failed | full points: “Any order” failed in “Echo”, but has no points\n"
+    );
+}
+
+#[test]
+fn search_carries_points() {
+    let folder = search_class("search-points", "search_points = 3", ECHO_IF_ALONE);
+    folder.write("class/bob.js", ECHO);
+    assert_eq!(reviews(&folder, "--seeds 1..2"), "ada | 2 | failed\nbob | 5 | passed\n");
+    folder.write("lab.toml", IDS.replace("points = 1", "search_points = 1"));
+    folder.synod("grade lab.toml class").assert_error("`search_points` needs `search = true`");
+}
+
+#[test]
+fn reported_set_is_an_array() {
+    let exercise = "exercise = 1\ntitle = 'Lab'\n[[step]]\ntitle = 'Add'\ntask = 'Add.'\n\
+        workload = 'g-set'\nstarter = '//'\nconfig = { servers = 1, requests = 0 }\n\
+        [[step.schedule]]\ntitle = 'Two'\npatience = '100ms'\naction = [\n\
+        { at = '10ms', do = 'c1 add 7 to s1' },\n\
+        { when = 'c1 ok 1 and s1 items = 1 and s1 items = [7]', do = 'c1 add 8 to s1' },\n\
+        { when = 's1 items = 2', otherwise = 'One is missing.' }]";
+    let [array, set] = ["[...set]", "set"].map(|items| {
+        format!(
+            "const set = new Set();\nconst report = () => ({{ items: {items} }});\n\
+             function onRequest(node, r) {{ set.add(r.element); node.reply(r); }}"
+        )
+    });
+    let folder = class("set", exercise, &[("array.js", &array), ("set.js", &set)]);
+    assert_eq!(reviews(&folder, ""), "array | 1 | passed\nset | 1 | passed\n");
+}
+
+#[test]
+fn limit_while_shrinking_keeps_the_failure() {
+    // Seed 1 fails at a restart just before this timer, so only an attempt of the shrinker hangs.
+    let code = after_restart("throw new Error('restarted');")
+        + "setTimeout(() => /(a+)+$/.test('a'.repeat(60) + 'b'), 1100);";
+    let exercise = IDS.replace("[[step.random]]\ntitle = 'Calm'\nseeds = 1\npoints = 2\n", "");
+    let folder = class("shrinking", &exercise, &[("ada.js", &code)]);
+    let graded = submissions(&folder, "--max-step-time 1s");
+    assert_eq!(column(&graded, "/verdict"), ["failed"]);
+    assert_eq!(limits_reached(&graded), [Some("time")]);
+    let link = column(&graded, "/steps/0/checks/0/failure/link")[0];
+    assert!(link.starts_with("#s="), "{link}");
+}

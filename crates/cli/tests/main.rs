@@ -27,6 +27,8 @@ mod manual;
 mod metrics;
 mod model_check;
 mod node;
+#[cfg(unix)]
+mod output_files;
 mod parser_fuzz;
 mod replay;
 mod results;

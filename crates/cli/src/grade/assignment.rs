@@ -11,6 +11,7 @@ const PROBLEM_CALLS: [&str; 6] = ["invariant", "progress", "drop", "requests", "
 /// One step, and the others of its exercise. All code is reduced to its [`essence`].
 #[derive(Serialize, Deserialize)]
 pub(super) struct Assignment {
+    exercise_id: String,
     step_id: String,
     other_ids: Vec<String>,
     /// `None` if it is also the solution.
@@ -37,6 +38,7 @@ impl Assignment {
         };
         let problems = exercise.steps.iter().filter_map(|step| step.program("").problem);
         Self {
+            exercise_id: exercise.id.clone(),
             step_id: step.id.clone(),
             other_ids: others().map(|other| other.id.clone()).collect(),
             starter: unsolved(step),
@@ -68,6 +70,10 @@ impl Assignment {
     /// Whether a file with this stem is named after the step.
     pub(super) fn is_for_step(&self, stem: &str) -> bool {
         is_named_after(stem, &self.step_id)
+    }
+
+    pub(super) fn is_for_exercise(&self, stem: &str) -> bool {
+        is_named_after(stem, &self.exercise_id)
     }
 
     pub(super) fn is_for_other_step(&self, stem: &str) -> bool {

@@ -89,7 +89,7 @@ impl<'a> Feedback<'a> {
 /// An error is only a warning, because the points are worth more than the file.
 fn write(folder: &Path, name: &str, run: &SavedRun) -> Option<PathBuf> {
     let path = folder.join(format!("{name}.toml"));
-    match fs::create_dir_all(folder).and_then(|()| fs::write(&path, file::write(run))) {
+    match output::write_with_folders(&path, file::write(run).as_bytes()) {
         Ok(()) => Some(path),
         Err(error) => {
             let warning = format!("synod: warning: Cannot write {}: {error}", path.display());

@@ -9,6 +9,7 @@ use run_format::{Program, text};
 
 use super::assignment::{Assignment, NoAnswer};
 use super::review::Doubt;
+use super::script::is_script;
 use super::submissions::Files;
 use super::{extension, listed};
 use crate::node::files::{self, Folder, Loaded, ReadError};
@@ -20,6 +21,9 @@ const CANDIDATES_MAX: usize = 2 * Program::FILES_MAX;
 const NAMES_MAX: usize = 5;
 /// The usual names of a main file, without the extension.
 const MAIN_NAMES: [&str; 3] = ["node", "main", "index"];
+/// The extensions of reports and their pictures.
+const DOCUMENTS: [&str; 11] =
+    ["pdf", "doc", "docx", "odt", "rtf", "md", "tex", "txt", "png", "jpg", "jpeg"];
 
 /// The search for the program that answers one step.
 pub(super) struct Search<'a> {
@@ -52,12 +56,26 @@ impl<'a> Search<'a> {
         if has_only_tooling {
             programs.clone_from(&candidates);
         }
+        let mut scripts = Vec::new();
         if named.is_empty() {
+            scripts = self.scripts(&programs);
+            let roots = self.roots(programs.clone());
+            programs.retain(|name| !scripts.contains(name));
+            // A helper that another file requires is nobody's answer.
+            scripts.retain(|name| roots.contains(name));
             programs = self.roots(programs);
         }
         let chosen = self.choose(if named.is_empty() { &programs } else { &named })?;
         let Loaded { program, paths, repairs, missing } = self.read(chosen)?;
 
+        // What looks like a script may be a broken answer: by its name, or as another student's.
+        programs.extend(matching(&scripts, |name| {
+            let is_copy = is_version(name, chosen) || is_version(chosen, name);
+            self.may_be_mixed
+                || is_copy
+                || is_main(name)
+                || self.assignment.is_for_exercise(&stem(name))
+        }));
         let rivals = matching(&programs, |name| {
             !paths.contains(&self.files[name]) && !self.assignment.is_for_other_step(&stem(name))
         });
@@ -74,7 +92,8 @@ impl<'a> Search<'a> {
                 guesses.push(format!("{chosen} was graded, as {name} is the unchanged starter"));
             }
         }
-        if self.may_be_mixed && self.files.values().any(|path| !paths.contains(path)) {
+        let mut left_over = self.files.values().filter(|path| !paths.contains(path));
+        if self.may_be_mixed && left_over.any(|path| !is_document(path)) {
             guesses
                 .push(format!("{chosen} was graded, and the other files may be of other students"));
         }
@@ -126,6 +145,21 @@ impl<'a> Search<'a> {
         Path::new(&files::fold(name)).ends_with(main)
     }
 
+    /// The files that cannot be a node, provided that another can.
+    fn scripts(&self, names: &[&'a str]) -> Vec<&'a str> {
+        if !(2..=CANDIDATES_MAX).contains(&names.len()) {
+            return Vec::new();
+        }
+        let mut scripts =
+            matching(names, |name| self.read(name).is_ok_and(|loaded| is_script(&loaded.program)));
+        if scripts.len() == names.len() {
+            return Vec::new();
+        }
+        // The student has said that this is the answer.
+        scripts.retain(|name| !self.assignment.is_for_step(&stem(name)));
+        scripts
+    }
+
     /// The files that no other requires.
     fn roots(&self, names: Vec<&'a str>) -> Vec<&'a str> {
         if !(2..=CANDIDATES_MAX).contains(&names.len()) {
@@ -143,9 +177,9 @@ impl<'a> Search<'a> {
     }
 
     fn choose(&self, programs: &[&'a str]) -> Result<&'a str, String> {
-        let rules: [&dyn Fn(&str) -> bool; 3] =
-            [&|_| true, &|name| self.assignment.is_for_step(&stem(name)), &|name| {
-                MAIN_NAMES.contains(&&*stem(name))
+        let rules: [&dyn Fn(&str) -> bool; 4] =
+            [&|_| true, &|name| self.assignment.is_for_step(&stem(name)), &is_main, &|name| {
+                self.assignment.is_for_exercise(&stem(name))
             }];
         for rule in rules {
             if let [only] = matching(programs, rule)[..] {
@@ -273,6 +307,17 @@ fn shared_program(path: &Path) -> Option<Program> {
 fn is_code(name: &str) -> bool {
     let name = name.to_lowercase();
     matches!(extension(Path::new(name.trim_end_matches(".txt"))).as_str(), "js" | "cjs" | "mjs")
+}
+
+/// Whether a file is only for reading. A text file may also hold code, or a link with code.
+fn is_document(path: &Path) -> bool {
+    DOCUMENTS.contains(&&*extension(path))
+        && !is_code(&path.to_string_lossy())
+        && shared_program(path).is_none()
+}
+
+fn is_main(name: &str) -> bool {
+    MAIN_NAMES.contains(&&*stem(name))
 }
 
 /// Whether a file is a test, or the configuration of a tool.

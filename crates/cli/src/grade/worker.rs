@@ -1,7 +1,8 @@
 //! Reads one submission and runs the checks of one step on it, in a process of its own.
 //!
 //! The worker reads a [`Job`] from standard input, and writes [`Event`]s to standard
-//! output. It reports each check as it ends, so those results survive whatever happens later.
+//! output. It reports each check as it ends, and a failure before it is shrunk, so those results
+//! survive whatever happens later.
 
 use std::ffi::OsString;
 use std::io::{self, BufReader, Write};
@@ -69,6 +70,13 @@ pub(super) struct Checked {
     pub(super) link: Option<String>,
 }
 
+impl Checked {
+    fn new(report: CheckReport) -> Self {
+        let link = report.status.failure().and_then(|failure| source::link(&failure.run));
+        Self { report, link }
+    }
+}
+
 /// The result of a worker.
 #[derive(Default)]
 pub(super) struct Outcome {
@@ -102,16 +110,23 @@ pub(super) enum Interruption {
 #[serde(untagged)]
 enum Event {
     Read { paths: Vec<OsString>, doubts: Vec<Doubt> },
-    Progress { runs: u32 },
+    Progress { runs: u32, shrink_attempt: Option<u32> },
+    Failing { unshrunk: Box<Checked> },
     Checked { checked: Box<Checked> },
     Withheld { check: usize, because: String },
     Refused { reason: String },
     Stopped { stopped: Stopped },
 }
 
-/// Does a job in a new process. `advance` takes the number of runs that are done.
-pub(super) fn run(job: &Job, limits: &Limits, advance: &mut dyn FnMut(u32)) -> Outcome {
+/// Does a job in a new process. `advance` takes the number of runs that are done, and the
+/// [`Checker::shrink_attempt`].
+pub(super) fn run(
+    job: &Job,
+    limits: &Limits,
+    advance: &mut dyn FnMut(u32, Option<u32>),
+) -> Outcome {
     let mut outcome = Outcome::default();
+    let mut failing = None;
     let lifeline = Lifeline::new();
     let status = start(job, limits, &lifeline).and_then(|mut child| {
         let stdout = BufReader::new(child.stdout.take().expect("it is piped"));
@@ -122,8 +137,12 @@ pub(super) fn run(job: &Job, limits: &Limits, advance: &mut dyn FnMut(u32)) -> O
                     outcome.paths = paths.into_iter().map(PathBuf::from).collect();
                     outcome.doubts = doubts;
                 }
-                Event::Progress { runs } => advance(runs),
-                Event::Checked { checked } => outcome.checks.push(*checked),
+                Event::Progress { runs, shrink_attempt } => advance(runs, shrink_attempt),
+                Event::Failing { unshrunk } => failing = Some(*unshrunk),
+                Event::Checked { checked } => {
+                    failing = None;
+                    outcome.checks.push(*checked);
+                }
                 Event::Withheld { check, because } => {
                     outcome.checks[check].report.status = Status::NoVerdict(because);
                 }
@@ -133,6 +152,8 @@ pub(super) fn run(job: &Job, limits: &Limits, advance: &mut dyn FnMut(u32)) -> O
         }
         child.wait()
     });
+    // The worker has ended while it was shrinking, which cannot undo the failure.
+    outcome.checks.extend(failing);
     if outcome.checks.len() < job.request.checks.len() {
         outcome.interrupt(match status.map(supervisor::own_status) {
             Ok(None) => Interruption::Limit(Stop::System.into()),
@@ -184,12 +205,23 @@ fn check(mut checker: Checker, out: &mut dyn Write) -> io::Result<()> {
     backstop::plan_runs(checker.report().progress().1.into());
     for index in 0..checker.report().checks.len() {
         while !checker.report().checks[index].status.is_final() {
+            if backstop::is_short_of_time() {
+                checker.stop_shrinking();
+            }
             checker.advance();
-            send(&Event::Progress { runs: checker.report().progress().0 }, out)?;
+            let shrink_attempt = checker.shrink_attempt();
+            send(&Event::Progress { runs: checker.report().progress().0, shrink_attempt }, out)?;
+            let report = &checker.report().checks[index];
+            if let Status::Shrinking(failure) = &report.status
+                && shrink_attempt == Some(1)
+            {
+                let failed =
+                    CheckReport { status: Status::Failed(failure.clone()), ..report.clone() };
+                send(&Event::Failing { unshrunk: Box::new(Checked::new(failed)) }, out)?;
+            }
         }
-        let report = checker.report().checks[index].clone();
-        let link = report.status.failure().and_then(|failure| source::link(&failure.run));
-        send(&Event::Checked { checked: Box::new(Checked { report, link }) }, out)?;
+        let checked = Box::new(Checked::new(checker.report().checks[index].clone()));
+        send(&Event::Checked { checked }, out)?;
     }
     // Only all the checks together tell whether a pass shows anything.
     for (check, report) in checker.report().checks.iter().enumerate() {

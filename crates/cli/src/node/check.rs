@@ -15,6 +15,7 @@ use serde_json::{Value, json};
 use view_model::{SourceLine, Transcript};
 
 use super::report::{Console, source_at, source_json, write_cause};
+use super::seeds::Seeds;
 use super::{HEADING, files, title};
 use crate::batch::Jobs;
 use crate::progress::Progress;
@@ -27,6 +28,10 @@ const CHUNK: u32 = 4;
 /// The options of `fuzz` that only apply to code.
 #[derive(clap::Args)]
 pub(crate) struct CheckOptions {
+    /// After its own seeds, give each random check and the search as many again, from this one on
+    #[arg(long, value_name = "NUMBER", requires = "node", help_heading = HEADING)]
+    #[arg(conflicts_with_all = ["seeds", "system"])]
+    extra_seeds_from: Option<u64>,
     /// Also crash and restart a program written for Maelstrom, which has no disk
     #[arg(long, requires = "node", help_heading = HEADING)]
     crashes: bool,
@@ -52,7 +57,12 @@ pub(crate) fn check(
     let step = options.node.step()?;
     let program = files::read_to_check(main).map_err(Failure::Input)?;
     let crashes = if options.check.crashes { Crashes::Always } else { Crashes::Default };
-    let request = request(&step, &program, options.seeds.as_ref(), crashes);
+    let seeds = Seeds::new(options.seeds.as_ref(), options.check.extra_seeds_from);
+    // Without an exercise, nobody has said how many runs a pass takes.
+    if !step.key.is_empty() {
+        seeds.warn_if_fewer(std::slice::from_ref(&step));
+    }
+    let request = request(&step, &program, seeds, crashes);
     let report = play(Checker::new(request).map_err(Failure::Input)?, options.jobs);
     let checks: Vec<Checked<'_>> = report.checks.iter().map(Checked::new).collect();
     let verdict = report.verdict().expect("every check has finished");
@@ -75,19 +85,16 @@ pub(crate) fn check(
     })
 }
 
-/// The checks of a step, with the options `--seeds` and `--crashes`.
+/// The checks of a step, with the seeds and the crashes that the user has chosen.
 pub(crate) fn request(
     step: &Step,
     program: &Program,
-    seeds: Option<&Range<u64>>,
+    seeds: Seeds,
     crashes: Crashes,
 ) -> CheckRequest {
     let program = Program { step: step.key.clone(), ..program.clone() };
     let mut request = CheckRequest::new(step, &program);
-    if let Some(seeds) = seeds {
-        let count = u32::try_from(seeds.end - seeds.start).unwrap_or(u32::MAX);
-        (request.options.first_seed, request.options.seeds) = (seeds.start, Some(count));
-    }
+    seeds.apply(&mut request.options);
     request.options.crashes = crashes;
     request
 }
@@ -103,7 +110,14 @@ fn play(mut checker: Checker, jobs: Jobs) -> Report {
     };
     while checker.advance_with(runs, &map) {
         let (done, total) = checker.report().progress();
-        progress.set(done.into(), format!("{done} of {total} runs"));
+        let shrinking = match checker.shrink_attempt() {
+            Some(attempt) => format!(", shrinking a failure (attempt {attempt})"),
+            None => String::new(),
+        };
+        progress.set(done.into(), format!("{done} of {total} runs{shrinking}"));
+        if backstop::is_short_of_time() {
+            checker.stop_shrinking();
+        }
     }
     checker.finish()
 }

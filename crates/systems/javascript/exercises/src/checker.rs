@@ -20,6 +20,8 @@ pub struct Options {
     pub seeds: Option<u32>,
     /// The first seed of every random group.
     pub first_seed: u64,
+    /// With it, every random group and search plays as many seeds again, from this one on.
+    pub extra_seeds_from: Option<u64>,
     /// Whether Maelstrom programs are crashed.
     pub crashes: Crashes,
     /// The number of steps that shrinking one failure may take. With 0 it is not shrunk.
@@ -28,7 +30,13 @@ pub struct Options {
 
 impl Default for Options {
     fn default() -> Self {
-        Self { seeds: None, first_seed: 1, crashes: Crashes::Default, shrink_steps: 40_000 }
+        Self {
+            seeds: None,
+            first_seed: 1,
+            extra_seeds_from: None,
+            crashes: Crashes::Default,
+            shrink_steps: 40_000,
+        }
     }
 }
 
@@ -69,10 +77,21 @@ impl CheckRequest {
         with_program(check.run.clone(), Program { problem: None, ..self.program.clone() })
     }
 
+    /// The seed of the run with this index. Extra seeds are the second half of the runs.
+    fn seed(&self, check: &Check, index: u64) -> u64 {
+        let regular = self.options.first_seed.wrapping_add(index);
+        let half = u64::from(check.seeds().unwrap_or(0) / 2);
+        match self.options.extra_seeds_from {
+            // If the two ranges overlap, the second moves up, so that no seed is played twice.
+            Some(first) if half <= index => first.wrapping_add(index - half).max(regular),
+            Some(_) | None => regular,
+        }
+    }
+
     /// Plays the run of a check that has this index.
     fn play(&self, check: &Check, index: u32) -> Trial {
         let run = self.run_of(check);
-        let seed = self.options.first_seed.wrapping_add(index.into());
+        let seed = self.seed(check, index.into());
         let with_seed =
             |run| SavedRun { title: format!("{}, seed {seed}", check.title), seed, ..run };
         match &check.kind {
@@ -105,6 +124,8 @@ pub struct Checker {
     report: Report,
     /// The shrinker of the current check, once that has failed.
     shrinker: Option<Box<dyn Shrink>>,
+    /// The number of attempts that it has made.
+    shrink_attempts: u32,
     /// The keys that the code has reported in any run so far.
     reported: ReportedKeys,
     /// Whether all runs of the current check were idle.
@@ -122,6 +143,9 @@ impl Checker {
                 if !(1..=SEEDS_MAX).contains(seeds) {
                     return Err(format!("Enter a number of seeds from 1 to {SEEDS_MAX}"));
                 }
+                if request.options.extra_seeds_from.is_some() {
+                    *seeds *= 2;
+                }
             }
         }
         for check in &request.checks {
@@ -134,6 +158,7 @@ impl Checker {
             request,
             report,
             shrinker: None,
+            shrink_attempts: 0,
             reported: ReportedKeys::default(),
             is_idle: true,
         };
@@ -146,6 +171,16 @@ impl Checker {
         &self.report
     }
 
+    /// While a failure is being shrunk, the number of the next attempt, from 1.
+    pub fn shrink_attempt(&self) -> Option<u32> {
+        self.shrinker.is_some().then_some(self.shrink_attempts + 1)
+    }
+
+    /// Leaves the current failure, and every later one, as large as it is.
+    pub const fn stop_shrinking(&mut self) {
+        self.request.options.shrink_steps = 0;
+    }
+
     /// Plays one run, or makes one attempt to shrink a failure. Returns whether there is more to do.
     pub fn advance(&mut self) -> bool {
         self.advance_with(1, &|indices, play| indices.map(play).collect())
@@ -155,12 +190,18 @@ impl Checker {
     /// on `runs`.
     pub fn advance_with(&mut self, runs: u32, map: &ParallelMap<'_>) -> bool {
         let Some(current) = self.current() else { return false };
+        let may_shrink = 0 < self.request.options.shrink_steps;
         match &mut self.shrinker {
-            Some(shrinker) => shrinker.attempt(),
+            Some(shrinker) if may_shrink => {
+                shrinker.attempt();
+                self.shrink_attempts += 1;
+            }
+            Some(_) => {}
             None => self.play(current, runs.max(1), map),
         }
         if let Some(shrinker) = &self.shrinker {
-            let status = if shrinker.is_finished() { Status::Failed } else { Status::Shrinking };
+            let is_final = shrinker.is_finished() || !may_shrink;
+            let status = if is_final { Status::Failed } else { Status::Shrinking };
             self.report.checks[current].status = status(Box::new(shrinker.best().clone()));
             let symptoms = &self.request.checks[current].hint_for;
             if !hint::fits(symptoms, shrinker.best(), &self.report.checks[..current]) {
@@ -192,7 +233,9 @@ impl Checker {
     }
 
     fn start_next(&mut self) {
-        (self.shrinker, self.is_idle) = (None, true);
+        self.shrinker = None;
+        self.shrink_attempts = 0;
+        self.is_idle = true;
         match self.current() {
             Some(next) => self.report.checks[next].status = Status::Running,
             None => evidence::review(&mut self.report, &self.request.checks, &self.reported),

@@ -244,3 +244,15 @@ fn rejects_invalid_requests() {
     assert_eq!(Checker::new(request).err().unwrap(), "Enter a number of seeds from 1 to 10000");
     assert!(start_job("{").is_err());
 }
+
+#[test]
+fn stopped_shrinking_keeps_the_failure() {
+    let mut checker = Checker::new(third_restart()).expect("the request is valid");
+    while checker.shrink_attempt() != Some(2) {
+        assert!(checker.advance(), "it ends without shrinking");
+    }
+    checker.stop_shrinking();
+    assert!(!checker.advance());
+    assert_eq!(checker.shrink_attempt(), None);
+    assert_replays(checker.report().first_failure().expect("it has failed").1);
+}
