@@ -16,6 +16,7 @@ const fixture = (commit) => JSON.parse(readFileSync(new URL(`../fixtures/storage
 const RELEASE_C90AD958 = fixture("c90ad958");
 const RELEASE_6C36164C = fixture("6c36164c");
 const RELEASE_C3476A0C = fixture("c3476a0c");
+const RELEASE_594F76A2 = fixture("594f76a2");
 const CODE = ".code-editor textarea";
 
 let synod;
@@ -172,5 +173,40 @@ test("the home page, the place in a lesson and the draft for its exercise that c
   await eventually.match(() => page.url(), /slide=replicated-state-machines/);
   await api(page).open("#exercise=gossip/counter");
   await eventually.equal(() => page.inputValue(CODE), "// My counter\n");
+  await page.done();
+});
+
+test("the edited slide, its half-typed caption and the Undo that 594f76a2 stored open whole", async () => {
+  const { editedSlide } = RELEASE_594F76A2;
+  const page = await openReleased(editedSlide, { isSimple: true });
+  assert.equal(await api(page).digest(), editedSlide.digest);
+  await page.waitForSelector(".edited-slide >> text=Slide 2 of your talk");
+  await page.keyboard.press("Shift+P");
+  assert.equal(await page.inputValue("#pause-caption"), "Half a thou");
+  await page.click("#dialog-close");
+  await page.keyboard.press("Shift+E");
+  await eventually.deepEqual(() => slides(page), ["Welcome", "A cluster of five"]);
+  const hasFault = () => page.evaluate(() => localStorage.getItem("synod.deck").includes("crash s1"));
+  assert.ok(await hasFault());
+  await page.click("#deck-undo");
+  await eventually.equal(hasFault, false);
+  await page.done();
+});
+
+test("the talk that 594f76a2 was presenting opens at its stop", async () => {
+  const { presented } = RELEASE_594F76A2;
+  const page = await openReleased({ ...presented, hash: "" }, { isSimple: true });
+  assert.equal(await api(page).digest(), presented.digest);
+  await page.waitForSelector(".is-lecture >> text=All is well.");
+  await page.done();
+});
+
+test("a new tab gets the choice of all controls and the linked exercise that 594f76a2 stored", async () => {
+  const { allControls, linkedExercise } = RELEASE_594F76A2;
+  const local = { ...allControls.local, ...linkedExercise.local };
+  const page = await openReleased({ hash: "scenario=duel", local, session: {} }, { isSimple: true });
+  assert.equal(await page.locator("#app .is-simple").count(), 0);
+  await page.evaluate(() => (location.hash = "exercise=tickets/dispenser"));
+  await eventually.match(() => page.innerText("#task"), /No two requests may get the same one/);
   await page.done();
 });

@@ -19,8 +19,8 @@ const ARTICLES = ["learn/", "teach/", ...LESSONS.map((name) => `learn/${name}/`)
 const MAIN_MODULE = "**/synod-web_bg-*.wasm";
 
 /** The embed snippets and the offline cache of a release, for a site at this address. Nothing rewrites that file. */
-function released(url) {
-  const text = readFileSync(new URL("../fixtures/site-c3476a0c.json", import.meta.url), "utf8");
+function released(url, commit = "c3476a0c") {
+  const text = readFileSync(new URL(`../fixtures/site-${commit}.json`, import.meta.url), "utf8");
   return JSON.parse(text.replaceAll("https://example.org/synod/", url));
 }
 
@@ -245,6 +245,18 @@ test("the snippets of c3476a0c show their pictures, and open their run and their
   const live = (index) => page.locator("synod-run").nth(index).frameLocator("iframe").locator(".page:not(.first-page)");
   await eventually.equal(() => live(0).evaluate(() => window.synod.digest()), run.digest);
   assert.match(await live(1).locator(".slide-title").innerText(), /Paxos/);
+});
+
+test("the snippets of 594f76a2 open their stop and their talk", async (t) => {
+  const { stop, talk } = released(synod.server.url, "594f76a2");
+  const startEmbed = async ({ snippet }) => {
+    const page = await visit(t, await host(t, `<!DOCTYPE html><title>Blog</title>${snippet}`));
+    await page.locator("synod-run button").click();
+    return page.frameLocator("synod-run iframe").locator(".page:not(.first-page)");
+  };
+  const atStop = await startEmbed(stop);
+  await eventually.equal(() => atStop.evaluate(() => window.synod.digest()), stop.digest);
+  assert.equal(await (await startEmbed(talk)).locator(".slide-title").innerText(), "Welcome");
 });
 
 test("the offline cache of c3476a0c serves its open tabs, and its successor is as complete", async (t) => {

@@ -8,7 +8,7 @@
 //! deck. The files `-shared.jsonl` have runs that are no scenarios: links with a suspended script,
 //! with code or with a problem, and their files (`synod show`). `c90ad958-columns.jsonl` has the CSV
 //! `header` of the metrics of each deployment. A release has only what the earlier ones lack: the
-//! scenarios of `c3476a0c` have the names and the runs of `6c36164c`.
+//! scenarios of `c3476a0c` and `594f76a2` have the names and the runs of `6c36164c`.
 //!
 //! Nothing rewrites these files: if a test here fails, fix the code.
 
@@ -17,6 +17,7 @@ mod exercises;
 mod grades;
 mod lessons;
 mod pause_points;
+mod talks;
 
 use std::collections::BTreeMap;
 
@@ -35,7 +36,7 @@ const DECKS_C3476A0C: &str = include_str!("compatibility/c3476a0c-decks.jsonl");
 const SHARED_C3476A0C: &str = include_str!("compatibility/c3476a0c-shared.jsonl");
 
 /// The fixtures whose digests a correction may name.
-const RELEASED_RUNS: [&str; 13] = [
+const RELEASED_RUNS: [&str; 17] = [
     SCENARIOS_C6335CA,
     SCENARIOS_C90AD958,
     SCENARIOS_6C36164C,
@@ -49,6 +50,10 @@ const RELEASED_RUNS: [&str; 13] = [
     grades::GRADES_C3476A0C,
     lessons::LESSONS_C3476A0C,
     pause_points::PAUSE_POINTS_C3476A0C,
+    pause_points::CHANGES_594F76A2,
+    exercises::LINKED_594F76A2,
+    pause_points::PAUSE_POINTS_594F76A2,
+    talks::TALKS_594F76A2,
 ];
 
 fn fixtures(file: &str) -> impl Iterator<Item = Value> {
@@ -60,7 +65,9 @@ fn scenarios() -> impl Iterator<Item = Value> {
 }
 
 fn decks() -> impl Iterator<Item = Value> {
-    [DECKS_C90AD958, DECKS_6C36164C, DECKS_C3476A0C].into_iter().flat_map(fixtures)
+    [DECKS_C90AD958, DECKS_6C36164C, DECKS_C3476A0C, talks::TALKS_594F76A2]
+        .into_iter()
+        .flat_map(fixtures)
 }
 
 fn shared_runs() -> impl Iterator<Item = Value> {
@@ -234,7 +241,11 @@ fn fixtures_are_unmodified() {
             (4, 0x5d7e_8e1c),
             (1, 0x7da4_7a3d),
             (4, 0xbc3b_35d8),
-            (85, 0xb600_60ed)
+            (85, 0xb600_60ed),
+            (5, 0x4a1c_ffaa),
+            (1, 0xf3c2_c879),
+            (9, 0x8ef5_1aa9),
+            (5, 0xcbf2_02da)
         ]
     );
 }

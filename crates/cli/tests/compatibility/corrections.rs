@@ -1,4 +1,4 @@
-//! The released runs whose digests have changed, because a release had a bug.
+//! The released runs whose digests or stops have changed, because a release had a bug.
 
 /// A correction of behaviour, and the runs that it changes.
 pub(super) struct Correction {
@@ -14,6 +14,15 @@ pub(super) struct Rewritten {
     pub(super) reason: &'static str,
     /// The digests of the current file.
     pub(super) digests: &'static [&'static str],
+}
+
+/// A slide of a released talk whose generated stops have changed.
+pub(super) struct GeneratedStops {
+    /// The name of the talk and the id of the slide: `two-leaders/a-cluster-of-five`.
+    pub(super) slide: &'static str,
+    pub(super) reason: &'static str,
+    /// The time of each generated stop in this version.
+    pub(super) times_us: &'static [u64],
 }
 
 /// The expected digest of a released run in this version.
@@ -99,3 +108,5 @@ pub(super) const REWRITTEN: &[Rewritten] = &[
         digests: &["023714b0a4b3ced1"],
     },
 ];
+
+pub(super) const GENERATED_STOPS: &[GeneratedStops] = &[];

@@ -3,16 +3,19 @@
 //! A line of the fixture has an exercise's `name`, its `files` and its `steps`. A step has the exit
 //! `status` and the `digests` of `synod run` for its `solution`, which is its `code_file`, and for
 //! its `starter`. `checks` has the title and the status of each check of the solution, with one seed.
+//!
+//! `594f76a2` has an exercise of one step as students get it: as a `link`, and as one file.
 
 use std::fs;
 use std::path::{Path, PathBuf};
 
 use serde_json::{Value, json};
 
-use super::{assert_equal_results, expected, fixtures, text};
+use super::{assert_equal_results, expected, fixtures, folder_of, text};
 use crate::common::{Output, synod};
 
 pub(super) const EXERCISES_6C36164C: &str = include_str!("6c36164c-exercises.jsonl");
+pub(super) const LINKED_594F76A2: &str = include_str!("594f76a2-exercises.jsonl");
 
 /// All steps. Each gets its key as its `name`, and the name of its `exercise`.
 fn steps() -> impl Iterator<Item = Value> {
@@ -93,5 +96,25 @@ fn solutions_pass_the_same_checks() {
 fn built_in_steps_keep_their_keys() {
     for step in steps() {
         synod(&["exercises", text(&step, "name")], "").assert_status(0);
+    }
+}
+
+#[test]
+fn copies_for_students_keep_their_starter_run_and_checks() {
+    for exercise in fixtures(LINKED_594F76A2) {
+        let folder = folder_of("handed-out", &exercise);
+        for source in [text(&exercise, "link"), "for-students.toml"] {
+            assert_eq!(folder.synod(&format!("exercises {source}")).stdout, exercise["starter"]);
+
+            let options = format!("--json --node solution.js --exercise {source}");
+            let run = folder.synod(&format!("run {options}"));
+            assert_eq!(json!([run.status, [run.json()["digest"]]]), expected(&exercise));
+
+            let report = folder.synod(&format!("fuzz --seeds 1..2 {options}")).json();
+            let checks = report["checks"].as_array().unwrap().iter();
+            let checks: Value =
+                checks.map(|check| json!([check["title"], check["status"]])).collect();
+            assert_eq!((&report["exercise"], &checks), (&exercise["key"], &exercise["checks"]));
+        }
     }
 }

@@ -8,27 +8,38 @@
 //! the time and the digest that the page showed for `&pause=0`, `&pause=1` and so on. `values`
 //! has them for `&pause=1` with each other value of its slider. A `scenario` may have the times of
 //! its pause points, and a `link` to one `moment`. `last_stop` has the number for `&stop=` of a slide's
-//! last stop, and its moment.
+//! last stop, and its moment. `added_pause` has the number and the time of a pause point that a
+//! release added to an earlier slide.
+//!
+//! `594f76a2-changes.jsonl` has the `link` that Share gave for a slide with `&then=`, the `moments` of
+//! its runs on screen, and the result of `synod run`.
 
 use catalog::decks::slider::SliderRuns;
 use catalog::decks::stops::Counter;
-use catalog::decks::{Place, Runs, Target, seek_time};
+use catalog::decks::{Place, Runs, SlideRun, Target, seek_time};
 use catalog::links::{Link, LinkContent};
 use playback::{Seek, Simulation, StopReason};
 use run_format::deck::{Content, Deck, NamedScenario};
 use scene::Window;
 use serde_json::{Value, json};
 
-use super::{assert_equal_results, current_digest, fixtures, text};
+use super::{assert_equal_results, current_digest, expected, fixtures, play, text};
 
 const PAUSE_POINTS_C90AD958: &str = include_str!("c90ad958-pause-points.jsonl");
 pub(super) const PAUSE_POINTS_6C36164C: &str = include_str!("6c36164c-pause-points.jsonl");
 pub(super) const PAUSE_POINTS_C3476A0C: &str = include_str!("c3476a0c-pause-points.jsonl");
+pub(super) const PAUSE_POINTS_594F76A2: &str = include_str!("594f76a2-pause-points.jsonl");
+pub(super) const CHANGES_594F76A2: &str = include_str!("594f76a2-changes.jsonl");
 
 /// The lines that have this field, except those of corrected runs.
 fn recorded(field: &'static str) -> impl Iterator<Item = Value> {
     let is_same = |it: &Value| it["digest"].as_str().is_none_or(|it| current_digest(it) == it);
-    let files = [PAUSE_POINTS_C90AD958, PAUSE_POINTS_6C36164C, PAUSE_POINTS_C3476A0C];
+    let files = [
+        PAUSE_POINTS_C90AD958,
+        PAUSE_POINTS_6C36164C,
+        PAUSE_POINTS_C3476A0C,
+        PAUSE_POINTS_594F76A2,
+    ];
     let all = files.into_iter().flat_map(fixtures);
     all.filter(move |it| it.get(field).is_some() && is_same(it)).map(|mut it| {
         it["name"] =
@@ -143,5 +154,38 @@ fn scenario_links_keep_their_moments() {
         let (mut sim, _) = runs.open().unwrap();
         while sim.seek(Seek::SavedPosition, 10_000).stop == StopReason::StepLimit {}
         [fixture["moment"].clone(), moment(&sim)]
+    });
+}
+
+#[test]
+fn added_pause_points_keep_their_times() {
+    assert_equal_results(recorded("added_pause"), |fixture| {
+        let (number, at_us): (usize, u64) =
+            serde_json::from_value(fixture["added_pause"].clone()).unwrap();
+        let link = slide_link(fixture, number);
+        let sim = open(&linked_deck(&link), &link).unwrap();
+        [json!(at_us), json!(sim.position().at_us)]
+    });
+}
+
+#[test]
+fn changed_slides_keep_their_digests() {
+    assert_equal_results(fixtures(CHANGES_594F76A2), |fixture| {
+        [expected(fixture), play(text(fixture, "link"))]
+    });
+}
+
+#[test]
+fn changed_slides_keep_their_moments() {
+    let is_uncorrected = |fixture: &Value| expected(fixture)[1] == fixture["digests"];
+    assert_equal_results(fixtures(CHANGES_594F76A2).filter(is_uncorrected), |fixture| {
+        let link = text(fixture, "link");
+        let slide = SlideRun::find(&linked_deck(link), &Place::parse(link)).unwrap();
+        let (first, second) = slide.runs.open().unwrap();
+        let moments = std::iter::once(first).chain(second).map(|mut sim| {
+            while sim.seek(Seek::SavedPosition, 10_000).stop == StopReason::StepLimit {}
+            moment(&sim)
+        });
+        [fixture["moments"].clone(), moments.collect()]
     });
 }
