@@ -225,8 +225,10 @@ fn id_before_reload() -> Option<String> {
     if !address::is_embedded() {
         return StorageArea::Session.read(CURRENT_KEY).filter(|_| address::is_reloaded());
     }
-    // A frame gets a new entry when its parent page reloads, so its address identifies it.
-    Some(format!("frame-{}", hex_hash(address::shared_run())))
+    // A frame gets a new entry when its parent page reloads. It then starts again from its link, so
+    // that a rehearsal leaves no trace in a talk. Without a link, the run is the reader's own work.
+    let link = address::shared_run();
+    link.is_none().then(|| format!("frame-{}", hex_hash(link)))
 }
 
 /// The run that an earlier release kept in this tab, if it is newer than the address.
