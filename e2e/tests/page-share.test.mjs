@@ -33,7 +33,7 @@ test("a slide with a fault is copied by keyboard, and opens in a fresh profile",
   await page.click("#share-whole-deck");
   await page.click("#share-snippet-copy");
   const { url } = synod.server;
-  await eventually.equal(() => clipboard(page), `<script src="${url}embed.js"></script><synod-run src="${url}#deck=raft"></synod-run>`);
+  await eventually.equal(() => clipboard(page), `<script src="${url}embed.js"></script><synod-run src="${url}#deck=raft&amp;arrows=stops"></synod-run>`);
   await page.click("dialog #do-qr-code");
   await eventually.equal(() => page.innerText(".qr-link"), `${url}#deck=raft`);
   await page.done();

@@ -331,6 +331,50 @@ test("PageDown alone shows the fragments of a slide, the stops of its embed from
   await eventually.equal(slide, 2);
 });
 
+test("the arrows and Space step an embed whose link asks for it, and a reload starts it again", async (t) => {
+  const { page, slide, ready } = await talk(t, `<input>${embed("deck=raft&slide=summary&arrows=stops")}`);
+  const title = () => page.frameLocator("synod-run iframe").locator(".page:not(.first-page) .slide-title").innerText();
+  await page.press("input", "Space");
+  assert.equal(await page.inputValue("input"), " ");
+  await page.locator("input").blur();
+  await page.keyboard.press("ArrowRight");
+  await ready(1);
+  for (const [key, expected] of [["Space", "Sources"], ["ArrowLeft", "Summary"], ["ArrowRight", "Sources"]]) {
+    await page.keyboard.press(key);
+    await eventually.equal(title, expected);
+  }
+  await page.evaluate(() => addEventListener("keyup", ({ key }) => (window.isReleased ||= key === "PageDown")));
+  await page.keyboard.press("ArrowRight");
+  await eventually.equal(slide, 2);
+  await eventually.ok(() => page.evaluate(() => window.isReleased), "the key that is passed on is also released");
+
+  await page.reload();
+  await page.waitForSelector(".reveal.ready");
+  await page.evaluate(() => window.Reveal.slide(1));
+  await page.keyboard.press("ArrowRight");
+  await ready(1);
+  assert.equal(await title(), "Summary");
+});
+
+test("the arrows pass an embed whose link does not ask for them", async (t) => {
+  const { page, slide } = await talk(t, embed("deck=raft&slide=summary"));
+  await page.keyboard.press("ArrowRight");
+  await eventually.equal(slide, 2);
+});
+
+test("a poster shows the stop of its link, for a phone and in the dark, or else the cover", async (t) => {
+  const embeds = embed("deck=zookeeper&slide=election&stop=2") + embed("deck=zookeeper&slide=3");
+  const blog = await host(t, `<!DOCTYPE html><title>Blog</title><script src="${synod.server.url}embed.js"></script>${embeds}`);
+  const page = await visit(t, blog, { viewport: SIZES.phone, colorScheme: "dark" });
+  const source = (index) => page.locator("synod-run img").nth(index).getAttribute("src");
+  await eventually.match(() => source(1), /deck\.zookeeper\.svg$/);
+  await page.goto(await source(0));
+  const stop = page.locator("#stop-2 ~ section");
+  assert.deepEqual([await stop.locator(".narrow").isVisible(), await stop.locator(".wide").isVisible()], [true, false]);
+  assert.equal(await page.locator("a ~ section:visible").count(), 1);
+  assert.equal(await stop.evaluate((section) => getComputedStyle(section).backgroundColor), "rgb(16, 19, 25)");
+});
+
 test("PageDown starts an embed whose fragment has not begun to fade in yet", async (t) => {
   const { page, slide, ready } = await talk(t, embed("deck=raft&slide=sources", 'class="fragment"'));
   // On a busy machine, two presses can come before the next frame.

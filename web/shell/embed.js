@@ -3,6 +3,8 @@
 
 {
   const KEY_CODES = { PageUp: 33, PageDown: 34 };
+  /** What a link with `&arrows=stops` makes of the other keys that turn slides. @type {Record<string, string>} */
+  const ARROWS = { ArrowRight: "PageDown", ArrowDown: "PageDown", ArrowLeft: "PageUp", ArrowUp: "PageUp" };
   /** For this long, PageDown waits for the page. */
   const LOADING_MS_MAX = 15_000;
   // The empty block gives the element the height that the player needs at its width. A height from the host overrides it.
@@ -15,13 +17,57 @@
     button, iframe { position: absolute; inset: 0; box-sizing: border-box; width: 100%; height: 100%; padding: 0;
       overflow: hidden; border: 1px solid #85898f; border-radius: 12px; background: #fbfaf6; }
     button { color: #1b1f27; font: 600 24px system-ui, sans-serif; cursor: pointer; }
+    @media (prefers-color-scheme: dark) { button, iframe { background: #101319; color: #e9ecf2; } }
     button:focus-visible { outline-offset: -3px; }
     img, ::slotted(img) { width: 100% !important; max-width: none !important; height: 100% !important;
-      max-height: none !important; margin: 0 !important; object-fit: contain; }
+      max-height: none !important; margin: 0 !important; }
+    /* An SVG poster fits itself. WebKit would take one without a size for 300 by 150. */
+    ::slotted(img:not([src^="data:image/svg"])) { object-fit: contain; }
     span { position: absolute; right: 16px; bottom: 16px; padding: 10px 18px; border-radius: 10px; background: #0b5cad;
       color: #fff; font: 600 16px system-ui, sans-serif; }`;
 
   const isSlideShow = () => document.documentElement.scrollHeight <= innerHeight + 1;
+
+  /**
+   * PageDown or PageUp, if a press in the host means one of them.
+   * @param {KeyboardEvent} event
+   * @returns {string | undefined}
+   */
+  const pagingKey = (event) => {
+    const { key, shiftKey, target } = event;
+    if (event.ctrlKey || event.metaKey || event.altKey || (shiftKey && key !== " ")) {
+      return undefined;
+    }
+    if (key in KEY_CODES) {
+      return key;
+    }
+    // A page that scrolls needs the arrows and Space for that, and a field needs them for typing.
+    const [focused] = event.composedPath();
+    const isTyping = focused instanceof HTMLElement && (focused.isContentEditable || focused.matches("input, textarea, select, [role=textbox]"));
+    if (isTyping || !isSlideShow()) {
+      return undefined;
+    }
+    const isOnButton = target instanceof Element && target.matches("button, summary");
+    if (key === " " && !isOnButton) {
+      return shiftKey ? "PageUp" : "PageDown";
+    }
+    return ARROWS[key];
+  };
+
+  /**
+   * The addresses of the site's posters for a link, best first. An old link may name a slide that has none.
+   * @param {URL} url
+   */
+  const posterUrls = (url) => {
+    const [, kind, name] = /[#&](deck|scenario)=([\w-]+)/.exec(url.hash) ?? [];
+    const [, slide] = /&slide=([\w-]+)/.exec(url.hash) ?? [];
+    const [, counter = "stop", number = 0] = /&(stop|pause)=(\d+)/.exec(url.hash) ?? [];
+    if (!name) {
+      return [];
+    }
+    const endings = slide ? [`${slide}.svg#${counter}-${number}`, "svg"] : ["svg"];
+    return endings.map((ending) => new URL(`embed-posters/${kind}.${name}.${ending}`, url).href);
+  };
 
   class SynodRun extends HTMLElement {
     /** @type {Set<SynodRun>} */
@@ -73,17 +119,23 @@
       if (!url) {
         return "This synod-run needs the link of a run as its src.";
       }
-      const [, kind, name] = /[#&](deck|scenario)=([\w-]+)/.exec(url.hash) ?? [];
       const slot = document.createElement("slot");
       const image = Object.assign(document.createElement("img"), { alt: "", loading: "lazy" });
-      image.addEventListener("error", () => image.remove());
+      const sources = posterUrls(url);
+      const tryNextSource = () => {
+        const source = sources.shift();
+        if (source) {
+          image.src = source;
+        } else {
+          image.remove();
+        }
+      };
+      image.addEventListener("error", tryNextSource);
+      slot.append(image);
+      tryNextSource();
       const button = Object.assign(document.createElement("button"), { type: "button" });
       button.append(slot, Object.assign(document.createElement("span"), { textContent: "Run it here" }));
       button.addEventListener("click", () => this.#start().focus());
-      if (name) {
-        image.src = new URL(`posters/${kind}.${name}.svg`, url).href;
-        slot.append(image);
-      }
       return button;
     }
 
@@ -116,8 +168,14 @@
       return !isHidden && document.elementFromPoint(x + width / 2, y + height / 2) === this;
     }
 
-    /** @param {string} key */
-    #wants(key) {
+    /**
+     * @param {string} key PageDown or PageUp
+     * @param {string} pressed the key that stands for it
+     */
+    #wants(key, pressed) {
+      if (pressed !== key && !this.#url?.hash.split("&").includes("arrows=stops")) {
+        return false;
+      }
       // The fragments of a slide of reveal.js come before its run.
       const hasFragmentLeft = this.closest("section.present")?.querySelector(".fragment:not(.visible)");
       const isOwn = key === "PageDown" ? !hasFragmentLeft : key === "PageUp" && this.#isReady;
@@ -137,17 +195,18 @@
     /**
      * A key goes through the elements of a slide in order, and then to the host.
      * @param {string} key
+     * @param {string} pressed
      */
-    #isNextFor(key) {
+    #isNextFor(key, pressed) {
       const passing = SynodRun.#passing;
-      const waiting = [...SynodRun.#connected].filter((run) => run.#wants(key) && (!passing || passing.#comesBefore(run, key)));
+      const waiting = [...SynodRun.#connected].filter((run) => run.#wants(key, pressed) && (!passing || passing.#comesBefore(run, key)));
       return waiting.includes(this) && !waiting.some((run) => run.#comesBefore(this, key));
     }
 
     /** @param {KeyboardEvent} event */
     #onKey(event) {
-      const { key } = event;
-      if (event.ctrlKey || event.metaKey || event.altKey || event.shiftKey || !this.#isNextFor(key)) {
+      const key = pagingKey(event);
+      if (!key || !this.#isNextFor(key, event.key)) {
         return;
       }
       event.preventDefault();
@@ -196,10 +255,12 @@
       }
       this.#frame?.blur();
       window.focus();
-      const press = { key, code, keyCode: isPaging ? KEY_CODES[key] : keyCode, shiftKey };
+      const press = { key, code, keyCode: isPaging ? KEY_CODES[key] : keyCode, shiftKey, bubbles: true, cancelable: true };
       SynodRun.#passing = this;
-      const isUnhandled = document.body.dispatchEvent(new KeyboardEvent("keydown", { ...press, bubbles: true, cancelable: true }));
+      const isUnhandled = document.body.dispatchEvent(new KeyboardEvent("keydown", press));
       SynodRun.#passing = undefined;
+      // Slidev repeats a key until it is released, and the real release may be over, or go to the frame.
+      document.body.dispatchEvent(new KeyboardEvent("keyup", press));
       if (isUnhandled && isPaging) {
         scrollBy(0, (key === "PageDown" ? 0.9 : -0.9) * innerHeight);
       }

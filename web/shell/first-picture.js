@@ -62,7 +62,7 @@
 
   /** The name of the address's file. A link with any other parameter shows another picture, so it has none. */
   const fileName = (/** @type {URLSearchParams} */ parameters) => {
-    const { scenario, deck, slide, stop: _stop, pause: _pause, ...others } = Object.fromEntries(parameters);
+    const { scenario, deck, slide, stop: _stop, pause: _pause, arrows: _arrows, ...others } = Object.fromEntries(parameters);
     const name = scenario ? `scenario.${scenario}` : ["deck", deck, slide].filter(Boolean).join(".");
     // The file of a scenario has only its first stop.
     if (location.search !== "" || Object.keys(others).length > 0 || (scenario && parameters.has("stop"))) {

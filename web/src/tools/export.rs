@@ -1,7 +1,9 @@
 //! Exports runs and decks as files and images.
 
-use render::svg::{BelowStage, Theme, paint_with_caption};
+use publish::embed_poster;
+use render::svg::{BelowStage, Theme, paint, paint_with_caption};
 use run_format::deck::{self, Deck};
+use scene::Scene;
 use sequence_diagram::{Export, Format};
 use strip::Density;
 
@@ -57,14 +59,27 @@ pub(crate) fn copy_metrics(runs: &OpenRuns, fx: &mut Effects) {
 }
 
 /// The active run's picture and caption as an SVG document.
-pub(crate) fn picture(workspace: &mut Workspace, theme: &Theme, footer: BelowStage) -> String {
-    let view = workspace.session.runs.main_view(workspace.pane()).unwrap_or(MainView::Logs);
-    let pane = &mut workspace.session.runs.active;
-    let mut frame = pane.run.simulation.frame(pane.window);
-    frame.scene.spotlight.clone_from(&pane.spotlight);
-    let layout = view.arrange(&frame.scene, PICTURE_SIZE);
-    let (caption, time) = (&pane.data.frame.narration.headline, seconds(frame.position.at_us));
-    paint_with_caption(&frame.scene, &layout, theme, (caption, &time), footer)
+pub(crate) fn picture(workspace: &Workspace, theme: &Theme, footer: BelowStage) -> String {
+    let (scene, view) = shown_scene(workspace);
+    let frame = &workspace.pane().data.frame;
+    let (caption, time) = (&frame.narration.headline, seconds(workspace.pane().position().at_us));
+    paint_with_caption(&scene, &view.arrange(&scene, PICTURE_SIZE), theme, (caption, &time), footer)
+}
+
+/// The same as the poster of an embed.
+pub(crate) fn poster(workspace: &Workspace) -> String {
+    let (scene, view) = shown_scene(workspace);
+    let caption = &workspace.pane().data.frame.narration.headline;
+    embed_poster::of_picture(caption, &mut |size| {
+        paint(&scene, &view.arrange(&scene, size), &Theme::LIGHT)
+    })
+}
+
+fn shown_scene(workspace: &Workspace) -> (Scene, MainView) {
+    let pane = workspace.pane();
+    let mut scene = pane.run.simulation.frame(pane.window).scene;
+    scene.spotlight.clone_from(&pane.spotlight);
+    (scene, workspace.session.runs.main_view(pane).unwrap_or(MainView::Logs))
 }
 
 /// Exports the strip below the picture, or else all lanes.

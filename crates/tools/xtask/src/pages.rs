@@ -64,11 +64,7 @@ impl Pages {
         export.args(source.map(|source| format!("--source={source}")));
         run_with_progress(&mut export, "Writing the articles", "a minute")?;
         if base.is_some() {
-            let mut posters = files_below(&folder.join("posters"))?;
-            // A scenario has no page of its own, and so no preview.
-            posters.retain(|poster| {
-                !poster.file_name().unwrap_or_default().to_string_lossy().starts_with("scenario.")
-            });
+            let posters = files_below(&folder.join("posters"))?;
             let mut preview = cargo(&["run", "--package", "synod-preview", "--"]);
             run_with_progress(
                 preview.args(posters),

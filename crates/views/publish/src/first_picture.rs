@@ -109,7 +109,7 @@ pub fn by_window(both: &Value) -> [(&'static str, String); 2] {
     })
 }
 
-fn stop_text(action: &Action) -> &str {
+pub(crate) fn stop_text(action: &Action) -> &str {
     if action.question.is_empty() { &action.caption } else { &action.question }
 }
 

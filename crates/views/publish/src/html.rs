@@ -125,7 +125,7 @@ pub(crate) fn palette() -> Vec<(String, &'static str, &'static str)> {
 }
 
 /// Both themes as custom properties. A picture is drawn once, and these rules recolour it in the dark.
-fn colours() -> String {
+pub(crate) fn colours() -> String {
     let (mut in_light, mut in_dark, mut rules) = (String::new(), String::new(), String::new());
     for (name, light, dark) in palette() {
         let written = write!(in_light, "--{name}: {light}; ")

@@ -4,6 +4,7 @@
 //! arranges those pictures:
 //!
 //! - [`article`] writes a deck as a web page that needs no script.
+//! - [`embed_poster`] draws what an embed shows until it is used.
 //! - [`first_picture`] writes what a link shows while the program is still downloading.
 //! - [`site`] lists the files of the whole course, and those of one exported deck.
 //! - [`slides`] lays a deck out in 16:9, for a PPTX file and for a PDF.
@@ -16,6 +17,7 @@
 //! ```
 
 pub mod article;
+pub mod embed_poster;
 pub mod figure;
 pub mod first_picture;
 mod html;

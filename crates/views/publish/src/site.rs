@@ -17,10 +17,10 @@ use run_format::file;
 pub use self::address::{Addresses, FolderUrl, Repository};
 use self::navigation::{footer, header, logo, trail};
 use crate::article::{self, Links, article};
-use crate::first_picture;
 pub use crate::html::Preview;
 use crate::html::{self, GENERATOR, Head};
 use crate::player::{PRINT_THEME, SlidePlayer};
+use crate::{embed_poster, first_picture};
 
 /// The name of the live page beside an exported deck.
 pub const PAGE: &str = "synod.html";
@@ -30,6 +30,8 @@ pub const UNPACKED_PAGE: &str = "player/index.html";
 /// The folders of the articles, and of the page for teachers.
 const ARTICLES: &str = "learn/";
 const TEACHERS: &str = "teach/";
+/// The folder in which `embed.js` looks for the poster of a link.
+const EMBED_POSTERS: &str = "embed-posters/";
 
 const INDEX_TITLE: &str = "Lessons on distributed systems";
 const INDEX_DESCRIPTION: &str = "How servers agree, and how they fail. Every figure is a moment of a \
@@ -109,9 +111,13 @@ pub fn course(addresses: &Addresses) -> Vec<File> {
         add(format!("{ARTICLES}{name}/index.html"), lesson(name, deck, next, addresses));
         for (position, id) in deck.ids().into_iter().enumerate() {
             let first = first_picture::of_slide(deck, position);
+            let poster = embed_poster::of_card(deck, position)
+                .unwrap_or_else(|| embed_poster::of_stops(&deck.slides[position]));
             if position == 0 {
+                add(format!("{EMBED_POSTERS}deck.{name}.svg"), poster.clone());
                 firsts.push((format!("deck.{name}"), first.clone()));
             }
+            add(format!("{EMBED_POSTERS}deck.{name}.{id}.svg"), poster);
             firsts.push((format!("deck.{name}.{id}"), first));
         }
         add(format!("{}.svg", poster::path_of_lesson(name)), poster::of_deck(deck));
@@ -121,10 +127,9 @@ pub fn course(addresses: &Addresses) -> Vec<File> {
         firsts.push((format!("scenario.{slug}"), first_picture::of_scenario(scenario)));
         let title =
             file::read(scenario.toml).expect("every built-in scenario is a valid file").title;
-        add(
-            format!("posters/scenario.{slug}.svg"),
-            poster::of_run(&title, &mut first_picture::scenario_player(scenario)),
-        );
+        let poster =
+            embed_poster::of_playhead(&title, &mut first_picture::scenario_player(scenario));
+        add(format!("{EMBED_POSTERS}scenario.{slug}.svg"), poster);
     }
     for (name, first) in &firsts {
         for (window, text) in first_picture::by_window(first) {

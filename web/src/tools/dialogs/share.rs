@@ -9,7 +9,9 @@ mod view;
 
 use catalog::decks::has_private_notes;
 use playback::OpensAt;
-use render::svg::{BelowStage, Theme};
+use publish::embed_poster;
+use render::svg::BelowStage;
+use run_format::deck::link::parameter;
 use run_format::deck::{Deck, Slide};
 
 pub(super) use self::view::notes_switch;
@@ -43,9 +45,9 @@ enum Subject {
 
 /// The open panel, with what takes too long to compute for each render.
 enum Panel {
-    /// `picture` is an SVG document, for runs of which the site has no poster.
+    /// `poster` is an SVG document, for a link of which the site has no poster.
     Embed {
-        picture: Option<String>,
+        poster: Option<String>,
     },
     Slides {
         deck: ByAddress<Deck>,
@@ -202,14 +204,9 @@ impl ShareState {
         }
     }
 
-    fn prepare(&self, panel: SharePanel, workspace: &mut Workspace) -> Panel {
+    fn prepare(&self, panel: SharePanel, workspace: &Workspace) -> Panel {
         match panel {
-            SharePanel::Embed => {
-                let needs_picture = self.subject == Subject::Runs && !self.has_poster();
-                let picture = (workspace.environment.has_site && needs_picture)
-                    .then(|| export::picture(workspace, &Theme::LIGHT, BelowStage::Nothing));
-                Panel::Embed { picture }
-            }
+            SharePanel::Embed => Panel::Embed { poster: self.poster(workspace) },
             SharePanel::Slides => self.slides(workspace),
             SharePanel::Picture => Panel::Picture,
             SharePanel::More if self.subject == Subject::Runs => {
@@ -221,9 +218,18 @@ impl ShareState {
         }
     }
 
-    /// Whether the site has a picture for the link.
-    fn has_poster(&self) -> bool {
-        self.link.as_ref().is_some_and(|link| matches!(link.opens, Opens::Lesson | Opens::Scenario))
+    /// The poster that the snippet has to bring along, if any.
+    fn poster(&self, workspace: &Workspace) -> Option<String> {
+        if !workspace.environment.has_site || site_has_poster(self.link.as_ref()?) {
+            return None;
+        }
+        if let Some(deck) = self.shared_deck() {
+            return Some(embed_poster::of_cover(self.heading(workspace), deck));
+        }
+        match &workspace.deck {
+            Some(open) if open.card().is_some() => embed_poster::of_card(&open.deck, open.index),
+            Some(_) | None => Some(export::poster(workspace)),
+        }
     }
 
     /// The whole deck, or a deck whose only slide is what is on screen.
@@ -271,6 +277,17 @@ impl ShareState {
 
     pub(super) const fn picture_footer(&self) -> BelowStage {
         if self.includes_logs { BelowStage::Logs } else { BelowStage::Nothing }
+    }
+}
+
+/// The site has posters of the stops of each lesson, and of the start of each scenario.
+fn site_has_poster(link: &ShortLink) -> bool {
+    let has = |key| parameter(&link.url, key).is_some();
+    let is_changed = ["then", "value", "view"].into_iter().any(has);
+    match link.opens {
+        Opens::Lesson => !is_changed,
+        Opens::Scenario => !is_changed && !has("stop"),
+        Opens::Home | Opens::Exercise | Opens::OwnDeck | Opens::Alone => false,
     }
 }
 

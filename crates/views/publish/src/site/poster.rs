@@ -1,4 +1,4 @@
-//! The pictures that stand for a page: in an embed, and as a PNG copy in the preview of its link.
+//! The pictures that stand for a page in the preview of its link, which shows their PNG copies.
 
 use catalog::decks;
 use catalog::home::HEADING;
@@ -46,15 +46,10 @@ pub(super) fn of_deck(deck: &Deck) -> String {
     if slide.view == Some(Arrangement::Sequence) {
         let mut player = SlidePlayer::open(slide).expect("every built-in slide opens");
         decks::seek_cover(player.simulation(), slide);
-        return of_run(&title, &mut player);
+        return with_title(&title, &draw(&mut player, BELOW_TITLE));
     }
     let cover = SlidePlayer::cover(slide, BELOW_TITLE, &THEME);
     with_title(&title, &cover.expect("every built-in slide opens"))
-}
-
-/// A title above the picture at the playhead. A comparison shows its first run.
-pub(super) fn of_run(title: &str, player: &mut SlidePlayer) -> String {
-    with_title(title, &draw(player, BELOW_TITLE))
 }
 
 fn with_title(title: &str, picture: &str) -> String {

@@ -13,6 +13,7 @@ use crate::tools::dialogs::limited_text::LimitedText;
 use crate::tools::slide_files::SlideFiles;
 use crate::ui::intent::{DiagramFile, ExportAction, Image, Intent, ShareIntent, ToolIntent};
 use crate::ui::widgets::button;
+use crate::workspace::Opens;
 
 const DIAGRAM_FILES: [(&str, &str, DiagramFile); 4] = [
     ("save-diagram-png", "PNG", DiagramFile::Png),
@@ -24,7 +25,7 @@ const DIAGRAM_FILES: [(&str, &str, DiagramFile); 4] = [
 impl View<'_> {
     pub(super) fn panel(&self, panel: &Panel) -> Html {
         match panel {
-            Panel::Embed { picture } => self.embed(picture.as_deref()),
+            Panel::Embed { poster } => self.embed(poster.as_deref()),
             Panel::Slides { deck, link } => {
                 html! { <SlideFiles deck={deck.clone()} link={AttrValue::from(link.clone())} /> }
             }
@@ -36,24 +37,26 @@ impl View<'_> {
         }
     }
 
-    fn embed(&self, picture: Option<&str>) -> Html {
+    fn embed(&self, poster: Option<&str>) -> Html {
         let Some(link) = &self.state.link else { return Html::default() };
+        // An exercise has no stops, and its reader needs the arrows to step through events.
+        let arrows = if link.opens == Opens::Exercise { "" } else { "&arrows=stops" };
+        let url = format!("{}{arrows}", link.url);
         let title = escape(self.state.heading(self.workspace));
         let frame = format!(
             "<iframe src=\"{}\" width=\"640\" height=\"400\" title=\"{title}\" \
              allow=\"fullscreen; clipboard-write\" loading=\"lazy\"></iframe>",
-            escape(&link.url),
+            escape(&url),
         );
         if !self.workspace.environment.has_site {
             return self.field("share-embed", "For a web page", &frame);
         }
         // The element shows its content until it is used, or else the poster of the site.
-        let content = match picture {
-            Some(picture) => format!("<img alt=\"{title}\" src=\"{}\">", image_url(picture)),
-            None if self.state.has_poster() => String::new(),
-            None => title,
+        let content = match poster {
+            Some(poster) => format!("<img alt=\"{title}\" src=\"{}\">", image_url(poster)),
+            None => String::new(),
         };
-        let snippet = snippet(&link.url, &content);
+        let snippet = snippet(&url, &content);
         html! {
             <>
                 { self.field("share-snippet", "For a web page or web slides", &snippet) }

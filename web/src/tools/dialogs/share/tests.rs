@@ -470,3 +470,23 @@ fn link_and_code_hold_notes_only_on_request() {
     let lesson = &mut open("#deck=raft");
     assert!(!share(lesson, []).offers_notes(lesson));
 }
+
+#[test]
+fn snippet_brings_the_picture_that_the_site_lacks() {
+    use ShareScope::{Moment, WholeDeck};
+    for (start, acts, scope, expected) in [
+        ("#deck=raft&slide=split-vote&stop=2", &[][..], Moment, false),
+        ("#deck=raft&slide=split-vote&stop=2", &[Act::Crash], Moment, true),
+        ("#scenario=election", &[], Moment, false),
+        ("#scenario=election", &[Act::NextStop], Moment, true),
+        (OWN_DECK, &[], Moment, true),
+        (OWN_DECK, &[], WholeDeck, true),
+    ] {
+        let page = &mut open(start);
+        page.environment.has_site = true;
+        acts.iter().for_each(|act| perform(*act, page, &mut Rng::new(1)));
+        let poster = share(page, [ShareIntent::Scope(scope)]).poster(page);
+        let has_picture = poster.map(|svg| svg.contains("<figure><svg"));
+        assert_eq!(has_picture, expected.then_some(true), "{start} after {acts:?}");
+    }
+}

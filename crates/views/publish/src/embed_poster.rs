@@ -1,0 +1,127 @@
+//! The image that an embed shows until it is used.
+//!
+//! The page around an embed has another origin, so it can show an image of the site, but cannot read
+//! a first picture. A poster therefore adapts itself: it is an SVG document without a size, whose
+//! style sheet follows the width and the theme of the element. The poster of a slide has all its
+//! stops, and a fragment such as `#stop-2` or `#pause-2` chooses one.
+
+use catalog::decks;
+use maud::{Markup, PreEscaped, html};
+use render::svg::Theme;
+use run_format::deck::{Content, Deck, Slide};
+
+use crate::first_picture::stop_text;
+use crate::html::{colours, inline_svg};
+use crate::player::{Picture, Room, SlidePlayer};
+
+/// The class of each layout, and the room of its picture below a caption.
+const LAYOUTS: [(&str, (f64, f64)); 2] = [("wide", (760.0, 400.0)), ("narrow", (340.0, 440.0))];
+
+/// A caption above a picture. `draw` paints that in the light theme, at a width and a height.
+pub fn of_picture(caption: &str, draw: &mut dyn FnMut((f64, f64)) -> String) -> String {
+    let pictures = html! {
+        @for (class, size) in LAYOUTS {
+            div class=(class) { figure { (inline_svg(&draw(size), class)) } }
+        }
+    };
+    document(&html! { section { p { (caption) } (pictures) } })
+}
+
+/// A title above the cover of a deck, if that has one.
+pub fn of_cover(title: &str, deck: &Deck) -> String {
+    of_picture(title, &mut |size| {
+        let cover = decks::cover(deck);
+        cover.and_then(|slide| SlidePlayer::cover(slide, size, &Theme::LIGHT)).unwrap_or_default()
+    })
+}
+
+/// The poster of a slide, if it is a title card. The opening card shows the cover of its deck.
+pub fn of_card(deck: &Deck, index: usize) -> Option<String> {
+    let Content::Card(card) = &deck.slides[index].content else { return None };
+    if index == 0 && decks::cover(deck).is_some() {
+        return Some(of_cover(&card.title, deck));
+    }
+    Some(document(&html! {
+        section {
+            h1 { (card.title) }
+            p { (card.subtitle) }
+            ul { @for point in &card.points { li { (point) } } }
+        }
+    }))
+}
+
+/// The start of a built-in slide with a run, and each of its stops.
+pub(crate) fn of_stops(slide: &Slide) -> String {
+    let mut player = SlidePlayer::open(slide).expect("every built-in slide opens");
+    decks::seek_time(player.simulation(), slide.start_us);
+    let start = moment("start", &decks::title(slide), &draw(&mut player));
+    let stops = player.draw_stops(slide.start_us, draw);
+    document(&html! {
+        (start)
+        @for drawn in stops {
+            @let id = format!("stop-{}", drawn.number);
+            div {
+                a id=(id) {}
+                // A generated stop has no number among the pause points.
+                @if drawn.stop.index.is_some() { a id={ "pause-" (drawn.pause_points) } {} }
+                (moment(&id, stop_text(&drawn.stop.action), &drawn.pictures))
+            }
+        }
+    })
+}
+
+/// A caption above the runs of a player at its playhead.
+pub(crate) fn of_playhead(caption: &str, player: &mut SlidePlayer) -> String {
+    document(&moment("start", caption, &draw(player)))
+}
+
+/// The picture of each run, in each layout.
+fn draw(player: &mut SlidePlayer) -> [(&'static str, Vec<Picture>); 2] {
+    LAYOUTS.map(|(class, (width, height))| {
+        (class, player.pictures(Room { width, height: Some(height), theme: &Theme::LIGHT }))
+    })
+}
+
+fn moment(id: &str, caption: &str, layouts: &[(&str, Vec<Picture>)]) -> Markup {
+    html! {
+        section {
+            p { (caption) }
+            @for (class, runs) in layouts {
+                div class=(class) {
+                    @for run in runs {
+                        figure { (run.label) (inline_svg(&run.images.concat(), &format!("{id}-{class}"))) }
+                    }
+                }
+            }
+        }
+    }
+}
+
+fn document(body: &Markup) -> String {
+    let svg = html! {
+        svg xmlns="http://www.w3.org/2000/svg" {
+            style { (PreEscaped(colours())) (PreEscaped(include_str!("../assets/poster.css"))) }
+            foreignObject width="100%" height="100%" {
+                main xmlns="http://www.w3.org/1999/xhtml" { (body) }
+            }
+        }
+    };
+    svg.into_string()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn slide_has_each_stop_under_both_numbers() {
+        let deck = run_format::deck::read(
+            "deck = 1\n[[slide]]\nstart = '2ms'\n[slide.run]\nsystem = 'raft'\naction = [\n\
+             { at = '1ms', say = 'Skipped', pause = true },\n\
+             { at = '3ms', say = 'a < b', pause = true }]",
+        );
+        let poster = of_stops(&deck.unwrap().slides[0]);
+        assert!(poster.contains(r#"<a id="stop-1"></a><a id="pause-2"></a><section><p>a &lt; b"#));
+        assert!(!poster.contains("Skipped"));
+    }
+}
