@@ -115,7 +115,7 @@ pub(crate) struct RunResult {
     pub(crate) frame: Frame,
     /// What the service did for its users.
     pub(crate) lanes: Lanes,
-    /// Its outcome in words. Empty if the report is JSON.
+    /// Its outcome in words. Empty if a limit has stopped the run.
     pub(crate) summary: String,
     /// The alerts that fired.
     pub(crate) alerts: Vec<Alert>,
@@ -263,7 +263,7 @@ fn play_one(mut saved: SavedRun, options: &Run) -> Result<RunResult, Failure> {
         seed: saved.seed,
         frame: sim.frame(scene::Window::default()),
         lanes: sim.timeline().lanes(),
-        summary: if replays { summary(&mut sim) } else { String::new() },
+        summary: if stopped_at.is_none() { summary(&mut sim) } else { String::new() },
         alerts: sim.metrics().series().alerts,
         replies: if replays { playback::replies(sim.timeline()) } else { Vec::new() },
         lists_invariants: options.invariants,
@@ -359,6 +359,6 @@ fn summary(sim: &mut Simulation) -> String {
     match sim.consequences().outcome() {
         Some(outcome) if outcome.lanes.end_us <= sim.position().at_us => outcome.text().into(),
         Some(_) | None if sim.timeline().lanes().lanes.is_empty() => String::new(),
-        Some(_) | None => sim.summary(0, None).text().into(),
+        Some(_) | None => sim.summary().text().into(),
     }
 }

@@ -25,6 +25,7 @@ fn run_json(result: &RunResult) -> Value {
         "title": result.title,
         "system": result.saved.system,
         "seed": result.seed,
+        "summary": result.summary,
         "bug": frame.bug.map(|bug| bug.name),
         "at_us": frame.position.at_us,
         "steps": frame.position.step,

@@ -71,7 +71,10 @@ pub(crate) fn why(options: &Options, out: &mut dyn Write) -> Result<u8, Failure>
             .map_err(|reason| Failure::Input(format!("--about: {reason}")))?,
         None => Question::Playhead,
     };
-    let answer = Answer::new(&mut simulation, &question);
+    let mut answer = Answer::new(&mut simulation, &question);
+    if options.about.is_none() && options.at_us.is_none() {
+        answer.add_key_note(&simulation);
+    }
     if let Some(name) = options.about.as_ref().filter(|_| !answer.inquiry.is_as_asked()) {
         let reason =
             format!("“{name}” has decided nothing in the last steps. Choose a moment with --at");
@@ -126,6 +129,25 @@ impl Answer {
             others,
             inquiry,
             causes,
+        }
+    }
+
+    /// The last event of a run that has calmed down says nothing of what its script did. The note
+    /// that its summary quotes does.
+    fn add_key_note(&mut self, simulation: &Simulation) {
+        let Some(Subject::Event(last_step)) = self.inquiry.subjects().get(self.inquiry.chosen())
+        else {
+            return;
+        };
+        let summary = simulation.summary();
+        let Some(note) = summary.best_note() else { return };
+        if note.step != *last_step && !note.is_routine() {
+            self.others.push(Explanation {
+                title: summary.clause(note).finished(),
+                when: format!("At {}", format_duration(note.at_us)),
+                at_us: Some(note.at_us),
+                ..Explanation::default()
+            });
         }
     }
 

@@ -19,7 +19,7 @@ fn begins_with_incidents() {
         config = { clients = 1, session = "10ms" }
         action = [{ at = "1s", do = "c1 lock /lock" }]"#;
     let result = result(&run(file, &[]));
-    assert_eq!(result[0], "Nobody has held the lock for 9 s.");
+    assert_eq!(result[0], "c1 has waited 9 s for the lock.");
     assert_eq!(result[1], "Lock holder 1s to the end nobody, 9 s");
     assert!(result.contains(&"Waiting at the end c1".to_owned()), "{result:?}");
 }
@@ -169,5 +169,59 @@ fn only_idle_clients_may_be_left_out_for_a_while() {
              action = [{{ at = '1s', do = 'partition s1 | s2' }}, {{ at = '2s', do = '{later}' }}]"
         ));
         assert_eq!(warnings.len(), count, "{think}, {later}: {warnings:?}");
+    }
+}
+
+#[test]
+fn summary_is_about_what_the_script_did() {
+    for (file, expected) in [
+        (include_str!("summary/waiter-crashes.toml"), "c1 still leads, and c3 now watches n-0."),
+        (include_str!("summary/checks-blocked.toml"), "No call has succeeded for 77.6 s."),
+        (
+            include_str!("summary/write-lost.toml"),
+            "s2 took over. s1 copied the data of s2, and discarded 1 acknowledged write.",
+        ),
+        (
+            include_str!("summary/election-deleted.toml"),
+            "that they lead. s3 deleted the znode of c1",
+        ),
+        (include_str!("summary/key-deleted.toml"), "deleted the key of c1 at the request of c3"),
+        (
+            include_str!("summary/loser-quoted.toml"),
+            "10 was chosen. p2 was free to propose its own “10” in ballot 1.2",
+        ),
+        (
+            include_str!("summary/own-old-key.toml"),
+            "Nobody has led for 25 s, of which c1 has waited 23 s. c1 waits for the abandoned key",
+        ),
+    ] {
+        let report = synod(&["run", "-", "--json"], file).json();
+        let summary = report["summary"].as_str().unwrap();
+        assert!(summary.contains(expected), "{summary}");
+        assert_eq!(synod(&["run", "-"], file).stdout.lines().nth(1), Some(summary));
+    }
+}
+
+#[test]
+fn why_has_the_step_that_began_the_trouble() {
+    for (file, expected) in [
+        (
+            include_str!("summary/write-lost.toml"),
+            ["s2 becomes the master", "discards 1 acknowledged write"],
+        ),
+        (
+            include_str!("summary/election-deleted.toml"),
+            ["deletes the znode of c1", "does not watch its own"],
+        ),
+        (
+            include_str!("summary/leader-steps-down.toml"),
+            ["18.103 s: c1 steps down", "c2 waits for the abandoned key"],
+        ),
+        (
+            include_str!("summary/own-old-key.toml"),
+            ["Since 5 s: Nobody has led for 25 s", "1. 5 s: c1 crashes"],
+        ),
+    ] {
+        synod(&["why", "-"], file).assert_prints(expected[0]).assert_prints(expected[1]);
     }
 }

@@ -162,7 +162,13 @@ impl CauseTest {
         let faults = candidates.iter().filter(|candidate| candidate.kind == CauseKind::Fault);
         let is_only_fault = matches!(&causes.findings[..], [only] if only.causes.iter().all(|cause| cause.kind == CauseKind::Fault))
             && faults.count() == 1;
-        Some(Causes { is_obvious: is_only_fault && !self.effect.is_violation(), ..causes })
+        // Whoever has just made one fault knows the cause, and the rest is the set-up of the run. An
+        // injected bug is not: without it, the protocol would have survived that fault.
+        let mut found = causes.findings.iter().flat_map(|finding| &finding.causes);
+        let is_known =
+            self.effect.is_due_to_only_fault && found.all(|cause| cause.kind != CauseKind::Bug);
+        let is_obvious = is_known || is_only_fault && !self.effect.is_violation();
+        Some(Causes { is_obvious, ..causes })
     }
 
     /// The run without a finding, as it was tested: every other action up to the event happens at

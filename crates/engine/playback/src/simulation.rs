@@ -137,10 +137,15 @@ impl Simulation {
         (is_here || self.consequences.stops().ends_at(here)).then_some(outcome)
     }
 
-    /// What has happened from this time up to the playhead, in one lane or else in the main one. It
-    /// replays the incident that it is about.
-    pub fn summary(&self, from_us: u64, topic: Option<&Topic>) -> Outcome {
-        what_if::summary(&self.timeline, from_us, topic)
+    /// What the script or the user has done to the run up to the playhead, and why. It replays the
+    /// steps that it is about.
+    pub fn summary(&self) -> Outcome {
+        what_if::summary(&self.timeline)
+    }
+
+    /// What has happened from this time up to the playhead, in one lane or else in the main one.
+    pub fn reading(&self, from_us: u64, topic: Option<&Topic>) -> Outcome {
+        what_if::reading(&self.timeline, from_us, topic)
     }
 
     /// What [`Self::plan_consequences`] has found.

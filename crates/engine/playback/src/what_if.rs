@@ -25,7 +25,7 @@ use view_model::{Outcome, WhatIf};
 
 use self::planner::{Plan, Planner, Progress};
 pub(crate) use self::stops::{StopPosition, Stops};
-pub(crate) use self::summary::summary;
+pub(crate) use self::summary::{opening_note, reading, summary};
 use crate::script::Departure;
 use crate::{OpensAt, ScriptProgress, Timeline};
 

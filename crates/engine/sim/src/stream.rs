@@ -55,7 +55,8 @@ impl Streams {
 }
 
 impl<S: System> World<S> {
-    pub(crate) fn is_stream(&self, one: NodeId, other: NodeId) -> bool {
+    /// Whether these nodes talk over a connection, which any loss breaks.
+    pub fn is_stream(&self, one: NodeId, other: NodeId) -> bool {
         self.has_streams && one != other && S::link(&self.config, one, other) == Link::Stream
     }
 

@@ -15,7 +15,10 @@ use crate::{Cluster, Datum, Note, NoteData, Observed, Sentences};
 /// - `new` if it is worth quoting only where the baseline lacks it, or `routine` if it keeps the
 ///   service going;
 /// - a sentence without its first capital, with the placeholders of [`Sentences`]. `[wins|won]` gives a word for the
-///   note's own stop, and one for the outcome.
+///   note's own stop, and one for the outcome. Its subject is `{self}`, so that it claims no more
+///   than that node did.
+///
+/// A note about a proposed value has it in the field `proposal`: see [`KeyNote::proposal`].
 #[derive(Clone, Copy, Debug)]
 pub struct KeyNotes(pub &'static [&'static str]);
 
@@ -100,6 +103,7 @@ impl KeyNotes {
             kind: line.pattern.to_owned(),
             rank: line.rank,
             is_routine: line.is_routine,
+            proposal: Datum::find(&note.context, "proposal").map(|value| value.text(names)),
             present: note.fill(&in_tense(line.text, Tense::Present), names),
             past: note.fill(&in_tense(line.text, Tense::Past), names),
         })

@@ -210,12 +210,12 @@ fn played_with(run: &SavedRun, commands: &[(u64, &str)], until_ms: u64) -> Sim {
 }
 
 fn main_lane(sim: &Sim) -> Lane {
-    sim.0.summary(0, None).lanes.main().unwrap().clone()
+    sim.0.summary().lanes.main().unwrap().clone()
 }
 
 /// What the problem says has become of the run.
 fn own_sentence(sim: &Sim) -> String {
-    sim.0.summary(0, None).own_sentence.unwrap().to_string()
+    sim.0.summary().own_sentence.unwrap().to_string()
 }
 
 #[test]
@@ -227,7 +227,7 @@ fn slow_wall_clock_loses_write() {
 
     // A first write is stored, however low its timestamp.
     let sim = played_with(&run, &[(5, "skew s1 -1s")], 50);
-    assert_eq!(own_sentence(&sim), "every server stores A");
+    assert_eq!(own_sentence(&sim), "every server stores A, which wins with the timestamp 512");
 }
 
 #[test]

@@ -279,3 +279,14 @@ fn settings_name_existing_timers() {
         }
     }
 }
+
+#[test]
+fn one_fault_of_the_user_needs_no_list_of_causes() {
+    for (deck, id, stop, fault) in
+        [("zookeeper", "election", 2, "crash s3"), ("redis", "first-lock", 4, "jump s1 10s")]
+    {
+        let mut sim = crate::what_if::slide(deck, id, stop);
+        sim.outcome_of(&[fault]);
+        assert!(Answer::of(&mut sim.0).causes.unwrap().is_obvious, "{id}");
+    }
+}

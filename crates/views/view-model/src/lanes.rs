@@ -17,6 +17,9 @@ pub use self::reading::held;
 pub use self::text::rounded_duration;
 pub use self::value::{Health, LaneValue, Resource, ResourceKind, SessionKind, Topic, Waiter};
 
+/// The longest ordinary wait for a lock or an election that nobody has held yet.
+const FIRST_GRANT_US_MAX: u64 = 1_000_000;
+
 /// The lanes of a run up to some time.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Lanes {
@@ -117,6 +120,34 @@ impl Lanes {
         peers.rev().max_by_key(|lane| lane.last().step)
     }
 
+    /// Like [`Self::main`], but it passes over a lock that no client has ever wanted.
+    pub fn main_in_use(&self) -> Option<&Lane> {
+        let is_used = |lane: &&Lane| lane.indices().any(|index| lane.health(index) != Health::Idle);
+        let main = self.main()?;
+        Some([main].into_iter().chain(&self.lanes).find(is_used).unwrap_or(main))
+    }
+
+    /// Whether the trouble in this interval is only the ordinary wait for a first leader, holder or
+    /// list, which every run has.
+    pub fn is_start_up(&self, lane: &Lane, index: usize) -> bool {
+        let Some(first) = lane.first_normal() else { return false };
+        if first <= index || lane.health(index) == Health::Unsafe {
+            return false;
+        }
+        let end_us = lane.intervals[first].from_us;
+        if let Topic::Holder(_) = lane.topic {
+            // A client may ask at any time, and is served at once if the servers are up.
+            let servers_us = self.get(&Topic::Leader).map_or(0, Lane::ready_us);
+            return end_us <= lane.intervals[index].from_us.max(servers_us) + FIRST_GRANT_US_MAX;
+        }
+        // The first value is all that Paxos is about, and only a problem knows what its lane means.
+        if matches!(lane.topic, Topic::Chosen | Topic::Custom(..)) {
+            return false;
+        }
+        // What is injected at time zero sets the run up.
+        !self.injections.iter().any(|injection| (1..end_us).contains(&injection.at_us))
+    }
+
     /// The lane of this topic.
     pub fn get(&self, topic: &Topic) -> Option<&Lane> {
         self.lanes.iter().find(|lane| lane.topic == *topic)
@@ -165,6 +196,58 @@ impl Lane {
         self.topic.health(&self.intervals[index].value)
     }
 
+    /// The index of the first interval in which the service did its job.
+    pub fn first_normal(&self) -> Option<usize> {
+        self.indices().find(|index| self.health(*index) == Health::Normal)
+    }
+
+    /// When that interval begins, in microseconds, or zero if there is none.
+    pub fn ready_us(&self) -> u64 {
+        self.first_normal().map_or(0, |index| self.intervals[index].from_us)
+    }
+
+    /// The index of the interval that ends the trouble in this one. Only a holder ends a vacancy.
+    pub fn recovery(&self, index: usize) -> Option<usize> {
+        let next = self.vacancy(index).map_or(index + 1, |vacancy| vacancy.end);
+        (next..self.intervals.len()).find(|later| self.health(*later) <= Health::Normal)
+    }
+
+    /// The indices of the whole time between two holders, if a client waits for the next one in this
+    /// interval. That time includes intervals in which nobody waits.
+    pub fn vacancy(&self, index: usize) -> Option<Range<usize>> {
+        if !matches!(
+            (&self.topic, &self.intervals[index].value),
+            (Topic::Holder(_), LaneValue::Nobody)
+        ) {
+            return None;
+        }
+        let is_held = |other: &usize| !self.intervals[*other].value.nodes().is_empty();
+        let count = self.intervals.len();
+        Some((0..index).rfind(is_held)? + 1..(index..count).find(is_held).unwrap_or(count))
+    }
+
+    /// Whether no holder follows this interval, and in the end no client waits to become one.
+    pub fn is_abandoned(&self, index: usize) -> bool {
+        matches!(self.topic, Topic::Holder(_))
+            && self.last().value == LaneValue::Idle
+            && self.intervals[index..].iter().all(|later| later.value.nodes().is_empty())
+    }
+
+    /// The index of the interval with which the trouble in this one began.
+    pub fn onset(&self, index: usize) -> usize {
+        self.vacancy(index).map_or(index, |vacancy| vacancy.start)
+    }
+
+    /// The time that a sentence about this interval claims: its vacancy, or else its span.
+    pub fn told_span(&self, index: usize) -> Range<u64> {
+        match self.vacancy(index) {
+            Some(Range { start, end }) => {
+                self.intervals[start].from_us..self.intervals[end - 1].to_us
+            }
+            None => self.span(index),
+        }
+    }
+
     /// The whole time around the interval at `index` in which the same is wrong: there is no working
     /// leader, or a list has these dead instances, or else lacks these. Other things may change
     /// meanwhile.
@@ -182,6 +265,9 @@ impl Lane {
                 LaneValue::Nobody | LaneValue::Stuck { .. },
                 LaneValue::Nobody | LaneValue::Stuck { .. },
             ) => true,
+            (LaneValue::Conflict(holders), LaneValue::Conflict(other)) => {
+                holders.without(*other).is_empty()
+            }
             _ => false,
         };
         let own = &self.intervals[index];

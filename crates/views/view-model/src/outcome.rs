@@ -3,10 +3,12 @@
 //! The stops of what-if mode, the outcome, "Why?", the line of a slider and the command line are all
 //! views of an [`Outcome`]. `text` is their only writer.
 
+mod reason;
 mod text;
 
 use std::ops::RangeInclusive;
 
+use protocol::{NodeId, NodeSet};
 use sim::Sentence;
 
 use crate::{Health, Injection, Interval, Lane, Lanes, Narration, Topic};
@@ -96,8 +98,8 @@ pub enum FindingKind {
     Intervention(Narration),
     /// A command of the suspended script that has changed a lane.
     Scripted(Sentence),
-    /// The interval with this index begins in the lane that is read aloud.
-    Change(usize),
+    /// The interval with this index begins, in the main lane or in the one that is read aloud.
+    Change(Topic, usize),
     /// A key note.
     Note(KeyNote, NoteSource),
     /// A violation of an invariant.
@@ -120,15 +122,21 @@ pub struct KeyNote {
     pub rank: u8,
     /// Whether it keeps the service going, so that it is worth quoting even if it is not new.
     pub is_routine: bool,
+    /// The proposed value that it is about, as the lane of the chosen value would spell it.
+    pub proposal: Option<String>,
     /// Its sentence while it happens.
     pub present: Sentence,
     /// Its sentence in an outcome.
     pub past: Sentence,
 }
 
-/// Where a key note comes from, for "Why?".
+/// Where a key note comes from.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct NoteSource {
+    /// The node that has noted it.
+    pub node: NodeId,
+    /// The clients that it is about: that node if it is one, and else those that it names.
+    pub clients: NodeSet,
     /// The rule behind it, with its source.
     pub rule: String,
     /// Its index among the notes that the record of its step lists.
@@ -198,15 +206,6 @@ impl Outcome {
     fn conflict(&self) -> Option<&Interval> {
         let (lane, index) = (self.lane()?, self.incident()?);
         (lane.health(index) == Health::Unsafe).then(|| &lane.intervals[index])
-    }
-
-    /// The finding that the second sentence quotes: the diagnosis, or else the best key note.
-    pub fn reason(&self) -> Option<&Finding> {
-        let mut findings = self.findings.iter();
-        let diagnosis = findings.find(|finding| matches!(finding.kind, FindingKind::Diagnosis(_)));
-        // Of equal notes the first is chosen, because it has led to the others.
-        let notes = self.findings.iter().rev().filter(|finding| finding.note().is_some());
-        diagnosis.or_else(|| notes.max_by_key(|finding| finding.priority()))
     }
 
     /// Whether the run and its baseline differ in nothing that an audience would notice.

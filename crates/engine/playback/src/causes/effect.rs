@@ -26,6 +26,8 @@ pub(super) struct Effect {
     /// The steps of the actions that are no matter of timing: the fault that began an outage, and the
     /// interventions that an outcome is about.
     pub(super) direct: Vec<u64>,
+    /// Whether it follows the user's only fault, and the baseline does not have it.
+    pub(super) is_due_to_only_fault: bool,
 }
 
 /// The kinds of events that have tested causes.
@@ -70,7 +72,15 @@ impl Effect {
             Subject::Diagnosis(_) => (EffectKind::Diagnosis, playhead.steps(), playhead.at),
             Subject::Outcome(_) | Subject::Event(_) => return None,
         };
-        Some(Self { kind, step, at, direct })
+        let is_new = outcome.is_some_and(|outcome| match (tested, subject) {
+            (Subject::Violation(step), _) => outcome
+                .violation()
+                .is_some_and(|violation| violation.is_new && violation.step == *step),
+            (_, Subject::Outcome(_)) => outcome.effect != view_model::Effect::None,
+            _ => false,
+        });
+        let is_due_to_only_fault = is_new && playhead.run.interventions_done() == 1;
+        Some(Self { kind, step, at, direct, is_due_to_only_fault })
     }
 
     pub(super) const fn is_violation(&self) -> bool {

@@ -4,9 +4,12 @@ use std::ops::{Range, RangeInclusive};
 use std::rc::Rc;
 
 use protocol::NodeSet;
-use view_model::{Health, Injection, Interval, Lane, LaneValue, Lanes, Outcome, Topic, Waiter};
+use sim::Sentence;
+use view_model::{
+    Finding, Health, Injection, Interval, Lane, LaneValue, Lanes, Outcome, Topic, Waiter,
+};
 
-use crate::Simulation;
+use crate::{Simulation, what_if};
 
 /// One interval among the lanes of a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -20,12 +23,22 @@ pub struct Period {
     is_lasting: bool,
     /// The system's diagnosis, if this is an outage that lasts up to the playhead.
     pub(super) diagnosis: Option<String>,
+    /// What the system says is in the way in such an outage, although its servers work.
+    pub(super) impairment: Option<Sentence>,
 }
 
 impl Period {
     pub(super) fn new(lanes: &Rc<Lanes>, steps: u64, lane: usize, index: usize) -> Self {
         let lanes = Rc::clone(lanes);
-        let period = Self { lanes, steps, lane, index, is_lasting: false, diagnosis: None };
+        let period = Self {
+            lanes,
+            steps,
+            lane,
+            index,
+            is_lasting: false,
+            diagnosis: None,
+            impairment: None,
+        };
         let is_lasting = match period.health() {
             Health::Degraded | Health::Outage => true,
             Health::Normal if matches!(period.topic(), Topic::Queue(_)) => {
@@ -66,9 +79,12 @@ impl Period {
     pub(super) fn diagnosed(self, simulation: &Simulation) -> Self {
         // Masters that are no quorum have an outage, although each of them works.
         let is_down = self.health() == Health::Outage || *self.topic() == Topic::Masters;
-        let is_outage = self.is_ongoing() && is_down;
-        let diagnosis = is_outage.then(|| simulation.inspector().diagnosis()).flatten();
-        Self { diagnosis, ..self }
+        if !(self.is_ongoing() && is_down) {
+            return self;
+        }
+        let world = simulation.timeline().playhead().world();
+        let system = world.config().system;
+        Self { diagnosis: system.diagnosis(world), impairment: system.impairment(world), ..self }
     }
 
     /// All lanes of the run.
@@ -88,7 +104,18 @@ impl Period {
 
     /// The time for which its value holds, in microseconds. It may exceed the interval.
     pub(super) fn span(&self) -> Range<u64> {
-        self.lane().span(self.index)
+        self.lane().told_span(self.index)
+    }
+
+    /// The interval with which its trouble began. A holder may have gone before anybody waited.
+    #[must_use]
+    pub fn onset(&self) -> Self {
+        self.sibling(self.lane().onset(self.index))
+    }
+
+    /// The key note with which its trouble began. It replays the steps that led to it.
+    pub fn opening_note(&self, simulation: &Simulation) -> Option<Finding> {
+        what_if::opening_note(simulation.timeline(), &self.lanes, self.lane(), self.index)
     }
 
     /// Whether both begin alike. One may know more of what follows.
@@ -147,7 +174,7 @@ impl Period {
 
     /// The fault or intervention whose own step began its trouble.
     pub fn trigger(&self) -> Option<&Injection> {
-        let step = self.trouble()?.interval().step;
+        let step = self.trouble()?.onset().interval().step;
         self.lanes.injections.iter().find(|it| it.step == step && !it.is_repair)
     }
 

@@ -45,7 +45,7 @@ impl Subject {
         let lanes = Rc::new(timeline.lanes());
         let periods = || latest_periods(&lanes, simulation);
         let violation = timeline.playhead().run.violations().last().map(|it| it.step);
-        let main = lanes.main();
+        let main = lanes.main_in_use();
         // The recent steps may have no event. A fault is then the last one, unless it had an effect.
         let last_fault = lanes.injections.last().map(|it| it.step);
         let last_fault = last_fault.filter(|it| main.is_none_or(|lane| lane.last().step <= *it));

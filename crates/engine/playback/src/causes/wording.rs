@@ -134,9 +134,9 @@ impl Period {
     /// How long the outage was that a takeover ends.
     fn gap(&self) -> String {
         let outage = self.previous().filter(|it| it.interval().value == LaneValue::Nobody);
-        let length =
-            outage.filter(|_| self.predecessor().is_some()).map(|it| it.interval().duration_us());
-        length.map(|us| format!(", after a gap of {}", rounded_duration(us))).unwrap_or_default()
+        let (Some(outage), Some(_)) = (outage, self.predecessor()) else { return String::new() };
+        let span = outage.span();
+        format!(", after a gap of {}", rounded_duration(span.end - span.start))
     }
 
     /// What keeps clients from a lock or an election: its holder, or the session of an earlier one.
@@ -153,7 +153,13 @@ impl Period {
             && self.interval().value == LaneValue::Nobody
             && self.is_ongoing()
             && self.diagnosis.is_none();
-        let (kind, sessions) = lanes.sessions().filter(|_| is_vacant)?;
+        if !is_vacant {
+            return None;
+        }
+        if self.impairment.is_some() {
+            return self.impairment.clone();
+        }
+        let (kind, sessions) = lanes.sessions()?;
         let stopped = self.trigger()?.label.nodes().intersection(sessions.last().value.nodes());
         Some(sentence!(lanes, "the {} of {} has not expired yet", kind.noun(), stopped.first()?))
     }

@@ -26,7 +26,7 @@ pub(super) fn narration(run: &Run<Cluster>, choices: &[&Choice<Node>]) -> Narrat
         | Choice::DetectDisconnect(..) => sentences.choice_sentence(choice),
     };
     let last = choices.last().expect("an instant has an intervention");
-    let headline = if let Some(ignored) = ignored::sentence(run, last) {
+    let mut headline = if let Some(ignored) = ignored::sentence(run, last) {
         ignored
     } else if let Some((nodes, verb)) = shared_verb(choices) {
         sentence!(world, "{} {verb}.", world.config().roster.list(nodes.iter()))
@@ -34,6 +34,12 @@ pub(super) fn narration(run: &Run<Cluster>, choices: &[&Choice<Node>]) -> Narrat
         let listed = &choices[choices.len().saturating_sub(LISTED_MAX)..];
         Sentence::join(listed.iter().map(sentence), " ")
     };
+    if let Choice::Fault(fault) = last
+        && let Fault::Drop(id) = **fault
+        && world.is_stream(id.from(), id.to())
+    {
+        headline.push_str(" That breaks its connection, so any other message on it is lost too.");
+    }
     let effect =
         if let Choice::Fault(fault) = last { sentences.fault_summary(fault).1 } else { None };
     Narration { headline, detail: effect.unwrap_or_default().into(), ..Narration::default() }

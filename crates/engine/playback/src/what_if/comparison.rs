@@ -26,6 +26,8 @@ pub(super) struct Comparison<'a> {
     pub(super) round_trips_us: u64,
     pub(super) has_new_note: bool,
     pub(super) changes_delays: bool,
+    /// Whether the ordinary start-up is no incident. A baseline makes this needless, by having it too.
+    pub(super) skips_start_up: bool,
 }
 
 impl<'a> Comparison<'a> {
@@ -63,7 +65,10 @@ impl<'a> Comparison<'a> {
                 && span.end < self.actual.end_us
                 && health < Health::Unsafe
                 && lane.intervals[*index].requests.failed() == 0;
-            Health::Normal < health && !is_brief && self.from_us <= lane.intervals[*index].to_us
+            Health::Normal < health
+                && !is_brief
+                && self.from_us <= lane.intervals[*index].to_us
+                && !(self.skips_start_up && self.actual.is_start_up(lane, *index))
         })
     }
 
@@ -84,7 +89,11 @@ impl<'a> Comparison<'a> {
         if is_explained && differ_clearly(own_us, usual_us) { own().collect() } else { Vec::new() }
     }
 
-    fn worst_incident(self, lanes: impl Iterator<Item = &'a Lane>) -> Option<(&'a Lane, Effect)> {
+    /// The worst new incident in these lanes, and of equally bad ones the longest.
+    pub(super) fn worst_incident(
+        self,
+        lanes: impl Iterator<Item = &'a Lane>,
+    ) -> Option<(&'a Lane, Effect)> {
         let incidents = lanes
             .flat_map(|lane| self.new_incidents(lane).into_iter().map(move |index| (lane, index)));
         // Of the intervals of one outage, the first is chosen.

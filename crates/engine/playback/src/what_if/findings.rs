@@ -6,7 +6,9 @@ use scene::Order;
 use sim::Sentence;
 use system_api::Cluster;
 use verify::{Run, Violation};
-use view_model::{Baseline, Effect, Finding, FindingKind, Health, Lane, Lanes, Outcome, Topic};
+use view_model::{
+    Baseline, Effect, Finding, FindingKind, Health, Lane, LaneValue, Lanes, Outcome, Topic,
+};
 
 use super::comparison::Comparison;
 use super::record::Record;
@@ -14,6 +16,8 @@ use super::record::Record;
 /// The most key notes among the findings, and the most commands of the script.
 const NOTES_MAX: usize = 3;
 const SCRIPTED_MAX: usize = 2;
+/// The most changes of the main lane among them, beside those of the incident.
+const CHANGES_MAX: usize = 8;
 
 /// What is known of the intervention that a baseline lacks.
 pub(super) struct Fork {
@@ -52,12 +56,16 @@ impl<'a> Runs<'a> {
             round_trips_us,
             has_new_note: self.new_notes().next().is_some(),
             changes_delays,
+            skips_start_up: false,
         }
     }
 
-    /// The key notes of which the baseline has none.
+    /// The first key note of each kind of which the baseline has none.
     pub(super) fn new_notes(self) -> impl Iterator<Item = &'a Finding> {
-        self.actual.notes.iter().filter(move |finding| self.is_new(finding))
+        let notes = &self.actual.notes;
+        let is_first = move |index: &usize| !has_kind_of(&notes[..*index], &notes[*index]);
+        let first_ones = (0..notes.len()).filter(is_first).map(move |index| &notes[index]);
+        first_ones.filter(move |finding| self.is_new(finding))
     }
 
     /// The violations of the run since the intervention.
@@ -77,7 +85,7 @@ impl<'a> Runs<'a> {
         let Fork { from_us, from_step, noun, .. } = *self.fork;
         let comparison = self.comparison();
         // An intervention that stops all clients leaves the run without its main lane.
-        let main = self.baseline.lanes.main().map(|lane| &lane.topic);
+        let main = self.baseline.lanes.main_in_use().map(|lane| &lane.topic);
         let reported = comparison.effect(main);
         let mut effect = reported.map_or(Effect::None, |(_, effect)| effect);
         let own_sentence = own_sentence(&self.actual.run);
@@ -85,24 +93,22 @@ impl<'a> Runs<'a> {
             effect = Effect::Ending;
         }
 
-        let mut findings = self.actions();
-        findings.extend(self.violation());
-        findings.extend(
-            reported.map(|(lane, effect)| changes(comparison, lane, effect)).unwrap_or_default(),
-        );
-        let is_troubled = self.violation().is_some()
-            || reported
-                .is_some_and(|(lane, _)| Health::Normal < lane.health(lane.intervals.len() - 1));
-        let mut notes = self.candidate_notes();
-        if is_troubled {
-            // What keeps the service going explains no trouble that lasts.
-            notes.retain(|finding| !finding.is_routine());
+        let mut changes =
+            reported.map(|(lane, effect)| changes(comparison, lane, effect)).unwrap_or_default();
+        if let Some(lane) = main.and_then(|topic| self.actual.lanes.get(topic)) {
+            add_main_changes(&mut changes, lane, from_step);
         }
-        findings.extend(best_notes(notes));
-        findings.extend(self.diagnosis().filter(|finding| finding.is_new || is_troubled));
-        findings.order_by_key(|finding| finding.step);
-        Outcome {
-            findings,
+        // The interventions of one instant are one stop, which tells what any of them has changed.
+        let actions = self.actions();
+        let is_fault = |action: &&Finding| {
+            action.at_us == from_us && matches!(action.kind, FindingKind::Intervention(_))
+        };
+        let fault_step = actions.iter().find(is_fault).map_or(from_step, |fault| fault.step);
+        for change in &mut changes {
+            change.step = change.step.max(fault_step);
+        }
+        let mut outcome = Outcome {
+            findings: actions.into_iter().chain(self.violation()).collect(),
             lanes: self.actual.lanes.clone(),
             baseline: Some(Baseline {
                 lanes: self.baseline.lanes.clone(),
@@ -117,12 +123,18 @@ impl<'a> Runs<'a> {
             step: self.actual.run.world().steps(),
             is_cut_short: false,
             cancelled_repair: None,
-        }
+        };
+        // Within a step, a node's note goes before the change that it makes.
+        let notes = self.told_notes(&outcome, &changes);
+        outcome.findings.extend(notes.into_iter().chain(changes));
+        let is_troubled = outcome.is_troubled();
+        outcome.findings.extend(self.diagnosis().filter(|finding| finding.is_new || is_troubled));
+        outcome.findings.order_by_key(|finding| finding.step);
+        outcome
     }
 
     fn is_new(self, finding: &Finding) -> bool {
-        let kind = |finding: &Finding| finding.note().map(|note| note.kind.clone());
-        self.whole_baseline.notes.iter().all(|usual| kind(usual) != kind(finding))
+        !has_kind_of(&self.whole_baseline.notes, finding)
     }
 
     fn violations_in(self, record: &'a Record) -> &'a [Violation] {
@@ -155,23 +167,31 @@ impl<'a> Runs<'a> {
         let violations = self.violations();
         let violation = violations.iter().find(shows_conflict).or_else(|| violations.first())?;
         let mut usual = self.violations_in(self.whole_baseline).iter();
-        Some(Finding {
-            step: violation.step,
-            at_us: violation.at.0,
-            is_new: usual.all(|usual| usual.invariant != violation.invariant),
-            kind: FindingKind::Violation {
-                invariant: violation.invariant.name,
-                evidence: violation.message.clone(),
-            },
-        })
+        let is_new = usual.all(|usual| usual.invariant != violation.invariant);
+        Some(Finding { is_new, ..of_violation(violation) })
     }
 
-    /// The key notes that are new, and those that keep the service going.
-    fn candidate_notes(self) -> Vec<Finding> {
+    /// The key notes that are told: the one that the outcome quotes, those beside its changes, and
+    /// the highest new ones of other kinds. A step tells only one.
+    fn told_notes(self, outcome: &Outcome, changes: &[Finding]) -> Vec<Finding> {
         let marked =
             |finding: &Finding| Finding { is_new: self.is_new(finding), ..finding.clone() };
-        let notes = self.actual.notes.iter().map(marked);
-        notes.filter(|finding| finding.is_new || finding.is_routine()).collect()
+        let is_beside = |note: &&Finding| changes.iter().any(|change| change.step == note.step);
+        let beside = self.actual.notes_at_changes.iter().filter(is_beside).map(marked);
+        let mut with_all = outcome.clone();
+        with_all.findings.extend(self.actual.notes.iter().map(marked).chain(beside.clone()));
+        let mut told: Vec<Finding> = with_all.best_note().cloned().into_iter().collect();
+
+        let mut others: Vec<Finding> = self.new_notes().map(marked).collect();
+        others.retain(|note| !note.is_routine() && !has_kind_of(&told, note));
+        others.order_by_key(|note| Reverse(note.priority()));
+        others.truncate(NOTES_MAX - told.len());
+        for note in others.into_iter().chain(beside) {
+            if told.iter().all(|earlier| earlier.step != note.step) {
+                told.push(note);
+            }
+        }
+        told
     }
 
     /// The diagnosis at the end of the run.
@@ -184,34 +204,73 @@ impl<'a> Runs<'a> {
     }
 }
 
-/// The notes that get a stop. A routine one does only if it is the one that the outcome quotes.
-fn best_notes(mut notes: Vec<Finding>) -> Vec<Finding> {
-    notes.order_by_key(|finding| Reverse(finding.priority()));
-    let others = notes.split_off(notes.len().min(1));
-    notes.extend(others.into_iter().filter(|finding| !finding.is_routine()).take(NOTES_MAX - 1));
-    notes
+/// Whether any of these notes is of the same kind as that one.
+fn has_kind_of(notes: &[Finding], finding: &Finding) -> bool {
+    let kind = finding.note().map(|note| &note.kind);
+    notes.iter().any(|other| other.note().map(|note| &note.kind) == kind)
+}
+
+/// Adds the changes of the main lane from this step on, even if the baseline has them too: the
+/// audience sees them in the picture.
+fn add_main_changes(changes: &mut Vec<Finding>, lane: &Lane, from_step: u64) {
+    if matches!(lane.topic, Topic::Requests(_)) {
+        return;
+    }
+    let first = lane.intervals.partition_point(|interval| interval.step < from_step).max(1);
+    let is_like =
+        |one: usize, other: usize| lane.intervals[one].value.is_like(&lane.intervals[other].value);
+    // Clients that take turns at a lock would otherwise fill the slide with the same stops.
+    let is_repeat = |index: usize| {
+        (first..index).any(|earlier| is_like(earlier, index) && is_like(earlier - 1, index - 1))
+    };
+    // A new leader that is about to commit its first entry is told once, when it has.
+    let is_prelude = |index: usize| {
+        let value = &lane.intervals[index].value;
+        let next = lane.intervals.get(index + 1);
+        matches!(value, LaneValue::Stuck { .. })
+            && lane.intervals[index - 1].value == LaneValue::Nobody
+            && next.is_some_and(|next| next.value.nodes() == value.nodes())
+    };
+    for index in (first..lane.intervals.len())
+        .filter(|index| !is_repeat(*index) && !is_prelude(*index))
+        .take(CHANGES_MAX)
+    {
+        let finding = Finding { is_new: false, ..change(lane, index) };
+        if changes.iter().all(|told| told.step != finding.step) {
+            changes.push(finding);
+        }
+    }
+}
+
+fn change(lane: &Lane, index: usize) -> Finding {
+    Finding {
+        step: lane.intervals[index].step,
+        at_us: lane.intervals[index].from_us,
+        is_new: true,
+        kind: FindingKind::Change(lane.topic.clone(), index),
+    }
 }
 
 /// The start and the end of the incident that is read aloud, or else the last change of its lane.
-pub(super) fn changes(comparison: Comparison<'_>, lane: &Lane, effect: Effect) -> Vec<Finding> {
+fn changes(comparison: Comparison<'_>, lane: &Lane, effect: Effect) -> Vec<Finding> {
     let last = lane.intervals.len() - 1;
     let indices = match effect {
         // The start of a stall is dated back, and nothing is seen there yet.
         _ if matches!(lane.topic, Topic::Requests(_)) => Vec::new(),
-        Effect::Incident(index) => {
-            let end = (index + 1..=last).find(|next| lane.health(*next) <= Health::Normal);
-            [index].into_iter().chain(end).collect()
-        }
+        Effect::Incident(index) => [index].into_iter().chain(lane.recovery(index)).collect(),
         Effect::Ending => vec![last],
         Effect::None | Effect::Latency { .. } => Vec::new(),
     };
-    let change = |index: usize| Finding {
-        step: lane.intervals[index].step,
-        at_us: lane.intervals[index].from_us,
-        is_new: true,
-        kind: FindingKind::Change(index),
+    let changes = indices.into_iter().map(|index| change(lane, index));
+    changes.filter(|finding| comparison.from_step <= finding.step).collect()
+}
+
+pub(super) fn of_violation(violation: &Violation) -> Finding {
+    let kind = FindingKind::Violation {
+        invariant: violation.invariant.name,
+        evidence: violation.message.clone(),
     };
-    indices.into_iter().map(change).filter(|finding| comparison.from_step <= finding.step).collect()
+    Finding { step: violation.step, at_us: violation.at.0, is_new: true, kind }
 }
 
 /// What the system says of the state of a run at this time.

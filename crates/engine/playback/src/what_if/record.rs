@@ -1,6 +1,6 @@
 //! Records of a replay what an outcome may mention: its lanes, its actions and its key notes.
 
-use protocol::Micros;
+use protocol::{Micros, NodeId};
 use run_format::Intervention;
 use sim::{Choice, Event, Step, World};
 use system_api::{Cluster, Node, key_note, note_text};
@@ -21,8 +21,11 @@ pub(super) struct Record {
     pub(super) lanes: Lanes,
     /// The interventions, and the commands of the script that have changed a lane.
     pub(super) actions: Vec<Finding>,
-    /// One key note of each kind: the first, or of a routine kind the last.
+    /// The first key note of each kind. Unless that is routine, also the first about each other
+    /// client or proposal.
     pub(super) notes: Vec<Finding>,
+    /// The highest key note of each step that has changed a lane.
+    pub(super) notes_at_changes: Vec<Finding>,
     /// The time of the last intervention or command, in microseconds.
     pub(super) last_action_us: u64,
     /// Whether the limit on steps or the solution of a task has ended it.
@@ -35,6 +38,7 @@ pub(super) struct Recorder {
     lanes: LaneRecorder,
     actions: Vec<Finding>,
     notes: Vec<Finding>,
+    notes_at_changes: Vec<Finding>,
     last_action_us: u64,
     /// The index of the first intervention that is recorded.
     first_intervention: usize,
@@ -78,6 +82,7 @@ impl Recorder {
             lanes,
             actions: Vec::new(),
             notes: Vec::new(),
+            notes_at_changes: Vec::new(),
             last_action_us: 0,
             first_intervention,
             simultaneous: Vec::new(),
@@ -90,7 +95,7 @@ impl Recorder {
 
     /// A copy without the notes so far, which stops at a goal or after the step with this number.
     pub(super) fn fork(&self, goal: Goal, last_step: u64) -> Self {
-        Self { notes: Vec::new(), goal, last_step, ..self.clone() }
+        Self { notes: Vec::new(), notes_at_changes: Vec::new(), goal, last_step, ..self.clone() }
     }
 
     pub(super) fn has_reached_goal(&self, run: &Run<Cluster>) -> bool {
@@ -108,6 +113,7 @@ impl Recorder {
             lanes: self.lanes.lanes(world.config(), Moment { step: world.steps(), at }),
             actions: self.actions,
             notes: self.notes,
+            notes_at_changes: self.notes_at_changes,
             last_action_us: self.last_action_us,
             has_stopped_early,
         }
@@ -127,17 +133,29 @@ impl Recorder {
 
     fn add_notes(&mut self, run: &Run<Cluster>, step: &Step<Node>, events: &[Event<Node>]) {
         let world = run.world();
+        let roster = &world.config().roster;
+        let mut at_change = Vec::new();
         for (position, event) in events.iter().enumerate() {
             let Event::Note { node, note } = event else { continue };
             let Some(key) = key_note(world, run.observed(), *node, note) else { continue };
-            let is_alike = |other: &Finding| other.note().is_some_and(|note| note.kind == key.kind);
-            if key.is_routine {
-                self.notes.retain(|other| !is_alike(other));
-            } else if self.notes.iter().any(is_alike) {
+            let named = if roster.is_client(*node) {
+                [*node].into_iter().collect()
+            } else {
+                key.present.nodes()
+            };
+            let clients = named.iter().filter(|other: &NodeId| roster.is_client(*other)).collect();
+            let is_first = !self.notes.iter().any(|earlier| {
+                let FindingKind::Note(other, source) = &earlier.kind else { return false };
+                let has_same_subject = source.clients == clients && other.proposal == key.proposal;
+                other.kind == key.kind && (key.is_routine || has_same_subject)
+            });
+            if !is_first && !self.lanes.has_changed_service() {
                 continue;
             }
             let earlier = events[..position].iter().filter(|event| is_listed(run, event));
             let source = NoteSource {
+                node: *node,
+                clients,
                 rule: note_text(world, *node, note).rule,
                 index: is_listed(run, event).then(|| earlier.count()),
                 timer: if let Choice::Expire(_, timer) = &step.choice {
@@ -146,8 +164,15 @@ impl Recorder {
                     None
                 },
             };
-            self.notes.push(finding(world, FindingKind::Note(key, source)));
+            let finding = finding(world, FindingKind::Note(key, source));
+            if self.lanes.has_changed_service() {
+                at_change.push(finding.clone());
+            }
+            if is_first {
+                self.notes.push(finding);
+            }
         }
+        self.notes_at_changes.extend(at_change.into_iter().rev().max_by_key(Finding::priority));
     }
 }
 

@@ -4,6 +4,7 @@ use std::fmt::Write;
 
 use expect_test::expect_file;
 
+use super::claims::misleading;
 use super::slide;
 use crate::harness::Sim;
 
@@ -54,6 +55,19 @@ const EXAMPLES: &[(&str, &str, usize, &str)] = &[
     ("gossip", "or-set", 2, "isolate s2"),
     ("redis", "ttl", 1, "crash c2, then resume c1"),
     ("zookeeper", "election", 1, "c1 release, then c1 elect /election"),
+    ("zookeeper", "election", 2, "crash s3"),
+    ("etcd", "election-queue", 4, "crash s2; crash s3, then restart s2"),
+    ("raft", "introduction", 12, "pause s1, then resume s1"),
+    ("raft", "introduction", 12, "isolate s3, then heal s3"),
+    ("raft", "introduction", 9, "drop s1>s2#5"),
+    ("paxos", "two-phases", 7, "crash p1"),
+    ("paxos", "two-phases", 9, "wipe a1"),
+    ("pbft", "normal-case", 3, "s1 byzantine equivocate"),
+    ("redis", "first-lock", 4, "crash c1"),
+    ("redis", "clock-jump", 1, "jump s4 10s"),
+    ("registry", "register-and-discover", 6, "crash r1"),
+    ("time-and-order", "wall-clocks", 2, "skew s2 1s"),
+    ("time-and-order", "chandy-lamport", 1, "drop the Transfer"),
 ];
 
 impl Sim {
@@ -78,6 +92,8 @@ fn examples() {
                 sim.what_if(&command);
             }
             let stops = sim.page_down();
+            let [run, _] = sim.replayed();
+            assert_eq!(misleading(&stops, sim.0.outcome().unwrap(), &run), None, "{id}: {step}");
             let (outcome, earlier) = stops.split_last().unwrap();
             for stop in earlier {
                 writeln!(table, "- {}", stop.caption).unwrap();

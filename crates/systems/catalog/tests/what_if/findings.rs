@@ -50,7 +50,7 @@ fn scripted_command_that_changes_a_lane_is_a_finding() {
     let outcome = slide("etcd", "election-queue", 1).outcome_of(&["partition s1 c1"]);
     let kinds: Vec<_> = outcome.findings.iter().map(|finding| &finding.kind).collect();
     assert!(
-        matches!(kinds[1..], [FindingKind::Scripted(_), FindingKind::Change(_), ..]),
+        matches!(kinds[1..], [FindingKind::Scripted(_), FindingKind::Change(..), ..]),
         "{kinds:?}"
     );
     assert_eq!(reason(&outcome), Some(("leases_restarted held=true", true)));
@@ -122,7 +122,7 @@ fn limit_on_steps_is_told() {
 fn rank_alone_picks_the_note_of_a_run_without_intervention() {
     let mut sim = Sim::open(&scenario("election"));
     sim.seek(Seek::To(5 * SECOND));
-    let summary = sim.0.summary(0, None);
+    let summary = sim.0.summary();
     assert_eq!((incident(&summary), &summary.baseline), (Some(&LaneValue::Nobody), &None));
     assert_eq!(reason(&summary), Some(("expired owner", false)));
 }

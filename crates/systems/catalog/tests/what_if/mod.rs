@@ -1,5 +1,6 @@
 //! What-if mode: a fault suspends the script, and its consequences are narrated truthfully.
 
+mod claims;
 mod examples;
 mod findings;
 mod truth;
@@ -13,9 +14,9 @@ use view_model::{ActionStatus, Outcome};
 
 use crate::harness::{Sim, course, scenario};
 
-/// The most stops of one fault: itself, three key notes, two changes of a lane, two commands of the
-/// script, a violation and the outcome.
-const STOPS_MAX: usize = 10;
+/// The most stops of one fault: itself, three key notes, the start and the end of its incident, eight
+/// other changes of the main lane, two commands of the script, a violation and the outcome.
+const STOPS_MAX: usize = 18;
 
 /// A stop as the page shows it.
 #[derive(Clone, Debug, PartialEq)]
@@ -41,7 +42,7 @@ impl Sim {
     }
 
     /// Enters these commands at one instant, and goes to their outcome.
-    fn outcome_of(&mut self, commands: &[&str]) -> Rc<Outcome> {
+    pub(crate) fn outcome_of(&mut self, commands: &[&str]) -> Rc<Outcome> {
         for command in commands {
             self.what_if(command);
         }
@@ -82,7 +83,7 @@ impl Sim {
 }
 
 /// The run of a slide, at the stop with this number on its counter.
-fn slide(deck: &str, id: &str, stop: usize) -> Sim {
+pub(crate) fn slide(deck: &str, id: &str, stop: usize) -> Sim {
     let place = Place::parse(&format!("#deck={deck}&slide={id}&stop={stop}"));
     let deck = course().iter().find(|other| other.name == deck).unwrap().deck_with(Some(id));
     let mut sim = Sim::open(&SlideRun::find(&deck, &place).unwrap().first_at_stop().unwrap());

@@ -13,22 +13,23 @@ use view_model::{
     FindingKind, Health, Interval, KeyNote, Lane, LaneValue, Lanes, Outcome, Selection, Topic,
 };
 
+use super::claims::misleading;
 use super::{STOPS_MAX, slide};
 use crate::harness::{Sim, course};
 
 /// A run up to the time of an outcome.
-struct Replayed {
+pub(super) struct Replayed {
     lanes: Lanes,
     /// Its lanes just before the intervention.
     before: Lanes,
     /// Every key note, with its step.
-    notes: Vec<(u64, KeyNote)>,
+    pub(super) notes: Vec<(u64, KeyNote)>,
     /// What the system says at the end: its diagnosis, the evidence of its violations, and so on.
     statements: Vec<String>,
 }
 
 impl Replayed {
-    fn of(saved: &SavedRun, from_step: u64, end_us: u64) -> Self {
+    pub(super) fn of(saved: &SavedRun, from_step: u64, end_us: u64) -> Self {
         let system = synod_catalog::find(&saved.system).unwrap().system;
         let (mut run, script) = Run::<Cluster>::open(system, saved).unwrap();
         let (mut notes, mut events) = (Vec::new(), Vec::new());
@@ -55,7 +56,11 @@ impl Replayed {
 }
 
 /// What is false in a text about an outcome, or in its key notes.
-fn falsehood(text: &str, outcome: &Outcome, [run, baseline]: &[Replayed; 2]) -> Option<String> {
+pub(super) fn falsehood(
+    text: &str,
+    outcome: &Outcome,
+    [run, baseline]: [&Replayed; 2],
+) -> Option<String> {
     let mut quotations = run.statements.clone();
     for finding in &outcome.findings {
         let FindingKind::Note(note, _) = &finding.kind else { continue };
@@ -71,8 +76,15 @@ fn falsehood(text: &str, outcome: &Outcome, [run, baseline]: &[Replayed; 2]) -> 
         }
         quotations.push(note.past.to_string());
     }
-    let lane = outcome.topic.as_ref().and_then(|topic| run.lanes.get(topic));
-    for interval in lane.iter().flat_map(|lane| &lane.intervals) {
+    // An outcome about another lane also says how the main one ends.
+    let read = outcome.topic.as_ref().and_then(|topic| run.lanes.get(topic));
+    let lanes: Vec<&Lane> = read.into_iter().chain(run.lanes.main_in_use()).collect();
+    for waiter in run.lanes.lanes.iter().flat_map(|lane| lane.last().value.waiters()) {
+        let name = run.lanes.name(waiter.node);
+        quotations
+            .extend(waiter.watches.iter().map(|watched| format!("{name} now watches {watched}")));
+    }
+    for interval in lanes.iter().flat_map(|lane| &lane.intervals) {
         if let LaneValue::Custom(clause, _) = &interval.value {
             quotations.push(clause.to_string());
         } else if let LaneValue::Chosen(values) = &interval.value {
@@ -89,8 +101,7 @@ fn falsehood(text: &str, outcome: &Outcome, [run, baseline]: &[Replayed; 2]) -> 
         rest.split(' ').map(|word| word.trim_end_matches([',', '.', ':'])).collect();
     let has_digit = |index: &usize| words[*index].contains(|letter: char| letter.is_ascii_digit());
     let unknown = (0..words.len()).filter(has_digit).find(|index| {
-        let Some(lane) = lane else { return true };
-        match words.get(index + 1) {
+        lanes.iter().all(|lane| match words.get(index + 1) {
             Some(unit @ &("s" | "ms")) => {
                 let mut known_us = durations_us(lane, outcome.from_us);
                 known_us.extend(latencies_us(&run.lanes, &run.before));
@@ -99,7 +110,7 @@ fn falsehood(text: &str, outcome: &Outcome, [run, baseline]: &[Replayed; 2]) -> 
             }
             _ => !names_and_counts(&run.lanes, lane, outcome.from_us)
                 .contains(&words[*index].to_owned()),
-        }
+        })
     })?;
     Some(format!("“{}” is not in the lane", words[unknown]))
 }
@@ -118,7 +129,10 @@ fn latencies_us(lanes: &Lanes, earlier: &Lanes) -> Vec<u64> {
 
 /// The latencies of a lane, the length of each time of trouble, and their total since a time.
 fn durations_us(lane: &Lane, from_us: u64) -> Vec<u64> {
-    let is_trouble = |interval: &&Interval| Health::Normal < lane.topic.health(&interval.value);
+    let is_trouble = |interval: &&Interval| {
+        let is_vacant = matches!(lane.topic, Topic::Holder(_)) && interval.value == LaneValue::Idle;
+        is_vacant || Health::Normal < lane.topic.health(&interval.value)
+    };
     let mut durations: Vec<u64> =
         lane.intervals.iter().filter_map(|interval| interval.requests.latency_us()).collect();
     for (index, first) in lane.intervals.iter().enumerate() {
@@ -127,8 +141,10 @@ fn durations_us(lane: &Lane, from_us: u64) -> Vec<u64> {
             later.filter(|last| from_us <= last.to_us).map(|last| last.to_us - first.from_us),
         );
     }
-    let outages = lane.outages().into_iter().filter(|outage| from_us < outage.end);
-    durations.push(outages.map(|outage| outage.end - outage.start).sum());
+    for since_us in [from_us, from_us.max(lane.ready_us())] {
+        let outages = lane.outages().into_iter().filter(|outage| since_us < outage.end);
+        durations.push(outages.map(|outage| outage.end - outage.start).sum());
+    }
     durations.push(lane.last().to_us - from_us);
     durations
 }
@@ -147,7 +163,16 @@ fn names_and_counts(lanes: &Lanes, lane: &Lane, from_us: u64) -> Vec<String> {
         known.extend(nodes.iter().map(|node| lanes.name(node)));
         known.push(interval.requests.failed().to_string());
     }
-    known.push(lane.outages().iter().filter(|outage| from_us < outage.end).count().to_string());
+    if let Topic::Holder(resource) = &lane.topic
+        && let Some(queue) = lanes.get(&Topic::Queue(resource.clone()))
+    {
+        known.extend(names_and_counts(lanes, queue, from_us));
+    }
+    // The wait for the first leader may or may not count.
+    for since_us in [from_us, from_us.max(lane.ready_us())] {
+        known
+            .push(lane.outages().iter().filter(|outage| since_us < outage.end).count().to_string());
+    }
     known
 }
 
@@ -176,7 +201,7 @@ impl Sim {
     }
 
     /// The run and its baseline up to the outcome, at which the playhead is.
-    fn replayed(&self) -> [Replayed; 2] {
+    pub(super) fn replayed(&self) -> [Replayed; 2] {
         let saved = [self.0.save(OpensAt::Start), self.0.consequences().baseline().unwrap()];
         saved.map(|saved| Replayed::of(&saved, self.0.outcome().unwrap().from_step, self.now()))
     }
@@ -211,7 +236,11 @@ fn try_random_faults(deck: &BuiltIn, seed: u64) -> Option<String> {
         Some(_) if stops.iter().any(|stop| stop.is_scripted) => {
             Some("the script goes on".to_owned())
         }
-        Some(outcome) => falsehood(text, outcome, &sim.replayed()),
+        Some(outcome) => {
+            let runs = sim.replayed();
+            falsehood(text, outcome, runs.each_ref())
+                .or_else(|| misleading(&stops, outcome, &runs[0]))
+        }
     };
     Some(format!("{} {id} {stop}, {faults:?}: {} in: {text}", deck.name, problem?))
 }
@@ -238,13 +267,11 @@ fn falsified_outcome_is_detected() {
     let mut sim = slide("raft", "introduction", 9);
     let outcome = sim.outcome_of(&["crash leader"]);
     let (text, runs) = (outcome.text().to_string(), sim.replayed());
-    assert_eq!(falsehood(&text, &outcome, &runs), None);
+    assert_eq!(falsehood(&text, &outcome, runs.each_ref()), None);
     for (at, digit) in text.match_indices(|letter: char| letter.is_ascii_digit()) {
         let mut falsified = text.clone();
         falsified.replace_range(at..=at, if digit == "9" { "5" } else { "9" });
-        assert!(falsehood(&falsified, &outcome, &runs).is_some(), "{falsified}");
+        assert!(falsehood(&falsified, &outcome, runs.each_ref()).is_some(), "{falsified}");
     }
-    let [run, _] = runs;
-    let [same, _] = sim.replayed();
-    assert!(falsehood(&text, &outcome, &[run, same]).unwrap().starts_with("the baseline has"));
+    assert!(falsehood(&text, &outcome, [&runs[0]; 2]).unwrap().starts_with("the baseline has"));
 }

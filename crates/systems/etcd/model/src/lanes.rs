@@ -65,14 +65,37 @@ fn claim((node, contender): (NodeId, &Contender)) -> Option<(NodeId, Resource, C
     Some((node, Resource { kind, name: request.name.to_string().into() }, claim))
 }
 
-/// A holder that cannot write to the storage, or a watch that gets no events.
+/// A holder that cannot write to the storage, a watch that gets no events, or an abandoned key.
 pub(crate) fn impairment(world: &World<Cluster>) -> Option<Sentence> {
     let clients = world.etcd().client_ids();
     let blocked_write = world.etcd().storage_id().and_then(|storage| {
         let state = outage(world, storage, clients)?;
         Some(sentence!(world, "{} is {state}, so the lock's holder cannot write", storage))
     });
-    blocked_write.or_else(|| clients.iter().find_map(|client| stalled_watch(world, client)))
+    blocked_write
+        .or_else(|| clients.iter().find_map(|client| stalled_watch(world, client)))
+        .or_else(|| abandoned_key(world))
+}
+
+/// A key whose client has crashed or given up keeps the next one waiting until its lease expires.
+fn abandoned_key(world: &World<Cluster>) -> Option<Sentence> {
+    if world.contenders().any(|(_, contender)| contender.phase().is_holder()) {
+        return None;
+    }
+    let (_, newest) = world.members().max_by_key(|(_, member)| member.applied())?;
+    world.contenders().find_map(|(client, contender)| {
+        let ContenderPhase::Waiting(key) = contender.phase() else { return None };
+        let lease = newest.store().get(key)?.lease?;
+        if world.contenders().any(|(_, other)| other.lease() == Some(lease)) {
+            return None;
+        }
+        let key = display::text(key);
+        Some(sentence!(
+            world,
+            "{} waits for the abandoned key “{key}”, whose old lease has not expired yet",
+            client
+        ))
+    })
 }
 
 /// A stream that is merely silent does not fail over, so its watch misses every later change.

@@ -5,7 +5,7 @@ mod app;
 mod client;
 mod member;
 
-use etcd::{CallId, ClientNote, MemberNote, Note, WatchResponse};
+use etcd::{CallId, ClientNote, Contender, MemberNote, Note, Origin, WatchResponse};
 use fenced_storage::Outcome;
 use protocol::NodeId;
 use sim::World;
@@ -14,6 +14,7 @@ use view_model::MarkKind;
 
 use crate::display;
 use crate::messages::watch_data;
+use crate::nodes::Nodes;
 
 pub(crate) fn data(config: &Config, note: &Note) -> NoteData {
     match note {
@@ -30,7 +31,7 @@ pub(crate) fn data(config: &Config, note: &Note) -> NoteData {
     }
 }
 
-/// The client of an expired lease, and whether a new leader has any lease to restart.
+/// The client of an expired lease or a deleted key, and whether a new leader has any lease to restart.
 pub(crate) fn key_note_values(
     world: &World<Cluster>,
     observed: &Observed,
@@ -46,9 +47,32 @@ pub(crate) fn key_note_values(
         let owner = crate::lanes::lease_owner(world, observed, *lease);
         let is_paused = owner.and_then(|owner| world.host(owner)).is_some_and(|host| host.paused);
         data! { owner: owner, paused: is_paused }
+    } else if let MemberNote::Applied { op, result: Ok(_), .. } = note
+        && let Origin::Client(caller) = op.origin
+    {
+        data! { author: caller.client, deposed: deposed_holder(world, node, &op.request) }
     } else {
         Data::new()
     }
+}
+
+/// The client that still acts as a holder, although this member has just deleted its key.
+fn deposed_holder(
+    world: &World<Cluster>,
+    member: NodeId,
+    request: &mvcc::Request,
+) -> Option<NodeId> {
+    let revision = world.member(member)?.store().revision();
+    let is_deposed = |contender: &Contender| {
+        let is_hit = if let mvcc::Request::DeleteRange(delete) = request {
+            contender.key().is_some_and(|key| delete.keys.contains(key))
+        } else {
+            matches!(request, mvcc::Request::LeaseRevoke(lease) if Some(*lease) == contender.lease())
+        };
+        // A member that lags may be deleting an earlier key of the same name.
+        is_hit && contender.phase().is_holder() && contender.revision() < Some(revision)
+    };
+    world.contenders().find(|(_, contender)| is_deposed(contender)).map(|(client, _)| client)
 }
 
 /// A note about a watch response.

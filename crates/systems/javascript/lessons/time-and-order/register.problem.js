@@ -142,7 +142,9 @@ problem.outcome((run) => {
   }
   const stored = values(run, run.up);
   if (stored.length === 1 && run.up.length === run.servers.length) {
-    return `every server stores ${stored[0] ?? "nothing"}`;
+    const { time } = run.reports[run.up[0]];
+    const text = `every server stores ${stored[0] ?? "nothing"}`;
+    return stored[0] && time ? `${text}, which wins with the timestamp ${time}` : text;
   }
   return run.servers
     .map((s) =>

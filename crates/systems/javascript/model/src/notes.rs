@@ -72,14 +72,16 @@ pub(crate) fn data(config: &Config, note: &ServerNote) -> NoteData {
 /// The note as a key note, if the code has marked it as one.
 pub(crate) fn key_note(config: &Config, node: NodeId, note: &ServerNote) -> Option<KeyNote> {
     let ServerNote::Said(text, location, Some(mark)) = note else { return None };
-    let sentence = with_references(config, &format!("{} {text}.", config.roster.name(node)));
+    let sentence = format!("{} {text}.", config.roster.name(node));
     Some(KeyNote {
         // The text has names and values in it, so the line says which notes are alike.
         kind: location.as_ref().map_or_else(|| text.to_string(), failure::place),
         rank: mark.rank,
         is_routine: mark.is_routine,
-        present: sentence.clone(),
-        past: sentence,
+        proposal: None,
+        present: with_references(config, &sentence),
+        // The code has only one tense, which must not be read as the state at the end.
+        past: with_references(config, &format!("along the way, {sentence}")),
     })
 }
 

@@ -197,6 +197,17 @@ impl Presentation for Paxos {
         NoteData { code, fields, context: notes::sentence_fields(note.get()) }
     }
 
+    fn key_note_values(
+        &self,
+        _: &World<Cluster>,
+        _: &Observed,
+        _: NodeId,
+        note: &system_api::Note,
+    ) -> Data {
+        let paxos::Note::Proposed { proposal, .. } = note.get() else { return Data::new() };
+        system_api::data! { proposal: proposal.value.to_string() }
+    }
+
     fn rule_values(&self, before: &World<Cluster>, node: NodeId, _: &system_api::Note) -> Data {
         crate::rules::values(before, node)
     }

@@ -13,6 +13,11 @@ use crate::node::{Node, Timer};
 use crate::service::Service;
 
 impl<S: Service> Adversary<S> {
+    /// Whether it holds a proposal back until a second request comes.
+    pub const fn is_withholding(&self) -> bool {
+        !self.withheld.is_empty()
+    }
+
     /// Waits for a second request, so that the two can be swapped. This is called once for each
     /// recipient, and again for each retransmission.
     pub(crate) fn withhold_proposal(

@@ -271,8 +271,10 @@ impl Presentation for Pbft {
         node: NodeId,
         _: &system_api::Note,
     ) -> Data {
+        let adversary = adversary(world, node);
+        let withholds = adversary.is_some_and(pbft::Adversary::is_withholding);
         // What a Byzantine replica decides may never reach the others.
-        system_api::data! { correct: byzantine(world).all(|faulty| faulty != node) }
+        system_api::data! { correct: adversary.is_none(), withholds: withholds }
     }
 
     fn rule_values(&self, before: &World<Cluster>, _: NodeId, note: &system_api::Note) -> Data {

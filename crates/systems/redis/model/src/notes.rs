@@ -41,8 +41,12 @@ pub(crate) fn data(config: &Config, note: &Note) -> NoteData {
     NoteData { code, fields, context }
 }
 
-/// Why the holder of an expired key may not know: it is paused, or the server's clock is ahead.
+/// Whether a resync loses writes, and why the holder of an expired key may not know: it is paused, or
+/// the server's clock is ahead.
 pub(crate) fn key_note_values(world: &World<Cluster>, server: NodeId, note: &Note) -> Data {
+    if let Note::Server(ServerNote::Resynced { discarded, .. }) = note {
+        return data! { loses: 0 < *discarded };
+    }
     let Note::Server(ServerNote::Expired(entry)) = note else { return Data::new() };
     let wall_us = |node| world.host(node).map(|host| host.clocks.at(world.now()).wall);
     let is_paused = world.host(entry.writer).is_some_and(|host| host.paused);

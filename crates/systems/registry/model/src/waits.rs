@@ -68,7 +68,9 @@ pub(crate) fn diagnosis(world: &World<Cluster>) -> Option<String> {
     }
     let (servers, callers) = (config.server_ids(), config.caller_ids());
     if servers.iter().all(|server| outage(world, server, callers).is_some()) {
-        return Some("The registry is unavailable: callers get no new instance lists".to_owned());
+        return Some(
+            "The registry is unavailable: callers have only their cached lists".to_owned(),
+        );
     }
     let lists_dead_instance = |id: &NodeId| {
         let is_dead = |row: &Row| world.node(row.endpoint.registration.instance).is_none();

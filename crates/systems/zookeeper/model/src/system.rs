@@ -326,10 +326,10 @@ impl Presentation for ZooKeeper {
         &self,
         world: &World<Cluster>,
         observed: &Observed,
-        _: NodeId,
+        node: NodeId,
         note: &system_api::Note,
     ) -> Data {
-        crate::key_notes::values(world, &ObservedState::from_observed(observed), note.get())
+        crate::key_notes::values(world, &ObservedState::from_observed(observed), node, note.get())
     }
 
     fn rule_values(&self, before: &World<Cluster>, node: NodeId, note: &system_api::Note) -> Data {

@@ -215,7 +215,16 @@ impl Reason {
 
     /// A finding of an outcome. A key note has its rule.
     pub(super) fn finding(outcome: &Outcome, finding: &Finding) -> Self {
-        let text = outcome.clause(finding).finished();
+        Self::told_as(finding, outcome.clause(finding))
+    }
+
+    /// A key note with its rule. None for any other finding.
+    pub(super) fn key_note(finding: &Finding) -> Option<Self> {
+        Some(Self::told_as(finding, finding.note()?.present.clone()))
+    }
+
+    fn told_as(finding: &Finding, clause: Sentence) -> Self {
+        let text = clause.finished();
         let plain = Self { step: finding.step, at_us: finding.at_us, text, ..Self::default() };
         let FindingKind::Note(_, source) = &finding.kind else { return plain };
         Self { rule: source.rule.clone(), note: source.index, timer: source.timer, ..plain }

@@ -55,6 +55,18 @@ impl Story<'_> {
         reasons.extend(waits);
         reasons
             .extend(last_steps.into_iter().filter(|it| !it.is_cause && steps.contains(&it.step)));
+        if let Some(opening) = self.opening(period) {
+            // An expiry is listed already, at the step in which it takes effect.
+            let is_same = |reason: &Reason| {
+                reason.step == opening.step
+                    || opening.timer.is_some()
+                        && reason.timer == opening.timer
+                        && opening.step < reason.step
+            };
+            if !reasons.iter().any(is_same) {
+                reasons.push(opening);
+            }
+        }
         for change in other_changes(period, &steps) {
             // The step may already be listed with the decision of its node.
             if reasons.iter().all(|it| it.step != change.interval().step) {
@@ -183,6 +195,23 @@ impl Story<'_> {
         let repair = injections.rev().find(is_during).filter(|it| !faults.contains(it));
         faults.extend(repair);
         faults
+    }
+
+    /// The step that began the trouble of a period, in the words of its node if it has any.
+    fn opening(&self, period: &Period) -> Option<Reason> {
+        // The start of a stall is dated back, and nothing is seen there yet.
+        if !period.is_trouble() || matches!(period.topic(), Topic::Requests(_)) {
+            return None;
+        }
+        let onset = period.onset();
+        if onset.interval().step == 0 || period.trigger().is_some() {
+            return None;
+        }
+        match period.opening_note(self.simulation) {
+            Some(note) => Reason::key_note(&note),
+            // A conflict closes its story with its own start.
+            None => period.is_lasting().then(|| Reason::change(&onset)),
+        }
     }
 
     /// The timeouts and the expiry of a session that had to pass in these steps.
@@ -321,7 +350,7 @@ fn is_speakable(note: &NoteText) -> bool {
 /// before the lane of a holder shows it.
 fn span(period: &Period, faults: &[&Injection]) -> RangeInclusive<u64> {
     let fault = faults.first().map(|it| it.step);
-    let start = period.trouble().map(|it| it.interval().step);
+    let start = period.trouble().map(|trouble| trouble.onset().interval().step);
     let first = match (start, period.topic()) {
         (Some(start), Topic::Holder(_)) => fault.map_or(start, |fault| fault.min(start)),
         (Some(start), _) => start,

@@ -3,7 +3,9 @@
 use protocol::NodeSet;
 use sim::{Sentence, sentence};
 
-use super::{Health, Lane, LaneValue, Lanes, ResourceKind, Topic, rounded_duration};
+use super::{
+    Health, Interval, Lane, LaneValue, Lanes, Resource, ResourceKind, Topic, rounded_duration,
+};
 
 /// From this many outages on, their number says more than the longest of them.
 const REPEATS_MIN: usize = 3;
@@ -12,7 +14,7 @@ const REPEATS_MIN: usize = 3;
 impl Lanes {
     /// What has lasted in the interval with this index, and for how long: `nobody led for 2.1 s`.
     pub fn duration_clause(&self, lane: &Lane, index: usize) -> Sentence {
-        let (interval, span) = (&lane.intervals[index], lane.span(index));
+        let (interval, span) = (&lane.intervals[index], lane.told_span(index));
         let length = match span.end - span.start {
             0..1_000 => "a moment".to_owned(),
             length_us => rounded_duration(length_us),
@@ -31,6 +33,23 @@ impl Lanes {
                     (tense("have ", ""), tense(hold(resource.kind), held(resource.kind)));
                 sentence!(self, "{} {have}{all} believed for {length} that they {verb}", names)
             }
+            // No holder has gone, so the time is only that of the wait.
+            (LaneValue::Nobody, Topic::Holder(resource)) if lane.vacancy(index).is_none() => {
+                let wait = self.wait_clause(resource, interval);
+                match resource.kind {
+                    ResourceKind::Election => sentence!(self, "{} for a first leader", wait),
+                    ResourceKind::Lock => sentence!(self, "{} for the lock", wait),
+                }
+            }
+            (LaneValue::Nobody, Topic::Holder(resource)) if span.start < interval.from_us => {
+                let wait = self.wait_clause(resource, interval);
+                sentence!(
+                    self,
+                    "nobody {has}{} for {length}, of which {}",
+                    held(resource.kind),
+                    wait
+                )
+            }
             (LaneValue::Nobody | LaneValue::Holder(_), Topic::Holder(resource)) => {
                 sentence!(self, "{} {has}{} for {length}", names, held(resource.kind))
             }
@@ -41,7 +60,7 @@ impl Lanes {
                 format!("there {was} no working {leader} for {length}").into()
             }
             (LaneValue::Nobody, Topic::Chosen) => {
-                format!("no value {was} chosen for {length}").into()
+                format!("no value {was} chosen for {length} after the first proposal").into()
             }
             (LaneValue::Nobody, Topic::List(caller)) => {
                 sentence!(self, "{} {has}had no list of instances for {length}", caller)
@@ -70,10 +89,29 @@ impl Lanes {
         }
     }
 
+    /// Who has waited throughout an interval without a holder: `c2 waited 6.6 s`.
+    fn wait_clause(&self, resource: &Resource, vacant: &Interval) -> Sentence {
+        let queue =
+            self.get(&Topic::Queue(resource.clone())).map_or(&[][..], |lane| &lane.intervals);
+        let during =
+            queue.iter().filter(|part| vacant.from_us < part.to_us && part.from_us < vacant.to_us);
+        let waiters = during.map(|part| part.value.nodes()).reduce(NodeSet::intersection);
+        let verbs =
+            if vacant.to_us == self.end_us { ["has waited", "have waited"] } else { ["waited"; 2] };
+        let subject = match waiters {
+            Some(waiters) if !waiters.is_empty() => self.subject_and_verb(waiters, verbs),
+            _ => format!("clients {}", verbs[1]).into(),
+        };
+        sentence!(self, "{} {}", subject, rounded_duration(vacant.duration_us()))
+    }
+
     /// What has ended the trouble in the interval with this index: `then c2 took over`.
     pub(crate) fn sequel(&self, lane: &Lane, index: usize) -> Option<Sentence> {
         let last = lane.intervals.len() - 1;
-        let next = (index + 1..=last).find(|next| lane.health(*next) <= Health::Normal)?;
+        if lane.is_abandoned(index) {
+            return Some(sentence!(self, "now {}", self.change(lane, last)));
+        }
+        let next = lane.recovery(index)?;
         let value = &lane.intervals[next].value;
         let names = self.list(value.nodes());
         let previous = (0..index).rfind(|previous| lane.health(*previous) == Health::Normal);
@@ -96,6 +134,7 @@ impl Lanes {
             LaneValue::Holder(_) if is_lock && is_return => "got it again",
             LaneValue::Holder(_) if is_lock => "got it",
             LaneValue::Holder(_) | LaneValue::Leader { .. } if is_return => "led again",
+            LaneValue::Holder(_) | LaneValue::Leader { .. } if previous.is_none() => "was elected",
             LaneValue::Holder(_) | LaneValue::Leader { .. } => "took over",
             _ => return None,
         };
@@ -106,6 +145,9 @@ impl Lanes {
     pub(crate) fn repeated_outage(&self, lane: &Lane, from_us: u64) -> Option<Sentence> {
         let mut outages = lane.outages();
         outages.retain(|outage| from_us < outage.end);
+        if self.is_start_up(lane, 0) {
+            outages.retain(|outage| lane.ready_us() < outage.end);
+        }
         let count = outages.len();
         let total_us: u64 = outages.iter().map(|outage| outage.end - outage.start).sum();
         if lane.topic != Topic::Leader || count < REPEATS_MIN {
@@ -122,6 +164,7 @@ impl Lanes {
         let still = if last.step < from_step { "still " } else { "" };
         match (&last.value, &lane.topic) {
             _ if Health::Normal < lane.health(index) => self.duration_clause(lane, index),
+            _ if let Some(clause) = self.succession(lane, from_step) => clause,
             (LaneValue::Leader { node, .. }, _) => {
                 sentence!(self, "{} is {still}the {}", node, self.leader_noun())
             }
@@ -133,7 +176,13 @@ impl Lanes {
                     ResourceKind::Election => "leads",
                     ResourceKind::Lock => "acts as the lock's holder",
                 };
-                sentence!(self, "{} {still}{verb}", node)
+                let clause = sentence!(self, "{} {still}{verb}", node);
+                match self.moved_watch(resource, from_step) {
+                    Some(watch) if last.step < from_step => {
+                        sentence!(self, "{}, and {}", clause, watch)
+                    }
+                    _ => clause,
+                }
             }
             (LaneValue::Idle, Topic::Holder(resource)) => {
                 self.turns(lane, resource.kind, from_step)
@@ -145,6 +194,36 @@ impl Lanes {
             }
             _ => self.change(lane, index),
         }
+    }
+
+    /// How the last leader or holder has followed another since this step, if it has.
+    fn succession(&self, lane: &Lane, from_step: u64) -> Option<Sentence> {
+        let (last, earlier) = lane.intervals.split_last()?;
+        let (LaneValue::Leader { node, .. } | LaneValue::Holder(node)) = last.value else {
+            return None;
+        };
+        let previous = earlier.iter().rposition(|interval| !interval.value.nodes().is_empty())?;
+        let former = earlier[previous].value.nodes();
+        if former.contains(node) || lane.intervals[previous + 1].step < from_step {
+            return None;
+        }
+        let role = match &lane.topic {
+            Topic::Holder(resource) => held(resource.kind).to_owned(),
+            _ => format!("was the {}", self.leader_noun()),
+        };
+        Some(sentence!(self, "{} {role}, and then {} took over", self.list(former), node))
+    }
+
+    /// A client that waited at this step, and has turned to another predecessor since.
+    fn moved_watch(&self, resource: &Resource, from_step: u64) -> Option<Sentence> {
+        let queue = self.get(&Topic::Queue(resource.clone()))?;
+        let before =
+            queue.intervals.iter().rfind(|interval| interval.step < from_step)?.value.waiters();
+        let moved = queue.last().value.waiters().iter().find(|now| {
+            before.iter().any(|then| then.node == now.node && then.watches != now.watches)
+        })?;
+        let name = moved.watches.as_ref()?;
+        Some(sentence!(self, "{} now watches {name}", moved.node))
     }
 
     /// Who has had a resource since this step that nobody wants any more.

@@ -131,14 +131,19 @@ impl Lanes {
         let previous = index.checked_sub(1).map(|index| &lane.intervals[index].value);
         let previous = previous.unwrap_or(&LaneValue::Idle);
         match &lane.topic {
-            Topic::Holder(resource) if *value == LaneValue::Nobody => {
+            // Whoever has lost the role is named, whether or not another client waits for it.
+            Topic::Holder(resource) if value.nodes().is_empty() && !previous.nodes().is_empty() => {
+                self.loss_clause(resource.kind, previous.nodes())
+            }
+            Topic::Holder(resource) if value.nodes().is_empty() => {
                 let queue = self.get(&Topic::Queue(resource.clone()));
                 let waiting = queue.and_then(|it| it.at(lane.intervals[index].from_us));
-                self.vacancy_clause(
-                    resource.kind,
-                    previous,
-                    waiting.map(|it| it.value.nodes()).unwrap_or_default(),
-                )
+                let waiting = waiting.map(|interval| interval.value.nodes()).unwrap_or_default();
+                if waiting.is_empty() {
+                    self.holder_clause(resource.kind, value)
+                } else {
+                    self.waiting_clause(resource.kind, waiting)
+                }
             }
             Topic::Holder(resource)
                 if matches!(previous, LaneValue::Conflict(_))
@@ -147,7 +152,8 @@ impl Lanes {
                 // It may be the one that is wrong.
                 sentence!(
                     self,
-                    "only {} still acts as {}",
+                    "of {}, only {} still acts as {}",
+                    self.list(previous.nodes()),
                     self.list(value.nodes()),
                     role(resource.kind)
                 )
@@ -170,6 +176,14 @@ impl Lanes {
                     "{} can no longer act as the {}, and nobody else does",
                     previous.nodes(),
                     self.leader_noun()
+                )
+            }
+            Topic::Leader if !previous.nodes().without(value.nodes()).is_empty() => {
+                sentence!(
+                    self,
+                    "{} instead of {}",
+                    self.server_clause(&lane.topic, value),
+                    previous.nodes()
                 )
             }
             Topic::Queue(_) => self.queue_change(previous.waiters(), value.waiters()),
@@ -235,34 +249,19 @@ impl Lanes {
         }
     }
 
-    fn vacancy_clause(
-        &self,
-        kind: ResourceKind,
-        previous: &LaneValue,
-        waiting: NodeSet,
-    ) -> Sentence {
-        let before = previous.nodes();
-        match (kind, before.is_empty()) {
-            (ResourceKind::Election, false) => sentence!(
-                self,
-                "{}, and nobody else does",
-                self.subject_and_verb(before, ["no longer leads", "no longer lead"])
-            ),
-            (ResourceKind::Lock, false) => sentence!(
-                self,
-                "{} the lock, and nobody else does",
-                self.subject_and_verb(before, ["no longer holds", "no longer hold"])
-            ),
-            (ResourceKind::Election, true) => sentence!(
-                self,
-                "{}, and nobody leads",
-                self.subject_and_verb(waiting, ["waits", "wait"])
-            ),
-            (ResourceKind::Lock, true) => sentence!(
-                self,
-                "{} for the lock, which nobody holds",
-                self.subject_and_verb(waiting, ["waits", "wait"])
-            ),
+    fn loss_clause(&self, kind: ResourceKind, former: NodeSet) -> Sentence {
+        let verbs = match kind {
+            ResourceKind::Election => ["no longer leads", "no longer lead"],
+            ResourceKind::Lock => ["no longer holds the lock", "no longer hold the lock"],
+        };
+        sentence!(self, "{}, and nobody else does", self.subject_and_verb(former, verbs))
+    }
+
+    fn waiting_clause(&self, kind: ResourceKind, waiting: NodeSet) -> Sentence {
+        let wait = self.subject_and_verb(waiting, ["waits", "wait"]);
+        match kind {
+            ResourceKind::Election => sentence!(self, "{}, and nobody leads", wait),
+            ResourceKind::Lock => sentence!(self, "{} for the lock, which nobody holds", wait),
         }
     }
 

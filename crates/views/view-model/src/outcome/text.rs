@@ -44,8 +44,8 @@ impl Outcome {
         match &finding.kind {
             FindingKind::Intervention(narration) => narration.headline.clone(),
             FindingKind::Scripted(command) => sentence!(self.lanes, "as scripted, {}", command),
-            FindingKind::Change(index) => {
-                self.lanes.change(self.lane().expect("a change has a lane"), *index)
+            FindingKind::Change(topic, index) => {
+                self.lanes.change(self.lanes.get(topic).expect("a change has a lane"), *index)
             }
             FindingKind::Note(note, _) => note.present.clone(),
             FindingKind::Violation { invariant, .. } => format!("{invariant} is violated").into(),
@@ -63,19 +63,36 @@ impl Outcome {
                 .filter(|finding| !matches!(finding.kind, FindingKind::Diagnosis(_)));
             if let Some(first) = told.next() {
                 let previous = stops.last().map(|(previous, _)| *previous);
-                stops.push((first, self.stop_caption(first, told.next(), previous)));
+                stops.push((first, self.stop_caption(first, told, previous)));
             }
         }
         stops
     }
 
-    /// `beside` is another finding of the same step, and `previous` that of the stop before.
-    fn stop_caption(
+    /// `beside` are the other findings of the same step, and `previous` is that of the stop before.
+    /// All of them are in the headline, because the simple player shows nothing else.
+    fn stop_caption<'a>(
         &self,
         finding: &Finding,
-        beside: Option<&Finding>,
+        beside: impl Iterator<Item = &'a Finding>,
         previous: Option<&Finding>,
     ) -> Narration {
+        let mut caption = self.opening(finding, previous);
+        for other in beside {
+            let clause = self.clause(other);
+            // It goes without saying that a leader no longer leads once it has crashed.
+            let is_obvious = matches!(finding.kind, FindingKind::Intervention(_))
+                && matches!(other.kind, FindingKind::Change(..))
+                && clause.nodes().without(caption.headline.nodes()).is_empty();
+            if !is_obvious {
+                caption.headline = Sentence::join([caption.headline, clause.finished()], " ");
+            }
+        }
+        caption
+    }
+
+    /// The caption of the first finding of a stop.
+    fn opening(&self, finding: &Finding, previous: Option<&Finding>) -> Narration {
         if let FindingKind::Intervention(narration) = &finding.kind {
             return narration.clone();
         }
@@ -85,10 +102,10 @@ impl Outcome {
             _ => format!("{} later", rounded_duration(elapsed_us)),
         };
         let headline = sentence!(self.lanes, "{opening}, {}", self.clause(finding)).finished();
-        let detail = match (&finding.kind, beside) {
-            (FindingKind::Violation { evidence, .. }, _) => evidence.clone(),
-            (_, Some(beside)) => self.clause(beside).finished(),
-            (_, None) => Sentence::default(),
+        let detail = if let FindingKind::Violation { evidence, .. } = &finding.kind {
+            evidence.clone()
+        } else {
+            Sentence::default()
         };
         Narration { headline, detail, ..Narration::default() }
     }
@@ -127,13 +144,25 @@ impl Outcome {
             return sentence.clone();
         }
         let Some(lane) = self.lane() else { return "no client has made a request".into() };
-        match self.incident().map_or(self.effect, Effect::Incident) {
+        let reading = match self.incident().map_or(self.effect, Effect::Incident) {
             Effect::Incident(index) => self.incident_clause(lane, index),
             Effect::Latency { mean_us, usual_us } => {
                 let [mean, usual] = [mean_us, usual_us].map(rounded_duration);
                 format!("a {} takes {mean} instead of {usual}", self.lanes.terms.request).into()
             }
             Effect::Ending | Effect::None => self.lanes.ending(lane, self.from_step),
+        };
+        // The stops have followed the main lane, so the audience has to hear how it ends.
+        let other_changed = self.findings.iter().find_map(|finding| {
+            let FindingKind::Change(topic, _) = &finding.kind else { return None };
+            if topic.is_like(&lane.topic) { None } else { self.lanes.get(topic) }
+        });
+        match other_changed {
+            Some(main) => {
+                let ending = self.lanes.ending(main, self.from_step);
+                sentence!(self.lanes, "{}. {}", ending, reading.capitalised())
+            }
+            None => reading,
         }
     }
 

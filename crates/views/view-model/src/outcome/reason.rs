@@ -1,0 +1,109 @@
+//! Chooses what the second sentence of an outcome quotes.
+//!
+//! Invariant: a reason is about the event of the first sentence. Otherwise there is none.
+
+use protocol::NodeSet;
+
+use super::{Finding, FindingKind, NoteSource, Outcome};
+use crate::{Health, Lane, LaneValue, Topic};
+
+impl Outcome {
+    /// The finding that the second sentence quotes: the diagnosis, or else the best key note.
+    pub fn reason(&self) -> Option<&Finding> {
+        let mut findings = self.findings.iter();
+        let diagnosis = findings.find(|finding| matches!(finding.kind, FindingKind::Diagnosis(_)));
+        diagnosis.or_else(|| self.best_note())
+    }
+
+    /// The note of the step that began the trouble, or else the highest one that is about it.
+    pub fn best_note(&self) -> Option<&Finding> {
+        let onset =
+            self.told_incident().map(|(lane, index)| lane.intervals[lane.onset(index)].step);
+        // Once the last candidate has left, that is why the trouble goes on.
+        let departure = self.told_incident().filter(|(lane, index)| lane.is_abandoned(*index));
+        let departure = departure.map(|(lane, _)| lane.last().step);
+        let mut at_departure =
+            self.findings.iter().filter(|finding| Some(finding.step) == departure);
+        if let Some(note) = at_departure.find(|finding| finding.note().is_some()) {
+            return Some(note);
+        }
+        // Of equal notes the first is chosen, because it has led to the others.
+        let notes = self.findings.iter().rev().filter(|finding| self.can_explain(finding));
+        notes.max_by_key(|finding| (Some(finding.step) == onset, finding.priority()))
+    }
+
+    /// Whether something is still wrong at its end.
+    pub fn is_troubled(&self) -> bool {
+        self.violation().is_some()
+            || self
+                .lane()
+                .is_some_and(|lane| Health::Normal < lane.health(lane.intervals.len() - 1))
+    }
+
+    /// The incident of the first sentence, unless that tells a violation or is the problem's own.
+    fn told_incident(&self) -> Option<(&Lane, usize)> {
+        if self.told_violation().is_some() || self.own_sentence.is_some() {
+            return None;
+        }
+        self.lane().zip(self.incident())
+    }
+
+    fn can_explain(&self, finding: &Finding) -> bool {
+        let FindingKind::Note(note, source) = &finding.kind else { return false };
+        // What keeps the service going explains no trouble that lasts.
+        if note.is_routine && self.is_troubled() {
+            return false;
+        }
+        // A proposal explains only its own value being chosen.
+        if let Some(proposal) = &note.proposal {
+            let chosen = self.lanes.get(&Topic::Chosen).map(|lane| &lane.last().value);
+            if !matches!(chosen, Some(LaneValue::Chosen(values)) if values.last() == Some(proposal))
+            {
+                return false;
+            }
+        }
+        let is_news = finding.is_new || self.baseline.is_none();
+        match self.told_incident() {
+            Some((lane, index)) => is_news && is_about(lane, index, finding, source),
+            None => is_news || note.is_routine,
+        }
+    }
+}
+
+/// Whether a note concerns the trouble in this interval, by its time and its nodes.
+fn is_about(lane: &Lane, index: usize, finding: &Finding, source: &NoteSource) -> bool {
+    let recovery = lane.recovery(index).map(|next| &lane.intervals[next]);
+    if recovery.is_some_and(|recovery| recovery.from_us < finding.at_us) {
+        return false;
+    }
+    let is_conflict = lane.health(index) == Health::Unsafe;
+    // A conflict is explained by what led to it or ended it, and not by what happened meanwhile.
+    let is_at_end = recovery.is_some_and(|recovery| recovery.step == finding.step);
+    if is_conflict && lane.intervals[index].step < finding.step && !is_at_end {
+        return false;
+    }
+    let successors = recovery.map(|recovery| recovery.value.nodes()).unwrap_or_default();
+    // A routine note can only tell how the service came back, which for a request is no news.
+    if finding.is_routine() {
+        let is_by_other = !successors.is_empty() && !successors.contains(source.node);
+        let is_of_requests = matches!(lane.topic, Topic::Requests(_));
+        if is_conflict || recovery.is_none() || is_by_other || is_of_requests {
+            return false;
+        }
+    }
+    let parties = match (&lane.topic, &lane.intervals[index].value) {
+        (Topic::Holder(_), _) => {
+            let mut earlier = lane.intervals[..index].iter().map(|interval| interval.value.nodes());
+            let Some(former) = earlier.rfind(|holders| !holders.is_empty()) else { return true };
+            // The new holder has only followed the rules, so it does not explain a conflict.
+            if is_conflict { former } else { former.union(successors) }
+        }
+        (Topic::List(caller), LaneValue::List { dead, missing }) => {
+            dead.union(*missing).iter().chain([*caller]).collect()
+        }
+        // No client makes or unmakes a leader of the servers.
+        (Topic::Leader | Topic::Masters, _) => NodeSet::default(),
+        _ => return true,
+    };
+    source.clients.is_empty() || !source.clients.intersection(parties).is_empty()
+}
