@@ -11,7 +11,7 @@ export const place = (page) =>
     const stop = document.querySelector(".bar-progress")?.ariaLabel.replace(/^Stop (\d+) of /, "$1/");
     return {
       slide: /\d+ of \d+/.exec(text("#do-overview") + document.querySelector("#do-overview")?.title)?.[0] ?? "",
-      pause: stop ?? text(".pause-number").replace(/^(Pause point|Step) /, ""),
+      pause: stop ?? text(".pause-number").replace(/^Stop /, ""),
       text: text(".slide-title") || text(".slide-intro h2") || text(".headline"),
       button: text("#do-continue"),
     };

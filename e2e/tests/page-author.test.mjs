@@ -135,7 +135,7 @@ test("pauses go to the edited slide through a reload and Back, and move nothing"
   await page.waitForSelector(".edited-slide >> text=Slide 2 of your talk");
   await api(page).seek(900_000);
   await addPause(page, { caption: "Two." });
-  await page.click("#do-lecture");
+  await page.click("#do-present");
   await page.waitForSelector(".is-lecture.has-card");
   assert.deepEqual((await stops(page)).slice(1).map((stop) => stop.text), ["One.", "Two."]);
   await page.click("text=End the talk");

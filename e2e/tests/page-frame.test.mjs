@@ -228,9 +228,9 @@ test("menus, the drawer and buttons that disappear hand the focus on", async () 
   await press("Enter", "Tab", "Enter");
   await eventually.equal(() => page.locator("#faults-button").count(), 0, "the only fault is healed");
   assert.equal(await focused(page), "do-continue", "the restart has its own stops");
-  await page.focus("#do-lecture");
+  await page.focus("#do-present");
   await press("Enter");
-  assert.equal(await focused(page), "do-lecture", "the button that leaves the lecture view");
+  assert.equal(await focused(page), "do-continue", "a talk begins on its main button");
   await page.done();
 });
 

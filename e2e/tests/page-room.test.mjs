@@ -82,7 +82,7 @@ test("a slide that starts in the middle of its scenario counts its own pause poi
 test("no level of the context menu scrolls or leaves the window", async () => {
   const page = await synod.openPage({ hash: "deck=pbft&slide=3&pause=2", size: HALL });
   await page.click("#show-cluster");
-  await page.click("#do-lecture");
+  await page.click("#do-present");
   await page.click("#actor-2", { button: "right" });
   const first = await box(page, "dialog.menu");
   assert.ok(first.width * first.height < 0.18 * HALL.width * HALL.height, JSON.stringify(first));

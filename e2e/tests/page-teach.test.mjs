@@ -105,7 +105,7 @@ test("the Script tab shows the current pause point; if the next is never reached
   await open(never.replace(/^ask = .*$/m, 'say = "No question."'));
   await betweenFrames(page, async () => {
     await page.keyboard.press("PageDown");
-    await eventually.match(() => page.textContent(".notice"), /next pause point is not reached/);
+    await eventually.match(() => page.textContent(".notice"), /next stop is not reached/);
     assert.equal((await api(page).state()).playing, true, "it plays on");
     await page.keyboard.press("PageDown");
     assert.equal((await api(page).state()).playing, false);

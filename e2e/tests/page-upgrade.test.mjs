@@ -95,7 +95,7 @@ test("a new tab gets the editor's text and the choices that 6c36164c stored", as
   await page.click("#dialog-close");
   await api(page).openPaused("#scenario=duel");
   await page.click("#more-button");
-  assert.equal(await page.getByLabel("Stop at pause points").isChecked(), false);
+  assert.equal(await page.getByLabel("Wait at stops").isChecked(), false);
   await page.done();
 });
 

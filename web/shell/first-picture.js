@@ -124,6 +124,10 @@
     const text = stop.heading
       ? [create("div.slide-intro", create("h2", stop.heading), create("p", stop.text ?? ""))]
       : [create("p.headline", stop.text ?? "")];
+    if (stop === file.stops[1]) {
+      const { heading = "", text: premise = "" } = file.stops[0];
+      text.unshift(create("p.premise", create("b", heading), " ", premise));
+    }
     const row = create("div.caption-row.is-scripted", create("div.narration", ...text));
     row.classList.toggle("question", stop.isQuestion === true);
     return [row, picture(file, stop)];
@@ -151,7 +155,7 @@
     const buttons = [
       ...(parameters.has("deck") ? [button("do-overview", "quiet", "Slides")] : []),
       button("do-lessons", "quiet.wide-only", "Lessons"),
-      button("do-lecture", "quiet.wide-only", "Present"),
+      button("do-present", "quiet.wide-only", "Present"),
       button("do-all-controls", "is-framed", "All controls"),
       button("do-share", "is-framed", "Share"),
     ];

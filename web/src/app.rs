@@ -69,7 +69,7 @@ use crate::tools::dialogs::{CopyResult, Dialogs};
 use crate::tools::presenter::Presenter;
 use crate::tools::workbench;
 use crate::ui::effect::{Derived, Effect, Effects, JobKind};
-use crate::ui::intent::{Intent, WorkbenchIntent};
+use crate::ui::intent::{Intent, PageAction, WorkbenchIntent};
 use crate::ui::notice::Notice;
 use crate::ui::slot::Slot;
 use crate::workspace::{Launch, Workspace};
@@ -154,7 +154,7 @@ impl Component for App {
         let player = browser::player(preferences.pause_points());
         let mut app = Self {
             workspace: Workspace::start(
-                browser::environment(preferences.level()),
+                browser::environment(preferences.level(), preferences.arrows()),
                 player,
                 ctx.props(),
                 &mut fx,
@@ -172,6 +172,12 @@ impl Component for App {
         };
         app.dialogs.sync_talk(&mut app.workspace, &mut fx);
         app.commit(fx);
+        if Presenter::had_speaker_window()
+            && !app.workspace.is_home
+            && !app.workspace.environment.is_embedded()
+        {
+            ctx.link().send_message(Msg::Intent(Intent::of(PageAction::Speaker)));
+        }
         app
     }
 
@@ -276,7 +282,7 @@ impl App {
             Msg::NoticeExpired => return self.notice.take_if(|it| it.expires()).is_some(),
             Msg::DialogClosed => {
                 (dialogs.open, browser.modal) = (None, None);
-                workspace.session.resume(fx);
+                workspace.session.resume();
             }
             Msg::Printing(true) => self.prepare_print(fx),
             Msg::Printing(false) => presenter.handout = None,
@@ -338,6 +344,9 @@ impl App {
             self.browser.execute(effect, &mut self.notice);
         }
         self.browser.retain_jobs(|kind| is_job_running(kind, &self.workspace, &self.dialogs));
+        let is_presenting =
+            self.workspace.view.is_lecture && !self.workspace.environment.is_embedded();
+        self.browser.screen.follow(is_presenting, self.browser.frames.is_hidden);
         self.browser.frames.schedule(&self.workspace);
     }
 

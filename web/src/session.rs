@@ -37,16 +37,33 @@ use crate::ui::effect::{Derived, Effect, Effects};
 pub(crate) struct Session {
     pub(crate) runs: OpenRuns,
     pub(crate) player: Player,
-    /// How many pause points had passed when the user first changed the run.
-    pub(crate) first_change: Option<usize>,
+    /// Where the user first changed the run.
+    pub(crate) first_change: Option<Departure>,
+    /// Whether the run has turned out not to reach its next stop, so that a talk can go on without it.
+    pub(crate) is_next_stop_unreachable: bool,
     /// When the panels were last refreshed, on the player's clock.
     pub(crate) panels_refreshed_ms: f64,
+}
+
+/// The position at which the user has left the script.
+#[derive(Clone, Copy)]
+pub(crate) struct Departure {
+    /// The number of the last stop up to there, and that of the last pause point, which links name.
+    pub(crate) stop: usize,
+    pub(crate) pause_point: usize,
+    pub(crate) at_us: u64,
 }
 
 impl Session {
     pub(crate) fn new(pane: Pane, mut player: Player) -> Self {
         player.load(&pane.run);
-        Self { runs: OpenRuns::new(pane), player, first_change: None, panels_refreshed_ms: 0.0 }
+        Self {
+            runs: OpenRuns::new(pane),
+            player,
+            first_change: None,
+            is_next_stop_unreachable: false,
+            panels_refreshed_ms: 0.0,
+        }
     }
 
     /// The time of the playhead.
@@ -72,6 +89,7 @@ impl Session {
         fx.invalidate(Derived::SavedRun);
         let (has_saved_position, is_manual) = (run.saved.position.is_some(), run.is_manual());
         fx.invalidate(Derived::Answers);
+        self.is_next_stop_unreachable = false;
         self.player.load(&run);
         self.runs.load(run);
         if has_saved_position {

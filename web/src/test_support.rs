@@ -52,6 +52,7 @@ pub(crate) fn workspace(fragment: &str) -> Workspace {
         base_url: String::new(),
         host: None,
         preferred_level: Level::AllControls,
+        arrows: None,
         has_site: false,
         is_narrow: || false,
         create_workbench: || Some(crate::tools::workbench::in_memory()),

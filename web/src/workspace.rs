@@ -5,6 +5,7 @@
 //! only one feature is a method of that feature's state. This file brings the features up to date
 //! after each message.
 
+mod arrows;
 mod bookmark;
 mod code;
 pub(crate) mod consent;
@@ -17,7 +18,9 @@ mod input;
 mod level;
 mod links;
 mod navigation;
+mod off_script;
 mod open;
+mod paging;
 mod previous_runs;
 mod restart;
 mod short_link;
@@ -27,13 +30,14 @@ mod start;
 #[cfg(test)]
 mod tests;
 
-use run_format::Arrangement;
+use run_format::{Arrangement, SavedRun};
 
 pub(crate) use self::bookmark::{Bookmark, RUN_IN_STORAGE};
 pub(crate) use self::code::{ExerciseSummary, Headline, Workbench, WorkbenchView};
 pub(crate) use self::edited_slide::{EditedSlide, SlideRuns, SlideStatus};
 pub(crate) use self::history_entry::{HistoryEntry, ParsedEntry};
 use self::links::PageLinks;
+pub(crate) use self::paging::{Next, Previous};
 use self::previous_runs::PreviousRuns;
 pub(crate) use self::restart::Restart;
 pub(crate) use self::short_link::{Opens, ShortLink};
@@ -51,7 +55,7 @@ use crate::pane::Pane;
 use crate::ports::address::Host;
 use crate::session::Session;
 use crate::ui::effect::{Derived, Effects};
-use crate::ui::intent::{Action, Tab};
+use crate::ui::intent::{Arrows, Tab};
 
 /// What the workspace needs to know about the browser. Tests substitute their own values.
 pub(crate) struct Environment {
@@ -61,6 +65,8 @@ pub(crate) struct Environment {
     pub(crate) host: Option<Host>,
     /// The level that the user has chosen for runs with stops.
     pub(crate) preferred_level: Level,
+    /// What the user or the link has chosen for the arrow keys of the simple player.
+    pub(crate) arrows: Option<Arrows>,
     /// Whether the articles and `embed.js` are beside the page.
     pub(crate) has_site: bool,
     /// Whether the page currently has the layout for phones.
@@ -85,6 +91,10 @@ pub(crate) struct Workspace {
     pub(crate) workbench: Option<Box<dyn Workbench>>,
     talk: Option<Talk>,
     pub(crate) answers: Answers,
+    /// The same as of the last moment on the script, to which the user can return.
+    answers_on_script: Answers,
+    /// The runs as they were before a new seed, until something else is opened.
+    before_new_seed: Option<(SavedRun, Option<SavedRun>)>,
     pub(crate) view: ViewState,
     /// Whether the home page surrounds the run, in place of the player.
     pub(crate) is_home: bool,
@@ -137,9 +147,22 @@ impl Workspace {
         self.answers.quiz(&self.session, self.deck.as_ref())
     }
 
-    /// Lets a question or a task handle an action, and returns whether it did.
-    pub(crate) fn handle_in_question(&mut self, action: Action, fx: &mut Effects) -> bool {
-        self.answers.handle(action, &mut self.session, self.deck.as_mut(), &mut self.view, fx)
+    /// The title and the premise of the slide, from its first stop until the next. The simple player
+    /// skips the start, where all controls show them, and a figure has them in its article.
+    pub(crate) fn premise(&self) -> Option<(&str, &str)> {
+        let deck = self.deck.as_ref()?;
+        let is_shown = self.view.is_simple()
+            && self.environment.host != Some(Host::Figure)
+            && !self.is_off_script()
+            && deck.moved_slider().is_none()
+            && deck.is_at_first_stop(&self.pane().data.frame)
+            && self.quiz().verdict().is_none();
+        is_shown.then(|| (deck.title(), deck.premise()))
+    }
+
+    /// Whether the current slide is a title card.
+    pub(crate) fn is_card(&self) -> bool {
+        self.deck.as_ref().and_then(OpenDeck::card).is_some()
     }
 
     pub(crate) fn arrangement(&self) -> Arrangement {
@@ -171,28 +194,6 @@ impl Workspace {
         has_selection || self.view.explanation.content.is_some() || self.view.shows_drawer()
     }
 
-    /// Whether the user has changed a run that follows a script.
-    pub(crate) fn is_off_script(&self) -> bool {
-        if self.deck.is_some() {
-            return self.session.first_change.is_some();
-        }
-        // The faults of an author are part of the slide, which a return to the script would empty.
-        if self.edited_slide.is_some() {
-            return false;
-        }
-        let pane = self.pane();
-        pane.data.frame.what_if.is_some()
-            || pane.data.panel_frame.can_undo
-                && pane.has_pause_points()
-                && pane.run.saved.interventions.is_empty()
-    }
-
-    pub(crate) fn return_to_script(&mut self, fx: &mut Effects) {
-        if self.is_off_script() {
-            self.session.return_to_script(fx);
-        }
-    }
-
     /// Recomputes the stale data that the components show.
     pub(crate) fn refresh(&mut self, fx: &mut Effects) {
         if self.replaced.as_ref().is_some_and(|entry| entry.is_home) {
@@ -201,7 +202,14 @@ impl Workspace {
         if fx.take_stale(Derived::Level) {
             self.choose_level(fx);
         }
+        // Whoever presents a run waits at its stops, unless they have turned that off.
+        if self.view.is_lecture && self.session.player.pause_preference.is_none() {
+            self.session.player.stops_at_pause_points |= self.pane().has_pause_points();
+        }
         self.answers.refresh(&self.session, self.deck.as_ref(), fx);
+        if !self.is_off_script() {
+            self.answers_on_script = self.answers;
+        }
         self.session.refresh_main_pictures(fx);
         let is_paused = fx.take_stale(Derived::PauseSummary) || !self.session.player.is_playing();
         if fx.take_stale(Derived::Panels) || spotlight::is_stale(&self.session) {
@@ -219,6 +227,9 @@ impl Workspace {
             self.session.panels_refreshed_ms = now_ms;
             if is_paused || self.announcer.is_due(now_ms) {
                 let mut text = self.caption().announcement();
+                if let Some((title, premise)) = self.premise() {
+                    text = format!("{title}. {premise} {text}");
+                }
                 if let Some(choices) = self.quiz().choices() {
                     text = format!("{text} {}", choices.announcement());
                 }

@@ -55,7 +55,7 @@ fn question_opens_a_figure_and_only_its_answer_is_folded() {
     assert!(before.contains("Before plain") && !before.contains("Which?"));
 
     let (figure, rest) = rest.split_once(r#"<div class="answer">"#).unwrap();
-    assert!(figure.contains(r#"aria-label="Step 2 of 3: Which?" checked"#), "{figure}");
+    assert!(figure.contains(r#"aria-label="Stop 2 of 3: Which?" checked"#), "{figure}");
     assert!(figure.contains("The outcome."));
     let (answer, after) = rest.split_once("</details>").unwrap();
     assert!(answer.contains("The reason.") && !figure.contains("The reason."));

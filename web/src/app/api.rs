@@ -92,7 +92,12 @@ impl App {
         match request {
             Request::Open(link) => open(workspace, &link, reply, fx),
             Request::Load(link) => resolve(&reply, workspace.load_code(&link, fx)),
-            Request::Settled => resolve(&reply, Ok(())),
+            Request::Settled => {
+                if !session.player.is_busy() {
+                    session.sync_fully(fx);
+                }
+                resolve(&reply, Ok(()));
+            }
             Request::Play => {
                 session.play();
                 resolve(&reply, Ok(()));

@@ -18,6 +18,7 @@ use crate::features::view_state::Level;
 use crate::pane::data::{Motion, Size};
 use crate::pane::stage::{LASSO, PointerInput};
 use crate::pane::surface::MeasuredElement;
+use crate::ports::address::Host;
 use crate::ports::api::Api;
 use crate::ports::delayed::Delayed;
 use crate::ports::document::{self, OpenDialog};
@@ -28,12 +29,14 @@ use crate::ports::job::Job;
 use crate::ports::listener::Listener;
 use crate::ports::media::{self, Theme};
 use crate::ports::parts::{self, Download, Requester};
+use crate::ports::screen::Screen;
 use crate::ports::shell;
 use crate::ports::{address, clipboard, frames, gauges, keyboard, storage};
 use crate::session::player::Player;
 use crate::tools::dialogs::{CopyResult, Dialog};
 use crate::tools::presenter::Remote;
 use crate::ui::effect::{Derived, Effect, Effects, JobKind};
+use crate::ui::intent::Arrows;
 use crate::ui::notice::Notice;
 use crate::ui::slot::Slot;
 use crate::workspace::{Environment, Workspace};
@@ -63,6 +66,7 @@ pub(crate) struct Browser {
     pub(super) frames: FrameLoop,
     pub(super) focus: FocusKeeper,
     pub(super) scroll: ScrollSync,
+    pub(super) screen: Screen,
     pub(super) timeline: MeasuredElement,
     pub(super) dialog_node: NodeRef,
     pub(super) modal: Option<OpenDialog>,
@@ -83,6 +87,7 @@ impl Browser {
             frames: FrameLoop::new(link.callback(Msg::Frame)),
             focus: FocusKeeper::default(),
             scroll: ScrollSync::default(),
+            screen: Screen::default(),
             timeline: MeasuredElement::new(TIMELINE_SIZE),
             dialog_node: NodeRef::default(),
             modal: None,
@@ -283,11 +288,15 @@ fn download_notice(requested: Option<&str>) -> Notice {
     Notice::Text(text.into())
 }
 
-pub(super) fn environment(preferred_level: Level) -> Environment {
+pub(super) fn environment(preferred_level: Level, chosen: Option<Arrows>) -> Environment {
+    let linked = address::has("arrows=stops").then_some(Arrows::Stops);
+    // On somebody's slides the arrows belong to the host, unless its snippet hands them over.
+    let arrows = if address::host() == Some(Host::Slides) { linked } else { chosen.or(linked) };
     Environment {
         base_url: address::base(),
         host: address::host(),
         preferred_level,
+        arrows,
         has_site: shell::has_site(),
         is_narrow: media::is_narrow,
         create_workbench: crate::tools::workbench::create,

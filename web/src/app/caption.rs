@@ -39,7 +39,11 @@ impl App {
             } else {
                 SecondLine::Why
             };
-            return html! { <Caption {content} {frames} {violation} {second_line} {intent} /> };
+            let premise =
+                workspace.premise().map(|(title, text)| (title.to_owned(), text.to_owned()));
+            return html! {
+                <Caption {content} {premise} {frames} {violation} {second_line} {intent} />
+            };
         }
         let has_second_line =
             is_verdict || is_about_code || matches!(content, CaptionText::Attempt(..));

@@ -6,7 +6,10 @@ use super::{App, controls};
 use crate::ports::document;
 use crate::tools::dialogs::Dialog;
 use crate::ui::effect::{Effect, Effects, JobKind};
-use crate::ui::intent::{Action, Intent, PageAction, ViewIntent};
+use crate::ui::intent::{
+    Action, Arrows, FaultAction, Intent, PageAction, PlaybackAction, ToolAction, ViewIntent,
+};
+use crate::ui::notice::Notice;
 
 impl App {
     pub(super) fn dispatch(&mut self, intent: Intent, fx: &mut Effects) {
@@ -81,6 +84,11 @@ impl App {
                 dialogs.handle_tool(intent, workspace, preferences.export_theme(), fx);
             }
             Intent::SingleKeys(single_keys) => preferences.set_single_keys(single_keys),
+            Intent::Arrows(arrows) => {
+                preferences.set_arrows(arrows);
+                workspace.environment.arrows = Some(arrows);
+                self.notice.take_if(|notice| *notice == Notice::ArrowChoice);
+            }
             Intent::Dismiss => self.notice = None,
         }
     }
@@ -91,12 +99,18 @@ impl App {
             return fx.push(Effect::CloseDialog);
         }
         let action = self.workspace.meaning_of(action);
-        if self.workspace.handle_in_story(action, fx) {
-            return;
+        let is_arrow = matches!(
+            action,
+            Action::Playback(PlaybackAction::StepForward | PlaybackAction::StepBack)
+        );
+        if is_arrow && self.workspace.offers_arrow_choice() {
+            // Without an answer the arrows stay as they are, and this visit does not ask again.
+            self.workspace.environment.arrows = Some(Arrows::Events);
+            fx.show(Notice::ArrowChoice);
         }
         // Playback needs no download, so that a link can be followed as soon as it is on screen.
         if let Action::Playback(action) = action {
-            self.workspace.session.perform(action, fx);
+            self.workspace.perform_playback(action, fx);
         } else {
             (controls::loaded().route_action)(self, action, fx);
         }
@@ -105,8 +119,9 @@ impl App {
     pub(super) fn route_control(&mut self, action: Action, fx: &mut Effects) {
         let Self { workspace, dialogs, preferences, .. } = self;
         match action {
-            Action::Playback(action) => workspace.session.perform(action, fx),
-            Action::Question(_) => unreachable!("`handle_in_story` always takes these"),
+            Action::Playback(action) => workspace.perform_playback(action, fx),
+            Action::Question(action) => workspace.perform_question_action(action, fx),
+            Action::Fault(FaultAction::Undo) => workspace.undo(fx),
             Action::Fault(action) => action.apply(&mut workspace.session, fx),
             Action::Comparison(action) => workspace.perform_comparison_action(action, fx),
             Action::View(action) => workspace.perform_view_action(action, fx),
@@ -115,7 +130,12 @@ impl App {
             Action::Export(action) => {
                 dialogs.export(action, workspace, preferences.export_theme(), fx);
             }
-            Action::Tool(action) => dialogs.perform_tool_action(action, workspace, fx),
+            Action::Tool(action) => {
+                dialogs.perform_tool_action(action, workspace, fx);
+                if action == ToolAction::PresentDraft && workspace.view.is_lecture {
+                    self.begin_talk(fx);
+                }
+            }
             Action::Page(action) => self.perform(action, fx),
         }
     }

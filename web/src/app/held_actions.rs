@@ -13,9 +13,7 @@ impl HeldActions {
     pub(super) fn admit(&mut self, intent: Intent, runs: &OpenRuns) -> Option<Intent> {
         if let Intent::Do(
             action @ Action::Playback(
-                PlaybackAction::Continue
-                | PlaybackAction::NextPausePoint
-                | PlaybackAction::PreviousPausePoint,
+                PlaybackAction::NextPausePoint | PlaybackAction::PreviousPausePoint,
             ),
         ) = intent
             && runs.is_planning()
@@ -26,6 +24,10 @@ impl HeldActions {
         // The user has turned to something else, which a late jump would only disturb.
         self.0.clear();
         Some(intent)
+    }
+
+    pub(super) const fn is_waiting(&self) -> bool {
+        !self.0.is_empty()
     }
 
     /// Returns the actions, once the plan is complete.

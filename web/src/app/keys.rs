@@ -15,8 +15,11 @@ use crate::workspace::Workspace;
 /// Sends the intent of each key press. The callback returns whether the page handles the key.
 pub(super) fn handler(link: &Scope<App>) -> Callback<KeyPress, bool> {
     let link = link.clone();
-    Callback::from(move |press: KeyPress| {
+    Callback::from(move |mut press: KeyPress| {
         let intent = link.get_component().and_then(|app| {
+            if let Some(key) = app.workspace.paging_key(&press) {
+                key.clone_into(&mut press.key);
+            }
             let intent = from_key_press(&press, app.preferences.single_keys)?;
             if app.has_pending_dialog() && intent == Intent::of(PageAction::Escape) {
                 return Some(intent);

@@ -16,16 +16,16 @@ use catalog::{LISTINGS, Listing, user_node};
 use yew::html::Scope;
 
 use super::{App, Msg, api, controls, history};
-use crate::features::deck::enclosing_deck;
+use crate::features::deck::enclosing_lesson;
 use crate::ports::api::Request;
 use crate::ports::engine;
 use crate::ports::parts::{self, Download, Requester};
 use crate::tools::dialogs::{Dialog, Needs, has_tools};
 use crate::ui::intent::{
-    Action, ComparisonIntent, DeckIntent, DialogIntent, Intent, PageAction, RunIntent, ToolIntent,
-    Variation, WorkbenchIntent,
+    Action, ComparisonIntent, DeckIntent, DialogIntent, Intent, PageAction, PlaybackAction,
+    RunIntent, ToolIntent, Variation, WorkbenchIntent,
 };
-use crate::workspace::{Destination, Launch, Workspace};
+use crate::workspace::{Destination, Launch, Next, Previous, Workspace};
 
 type Systems = Vec<&'static Listing>;
 
@@ -262,15 +262,19 @@ fn systems_of_intent(intent: &Intent, workspace: &Workspace) -> Systems {
         vec![&user_node::LISTING]
     } else if needs(intent, workspace) == Needs::ToolsAndSystems {
         LISTINGS.iter().chain([&user_node::LISTING]).collect()
-    } else if let Intent::Do(action) = intent
-        && workspace.view.is_lecture
-        && workspace.deck.is_none()
-        && let Some((deck, _)) = enclosing_deck(*action, &workspace.session)
+    } else if pages_into_lesson(intent, workspace)
+        && let Some((deck, _)) = enclosing_lesson(&workspace.session)
     {
         systems_of_deck(&deck)
     } else {
         Vec::new()
     }
+}
+
+fn pages_into_lesson(intent: &Intent, workspace: &Workspace) -> bool {
+    *intent == Intent::of(PlaybackAction::NextPausePoint) && workspace.next() == Next::Lesson
+        || *intent == Intent::of(PlaybackAction::PreviousPausePoint)
+            && workspace.previous() == Previous::Lesson
 }
 
 /// Whether an intent opens a lesson in JavaScript, or its exercise.

@@ -6,7 +6,7 @@ use crate::features::header::SYSTEM_FIELD;
 use crate::features::view_state::Level;
 use crate::ports::document;
 use crate::ui::effect::{Effect, Effects};
-use crate::ui::intent::PageAction;
+use crate::ui::intent::{Arrows, Intent, PageAction};
 
 impl App {
     pub(super) fn perform(&mut self, action: PageAction, fx: &mut Effects) {
@@ -30,6 +30,10 @@ impl App {
             PageAction::Theme => browser::apply_theme(preferences.cycle_theme(), workspace),
             PageAction::FullScreen => browser.toggle_full_screen(),
             PageAction::Escape => self.escape(fx),
+            PageAction::Present => {
+                workspace.view.toggle_lecture(&mut session.runs.active, fx);
+                self.begin_talk(fx);
+            }
             PageAction::StartPresenting => {
                 workspace.view.start_remote_control(&mut session.runs.active, fx);
                 if !document::is_full_screen() {
@@ -40,6 +44,14 @@ impl App {
             PageAction::Speaker => presenter.open_speaker_window(browser.remote(), fx),
             PageAction::Print => presenter.print(workspace, fx),
         }
+    }
+
+    /// Does what a speaker expects of Present, besides opening the lecture view.
+    pub(super) fn begin_talk(&mut self, fx: &mut Effects) {
+        let arrows = self.preferences.arrows().unwrap_or(Arrows::Stops);
+        self.route_intent(Intent::Arrows(arrows), fx);
+        self.browser.screen.fill();
+        fx.push(Effect::FocusAfterRender("do-continue"));
     }
 
     /// Closes or cancels the topmost thing.

@@ -62,6 +62,9 @@ fn pane(pane: &Pane, workspace: &Workspace, callbacks: &Callbacks) -> Html {
     let arrangement = workspace.arrangement();
     let (has_tree, is_comparison) =
         (main_view == Some(MainView::Tree), session.runs.comparison.is_some());
+    let is_behind = *slot != session.runs.active.slot
+        && !session.player.is_playing()
+        && session.runs.is_out_of_sync();
     let picture = Picture {
         slot: *slot,
         is_thumbnail: false,
@@ -76,6 +79,7 @@ fn pane(pane: &Pane, workspace: &Workspace, callbacks: &Callbacks) -> Html {
             class={classes!(
                 "pane",
                 has_tree.then_some("has-tree"),
+                is_behind.then_some("is-behind"),
                 data.is_moving().then_some("is-moving"),
                 format!("shows-{}", arrangement.name()),
             )}

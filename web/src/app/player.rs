@@ -6,7 +6,7 @@ use yew::{AttrValue, Html, html};
 
 use super::App;
 use crate::features::caption::{diagnosis, why_button};
-use crate::features::deck::{OpenDeck, slide_counter};
+use crate::features::deck::slide_counter;
 use crate::features::faults::buttons::usual_faults;
 use crate::features::faults::quick_actions;
 use crate::features::header::{Header, SimpleHeader, bug_badge};
@@ -17,6 +17,7 @@ use crate::pane::diagram::view::switch;
 use crate::pane::tree::candidate_button;
 use crate::ui::intent::{DeckIntent, Intent, PageAction, ViewAction, ViewIntent, action_info};
 use crate::ui::widgets::{icon_button, on_action};
+use crate::workspace::Next;
 
 /// The most buttons that the simple player has for the actions on a selection.
 const SELECTION_BUTTONS_MAX: usize = 3;
@@ -59,17 +60,13 @@ impl App {
         self.workspace.deck.as_ref().map(|deck| deck.counter().into())
     }
 
-    fn is_card(&self) -> bool {
-        self.workspace.deck.as_ref().and_then(OpenDeck::card).is_some()
-    }
-
     /// The bar of the simple player.
     pub(super) fn bar(&self) -> Html {
         let (workspace, intent) = (&self.workspace, &self.callbacks.intent);
         // A verdict or an outcome has said why already.
         let is_told = workspace.quiz().verdict().is_some()
             || workspace.pane().run.simulation.outcome().is_some();
-        let stall = self.diagnosis().filter(|_| !is_told && !self.is_card());
+        let stall = self.diagnosis().filter(|_| !is_told && !self.workspace.is_card());
         let choices = workspace.quiz().choices();
         let choice = self
             .selection_buttons(choices.as_ref())
@@ -89,7 +86,7 @@ impl App {
     /// What can be done to the selection, if there is one. Its buttons hide the choices of a question.
     fn selection_buttons(&self, hidden: Option<&Choices>) -> Option<Html> {
         let (pane, intent) = (self.workspace.pane(), &self.callbacks.intent);
-        let selection = pane.selection.as_ref().filter(|_| !self.is_card())?;
+        let selection = pane.selection.as_ref().filter(|_| !self.workspace.is_card())?;
         let buttons = if let Selection::Actor(_) = selection {
             let resign = self.tree_button();
             let count = SELECTION_BUTTONS_MAX - usize::from(resign.is_some());
@@ -132,11 +129,11 @@ impl App {
     fn hint(&self) -> Html {
         let workspace = &self.workspace;
         let talk = workspace.deck.as_ref().filter(|deck| !deck.is_built_in());
-        let is_end = talk.is_some_and(|deck| deck.is_at_end(&workspace.session));
+        let is_end = talk.is_some() && workspace.next() == Next::End;
         if is_end && !workspace.environment.is_embedded() {
             return html! { <>{ self.code_button() }<p class="bar-hint">{ "The end" }</p></> };
         }
-        if self.is_card() {
+        if self.workspace.is_card() {
             return Html::default();
         }
         // A speaker tells the audience what can be done, and a diagram has no node to crash.
@@ -182,6 +179,13 @@ impl App {
                             { slide_counter(&number, intent) }
                         }
                         { icon_button(
+                            PageAction::Speaker,
+                            "Notes, in the speaker window",
+                            "small",
+                            html! { "Notes" },
+                            intent,
+                        ) }
+                        { icon_button(
                             PageAction::Theme,
                             action_info(PageAction::Theme).label,
                             "small",
@@ -225,7 +229,7 @@ impl App {
             .data
             .inspection
             .as_ref()
-            .filter(|_| !workspace.view.drawer.is_open && !self.is_card());
+            .filter(|_| !workspace.view.drawer.is_open && !self.workspace.is_card());
         html! {
             <Guide
                 navigation={workspace.navigation()}
@@ -249,7 +253,7 @@ impl App {
         let node = workspace.pane().selected_actor().and_then(|id| data.frame.scene.actor(id));
         html! {
             <Footer
-                node={node.filter(|_| !self.is_card()).map(|node| {
+                node={node.filter(|_| !self.workspace.is_card()).map(|node| {
                     AttrValue::from(node.name.clone())
                 })}
                 frame={data.panel_frame.clone()}

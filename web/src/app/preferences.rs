@@ -6,11 +6,12 @@ use crate::features::view_state::Level;
 use crate::ports::media::Theme;
 use crate::ports::storage::{StorageArea, Store};
 use crate::session::player::Player;
-use crate::ui::intent::SingleKeys;
+use crate::ui::intent::{Arrows, SingleKeys};
 
 const THEME_KEY: &str = "synod.theme";
 const PAUSE_POINTS_KEY: &str = "synod.beats";
 const SINGLE_KEYS_KEY: &str = "synod.keys";
+const ARROWS_KEY: &str = "synod.arrows";
 /// `web/shell/first-picture.js` reads it too.
 const CONTROLS_KEY: &str = "synod.controls";
 
@@ -55,6 +56,17 @@ impl<S: Store> Preferences<S> {
 
     pub(super) fn set_level(&self, level: Level) {
         self.store.write(CONTROLS_KEY, if level == Level::Simple { "simple" } else { "all" });
+    }
+
+    /// What the arrow keys move between, if that has been chosen.
+    pub(super) fn arrows(&self) -> Option<Arrows> {
+        self.store
+            .read(ARROWS_KEY)
+            .map(|value| if value == "stops" { Arrows::Stops } else { Arrows::Events })
+    }
+
+    pub(super) fn set_arrows(&self, arrows: Arrows) {
+        self.store.write(ARROWS_KEY, if arrows == Arrows::Stops { "stops" } else { "events" });
     }
 
     pub(super) fn set_single_keys(&mut self, single_keys: SingleKeys) {

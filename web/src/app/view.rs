@@ -118,6 +118,13 @@ impl App {
         }
         // The run behind a title card belongs to another slide.
         let is_card = self.workspace.deck.as_ref().and_then(OpenDeck::card).is_some();
+        let wait = if session.player.pending_seek.is_some() {
+            Some("Seeking… Press Esc to stop")
+        } else if self.held_actions.is_waiting() {
+            Some("Working out what follows from the fault…")
+        } else {
+            None
+        };
         let warnings = html! {
             <>
                 { self.dialogs.slide_banner(&self.workspace, &self.callbacks.intent) }
@@ -131,7 +138,7 @@ impl App {
                 notice={self.notice.clone()}
                 {divergence}
                 {warnings}
-                is_seeking={session.player.pending_seek.is_some()}
+                {wait}
                 intent={self.callbacks.intent.clone()}
             />
         }

@@ -128,6 +128,9 @@ pub(crate) struct CaptionProps {
     pub(crate) frames: Vec<ByAddress<Frame>>,
     /// A violation whose report the user has not closed.
     pub(crate) violation: Option<Violation>,
+    /// The title and the premise of a slide, above the caption of its first stop.
+    #[prop_or_default]
+    pub(crate) premise: Option<(String, String)>,
     /// Why the cluster is stalled, if it is.
     #[prop_or_default]
     pub(crate) diagnosis: Option<String>,
@@ -172,6 +175,9 @@ pub(crate) fn Caption(props: &CaptionProps) -> Html {
             )}
         >
             <div class="narration">
+                if let Some((title, premise)) = props.premise.clone() {
+                    <p class="premise"><b>{ title }</b>{ " " }{ premise }</p>
+                }
                 { content(&props.content, &scenes) }
                 { second_line(props) }
                 if props.is_suspended { { suspension_badge() } }

@@ -11,7 +11,6 @@ mod tests;
 use catalog::decks::stops::Counter;
 use catalog::decks::{self, Moment, Runs, seek_time};
 use catalog::links::DECK_IN_STORAGE;
-use playback::NextPausePoint;
 use run_format::deck::{Card, Content, Deck, ShownCode, Slide};
 use run_format::{Arrangement, SavedRun};
 use view_model::Frame;
@@ -24,7 +23,6 @@ use crate::pane::run::{Origin, Run};
 use crate::session::Session;
 use crate::session::player::Mode;
 use crate::ui::effect::{Derived, Effects};
-use crate::ui::intent::{Action, PlaybackAction, RunAction};
 
 /// A deck that is being presented.
 pub(crate) struct OpenDeck {
@@ -50,9 +48,11 @@ pub(crate) struct OpenDeck {
     /// The stop that a link has asked for. A run whose code is not allowed yet cannot go there.
     pub(crate) linked_stop: Option<usize>,
     /// Numbers the stops of the current slide.
-    stops: Counter,
-    /// Whether the current slide has stops, but none at its start.
-    has_empty_start: bool,
+    pub(crate) stops: Counter,
+    /// When its author's first fault suspends its script, in microseconds.
+    pub(crate) own_suspension_us: Option<u64>,
+    /// The number of its first stop, if it has any. That is zero for a stop at its start.
+    first_stop: Option<usize>,
 }
 
 /// A position in a deck.
@@ -69,7 +69,7 @@ impl Cursor {
         Self { slide, pause_point: 0 }
     }
 
-    pub(super) const fn end_of(slide: usize) -> Self {
+    pub(crate) const fn end_of(slide: usize) -> Self {
         Self { slide, pause_point: usize::MAX }
     }
 }
@@ -90,7 +90,8 @@ impl OpenDeck {
             is_code_requested: false,
             linked_stop: None,
             stops: Counter::default(),
-            has_empty_start: false,
+            own_suspension_us: None,
+            first_stop: None,
         }
     }
 
@@ -125,6 +126,12 @@ impl OpenDeck {
         if self.card().is_some() { &self.deck.title } else { &self.titles[self.index] }
     }
 
+    /// What the author says of the current slide before it runs. The description of a built-in
+    /// scenario is not that, because it tells how the run ends.
+    pub(crate) fn premise(&self) -> &str {
+        if let Content::Scenario(named) = &self.slide().content { &named.subtitle } else { &self.subtitle }
+    }
+
     /// The slide number, as in `3 of 7`.
     pub(crate) fn counter(&self) -> String {
         format!("{} of {}", self.index + 1, self.deck.slides.len())
@@ -133,11 +140,13 @@ impl OpenDeck {
     /// How many stops of the current slide a frame has reached, and how many there are. `None` once
     /// the presenter has suspended the script, because the consequences have their own numbers.
     pub(crate) fn progress(&self, session: &Session, frame: &Frame) -> Option<(usize, usize)> {
-        if session.first_change.is_none() {
-            return Some(self.stops.read(frame));
-        }
-        let is_suspended = frame.what_if.is_some_and(|it| it.is_suspended);
-        (!is_suspended).then(|| self.stops.read_pause_points(frame))
+        let is_suspended = frame.what_if.is_some_and(|what_if| what_if.is_suspended);
+        (session.first_change.is_none() || !is_suspended).then(|| self.stops.read(frame))
+    }
+
+    /// Whether the last stop that a frame has reached is the first of the slide.
+    pub(crate) fn is_at_first_stop(&self, frame: &Frame) -> bool {
+        self.first_stop == Some(self.stops.read(frame).0)
     }
 
     pub(crate) fn has_next_slide(&self) -> bool {
@@ -146,21 +155,28 @@ impl OpenDeck {
 
     /// The fragment of a link to the current position, without the presenter's changes.
     pub(crate) fn fragment(&self, session: &Session) -> String {
-        let passed =
-            session.first_change.unwrap_or_else(|| session.runs.active.pause_points_passed());
-        let frame = &session.runs.active.data.frame;
-        let stop = self.stops.read(frame).0;
-        let is_generated =
-            frame.pause_point.is_none() && frame.what_if.is_some_and(|it| 0 < it.reached);
-        let is_pause_point = stop == passed && !is_generated;
-        // Every release knows `pause`, but it counts from the start of the run, and only the script.
-        let place = match self.card() {
-            Some(_) => "pause=0".to_owned(),
-            None if session.first_change.is_some() || is_pause_point => format!("pause={passed}"),
-            None => format!("stop={stop}"),
-        };
         let deck = self.link.as_deref().unwrap_or(DECK_IN_STORAGE);
-        format!("#{deck}{}&{place}", self.slide_parameters())
+        format!("#{deck}{}&{}", self.slide_parameters(), self.place(session))
+    }
+
+    /// The parameter that names the last stop on the script. Every release knows `pause`, but it
+    /// counts from the start of the run, and only the script's own stops.
+    pub(crate) fn place(&self, session: &Session) -> String {
+        let pane = &session.runs.active;
+        let (in_run, pause_point) = match session.first_change {
+            _ if self.card().is_some() => (0, 0),
+            Some(departure) => (departure.stop, departure.pause_point),
+            None => (pane.data.frame.stops.reached, pane.pause_points_passed()),
+        };
+        let stop = self.stops.number(in_run);
+        // A pause point that a fault has left out still counts for `pause`.
+        let is_scripted = in_run == pause_point
+            && self.own_suspension_us.is_none_or(|at_us| session.at_us() < at_us);
+        if is_scripted && (stop == pause_point || session.first_change.is_some()) {
+            format!("pause={pause_point}")
+        } else {
+            format!("stop={stop}")
+        }
     }
 
     /// Shows a position, paused. A slide that does not exist is ignored.
@@ -184,7 +200,9 @@ impl OpenDeck {
         fx.invalidate(Derived::Title);
         fx.invalidate(Derived::SavedRun);
         let result = self.load_runs(session, view, fx);
-        (self.stops, self.has_empty_start) = (Counter::default(), false);
+        self.stops = Counter::default();
+        self.own_suspension_us = None;
+        self.first_stop = None;
         let Some(runs) = fx.report(result).flatten() else { return };
         if let Some(cover) = self.cover() {
             view.pin_arrangement(Some(Arrangement::Cluster));
@@ -197,9 +215,15 @@ impl OpenDeck {
         view.pin_arrangement(slide.view);
         seek_time(&mut session.runs.active.run.simulation, slide.start_us);
         session.refresh_frames();
+        // A slide with a fault has generated stops, which count among its own.
+        session.finish_planning(fx);
         let start = &session.runs.active.data.frame;
-        self.stops = Counter::new(&runs, start);
-        self.has_empty_start = !self.stops.is_at_stop(start) && 0 < self.stops.read(start).1;
+        self.stops = Counter::new(start);
+        self.own_suspension_us = runs.first.suspension.map(|suspension| suspension.at_us);
+        self.first_stop = match start.stops.here {
+            Some(_) => Some(0),
+            None => start.stops.has_next().then_some(1),
+        };
         Self::seek(Moment::PausePoint(cursor.pause_point), session, fx);
     }
 
@@ -217,8 +241,9 @@ impl OpenDeck {
         }
     }
 
-    const fn skips_start(&self, view: &ViewState) -> bool {
-        self.has_empty_start && view.is_simple()
+    /// Whether the slide begins at its first stop, and not at the start before it.
+    pub(crate) fn skips_start(&self, view: &ViewState) -> bool {
+        self.first_stop == Some(1) && view.is_simple()
     }
 
     /// Shows the start of the current slide with new runs, and plays to its first pause point.
@@ -230,7 +255,7 @@ impl OpenDeck {
     ) {
         self.slider = SliderState::of(self.slide());
         self.show(Cursor::start_of(self.index), session, view, fx);
-        session.continue_lesson(fx);
+        session.play_towards_stop();
     }
 
     /// Moves on from the start of the current slide.
@@ -277,64 +302,9 @@ impl OpenDeck {
             session.compare_with(SavedRun { position: None, ..second }, fx)?;
         }
         session.player.mode = Mode::Paused;
-        (session.player.stops_at_pause_points, session.runs.mirrors_interventions) = (true, true);
+        session.runs.mirrors_interventions = true;
+        session.play_as_slide();
         Ok(nearest)
-    }
-
-    /// Performs an action that has its own meaning in a deck, and returns whether it has one.
-    pub(crate) fn handle(
-        &mut self,
-        action: Action,
-        session: &mut Session,
-        view: &mut ViewState,
-        fx: &mut Effects,
-    ) -> bool {
-        use PlaybackAction::{
-            Continue, NextPausePoint, PlayPause, PreviousPausePoint, StepBack, StepForward,
-        };
-        let (slide, is_card) = (self.index, self.card().is_some());
-        let playback = if let Action::Playback(action) = action { Some(action) } else { None };
-        let cursor = if action == RunAction::BackToScript.into() {
-            session.first_change.map(|pause_point| Cursor { slide, pause_point })
-        } else if is_card
-            && matches!(playback, Some(NextPausePoint | Continue | PlayPause | StepForward))
-            || action == RunAction::NextSlide.into()
-            || playback == Some(NextPausePoint) && self.is_slide_finished(session)
-        {
-            self.enter(slide + 1, session, view, fx);
-            None
-        } else if playback == Some(NextPausePoint) && !session.runs.active.has_pause_points() {
-            session.play();
-            None
-        } else if is_card && matches!(playback, Some(PreviousPausePoint | StepBack))
-            || playback == Some(PreviousPausePoint) && self.is_at_opening(session, view)
-        {
-            slide.checked_sub(1).map(Cursor::end_of)
-        } else if playback == Some(PreviousPausePoint) && self.is_in_first_segment(session) {
-            Some(Cursor::start_of(slide))
-        } else {
-            return false;
-        };
-        if let Some(cursor) = cursor {
-            self.show(cursor, session, view, fx);
-        }
-        true
-    }
-
-    /// Whether nothing of the deck lies before the playhead.
-    pub(crate) fn is_at_start(&self, session: &Session, view: &ViewState) -> bool {
-        self.index == 0 && (self.card().is_some() || self.is_at_opening(session, view))
-    }
-
-    /// Whether the run is no further than where [`Self::enter`] leaves it.
-    fn is_at_opening(&self, session: &Session, view: &ViewState) -> bool {
-        self.is_at_slide_start(session)
-            || self.skips_start(view) && self.is_in_first_segment(session)
-    }
-
-    /// Whether no stop of the deck is left.
-    pub(crate) fn is_at_end(&self, session: &Session) -> bool {
-        !self.has_next_slide() && (self.card().is_some() || self.is_slide_finished(session))
     }
 
     /// Whether the run is paused at the start of the slide.
@@ -345,51 +315,14 @@ impl OpenDeck {
             && frame.position.at_us <= self.slide().start_us
             && self.progress(session, frame).is_some_and(|(reached, _)| reached == 0)
     }
-
-    /// Whether no stop lies between the start of the slide and the playhead.
-    fn is_in_first_segment(&self, session: &Session) -> bool {
-        let frame = &session.runs.active.data.frame;
-        self.stops.read(frame).0 <= usize::from(self.stops.is_at_stop(frame))
-            && session.first_change.is_none()
-    }
-
-    fn is_slide_finished(&self, session: &Session) -> bool {
-        if !session.runs.active.has_pause_points() {
-            return !self.is_at_slide_start(session);
-        }
-        let is_changed = session.first_change.is_some();
-        // A remote cannot solve a task, so a task that nobody has started is skipped.
-        if session.runs.active.has_open_task() {
-            return !is_changed;
-        }
-        match session.runs.active.find_next_pause_point() {
-            // After the outcome of a change, the rest of the slide is not skipped by accident.
-            NextPausePoint::NoneLeft => {
-                !is_changed || !session.runs.active.has_suspended_pause_point()
-            }
-            // The first key press shows the effect of the change.
-            NextPausePoint::Never => !is_changed || session.player.is_playing(),
-            NextPausePoint::At(_) | NextPausePoint::BeyondLimit => false,
-        }
-    }
 }
 
-/// If the action pages past either end of a built-in scenario, finds that end in the built-in deck
-/// that contains the scenario.
-pub(crate) fn enclosing_deck(action: Action, session: &Session) -> Option<(Deck, Cursor)> {
-    let is_past_end = action == PlaybackAction::NextPausePoint.into()
-        && session.runs.active.has_pause_points()
-        && !session.player.is_playing()
-        && !session.runs.active.has_suspended_pause_point()
-        && session.runs.active.find_next_pause_point() == NextPausePoint::NoneLeft;
-    let is_past_start = action == PlaybackAction::PreviousPausePoint.into() && session.at_us() == 0;
-    if !is_past_end && !is_past_start {
-        return None;
-    }
+/// The built-in deck that has the open scenario, and the index of its slide.
+pub(crate) fn enclosing_lesson(session: &Session) -> Option<(Deck, usize)> {
     let name = session.runs.scenario_name()?;
     let is_scenario =
         |slide: &Slide| matches!(&slide.content, Content::Scenario(it) if it.name == name);
     let mut decks = decks::COURSE.iter().filter(|it| !it.has_code()).map(decks::BuiltIn::deck);
     let (slide, deck) = decks.find_map(|it| Some((it.slides.iter().position(is_scenario)?, it)))?;
-    Some((deck, if is_past_end { Cursor::end_of(slide) } else { Cursor::start_of(slide) }))
+    Some((deck, slide))
 }

@@ -74,7 +74,7 @@ pub(crate) fn Header(props: &HeaderProps) -> Html {
                 >
                     { FEWER_CONTROLS }
                 </button>
-                { button(ViewAction::Lecture, "quiet wide-only", intent) }
+                { button(PageAction::Present, "quiet wide-only", intent) }
                 { button(DialogAction::Share, "primary wide-only", intent) }
             </nav>
         </header>
@@ -118,7 +118,7 @@ pub(crate) fn SimpleHeader(
                     </button>
                 }
                 { button(DialogAction::Lessons, "quiet wide-only", intent) }
-                { button(ViewAction::Lecture, "quiet wide-only", intent) }
+                { button(PageAction::Present, "quiet wide-only", intent) }
                 { button(PageAction::AllControls, "is-framed", intent) }
                 { button(DialogAction::Share, "is-framed", intent) }
             </nav>

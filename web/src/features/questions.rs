@@ -17,7 +17,7 @@ use super::deck::{Cursor, OpenDeck};
 use super::view_state::ViewState;
 use crate::session::Session;
 use crate::ui::effect::{Derived, Effect, Effects};
-use crate::ui::intent::{Action, PlaybackAction, QuestionAction, RunAction};
+use crate::ui::intent::QuestionAction;
 
 /// What the reader has done about the questions of the open run.
 #[derive(Clone, Copy, Default)]
@@ -34,7 +34,12 @@ type Playhead = (u64, u64, Option<usize>);
 impl Answers {
     pub(crate) fn quiz<'a>(self, session: &'a Session, deck: Option<&OpenDeck>) -> Quiz<'a> {
         let is_paused = !session.player.is_busy() && deck.and_then(OpenDeck::card).is_none();
-        Quiz { runs: &session.runs, is_paused, answers: self }
+        Quiz {
+            runs: &session.runs,
+            is_paused,
+            is_checking: is_checking_task(session),
+            answers: self,
+        }
     }
 
     /// Records the reader's choice, and plays on.
@@ -51,57 +56,51 @@ impl Answers {
         }
         self.pick = quiz.paused_action().map(|question| (question, choice));
         if quiz.is_answer_next() {
-            self.show(&quiz, fx);
+            self.show(session, fx);
         } else {
-            session.play_towards_pause_point(fx);
+            session.play_towards_stop();
         }
         fx.push(Effect::FocusAfterRender("do-continue"));
     }
 
-    /// Performs an action that has its own meaning at an answer or in a task, and returns whether
-    /// it has one.
-    pub(crate) fn handle(
+    pub(crate) fn perform(
         &mut self,
-        action: Action,
+        action: QuestionAction,
         session: &mut Session,
         deck: Option<&mut OpenDeck>,
         view: &mut ViewState,
         fx: &mut Effects,
-    ) -> bool {
-        let quiz = self.quiz(session, deck.as_deref());
-        let is_forward = matches!(
-            action,
-            Action::Playback(PlaybackAction::NextPausePoint | PlaybackAction::Continue)
-        );
-        let has_failed = quiz.paused_task(TaskState::Failed).is_some();
-        let goes_on = is_forward || action == PlaybackAction::PlayPause.into() && !has_failed;
-        if action == QuestionAction::ShowAnswer.into() || goes_on && quiz.is_answer_next() {
-            self.show(&quiz, fx);
-        } else if action == QuestionAction::RetryTask.into() {
-            retry_task(session, deck, view, fx);
-        } else if action == PlaybackAction::PreviousPausePoint.into() && self.shown_at.is_some() {
-            self.shown_at = None;
-            fx.invalidate(Derived::Panels);
-        } else if let Some(deck) = deck.filter(|_| is_forward && has_failed) {
-            deck.handle(RunAction::NextSlide.into(), session, view, fx);
-        } else if is_forward && is_checking_task(session) {
-            // A second press of the clicker must not replace the check by playback.
-        } else if action == QuestionAction::CheckTask.into()
-            || is_forward && quiz.main_action() == Some(QuestionAction::CheckTask)
-        {
-            if let Some(Task { goal, deadline_us, .. }) = quiz.paused_task(TaskState::Open) {
-                session.seek(Seek::Until(TargetEvent::Action(goal), deadline_us), fx);
+    ) {
+        match action {
+            QuestionAction::ShowAnswer => {
+                self.show(session, fx);
+                fx.push(Effect::FocusAfterRender("do-continue"));
             }
-        } else {
-            return false;
+            QuestionAction::RetryTask => retry_task(session, deck, view, fx),
+            QuestionAction::CheckTask => {
+                let task = self.quiz(session, deck.as_deref()).paused_task(TaskState::Open);
+                if let Some(Task { goal, deadline_us, .. }) = task {
+                    session.seek(Seek::Until(TargetEvent::Action(goal), deadline_us), fx);
+                }
+            }
         }
-        true
     }
 
-    fn show(&mut self, quiz: &Quiz<'_>, fx: &mut Effects) {
+    /// Whether the reader has asked for the answer that is on screen.
+    pub(crate) const fn is_shown(self) -> bool {
+        self.shown_at.is_some()
+    }
+
+    /// Shows the answer that belongs to the playhead, if there is one.
+    pub(crate) fn show(&mut self, session: &Session, fx: &mut Effects) {
+        let quiz = self.quiz(session, None);
         self.shown_at = quiz.answer_at_playhead().map(|_| quiz.playhead());
         fx.invalidate(Derived::Panels);
-        fx.push(Effect::FocusAfterRender("do-continue"));
+    }
+
+    pub(crate) const fn hide(&mut self, fx: &mut Effects) {
+        self.shown_at = None;
+        fx.invalidate(Derived::Panels);
     }
 
     /// Ends the answer if the playhead has left it. A question that is asked again has no pick.

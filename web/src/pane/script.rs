@@ -15,6 +15,11 @@ impl Pane {
         self.run.simulation.next_pause_point(LOOKAHEAD_STEPS)
     }
 
+    /// The time of the next stop in microseconds, if that is a generated one.
+    pub(crate) fn next_generated_stop_us(&self) -> Option<u64> {
+        self.run.simulation.next_generated_stop_us(LOOKAHEAD_STEPS)
+    }
+
     pub(crate) fn has_open_task(&self) -> bool {
         open_task(&self.data.frame).is_some()
     }

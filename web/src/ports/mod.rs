@@ -25,6 +25,7 @@ pub(crate) mod media;
 pub(crate) mod parts;
 pub(crate) mod popup;
 mod promise;
+pub(crate) mod screen;
 pub(crate) mod shell;
 pub(crate) mod size;
 pub(crate) mod slide_print;

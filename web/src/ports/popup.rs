@@ -12,6 +12,10 @@ use super::listener::Listener;
 use super::{page, window};
 
 const TICK_MS: u32 = 500;
+/// By this name the page finds the window again after a reload, which needs no click.
+const NAME: &str = "synod-popup";
+const ABANDONED: &str =
+    "The page that controls this window has been left. It goes on after a reload.";
 
 /// A text under a heading. A section without text is hidden.
 pub(crate) struct Section {
@@ -22,7 +26,7 @@ pub(crate) struct Section {
 /// A button: the suffix of its id, its label, and its click handler.
 pub(crate) type Button = (&'static str, &'static str, Callback<()>);
 
-/// An open window. It closes when this is dropped, or when the page is left.
+/// An open window. It closes when this is dropped. If the page is left, it waits for its return.
 pub(crate) struct Popup {
     window: Window,
     document: Document,
@@ -40,14 +44,14 @@ impl Popup {
         tick: Callback<()>,
     ) -> Option<Self> {
         let features = "popup,width=1100,height=680";
-        let popup =
-            window().open_with_url_and_target_and_features("", "_blank", features).ok()??;
+        let popup = window().open_with_url_and_target_and_features("", NAME, features).ok()??;
         let document = popup.document()?;
         document.set_title(title);
         let mut listeners = fill(&document, sections, buttons).ok()?;
         listeners.push(keyboard::listen_in(&document, keys));
-        let closing = popup.clone();
-        listeners.push(Listener::new(&window(), "pagehide", move |_| drop(closing.close())));
+        let body = document.body()?;
+        let abandon = move |_: &_| body.set_text_content(Some(ABANDONED));
+        listeners.push(Listener::new(&window(), "pagehide", abandon));
         let ticks = Interval::new(TICK_MS, move || tick.emit(()));
         Some(Self { window: popup, document, _listeners: listeners, _ticks: ticks })
     }
@@ -107,6 +111,7 @@ fn fill(
     };
     let root = document.document_element().ok_or(JsValue::NULL)?;
     let body: Element = document.body().ok_or(JsValue::NULL)?.into();
+    body.set_text_content(None);
     root.set_attribute("lang", "en")?;
     if let Some(theme) = page().document_element().and_then(|it| it.get_attribute("data-theme")) {
         root.set_attribute("data-theme", &theme)?;

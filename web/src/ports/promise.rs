@@ -20,6 +20,7 @@ pub(super) fn call(target: &JsValue, name: &str, arguments: &Array, done: &Callb
     }
 }
 
-fn invoke(target: &JsValue, name: &str, arguments: &Array) -> Result<JsValue, JsValue> {
+/// Calls a method by its name, which the browser may lack.
+pub(super) fn invoke(target: &JsValue, name: &str, arguments: &Array) -> Result<JsValue, JsValue> {
     Reflect::get(target, &name.into())?.dyn_into::<Function>()?.apply(target, arguments)
 }

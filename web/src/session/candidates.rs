@@ -16,6 +16,7 @@ impl Session {
         let Some(command) = join_command(&run.simulation.scene(Window::default())) else {
             return fx.notify("A new client could not join yet. Play the run a little further");
         };
+        self.record_change();
         self.runs.active.load_variant(run);
         if let Some(comparison) = self.runs.comparison.as_mut().filter(|_| changes_both)
             && let Ok(run) = comparison.other.run.with_added_client()

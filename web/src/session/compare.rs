@@ -106,7 +106,7 @@ impl Session {
     }
 
     /// Moves the other run to the playhead, however long that takes.
-    pub(super) fn sync_fully(&mut self, fx: &mut Effects) {
+    pub(crate) fn sync_fully(&mut self, fx: &mut Effects) {
         while self.runs.is_out_of_sync() {
             self.sync(fx);
         }

@@ -18,9 +18,8 @@ impl Session {
             PlaybackAction::GoToEnd => {
                 self.seek(Seek::AfterStep(self.runs.active.position().tip_step), fx);
             }
-            PlaybackAction::NextPausePoint => self.next_pause_point(fx),
+            PlaybackAction::NextPausePoint => self.next_stop(fx),
             PlaybackAction::PreviousPausePoint => self.seek(Seek::PreviousPausePoint, fx),
-            PlaybackAction::Continue => self.continue_lesson(fx),
         }
     }
 

@@ -2,9 +2,9 @@
 
 use playback::RunEdit;
 
-use super::Session;
 use super::comparison::latest_intervention_us;
 use super::intervention::Intervention;
+use super::{Departure, Session};
 use crate::ui::effect::{Derived, Effects};
 
 impl Session {
@@ -18,6 +18,7 @@ impl Session {
         let is_mirrored = self.runs.is_mirrored();
         let had_baseline = self.activate_changed_run(fx);
         intervention.apply(&mut self.runs.active.run)?;
+        self.record_change();
         if had_baseline {
             self.renew_baseline(fx);
         } else if is_mirrored {
@@ -50,6 +51,7 @@ impl Session {
         if let Err(error) = self.runs.active.run.simulation.change(change) {
             return fx.notify(error.to_string());
         }
+        self.record_change();
         if had_baseline {
             self.renew_baseline(fx);
         }
@@ -62,12 +64,18 @@ impl Session {
         self.after_change(fx);
     }
 
+    /// Notes where the script is left, if this is the first change. The frame is still that of before.
     pub(crate) fn record_change(&mut self) {
-        self.first_change.get_or_insert(self.runs.active.pause_points_passed());
+        let pane = &self.runs.active;
+        self.first_change.get_or_insert(Departure {
+            stop: pane.data.frame.stops.reached,
+            pause_point: pane.pause_points_passed(),
+            at_us: pane.position().at_us,
+        });
     }
 
     fn after_change(&mut self, fx: &mut Effects) {
-        self.record_change();
+        self.is_next_stop_unreachable = false;
         self.runs.plan_consequences(self.player.clock);
         let was_playing_to_pause_point = self.player.cancel_play_to_pause_point();
         let (active, other) = self.runs.simulations();
@@ -77,7 +85,7 @@ impl Session {
         fx.invalidate(Derived::SavedRun);
         if was_playing_to_pause_point {
             // The change may have moved or removed the next pause point.
-            self.play_towards_pause_point(fx);
+            self.play_towards_stop();
         }
         self.pass_stops_in_free_play();
     }

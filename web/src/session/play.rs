@@ -52,11 +52,11 @@ impl Session {
     }
 
     /// Resumes what [`Self::suspend`] has paused.
-    pub(crate) fn resume(&mut self, fx: &mut Effects) {
+    pub(crate) fn resume(&mut self) {
         match std::mem::replace(&mut self.player.suspended, Mode::Paused) {
             Mode::Paused => {}
             Mode::Playing => self.play(),
-            Mode::ToPausePoint => self.play_towards_pause_point(fx),
+            Mode::ToPausePoint => self.play_towards_stop(),
             Mode::ToOutcome => {
                 self.play();
                 self.player.mode = Mode::ToOutcome;
@@ -72,6 +72,7 @@ impl Session {
     /// Seeks, and resolves a `window.synod` call on arrival.
     pub(crate) fn seek_and_reply(&mut self, target: Seek, reply: Option<Reply>, fx: &mut Effects) {
         self.player.cancel_play_to_pause_point();
+        self.is_next_stop_unreachable = false;
         // Dragging the playhead does not stop playback.
         let resumes = self.player.will_play() && matches!(target, Seek::To(_));
         // Closing a dialog must not move the playhead away from the target.

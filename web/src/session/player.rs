@@ -139,6 +139,13 @@ impl Player {
         self.stops_at_pause_points || self.mode != Mode::Playing
     }
 
+    /// Whether a reader who follows the stops is on the way from one to the next. A single step has
+    /// its own narration.
+    pub(crate) fn is_between_stops(&self, frame: &Frame) -> bool {
+        let follows_stops = self.stops_at_pause_points || self.mode == Mode::ToPausePoint;
+        follows_stops && !self.has_stepped() && (self.is_playing() || frame.stops.here.is_none())
+    }
+
     /// Whether the playhead last moved by a single step.
     pub(crate) const fn has_stepped(&self) -> bool {
         self.step_narration.is_some()

@@ -56,23 +56,23 @@ fn scrubbing_resumes_but_stepping_pauses() {
 #[test]
 fn second_page_down_jumps_to_pause_point() {
     let (mut session, mut fx) = lesson();
-    session.next_pause_point(&mut fx);
+    session.next_stop(&mut fx);
     assert_eq!(session.player.mode, Mode::ToPausePoint);
-    session.next_pause_point(&mut fx);
+    session.next_stop(&mut fx);
     assert_eq!((session.player.mode, session.runs.active.pause_points_passed()), (Mode::Paused, 1));
 }
 
 #[test]
 fn closing_dialog_resumes_unless_seeked() {
     let (mut session, mut fx) = lesson();
-    session.next_pause_point(&mut fx);
+    session.next_stop(&mut fx);
     session.suspend(&mut fx);
     assert_eq!(session.player.mode, Mode::Paused);
-    session.resume(&mut fx);
+    session.resume();
     assert_eq!(session.player.mode, Mode::ToPausePoint);
     session.suspend(&mut fx);
     session.seek(Seek::Step, &mut fx);
-    session.resume(&mut fx);
+    session.resume();
     assert_eq!(session.player.mode, Mode::Paused);
 }
 
@@ -164,6 +164,6 @@ fn many_seeds_keep_playhead_after_dialog() {
     session.play();
     session.suspend(&mut fx);
     session.handle_comparison(&ComparisonIntent::RunSeeds, &mut fx);
-    session.resume(&mut fx);
+    session.resume();
     assert!(!session.player.is_playing());
 }

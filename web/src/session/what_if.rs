@@ -76,6 +76,15 @@ impl Session {
         self.refresh(fx);
     }
 
+    /// Makes the open runs wait at their stops. A fault is then the audience's, which no later
+    /// caption has foreseen, so it suspends those of the talk's own author too.
+    pub(crate) fn play_as_slide(&mut self) {
+        self.player.stops_at_pause_points = true;
+        for pane in self.runs.iter_mut() {
+            pane.run.simulation.added_pause_points().clear();
+        }
+    }
+
     /// Undoes the user's changes in both runs, and pauses where they began. Those that came with a
     /// link or a file stay, unless they have suspended the script.
     pub(crate) fn return_to_script(&mut self, fx: &mut Effects) {

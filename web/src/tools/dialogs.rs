@@ -89,7 +89,7 @@ pub(crate) enum Dialog {
         position: (f64, f64),
     },
     ModelCheck,
-    /// "Add a pause here", with the suggested time from a question to its answer.
+    /// "Add a stop here", with the suggested time from a question to its answer.
     NewPausePoint {
         answer_after: String,
     },
@@ -191,7 +191,7 @@ pub(crate) struct Dialogs {
     pub(crate) share: ShareState,
     pub(crate) model_check: ModelCheckState,
     pub(crate) experiment: ExperimentState,
-    /// What has been typed into "Add a pause here", until it is added.
+    /// What has been typed into "Add a stop here", until it is added.
     pause: NewPausePoint,
     /// The scenarios of the gallery with their thumbnails. They are parsed on first use.
     cards: OnceCell<ByAddress<Vec<Card>>>,
@@ -393,14 +393,17 @@ impl Dialogs {
             Dialog::Glossary { query } => {
                 ("Glossary", "", html! { <Glossary query={query.clone()} {intent} /> })
             }
-            Dialog::Help => ("Keyboard shortcuts", "", html! { <Help {single_keys} {intent} /> }),
+            Dialog::Help => {
+                let arrows = workspace.environment.arrows;
+                ("Keyboard shortcuts", "", html! { <Help {single_keys} {arrows} {intent} /> })
+            }
             Dialog::ModelCheck => {
                 ("Model check", "", self.model_check.view(system, &data.frame, &intent))
             }
             Dialog::NewPausePoint { answer_after } => {
                 let (typed, answer_after) = (self.pause.clone(), answer_after.clone());
                 let body = html! { <PauseForm {typed} {answer_after} {notice} {intent} /> };
-                ("Add a pause here", "", body)
+                ("Add a stop here", "", body)
             }
             Dialog::Overview => {
                 let open = workspace.deck.as_ref()?;

@@ -1,6 +1,7 @@
 //! The presenter's tools: the blank screen, the speaker window and the printed handout.
 
 mod handout;
+pub(crate) mod preview;
 mod speaker;
 
 use publish::player::Picture;
@@ -29,8 +30,8 @@ pub(crate) struct Presenter {
 #[derive(Clone, Copy)]
 struct Drawing {
     handout: fn(&Deck) -> Html,
-    /// The pictures of a slide at the pause point of this number, or at its start for 0.
-    preview: fn(&Slide, usize) -> Option<Vec<Picture>>,
+    /// The pictures of a slide at some place.
+    preview: fn(&Slide, preview::Place) -> Option<Vec<Picture>>,
 }
 
 /// `None` until the part `tools` has loaded.
@@ -38,7 +39,7 @@ fn drawing() -> Option<Drawing> {
     system_api::in_part!(
         tools,
         fn slide_drawing() -> Drawing {
-            Drawing { handout: handout::render, preview: speaker::preview }
+            Drawing { handout: handout::render, preview: preview::draw }
         }
     )
 }
@@ -72,6 +73,11 @@ impl Presenter {
             let deck = Deck { slides: vec![workspace.current_slide()], ..Deck::default() };
             self.handout = Some((drawing.handout)(&deck));
         }
+    }
+
+    /// Whether the speaker window was open before the page was reloaded.
+    pub(crate) fn had_speaker_window() -> bool {
+        SpeakerWindow::stored_seconds().is_some()
     }
 
     pub(crate) fn open_speaker_window(&mut self, remote: Remote, fx: &mut Effects) {

@@ -27,7 +27,7 @@ pub(crate) use self::dialog::{
     SpeakerNotes, ToolAction, ToolIntent,
 };
 pub(crate) use self::fault::{FaultAction, FaultIntent};
-pub(crate) use self::page::{PageAction, SingleKeys};
+pub(crate) use self::page::{Arrows, PageAction, SingleKeys};
 pub(crate) use self::playback::{PlaybackAction, PlaybackIntent, QuestionAction};
 pub(crate) use self::run::{RunAction, RunIntent};
 pub(crate) use self::table::{ACTIONS, ActionInfo, HelpSection, action_info};
@@ -56,6 +56,7 @@ pub(crate) enum Intent {
     Dialog(DialogIntent),
     Tool(ToolIntent),
     SingleKeys(SingleKeys),
+    Arrows(Arrows),
     /// Dismisses the notice.
     Dismiss,
 }

@@ -19,6 +19,8 @@ pub(crate) enum Notice {
     AuthorNote(AttrValue),
     /// Names the runs of a link that this version replays differently.
     Diverged(AttrValue),
+    /// Asks what the arrow keys should move between.
+    ArrowChoice,
 }
 
 /// Why a link or file failed to open.
@@ -36,7 +38,7 @@ impl Notice {
 
     /// Whether a timer dismisses the notice.
     pub(crate) const fn expires(&self) -> bool {
-        matches!(self, Self::AuthorNote(_))
+        matches!(self, Self::AuthorNote(_) | Self::ArrowChoice)
     }
 
     /// The text that an open dialog repeats, because it covers the notice.
@@ -44,7 +46,10 @@ impl Notice {
         match self {
             Self::Text(text) => Some(text.clone()),
             Self::LoadFailed(error) => Some(error.cause.to_string().into()),
-            Self::AuthorNote(_) | Self::Diverged(_) | Self::InvalidSetting(..) => None,
+            Self::AuthorNote(_)
+            | Self::Diverged(_)
+            | Self::InvalidSetting(..)
+            | Self::ArrowChoice => None,
         }
     }
 }

@@ -1,6 +1,6 @@
 //! What an embedded page does for its host: it shares the keys, and links to the full page.
 
-use playback::{NextPausePoint, OpensAt};
+use playback::OpensAt;
 
 use super::Workspace;
 use crate::ports::address::Host;
@@ -18,7 +18,7 @@ impl Workspace {
 
     /// What the intent of a key means inside the host. `None` leaves the key to the host.
     pub(crate) fn key_in_host(&self, intent: Intent) -> Option<Intent> {
-        use PlaybackAction::{NextPausePoint, PreviousPausePoint, StepBack, StepForward};
+        use PlaybackAction::{StepBack, StepForward};
         let (Some(host), Intent::Do(action)) = (self.environment.host, &intent) else {
             return Some(intent);
         };
@@ -30,38 +30,7 @@ impl Workspace {
                 | Action::Page(PageAction::Blank | PageAction::PausePoints),
             ) => None,
             (Host::Slides, Action::Page(PageAction::Escape)) if !self.has_overlay() => None,
-            // The arrows have stepped the figure before it came alive.
-            (Host::Figure, Action::Playback(StepForward)) => Some(Intent::of(NextPausePoint)),
-            (Host::Figure, Action::Playback(StepBack)) => Some(Intent::of(PreviousPausePoint)),
             _ => Some(intent),
-        }
-    }
-
-    /// The key for the embedding page, if this action pages beyond the last stop or before the first.
-    pub(crate) fn key_for_host(&mut self, action: Action) -> Option<&'static str> {
-        if !self.environment.is_embedded() {
-            return None;
-        }
-        let Self { session, deck, view, .. } = self;
-        if action == PlaybackAction::NextPausePoint.into() {
-            let is_at_end = if let Some(deck) = deck {
-                deck.is_at_end(session)
-            } else {
-                let run = &mut session.runs.active;
-                // A remote cannot solve a task.
-                let next = run.find_next_pause_point();
-                run.has_open_task() && session.first_change.is_none()
-                    || matches!(next, NextPausePoint::NoneLeft | NextPausePoint::Never)
-            };
-            is_at_end.then_some("PageDown")
-        } else if action == PlaybackAction::PreviousPausePoint.into() {
-            let is_at_start = match deck {
-                Some(deck) => deck.is_at_start(session, view),
-                None => session.at_us() == 0,
-            };
-            is_at_start.then_some("PageUp")
-        } else {
-            None
         }
     }
 }
@@ -70,6 +39,7 @@ impl Workspace {
 mod tests {
     use super::*;
     use crate::test_support::workspace;
+    use crate::ui::effect::{Effect, Effects};
 
     #[test]
     fn host_gets_keys_only_beyond_either_end() {
@@ -79,14 +49,18 @@ mod tests {
             ("#deck=raft&slide=sources", [None, Some("PageDown")]),
             ("#scenario=minority-leader", [None, None]),
         ] {
-            let mut page = workspace(link);
-            let actions = [
-                Action::Playback(PlaybackAction::PreviousPausePoint),
-                Action::Playback(PlaybackAction::NextPausePoint),
-            ];
-            assert_eq!(actions.map(|it| page.key_for_host(it)), [None; 2], "{link}");
-            page.environment.host = Some(Host::Page);
-            assert_eq!(actions.map(|it| page.key_for_host(it)), expected, "{link}");
+            let passed_keys = |host| {
+                [PlaybackAction::PreviousPausePoint, PlaybackAction::NextPausePoint].map(|action| {
+                    let (mut page, mut fx) = (workspace(link), Effects::default());
+                    page.environment.host = host;
+                    page.perform_playback(action, &mut fx);
+                    ["PageUp", "PageDown"]
+                        .into_iter()
+                        .find(|key| fx.queue.contains(&Effect::PassKey(key)))
+                })
+            };
+            assert_eq!(passed_keys(None), [None; 2], "{link}");
+            assert_eq!(passed_keys(Some(Host::Page)), expected, "{link}");
         }
     }
 }

@@ -152,7 +152,7 @@ impl Workspace {
         self.session.end_comparison(fx);
         self.session.replace_active(run, fx);
         self.session.open_second_run(runs, fx);
-        self.session.player.stops_at_pause_points = true;
+        self.session.play_as_slide();
         Ok(())
     }
 }

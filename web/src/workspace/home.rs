@@ -89,7 +89,7 @@ mod tests {
         assert!(!workspace.is_home && workspace.view.is_simple());
         assert_eq!(workspace.pane().data.frame.faults[0].heal, format!("restart {leader}"));
 
-        workspace.session.continue_lesson(fx);
+        workspace.session.next_stop(fx);
         workspace.refresh(fx);
         assert_at_outcome(&workspace);
         let outcome = workspace.pane().run.simulation.outcome().unwrap();

@@ -1,60 +1,40 @@
 //! Handles the inputs about what is open, selected and explained.
 
-use playback::NextPausePoint;
 use view_model::Selection;
 
 use super::{Restart, Workspace};
 use crate::ports::focus;
 use crate::ui::effect::{Derived, Effect, Effects};
 use crate::ui::intent::{
-    Action, ComparisonAction, ComparisonIntent, DeckIntent, PlaybackAction, RunAction, RunIntent,
-    Tab, ToolAction, ViewAction, ViewIntent, WhyIntent,
+    Action, ComparisonAction, ComparisonIntent, DeckIntent, PageAction, QuestionAction, RunAction,
+    RunIntent, Tab, ToolAction, ViewAction, ViewIntent, WhyIntent,
 };
 
 impl Workspace {
-    /// What an action does at the playhead. A remote has no key that returns to the script, so
-    /// after the outcome of a fault its next press does.
+    /// What an action does here. A fault that is shown to an audience must not end up in the slide
+    /// that is being edited, so the whole talk is presented.
     pub(crate) fn meaning_of(&self, action: Action) -> Action {
-        let is_after_outcome = || {
-            self.is_off_script()
-                && self.pane().has_suspended_pause_point()
-                && self.pane().find_next_pause_point() == NextPausePoint::NoneLeft
-        };
-        let is_page_down = action == PlaybackAction::NextPausePoint.into();
-        if is_page_down && is_after_outcome() {
-            RunAction::BackToScript.into()
-        } else if is_page_down && self.talk().is_some() && !self.pane().has_pause_points() {
-            // The run of a slide loses its pause points in the workbench.
-            PlaybackAction::PlayPause.into()
-        } else if action == ViewAction::Lecture.into() && self.edited_index().is_some() {
-            // A fault that is shown to an audience must not end up in the slide.
+        let presents =
+            matches!(action, Action::View(ViewAction::Lecture) | Action::Page(PageAction::Present));
+        if presents && self.edited_index().is_some() {
             ToolAction::PresentDraft.into()
         } else {
             action
         }
     }
 
-    /// Lets a question, the host of an embed or the deck take an action that has its own meaning
-    /// there. Returns whether one did.
-    pub(crate) fn handle_in_story(&mut self, action: Action, fx: &mut Effects) -> bool {
-        if self.view.is_simple() && action.moves_between_stops() {
-            // The faults of a selected node would hide the choices of the next stop.
-            self.view.select(None, &mut self.session.runs.active, fx);
-        }
-        if self.handle_in_question(action, fx) {
-            return true;
-        }
-        if let Some(key) = self.key_for_host(action) {
-            fx.push(Effect::PassKey(key));
-            return true;
-        }
-        self.handle_in_deck(action, fx)
+    pub(crate) fn perform_question_action(&mut self, action: QuestionAction, fx: &mut Effects) {
+        self.clear_selection_for_stop(fx);
+        self.answers.perform(action, &mut self.session, self.deck.as_mut(), &mut self.view, fx);
     }
 
     pub(crate) fn perform_run_action(&mut self, action: RunAction, fx: &mut Effects) {
         match action {
-            // An open deck has taken it, and nothing else has slides.
-            RunAction::NextSlide => {}
+            RunAction::NextSlide => {
+                if let Some(deck) = &self.deck {
+                    self.enter_slide(deck.index + 1, fx);
+                }
+            }
             RunAction::ManualScheduling => self.restart(&Restart::ToggleClock, fx),
             RunAction::BackToScript => self.return_to_script(fx),
             RunAction::Restart => self.restart(&Restart::Same, fx),
@@ -63,7 +43,7 @@ impl Workspace {
                 self.restart(&Restart::Same, fx);
                 self.seek_first_caption(fx);
             }
-            RunAction::NewSeed => self.restart(&Restart::NextSeed, fx),
+            RunAction::NewSeed => self.restart_with_new_seed(fx),
             RunAction::PreviousRun => self.reopen_previous(fx),
         }
     }

@@ -1,36 +1,42 @@
-//! Where the reader can go from the playhead.
+//! The buttons that lead on from the playhead. The main one shows what [`Next`] is.
 
-use super::Workspace;
-use crate::features::navigation::{Context, Navigation};
+use view_model::{TaskState, WhatIf};
+
+use super::{Next, Workspace};
+use crate::features::deck::OpenDeck;
+use crate::features::navigation::{Context, Navigation, Progress};
 use crate::pane::run::Origin;
-use crate::ui::intent::{Action, DialogAction, PlaybackAction, QuestionAction, RunAction};
+use crate::ui::intent::{
+    Action, DialogAction, PlaybackAction, QuestionAction, RunAction, action_info,
+};
+
+/// The action and the label of a button.
+type Button = (Action, &'static str);
 
 impl Workspace {
     pub(crate) fn navigation(&self) -> Navigation {
-        let (session, pane, quiz) = (&self.session, self.pane(), self.quiz());
+        let pane = self.pane();
         let frame = &pane.data.panel_frame;
-        let question_action = quiz.main_action();
-        let has_script = self.deck.is_some() || !frame.script.is_empty();
-        let side_action = if question_action == Some(QuestionAction::RetryTask) {
-            quiz.is_answer_next().then_some(QuestionAction::ShowAnswer.into())
-        } else {
-            (self.is_off_script() && has_script).then_some(RunAction::BackToScript.into())
-        };
+        let what_if = self.leading_what_if();
+        let progress = self.progress(what_if);
+        let (main, side_actions) = self.buttons();
         let is_first_crash =
             catalog::home::is_first_crash(&pane.run.saved) && frame.faults.len() == 1;
         let is_slide = self.deck.is_some() || self.edited_slide.is_some();
         Navigation {
             frame: frame.clone(),
-            context: match &self.deck {
-                Some(deck) if deck.card().is_some() => Context::Card,
-                Some(_) => Context::Slide,
-                None => Context::Alone,
+            context: if self.is_card() {
+                Context::Card
+            } else if self.has_story() {
+                Context::Story
+            } else {
+                Context::Free
             },
-            is_playing: session.player.is_playing(),
-            slide_progress: self.deck.as_ref().and_then(|deck| deck.progress(session, frame)),
-            is_off_script: self.is_off_script(),
-            question_action,
-            side_action,
+            is_playing: self.session.player.is_playing(),
+            what_if,
+            progress,
+            main: (self.deck.is_some() || progress != Progress::NoStops).then_some(main),
+            side_actions,
             repair: pane
                 .run
                 .simulation
@@ -41,23 +47,116 @@ impl Workspace {
             offers_talk: self.is_off_script()
                 && !self.view.is_lecture
                 && !self.environment.is_embedded(),
-            at_end: self.action_at_end(),
         }
     }
 
-    fn action_at_end(&self) -> Action {
-        match &self.deck {
-            Some(deck) if deck.has_next_slide() => RunAction::NextSlide.into(),
-            // An embed stays with what its host has chosen.
-            _ if self.environment.is_embedded() => RunAction::StartAgain.into(),
-            Some(deck) if deck.is_own => DialogAction::DeckEditor.into(),
-            // Somebody's talk is no part of the course.
-            Some(deck) if !deck.is_built_in() => RunAction::StartAgain.into(),
-            // An author goes on to the next moment to speak about.
-            None if self.edited_slide.is_some() || self.pane().run.origin == Origin::Page => {
-                PlaybackAction::PlayPause.into()
-            }
-            Some(_) | None => DialogAction::Lessons.into(),
+    /// What-if mode, while its stops lead the way.
+    fn leading_what_if(&self) -> Option<WhatIf> {
+        let frame = &self.pane().data.panel_frame;
+        let what_if = frame.what_if.filter(|what_if| what_if.is_suspended)?;
+        // Without a story to return to, the run simply goes on after the outcome.
+        let is_over = what_if.is_finished() && frame.stops.here.is_none() && !self.has_story();
+        (!is_over && !self.is_card()).then_some(what_if)
+    }
+
+    fn progress(&self, what_if: Option<WhatIf>) -> Progress {
+        let frame = &self.pane().data.panel_frame;
+        let of_slide = self.deck.as_ref().and_then(|deck| deck.progress(&self.session, frame));
+        let (reached, count) = match (of_slide, what_if) {
+            _ if self.is_card() => return Progress::NoStops,
+            (Some((reached, count)), _) => (reached, Some(count)),
+            // The consequences of a fault have their own numbers.
+            (None, Some(WhatIf { reached, count, .. })) => (reached, count),
+            (None, None) if self.has_story() => (frame.stops.reached, frame.stops.count),
+            (None, None) => return Progress::NoStops,
+        };
+        match count {
+            None => Progress::Unknown,
+            Some(0) => Progress::NoStops,
+            Some(count) => Progress::At { reached, count },
         }
     }
+
+    /// The main button, and the actions of those beside it.
+    fn buttons(&self) -> (Button, Vec<Action>) {
+        let next = self.next();
+        let mut main = self.button_of(next);
+        let mut beside = Vec::new();
+        let has_task = self.pane().has_open_task() && !self.is_card();
+        let has_failed = has_task && self.pane().task_state() == Some(TaskState::Failed);
+        let has_script = self.deck.is_some() || !self.pane().data.frame.script.is_empty();
+        if self.is_off_script() && has_script && next != Next::Script && !has_failed {
+            beside.push(RunAction::BackToScript.into());
+        }
+        // A reader is there to solve a task, so the way past it moves aside. In the lecture view the
+        // main button stays what the remote does.
+        let leaves_task =
+            has_task && matches!(next, Next::Answer | Next::Slide(_) | Next::Lesson | Next::End);
+        if leaves_task && self.view.is_lecture {
+            beside.extend(has_failed.then_some(Action::from(QuestionAction::RetryTask)));
+            return (main, beside);
+        }
+        if leaves_task {
+            main = if has_failed {
+                labelled(QuestionAction::RetryTask)
+            } else {
+                self.play_button("Start")
+            };
+            beside
+                .extend((next == Next::Answer).then_some(Action::from(QuestionAction::ShowAnswer)));
+        }
+        if has_task && self.deck.as_ref().is_some_and(OpenDeck::has_next_slide) {
+            beside.push(RunAction::NextSlide.into());
+        }
+        (main, beside)
+    }
+
+    fn button_of(&self, next: Next) -> Button {
+        let label = match next {
+            Next::End => return self.button_at_end(),
+            Next::Stop if self.session.player.is_playing() => "Skip ahead",
+            Next::Stop => "Continue",
+            // The reader is meant to pick a choice first.
+            Next::Answer if self.quiz().choices().is_some_and(|choices| choices.is_open()) => {
+                "Continue"
+            }
+            Next::Answer => labelled(QuestionAction::ShowAnswer).1,
+            Next::Check => labelled(QuestionAction::CheckTask).1,
+            Next::Play if self.pane().has_open_task() => return self.play_button("Start"),
+            Next::Play | Next::Pause => return self.play_button("Play"),
+            Next::Script => labelled(RunAction::BackToScript).1,
+            Next::Slide(_) if self.is_card() => "Continue",
+            Next::Slide(_) | Next::Lesson => labelled(RunAction::NextSlide).1,
+        };
+        (PlaybackAction::NextPausePoint.into(), label)
+    }
+
+    /// What is offered after the last stop. No key does this, so that one press too many is harmless.
+    fn button_at_end(&self) -> Button {
+        match &self.deck {
+            None if !self.has_story() => self.play_button("Play on"),
+            // An embed stays with what its host has chosen.
+            _ if self.environment.is_embedded() => labelled(RunAction::StartAgain),
+            Some(deck) if deck.is_own => (DialogAction::DeckEditor.into(), "End the talk"),
+            // Somebody's talk is no part of the course.
+            Some(deck) if !deck.is_built_in() => labelled(RunAction::StartAgain),
+            // An author goes on to the next moment to speak about.
+            None if self.edited_slide.is_some() || self.pane().run.origin == Origin::Page => {
+                self.play_button("Play on")
+            }
+            Some(_) | None => (DialogAction::Lessons.into(), "More lessons"),
+        }
+    }
+
+    fn play_button(&self, label: &'static str) -> Button {
+        (
+            PlaybackAction::PlayPause.into(),
+            if self.session.player.is_playing() { "Pause" } else { label },
+        )
+    }
+}
+
+fn labelled(action: impl Into<Action>) -> Button {
+    let row = action_info(action);
+    (row.action, row.label)
 }

@@ -108,9 +108,11 @@ impl Workspace {
             _ if first.position.is_none() && !changes.alter(&own) => String::new(),
             (Some(0), _) => String::new(),
             (Some(stop), _) => format!("&stop={stop}"),
-            // "Back to the script" returns to this pause point.
-            (None, Some(passed @ 1..)) => format!("&pause={passed}{}", changes.encode()),
-            (None, Some(0) | None) => changes.encode(),
+            // "Back to the script" returns to this stop.
+            (None, Some(departure)) if 0 < departure.stop => {
+                format!("&{}{}", deck.place(&self.session), changes.encode())
+            }
+            (None, _) => changes.encode(),
         };
         let arrangement = match deck.slide().view {
             Some(view) => Some(self.arrangement()).filter(|shown| *shown != view),

@@ -149,8 +149,8 @@ mod tests {
         page.edit_protocol(fx);
         page.refresh(fx);
         assert_eq!(page.line_of_talk().map(|source| source.line), Some(5));
-        let page_down = page.meaning_of(PlaybackAction::NextPausePoint.into());
-        assert_eq!(page_down, PlaybackAction::PlayPause.into());
+        page.perform_playback(PlaybackAction::NextPausePoint, fx);
+        assert!(page.session.player.is_playing());
         page.return_to_talk(fx);
         assert_eq!(address(&page), slide);
         page.open_system("javascript", fx);

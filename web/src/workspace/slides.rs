@@ -8,16 +8,21 @@ use run_format::deck::{Content, Deck, NamedScenario, ShownCode, Slide, Table};
 
 use super::Workspace;
 use super::edited_slide::TalkPart;
-use crate::features::deck::{Cursor, OpenDeck, enclosing_deck};
+use crate::features::deck::{Cursor, OpenDeck};
 use crate::pane::run::{Origin, Run};
 use crate::ports::address::Host;
 use crate::ports::engine;
 use crate::ui::effect::{Derived, Effect, Effects};
-use crate::ui::intent::{Action, MainView, RunAction};
+use crate::ui::intent::MainView;
 
 impl Workspace {
     /// Opens a deck at a position, or else as a reader enters its first slide.
-    fn open_deck(&mut self, mut deck: Deck, mut cursor: Option<Cursor>, fx: &mut Effects) {
+    pub(super) fn open_deck(
+        &mut self,
+        mut deck: Deck,
+        mut cursor: Option<Cursor>,
+        fx: &mut Effects,
+    ) {
         self.replaced = Some(self.history_entry());
         let link = self.links.encoder.to_deck(&deck);
         allow_built_in_code(&deck);
@@ -33,6 +38,7 @@ impl Workspace {
         fx.push(Effect::Notify(None));
         self.deck = Some(OpenDeck::new(deck, link));
         self.edited_slide = None;
+        self.before_new_seed = None;
         // Where a slide begins depends on the level.
         self.choose_level(fx);
         let Self { deck: Some(deck), session, view, .. } = self else { return };
@@ -99,8 +105,9 @@ impl Workspace {
         }
         self.session.end_comparison(fx);
         self.session.replace_active(run, fx);
-        self.session.player.stops_at_pause_points = true;
-        second.map_or(Ok(()), |second| self.session.compare_with(second, fx))
+        let result = second.map_or(Ok(()), |second| self.session.compare_with(second, fx));
+        self.session.play_as_slide();
+        result
     }
 
     pub(crate) fn open_built_in_deck(&mut self, name: &str, fx: &mut Effects) {
@@ -151,6 +158,10 @@ impl Workspace {
 
     pub(crate) fn go_to_slide(&mut self, index: usize, fx: &mut Effects) {
         fx.push(Effect::CloseDialog);
+        self.enter_slide(index, fx);
+    }
+
+    pub(super) fn enter_slide(&mut self, index: usize, fx: &mut Effects) {
         if let Some(deck) = &mut self.deck {
             deck.enter(index, &mut self.session, &mut self.view, fx);
         }
@@ -160,27 +171,6 @@ impl Workspace {
         if let Some(deck) = &mut self.deck {
             deck.move_slider(index, &mut self.session, &mut self.view, fx);
         }
-    }
-
-    /// Lets the deck handle an action, and returns whether it did. In the lecture view, paging past
-    /// either end of a scenario continues in the built-in deck that contains it.
-    pub(crate) fn handle_in_deck(&mut self, action: Action, fx: &mut Effects) -> bool {
-        if action == RunAction::BackToScript.into()
-            && !self.is_off_script()
-            && let Some(slider) = self.deck.as_ref().and_then(OpenDeck::moved_slider)
-        {
-            self.move_slider(slider.runs.scripted, fx);
-            return true;
-        }
-        if self.view.is_lecture
-            && self.deck.is_none()
-            && let Some((deck, cursor)) = enclosing_deck(action, &self.session)
-        {
-            self.open_deck(deck, Some(cursor), fx);
-        }
-        self.deck
-            .as_mut()
-            .is_some_and(|deck| deck.handle(action, &mut self.session, &mut self.view, fx))
     }
 
     /// The open runs as a slide has them.

@@ -133,6 +133,8 @@ impl Workspace {
             workbench: None,
             talk: None,
             answers: Answers::default(),
+            answers_on_script: Answers::default(),
+            before_new_seed: None,
             view,
             is_home: launch.is_plain() && !environment.is_embedded(),
             strips: Strips::default(),

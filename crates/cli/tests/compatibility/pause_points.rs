@@ -91,10 +91,8 @@ fn stops_keep_their_numbers() {
     assert_equal_results(recorded("last_stop"), |fixture| {
         let link = slide_link(fixture, 0);
         let deck = linked_deck(&link);
-        let slide = &deck.slides[Target::find(&deck, &Place::parse(&link)).unwrap().slide];
         let mut sim = open(&deck, &link).unwrap();
-        let counter =
-            Counter::new(&Runs::of(slide).unwrap().unwrap(), &sim.frame(Window::default()));
+        let counter = Counter::new(&sim.frame(Window::default()));
         let expected = &fixture["last_stop"];
         counter.seek(&mut sim, usize::try_from(expected[0].as_u64().unwrap()).unwrap());
         [expected.clone(), json!([expected[0], moment(&sim)])]

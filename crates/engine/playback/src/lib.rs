@@ -85,6 +85,7 @@ mod script;
 mod simulation;
 mod split;
 pub mod spotlight;
+mod stops;
 #[cfg(test)]
 mod test_support;
 mod timeline;

@@ -121,7 +121,8 @@ impl NextPausePoint {
         }
     }
 
-    fn in_script(timeline: &Timeline, steps_max: u32) -> Self {
+    /// The same for the pause points of the script alone.
+    pub(crate) fn in_script(timeline: &Timeline, steps_max: u32) -> Self {
         let passed = timeline.playhead().run.pause_points().len();
         if let Some(known) = timeline.history().pause_points.get(passed) {
             return Self::At(known.at.0);

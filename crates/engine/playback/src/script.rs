@@ -81,10 +81,17 @@ impl<'a> ScriptProgress<'a> {
     }
 
     pub(crate) fn has_pause_point_left(self) -> bool {
-        let mut rest = self.run.actions().iter().zip(&self.saved.script).enumerate();
-        rest.any(|(index, (state, action))| {
-            state.is_open() && action.is_pause_point() && self.run.rescheduled(index).is_none()
-        })
+        self.next_pause_point().is_some()
+    }
+
+    /// The first action that is a pause point and is yet to come.
+    pub fn next_pause_point(self) -> Option<usize> {
+        crate::stops::open_pause_points(self.run, self.actions()).next()
+    }
+
+    /// The action and the position of the last pause point up to the playhead.
+    pub(crate) fn last_pause_point(self) -> Option<(usize, Moment)> {
+        Some((*self.run.pause_points().last()?, *self.passed.last()?))
     }
 
     /// The time after which no pause point is expected any more.

@@ -7,7 +7,7 @@ use protocol::{Micros, NodeId};
 use run_format::{Detail, SavedPosition, SavedRun, Suspension};
 use scene::{ActorId, Panel, Scene, Window};
 use system_api::SystemRef;
-use view_model::{EventLog, Frame, Outcome, Position, StepRecord, Topic, Waiting};
+use view_model::{EventLog, Frame, Outcome, Position, StepRecord, StopProgress, Topic, Waiting};
 
 use crate::command::Command;
 use crate::narration::{LookAhead, Narrator};
@@ -121,6 +121,21 @@ impl Simulation {
     /// The metrics of the run.
     pub fn metrics(&self) -> RunMetrics<'_> {
         RunMetrics::of(&self.timeline)
+    }
+
+    /// Where the playhead is among the stops of the run.
+    pub fn stops(&self) -> StopProgress {
+        crate::stops::progress(&self.timeline, &self.consequences)
+    }
+
+    /// The time of the next stop in microseconds, if that is one of what-if mode. It looks at most
+    /// `steps_max` steps ahead for a pause point that comes first.
+    pub fn next_generated_stop_us(&self, steps_max: u32) -> Option<u64> {
+        let (at_us, _) = self.captions().upcoming_stop()?;
+        let scripted = NextPausePoint::in_script(&self.timeline, steps_max);
+        let is_preceded =
+            matches!(scripted, NextPausePoint::At(scripted_us) if scripted_us <= at_us);
+        (!is_preceded).then_some(at_us)
     }
 
     /// The sentences at the playhead.
@@ -282,7 +297,8 @@ impl Simulation {
         });
     }
 
-    /// The times of the pause points that the user has added. A suspension keeps them.
+    /// The times of the pause points that the user has added. A fault suspends all other later ones,
+    /// even if an earlier suspension has kept them.
     pub const fn added_pause_points(&mut self) -> &mut Vec<u64> {
         &mut self.added_pause_points
     }
@@ -378,6 +394,7 @@ impl Simulation {
         let config = run.world().config();
         let script = self.script();
         let captions = self.captions();
+        let stops = self.stops();
         let mut scene = self.scene(window);
         scene.spotlight = captions.spotlight(captions.cue().as_ref(), &scene);
         Frame {
@@ -390,8 +407,9 @@ impl Simulation {
             is_bug_hidden: script.hidden_details().any(|it| *it == Detail::Bug),
             faults: self.faults().list(),
             script: frame::script(run, script.actions()),
+            stops,
             pause_point: script.pause_point_here(),
-            what_if: self.consequences.status(timeline),
+            what_if: self.consequences.status(timeline, stops.here),
             skipped: frame::skipped(run, timeline.script()),
             metrics: self.metrics().current(),
             violation: frame::violation(run),

@@ -21,11 +21,14 @@ use std::ops::ControlFlow;
 use std::rc::Rc;
 
 use run_format::SavedRun;
-use view_model::{Outcome, WhatIf};
+use system_api::Cluster;
+use verify::Run;
+use view_model::{Outcome, StopKind, WhatIf};
 
 use self::planner::{Plan, Planner, Progress};
 pub(crate) use self::stops::{StopPosition, Stops};
 pub(crate) use self::summary::{opening_note, reading, summary};
+use crate::replay::Moment;
 use crate::script::Departure;
 use crate::{OpensAt, ScriptProgress, Timeline};
 
@@ -43,6 +46,9 @@ pub struct Consequences {
     planner: Option<Box<Planner>>,
     stops: Stops,
     outcome: Option<Rc<Outcome>>,
+    /// See [`Plan::ending`].
+    ending: Option<Box<Run<Cluster>>>,
+    pause_points: Vec<Moment>,
 }
 
 /// What the stops are planned for.
@@ -121,6 +127,21 @@ impl Consequences {
         &self.stops
     }
 
+    /// Whether the interventions are an attempt at a task.
+    pub(crate) fn is_attempt(&self) -> bool {
+        self.subject.as_ref().is_some_and(|subject| subject.episode.departure.task.is_some())
+    }
+
+    /// The run at the outcome, once that is planned.
+    pub(crate) fn ending(&self) -> Option<&Run<Cluster>> {
+        self.ending.as_deref()
+    }
+
+    /// The pause points of the script that planning has passed.
+    pub(crate) fn pause_points(&self) -> &[Moment] {
+        &self.pause_points
+    }
+
     /// Pauses also at the stops of a compared run, or no longer if there is none.
     pub(crate) fn share_stops(&mut self, other: Option<&Self>) {
         self.stops.share(other.map(Self::stops));
@@ -139,7 +160,7 @@ impl Consequences {
                 subject: Some(Subject::new(timeline, episode.clone())),
                 planner: Some(Box::new((planning().start)(timeline, episode))),
                 stops: Stops::at_playhead(timeline),
-                outcome: None,
+                ..Self::default()
             };
         }
     }
@@ -151,8 +172,10 @@ impl Consequences {
             Some(ControlFlow::Break(plan)) => {
                 self.subject.as_mut().expect("a planner has a subject").has_failed = plan.is_none();
                 self.stops = plan.as_ref().map(Stops::of_plan).unwrap_or_default();
-                if let Some(Plan { outcome, is_reached: true }) = plan {
-                    self.outcome = Some(Rc::new(outcome));
+                if let Some(Plan { outcome, is_reached, ending, pause_points }) = plan {
+                    self.outcome = is_reached.then(|| Rc::new(outcome));
+                    self.ending = Some(Box::new(ending));
+                    self.pause_points = pause_points;
                 }
             }
             None => {}
@@ -161,13 +184,13 @@ impl Consequences {
     }
 
     /// See [`view_model::Frame::what_if`].
-    pub(crate) fn status(&self, timeline: &Timeline) -> Option<WhatIf> {
+    pub(crate) fn status(&self, timeline: &Timeline, here: Option<StopKind>) -> Option<WhatIf> {
         let script = ScriptProgress::of(timeline);
         let is_suspended = timeline.playhead().run.is_suspended();
         let reached = self.stops.reached(timeline.playhead().moment());
         let task = self.subject.as_ref().and_then(|it| it.episode.departure.task);
         let is_attempt = 0 < reached && task.is_some() && task == script.open_task();
-        let is_at_stop = self.stops.caption(timeline.playhead(), script).is_some();
+        let is_at_stop = matches!(here, Some(StopKind::Generated | StopKind::Attempt));
         let count = (!self.is_planning()).then(|| self.stops.len());
         (is_suspended || is_attempt).then_some(WhatIf { is_suspended, reached, count, is_at_stop })
     }

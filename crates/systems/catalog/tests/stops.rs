@@ -88,7 +88,7 @@ fn counter_numbers_generated_stops_from_the_start() {
 
     let mut walk = Walk::open(&runs).unwrap();
     assert_eq!(walk.start_at(650_000), None);
-    let counter = Counter::new(&runs, &walk.frame());
+    let counter = Counter::new(&walk.frame());
     assert_eq!(counter.read(&walk.frame()), (0, all.len() - 1));
     for (stop, number) in all[1..].iter().zip(1..) {
         assert_eq!(walk.next_stop().as_ref(), Some(stop));

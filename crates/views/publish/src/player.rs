@@ -1,7 +1,7 @@
 //! Plays a slide off screen, and draws its stops.
 
 use catalog::decks::stops::{Counter, Stop, Walk};
-use catalog::decks::{Runs, pause_points_reached, seek_cover, seek_pause_point, seek_time, topic};
+use catalog::decks::{Runs, pause_points_reached, seek_cover, seek_time, topic};
 use playback::Simulation;
 use render::layout;
 use render::svg::{Theme, paint, paint_figure, paint_screen};
@@ -166,9 +166,9 @@ impl SlidePlayer {
     }
 
     /// Goes to the first stop from this time on. Returns it with the counter of the slide.
-    pub(crate) fn first_stop(&mut self, start_us: u64) -> (Counter, Option<Stop>) {
+    pub fn first_stop(&mut self, start_us: u64) -> (Counter, Option<Stop>) {
         let at_start = self.walk.start_at(start_us);
-        let counter = Counter::new(&self.runs, &self.walk.frame());
+        let counter = Counter::new(&self.walk.frame());
         (counter, at_start.or_else(|| self.walk.next_stop()))
     }
 
@@ -193,11 +193,10 @@ impl SlidePlayer {
         self.view.unwrap_or_else(|| scripted_view(&self.runs.first, &self.walk.frame()))
     }
 
-    /// Goes on to the pause point of this number, counted from 1, and returns whether it is reached.
-    pub fn seek_pause_point(&mut self, number: usize) -> bool {
-        seek_pause_point(&mut self.walk.first, number);
-        let frame = self.walk.frame();
-        frame.pause_point.is_some() && number <= pause_points_reached(&frame).0
+    /// Goes to this time, and from there on to the stop that has this number in the run.
+    pub fn seek_stop(&mut self, start_us: u64, number: usize) {
+        self.walk.start_at(start_us);
+        while self.walk.first.stops().reached < number && self.walk.next_stop().is_some() {}
     }
 
     /// The picture of the run, or one for each run of a comparison.

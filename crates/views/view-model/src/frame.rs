@@ -50,6 +50,9 @@ pub struct Frame {
     /// The actions of the script, pending and done.
     #[serde(rename = "plan")]
     pub script: Vec<ScriptAction>,
+    /// Where the playhead is among the stops of the run.
+    #[serde(skip)]
+    pub stops: StopProgress,
     /// The index in the script of the pause point at the playhead, if any.
     #[serde(rename = "beat")]
     pub pause_point: Option<usize>,
@@ -81,6 +84,45 @@ pub struct Frame {
     /// most telling first. Their label names the node.
     #[serde(skip)]
     pub running_lines: Vec<SourceLine>,
+}
+
+/// The progress through all stops of a run: those of its script, and those that follow a fault.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct StopProgress {
+    /// The kind of the stop at the playhead, if it is at one.
+    pub here: Option<StopKind>,
+    /// The number of the last stop up to the playhead, or zero before the first.
+    pub reached: usize,
+    /// The number of all stops. None while the consequences of a fault are being planned.
+    pub count: Option<usize>,
+}
+
+/// Why a run waits at a position.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum StopKind {
+    /// The action of the script with this index is a pause point.
+    Scripted(usize),
+    /// It tells a fault, a consequence or the outcome.
+    Generated,
+    /// The same for an attempt at a task. It has no number, because the script goes on.
+    Attempt,
+    /// The compared run has a generated stop at this time.
+    Compared,
+}
+
+impl StopProgress {
+    /// Whether a stop comes after the playhead.
+    pub fn has_next(self) -> bool {
+        self.count.is_none_or(|count| self.reached < count)
+    }
+
+    /// The number of the last stop before the playhead, or zero if there is none.
+    pub const fn previous(self) -> usize {
+        match self.here {
+            Some(StopKind::Attempt) | None => self.reached,
+            Some(_) => self.reached.saturating_sub(1),
+        }
+    }
 }
 
 /// The progress through the *stops* of what-if mode: the user's interventions, their consequences,

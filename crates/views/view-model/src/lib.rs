@@ -30,7 +30,7 @@ pub use bug::Bug;
 pub use event_log::{EventLog, EventLogLine};
 pub use frame::{
     ActionStatus, ActiveFault, Frame, InvariantState, InvariantStatus, Narration, Position,
-    ScriptAction, Skipped, ViolationReport, WhatIf,
+    ScriptAction, Skipped, StopKind, StopProgress, ViolationReport, WhatIf,
 };
 pub use inspector::{
     CommandInput, Fact, FactGroup, Inspection, MenuAction, MenuGroup, Selection, SettingForm,

@@ -28,15 +28,19 @@ impl CaptionText {
         if let Some(verdict) = verdict {
             return Self::Verdict(verdict);
         }
-        // A pause point at time 0 has its own caption.
-        let has_caption = frame.pause_point.is_some()
-            || frame.what_if.is_some_and(|it| it.is_at_stop)
-            || frame.position.at_us == 0 && 0 < runs.active.pause_points_passed();
+        // The steps of time 0 follow a pause point there, whose caption still holds.
+        let has_caption =
+            frame.stops.here.is_some() || frame.position.at_us == 0 && 0 < frame.stops.reached;
         if let Some(deck) = deck
             && deck.is_at_slide_start(session)
             && !has_caption
         {
             return Self::SlideIntro(text(deck.title()), text(&deck.subtitle));
+        }
+        if session.player.is_between_stops(frame)
+            && let Some(lasting) = runs.active.run.simulation.captions().lasting_text()
+        {
+            return Self::Scripted(lasting.into(), text(&runs.active.run.saved.source));
         }
         if let Some(caption) = Self::of_outcomes(runs).or_else(|| Self::of_what_if(runs)) {
             return caption;

@@ -45,12 +45,10 @@ impl OpenDeck {
         let frame = &pane.data.frame;
         let reached = self.stops.read(frame).0;
         let (at_us, start_us) = (frame.position.at_us, self.slide().start_us);
-        let is_at_stop = frame.pause_point.is_some()
-            || frame.what_if.is_some_and(|what_if| what_if.is_at_stop && 0 < reached);
         let is_at_start = reached == 0
             && at_us == start_us
             && frame.position.step == pane.run.simulation.timeline().steps_until(start_us);
         // A link cannot name the pause points that a slide skips.
-        (is_at_start || is_at_stop && 0 < reached).then_some(reached)
+        (is_at_start || frame.stops.here.is_some() && 0 < reached).then_some(reached)
     }
 }

@@ -80,7 +80,7 @@ impl OpenDeck {
         if let Some(slider) = self.slider.as_mut().filter(|it| index < it.runs.values.len()) {
             slider.select(index);
             self.show(Cursor::start_of(self.index), session, view, fx);
-            session.continue_lesson(fx);
+            session.play_towards_stop();
         }
     }
 

@@ -30,7 +30,12 @@ fn position(workspace: &mut Workspace) -> String {
 }
 
 fn press(workspace: &mut Workspace, action: Action) -> String {
-    assert!(workspace.handle_in_deck(action, &mut Effects::default()), "{action:?}");
+    let fx = &mut Effects::default();
+    if let Action::Playback(action) = action {
+        workspace.perform_playback(action, fx);
+    } else if let Action::Run(action) = action {
+        workspace.perform_run_action(action, fx);
+    }
     position(workspace)
 }
 

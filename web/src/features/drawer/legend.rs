@@ -185,7 +185,7 @@ fn timeline() -> Html {
     html! {
         <>
             { for MARKS.map(mark_symbol).map(|(symbol, meaning)| text_row(symbol, meaning)) }
-            { text_row("○", "Pause point") }
+            { text_row("○", "Stop") }
             { row("", html! {
                 <rect class="timeline-alert" y="11" width="36" height="3" />
             }, "A metric is above its alert threshold") }

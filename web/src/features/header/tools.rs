@@ -13,7 +13,7 @@ use crate::ui::widgets::{Enabled, never_empty};
 /// The buttons that follow the menu in a wide header.
 const OF_HEADER: [Action; 3] = [
     Action::View(ViewAction::Details),
-    Action::View(ViewAction::Lecture),
+    Action::Page(PageAction::Present),
     Action::Dialog(DialogAction::Share),
 ];
 /// Each job has one entry, and none repeats a tab of Details or a button of Share.

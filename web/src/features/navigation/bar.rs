@@ -6,7 +6,7 @@ use view_model::ActiveFault;
 use yew::{Callback, Html, Properties, classes, function_component, html};
 
 use super::{Navigation, Progress, repair_button};
-use crate::ui::intent::{Intent, PlaybackAction, RunAction, ToolAction, action_info};
+use crate::ui::intent::{Intent, PlaybackAction, ToolAction, action_info};
 use crate::ui::widgets::{button, icon_button, on_action};
 
 /// The longest command that can be the label of a button.
@@ -34,7 +34,7 @@ pub(crate) fn Bar(props: &BarProps) -> Html {
         (None, None, None) => hint.clone(),
         (None, buttons, diagnosis) => html! { <>{ buttons }{ diagnosis.clone() }</> },
     };
-    let main = navigation.main_action();
+    let main = navigation.main;
     let (back, play) = (PlaybackAction::PreviousPausePoint, PlaybackAction::PlayPause);
     let can_pause = navigation.is_playing && main.is_some_and(|(action, _)| action != play.into());
     // A run without stops is only played and paused.
@@ -42,7 +42,7 @@ pub(crate) fn Bar(props: &BarProps) -> Html {
     html! {
         <footer class={classes!("bar", choice.is_some().then_some("has-choice"))}>
             <div class="bar-offers">{ offers }</div>
-            if navigation.main_action().is_some() {
+            if navigation.main.is_some() {
                 <button
                     type="button"
                     id="do-previous-pause-point"
@@ -55,7 +55,7 @@ pub(crate) fn Bar(props: &BarProps) -> Html {
                 </button>
             }
             <div class="bar-place">
-                { progress(navigation.progress()) }
+                { progress(navigation.progress) }
                 { children.clone() }
             </div>
             if can_pause { { icon_button(play, "Pause", "bar-pause", html! { <i /> }, intent) } }
@@ -66,7 +66,6 @@ pub(crate) fn Bar(props: &BarProps) -> Html {
 
 /// The other ways on from this stop, if it has any.
 fn side_buttons(navigation: &Navigation, intent: &Callback<Intent>) -> Option<Html> {
-    let main = navigation.main_action().map(|(action, _)| action);
     let mut buttons = Vec::new();
     if let Some(repair) = &navigation.repair {
         buttons.push(repair_of(&repair.command, repair.sentence.to_string(), intent));
@@ -76,12 +75,7 @@ fn side_buttons(navigation: &Navigation, intent: &Callback<Intent>) -> Option<Ht
     {
         buttons.push(repair_of(heal, format!("Heal: {text}"), intent));
     }
-    if let Some(action) = navigation.side_action.filter(|action| Some(*action) != main) {
-        buttons.push(button(action, "", intent));
-    }
-    if navigation.can_skip_task() {
-        buttons.push(button(RunAction::NextSlide, "", intent));
-    }
+    buttons.extend(navigation.side_actions.iter().map(|action| button(*action, "", intent)));
     if navigation.offers_talk && navigation.is_after_outcome() {
         buttons.push(button(ToolAction::AddToDeck, "quiet", intent));
     }

@@ -23,16 +23,24 @@ pub(crate) struct GuideProps {
 #[function_component]
 pub(crate) fn Guide(props: &GuideProps) -> Html {
     let GuideProps { navigation, intent, .. } = props;
-    if navigation.what_if().is_some() {
+    if navigation.what_if.is_some() {
         return html! {
             <div class="guide what-if">
                 { what_if_buttons(props) }
-                { stops(navigation, "Consequences", "Step ", intent) }
+                { stops(navigation, "Consequences", intent) }
             </div>
         };
     }
-    let has_stops = navigation.progress() != Progress::NoStops;
+    let has_stops = navigation.progress != Progress::NoStops;
     let is_card = navigation.context == Context::Card;
+    let can_undo = navigation.frame.can_undo && navigation.side_actions.is_empty();
+    let side_button = |action: &Action| {
+        button(
+            *action,
+            if *action == RunAction::NextSlide.into() { "wide-only" } else { "" },
+            intent,
+        )
+    };
     html! {
         <div class="guide">
             if let Some(name) = &props.selected {
@@ -46,18 +54,12 @@ pub(crate) fn Guide(props: &GuideProps) -> Html {
                     { format!("Inspect {name}") }
                 </button>
             }
-            if let Some(action) = navigation.side_action {
-                { button(action, "", intent) }
-            } else if navigation.frame.can_undo && !has_stops && !is_card {
-                { button(FaultAction::Undo, "", intent) }
-            }
-            if navigation.can_skip_task() {
-                { button(RunAction::NextSlide, "wide-only", intent) }
-            }
+            { for navigation.side_actions.iter().map(side_button) }
+            if can_undo && !has_stops && !is_card { { button(FaultAction::Undo, "", intent) } }
             if is_card { { previous_button("Previous slide", intent) } }
             if has_stops {
-                { stops(navigation, "Pause points", "Pause point ", intent) }
-            } else if let Some(main) = navigation.main_action() {
+                { stops(navigation, "Stops", intent) }
+            } else if let Some(main) = navigation.main {
                 { navigation.main_button(main, intent) }
             }
         </div>
@@ -83,9 +85,9 @@ fn what_if_buttons(GuideProps { navigation, shows_baseline, intent, .. }: &Guide
             if let Some(Repair { command, sentence }) = navigation.repair.clone() {
                 { repair_button("Repair".to_owned(), sentence.to_string(), command, intent) }
             }
-            if !navigation.has_story() {
+            if navigation.context == Context::Free {
                 { button(FaultAction::Undo, "wide-only", intent) }
-            } else if navigation.is_off_script && !navigation.is_after_outcome() {
+            } else if navigation.side_actions.contains(&back.into()) {
                 <button
                     type="button"
                     id="do-back-to-plan"
@@ -102,14 +104,9 @@ fn what_if_buttons(GuideProps { navigation, shows_baseline, intent, .. }: &Guide
     }
 }
 
-/// The main button with the number of the stop. `name` and `noun` are for screen readers.
-fn stops(
-    navigation: &Navigation,
-    name: &'static str,
-    noun: &'static str,
-    intent: &Callback<Intent>,
-) -> Html {
-    let number = match navigation.progress() {
+/// The main button with the number of the stop. `name` is for screen readers.
+fn stops(navigation: &Navigation, name: &'static str, intent: &Callback<Intent>) -> Html {
+    let number = match navigation.progress {
         Progress::At { reached, count } => format!("{reached}/{count}"),
         Progress::NoStops => "0/0".to_owned(),
         Progress::Unknown => "…".to_owned(),
@@ -117,8 +114,8 @@ fn stops(
     html! {
         <div class="pause-points" role="group" aria-label={name}>
             { previous_button(action_info(PlaybackAction::PreviousPausePoint).label, intent) }
-            <span class="pause-number"><span class="unseen">{ noun }</span>{ number }</span>
-            if let Some(main) = navigation.main_action() {
+            <span class="pause-number"><span class="unseen">{ "Stop " }</span>{ number }</span>
+            if let Some(main) = navigation.main {
                 { navigation.main_button(main, intent) }
             }
         </div>

@@ -1,6 +1,5 @@
 //! What is asked, answered or judged at the playhead.
 
-use playback::NextPausePoint;
 use run_format::Action as ScriptAction;
 use run_format::solution::{last_question, reveal_point};
 use view_model::{Task, TaskState};
@@ -8,13 +7,14 @@ use view_model::{Task, TaskState};
 use super::view::{Choices, Verdict, VerdictKind};
 use super::{Answers, Playhead};
 use crate::session::open_runs::OpenRuns;
-use crate::ui::intent::QuestionAction;
 
 /// The questions of the active run at its playhead, with the reader's answers.
 pub(crate) struct Quiz<'a> {
     pub(super) runs: &'a OpenRuns,
     /// Whether the run is on screen and paused. The run behind a title card is not.
     pub(super) is_paused: bool,
+    /// Whether the run is on its way to the verdict on a task.
+    pub(crate) is_checking: bool,
     pub(super) answers: Answers,
 }
 
@@ -112,23 +112,5 @@ impl Quiz<'_> {
             hint: hint.map(Into::into),
             ..verdict(VerdictKind::NotSolved, task.action, &reason)
         })
-    }
-
-    /// The action that replaces Continue, if an answer or the end of a task comes next.
-    pub(crate) fn main_action(&self) -> Option<QuestionAction> {
-        if self.paused_task(TaskState::Failed).is_some() {
-            return Some(QuestionAction::RetryTask);
-        }
-        if self.is_answer_next() && !self.choices().is_some_and(|it| it.is_open()) {
-            return Some(QuestionAction::ShowAnswer);
-        }
-        let is_attempted = self.paused_task(TaskState::Open).is_some()
-            && self.runs.active.run.simulation.script().has_attempt();
-        let runs = self.runs;
-        let has_stop_left = || {
-            runs.is_planning()
-                || matches!(runs.active.find_next_pause_point(), NextPausePoint::At(_))
-        };
-        (is_attempted && !has_stop_left()).then_some(QuestionAction::CheckTask)
     }
 }

@@ -13,7 +13,7 @@ use crate::test_support::workspace;
 use crate::ui::effect::Effects;
 use crate::ui::intent::{PlaybackAction, QuestionAction};
 use crate::ui::notice::Notice;
-use crate::workspace::Workspace;
+use crate::workspace::{Next, Workspace};
 
 const RUN: &str = r#"system = "raft"
 until = "3s"
@@ -64,14 +64,14 @@ fn choice_is_judged_after_outcome() {
     ] {
         let (mut workspace, mut fx) = at_pause_point(1);
         assert!(workspace.quiz().choices().unwrap().is_open());
-        assert!(!workspace.handle_in_question(PlaybackAction::NextPausePoint.into(), &mut fx));
+        assert_eq!(workspace.next(), Next::Stop);
         if let Some(choice) = pick {
             workspace.answers.pick(choice, &mut workspace.session, None, &mut fx);
         }
         assert_eq!(workspace.session.player.is_playing(), pick.is_some());
         workspace.session.seek(Seek::NextPausePoint, &mut fx);
         assert_eq!((verdict_kind(&mut workspace), workspace.quiz().choices()), (None, None));
-        assert!(workspace.handle_in_question(PlaybackAction::NextPausePoint.into(), &mut fx));
+        workspace.perform_playback(PlaybackAction::NextPausePoint, &mut fx);
         assert_eq!(verdict_kind(&mut workspace), Some(expected));
         assert_eq!(workspace.quiz().choices().unwrap().correct, Some(0));
     }
@@ -80,10 +80,10 @@ fn choice_is_judged_after_outcome() {
 #[test]
 fn answer_ends_when_playhead_moves() {
     let (mut workspace, mut fx) = at_pause_point(2);
-    workspace.handle_in_question(QuestionAction::ShowAnswer.into(), &mut fx);
-    assert!(workspace.handle_in_question(PlaybackAction::PreviousPausePoint.into(), &mut fx));
+    workspace.perform_question_action(QuestionAction::ShowAnswer, &mut fx);
+    workspace.perform_playback(PlaybackAction::PreviousPausePoint, &mut fx);
     assert_eq!(verdict_kind(&mut workspace), None);
-    workspace.handle_in_question(QuestionAction::ShowAnswer.into(), &mut fx);
+    workspace.perform_question_action(QuestionAction::ShowAnswer, &mut fx);
     for target in [Seek::NextPausePoint, Seek::PreviousPausePoint] {
         workspace.session.seek(target, &mut fx);
         assert_eq!(verdict_kind(&mut workspace), None);
@@ -98,7 +98,7 @@ fn question_asked_again_forgets_pick() {
         workspace.session.seek(target, &mut fx);
         workspace.refresh(&mut fx);
     }
-    workspace.handle_in_question(QuestionAction::ShowAnswer.into(), &mut fx);
+    workspace.perform_question_action(QuestionAction::ShowAnswer, &mut fx);
     assert_eq!(verdict_kind(&mut workspace), Some(VerdictKind::Answer));
 }
 
@@ -109,7 +109,7 @@ fn reopened_run_forgets_pick() {
     workspace.open(file::read(RUN).unwrap(), Origin::Page, &mut fx).unwrap();
     (0..2).for_each(|_| workspace.session.seek(Seek::NextPausePoint, &mut fx));
     workspace.refresh(&mut fx);
-    workspace.handle_in_question(QuestionAction::ShowAnswer.into(), &mut fx);
+    workspace.perform_question_action(QuestionAction::ShowAnswer, &mut fx);
     assert_eq!(verdict_kind(&mut workspace), Some(VerdictKind::Answer));
 }
 
@@ -122,10 +122,10 @@ fn retry_keeps_earlier_interventions() {
         (workspace(&format!("#{}", link::encode(&run))), Effects::default());
     (0..3).for_each(|_| workspace.session.seek(Seek::NextPausePoint, &mut fx));
     let start = workspace.pane().position().digest;
-    assert_eq!(workspace.quiz().main_action(), None);
+    assert_eq!(workspace.next(), Next::Play);
     workspace.session.inject("slow leader", &mut fx);
-    workspace.handle_in_question(QuestionAction::RetryTask.into(), &mut fx);
-    assert_eq!((workspace.pane().position().digest, workspace.quiz().main_action()), (start, None));
+    workspace.perform_question_action(QuestionAction::RetryTask, &mut fx);
+    assert_eq!((workspace.pane().position().digest, workspace.next()), (start, Next::Play));
     assert_eq!(workspace.pane().data.frame.pause_point, Some(2));
 }
 
@@ -134,13 +134,13 @@ fn failed_task_can_be_retried() {
     let (mut workspace, mut fx) = at_pause_point(3);
     let start = workspace.pane().position().digest;
     workspace.session.inject("crash follower", &mut fx);
-    workspace.handle_in_question(QuestionAction::CheckTask.into(), &mut fx);
+    workspace.perform_question_action(QuestionAction::CheckTask, &mut fx);
     assert_eq!(workspace.quiz().verdict().unwrap().hint.unwrap(), "Followers wait for heartbeats.");
-    assert_eq!(workspace.quiz().main_action(), Some(QuestionAction::RetryTask));
-    workspace.handle_in_question(QuestionAction::RetryTask.into(), &mut fx);
+    assert_eq!(workspace.navigation().main.unwrap().0, QuestionAction::RetryTask.into());
+    workspace.perform_question_action(QuestionAction::RetryTask, &mut fx);
     assert_eq!((verdict_kind(&mut workspace), workspace.pane().position().digest), (None, start));
     workspace.session.inject("crash leader", &mut fx);
-    workspace.handle_in_question(QuestionAction::CheckTask.into(), &mut fx);
+    workspace.perform_question_action(QuestionAction::CheckTask, &mut fx);
     assert_eq!(verdict_kind(&mut workspace), Some(VerdictKind::Solved));
 }
 
@@ -154,7 +154,8 @@ fn attempt_is_narrated_until_verdict() {
         let mut stops = 0;
         while verdict_kind(&mut workspace).is_none() {
             assert!(matches!(workspace.caption(), CaptionText::Attempt(..)), "{command}");
-            if !workspace.handle_in_question(PlaybackAction::NextPausePoint.into(), &mut fx) {
+            workspace.perform_playback(PlaybackAction::NextPausePoint, &mut fx);
+            if workspace.session.player.is_playing() {
                 workspace.session.seek(Seek::NextPausePoint, &mut fx);
             }
             stops += 1;
@@ -195,8 +196,8 @@ fn second_press_does_not_interrupt_check() {
     let fx = &mut Effects::default();
     // Every slice of the seek uses up the time of a frame.
     workspace.session.player.clock = || NOW_MS.replace(NOW_MS.get() + 1_000.0);
-    workspace.handle_in_question(QuestionAction::CheckTask.into(), fx);
+    workspace.perform_question_action(QuestionAction::CheckTask, fx);
     assert!(workspace.session.player.pending_seek.is_some());
-    assert!(workspace.handle_in_question(PlaybackAction::NextPausePoint.into(), fx));
+    workspace.perform_playback(PlaybackAction::NextPausePoint, fx);
     assert!(workspace.session.player.pending_seek.is_some());
 }

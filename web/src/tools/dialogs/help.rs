@@ -5,13 +5,14 @@ use yew::{Callback, Event, Html, Properties, function_component, html};
 use super::version::version_line;
 use crate::ports::events;
 use crate::ui::intent::{
-    ACTIONS, Action, ActionInfo, DialogAction, HelpSection, Intent, SingleKeys, ToolAction,
+    ACTIONS, Action, ActionInfo, Arrows, DialogAction, HelpSection, Intent, SingleKeys, ToolAction,
 };
 use crate::ui::widgets::on_action;
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct HelpProps {
     pub(crate) single_keys: SingleKeys,
+    pub(crate) arrows: Option<Arrows>,
     pub(crate) intent: Callback<Intent>,
 }
 
@@ -21,6 +22,10 @@ pub(crate) fn Help(props: &HelpProps) -> Html {
         let is_on = events::is_checked(&event);
         Intent::SingleKeys(if is_on { SingleKeys::On } else { SingleKeys::Off })
     });
+    let on_arrows = props.intent.reform(|event: Event| {
+        Intent::Arrows(if events::is_checked(&event) { Arrows::Stops } else { Arrows::Events })
+    });
+    let arrows_page = props.arrows == Some(Arrows::Stops);
     html! {
         <>
             <p>
@@ -30,6 +35,10 @@ pub(crate) fn Help(props: &HelpProps) -> Html {
             <label class="switch">
                 <input type="checkbox" checked={props.single_keys == SingleKeys::On} {onchange} />
                 { "Enable single-key shortcuts" }
+            </label>
+            <label class="switch">
+                <input type="checkbox" checked={arrows_page} onchange={on_arrows} />
+                { "Arrow keys move between stops and slides, except with all controls" }
             </label>
             { for HelpSection::ALL.into_iter().map(|it| section_view(it, &props.intent)) }
             <h3 class="panel-title">{ "Picture" }</h3>

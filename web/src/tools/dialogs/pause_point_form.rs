@@ -1,4 +1,4 @@
-//! The form "Add a pause here".
+//! The form "Add a stop here".
 
 mod insert;
 

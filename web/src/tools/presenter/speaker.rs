@@ -1,26 +1,26 @@
 //! The speaker window: notes, the answer, the next step with its picture, and a clock.
 
-use catalog::decks::pause_points_reached;
-use playback::NextPausePoint;
-use publish::player::{Picture, Room, SlidePlayer};
+use publish::player::Picture;
 use run_format::SavedRun;
-use run_format::deck::{Card, Content, Slide};
 use run_format::solution::{last_question, reveal_point};
-use view_model::{ActionStatus, ScriptAction};
+use view_model::ActionStatus;
 use yew::Callback;
 
-use crate::base::{ByAddress, round_to_u64};
-use crate::features::deck::OpenDeck;
+use super::preview;
+use crate::base::{ByAddress, round_to_u64, to_f64};
 use crate::pane::script::open_task;
 use crate::ports::files::image_url;
 use crate::ports::frames::now_ms;
 use crate::ports::keyboard::KeyPress;
 use crate::ports::popup::{Popup, Section};
+use crate::ports::storage::{StorageArea, Store};
 use crate::ui::intent::{
-    Action, DialogAction, Intent, PageAction, PlaybackAction, QuestionAction, RunAction,
-    action_info,
+    Action, DialogAction, Intent, PageAction, PlaybackAction, RunAction, action_info,
 };
-use crate::workspace::Workspace;
+use crate::workspace::{Next, Workspace};
+
+/// While the window is open, the tab's storage has the seconds on its clock.
+const CLOCK_KEY: &str = "synod.speaker";
 
 const PREVIEW_ID: &str = "speaker-preview";
 const SECTIONS: [Section; 7] = [
@@ -62,6 +62,8 @@ pub(crate) struct SpeakerWindow {
 struct Previewed {
     run: ByAddress<SavedRun>,
     next: Next,
+    /// The number of the last stop.
+    reached: usize,
     /// The step at the playhead, if the presenter has changed the run.
     changed_step: Option<u64>,
 }
@@ -70,7 +72,10 @@ impl SpeakerWindow {
     /// Closes the previous window, and opens one that continues its clock. `None` if the browser
     /// blocks pop-ups.
     pub(super) fn open(remote: Remote, previous: Option<Self>) -> Option<Self> {
-        let opened_ms = previous.map_or_else(now_ms, |window| window.opened_ms);
+        let opened_ms = now_ms() - 1_000.0 * to_f64(Self::stored_seconds().unwrap_or(0));
+        drop(previous);
+        // A window that is blocked is not tried again after each reload.
+        StorageArea::Session.remove(CLOCK_KEY);
         let Remote { intent, on_key, on_tick } = remote;
         let buttons = BUTTONS.map(|(action, label)| {
             (action_info(action).id, label, intent.reform(move |()| Intent::Do(action)))
@@ -79,12 +84,18 @@ impl SpeakerWindow {
         Some(Self { popup, opened_ms, previewed: None })
     }
 
+    /// The seconds on the clock of the open window, also after a reload.
+    pub(super) fn stored_seconds() -> Option<u64> {
+        StorageArea::Session.read(CLOCK_KEY)?.parse().ok()
+    }
+
     pub(super) fn is_closed(&self) -> bool {
         self.popup.is_closed()
     }
 
     pub(super) fn update(&mut self, workspace: &mut Workspace, on_screen: String) {
         let seconds = round_to_u64((now_ms() - self.opened_ms) / 1_000.0);
+        StorageArea::Session.write(CLOCK_KEY, &seconds.to_string());
         let clock = format!("{}:{:02}", seconds / 60, seconds % 60);
         let (slide, notes) = match &workspace.deck {
             Some(deck) => (
@@ -93,13 +104,13 @@ impl SpeakerWindow {
             ),
             None => (workspace.title().to_owned(), String::new()),
         };
-        let answer = answer(workspace).filter(|_| !has_card(workspace)).unwrap_or_default();
-        let next = Next::of(workspace);
-        let texts = [slide, clock, on_screen, answer, next.text(workspace), notes];
+        let answer = answer(workspace).filter(|_| !workspace.is_card()).unwrap_or_default();
+        let next = workspace.next();
+        let texts = [slide, clock, on_screen, answer, preview::text(next, workspace), notes];
         for (section, text) in SECTIONS.iter().zip(texts) {
             self.popup.write(section.id, &text);
         }
-        if !workspace.session.player.is_busy() {
+        if !workspace.session.is_busy() {
             self.preview(next, workspace);
         }
     }
@@ -107,13 +118,20 @@ impl SpeakerWindow {
     fn preview(&mut self, next: Next, workspace: &mut Workspace) {
         let (run, frame) = (workspace.pane().run.saved.clone(), &workspace.pane().data.frame);
         let changed_step = frame.can_undo.then_some(frame.position.step);
-        let previewed = Some(Previewed { run, next, changed_step });
+        let previewed = Some(Previewed { run, next, reached: frame.stops.reached, changed_step });
         if self.previewed != previewed {
             self.previewed = previewed;
             let urls = |it: &Picture| it.images.iter().map(|svg| image_url(svg)).collect();
-            let columns: Vec<_> = next.pictures(workspace).iter().flatten().map(urls).collect();
+            let columns: Vec<_> =
+                preview::pictures(next, workspace).iter().flatten().map(urls).collect();
             self.popup.draw(PREVIEW_ID, &columns);
         }
+    }
+}
+
+impl Drop for SpeakerWindow {
+    fn drop(&mut self) {
+        StorageArea::Session.remove(CLOCK_KEY);
     }
 }
 
@@ -121,14 +139,18 @@ impl SpeakerWindow {
 fn answer(workspace: &Workspace) -> Option<String> {
     let pane = workspace.pane();
     let (script, frame) = (pane.run.simulation.script().actions(), &pane.data.frame);
-    // The script's answer is about another run.
-    if frame.what_if.is_some_and(|it| it.is_suspended) {
-        return None;
-    }
-    let mut points = (0..script.len()).filter(|index| script[*index].is_pause_point());
-    let reached = points.nth(pane.pause_points_passed().checked_sub(1)?)?;
+    let reached = frame
+        .script
+        .iter()
+        .rposition(|action| action.pause_point && matches!(action.state, ActionStatus::Done(_)))?;
     let question = last_question(script, reached)?;
-    let is_open = reveal_point(script, question).is_some_and(|index| reached <= index);
+    // An answer that a fault has suspended is about another run.
+    let is_open = reveal_point(script, question).is_some_and(|index| {
+        let is_ahead = reached < index
+            && frame.script[index].pause_point
+            && frame.script[index].state != ActionStatus::Suspended;
+        is_ahead || frame.pause_point == Some(index)
+    });
     let solution = &script[question].solution;
     let choice = solution.correct.zip(solution.correct_choice());
     let lines = [
@@ -138,120 +160,4 @@ fn answer(workspace: &Workspace) -> Option<String> {
     ];
     (is_open || open_task(frame).is_some())
         .then(|| lines.into_iter().flatten().collect::<Vec<_>>().join("\n"))
-}
-
-/// What the next press of Page Down leads to.
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Next {
-    Answer,
-    /// The pause point with this number, counted from 1.
-    PausePoint(usize),
-    /// The stop of what-if mode at this time, in microseconds.
-    Stop(u64),
-    /// The verdict on a task that is not solved yet.
-    Check,
-    /// Nothing, because only a return to the script goes on from the outcome.
-    Return,
-    /// The slide with this index.
-    Slide(usize),
-    End,
-}
-
-impl Next {
-    fn of(workspace: &Workspace) -> Self {
-        let (deck, frame) = (workspace.deck.as_ref(), &workspace.pane().data.frame);
-        let (reached, count) = pause_points_reached(frame);
-        let count =
-            count - frame.script.iter().filter(|it| it.pause_point && is_suspended(it)).count();
-        let skips_task = deck.is_some() && open_task(frame).is_some() && !frame.can_undo;
-        let slide = deck
-            .and_then(|deck| Some(deck.index + 1).filter(|index| *index < deck.deck.slides.len()));
-        let session = &workspace.session;
-        let stop_us =
-            workspace.pane().run.simulation.captions().upcoming_stop().map(|(at_us, _)| at_us);
-        if workspace.quiz().is_answer_next() {
-            Self::Answer
-        } else if let Some(at_us) = stop_us
-            .filter(|it| session.runs.active.find_next_pause_point() == NextPausePoint::At(*it))
-        {
-            Self::Stop(at_us)
-        } else if workspace.quiz().main_action() == Some(QuestionAction::CheckTask) {
-            Self::Check
-        } else if session.runs.active.has_suspended_pause_point()
-            && workspace.is_off_script()
-            && reached == count
-        {
-            Self::Return
-        } else if reached < count && !skips_task && !has_card(workspace) {
-            Self::PausePoint(reached + 1)
-        } else {
-            slide.map_or(Self::End, Self::Slide)
-        }
-    }
-
-    fn text(self, workspace: &Workspace) -> String {
-        let script = workspace.pane().data.frame.script.iter();
-        let mut points = script.filter(|it| it.pause_point && !is_suspended(it));
-        let text = match self {
-            Self::Answer => None,
-            Self::Stop(at_us) => {
-                let panes = workspace.session.runs.in_order();
-                let stops =
-                    panes.iter().filter_map(|pane| pane.run.simulation.captions().upcoming_stop());
-                stops
-                    .filter(|(it, _)| *it == at_us)
-                    .find_map(|(_, caption)| Some(caption?.headline.into()))
-            }
-            Self::Check => Some("The verdict on the task".to_owned()),
-            Self::Return => Some("This is the outcome. Go back to the script".to_owned()),
-            Self::PausePoint(number) => points.nth(number - 1).and_then(|it| {
-                [&it.question, &it.caption].into_iter().find(|text| !text.is_empty()).cloned()
-            }),
-            Self::Slide(index) => {
-                workspace.deck.as_ref().map(|deck| format!("Next slide: {}", deck.titles[index]))
-            }
-            Self::End => Some("The end".to_owned()),
-        };
-        text.unwrap_or_else(|| "The answer".to_owned())
-    }
-
-    /// The pictures of the next stop. An answer has those of the playhead, and a card its figure.
-    fn pictures(self, workspace: &mut Workspace) -> Option<Vec<Picture>> {
-        let (slide, number) = match self {
-            Self::Check | Self::Return | Self::End => return None,
-            Self::Stop(at_us) => (Slide { start_us: at_us, ..open_slide(workspace) }, 0),
-            Self::Slide(index) => (workspace.deck.as_ref()?.deck.slides[index].clone(), 0),
-            Self::Answer => (open_slide(workspace), workspace.pane().pause_points_passed()),
-            Self::PausePoint(number) => (open_slide(workspace), number),
-        };
-        (super::drawing()?.preview)(&slide, number)
-    }
-}
-
-pub(super) fn preview(slide: &Slide, number: usize) -> Option<Vec<Picture>> {
-    if let Content::Card(Card { figure, .. }) = slide.content {
-        let images = vec![crate::features::deck::figure::document(figure?)];
-        return Some(vec![Picture { label: String::new(), images }]);
-    }
-    let mut player = SlidePlayer::open(slide)?;
-    catalog::decks::seek_time(player.simulation(), slide.start_us);
-    (number == 0 || player.seek_pause_point(number)).then(|| player.pictures(Room::PRINT))
-}
-
-fn is_suspended(action: &ScriptAction) -> bool {
-    action.state == ActionStatus::Suspended
-}
-
-fn has_card(workspace: &Workspace) -> bool {
-    workspace.deck.as_ref().and_then(OpenDeck::card).is_some()
-}
-
-/// The open runs as a slide, with the presenter's changes.
-fn open_slide(workspace: &mut Workspace) -> Slide {
-    match &workspace.deck {
-        Some(deck) if !workspace.is_off_script() && deck.moved_slider().is_none() => {
-            deck.slide().clone()
-        }
-        Some(_) | None => workspace.current_slide(),
-    }
 }

@@ -36,16 +36,3 @@ actions! {
     Tool(ToolAction),
     Page(PageAction),
 }
-
-impl Action {
-    /// Whether it leads to another stop, as Back and Continue do.
-    pub(crate) const fn moves_between_stops(self) -> bool {
-        use PlaybackAction::{Continue, NextPausePoint, PreviousPausePoint};
-        matches!(
-            self,
-            Self::Playback(Continue | NextPausePoint | PreviousPausePoint)
-                | Self::Run(RunAction::BackToScript)
-                | Self::Question(_)
-        )
-    }
-}

@@ -99,7 +99,7 @@ impl Field {
     }
 }
 
-/// The form "Add a pause here", as typed.
+/// The form "Add a stop here", as typed.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub(crate) struct NewPausePoint {
     pub(crate) caption: String,

@@ -11,6 +11,7 @@ pub(crate) enum PageAction {
     Theme,
     FullScreen,
     Escape,
+    Present,
     StartPresenting,
     Blank,
     Speaker,
@@ -23,4 +24,11 @@ pub(crate) enum SingleKeys {
     On,
     /// Shortcuts with Ctrl, the arrows, Space and Escape still work.
     Off,
+}
+
+/// What the arrow keys move between in the simple player.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Arrows {
+    Stops,
+    Events,
 }

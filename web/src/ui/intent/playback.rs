@@ -14,7 +14,6 @@ pub(crate) enum PlaybackAction {
     GoToEnd,
     NextPausePoint,
     PreviousPausePoint,
-    Continue,
 }
 
 /// An input that names a moment, a speed or a branch.

@@ -7,7 +7,7 @@ use yew::{AttrValue, Callback, Html, Properties, function_component, html, use_s
 
 use super::{LoadError, Notice};
 use crate::base::ByAddress;
-use crate::ui::intent::{DialogAction, Intent, RunIntent};
+use crate::ui::intent::{Arrows, DialogAction, Intent, RunIntent};
 use crate::ui::widgets::{Enabled, button_without_id, never_empty, open_link_on_submit};
 
 #[derive(Properties, PartialEq)]
@@ -17,7 +17,8 @@ pub(crate) struct NoticesProps {
     pub(crate) divergence: Option<String>,
     /// The banner of [`Warnings`], if there are any.
     pub(crate) warnings: Html,
-    pub(crate) is_seeking: bool,
+    /// What the user is waiting for, if anything.
+    pub(crate) wait: Option<&'static str>,
     pub(crate) intent: Callback<Intent>,
 }
 
@@ -26,7 +27,7 @@ pub(crate) fn Notices(props: &NoticesProps) -> Html {
     let intent = &props.intent;
     html! {
         <div class="notices" role="region" aria-label="Notices" aria-live="polite">
-            if props.is_seeking { <p class="notice toast">{ "Seeking… Press Esc to stop" }</p> }
+            if let Some(wait) = props.wait { <p class="notice toast">{ wait }</p> }
             if let Some(divergence) = &props.divergence {
                 <p class="notice is-doubt">
                     <b>{ "This version replays the run differently. " }</b>
@@ -40,6 +41,7 @@ pub(crate) fn Notices(props: &NoticesProps) -> Html {
                 Some(Notice::Text(text)) => toast(text, intent),
                 Some(Notice::AuthorNote(note)) => author_note(note, intent),
                 Some(Notice::Diverged(sentence)) => diverged(sentence, intent),
+                Some(Notice::ArrowChoice) => arrow_choice(intent),
                 Some(Notice::LoadFailed(error)) => open_error(error, intent),
             } }
         </div>
@@ -81,6 +83,20 @@ fn dismiss(intent: &Callback<Intent>) -> Html {
 
 fn toast(text: &AttrValue, intent: &Callback<Intent>) -> Html {
     html! { <div class="notice toast"><p>{ text.clone() }</p>{ dismiss(intent) }</div> }
+}
+
+fn arrow_choice(intent: &Callback<Intent>) -> Html {
+    let button = |arrows, class: &'static str, label: &'static str| {
+        let onclick = intent.reform(move |_| Intent::Arrows(arrows));
+        html! { <button type="button" {class} {onclick}>{ label }</button> }
+    };
+    html! {
+        <div class="notice toast">
+            <p>{ "What should the arrow keys move between?" }</p>
+            { button(Arrows::Stops, "button small primary", "Stops and slides") }
+            { button(Arrows::Events, "button small", "Single events") }
+        </div>
+    }
 }
 
 /// The note in a link or file. It is marked as a quotation, because it is untrusted.

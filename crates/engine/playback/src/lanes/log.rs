@@ -57,6 +57,11 @@ impl LaneLog {
         }
     }
 
+    /// The last fault up to this step that is no repair.
+    pub(crate) fn last_fault(&self, step: u64) -> Option<&Injection> {
+        self.injections.iter().rfind(|injection| injection.step <= step && !injection.is_repair)
+    }
+
     /// Forgets what came after this moment.
     pub(crate) fn truncate(&mut self, here: Moment) {
         self.ended.truncate(self.ended.partition_point(|(step, ..)| *step <= here.step));

@@ -1,6 +1,7 @@
 //! The sentences at the playhead: the narration, and the cue that directs the spotlight.
 
 use protocol::Micros;
+use run_format::solution::{last_question, reveal_point};
 use run_format::{Action, Focus};
 use scene::{Scene, Spotlight};
 use sim::{Choice, Sentence, World, sentence};
@@ -9,6 +10,7 @@ use verify::ActionState;
 use view_model::{Narration, NoteText, Weight};
 
 use crate::faults::Sentences;
+use crate::lanes::LaneLog;
 use crate::spotlight::{self, Cue};
 use crate::timeline::event_buffer::EventKind;
 use crate::timeline::playhead::Playhead;
@@ -33,6 +35,7 @@ pub struct Captions<'a> {
     playhead: &'a Playhead,
     script: ScriptProgress<'a>,
     stops: &'a Stops,
+    lanes: &'a LaneLog,
     /// The focus of the pause points that have none of their own.
     focus: Option<&'a Vec<Focus>>,
 }
@@ -43,6 +46,7 @@ impl<'a> Captions<'a> {
             playhead: timeline.playhead(),
             script: ScriptProgress::of(timeline),
             stops,
+            lanes: &timeline.history().lanes,
             focus: timeline.saved().presentation.focus.as_ref(),
         }
     }
@@ -51,6 +55,42 @@ impl<'a> Captions<'a> {
     /// key event, or a caption of the script if that is newer.
     pub fn narration(&self) -> Narration {
         self.with_state(self.news())
+    }
+
+    /// What an audience last read at the pause point that playback has left: the answer, the question
+    /// or the caption. It stays, so that no older caption returns. None once something newer is told.
+    pub fn lasting_text(&self) -> Option<String> {
+        let Playhead { run, at: now, .. } = self.playhead;
+        let here = self.playhead.moment();
+        let actions = self.script.actions();
+        let (index, paused) = self.script.last_pause_point()?;
+        let has_later_caption = (index + 1..actions.len()).any(|later| {
+            let is_done = matches!(run.actions()[later], ActionState::Done(_));
+            is_done && !actions[later].caption.is_empty() && run.rescheduled(later).is_none()
+        });
+        let has_later_stop = self.stops.reached(paused) < self.stops.reached(here);
+        let lasts = self.script.has_pause_point_left()
+            || self.stops.next(here).is_some()
+            || !run.is_suspended() && now.0 <= paused.at.0 + CAPTION_US;
+        if has_later_caption || has_later_stop || !lasts || actions[index].is_task() {
+            return None;
+        }
+        if let Some(question) = last_question(actions, index)
+            && reveal_point(actions, question) == Some(index)
+        {
+            return actions[question].solution.explanation().map(str::to_owned);
+        }
+        if actions[index].question.is_empty() {
+            // A script that goes on has this caption in its narration.
+            return run.is_suspended().then(|| actions[index].caption.clone());
+        }
+        Some(match self.lanes.last_fault(here.step) {
+            // The question is about this fault, so the audience has to be told when it strikes.
+            Some(fault) if paused.step < fault.step && !fault.label.nodes().is_empty() => {
+                fault.label.clone().finished().into()
+            }
+            _ => actions[index].question.clone(),
+        })
     }
 
     /// What the narration tells, apart from the state.

@@ -15,8 +15,13 @@ use crate::replay::{Moment, Unobserved};
 
 impl Timeline {
     /// Runs a command at the playhead. If that is in the past, the rest is kept as a branch.
-    /// `suspension` applies unless the script is suspended already.
+    /// If the script is suspended already, `suspension` only decides which pause points still come.
     pub(crate) fn intervene(&mut self, command: Command, suspension: Option<Suspension>) {
+        if let Some(suspension) = &suspension
+            && self.playhead.run.is_suspended()
+        {
+            self.keep_only(&suspension.kept_us);
+        }
         let run = &self.playhead.run;
         let earlier = self.script.suspension.clone().filter(|_| run.is_suspended());
         let done = run.interventions_done();
@@ -44,6 +49,25 @@ impl Timeline {
         self.branches.undone.clear();
         self.apply_interventions();
         self.show_captions(pause_points);
+    }
+
+    /// From the playhead on, leaves out the pause points that the suspension keeps, except these.
+    fn keep_only(&mut self, kept_us: &[u64]) {
+        let here = self.playhead.moment();
+        let Some(suspension) = &mut Rc::make_mut(&mut self.script).suspension else { return };
+        let count = suspension.kept_us.len();
+        suspension.kept_us.retain(|at_us| *at_us < here.at.0 || kept_us.contains(at_us));
+        if suspension.kept_us.len() == count {
+            return;
+        }
+        // The run reads the list as it is suspended, so it plays the same steps again from there.
+        let Suspension { at_us, nth, .. } = *suspension;
+        let reported = self.violation_reported;
+        self.return_to(at_us, nth);
+        self.rewind(here.step);
+        self.move_playhead(here.at);
+        self.show_captions(usize::MAX);
+        self.violation_reported = reported;
     }
 
     /// Removes the last intervention, and goes to where it was made.

@@ -7,13 +7,15 @@ use std::ops::ControlFlow;
 
 use protocol::Micros;
 use run_format::ClockMode;
+use system_api::Cluster;
+use verify::Run;
 use view_model::{Lanes, Outcome};
 
 use super::findings::{Fork, Runs};
 use super::record::{Goal, Record, Recorder};
 use super::{Episode, actions, round_trips_us, settling, steps_max};
 use crate::host::ProgramClock;
-use crate::replay::Replay;
+use crate::replay::{Moment, Replay};
 use crate::{ScriptProgress, StopReason, Timeline};
 
 /// The time that is played after the last intervention, unless thrice the script's length is more.
@@ -32,6 +34,9 @@ pub(super) struct Plan {
     /// False if a task is solved or has run out before the outcome, or if time stands still. Only
     /// its findings are told then.
     pub(super) is_reached: bool,
+    /// The run at the outcome, and the pause points of the script on the way there.
+    pub(super) ending: Run<Cluster>,
+    pub(super) pause_points: Vec<Moment>,
 }
 
 /// A plan in the making.
@@ -177,7 +182,12 @@ impl Planner {
                 let is_task_over = self.episode.departure.task.is_some()
                     && (goal.is_reached(&ahead.run) || self.horizon.0 < settled_us);
                 let is_reached = !is_task_over && self.clock_mode != ClockMode::Stopped;
-                return ControlFlow::Break(Some(Plan { outcome, is_reached }));
+                return ControlFlow::Break(Some(Plan {
+                    outcome,
+                    is_reached,
+                    ending: ending.run.clone(),
+                    pause_points: ending.pause_points.clone(),
+                }));
             }
         };
         ControlFlow::Continue(Self { current, origin: Some(origin), ..self })

@@ -26,6 +26,8 @@ pub(super) struct Record {
     pub(super) notes: Vec<Finding>,
     /// The highest key note of each step that has changed a lane.
     pub(super) notes_at_changes: Vec<Finding>,
+    /// Where the script has paused since the recording began.
+    pub(super) pause_points: Vec<Moment>,
     /// The time of the last intervention or command, in microseconds.
     pub(super) last_action_us: u64,
     /// Whether the limit on steps or the solution of a task has ended it.
@@ -40,6 +42,9 @@ pub(super) struct Recorder {
     notes: Vec<Finding>,
     notes_at_changes: Vec<Finding>,
     last_action_us: u64,
+    pause_points: Vec<Moment>,
+    /// The number of pause points before the recording.
+    earlier_pause_points: usize,
     /// The index of the first intervention that is recorded.
     first_intervention: usize,
     /// The interventions of the latest instant that has any.
@@ -84,6 +89,8 @@ impl Recorder {
             notes: Vec::new(),
             notes_at_changes: Vec::new(),
             last_action_us: 0,
+            pause_points: Vec::new(),
+            earlier_pause_points: run.pause_points().len(),
             first_intervention,
             simultaneous: Vec::new(),
             interventions_done: run.interventions_done(),
@@ -112,6 +119,7 @@ impl Recorder {
             run: run.clone(),
             lanes: self.lanes.lanes(world.config(), Moment { step: world.steps(), at }),
             actions: self.actions,
+            pause_points: self.pause_points,
             notes: self.notes,
             notes_at_changes: self.notes_at_changes,
             last_action_us: self.last_action_us,
@@ -195,6 +203,8 @@ impl Observer for Recorder {
             self.add_notes(run, step, seen.events);
         }
         self.interventions_done = run.interventions_done();
+        self.pause_points
+            .resize(run.pause_points().len() - self.earlier_pause_points, seen.moment());
         self.now = seen.advance.at();
         let is_over = self.goal.is_reached(run) || self.last_step <= world.steps();
         is_over.then_some(StopReason::Reached)

@@ -47,7 +47,7 @@ impl Stops {
     }
 
     /// A stop at each finding, and one at the outcome.
-    pub(super) fn of_plan(Plan { outcome, is_reached }: &Plan) -> Self {
+    pub(super) fn of_plan(Plan { outcome, is_reached, .. }: &Plan) -> Self {
         let findings = outcome.stops().into_iter();
         let mut stops: Vec<Stop> = findings
             .map(|(finding, caption)| Stop::new(finding.at_us, finding.step, caption))
@@ -60,6 +60,10 @@ impl Stops {
 
     pub(super) const fn len(&self) -> usize {
         self.0.len()
+    }
+
+    pub(crate) fn positions(&self) -> impl Iterator<Item = StopPosition> {
+        self.0.iter().map(|stop| stop.position)
     }
 
     /// Replaces the stops that come from a compared run.
@@ -75,7 +79,7 @@ impl Stops {
     }
 
     /// The number of stops up to this moment.
-    pub(super) fn reached(&self, here: Moment) -> usize {
+    pub(crate) fn reached(&self, here: Moment) -> usize {
         self.0.partition_point(|stop| stop.position.is_reached(here))
     }
 
@@ -131,7 +135,7 @@ impl StopPosition {
         self.at <= here.at && self.step.is_none_or(|step| step <= here.step)
     }
 
-    fn is_at(self, here: Moment) -> bool {
+    pub(crate) fn is_at(self, here: Moment) -> bool {
         self.at == here.at && self.step.is_none_or(|step| step == here.step)
     }
 }

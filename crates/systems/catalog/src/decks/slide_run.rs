@@ -3,11 +3,10 @@
 use playback::OpensAt;
 use run_format::SavedRun;
 use run_format::deck::{Deck, Slide};
-use scene::Window;
 
 use super::slider::SliderRuns;
-use super::stops::Counter;
-use super::{Moment, Place, Runs, Target, seek_time};
+use super::stops::{Counter, Walk};
+use super::{Moment, Place, Runs, Target};
 
 /// A slide with a run, and the place in it that a link names.
 pub struct SlideRun {
@@ -53,9 +52,13 @@ impl SlideRun {
         if self.moment == Moment::default() && self.stop.unwrap_or(0) == 0 {
             return Ok(self.runs.first);
         }
-        let mut simulation = crate::open(&self.runs.first)?;
-        seek_time(&mut simulation, self.start_us);
-        let counter = Counter::new(&self.runs, &simulation.frame(Window::default()));
+        // The stops of a compared run count too, and only a fault gives it any of its own.
+        let mut runs = self.runs;
+        runs.second.take_if(|second| second.suspension.is_none());
+        let mut walk = Walk::open(&runs)?;
+        walk.start_at(self.start_us);
+        let counter = Counter::new(&walk.frame());
+        let mut simulation = walk.first;
         while !simulation.plan_consequences(u32::MAX) {}
         match self.stop {
             Some(number) => counter.seek(&mut simulation, number),

@@ -14,7 +14,7 @@ use run_format::check::{TEXT_MAX, clean_text};
 use run_format::solution::reveal_point;
 use run_format::{Action, Trigger};
 use scene::Window;
-use view_model::{ActionStatus, Frame, Narration};
+use view_model::{Frame, Narration, StopKind};
 
 pub use self::counter::Counter;
 pub use self::edit::{drop_stops, editable, with_dependants};
@@ -43,23 +43,6 @@ pub struct Walk {
     has_suspension: bool,
     /// The indices of the actions at which it has stopped.
     visited: BTreeSet<usize>,
-}
-
-/// A position in a run. Later ones are greater.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-struct Playhead {
-    at_us: u64,
-    step: u64,
-    /// Several pause points may follow one step.
-    pause_points: usize,
-}
-
-impl Playhead {
-    fn of(frame: &Frame) -> Self {
-        let points = frame.script.iter().filter(|it| it.pause_point);
-        let pause_points = points.filter(|it| matches!(it.state, ActionStatus::Done(_))).count();
-        Self { at_us: frame.position.at_us, step: frame.position.step, pause_points }
-    }
 }
 
 impl Walk {
@@ -91,13 +74,15 @@ impl Walk {
     pub fn next_stop(&mut self) -> Option<Stop> {
         self.follow();
         while matches!(self.first.next_pause_point(LOOKAHEAD_STEPS), NextPausePoint::At(_)) {
-            let before = Playhead::of(&self.frame());
+            // Several pause points may follow one step.
+            let place = |run: &Simulation| (run.position().at_us, run.position().step, run.stops());
+            let before = place(&self.first);
             let of_second = self.second.as_ref().and_then(|it| it.captions().upcoming_stop());
             let reason = seek(&mut self.first, Seek::NextPausePoint);
             self.follow();
             let frame = self.frame();
             if !matches!(reason, StopReason::PausePoint | StopReason::Violation)
-                || Playhead::of(&frame) == before
+                || place(&self.first) == before
             {
                 return None;
             }
@@ -140,9 +125,10 @@ impl Walk {
 
     fn stop_in(&mut self, frame: &Frame) -> Option<Stop> {
         let at_us = frame.position.at_us;
-        let Some(here) = frame.pause_point else {
-            let is_at_stop = frame.what_if.is_some_and(|it| it.is_suspended && it.is_at_stop);
-            return is_at_stop.then(|| generated(at_us, &frame.narration));
+        let here = match frame.stops.here? {
+            StopKind::Scripted(action) => action,
+            StopKind::Generated => return Some(generated(at_us, &frame.narration)),
+            StopKind::Attempt | StopKind::Compared => return None,
         };
         let earlier = pause_points(&self.first.script().actions()[..here]).count();
         let index = pause_points(&self.script).nth(earlier)?;

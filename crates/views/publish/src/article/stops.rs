@@ -64,7 +64,7 @@ impl Figure<'_> {
                     @let is_question = !stop.stop.action.question.is_empty();
                     @if 1 < self.stops.len() {
                         input type="radio" id=(self.id(stop)) name=(self.id(first)) value=(stop.number)
-                            aria-label={ "Step " (stop.number) " of " (stop.count) ": " (text) } checked[index == 0];
+                            aria-label={ "Stop " (stop.number) " of " (stop.count) ": " (text) } checked[index == 0];
                     }
                     div.stop {
                         p.caption.question[is_question] { span { (with_coloured_names(text, &stop.pictures.scene)) } }

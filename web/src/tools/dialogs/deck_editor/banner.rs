@@ -51,7 +51,7 @@ impl DeckDraft {
                 if status == SlideStatus::Missing {
                     { button("slide-add-again", ToolAction::AddToDeck.into(), "Add it again") }
                 } else {
-                    { button("slide-add-pause", DialogAction::AddPause.into(), "Add a pause here") }
+                    { button("slide-add-pause", DialogAction::AddPause.into(), "Add a stop here") }
                 }
                 { button("slide-done", DialogAction::DeckEditor.into(), "All slides") }
             </div>

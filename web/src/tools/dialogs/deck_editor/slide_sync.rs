@@ -80,9 +80,7 @@ impl<S: Store> DeckDraft<S> {
         let session = &mut workspace.session;
         session.finish_seek(fx);
         session.finish_planning(fx);
-        let frame = &session.runs.active.data.frame;
-        let is_at_generated_stop = frame.what_if.is_some_and(|what_if| what_if.is_at_stop);
-        if frame.pause_point.is_none() && !is_at_generated_stop {
+        if session.runs.active.data.frame.stops.here.is_none() {
             session.seek(Seek::NextPausePoint, fx);
         }
     }
@@ -290,6 +288,11 @@ fn loss(before: &SavedRun, after: &SavedRun, workspace: &Workspace) -> Option<St
     let has_longer_script = before.script.len() < after.script.len();
     if !commands.is_empty() && !has_longer_script {
         return Some(commands.join(", "));
+    }
+    if let (Some(earlier), Some(later)) = (&before.suspension, &after.suspension)
+        && later.kept_us.len() < earlier.kept_us.len()
+    {
+        return Some("its later captions".to_owned());
     }
     let cut = || frame.script.iter().filter(|action| action.state == ActionStatus::Suspended);
     if before.suspension.is_some() || cut().next().is_none() {

@@ -85,7 +85,7 @@ impl Form<'_> {
                 <h3 id="slide-stops">{ "Stops" }</h3>
                 if row.tiles.is_empty() {
                     <p class="hint">
-                        { "None yet. Choose “Edit the run”, and crash a node or add a pause." }
+                        { "None yet. Choose “Edit the run”, and crash a node or add a stop." }
                     </p>
                 } else {
                     <ol class="stop-row">{ for (0..row.tiles.len()).map(tile) }</ol>

@@ -316,7 +316,7 @@ fn recipient_can_return_to_the_script() {
     perform(Act::Crash, &mut page, &mut Rng::new(1));
     let mut recipient = open(&copied(&mut share(&mut page, [])));
     assert!(recipient.is_off_script());
-    recipient.handle_in_deck(RunAction::BackToScript.into(), &mut Effects::default());
+    recipient.perform_run_action(RunAction::BackToScript, &mut Effects::default());
     settle(&mut recipient);
     assert_eq!(screen(&recipient), at_stop);
 }

@@ -108,9 +108,7 @@ impl ShareState {
     fn moment(&self, workspace: &Workspace) -> String {
         let (frame, session) = (&workspace.pane().data.frame, &workspace.session);
         let stop = workspace.deck.as_ref().and_then(|deck| deck.exact_stop(session));
-        let is_at_stop =
-            frame.pause_point.is_some() || frame.what_if.is_some_and(|what_if| what_if.is_at_stop);
-        if is_at_stop && !self.opens_at_start {
+        if frame.stops.here.is_some() && !self.opens_at_start {
             // The recipient has not answered any question yet.
             let caption = CaptionText::choose(session, workspace.deck.as_ref(), None);
             format!("“{}”", caption.announcement())

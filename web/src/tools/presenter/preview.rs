@@ -1,0 +1,96 @@
+//! What the speaker window says and shows of the next press.
+
+use publish::player::{Picture, Room, SlidePlayer};
+use run_format::deck::{Card, Content, Slide};
+
+use crate::workspace::{Next, Workspace};
+
+/// A place in a slide.
+#[derive(Clone, Copy)]
+pub(super) enum Place {
+    Start,
+    FirstStop,
+    /// The stop with this number in its run.
+    Stop(usize),
+}
+
+pub(crate) fn text(next: Next, workspace: &Workspace) -> String {
+    let text = match next {
+        Next::Stop if let Some(caption) = next_caption(workspace) => return caption,
+        Next::Slide(index) if let Some(deck) = &workspace.deck => {
+            return format!("Next slide: {}", deck.titles[index]);
+        }
+        // A stop without a text is there for its answer.
+        Next::Answer | Next::Stop => "The answer",
+        Next::Check => "The verdict on the task",
+        Next::Play => "Play",
+        Next::Pause => "Pause",
+        Next::Script => "Back to the script",
+        Next::Slide(_) | Next::Lesson => "Next slide",
+        Next::End => "The end",
+    };
+    text.to_owned()
+}
+
+/// The question or the caption of the next stop.
+fn next_caption(workspace: &Workspace) -> Option<String> {
+    let runs = &workspace.session.runs;
+    if runs.is_planning() {
+        return Some("…".to_owned());
+    }
+    if let Some(at_us) = runs.active.next_generated_stop_us() {
+        // Either run of a comparison may have it.
+        let panes = runs.in_order();
+        let stops = panes.iter().filter_map(|pane| pane.run.simulation.captions().upcoming_stop());
+        let mut due = stops.filter(|(stop_us, _)| *stop_us == at_us);
+        return due.find_map(|(_, caption)| Some(caption?.headline.into()));
+    }
+    let script = runs.active.run.simulation.script();
+    let action = &script.actions()[script.next_pause_point()?];
+    [&action.question, &action.caption].into_iter().find(|text| !text.is_empty()).cloned()
+}
+
+/// The pictures after the next press. An answer has those of the playhead, and a card its figure.
+pub(super) fn pictures(next: Next, workspace: &Workspace) -> Option<Vec<Picture>> {
+    let pane = workspace.pane();
+    let reached = pane.data.frame.stops.reached;
+    let (slide, place) = match next {
+        Next::Check | Next::Play | Next::Pause | Next::Script | Next::Lesson | Next::End => {
+            return None;
+        }
+        Next::Answer => (open_slide(workspace), Place::Stop(reached)),
+        Next::Stop => match pane.next_generated_stop_us() {
+            Some(at_us) => (Slide { start_us: at_us, ..open_slide(workspace) }, Place::Start),
+            None => (open_slide(workspace), Place::Stop(reached + 1)),
+        },
+        Next::Slide(index) => {
+            let place = if workspace.view.is_simple() { Place::FirstStop } else { Place::Start };
+            (workspace.deck.as_ref()?.deck.slides[index].clone(), place)
+        }
+    };
+    (super::drawing()?.preview)(&slide, place)
+}
+
+pub(super) fn draw(slide: &Slide, place: Place) -> Option<Vec<Picture>> {
+    if let Content::Card(Card { figure, .. }) = slide.content {
+        let images = vec![crate::features::deck::figure::document(figure?)];
+        return Some(vec![Picture { label: String::new(), images }]);
+    }
+    let mut player = SlidePlayer::open(slide)?;
+    match place {
+        Place::Start => catalog::decks::seek_time(player.simulation(), slide.start_us),
+        Place::FirstStop => _ = player.first_stop(slide.start_us),
+        Place::Stop(number) => player.seek_stop(slide.start_us, number),
+    }
+    Some(player.pictures(Room::PRINT))
+}
+
+/// The open runs as a slide, with the presenter's changes.
+fn open_slide(workspace: &Workspace) -> Slide {
+    match &workspace.deck {
+        Some(deck) if !workspace.is_off_script() && deck.moved_slider().is_none() => {
+            deck.slide().clone()
+        }
+        Some(_) | None => workspace.current_slide(),
+    }
+}

@@ -1,0 +1,137 @@
+//! The ways back from the user's changes: Back to the script, and Undo.
+
+use catalog::decks::Runs;
+use catalog::links::Changes;
+use playback::{OpensAt, RunEdit};
+use run_format::SavedRun;
+
+use super::{Restart, Workspace};
+use crate::features::deck::{Cursor, OpenDeck};
+use crate::ui::effect::{Derived, Effects};
+
+impl Workspace {
+    /// Whether the user has changed a run that follows a script.
+    pub(crate) fn is_off_script(&self) -> bool {
+        if self.deck.is_some() {
+            return self.session.first_change.is_some();
+        }
+        // The faults of an author are part of the slide, which a return to the script would empty.
+        if self.edited_slide.is_some() {
+            return false;
+        }
+        let pane = self.pane();
+        pane.data.frame.what_if.is_some()
+            || pane.data.panel_frame.can_undo
+                && pane.has_pause_points()
+                && pane.run.saved.interventions.is_empty()
+    }
+
+    /// Whether the run is a slide, or has stops that its author has set.
+    pub(super) fn has_story(&self) -> bool {
+        self.deck.is_some() || self.pane().data.frame.script.iter().any(|action| action.pause_point)
+    }
+
+    /// Whether a fault has interrupted a story. One that came with a link may be the story itself.
+    pub(super) fn has_script_to_return_to(&self) -> bool {
+        let pane = self.pane();
+        let is_suspended = pane.data.frame.what_if.is_some_and(|what_if| what_if.is_suspended);
+        let is_interruption =
+            self.session.first_change.is_some() || pane.has_suspended_pause_point();
+        is_suspended && is_interruption && self.has_story() && self.is_off_script()
+    }
+
+    /// Undoes all changes, and returns to the stop at which they began.
+    pub(crate) fn return_to_script(&mut self, fx: &mut Effects) {
+        if !self.is_off_script() {
+            if let Some(slider) = self.deck.as_ref().and_then(OpenDeck::moved_slider) {
+                self.move_slider(slider.runs.scripted, fx);
+            }
+            return;
+        }
+        self.clear_selection_for_stop(fx);
+        let Self { session, deck, view, .. } = self;
+        if let Some((deck, departure)) = deck.as_mut().zip(session.first_change) {
+            deck.show(Cursor::start_of(deck.index), session, view, fx);
+            deck.seek_stop(deck.stops.number(departure.stop), session, fx);
+        } else {
+            session.return_to_script(fx);
+        }
+        self.restore_answers(fx);
+    }
+
+    /// Shows the answer again that was on screen when the script was left, with the reader's choice.
+    const fn restore_answers(&mut self, fx: &mut Effects) {
+        fx.take_stale(Derived::Answers);
+        self.answers = self.answers_on_script;
+    }
+
+    /// Restarts with a new seed, which [`Self::undo`] takes back.
+    pub(super) fn restart_with_new_seed(&mut self, fx: &mut Effects) {
+        let before =
+            self.before_new_seed.take().unwrap_or_else(|| self.session.save(OpensAt::Playhead));
+        self.restart(&Restart::NextSeed, fx);
+        self.before_new_seed = Some(before);
+        // N is "next" in presentation programs, so a speaker may not have meant this.
+        if self.view.is_simple() {
+            fx.notify("Restarted with a new seed. Ctrl+Z takes that back");
+        }
+    }
+
+    /// Undoes the user's last fault or command, or else a new seed.
+    pub(crate) fn undo(&mut self, fx: &mut Effects) {
+        if let Some(own) = self.deck.as_ref().and_then(OpenDeck::own_runs) {
+            return self.undo_in_slide(&own, fx);
+        }
+        if !self.pane().data.frame.can_undo
+            && let Some((first, second)) = self.before_new_seed.take()
+        {
+            self.session.end_comparison(fx);
+            if self.reopen(first, fx) {
+                self.compare_with(second, fx);
+            }
+            return;
+        }
+        self.session.change(RunEdit::Undo, fx);
+        self.restore_answers(fx);
+    }
+
+    /// The faults of the slide's own runs are its author's, and cannot be undone in a talk.
+    fn undo_in_slide(&mut self, own: &Runs, fx: &mut Effects) {
+        if !self.is_off_script() {
+            return fx.notify("Nothing to undo");
+        }
+        if !self.has_fault_beyond(own) {
+            return self.return_to_script(fx);
+        }
+        self.session.change(RunEdit::Undo, fx);
+        if self.has_fault_beyond(own) {
+            return;
+        }
+        let (first, second) = self.session.save(OpensAt::Start);
+        match Changes::between(own, &first, second.as_ref()) {
+            // The fault has replaced the rest of the slide, which only opening it again brings back.
+            Some(changes) if changes.alter(own) => self.return_to_script(fx),
+            // The run is as it was, and Redo still works.
+            Some(_) => {
+                self.session.first_change = None;
+                self.session.finish_planning(fx);
+                self.session.player.reset(self.session.at_us());
+                self.session.refresh_frames();
+                self.session.pause(fx);
+                self.restore_answers(fx);
+            }
+            // Another change is left, such as a new seed.
+            None => {}
+        }
+    }
+
+    /// Whether an open run has an intervention that the slide's own runs lack.
+    fn has_fault_beyond(&self, own: &Runs) -> bool {
+        let (first, second) = self.session.save(OpensAt::Start);
+        let is_own = |run: &SavedRun| {
+            let mut own_runs = std::iter::once(&own.first).chain(&own.second);
+            own_runs.any(|own| own.interventions.starts_with(&run.interventions))
+        };
+        !is_own(&first) || second.is_some_and(|second| !is_own(&second))
+    }
+}

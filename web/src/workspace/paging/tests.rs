@@ -1,0 +1,278 @@
+//! A speaker's way through a talk, with a remote and with the faults of an audience.
+
+use std::cell::Cell;
+
+use playback::OpensAt;
+use run_format::{SavedRun, deck, file, link};
+use verify::Rng;
+
+use super::Next;
+use crate::ports::frames::AnimationFrame;
+use crate::test_support::{address, workspace};
+use crate::tools::presenter::preview;
+use crate::ui::effect::Effects;
+use crate::ui::intent::{PlaybackAction, RunAction};
+use crate::workspace::Workspace;
+
+thread_local!(static NOW_MS: Cell<f64> = const { Cell::new(0.0) });
+
+/// A page in the lecture view.
+struct Talk(Workspace);
+
+/// What the audience sees.
+#[derive(Debug, PartialEq)]
+struct Screen {
+    slide: Option<usize>,
+    at_us: u64,
+    digest: String,
+    caption: String,
+}
+
+impl Talk {
+    fn open(link: &str) -> Self {
+        let mut page = workspace(&format!("{link}&lecture=on"));
+        page.session.player.clock = || NOW_MS.get();
+        let mut talk = Self(page);
+        talk.act(|_, _| ());
+        talk
+    }
+
+    /// A talk from the editor, whose slides have faults of their own, at a stop of its incident.
+    fn own(stop: usize) -> Self {
+        let link = deck::link::encode(&deck::read(include_str!("talk.toml")).unwrap()).unwrap();
+        Self::open(&format!("#{link}&slide=a-write-and-a-watch&stop={stop}"))
+    }
+
+    /// Handles one input, a second after the last.
+    fn act(&mut self, input: impl FnOnce(&mut Workspace, &mut Effects)) {
+        NOW_MS.set(NOW_MS.get() + 1_000.0);
+        let fx = &mut Effects::default();
+        input(&mut self.0, fx);
+        self.0.session.sync_fully(fx);
+        self.0.session.refresh(fx);
+        self.0.refresh(fx);
+    }
+
+    fn press(&mut self, action: PlaybackAction) {
+        self.act(|page, fx| page.perform_playback(action, fx));
+    }
+
+    fn inject(&mut self, command: &str) {
+        self.act(|page, fx| page.session.inject(command, fx));
+    }
+
+    /// Goes on, and skips the animation. Playback also halts at a violation, which is no stop.
+    fn forward(&mut self) {
+        let is_stop = self.0.next() == Next::Stop;
+        self.press(PlaybackAction::NextPausePoint);
+        if is_stop {
+            self.press(PlaybackAction::NextPausePoint);
+            let frame = &self.0.pane().data.frame;
+            if frame.stops.here.is_none() {
+                assert!(frame.violation.is_some(), "{:?}", self.screen());
+                self.forward();
+            }
+        }
+    }
+
+    /// Plays to the next stop, and returns each caption on the way.
+    fn captions_until_stop(&mut self) -> Vec<String> {
+        self.press(PlaybackAction::NextPausePoint);
+        let mut captions = Vec::new();
+        while self.0.session.player.is_playing() {
+            captions.push(self.screen().caption);
+            let frame =
+                AnimationFrame { elapsed_ms: 200.0, started_ms: NOW_MS.get(), budget_ms: None };
+            self.act(|page, fx| _ = page.session.tick(frame, fx));
+        }
+        captions.dedup();
+        captions
+    }
+
+    fn screen(&self) -> Screen {
+        let position = self.0.pane().position();
+        Screen {
+            slide: self.0.deck.as_ref().map(|deck| deck.index),
+            at_us: position.at_us,
+            digest: position.digest,
+            caption: self.0.caption().announcement(),
+        }
+    }
+
+    fn run(&self) -> SavedRun {
+        SavedRun { digests: Vec::new(), ..self.0.session.save(OpensAt::Start).0 }
+    }
+
+    /// Goes on, and checks that this does what the button and the speaker window have promised.
+    /// `left` is the stop at which the script was left. Returns the label of the button.
+    fn checked_forward(&mut self, left: &Screen) -> &'static str {
+        let (before, is_card) = (self.screen(), self.0.is_card());
+        let (action, label) = self.0.navigation().main.unwrap();
+        let preview = preview::text(self.0.next(), &self.0);
+        self.forward();
+        let after = self.screen();
+        let context = format!("“{label}” and “{preview}” led from {before:?} to {after:?}");
+        let has_verdict = self.0.quiz().verdict().is_some();
+        let is_kept = match (label, preview.as_str()) {
+            (_, "The end") => after == before,
+            _ if action != PlaybackAction::NextPausePoint.into() => false,
+            ("Back to the script", "Back to the script") => {
+                after == *left && !self.0.is_off_script()
+            }
+            ("Check", "The verdict on the task") | ("Show answer" | "Continue", "The answer") => {
+                has_verdict
+            }
+            ("Continue", caption) if !is_card => {
+                // In a comparison, a caption follows the name of its run.
+                after.slide == before.slide && after.caption.contains(caption)
+            }
+            ("Next slide" | "Continue", _) => {
+                let deck = self.0.deck.as_ref().unwrap();
+                before.slide == Some(deck.index - 1)
+                    && preview == format!("Next slide: {}", deck.titles[deck.index])
+            }
+            _ => false,
+        };
+        assert!(is_kept, "{context}");
+        label
+    }
+}
+
+/// Makes random inputs, and returns the labels of the buttons that were pressed.
+fn walk(mut talk: Talk, rng: &mut Rng) -> Vec<&'static str> {
+    let mut left = talk.screen();
+    let mut labels = Vec::new();
+    for _ in 0..test_tier::pick(25, 400) {
+        let (before, was_off_script) = (talk.screen(), talk.0.is_off_script());
+        if !was_off_script {
+            left = talk.screen();
+        }
+        match rng.pick(&['>', '>', '>', '>', '>', '>', '>', '<', 'x', 'z']).unwrap() {
+            '>' => {
+                let next = talk.0.next();
+                labels.push(talk.checked_forward(&left));
+                // Leaving a slide or an outcome discards the audience's faults, and a check uses up a task.
+                let is_reversible = matches!(next, Next::Stop | Next::Answer)
+                    && !talk.0.pane().has_open_task()
+                    || !was_off_script && next != Next::End;
+                if is_reversible && rng.permille(400) {
+                    talk.press(PlaybackAction::PreviousPausePoint);
+                    assert_eq!(talk.screen(), before, "Back undoes {next:?}");
+                    talk.forward();
+                }
+            }
+            '<' => talk.press(PlaybackAction::PreviousPausePoint),
+            'x' if !talk.0.is_card() => {
+                talk.inject(rng.pick(&["crash s1", "isolate s2", "pause c1"]).unwrap())
+            }
+            _ => {
+                talk.act(Workspace::undo);
+                if !talk.0.is_off_script() {
+                    assert_eq!(talk.screen(), left, "Undo");
+                }
+            }
+        }
+    }
+    labels
+}
+
+#[test]
+fn button_key_and_preview_agree() {
+    let rng = &mut Rng::new(1);
+    let mut labels = walk(Talk::own(1), rng);
+    for lesson in catalog::decks::COURSE.iter().filter(|lesson| !lesson.has_code()) {
+        let mut talk = Talk::open(&format!("#deck={}", lesson.name));
+        let slides: Vec<usize> = (0..talk.0.deck.as_ref().unwrap().titles.len() / 2).collect();
+        talk.act(|page, fx| page.go_to_slide(rng.pick(&slides).unwrap(), fx));
+        labels.extend(walk(talk, rng));
+    }
+    for label in ["Continue", "Show answer", "Next slide", "Back to the script"] {
+        assert!(labels.contains(&label), "the walk has not pressed {label}");
+    }
+}
+
+#[test]
+fn every_way_back_ends_at_the_very_stop() {
+    let ways_back: [fn(&mut Talk); 3] = [
+        |talk| talk.act(Workspace::undo),
+        |talk| talk.act(Workspace::return_to_script),
+        |talk| {
+            while talk.0.is_off_script() {
+                assert_eq!(talk.0.pane().data.frame.pause_point, None, "a caption has survived");
+                talk.forward();
+            }
+        },
+    ];
+    // The question, and a generated stop.
+    for stop in [2, 5] {
+        let mut talk = Talk::own(stop);
+        let expected = (talk.screen(), talk.run(), address(&talk.0));
+        for way_back in ways_back {
+            talk.inject("crash c1");
+            way_back(&mut talk);
+            assert_eq!((talk.screen(), talk.run(), address(&talk.0)), expected);
+        }
+    }
+}
+
+#[test]
+fn reload_after_a_fault_keeps_the_way_back() {
+    let mut talk = Talk::own(5);
+    let expected = talk.screen();
+    talk.inject("crash s1");
+    let mut reloaded = Talk::open("#deck=raft");
+    reloaded.act(|page, fx| page.restore(&talk.0.history_entry().parse(|| None), fx));
+    assert_eq!(reloaded.screen(), talk.screen());
+    reloaded.act(Workspace::return_to_script);
+    assert_eq!(reloaded.screen(), expected);
+}
+
+#[test]
+fn undo_takes_back_a_new_seed() {
+    for link in ["#deck=raft&slide=leader-crash&stop=2", "#scenario=leader-crash&stop=2"] {
+        let mut talk = Talk::open(link);
+        let expected = (talk.screen(), talk.run());
+        for _ in 0..2 {
+            talk.act(|page, fx| page.perform_run_action(RunAction::NewSeed, fx));
+        }
+        assert_eq!(talk.run().seed, expected.1.seed + 2);
+        talk.act(Workspace::undo);
+        assert_eq!((talk.screen(), talk.run()), expected, "{link}");
+    }
+}
+
+#[test]
+fn caption_never_returns_after_a_later_one() {
+    for mut talk in [Talk::open("#deck=zookeeper&slide=election&stop=1"), Talk::own(1)] {
+        let mut shown = Vec::new();
+        while matches!(talk.0.next(), Next::Stop | Next::Answer) {
+            shown.push(talk.screen().caption.replace("Answer: ", ""));
+            shown.extend(talk.captions_until_stop());
+        }
+        shown.dedup();
+        assert!(4 < shown.len(), "{shown:#?}");
+        assert!(
+            (0..shown.len()).all(|index| !shown[..index].contains(&shown[index])),
+            "{shown:#?}"
+        );
+    }
+}
+
+#[test]
+fn first_stop_has_the_premise() {
+    let mut talk = Talk::open("#deck=raft&slide=leader-crash&stop=1");
+    assert!(
+        talk.0.premise().is_some_and(|(title, text)| title == "Leader crash" && !text.is_empty())
+    );
+    talk.forward();
+    assert_eq!(talk.0.premise(), None);
+}
+
+#[test]
+fn lecture_view_waits_at_the_stops_of_a_link() {
+    let run =
+        "system = 'raft'\naction = [{ at = '100ms', say = 'Nobody leads yet.', pause = true }]";
+    let link = format!("#{}", link::encode(&file::read(run).unwrap()));
+    assert!(!workspace(&link).session.player.stops_at_pause_points);
+    assert!(Talk::open(&link).0.session.player.stops_at_pause_points);
+}
