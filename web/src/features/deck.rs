@@ -129,7 +129,11 @@ impl OpenDeck {
     /// What the author says of the current slide before it runs. The description of a built-in
     /// scenario is not that, because it tells how the run ends.
     pub(crate) fn premise(&self) -> &str {
-        if let Content::Scenario(named) = &self.slide().content { &named.subtitle } else { &self.subtitle }
+        if let Content::Scenario(named) = &self.slide().content {
+            &named.subtitle
+        } else {
+            &self.subtitle
+        }
     }
 
     /// The slide number, as in `3 of 7`.

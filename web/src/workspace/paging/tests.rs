@@ -276,3 +276,12 @@ fn lecture_view_waits_at_the_stops_of_a_link() {
     assert!(!workspace(&link).session.player.stops_at_pause_points);
     assert!(Talk::open(&link).0.session.player.stops_at_pause_points);
 }
+
+#[test]
+fn outage_is_explained_by_the_rightful_leader() {
+    // c2 has just resumed, and still believes that it leads.
+    let mut talk = Talk::own(4);
+    talk.inject("crash c1");
+    let outcome = talk.0.pane().run.simulation.consequences().outcome().unwrap().text();
+    assert!(outcome.contains("The session of c1 expired"), "{outcome}");
+}

@@ -5,7 +5,7 @@
 use protocol::NodeSet;
 
 use super::{Finding, FindingKind, NoteSource, Outcome};
-use crate::{Health, Lane, LaneValue, Topic};
+use crate::{Health, Lane, LaneValue, Lanes, Topic};
 
 impl Outcome {
     /// The finding that the second sentence quotes: the diagnosis, or else the best key note.
@@ -64,14 +64,20 @@ impl Outcome {
         }
         let is_news = finding.is_new || self.baseline.is_none();
         match self.told_incident() {
-            Some((lane, index)) => is_news && is_about(lane, index, finding, source),
+            Some((lane, index)) => is_news && is_about(&self.lanes, lane, index, finding, source),
             None => is_news || note.is_routine,
         }
     }
 }
 
 /// Whether a note concerns the trouble in this interval, by its time and its nodes.
-fn is_about(lane: &Lane, index: usize, finding: &Finding, source: &NoteSource) -> bool {
+fn is_about(
+    lanes: &Lanes,
+    lane: &Lane,
+    index: usize,
+    finding: &Finding,
+    source: &NoteSource,
+) -> bool {
     let recovery = lane.recovery(index).map(|next| &lane.intervals[next]);
     if recovery.is_some_and(|recovery| recovery.from_us < finding.at_us) {
         return false;
@@ -92,12 +98,14 @@ fn is_about(lane: &Lane, index: usize, finding: &Finding, source: &NoteSource) -
         }
     }
     let parties = match (&lane.topic, &lane.intervals[index].value) {
-        (Topic::Holder(_), _) => {
-            let mut earlier = lane.intervals[..index].iter().map(|interval| interval.value.nodes());
-            let Some(former) = earlier.rfind(|holders| !holders.is_empty()) else { return true };
-            // The new holder has only followed the rules, so it does not explain a conflict.
-            if is_conflict { former } else { former.union(successors) }
+        // The new holder has only followed the rules, so it does not explain a conflict.
+        (Topic::Holder(_), _) if is_conflict => {
+            lane.intervals[index.saturating_sub(1)].value.nodes()
         }
+        (Topic::Holder(_), _) => match former_holders(lanes, lane, index).union(successors) {
+            nobody if nobody.is_empty() => return true,
+            parties => parties,
+        },
         (Topic::List(caller), LaneValue::List { dead, missing }) => {
             dead.union(*missing).iter().chain([*caller]).collect()
         }
@@ -106,4 +114,17 @@ fn is_about(lane: &Lane, index: usize, finding: &Finding, source: &NoteSource) -
         _ => return true,
     };
     source.clients.is_empty() || !source.clients.intersection(parties).is_empty()
+}
+
+/// Those whose claim has to end before the vacancy in this interval can.
+fn former_holders(lanes: &Lanes, lane: &Lane, index: usize) -> NodeSet {
+    let earlier = &lane.intervals[..lane.onset(index)];
+    // After a conflict, the last one to stand down may have lost its session long before.
+    if let [.., conflict, last] = earlier
+        && let LaneValue::Conflict(holders) = conflict.value
+        && let Some(sessions) = lanes.sessions().and_then(|(_, lane)| lane.at(last.from_us))
+    {
+        return holders.without(sessions.value.expired());
+    }
+    earlier.last().map(|last| last.value.nodes()).unwrap_or_default()
 }
