@@ -51,7 +51,7 @@ impl Run {
 
         let mut run = Self::open(SavedRun { config, ..self.without_interventions() }, self.origin)?;
         let simulation = &mut run.simulation;
-        simulation.added_pause_points().clone_from(self.simulation.added_pause_points());
+        *simulation.added_pause_points_mut() = self.simulation.added_pause_points().to_vec();
         for _ in &passed {
             if pause_points_us(simulation).len() < passed.len() {
                 seek(simulation, Seek::NextPausePoint);

@@ -81,7 +81,7 @@ impl Session {
     pub(crate) fn play_as_slide(&mut self) {
         self.player.stops_at_pause_points = true;
         for pane in self.runs.iter_mut() {
-            pane.run.simulation.added_pause_points().clear();
+            pane.run.simulation.added_pause_points_mut().clear();
         }
     }
 

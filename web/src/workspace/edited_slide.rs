@@ -6,7 +6,7 @@
 use catalog::decks::{self, Runs};
 use playback::{OpensAt, Seek};
 use run_format::deck::{Slide, Table};
-use run_format::{Action, Arrangement, SavedRun, Trigger};
+use run_format::{Arrangement, SavedRun};
 use serde::{Deserialize, Serialize};
 
 use super::Workspace;
@@ -151,8 +151,8 @@ impl Workspace {
             shown: Some(self.slide_runs()),
         });
         self.view.is_lecture = false;
-        let run = &mut self.session.runs.active.run;
-        *run.simulation.added_pause_points() = own_pauses(&run.saved.script);
+        *self.session.runs.active.run.simulation.added_pause_points_mut() =
+            slide.written_stops_us();
         fx.invalidate(Derived::SavedRun);
     }
 }
@@ -164,22 +164,4 @@ fn runs_with_heading(slide: &Slide) -> Result<Option<Runs>, String> {
     runs.first.position = None;
     runs.second.iter_mut().for_each(|second| second.position = None);
     Ok(Some(runs))
-}
-
-/// The times of the pause points that the author has written, which a new fault must not suspend.
-/// Those of a lesson describe a run that the fault has left.
-fn own_pauses(script: &[Action]) -> Vec<u64> {
-    let mut times = Vec::new();
-    let mut is_own = false;
-    for action in script.iter().filter(|action| action.is_pause_point()) {
-        let text = if action.question.is_empty() { &action.caption } else { &action.question };
-        // A bare answer goes with its question.
-        if !text.is_empty() {
-            is_own = !decks::is_built_in_text(text);
-        }
-        if is_own && let Trigger::At(at_us) = action.trigger {
-            times.push(at_us);
-        }
-    }
-    times
 }

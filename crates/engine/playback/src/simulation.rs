@@ -299,7 +299,12 @@ impl Simulation {
 
     /// The times of the pause points that the user has added. A fault suspends all other later ones,
     /// even if an earlier suspension has kept them.
-    pub const fn added_pause_points(&mut self) -> &mut Vec<u64> {
+    pub fn added_pause_points(&self) -> &[u64] {
+        &self.added_pause_points
+    }
+
+    /// See [`Self::added_pause_points`].
+    pub const fn added_pause_points_mut(&mut self) -> &mut Vec<u64> {
         &mut self.added_pause_points
     }
 

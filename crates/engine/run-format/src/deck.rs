@@ -76,6 +76,9 @@ pub struct Slide {
     pub table: Option<Table>,
     /// The simulated time at which the run opens, in microseconds.
     pub start_us: u64,
+    /// The times of the stops whose words are Synod's and not the author's, in microseconds. They
+    /// describe this very run, so an earlier fault of the author suspends them.
+    pub generated_us: Vec<u64>,
     /// Overrides the `focus` and the `hide` of the run.
     pub presentation: Presentation,
     /// A setting of the run that the reader can change.
@@ -92,6 +95,30 @@ pub struct Slide {
     pub conclusion: String,
 }
 
+impl Slide {
+    /// Marks every timed stop of its own run as generated, except those at these times.
+    pub fn mark_generated(&mut self, written_us: &[u64]) {
+        self.generated_us =
+            self.timed_stops_us().filter(|at_us| !written_us.contains(at_us)).collect();
+    }
+
+    /// The times of the stops that its author has written. A built-in scenario has none.
+    pub fn written_stops_us(&self) -> Vec<u64> {
+        self.timed_stops_us().filter(|at_us| !self.generated_us.contains(at_us)).collect()
+    }
+
+    /// A fault suspends every stop that waits for a condition, so only these need an author.
+    fn timed_stops_us(&self) -> impl Iterator<Item = u64> {
+        let script = if let Content::Run(runs) = &self.content { &runs.0.script[..] } else { &[] };
+        script.iter().filter(|action| action.is_pause_point()).filter_map(|action| {
+            match action.trigger {
+                crate::Trigger::At(at_us) => Some(at_us),
+                crate::Trigger::When(_) => None,
+            }
+        })
+    }
+}
+
 impl From<Content> for Slide {
     fn from(content: Content) -> Self {
         let (id, view, table, presentation, slider, strip, code, notes) = Default::default();
@@ -102,6 +129,7 @@ impl From<Content> for Slide {
             view,
             table,
             start_us,
+            generated_us: Vec::new(),
             presentation,
             slider,
             strip,

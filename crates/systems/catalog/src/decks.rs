@@ -242,17 +242,9 @@ fn is_blank(action: &Action) -> bool {
 
 /// Whether this is the description of a built-in scenario, or of a run in a built-in deck.
 pub fn is_built_in_description(text: &str) -> bool {
-    is_in_built_in_file(&format!("about = \"{text}\""))
-}
-
-/// Whether this is a whole text of a built-in scenario or deck, such as a caption.
-pub fn is_built_in_text(text: &str) -> bool {
-    is_in_built_in_file(&format!("= \"{text}\""))
-}
-
-fn is_in_built_in_file(part: &str) -> bool {
+    let line = format!("about = \"{text}\"");
     let mut files = crate::scenarios().map(|it| it.toml).chain(COURSE.iter().map(BuiltIn::toml));
-    files.any(|file| file.contains(part))
+    files.any(|file| file.contains(&line))
 }
 
 /// The slide whose picture stands for a deck: its second run, because the first is often a trivial

@@ -128,7 +128,11 @@ impl Dialogs {
     pub(crate) fn edit_open_deck(&mut self, workspace: &Workspace, fx: &mut Effects) {
         if let Some(open) = &workspace.deck {
             self.open_deck_editor(fx);
-            self.deck.replace(Deck::clone(&open.deck), fx);
+            let mut copy = Deck::clone(&open.deck);
+            if open.is_built_in() {
+                copy.slides.iter_mut().for_each(|slide| slide.mark_generated(&[]));
+            }
+            self.deck.replace(copy, fx);
         }
     }
 

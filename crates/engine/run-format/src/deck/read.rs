@@ -11,6 +11,7 @@ use super::{
 };
 use crate::alias::stored_key;
 use crate::check::{NAME_MAX, TEXT_MAX, TITLE_MAX, clean_text};
+use crate::duration::parse_us;
 use crate::file::code::{Files, apply_edits, check_limit, read_text};
 use crate::file::{
     FILE_MAX, Fields, FileError, StringTracker, read_pair, read_presentation, repair, setting_text,
@@ -127,6 +128,7 @@ fn read_slide(
         "view",
         "table",
         "start",
+        "generated",
         "focus",
         "hide",
         "slider",
@@ -167,7 +169,13 @@ fn read_slide(
     if START_US_MAX < start_us {
         return Err(slide.wrong_type("start", "at most 10min"));
     }
+    let time = |text| parse_us(text).map_err(|error| slide.error("generated", error));
     Ok(Slide {
+        generated_us: slide
+            .strings("generated")?
+            .into_iter()
+            .map(time)
+            .collect::<Result<_, _>>()?,
         id: read_id(slide, earlier)?,
         start_us,
         content,

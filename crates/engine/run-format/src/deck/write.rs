@@ -39,6 +39,8 @@ fn write_slide(slide: &Slide, text: &mut String) -> fmt::Result {
     if slide.start_us != 0 {
         write_optional("start", &show_us(slide.start_us), text)?;
     }
+    let generated: Vec<String> = slide.generated_us.iter().map(|at_us| show_us(*at_us)).collect();
+    write_list("generated", &generated, text)?;
     write_presentation(&slide.presentation, text)?;
     slide.slider.iter().try_for_each(|slider| write_slider(slider, text))?;
     write_optional("strip", slide.strip.map_or("", StripLane::name), text)?;

@@ -121,7 +121,9 @@ impl<S: Store> DeckDraft<S> {
             }
             return;
         }
+        let added_us = workspace.pane().run.simulation.added_pause_points().to_vec();
         workspace.edit_slide(&self.slide_with_id(open.index, fx), open.index, fx);
+        workspace.session.runs.active.run.simulation.added_pause_points_mut().extend(added_us);
         if let Some(edited) = &mut workspace.edited_slide {
             edited.shown.clone_from(&edited.stored);
         }
@@ -190,7 +192,11 @@ impl<S: Store> DeckDraft<S> {
         (slide.view, slide.table) = (shown.view, shown.table);
         // A built-in scenario stays a name for as long as only its view changes.
         if shown.runs != before.runs {
+            let was_built_in = matches!(slide.content, Content::Scenario(_));
             slide.content = Content::Run(Box::new(workspace.runs_for_slide()));
+            // Whatever else joins a run of the slide's own is the author's.
+            let written_us = if was_built_in { Vec::new() } else { slide.written_stops_us() };
+            workspace.mark_generated_stops(&mut slide, written_us);
         }
         let has_other_system = shown.runs.0.system != before.runs.0.system;
         if has_other_system {

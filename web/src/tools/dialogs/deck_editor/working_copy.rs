@@ -6,9 +6,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use catalog::decks::stops::{drop_stops, with_dependants};
-use run_format::Action;
 use run_format::check::clean_text;
 use run_format::deck::{self, Content, Deck, Slide};
+use run_format::solution::reveal_point;
+use run_format::{Action, Trigger};
 
 use super::solution::drop_unfinished;
 
@@ -37,7 +38,13 @@ impl From<Deck> for WorkingCopy {
 
 impl WorkingCopy {
     pub(super) fn push(&mut self, slide: Slide) {
+        // The id of a card follows its title, which is yet to be typed.
+        let has_run = !matches!(slide.content, Content::Card(_));
         self.deck.slides.push(slide);
+        if has_run {
+            let index = self.deck.slides.len() - 1;
+            self.deck.slides[index].id = self.deck.ids().swap_remove(index);
+        }
         self.stops.push(StopEdits::default());
     }
 
@@ -62,6 +69,7 @@ impl WorkingCopy {
         for (slide, edits) in deck.slides.iter_mut().zip(&self.stops) {
             if let Content::Run(runs) = &mut slide.content {
                 edits.reword(&mut runs.0.script);
+                slide.generated_us.retain(|at_us| !edits.has_reworded(&runs.0.script, *at_us));
                 if !edits.dropped.is_empty() {
                     drop_stops(&mut runs.0, &edits.dropped);
                 }
@@ -115,6 +123,16 @@ impl StopEdits {
         } else if self.text(index).is_some_and(|text| clean_text(text).is_empty()) {
             self.texts.remove(&index);
         }
+    }
+
+    /// Whether the author has typed the words of the stop at this time. A bare answer goes with its
+    /// question.
+    fn has_reworded(&self, script: &[Action], at_us: u64) -> bool {
+        self.texts.keys().any(|index| {
+            let answer =
+                reveal_point(script, *index).filter(|answer| script[*answer].caption.is_empty());
+            [*index].into_iter().chain(answer).any(|own| script[own].trigger == Trigger::At(at_us))
+        })
     }
 
     fn reword(&self, script: &mut [Action]) {

@@ -52,7 +52,7 @@ impl NewPausePoint {
         let saved = insert(&mut run.simulation, pause_points(self, at_us)?)?;
         run_format::validate(&saved).map_err(|error| error.to_string())?;
         let mut longer = Run::open(saved, run.origin)?;
-        longer.simulation.added_pause_points().clone_from(run.simulation.added_pause_points());
+        *longer.simulation.added_pause_points_mut() = run.simulation.added_pause_points().to_vec();
         longer.edited = run.edited.take();
         Ok(longer)
     }
@@ -131,6 +131,6 @@ fn insert(simulation: &mut Simulation, actions: Vec<(u64, Action)>) -> Result<Sa
     }
     saved.suspension.iter_mut().for_each(|it| it.kept_us.extend(&times));
     validate(&saved).map_err(|error| error.to_string())?;
-    simulation.added_pause_points().extend(times);
+    simulation.added_pause_points_mut().extend(times);
     Ok(saved)
 }

@@ -41,7 +41,10 @@ pub fn editable(slide: &Slide) -> Result<Slide, String> {
         let copies = pause_points(&second.script).filter(is_copy).collect();
         silence(second, &copies);
     }
-    Ok(Slide { content: Content::Run(Box::new((runs.first, runs.second))), ..slide })
+    let written_us = slide.written_stops_us();
+    slide.content = Content::Run(Box::new((runs.first, runs.second)));
+    slide.mark_generated(&written_us);
+    Ok(slide)
 }
 
 /// The same runs without a suspension, and with a pause point for each generated stop.
