@@ -109,4 +109,17 @@ pub(super) const REWRITTEN: &[Rewritten] = &[
     },
 ];
 
-pub(super) const GENERATED_STOPS: &[GeneratedStops] = &[];
+const FIRST_HEARTBEAT: &str = "its stop is at the first heartbeat after the fault, not at the last";
+
+pub(super) const GENERATED_STOPS: &[GeneratedStops] = &[
+    GeneratedStops {
+        slide: "fault-in-a-new-run/a-cluster-of-five",
+        reason: FIRST_HEARTBEAT,
+        times_us: &[500_000, 525_446, 950_000],
+    },
+    GeneratedStops {
+        slide: "fault-in-a-comparison/three-servers-vs-five",
+        reason: FIRST_HEARTBEAT,
+        times_us: &[450_000, 482_729, 483_257, 900_000],
+    },
+];

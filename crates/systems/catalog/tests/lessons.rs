@@ -227,7 +227,7 @@ fn slow_wall_clock_loses_write() {
 
     // A first write is stored, however low its timestamp.
     let sim = played_with(&run, &[(5, "skew s1 -1s")], 50);
-    assert_eq!(own_sentence(&sim), "every server stores A, which wins with the timestamp 512");
+    assert_eq!(own_sentence(&sim), "every server stores A, which wins with the timestamp -988");
 }
 
 #[test]

@@ -292,7 +292,7 @@ fn say_marks_key_note() {
         (digest, notes.collect::<Vec<_>>())
     };
     let (digest, notes) = outcome_notes("{ rank: 4 }");
-    assert_eq!(notes, [("s1 is back.".to_owned(), 4, false)]);
+    assert_eq!(notes, [("along the way, s1 is back.".to_owned(), 4, false)]);
     for ignored in ["undefined", "7", "[1]", "{ routine: true }", "{ type: 'Hello', rank: 12 }"] {
         assert_eq!(outcome_notes(ignored), (digest.clone(), Vec::new()), "{ignored}");
     }
