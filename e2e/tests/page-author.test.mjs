@@ -225,6 +225,7 @@ test("a deck that is too long for a link survives a reload, and is offered as a 
   assert.equal((await place(page)).slide, "2 of 10");
   await page.keyboard.press("l");
   await page.click("#share-whole-deck");
+  await page.check("#include-notes");
   await Promise.all([page.waitForEvent("download"), page.click("#do-save-deck")]);
   await page.waitForSelector("dialog >> text=too long for a link");
   await page.done();

@@ -123,7 +123,7 @@ function assertNoneSkipped(stops) {
 /** PageUp passes the same stops in reverse. Going forward also stops at a violation, which going back does not. */
 async function walkBack(page, stops) {
   const key = (stop) => `${stop.slide} ${stop.pause}`;
-  const expected = [...new Set(stops.map(key))].reverse();
+  const expected = stops.map(key).reverse();
   const seen = [key(await place(page))];
   while (seen.length < expected.length) {
     await page.keyboard.press("PageUp");

@@ -67,6 +67,41 @@ test("the remote's start button does not end the lecture view, and its blank but
   }
 });
 
+test("Present fills the screen, keeps it awake, and lets the arrows turn slides", async () => {
+  const countLocks = () => {
+    window.locks = 0;
+    navigator.wakeLock.request = async () => {
+      window.locks += 1;
+      return { release: async () => (window.locks -= 1) };
+    };
+  };
+  const page = await openDeck({ isSimple: true, prepare: (tab) => tab.addInitScript(countLocks) });
+  const screen = () => page.evaluate(() => [document.fullscreenElement !== null, window.locks]);
+  await page.click("#do-present");
+  await eventually.deepEqual(screen, [true, 1]);
+  for (const [key, slide] of [["ArrowDown", "2 of 3"], ["ArrowLeft", "1 of 3"]]) {
+    await page.keyboard.press(key);
+    await eventually.equal(async () => (await place(page)).slide, slide);
+  }
+  await page.keyboard.press("c");
+  await eventually.deepEqual(screen, [false, 0]);
+  await page.done();
+});
+
+test("in an old link the first arrow steps one event, and offers a choice that is remembered", async () => {
+  const page = await synod.openPage({ hash: "deck=raft&slide=introduction&stop=3", isSimple: true });
+  const { step } = await api(page).state();
+  await page.keyboard.press("ArrowRight");
+  await page.getByRole("button", { name: "Stops and slides" }).click();
+  assert.equal((await api(page).state()).step, step + 1);
+  await page.reload();
+  await isReady(page);
+  await page.keyboard.press("ArrowLeft");
+  const { frame } = await api(page).state();
+  assert.ok(Number.isInteger(frame.beat) && frame.position.step < step, "it is at an earlier stop");
+  await page.done();
+});
+
 test("a reload keeps the place, and one key returns from a fault to the plan", async () => {
   const page = await atQuestion();
   const [planned, digest] = [await place(page), await api(page).digest()];
@@ -176,6 +211,9 @@ test("the speaker window shows notes, next step and clock, and controls the main
   await speaker.click("#do-previous-pause-point");
   await eventually.equal(async () => (await place(page)).text, question);
   await eventually.match(() => speaker.textContent("#speaker-clock"), /^\d+:(?!00)\d\d$/);
+  await page.reload();
+  await isReady(page);
+  await eventually.equal(() => speaker.textContent("#speaker-now"), question);
   await page.done();
 });
 

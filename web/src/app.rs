@@ -344,9 +344,7 @@ impl App {
             self.browser.execute(effect, &mut self.notice);
         }
         self.browser.retain_jobs(|kind| is_job_running(kind, &self.workspace, &self.dialogs));
-        let is_presenting =
-            self.workspace.view.is_lecture && !self.workspace.environment.is_embedded();
-        self.browser.screen.follow(is_presenting, self.browser.frames.is_hidden);
+        self.browser.follow_talk(&self.workspace);
         self.browser.frames.schedule(&self.workspace);
     }
 

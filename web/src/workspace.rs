@@ -30,7 +30,7 @@ mod start;
 #[cfg(test)]
 mod tests;
 
-use run_format::{Arrangement, SavedRun};
+use run_format::Arrangement;
 
 pub(crate) use self::bookmark::{Bookmark, RUN_IN_STORAGE};
 pub(crate) use self::code::{ExerciseSummary, Headline, Workbench, WorkbenchView};
@@ -93,8 +93,8 @@ pub(crate) struct Workspace {
     pub(crate) answers: Answers,
     /// The same as of the last moment on the script, to which the user can return.
     answers_on_script: Answers,
-    /// The runs as they were before a new seed, until something else is opened.
-    before_new_seed: Option<(SavedRun, Option<SavedRun>)>,
+    /// The restarts that Undo takes back, oldest first.
+    restarts: Vec<off_script::Restarted>,
     pub(crate) view: ViewState,
     /// Whether the home page surrounds the run, in place of the player.
     pub(crate) is_home: bool,

@@ -11,16 +11,23 @@ use crate::source::{self, Content, Input, Source};
 pub(crate) const NOTES_WARNING: &str =
     "The link includes the speaker notes. `synod link --no-notes` leaves them out";
 
+/// Whether the link of a deck has its speaker notes.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Notes {
+    Keep,
+    Omit,
+}
+
 /// Prints the link, after this address.
 pub(crate) fn link(
     source: &Source,
     base: &str,
-    omits_notes: bool,
+    notes: Notes,
     out: &mut dyn Write,
 ) -> Result<(), Failure> {
     let link = match source.open_content()? {
         Content::Input(Input::Deck(deck)) if has_private_notes(&deck) => {
-            if omits_notes {
+            if notes == Notes::Omit {
                 Input::Deck(deck.for_audience()).link()?
             } else {
                 let link = Input::Deck(deck).link()?;

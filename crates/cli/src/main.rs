@@ -104,7 +104,8 @@ fn execute(command: &Command) -> Result<u8, Failure> {
             out.write_all(&script)?;
         }
         Command::Link { source, base, no_notes } => {
-            convert::link(source, base.as_deref().unwrap_or_default(), *no_notes, &mut out)?;
+            let notes = if *no_notes { convert::Notes::Omit } else { convert::Notes::Keep };
+            convert::link(source, base.as_deref().unwrap_or_default(), notes, &mut out)?;
         }
         Command::Show { source } => convert::show(source, &mut out)?,
         Command::Draw(options) => draw::draw(options)?,

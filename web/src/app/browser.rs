@@ -178,6 +178,18 @@ impl Browser {
         document::toggle_full_screen(&self.link.batch_callback(on_result));
     }
 
+    /// Keeps the screen awake for as long as the lecture view is on it.
+    pub(super) fn follow_talk(&mut self, workspace: &Workspace) {
+        if !workspace.view.is_lecture || workspace.environment.is_embedded() {
+            self.screen.release();
+        } else if self.frames.is_hidden {
+            // The browser takes the lock from a hidden page, so it is requested again on its return.
+            self.screen.allow_sleep();
+        } else {
+            self.screen.keep_awake();
+        }
+    }
+
     /// Connects to the elements that a render has created.
     pub(super) fn after_render(
         &mut self,

@@ -62,8 +62,12 @@ impl Run {
     /// Opens a run. The error is a message for the user.
     pub(crate) fn open(saved: SavedRun, origin: Origin) -> Result<Self, String> {
         let system = catalog::require_system(&saved.system)?;
-        let simulation =
+        let mut simulation =
             Simulation::open(system.system, &saved).map_err(|error| error.to_string())?;
+        // The stops of a shared slide are not the reader's, whose faults therefore suspend them.
+        if origin == Origin::LinkWithPausePoints {
+            simulation.added_pause_points_mut().clear();
+        }
         let is_default = saved == (system.default_run)();
         let changed = if is_default { Vec::new() } else { changed_settings(system, &simulation) };
         Ok(Self {

@@ -50,8 +50,15 @@ impl Popup {
         let mut listeners = fill(&document, sections, buttons).ok()?;
         listeners.push(keyboard::listen_in(&document, keys));
         let body = document.body()?;
-        let abandon = move |_: &_| body.set_text_content(Some(ABANDONED));
+        let main = body.last_element_child()?;
+        let notice = document.create_element("p").ok()?;
+        notice.set_text_content(Some(ABANDONED));
+        let (hidden, shown) = (main.clone(), notice.clone());
+        let abandon = move |_: &_| drop(hidden.replace_with_with_node_1(&shown));
         listeners.push(Listener::new(&window(), "pagehide", abandon));
+        // Back may bring the page out of the browser's cache, without a new start.
+        let resume = move |_: &_| drop(notice.replace_with_with_node_1(&main));
+        listeners.push(Listener::new(&window(), "pageshow", resume));
         let ticks = Interval::new(TICK_MS, move || tick.emit(()));
         Some(Self { window: popup, document, _listeners: listeners, _ticks: ticks })
     }

@@ -24,15 +24,18 @@ impl Screen {
         }
     }
 
-    /// Brings the screen in line with the page.
-    pub(crate) fn follow(&mut self, is_presenting: bool, is_hidden: bool) {
-        // The browser releases the lock of a hidden page, so it is requested again on its return.
-        if is_presenting && !is_hidden {
-            self.wake_lock.get_or_insert_with(WakeLock::request);
-        } else {
-            self.wake_lock = None;
-        }
-        if !is_presenting && std::mem::take(&mut self.is_filled) && document::is_full_screen() {
+    pub(crate) fn keep_awake(&mut self) {
+        self.wake_lock.get_or_insert_with(WakeLock::request);
+    }
+
+    pub(crate) fn allow_sleep(&mut self) {
+        self.wake_lock = None;
+    }
+
+    /// Undoes all that the talk has done to the screen.
+    pub(crate) fn release(&mut self) {
+        self.allow_sleep();
+        if std::mem::take(&mut self.is_filled) && document::is_full_screen() {
             document::toggle_full_screen(&Callback::noop());
         }
     }

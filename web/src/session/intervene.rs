@@ -18,6 +18,10 @@ impl Session {
         let is_mirrored = self.runs.is_mirrored();
         let had_baseline = self.activate_changed_run(fx);
         intervention.apply(&mut self.runs.active.run)?;
+        // An earlier change no longer counts if the script went on after it, or if this replaces it.
+        let (at_us, followed_script) =
+            (self.at_us(), self.runs.active.data.frame.what_if.is_none());
+        self.first_change.take_if(|left| followed_script || at_us < left.at_us);
         self.record_change();
         if had_baseline {
             self.renew_baseline(fx);

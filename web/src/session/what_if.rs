@@ -6,6 +6,7 @@ use run_format::SavedRun;
 
 use super::Session;
 use super::comparison::Comparison;
+use crate::pane::run::Run;
 use crate::ui::effect::{Derived, Effects};
 
 impl Session {
@@ -82,6 +83,22 @@ impl Session {
         self.player.stops_at_pause_points = true;
         for pane in self.runs.iter_mut() {
             pane.run.simulation.added_pause_points_mut().clear();
+        }
+    }
+
+    /// Brings back the pause points at these times, if a fault has suspended them.
+    pub(crate) fn resume_stops(&mut self, times_us: &[u64], fx: &mut Effects) {
+        let run = &self.runs.active.run;
+        let mut saved = run.save(OpensAt::Playhead);
+        let Some(suspension) = &mut saved.suspension else { return };
+        if times_us.iter().all(|at_us| suspension.kept_us.contains(at_us)) {
+            return;
+        }
+        suspension.kept_us.retain(|at_us| !times_us.contains(at_us));
+        suspension.kept_us.extend(times_us);
+        if let Some(run) = fx.report(Run::open(saved, run.origin)) {
+            self.replace_active(run, fx);
+            self.finish_seek(fx);
         }
     }
 

@@ -353,13 +353,11 @@ impl Dialogs {
         let (run, data) = (&workspace.pane().run, &workspace.pane().data);
         let (system, injected) = (run.system, data.frame.bug);
         let has_code = workspace.pane().run.program().is_some();
+        let arrows = workspace.environment.arrows;
+        let remark = |text: &'static str| html! { <p class="about">{ text }</p> };
         let (title, class, body): (&str, _, Html) = match self.open.as_ref()? {
-            Dialog::Bugs if has_code => {
-                ("Inject a bug", "", html! { <p class="about">{ NO_BUGS }</p> })
-            }
-            Dialog::ModelCheck if has_code => {
-                ("Model check", "", html! { <p class="about">{ NO_MODEL_CHECK }</p> })
-            }
+            Dialog::Bugs if has_code => ("Inject a bug", "", remark(NO_BUGS)),
+            Dialog::ModelCheck if has_code => ("Model check", "", remark(NO_MODEL_CHECK)),
             Dialog::Experiments if has_code => {
                 ("Experiments", "", html! { <p class="about">{ NO_EXPERIMENTS }</p> })
             }
@@ -394,7 +392,6 @@ impl Dialogs {
                 ("Glossary", "", html! { <Glossary query={query.clone()} {intent} /> })
             }
             Dialog::Help => {
-                let arrows = workspace.environment.arrows;
                 ("Keyboard shortcuts", "", html! { <Help {single_keys} {arrows} {intent} /> })
             }
             Dialog::ModelCheck => {

@@ -1,13 +1,25 @@
 //! The ways back from the user's changes: Back to the script, and Undo.
 
-use catalog::decks::Runs;
+use catalog::decks::{Moment, Runs};
 use catalog::links::Changes;
 use playback::{OpensAt, RunEdit};
 use run_format::SavedRun;
+use system_api::ThumbnailView;
 
 use super::{Restart, Workspace};
 use crate::features::deck::{Cursor, OpenDeck};
+use crate::pane::run::{Origin, Run};
 use crate::ui::effect::{Derived, Effects};
+
+const RESTARTS_MAX: usize = 20;
+
+type SavedRuns = (SavedRun, Option<SavedRun>);
+
+/// A restart that can be undone while the runs are still as it has left them.
+pub(super) struct Restarted {
+    before: SavedRuns,
+    after: SavedRuns,
+}
 
 impl Workspace {
     /// Whether the user has changed a run that follows a script.
@@ -37,7 +49,11 @@ impl Workspace {
         let is_suspended = pane.data.frame.what_if.is_some_and(|what_if| what_if.is_suspended);
         let is_interruption =
             self.session.first_change.is_some() || pane.has_suspended_pause_point();
-        is_suspended && is_interruption && self.has_story() && self.is_off_script()
+        // Whoever adds stops to their own run is writing a story, not leaving one.
+        let stops = pane.data.frame.script.iter().filter(|action| action.pause_point).count();
+        let has_authors_stop =
+            self.deck.is_some() || pane.run.simulation.added_pause_points().len() < stops;
+        is_suspended && is_interruption && has_authors_stop && self.is_off_script()
     }
 
     /// Undoes all changes, and returns to the stop at which they began.
@@ -49,14 +65,36 @@ impl Workspace {
             return;
         }
         self.clear_selection_for_stop(fx);
+        let shared = self.changed_shared_slide();
         let Self { session, deck, view, .. } = self;
         if let Some((deck, departure)) = deck.as_mut().zip(session.first_change) {
             deck.show(Cursor::start_of(deck.index), session, view, fx);
             deck.seek_stop(deck.stops.number(departure.stop), session, fx);
+        } else if let Some((runs, departure)) = shared.zip(session.first_change) {
+            let Some(run) = fx.report(Run::open(runs.first, Origin::LinkWithPausePoints)) else {
+                return;
+            };
+            session.load(run, fx);
+            OpenDeck::seek(Moment::PausePoint(departure.stop), session, fx);
         } else {
             session.return_to_script(fx);
         }
         self.restore_answers(fx);
+    }
+
+    /// The run of a link to a slide that has faults of its own, once the reader has changed it.
+    fn changed_shared_slide(&self) -> Option<Runs> {
+        let Run { saved, origin, .. } = &self.pane().run;
+        let is_changed_slide = *origin == Origin::LinkWithPausePoints
+            && saved.suspension.is_some()
+            && self.session.first_change.is_some()
+            && self.session.runs.other().is_none()
+            && self.edited_slide.is_none();
+        is_changed_slide.then(|| Runs {
+            first: SavedRun { position: None, ..SavedRun::clone(saved) },
+            second: None,
+            view: ThumbnailView::Tree,
+        })
     }
 
     /// Shows the answer again that was on screen when the script was left, with the reader's choice.
@@ -67,23 +105,36 @@ impl Workspace {
 
     /// Restarts with a new seed, which [`Self::undo`] takes back.
     pub(super) fn restart_with_new_seed(&mut self, fx: &mut Effects) {
-        let before =
-            self.before_new_seed.take().unwrap_or_else(|| self.session.save(OpensAt::Playhead));
-        self.restart(&Restart::NextSeed, fx);
-        self.before_new_seed = Some(before);
+        self.undoably(|page| page.restart(&Restart::NextSeed, fx));
         // N is "next" in presentation programs, so a speaker may not have meant this.
         if self.view.is_simple() {
             fx.notify("Restarted with a new seed. Ctrl+Z takes that back");
         }
     }
 
-    /// Undoes the user's last fault or command, or else a new seed.
+    /// Lets Undo return from the restart that this function makes.
+    pub(super) fn undoably(&mut self, restart: impl FnOnce(&mut Self)) {
+        let before = self.session.save(OpensAt::Playhead);
+        restart(self);
+        if self.restarts.len() == RESTARTS_MAX {
+            self.restarts.remove(0);
+        }
+        self.restarts.push(Restarted { before, after: self.slide_runs().runs });
+    }
+
+    /// Whether the last change is a restart that can be undone.
+    pub(crate) fn has_just_restarted(&self) -> bool {
+        self.restarts.last().is_some_and(|restart| restart.after == self.slide_runs().runs)
+    }
+
+    /// Undoes the user's last fault or command, or else a restart.
     pub(crate) fn undo(&mut self, fx: &mut Effects) {
-        if let Some(own) = self.deck.as_ref().and_then(OpenDeck::own_runs) {
+        let own = self.deck.as_ref().and_then(OpenDeck::own_runs);
+        if let Some(own) = own.or_else(|| self.changed_shared_slide()) {
             return self.undo_in_slide(&own, fx);
         }
-        if !self.pane().data.frame.can_undo
-            && let Some((first, second)) = self.before_new_seed.take()
+        if self.has_just_restarted()
+            && let Some(Restarted { before: (first, second), .. }) = self.restarts.pop()
         {
             self.session.end_comparison(fx);
             if self.reopen(first, fx) {
@@ -97,11 +148,11 @@ impl Workspace {
 
     /// The faults of the slide's own runs are its author's, and cannot be undone in a talk.
     fn undo_in_slide(&mut self, own: &Runs, fx: &mut Effects) {
-        if !self.is_off_script() {
-            return fx.notify("Nothing to undo");
-        }
-        if !self.has_fault_beyond(own) {
+        if self.has_just_restarted() {
             return self.return_to_script(fx);
+        }
+        if !self.is_off_script() || !self.has_fault_beyond(own) {
+            return fx.notify("Nothing to undo");
         }
         self.session.change(RunEdit::Undo, fx);
         if self.has_fault_beyond(own) {

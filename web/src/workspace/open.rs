@@ -47,7 +47,6 @@ impl Workspace {
     /// Replaces the runs and the deck.
     pub(super) fn load(&mut self, run: Run, fx: &mut Effects) {
         self.deck = None;
-        self.before_new_seed = None;
         self.edited_slide = None;
         self.view.adapt_to(&run);
         self.session.load(run, fx);
@@ -64,7 +63,6 @@ impl Workspace {
         let replaced = self.history_entry();
         self.session.record_change();
         let Some(run) = fx.report(Run::open(saved, self.pane().run.origin)) else { return false };
-        self.before_new_seed = None;
         // A slide has no older version for Back to return to. The talk has Undo for that.
         if self.edited_slide.is_none() {
             self.replaced = Some(replaced);

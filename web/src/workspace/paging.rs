@@ -156,7 +156,9 @@ impl Workspace {
             if is_at_fault && deck.own_suspension_us.is_some() {
                 return Previous::Script;
             }
-            if 0 < deck.stops.number(stops.previous()) {
+            let is_past_fault = self.pane().data.frame.what_if.is_some()
+                && self.session.first_change.is_some_and(|left| left.at_us < self.session.at_us());
+            if is_past_fault || 0 < deck.stops.number(stops.previous()) {
                 return Previous::Stop;
             }
             if !deck.skips_start(&self.view) && !deck.is_at_slide_start(&self.session) {

@@ -38,7 +38,6 @@ impl Workspace {
         fx.push(Effect::Notify(None));
         self.deck = Some(OpenDeck::new(deck, link));
         self.edited_slide = None;
-        self.before_new_seed = None;
         // Where a slide begins depends on the level.
         self.choose_level(fx);
         let Self { deck: Some(deck), session, view, .. } = self else { return };

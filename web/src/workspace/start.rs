@@ -134,7 +134,7 @@ impl Workspace {
             talk: None,
             answers: Answers::default(),
             answers_on_script: Answers::default(),
-            before_new_seed: None,
+            restarts: Vec::new(),
             view,
             is_home: launch.is_plain() && !environment.is_embedded(),
             strips: Strips::default(),

@@ -128,9 +128,12 @@ pub(crate) fn require_built_in(name: &str) -> Result<&'static BuiltIn, String> {
 
 /// The name of the built-in deck that equals this one, as any link to one of its slides opens it.
 pub fn name(deck: &Deck) -> Option<&'static str> {
+    // The editor's copy of a lesson marks its stops, which the audience does not see.
+    let mut deck = deck.clone();
+    deck.slides.iter_mut().for_each(|slide| slide.generated_us.clear());
     let mut candidates =
         COURSE.iter().filter(|it| it.has_loaded() && it.toml().contains(&deck.title));
-    candidates.find(|it| it.deck_with(retired::restored_id(deck)) == *deck).map(|it| it.name)
+    candidates.find(|it| it.deck_with(retired::restored_id(&deck)) == deck).map(|it| it.name)
 }
 
 /// Whether a link to this deck would hold speaker notes. That of a built-in deck has only its name.

@@ -163,7 +163,12 @@ fn walk(mut talk: Talk, rng: &mut Rng) -> Vec<&'static str> {
             }
             '<' => talk.press(PlaybackAction::PreviousPausePoint),
             'x' if !talk.0.is_card() => {
-                talk.inject(rng.pick(&["crash s1", "isolate s2", "pause c1"]).unwrap())
+                talk.inject(rng.pick(&["crash s1", "isolate s2", "pause c1"]).unwrap());
+                // A fault before the first one replaces it.
+                let departure_us = talk.0.session.first_change.map(|change| change.at_us);
+                if before.at_us < left.at_us && departure_us == Some(before.at_us) {
+                    left = before;
+                }
             }
             _ => {
                 talk.act(Workspace::undo);
@@ -237,13 +242,54 @@ fn undo_takes_back_a_new_seed() {
         }
         assert_eq!(talk.run().seed, expected.1.seed + 2);
         talk.act(Workspace::undo);
+        talk.act(Workspace::undo);
         assert_eq!((talk.screen(), talk.run()), expected, "{link}");
     }
 }
 
 #[test]
+fn undo_returns_to_the_faults_between_two_seeds() {
+    let mut talk = Talk::open("#scenario=leader-crash&stop=2");
+    talk.act(Workspace::restart_with_new_seed);
+    talk.forward();
+    talk.inject("crash s1");
+    let expected = talk.run();
+    talk.act(Workspace::restart_with_new_seed);
+    talk.act(Workspace::undo);
+    assert_eq!(talk.run(), expected);
+}
+
+#[test]
+fn way_back_follows_an_earlier_fault() {
+    let mut talk = Talk::open("#deck=raft&slide=leader-crash&stop=4");
+    talk.inject("crash s1");
+    for _ in 0..3 {
+        talk.press(PlaybackAction::PreviousPausePoint);
+    }
+    let expected = talk.screen();
+    talk.inject("isolate s2");
+    talk.act(Workspace::return_to_script);
+    assert_eq!(talk.screen(), expected);
+}
+
+#[test]
+fn shared_slide_keeps_the_faults_of_its_author() {
+    let link = link::encode(&Talk::own(1).run());
+    for way_back in [Workspace::undo, Workspace::return_to_script] {
+        let mut talk = Talk::open(&format!("#{link}&pauses=on"));
+        talk.act(|page, fx| page.session.pause(fx));
+        (0..5).for_each(|_| talk.forward());
+        let expected = (talk.screen(), talk.run());
+        talk.inject("crash c1");
+        talk.act(way_back);
+        assert_eq!((talk.screen(), talk.run()), expected);
+    }
+}
+
+#[test]
 fn caption_never_returns_after_a_later_one() {
-    for mut talk in [Talk::open("#deck=zookeeper&slide=election&stop=1"), Talk::own(1)] {
+    for open in [|| Talk::open("#deck=zookeeper&slide=election&stop=1"), || Talk::own(1)] {
+        let mut talk = open();
         let mut shown = Vec::new();
         while matches!(talk.0.next(), Next::Stop | Next::Answer) {
             shown.push(talk.screen().caption.replace("Answer: ", ""));

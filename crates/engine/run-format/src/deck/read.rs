@@ -112,34 +112,36 @@ fn read_deck(text: &str, files: Option<&Files<'_>>) -> Result<Deck, DeckError> {
     Ok(deck)
 }
 
+const SLIDE_FIELDS: &[&str] = &[
+    "id",
+    "title",
+    "subtitle",
+    "points",
+    "figure",
+    "scenario",
+    "run",
+    "view",
+    "table",
+    "start",
+    "generated",
+    "focus",
+    "hide",
+    "slider",
+    "strip",
+    "notes",
+    "program",
+    "code",
+    "exercise",
+    "prose",
+    "conclusion",
+];
+
 fn read_slide(
     slide: &Fields<'_>,
     earlier: &[Slide],
     files: Option<&Files<'_>>,
 ) -> Result<Slide, FileError> {
-    slide.deny_unknown(&[
-        "id",
-        "title",
-        "subtitle",
-        "points",
-        "figure",
-        "scenario",
-        "run",
-        "view",
-        "table",
-        "start",
-        "generated",
-        "focus",
-        "hide",
-        "slider",
-        "strip",
-        "notes",
-        "program",
-        "code",
-        "exercise",
-        "prose",
-        "conclusion",
-    ])?;
+    slide.deny_unknown(SLIDE_FIELDS)?;
     check_kind(slide)?;
     let has_text = ["title", "subtitle", "points", "figure"].iter().any(|name| slide.has(name));
     let content = match (has_text, slide.has("scenario"), slide.table("run")?) {

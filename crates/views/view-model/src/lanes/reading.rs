@@ -36,10 +36,7 @@ impl Lanes {
             // No holder has gone, so the time is only that of the wait.
             (LaneValue::Nobody, Topic::Holder(resource)) if lane.vacancy(index).is_none() => {
                 let wait = self.wait_clause(resource, interval);
-                match resource.kind {
-                    ResourceKind::Election => sentence!(self, "{} for a first leader", wait),
-                    ResourceKind::Lock => sentence!(self, "{} for the lock", wait),
-                }
+                sentence!(self, "{} for {}", wait, awaited(resource.kind))
             }
             (LaneValue::Nobody, Topic::Holder(resource)) if span.start < interval.from_us => {
                 let wait = self.wait_clause(resource, interval);
@@ -266,6 +263,13 @@ impl Lanes {
             }
             _ => self.change(lane, index),
         }
+    }
+}
+
+const fn awaited(kind: ResourceKind) -> &'static str {
+    match kind {
+        ResourceKind::Election => "a first leader",
+        ResourceKind::Lock => "the lock",
     }
 }
 

@@ -5,8 +5,8 @@ use sim::{Phrase, Sentence, sentence};
 
 use super::reading::role;
 use super::{
-    Health, Interval, Lane, LaneValue, Lanes, RequestTally, ResourceKind, SessionKind, Topic,
-    Waiter,
+    Health, Interval, Lane, LaneValue, Lanes, RequestTally, Resource, ResourceKind, SessionKind,
+    Topic, Waiter,
 };
 
 /// A label names at most this many nodes, and counts them if there are more.
@@ -131,34 +131,9 @@ impl Lanes {
         let previous = index.checked_sub(1).map(|index| &lane.intervals[index].value);
         let previous = previous.unwrap_or(&LaneValue::Idle);
         match &lane.topic {
-            // Whoever has lost the role is named, whether or not another client waits for it.
-            Topic::Holder(resource) if value.nodes().is_empty() && !previous.nodes().is_empty() => {
-                self.loss_clause(resource.kind, previous.nodes())
+            Topic::Holder(resource) => {
+                self.holder_change(resource, previous, &lane.intervals[index])
             }
-            Topic::Holder(resource) if value.nodes().is_empty() => {
-                let queue = self.get(&Topic::Queue(resource.clone()));
-                let waiting = queue.and_then(|it| it.at(lane.intervals[index].from_us));
-                let waiting = waiting.map(|interval| interval.value.nodes()).unwrap_or_default();
-                if waiting.is_empty() {
-                    self.holder_clause(resource.kind, value)
-                } else {
-                    self.waiting_clause(resource.kind, waiting)
-                }
-            }
-            Topic::Holder(resource)
-                if matches!(previous, LaneValue::Conflict(_))
-                    && matches!(value, LaneValue::Holder(_)) =>
-            {
-                // It may be the one that is wrong.
-                sentence!(
-                    self,
-                    "of {}, only {} still acts as {}",
-                    self.list(previous.nodes()),
-                    self.list(value.nodes()),
-                    role(resource.kind)
-                )
-            }
-            Topic::Holder(resource) => self.holder_clause(resource.kind, value),
             Topic::Leader
                 if matches!(value, LaneValue::Leader { epoch: 1.., .. })
                     && lane.intervals[..index].iter().any(|it| it.value == *value) =>
@@ -227,6 +202,38 @@ impl Lanes {
             1..=LABEL_NAMES_MAX => sentence!(self, "{}", nodes).into(),
             count => format!("{count} nodes"),
         }
+    }
+
+    fn holder_change(
+        &self,
+        resource: &Resource,
+        previous: &LaneValue,
+        interval: &Interval,
+    ) -> Sentence {
+        let (kind, value) = (resource.kind, &interval.value);
+        if let (LaneValue::Conflict(all), LaneValue::Holder(only)) = (previous, value) {
+            // It may be the one that is wrong.
+            return sentence!(
+                self,
+                "of {}, only {} still acts as {}",
+                self.list(*all),
+                only,
+                role(kind)
+            );
+        }
+        if value.nodes().is_empty() {
+            // Whoever has lost the role is named, whether or not another client waits for it.
+            if !previous.nodes().is_empty() {
+                return self.loss_clause(kind, previous.nodes());
+            }
+            let queue = self.get(&Topic::Queue(resource.clone()));
+            if let Some(waiting) = queue.and_then(|lane| lane.at(interval.from_us))
+                && waiting.value != LaneValue::Idle
+            {
+                return self.waiting_clause(kind, waiting.value.nodes());
+            }
+        }
+        self.holder_clause(kind, value)
     }
 
     fn holder_clause(&self, kind: ResourceKind, value: &LaneValue) -> Sentence {

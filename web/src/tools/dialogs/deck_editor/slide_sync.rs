@@ -122,7 +122,9 @@ impl<S: Store> DeckDraft<S> {
             return;
         }
         let added_us = workspace.pane().run.simulation.added_pause_points().to_vec();
-        workspace.edit_slide(&self.slide_with_id(open.index, fx), open.index, fx);
+        let slide = self.slide_with_id(open.index, fx);
+        workspace.session.resume_stops(&slide.written_stops_us(), fx);
+        workspace.edit_slide(&slide, open.index, fx);
         workspace.session.runs.active.run.simulation.added_pause_points_mut().extend(added_us);
         if let Some(edited) = &mut workspace.edited_slide {
             edited.shown.clone_from(&edited.stored);

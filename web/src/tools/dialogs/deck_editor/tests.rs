@@ -367,3 +367,17 @@ fn reloaded_copy_of_a_lesson_needs_its_code() {
         assert!(needed.iter().any(|other| std::ptr::eq(*other, listing)));
     }
 }
+
+#[test]
+fn earlier_fault_suspends_generated_captions_unless_reworded() {
+    let mut tab = Tab::editing(&MemoryStore::default());
+    tab.inject(400, "crash leader");
+    tab.draft.toggle_expanded(1);
+    tab.edit(Edit::SetText(Field::Stop(1, 1), "Mine.".to_owned()));
+    let before = captions(&tab.draft.normalized(), 1);
+    assert!(2 < before.len(), "{before:?}");
+    tab.inject(300, "isolate s2");
+    let script = tab.page.pane().data.frame.script.iter();
+    let pending = script.filter(|action| action.state == view_model::ActionStatus::Pending);
+    assert_eq!(pending.map(|action| &action.caption).collect::<Vec<_>>(), ["Mine."]);
+}
