@@ -29,9 +29,16 @@ const STAGES = {
   gossip: { link: "#deck=gossip&slide=fan-out", config: [], packetsMin: 25, isAlone: true },
   // The most costly picture of a lesson in Rust, in the simple player. All others have all controls.
   simple: { link: "#scenario=election", config: [], packetsMin: 1, controls: "simple" },
+  // Playgrounds under chaos, after these clicks.
+  "play-raft": { link: "#play=raft", packetsMin: 1, clicks: ["chaos"] },
+  "play-raft-9": { link: "#play=raft", packetsMin: 8, clicks: [...Array(4).fill("more-servers"), "chaos"] },
+  "play-zookeeper": { link: "#play=zookeeper", packetsMin: 1, clicks: ["chaos"] },
+  "play-zookeeper-9": { link: "#play=zookeeper", packetsMin: 8, clicks: [...Array(6).fill("more-servers"), "chaos"] },
 };
 const BEGIN_US = 3_000_000;
 const PLAY_MS = 6000;
+/** Chaos needs longer for a few faults. */
+const CHAOS_MS = 15_000;
 /** The run with the median p95 is reported. */
 const RUNS = 3;
 
@@ -77,16 +84,16 @@ function quantile(values, part) {
 /**
  * Plays a run in a new page.
  * @param {string} run
- * @param {{ controls?: string, isAlone?: boolean }} options the level of the player, as the page stores it, and whether to end a comparison
+ * @param {{ controls?: string, isAlone?: boolean, clicks?: string[] }} options the level of the player, as the page stores it, whether to end a comparison, and the ids of buttons to press
  * @returns {Promise<{ packets: number, times: number[] }>} the most messages in flight, and the time of each frame
  */
-async function play(run, { controls = "all", isAlone = false }) {
+async function play(run, { controls = "all", isAlone = false, clicks = [] }) {
   const page = await browser.newPage({ viewport: { width: 1280, height: 800 } });
   await page.addInitScript((controls) => localStorage.setItem("synod.controls", controls), controls);
   await page.goto(server.url);
   await page.waitForFunction(() => document.documentElement.dataset.parts);
   const result = await page.evaluate(
-    async ([run, isAlone, beginUs, playMs]) => {
+    async ([run, isAlone, clicks, beginUs, playMs]) => {
       const { synod } = window;
       const { error } = await synod.open(run);
       if (error) {
@@ -98,6 +105,10 @@ async function play(run, { controls = "all", isAlone = false }) {
       await synod.pause();
       await synod.seek(beginUs);
       await synod.play();
+      for (const id of clicks) {
+        document.getElementById(id).click();
+        await synod.settled();
+      }
       const seen = { packets: 0, times: [] };
       const end = performance.now() + playMs;
       while (performance.now() < end) {
@@ -112,7 +123,7 @@ async function play(run, { controls = "all", isAlone = false }) {
       }
       return seen;
     },
-    [run, isAlone, BEGIN_US, PLAY_MS],
+    [run, isAlone, clicks, BEGIN_US, clicks.includes("chaos") ? CHAOS_MS : PLAY_MS],
   );
   await page.close();
   return result;

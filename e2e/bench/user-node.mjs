@@ -7,6 +7,7 @@
 // `growth_percent` what its second half adds, against its first.
 
 import { readFileSync } from "node:fs";
+import { memoryMb, trackMemories } from "../lib/memories.mjs";
 import { api, start } from "../lib/synod.mjs";
 import { openAndRun, runFile } from "../lib/user-node.mjs";
 
@@ -79,23 +80,10 @@ async function memory(page) {
     if (atUs !== seconds * 1e6) {
       throw new Error(`the run stopped at ${atUs} µs`);
     }
-    return page.evaluate(() => window.memories.reduce((sum, memory) => sum + memory.buffer.byteLength, 0) / 1e6);
+    return memoryMb(page);
   };
   const [first, half, whole] = [await megabytesAt(0), await megabytesAt(30), await megabytesAt(60)];
   console.log(`minute_mb ${Math.round(whole)}`);
   // A memory grows in steps, so less than a megabyte says nothing.
   console.log(`growth_percent ${Math.round((100 * (whole - half)) / Math.max(half - first, 1))}`);
-}
-
-/** An init script that lists the memories of the main module and of the engine in `window.memories`. */
-function trackMemories() {
-  window.memories = [];
-  const track = (instance) => {
-    const { memory } = (instance.instance ?? instance).exports;
-    window.memories = [...new Set(window.memories.concat(memory ?? []))];
-    return instance;
-  };
-  const { instantiate, Instance } = WebAssembly;
-  WebAssembly.instantiate = (...words) => instantiate(...words).then(track);
-  WebAssembly.Instance = new Proxy(Instance, { construct: (_, words) => track(new Instance(...words)) });
 }

@@ -85,7 +85,7 @@ test("the search covers lessons, scenarios, exercises and the glossary, and find
   const page = await openGallery();
   await page.fill("#gallery-filter", "paxos");
   const headings = async () => (await page.locator(".gallery-heading").allTextContents()).sort();
-  await eventually.deepEqual(headings, ["Exercises", "Glossary", "Lessons", "Scenarios"]);
+  await eventually.deepEqual(headings, ["Exercises", "Glossary", "Lessons", "Playgrounds", "Scenarios"]);
   await page.fill("#gallery-filter", "election tree");
   await page.locator(".results button").first().click();
   await eventually.equal(() => page.title(), "Leader election with ephemeral znodes · Synod");

@@ -37,6 +37,7 @@ mod page_actions;
 mod paint;
 mod picture;
 mod player;
+mod playground;
 mod pointing;
 mod preferences;
 mod stress_scene;
@@ -363,12 +364,17 @@ impl App {
 
 /// Advances by one frame, and returns whether the virtual DOM must be rendered.
 fn tick(workspace: &mut Workspace, frame: AnimationFrame, fx: &mut Effects) -> bool {
+    // Chaos rests while its switch is not on screen.
+    let is_playground = workspace.playground().is_some();
     let session = &mut workspace.session;
     shell::position(session.at_us());
     let has_moved = session.runs.move_nodes(frame.elapsed_ms);
     let has_causes = controls::entries()
         .is_some_and(|part| (part.test_causes)(&mut workspace.view.explanation, session, fx));
-    session.enforce_memory_limit(memory_used_mb(), fx)
+    let has_acted =
+        is_playground && (controls::loaded().autopilot)(&mut workspace.autopilot, session, fx);
+    has_acted
+        || session.enforce_memory_limit(memory_used_mb(), fx)
         || session.tick(frame, fx)
         || has_moved
         || has_causes

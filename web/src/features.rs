@@ -7,6 +7,7 @@ pub(crate) mod faults;
 pub(crate) mod header;
 pub(crate) mod home;
 pub(crate) mod navigation;
+pub(crate) mod playground;
 pub(crate) mod questions;
 pub(crate) mod spotlight;
 pub(crate) mod strip;

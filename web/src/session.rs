@@ -71,6 +71,11 @@ impl Session {
         self.runs.active.position().at_us
     }
 
+    /// Whether the run is that of a playground, which only the user or a violation pauses.
+    pub(crate) fn is_free(&self) -> bool {
+        self.runs.active.run.simulation.playground().is_some()
+    }
+
     /// Replaces all open runs by this one.
     pub(crate) fn load(&mut self, run: Run, fx: &mut Effects) {
         self.end_comparison(fx);

@@ -21,6 +21,7 @@ mod navigation;
 mod off_script;
 mod open;
 mod paging;
+mod playground;
 mod previous_runs;
 mod restart;
 mod short_link;
@@ -46,6 +47,7 @@ pub(crate) use self::start::{Destination, Launch};
 use crate::features::caption::CaptionText;
 use crate::features::caption::announcer::Announcer;
 use crate::features::deck::OpenDeck;
+use crate::features::playground::Autopilot;
 use crate::features::questions::{Answers, Quiz};
 use crate::features::spotlight;
 use crate::features::strip::Strips;
@@ -95,6 +97,7 @@ pub(crate) struct Workspace {
     answers_on_script: Answers,
     /// The restarts that Undo takes back, oldest first.
     restarts: Vec<off_script::Restarted>,
+    pub(crate) autopilot: Autopilot,
     pub(crate) view: ViewState,
     /// Whether the home page surrounds the run, in place of the player.
     pub(crate) is_home: bool,
@@ -140,7 +143,10 @@ impl Workspace {
     }
 
     pub(crate) fn caption(&self) -> CaptionText {
-        CaptionText::choose(&self.session, self.deck.as_ref(), self.quiz().verdict())
+        match self.playground() {
+            Some(playground) => CaptionText::of_playground(playground, &self.session),
+            None => CaptionText::choose(&self.session, self.deck.as_ref(), self.quiz().verdict()),
+        }
     }
 
     pub(crate) fn quiz(&self) -> Quiz<'_> {
@@ -205,6 +211,11 @@ impl Workspace {
         // Whoever presents a run waits at its stops, unless they have turned that off.
         if self.view.is_lecture && self.session.player.pause_preference.is_none() {
             self.session.player.stops_at_pause_points |= self.pane().has_pause_points();
+        }
+        self.autopilot.follow(&self.session);
+        // In a playground "Why?" is an aside, which ends when the run goes on.
+        if self.playground().is_some() && self.session.player.is_playing() {
+            self.view.explanation.content = None;
         }
         self.answers.refresh(&self.session, self.deck.as_ref(), fx);
         if !self.is_off_script() {

@@ -1,7 +1,7 @@
 // The areas of the page that the random walk must cover, and the ways into them.
 
 import { follow, press } from "./actions.mjs";
-import { EXERCISES, SCRIPTS, SLIDES, TREES } from "./links.mjs";
+import { EXERCISES, PLAYGROUNDS, SCRIPTS, SLIDES, TREES } from "./links.mjs";
 
 const DIALOG_KEYS = [..."aegloqruvw?", "Shift+E", "Shift+P", "Shift+X"];
 
@@ -14,5 +14,6 @@ export const AREAS = {
   dialogs: { selector: "dialog[open]", entrance: [press(DIALOG_KEYS)] },
   "what-if": { selector: ".guide.what-if", entrance: [follow(SCRIPTS), press(["PageDown"]), press(["PageDown"]), press(["x", "p", "s"])] },
   tree: { selector: ".stage-room .tree", entrance: [follow(TREES), press(["PageDown"]), press(["PageDown"])] },
+  playground: { selector: ".is-playground", entrance: [follow(PLAYGROUNDS)] },
   workbench: { selector: ".workbench", entrance: [follow(EXERCISES)] },
 };

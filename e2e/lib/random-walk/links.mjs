@@ -25,3 +25,5 @@ export const INTRODUCTIONS = scenarios(["introduction", "first-write", "first-pu
 const VIEWS = ["&view=servers", "&view=servers&lecture=on", "&show=sequence", "&show=both"];
 /** Scenarios in another view than their own. */
 export const OTHER_VIEWS = [...TREES, ...SCRIPTS].flatMap((link) => VIEWS.map((view) => link + view));
+/** The playground of each system. */
+export const PLAYGROUNDS = ["raft", "zookeeper", "etcd", "paxos", "multipaxos", "pbft", "redis", "registry"].map((name) => `play=${name}`);

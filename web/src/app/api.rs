@@ -103,7 +103,7 @@ impl App {
                 resolve(&reply, Ok(()));
             }
             Request::Pause => {
-                session.pause(fx);
+                session.pause_by_user(fx);
                 resolve(&reply, Ok(()));
             }
             Request::Step => session.seek_and_reply(Seek::Step, Some(reply), fx),

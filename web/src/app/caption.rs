@@ -34,15 +34,20 @@ impl App {
         let intent = self.callbacks.intent.clone();
         if workspace.view.is_simple() {
             // A button that comes and goes with each sentence of playback could not be pressed.
-            let second_line = if workspace.session.player.is_playing() {
+            let is_playground = workspace.playground().is_some();
+            let second_line = if workspace.session.player.is_playing() && !is_playground {
                 SecondLine::Nothing
             } else {
                 SecondLine::Why
             };
             let premise =
                 workspace.premise().map(|(title, text)| (title.to_owned(), text.to_owned()));
+            let is_own = workspace.session.first_change.is_some() && !is_playground;
+            let request = workspace.pane().run.simulation.request().filter(|_| is_own);
+            let request = request.map(|status| status.text.to_string());
+            let request = request.filter(|text| !content.announcement().contains(text));
             return html! {
-                <Caption {content} {premise} {frames} {violation} {second_line} {intent} />
+                <Caption {content} {premise} {request} {frames} {violation} {second_line} {intent} />
             };
         }
         let has_second_line =

@@ -8,6 +8,7 @@ use yew::{Callback, Html};
 
 use super::callbacks::Callbacks;
 use super::{App, explanations};
+use crate::features::playground::Autopilot;
 use crate::features::why::ExplanationPanel;
 use crate::pane::Pane;
 use crate::pane::pointer::Gesture;
@@ -26,6 +27,10 @@ pub(super) struct Entries {
     pub(super) paint_diagram: fn(&mut Pane, u64, &Theme),
     pub(super) diagram: fn(&Pane, &Player, &Callback<Intent>) -> Html,
     pub(super) explanation: fn(&Workspace, &Callbacks) -> Html,
+    pub(super) autopilot: fn(&mut Autopilot, &mut Session, &mut Effects) -> bool,
+    pub(super) playground_bar: fn(&App) -> Html,
+    pub(super) playground_overlay: fn(&App) -> Html,
+    pub(super) selection_buttons: fn(&App) -> Option<Html>,
     pub(super) card: fn(&App) -> Html,
     pub(super) slider: fn(&App) -> Html,
     pub(super) strip: fn(&App) -> Html,
@@ -46,6 +51,10 @@ pub(super) fn entries() -> Option<&'static Entries> {
                 paint_diagram: Pane::paint_diagram,
                 diagram: explanations::sequence,
                 explanation: explanations::why,
+                autopilot: Autopilot::tick,
+                playground_bar: App::playground_bar,
+                playground_overlay: App::playground_overlay,
+                selection_buttons: App::selection_buttons,
                 card: App::card,
                 slider: App::slider,
                 strip: App::strip,

@@ -77,6 +77,7 @@ impl App {
             Intent::Why(intent) => workspace.handle_why(intent, fx),
             Intent::Diagram(intent) => self.handle_diagram(intent, fx),
             Intent::Run(intent) => workspace.handle_run(intent, fx),
+            Intent::Playground(intent) => workspace.handle_playground(intent, fx),
             Intent::Deck(intent) => workspace.handle_deck(&intent, fx),
             Intent::Workbench(intent) => _ = workspace.update_workbench(intent, fx),
             Intent::Dialog(intent) => dialogs.handle(intent, workspace, fx),

@@ -22,7 +22,13 @@ use crate::ui::widgets::{icon_button, violation_heading};
 use crate::workspace::consent::view::Code;
 use crate::workspace::{Workspace, consent};
 
-pub(super) fn view(workspace: &Workspace, dialog: Option<&Dialog>, callbacks: &Callbacks) -> Html {
+/// `overlay` lies over the stage of a single run.
+pub(super) fn view(
+    workspace: &Workspace,
+    dialog: Option<&Dialog>,
+    overlay: &Html,
+    callbacks: &Callbacks,
+) -> Html {
     // A long press opens the context menu under the finger. Lifting it must not click an item.
     let has_menu = matches!(dialog, Some(Dialog::Menu { .. }));
     let ontouchend = move |event: TouchEvent| {
@@ -42,7 +48,7 @@ pub(super) fn view(workspace: &Workspace, dialog: Option<&Dialog>, callbacks: &C
             {ontouchend}
         >
             // Keys apply only in a list of their own. They let a pane keep its observed elements.
-            <>{ for runs.in_order().into_iter().map(|it| pane(it, workspace, callbacks)) }</>
+            <>{ for runs.in_order().iter().map(|it| pane(it, overlay, workspace, callbacks)) }</>
             if runs.comparison.is_some() { { explanation(workspace, callbacks) } }
         </div>
     }
@@ -52,7 +58,7 @@ fn explanation(workspace: &Workspace, callbacks: &Callbacks) -> Html {
     controls::entries().map(|part| (part.explanation)(workspace, callbacks)).unwrap_or_default()
 }
 
-fn pane(pane: &Pane, workspace: &Workspace, callbacks: &Callbacks) -> Html {
+fn pane(pane: &Pane, overlay: &Html, workspace: &Workspace, callbacks: &Callbacks) -> Html {
     let (Pane { slot, data, surface, .. }, session) = (pane, &workspace.session);
     let (intent, on_pointer) = callbacks.of(pane);
     // While a lesson hides the tree, there is no choice.
@@ -65,14 +71,6 @@ fn pane(pane: &Pane, workspace: &Workspace, callbacks: &Callbacks) -> Html {
     let is_behind = *slot != session.runs.active.slot
         && !session.player.is_playing()
         && session.runs.is_out_of_sync();
-    let picture = Picture {
-        slot: *slot,
-        is_thumbnail: false,
-        frame: data.frame.clone(),
-        layout: data.layout.clone(),
-        selection: pane.selection.clone(),
-        tree_node: pane.tree_node,
-    };
     html! {
         <div
             key={slot.id("pane")}
@@ -88,13 +86,14 @@ fn pane(pane: &Pane, workspace: &Workspace, callbacks: &Callbacks) -> Html {
             if is_comparison { { title(pane, &session.runs, callbacks) } }
             <div class="stage-room" ref={surface.stage.node.clone()}>
                 <Stage
-                    {picture}
+                    picture={picture(pane)}
                     description={data.alt_text.clone()}
                     canvas={surface.canvas_node.clone()}
                     on_pointer={on_pointer}
                     intent={intent.clone()}
                 />
                 { consent(pane, workspace, callbacks) }
+                { overlay.clone() }
             </div>
             <div class="key-table" ref={surface.table.node.clone()}>
                 if let Some(view) = main_view.filter(|_| !has_tree && has_all_controls) {
@@ -123,6 +122,17 @@ fn pane(pane: &Pane, workspace: &Workspace, callbacks: &Callbacks) -> Html {
                 { explanation(workspace, callbacks) }
             }
         </div>
+    }
+}
+
+fn picture(pane: &Pane) -> Picture {
+    Picture {
+        slot: pane.slot,
+        is_thumbnail: false,
+        frame: pane.data.frame.clone(),
+        layout: pane.data.layout.clone(),
+        selection: pane.selection.clone(),
+        tree_node: pane.tree_node,
     }
 }
 

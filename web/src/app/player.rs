@@ -1,26 +1,20 @@
 //! Composes the controls around the caption and the picture, for both levels of the player.
 
 use run_format::Arrangement;
-use view_model::Selection;
 use yew::{AttrValue, Html, html};
 
-use super::App;
+use super::{App, controls};
 use crate::features::caption::{diagnosis, why_button};
 use crate::features::deck::slide_counter;
-use crate::features::faults::buttons::usual_faults;
-use crate::features::faults::quick_actions;
+use crate::features::faults::selection;
 use crate::features::header::{Header, SimpleHeader, bug_badge};
 use crate::features::navigation::{Bar, Guide};
-use crate::features::questions::view::Choices;
 use crate::features::timeline::{Footer, Playback};
 use crate::pane::diagram::view::switch;
 use crate::pane::tree::candidate_button;
 use crate::ui::intent::{DeckIntent, Intent, PageAction, ViewAction, ViewIntent, action_info};
 use crate::ui::widgets::{icon_button, on_action};
 use crate::workspace::Next;
-
-/// The most buttons that the simple player has for the actions on a selection.
-const SELECTION_BUTTONS_MAX: usize = 3;
 
 impl App {
     pub(super) fn header(&self) -> Html {
@@ -30,7 +24,13 @@ impl App {
         if workspace.view.is_simple() {
             return html! {
                 if self.has_simple_header() {
-                    <SimpleHeader {title} slide={self.slide_number()} {frame} {intent} />
+                    <SimpleHeader
+                        {title}
+                        slide={self.slide_number()}
+                        playground={workspace.playground().map(|_| pane.run.system.name)}
+                        {frame}
+                        {intent}
+                    />
                 }
             };
         }
@@ -52,7 +52,7 @@ impl App {
         }
     }
 
-    const fn has_simple_header(&self) -> bool {
+    pub(super) const fn has_simple_header(&self) -> bool {
         !self.workspace.view.is_lecture && !self.workspace.environment.is_embedded()
     }
 
@@ -63,13 +63,16 @@ impl App {
     /// The bar of the simple player.
     pub(super) fn bar(&self) -> Html {
         let (workspace, intent) = (&self.workspace, &self.callbacks.intent);
+        if workspace.playground().is_some() {
+            return (controls::loaded().playground_bar)(self);
+        }
         // A verdict or an outcome has said why already.
         let is_told = workspace.quiz().verdict().is_some()
             || workspace.pane().run.simulation.outcome().is_some();
         let stall = self.diagnosis().filter(|_| !is_told && !self.workspace.is_card());
         let choices = workspace.quiz().choices();
-        let choice = self
-            .selection_buttons(choices.as_ref())
+        let choice = controls::entries()
+            .and_then(|part| (part.selection_buttons)(self))
             .or_else(|| choices.map(|choices| choices.view(intent)));
         html! {
             <Bar
@@ -84,27 +87,18 @@ impl App {
     }
 
     /// What can be done to the selection, if there is one. Its buttons hide the choices of a question.
-    fn selection_buttons(&self, hidden: Option<&Choices>) -> Option<Html> {
+    pub(super) fn selection_buttons(&self) -> Option<Html> {
         let (pane, intent) = (self.workspace.pane(), &self.callbacks.intent);
-        let selection = pane.selection.as_ref().filter(|_| !self.workspace.is_card())?;
-        let buttons = if let Selection::Actor(_) = selection {
-            let resign = self.tree_button();
-            let count = SELECTION_BUTTONS_MAX - usize::from(resign.is_some());
-            html! { <>{ usual_faults(&pane.data.actions, count, intent) }{ resign }</> }
-        } else {
-            quick_actions(&pane.data.actions, SELECTION_BUTTONS_MAX, intent)
-        };
-        let (id, label, onclick) = if hidden.is_some() {
+        pane.selection.as_ref().filter(|_| !self.workspace.is_card())?;
+        let (id, label, onclick) = if self.workspace.quiz().choices().is_some() {
             ("bar-cancel", "Cancel", intent.reform(|_| Intent::View(ViewIntent::Select(None))))
         } else {
             ("do-menu", "More…", on_action(PageAction::Menu, intent))
         };
-        Some(html! {
-            <div class="selection-buttons" role="group" aria-label="Faults for the selection">
-                { buttons }
-                <button type="button" {id} class="button quiet" {onclick}>{ label }</button>
-            </div>
-        })
+        let last = html! {
+            <button type="button" {id} class="button quiet" {onclick}>{ label }</button>
+        };
+        selection::view(pane, last, intent)
     }
 
     fn tree_button(&self) -> Option<Html> {
@@ -156,7 +150,7 @@ impl App {
     }
 
     /// The title, and the way out of the lecture view or the embed.
-    fn in_place_of_header(&self) -> Html {
+    pub(super) fn in_place_of_header(&self) -> Html {
         let (workspace, intent) = (&self.workspace, &self.callbacks.intent);
         html! {
             <>

@@ -27,6 +27,7 @@ impl App {
             "page",
             workspace.is_home.then_some("is-home"),
             workspace.view.is_simple().then_some("is-simple"),
+            workspace.playground().map(|_| "is-playground"),
             workspace.view.is_lecture.then_some("is-lecture"),
             workspace.environment.is_embedded().then_some("is-embedded"),
             deck.and_then(OpenDeck::card).map(|_| "has-card"),
@@ -85,6 +86,13 @@ impl App {
         let view = |workbench: Option<&dyn Workbench>| {
             workbench.map(|workbench| workbench.view(workspace, intent)).unwrap_or_default()
         };
+        let is_playground = workspace.playground().is_some();
+        let overlay = if is_playground {
+            (controls::loaded().playground_overlay)(self)
+        } else {
+            Html::default()
+        };
+        let has_strip = workspace.strips.main.is_some() && !is_playground;
         html! {
             <main {class}>
                 if workspace.is_home {
@@ -95,10 +103,10 @@ impl App {
                     { self.caption() }
                 }
                 { view(editor) }
-                { picture::view(workspace, self.dialogs.open.as_ref(), &self.callbacks) }
+                { picture::view(workspace, self.dialogs.open.as_ref(), &overlay, &self.callbacks) }
                 { view(listing) }
                 if workspace.shows_slider() { { (controls::loaded().slider)(self) } }
-                if workspace.strips.main.is_some() { { (controls::loaded().strip)(self) } }
+                if has_strip { { (controls::loaded().strip)(self) } }
                 if workspace.is_home {
                     <Cards theme={self.preferences.theme} intent={intent.clone()} />
                     <SiteFooter />
@@ -163,6 +171,7 @@ impl App {
     pub(super) fn strip(&self) -> Html {
         let view = &self.workspace.view;
         let is_comparison = self.workspace.session.runs.comparison.is_some();
+        let tip_us = self.workspace.pane().data.panel_frame.position.tip_us;
         let is_compact = view.is_lecture
             || (view.is_narrow)()
             || is_comparison
@@ -177,6 +186,7 @@ impl App {
                     slot={Slot::First}
                     playhead_us={self.playhead_in_past()}
                     selected={self.workspace.strips.selected.clone()}
+                    drag_until_us={self.workspace.playground().map(|_| tip_us)}
                     intent={self.callbacks.intent.clone()}
                 />
             }

@@ -131,6 +131,9 @@ pub(crate) struct CaptionProps {
     /// The title and the premise of a slide, above the caption of its first stop.
     #[prop_or_default]
     pub(crate) premise: Option<(String, String)>,
+    /// What has become of the user's request, below a caption about something else.
+    #[prop_or_default]
+    pub(crate) request: Option<String>,
     /// Why the cluster is stalled, if it is.
     #[prop_or_default]
     pub(crate) diagnosis: Option<String>,
@@ -180,6 +183,7 @@ pub(crate) fn Caption(props: &CaptionProps) -> Html {
                 }
                 { content(&props.content, &scenes) }
                 { second_line(props) }
+                if let Some(text) = props.request.clone() { <p class="request">{ text }</p> }
                 if props.is_suspended { { suspension_badge() } }
                 if let Some(text) = &props.diagnosis {
                     { diagnosis(text, &props.intent) }

@@ -5,6 +5,7 @@ pub(crate) mod badge;
 pub(crate) mod buttons;
 mod input;
 pub(crate) mod partition;
+pub(crate) mod selection;
 
 use view_model::{MenuAction, MenuGroup};
 use yew::{Callback, Html, classes, html};
@@ -27,13 +28,10 @@ pub(crate) fn section(title: &str, actions: &[MenuAction], intent: &Callback<Int
     }
 }
 
-/// The first `count` of the actions that are possible, as bare buttons.
-pub(crate) fn quick_actions(
-    actions: &[MenuAction],
-    count: usize,
-    intent: &Callback<Intent>,
-) -> Html {
-    let possible = actions.iter().filter(|action| action.disabled.is_none()).take(count);
+/// Those of the actions with these verbs that are possible, as bare buttons.
+fn quick_actions(actions: &[MenuAction], verbs: &[&str], intent: &Callback<Intent>) -> Html {
+    let named = verbs.iter().filter_map(|verb| actions.iter().find(|action| action.verb == *verb));
+    let possible = named.filter(|action| action.disabled.is_none());
     let button = |MenuAction { label, command, .. }: &MenuAction| {
         command_button(label, label, command, "verb", Enabled::Yes, intent)
     };

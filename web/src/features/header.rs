@@ -14,7 +14,7 @@ use crate::base::ByAddress;
 use crate::ports::{address, events};
 use crate::ui::intent::{DialogAction, Intent, PageAction, RunIntent, ViewAction, action_info};
 use crate::ui::menu::use_menu;
-use crate::ui::widgets::{button, on_action, on_link};
+use crate::ui::widgets::{button, on_action, on_link, playground_link};
 
 /// The id of the system selector.
 pub(crate) const SYSTEM_FIELD: &str = "system-field";
@@ -51,6 +51,7 @@ pub(crate) fn Header(props: &HeaderProps) -> Html {
             { faults::badge::view(&faults_menu, frame, intent) }
             { invariants::badge(&invariants_menu, frame, intent) }
             <nav class="header-buttons" aria-label="Page">
+                { playground_link(system, "Playground", "button quiet to-playground", intent) }
                 { button(DialogAction::Lessons, "quiet", intent) }
                 { button(DialogAction::Gallery, "quiet", intent) }
                 { button(DialogAction::Exercises, "quiet", intent) }
@@ -86,6 +87,8 @@ pub(crate) struct SimpleHeaderProps {
     pub(crate) title: AttrValue,
     /// In a deck, the number of the slide: `3 of 7`.
     pub(crate) slide: Option<AttrValue>,
+    /// In a playground, the name of its system.
+    pub(crate) playground: Option<&'static str>,
     pub(crate) frame: ByAddress<Frame>,
     pub(crate) intent: Callback<Intent>,
 }
@@ -93,7 +96,7 @@ pub(crate) struct SimpleHeaderProps {
 /// The header of the simple player.
 #[function_component]
 pub(crate) fn SimpleHeader(
-    SimpleHeaderProps { title, slide, frame, intent }: &SimpleHeaderProps,
+    SimpleHeaderProps { title, slide, playground, frame, intent }: &SimpleHeaderProps,
 ) -> Html {
     html! {
         <header class="header">
@@ -102,6 +105,7 @@ pub(crate) fn SimpleHeader(
                 <h1 class="crumb-title" title={title.clone()}>{ title.clone() }</h1>
                 { bug_badge(frame) }
             </div>
+            if let Some(current) = playground { { playgrounds(current, intent) } }
             <nav class="header-buttons" aria-label="Page">
                 if let Some(slide) = slide {
                     <button
@@ -123,6 +127,21 @@ pub(crate) fn SimpleHeader(
                 { button(DialogAction::Share, "is-framed", intent) }
             </nav>
         </header>
+    }
+}
+
+fn playgrounds(current: &str, intent: &Callback<Intent>) -> Html {
+    let tab = |system: &Listing| {
+        html! {
+            if system.name == current {
+                <b aria-current="page">{ system.title }</b>
+            } else {
+                { playground_link(system.name, system.title, "", intent) }
+            }
+        }
+    };
+    html! {
+        <nav class="playgrounds" aria-label="Playgrounds">{ for LISTINGS.iter().map(tab) }</nav>
     }
 }
 

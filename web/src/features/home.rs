@@ -1,5 +1,6 @@
 //! The parts of the home page that surround the live cluster: the introduction, the cards and the footer.
 
+use catalog::DEFAULT_SYSTEM;
 use catalog::home::{CARDS, Card, HEADING, Preview, SUMMARY, lesson_link};
 use catalog::links::Link;
 use yew::{Callback, Html, MouseEvent, Properties, function_component, html};
@@ -7,7 +8,7 @@ use yew::{Callback, Html, MouseEvent, Properties, function_component, html};
 use crate::ports::media::Theme;
 use crate::ports::shell;
 use crate::ui::intent::{Intent, RunIntent};
-use crate::ui::widgets::{never_empty, on_link};
+use crate::ui::widgets::{never_empty, on_link, playground_link};
 
 /// The title of the document, which `index.html` has too.
 pub(crate) const TITLE: &str = "Synod: a consensus cluster you can break";
@@ -47,6 +48,7 @@ pub(crate) fn Introduction(IntroductionProps { intent }: &IntroductionProps) -> 
                 >
                     { "Start the Raft lesson" }
                 </a>
+                { playground_link(DEFAULT_SYSTEM.name, "Playground", "button large", intent) }
             </div>
             <p class="home-hint">
                 { "The cluster is live. " }

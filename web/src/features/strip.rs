@@ -63,7 +63,11 @@ impl Strips {
         let main = source.main();
         update(
             &mut self.main,
-            if view.is_simple() { main.map(Strip::without_baseline) } else { main },
+            if view.is_simple() {
+                source.timeline().or(main.map(Strip::without_baseline))
+            } else {
+                main
+            },
         );
         update(&mut self.all, view.shows(Tab::Metrics).then(|| source.all_lanes()));
     }

@@ -84,7 +84,7 @@ pub(crate) fn Footer(props: &FooterProps) -> Html {
             <div class="track-room" ref={props.track.clone()}>{ track::track(props) }</div>
             <div class="clock"><span id={CLOCK_ID} /></div>
             if let Some(slide) = &props.slide { { slide_counter(slide, intent) } }
-            { speeds(props) }
+            { speeds(props.playback.speed, &props.intent) }
             { fault_buttons(&props.actions, "verb", intent) }
             { menu.view("more", "verb has-arrow", html! { "More" }, || more::more(props)) }
         </footer>
@@ -112,8 +112,9 @@ fn round(action: Action, label: &'static str, d: &'static str, intent: &Callback
     icon_button(action, label, class, icon, intent)
 }
 
-fn speeds(footer: &FooterProps) -> Html {
-    let onchange = forward(&footer.intent, |event: Event| {
+/// The list of speeds, in which the one with this index is chosen.
+pub(crate) fn speeds(chosen: usize, intent: &Callback<Intent>) -> Html {
+    let onchange = forward(intent, |event: Event| {
         events::input_value(&event).parse().ok().map(PlaybackIntent::Speed).map(Intent::Playback)
     });
     html! {
@@ -124,7 +125,7 @@ fn speeds(footer: &FooterProps) -> Html {
             {onchange}
         >
             { for SPEEDS.iter().enumerate().map(|(index, (label, _))| html! {
-                <option value={index.to_string()} selected={index == footer.playback.speed}>
+                <option value={index.to_string()} selected={index == chosen}>
                     { *label }
                 </option>
             }) }

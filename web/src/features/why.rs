@@ -41,6 +41,8 @@ impl ExplanationPanel {
         if self.content.take().is_none() {
             self.content = Some(ByAddress::default());
             session.pause(fx);
+        } else {
+            session.go_on_if_free();
         }
         fx.invalidate(Derived::Panels);
     }

@@ -57,6 +57,8 @@ pub(crate) struct PaneData {
     pub(crate) inspection: Option<ByAddress<Inspection>>,
     /// The common faults for the selection, or else for the leader.
     pub(crate) actions: ByAddress<Vec<MenuAction>>,
+    /// What the selected node can do by itself.
+    pub(crate) verbs: ByAddress<view_model::Verbs>,
     /// All faults for the selection. They are read only while they are on screen.
     pub(crate) fault_menu: ByAddress<Vec<MenuGroup>>,
     /// The events that can happen next, if the clock is stopped.
@@ -75,6 +77,14 @@ pub(crate) struct PaneData {
     pub(crate) motion: Motion,
 }
 
+/// In a playground, the leader is whoever its timeline shows, even if that is a client.
+pub(crate) fn playground_leader(simulation: &Simulation) -> Option<Selection> {
+    simulation.playground()?;
+    let lanes = simulation.timeline().lanes();
+    let node = lanes.main()?.intervals.last()?.value.nodes().iter().next()?;
+    Some(Selection::Actor(node.0))
+}
+
 impl PaneData {
     /// Reads the data of a run that was just opened.
     pub(crate) fn new(simulation: &mut Simulation, size: Size) -> Self {
@@ -91,6 +101,7 @@ impl PaneData {
             node_event_log: None,
             inspection: None,
             actions: ByAddress::new(simulation.faults().actions(None)),
+            verbs: ByAddress::default(),
             fault_menu: ByAddress::default(),
             inbox: None,
             settings: ByAddress::new(simulation.setup().settings()),
@@ -190,7 +201,11 @@ impl PaneData {
     ) {
         let inspection = selection.map(|selection| simulation.inspector().inspect(selection));
         self.inspection = inspection.map(ByAddress::new);
-        self.actions = ByAddress::new(simulation.faults().actions(selection));
+        let target = selection.cloned().or_else(|| playground_leader(simulation));
+        self.actions = ByAddress::new(simulation.faults().actions(target.as_ref()));
+        if let Some(Selection::Actor(id)) = selection {
+            self.verbs = ByAddress::new(simulation.faults().verbs(*id));
+        }
     }
 
     /// Seeking backwards keeps the later pause points, unless the run has diverged from them.

@@ -41,6 +41,8 @@ pub(crate) struct Pointer {
     path: Vec<Point>,
     /// The node that was pressed, if any.
     actor: Option<ActorId>,
+    /// The message that was pressed, which has flown on by the time of the click.
+    message: Option<Selection>,
     /// Whether the next click only ends a drag or a long press.
     ignores_click: bool,
 }
@@ -60,7 +62,10 @@ impl Pointer {
             PointerInput::Click((x, y)) if !std::mem::take(&mut self.ignores_click) => {
                 let point = Point::new(x, y);
                 return Some(Gesture::Select(
-                    pane.message_at(point).or_else(|| pane.link_at(point)),
+                    self.message
+                        .take()
+                        .or_else(|| pane.message_at(point))
+                        .or_else(|| pane.link_at(point)),
                 ));
             }
             PointerInput::Click(_) => {}
@@ -68,8 +73,12 @@ impl Pointer {
             PointerInput::Down((x, y), position, is_touch) => {
                 let point = Point::new(x, y);
                 let actor = pane.data.layout.placements.iter().find(|node| node.contains(point));
-                *self =
-                    Self { path: vec![point], actor: actor.map(|it| it.id), ignores_click: false };
+                *self = Self {
+                    path: vec![point],
+                    actor: actor.map(|it| it.id),
+                    message: pane.message_at(point),
+                    ignores_click: false,
+                };
                 let long_press = Effect::StartLongPress(pane.slot, point, position);
                 fx.push(if is_touch { long_press } else { Effect::CancelLongPress });
             }
@@ -79,7 +88,8 @@ impl Pointer {
             }
             PointerInput::Move((x, y)) => self.drag(Point::new(x, y), pane, fx),
             PointerInput::Up | PointerInput::Cancel => {
-                let Self { path, actor, .. } = std::mem::take(self);
+                let Self { path, actor, message, .. } = std::mem::take(self);
+                self.message = message;
                 fx.push(Effect::CancelLongPress);
                 fx.push(Effect::DrawLasso(pane.slot, String::new()));
                 self.ignores_click = matches!(event, PointerInput::Up) && 1 < path.len();

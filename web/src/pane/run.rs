@@ -3,7 +3,7 @@
 use catalog::ReadError;
 use catalog::exercises::FAILED_CHECK;
 use catalog::links::{Form, Link, LinkContent, LinkedRuns};
-use playback::{OpensAt, Simulation};
+use playback::{Meaning, OpensAt, Simulation};
 use run_format::{ClockMode, Program, SavedRun, file, link};
 use system_api::{Scenario, SystemEntry};
 use view_model::{SettingForm, Warning};
@@ -46,12 +46,15 @@ pub(crate) enum Origin {
     /// A link that asks to stop at pause points.
     LinkWithPausePoints,
     File,
+    /// A playground, or a link to one.
+    Playground,
 }
 
 impl Origin {
     pub(crate) const fn of_link(link: &Link) -> Self {
         match link.form {
             Form::File => Self::File,
+            Form::Link if link.options.playground => Self::Playground,
             Form::Link if link.options.pauses => Self::LinkWithPausePoints,
             Form::Link => Self::Link,
         }
@@ -67,6 +70,9 @@ impl Run {
         // The stops of a shared slide are not the reader's, whose faults therefore suspend them.
         if origin == Origin::LinkWithPausePoints {
             simulation.added_pause_points_mut().clear();
+        }
+        if origin == Origin::Playground {
+            simulation.set_meaning(Meaning::Free);
         }
         let is_default = saved == (system.default_run)();
         let changed = if is_default { Vec::new() } else { changed_settings(system, &simulation) };
@@ -182,6 +188,7 @@ pub(crate) fn linked_runs(link: &Link) -> Result<&LinkedRuns, LoadError> {
         LinkContent::Scenario(_) => not_a_run("the address of a built-in scenario"),
         LinkContent::Deck(_) | LinkContent::StoredDeck(_) => not_a_run("a deck"),
         LinkContent::Exercise(_) | LinkContent::ExerciseFile(_) => not_a_run("an exercise"),
+        LinkContent::Playground(_) => not_a_run("the address of a playground"),
         LinkContent::TalkEditor => not_a_run("the address of the editor of talks"),
     };
     Err(LoadError { cause, form: link.form })

@@ -63,6 +63,15 @@ pub(crate) fn candidate_button(pane: &Pane, intent: &Callback<Intent>) -> Option
     }
 }
 
+/// Whether the selected node is in the queue of an election or a lock.
+pub(crate) fn is_candidate(pane: &Pane) -> bool {
+    let panel = render::tree::panel(&pane.data.frame.scene);
+    panel.into_iter().flat_map(|panel| &panel.watchers).any(|watcher| {
+        Some(watcher.actor) == pane.selected_actor()
+            && matches!(watcher.command, Some(TreeCommand::Resign(_)))
+    })
+}
+
 fn resign_button(
     panel: &TreePanel,
     target: Target<'_>,

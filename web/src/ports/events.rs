@@ -15,6 +15,13 @@ pub(crate) fn input_value(event: &Event) -> String {
     text_of(event.target_dyn_into::<Element>())
 }
 
+/// Selects the text of the event's field, so that typing replaces it.
+pub(crate) fn select_text(event: &Event) {
+    if let Some(field) = event.target_dyn_into::<HtmlInputElement>() {
+        field.select();
+    }
+}
+
 /// The text of a `paste` event.
 pub(crate) fn pasted_text(event: &Event) -> Option<String> {
     let clipboard = js_sys::Reflect::get(event, &"clipboardData".into()).ok()?;

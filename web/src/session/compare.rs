@@ -43,7 +43,10 @@ impl Session {
     /// Opens a run beside the active one. The error is a message for the user.
     pub(crate) fn compare_with(&mut self, saved: SavedRun, fx: &mut Effects) -> Result<(), String> {
         let is_restoring = saved.position.is_some();
-        let (run, active) = (Run::open(saved, Origin::Page)?, &self.runs.active);
+        let active = &self.runs.active;
+        // An action means the same in both runs.
+        let origin = if self.is_free() { Origin::Playground } else { Origin::Page };
+        let run = Run::open(saved, origin)?;
         let slot = active.slot.other();
         let (width, height) = active.surface.stage.size;
         let pane =

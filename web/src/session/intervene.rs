@@ -1,6 +1,7 @@
 //! The user's faults and commands, with undo and redo.
 
 use playback::RunEdit;
+use view_model::Selection;
 
 use super::comparison::latest_intervention_us;
 use super::intervention::Intervention;
@@ -80,6 +81,13 @@ impl Session {
 
     fn after_change(&mut self, fx: &mut Effects) {
         self.is_next_stop_unreachable = false;
+        if self.is_free() {
+            self.runs
+                .active
+                .selection
+                .take_if(|selection| matches!(selection, Selection::Packet(_)));
+        }
+        self.go_on_if_free();
         self.runs.plan_consequences(self.player.clock);
         let was_playing_to_pause_point = self.player.cancel_play_to_pause_point();
         let (active, other) = self.runs.simulations();

@@ -4,6 +4,7 @@ use catalog::without_target;
 use playback::{Refused, Simulation};
 
 use super::open_runs::OpenRuns;
+use crate::pane::data::playground_leader;
 use crate::pane::run::Run;
 
 /// A fault or command that is yet to be applied. Errors are messages for the user.
@@ -34,7 +35,8 @@ impl Intervention {
         }
         let other = runs.other().filter(|_| runs.active.selection.is_none());
         let mirrored = other.and_then(|other| {
-            let actions = other.run.simulation.faults().actions(None);
+            let simulation = &other.run.simulation;
+            let actions = simulation.faults().actions(playground_leader(simulation).as_ref());
             actions.into_iter().find(|action| action.verb == verb).map(|action| action.command)
         });
         Ok(Self { mirrored, ..Self::what_if(&action.command) })

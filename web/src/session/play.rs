@@ -1,7 +1,7 @@
 //! Play, pause, seek, and the work of each animation frame.
 
 use playback::{Seek, StopReason, TargetEvent};
-use view_model::TaskState;
+use view_model::{Selection, TaskState};
 
 use super::Session;
 use super::planning::PLAN_BUDGET_MS;
@@ -27,6 +27,22 @@ impl Session {
         self.runs.iter_mut().for_each(|pane| pane.diagram.reset_pan());
         self.player.anchor(self.at_us());
         (self.player.mode, self.player.pending_seek) = (Mode::Playing, None);
+        self.player.is_paused_by_user = false;
+    }
+
+    /// Lets a playground go on, unless the user has paused it.
+    pub(crate) fn go_on_if_free(&mut self) {
+        if self.is_free() && !self.player.is_paused_by_user {
+            self.play();
+        }
+    }
+
+    /// Plays, once any pending seek has arrived.
+    pub(crate) fn play_on_arrival(&mut self) {
+        match &mut self.player.pending_seek {
+            Some(seek) => seek.resumes = true,
+            None => self.play(),
+        }
     }
 
     pub(crate) fn pause(&mut self, fx: &mut Effects) {
@@ -40,7 +56,13 @@ impl Session {
         if self.runs.active.run.simulation.is_held() {
             return fx.notify("The code has not run yet. Press Run first");
         }
-        if self.player.is_playing() { self.pause(fx) } else { self.play() }
+        if self.player.is_playing() { self.pause_by_user(fx) } else { self.play() }
+    }
+
+    /// Pauses, so that in a playground the next action does not resume.
+    pub(crate) fn pause_by_user(&mut self, fx: &mut Effects) {
+        self.player.is_paused_by_user = true;
+        self.pause(fx);
     }
 
     /// Pauses while a dialog is open.
@@ -75,6 +97,7 @@ impl Session {
         self.is_next_stop_unreachable = false;
         // Dragging the playhead does not stop playback.
         let resumes = self.player.will_play() && matches!(target, Seek::To(_));
+        self.player.is_paused_by_user |= !matches!(target, Seek::To(_) | Seek::SavedPosition);
         // Closing a dialog must not move the playhead away from the target.
         (self.player.mode, self.player.suspended) = (Mode::Paused, Mode::Paused);
         self.player.reset(self.at_us());
@@ -129,12 +152,14 @@ impl Session {
             // Playback waits, because it could pass a stop that is not known yet.
             return self.continue_planning(PLAN_BUDGET_MS, fx);
         }
-        if !self.player.is_playing() {
+        if !self.player.is_playing() || self.holds_message() {
             return false;
         }
         let had_time = self.runs.active.task_state() == Some(TaskState::Open);
         let (active, other) = self.runs.simulations();
         let stop = self.player.advance(active, other, frame);
+        // A playground in which nothing is due waits for the user.
+        let stop = stop.filter(|stop| *stop != StopReason::Idle || !self.is_free());
         if self.runs.is_out_of_sync() {
             self.sync(fx);
         }
@@ -163,6 +188,13 @@ impl Session {
             self.invalidate_panels(fx);
         }
         has_stepped || are_panels_due
+    }
+
+    /// Whether the user has caught a message in a playground. Time waits until they let go of it.
+    pub(crate) fn holds_message(&self) -> bool {
+        let pane = &self.runs.active;
+        let Some(Selection::Packet(id)) = &pane.selection else { return false };
+        self.is_free() && pane.data.frame.scene.packets.iter().any(|packet| packet.id == *id)
     }
 
     /// Pauses before the page runs out of memory and loses the run. Returns whether it paused.

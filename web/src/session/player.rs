@@ -61,6 +61,8 @@ pub(crate) enum Mode {
 /// The state of playback. In a comparison, both runs share it.
 pub(crate) struct Player {
     pub(crate) mode: Mode,
+    /// Whether the user has paused or stepped, and has not played since.
+    pub(super) is_paused_by_user: bool,
     /// The mode to resume when the open dialog closes.
     pub(crate) suspended: Mode,
     pub(crate) pending_seek: Option<PendingSeek>,
@@ -91,6 +93,7 @@ impl Player {
     pub(crate) const fn new(clock: Clock, motion: Motion, pause_preference: Option<bool>) -> Self {
         Self {
             mode: Mode::Paused,
+            is_paused_by_user: false,
             suspended: Mode::Paused,
             pending_seek: None,
             speed_index: 0,
@@ -208,6 +211,11 @@ impl Player {
     /// Whether the caption comes from a narration that has begun since the playhead last jumped.
     pub(super) const fn is_narrating(&self) -> bool {
         self.pace.is_some()
+    }
+
+    /// Whether Auto speed has nothing more to tell. A fixed speed waits for no reader.
+    pub(crate) fn has_settled(&self) -> bool {
+        self.pace.as_ref().is_none_or(|pace| pace.has_settled((self.clock)()))
     }
 
     /// Starts the narration with the intervention that was just made.

@@ -12,6 +12,7 @@ mod fault;
 mod key;
 mod page;
 mod playback;
+mod playground;
 mod run;
 mod table;
 mod version;
@@ -29,6 +30,7 @@ pub(crate) use self::dialog::{
 pub(crate) use self::fault::{FaultAction, FaultIntent};
 pub(crate) use self::page::{Arrows, PageAction, SingleKeys};
 pub(crate) use self::playback::{PlaybackAction, PlaybackIntent, QuestionAction};
+pub(crate) use self::playground::PlaygroundIntent;
 pub(crate) use self::run::{RunAction, RunIntent};
 pub(crate) use self::table::{ACTIONS, ActionInfo, HelpSection, action_info};
 pub(crate) use self::version::VersionIntent;
@@ -51,6 +53,7 @@ pub(crate) enum Intent {
     Why(WhyIntent),
     Diagram(DiagramIntent),
     Run(RunIntent),
+    Playground(PlaygroundIntent),
     Deck(DeckIntent),
     Workbench(WorkbenchIntent),
     Dialog(DialogIntent),
@@ -67,6 +70,11 @@ impl Intent {
         Self::Do(action.into())
     }
 
+    /// The input that opens the playground of a system.
+    pub(crate) fn open_playground(system: &str) -> Self {
+        Self::Run(RunIntent::Open(catalog::links::Link::parse(&catalog::playground::link(system))))
+    }
+
     /// Whether this concerns only the page around the run, so that the home page stays.
     pub(crate) const fn keeps_home_page(&self) -> bool {
         use PageAction::{Escape, FullScreen, OpenFile, Theme};
@@ -80,7 +88,12 @@ impl Intent {
 
     /// Whether this selects something in the picture.
     pub(crate) const fn is_selection(&self) -> bool {
-        matches!(self, Self::View(ViewIntent::Select(_) | ViewIntent::SelectAdjacent(_)))
+        matches!(
+            self,
+            Self::View(
+                ViewIntent::Select(_) | ViewIntent::Enter(_) | ViewIntent::SelectAdjacent(_)
+            )
+        )
     }
 
     /// Whether a timer sends this, while the user may be doing something else.

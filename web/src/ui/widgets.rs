@@ -108,6 +108,17 @@ pub(crate) fn button(
     button_enabled_if(Enabled::Yes, action, class, intent)
 }
 
+/// A link to the playground of a system.
+pub(crate) fn playground_link(
+    system: &'static str,
+    label: &'static str,
+    class: &'static str,
+    intent: &Callback<Intent>,
+) -> Html {
+    let onclick = on_link(intent, move || Intent::open_playground(system));
+    html! { <a {class} href={catalog::playground::link(system)} {onclick}>{ label }</a> }
+}
+
 /// An input with its label, and a hint below it.
 pub(crate) fn field(id: &'static str, label: &str, hint: &str, input: Html) -> Html {
     html! {

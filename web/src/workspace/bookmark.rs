@@ -67,6 +67,7 @@ impl Workspace {
             arrangement: self.view.custom_arrangement(pane),
             pauses: session.player.stops_at_pause_points && pane.has_pause_points(),
             lecture: self.view.is_lecture,
+            playground: session.is_free(),
         }
     }
 }
@@ -88,7 +89,9 @@ impl Bookmark {
         if let Some(slide) = &self.slide {
             return self.slide_fragment(slide);
         }
-        let fragment = self.fragment(links);
+        // A playground has no future to vouch for, and a replay after each action would stall it.
+        let fragment =
+            if self.options.playground { self.quick_fragment() } else { self.fragment(links) };
         if fits_in_link(&fragment) && !active.is_code_too_long_for_link() {
             fragment
         } else {

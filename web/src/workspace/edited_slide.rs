@@ -4,7 +4,7 @@
 //! slide and the screen equal after each input.
 
 use catalog::decks::{self, Runs};
-use playback::{OpensAt, Seek};
+use playback::{Meaning, OpensAt, Seek};
 use run_format::deck::{Slide, Table};
 use run_format::{Arrangement, SavedRun};
 use serde::{Deserialize, Serialize};
@@ -151,6 +151,13 @@ impl Workspace {
             shown: Some(self.slide_runs()),
         });
         self.view.is_lecture = false;
+        // A playground becomes a slide like any other.
+        for pane in
+            self.session.runs.iter_mut().filter(|pane| pane.run.origin == Origin::Playground)
+        {
+            pane.run.origin = Origin::Scenario;
+            pane.run.simulation.set_meaning(Meaning::WhatIf);
+        }
         *self.session.runs.active.run.simulation.added_pause_points_mut() =
             slide.written_stops_us();
         fx.invalidate(Derived::SavedRun);

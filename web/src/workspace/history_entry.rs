@@ -121,10 +121,7 @@ impl Workspace {
             let _shown = self.update_workbench(WorkbenchIntent::Show(Code::Draft), fx);
         }
         if *is_playing && !self.environment.is_embedded() {
-            match &mut self.session.player.pending_seek {
-                Some(seek) => seek.resumes = true,
-                None => self.session.play(),
-            }
+            self.session.play_on_arrival();
         }
     }
 
@@ -136,7 +133,13 @@ impl Workspace {
         fx: &mut Effects,
     ) -> Result<(), String> {
         let runs = stored_runs(link)?;
-        let origin = if options.pauses { Origin::Scenario } else { Origin::Page };
+        let origin = if options.playground {
+            Origin::Playground
+        } else if options.pauses {
+            Origin::Scenario
+        } else {
+            Origin::Page
+        };
         self.load(Run::open(runs.first.clone(), origin)?, fx);
         self.session.open_second_run(runs, fx);
         self.apply_link_options(options);

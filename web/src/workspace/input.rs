@@ -3,6 +3,7 @@
 use view_model::Selection;
 
 use super::{Restart, Workspace};
+use crate::features::faults::selection::SELECTION_BUTTONS;
 use crate::ports::focus;
 use crate::ui::effect::{Derived, Effect, Effects};
 use crate::ui::intent::{
@@ -130,6 +131,12 @@ impl Workspace {
                 view.select(None, pane, fx);
             }
             ViewIntent::Select(selection) => view.select(selection, pane, fx),
+            ViewIntent::Enter(id) => {
+                view.select(Some(Selection::Actor(id)), pane, fx);
+                if view.is_simple() {
+                    fx.push(Effect::FocusAfterRender(SELECTION_BUTTONS));
+                }
+            }
             ViewIntent::SelectServer(index) => {
                 if let Some(id) = pane.nth_server(index) {
                     view.select(Some(Selection::Actor(id)), pane, fx);

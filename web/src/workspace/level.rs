@@ -13,7 +13,7 @@ impl Workspace {
             self.has_editor() || self.deck.is_none() && self.pane().run.needs_inboxes();
         let level = if needs_all_controls {
             Level::AllControls
-        } else if self.environment.is_embedded() {
+        } else if self.environment.is_embedded() || self.session.is_free() {
             Level::Simple
         } else if self.has_stops() {
             self.environment.preferred_level

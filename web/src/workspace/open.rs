@@ -71,12 +71,15 @@ impl Workspace {
         self.view.adapt_to(&run);
         self.session.replace_active(run, fx);
         self.session.player.stops_at_pause_points |= self.deck.is_some();
+        if self.session.is_free() && !self.pane().run.is_manual() {
+            self.session.play_on_arrival();
+        }
         true
     }
 
     pub(crate) fn reopen_previous(&mut self, fx: &mut Effects) {
-        let Some(saved) = self.previous_runs.pop() else { return };
-        if let Some(run) = fx.report(Run::open(saved, Origin::Page)) {
+        let Some((saved, origin)) = self.previous_runs.pop() else { return };
+        if let Some(run) = fx.report(Run::open(saved, origin)) {
             self.replaced = Some(self.history_entry());
             self.load(run, fx);
         }
@@ -115,6 +118,13 @@ impl Workspace {
     /// Opens the default run of another system. An edited slide gets it only if that costs no work.
     pub(crate) fn open_system(&mut self, name: &str, fx: &mut Effects) {
         if name == self.pane().run.system.name && self.deck.is_none() {
+            return;
+        }
+        if self.session.is_free() {
+            let result = self.open_playground(name, fx);
+            fx.report(result);
+            // The list of systems is one of all controls, which therefore stay.
+            fx.take_stale(Derived::Level);
             return;
         }
         let Some(system) = fx.report(catalog::require_system(name)) else { return };
@@ -195,6 +205,10 @@ impl Workspace {
                     OpenDeck::seek(Moment::PausePoint(number), &mut self.session, fx);
                 }
                 self.view.pin_arrangement(options.arrangement);
+                self.view.is_lecture |= options.lecture;
+            }
+            LinkContent::Playground(name) => {
+                self.open_playground(name, fx).map_err(|cause| report(failure(cause), fx))?;
                 self.view.is_lecture |= options.lecture;
             }
             LinkContent::Deck(deck) => {

@@ -9,6 +9,7 @@ use super::links::PageLinks;
 use super::previous_runs::PreviousRuns;
 use super::{Environment, HistoryEntry, ParsedEntry, Workspace};
 use crate::features::caption::announcer::Announcer;
+use crate::features::playground::Autopilot;
 use crate::features::questions::Answers;
 use crate::features::strip::Strips;
 use crate::features::view_state::ViewState;
@@ -135,6 +136,7 @@ impl Workspace {
             answers: Answers::default(),
             answers_on_script: Answers::default(),
             restarts: Vec::new(),
+            autopilot: Autopilot::default(),
             view,
             is_home: launch.is_plain() && !environment.is_embedded(),
             strips: Strips::default(),
@@ -148,22 +150,17 @@ impl Workspace {
         fx.invalidate(Derived::Level);
         match &launch.destination {
             Some(Destination::Entry(entry)) => workspace.restore(entry, fx),
-            Some(Destination::Link(link)) => match &link.content {
-                LinkContent::Runs(runs) if has_linked_run => {
-                    workspace.session.open_second_run(runs, fx);
-                    workspace.links.report_divergence(link, fx);
-                }
-                // `linked_run` has reported the error.
-                LinkContent::Runs(_) => {}
+            Some(Destination::Link(link)) => {
                 // After an error, which is shown as a notice, the default run stays.
-                LinkContent::Scenario(_)
-                | LinkContent::Deck(_)
-                | LinkContent::StoredDeck(_)
-                | LinkContent::Exercise(_)
-                | LinkContent::ExerciseFile(_)
-                | LinkContent::TalkEditor
-                | LinkContent::Unreadable(_) => _ = workspace.follow_link(link, fx),
-            },
+                if let LinkContent::Runs(runs) = &link.content {
+                    if has_linked_run {
+                        workspace.session.open_second_run(runs, fx);
+                        workspace.links.report_divergence(link, fx);
+                    }
+                } else {
+                    _ = workspace.follow_link(link, fx);
+                }
+            }
             None if launch.needs_stored_entry => {
                 fx.notify("This run is too long for a link. Open its file instead");
             }

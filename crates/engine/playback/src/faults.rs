@@ -5,6 +5,7 @@ mod actions;
 mod active;
 mod menu;
 mod sentences;
+mod verbs;
 
 use protocol::{Micros, NodeId};
 use run_format::Network;
@@ -12,6 +13,7 @@ use sim::{ActiveFaults, Choice, Fault, Host, HostStatus, PacketId, World, fault_
 use system_api::{Cluster, Roster, Texts};
 
 pub(crate) use self::sentences::{Sentences, cpu_time_text, drift_text, percent, skew_text};
+pub use self::verbs::MemberChange;
 use crate::Timeline;
 
 /// The faults of a run at the playhead: those that are active, and those that can be injected.

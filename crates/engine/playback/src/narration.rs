@@ -6,7 +6,7 @@ mod look_ahead;
 
 use std::collections::BTreeSet;
 
-use protocol::Micros;
+use protocol::{Micros, NodeSet};
 use run_format::Action;
 use sim::{Choice, Event};
 use system_api::{Node, note_text};
@@ -31,6 +31,8 @@ pub(crate) struct Narrator {
     recent: BTreeSet<(&'static str, String)>,
     /// That of the last observation.
     novelty: Novelty,
+    /// The nodes whose notes are not told.
+    pub(crate) muted: NodeSet,
 }
 
 /// Stops a run at whatever is narrated.
@@ -48,8 +50,12 @@ impl Narrator {
     /// For an audience to whom everything is new, except the captions of the finished actions.
     pub(crate) fn new(script: &[Action], states: &[ActionState]) -> Self {
         let unshown = (0..script.len()).filter(|index| !script[*index].caption.is_empty());
-        let mut narrator =
-            Self { unshown: unshown.collect(), recent: BTreeSet::new(), novelty: Novelty::None };
+        let mut narrator = Self {
+            unshown: unshown.collect(),
+            recent: BTreeSet::new(),
+            novelty: Novelty::None,
+            muted: NodeSet::default(),
+        };
         narrator.take_captions(states);
         narrator
     }
@@ -108,7 +114,7 @@ impl Narrator {
         for event in seen.events {
             let Event::Note { node, note } = event else { continue };
             let sentence = note_text(world, *node, note);
-            if sentence.weight == Weight::KeyEvent {
+            if sentence.weight == Weight::KeyEvent && !self.muted.contains(*node) {
                 novelty = novelty.max(self.classify(sentence.pattern, &sentence.values));
             }
             if world.config().elects_leader(note) {

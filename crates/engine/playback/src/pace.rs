@@ -67,6 +67,8 @@ pub struct Pace {
     repeat_interval_us: f64,
     look_ahead: LookAhead,
     steps_ahead: u32,
+    /// The fastest pace while nothing new lies ahead.
+    idle_speed_max: f64,
 }
 
 impl Pace {
@@ -95,6 +97,10 @@ impl Pace {
             repeat_interval_us: 0.0,
             look_ahead,
             steps_ahead,
+            // A playground waits for the user, who has to see its messages in order to catch one.
+            idle_speed_max: simulation
+                .playground()
+                .map_or(FASTEST, |playground| 1_000.0 / f64::from(playground.slowdown)),
         }
     }
 
@@ -114,6 +120,11 @@ impl Pace {
     /// Whether the narration has been shown long enough.
     pub fn is_read(&self, now_ms: f64) -> bool {
         self.read_ms <= now_ms
+    }
+
+    /// Whether everything has been told and read, and nothing new lies ahead.
+    pub fn has_settled(&self, now_ms: f64) -> bool {
+        self.is_read(now_ms) && self.next().novelty == Novelty::None
     }
 
     /// Plays one event, for users who prefer reduced motion.
@@ -137,7 +148,8 @@ impl Pace {
             slow
         } else {
             let accelerated = (self.at_us - self.last_us) / ACCELERATION_MS;
-            accelerated.max(self.repeat_interval_us / REPEAT_MS).clamp(slow, FASTEST.max(slow))
+            let fastest = if awaited { FASTEST } else { self.idle_speed_max };
+            accelerated.max(self.repeat_interval_us / REPEAT_MS).clamp(slow, fastest.max(slow))
         };
         let (left_us, left_ms) = (to_float(self.next().at_us) - self.at_us, self.read_ms - now_ms);
         match awaited && 0.0 < left_ms {

@@ -3,7 +3,7 @@
 use std::ops::RangeInclusive;
 use std::rc::Rc;
 
-use protocol::{Micros, NodeId};
+use protocol::{Micros, NodeId, NodeSet};
 use run_format::{Detail, SavedPosition, SavedRun, Suspension};
 use scene::{ActorId, Panel, Scene, Window};
 use system_api::SystemRef;
@@ -16,7 +16,7 @@ use crate::split::single_commands;
 use crate::views::operations::OperationLog;
 use crate::views::step_records::StepRecords;
 use crate::views::tables::Tables;
-use crate::views::{event_log, frame, waiting};
+use crate::views::{event_log, frame, spares, waiting};
 use crate::{
     Captions, Consequences, Faults, Inspector, NarratedAdvance, NextNarration, NextPausePoint,
     Novelty, OpenError, OpensAt, Refused, RunEdit, RunMetrics, RunSetup, ScriptProgress, Seek,
@@ -33,13 +33,18 @@ pub struct Simulation {
     tables: Tables,
     /// The times of the pause points that the user has added.
     added_pause_points: Vec<u64>,
+    meaning: Meaning,
+    /// Whether this is a free run whose members can change.
+    has_spares: bool,
 }
 
-/// What a fault or a write does to the rest of the script.
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum ScriptEffect {
-    Continue,
-    Suspend,
+/// What an action of the user is to a run.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Meaning {
+    /// An interruption: a fault or a write suspends the script, and gets stops and an outcome.
+    WhatIf,
+    /// A part of the run, which goes on.
+    Free,
 }
 
 /// Opening a run, and reading it.
@@ -59,6 +64,8 @@ impl Simulation {
             step_records: StepRecords::default(),
             operations: OperationLog::default(),
             tables: Tables::default(),
+            meaning: Meaning::WhatIf,
+            has_spares: false,
             added_pause_points: saved
                 .suspension
                 .as_ref()
@@ -140,7 +147,13 @@ impl Simulation {
 
     /// The sentences at the playhead.
     pub fn captions(&self) -> Captions<'_> {
-        Captions::new(&self.timeline, self.consequences.stops())
+        Captions::new(&self.timeline, self.consequences.stops(), self.spares())
+    }
+
+    /// The servers that a free run keeps in the background. A removed one campaigns in vain for
+    /// ever, which would drown everything else.
+    fn spares(&self) -> NodeSet {
+        if self.has_spares { self.faults().non_members() } else { NodeSet::default() }
     }
 
     /// The outcome of the last intervention, while the playhead is at its stop, or at the later
@@ -161,6 +174,17 @@ impl Simulation {
     /// What has happened from this time up to the playhead, in one lane or else in the main one.
     pub fn reading(&self, from_us: u64, topic: Option<&Topic>) -> Outcome {
         what_if::reading(&self.timeline, from_us, topic)
+    }
+
+    /// What has become of the last intervention before the playhead, if that is a client's request.
+    pub fn request(&self) -> Option<crate::RequestStatus> {
+        self.timeline.history().requests.status(self.timeline.playhead().world())
+    }
+
+    /// The playground of the system, if this is a free run.
+    pub fn playground(&self) -> Option<&'static system_api::Playground> {
+        let system = self.timeline.playhead().world().config().system;
+        system.playground().filter(|_| self.meaning == Meaning::Free)
     }
 
     /// What [`Self::plan_consequences`] has found.
@@ -213,6 +237,7 @@ impl Simulation {
     pub fn start_narration(&mut self) {
         self.narrator =
             Narrator::new(self.script().actions(), self.timeline.playhead().run.actions());
+        self.narrator.muted = self.spares();
     }
 
     /// Like [`Self::advance`], but also stops after each narrated event.
@@ -268,13 +293,20 @@ impl Simulation {
     /// Runs a command at the playhead: `crash s1`, `c1 put x 7`, `drop s1>s2#3`. If the playhead is
     /// in the past, this starts a new branch, and the old one is kept.
     pub fn intervene(&mut self, text: &str) -> Result<(), Refused> {
-        self.run_commands(text, ScriptEffect::Continue)
+        self.run_commands(text, Meaning::Free)
     }
 
     /// Like [`Self::intervene`], but a fault or a write also suspends the script: its remaining
-    /// faults and captions are left out, and only its client requests go on.
+    /// faults and captions are left out, and only its client requests go on. In a free run, the two
+    /// are the same.
     pub fn what_if(&mut self, text: &str) -> Result<(), Refused> {
-        self.run_commands(text, ScriptEffect::Suspend)
+        self.run_commands(text, self.meaning)
+    }
+
+    /// Decides what [`Self::what_if`] does from now on.
+    pub fn set_meaning(&mut self, meaning: Meaning) {
+        self.meaning = meaning;
+        self.has_spares = meaning == Meaning::Free && self.faults().membership().is_some();
     }
 
     /// Undoes or redoes interventions, switches to another branch, or heals all faults.
@@ -328,12 +360,12 @@ impl Simulation {
         Ok(())
     }
 
-    fn run_commands(&mut self, text: &str, effect: ScriptEffect) -> Result<(), Refused> {
+    fn run_commands(&mut self, text: &str, meaning: Meaning) -> Result<(), Refused> {
         self.require_playable()?;
         let playhead = self.timeline.playhead();
         for command in Command::read_all(&playhead.run, playhead.at, text)? {
             let suspends =
-                effect == ScriptEffect::Suspend && self.script().is_suspended_by(&command.choice);
+                meaning == Meaning::WhatIf && self.script().is_suspended_by(&command.choice);
             let suspension = suspends.then(|| self.suspension_here());
             self.edit(|timeline| timeline.intervene(command, suspension));
         }
@@ -429,7 +461,11 @@ impl Simulation {
 
     /// The scene at the playhead, without the texts and the spotlight of a frame.
     pub fn scene(&self, window: Window) -> Scene {
-        self.tables.scene(&self.timeline, window)
+        let mut scene = self.tables.scene(&self.timeline, window);
+        if self.has_spares {
+            spares::quieten(&mut scene, self.spares());
+        }
+        scene
     }
 
     /// Looks ahead through the script, and from now on gives the table of rounds only the rows that

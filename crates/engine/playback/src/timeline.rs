@@ -281,6 +281,7 @@ impl Timeline {
             // The samples before this step must not count it yet.
             self.history.samples.sample_until(step.at, counts);
             self.history.push(run, events, mark);
+            self.history.requests.record(run, &step.choice, events);
         }
         counts.observe(run, step, events, mark);
         if is_new {

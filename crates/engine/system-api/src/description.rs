@@ -15,7 +15,8 @@ use view_model::{Counter, RequestEvent};
 use super::adapter::Adapter;
 use crate::{
     AnyState, Cluster, CommandLine, Config, Fields, Fuzzing, Message, ModelChecking, Node, Note,
-    Observed, Predicate, Presentation, Reading, SettingError, Settings, Spec, Status, Texts,
+    Observed, Playground, Predicate, Presentation, Reading, SettingError, Settings, Spec, Status,
+    Texts,
 };
 
 /// A system, with its type erased.
@@ -205,6 +206,10 @@ pub trait Description: Adapter + Presentation + Debug + Sync {
     }
     /// `Some(self)` if the system has a replicated log.
     fn log(&self) -> Option<&dyn ReplicatedLog> {
+        None
+    }
+    /// Its playground, if it has one.
+    fn playground(&self) -> Option<&'static Playground> {
         None
     }
     /// `Some(self)` if its nodes accept commands.

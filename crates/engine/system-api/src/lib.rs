@@ -59,6 +59,7 @@ mod node_conditions;
 mod parsed_command;
 mod parts;
 mod paste;
+mod playground;
 #[cfg(debug_assertions)]
 mod precompile;
 mod presentation;
@@ -99,6 +100,7 @@ pub use parsed_command::{ParsedCommand, plain_choice, requote};
 #[cfg(feature = "split")]
 pub use parts::without_waiting;
 pub use paste::{Layout, PastedLine, QUEUED, Syntax, is_dash, may_be_several, read_commands};
+pub use playground::{Playground, Verb};
 #[cfg(debug_assertions)]
 pub use precompile::precompile;
 pub use presentation::{Presentation, lease_gauge, note_text};

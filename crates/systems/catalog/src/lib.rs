@@ -17,6 +17,7 @@ pub mod job;
 pub mod lessons;
 pub mod links;
 pub mod model_check;
+pub mod playground;
 mod seeds;
 mod settings;
 pub mod slide_checks;

@@ -62,6 +62,18 @@ const ROWS: &[Row] = &[
     ("frame: cluster and diagram", "8 ms", || frame_time("both")),
     ("opening the sequence diagram in a one-hour run", "100 ms", opening_time),
     ("from a fault to its caption, in any built-in scenario", "100 ms", fault_time),
+    ("playground: from an action to its caption", "50 ms", || playground("caption_ms", "ms", 50)),
+    ("playground: frame of Raft under chaos", "6 ms", || frame_time_within("play-raft", 60)),
+    ("playground: frame of ZooKeeper under chaos", "6 ms", || {
+        frame_time_within("play-zookeeper", 60)
+    }),
+    ("playground: frame of Raft under chaos, 9 servers", "8 ms", || frame_time("play-raft-9")),
+    ("playground: frame of ZooKeeper under chaos, 9 servers", "8 ms", || {
+        frame_time("play-zookeeper-9")
+    }),
+    ("playground: memory for an hour of Raft with 200 faults", "200 MB", || {
+        playground("hour_mb", "MB", 200)
+    }),
     ("frame: Redlock", "8 ms", || frame_time("redlock")),
     ("frame: service registry", "8 ms", || frame_time("registry")),
     ("frame: 25 servers in JavaScript", "8 ms", || frame_time("gossip")),
@@ -185,6 +197,13 @@ fn fault_time() -> TaskResult<Measurement> {
             at_most(100, ms, format!("at most {ms} ms; all stops after {plan_ms} ms"))
         }
         _ => Measurement::Failed("the page reported no result"),
+    })
+}
+
+fn playground(figure: &str, unit: &str, limit: u32) -> TaskResult<Measurement> {
+    Ok(match in_browser("e2e/bench/playground.mjs", &[figure])?(figure) {
+        Some(value) => at_most(limit, value, format!("{value} {unit}")),
+        None => Measurement::Failed("the page reported no result"),
     })
 }
 

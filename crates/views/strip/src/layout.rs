@@ -131,6 +131,11 @@ impl Layout {
     pub fn x_of(&self, at_us: u64) -> Option<f64> {
         self.scale.range_us.contains(&at_us).then(|| self.scale.x(at_us))
     }
+
+    /// The times at the two ends of a track, in microseconds.
+    pub fn range_us(&self) -> Range<u64> {
+        self.scale.range_us.clone()
+    }
 }
 
 impl Density {

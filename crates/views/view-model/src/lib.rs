@@ -22,6 +22,7 @@ mod tag;
 mod task;
 mod timeline;
 mod transcript;
+mod verbs;
 mod waiting;
 mod warning;
 
@@ -54,5 +55,6 @@ pub use tag::Tag;
 pub use task::{Task, TaskState};
 pub use timeline::{Band, Branch, Mark, MarkKind, Timeline};
 pub use transcript::{ConsoleOutput, Transcript};
+pub use verbs::Verbs;
 pub use waiting::{Need, Waiting};
 pub use warning::{Warning, WarningKind};

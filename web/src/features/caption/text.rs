@@ -1,6 +1,8 @@
 //! Chooses the text of the caption.
 
-use view_model::Sentence;
+use playback::RequestStatus;
+use system_api::Playground;
+use view_model::{Narration, Sentence};
 use yew::AttrValue;
 
 use super::CaptionText;
@@ -11,7 +13,37 @@ use crate::pane::script::{open_task, question};
 use crate::session::Session;
 use crate::session::open_runs::OpenRuns;
 
+/// How long a reply stays above the events that follow it, in real microseconds at the idle speed.
+const REPLY_US: u64 = 8_000_000;
+
 impl CaptionText {
+    /// What to try, and from the first action on the latest event or the reply to a request.
+    pub(crate) fn of_playground(playground: &Playground, session: &Session) -> Self {
+        let Pane { run, data, .. } = &session.runs.active;
+        let event = data.frame.narration.clone();
+        if session.player.has_stepped() {
+            return Self::Event(event);
+        }
+        let has_traffic = playground.traffic.is_some_and(|(key, _)| {
+            data.settings.iter().any(|form| form.key == key && form.value != "off")
+        });
+        let is_untouched = !data.frame.can_undo && !has_traffic && data.frame.violation.is_none();
+        if is_untouched && playground.ready_us <= session.at_us() {
+            return Self::Scripted(playground.suggestion.into(), "".into());
+        }
+        let Some(RequestStatus { text, ended_us }) = run.simulation.request() else {
+            return Self::Event(event);
+        };
+        let Some(ended_us) = ended_us else {
+            return Self::Outcome(Narration { detail: text, ..event });
+        };
+        let captions = run.simulation.captions();
+        if captions.event_after(ended_us + REPLY_US / u64::from(playground.slowdown)).is_some() {
+            return Self::Event(event);
+        }
+        let detail = captions.event_after(ended_us).map(|later| later.headline).unwrap_or_default();
+        Self::Outcome(Narration { headline: text, detail, ..Narration::default() })
+    }
     /// The first that applies: the title of a slide, a question or task, the script's caption, or
     /// the latest event of each run.
     pub(crate) fn choose(

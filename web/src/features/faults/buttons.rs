@@ -32,21 +32,18 @@ pub(crate) fn fault_buttons(
     }
 }
 
-/// The usual faults of a node, at most `count`: its crash, its isolation, and a pause where the
-/// system has leases that this breaks, or else slowness.
-pub(crate) fn usual_faults(
+/// The buttons of those faults with these verbs that are possible.
+pub(super) fn possible_faults(
     actions: &[MenuAction],
-    count: usize,
+    verbs: &[&str],
     intent: &Callback<Intent>,
 ) -> Html {
-    let menu_action = |verb: &str| actions.iter().find(|entry| entry.verb == verb);
-    let third = if menu_action("jump").is_some() { "pause" } else { "slow" };
-    let usual = VERBS.iter().filter(|(verb, _)| ["crash", "cut", third].contains(verb));
-    let possible = usual.filter_map(|(verb, action)| {
-        let entry = menu_action(verb).filter(|entry| entry.disabled.is_none())?;
+    let named = VERBS.iter().filter(|(verb, _)| verbs.contains(verb));
+    let possible = named.filter_map(|(verb, action)| {
+        let entry = actions.iter().find(|entry| entry.verb == *verb && entry.disabled.is_none())?;
         Some(button(*action, "verb", Some(entry), intent))
     });
-    possible.take(count).collect()
+    possible.collect()
 }
 
 fn button(

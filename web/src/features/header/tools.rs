@@ -8,7 +8,7 @@ use crate::ui::intent::{
     Action, ComparisonIntent, DialogAction, Intent, PageAction, ToolAction, ViewAction,
 };
 use crate::ui::menu::{checkbox_item, item, labelled_item, use_menu};
-use crate::ui::widgets::{Enabled, never_empty};
+use crate::ui::widgets::{Enabled, never_empty, playground_link};
 
 /// The buttons that follow the menu in a wide header.
 const OF_HEADER: [Action; 3] = [
@@ -80,6 +80,7 @@ fn body(ToolsProps { is_mirrored, intent }: &ToolsProps) -> Html {
                 </div>
             }
             { for GROUPS.map(|group| html! { <div class="menu-group">{ items(group) }</div> }) }
+            { playground_link(catalog::DEFAULT_SYSTEM.name, "Playground", "menu-item", intent) }
             if shell::can_keep_offline() {
                 <button
                     type="button"

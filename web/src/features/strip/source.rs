@@ -14,6 +14,8 @@ use crate::session::open_runs::OpenRuns;
 
 /// The shortest axis of a run that is still being played, in microseconds.
 const AXIS_US_MIN: u64 = 20_000;
+/// The real time in which an idle playground fills its first axis.
+const TIMELINE_US_MIN: u64 = 20_000_000;
 
 /// What the strips are read from.
 pub(super) struct Source<'a> {
@@ -50,6 +52,17 @@ impl<'a> Source<'a> {
             return None;
         };
         Some(self.without_answer(strip)).filter(|strip| !strip.is_empty())
+    }
+
+    /// The main lane of a playground, which is its timeline.
+    pub(super) fn timeline(&self) -> Option<Strip> {
+        let pane = &self.runs.active;
+        let playground =
+            pane.run.simulation.playground().filter(|_| self.runs.other().is_none())?;
+        let lanes = self.lanes(pane);
+        let start_us = if playground.ready_us <= lanes.end_us { playground.ready_us } else { 0 };
+        let end_us = lanes.end_us.max(start_us + TIMELINE_US_MIN / u64::from(playground.slowdown));
+        Some(Strip::of_run(lanes, None, growing(start_us, end_us)))
     }
 
     /// All lanes of the active run.

@@ -7,15 +7,16 @@ use scene::Rect;
 use strip::{Bar, Density, Fill, Label, Layout, MarkKind, RowLayout, Strip};
 use view_model::Interval;
 use yew::{
-    Callback, Html, KeyboardEvent, Properties, classes, function_component, html, use_effect_with,
-    use_memo, use_node_ref, use_state_eq,
+    Callback, Html, KeyboardEvent, PointerEvent, Properties, classes, function_component, html,
+    use_effect_with, use_memo, use_node_ref, use_state_eq,
 };
 
-use crate::base::ByAddress;
+use crate::base::{ByAddress, round_to_u64, to_f64};
+use crate::ports::events;
 use crate::ports::size::SizeObserver;
-use crate::ui::intent::{Intent, LaneInterval, ViewIntent, WhyIntent};
+use crate::ui::intent::{Intent, LaneInterval, PlaybackIntent, ViewIntent, WhyIntent};
 use crate::ui::slot::Slot;
-use crate::ui::widgets::tone_class;
+use crate::ui::widgets::{forward, tone_class};
 
 /// The width of a strip until it is measured, and the least that it is laid out for.
 const WIDTH_MIN: f64 = 200.0;
@@ -33,6 +34,9 @@ pub(crate) struct StripProps {
     /// The time of the playhead, unless it is at the end of what has been played.
     pub(crate) playhead_us: Option<u64>,
     pub(crate) selected: Option<LaneInterval>,
+    /// If the pointer drags the playhead instead of selecting a bar: the latest time that it can reach.
+    #[prop_or_default]
+    pub(crate) drag_until_us: Option<u64>,
     pub(crate) intent: Callback<Intent>,
 }
 
@@ -89,11 +93,34 @@ pub(crate) fn StripView(props: &StripProps) -> Html {
                     { patterns(id) }
                     { for rows }
                     { axis(&layout, playhead) }
+                    { for props.drag_until_us.map(|tip_us| handle(&layout, tip_us, &props.intent)) }
                 </svg>
             </div>
             <p class="unseen" id={format!("{id}-text")}>{ layout.description.clone() }</p>
             if let Some(place) = place { { selection(id, place, &picker) } }
         </div>
+    }
+}
+
+/// The area in which a pressed pointer moves the playhead.
+fn handle(layout: &Layout, tip_us: u64, intent: &Callback<Intent>) -> Html {
+    let Some(RowLayout { track, .. }) = layout.rows.first() else { return Html::default() };
+    let range_us = layout.range_us();
+    let seek = forward(intent, move |event: PointerEvent| {
+        let offset_us = events::timeline_fraction(&event)? * to_f64(range_us.end - range_us.start);
+        let at_us = range_us.start + round_to_u64(offset_us);
+        Some(Intent::Playback(PlaybackIntent::Seek(at_us.min(tip_us))))
+    });
+    html! {
+        <rect
+            class="track"
+            fill="transparent"
+            x={number(track.x)}
+            width={number(track.width)}
+            height={number(layout.height)}
+            onpointerdown={seek.clone()}
+            onpointermove={seek}
+        />
     }
 }
 

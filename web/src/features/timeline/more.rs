@@ -35,7 +35,7 @@ pub(super) fn more(footer: &FooterProps) -> Html {
             <div class="menu-group">
                 <div class="menu-item narrow-only">
                     <span aria-hidden="true">{ "Speed" }</span>
-                    { speeds(footer) }
+                    { speeds(footer.playback.speed, &footer.intent) }
                 </div>
                 { for seeks.map(|action| item(action, intent)) }
                 if frame.script.iter().any(|action| action.pause_point) {

@@ -111,7 +111,7 @@ fn actor_button(
     let accessible_name = AttrValue::from(accessible_name(actor, &props.frame.scene));
     let selected = props.selection == Some(Selection::Actor(id));
     let select = Intent::View(ViewIntent::Select(Some(Selection::Actor(id))));
-    let onkeydown = on_enter(select.clone(), &intent);
+    let onkeydown = on_enter(Intent::View(ViewIntent::Enter(id)), &intent);
     let onclick = move |event: MouseEvent| {
         event.stop_propagation();
         intent.emit(select.clone());

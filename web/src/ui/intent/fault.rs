@@ -21,6 +21,8 @@ pub(crate) enum FaultIntent {
     Intervene(String),
     /// Sends a typed command to a client. An error is shown beside the input field.
     SendCommand(String),
+    /// The same for the command of a verb, with the text of its field.
+    Verb { command: String, text: String },
     /// Partitions the nodes with these names from the rest.
     Partition(Vec<String>),
     /// Adds a client to the run, and makes it a candidate of the election or lock.

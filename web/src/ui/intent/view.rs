@@ -28,6 +28,8 @@ pub(crate) enum ViewAction {
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum ViewIntent {
     Select(Option<Selection>),
+    /// Selects a node, and in the simple player moves the focus to its actions.
+    Enter(scene::ActorId),
     /// Selects a server by its index.
     SelectServer(usize),
     /// Selects the next or the previous node.

@@ -1,6 +1,6 @@
 //! The sentences at the playhead: the narration, and the cue that directs the spotlight.
 
-use protocol::Micros;
+use protocol::{Micros, NodeSet};
 use run_format::solution::{last_question, reveal_point};
 use run_format::{Action, Focus};
 use scene::{Scene, Spotlight};
@@ -36,13 +36,16 @@ pub struct Captions<'a> {
     script: ScriptProgress<'a>,
     stops: &'a Stops,
     lanes: &'a LaneLog,
+    /// The nodes whose key events are not told.
+    muted: NodeSet,
     /// The focus of the pause points that have none of their own.
     focus: Option<&'a Vec<Focus>>,
 }
 
 impl<'a> Captions<'a> {
-    pub(crate) fn new(timeline: &'a Timeline, stops: &'a Stops) -> Self {
+    pub(crate) fn new(timeline: &'a Timeline, stops: &'a Stops, muted: NodeSet) -> Self {
         Self {
+            muted,
             playhead: timeline.playhead(),
             script: ScriptProgress::of(timeline),
             stops,
@@ -197,6 +200,11 @@ impl<'a> Captions<'a> {
         self.stops.caption(self.playhead, self.script)
     }
 
+    /// The last key event, action or violation, if it is later than this time.
+    pub fn event_after(&self, at_us: u64) -> Option<Narration> {
+        self.latest_event().filter(|(at, _)| at_us < at.0).map(|(_, event)| event)
+    }
+
     /// The last key event, action or violation, with its time.
     fn latest_event(&self) -> Option<(Micros, Narration)> {
         let world = self.playhead.world();
@@ -206,7 +214,7 @@ impl<'a> Captions<'a> {
         let codes = config.system.spec().sentences.key_event_codes();
         let is_routine = |note| !codes.contains(&config.system.note(config, note).code);
         recent.take(400).find_map(|logged| match &logged.kind {
-            EventKind::Note(_, note) if is_routine(note) => None,
+            EventKind::Note(node, note) if self.muted.contains(*node) || is_routine(note) => None,
             EventKind::Note(node, note) => {
                 let event = note_text(world, *node, note);
                 (event.weight == Weight::KeyEvent).then(|| {

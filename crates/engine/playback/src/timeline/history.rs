@@ -13,6 +13,7 @@ use super::playhead::Playhead;
 use crate::lanes::{LaneLog, LaneRecorder};
 use crate::metrics::{Counts, Recorder, Sample};
 use crate::replay::Moment;
+use crate::request::RequestLog;
 
 const CHECKPOINT_EVERY: u64 = 512;
 const CHECKPOINTS_MAX: usize = 1_024;
@@ -26,6 +27,7 @@ pub(crate) struct History {
     pub(crate) pause_points: Vec<Moment>,
     pub(crate) discards: Discards,
     pub(crate) lanes: LaneLog,
+    pub(crate) requests: RequestLog,
     /// The counters over time.
     pub(crate) samples: Recorder,
     /// The counters at the tip, while the playhead is before it.
@@ -59,6 +61,7 @@ impl History {
             pause_points: Vec::new(),
             discards: Discards::default(),
             lanes: LaneLog::default(),
+            requests: RequestLog::default(),
             samples: Recorder::default(),
             tip_counts: start.counts.clone(),
             epochs: Vec::new(),
@@ -159,6 +162,7 @@ impl History {
         self.steps.truncate(steps);
         self.console_log.truncate(steps);
         self.discards.truncate(steps);
+        self.requests.truncate(steps);
         self.lanes.truncate(Moment { step: steps, at: tip });
         self.checkpoints.truncate(steps);
         self.pause_points.truncate(run.pause_points().len());

@@ -96,9 +96,6 @@ const fn end(completion: &Completion) -> OperationEnd {
 }
 
 fn label(call: &Call) -> String {
-    let text = |value: &Value| {
-        if *value == Value::Null { "none".to_owned() } else { value.text().to_owned() }
-    };
     let key = text(&call.key.0);
     match (&call.operation, value_after(call)) {
         (Operation::Read, Some(value)) => format!("read {key} → {}", text(value)),
@@ -111,6 +108,11 @@ fn label(call: &Call) -> String {
         (Operation::Acquire, _) => format!("acquire {key}"),
         (Operation::Release, _) => format!("release {key}"),
     }
+}
+
+/// A value without quotes.
+pub(crate) fn text(value: &Value) -> String {
+    if *value == Value::Null { "none".to_owned() } else { value.text().to_owned() }
 }
 
 /// The value that the key had right after an operation, if its success shows that.

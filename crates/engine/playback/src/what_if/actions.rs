@@ -11,6 +11,8 @@ use crate::ignored;
 
 /// The most interventions of one instant that a caption lists.
 const LISTED_MAX: usize = 3;
+/// The [`noun`] of a single command that is no fault.
+pub(super) const COMMAND: &str = "the command";
 
 /// The caption of the interventions of one instant. The last of them is the run's last step.
 pub(super) fn narration(run: &Run<Cluster>, choices: &[&Choice<Node>]) -> Narration {
@@ -82,7 +84,7 @@ pub(super) fn noun(config: &Config, choices: &[&Choice<Node>]) -> &'static str {
         [Choice::Command(_, command)]
             if config.system.harmless_command(config, command).is_none() =>
         {
-            "the command"
+            COMMAND
         }
         [_] => "the fault",
         _ => "these changes",

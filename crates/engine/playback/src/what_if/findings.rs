@@ -130,6 +130,15 @@ impl<'a> Runs<'a> {
         let is_troubled = outcome.is_troubled();
         outcome.findings.extend(self.diagnosis().filter(|finding| finding.is_new || is_troubled));
         outcome.findings.order_by_key(|finding| finding.step);
+        // A request is not meant to disturb a lane, so its outcome is its reply.
+        if outcome.changes_nothing()
+            && outcome.own_sentence.is_none()
+            && noun == super::actions::COMMAND
+            && let Some(status) = self.actual.request.status(self.actual.run.world())
+        {
+            outcome.own_sentence = Some(status.text);
+            outcome.effect = Effect::Ending;
+        }
         outcome
     }
 

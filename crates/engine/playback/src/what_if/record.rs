@@ -12,6 +12,7 @@ use crate::StopReason;
 use crate::faults::Sentences;
 use crate::lanes::LaneRecorder;
 use crate::replay::{Moment, Observation, Observer};
+use crate::request::RequestFollower;
 use crate::views::step_records::listed_note;
 
 /// A replay that has ended.
@@ -26,6 +27,7 @@ pub(super) struct Record {
     pub(super) notes: Vec<Finding>,
     /// The highest key note of each step that has changed a lane.
     pub(super) notes_at_changes: Vec<Finding>,
+    pub(super) request: RequestFollower,
     /// Where the script has paused since the recording began.
     pub(super) pause_points: Vec<Moment>,
     /// The time of the last intervention or command, in microseconds.
@@ -37,6 +39,7 @@ pub(super) struct Record {
 /// Follows a replay, until it has used up its steps or has reached its goal.
 #[derive(Clone)]
 pub(super) struct Recorder {
+    request: RequestFollower,
     lanes: LaneRecorder,
     actions: Vec<Finding>,
     notes: Vec<Finding>,
@@ -89,6 +92,7 @@ impl Recorder {
             notes: Vec::new(),
             notes_at_changes: Vec::new(),
             last_action_us: 0,
+            request: RequestFollower::new(run),
             pause_points: Vec::new(),
             earlier_pause_points: run.pause_points().len(),
             first_intervention,
@@ -119,6 +123,7 @@ impl Recorder {
             run: run.clone(),
             lanes: self.lanes.lanes(world.config(), Moment { step: world.steps(), at }),
             actions: self.actions,
+            request: self.request,
             pause_points: self.pause_points,
             notes: self.notes,
             notes_at_changes: self.notes_at_changes,
@@ -201,6 +206,7 @@ impl Observer for Recorder {
                 self.last_action_us = step.at.0;
             }
             self.add_notes(run, step, seen.events);
+            self.request.observe(run, &step.choice, seen.events);
         }
         self.interventions_done = run.interventions_done();
         self.pause_points

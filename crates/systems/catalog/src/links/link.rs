@@ -49,6 +49,8 @@ pub enum LinkContent {
     Runs(Box<LinkedRuns>),
     /// A built-in scenario by name: `#scenario=duel`.
     Scenario(Box<LinkedScenario>),
+    /// The playground of the system with this name, which may be unknown: `#play=raft`.
+    Playground(String),
     /// `#deck=raft`, `#d=…`, or a deck file.
     Deck(Box<LinkedDeck>),
     /// A place in a deck that was too long for a link: see [`Link::with_stored_deck`].
@@ -123,7 +125,7 @@ impl Link {
         if text.strip_prefix('#').is_some_and(|rest| rest.starts_with(DECK_IN_STORAGE)) {
             return Self::new(LinkContent::StoredDeck(Place::parse(text)), Form::Link, text);
         }
-        if let Some(content) = deck_or_scenario(text) {
+        if let Some(content) = named_content(text) {
             return Self::new(content, form_by_lines(text), text);
         }
         if text.contains('\n') && !is_link(text) {
@@ -140,7 +142,7 @@ impl Link {
         if let Some(exercise) = held_exercise(text) {
             return Self::new(exercise, Form::Link, text);
         }
-        let content = match deck_or_scenario(text) {
+        let content = match named_content(text) {
             Some(content) => content,
             // It is a file even if its task has a link.
             None if exercises::is_exercise(text) => {
@@ -161,7 +163,7 @@ impl Link {
 
     /// Whether the fragment or the query of an address is meant as a link, and not as an anchor.
     pub fn is_in(part: &str) -> bool {
-        let keys = ["s=", "d=1.", "deck=", "scenario=", EXERCISE_PARAMETER];
+        let keys = ["s=", "d=1.", "deck=", "scenario=", "play=", EXERCISE_PARAMETER];
         is_link_to_editor(part)
             || part.split(['#', '?', '&']).any(|it| keys.iter().any(|key| it.starts_with(key)))
     }
@@ -299,9 +301,16 @@ fn exercise(text: &str) -> Option<LinkContent> {
     Some(LinkContent::Exercise(key.to_owned()))
 }
 
-fn deck_or_scenario(text: &str) -> Option<LinkContent> {
+fn named_content(text: &str) -> Option<LinkContent> {
     let deck = LinkedDeck::parse(text).map(|it| LinkContent::Deck(Box::new(it)));
     deck.or_else(|| LinkedScenario::parse(text).map(|it| LinkContent::Scenario(Box::new(it))))
+        .or_else(|| playground(text))
+}
+
+fn playground(text: &str) -> Option<LinkContent> {
+    let is_bare_link = form_by_lines(text) == Form::Link && !link::contains_link(text);
+    let name = parameter(text, "play").filter(|_| is_bare_link)?;
+    Some(LinkContent::Playground(name.to_owned()))
 }
 
 fn runs(first: Result<SavedRun, Unreadable>, text: &str) -> LinkContent {

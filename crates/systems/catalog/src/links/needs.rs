@@ -22,6 +22,7 @@ impl Link {
                 systems
             }
             LinkContent::Scenario(scenario) => systems_of_scenario(&scenario.name),
+            LinkContent::Playground(name) => crate::playground::listing(name).into_iter().collect(),
             LinkContent::Deck(deck) => match deck.source {
                 Ok(DeckSource::BuiltIn(built_in)) if built_in.has_code() => systems_of_lessons(),
                 // The page asks again once it has the file. Most decks need only their namesake.
@@ -44,7 +45,7 @@ impl Link {
     /// script, in the picture of the cluster, does without.
     pub fn needs_controls(&self) -> bool {
         let has_diagram = self.options.arrangement.is_some_and(|it| it != Arrangement::Cluster);
-        if has_diagram || self.options.lecture {
+        if has_diagram || self.options.lecture || self.options.playground {
             return true;
         }
         match &self.content {
@@ -58,6 +59,7 @@ impl Link {
             | LinkContent::StoredDeck(_)
             | LinkContent::Exercise(_)
             | LinkContent::ExerciseFile(_)
+            | LinkContent::Playground(_)
             | LinkContent::TalkEditor => true,
             LinkContent::Unreadable(_) => false,
         }

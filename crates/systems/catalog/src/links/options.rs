@@ -5,6 +5,7 @@ use system_api::ThumbnailView;
 
 const LECTURE: &str = "&lecture=on";
 const PAUSES: &str = "&pauses=on";
+const PLAYGROUND: &str = "&playground=on";
 
 /// How a link asks for its run to be shown. `None` and `false` keep the default.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -17,6 +18,8 @@ pub struct LinkOptions {
     pub pauses: bool,
     /// Whether the page is in the lecture view.
     pub lecture: bool,
+    /// Whether the run opens as a playground.
+    pub playground: bool,
 }
 
 impl LinkOptions {
@@ -30,15 +33,17 @@ impl LinkOptions {
                 .find(|it| link.contains(arrangement_part(*it))),
             pauses: link.contains(PAUSES),
             lecture: link.contains(LECTURE),
+            playground: link.contains(PLAYGROUND),
         }
     }
 
     /// One query parameter for each option, which is empty for the default.
-    pub fn parts(self) -> [&'static str; 4] {
+    pub fn parts(self) -> [&'static str; 5] {
         [
             self.main_view.map_or("", main_view_part),
             self.arrangement.map_or("", arrangement_part),
             if self.pauses { PAUSES } else { "" },
+            if self.playground { PLAYGROUND } else { "" },
             if self.lecture { LECTURE } else { "" },
         ]
     }

@@ -20,6 +20,7 @@ mod node_view;
 mod nodes;
 mod notes;
 mod observations;
+mod playground;
 mod replay;
 mod scenarios;
 mod settings;

@@ -11,6 +11,7 @@ mod model_check;
 mod node_view;
 mod notes;
 mod panels;
+mod playground;
 mod rules;
 mod scenarios;
 mod settings;

@@ -184,6 +184,10 @@ impl Description for MultiPaxos {
         Some(self)
     }
 
+    fn playground(&self) -> Option<&'static system_api::Playground> {
+        Some(&crate::playground::PLAYGROUND)
+    }
+
     fn command_line(&self) -> Option<&dyn CommandLine> {
         Some(self)
     }

@@ -11,6 +11,7 @@ mod messages;
 mod model_check;
 mod node_view;
 mod notes;
+mod playground;
 pub mod quorums;
 mod rules;
 mod scenarios;

@@ -170,6 +170,10 @@ impl Description for Paxos {
         }
     }
 
+    fn playground(&self) -> Option<&'static system_api::Playground> {
+        Some(&crate::playground::PLAYGROUND)
+    }
+
     fn command_line(&self) -> Option<&dyn CommandLine> {
         Some(self)
     }

@@ -15,6 +15,7 @@ mod model_check;
 mod node_view;
 mod notes;
 mod panels;
+mod playground;
 mod presentation;
 mod scenarios;
 mod script;

@@ -16,6 +16,7 @@ mod model_check;
 mod node_view;
 mod nodes;
 mod notes;
+mod playground;
 mod replay;
 mod rules;
 mod scenarios;

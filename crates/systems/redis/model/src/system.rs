@@ -186,6 +186,10 @@ impl Description for Redis {
         (nodes::core_config(config).deployment == Deployment::Sentinel).then_some(self)
     }
 
+    fn playground(&self) -> Option<&'static system_api::Playground> {
+        Some(&crate::playground::PLAYGROUND)
+    }
+
     fn command_line(&self) -> Option<&dyn CommandLine> {
         Some(self)
     }

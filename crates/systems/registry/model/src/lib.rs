@@ -19,6 +19,7 @@ mod node_view;
 mod nodes;
 mod notes;
 mod outages;
+mod playground;
 mod scenarios;
 mod settings;
 mod staleness;

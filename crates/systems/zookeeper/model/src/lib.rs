@@ -24,6 +24,7 @@ mod node_view;
 mod notes;
 mod observed_state;
 mod panels;
+mod playground;
 mod replay;
 mod rules;
 mod scenarios;

@@ -261,6 +261,10 @@ impl Description for ZooKeeper {
         Some(self)
     }
 
+    fn playground(&self) -> Option<&'static system_api::Playground> {
+        Some(&crate::playground::PLAYGROUND)
+    }
+
     fn command_line(&self) -> Option<&dyn CommandLine> {
         Some(self)
     }

@@ -23,6 +23,7 @@ pub(super) enum Kind {
     Lesson,
     Scenario,
     Exercise,
+    Playground,
     /// An entry of the glossary.
     Term,
 }
@@ -53,6 +54,7 @@ impl Index {
         index.add(Kind::Lesson, lessons.iter().map(of_lesson));
         index.add(Kind::Scenario, cards.iter().map(|card| of_scenario(&card.scenario)));
         index.add(Kind::Exercise, exercises.iter().map(of_exercise));
+        index.add(Kind::Playground, catalog::LISTINGS.iter().map(of_playground));
         index.add(Kind::Term, glossary::entries().iter().map(of_term));
         index
     }
@@ -112,6 +114,14 @@ fn of_exercise(exercise: &ExerciseSummary) -> Document {
     let steps = exercise.step_titles.join(" ");
     let details = format!("{steps} write your own node code JavaScript workbench");
     Document::new(&exercise.title, &summary, &details)
+}
+
+fn of_playground(system: &catalog::Listing) -> Document {
+    Document::new(
+        "Playground",
+        "sandbox chaos",
+        &format!("{} free play random faults", system.title),
+    )
 }
 
 fn of_term(entry: &GlossaryEntry) -> Document {

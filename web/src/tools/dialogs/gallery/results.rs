@@ -1,6 +1,6 @@
 //! The results of a search in the gallery, by kind, or suggestions if there are none.
 
-use catalog::glossary;
+use catalog::{LISTINGS, glossary};
 use yew::{Callback, Html, html};
 
 use super::index::{Group, Kind, Results, SUGGESTIONS};
@@ -9,6 +9,7 @@ use super::{GalleryProps, SEARCH_FIELD, exercises, lessons, scenarios};
 use crate::ports::document;
 use crate::tools::dialogs::glossary::definition;
 use crate::ui::intent::{DialogIntent, Intent, ToolIntent, WorkbenchIntent};
+use crate::ui::widgets::playground_link;
 
 pub(super) fn view(results: &Results, props: &GalleryProps) -> Html {
     let query = props.query.trim();
@@ -37,6 +38,7 @@ pub(super) fn open_best(results: &Results, props: &GalleryProps) -> Option<Inten
         Kind::Lesson => Some(props.lessons[index].open()),
         Kind::Scenario => Some(Intent::Tool(ToolIntent::Scenario(index))),
         Kind::Exercise => Some(WorkbenchIntent::Open(props.exercises[index].id.clone()).into()),
+        Kind::Playground => Some(Intent::open_playground(LISTINGS[index].name)),
         Kind::Term => None,
     }
 }
@@ -71,6 +73,7 @@ fn group(Group { kind, indices }: &Group, props: &GalleryProps) -> Html {
         Kind::Lesson => ("Lessons", 3),
         Kind::Scenario => ("Scenarios", 4),
         Kind::Exercise => ("Exercises", 3),
+        Kind::Playground => ("Playgrounds", LISTINGS.len()),
         Kind::Term => ("Glossary", 3),
     };
     let (best, others) = indices.split_at(indices.len().min(shown));
@@ -95,6 +98,12 @@ fn list(kind: Kind, indices: &[usize], props: &GalleryProps) -> Html {
         Kind::Lesson => lessons::list(&props.lessons, indices, None, intent),
         Kind::Scenario => scenarios::grid(&props.cards, indices, Overline::System, intent),
         Kind::Exercise => exercises::list(indices.map(|it| &props.exercises[it]), intent),
+        Kind::Playground => {
+            let systems = indices.map(|index| &LISTINGS[index]);
+            let links =
+                systems.map(|system| playground_link(system.name, system.title, "button", intent));
+            html! { <div class="button-row">{ for links }</div> }
+        }
         Kind::Term => {
             let entries = glossary::entries();
             html! { <dl class="words-list">{ for indices.map(|it| definition(&entries[it])) }</dl> }

@@ -24,6 +24,7 @@ impl Gallery {
         let results = self.index.search(query);
         assert_eq!(results.similar_query, None, "{query}");
         let title = |index: usize| match kind {
+            Kind::Playground => catalog::LISTINGS[index].title,
             Kind::Lesson => self.lessons[index].deck.title.as_str(),
             Kind::Scenario => &self.cards[index].scenario.title,
             Kind::Exercise => &self.exercises[index].title,

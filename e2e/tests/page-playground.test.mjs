@@ -1,0 +1,65 @@
+// What only a browser shows of the playground. `web/src/workspace/playground/tests.rs` plays every system.
+
+import assert from "node:assert/strict";
+import { after, before, test } from "node:test";
+import { handle } from "../lib/nodes.mjs";
+import { SIZES, api, axe, isReady, start } from "../lib/synod.mjs";
+
+let synod;
+before(async () => {
+  synod = await start();
+});
+after(() => synod.stop());
+
+const open = (options) => synod.openPage({ hash: "play=raft", isSimple: true, ...options });
+const reads = (page, text) => page.waitForSelector(`.narration:has-text("${text}")`);
+const frame = async (page) => (await api(page).state()).frame;
+
+test("a write by keyboard is answered, and a bad value keeps its text", async () => {
+  const page = await open();
+  await page.selectOption(".speeds", { label: "1/4×" });
+  await page.focus(handle("c1"));
+  await page.keyboard.press("Enter");
+  await page.keyboard.press("Tab");
+  await page.keyboard.type("colour");
+  await page.keyboard.press("Enter");
+  await page.waitForSelector(".selection-error");
+  assert.deepEqual(await axe(page), []);
+  await page.keyboard.type(" = red");
+  await page.keyboard.press("Enter");
+  await reads(page, "c1 has written colour = red");
+  assert.equal((await api(page).state()).playing, true);
+  await page.done();
+});
+
+test("one drag of a slider is one step of Undo, and the lane rewinds", async () => {
+  const page = await open();
+  await page.dragAndDrop("#cluster-loss", "#cluster-loss", { sourcePosition: { x: 8, y: 14 }, targetPosition: { x: 38, y: 14 } });
+  await reads(page, "drops 20%");
+  await page.click("#do-undo");
+  assert.equal(await page.inputValue("#cluster-loss"), "0");
+  await api(page).pause();
+  await api(page).seek(2_000_000);
+  await page.keyboard.press("x");
+  assert.equal((await frame(page)).faults.length, 1);
+  await page.click(".strip .track", { position: { x: 20, y: 10 } });
+  assert.equal((await frame(page)).faults.length, 0);
+  await page.done();
+});
+
+test("on a phone, another system, its size and its faults survive a reload", async () => {
+  const page = await open({ size: SIZES.phone });
+  await page.click(".playgrounds >> text=ZooKeeper");
+  await page.click("#cluster-fold");
+  await page.click("#more-candidates");
+  await page.click("#cluster-fold");
+  await page.click(handle("c4"));
+  await page.click("#verb-crash");
+  assert.deepEqual(await axe(page), []);
+  assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), SIZES.phone.width);
+  await page.reload();
+  await isReady(page);
+  await page.waitForSelector(".is-playground");
+  assert.equal((await frame(page)).faults.length, 1);
+  await page.done();
+});

@@ -1,0 +1,146 @@
+//! The few actions that the simple player offers for whatever is selected.
+
+use scene::Group;
+use view_model::{Inspection, MenuAction, Selection, Verbs};
+use yew::{
+    Callback, FocusEvent, Html, InputEvent, Properties, SubmitEvent, classes, function_component,
+    html, use_state,
+};
+
+use super::buttons::possible_faults;
+use super::quick_actions;
+use crate::pane::Pane;
+use crate::pane::tree::{candidate_button, is_candidate};
+use crate::ports::events;
+use crate::ui::intent::{FaultIntent, Intent};
+
+/// The id of the group of buttons.
+pub(crate) const SELECTION_BUTTONS: &str = "selection-buttons";
+/// The most fields of a message that are named beside its actions.
+const FIELDS_MAX: usize = 6;
+
+/// The actions on the selection of a pane, followed by the button `last`.
+pub(crate) fn view(pane: &Pane, last: Html, intent: &Callback<Intent>) -> Option<Html> {
+    let actions = &pane.data.actions;
+    let buttons = match pane.selection.as_ref()? {
+        Selection::Actor(_) => of_node(pane, intent),
+        Selection::Link(..) => quick_actions(actions, &["cut", "slow"], intent),
+        Selection::Packet(_) => html! {
+            <>
+                { for pane.data.inspection.as_deref().map(message) }
+                { quick_actions(actions, &["drop", "hold", "duplicate"], intent) }
+            </>
+        },
+    };
+    Some(html! {
+        <div
+            id={SELECTION_BUTTONS}
+            class="selection-buttons"
+            role="group"
+            tabindex="-1"
+            aria-label="Actions for the selection"
+        >
+            { buttons }
+            { last }
+            if let Some(error) = pane.command_error.clone() {
+                <p class="selection-error" role="alert">{ error }</p>
+            }
+        </div>
+    })
+}
+
+fn message(inspection: &Inspection) -> Html {
+    let contents = inspection.groups.iter().take(1).flat_map(|group| &group.facts);
+    let facts = contents.filter(|fact| fact.label != "type").take(FIELDS_MAX);
+    let fields: Vec<String> = facts.map(|fact| format!("{}: {}", fact.label, fact.value)).collect();
+    html! {
+        <p class="selection-name">
+            <b>{ inspection.subtitle.clone() }</b>{ " " }{ fields.join(" · ") }
+        </p>
+    }
+}
+
+fn of_node(pane: &Pane, intent: &Callback<Intent>) -> Html {
+    let (actions, verbs) = (&pane.data.actions, &pane.data.verbs);
+    let queue = pane.data.layout.tree.as_ref().and_then(|_| candidate_button(pane, intent));
+    let is_candidate = queue.is_some() && is_candidate(pane);
+    // A pause is what breaks a lease.
+    let has_leases = is_candidate || actions.iter().any(|action| action.verb == "jump");
+    let has_field = verbs.example.is_some() && !is_candidate;
+    let mut faults = if has_field {
+        vec!["crash"]
+    } else if has_leases && (is_candidate || verbs.actions.len() < 2) {
+        vec!["crash", "cut", "pause"]
+    } else if verbs.actions.is_empty() {
+        vec!["crash", "cut", "slow"]
+    } else {
+        vec!["crash", "cut"]
+    };
+    // Whatever is broken can be repaired here.
+    faults.extend(actions.iter().filter(|action| action.active).map(|action| action.verb.as_str()));
+    let faults = possible_faults(actions, &faults, intent);
+    let form = html! {
+        if !is_candidate && !verbs.actions.is_empty() {
+            <VerbForm verbs={Verbs::clone(verbs)} intent={intent.clone()} />
+        }
+    };
+    let actor = pane.selected_actor().and_then(|id| pane.data.frame.scene.actor(id));
+    if !is_candidate && actor.is_some_and(|actor| actor.group == Group::Client) {
+        html! { <>{ queue }{ form }{ faults }</> }
+    } else {
+        html! { <>{ faults }{ form }{ queue }</> }
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct VerbFormProps {
+    verbs: Verbs,
+    intent: Callback<Intent>,
+}
+
+/// The verbs of a node with their field. Enter performs the first.
+#[function_component]
+fn VerbForm(VerbFormProps { verbs, intent }: &VerbFormProps) -> Html {
+    let typed = use_state(|| None::<String>);
+    let text = typed.as_deref().or(verbs.example).unwrap_or_default().to_owned();
+    let intent_of = |action: &MenuAction| {
+        Intent::Fault(FaultIntent::Verb { command: action.command.clone(), text: text.clone() })
+    };
+    let first = intent_of(&verbs.actions[0]);
+    let onsubmit = intent.reform(move |event: SubmitEvent| {
+        event.prevent_default();
+        first.clone()
+    });
+    let button = |(index, action): (usize, &MenuAction)| {
+        let pressed = intent_of(action);
+        let is_default = index == 0 && verbs.example.is_some();
+        html! {
+            <button
+                type="button"
+                class={classes!("button", is_default.then_some("primary"))}
+                onclick={intent.reform(move |_| pressed.clone())}
+            >
+                { action.label.clone() }
+            </button>
+        }
+    };
+    let oninput = move |event: InputEvent| typed.set(Some(events::input_value(&event)));
+    html! {
+        <form class="verb-form" {onsubmit}>
+            if let Some(example) = verbs.example {
+                <input
+                    id="verb-text"
+                    class="field"
+                    aria-label={format!("What to send, such as {example}")}
+                    autocomplete="off"
+                    autocapitalize="off"
+                    spellcheck="false"
+                    value={text.clone()}
+                    {oninput}
+                    onfocus={|event: FocusEvent| events::select_text(&event)}
+                />
+            }
+            { for verbs.actions.iter().enumerate().map(button) }
+        </form>
+    }
+}

@@ -1,0 +1,224 @@
+//! The row that changes the whole cluster: its sizes, its network, and chaos.
+
+use system_api::Playground;
+use view_model::{Frame, InvariantState, SettingForm, SettingKind};
+use yew::{
+    Callback, Event, Html, InputEvent, Properties, classes, function_component, html, use_state,
+};
+
+use super::sizes::Size;
+use crate::base::ByAddress;
+use crate::ports::events;
+use crate::ui::intent::{FaultAction, FaultIntent, Intent, PlaygroundIntent};
+use crate::ui::widgets::{button, forward};
+
+/// The values of the two sliders.
+const LATENCIES_MS: &[u64] = &[1, 2, 5, 10, 20, 30, 50, 75, 100, 200, 500];
+const LOSSES_PERCENT: &[u64] = &[0, 1, 5, 10, 20, 30, 40, 50, 75, 100];
+
+#[derive(Properties, PartialEq)]
+pub(crate) struct RowProps {
+    pub(crate) playground: &'static Playground,
+    pub(crate) sizes: Vec<Size>,
+    pub(crate) settings: ByAddress<Vec<SettingForm>>,
+    pub(crate) network: run_format::Network,
+    pub(crate) has_chaos: bool,
+    pub(crate) intent: Callback<Intent>,
+}
+
+#[function_component]
+pub(crate) fn Row(props: &RowProps) -> Html {
+    let RowProps { playground, sizes, settings, network, has_chaos, intent } = props;
+    let is_unfolded = use_state(|| false);
+    let send = intent.reform(Intent::Playground);
+    let inject = intent.reform(|command| Intent::Fault(FaultIntent::Intervene(command)));
+    let setting = |key: &str| settings.iter().find(|form| form.key == key);
+    let traffic = playground.traffic.map(|(key, busy)| {
+        let is_on = setting(key).is_some_and(|form| form.value != "off");
+        let toggle = PlaygroundIntent::Setting(key, if is_on { "off" } else { busy }.to_owned());
+        let title = "Starts again, with clients that act by themselves or wait for you";
+        Switch { id: "traffic", label: "Traffic", title, is_on, toggle }.view(&send)
+    });
+    let chaos = Switch {
+        id: "chaos",
+        label: "Chaos",
+        title: "Injects and repairs random faults",
+        is_on: *has_chaos,
+        toggle: PlaygroundIntent::ToggleChaos,
+    };
+    let deployment = playground.deployment.and_then(|key| Some(choice(key, setting(key)?, &send)));
+    let fold = {
+        let is_unfolded = is_unfolded.clone();
+        move |_| is_unfolded.set(!*is_unfolded)
+    };
+    let set_latency = inject.reform(|ms: u64| format!("delay all uniform {ms}ms {}us", ms * 1_500));
+    let set_loss = inject.reform(|percent: u64| format!("loss {}", percent * 10));
+    let (latency_ms, loss) = (network.delay.draw(0) / 1_000, u64::from(network.loss_permille / 10));
+    let start_over = send.reform(|_| PlaygroundIntent::StartOver);
+    html! {
+        <div class="cluster-row" role="group" aria-label="The whole cluster">
+            <button
+                type="button"
+                id="cluster-fold"
+                class="button has-arrow"
+                aria-expanded={is_unfolded.to_string()}
+                onclick={fold}
+            >
+                { "Cluster" }
+            </button>
+            <div class={classes!("cluster-settings", is_unfolded.then_some("is-unfolded"))}>
+                { deployment }
+                { for sizes.iter().map(|size| stepper(size, &send)) }
+                <Slider
+                    label="Latency"
+                    unit="ms"
+                    values={LATENCIES_MS}
+                    value={latency_ms}
+                    on_set={set_latency}
+                />
+                <Slider label="Loss" unit="%" values={LOSSES_PERCENT} value={loss} on_set={set_loss} />
+                { traffic }
+            </div>
+            { chaos.view(&send) }
+            { button(FaultAction::Undo, "", intent) }
+            <button type="button" id="start-over" class="button" onclick={start_over}>
+                { "Start over" }
+            </button>
+        </div>
+    }
+}
+
+/// The faults of chaos beside the invariants: `37 faults, all 9 invariants hold`.
+pub(crate) fn tally(faults: usize, frame: &Frame) -> String {
+    let count = frame.invariants.len();
+    let violated =
+        frame.invariants.iter().filter(|status| status.state == InvariantState::Violated);
+    let verdict = match violated.count() {
+        0 => format!("all {count} invariants hold"),
+        violated => format!("{violated} of {count} invariants violated"),
+    };
+    format!("{faults} {}, {verdict}", if faults == 1 { "fault" } else { "faults" })
+}
+
+fn stepper(
+    Size { noun, label, steps: [fewer, more] }: &Size,
+    send: &Callback<PlaygroundIntent>,
+) -> Html {
+    let step = |sign: &'static str, change: &str, pressed: Option<PlaygroundIntent>| {
+        let title = match pressed {
+            Some(PlaygroundIntent::Members(_)) => {
+                format!("One {noun} {change}, while the run goes on")
+            }
+            Some(_) => format!("Start again with one {noun} {change}"),
+            None => format!("This system allows no {change} {noun}s"),
+        };
+        let is_disabled = pressed.is_none();
+        html! {
+            <button
+                type="button"
+                id={format!("{change}-{noun}s")}
+                aria-label={title.clone()}
+                aria-disabled={is_disabled.then_some("true")}
+                {title}
+                onclick={forward(send, move |_| pressed.clone())}
+            >
+                { sign }
+            </button>
+        }
+    };
+    html! {
+        <div class="stepper">
+            { step("−", "fewer", fewer.clone()) }
+            <span>{ label.clone() }</span>
+            { step("+", "more", more.clone()) }
+        </div>
+    }
+}
+
+fn choice(key: &'static str, form: &SettingForm, send: &Callback<PlaygroundIntent>) -> Html {
+    let SettingKind::Choice(choices) = &form.kind else { return Html::default() };
+    let onchange = send
+        .reform(move |event: Event| PlaygroundIntent::Setting(key, events::input_value(&event)));
+    // Once the user has chosen an option, only a new element follows what is rendered, as after Undo.
+    let option = |(value, label): &(String, String)| {
+        let selected = *value == form.value;
+        html! {
+            <option key={format!("{value} {selected}")} value={value.clone()} {selected}>
+                { label.clone() }
+            </option>
+        }
+    };
+    html! {
+        <select id="deployment" class="field" aria-label={form.label.clone()} {onchange}>
+            { for choices.iter().map(option) }
+        </select>
+    }
+}
+
+struct Switch {
+    id: &'static str,
+    label: &'static str,
+    title: &'static str,
+    is_on: bool,
+    toggle: PlaygroundIntent,
+}
+
+impl Switch {
+    fn view(self, send: &Callback<PlaygroundIntent>) -> Html {
+        let Self { id, label, title, is_on, toggle } = self;
+        html! {
+            <button
+                type="button"
+                {id}
+                class="cluster-switch"
+                role="switch"
+                aria-checked={is_on.to_string()}
+                {title}
+                onclick={send.reform(move |_| toggle.clone())}
+            >
+                <i />{ label }
+            </button>
+        }
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct SliderProps {
+    label: &'static str,
+    unit: &'static str,
+    values: &'static [u64],
+    value: u64,
+    on_set: Callback<u64>,
+}
+
+/// A slider that changes the run when it is let go, so that one drag is one step of Undo.
+#[function_component]
+fn Slider(SliderProps { label, unit, values, value, on_set }: &SliderProps) -> Html {
+    let dragged = use_state(|| None);
+    let (values, current, shown) = (*values, *value, dragged.unwrap_or(*value));
+    let read =
+        move |event: &Event| values.get(events::input_value(event).parse::<usize>().ok()?).copied();
+    let oninput = {
+        let dragged = dragged.clone();
+        move |event: InputEvent| dragged.set(read(&event).filter(|value| *value != current))
+    };
+    let onchange = forward(on_set, move |event: Event| {
+        let value = read(&event);
+        dragged.set(None);
+        value
+    });
+    html! {
+        <label class="cluster-slider">
+            <span>{ format!("{label} {shown}\u{a0}{unit}") }</span>
+            <input
+                type="range"
+                id={format!("cluster-{}", label.to_lowercase())}
+                max={(values.len() - 1).to_string()}
+                value={values.partition_point(|value| *value < shown).to_string()}
+                aria-valuetext={format!("{shown} {unit}")}
+                {oninput}
+                {onchange}
+            />
+        </label>
+    }
+}

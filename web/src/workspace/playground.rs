@@ -1,0 +1,87 @@
+//! Opens a playground, and starts it again with another cluster.
+
+#[cfg(test)]
+mod tests;
+
+use catalog::playground;
+use playback::OpensAt;
+use run_format::SavedRun;
+use system_api::Playground;
+
+use super::Workspace;
+use crate::pane::run::Origin;
+use crate::ui::effect::{Effect, Effects};
+use crate::ui::intent::{MainView, PlaygroundIntent};
+
+/// The key of the setting for servers that are no members.
+const SPARE: &str = "spare";
+
+impl Workspace {
+    /// The playground, if its controls are on screen.
+    pub(crate) fn playground(&self) -> Option<&'static Playground> {
+        let is_shown = self.view.is_simple() && self.session.runs.comparison.is_none();
+        self.pane().run.simulation.playground().filter(|_| is_shown)
+    }
+
+    pub(super) fn open_playground(&mut self, name: &str, fx: &mut Effects) -> Result<(), String> {
+        self.open(playground::start(name)?, Origin::Playground, fx)?;
+        self.session.runs.suggest_main_view(Some(MainView::Tree));
+        fx.push(Effect::CloseDialog);
+        if !self.environment.is_embedded() {
+            self.session.play_on_arrival();
+        }
+        Ok(())
+    }
+
+    pub(crate) fn handle_playground(&mut self, intent: PlaygroundIntent, fx: &mut Effects) {
+        match intent {
+            PlaygroundIntent::ToggleChaos => self.autopilot.toggle_chaos(&mut self.session, fx),
+            PlaygroundIntent::Members(count) => {
+                self.autopilot.wanted_members = Some(count);
+                let has_begun = self.autopilot.change_members(&mut self.session, fx);
+                if !has_begun && self.autopilot.wanted_members.is_some() {
+                    fx.notify("This waits for a leader that has committed all earlier changes");
+                }
+            }
+            PlaygroundIntent::Setting(key, value) => {
+                let has_acted = self.pane().data.frame.can_undo;
+                if self.start_again(self.with_setting(key, &value), fx) && has_acted {
+                    fx.notify("That needed a new start. Undo returns to your run");
+                }
+            }
+            PlaygroundIntent::StartOver => {
+                self.start_again(playground::start(self.pane().run.system.name), fx);
+            }
+        }
+    }
+
+    /// The start of this playground with one setting changed. It keeps the network and the number of
+    /// members that the row shows.
+    fn with_setting(&self, key: &str, value: &str) -> Result<SavedRun, String> {
+        let run = &self.pane().run;
+        let faults = run.simulation.faults();
+        // Unlike the run as it was opened, this has the candidates that were added since.
+        let config = run.save(OpensAt::Start).config;
+        let mut saved =
+            SavedRun { config, network: faults.network(), ..run.without_interventions() };
+        let Some((members, _)) = faults.membership() else {
+            catalog::change_setting(&mut saved, key, value)?;
+            return playground::restart(saved);
+        };
+        let members = self.autopilot.wanted_members.unwrap_or(members);
+        catalog::change_setting(&mut saved, &catalog::size_key(run.system), &members.to_string())?;
+        catalog::change_setting(&mut saved, key, value)?;
+        // The spares count towards the largest size.
+        playground::restart(saved.clone()).or_else(|_| {
+            catalog::change_setting(&mut saved, SPARE, "0")?;
+            playground::restart(saved)
+        })
+    }
+
+    /// Opens a run in the place of this one, so that Undo returns. Returns whether there was one.
+    fn start_again(&mut self, saved: Result<SavedRun, String>, fx: &mut Effects) -> bool {
+        let Some(saved) = fx.report(saved) else { return false };
+        self.undoably(|page| _ = page.reopen(saved, fx));
+        true
+    }
+}
