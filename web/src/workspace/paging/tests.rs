@@ -7,6 +7,7 @@ use run_format::{SavedRun, deck, file, link};
 use verify::Rng;
 
 use super::Next;
+use crate::features::caption::CaptionText;
 use crate::ports::frames::AnimationFrame;
 use crate::test_support::{address, workspace};
 use crate::tools::presenter::preview;
@@ -91,11 +92,16 @@ impl Talk {
 
     fn screen(&self) -> Screen {
         let position = self.0.pane().position();
+        let mut caption = self.0.caption().announcement();
+        // A task stays on screen above an attempt, but is not read aloud again.
+        if let CaptionText::Attempt(task, _) = self.0.caption() {
+            caption = format!("{task} {caption}");
+        }
         Screen {
             slide: self.0.deck.as_ref().map(|deck| deck.index),
             at_us: position.at_us,
             digest: position.digest,
-            caption: self.0.caption().announcement(),
+            caption,
         }
     }
 
