@@ -163,6 +163,10 @@ fn names_and_counts(lanes: &Lanes, lane: &Lane, from_us: u64) -> Vec<String> {
         known.extend(nodes.iter().map(|node| lanes.name(node)));
         known.push(interval.requests.failed().to_string());
     }
+    // The last state of a lock or an election may be told by who has left it, even before the fault.
+    if let (Topic::Holder(_), [.., previous, _]) = (&lane.topic, &lane.intervals[..]) {
+        known.extend(previous.value.nodes().iter().map(|node| lanes.name(node)));
+    }
     if let Topic::Holder(resource) = &lane.topic
         && let Some(queue) = lanes.get(&Topic::Queue(resource.clone()))
     {

@@ -56,10 +56,26 @@ impl Outcome {
     /// The caption of each step that has findings, with the first of them.
     pub fn stops(&self) -> Vec<(&Finding, Narration)> {
         let mut stops: Vec<(&Finding, Narration)> = Vec::new();
-        for findings in self.findings.chunk_by(|one, next| one.step == next.step) {
+        // The interventions of one instant are one stop, at the last of them. The playhead has passed
+        // what the earlier ones have caused, so that stop tells it too.
+        let mut ordered: Vec<&Finding> = self.findings.iter().collect();
+        let first = ordered.partition_point(|finding| finding.step < self.from_step);
+        let is_fault = |finding: &&Finding| {
+            finding.at_us == self.from_us && matches!(finding.kind, FindingKind::Intervention(_))
+        };
+        let mut merged = 0..0;
+        if let Some(offset) = ordered[first..].iter().position(is_fault) {
+            ordered[first..=first + offset].rotate_right(1);
+            merged = self.from_step..ordered[first].step + 1;
+        }
+        let is_one_stop = |one: &&Finding, next: &&Finding| {
+            one.step == next.step || merged.contains(&one.step) && merged.contains(&next.step)
+        };
+        for findings in ordered.chunk_by(is_one_stop) {
             // A diagnosis belongs to the outcome, which has a stop of its own.
             let mut told = findings
                 .iter()
+                .copied()
                 .filter(|finding| !matches!(finding.kind, FindingKind::Diagnosis(_)));
             if let Some(first) = told.next() {
                 let previous = stops.last().map(|(previous, _)| *previous);
