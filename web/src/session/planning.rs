@@ -7,6 +7,9 @@ use crate::ui::effect::Effects;
 
 /// The time for planning in each frame.
 pub(super) const PLAN_BUDGET_MS: f64 = 6.0;
+/// The most steps between two checks of that time. The planner records each step, so a slice that
+/// suits playback can take it many frames.
+const PLAN_SLICE_MAX: u32 = 20;
 
 impl Session {
     /// Completes the plans at once, for a caller that has to know the stops before it goes on.
@@ -49,7 +52,7 @@ impl OpenRuns {
     fn plan_for(&mut self, budget_ms: f64, clock: Clock) -> bool {
         let deadline_ms = clock() + budget_ms;
         let slices = self.in_order().into_iter().map(|it| it.run.simulation.steps_per_slice());
-        let slice = slices.min().expect("a run is open");
+        let slice = slices.fold(PLAN_SLICE_MAX, u32::min);
         while !self.plan_steps(slice) && clock() < deadline_ms {}
         !self.is_planning()
     }
