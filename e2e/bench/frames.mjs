@@ -90,6 +90,7 @@ function quantile(values, part) {
 async function play(run, { controls = "all", isAlone = false, clicks = [] }) {
   const page = await browser.newPage({ viewport: { width: 1280, height: 800 } });
   await page.addInitScript((controls) => localStorage.setItem("synod.controls", controls), controls);
+  await page.addInitScript(timeCallbacks);
   await page.goto(server.url);
   await page.waitForFunction(() => document.documentElement.dataset.parts);
   const result = await page.evaluate(
@@ -111,15 +112,16 @@ async function play(run, { controls = "all", isAlone = false, clicks = [] }) {
       }
       const seen = { packets: 0, times: [] };
       const end = performance.now() + playMs;
+      window.takeScriptMs();
       while (performance.now() < end) {
         await new Promise((done) => requestAnimationFrame(done));
-        const { frame, frame_ms, playing } = synod.state();
+        seen.times.push(window.takeScriptMs());
+        const { frame, playing } = synod.state();
         // A lesson waits at its stops.
         if (!playing) {
           await synod.play();
         }
         seen.packets = Math.max(seen.packets, frame.scene.packets.length);
-        seen.times.push(frame_ms);
       }
       return seen;
     },
@@ -127,6 +129,31 @@ async function play(run, { controls = "all", isAlone = false, clicks = [] }) {
   );
   await page.close();
   return result;
+}
+
+/**
+ * Runs in the page. `takeScriptMs()` then returns the time that its callbacks have taken since the previous call.
+ *
+ * The page's own `frame_ms` is not script time: after 16 ms, Yew lets the browser paint before it ends the frame.
+ */
+function timeCallbacks() {
+  let scriptMs = 0;
+  for (const name of ["requestAnimationFrame", "queueMicrotask", "setTimeout"]) {
+    const schedule = window[name].bind(window);
+    window[name] = (callback, ...options) => {
+      const timed = (...values) => {
+        const began = performance.now();
+        callback(...values);
+        scriptMs += performance.now() - began;
+      };
+      return schedule(timed, ...options);
+    };
+  }
+  window.takeScriptMs = () => {
+    const taken = scriptMs;
+    scriptMs = 0;
+    return taken;
+  };
 }
 
 /** The longest time from the click on Sequence to its first painting, at several points of a one-hour run. */
