@@ -163,7 +163,8 @@ impl<'a> Router<'a> {
 /// Dijkstra's algorithm, starting from the paths that have one leg.
 ///
 /// It takes slices on purpose. In a build for size, indexing a `Vec` is a call, and `WebKit` 2.50
-/// sometimes corrupts an argument of a call this hot while it optimises the code.
+/// now and then trapped in that call although the index was valid. Its optimising compiler is the
+/// likely cause.
 fn shorten(paths: &mut [(f64, Option<usize>)], points: &[(Point, f64)], neighbours: &[Vec<usize>]) {
     let mut open: Vec<usize> = (0..paths.len()).collect();
     while !open.is_empty() {
