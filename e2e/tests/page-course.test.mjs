@@ -66,6 +66,14 @@ test("the first run of every deck is legible in a hall, at its last pause point"
   await page.done();
 });
 
+test("compared clusters with hidden clients are legible on a phone", async () => {
+  const hash = "deck=operations&slide=five-instead-of-three&pause=2";
+  const page = await synod.openPage({ hash, size: ON_PHONE.size, isSimple: true, prepare });
+  assert.equal((await place(page)).pause, "2/6");
+  assert.deepEqual(await problemsAtRest(page, ON_PHONE.sizesMin), []);
+  await page.done();
+});
+
 test("the legibility check finds small, clipped and overlapping text, and a covered subject", async () => {
   const page = await synod.openPage({ hash: "deck=raft&slide=7&pause=2&lecture=on", size: HALL, prepare });
   await page.evaluate(() => {

@@ -24,6 +24,9 @@ use crate::ui::widgets::icon_button;
 use crate::workspace::consent::view::Code;
 use crate::workspace::{Workspace, consent};
 
+/// With this many nodes, half of a phone's screen is too small for a cluster above a strip.
+const CROWDED_NODES_MIN: usize = 7;
+
 /// `overlay` lies over the stage of a single run.
 pub(super) fn view(
     workspace: &Workspace,
@@ -73,6 +76,8 @@ fn pane(pane: &Pane, overlay: &Html, workspace: &Workspace, callbacks: &Callback
     let is_behind = *slot != session.runs.active.slot
         && !session.player.is_playing()
         && session.runs.is_out_of_sync();
+    // Hidden nodes count, because they keep their places.
+    let is_crowded = data.frame.scene.actors.len() >= CROWDED_NODES_MIN;
     html! {
         <div
             key={slot.id("pane")}
@@ -80,6 +85,7 @@ fn pane(pane: &Pane, overlay: &Html, workspace: &Workspace, callbacks: &Callback
                 "pane",
                 has_tree.then_some("has-tree"),
                 is_behind.then_some("is-behind"),
+                is_crowded.then_some("is-crowded"),
                 data.is_moving().then_some("is-moving"),
                 format!("shows-{}", arrangement.name()),
             )}
