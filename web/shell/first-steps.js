@@ -370,7 +370,8 @@ function cardContent(kit, file, { title, subtitle, points, rows, classes }) {
     text.append(create("div.slide-columns", ...list, create("div.slide-picture", kit.drawing(file, moment.pictures.runs[0].images[0]))));
   }
   if (rows.length > 0) {
-    const [head, ...body] = rows.map((cells, index) => create("tr", ...cells.map((cell) => create(index === 0 ? "th" : "td", cell))));
+    const tagOf = (/** @type {string} */ cell, /** @type {number} */ row) => (row === 0 && cell !== "" ? "th" : "td");
+    const [head, ...body] = rows.map((cells, row) => create("tr", ...cells.map((cell) => create(tagOf(cell, row), cell))));
     text.append(create("table.slide-table", create("thead", head), create("tbody", ...body)));
   }
   return hasCover ? [slide, kit.picture(file, moment)] : [slide];

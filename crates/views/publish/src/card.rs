@@ -74,7 +74,10 @@ pub(crate) fn table_markup(card: &Card) -> Markup {
     let text = |cell: &str| isolated(cell, cell);
     html! {
         table dir=(direction(card).html_value()) {
-            thead { tr { @for cell in head { th scope="col" { (text(cell)) } } } }
+            thead { tr { @for cell in head {
+                // A screen reader would announce an empty header as if it named its column.
+                @if cell.is_empty() { td {} } @else { th scope="col" { (text(cell)) } }
+            } } }
             tbody { @for row in body { tr { @for cell in row { td { (text(cell)) } } } } }
         }
     }

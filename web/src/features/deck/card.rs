@@ -59,7 +59,12 @@ fn table(card: &Card) -> Html {
             <thead>
                 <tr>
                     { for head.iter().map(|cell| html! {
-                        <th scope="col">{ isolated(cell) }</th>
+                        // A screen reader would announce an empty header as if it named its column.
+                        if cell.is_empty() {
+                            <td />
+                        } else {
+                            <th scope="col">{ isolated(cell) }</th>
+                        }
                     }) }
                 </tr>
             </thead>

@@ -81,6 +81,13 @@ fn table_keeps_text_as_text() {
 }
 
 #[test]
+fn empty_corner_of_table_is_no_header() {
+    let card = Card { rows: vec![vec![String::new(), "Raft".to_owned()]], ..Card::default() };
+    let markup = table_markup(&card).into_string();
+    assert!(markup.contains("<thead><tr><td></td><th "), "{markup}");
+}
+
+#[test]
 fn built_in_cards_show_whole() {
     for built_in in catalog::decks::COURSE {
         assert_eq!(warnings(&built_in.deck()), [""; 0], "{}", built_in.name);
