@@ -5,9 +5,9 @@ use super::open_runs::OpenRuns;
 use super::player::Clock;
 use crate::ui::effect::Effects;
 
-/// The time for planning in each frame.
-pub(super) const PLAN_BUDGET_MS: f64 = 6.0;
-/// The most steps between two checks of that time. The planner records each step, so a slice that
+/// The time for planning before the caption of a change is shown.
+const FIRST_BUDGET_MS: f64 = 6.0;
+/// The most steps between two checks of the time. The planner records each step, so a slice that
 /// suits playback can take it many frames.
 const PLAN_SLICE_MAX: u32 = 20;
 
@@ -44,7 +44,7 @@ impl OpenRuns {
         let was_planning = self.is_planning();
         self.plan_steps(0);
         if !was_planning && self.is_planning() {
-            self.plan_for(PLAN_BUDGET_MS, clock);
+            self.plan_for(FIRST_BUDGET_MS, clock);
         }
     }
 

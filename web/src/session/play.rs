@@ -4,8 +4,7 @@ use playback::{Seek, StopReason, TargetEvent};
 use view_model::{Selection, TaskState};
 
 use super::Session;
-use super::planning::PLAN_BUDGET_MS;
-use super::player::{Mode, PendingSeek};
+use super::player::{Mode, PendingSeek, SEEK_BUDGET_MS};
 use crate::ports::api::Reply;
 use crate::ports::frames::AnimationFrame;
 use crate::ui::effect::{Derived, Effect, Effects};
@@ -149,8 +148,9 @@ impl Session {
             return self.sync(fx);
         }
         if self.runs.is_planning() {
-            // Playback waits, because it could pass a stop that is not known yet.
-            return self.continue_planning(PLAN_BUDGET_MS, fx);
+            // Playback waits, because it could pass a stop that is not known yet. So the plan
+            // may use as much of a frame as a seek.
+            return self.continue_planning(SEEK_BUDGET_MS, fx);
         }
         if !self.player.is_playing() || self.holds_message() {
             return false;
