@@ -113,6 +113,7 @@ async function play(run, { controls = "all", isAlone = false, clicks = [] }) {
       const seen = { packets: 0, times: [] };
       const end = performance.now() + playMs;
       window.takeScriptMs();
+      window.untimedChanges = 0;
       while (performance.now() < end) {
         await new Promise((done) => requestAnimationFrame(done));
         seen.times.push(window.takeScriptMs());
@@ -122,6 +123,9 @@ async function play(run, { controls = "all", isAlone = false, clicks = [] }) {
           await synod.play();
         }
         seen.packets = Math.max(seen.packets, frame.scene.packets.length);
+      }
+      if (window.untimedChanges > 0) {
+        throw new Error(`The page changed ${window.untimedChanges} times outside the callbacks that are timed.`);
       }
       return seen;
     },
@@ -138,6 +142,10 @@ async function play(run, { controls = "all", isAlone = false, clicks = [] }) {
  */
 function timeCallbacks() {
   let scriptMs = 0;
+  // The observer hears only of changes that no timed callback has made, whose time would be missing.
+  window.untimedChanges = 0;
+  const observer = new MutationObserver((changes) => (window.untimedChanges += changes.length));
+  observer.observe(document, { subtree: true, childList: true, characterData: true });
   for (const name of ["requestAnimationFrame", "queueMicrotask", "setTimeout"]) {
     const schedule = window[name].bind(window);
     window[name] = (callback, ...options) => {
@@ -145,6 +153,7 @@ function timeCallbacks() {
         const began = performance.now();
         callback(...values);
         scriptMs += performance.now() - began;
+        observer.takeRecords();
       };
       return schedule(timed, ...options);
     };
