@@ -273,8 +273,8 @@ fn experiment_ignores_thread_count() {
     let servers = |extra_args: &[&str]| {
         synod(&[&["experiment", "servers", "--seeds", "2"], extra_args].concat(), "")
     };
-    let table = servers(&["--jobs", "1"]);
-    assert_eq!((table.status, table.stderr.as_str()), (0, ""));
+    let table = servers(&["--jobs", "1"]).assert_status(0);
+    table.assert_only_progress(" of 10 runs");
     assert_eq!(table.stdout, servers(&["--jobs", "3"]).stdout);
     table.assert_starts_with("Servers  Failures tolerated  Time with a leader");
     table.assert_prints("\nAssumptions\n").assert_prints("\nConclusion\n  5 servers");

@@ -17,7 +17,7 @@ fn link_in(stdout: &str) -> &str {
 #[test]
 fn reports_explored_states_and_bounds() {
     let output = model_check("raft", &["--servers", "3"]).assert_status(0);
-    assert_eq!(output.stderr, "");
+    output.assert_only_progress(" states/s");
     output.assert_starts_with("Raft: no violation in 8329 states, which are all reachable states within the bounds; the maximum depth is 24 steps.\n");
     output.assert_prints("\nStates 8329, steps 26550, depth 24.\n");
     output.assert_prints("servers 3, clients 1, think off, 1 election timeout");

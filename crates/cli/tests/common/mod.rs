@@ -41,6 +41,13 @@ impl Output {
         self
     }
 
+    /// Asserts that standard error has only lines of progress, which end in this text. A slow
+    /// machine prints some, and a fast one none.
+    #[track_caller]
+    pub(crate) fn assert_only_progress(&self, ending: &str) {
+        assert!(self.stderr.lines().all(|line| line.ends_with(ending)), "{}", self.stderr);
+    }
+
     /// Asserts exit status 2, this message on standard error, and nothing on standard output.
     #[track_caller]
     pub(crate) fn assert_error(&self, message: &str) {
