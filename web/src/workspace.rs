@@ -138,6 +138,11 @@ impl Workspace {
         &self.session.runs.active
     }
 
+    /// The pane whose stops a talk follows.
+    pub(crate) fn leading_pane(&self) -> &Pane {
+        self.session.runs.leading()
+    }
+
     /// The title of the run, or in a deck that of the slide.
     pub(crate) fn title(&self) -> &str {
         self.deck.as_ref().map_or(self.pane().run.title(), OpenDeck::title)
@@ -162,7 +167,7 @@ impl Workspace {
             && self.environment.host != Some(Host::Figure)
             && !self.is_off_script()
             && deck.moved_slider().is_none()
-            && deck.is_at_first_stop(&self.pane().data.frame)
+            && deck.is_at_first_stop(&self.leading_pane().data.frame)
             && self.quiz().verdict().is_none();
         is_shown.then(|| (deck.title(), deck.premise()))
     }

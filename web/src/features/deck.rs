@@ -166,7 +166,7 @@ impl OpenDeck {
     /// The parameter that names the last stop on the script. Every release knows `pause`, but it
     /// counts from the start of the run, and only the script's own stops.
     pub(crate) fn place(&self, session: &Session) -> String {
-        let pane = &session.runs.active;
+        let pane = session.runs.leading();
         let (in_run, pause_point) = match session.first_change {
             _ if self.card().is_some() => (0, 0),
             Some(departure) => (departure.stop, departure.pause_point),
@@ -313,7 +313,7 @@ impl OpenDeck {
 
     /// Whether the run is paused at the start of the slide.
     pub(crate) fn is_at_slide_start(&self, session: &Session) -> bool {
-        let frame = &session.runs.active.data.frame;
+        let frame = &session.runs.leading().data.frame;
         !session.player.is_playing()
             && (frame.what_if.is_none() || session.first_change.is_none())
             && frame.position.at_us <= self.slide().start_us

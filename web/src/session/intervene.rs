@@ -71,7 +71,7 @@ impl Session {
 
     /// Notes where the script is left, if this is the first change. The frame is still that of before.
     pub(crate) fn record_change(&mut self) {
-        let pane = &self.runs.active;
+        let pane = self.runs.leading();
         self.first_change.get_or_insert(Departure {
             stop: pane.data.frame.stops.reached,
             pause_point: pane.pause_points_passed(),

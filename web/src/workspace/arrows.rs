@@ -31,7 +31,7 @@ impl Workspace {
     }
 
     fn can_page_by_arrows(&self) -> bool {
-        self.view.is_simple() && (self.deck.is_some() || self.pane().has_pause_points())
+        self.view.is_simple() && (self.deck.is_some() || self.leading_pane().has_pause_points())
     }
 }
 

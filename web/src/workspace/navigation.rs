@@ -15,7 +15,7 @@ type Button = (Action, &'static str);
 
 impl Workspace {
     pub(crate) fn navigation(&self) -> Navigation {
-        let pane = self.pane();
+        let pane = self.leading_pane();
         let frame = &pane.data.panel_frame;
         let what_if = self.leading_what_if();
         let progress = self.progress(what_if);
@@ -52,7 +52,7 @@ impl Workspace {
 
     /// What-if mode, while its stops lead the way.
     fn leading_what_if(&self) -> Option<WhatIf> {
-        let frame = &self.pane().data.panel_frame;
+        let frame = &self.leading_pane().data.panel_frame;
         let what_if = frame.what_if.filter(|what_if| what_if.is_suspended)?;
         // Without a story to return to, the run simply goes on after the outcome.
         let is_over = what_if.is_finished() && frame.stops.here.is_none() && !self.has_story();
@@ -60,7 +60,7 @@ impl Workspace {
     }
 
     fn progress(&self, what_if: Option<WhatIf>) -> Progress {
-        let frame = &self.pane().data.panel_frame;
+        let frame = &self.leading_pane().data.panel_frame;
         let of_slide = self.deck.as_ref().and_then(|deck| deck.progress(&self.session, frame));
         let (reached, count) = match (of_slide, what_if) {
             _ if self.is_card() => return Progress::NoStops,
@@ -82,9 +82,9 @@ impl Workspace {
         let next = self.next();
         let mut main = self.button_of(next);
         let mut beside = Vec::new();
-        let has_task = self.pane().has_open_task() && !self.is_card();
-        let has_failed = has_task && self.pane().task_state() == Some(TaskState::Failed);
-        let has_script = self.deck.is_some() || !self.pane().data.frame.script.is_empty();
+        let has_task = self.leading_pane().has_open_task() && !self.is_card();
+        let has_failed = has_task && self.leading_pane().task_state() == Some(TaskState::Failed);
+        let has_script = self.deck.is_some() || !self.leading_pane().data.frame.script.is_empty();
         if self.is_off_script() && has_script && next != Next::Script && !has_failed {
             beside.push(RunAction::BackToScript.into());
         }
@@ -122,7 +122,7 @@ impl Workspace {
             }
             Next::Answer => labelled(QuestionAction::ShowAnswer).1,
             Next::Check => labelled(QuestionAction::CheckTask).1,
-            Next::Play if self.pane().has_open_task() => return self.play_button("Start"),
+            Next::Play if self.leading_pane().has_open_task() => return self.play_button("Start"),
             Next::Play | Next::Pause => return self.play_button("Play"),
             Next::Script => labelled(RunAction::BackToScript).1,
             Next::Slide(_) if self.is_card() => "Continue",
@@ -141,7 +141,9 @@ impl Workspace {
             // Somebody's talk is no part of the course.
             Some(deck) if !deck.is_built_in() => labelled(RunAction::StartAgain),
             // An author goes on to the next moment to speak about.
-            None if self.edited_slide.is_some() || self.pane().run.origin == Origin::Page => {
+            None if self.edited_slide.is_some()
+                || self.leading_pane().run.origin == Origin::Page =>
+            {
                 self.play_button("Play on")
             }
             Some(_) | None => (DialogAction::Lessons.into(), "More lessons"),

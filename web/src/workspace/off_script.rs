@@ -39,7 +39,7 @@ impl Workspace {
         if self.edited_slide.is_some() {
             return false;
         }
-        let pane = self.pane();
+        let pane = self.leading_pane();
         pane.data.frame.what_if.is_some()
             || pane.data.panel_frame.can_undo
                 && pane.has_pause_points()
@@ -48,12 +48,13 @@ impl Workspace {
 
     /// Whether the run is a slide, or has stops that its author has set.
     pub(super) fn has_story(&self) -> bool {
-        self.deck.is_some() || self.pane().data.frame.script.iter().any(|action| action.pause_point)
+        self.deck.is_some()
+            || self.leading_pane().data.frame.script.iter().any(|action| action.pause_point)
     }
 
     /// Whether a fault has interrupted a story. One that came with a link may be the story itself.
     pub(super) fn has_script_to_return_to(&self) -> bool {
-        let pane = self.pane();
+        let pane = self.leading_pane();
         let is_suspended = pane.data.frame.what_if.is_some_and(|what_if| what_if.is_suspended);
         let is_interruption =
             self.session.first_change.is_some() || pane.has_suspended_pause_point();

@@ -54,7 +54,7 @@ pub(crate) enum Previous {
 
 impl Workspace {
     pub(crate) fn next(&self) -> Next {
-        let pane = self.pane();
+        let pane = self.leading_pane();
         // The run behind a card belongs to another slide, and a remote cannot allow code to run.
         if self.is_card() || self.deck.is_some() && pane.run.simulation.is_held() {
             return self.after_run();
@@ -84,7 +84,7 @@ impl Workspace {
     }
 
     fn next_in_task(&self) -> Next {
-        let (pane, player) = (self.pane(), &self.session.player);
+        let (pane, player) = (self.leading_pane(), &self.session.player);
         if self.quiz().is_checking {
             return Next::Check;
         }
@@ -139,7 +139,7 @@ impl Workspace {
         if self.answers.is_shown() {
             return Previous::HideAnswer;
         }
-        let stops = self.pane().data.frame.stops;
+        let stops = self.leading_pane().data.frame.stops;
         let Some(deck) = &self.deck else {
             return if 0 < self.session.at_us() || 0 < stops.previous() {
                 Previous::Stop
@@ -156,7 +156,7 @@ impl Workspace {
             if is_at_fault && deck.own_suspension_us.is_some() {
                 return Previous::Script;
             }
-            let is_past_fault = self.pane().data.frame.what_if.is_some()
+            let is_past_fault = self.leading_pane().data.frame.what_if.is_some()
                 && self.session.first_change.is_some_and(|left| left.at_us < self.session.at_us());
             if is_past_fault || 0 < deck.stops.number(stops.previous()) {
                 return Previous::Stop;
@@ -177,8 +177,9 @@ impl Workspace {
             NextPausePoint, PlayPause, PreviousPausePoint, StepBack, StepForward,
         };
         // Space must not play past an answer, and a card has no run to play or step.
-        let skips_answer =
-            action == PlayPause && self.quiz().is_answer_next() && !self.pane().has_open_task();
+        let skips_answer = action == PlayPause
+            && self.quiz().is_answer_next()
+            && !self.leading_pane().has_open_task();
         let turns_card = self.is_card() && matches!(action, PlayPause | StepForward);
         if action == NextPausePoint || skips_answer || turns_card {
             self.go_forward(fx);
@@ -191,6 +192,7 @@ impl Workspace {
 
     fn go_forward(&mut self, fx: &mut Effects) {
         self.clear_selection_for_stop(fx);
+        self.session.activate(self.leading_pane().slot, fx);
         match self.next() {
             Next::Answer => self.perform_question_action(QuestionAction::ShowAnswer, fx),
             Next::Stop => self.session.next_stop(fx),
@@ -212,6 +214,7 @@ impl Workspace {
 
     fn go_back(&mut self, fx: &mut Effects) {
         self.clear_selection_for_stop(fx);
+        self.session.activate(self.leading_pane().slot, fx);
         match self.previous() {
             Previous::HideAnswer => return self.answers.hide(fx),
             Previous::Script => return self.return_to_script(fx),

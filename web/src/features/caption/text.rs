@@ -54,7 +54,8 @@ impl CaptionText {
     ) -> Self {
         let text = |text: &str| AttrValue::from(text.to_owned());
         let runs = &session.runs;
-        let frame = &runs.active.data.frame;
+        let Pane { run, data, .. } = runs.leading();
+        let frame = &data.frame;
         if let Some(card) = deck.and_then(OpenDeck::card) {
             return Self::SlideIntro(text(&card.title), card.points.join(" ").into());
         }
@@ -71,9 +72,9 @@ impl CaptionText {
             return Self::SlideIntro(text(deck.title()), text(&deck.subtitle));
         }
         if session.player.is_between_stops(frame)
-            && let Some(lasting) = runs.active.run.simulation.captions().lasting_text()
+            && let Some(lasting) = run.simulation.captions().lasting_text()
         {
-            return Self::Scripted(lasting.into(), text(&runs.active.run.saved.source));
+            return Self::Scripted(lasting.into(), text(&run.saved.source));
         }
         if let Some(caption) = Self::of_outcomes(runs).or_else(|| Self::of_what_if(runs)) {
             return caption;

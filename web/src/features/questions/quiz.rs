@@ -8,7 +8,7 @@ use super::view::{Choices, Verdict, VerdictKind};
 use super::{Answers, Playhead};
 use crate::session::open_runs::OpenRuns;
 
-/// The questions of the active run at its playhead, with the reader's answers.
+/// The questions of the leading run at its playhead, with the reader's answers.
 pub(crate) struct Quiz<'a> {
     pub(super) runs: &'a OpenRuns,
     /// Whether the run is on screen and paused. The run behind a title card is not.
@@ -20,21 +20,21 @@ pub(crate) struct Quiz<'a> {
 
 impl Quiz<'_> {
     fn script(&self) -> &[ScriptAction] {
-        self.runs.active.run.simulation.script().actions()
+        self.runs.leading().run.simulation.script().actions()
     }
 
     pub(super) fn playhead(&self) -> Playhead {
-        let frame = &self.runs.active.data.frame;
+        let frame = &self.runs.leading().data.frame;
         (frame.position.step, frame.position.at_us, frame.pause_point)
     }
 
     pub(super) fn paused_action(&self) -> Option<usize> {
-        self.runs.active.data.frame.pause_point.filter(|_| self.is_paused)
+        self.runs.leading().data.frame.pause_point.filter(|_| self.is_paused)
     }
 
     pub(super) fn paused_task(&self, state: TaskState) -> Option<Task> {
         self.runs
-            .active
+            .leading()
             .run
             .simulation
             .script()
@@ -87,7 +87,7 @@ impl Quiz<'_> {
 
     /// The answer on screen, or else the end of a task.
     pub(crate) fn verdict(&self) -> Option<Verdict> {
-        let (script, simulation) = (self.script(), &self.runs.active.run.simulation);
+        let (script, simulation) = (self.script(), &self.runs.leading().run.simulation);
         let verdict = |kind, index: usize, reason: &str| Verdict {
             kind,
             question: script[index].question.clone().into(),

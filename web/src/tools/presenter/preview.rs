@@ -38,7 +38,7 @@ fn next_caption(workspace: &Workspace) -> Option<String> {
     if runs.is_planning() {
         return Some("…".to_owned());
     }
-    if let Some(at_us) = runs.active.next_generated_stop_us() {
+    if let Some(at_us) = runs.leading().next_generated_stop_us() {
         // Either run of a comparison may have it.
         let panes = runs.in_order();
         return panes.iter().map(|pane| &pane.run.simulation).find_map(|run| {
@@ -46,15 +46,15 @@ fn next_caption(workspace: &Workspace) -> Option<String> {
             Some(caption?.named(run.names()).headline.into())
         });
     }
-    let script = runs.active.run.simulation.script();
+    let script = runs.leading().run.simulation.script();
     let action = &script.actions()[script.next_pause_point()?];
-    let caption = action.shown_caption(runs.active.run.simulation.names());
+    let caption = action.shown_caption(runs.leading().run.simulation.names());
     [action.question.clone(), caption].into_iter().find(|text| !text.is_empty())
 }
 
 /// The pictures after the next press. An answer has those of the playhead, and a card its own.
 pub(super) fn pictures(next: Next, workspace: &Workspace) -> Option<Vec<Picture>> {
-    let pane = workspace.pane();
+    let pane = workspace.leading_pane();
     let reached = pane.data.frame.stops.reached;
     let (slide, place) = match next {
         Next::Check | Next::Play | Next::Pause | Next::Script | Next::Lesson | Next::End => {

@@ -117,7 +117,8 @@ impl SpeakerWindow {
     }
 
     fn preview(&mut self, next: Next, workspace: &mut Workspace) {
-        let (run, frame) = (workspace.pane().run.saved.clone(), &workspace.pane().data.frame);
+        let pane = workspace.leading_pane();
+        let (run, frame) = (pane.run.saved.clone(), &pane.data.frame);
         let changed_step = frame.can_undo.then_some(frame.position.step);
         let previewed = Some(Previewed { run, next, reached: frame.stops.reached, changed_step });
         if self.previewed != previewed {

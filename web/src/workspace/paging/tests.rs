@@ -373,6 +373,49 @@ fn check_first_steps(Steps { steps, entry, .. }: &Steps) {
     assert!(is_last, "{} is not the end", steps[steps.len() - 1].link);
 }
 
+/// On a phone, crowded runs take turns, so a reader has to open the second to see it.
+#[test]
+fn opening_the_second_run_keeps_the_place_in_the_talk() {
+    let place = |talk: &Talk| {
+        let page = &talk.0;
+        let address = page.deck.as_ref().map(|deck| deck.fragment(&page.session));
+        let navigation = page.navigation();
+        let button = navigation.main.map(|(_, label)| label);
+        let preview = preview::text(page.next(), page);
+        (address, navigation.progress, button, preview, page.previous(), talk.screen().caption)
+    };
+    for link in [
+        "#deck=operations&slide=five-instead-of-three&stop=1",
+        "#scenario=five-instead-of-three&stop=1",
+    ] {
+        let (mut plain, mut curious) = (Talk::open(link), Talk::open(link));
+        // These presses pass a question and its answer, and stay within the run.
+        for _ in 0..5 {
+            curious.act(|page, fx| page.session.activate_other(fx));
+            assert!(!curious.0.pane().has_pause_points(), "{link}");
+            assert_eq!(place(&curious), place(&plain), "{link}");
+            plain.forward();
+            curious.forward();
+            assert_eq!(curious.screen(), plain.screen(), "{link}");
+        }
+        curious.act(|page, fx| page.session.activate_other(fx));
+        for talk in [&mut plain, &mut curious] {
+            talk.press(PlaybackAction::PreviousPausePoint);
+        }
+        assert_eq!(curious.screen(), plain.screen(), "{link}");
+    }
+}
+
+#[test]
+fn fault_in_the_second_run_returns_to_its_stop() {
+    let mut talk = Talk::open("#deck=operations&slide=five-instead-of-three&stop=2");
+    let left = talk.screen();
+    talk.act(|page, fx| page.session.activate_other(fx));
+    talk.inject("crash s3");
+    talk.act(Workspace::return_to_script);
+    assert_eq!(talk.screen(), left);
+}
+
 #[test]
 fn first_steps_of_lessons_are_those_of_continue() {
     let course = catalog::decks::COURSE.iter().filter(|lesson| !lesson.has_code());
