@@ -76,6 +76,7 @@ impl Answers {
         if quiz.is_answer_next() {
             self.show(session, fx);
         } else {
+            session.activate_leading(fx);
             session.play_towards_stop();
         }
         fx.push(Effect::FocusAfterRender("do-continue"));

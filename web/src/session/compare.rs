@@ -98,6 +98,11 @@ impl Session {
         has_changed
     }
 
+    /// Makes the run with the stops active, because playback pauses only at that run's stops.
+    pub(crate) fn activate_leading(&mut self, fx: &mut Effects) {
+        self.activate(self.runs.leading().slot, fx);
+    }
+
     pub(crate) fn activate_other(&mut self, fx: &mut Effects) {
         if let Some(slot) = self.runs.other().map(|other| other.slot) {
             self.activate(slot, fx);

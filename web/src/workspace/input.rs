@@ -26,6 +26,7 @@ impl Workspace {
 
     pub(crate) fn perform_question_action(&mut self, action: QuestionAction, fx: &mut Effects) {
         self.clear_selection_for_stop(fx);
+        self.session.activate_leading(fx);
         self.answers.perform(action, &mut self.session, self.deck.as_mut(), &mut self.view, fx);
     }
 

@@ -192,7 +192,7 @@ impl Workspace {
 
     fn go_forward(&mut self, fx: &mut Effects) {
         self.clear_selection_for_stop(fx);
-        self.session.activate(self.leading_pane().slot, fx);
+        self.session.activate_leading(fx);
         match self.next() {
             Next::Answer => self.perform_question_action(QuestionAction::ShowAnswer, fx),
             Next::Stop => self.session.next_stop(fx),
@@ -214,7 +214,7 @@ impl Workspace {
 
     fn go_back(&mut self, fx: &mut Effects) {
         self.clear_selection_for_stop(fx);
-        self.session.activate(self.leading_pane().slot, fx);
+        self.session.activate_leading(fx);
         match self.previous() {
             Previous::HideAnswer => return self.answers.hide(fx),
             Previous::Script => return self.return_to_script(fx),

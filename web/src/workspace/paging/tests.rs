@@ -11,6 +11,7 @@ use super::Next;
 use crate::features::caption::CaptionText;
 use crate::features::questions::EarlyAnswer;
 use crate::ports::frames::AnimationFrame;
+use crate::session::player::Mode;
 use crate::test_support::{address, workspace};
 use crate::tools::presenter::preview;
 use crate::ui::effect::Effects;
@@ -404,6 +405,15 @@ fn opening_the_second_run_keeps_the_place_in_the_talk() {
         }
         assert_eq!(curious.screen(), plain.screen(), "{link}");
     }
+}
+
+#[test]
+fn choice_beside_the_second_run_plays_to_the_next_stop() {
+    let mut talk = Talk::open("#deck=operations&slide=five-instead-of-three&stop=1");
+    talk.act(|page, fx| page.session.activate_other(fx));
+    talk.act(|page, fx| page.pick(0, fx));
+    assert!(talk.0.pane().has_pause_points());
+    assert_eq!(talk.0.session.player.mode, Mode::ToPausePoint);
 }
 
 #[test]
