@@ -17,6 +17,18 @@ env:
   RUSTUP_TOOLCHAIN: 1.95.0
 
 jobs:
+  # The checks optimise their tests. This is the unoptimised build that the README's readers get.
+  cargo-test:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v6
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 22
+      - run: rustup toolchain install "$RUSTUP_TOOLCHAIN" --profile minimal
+      - run: cargo test
+
   long:
     runs-on: ubuntu-24.04
     timeout-minutes: 360

@@ -1,5 +1,6 @@
 //! `cargo xtask test`: runs all checks as a sequence of named, timed steps.
 
+mod area;
 mod report;
 
 use std::num::NonZero;
@@ -7,12 +8,13 @@ use std::process::Command;
 use std::thread;
 use std::time::Instant;
 
+pub(crate) use self::area::check_area;
 use self::report::Report;
 use crate::pages::{self, Pages};
 use crate::shell::{Background, Failure, TaskResult, command, failure, root, run, run_with_lines};
 use crate::site::{Profile, build, compile_command};
 use crate::wasm_tools::WasmTools;
-use crate::{engine, size, tools};
+use crate::{engine, size, tools, workspace};
 
 /// How much to run. Each tier includes the ones before it.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -30,9 +32,14 @@ struct Context {
     tier: Tier,
     report: Report,
     page_build: Vec<Background>,
+    articles: Option<Background>,
 }
 
 impl Context {
+    fn new(tier: Tier) -> Self {
+        Self { tier, report: Report::default(), page_build: Vec::new(), articles: None }
+    }
+
     /// The value of `SYNOD_TIER` for the tests.
     fn test_tier(&self) -> &'static str {
         if self.tier == Tier::Long { "long" } else { "default" }
@@ -56,8 +63,8 @@ const STEPS: &[Step] = &[
     Step { name: "JavaScript lint", tier: Tier::Default, run: lint_javascript },
     Step { name: "JavaScript types", tier: Tier::Default, run: check_javascript_types },
     Step { name: "compile the tests", tier: Tier::Quick, run: compile_tests },
-    Step { name: "start compiling the engine", tier: Tier::Default, run: start_engine_build },
-    Step { name: "tests and tidy", tier: Tier::Quick, run: tests },
+    Step { name: "start writing the articles", tier: Tier::Default, run: start_articles },
+    Step { name: "tests and tidy", tier: Tier::Quick, run: |context| rust_tests(context, &[]) },
     Step { name: "page build", tier: Tier::Default, run: page },
     Step { name: "size budget", tier: Tier::Default, run: |_| size::check(&root().join("dist")) },
     Step { name: "reference digests", tier: Tier::Long, run: reference_digests },
@@ -69,7 +76,7 @@ const STEPS: &[Step] = &[
 /// begin with, as the user has typed it.
 pub(crate) fn check(tier: Tier, from: Option<&str>) -> TaskResult {
     let start = Instant::now();
-    let mut context = Context { tier, report: Report::default(), page_build: Vec::new() };
+    let mut context = Context::new(tier);
     let steps = || STEPS.iter().filter(|step| step.tier <= tier);
     let skipped = from.map_or(Ok(0), |number| steps_before(number, steps().count()))?;
     for (index, step) in steps().enumerate().skip(skipped) {
@@ -121,32 +128,25 @@ fn compile_tests(context: &mut Context) -> TaskResult {
     run(test_command(context).arg("--no-run"))
 }
 
-fn tests(context: &mut Context) -> TaskResult {
+/// Runs the Rust tests with one of these words in their names, or all of them and the doctests.
+fn rust_tests(context: &mut Context, names: &[&str]) -> TaskResult {
     // The report needs this number to tell when each test started.
     let threads = thread::available_parallelism().map_or(1, NonZero::get);
     let mut tests = test_command(context);
+    if !names.is_empty() {
+        tests.arg("--tests");
+    }
+    // A test is ignored only because it is too slow for `cargo test`.
+    tests.args(["--no-fail-fast", "--", "--include-ignored"]).args(names);
     tests.env("RUST_TEST_THREADS", threads.to_string());
     run_with_lines(&mut tests, |line| context.report.read_cargo(line, Instant::now(), threads))
 }
 
 fn test_command(context: &Context) -> Command {
-    // Without a target option, this includes the doctests.
-    let mut tests = command("cargo", &["test", "--workspace", "--no-fail-fast"]);
-    // These four have no tests, and take minutes to compile for them.
-    tests.args([
-        "--exclude",
-        "synod-bindgen",
-        "--exclude",
-        "synod-split",
-        "--exclude",
-        "synod-confine",
-        "--exclude",
-        "synod-preview",
-    ]);
-    if context.tier < Tier::Long {
-        // The benchmark is not shipped, and compiles two other engines to compare with.
-        tests.args(["--exclude", "synod-bench"]);
-    }
+    let mut tests = match context.tier {
+        Tier::Quick | Tier::Default => workspace::without_benchmark("test"),
+        Tier::Long => workspace::with_benchmark("test"),
+    };
     tests.env("SYNOD_TIER", context.test_tier());
     tests
 }
@@ -182,30 +182,36 @@ fn check_javascript_types(_: &mut Context) -> TaskResult {
     projects.into_iter().try_for_each(|project| run(&mut command("tsc", &["--project", project])))
 }
 
-/// Link-time optimisation keeps only one core busy, so it overlaps with the next steps.
+/// Link-time optimisation keeps only one core busy, so these builds overlap with the next steps.
 fn start_page_build(context: &mut Context) -> TaskResult {
     context.page_build.push(Background::start(&mut compile_command(Profile::Web))?);
-    Ok(())
-}
-
-/// Cargo runs one test binary at a time, and a core is idle while each ends. These builds use it.
-fn start_engine_build(context: &mut Context) -> TaskResult {
     context.page_build.push(Background::start(&mut engine::compile_command())?);
     context.page_build.push(Background::start(&mut WasmTools::ALL.compile_command())?);
     Ok(())
 }
 
-/// Cargo waits for the background build and reuses its output, or repeats and reports its errors.
-fn page(_: &mut Context) -> TaskResult {
-    // The tests have built the command.
-    build(&root().join("dist"), &Pages::generate(&pages::command(), None)?)
+/// Cargo runs one test binary at a time, and a core is idle while each ends. The export uses it.
+fn start_articles(context: &mut Context) -> TaskResult {
+    // Compiling the tests has built the command.
+    let mut export = pages::export_command(&workspace::synod(), None)?;
+    context.articles = Some(Background::start(&mut export)?);
+    Ok(())
 }
 
-/// Builds the engine as a Wasm module, and records the native digests. It uses the test profile, in
-/// which most of it is already compiled.
+/// Reuses the output of the work in the background. What has failed there is repeated, so that its
+/// errors are shown.
+fn page(context: &mut Context) -> TaskResult {
+    let has_articles = context.articles.take().is_some_and(Background::finish);
+    let pages =
+        if has_articles { Pages::read()? } else { Pages::generate(&workspace::synod(), None)? };
+    build(&root().join("dist"), &pages)
+}
+
+/// Builds the engine as a Wasm module, and records the native digests. It uses the profile of
+/// the tests, in which most of it is already compiled.
 fn reference_digests(_: &mut Context) -> TaskResult {
-    let bench = ["run", "--quiet", "--profile", "test", "--package", "synod-bench", "--"];
-    run(command("cargo", &bench).arg("--digests"))
+    let mut bench = command("cargo", &["run", "--quiet", "--profile", workspace::PROFILE]);
+    run(bench.args(["--package", "synod-bench", "--", "--digests"]))
 }
 
 /// Runs the browser tests in the files with these names, or all of them.

@@ -19,6 +19,7 @@ mod size;
 mod titles;
 mod tools;
 mod wasm_tools;
+mod workspace;
 
 use std::env;
 use std::process::ExitCode;
@@ -31,6 +32,7 @@ Usage:
   cargo xtask serve [--port N]   build the page, serve it on localhost, and rebuild on changes
   cargo xtask test [--quick]     lint and test every feature; --quick skips the browser tests
   cargo xtask test --long        also large fuzz runs, complete model checks, all themes and sizes
+  cargo xtask test … NAME…       only the Rust tests and the files of browser tests with such a name
   cargo xtask test … --from N    skip the steps before number N, to go on after a failure
   cargo xtask build              build the site in dist/, including a single-file page
   cargo xtask build --base URL   with the site's address, also a sitemap and preview images
@@ -81,7 +83,8 @@ fn test(tier: check::Tier, options: &[&str]) -> TaskResult {
     match options {
         [] => check::check(tier, None),
         ["--from", step] => check::check(tier, Some(step)),
-        _ => failure(USAGE),
+        _ if options.iter().any(|word| word.starts_with('-')) => failure(USAGE),
+        names => check::check_area(tier, names),
     }
 }
 

@@ -1,6 +1,5 @@
 //! The generated files of the site: articles, the page for teachers, first pictures and posters. `synod` writes them.
 
-use std::env::consts::EXE_SUFFIX;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
@@ -9,6 +8,8 @@ use crate::shell::{
     TaskResult, cargo, clear, file_error, files_below, read_bytes, root, target_folder, write,
 };
 use crate::site::hash;
+use crate::wasm_tools::PROFILE as TOOLS_PROFILE;
+use crate::workspace;
 
 /// The folder in which `synod` writes the first pictures.
 const FIRST: &str = "first/";
@@ -35,43 +36,57 @@ pub(crate) struct Pages {
     first_folder: String,
 }
 
-/// The path of `synod`, as the tests or [`Pages::build`] leave it.
-pub(crate) fn command() -> PathBuf {
-    target_folder().join(format!("debug/synod{EXE_SUFFIX}"))
+/// Where `synod` writes the files.
+fn folder() -> PathBuf {
+    target_folder().join("generated")
+}
+
+/// Removes the files of an earlier build, and returns the command that writes them.
+pub(crate) fn export_command(
+    program: &Path,
+    addresses: Option<&Addresses<'_>>,
+) -> TaskResult<Command> {
+    clear(&folder())?;
+    let mut export = Command::new(program);
+    export.args(["export", "--course", "--out"]).arg(folder());
+    if let Some(Addresses { base, source }) = addresses {
+        export.args(base.map(|base| format!("--base={base}")));
+        export.args(source.map(|source| format!("--source={source}")));
+    }
+    Ok(export)
 }
 
 impl Pages {
     /// Compiles `synod`, and generates the files.
     pub(crate) fn build(addresses: Option<&Addresses<'_>>) -> TaskResult<Self> {
-        let mut build = cargo(&["build", "--profile", "test", "--package", "synod-cli"]);
         run_with_progress(
-            &mut build,
+            workspace::without_benchmark("build").args(["--bin", "synod"]),
             "Compiling synod for the articles",
             "several minutes the first time",
         )?;
-        Self::generate(&command(), addresses)
+        Self::generate(&workspace::synod(), addresses)
     }
 
     /// Generates the files with this program. With the address of the site, there are also a sitemap and preview images.
     pub(crate) fn generate(program: &Path, addresses: Option<&Addresses<'_>>) -> TaskResult<Self> {
-        let folder = target_folder().join("generated");
-        clear(&folder)?;
-        let mut export = Command::new(program);
-        export.args(["export", "--course", "--out"]).arg(&folder);
-        let base = addresses.and_then(|addresses| addresses.base);
-        let source = addresses.and_then(|addresses| addresses.source);
-        export.args(base.map(|base| format!("--base={base}")));
-        export.args(source.map(|source| format!("--source={source}")));
-        run_with_progress(&mut export, "Writing the articles", "a minute")?;
-        if base.is_some() {
-            let posters = files_below(&folder.join("posters"))?;
-            let mut preview = cargo(&["run", "--package", "synod-preview", "--"]);
+        let mut export = export_command(program, addresses)?;
+        run_with_progress(&mut export, "Writing the articles", "two minutes")?;
+        if addresses.is_some_and(|addresses| addresses.base.is_some()) {
+            let posters = files_below(&folder().join("posters"))?;
+            let mut preview = cargo(&["run", "--profile", TOOLS_PROFILE]);
+            preview.args(["--package", "synod-preview", "--"]);
             run_with_progress(
                 preview.args(posters),
                 "Drawing the preview images",
                 "two minutes the first time",
             )?;
         }
+        Self::read()
+    }
+
+    /// Reads the files that [`export_command`] has written.
+    pub(crate) fn read() -> TaskResult<Self> {
+        let folder = folder();
         let mut files = Vec::new();
         for file in files_below(&folder)? {
             let path = file.strip_prefix(&folder).expect("the file is below the folder");

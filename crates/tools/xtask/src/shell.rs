@@ -119,6 +119,11 @@ impl Background {
     pub(crate) fn start(command: &mut Command) -> TaskResult<Self> {
         spawn(command.stdout(Stdio::null()).stderr(Stdio::null())).map(Self)
     }
+
+    /// Waits for its end, and returns whether it has succeeded.
+    pub(crate) fn finish(mut self) -> bool {
+        self.0.wait().is_ok_and(|status| status.success())
+    }
 }
 
 impl Drop for Background {

@@ -10,6 +10,9 @@ use std::process::Command;
 use crate::progress::run_with_progress;
 use crate::shell::{TaskResult, cargo, target_folder};
 
+/// The profile of the tools in `Cargo.toml`, which is also the name of their output folder.
+pub(crate) const PROFILE: &str = "tools";
+
 pub(crate) const BINDGEN: &str = "synod-bindgen";
 pub(crate) const SPLIT: &str = "synod-split";
 pub(crate) const CONFINE: &str = "synod-confine";
@@ -24,7 +27,7 @@ impl WasmTools {
     pub(crate) const ALL: Self = Self(&[BINDGEN, SPLIT, CONFINE]);
 
     pub(crate) fn compile_command(self) -> Command {
-        let mut build = cargo(&["build"]);
+        let mut build = cargo(&["build", "--profile", PROFILE]);
         build.args(self.0.iter().flat_map(|tool| ["--package", tool]));
         build
     }
@@ -33,7 +36,7 @@ impl WasmTools {
     pub(crate) fn run(self, tool: &str, arguments: &[&OsStr], label: &str) -> TaskResult {
         let estimate = "a minute the first time, then seconds";
         run_with_progress(&mut self.compile_command(), "Compiling the page's tools", estimate)?;
-        let mut program = Command::new(target_folder().join(format!("debug/{tool}{EXE_SUFFIX}")));
-        run_with_progress(program.args(arguments), label, "seconds")
+        let program = target_folder().join(PROFILE).join(format!("{tool}{EXE_SUFFIX}"));
+        run_with_progress(Command::new(program).args(arguments), label, "seconds")
     }
 }

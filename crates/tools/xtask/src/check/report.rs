@@ -14,7 +14,7 @@ type Timed = (String, Duration);
 pub(super) struct Report {
     pub(super) steps: Vec<Timed>,
     pub(super) failed: u32,
-    passed: u32,
+    pub(super) passed: u32,
     tests: Vec<Timed>,
     /// The binary of Rust tests that is running.
     binary: Option<TestBinary>,

@@ -3,6 +3,7 @@
 //! Each rule is one test, and each failure names the file and the fix.
 
 mod module_layers;
+mod test_builds;
 mod tokens;
 
 use std::collections::{BTreeMap, BTreeSet};
