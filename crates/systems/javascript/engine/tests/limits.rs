@@ -1,6 +1,9 @@
 //! Code that would never end, or would exhaust the stack, is stopped at its line.
 
+use std::thread;
+
 use javascript_wire::Response;
+use synod_javascript_engine::STACK_BYTES;
 
 use crate::harness::{Node, assert_all, failure, lines, on_start};
 
@@ -21,6 +24,13 @@ fn assert_limits(cases: &[(&str, &str)]) {
         assert!(is_async || !lines.contains(&"caught".to_owned()), "{statement}");
         failure.strip_prefix("Limit node.js:3: ").unwrap_or(&failure).to_owned()
     });
+}
+
+/// Runs a test with the stack that [`STACK_BYTES`] says is enough for this build.
+fn with_documented_stack(test: fn()) {
+    let bytes = if test_tier::is_optimised() { 2 << 20 } else { STACK_BYTES };
+    let thread = thread::Builder::new().stack_size(bytes).spawn(test).expect("a thread starts");
+    thread.join().expect("the test has failed; see above");
 }
 
 #[test]
@@ -66,9 +76,12 @@ fn work_is_counted_per_step() {
     assert_eq!([node.expire("x"), node.expire("x")], [const { Response::Done(Vec::new()) }; 2]);
 }
 
-/// The threads of tests have a stack of 2 MB.
 #[test]
 fn endless_recursion() {
+    with_documented_stack(assert_recursion_is_stopped);
+}
+
+fn assert_recursion_is_stopped() {
     assert_limits(&[
         ("const f = () => f(); f();", DEPTH),
         ("const f = () => { try { f(); } catch { f(); } finally { f(); } }; f();", DEPTH),
@@ -113,6 +126,10 @@ fn deep_values_are_errors() {
 /// For each way of nesting, the deepest code that is accepted also fits on the stack.
 #[test]
 fn deep_source_is_refused() {
+    with_documented_stack(assert_deep_source_is_refused);
+}
+
+fn assert_deep_source_is_refused() {
     let nestings = [
         ("(", ")"),
         ("[", "]"),
