@@ -38,7 +38,7 @@ fn documented_seeds_find_bugs() {
         // A system without a fuzzer has no such document.
         let Some(fuzzer) = entry.fuzz else { continue };
         let (document, hint) = report(entry.name);
-        for (index, bug) in entry.bugs.iter().enumerate() {
+        for bug in entry.bugs {
             let [_, source, invariant, seed, interventions, steps, at] =
                 row(&document, bug.name)[..]
             else {
@@ -52,8 +52,10 @@ fn documented_seeds_find_bugs() {
             let outcome = (fuzzer.run)(seed, Some(bug.name));
             let found = outcome.failure.map(|found| found.invariant);
             assert_eq!(found, Some(invariant), "{} at seed {seed}{hint}", bug.name);
-            // Shrinking is slow, so the default tier shrinks one run of each system.
-            if index > 0 && !test_tier::is_long() {
+            // Shrinking is slow, so the default tier takes only the runs that become short. Those
+            // of etcd take seconds nevertheless.
+            let is_quick = steps.parse::<u64>().unwrap() < 100 && entry.name != "etcd";
+            if !is_quick && !test_tier::is_long() {
                 continue;
             }
             let (shrunk, found) = (fuzzer.shrink)(&outcome.run, invariant);

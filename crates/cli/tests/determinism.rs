@@ -8,8 +8,10 @@ use serde_json::Value;
 use crate::common::{open, synod};
 
 fn runs() -> Vec<SavedRun> {
+    // The two runs below have clients, faults and loss, so the default tier needs few scenarios.
+    let scenarios = test_tier::share(raft_model::SCENARIOS, 12, 0);
     let mut runs: Vec<SavedRun> =
-        raft_model::SCENARIOS.iter().map(|scenario| file::read(scenario.toml).unwrap()).collect();
+        scenarios.iter().map(|scenario| file::read(scenario.toml).unwrap()).collect();
     let default_run = (raft_model::ENTRY.default_run)();
     runs.push(SavedRun { until_us: 4_000_000, ..default_run });
     runs.push(file::read(&with_interventions()).unwrap());

@@ -253,7 +253,8 @@ fn raft_trace_is_documented() {
 fn other_traces_are_documented() {
     for system in catalog::SYSTEMS.iter().filter(|it| !["raft", "zookeeper"].contains(&it.name)) {
         let name = system.name;
-        let mut names = names_in_traces(system.scenarios.iter().map(|scenario| scenario.slug));
+        let slugs = system.scenarios.iter().map(|scenario| scenario.slug);
+        let mut names = names_in_traces(test_tier::share(slugs, 6, 0));
         let notes = text(&format!("crates/systems/{name}/model/src/notes.txt"));
         names.extend(
             notes.lines().filter_map(|line| Some(line.split_once(['\t', ' '])?.0.to_owned())),

@@ -25,7 +25,7 @@ fn fuzz_without_violations(system: &str, seeds: Range<u64>) -> String {
 
 #[test]
 fn raft_passes_fuzzing_with_full_coverage() {
-    let seeds = pick(500, 5_000);
+    let seeds = pick(100, 5_000);
     let report = fuzz_without_violations("raft", 0..seeds);
     for (name, runs) in counts(&report, "Faults injected") {
         assert!(seeds / 100 <= runs, "{name} in {runs} of {seeds} runs");
@@ -48,7 +48,7 @@ fn raft_passes_fuzzing_with_full_coverage() {
 
 #[test]
 fn zookeeper_passes_fuzzing_with_full_coverage() {
-    for seeds in pick([0..100, 100..200], [0..1_500, 1_500..3_000]) {
+    for seeds in pick([0..10, 10..20], [0..1_500, 1_500..3_000]) {
         let report = fuzz_without_violations("zookeeper", seeds);
         if is_long() {
             assert_zookeeper_coverage(&report);
@@ -123,7 +123,7 @@ fn expected_violations_have_links() {
 #[test]
 fn output_ignores_thread_count() {
     let fuzz = |jobs| {
-        let args = ["fuzz", "raft", "--bug", "truncate-always", "--seeds", "5..45"];
+        let args = ["fuzz", "raft", "--bug", "truncate-always", "--seeds", pick("5..20", "5..45")];
         synod(&[&args[..], &["--jobs", jobs]].concat(), "")
     };
     let one = fuzz("1");
@@ -135,8 +135,9 @@ fn output_ignores_thread_count() {
 
 #[test]
 fn undetected_bug_exits_with_failure() {
-    // Twenty seeds do not find all bugs.
-    let output = synod(&["fuzz", "raft", "--bugs", "--seeds", "0..20"], "").assert_status(1);
+    // Neither range finds all bugs. Shrinking takes the time, and seed 1 finds few.
+    let seeds = pick("1..2", "0..20");
+    let output = synod(&["fuzz", "raft", "--bugs", "--seeds", seeds], "").assert_status(1);
     output.assert_starts_with("# Injected bugs in Raft\n");
     output.assert_prints("| `half-quorum` | Raft ").assert_prints("| not found |");
     assert!(output.stderr.contains(": not found\n"), "{}", output.stderr);

@@ -56,7 +56,7 @@ fn formats(entries: &[Entry]) -> Vec<String> {
 
 proptest! {
     #![proptest_config(ProptestConfig {
-        cases: test_tier::pick(12, 200),
+        cases: test_tier::pick(6, 200),
         rng_seed: RngSeed::Fixed(1),
         failure_persistence: None,
         ..ProptestConfig::default()

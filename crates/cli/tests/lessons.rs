@@ -17,7 +17,7 @@ fn lesson_file(path: &str) -> String {
 }
 
 fn seeds() -> impl Iterator<Item = u32> {
-    1..=test_tier::pick(3, 100)
+    1..=test_tier::pick(2, 100)
 }
 
 /// The vector at the end of a step's label, such as `sends [1,0,2]`.

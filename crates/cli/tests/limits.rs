@@ -60,7 +60,9 @@ fn short_commands_finish_within_limit() {
 /// Playing the whole run would exceed the memory limit.
 #[test]
 fn oversized_diagram_export_fails_early() {
-    for (format, limit) in [("svg", "1000 messages"), ("shiviz", "100000 steps")] {
+    // The default tier has the limit that is reached sooner.
+    let limits = [("svg", "1000 messages"), ("shiviz", "100000 steps")];
+    for (format, limit) in test_tier::share(limits, 2, 0) {
         let line = format!("draw - --view sequence --format {format} --max-memory 400");
         let output = synod(&line.split(' ').collect::<Vec<_>>(), LARGE);
         output.assert_error(&format!("more than {limit}"));

@@ -167,7 +167,8 @@ fn totals_match_trace() {
         ("zookeeper", "clients = 1"),
     ];
     for (system, settings) in runs {
-        let (metrics, lines) = play(&read(&faulty_run(system, settings)).unwrap(), 60_000_000);
+        let until_us = test_tier::pick(10_000_000, 60_000_000);
+        let (metrics, lines) = play(&read(&faulty_run(system, settings)).unwrap(), until_us);
         assert!(0 < metrics.lost && 0 < metrics.requests.succeeded, "{system}: {metrics:?}");
         assert_matches_trace(system, &metrics, &lines);
     }

@@ -66,7 +66,7 @@ fn shrink(bug: &str, invariant: &str, run: &str) -> (String, SavedRun) {
 /// The other runs take longer; the tests of the Raft model compare them with scripts.
 #[test]
 fn shrinks_long_runs() {
-    for (bug, limit) in [("vote-not-durable", 5), ("half-quorum", 3)] {
+    for (bug, limit) in test_tier::share([("half-quorum", 3), ("vote-not-durable", 5)], 2, 0) {
         let line = LONG_RUNS.lines().find(|line| line.split('\t').next() == Some(bug)).unwrap();
         let [_, invariant, run] = line.split('\t').collect::<Vec<_>>().try_into().unwrap();
         let (output, shrunk_run) = shrink(bug, invariant, run);

@@ -168,6 +168,14 @@ fn new_code_runs_beyond_old_failure() {
     assert!(old["at_us"].as_u64() < new["at_us"].as_u64() && new["diverges"].is_null(), "{new}");
 }
 
+/// The engine recurses too for a getter, and needs the most stack in the build of `cargo run`.
+#[test]
+fn endless_recursion_is_reported() {
+    let folder = Folder::new("recursion", &[("node.js", "({ get x() { return this.x; } }).x;")]);
+    let output = folder.synod("run --node node.js --workload echo --set servers=1");
+    output.assert_status(1).assert_prints("the code nested more than 400 function calls");
+}
+
 /// The engine recurses once for each proxy, and counts none of that.
 #[test]
 fn nested_data_does_not_abort() {
@@ -372,12 +380,11 @@ fn output_has_no_terminal_escapes() {
 fn backstops_name_node() {
     let memory = "const kept = []; for (;;) kept.push('x'.repeat(1e6));";
     let time = "/(a+)+$/.test('a'.repeat(60) + 'b');";
-    for (code, limit, option) in
-        [(memory, "memory", "--max-memory 100"), (time, "time", "--max-step-time 300ms")]
-    {
+    let limits = [(memory, "memory", "--max-memory 100"), (time, "time", "--max-step-time 300ms")];
+    for (turn, (code, limit, option)) in limits.into_iter().enumerate() {
         let code = format!("function onStart(node) {{ if (node.id === 's2') {{ {code} }} }}");
         let folder = Folder::new(limit, &[("node.js", &code)]);
-        for command in ["run", "fuzz --jobs 1"] {
+        for command in test_tier::share(["run", "fuzz --jobs 1"], 2, turn) {
             let line = format!("{command} --node node.js --workload echo --json {option}");
             let output = folder.synod(&line).assert_status(2);
             let stopped = &output.assert_stderr("the code of s2").json()["stopped"];

@@ -45,47 +45,73 @@ fn system_pictures_of_home_page_are_current() {
     }
 }
 
+/// Two tests for each system, because each takes minutes in the long tier.
+macro_rules! results_of {
+    ($($system:ident),*) => {
+        const MEASURED: &[&str] = &[$(stringify!($system)),*];
+
+        $(mod $system {
+            #[test]
+            fn fuzzing_results_are_current() {
+                super::assert_fuzzing_row(stringify!($system));
+            }
+
+            #[test]
+            fn model_checking_results_are_current() {
+                super::assert_model_checking_row(stringify!($system));
+            }
+        })*
+    };
+}
+
+results_of!(raft, zookeeper, etcd, paxos, multipaxos, pbft, redis, registry);
+
 #[test]
-fn fuzzing_results_are_current() {
-    let page = read_file("docs/results/fuzzing.md", HINT);
+fn every_system_has_results() {
     for entry in catalog::SYSTEMS {
-        let documented = row(&page, entry.name);
-        if !test_tier::is_long() {
-            continue;
-        }
-        let report = run(entry.name, "fuzz", &["--seeds", SEEDS]);
-        let goals = report["coverage"].as_array().unwrap();
-        let reached = goals.iter().filter(|goal| goal["runs"] != 0).count();
-        let stalls = report["expected_stalls"].as_array().unwrap();
-        let stalls: u64 = stalls.iter().map(|it| it["runs"].as_u64().unwrap()).sum();
-        let measured = [
-            report["steps"].to_string(),
-            format!("{reached} of {}", goals.len()),
-            report["excused"].to_string(),
-            stalls.to_string(),
-            report["failed"].to_string(),
-        ];
-        assert_eq!(documented, measured, "{}", entry.name);
+        assert!(
+            MEASURED.contains(&entry.name),
+            "add {} to `results_of` in {}",
+            entry.name,
+            file!()
+        );
     }
 }
 
-#[test]
-fn model_checking_results_are_current() {
-    let page = read_file("docs/results/model-checking.md", HINT);
-    for (index, entry) in catalog::SYSTEMS.iter().enumerate() {
-        let documented = row(&page, entry.name);
-        if index > 0 && !test_tier::is_long() {
-            continue;
-        }
-        let report = run(entry.name, "model-check", &[]);
-        assert_eq!(report["counterexample"], Value::Null, "{}", entry.name);
-        let complete = if report["result"] == "complete" { "yes" } else { "no" };
-        let measured = [report["states"].to_string(), report["depth"].to_string(), complete.into()];
-        assert_eq!(documented[..3], measured, "{}", entry.name);
-        if test_tier::is_long() {
-            let found = entry.bugs.iter().filter(|bug| finds_bug(entry.name, bug.name)).count();
-            assert_eq!(documented[3], format!("{found} of {}", entry.bugs.len()), "{}", entry.name);
-        }
+fn assert_fuzzing_row(system: &str) {
+    let documented = row(&read_file("docs/results/fuzzing.md", HINT), system);
+    if !test_tier::is_long() {
+        return;
+    }
+    let report = run(system, "fuzz", &["--seeds", SEEDS]);
+    let goals = report["coverage"].as_array().unwrap();
+    let reached = goals.iter().filter(|goal| goal["runs"] != 0).count();
+    let stalls = report["expected_stalls"].as_array().unwrap();
+    let stalls: u64 = stalls.iter().map(|it| it["runs"].as_u64().unwrap()).sum();
+    let measured = [
+        report["steps"].to_string(),
+        format!("{reached} of {}", goals.len()),
+        report["excused"].to_string(),
+        stalls.to_string(),
+        report["failed"].to_string(),
+    ];
+    assert_eq!(documented, measured);
+}
+
+fn assert_model_checking_row(system: &str) {
+    let documented = row(&read_file("docs/results/model-checking.md", HINT), system);
+    if system != "raft" && !test_tier::is_long() {
+        return;
+    }
+    let report = run(system, "model-check", &[]);
+    assert_eq!(report["counterexample"], Value::Null);
+    let complete = if report["result"] == "complete" { "yes" } else { "no" };
+    let measured = [report["states"].to_string(), report["depth"].to_string(), complete.into()];
+    assert_eq!(documented[..3], measured);
+    if test_tier::is_long() {
+        let bugs = catalog::find(system).unwrap().bugs;
+        let found = bugs.iter().filter(|bug| finds_bug(system, bug.name)).count();
+        assert_eq!(documented[3], format!("{found} of {}", bugs.len()));
     }
 }
 

@@ -268,7 +268,7 @@ fn checker_rejects_corrupted_traces() {
         // A change that a node loses in a crash before it sends anything is undetectable.
         indices.retain(|index| next_of_node(&lines, *index)["kind"] != "fault");
         assert!(!indices.is_empty(), "{name}: no such line");
-        for index in indices.iter().step_by(indices.len().div_ceil(4)) {
+        for index in indices.iter().step_by(indices.len().div_ceil(test_tier::pick(1, 4))) {
             let mut mutated = lines.clone();
             mutate(&mut mutated[*index]);
             assert_ne!(check(&mutated), [""; 0], "{name}: {}", mutated[*index]);

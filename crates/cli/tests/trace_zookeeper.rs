@@ -241,7 +241,7 @@ fn check(lines: &[Value]) -> Vec<String> {
 #[test]
 fn checker_accepts_correct_runs_under_faults() {
     let mut types = BTreeSet::new();
-    for seed in 1..=6 {
+    for seed in 1..=test_tier::pick(2, 6) {
         let lines = trace(&faulty_run(""), &["--seed", &seed.to_string()]);
         assert_eq!(check(&lines), [""; 0], "seed {seed}");
         let sent = lines.iter().filter_map(|line| line["sent"].as_array()).flatten();
@@ -334,7 +334,7 @@ fn trace_is_deterministic() {
 #[test]
 fn trace_fields_are_documented() {
     let document = include_str!("../../../docs/reference/trace/zookeeper.md");
-    for (_, text) in scenarios().chain([("", faulty_run(""))]) {
+    for (_, text) in test_tier::share(scenarios(), 4, 0).into_iter().chain([("", faulty_run(""))]) {
         for line in trace(&text, &[]) {
             for note in line["notes"].as_array().into_iter().flatten() {
                 let code = format!("`{}`", note["code"].as_str().unwrap());

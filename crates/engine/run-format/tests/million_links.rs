@@ -10,7 +10,7 @@ use crate::runs::{Rng, scenario, teaching_fields, with_code};
 const HEAP_MAX: u64 = 4 << 20;
 
 fn link_count() -> u32 {
-    test_tier::pick(100_000, 1_000_000)
+    test_tier::pick(20_000, 1_000_000)
 }
 
 /// Decodes links, and records the peak heap usage.

@@ -341,17 +341,19 @@ fn mixed_faults_keep_order_and_determinism() {
         (world.digest(), world.fingerprint(), observed.skips)
     };
     let mut skips = 0;
-    for seed in 0..40 {
+    // Nine seeds begin with each of the faults once.
+    let seeds = test_tier::pick(9, 40);
+    for seed in 0..seeds {
         let first = simulate(seed);
         assert_eq!(first, simulate(seed), "seed {seed}");
         skips += first.2;
     }
-    assert!(1_000 < skips, "{skips}");
+    assert!(25 * seeds < skips, "{skips}");
 }
 
 #[test]
 fn peeking_at_next_step_does_not_change_digest() {
-    for seed in 0..200 {
+    for seed in 0..test_tier::pick(40, 200) {
         let digests = [false, true].map(|looks_ahead| {
             let (mut world, mut observed) = (world(seed, 0), Observed::default());
             let mut at_us = 100_000 + seed * 7;

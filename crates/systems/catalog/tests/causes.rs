@@ -8,7 +8,7 @@ use run_format::{Action, Expect, SavedRun, Trigger};
 use scene::Group;
 use view_model::{InvariantState, StepInput, StepRecord};
 
-use crate::harness::{MS, SECOND, Sim, assert_all_systems, scenario, scripted};
+use crate::harness::{MS, SECOND, Sim, assert_all_systems, scenario, scripted, share};
 
 type Intervene = fn(&mut Simulation, &str) -> Result<(), Refused>;
 
@@ -47,7 +47,7 @@ fn check_violations(check: fn(&SavedRun, Sim) -> Vec<String>) {
     assert_all_systems(|entry| {
         let runs = entry.scenarios.iter().map(|it| (it.slug, scenario(it.slug)));
         let violating = runs.filter(|(_, run)| matches!(run.expect, Some(Expect::Violates(_))));
-        let failures = violating.flat_map(|(slug, run)| {
+        let failures = share(entry, violating, 4).into_iter().flat_map(|(slug, run)| {
             let sim = at_violation(&run, run.until_us).expect(slug);
             check(&run, sim).into_iter().map(move |failure| format!("{slug}: {failure}"))
         });

@@ -42,12 +42,12 @@ fn translation_lists_unsupported_actions() {
 
 #[test]
 fn scenarios_translate_to_every_system() {
-    let stride = test_tier::pick(3, 1);
     for from in SYSTEMS {
-        for (index, scenario) in from.scenarios.iter().enumerate() {
+        // In the default tier each scenario has another of the systems, until all have had a turn.
+        let count = test_tier::pick(SYSTEMS.len(), usize::MAX);
+        for (index, scenario) in from.scenarios.iter().take(count).enumerate() {
             let saved = file::read(scenario.toml).unwrap();
-            // The sample rotates, so it has every scenario and every pair of systems.
-            for to in SYSTEMS.iter().skip(index % stride).step_by(stride) {
+            for to in test_tier::share(SYSTEMS, SYSTEMS.len(), index) {
                 let other = counterpart(&saved, to);
                 assert!(other.is_ok(), "{} in {}: {other:?}", scenario.slug, to.title);
             }
@@ -192,6 +192,12 @@ fn translation_drops_only_message_faults() {
 #[test]
 fn comparison_with_outlier_seed_says_so() {
     for card in comparisons() {
+        // The default tier has the cards that make a claim about other seeds.
+        let has_claim =
+            card.about.contains("not typical") || card.title.starts_with("Leader failover");
+        if !has_claim && !test_tier::is_long() {
+            continue;
+        }
         let second = card.second_run.unwrap();
         let seeds = Seeds::new(&card.run, Some(&second), 30);
         let outcomes: Vec<_> = (0..seeds.runs()).map(|index| (index, seeds.play(index))).collect();

@@ -68,7 +68,8 @@ fn pbft_needs_byzantine_quorum() {
 #[test]
 fn timeouts_trade_stability_for_failover() {
     let timeouts = QUESTIONS.iter().find(|question| question.name == "timeouts").unwrap();
-    for entry in SYSTEMS.iter().filter(|entry| timeouts.missing_feature(entry).is_none()) {
+    let supported = SYSTEMS.iter().filter(|entry| timeouts.missing_feature(entry).is_none());
+    for entry in test_tier::share(supported, test_tier::ONE, 0) {
         let Results { rows, conclusion } =
             results(&format!("timeouts\t{}\tzones\t\t\t1", entry.name));
         let (spurious, failover) = (medians(&rows, 0), medians(&rows, 1));

@@ -59,6 +59,16 @@ pub(crate) fn assert_all_deployments(check: impl Fn(&Deployment) -> Vec<String> 
     assert_all_systems(|entry| Deployment::all(entry).iter().flat_map(&check).collect());
 }
 
+/// A system's share of the cases of a contract: see [`test_tier::share`].
+pub(crate) fn share<T>(
+    entry: &SystemEntry,
+    cases: impl IntoIterator<Item = T>,
+    stride: usize,
+) -> Vec<T> {
+    let turn = SYSTEMS.iter().position(|other| other.name == entry.name);
+    test_tier::share(cases, stride, turn.expect("the system is in the catalog"))
+}
+
 /// A run from the fields of a scenario file, with commands at times in milliseconds.
 pub(crate) fn scripted(fields: &str, commands: &[(u64, &str)]) -> SavedRun {
     let action = |(ms, command): &(u64, &str)| Action::new(Trigger::At(ms * MS), command, "");

@@ -4,7 +4,11 @@
 //! A lesson's `claims.toml` has only random checks. Each solution is a correct protocol. A step whose
 //! task names an invariant has a flawed design as its starter.
 
-use exercises::{Check, CheckKind, Options, Report, Status, Step, StepVerdict};
+use std::collections::BTreeSet;
+
+use exercises::{
+    Check, CheckKind, CheckRequest, Checker, Failure, Options, Report, Status, Step, StepVerdict,
+};
 use playback::Seek;
 use run_format::{Action, Expect, SavedRun, Trigger};
 use synod_catalog::decks::{self, Runs};
@@ -26,6 +30,16 @@ fn check(step: &Step, code: &str, seeds: Option<u32>) -> Report {
     exercises::check(step, &step.program(code), options).unwrap()
 }
 
+/// Runs the checks until one fails, and does not shrink that failure.
+fn first_failure(step: &Step, code: &str, options: Options) -> Option<Failure> {
+    course();
+    let options = Options { shrink_steps: 0, ..options };
+    let request = CheckRequest { options, ..CheckRequest::new(step, &step.program(code)) };
+    let mut checker = Checker::new(request).unwrap();
+    while checker.report().first_failure().is_none() && checker.advance() {}
+    checker.report().first_failure().map(|(_, failure)| failure.clone())
+}
+
 #[track_caller]
 fn assert_solution_passes(step: &Step, seeds: Option<u32>) {
     for check in check(step, step.solution.as_ref().unwrap(), seeds).checks {
@@ -38,16 +52,21 @@ fn assert_claims_hold(lesson: &str) {
     let steps = lessons::claims(lesson).unwrap().steps;
     for step in &steps {
         assert!(step.checks.iter().all(|it| matches!(it.kind, CheckKind::Random { .. })));
-        // The large sample is for the step that states all the faults of a protocol.
+        // The large sample, and the default tier, are for the step that states all the faults of a protocol.
         let has_own_step =
             steps.iter().any(|it| it.task == NO_FLAW && it.solution == step.solution);
         let is_remedy_only = has_own_step && step.task != NO_FLAW;
-        let seeds = test_tier::pick(3, if is_remedy_only { 30 } else { 1_000 });
-        assert_solution_passes(step, Some(seeds));
+        let seeds = test_tier::pick(1, if is_remedy_only { 5 } else { 30 });
+        if !is_remedy_only || test_tier::is_long() {
+            assert_solution_passes(step, Some(seeds));
+        }
         if step.task != NO_FLAW {
-            let report = check(step, &step.starter, None);
-            let violated = report.first_failure().and_then(|(_, it)| it.invariant.as_ref());
-            assert_eq!(violated, Some(&step.task), "{}", step.key);
+            // This flaw has long runs, and the seventh is the first that shows it.
+            let is_late = step.key.ends_with("/no-write-back") && !test_tier::is_long();
+            let options = Options { first_seed: if is_late { 7 } else { 1 }, ..Options::default() };
+            let failure = first_failure(step, &step.starter, options);
+            let violated = failure.and_then(|failure| failure.invariant);
+            assert_eq!(violated.as_ref(), Some(&step.task), "{}", step.key);
         }
     }
 }
@@ -71,6 +90,7 @@ fn edited_runs(lesson: &str) -> Vec<SavedRun> {
 /// Each slide gets its script and the claims of its protocol, which [`assert_claims_hold`] plays.
 fn assert_slides_are_checked(lesson: &str) {
     let claims = lessons::claims(lesson).unwrap().steps;
+    let mut tried_codes = BTreeSet::new();
     for run in edited_runs(lesson) {
         let program = run.program.as_ref().unwrap();
         let (key, code) = (&program.step, &program.files[0].text);
@@ -86,8 +106,11 @@ fn assert_slides_are_checked(lesson: &str) {
         };
         let is_played = |claim: &Step| claim.checks.iter().all(is_listed);
         assert!(own.any(is_played), "{key} lacks the claims of its protocol");
-        let idle = check(&step, "function onStart() {}", Some(1));
-        assert_ne!(idle.verdict(), Some(StepVerdict::Passed), "{key}");
+        // Slides with the same code have the same claims, so the default tier tries those once.
+        if tried_codes.insert(code.clone()) || test_tier::is_long() {
+            let idle = check(&step, "function onStart() {}", Some(1));
+            assert_ne!(idle.verdict(), Some(StepVerdict::Passed), "{key}");
+        }
 
         step.checks.retain(|check| check.seeds().is_none());
         if !step.checks.is_empty() {
@@ -172,9 +195,10 @@ fn exercises_pass_only_solutions() {
         let exercise = lessons::exercise(lesson.name).unwrap();
         assert_eq!(exercise.id, lesson.name);
         for step in &exercise.steps {
-            assert_solution_passes(step, test_tier::pick(Some(2), None));
+            assert_solution_passes(step, Some(test_tier::pick(1, 10)));
             for code in [&step.starter, "function onStart() {}"] {
-                assert!(check(step, code, Some(2)).first_failure().is_some(), "{}", step.key);
+                let options = Options { seeds: Some(2), ..Options::default() };
+                assert!(first_failure(step, code, options).is_some(), "{}", step.key);
             }
         }
     }

@@ -33,6 +33,7 @@ mod rehearsal;
 mod roles;
 mod scenarios;
 mod sentences;
+mod smoke;
 mod spotlight;
 mod status;
 mod stops;

@@ -28,7 +28,8 @@ const COMPLETE: &[(&str, &[&str], u64)] = &[
     ("registry", &[], 10_065),
 ];
 
-/// The default tier stops each check after 10,000 states.
+/// The default tier stops each check after 10,000 states. So does the long tier for a default model,
+/// which `crates/cli/tests/results.rs` checks to its end.
 #[test]
 fn complete_check_finds_no_violation() {
     for entry in SYSTEMS.iter().filter(|entry| entry.model_check.is_some()) {
@@ -42,7 +43,9 @@ fn complete_check_finds_no_violation() {
             bounds.workload = commands.iter().map(ToString::to_string).collect();
             bounds.disks = Disks::Fast;
         }
-        bounds.states = pick(10_000, bounds.states);
+        if commands.is_empty() || !test_tier::is_long() {
+            bounds.states = 10_000;
+        }
         let (progress, found) = finish((checker.start)(&run, &bounds));
         let end =
             if total < bounds.states { CheckOutcome::Complete } else { CheckOutcome::StateLimit };
@@ -58,7 +61,7 @@ fn counterexamples_replay() {
         let checker = entry.model_check.unwrap();
         assert!(entry.name == "pbft" || entry.bugs.iter().all(|bug| bug.found_by_model_check));
         let bugs = entry.bugs.iter().filter(|bug| bug.found_by_model_check);
-        for bug in bugs.take(pick(2, usize::MAX)) {
+        for bug in bugs.take(pick(1, usize::MAX)) {
             let name = (entry.name, bug.name);
             let (run, bounds) = (checker.defaults)(Some(bug.name));
             let (_, found) = finish((checker.start)(&run, &bounds));
@@ -87,7 +90,7 @@ fn step_cache_does_not_change_results() {
             entry.bugs.iter().filter(|bug| bug.found_by_model_check).map(|bug| Some(bug.name));
         for bug in bugs.chain([None]) {
             let (run, defaults) = (checker.defaults)(bug);
-            let states = if bug.is_some() { pick(300, 3_000) } else { pick(3_000, 20_000) };
+            let states = if bug.is_some() { pick(60, 3_000) } else { pick(600, 20_000) };
             let defaults = Bounds { states, ..defaults };
             let timeouts = Timeouts::Any(2);
             let faulty =
@@ -110,7 +113,7 @@ fn merged_states_have_equal_successors() {
         let Some(checker) = entry.model_check else { continue };
         for bug in entry.bugs.iter().map(|bug| Some(bug.name)).chain([None]) {
             let (run, defaults) = (checker.defaults)(bug);
-            let walks = if bug.is_some() { pick(20, 500) } else { pick(200, 5_000) };
+            let walks = if bug.is_some() { pick(4, 500) } else { pick(50, 5_000) };
             let timeouts = Timeouts::Any(3);
             let faulty = Bounds { crashes: 1, duplicates: 1, timeouts, ..defaults.clone() };
             for bounds in [defaults, faulty] {

@@ -59,7 +59,7 @@ fn scenarios() -> impl Iterator<Item = SavedRun> {
 #[test]
 fn captions_last_their_reading_time() {
     let mut too_long = Vec::new();
-    for run in scenarios() {
+    for run in test_tier::share(scenarios(), 4, 0) {
         let mut viewer = Viewer::new(&run);
         viewer.watch(run.until_us);
         let script = viewer.sim.frame(Window::default()).script;
@@ -114,7 +114,7 @@ fn home_page_narrates_latest_commit() {
 fn narration_catches_up_once_read() {
     for entry in SYSTEMS {
         let mut viewer = Viewer::new(&(entry.default_run)());
-        while viewer.now_ms < 60_000.0 {
+        while viewer.now_ms < test_tier::pick(20_000.0, 60_000.0) {
             let was_read = viewer.pace.is_read(viewer.now_ms);
             let before = viewer.pace.narration().clone();
             viewer.play_frame();
@@ -144,7 +144,7 @@ fn automatic_pace_speeds_through_idle_time() {
 
 #[test]
 fn pace_does_not_change_digest() {
-    for run in scenarios().step_by(7) {
+    for run in scenarios().step_by(test_tier::pick(21, 7)) {
         let mut viewer = Viewer::new(&run);
         viewer.watch(run.until_us);
         let position = viewer.sim.position();

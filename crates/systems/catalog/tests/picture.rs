@@ -11,8 +11,8 @@ use synod_catalog::{SYSTEMS, comparisons, gallery};
 use crate::harness::{Sim, lesson_runs, scenario};
 
 const DESKTOP: (f64, f64) = (1280.0, 450.0);
-const STAGES: [(f64, f64); 7] = [
-    DESKTOP,
+/// In the default tier, the runs take turns at these.
+const OTHER_STAGES: [(f64, f64); 6] = [
     (1280.0, 620.0),
     (900.0, 450.0),
     (640.0, 620.0),
@@ -133,9 +133,9 @@ fn pause_points_are_legible() {
         comparisons().into_iter().flat_map(|card| card.second_run.into_iter().chain([card.run]));
     runs.extend(sides.chain(lesson_runs()).map(|run| (run, false)));
     let (mut failures, mut pills) = (Vec::new(), 0);
-    for (run, is_lesson) in runs {
+    for (turn, (run, is_lesson)) in runs.into_iter().enumerate() {
         let scenes = pause_points(&run);
-        for (width, height) in STAGES {
+        for (width, height) in [vec![DESKTOP], test_tier::share(OTHER_STAGES, 6, turn)].concat() {
             let mut plan = LayoutPlan::new(&scenes[0], width, height);
             for (index, scene) in scenes.iter().enumerate() {
                 if !plan.matches(scene) {

@@ -74,7 +74,7 @@ fn pause_point(sim: &mut Simulation, stop: StopReason) -> Option<usize> {
 /// Reaches the pause points by playing, and by jumping from one to the next.
 #[test]
 fn pause_points_occur_in_order() {
-    for (slug, run) in automatic() {
+    for (slug, run) in test_tier::share(automatic(), 4, 1) {
         let expected: Vec<usize> =
             (0..run.script.len()).filter(|index| run.script[*index].is_pause_point()).collect();
         let reached = |next: &dyn Fn(&mut Simulation) -> StopReason, limit: usize| {

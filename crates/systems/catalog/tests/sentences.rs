@@ -2,7 +2,7 @@
 
 use synod_catalog::SYSTEMS;
 
-use crate::harness::{Sim, scenario};
+use crate::harness::{Sim, scenario, share};
 
 /// A template is filled from the fields of a protocol event, which are known only at run time.
 #[test]
@@ -15,7 +15,8 @@ fn templates_are_valid_and_filled() {
             "{}",
             entry.name
         );
-        for slug in entry.scenarios.iter().map(|it| it.slug) {
+        // `narration.rs` compares the event log of every scenario with a recording.
+        for slug in share(entry, entry.scenarios.iter().map(|it| it.slug), 4) {
             for line in Sim::played(&scenario(slug)).0.event_log(10_000).lines {
                 let text = format!("{} {}", line.text, line.rule);
                 assert!(!text.contains(['{', '}']), "{slug}: {text}");

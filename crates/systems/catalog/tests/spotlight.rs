@@ -64,9 +64,13 @@ fn plain_names(text: &str) -> Vec<&str> {
 }
 
 #[test]
-fn captions_name_only_what_is_drawn() {
-    let mut missing = Vec::new();
+fn captions_have_spotlight_and_name_only_what_is_drawn() {
+    let (mut count, mut without, mut missing) = (0, Vec::new(), Vec::new());
     each_pause_point(|location, cue, scenes| {
+        count += 1;
+        if matches!(cue, Cue::Caption(_)) && scenes.iter().all(|it| it.spotlight.is_empty()) {
+            without.push(location.to_owned());
+        }
         for scene in scenes {
             let absent = scene
                 .spotlight
@@ -83,17 +87,6 @@ fn captions_name_only_what_is_drawn() {
         missing.extend(absent.map(|name| format!("{location}: {name}")));
     });
     assert!(missing.is_empty(), "{missing:#?}");
-}
-
-#[test]
-fn every_caption_has_spotlight() {
-    let (mut count, mut without) = (0, Vec::new());
-    each_pause_point(|location, cue, scenes| {
-        count += 1;
-        if matches!(cue, Cue::Caption(_)) && scenes.iter().all(|it| it.spotlight.is_empty()) {
-            without.push(location.to_owned());
-        }
-    });
     assert!(250 < count && without.is_empty(), "of {count}: {without:#?}");
 }
 

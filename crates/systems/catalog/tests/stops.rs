@@ -61,7 +61,7 @@ fn course_slides() -> impl Iterator<Item = (String, Slide)> {
         names.zip(deck.slides)
     });
     let with_runs = slides.filter(|(_, slide)| !matches!(slide.content, Content::Card(_)));
-    let sample = with_runs.step_by(test_tier::pick(4, 1));
+    let sample = with_runs.step_by(test_tier::pick(10, 1));
     sample.filter(|(_, slide)| test_tier::is_long() || !is_large(&runs(slide).first))
 }
 

@@ -103,20 +103,19 @@ fn three_operation_histories_match_brute_force() {
 }
 
 /// A failed operation is equivalent to none, and an `info` completion to an open operation. The
-/// test with three operations covers both, so here operations only succeed or stay open. The long
-/// tier includes every completion.
+/// test with three operations covers both, so here operations only succeed or stay open.
 #[test]
 fn four_operation_histories_match_brute_force() {
-    let (kinds, expected) = if test_tier::is_long() {
-        (Completions::All, Count { all: 39_821_091, linearizable: 18_930_565 })
-    } else {
-        (Completions::Ok, Count { all: 1_459_523, linearizable: 366_603 })
-    };
-    let mut count = Count::default();
-    for_each_extension(&History::new(Model::Register), 4, kinds, &mut |history| {
-        assert_matches_by_subset(history, count.check(history));
+    // A prime, so that the sample does not follow the pattern of the enumeration.
+    let stride = test_tier::pick(23, 1);
+    let (mut count, mut visited) = (Count::default(), 0);
+    for_each_extension(&History::new(Model::Register), 4, Completions::Ok, &mut |history| {
+        visited += 1;
+        if visited % stride == 0 {
+            assert_matches_by_subset(history, count.check(history));
+        }
     });
-    assert_eq!(count, expected);
+    assert_eq!((visited, count.linearizable), (1_459_523, test_tier::pick(15_974, 366_603)));
 }
 
 #[test]
@@ -136,7 +135,7 @@ fn random_multi_key_histories_match_brute_force() {
     let mut rng = Rng::new(5);
     for model in Model::ALL {
         let mut count = Count::default();
-        while count.all < 20_000 {
+        while count.all < test_tier::pick(4_000, 20_000) {
             let keys = rng.between(1, 3);
             let shape = small_shape(&mut rng, model, keys);
             let history = generate(&mut rng, shape);

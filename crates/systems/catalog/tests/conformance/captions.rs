@@ -6,8 +6,10 @@ use run_format::SavedRun;
 use scene::{Actor, Group, LogRow, Panel, Scene, Shape};
 use view_model::{ActionStatus, Frame, Selection};
 
-use super::faults::faults;
-use crate::harness::{Deployment, MS, SECOND, Sim, assert_all_systems, scenario, scripted, trace};
+use super::faults::sampled_faults;
+use crate::harness::{
+    Deployment, MS, SECOND, Sim, assert_all_systems, scenario, scripted, share, trace,
+};
 
 /// What must be true of a node, given the words that matched a claim.
 type Predicate = fn(&Scene, &Actor, &[&str]) -> bool;
@@ -158,11 +160,11 @@ fn check_run(name: &str, run: &SavedRun) -> Vec<String> {
 #[test]
 fn sentences_match_node_state() {
     assert_all_systems(|entry| {
-        let scenarios = entry.scenarios.iter();
+        let scenarios = share(entry, entry.scenarios, 2).into_iter();
         let mut failures: Vec<String> =
             scenarios.flat_map(|it| check_run(it.slug, &scenario(it.slug))).collect();
         for deployment in &Deployment::all(entry) {
-            let items = faults(&mut deployment.warm_up());
+            let items = sampled_faults(deployment);
             for item in items.iter().filter(|it| it.is_outage() || test_tier::is_long()) {
                 let (mut sim, command) = (deployment.warm_up(), &item.action.command);
                 sim.intervene(command);

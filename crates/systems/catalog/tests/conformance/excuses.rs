@@ -56,7 +56,7 @@ fn repaired_fault_does_not_hide_bug() {
         let mut problems = Vec::new();
         for (slug, run) in runs.filter(|(_, run)| *run != without_bug(run)) {
             let nodes = Sim::open(&run).frame().scene.actors;
-            let nodes = nodes.iter().take(pick(2, 20));
+            let nodes = nodes.iter().take(pick(1, 20));
             for (node, faults) in nodes.flat_map(|it| REPAIRED_FAULTS.map(|faults| (it, faults))) {
                 let faults: Vec<String> =
                     faults.iter().map(|it| it.replace("NODE", &node.name)).collect();

@@ -3,12 +3,12 @@
 
 use std::rc::Rc;
 
-use run_format::file;
+use run_format::{Expect, SavedRun};
 use sequence_diagram::{Diagram, MarkShape, why};
 use sim::Sentence;
 use view_model::{StepInput, StepRecord};
 
-use crate::harness::{Sim, assert_all_systems};
+use crate::harness::{Sim, assert_all_systems, scenario, share};
 
 /// The same subjects, with a text that has only misleading names.
 fn reword(sentence: &mut Sentence) {
@@ -31,8 +31,11 @@ fn reworded(record: &StepRecord) -> Rc<StepRecord> {
 fn causal_analysis_ignores_wording() {
     assert_all_systems(|entry| {
         let (mut failures, mut violations) = (Vec::new(), 0);
-        for scenario in entry.scenarios {
-            let mut sim = Sim::played(&file::read(scenario.toml).expect("the scenario is valid"));
+        let runs = entry.scenarios.iter().map(|named| scenario(named.slug));
+        let (violating, others): (Vec<SavedRun>, _) =
+            runs.partition(|run| matches!(run.expect, Some(Expect::Violates(_))));
+        for run in [share(entry, violating, 3), share(entry, others, 6)].concat() {
+            let mut sim = Sim::played(&run);
             let mut original = Diagram::new(&sim.frame().scene);
             let mut changed = original.clone();
             let last = sim.steps().min(test_tier::pick(500, 20_000));
@@ -47,8 +50,7 @@ fn causal_analysis_ignores_wording() {
                     let reasons: Vec<_> = explanation.reasons.iter().map(|it| it.step).collect();
                     (reasons, explanation.steps)
                 });
-                failures
-                    .extend((before != after).then(|| format!("{}: {}", scenario.slug, mark.text)));
+                failures.extend((before != after).then(|| format!("{}: {}", run.title, mark.text)));
             }
         }
         assert!(0 < violations, "no scenario of {} explains a violation", entry.name);

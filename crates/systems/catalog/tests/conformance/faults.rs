@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use scene::Actor;
 use view_model::{MenuAction, Selection};
 
-use crate::harness::{Sim, group_of};
+use crate::harness::{Deployment, Sim, group_of, share};
 
 #[derive(Clone)]
 pub(super) struct MenuItem {
@@ -50,6 +50,17 @@ pub(super) fn faults(sim: &mut Sim) -> Vec<MenuItem> {
     all.retain(|it| it.is_outage() || kinds.insert(it.action.verb.clone()) || test_tier::is_long());
     assert!(all.len() > 10, "the menu lists faults");
     all
+}
+
+/// The faults for a contract that plays a run for each: the first outage, which is the leader's if
+/// there is one, and the system's share of the others.
+pub(super) fn sampled_faults(deployment: &Deployment) -> Vec<MenuItem> {
+    let mut others = faults(&mut deployment.warm_up());
+    let outage = others.iter().position(MenuItem::is_outage).expect("a node can crash");
+    let mut sample = vec![others.remove(outage)];
+    // With this stride, the systems together take every place in the menu once.
+    sample.extend(share(deployment.entry, others, synod_catalog::SYSTEMS.len()));
+    sample
 }
 
 impl MenuItem {

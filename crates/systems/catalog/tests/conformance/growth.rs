@@ -10,7 +10,7 @@ use std::fmt;
 use allocation_counter::{AllocationInfo, measure};
 
 use super::faults::{MenuItem, faults};
-use crate::harness::{Deployment, SECOND, Sim, assert_all_systems};
+use crate::harness::{Deployment, SECOND, Sim, assert_all_systems, share};
 
 /// The short run ends after this many steps, or at `SHORT_US`.
 const SHORT_STEPS: u64 = 3_000;
@@ -85,15 +85,18 @@ fn run_cost_grows_linearly() {
         let mut failures = Vec::new();
         for (index, deployment) in Deployment::all(entry).iter().enumerate() {
             let faults = faults(&mut deployment.warm_up()).into_iter();
-            // The default tier has every second lasting fault, and only pauses in the other deployments.
-            let is_lasting = |it: &MenuItem| {
-                !with_faults(deployment, &[&it.action.command]).frame().faults.is_empty()
+            let is_lasting = |item: &MenuItem| {
+                !with_faults(deployment, &[&item.action.command]).frame().faults.is_empty()
             };
-            let is_sampled = |it: &MenuItem| {
-                if index == 0 { is_lasting(it) } else { it.action.verb == "pause" }
+            // The other deployments get only pauses, which cause the longest backlogs.
+            let sample = if index == 0 {
+                let lasting = share(entry, faults, 4).into_iter().filter(is_lasting);
+                share(entry, lasting, test_tier::ONE)
+            } else {
+                share(entry, faults.filter(|item| item.action.verb == "pause"), test_tier::ONE)
             };
-            let sample = faults.filter(|it| test_tier::is_long() || is_sampled(it));
-            for item in sample.step_by(test_tier::pick(2, 1)) {
+            assert!(!sample.is_empty(), "{deployment} has no lasting fault");
+            for item in sample {
                 let command = item.action.command;
                 let reason = superlinear_growth(deployment, &[&command]);
                 failures
@@ -108,12 +111,13 @@ fn run_cost_grows_linearly() {
 /// history of etcd's store.
 #[test]
 fn registry_cost_is_linear_under_faults() {
-    for (backend, fault) in [
+    let cases = [
         ("available", "pause i1"),
         ("available", "pause r1"),
         ("available", "clog r1 r2"),
         ("consistent", "flap i1 off 5s on 5s"),
-    ] {
+    ];
+    for (backend, fault) in test_tier::share(cases, 3, 0) {
         let deployment =
             baseline("registry").with("backend", backend).with("heartbeat", "1s").with("ttl", "3s");
         assert_eq!(superlinear_growth(&deployment, &[fault]), None, "{backend}, “{fault}”");
@@ -142,9 +146,10 @@ fn detects_growth_without_checkpoints() {
 
 #[test]
 fn faulty_follower_needs_little_memory() {
-    for (system, fault) in
-        [("multipaxos", "crash follower"), ("raft", "pause follower"), ("raft", "clog follower")]
-    {
+    let cases =
+        [("raft", "pause follower"), ("raft", "clog follower"), ("multipaxos", "crash follower")];
+    // The default tier has the paused follower, for which messages queue up.
+    for (system, fault) in test_tier::share(cases, 3, 0) {
         let (cost, _) =
             cost(&|| with_faults(&baseline(system), &[fault]), u32::MAX.into(), 600 * SECOND);
         assert!(cost.peak < 30_000_000, "{system}, “{fault}”: {cost}");

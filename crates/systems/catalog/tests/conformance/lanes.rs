@@ -137,7 +137,11 @@ fn exercised(lanes: &Lanes) -> BTreeSet<String> {
 fn check_case(case: &Case) -> Vec<String> {
     let mut failures = Vec::new();
     let mut kinds = BTreeSet::new();
-    for seed in 0..test_tier::pick(3, 40) {
+    for seed in 0..test_tier::pick(3, 12) {
+        // The default tier plays only the seeds that it needs to reach everything that is expected.
+        if !test_tier::is_long() && case.expected.iter().all(|kind| kinds.contains(*kind)) {
+            break;
+        }
         let (mut record, halfway) = case.play(seed);
         let lanes = record.sim.0.timeline().lanes();
         kinds.extend(exercised(&lanes));

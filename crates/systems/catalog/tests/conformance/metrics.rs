@@ -6,8 +6,10 @@ use playback::Seek;
 use scene::{Group, Lifecycle};
 use view_model::{Csv, Metrics, Series, exact_seconds};
 
-use super::faults::{MenuItem, OUTAGES, faults};
-use crate::harness::{Deployment, MS, SECOND, Sim, assert_all_deployments, group_of, scripted};
+use super::faults::{MenuItem, OUTAGES, sampled_faults};
+use crate::harness::{
+    Deployment, MS, SECOND, Sim, assert_all_deployments, group_of, scripted, share,
+};
 
 /// A run is observed in slices of this length, which is not a multiple of the sampling interval.
 const SLICE_US: u64 = 210 * MS;
@@ -156,7 +158,11 @@ fn check_unreachable_leader(deployment: &Deployment) -> Vec<String> {
         sim.leadership().downtime_us == 0
     };
     let failure = |faults: &Vec<String>| format!("{deployment}: still leads after “{}”", faults[0]);
-    fault_sets.iter().filter(|faults| still_leads(faults)).map(failure).collect()
+    share(deployment.entry, fault_sets, 4)
+        .iter()
+        .filter(|faults| still_leads(faults))
+        .map(failure)
+        .collect()
 }
 
 /// The other servers crash one by one. There is a leader exactly as long as writes commit.
@@ -187,7 +193,7 @@ fn check_quorum(deployment: &Deployment) -> Vec<String> {
 #[test]
 fn metrics_hold_under_every_fault() {
     assert_all_deployments(|deployment| {
-        let faults = faults(&mut deployment.warm_up());
+        let faults = sampled_faults(deployment);
         let under_faults = faults.iter().flat_map(|item| check_fault(deployment, item)).collect();
         [under_faults, check_unreachable_leader(deployment), check_quorum(deployment)].concat()
     });

@@ -11,7 +11,7 @@ use scene::{Actor, ActorId, Group};
 use view_model::{Leadership, Metrics, RequestEvent};
 
 use super::faults::{faults, menu_items};
-use crate::harness::{Deployment, MS, SECOND, Sim, assert_all_systems, group_of, scripted};
+use crate::harness::{Deployment, MS, SECOND, Sim, assert_all_systems, group_of, scripted, share};
 
 /// The interval between two writes of a client.
 const SLICE_US: u64 = 200 * MS;
@@ -288,7 +288,7 @@ fn check_case(deployment: &Deployment, case: &Case) -> Option<Vec<String>> {
 fn metrics_match_what_clients_observed() {
     assert_all_systems(|entry| {
         let check_deployment = |deployment: &Deployment| -> Vec<String> {
-            let cases = cases(&mut deployment.warm_up());
+            let cases = share(entry, cases(&mut deployment.warm_up()), 8);
             let played: Vec<_> =
                 cases.iter().filter_map(|case| check_case(deployment, case)).collect();
             assert!(8 * cases.len() < 10 * played.len(), "{deployment} refuses many faults");

@@ -189,14 +189,18 @@ fn check_paths(entry: &'static SystemEntry, paths: &[InputPath]) -> Vec<String> 
     let Deployment { run, .. } = Deployment::baseline(entry);
     let mut sim = Deployment::baseline(entry).warm_up();
     let (at_us, mut failures, mut compared) = (sim.now(), Vec::new(), 0);
-    for Case { pasted, plain, may_be_refused } in all_cases(entry.name, &mut sim) {
+    for (index, case) in all_cases(entry.name, &mut sim).into_iter().enumerate() {
+        let Case { pasted, plain, may_be_refused } = case;
         // Some examples are impossible at this moment, such as `release`.
         let Ok(expected) = digest(&run, at_us, &plain, InputPath::Inject) else { continue };
         compared += 1;
-        let scripted = digest(&run, at_us, &plain, InputPath::File);
-        for &path in paths {
+        for &path in test_tier::share(paths, PATHS.len(), index) {
             let is_script = matches!(path, InputPath::File | InputPath::Link | InputPath::Saved);
-            let expected = if is_script { scripted.clone() } else { Ok(expected.clone()) };
+            let expected = if is_script {
+                digest(&run, at_us, &plain, InputPath::File)
+            } else {
+                Ok(expected.clone())
+            };
             let result = digest(&run, at_us, std::slice::from_ref(&pasted), path);
             if result != expected
                 && !(may_be_refused && result.as_ref().is_err_and(|it| !it.is_empty()))
@@ -216,11 +220,11 @@ fn pasted_commands_keep_digest() {
 
 #[test]
 fn detects_input_path_that_drops_line_breaks() {
-    assert_all_systems(|entry| {
-        let is_silent = |problem: &String| problem.contains("gives Ok");
-        let is_found = check_paths(entry, &[InputPath::Lossy]).iter().any(is_silent);
-        Vec::from_iter((!is_found).then(|| format!("{}: the control passes", entry.name)))
-    });
+    for entry in test_tier::share(synod_catalog::SYSTEMS, test_tier::ONE, 0) {
+        let problems = check_paths(entry, &[InputPath::Lossy]);
+        let is_found = problems.iter().any(|problem| problem.contains("gives Ok"));
+        assert!(is_found, "{}: the control passes", entry.name);
+    }
 }
 
 /// Parses a file with these actions, one per second from 3 s on.

@@ -4,7 +4,7 @@
 use playback::RunEdit;
 use scene::{Actor, Group};
 
-use super::faults::{MenuItem, faults};
+use super::faults::{MenuItem, sampled_faults};
 use crate::harness::{
     Deployment, MS, SECOND, Sim, assert_all_deployments, assert_all_systems, group_of, scripted,
 };
@@ -113,7 +113,7 @@ fn check_reconfiguration(deployment: &Deployment) -> Option<String> {
 fn reachable_quorum_serves_clients() {
     assert_all_systems(|it| Vec::from_iter(check_reconfiguration(&Deployment::baseline(it))));
     assert_all_deployments(|deployment| {
-        let faults = faults(&mut deployment.warm_up());
+        let faults = sampled_faults(deployment);
         let failures = faults.iter().filter_map(|item| check_fault(deployment, item));
         failures.chain(check_minority(deployment)).chain(check_restart(deployment)).collect()
     });

@@ -10,7 +10,7 @@ use synod_catalog::SYSTEMS;
 use view_model::{Pseudocode, StepInput};
 
 use super::diagrams::diagram;
-use crate::harness::{MS, SECOND, Sim, assert_all_systems, scenario, scripted};
+use crate::harness::{MS, SECOND, Sim, assert_all_systems, scenario, scripted, share};
 
 /// What is wrong with the rule of a note.
 fn defect(rule: Option<&Pseudocode>) -> Option<String> {
@@ -119,10 +119,10 @@ fn rules_cover_notes_and_bugs() {
 fn every_note_has_filled_rule() {
     assert_all_systems(|entry| {
         let mut failures = Vec::new();
-        for slug in entry.scenarios.iter().map(|it| it.slug) {
+        for slug in share(entry, entry.scenarios.iter().map(|it| it.slug), 3) {
             failures.extend(defects(&mut Sim::played(&scenario(slug)), slug));
         }
-        for seed in 1..=test_tier::pick(3, 100) {
+        for seed in 1..=test_tier::pick(1, 100) {
             let outcome = (entry.fuzz.expect("every system has a fuzzer").run)(seed, None);
             let mut sim = Sim::open(&outcome.run);
             sim.play(2_000, outcome.duration.0);
@@ -136,7 +136,7 @@ fn every_note_has_filled_rule() {
 fn no_event_is_its_own_cause() {
     assert_all_systems(|entry| {
         let mut failures = Vec::new();
-        for slug in entry.scenarios.iter().map(|it| it.slug) {
+        for slug in share(entry, entry.scenarios.iter().map(|it| it.slug), 4) {
             let diagram = diagram(&mut Sim::played(&scenario(slug)));
             for mark in diagram.marks.iter().rev().take(test_tier::pick(20, 500)) {
                 let Explanation { title, reasons, .. } = why(&diagram, mark.step, None);

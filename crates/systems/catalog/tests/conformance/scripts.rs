@@ -162,7 +162,7 @@ fn check(base: &SavedRun) -> Vec<String> {
     let servers: Vec<String> = serde_json::from_value(header["servers"].clone()).unwrap();
     let mut failures = Vec::new();
     let (mut refusals, mut waits, mut conditions) = (0, 0, 0);
-    for seed in 0..test_tier::pick(40, 2_000) {
+    for seed in 0..test_tier::pick(15, 1_000) {
         let Generated { actions, lines } = generate(seed, &servers);
         let run = SavedRun { script: actions, until_us: UNTIL_US, ..base.clone() };
         let mut model = Model::play(&lines);

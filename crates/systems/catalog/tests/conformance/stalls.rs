@@ -95,7 +95,8 @@ fn split_votes_not_blamed_on_faulty_server() {
         outcome.failure.as_ref().is_some_and(|it| it.invariant == PROGRESS)
             && faults.next_back().is_some_and(|it| it.starts_with("isolate"))
     };
-    let mut outcomes = (0..2_000).map(|seed| (fuzzer.run)(seed, Some("fixed-timeout")));
+    // The search starts at the first seed that ends in this way.
+    let mut outcomes = (110..2_000).map(|seed| (fuzzer.run)(seed, Some("fixed-timeout")));
     let outcome =
         outcomes.find(ends_in_isolation).expect("some run stalls with an isolated server");
     assert!(stall(&outcome.run).is_some_and(|it| !it.is_expected));

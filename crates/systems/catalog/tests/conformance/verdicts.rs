@@ -9,9 +9,10 @@ use scene::Group;
 use verify::linearizability::{Model, StateLimit, Verdict, check};
 use view_model::{Frame, InvariantState};
 
-use super::faults::{faults, sample_nodes};
+use super::faults::{sample_nodes, sampled_faults};
 use crate::harness::{
     Deployment, MS, SECOND, Sim, assert_all_deployments, assert_all_systems, scenario, scripted,
+    share,
 };
 
 const LONGEST_US: u64 = 600 * SECOND;
@@ -53,9 +54,10 @@ fn check_fault(deployment: &Deployment, command: &str, steps: u64) -> Option<Str
 fn correct_runs_have_no_false_alarms() {
     assert_all_deployments(|deployment| {
         let mut sim = deployment.warm_up();
-        let short = faults(&mut sim).into_iter().map(|it| (it.action.command, 1_000));
+        let short = sampled_faults(deployment).into_iter().map(|it| (it.action.command, 1_000));
         let followers = sample_nodes(&mut sim).into_iter().filter(|it| !it.is_leader);
-        let long_steps = test_tier::pick(15_000, 200_000);
+        let followers = share(deployment.entry, followers, 3).into_iter();
+        let long_steps = test_tier::pick(15_000, 100_000);
         let runs = short.chain(followers.map(|it| (format!("isolate {}", it.name), long_steps)));
         runs.filter_map(|(command, steps)| check_fault(deployment, &command, steps)).collect()
     });

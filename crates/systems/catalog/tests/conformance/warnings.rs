@@ -129,13 +129,14 @@ fn candidates(setting: &SettingForm) -> Vec<String> {
     }
 }
 
-/// The digest and the metrics after each kind of node has crashed and restarted.
-fn outcome(deployment: &Deployment) -> (String, Metrics) {
+/// The digest and the metrics after each kind of node has crashed and restarted, with this
+/// many steps after each fault.
+fn outcome(deployment: &Deployment, steps: u64) -> (String, Metrics) {
     let mut sim = deployment.warm_up();
     for node in sample_nodes(&mut sim) {
         for verb in ["crash", "restart"] {
             sim.intervene(&format!("{verb} {}", node.name));
-            sim.play(sim.steps() + test_tier::pick(1_500, 20_000), sim.now() + 150 * SECOND);
+            sim.play(sim.steps() + steps, sim.now() + 150 * SECOND);
             sim.run_for(MS);
         }
     }
@@ -170,8 +171,9 @@ fn check_unused_settings(entry: &'static SystemEntry) -> Vec<String> {
         if keys.is_empty() || !(checked_keys.insert(keys) || test_tier::is_long()) {
             continue;
         }
-        let expected = outcome(&deployment);
-        let changed = runs.iter().flatten().filter(|it| outcome(it) != expected);
+        let steps = test_tier::pick(400, 5_000);
+        let expected = outcome(&deployment, steps);
+        let changed = runs.iter().flatten().filter(|it| outcome(it, steps) != expected);
         failures.extend(changed.map(|it| format!("{it}: differs from {deployment}")));
     }
     failures
@@ -197,7 +199,7 @@ fn used_settings_change_the_run() {
         let baseline = Deployment::baseline(entry).with(other, needed);
         let changed = baseline.with(key, value);
         assert_eq!(warnings(&changed.run), []);
-        assert!(outcome(&baseline) != outcome(&changed), "{changed}");
+        assert!(outcome(&baseline, 1_500) != outcome(&changed, 1_500), "{changed}");
     }
 }
 

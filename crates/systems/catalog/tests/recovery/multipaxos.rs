@@ -12,7 +12,7 @@ fn servers(run: &FuzzRun) -> impl Iterator<Item = &Server> {
 
 #[test]
 fn clients_finish_and_replicas_converge() {
-    let (seeds, mut executed) = (test_tier::pick(60, 1_000), 0);
+    let (seeds, mut executed) = (test_tier::pick(20, 1_000), 0);
     fuzz("multipaxos", &MultiPaxos, 0..seeds, |mut run| {
         for client in run.clients() {
             run.eventually("a client finishes its request", 10, |run| {

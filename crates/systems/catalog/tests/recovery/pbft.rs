@@ -10,7 +10,7 @@ type Output = pbft::Output<Store>;
 
 #[test]
 fn every_request_completes() {
-    let (seeds, mut completed) = (test_tier::pick(30, 500), 0);
+    let (seeds, mut completed) = (test_tier::pick(10, 500), 0);
     fuzz("pbft", &Pbft, 0..seeds, |mut run| {
         for client in run.clients() {
             run.eventually("a client gets its reply", 600, |run| {

@@ -8,8 +8,9 @@ use verify::NamedSystem;
 
 use super::{fuzz, missed_goals};
 
-/// The first seed in which an election needs the vote of a non-voter.
-const RARE_SEED: u64 = 496;
+/// Seeds that together reach every case and goal. In the last, an election needs the vote of a
+/// non-voter.
+const SEEDS: [u64; 7] = [0, 2, 16, 18, 51, 141, 496];
 
 /// A case without a coverage goal, recognised by a protocol event (a `Note`) and the settings.
 type Case = (&'static str, fn(&Note, &raft::Config) -> bool);
@@ -36,7 +37,8 @@ const CASES: [Case; 7] = [
 #[test]
 fn fuzzing_reaches_rare_cases() {
     let mut uncovered = CASES.to_vec();
-    let report = fuzz("raft", RaftKv::SYSTEM, (0..150).chain([RARE_SEED]), |run| {
+    let seeds = SEEDS.into_iter().chain(test_tier::pick(0..0, 0..150));
+    let report = fuzz("raft", RaftKv::SYSTEM, seeds, |run| {
         let config = &ClusterConfig::of(run.world().config()).store.raft;
         uncovered.retain(|(_, is_case)| !notes(&run.events).any(|(_, note)| is_case(note, config)));
     });

@@ -13,6 +13,9 @@ use super::{FuzzRun, all_equal, fuzz, missed_goals};
 /// The coverage goal that takes thousands of seeds.
 const RARE: &str = "back to election: stale leader epoch";
 
+/// Seeds that together reach every other goal, and a truncated log.
+const SEEDS: [u64; 6] = [0, 2, 22, 23, 28, 79];
+
 fn servers(run: &FuzzRun) -> impl Iterator<Item = &Server> {
     run.nodes().filter_map(Node::server)
 }
@@ -87,9 +90,10 @@ fn reads_are_monotonic(run: &FuzzRun) {
 
 #[test]
 fn fuzzing_reaches_rare_cases_and_converges() {
-    let seeds = test_tier::pick(80, 1_000);
+    let seeds = test_tier::pick(SEEDS.to_vec(), (0..1_000).collect());
+    let runs = seeds.len() as u64;
     let (mut transactions, mut epochs, mut has_truncated) = (0, 0, false);
-    let report = fuzz("zookeeper", &ZooKeeper, 0..seeds, |mut run| {
+    let report = fuzz("zookeeper", &ZooKeeper, seeds, |mut run| {
         assert_converges(&mut run);
         reads_are_monotonic(&run);
         transactions += creates_are_applied(&run) as u64;
@@ -97,8 +101,8 @@ fn fuzzing_reaches_rare_cases_and_converges() {
         has_truncated |= notes(&run.events)
             .any(|(_, note)| matches!(note, Note::Zab(zab::Note::Truncated { dropped: 1.., .. })));
     });
-    assert!(25 * seeds < transactions, "the runs applied only {transactions} transactions");
-    assert!(3 * seeds < epochs, "the runs had only {epochs} epochs");
+    assert!(25 * runs < transactions, "the runs applied only {transactions} transactions");
+    assert!(3 * runs < epochs, "the runs had only {epochs} epochs");
     assert!(has_truncated, "no server discarded a transaction");
     let missed = missed_goals(&report);
     assert!(missed.iter().all(|goal| *goal == RARE), "{missed:?}");

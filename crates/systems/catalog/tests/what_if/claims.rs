@@ -8,7 +8,7 @@ use view_model::{
 
 use super::truth::Replayed;
 use super::{Stop, slide};
-use crate::harness::{Sim, assert_all_systems, scenario};
+use crate::harness::{Sim, assert_all_systems, scenario, share};
 
 /// What is misleading in the stops of an outcome.
 pub(super) fn misleading(stops: &[Stop], outcome: &Outcome, run: &Replayed) -> Option<String> {
@@ -119,7 +119,7 @@ fn untold_finding(stops: &[Stop], outcome: &Outcome) -> Option<String> {
 fn summaries_of_all_scenarios_are_true() {
     assert_all_systems(|entry| {
         let mut failures = Vec::new();
-        for slug in entry.scenarios.iter().map(|named| named.slug) {
+        for slug in share(entry, entry.scenarios.iter().map(|named| named.slug), 3) {
             let saved = scenario(slug);
             let summary = Sim::played(&saved).0.summary();
             let text = summary.text().to_string();

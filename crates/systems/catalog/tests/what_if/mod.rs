@@ -129,7 +129,8 @@ fn page_up_retraces_stops() {
 #[test]
 fn undo_resumes_script_and_redo_suspends_it() {
     let run = scenario("introduction");
-    for number in 1..=run.script.iter().filter(|it| it.is_pause_point()).count() {
+    let pause_points = 1..=run.script.iter().filter(|it| it.is_pause_point()).count();
+    for number in test_tier::share(pause_points, 5, 0) {
         let mut sim = Sim::at_pause_point(&run, number);
         let scripted = sim.stop();
         sim.what_if("isolate s2");

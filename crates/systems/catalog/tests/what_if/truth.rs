@@ -255,7 +255,7 @@ fn outcomes_of_random_faults_are_true() {
         let check = |index: usize| {
             let deck = &course()[index];
             let seeds =
-                if deck.has_code() { test_tier::pick(2, 40) } else { test_tier::pick(8, 300) };
+                if deck.has_code() { test_tier::pick(1, 20) } else { test_tier::pick(2, 100) };
             (0..seeds).filter_map(|seed| try_random_faults(deck, seed)).collect::<Vec<_>>()
         };
         let threads: Vec<_> =

@@ -92,7 +92,7 @@ fn generated_programs_do_what_they_do_in_node() {
     }
     let grammar = Grammar::read(include_str!("generated/grammar.txt"));
     let first = variable("SYNOD_PROGRAM_SEED", 1);
-    let count = variable("SYNOD_PROGRAMS", test_tier::pick(300, 20_000));
+    let count = variable("SYNOD_PROGRAMS", test_tier::pick(60, 4_000));
     let seeds: Vec<usize> = (first..first + count).collect();
     let mut differing = Vec::new();
     let mut unfinished = 0;

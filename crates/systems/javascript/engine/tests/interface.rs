@@ -135,7 +135,7 @@ fn console_renders_values() {
 #[test]
 fn console_is_bounded() {
     let printed = lines(&on_start(
-        "for (let i = 0; i < 110; i++) console.log(['x'.repeat(1e6)].join(), Array(1e9));",
+        "const x = 'x'.repeat(1e6); for (let i = 0; i < 110; i++) console.log(x, Array(1e9));",
     ));
     assert_eq!(printed.len(), 101);
     assert_eq!(printed[0].chars().count(), 1000);

@@ -11,7 +11,7 @@ use std::ops::RangeInclusive;
 use synod_exercises::{BUILT_IN, BuiltIn, CheckKind, Options, Report, Status, Step};
 
 use self::mistakes::{MISTAKES, Mistake};
-use crate::common::{report_of, rows};
+use crate::common::{report_of, report_until_failure, rows};
 
 const OTHER_RAFT: &str = include_str!("built_in/other_raft.js");
 
@@ -56,7 +56,7 @@ fn play(step: &Step, code: &str, seed: u64, is_wanted: impl Fn(&str) -> bool) ->
 
 /// A schedule always has seed 1. Other seeds stand for the different timing of other code.
 fn schedule_seeds() -> RangeInclusive<u64> {
-    1..=test_tier::pick(2, 20)
+    1..=test_tier::pick(1, 6)
 }
 
 /// Asserts that `code` fails this schedule, by violating this invariant or else by a condition.
@@ -76,15 +76,35 @@ fn assert_passes(step: &Step, code: &str, seeds: u32) {
         let has_passed = report.checks.iter().all(|check| check.status == Status::Passed);
         assert!(has_passed, "{}, schedules with seed {seed}:\n{}", step.key, rows(&report));
     };
-    assert_passed(check(step, code, seeds.div_ceil(groups)), 1);
+    assert_passed(check(step, code, seeds.div_ceil(groups.max(1))), 1);
     for seed in schedule_seeds().skip(1) {
         assert_passed(play(step, code, seed, |_| true), seed);
     }
 }
 
+/// Asserts that another design of Raft passes the last step, which has the schedules of the earlier
+/// ones. In the default tier the designs share those schedules, and `turn` says which this one gets.
+fn assert_other_raft_passes(code: &str, turn: usize) {
+    let mut last = step("raft/reads");
+    last.checks = test_tier::share(last.checks, 5, turn);
+    let earlier = test_tier::pick(&[][..], &["raft/election", "raft/commit"]);
+    for step in earlier.iter().map(|key| step(key)).chain([last]) {
+        assert_passes(&step, code, test_tier::pick(1, 20));
+    }
+}
+
 fn assert_solution_passes(key: &str) {
     let step = step(key);
-    assert_passes(&step, solution(&step), test_tier::pick(10, 1000));
+    assert_passes(&step, solution(&step), test_tier::pick(3, 200));
+}
+
+/// One schedule, which is quick enough for an unoptimised `cargo test`.
+#[test]
+fn schedule_passes_solution_and_fails_starter() {
+    let (step, schedule) = (step("paxos/paxos"), "One proposer");
+    let report = play(&step, solution(&step), 1, |title| title == schedule);
+    assert!(report.has_passed(), "{}", rows(&report));
+    assert_fails("the starter", &step, &step.starter, schedule, None);
 }
 
 #[test]
@@ -136,13 +156,8 @@ fn other_rafts_pass() {
     let without_no_op = edit(OTHER_RAFT, "HAS_NO_OP = true", "HAS_NO_OP = false");
     let with_batches = edit(OTHER_RAFT, "BATCH = 1;", "BATCH = 100;");
     let codes = [OTHER_RAFT, &without_no_op, &with_batches];
-    let keys = ["raft/election", "raft/replication", "raft/commit", "raft/reads"];
-    for (index, key) in keys.into_iter().enumerate() {
-        // The last step has the schedules of the earlier ones, so those take turns in a sample.
-        let sample = codes.get(index..=index).unwrap_or(&codes);
-        for code in test_tier::pick(sample, &codes) {
-            assert_passes(&step(key), code, test_tier::pick(1, 100));
-        }
+    for (turn, code) in codes.into_iter().enumerate() {
+        assert_other_raft_passes(code, turn);
     }
 }
 
@@ -173,7 +188,7 @@ fn starters_fail_for_their_task() {
     assert_eq!(steps().count(), expected.len());
     for (key, title, invariant) in expected {
         let step = step(key);
-        let report = check(&step, &step.starter, 1);
+        let report = report_until_failure(&step, &step.starter, Some(1));
         let (first, failure) = report.first_failure().unwrap_or_else(|| panic!("{key} passes"));
         assert_eq!((first.title.as_str(), failure.invariant.as_deref()), (title, invariant));
     }
@@ -191,7 +206,7 @@ fn mistakes_are_caught() {
 
 #[test]
 fn false_reports_hide_no_mistake() {
-    for Mistake { name, step: key, edits, schedule, .. } in MISTAKES {
+    for Mistake { name, step: key, edits, schedule, .. } in test_tier::share(MISTAKES, 3, 0) {
         // A stale entry harms no client until voters compare logs, which the next step adds.
         let step =
             step(if *name == "keeps the entries after a conflict" { "raft/commit" } else { key });

@@ -2,7 +2,10 @@
 
 use playback::{Seek, Simulation, StopReason};
 use scene::Window;
-use synod_exercises::{CheckReport, Exercise, Failure, Options, Report, Status, Step, check, read};
+use synod_exercises::{
+    CheckReport, CheckRequest, Checker, Exercise, Failure, Options, Report, Status, Step, check,
+    read,
+};
 
 pub(crate) const FORMAT_1: &str = include_str!("fixtures/format-1.toml");
 
@@ -30,6 +33,20 @@ pub(crate) fn report_of(step: &Step, code: &str, options: Options) -> Report {
     javascript_model::install_engine(javascript_engine::execute);
     let report = check(step, &step.program(code), options).expect("the request is valid");
     report.checks.iter().filter_map(|it| it.status.failure()).for_each(assert_replays);
+    report
+}
+
+/// Like [`report_of`], but ends at the first failure, which is not shrunk.
+pub(crate) fn report_until_failure(step: &Step, code: &str, seeds: Option<u32>) -> Report {
+    javascript_model::install_engine(javascript_engine::execute);
+    let options = Options { seeds, shrink_steps: 0, ..Options::default() };
+    let request = CheckRequest { options, ..CheckRequest::new(step, &step.program(code)) };
+    let mut checker = Checker::new(request).expect("the request is valid");
+    while checker.report().first_failure().is_none() && checker.advance() {}
+    let report = checker.report().clone();
+    if let Some((_, failure)) = report.first_failure() {
+        assert_replays(failure);
+    }
     report
 }
 

@@ -1,8 +1,8 @@
 //! A failure leads to the step and the function with the bug, also in programs that are not ours.
 
-use synod_exercises::{BUILT_IN, BuiltIn, CheckRequest, Checker, Misstep, Options, Step, built_in};
+use synod_exercises::{BUILT_IN, BuiltIn, Misstep, Options, Step, built_in};
 
-use crate::common::report_of;
+use crate::common::{report_of, report_until_failure};
 
 const RAFT: &str = include_str!("built_in/programs/figure-2.js");
 const PAXOS: &str = include_str!("missteps/paxos.js");
@@ -78,24 +78,16 @@ fn step_for(program: &str) -> Step {
     built_in(exercise).expect("it is built in").step(step).expect("it has the step").clone()
 }
 
-/// The misstep of the first check that fails.
-fn first_misstep(step: &Step, code: &str) -> Option<Misstep> {
-    javascript_model::install_engine(javascript_engine::execute);
-    let options = Options { shrink_steps: 0, ..Options::default() };
-    let request = CheckRequest { options, ..CheckRequest::new(step, &step.program(code)) };
-    let mut checker = Checker::new(request).expect("the request is valid");
-    while checker.report().first_failure().is_none() && checker.advance() {}
-    checker.report().first_failure().expect("a check fails").1.misstep.clone()
-}
-
 #[test]
 fn misstep_is_in_the_function_with_the_bug() {
-    for Bug { name, program, edits, function } in BUGS {
+    for Bug { name, program, edits, function } in test_tier::share(BUGS, 3, 0) {
         let code = edits.iter().fold((*program).to_owned(), |code, (find, replace)| {
             assert_eq!(code.matches(find).count(), 1, "{name}: {find}");
             code.replace(find, replace)
         });
-        let misstep = first_misstep(&step_for(program), &code).unwrap_or_else(|| panic!("{name}"));
+        let report = report_until_failure(&step_for(program), &code, None);
+        let (_, failure) = report.first_failure().expect("a check fails");
+        let misstep = failure.misstep.as_ref().unwrap_or_else(|| panic!("{name}"));
         let path = &misstep.suspect.as_ref().expect("the code is plain").path;
         assert!(path.iter().any(|it| it.name == *function), "{name}: {misstep:#?}");
     }

@@ -3,7 +3,7 @@
 use run_format::Program;
 use synod_exercises::{Options, Report, Status, Step, check, read};
 
-use crate::common::{report_of, rows};
+use crate::common::{report_of, report_until_failure, rows};
 
 const ECHO: &str =
     "function onRequest(node, request) { node.reply(request, { echo: request.echo }); }";
@@ -25,10 +25,10 @@ fn has_passed(report: &Report) -> bool {
 fn assert_judges(name: &str, mistakes: &[(&str, &str, &str)]) {
     let text = |extension| file(&format!("{name}.{extension}")).expect("the fixture exists");
     let step = read(&text("toml"), &file).expect("the fixture is valid").steps.remove(0);
-    let report = report_of(&step, &text("js"), options(Some(3)));
+    let report = report_of(&step, &text("js"), options(Some(test_tier::pick(1, 3))));
     assert!(has_passed(&report), "{}", rows(&report));
-    assert!(report_of(&step, &step.starter, options(Some(1))).first_failure().is_some());
-    for (find, replace, invariant) in mistakes {
+    assert!(report_until_failure(&step, &step.starter, Some(1)).first_failure().is_some());
+    for (find, replace, invariant) in test_tier::share(mistakes, test_tier::ONE, 0) {
         let report = report_of(&step, &text("js").replacen(find, replace, 1), options(None));
         assert!(rows(&report).contains(&format!("violates {invariant}")), "{}", rows(&report));
     }

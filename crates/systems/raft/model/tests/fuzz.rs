@@ -24,7 +24,7 @@ fn replay(saved: &SavedRun) -> Run<Cluster> {
 
 #[test]
 fn fuzz_runs_replay_from_links() {
-    for seed in 0..SEEDS {
+    for seed in 0..test_tier::pick(12, SEEDS) {
         let outcome = (FUZZER.run)(seed, None);
         let replayed = replay(&outcome.run);
         assert_eq!(replayed.skipped(), &[], "seed {seed}");

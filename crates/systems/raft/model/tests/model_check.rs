@@ -98,7 +98,7 @@ fn violation(run: &SavedRun) -> Option<(String, u64)> {
 #[test]
 fn counterexamples_are_minimal_and_replay() {
     let slow = SLOW.iter().filter(|_| test_tier::is_long());
-    for (bug, invariant, minimal) in FAST.iter().chain(slow) {
+    for (bug, invariant, minimal) in test_tier::share(FAST.iter().chain(slow), 2, 0) {
         let (run, bounds) = with_bug(bug);
         let minimal = &minimal.concat();
         let nodes = if *bug == "votes-counted-twice" { NODES + 1 } else { NODES };
@@ -143,14 +143,16 @@ fn volatile_vote_elects_two_leaders() {
 
 #[test]
 fn random_walk_finds_deep_violation() {
-    let (run, bounds) = with_bug("truncate-always");
+    // Shrinking searches the neighbours of a run, which takes a minute for the longer counterexample.
+    let bug = test_tier::pick("half-quorum", "truncate-always");
+    let (run, bounds) = with_bug(bug);
     let each = [("election".to_owned(), 4), ("heartbeat".to_owned(), 4)];
     let timeouts = Timeouts::Each(each.to_vec());
     let bounds = Bounds { timeouts, crashes: 2, drops: 2, duplicates: 2, ..bounds };
     let walk = WalkConfig { seed: 1, walks: 5_000, steps: 300 };
     let found = (MODEL_CHECKER.walk)(&run, &bounds, walk).unwrap().expect("a walk finds it");
     let short = (MODEL_CHECKER.shrink)(&found.run).unwrap();
-    let (_, invariant, minimal) = FAST.iter().find(|(bug, ..)| *bug == "truncate-always").unwrap();
+    let (_, invariant, minimal) = FAST.iter().find(|(name, ..)| *name == bug).unwrap();
     assert_eq!((found.invariant, short.invariant), (*invariant, *invariant));
     let (before, after) = (found.run.interventions.len(), short.run.interventions.len());
     let minimum = minimal.concat().len();

@@ -56,7 +56,10 @@ fn random_command(sim: &mut Simulation, rng: &mut Rng) -> Option<String> {
 
 #[test]
 fn random_actions_are_safe_and_replay() {
-    let seeds = std::env::var("SEEDS").ok().and_then(|text| text.parse().ok()).unwrap_or(60);
+    let seeds = std::env::var("SEEDS")
+        .ok()
+        .and_then(|text| text.parse().ok())
+        .unwrap_or(test_tier::pick(15, 60));
     let mut verbs = std::collections::BTreeSet::new();
     for seed in 0..seeds {
         let run = SavedRun { seed, ..SavedRun::new("raft") };

@@ -13,13 +13,12 @@ use verify::RandomFaults;
 use crate::common::TestCluster;
 use crate::coverage::{CoverageCounts, Seed};
 
-const SEEDS: u64 = 500;
 const STEPS: u64 = 2_000;
 
 #[test]
 fn random_schedules_violate_nothing() {
     let mut goals = CoverageCounts::default();
-    for seed in 0..SEEDS {
+    for seed in 0..test_tier::pick(100, 500) {
         goals.add(walk(seed));
     }
     goals.assert_reached(&[

@@ -19,7 +19,8 @@ fn fenced_lock_passes_model_check() {
 #[test]
 fn counterexample_replays_as_violation() {
     let checker = ENTRY.model_check.unwrap();
-    for bug in ENTRY.bugs.iter().filter(|bug| bug.found_by_model_check) {
+    let bugs = ENTRY.bugs.iter().filter(|bug| bug.found_by_model_check);
+    for bug in test_tier::share(bugs, test_tier::ONE, 0) {
         let (run, bounds) = (checker.defaults)(Some(bug.name));
         let mut check = (checker.start)(&run, &bounds).unwrap();
         check.advance(u64::MAX);

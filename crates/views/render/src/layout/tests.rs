@@ -61,9 +61,9 @@ pub(crate) fn packet(from: ActorId, to: ActorId, tag: &str) -> Packet {
 }
 
 fn each_case(check: impl Fn(&Layout, &str)) {
-    for (width, height) in SIZES {
-        for servers in [1, 2, 3, 4, 5, 7, 9, 13] {
-            for clients in [0, 1, 2, 5] {
+    for (size, (width, height)) in SIZES.into_iter().enumerate() {
+        for (index, servers) in [1, 2, 3, 4, 5, 7, 9, 13].into_iter().enumerate() {
+            for clients in test_tier::share([0, 1, 2, 5], 4, size + index) {
                 let layout = arrange(&scene(servers, clients), width, height);
                 check(&layout, &format!("{servers}+{clients} on {width}x{height}"));
             }

@@ -11,8 +11,8 @@ use sequence_diagram::{Diagram, Export, Filter, Format, View};
 use view_model::Selection;
 
 use super::{SHORT_US, baseline, with_faults};
-use crate::conformance::faults::{faults, sample_nodes};
-use crate::harness::{Deployment, MS, SECOND, Sim, assert_all_systems};
+use crate::conformance::faults::sample_nodes;
+use crate::harness::{Deployment, MS, SECOND, Sim, assert_all_systems, share};
 
 const SHORT_STEPS: u64 = 4_000;
 /// The most steps from one checkpoint to the next, in a small cluster with a backlog.
@@ -136,26 +136,21 @@ fn confirmed_growth(start: &dyn Fn() -> Sim, operations: &[Operation]) -> Vec<St
     growing_operations(&mut start(), operations, 4 * SHORT_STEPS)
 }
 
-/// Faults of these kinds for each role. The long tier adds all faults of the menu.
-fn lasting_faults(deployment: &Deployment, kinds: &[&str]) -> Vec<String> {
-    let mut sim = deployment.warm_up();
-    let nodes = sample_nodes(&mut sim);
-    let mut all: Vec<String> =
-        nodes.iter().flat_map(|node| kinds.iter().map(|it| it.replace('_', &node.name))).collect();
-    if test_tier::is_long() {
-        all.extend(faults(&mut sim).into_iter().map(|item| item.action.command));
-    }
-    all
+/// Each fault that causes a backlog, for each role.
+fn backlog_faults(deployment: &Deployment) -> Vec<String> {
+    let nodes = sample_nodes(&mut deployment.warm_up());
+    let for_each_role = |fault: &str| -> Vec<String> {
+        nodes.iter().map(|node| fault.replace('_', &node.name)).collect()
+    };
+    BACKLOG_FAULTS.into_iter().flat_map(for_each_role).collect()
 }
 
 #[test]
 fn frame_size_stays_bounded() {
     assert_all_systems(|entry| {
         let mut failures = Vec::new();
-        for (index, deployment) in Deployment::all(entry).iter().enumerate() {
-            let all = BACKLOG_FAULTS.len();
-            let kinds = test_tier::pick(if index == 0 { 3 } else { 1 }, all);
-            for fault in lasting_faults(deployment, &BACKLOG_FAULTS[..kinds]) {
+        for deployment in &share(entry, Deployment::all(entry), test_tier::ONE) {
+            for fault in share(entry, backlog_faults(deployment), test_tier::ONE) {
                 let growth = confirmed_growth(&|| with_faults(deployment, &[&fault]), &OPERATIONS);
                 failures.extend(growth.iter().map(|it| format!("{deployment}, “{fault}”, {it}")));
             }

@@ -62,7 +62,7 @@ fn assert_only_listed_mutants_survive(key: &str) {
     let is_tried = |it: &&Mutant| test_tier::is_long() || !listed.contains(it.name.as_str());
     let mut wrong = Vec::new();
     let mut by_random_runs = 0;
-    for Mutant { name, code } in mutants.iter().filter(is_tried).step_by(test_tier::pick(20, 1)) {
+    for Mutant { name, code } in mutants.iter().filter(is_tried).step_by(test_tier::pick(40, 1)) {
         let failure = first_failure(&mut step, code);
         by_random_runs += u32::from(failure.as_ref().is_some_and(|it| it.seed.is_some()));
         match (failure, listed.contains(name.as_str())) {

@@ -1,7 +1,9 @@
 //! Programs that share no code with the reference solutions: every correct design passes, and a bug
 //! fails the schedule that is meant for it. The programs are model-written.
 
-use super::{assert_fails, assert_passes, edit, step, without_log_invariants};
+use super::{
+    assert_fails, assert_other_raft_passes, assert_passes, edit, step, without_log_invariants,
+};
 
 const FIGURE_2: &str = include_str!("programs/figure-2.js");
 const PRE_VOTE: &str = include_str!("programs/pre-vote.js");
@@ -19,32 +21,24 @@ fn edits(code: &str, edits: Edits<'_>) -> String {
     edits.iter().fold(code.to_owned(), |code, (find, replace)| edit(&code, find, replace))
 }
 
-/// The later steps have the schedules of the earlier ones.
-fn assert_raft_passes(code: &str) {
-    for key in test_tier::pick(&["raft/reads"][..], &["raft/election", "raft/commit", "raft/reads"])
-    {
-        assert_passes(&step(key), code, test_tier::pick(2, 100));
-    }
-}
-
 #[test]
 fn pre_vote_passes() {
-    assert_raft_passes(PRE_VOTE);
+    assert_other_raft_passes(PRE_VOTE, 3);
 }
 
 #[test]
 fn leader_stickiness_passes() {
-    assert_raft_passes(STICKY);
+    assert_other_raft_passes(STICKY, 4);
 }
 
 #[test]
 fn ticker_passes() {
-    assert_raft_passes(TICKER);
+    assert_other_raft_passes(TICKER, 5);
 }
 
 #[test]
 fn ticker_with_pre_vote_and_check_quorum_passes() {
-    assert_raft_passes(COUNTING_TICKS);
+    assert_other_raft_passes(COUNTING_TICKS, 6);
 }
 
 #[test]
@@ -58,19 +52,21 @@ fn set_timeout_passes() {
             (" || node.now() < deadline", ""),
         ],
     );
-    assert_raft_passes(&code.replace(r#"node.setTimer("tick", 10);"#, ""));
+    assert_other_raft_passes(&code.replace(r#"node.setTimer("tick", 10);"#, ""), 7);
 }
 
 #[test]
 fn snapshots_pass() {
-    assert_raft_passes(&edit(SNAPSHOTS, "snap.index >= 8", "snap.index >= 2"));
-    assert_passes(&step("raft/commit"), SNAPSHOTS, test_tier::pick(2, 100));
+    assert_other_raft_passes(&edit(SNAPSHOTS, "snap.index >= 8", "snap.index >= 2"), 8);
+    assert_other_raft_passes(SNAPSHOTS, 9);
 }
 
 #[test]
 fn reported_placeholder_entry_passes() {
     let code = edit(FIGURE_2, "log, commitIndex }", "log: [{ term: 0 }, ...log], commitIndex }");
-    assert_passes(&step("raft/commit"), &code, test_tier::pick(2, 100));
+    let mut step = step("raft/commit");
+    step.checks = test_tier::share(step.checks, 5, 0);
+    assert_passes(&step, &code, test_tier::pick(1, 100));
 }
 
 #[test]
@@ -81,13 +77,13 @@ fn other_ballot_numbers_pass() {
         "(round + 1) * node.all.length - 1 - node.all.indexOf(node.id)",
     ] {
         let code = edit(&dense, "round * 10 + node.all.indexOf(node.id) + 1", ballot);
-        assert_passes(&step("paxos/paxos"), &code, test_tier::pick(2, 100));
+        assert_passes(&step("paxos/paxos"), &code, test_tier::pick(1, 100));
     }
 }
 
 #[test]
 fn other_broadcast_passes() {
-    assert_passes(&step("broadcast/broadcast"), BROADCAST, test_tier::pick(2, 100));
+    assert_passes(&step("broadcast/broadcast"), BROADCAST, test_tier::pick(1, 100));
 }
 
 #[test]

@@ -4,7 +4,7 @@
 use synod_exercises::{CheckKind, Failure, Options, Report, Status, Step};
 
 use super::{check, edit, step};
-use crate::common::{read_alone, report_of, rows};
+use crate::common::{read_alone, report_of, report_until_failure, rows};
 
 const PAXOS: &str = include_str!("programs/rounds-paxos.js");
 const RAFT: &str = include_str!("programs/class-raft.js");
@@ -25,9 +25,11 @@ fn write_back() -> Step {
     synod_exercises::read(REPLICATION, &file).expect("the exercise is valid").steps.remove(0)
 }
 
-/// Runs the whole search of a step, which ends at its first failure.
-fn search(step: Step, code: &str, shrink_steps: u64) -> Report {
-    report_of(&only_search(step), code, Options { shrink_steps, ..Options::default() })
+/// Runs the search of a step, which ends at its first failure. The long tier runs all of it, and the
+/// default tier starts at the seed that finds the bug.
+fn search(step: Step, code: &str, finding_seed: u64, shrink_steps: u64) -> Report {
+    let first_seed = test_tier::pick(finding_seed, 1);
+    report_of(&only_search(step), code, Options { first_seed, shrink_steps, ..Options::default() })
 }
 
 #[track_caller]
@@ -68,9 +70,9 @@ fn ballots_from_the_clock_pass() {
 #[test]
 fn ignored_zero_fails_and_shrinks() {
     let code = edit(PAXOS, "if (m.accepted &&", "if (m.accepted?.value &&");
-    let report = search(step("paxos/paxos"), &code, Options::default().shrink_steps);
+    let report = search(step("paxos/paxos"), &code, 12, Options::default().shrink_steps);
     let failure = violation(&report, "Agreement");
-    let found = violation(&search(step("paxos/paxos"), &code, 0), "Agreement");
+    let found = violation(&search(step("paxos/paxos"), &code, 12, 0), "Agreement");
     assert!(failure.steps < found.steps, "{} of {} steps", failure.steps, found.steps);
     let misstep = failure.misstep.expect("a rule of Paxos is broken");
     assert!(misstep.mistake.contains("a majority had accepted 0"), "{}", misstep.mistake);
@@ -89,7 +91,7 @@ fn ballots_compared_as_text_stall() {
     ]
     .iter()
     .fold(PAXOS.to_owned(), |code, (find, replace)| edit(&code, find, replace));
-    let failure = violation(&search(step("paxos/paxos"), &code, 0), "Termination");
+    let failure = violation(&search(step("paxos/paxos"), &code, 1, 0), "Termination");
     assert!(failure.explanation.contains(" waits for a “propose”"), "{}", failure.explanation);
 }
 
@@ -97,13 +99,13 @@ fn ballots_compared_as_text_stall() {
 fn committed_stale_tail_fails() {
     let code = edit(RAFT, "prevLogIndex + 20", "prevLogIndex + 1");
     let code = edit(&code, "m.leaderCommit, lastNew", "m.leaderCommit, this.log.length");
-    violation(&search(step("raft/commit"), &code, 0), "State Machine Safety");
+    violation(&search(step("raft/commit"), &code, 2, 0), "State Machine Safety");
 }
 
 #[test]
 fn two_writes_with_one_tag_fail() {
     let code = edit(ABD, "node.id, boot, ++serial]", "node.id, 0, 0]");
-    violation(&search(write_back(), &code, 0), "Linearizability");
+    violation(&search(write_back(), &code, 114, 0), "Linearizability");
 }
 
 /// A step with a search, whose only other check is a group with these fields.
@@ -192,10 +194,10 @@ fn hint_is_a_question_about_the_first_wrong_step() {
         ("raft/commit", edit(RAFT, "this.commitIndex = 0;", "this.commitIndex = this.log.length;")),
         ("raft/reads", edit(RAFT, "round: ++this.round", "round: this.round++")),
     ];
-    for (key, code) in cases {
+    for (key, code) in test_tier::share(cases, 2, 0) {
         let mut step = step(key);
         step.checks.retain(|check| check.seeds().is_none());
-        let report = check(&step, &code, 1);
+        let report = report_until_failure(&step, &code, Some(1));
         let (first, failure) = report.first_failure().expect("the schedules find this bug");
         assert_eq!(Some(&first.hint), failure.misstep.as_ref().map(|it| &it.question), "{key}");
     }

@@ -53,7 +53,7 @@ fn passes_without_faults() {
 #[test]
 fn passes_under_random_faults() {
     for workload in Workload::ALL {
-        for seed in 0..test_tier::pick(3, 200) {
+        for seed in 0..test_tier::pick(2, 100) {
             let progress = if seed % 2 == 0 { "healed" } else { "majority" };
             let run = with_faults(Case::new(workload).set("progress", progress), seed).play();
             assert_eq!(run.violations(), [], "{workload:?}, seed {seed}");

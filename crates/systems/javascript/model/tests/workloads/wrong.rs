@@ -23,8 +23,10 @@ fn idle_or_failing_node_passes_no_workload() {
         let liveness = ["Leader Elected: ", "Termination: ", "Availability: "];
         let errors = [11, 13, 20, 22].map(|code| format!("{{ type: 'error', code: {code} }}"));
         let failing = errors.iter().map(|error| replying(workload, error));
-        for case in failing.chain([Case::new(workload).code("function onStart() {}")]) {
-            for (servers, clients) in [("1", "4"), ("3", "2"), ("9", "1")] {
+        let cases = failing.chain([Case::new(workload).code("function onStart() {}")]);
+        for (turn, case) in cases.enumerate() {
+            let sizes = [("1", "4"), ("3", "2"), ("9", "1")];
+            for (servers, clients) in test_tier::share(sizes, 3, turn) {
                 let verdict =
                     case.clone().set("servers", servers).set("clients", clients).verdict();
                 let is_found = liveness.iter().any(|name| verdict.starts_with(name));

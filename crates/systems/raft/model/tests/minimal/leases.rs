@@ -55,7 +55,7 @@ fn stale_lease_script_is_minimal() {
     let spec = ENTRY.bugs.iter().find(|spec| spec.name == BUG).unwrap();
     assert_eq!(spec.violates, [INVARIANT]);
     assert_eq!(first_violation(&run()).as_deref(), Some(INVARIANT));
-    for (index, (_, command)) in INTERVENTIONS.iter().enumerate() {
+    for (index, (_, command)) in test_tier::share(INTERVENTIONS.iter().enumerate(), 8, 1) {
         let mut shorter = run();
         shorter.interventions.remove(index);
         assert_ne!(first_violation(&shorter).as_deref(), Some(INVARIANT), "without {command}");

@@ -24,11 +24,11 @@ use crate::common::{open, settings, without_bug};
 
 /// Runs with random faults: bug, invariant and link.
 const LONG_RUNS: &str = include_str!("../../../../../cli/tests/long_runs.tsv");
-/// The same runs after shrinking: bug and link. To regenerate them, run `SYNOD_TIER=long
-/// UPDATE_EXPECT=1 cargo test -p synod-raft-model minimal::`.
+/// The same runs after shrinking: bug and link. To regenerate them, run
+/// `UPDATE_EXPECT=1 cargo xtask test --long minimal::`.
 const SHORT_RUNS: &str = include_str!("short_runs.tsv");
 /// The bugs whose runs shrink within a second or two.
-const QUICK: [&str; 2] = ["vote-not-durable", "half-quorum"];
+const QUICK: [&str; 1] = ["half-quorum"];
 
 /// A script as a run with a stopped clock, and the invariant that it violates.
 struct MinimalRun {

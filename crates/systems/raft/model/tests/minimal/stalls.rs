@@ -57,7 +57,9 @@ impl StallScript {
 
 #[test]
 fn stall_scripts_are_minimal() {
-    for stall in SCRIPTS {
+    // The default tier has the script with two faults. Each bug's stall is also checked with its
+    // report in `crates/cli/tests/bugs`.
+    for stall in test_tier::share(SCRIPTS, test_tier::ONE, 1) {
         let (run, bug) = (stall.run(), stall.bug);
         let spec = ENTRY.bugs.iter().find(|spec| spec.name == bug).unwrap();
         assert_eq!(spec.violates, [PROGRESS], "{bug}");
