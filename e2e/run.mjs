@@ -1,7 +1,7 @@
 // Runs every file in tests/, or those named on the command line.
 //
-// The files `page-*` run in batches. A batch has one process, one browser and the same pages, which saves starting
-// those for each file. Every other file has a process of its own. Several processes run at a time.
+// Most files run in batches. A batch has one process, one browser and the same pages, which saves starting those for
+// each file. Several processes run at a time.
 
 import { spawn } from "node:child_process";
 import { readdirSync } from "node:fs";
@@ -10,11 +10,11 @@ import { createInterface } from "node:readline";
 import { fileURLToPath } from "node:url";
 import { pick } from "./lib/tier.mjs";
 
-/** After this time a process counts as hung. The random walk of the long tier can take 20 minutes. */
+/** After this time a process counts as hung. */
 const TIMEOUT_MS = pick(20, 60) * 60_000;
-/** The long tier reuses no page, and some of its files take many minutes. */
-const BATCH_SIZE = pick(12, 1);
 const PROCESSES = Math.min(availableParallelism(), 4);
+/** These files reuse few pages, and have a process each. They run last, and the shortest at the end, to even out the batches. */
+const ALONE = ["site", "parts", "random-walk", "webkit", "firefox", "offline", "hosts"].map((name) => `${name}.test.mjs`);
 
 const folder = new URL("tests/", import.meta.url);
 const named = process.argv.slice(2);
@@ -32,10 +32,11 @@ if (files.length === 0) {
  * @returns {string[][]}
  */
 function batches() {
-  const pageFiles = files.filter((name) => name.startsWith("page-"));
-  const count = Math.min(pageFiles.length, Math.max(PROCESSES, Math.ceil(pageFiles.length / BATCH_SIZE)));
-  const dealt = Array.from({ length: count }, (_, batch) => pageFiles.filter((_, index) => index % count === batch));
-  return [...dealt, ...files.filter((name) => !pageFiles.includes(name)).map((name) => [name])];
+  const batched = files.filter((name) => !ALONE.includes(name));
+  // The long tier reuses no page, and some of its files take many minutes.
+  const count = Math.min(batched.length, pick(PROCESSES, Infinity));
+  const dealt = Array.from({ length: count }, (_, batch) => batched.filter((_, index) => index % count === batch));
+  return [...dealt, ...ALONE.filter((name) => files.includes(name)).map((name) => [name])];
 }
 
 /**

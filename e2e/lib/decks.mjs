@@ -43,3 +43,18 @@ export async function walk(page, visit) {
   }
   return stops;
 }
+
+/**
+ * Begins to print, and waits for the handout. A page that has yet to download the handout prints a second time.
+ * @param {import("playwright-core").Page} page
+ */
+export async function showHandout(page) {
+  const send = (name) => page.evaluate((name) => dispatchEvent(new Event(name)) && window.synod.settled(), name);
+  await send("beforeprint");
+  if ((await page.locator(".handout").count()) === 0) {
+    await send("afterprint");
+    await page.waitForFunction(() => !window.pendingDownloads);
+    await send("beforeprint");
+  }
+  await page.waitForSelector(".handout", { state: "attached" });
+}

@@ -2,8 +2,23 @@
 //
 // A transparent document is styled, laid out and clicked like any other, and its canvases are drawn.
 
+import { pick } from "./tier.mjs";
+
+/**
+ * From its next load on, a page of the default tier is painted only for a screenshot, or by `whilePainted`.
+ * @param {import("playwright-core").Page} page
+ */
+export async function paintOnDemand(page) {
+  if (pick(false, true)) {
+    return;
+  }
+  await page.addInitScript(stopPainting);
+  const screenshot = page.screenshot.bind(page);
+  page.screenshot = (options) => whilePainted(page, () => screenshot(options));
+}
+
 /** An init script that makes the document transparent, and defines `window.transparency`, the style sheet that does so. */
-export function stopPainting() {
+function stopPainting() {
   window.transparency = new CSSStyleSheet();
   window.transparency.replaceSync("html { opacity: 0 }");
   document.adoptedStyleSheets.push(window.transparency);

@@ -35,6 +35,8 @@ export async function holdFrames() {
   window.releaseFrames = () => {
     Object.assign(window, { requestAnimationFrame, cancelAnimationFrame, releaseFrames: undefined });
     window.passFrame();
+    // A page with another function than at its start is not used again.
+    delete window.passFrame;
   };
   // A frame may be requested already.
   await new Promise((resolve) => requestAnimationFrame(resolve));

@@ -13,11 +13,10 @@ import { ACTIONS, press } from "./random-walk/actions.mjs";
 import { AREAS } from "./random-walk/areas.mjs";
 import { installProbe } from "./random-walk/probe.mjs";
 import { Random } from "./random-walk/random.mjs";
-import { isReady, screenshot } from "./synod.mjs";
+import { isReady, saveScreenshot } from "./synod.mjs";
 import { installTranslator } from "./translator.mjs";
 import { TIMEOUT_MS } from "./wait.mjs";
 
-const VISIT_ACTIONS = 400;
 const EPISODE_ACTIONS = 20;
 /** The share of a visit's actions that an area gets before an episode may wander away from it. */
 const SHARE_MIN = 0.04;
@@ -29,26 +28,22 @@ const SELECTORS = Object.fromEntries(Object.entries(AREAS).map(([area, { selecto
 const noCoverage = () => Object.fromEntries(Object.keys(AREAS).map((area) => [area, 0]));
 
 /**
- * Makes this many actions. Throws on a panic, on a complaint in the console, and if the page does not respond.
+ * Makes one visit with this many actions. Throws on a panic, on a complaint in the console, and if the page does not
+ * respond. If the seed is odd, all text is rewritten after each action.
  * @param {Awaited<ReturnType<typeof import("./synod.mjs").start>>} synod
- * @param {{ seed: number, actions: number, isTranslated?: boolean }} options
+ * @param {{ seed: number, actions: number }} options
  * @returns {Promise<Coverage>}
  */
-export async function randomWalk(synod, { seed, actions, isTranslated = false }) {
-  const coverage = noCoverage();
-  for (let index = 0; index * VISIT_ACTIONS < actions; index += 1) {
-    const prepare = async (page) => {
-      await confine(page, synod.server.url);
-      if (isTranslated) {
-        await page.addInitScript(installTranslator, "mixed");
-      }
-    };
-    const page = await synod.openPage({ settles: false, prepare });
-    const visit = new Visit(page, seed + index, Math.min(VISIT_ACTIONS, actions - index * VISIT_ACTIONS));
-    await visit.run();
-    Object.keys(coverage).forEach((area) => (coverage[area] += visit.coverage[area]));
-  }
-  return coverage;
+export async function randomVisit(synod, { seed, actions }) {
+  const prepare = async (page) => {
+    await confine(page, synod.server.url);
+    if (seed % 2 === 1) {
+      await page.addInitScript(installTranslator, "mixed");
+    }
+  };
+  const visit = new Visit(await synod.openPage({ settles: false, prepare }), seed, actions);
+  await visit.run();
+  return visit.coverage;
 }
 
 /**
@@ -101,7 +96,7 @@ class Visit {
       }
       await this.page.done();
     } catch (error) {
-      const picture = await screenshot(this.page, `random-walk-${this.#seed}`).catch(() => "none");
+      const picture = await inTime(saveScreenshot(this.page, `random-walk-${this.#seed}`)).catch(() => "none");
       await this.page.abandon();
       const actions = this.#actions.map((action, index) => `${index + 1}. ${action}`);
       const repeat = `To repeat it, set SYNOD_WALK_SEED=${this.#seed} SYNOD_WALK_ACTIONS=${actions.length}`;

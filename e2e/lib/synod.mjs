@@ -14,8 +14,8 @@ import { fileURLToPath } from "node:url";
 import assert from "node:assert/strict";
 import { launch } from "./browser.mjs";
 import { skippableClock } from "./clock.mjs";
-import { stopPainting, whilePainted } from "./paint.mjs";
-import { IdlePages, restart } from "./reuse.mjs";
+import { paintOnDemand, whilePainted } from "./paint.mjs";
+import { IdlePages, restart, trackBuiltIns } from "./reuse.mjs";
 import { serve } from "./server.mjs";
 import { pick } from "./tier.mjs";
 import { TIMEOUT_MS, settleAfterInput, trackDownloads, trackSizes } from "./wait.mjs";
@@ -74,20 +74,20 @@ export async function start() {
  * With `home: true` the home page stays, which otherwise gives way to the player.
  * The visitor has chosen all controls, unless `isSimple` leaves the choice open as it is for a newcomer.
  * With `settles: false` keys and clicks do not wait for their effect.
- * A page that `isQuick`, as most are in the default tier, fetches only the parts that it needs, is not painted
- * (`paint.mjs`), and has a clock that can skip (`clock.mjs`). Without `prepare`, it may be reused (`reuse.mjs`).
+ * A page that `isQuick`, as most are in the default tier, fetches only the parts that it needs, and has a clock that
+ * can skip (`clock.mjs`). Without `prepare`, it may be reused (`reuse.mjs`).
+ * With `mayHaveRunCode: true` that can be a page which has the engine, and the consent to the code of other tests.
  */
 async function openPage({ browser, server, idle }, options = {}) {
   const { hash = "", size = SIZES.desktop, theme = "light", reducedMotion = false, touch = false } = options;
-  const { ready = true, home = false, settles = true, isSimple = false, prepare } = options;
+  const { ready = true, home = false, settles = true, isSimple = false, mayHaveRunCode = false, prepare } = options;
   const { isQuick = pick(settles, false) } = options;
   const url = server.url + (hash ? `#${hash.replace(/^#/, "")}` : "");
   const media = { colorScheme: theme === "dark" ? "dark" : "light", reducedMotion: reducedMotion ? "reduce" : "no-preference" };
   const stored = { ...(theme === "projector" && { "synod.theme": "projector" }), ...(!isSimple && { "synod.controls": "all" }) };
   const isReusable = isQuick && settles && ready && !prepare;
-  const kind = JSON.stringify({ touch, stored });
 
-  let page = isReusable ? idle.take(kind) : undefined;
+  let page = isReusable ? idle.take({ touch, mayHaveRunCode }) : undefined;
   const isNew = page === undefined;
   if (isNew) {
     const context = await browser.newContext({ viewport: size, hasTouch: touch, isMobile: touch, ...media });
@@ -95,7 +95,7 @@ async function openPage({ browser, server, idle }, options = {}) {
     page.done = async () => {
       const blocked = await page.evaluate(() => window.blockedByPolicy);
       const isClean = page.complaints.length === 0 && blocked?.length === 0 && context.pages().length === 1;
-      if (!(isClean && (await idle.release(kind, page)))) {
+      if (!(isClean && (await idle.release(page, touch)))) {
         await context.close();
       }
       assert.deepEqual(page.complaints, [], "the console stays empty");
@@ -105,14 +105,15 @@ async function openPage({ browser, server, idle }, options = {}) {
     await prepare?.(page);
     await page.goto(url);
   } else {
-    await Promise.all([page.setViewportSize(size), page.emulateMedia({ media: null, ...media }), page.mouse.move(-1, -1)]);
-    await restart(page, url, stored);
+    const looks = [page.setViewportSize(size), page.emulateMedia({ media: null, ...media }), page.mouse.move(-1, -1)];
+    await Promise.all([...looks, page.storeOnLoad(stored), page.clearHistory()]);
+    await restart(page, url, stored, !home && hash === "");
   }
   if (ready) {
     await (home ? hasStarted(page) : isReady(page));
   }
   if (isReusable) {
-    await idle.watch(page);
+    idle.watch(page);
   }
   return page;
 }
@@ -129,11 +130,17 @@ async function newPage(context, { settles, isQuick, stored }) {
     await page.addInitScript(saveData);
     await page.addInitScript(trackDownloads);
     await page.addInitScript(skippableClock);
-    await page.addInitScript(stopPainting);
-    const screenshot = page.screenshot.bind(page);
-    page.screenshot = (options) => whilePainted(page, () => screenshot(options));
+    await page.addInitScript(trackBuiltIns);
+    const devtools = await context.newCDPSession(page);
+    page.clearHistory = () => devtools.send("Page.resetNavigationHistory");
   }
-  await page.addInitScript(store, stored);
+  await paintOnDemand(page);
+  const addInitScript = page.addInitScript.bind(page);
+  let storing = await addInitScript(store, stored);
+  page.storeOnLoad = async (entries) => {
+    await storing.dispose();
+    storing = await addInitScript(store, entries);
+  };
   page.complaints = [];
   page.on("console", (message) => {
     if (message.type() === "error" || message.type() === "warning") {
@@ -171,15 +178,19 @@ export function saveData() {
 export async function hasStarted(page) {
   const settled = () => {
     const { synod, parts } = document.documentElement.dataset;
-    const isIdle = () => !window.synod.state().travelling && !window.pendingDownloads;
+    // There is no state while the program is in a call, such as the one that opens the speaker window.
+    const isIdle = () => window.synod.state()?.travelling === false && !window.pendingDownloads;
     return (parts !== undefined && window.synod !== undefined && isIdle()) || synod === "failed";
   };
   await page.waitForFunction(settled, null, { timeout: TIMEOUT_MS, polling: 50 }).catch(() => {
     throw new Error(`the page did not become ready: ${page.complaints.join("; ") || "no complaint"}`);
   });
-  const panel = await page.evaluate(() => document.querySelector(".shell-panel")?.innerText);
-  assert.equal(panel, undefined, "the shell shows no failure");
-  await page.evaluate(() => window.laidOut?.());
+  const failure = async () => {
+    await window.laidOut?.();
+    window.rememberBuiltIns?.();
+    return document.querySelector(".shell-panel")?.innerText;
+  };
+  assert.equal(await page.evaluate(failure), undefined, "the shell shows no failure");
 }
 
 /** Like `hasStarted`, and then shows the full player: the home page gives way to it at any call of `window.synod`. */
@@ -212,6 +223,8 @@ export function api(page) {
 export async function axe(page, within = "document") {
   if (await page.evaluate(() => window.axe === undefined)) {
     await page.evaluate(await readFile(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8"));
+    // axe copies this method from the prototype, after which the page would count as changed, and not be used again.
+    await page.evaluate(() => delete document.elementsFromPoint);
   }
   const run = async (within) => {
     const context = within === "document" ? document : within;
@@ -224,8 +237,19 @@ export async function axe(page, within = "document") {
   return whilePainted(page, () => page.evaluate(run, within));
 }
 
-/** Saves a screenshot in `e2e/out/`, and returns its path. */
+/**
+ * Saves a screenshot for people to look at, in the long tier.
+ * @param {import("playwright-core").Page} page
+ * @param {string} name
+ */
 export async function screenshot(page, name) {
+  if (pick(false, true)) {
+    await saveScreenshot(page, name);
+  }
+}
+
+/** Saves a screenshot in `e2e/out/`, and returns its path. */
+export async function saveScreenshot(page, name) {
   mkdirSync(OUT, { recursive: true });
   const path = `${OUT}${name}.png`;
   await page.screenshot({ path, caret: "initial" });

@@ -94,8 +94,15 @@ async function settle(page) {
     // Timers fire in order, and browsers delay Yew's by at most 4 ms.
     const schedulerTurn = () => new Promise((resolve) => setTimeout(resolve, 4));
     // Neither a seek nor a move of the nodes can finish while `betweenFrames` holds the frames back.
-    const isBusy = () =>
-      window.releaseFrames === undefined && (window.synod?.state().travelling || document.querySelector(".is-moving"));
+    const isBusy = () => {
+      if (window.releaseFrames !== undefined) {
+        return false;
+      }
+      const isMoving = document.querySelector(".is-moving") !== null;
+      // The move then takes a few long frames.
+      window.skipTime?.(isMoving ? 25 : 0);
+      return isMoving || window.synod?.state().travelling;
+    };
     const deadline = Date.now() + timeoutMs;
     do {
       await schedulerTurn();

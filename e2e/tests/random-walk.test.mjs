@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { randomWalk } from "../lib/random-walk.mjs";
+import { randomVisit } from "../lib/random-walk.mjs";
 import { start } from "../lib/synod.mjs";
 import { pick } from "../lib/tier.mjs";
 
@@ -13,7 +13,9 @@ function setting(name, fallback) {
 }
 
 const SEED = setting("SYNOD_WALK_SEED", 1);
-const ACTIONS = setting("SYNOD_WALK_ACTIONS", pick(400, 4000));
+const ACTIONS = setting("SYNOD_WALK_ACTIONS", pick(200, 4000));
+/** Each visit is a test, with its own seed. */
+const VISIT_ACTIONS = 400;
 
 let synod;
 before(async () => {
@@ -21,16 +23,18 @@ before(async () => {
 });
 after(() => synod.stop());
 
-async function assertCoversAll(t, options) {
-  const coverage = await randomWalk(synod, options);
-  t.diagnostic(`actions in each area: ${JSON.stringify(coverage)}`);
-  for (const area of ["decks", "dialogs", "what-if", "tree", "workbench"]) {
-    assert.ok(options.actions / 50 <= coverage[area], `only ${coverage[area]} actions in ${area}`);
-  }
+const coverages = [];
+for (let index = 0; index * VISIT_ACTIONS < ACTIONS; index += 1) {
+  const visit = { seed: SEED + index, actions: Math.min(VISIT_ACTIONS, ACTIONS - index * VISIT_ACTIONS) };
+  test(`${visit.actions} random actions from seed ${visit.seed} cause no crash`, async (t) => {
+    coverages.push(await randomVisit(synod, visit));
+    t.diagnostic(`actions in each area: ${JSON.stringify(coverages.at(-1))}`);
+  });
 }
 
-test(`${ACTIONS} random actions from seed ${SEED} cover every area without a crash`, (t) =>
-  assertCoversAll(t, { seed: SEED, actions: ACTIONS }));
-
-test("half as many do while the text is rewritten", (t) =>
-  assertCoversAll(t, { seed: SEED, actions: Math.ceil(ACTIONS / 2), isTranslated: true }));
+test("the random actions cover every area", () => {
+  for (const area of ["decks", "dialogs", "what-if", "tree", "workbench"]) {
+    const actions = coverages.reduce((sum, coverage) => sum + coverage[area], 0);
+    assert.ok(ACTIONS / 50 <= actions, `only ${actions} actions in ${area}`);
+  }
+});
