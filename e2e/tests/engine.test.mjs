@@ -6,6 +6,7 @@ import { after, before, test } from "node:test";
 import { inflateSync } from "node:zlib";
 import { DIST } from "../lib/server.mjs";
 import { api, axe, isReady, start } from "../lib/synod.mjs";
+import { pick } from "../lib/tier.mjs";
 import { assertNativeDigests, openAndRun, pressRun, runFile } from "../lib/user-node.mjs";
 import { eventually } from "../lib/wait.mjs";
 
@@ -20,15 +21,8 @@ after(() => synod.stop());
 
 const dialog = (page) => page.locator("dialog.download");
 
-/** Opens the page. `page.downloads` lists its requests for the engine. */
-function openPage(options = {}) {
-  const prepare = async (page) => {
-    page.downloads = [];
-    page.on("request", (request) => page.downloads.push(...(request.url().match(/(?<=\/)engine(?=-\w+\.bin$)/) ?? [])));
-    await options.prepare?.(page);
-  };
-  return synod.openPage({ ...options, prepare });
-}
+/** A page that may have the engine already. Code that is to wait for Run must differ from that of other tests. */
+const openForCode = (options) => synod.openPage({ ...options, mayHaveRunCode: true });
 
 async function assertHeld(page, message) {
   await page.waitForSelector(".run-code");
@@ -46,27 +40,22 @@ test("the engine imports only its limits, and names no folder of the build machi
   assert.deepEqual(["registry/src/", "rustlib/src/"].filter((folder) => bytes.includes(folder)), []);
 });
 
-test("the engine is downloaded only when code is run, and gives the native digests", async () => {
-  const page = await openPage();
+test("code from a file, a link, a reload or the history waits for Run, and so does the download of the engine", async () => {
+  const downloads = [];
+  const prepare = (page) => page.on("request", (request) => downloads.push(...(request.url().match(/(?<=\/)engine(?=-\w+\.bin$)/) ?? [])));
+  const page = await synod.openPage({ prepare });
   await page.keyboard.press("g");
   await page.waitForSelector(".gallery-card");
   await page.keyboard.press("Escape");
   await api(page).open(runFile(TICKER));
-  assert.deepEqual(page.downloads, []);
-  await assertNativeDigests(page);
-  assert.deepEqual(page.downloads, ["engine"]);
-  await page.done();
-});
-
-test("code from a file, a link, a reload or the history waits for Run", async () => {
-  const page = await openPage();
-  await api(page).open(runFile(TICKER));
   await assertHeld(page, "from a file");
   assert.equal((await api(page).inject("crash s1")).ok, false);
   assert.deepEqual(await axe(page, ".held-run"), []);
+  assert.deepEqual(downloads, []);
   await pressRun(page);
   await api(page).pause();
   await api(page).seek(100_000);
+  assert.deepEqual(downloads, ["engine"]);
   const [digest, link] = [await api(page).digest(), await api(page).link(true)];
 
   await page.reload();
@@ -78,7 +67,7 @@ test("code from a file, a link, a reload or the history waits for Run", async ()
   await assertHeld(page, "from the history");
   await page.done();
 
-  const visitor = await openPage({ hash: link });
+  const visitor = await synod.openPage({ hash: link });
   await assertHeld(visitor, "from a link");
   assert.equal(await visitor.locator(".code-editor textarea").inputValue(), `${TICKER}\n`);
   await pressRun(visitor);
@@ -90,8 +79,8 @@ test("code from a file, a link, a reload or the history waits for Run", async ()
 
 test("a slide offers its code, and runs only its own", async () => {
   const slide = (code) => `[[slide]]\n[slide.run]\nsystem = "javascript"\n[[slide.run.program.file]]\ntext = '''\n${code}\n'''\n`;
-  const page = await openPage({ hash: "lecture=on" });
-  assert.equal((await api(page).open(`deck = 1\ntitle = "Two programs"\n${slide(TICKER)}${slide("let second;")}`)).error, null);
+  const page = await openForCode({ hash: "lecture=on" });
+  assert.equal((await api(page).open(`deck = 1\ntitle = "Two programs"\n${slide(`${TICKER} // On a slide.`)}${slide("let second;")}`)).error, null);
   await assertHeld(page, "on a slide");
   await page.getByText("Read the code").click();
   assert.match(await page.locator(".held-card pre").innerText(), /^function onStart/);
@@ -104,9 +93,10 @@ test("a slide offers its code, and runs only its own", async () => {
 
 test("the second run of a comparison offers its own code", async () => {
   const second = `[with]\nsystem = "javascript"\n[[with.program.file]]\ntext = "function onStart() { /* Second. */ }"\n`;
-  const page = await openPage();
-  await openAndRun(page, runFile(TICKER));
-  await api(page).open(runFile(TICKER) + second);
+  const first = runFile(`${TICKER} // First.`);
+  const page = await openForCode();
+  await openAndRun(page, first);
+  await api(page).open(first + second);
   await api(page).seek(50_000);
   assert.equal((await api(page).state()).beside.position.step, 0);
   await page.getByText("Read the code").click();
@@ -117,7 +107,7 @@ test("the second run of a comparison offers its own code", async () => {
 });
 
 test("a failed download of the engine can be cancelled or tried again", async () => {
-  const page = await openPage({ prepare: (page) => page.route(ENGINE_FILE, (route) => route.abort()) });
+  const page = await synod.openPage({ prepare: (page) => page.route(ENGINE_FILE, (route) => route.abort()) });
   await api(page).open(runFile(TICKER));
   await page.click(".run-code");
   await eventually.match(() => dialog(page).innerText(), /Could not load the JavaScript engine\./);
@@ -140,7 +130,7 @@ test("the page waits for an engine that is still being built", async () => {
     });
     await page.route(ENGINE_FILE, (route) => route.fulfill({ status: 404 }));
   };
-  const page = await openPage({ prepare });
+  const page = await synod.openPage({ prepare });
   await api(page).open(runFile(TICKER));
   await page.click(".run-code");
   await eventually.match(() => dialog(page).innerText(), /still being built/);
@@ -149,18 +139,22 @@ test("the page waits for an engine that is still being built", async () => {
   await page.abandon();
 });
 
-test("runaway code ends with a message, and other code runs afterwards", async () => {
-  const cases = [
+test("runaway code ends with a message, and other code then has its native digests", async () => {
+  // `crates/systems/javascript/engine/tests/limits.rs` has these, which the engine ends without help from the browser.
+  const counted = [
     ["for (;;) {}", /node\.js:2.*loop/],
-    ["(function again() { again(); })();", /node\.js:2.*(recursion|nested|deep)/],
     ["(function again() { Promise.resolve().then(again); })();", /promise/],
     ['for (;;) node.send("s2", { type: "Flood" });', /node\.js:2.*messages/],
+  ];
+  const cases = [
+    ...pick([], counted),
+    ["(function again() { again(); })();", /node\.js:2.*(recursion|nested|deep)/],
     ['throw new Error("<b>bold</b>");', /node\.js:2.*<b>bold<\/b>/],
     ["for (const all = []; ; ) all.push(new ArrayBuffer(1e7));", /256 MB of memory/],
     ['/(a+)+$/.test("a".repeat(60) + "b");', /2 s of real time/],
     ['JSON.parse("[".repeat(1e6));', /deep|nest|recursion/],
   ];
-  const page = await openPage();
+  const page = await openForCode();
   for (const [statement, message] of cases) {
     await openAndRun(page, runFile(`function onStart(node) {\n  if (node.id === "s1") ${statement}\n}`));
     await api(page).seek(1_000);
@@ -174,7 +168,7 @@ test("runaway code ends with a message, and other code runs afterwards", async (
 });
 
 test("playback of slow code returns to the browser after every few steps", async () => {
-  const page = await openPage();
+  const page = await openForCode();
   const slow = `function onTimer(node) { for (let i = 0; i < 100000; i++) {} onStart(node); }`;
   await openAndRun(page, runFile(`function onStart(node) { node.setTimer("tick", 1); }\n${slow}`));
   const stepsInFrames = await page.evaluate(async () => {
@@ -193,11 +187,11 @@ test("playback of slow code returns to the browser after every few steps", async
 });
 
 test("a machine that sleeps during a step does not stop the code", async () => {
-  const page = await openPage();
+  const page = await openForCode();
   // Only a step with much work makes the engine read the clock.
   const code = `function onStart(node) { node.setTimer("work", 500); }
     function onTimer() { for (let i = 0; i < 100000; i++) {} }`;
-  await openAndRun(page, runFile(code, 'workload = "election"\nprogress = "off"'));
+  // The page may compute that step ahead as soon as the code runs.
   await page.evaluate(() => {
     const now = performance.now.bind(performance);
     let sleptMs = 0;
@@ -208,6 +202,7 @@ test("a machine that sleeps during a step does not stop the code", async () => {
       return now() + sleptMs;
     };
   });
+  await openAndRun(page, runFile(code, 'workload = "election"\nprogress = "off"'));
   await api(page).seek(1_000_000);
   await eventually.ok(() => page.evaluate(() => window.hasSlept));
   assert.equal((await api(page).state()).frame.announced?.words, undefined);

@@ -4,7 +4,8 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { createServer } from "node:http";
 import { after, before, test } from "node:test";
-import { launchFirefox, withoutFirefox } from "../lib/firefox.mjs";
+import { place } from "../lib/decks.mjs";
+import { paintOnDemand } from "../lib/paint.mjs";
 import { api, isReady, start } from "../lib/synod.mjs";
 import { TIMEOUT_MS, eventually, settleAfterInput } from "../lib/wait.mjs";
 
@@ -16,12 +17,15 @@ before(async () => {
 });
 after(() => synod.stop());
 
+/** Opens an address in a new profile, which has no network if the address is a file. */
 async function visit(t, url) {
-  const context = await synod.browser.newContext({ viewport: { width: 1280, height: 800 } });
+  const context = await synod.browser.newContext({ viewport: { width: 1280, height: 800 }, offline: url.startsWith("file:") });
   t.after(() => context.close());
   const page = await context.newPage();
   page.complaints = [];
+  page.on("pageerror", (error) => page.complaints.push(error.message));
   settleAfterInput(page);
+  await paintOnDemand(page);
   await page.goto(url);
   return page;
 }
@@ -45,38 +49,54 @@ async function checksAModel(page, frame = page) {
   await page.keyboard.press("Escape");
 }
 
-test("a model check runs in the page from a disk, and its links say that they are local", async (t) => {
-  const page = await visit(t, onDisk("synod.html"));
-  await isReady(page);
-  await checksAModel(page);
-  await page.click("#do-share");
-  assert.ok((await page.inputValue("#share-link")).startsWith(`${onDisk("synod.html")}#s=`));
-  await page.waitForSelector("text=works on this machine only");
-});
+/** Where the script cannot load, the first frame points to the page in one file. */
+async function followToSingleFile(frame) {
+  await frame.click("#shell-no-script a");
+  await frame.waitForURL(/synod\.html/);
+}
 
-test("Firefox builds the link of a page on a disk from its path", { skip: withoutFirefox() }, async (t) => {
-  const firefox = await launchFirefox();
-  t.after(firefox.close);
-  const page = await firefox.openPage(onDisk("synod.html"));
-  await isReady(page);
-  await page.evaluate(() => document.getElementById("do-share").click());
-  const link = () => page.evaluate(() => document.getElementById("share-link")?.value.split("#")[0]);
-  await eventually.equal(link, onDisk("synod.html"));
-});
+test("from a disk, the first frame leads to the page in one file", async (t) => {
+  const page = await visit(t, onDisk("index.html"));
+  await followToSingleFile(page);
 
-test("where the script cannot load, the first frame points to the page in one file", async (t) => {
-  const sandboxed = await embed(t, iframe("", 'sandbox="allow-scripts"'));
-  for (const page of [await visit(t, onDisk("index.html")), sandboxed.frame]) {
-    await page.click("#shell-no-script a");
-    await page.waitForURL(/synod\.html/);
+  await t.test("it plays without a server", async () => {
+    await page.waitForSelector(".home-footer");
+    const links = await page.$$eval("a", (all) => all.map((link) => link.getAttribute("href")));
+    assert.deepEqual(links.filter((href) => !href.startsWith("#")), [], "no link needs a site");
     await isReady(page);
     assert.equal(await page.locator("#shell-no-script").count(), 0);
-  }
+    const before = await api(page).digest();
+    await api(page).step();
+    assert.notEqual(await api(page).digest(), before);
+    assert.deepEqual(page.complaints, []);
+  });
+
+  await t.test("it checks a model, and its links say that they are local", async () => {
+    await checksAModel(page);
+    await page.click("#do-share");
+    assert.ok((await page.inputValue("#share-link")).startsWith(`${onDisk("synod.html")}#s=`));
+    await page.waitForSelector("text=works on this machine only");
+    await page.keyboard.press("Escape");
+  });
+
+  await t.test("a deck opens from a drop, with its speaker window", async () => {
+    const deck = ["deck = 1", "[[slide]]", 'title = "One"', "[[slide]]", 'scenario = "leader-crash"', "[[slide]]", 'scenario = "duel"'];
+    await page.evaluate((text) => {
+      const dataTransfer = new DataTransfer();
+      dataTransfer.items.add(new File([text], "talk.toml"));
+      document.body.dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true, cancelable: true }));
+    }, deck.join("\r\n"));
+    await eventually.equal(async () => (await place(page)).slide, "1 of 3");
+    const [speaker] = await Promise.all([page.waitForEvent("popup"), page.keyboard.press("Shift+S")]);
+    await eventually.equal(() => speaker.locator(".speaker").evaluate((it) => getComputedStyle(it).display), "grid");
+  });
 });
 
-test("a sandboxed frame reports what the browser refuses, and goes on working", async (t) => {
-  const { page, frame } = await embed(t, iframe("synod.html", 'sandbox="allow-scripts"'));
+test("a sandboxed frame leads to the page in one file, which reports what the browser refuses, and goes on working", async (t) => {
+  const { page, frame } = await embed(t, iframe("", 'sandbox="allow-scripts"'));
+  await followToSingleFile(frame);
   await isReady(frame);
+  assert.equal(await frame.locator("#shell-no-script").count(), 0);
   await frame.click("#do-continue");
   await page.keyboard.press("f");
   await frame.waitForSelector("text=does not allow full screen");

@@ -6,16 +6,21 @@ import { launchFirefox, withoutFirefox } from "../lib/firefox.mjs";
 import { arrive, recorded } from "../lib/scenarios.mjs";
 import { serve } from "../lib/server.mjs";
 import { api, isReady } from "../lib/synod.mjs";
+import { pick } from "../lib/tier.mjs";
 import { assertNativeDigests } from "../lib/user-node.mjs";
 import { TIMEOUT_MS, eventually } from "../lib/wait.mjs";
 
 const skip = withoutFirefox();
 let server;
 let firefox;
+/** The tests share the newest page. The others are in the background, and get no frames. */
+let page;
 before(async () => {
   if (!skip) {
-    server = await serve();
+    server = await serve({ gzipLevel: 0 });
     firefox = await launchFirefox();
+    page = await open(server.url);
+    await api(page).pause();
   }
 });
 after(async () => {
@@ -24,8 +29,8 @@ after(async () => {
 });
 
 /** A visitor's page, once its program runs. */
-async function open(hash = "") {
-  const page = await firefox.openPage(server.url + hash);
+async function open(url) {
+  const page = await firefox.openPage(url);
   await isReady(page);
   return page;
 }
@@ -35,10 +40,9 @@ async function isQuiet(page) {
   assert.deepEqual(await page.evaluate(() => window.blockedByPolicy), [], "the content policy blocks nothing of ours");
 }
 
-for (const name of ["first-election.toml", "joint-consensus.toml", "old-term-entry-broken.toml"]) {
+for (const name of pick(["old-term-entry-broken.toml"], ["first-election.toml", "joint-consensus.toml", "old-term-entry-broken.toml"])) {
   test(`${name} and its link play to the digest that they have without a browser`, { skip }, async () => {
     const { text, untilUs, digest } = recorded(name);
-    const page = await open();
     const { openPaused, seek, digest: here, link } = api(page);
     assert.deepEqual(await openPaused(text), { ok: true, error: null });
     await arrive(seek, untilUs);
@@ -46,29 +50,27 @@ for (const name of ["first-election.toml", "joint-consensus.toml", "old-term-ent
     const fragment = await link(true);
     await isQuiet(page);
 
-    const other = await open(`#${fragment.replace(/^#/, "")}`);
-    await other.waitForFunction(() => !window.synod.state().travelling, null, { timeout: TIMEOUT_MS });
-    assert.equal(await api(other).digest(), digest, "from its link");
-    await isQuiet(other);
+    page = await open(`${server.url}#${fragment.replace(/^#/, "")}`);
+    await page.waitForFunction(() => !window.synod.state().travelling, null, { timeout: TIMEOUT_MS });
+    assert.equal(await api(page).digest(), digest, "from its link");
+    await isQuiet(page);
   });
 }
 
 test("a user's node has its native digests, also after a rewind and a branch", { skip }, async () => {
-  const page = await open();
   await assertNativeDigests(page);
   await isQuiet(page);
 });
 
 test("the page's font is loaded", { skip }, async () => {
-  const page = await open();
   assert.deepEqual(await page.evaluate(() => Array.from(document.fonts, (font) => font.status)), ["loaded"]);
   await isQuiet(page);
 });
 
+// This leaves complaints in the shared page, so it comes last of its tests.
 test("the content policy is in force", { skip }, async (t) => {
   const other = await serve();
   t.after(other.close);
-  const page = await open();
   const ran = await page.evaluate(async (url) => {
     const script = document.createElement("script");
     script.textContent = "window.probe = 'ran'";
@@ -82,4 +84,12 @@ test("the content policy is in force", { skip }, async (t) => {
     await eventually.ok(async () => (await blocked()).includes(directive), directive);
   }
   assert.deepEqual(other.requests, []);
+});
+
+test("the link of a page on a disk is built from its path", { skip }, async () => {
+  const file = new URL("../../dist/synod.html", import.meta.url).href;
+  const onDisk = await open(file);
+  await onDisk.evaluate(() => document.getElementById("do-share").click());
+  const link = () => onDisk.evaluate(() => document.getElementById("share-link")?.value.split("#")[0]);
+  await eventually.equal(link, file);
 });

@@ -2,8 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { holdFrames } from "../lib/playback.mjs";
-import { SIZES, axe, start, variants } from "../lib/synod.mjs";
+import { SIZES, api, axe, screenshot, start, variants } from "../lib/synod.mjs";
 import { eventually } from "../lib/wait.mjs";
 
 let synod;
@@ -12,18 +11,14 @@ before(async () => {
 });
 after(() => synod.stop());
 
-test("the page loads under a sub-path with an empty console", async () => {
-  const page = await synod.openPage();
-  await eventually.match(() => page.title(), /Synod/);
-  await page.done();
-});
-
-test("nothing is requested after load, and nothing from anyone else", async () => {
+test("the page loads under a sub-path, and requests each file once, nothing after load, and nothing from anyone else", async () => {
   const hosts = new Set();
   const prepare = (page) => page.on("request", (request) => hosts.add(new URL(request.url()).host));
   synod.server.requests.length = 0;
   const page = await synod.openPage({ prepare, isQuick: false });
+  await eventually.match(() => page.title(), /Synod/);
   await page.waitForLoadState("networkidle");
+  assert.deepEqual(synod.server.requests.toSorted(), [...new Set(synod.server.requests)].sort());
   const loaded = synod.server.requests.length;
   await page.evaluate(() => window.synod.play());
   await page.waitForTimeout(2000);
@@ -32,17 +27,14 @@ test("nothing is requested after load, and nothing from anyone else", async () =
   await page.done();
 });
 
-test("each file is requested once", async () => {
-  synod.server.requests.length = 0;
-  const page = await synod.openPage({ isQuick: false });
-  await page.waitForLoadState("networkidle");
-  assert.deepEqual(synod.server.requests.toSorted(), [...new Set(synod.server.requests)].sort());
-  await page.done();
-});
-
 for (const [theme, size] of variants(3)) {
-  test(`axe finds nothing on the first view, ${theme}, ${size}`, async () => {
-    const page = await synod.openPage({ theme, size: SIZES[size], prepare: (page) => page.addInitScript(holdFrames) });
+  test(`the first view does not scroll sideways, and axe finds nothing, ${theme}, ${size}`, async () => {
+    const page = await synod.openPage({ theme, size: SIZES[size] });
+    await api(page).pause();
+    await api(page).seek(1_200_000);
+    await screenshot(page, `page-${size}-${theme}`);
+    const wide = await page.evaluate(() => document.documentElement.scrollWidth);
+    assert.ok(wide <= SIZES[size].width, `${wide} px`);
     assert.deepEqual(await axe(page), []);
     await page.done();
   });

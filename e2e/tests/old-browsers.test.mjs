@@ -26,6 +26,7 @@ test("an embed tells links from other text without URL.canParse and URL.parse", 
   const synod = await start();
   t.after(() => synod.stop());
   const page = await synod.browser.newPage();
+  t.after(() => page.close());
   await page.goto(`${synod.server.url}learn/`);
   await page.evaluate(() => {
     delete URL.canParse;

@@ -21,7 +21,11 @@ const HALL = { width: 1920, height: 1080 };
 const IN_HALL = { where: "in a hall", options: "&lecture=on", size: HALL, sizesMin: { single: 24, comparison: 18 } };
 const ON_PHONE = { where: "on a phone", options: "", size: SIZES.phone, sizesMin: { single: 11, comparison: 11 } };
 /** The walks of the default tier. `crates/systems/catalog/tests/rehearsal.rs` plays every slide without a browser. */
-const SAMPLE = { raft: [IN_HALL], zookeeper: [ON_PHONE] };
+const SAMPLE = { zookeeper: [ON_PHONE] };
+/** The decks whose first run is checked: one for each kind of picture, and one with code. */
+const FIRST_RUNS = pick(["raft", "zookeeper", "paxos", "pbft", "redis", "registry", "gossip"], [...FILES.keys()]);
+/** The walks that end with PageUp, and the number of stops that they go back. */
+const WALK_BACK = pick({ name: "zookeeper", screen: ON_PHONE, stops: 10 }, { name: "raft", screen: IN_HALL, stops: 40 });
 const prepare = (page) => page.addInitScript(recordCanvasText);
 
 let synod;
@@ -32,7 +36,7 @@ after(() => synod.stop());
 
 test("the course has 16 decks, among them those of the sample", () => {
   assert.equal(FILES.size, 16);
-  assert.deepEqual(Object.keys(SAMPLE).filter((name) => !FILES.has(name)), []);
+  assert.deepEqual([...Object.keys(SAMPLE), ...FIRST_RUNS].filter((name) => !FILES.has(name)), []);
 });
 
 for (const [name, file] of FILES) {
@@ -44,19 +48,19 @@ for (const [name, file] of FILES) {
       const counters = Array.from({ length: slides }, (_, index) => `${index + 1} of ${slides}`);
       assert.deepEqual([...new Set(stops.map((stop) => stop.slide))], counters);
       assertNoneSkipped(stops);
-      if (name === "raft" && screen === IN_HALL) {
-        await walkBack(page, stops);
+      if (name === WALK_BACK.name && screen === WALK_BACK.screen) {
+        await walkBack(page, stops.slice(-WALK_BACK.stops));
       }
       await page.done();
     });
   }
 }
 
-test("the first run of every deck is legible in a hall, at its last pause point", async () => {
+test("the first run of a deck is legible in a hall, at its last pause point", async () => {
   const page = await synod.openPage({ hash: "lecture=on", size: HALL, prepare });
   const problems = [];
-  for (const [name, file] of FILES) {
-    const slides = readFileSync(file, "utf8").split(/^\[\[slide\]\]/m);
+  for (const name of FIRST_RUNS) {
+    const slides = readFileSync(FILES.get(name), "utf8").split(/^\[\[slide\]\]/m);
     const [, id] = slides.find((slide) => /^(scenario = |\[slide\.run\])/m.test(slide)).match(/^id = "(.*)"/m);
     assert.deepEqual(await api(page).open(`#deck=${name}&slide=${id}&pause=99`), { ok: true, error: null });
     assert.match((await place(page)).pause, /^[1-9]/, `${name} is at a pause point`);
@@ -75,7 +79,7 @@ test("compared clusters with hidden clients are legible on a phone", async () =>
 });
 
 test("the legibility check finds small, clipped and overlapping text, and a covered subject", async () => {
-  const page = await synod.openPage({ hash: "deck=raft&slide=7&pause=2&lecture=on", size: HALL, prepare });
+  const page = await synod.openPage({ hash: "deck=raft&slide=7&pause=2&lecture=on", size: HALL });
   await page.evaluate(() => {
     const [first, second, third] = document.querySelectorAll(".actor .name");
     first.setAttribute("font-size", "5");

@@ -43,7 +43,7 @@ test("a seek replaces a toast after the warnings are dismissed", async () => {
 });
 
 test("Heal all passes over a server that fails again as it starts", async () => {
-  const page = await synod.openPage();
+  const page = await synod.openPage({ mayHaveRunCode: true });
   await openAndRun(page, runFile('function onStart(node) { if (node.id === "s1") throw new Error("stop"); }'));
   await api(page).seek(10_000);
   await api(page).seek(10_000);

@@ -22,7 +22,7 @@ const text = (page, selector) => () => page.locator(selector).first().innerText(
 const box = (page, selector) => page.locator(selector).boundingBox();
 
 async function open(exercise) {
-  const page = await synod.openPage({ hash: `exercise=${exercise}`, size: LAPTOP });
+  const page = await synod.openPage({ hash: `exercise=${exercise}`, size: LAPTOP, mayHaveRunCode: true });
   await page.waitForSelector(EDITOR);
   await page.waitForSelector(".held-run", { state: "detached" });
   return page;

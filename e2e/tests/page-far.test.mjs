@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { recorded } from "../lib/scenarios.mjs";
-import { SIZES, api, axe, screenshot, start, variants } from "../lib/synod.mjs";
+import { api, start } from "../lib/synod.mjs";
 import { eventually } from "../lib/wait.mjs";
 
 const ELECTION = recorded("election.toml");
@@ -44,6 +44,7 @@ test("a system is chosen by keyboard; its run plays, steps back, and is shared w
   const other = await synod.openPage({ hash: await link(true) });
   await other.waitForFunction(() => window.synod.state().at_us > 3e6 && !window.synod.state().travelling);
   assert.equal(await api(other).digest(), next, "the link replays it");
+  assert.equal((await api(other).state()).playing, false, "it is paused there");
   await eventually.equal(() => shown(other), "zookeeper");
   await other.done();
   await page.locator("#stage").focus();
@@ -83,17 +84,6 @@ test("the gallery shows the scenarios of all systems, those of this one first, a
   await page.goForward();
   await eventually.equal(() => shown(page), "zookeeper");
   await page.done();
-});
-
-test("axe finds nothing while another system is shown", async () => {
-  for (const [theme, size] of variants()) {
-    const page = await synod.openPage({ theme, size: SIZES[size] });
-    await api(page).openPaused(ELECTION.text);
-    await api(page).seek(4e6);
-    assert.deepEqual(await axe(page), []);
-    await screenshot(page, `far-${size}-${theme}`);
-    await page.done();
-  }
 });
 
 test("the list of systems uses the arrow keys while it has the focus, and the page uses its own keys", async () => {

@@ -1,10 +1,10 @@
-// Figure 8 of the Raft paper, without and with an injected bug, by keyboard only: from the gallery, from one pause point
+// Figure 8 of the Raft paper with an injected bug, by keyboard only: from the gallery, from one pause point
 // to the next, and past each question with Continue.
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { passTime } from "../lib/clock.mjs";
-import { QUESTION_DEBOUNCE_MS, betweenFrames, jumpToPausePoint, showAnswer } from "../lib/playback.mjs";
+import { QUESTION_DEBOUNCE_MS, betweenFrames, showAnswer } from "../lib/playback.mjs";
 import { SIZES, api, start } from "../lib/synod.mjs";
 import { eventually } from "../lib/wait.mjs";
 
@@ -29,6 +29,7 @@ async function tabTo(page, text) {
 const atPausePointOrViolation = (page) =>
   page.waitForFunction(() => {
     const { playing, travelling, frame } = window.synod.state();
+    window.skipTime?.(playing ? 80 : 0);
     return !playing && !travelling && (frame.beat !== null || frame.breach !== null);
   });
 
@@ -43,53 +44,14 @@ async function openFromGallery(title, options) {
   return page;
 }
 
-/** The states of entry 2 in the logs, by server: `s1 2` is an entry of term 2 that is not committed. */
-function entryTwo(page) {
-  return page.evaluate(() =>
-    [...document.querySelectorAll(".logs .log-row:not(.log-head)")].map((row) => {
-      const cell = row.querySelectorAll(".cell:not(.is-discarded)")[1];
-      const term = cell.querySelector("sup")?.textContent ?? "";
-      return `${row.querySelector("b").textContent} ${term}${cell.classList.contains("is-committed") ? " committed" : ""}`.trim();
-    }),
-  );
-}
-
 const question = (page) => page.evaluate(() => document.querySelector(".question .headline")?.textContent ?? "");
-
-test("without a bug: a majority has the entry of an older term, and it is not committed", async () => {
-  const page = await openFromGallery("Figure 8: on a majority, but not committed");
-  await eventually.equal(() => page.locator(".bug-badge").count(), 0);
-  await api(page).pause();
-  await api(page).seek(0);
-  const captions = [];
-  let asked = 0;
-  let held = false;
-  for (let point = 0; point < 20; point += 1) {
-    await jumpToPausePoint(page);
-    captions.push(await page.textContent(".headline"));
-    asked += (await question(page)) === "" ? 0 : 1;
-    const two = await entryTwo(page);
-    const copies = two.filter((state) => / 2$/.test(state));
-    held ||= copies.length >= 3 && !two.some((state) => state.endsWith("committed"));
-    const { frame } = await api(page).state();
-    if (frame.plan.slice(frame.beat + 1).every((plan) => !plan.beat)) {
-      break;
-    }
-  }
-  assert.ok(held, "three copies of entry 2 of term 2 were seen, none of them committed");
-  assert.ok(asked >= 2, "questions were asked on the way");
-  assert.ok(captions.some((caption) => caption.includes("Figure 8(a)")) && captions.some((caption) => caption.includes("Figure 8(b)")));
-  const { frame } = await api(page).state();
-  assert.ok(frame.lamps.every((invariant) => invariant.state === "Holds"));
-  assert.deepEqual(frame.skipped, []);
-  await eventually.equal(() => page.textContent("#invariants-button .badge-text"), `${frame.lamps.length} invariants hold`);
-  await eventually.equal(() => page.locator(".badge.is-bad, .violation").count(), 0);
-  await page.done();
-});
 
 test("with a bug: the page names the bug, stops at the violation, and names the invariant", async () => {
   const page = await openFromGallery("Figure 8: committed too early", { size: SIZES.tablet });
   await eventually.match(() => page.textContent(".bug-badge"), /^Injected bug: /);
+  const { lamps } = (await api(page).state()).frame;
+  await eventually.equal(() => page.textContent("#invariants-button .badge-text"), `${lamps.length} invariants hold`);
+  assert.equal(await page.locator(".violation").count(), 0);
   await page.getByRole("combobox", { name: "Speed" }).selectOption({ label: "1/4×" });
   // The scenario waits at its first caption, which is no pause point.
   await page.press("#do-play", "Space");

@@ -6,7 +6,7 @@ import { passTime } from "../lib/clock.mjs";
 import { betweenFrames, jumpToPausePoint, stopped } from "../lib/playback.mjs";
 import { SCENARIOS, arrive, recorded } from "../lib/scenarios.mjs";
 import { SIZES, api, axe, screenshot, start } from "../lib/synod.mjs";
-import { pick } from "../lib/tier.mjs";
+import { inGroups, pick } from "../lib/tier.mjs";
 import { eventually } from "../lib/wait.mjs";
 
 const SYSTEMS = ["raft", "zookeeper", "etcd", "paxos", "multipaxos", "pbft", "redis", "registry"];
@@ -86,7 +86,8 @@ function pressAndPause(page, button) {
 
 const focused = (page) => page.evaluate(() => document.activeElement.id);
 
-for (const system of SYSTEMS) {
+// The sample has a picture with logs, and one with a tree.
+for (const system of pick(["raft", "zookeeper"], SYSTEMS)) {
   test(`${system}: the picture comes first on the home page and at the pause points of its first scenarios`, async () => {
     const page = await synod.openPage();
     await eventually.deepEqual(() => page.locator("#system-field option").evaluateAll((all) => all.map((it) => it.value)), SYSTEMS);
@@ -118,25 +119,27 @@ for (const system of SYSTEMS) {
   });
 }
 
-test("a scenario's title is whole beside its badges", async () => {
-  const page = await synod.openPage();
-  // These have long titles, and faults at their first stop.
-  const crowded = ["dead-stay-listed.toml", "empty-list.toml", "redlock-restart.toml"];
-  const cut = [];
-  for (const file of pick(crowded, SCENARIOS)) {
-    // A stop past the end is the last one.
-    for (const stop of pick([1], [1, 99])) {
-      const link = `#scenario=${file.replace(".toml", "")}&stop=${stop}`;
-      await api(page).openPaused(link);
-      await eventually.equal(() => page.textContent(".crumb-title"), recorded(file).text.match(/^title = "(.*)"$/m)[1]);
-      if (await page.$eval(".crumb-title", (title) => title.scrollHeight > title.clientHeight + 2)) {
-        cut.push(link);
+/** These have long titles, and faults at their first stop. */
+const CROWDED = ["dead-stay-listed.toml", "empty-list.toml", "redlock-restart.toml"];
+for (const files of inGroups(pick(CROWDED, SCENARIOS), 40)) {
+  test(`a scenario's title is whole beside its badges, ${files[0]} to ${files.at(-1)}`, async () => {
+    const page = await synod.openPage();
+    const cut = [];
+    for (const file of files) {
+      // A stop past the end is the last one.
+      for (const stop of pick([1], [1, 99])) {
+        const link = `#scenario=${file.replace(".toml", "")}&stop=${stop}`;
+        await api(page).openPaused(link);
+        await eventually.equal(() => page.textContent(".crumb-title"), recorded(file).text.match(/^title = "(.*)"$/m)[1]);
+        if (await page.$eval(".crumb-title", (title) => title.scrollHeight > title.clientHeight + 2)) {
+          cut.push(link);
+        }
       }
     }
-  }
-  assert.deepEqual(cut, []);
-  await page.done();
-});
+    assert.deepEqual(cut, []);
+    await page.done();
+  });
+}
 
 test("Enter on Continue walks a scenario and leads to the lessons, and the focus stays on the button", async () => {
   const page = await synod.openPage();
@@ -251,7 +254,8 @@ test("the text of the picture follows the caption while the run plays", async ()
 
 test("a violation opens by itself, whole, without moving or covering the picture", async () => {
   const { untilUs } = recorded("old-term-entry-broken.toml");
-  for (const options of [{}, { hash: "lecture=on", size: HALL }]) {
+  const inHall = { hash: "lecture=on", size: HALL };
+  for (const options of pick([{}], [{}, inHall])) {
     const page = await open("old-term-entry-broken.toml", options);
     const { stage } = await measure(page);
     assert.equal(await page.locator(".violation").count(), 0);

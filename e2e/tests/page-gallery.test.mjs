@@ -23,26 +23,12 @@ async function openGallery(options) {
 
 const titles = (page) => page.locator(".gallery-card b").allTextContents();
 
-test("the gallery is short, leads with the current system, and opens decks and scenarios", async () => {
+test("the gallery is short, draws a thumbnail when it comes into view, keeps it, and opens decks and scenarios", async () => {
   const page = await openGallery();
   assert.match(await page.locator(".gallery-heading").first().textContent(), /^Raft/);
   const height = await page.locator(".dialog-body").evaluate((body) => body.scrollHeight);
   assert.ok(height < 2500, `${height} px`);
-  await page.press("#shelf-lessons", "Enter");
-  await eventually.equal(() => page.locator(".deck-tile").count(), 16);
-  await page.getByRole("button", { name: "Slides: PBFT in" }).press("Enter");
-  await page.waitForSelector("dialog", { state: "detached" });
-  await eventually.match(() => page.title(), /^PBFT in 20 minutes/);
-  await page.keyboard.press("g");
-  const title = await page.locator(".gallery-card b").first().textContent();
-  await page.locator(".gallery-card").first().press("Enter");
-  await eventually.equal(() => page.title(), `${title} · Synod`);
-  assert.equal(await page.locator("#do-overview").count(), 0);
-  await page.done();
-});
 
-test("a thumbnail is drawn when it comes into view, and is kept for the next opening", async () => {
-  const page = await openGallery();
   const section = page.locator(".gallery-section").last();
   assert.equal(await section.locator("svg").count(), 0);
   await section.locator("summary").click();
@@ -55,6 +41,17 @@ test("a thumbnail is drawn when it comes into view, and is kept for the next ope
   await page.waitForSelector("dialog[open]");
   assert.equal(await section.getAttribute("open"), null);
   assert.notEqual(await section.locator("svg").count(), 0);
+
+  await page.press("#shelf-lessons", "Enter");
+  await eventually.equal(() => page.locator(".deck-tile").count(), 16);
+  await page.getByRole("button", { name: "Slides: PBFT in" }).press("Enter");
+  await page.waitForSelector("dialog", { state: "detached" });
+  await eventually.match(() => page.title(), /^PBFT in 20 minutes/);
+  await page.keyboard.press("g");
+  const title = await page.locator(".gallery-card b").first().textContent();
+  await page.locator(".gallery-card").first().press("Enter");
+  await eventually.equal(() => page.title(), `${title} · Synod`);
+  assert.equal(await page.locator("#do-overview").count(), 0);
   await page.done();
 });
 
@@ -81,21 +78,14 @@ test("the search covers all systems, ignores case and hyphens, and suggests some
   await page.done();
 });
 
-test("the search covers lessons, scenarios, exercises and the glossary, and finds the election tree", async () => {
-  const page = await openGallery();
+test("the search covers every kind of result, the arrows lead through them, and Enter opens the best one", async () => {
+  const page = await synod.openPage();
+  await page.keyboard.press("g");
   await page.fill("#gallery-filter", "paxos");
   const headings = async () => (await page.locator(".gallery-heading").allTextContents()).sort();
   await eventually.deepEqual(headings, ["Exercises", "Glossary", "Lessons", "Playgrounds", "Scenarios"]);
-  await page.fill("#gallery-filter", "election tree");
-  await page.locator(".results button").first().click();
-  await eventually.equal(() => page.title(), "Leader election with ephemeral znodes · Synod");
-  await stopped(page);
-  assert.match(await page.textContent(".pause-number"), /\b1\/\d+$/, "it opens on its first caption");
-  await page.done();
-});
-
-test("the arrows lead from the search field through the results, and Enter opens the best one", async () => {
-  const page = await openGallery();
+  await page.fill("#gallery-filter", "");
+  await page.waitForSelector(".results", { state: "detached" });
   const focusAfter = async (key) => {
     await page.keyboard.press(key);
     return page.evaluate(() => document.activeElement.id);
@@ -109,6 +99,8 @@ test("the arrows lead from the search field through the results, and Enter opens
   await page.locator("#gallery-filter").evaluate((field) => (field.value = "election tree"));
   await page.keyboard.press("Enter");
   await eventually.equal(() => page.title(), "Leader election with ephemeral znodes · Synod");
+  await stopped(page);
+  assert.match(await page.textContent(".pause-number"), /\b1\/\d+$/, "it opens on its first caption");
   await page.done();
 });
 
@@ -120,21 +112,6 @@ test("a lesson offers its article, and the rest of its row opens its slides", as
   assert.match(await article.text(), /<h1[^>]*>Paxos/);
   await page.click(".deck-tile:has(#deck-paxos)");
   await eventually.match(() => page.title(), /^Paxos in 20 minutes/);
-  await page.done();
-});
-
-test("a scenario's link opens on its first caption, and a script opens it at its start", async () => {
-  const page = await synod.openPage({ hash: "scenario=election", size: SIZES.phone });
-  const { playing, at_us: atUs, digest, frame } = await api(page).state();
-  assert.ok(!playing && atUs > 0 && frame.beat !== null);
-  assert.match(await page.textContent(".pause-number"), /\b1\/\d+$/);
-  await screenshot(page, "first-caption");
-  await page.keyboard.press("Home");
-  assert.equal((await api(page).state()).at_us, 0);
-  await api(page).openPaused("#scenario=election");
-  assert.equal((await api(page).state()).at_us, 0);
-  await api(page).seek(atUs);
-  assert.equal(await api(page).digest(), digest);
   await page.done();
 });
 
@@ -157,7 +134,7 @@ test("the course remembers the reader's place", async () => {
   await page.done();
 });
 
-for (const [theme, size] of variants(2)) {
+for (const [theme, size] of variants()) {
   test(`each shelf is one click away, fits, and axe finds nothing, ${theme}, ${SIZES[size].width} px wide`, async () => {
     const page = await synod.openPage({ hash: "scenario=double-vote", theme, size: SIZES[size] });
     const overflow = (selector) => page.locator(selector).evaluate((it) => it.scrollWidth - it.clientWidth);

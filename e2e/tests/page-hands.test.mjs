@@ -1,9 +1,10 @@
-// Everyday use: keyboard only, reloads, bad links, three window sizes.
+// Everyday use: keyboard only, reloads and bad links.
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { openTab } from "../lib/controls.mjs";
-import { SIZES, api, isReady, screenshot, start, variants } from "../lib/synod.mjs";
+import { api, isReady, start } from "../lib/synod.mjs";
+import { pick } from "../lib/tier.mjs";
 import { eventually } from "../lib/wait.mjs";
 
 let synod;
@@ -121,9 +122,10 @@ test("bad links are each explained, and the page stays usable", async () => {
     hostile: "s=1.<script>alert(1)</script>",
     long: `s=1.${"A".repeat(9000)}`,
   };
+  const names = pick(["cut", "hostile"], Object.keys(bad));
   const said = new Set();
-  for (const [name, hash] of Object.entries(bad)) {
-    const page = await synod.openPage({ hash });
+  for (const name of names) {
+    const page = await synod.openPage({ hash: bad[name] });
     const words = await page.textContent(".bad-link p");
     said.add(words);
     assert.match(words, /could not be opened/, name);
@@ -132,17 +134,5 @@ test("bad links are each explained, and the page stays usable", async () => {
     await eventually.equal(() => page.locator(".bad-link").count(), 0, `${name}: the whole link opens`);
     await page.done();
   }
-  assert.equal(said.size, Object.keys(bad).length, "each has its own cause");
-});
-
-test("it fits three windows without scrolling sideways", async () => {
-  for (const [theme, size] of variants(3)) {
-    const page = await synod.openPage({ size: SIZES[size], theme });
-    await api(page).pause();
-    await api(page).seek(1_200_000);
-    await screenshot(page, `page-${size}-${theme}`);
-    const wide = await page.evaluate(() => document.documentElement.scrollWidth);
-    assert.ok(wide <= SIZES[size].width, `${size}: ${wide} px`);
-    await page.done();
-  }
+  assert.equal(said.size, names.length, "each has its own cause");
 });

@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { betweenFrames, holdFrames, stopped } from "../lib/playback.mjs";
 import { SIZES, api, axe, hasStarted, screenshot, start, variants } from "../lib/synod.mjs";
+import { pick } from "../lib/tier.mjs";
 import { eventually } from "../lib/wait.mjs";
 
 let synod;
@@ -22,9 +23,10 @@ async function reload(page) {
   await hasStarted(page);
 }
 
-for (const [theme, size] of variants(3)) {
+for (const [theme, size] of variants()) {
   test(`the first screen has the name, the sentence, the cluster and the buttons, ${theme}, ${size}`, async () => {
-    const page = await openHome({ theme, size: SIZES[size], prepare: (page) => page.addInitScript(holdFrames) });
+    const page = await openHome({ theme, size: SIZES[size] });
+    await page.evaluate(holdFrames);
     assert.match(await page.innerText(".home-text"), /Synod simulates distributed systems/);
     for (const selector of [".mark-name", ".home-text", ".cluster", ".home-hint", "#home-crash", "#home-lesson"]) {
       const { x, y, width, height } = await page.locator(selector).boundingBox();
@@ -37,6 +39,7 @@ for (const [theme, size] of variants(3)) {
     assert.deepEqual(drawn, [true, true, true, true]);
     assert.deepEqual(await axe(page), []);
     await screenshot(page, `home-${theme}-${size}`);
+    await page.evaluate(() => window.releaseFrames());
     await page.done();
   });
 }
@@ -61,7 +64,7 @@ test("by keyboard, the crash leads to its outcome, survives a reload, and sugges
   await page.done();
 });
 
-test("each card and the first lesson take one tap, and Back returns", async () => {
+test("a card and the first lesson take one tap, and Back returns", async () => {
   const page = await openHome({ size: SIZES.phone, touch: true });
   const destinations = {
     "Who leads next?": ".has-tree .tree-node:has-text('n-4')",
@@ -72,9 +75,10 @@ test("each card and the first lesson take one tap, and Back returns", async () =
     "Start the first lesson": ".slide-title:has-text('Consensus')",
     "Crash the leader": ".guide.what-if",
   };
-  for (const [label, selector] of Object.entries(destinations)) {
+  // The sample has one card and both buttons. `web/src/workspace/home.rs` opens the link of every card.
+  for (const label of pick(["Who leads next?", "Start the first lesson", "Crash the leader"], Object.keys(destinations))) {
     await page.tap(`text=${label}`);
-    await page.waitForSelector(selector, { state: "attached" });
+    await page.waitForSelector(destinations[label], { state: "attached" });
     assert.equal(await isHome(page), false, label);
     await page.goBack();
     await page.waitForSelector("#home-crash");
@@ -114,7 +118,7 @@ test("the home page stays behind the lessons and after a reload, and its cluster
   await page.done();
 });
 
-for (const [size, isSimple] of [["phone", true], ["desktop", false]]) {
+for (const [size, isSimple] of pick([["phone", true]], [["phone", true], ["desktop", false]])) {
   test(`the logo leads home, and Back returns to the slide and its fault, ${size}`, async () => {
     const page = await synod.openPage({ hash: "deck=raft&slide=split-vote&stop=1", size: SIZES[size], isSimple });
     await api(page).inject("crash s2");

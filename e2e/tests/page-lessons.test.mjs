@@ -28,7 +28,7 @@ before(async () => {
 });
 after(() => synod.stop());
 
-test("only a lesson downloads its code and the engine", async () => {
+test("only a lesson downloads its code and the engine; a slide runs without a question, and opens the workbench on its run", async () => {
   const files = new Set();
   const prepare = (page) => page.on("request", (request) => files.add(/[^/]+\.(wasm|bin)$/.exec(request.url())?.[0]));
   // Parts share some files, so the content decides, and not the name.
@@ -45,11 +45,8 @@ test("only a lesson downloads its code and the engine", async () => {
   await card.click();
   await eventually.equal(() => page.locator(".slide-title").textContent(), "Atomic commit");
   assert.deepEqual(downloads(), { code: true, engine: true });
-  await page.done();
-});
 
-test("a slide runs without a question, marks its line, and opens the workbench on the same run", async () => {
-  const page = await synod.openPage({ hash: SLIDE });
+  await page.evaluate((hash) => void (location.hash = hash), SLIDE);
   await showCode(page);
   await eventually.equal(() => page.locator(".listing h2").textContent(), "s1 ran the marked line");
   assert.equal(await page.locator(".run-code").count(), 0);
@@ -64,7 +61,7 @@ test("a slide runs without a question, marks its line, and opens the workbench o
 });
 
 test("the code of a lesson asks first if it comes from a link", async () => {
-  const page = await synod.openPage({ hash: SLIDE });
+  const page = await synod.openPage({ hash: SLIDE, mayHaveRunCode: true });
   await editProtocol(page);
   const hash = await api(page).link(true);
   assert.match(hash, /s=4\./);
@@ -74,15 +71,15 @@ test("the code of a lesson asks first if it comes from a link", async () => {
 });
 
 test("a deck asks first, even with the title of a lesson", async () => {
-  const page = await synod.openPage({ hash: SLIDE });
-  const run = `run = { system = "javascript", program.file = [{ text = "function onStart() {}" }] }`;
+  const page = await synod.openPage({ hash: SLIDE, mayHaveRunCode: true });
+  const run = `run = { system = "javascript", program.file = [{ text = "function onStart() { /* Not the lesson. */ }" }] }`;
   await api(page).open(`deck = 1\ntitle = "Atomic commit in 20 minutes"\n[[slide]]\ncode = "running"\n${run}\n`);
   await page.waitForSelector(".run-code");
   await page.done();
 });
 
 test("the last card of a lesson opens its exercise, whose starter fails", async () => {
-  const page = await synod.openPage({ hash: "deck=time-and-order&slide=exercise" });
+  const page = await synod.openPage({ hash: "deck=time-and-order&slide=exercise", mayHaveRunCode: true });
   await page.click("#open-exercise");
   await page.click("#run-checks");
   await page.waitForSelector(".check-detail:has-text('delivers reply before question')");
@@ -90,7 +87,7 @@ test("the last card of a lesson opens its exercise, whose starter fails", async 
 });
 
 test("the checks on a slide fail its flawed protocol, and the slide keeps an edit", async () => {
-  const page = await synod.openPage({ hash: "deck=atomic-commit&slide=timeout&pause=3" });
+  const page = await synod.openPage({ hash: "deck=atomic-commit&slide=timeout&pause=3", mayHaveRunCode: true });
   const editor = page.locator(".code-editor textarea");
   await editProtocol(page);
   await editor.fill(`// Mine\n${await editor.inputValue()}`);
@@ -104,7 +101,7 @@ test("the checks on a slide fail its flawed protocol, and the slide keeps an edi
 });
 
 test("the workbench opens at the lines of the slide, plays on PageDown, and leads back", async () => {
-  const page = await synod.openPage({ hash: `${SLIDE}&lecture=on`, isSimple: true });
+  const page = await synod.openPage({ hash: `${SLIDE}&lecture=on`, isSimple: true, mayHaveRunCode: true });
   const digest = await api(page).digest();
   await showCode(page);
   const line = await page.getAttribute(".listing .is-marked", "data-line");

@@ -1,4 +1,4 @@
-// Every screen in every theme: what axe finds, what does not fit, and a screenshot of each in `e2e/out/`.
+// Every screen in every theme: what axe finds, what does not fit, and in the long tier a screenshot of each in `e2e/out/`.
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
@@ -53,26 +53,31 @@ function stickingOut(page) {
   });
 }
 
-for (const [theme, size] of variants(2)) {
-  test(`axe finds nothing, ${theme}, ${SIZES[size].width} px wide`, async () => {
+for (const [theme, size] of variants()) {
+  test(`axe finds nothing, and nothing sticks out, ${theme}, ${SIZES[size].width} px wide`, async () => {
     const page = await withCrash({ theme, size: SIZES[size] });
+    const check = async (name) => {
+      await screenshot(page, `${name}-${size}-${theme}`);
+      await eventually.deepEqual(() => stickingOut(page), [], name);
+      assert.deepEqual(await axe(page), [], name);
+    };
     assert.deepEqual(await axe(page), [], "picture");
     for (const menu of MENUS) {
       await openMenu(page, menu);
-      assert.deepEqual(await axe(page), [], `${menu} menu`);
+      await check(`menu-${menu}`);
       await page.keyboard.press("Escape");
     }
     await page.keyboard.press("2");
     for (const tab of TABS) {
       await openTab(page, tab);
-      assert.deepEqual(await axe(page), [], `${tab} tab`);
+      await check(`tab-${tab}`);
     }
     assert.equal(await page.getByRole("tab").count(), TABS.length, "every tab was checked");
     await page.click("#close-details");
     for (const [name, key] of Object.entries(DIALOGS)) {
       await page.keyboard.press(key);
       await page.waitForSelector("dialog[open]");
-      assert.deepEqual(await axe(page), [], name);
+      await check(name);
       await page.keyboard.press("Escape");
       await page.waitForSelector("dialog", { state: "detached" });
     }
@@ -113,34 +118,6 @@ for (const [theme, size] of variants(2)) {
     await page.keyboard.press("c");
     await page.waitForSelector(".is-lecture .is-pair");
     await check("comparison-lecture");
-    await page.done();
-  });
-}
-
-for (const [theme, size] of variants(3)) {
-  test(`nothing sticks out, ${theme}, ${size}`, async () => {
-    const page = await withCrash({ theme, size: SIZES[size] });
-    const check = async (name) => {
-      await screenshot(page, `${name}-${size}-${theme}`);
-      await eventually.deepEqual(() => stickingOut(page), []);
-    };
-    for (const menu of MENUS) {
-      await openMenu(page, menu);
-      await check(`menu-${menu}`);
-      await page.keyboard.press("Escape");
-    }
-    await page.keyboard.press("2");
-    for (const tab of TABS) {
-      await openTab(page, tab);
-      await check(`tab-${tab}`);
-    }
-    for (const [name, key] of Object.entries(DIALOGS)) {
-      await page.keyboard.press(key);
-      await page.waitForSelector("dialog[open]");
-      await check(name);
-      await page.keyboard.press("Escape");
-      await page.waitForSelector("dialog", { state: "detached" });
-    }
     await page.done();
   });
 }

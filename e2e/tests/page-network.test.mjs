@@ -54,39 +54,22 @@ test("manual scheduling elects a leader, by keyboard, from the inboxes", async (
   await page.done();
 });
 
-test("a message that the user drops leaves the inbox", async () => {
+// `crates/systems/raft/model/tests/manual_schedule.rs` has the other events.
+test("a run plays until a leader is elected", async () => {
   const page = await synod.openPage();
-  await page.keyboard.press("y");
-  await page.waitForSelector(".inbox h3");
-  await pick(page, "s1", /election timer/);
-  await pick(page, "s1", /Complete fsync/);
-  const waiting = page.getByRole("button", { name: /^RequestVote.*from s1$/ });
-  await eventually.equal(() => waiting.count(), 4);
-  await pick(page, "s2", /: Drop$/);
-  await eventually.equal(() => waiting.count(), 3);
+  await api(page).pause();
+  await api(page).seek(0);
+  await page.keyboard.press("u");
+  await page.getByRole("button", { name: /leader is elected/ }).press("Enter");
+  await page.waitForFunction(() => !window.synod.state().travelling);
+  const state = await api(page).state();
+  const hasLeader = state.frame.scene.actors.some((actor) => actor.role === "Leader");
+  assert.ok(hasLeader && !state.playing && state.at_us > 0, JSON.stringify(state.frame.narration));
+  await api(page).back();
+  const before = await api(page).state();
+  assert.ok(before.step === state.step - 1, "it stopped right after that step");
   await page.done();
 });
-
-for (const [label, happened] of [
-  [/leader is elected/, (state) => state.frame.scene.actors.some((actor) => actor.role === "Leader")],
-  [/operation is committed/, (state) => state.frame.scene.actors.some((actor) => actor.caption.startsWith("commit 1"))],
-  [/client gets a response/, (state) => state.frame.scene.actors.some((actor) => actor.group === "Client" && actor.tone === "Good")],
-]) {
-  test(`a run plays until ${label.source}`, async () => {
-    const page = await synod.openPage();
-    await api(page).pause();
-    await api(page).seek(0);
-    await page.keyboard.press("u");
-    await page.getByRole("button", { name: label }).press("Enter");
-    await page.waitForFunction(() => !window.synod.state().travelling);
-    const state = await api(page).state();
-    assert.ok(happened(state) && !state.playing && state.at_us > 0, JSON.stringify(state.frame.narration));
-    await api(page).back();
-    const before = await api(page).state();
-    assert.ok(before.step === state.step - 1, "it stopped right after that step");
-    await page.done();
-  });
-}
 
 test("the page waits for a violation that never occurs, until Escape is pressed", async () => {
   const page = await synod.openPage();
@@ -103,7 +86,7 @@ test("the page waits for a violation that never occurs, until Escape is pressed"
 });
 
 for (const [theme, size] of variants()) {
-  test(`inboxes fit: ${theme}, ${size}`, async () => {
+  test(`inboxes fit, and a message that the user drops leaves them: ${theme}, ${size}`, async () => {
     const page = await synod.openPage({ size: SIZES[size], theme });
     await page.keyboard.press("y");
     await page.waitForSelector(".inbox h3");
@@ -111,6 +94,10 @@ for (const [theme, size] of variants()) {
     await pick(page, "s1", /Complete fsync/);
     const last = await page.locator("#tab-legend").boundingBox();
     assert.ok(last.x + last.width <= SIZES[size].width, "the last tab is fully visible");
+    const waiting = page.getByRole("button", { name: /^RequestVote.*from s1$/ });
+    await eventually.equal(() => waiting.count(), 4);
+    await pick(page, "s2", /: Drop$/);
+    await eventually.equal(() => waiting.count(), 3);
     await page.done();
   });
 }

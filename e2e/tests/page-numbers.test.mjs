@@ -13,52 +13,52 @@ before(async () => {
 });
 after(() => synod.stop());
 
-test("an experiment fills its table in the background, and can be stopped", async () => {
-  const page = await synod.openPage();
-  await page.keyboard.press("q");
-  await page.fill("#try-seeds", "3");
-  await page.click("#try");
-  await page.waitForSelector("text=15 of 15 runs");
-  const sizes = await page.locator(".trial tbody th").allTextContents();
-  assert.deepEqual(sizes, ["3", "4", "5", "7", "9"]);
-  assert.equal(await page.inputValue("#try-seeds"), "3", "the form keeps its values");
-  assert.match(await page.textContent(".trial-conclusion"), /^5 servers are the fewest that tolerate 2 failures/);
-  assert.match(await page.textContent(".trial-assumptions"), /3 zones.*a process pause or a disk stall/);
-  const saving = page.waitForEvent("download");
-  await page.click("#try-export");
-  const csv = (await readFile(await (await saving).path(), "utf8")).trimEnd().split("\n");
-  assert.deepEqual([csv.length, csv[0].slice(0, 13), csv[3].endsWith(",2,recommended")], [6, "servers,runs,", true]);
-  await page.selectOption("#try-question", "timeouts");
-  await page.selectOption("#try-place", "continents");
-  await page.fill("#try-seeds", "1000");
-  await page.click("#try");
-  await page.waitForSelector(".region td.is-advised");
-  assert.equal(await page.locator(".region td", { hasText: "etcd's defaults" }).count(), 1);
-  await page.click("#do-stop-trying");
-  await page.waitForSelector("text=/^Stopped after [0-9]+ of 29000 runs$/");
-  await page.selectOption("#try-place", "own");
-  await page.fill("#try-delay", "soon");
-  await page.click("#try");
-  await eventually.match(() => page.textContent(".trial-form [role=alert]"), /soon/);
-  await page.done();
-});
+for (const [theme, size] of variants()) {
+  test(`an experiment fills its table in the background, fits, opens a run, and can be stopped, ${theme}, ${size}`, async () => {
+    const page = await synod.openPage({ theme, size: SIZES[size] });
+    await page.keyboard.press("q");
+    await page.fill("#try-seeds", "3");
+    await page.click("#try");
+    await page.waitForSelector("text=15 of 15 runs");
+    const sizes = await page.locator(".trial tbody th").allTextContents();
+    assert.deepEqual(sizes, ["3", "4", "5", "7", "9"]);
+    assert.equal(await page.inputValue("#try-seeds"), "3", "the form keeps its values");
+    assert.match(await page.textContent(".trial-conclusion"), /^5 servers are the fewest that tolerate 2 failures/);
+    assert.match(await page.textContent(".trial-assumptions"), /3 zones.*a process pause or a disk stall/);
+    const saving = page.waitForEvent("download");
+    await page.click("#try-export");
+    const csv = (await readFile(await (await saving).path(), "utf8")).trimEnd().split("\n");
+    assert.deepEqual([csv.length, csv[0].slice(0, 13), csv[3].endsWith(",2,recommended")], [6, "servers,runs,", true]);
 
-test("a cell opens the run that gave its value", async () => {
-  const page = await synod.openPage();
-  await page.keyboard.press("q");
-  await page.fill("#try-seeds", "3");
-  await page.click("#try");
-  await page.waitForSelector("text=15 of 15 runs");
-  const requests = page.locator(".trial tbody tr").nth(1).locator(".trial-cell").nth(1);
-  const shown = Number(await requests.textContent());
-  await requests.click();
-  await page.waitForSelector(".trial", { state: "detached" });
-  await api(page).pause();
-  await api(page).seek(20_000_000);
-  const { frame } = await api(page).state();
-  assert.deepEqual([frame.scene.actors.length, frame.metrics.requests.answered], [4 + 2, shown]);
-  await page.done();
-});
+    const requests = page.locator(".trial tbody tr").nth(1).locator(".trial-cell").nth(1);
+    const shown = Number(await requests.textContent());
+    await requests.click();
+    await page.waitForSelector(".trial", { state: "detached" });
+    await api(page).pause();
+    await api(page).seek(20_000_000);
+    const { frame } = await api(page).state();
+    assert.deepEqual([frame.scene.actors.length, frame.metrics.requests.answered], [4 + 2, shown]);
+
+    await page.keyboard.press("q");
+    await page.selectOption("#try-question", "timeouts");
+    await page.selectOption("#try-place", "continents");
+    await page.fill("#try-seeds", "1000");
+    await page.click("#try");
+    await page.waitForSelector(".region td.is-advised");
+    assert.equal(await page.locator(".region td", { hasText: "etcd's defaults" }).count(), 1);
+    await page.click("#do-stop-trying");
+    await page.waitForSelector("text=/^Stopped after [0-9]+ of 29000 runs$/");
+    assert.deepEqual(await axe(page), []);
+    const wide = await page.evaluate(() => document.documentElement.scrollWidth - document.documentElement.clientWidth);
+    assert.equal(wide, 0, "nothing overflows");
+    await screenshot(page, `experiments-${theme}-${size}`);
+    await page.selectOption("#try-place", "own");
+    await page.fill("#try-delay", "soon");
+    await page.click("#try");
+    await eventually.match(() => page.textContent(".trial-form [role=alert]"), /soon/);
+    await page.done();
+  });
+}
 
 test("a system without experiments says why, and names those that have them", async () => {
   const page = await synod.openPage();
@@ -97,19 +97,3 @@ test("a comparison of the gallery opens with both runs, and shows their failover
   await eventually.match(() => page.textContent(".differences"), /transfer s1.*at 2 s–/);
   await page.done();
 });
-
-for (const [theme, size] of variants()) {
-  test(`experiments fit and axe finds nothing, ${theme}, ${SIZES[size].width} px wide`, async () => {
-    const page = await synod.openPage({ theme, size: SIZES[size] });
-    await page.keyboard.press("q");
-    await page.selectOption("#try-question", "timeouts");
-    await page.fill("#try-seeds", "1");
-    await page.click("#try");
-    await page.waitForSelector("text=29 of 29 runs");
-    assert.deepEqual(await axe(page), []);
-    const wide = await page.evaluate(() => document.documentElement.scrollWidth - document.documentElement.clientWidth);
-    assert.equal(wide, 0, "nothing overflows");
-    await screenshot(page, `experiments-${theme}-${size}`);
-    await page.done();
-  });
-}

@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
+import { stopped } from "../lib/playback.mjs";
 import { SCENARIOS, recorded } from "../lib/scenarios.mjs";
 import { api, start } from "../lib/synod.mjs";
 import { pick } from "../lib/tier.mjs";
@@ -83,8 +84,8 @@ async function wasRead(page, title) {
 
 for (const name of SAMPLE) {
   const { text, untilUs } = recorded(name);
-  test(`${name}: every planned sentence can be read, by PageDown and by Space`, async () => {
-    for (const key of ["PageDown", "Space"]) {
+  for (const key of pick(["Space"], ["PageDown", "Space"])) {
+    test(`${name}: every planned sentence can be read, by ${key}`, async () => {
       const page = await synod.openPage({ prepare: timed });
       await api(page).openPaused(text);
       await api(page).seek(0);
@@ -107,8 +108,8 @@ for (const name of SAMPLE) {
       }
       await wasRead(page, `${name} by ${key}`);
       await page.done();
-    }
-  });
+    });
+  }
 }
 
 test("the lecture view fills the window, stops at a question, and leads back to the script", async () => {
@@ -135,6 +136,7 @@ test("the lecture view fills the window, stops at a question, and leads back to 
   assert.ok(await page.isVisible(".key-table .log-row >> nth=1"), "the logs are part of the picture");
 
   await page.keyboard.press("PageDown");
+  await stopped(page);
   await page.locator(".question").waitFor();
   const left = (await api(page).state()).at_us;
   await page.keyboard.press("p");

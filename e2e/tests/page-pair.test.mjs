@@ -5,6 +5,7 @@ import { readFile } from "node:fs/promises";
 import { after, before, test } from "node:test";
 import { openTab } from "../lib/controls.mjs";
 import { SIZES, api, axe, screenshot, start, variants } from "../lib/synod.mjs";
+import { pick } from "../lib/tier.mjs";
 import { eventually, until } from "../lib/wait.mjs";
 
 /** What `crates/cli/tests/metrics.rs` has counted in the traces of both runs. */
@@ -149,7 +150,7 @@ test("every row of both key tables is visible without scrolling, in the lecture 
         return [top + 1, bottom - 1].every((y) => row.contains(document.elementFromPoint(left + 10, y)));
       }).length,
     );
-  for (const size of [SIZES.desktop, SIZES.tablet, { width: 1920, height: 1080 }]) {
+  for (const size of pick([SIZES.tablet], [SIZES.desktop, SIZES.tablet, { width: 1920, height: 1080 }])) {
     const page = await compared("multipaxos", { size });
     await api(page).seek(1_500_000);
     const rows = () => page.locator(".pane .key-table").evaluateAll(visibleRows);
@@ -161,7 +162,7 @@ test("every row of both key tables is visible without scrolling, in the lecture 
   }
 });
 
-for (const [theme, size] of variants(2)) {
+for (const [theme, size] of variants()) {
   test(`a comparison fits and axe finds nothing, ${theme}, ${SIZES[size].width} px wide`, async () => {
     const page = await compared("multipaxos", { theme, size: SIZES[size] });
     await api(page).seek(1_500_000);

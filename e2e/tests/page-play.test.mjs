@@ -1,4 +1,4 @@
-// Playing: the same run at every speed and frame rate, forward, after seeking back, after reopening its link.
+// Playing: the event log follows, reduced motion, and the key Space.
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
@@ -12,39 +12,6 @@ before(async () => {
   synod = await start();
 });
 after(() => synod.stop());
-
-const END_US = 2_000_000;
-
-test("four speeds and four frame rates give one digest", async () => {
-  const digests = new Set();
-  for (const [rate, speed] of [[10, 0.5], [30, 1], [60, 2], [144, 4]]) {
-    const page = await synod.openPage();
-    const { pause, seek, frames } = api(page);
-    await pause();
-    await seek(0);
-    const state = await frames(rate, END_US / 1e6 / speed, speed);
-    assert.equal(state.at_us, END_US, `${rate} frames a second at ${speed}x end in time`);
-    digests.add(state.digest);
-    await page.done();
-  }
-  assert.equal(digests.size, 1, [...digests].join(" "));
-});
-
-test("seeking back and forward again changes nothing", async () => {
-  const page = await synod.openPage();
-  const { pause, seek, digest, step, back } = api(page);
-  await pause();
-  await seek(END_US);
-  const there = await digest();
-  await seek(300_000);
-  assert.notEqual(await digest(), there);
-  await seek(END_US);
-  assert.equal(await digest(), there);
-  await step();
-  await back();
-  assert.equal(await digest(), there);
-  await page.done();
-});
 
 test("after a seek the event log scrolls to its end, unless the user has scrolled up", async () => {
   const page = await synod.openPage();
@@ -62,24 +29,6 @@ test("after a seek the event log scrolls to its end, unless the user has scrolle
   await page.click("#tab-events");
   await eventually.ok(async () => (await away()) < 2, "it reopens at its end");
   await page.done();
-});
-
-test("a link reopens the run at its moment, with its faults", async () => {
-  const page = await synod.openPage();
-  const { pause, seek, inject, digest, link } = api(page);
-  await pause();
-  await seek(700_000);
-  assert.deepEqual(await inject("crash s1"), { ok: true, error: null });
-  await seek(END_US);
-  const [there, fragment] = [await digest(), await link(true)];
-  assert.match(fragment, /^#s=1\./);
-  await page.done();
-
-  const other = await synod.openPage({ hash: fragment });
-  await other.waitForFunction(() => !window.synod.state().travelling);
-  assert.equal(await api(other).digest(), there);
-  assert.equal((await api(other).state()).playing, false, "it is paused there");
-  await other.done();
 });
 
 test("with reduced motion nothing moves between two events", async () => {

@@ -4,9 +4,10 @@ import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import jsQR from "jsqr";
 import { PNG } from "pngjs";
-import { forward, place } from "../lib/decks.mjs";
+import { forward, place, showHandout } from "../lib/decks.mjs";
 import { jumpToPausePoint } from "../lib/playback.mjs";
 import { SIZES, api, axe, isReady, screenshot, start, variants } from "../lib/synod.mjs";
+import { pick } from "../lib/tier.mjs";
 import { eventually } from "../lib/wait.mjs";
 
 const MARKUP = "<img src=x onerror=alert(1)> & <b>bold</b>";
@@ -52,7 +53,9 @@ async function scan(page) {
 }
 
 test("the remote's start button does not end the lecture view, and its blank button blanks", async () => {
-  for (const page of [await openDeck(), await synod.openPage({ hash: "scenario=duel&lecture=on" })]) {
+  const openScenario = () => synod.openPage({ hash: "scenario=duel&lecture=on" });
+  for (const open of pick([openDeck], [openDeck, openScenario])) {
+    const page = await open();
     await page.keyboard.press("F5");
     await page.waitForFunction(() => document.fullscreenElement !== null);
     await page.keyboard.press("Escape");
@@ -170,21 +173,6 @@ action = [{ at = "3s", say = "Look here.", pause = true }]
   await page.done();
 });
 
-test("PageDown narrates a task that is begun but not solved, and stays on its slide", async () => {
-  const page = await synod.openPage({ hash: "deck=raft&slide=8&pause=1" });
-  const { slide } = await place(page);
-  await page.keyboard.press("x");
-  const stops = [];
-  do {
-    await jumpToPausePoint(page);
-    stops.push(await place(page));
-  } while (stops.at(-1).button === "Continue");
-  assert.match(stops.map((stop) => stop.text).join(" "), /asks for votes .* is the leader.* took over/);
-  assert.deepEqual([stops.at(-1).slide, stops.at(-1).button], [slide, "Check"]);
-  assert.equal(await page.locator(".suspended").count(), 0);
-  await page.done();
-});
-
 test("in the lecture view a scenario continues in its deck", async () => {
   const page = await synod.openPage({ hash: "scenario=duel&lecture=on" });
   await api(page).pause();
@@ -220,7 +208,7 @@ test("the speaker window shows notes, next step and clock, and controls the main
 test("an independent decoder reads the QR code, and its link opens the same moment", async () => {
   const page = await atQuestion({ size: { width: 1920, height: 1080 } });
   await page.keyboard.press("c");
-  for (const fault of [null, "x"]) {
+  for (const fault of pick(["x"], [null, "x"])) {
     if (fault) {
       await page.keyboard.press(fault);
       await api(page).seek(700_000);
@@ -277,7 +265,7 @@ test("the overview's button prints once the handout is in the page", async () =>
 });
 
 test("the messages in flight are still drawn after printing", async () => {
-  const page = await synod.openPage({ hash: "scenario=minority-leader", isQuick: false });
+  const page = await synod.openPage({ hash: "scenario=minority-leader" });
   const hasInk = () =>
     page.locator("canvas.packets").evaluate((canvas) => {
       // Chromium warns if one canvas is read twice.
@@ -286,28 +274,11 @@ test("the messages in flight are still drawn after printing", async () => {
       return copy.getImageData(0, 0, canvas.width, canvas.height).data.some(Boolean);
     });
   await eventually.ok(hasInk);
-  for (const [event, state] of [["beforeprint", "attached"], ["afterprint", "detached"]]) {
-    await page.evaluate((name) => dispatchEvent(new Event(name)), event);
-    await page.waitForSelector(".handout", { state });
-  }
+  await showHandout(page);
+  await page.evaluate(() => dispatchEvent(new Event("afterprint")));
+  await page.waitForSelector(".handout", { state: "detached" });
   await eventually.ok(hasInk);
   await page.done();
-});
-
-test("a deck opens from a drop in the page on a disk, with its speaker window", async () => {
-  const context = await synod.browser.newContext({ offline: true });
-  const page = await context.newPage();
-  await page.goto(new URL("../../dist/synod.html", import.meta.url).href);
-  await isReady(page);
-  await page.evaluate((text) => {
-    const dataTransfer = new DataTransfer();
-    dataTransfer.items.add(new File([text.replaceAll("\n", "\r\n")], "talk.toml"));
-    document.body.dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true, cancelable: true }));
-  }, DECK);
-  await eventually.equal(async () => (await place(page)).slide, "1 of 3");
-  const [speaker] = await Promise.all([page.waitForEvent("popup"), page.keyboard.press("Shift+S")]);
-  await eventually.equal(() => speaker.locator(".speaker").evaluate((it) => getComputedStyle(it).display), "grid");
-  await context.close();
 });
 
 for (const [theme, size] of variants()) {

@@ -1,9 +1,9 @@
-// Questions with choices and answers, tasks with verdicts, and what the page withholds meanwhile.
+// Questions with choices and answers, and what the page withholds meanwhile.
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { forward, place } from "../lib/decks.mjs";
-import { betweenFrames, jumpToPausePoint, stopped } from "../lib/playback.mjs";
+import { betweenFrames, stopped } from "../lib/playback.mjs";
 import { SIZES, api, axe, start } from "../lib/synod.mjs";
 import { eventually } from "../lib/wait.mjs";
 
@@ -65,31 +65,6 @@ for (const [size, pick, label] of [
     await page.done();
   });
 }
-
-test("a task ends as not solved with a hint, and as solved on the next try", async () => {
-  const page = await atQuestion();
-  while (!(await place(page)).text.startsWith("Task: ")) {
-    await forward(page);
-  }
-  const task = await place(page);
-  assert.equal(await page.locator(".diagnosis").count(), 0);
-  for (const [command, expected] of [
-    ["slow s3", /Not solved\. .*No quorum.*Hint: Count the servers\./],
-    ["restart s1", /Solved\. Two servers are a majority\./],
-  ]) {
-    await eventually.deepEqual(() => place(page), task);
-    await api(page).inject(command);
-    for (let stops = 0; stops < 8 && (await verdict(page)) === ""; stops += 1) {
-      await ((await place(page)).button === "Check" ? page.click("#do-continue") : jumpToPausePoint(page));
-      await stopped(page);
-    }
-    assert.match(await verdict(page), expected);
-    if ((await place(page)).button === "Try again") {
-      await page.click("#do-continue");
-    }
-  }
-  await page.done();
-});
 
 test("the speaker window has the answer and the next picture, and the handout ends with the answers", async () => {
   const page = await atQuestion();

@@ -126,7 +126,7 @@ test("every text stays inside its tile, and the stage passes axe", async () => {
       const [inner, outer] = [text.getBBox(), text.closest(".actor").querySelector(".tile").getBBox()];
       return inner.x < outer.x || outer.x + outer.width < inner.x + inner.width;
     }).map((text) => text.textContent);
-  for (const [theme, size] of variants(2)) {
+  for (const [theme, size] of variants()) {
     const page = await opened("failover-loses-lock", 9_000_000, { theme, size: SIZES[size] });
     await eventually.equal(() => page.locator(".tile").count(), 9);
     await eventually.deepEqual(() => page.locator(".actor text").evaluateAll(spilled), [], `${theme} ${size}`);

@@ -24,7 +24,9 @@ test("text has the widths that the layout measures, and figures can be tabular",
     const span = document.body.appendChild(document.createElement("span"));
     Object.assign(span.style, { fontSize: "13px", fontWeight: "650", fontVariantNumeric: numeric });
     span.textContent = text;
-    return span.getBoundingClientRect().width;
+    const { width } = span.getBoundingClientRect();
+    span.remove();
+    return width;
   }, [text, numeric]);
   // The same number is in the tests of `render::measure`.
   assert.ok(Math.abs((await width("Crashed, disk kept")) - 118.59) < 0.1);

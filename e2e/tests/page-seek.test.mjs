@@ -66,17 +66,12 @@ test("another system is checked in the same dialog, and the counterexample uses 
   await page.done();
 });
 
-test("without a bug nothing is found, and the number of states is shown", async () => {
+test("an impossible bound is refused; a search ends at its limit, or is stopped, and the page goes on meanwhile", async () => {
   const page = await synod.openPage();
-  await search(page);
-  await page.waitForSelector("text=/No violation in \\d+ states. The search is complete/");
+  await search(page, { crashes: "300" });
+  await page.waitForSelector(".model-check-progress [role=alert]");
   await search(page, { states: "3000", crashes: "1", drops: "1" });
   await page.waitForSelector("text=/No violation in \\d+ states. The search reached its/");
-  await page.done();
-});
-
-test("a search is stopped, and the page goes on meanwhile", async () => {
-  const page = await synod.openPage();
   await search(page, { crashes: "2", drops: "2" });
   await page.waitForSelector("text=/\\d+ states.s/");
   const before = (await api(page).state()).step;
@@ -84,13 +79,6 @@ test("a search is stopped, and the page goes on meanwhile", async () => {
   await eventually.ok(async () => (await api(page).state()).step > before, "the run plays on");
   await page.getByRole("button", { name: "Stop" }).press("Enter");
   await page.waitForSelector("text=/Stopped. No violation in \\d+ states/");
-  await page.done();
-});
-
-test("an impossible bound is refused in the dialog", async () => {
-  const page = await synod.openPage();
-  await search(page, { crashes: "300" });
-  await page.waitForSelector(".model-check-progress [role=alert]");
   await page.done();
 });
 

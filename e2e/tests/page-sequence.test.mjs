@@ -7,6 +7,7 @@ import { after, before, test } from "node:test";
 import { handle } from "../lib/nodes.mjs";
 import { arrive, recorded } from "../lib/scenarios.mjs";
 import { SIZES, api, axe, start, variants } from "../lib/synod.mjs";
+import { pick } from "../lib/tier.mjs";
 import { eventually } from "../lib/wait.mjs";
 
 let synod;
@@ -47,10 +48,12 @@ test("scenarios and links choose the view, which changes nothing in the run", as
   await page.done();
 });
 
-test("every system and a comparison have a diagram", async () => {
+test("another system and a comparison have a diagram", async () => {
   const page = await synod.openPage();
   await page.click("#show-sequence");
-  for (const system of await page.locator("#system-field option").evaluateAll((all) => all.map((it) => it.value))) {
+  const systems = await page.locator("#system-field option").evaluateAll((all) => all.map((it) => it.value));
+  // `crates/systems/catalog/tests/conformance/diagrams.rs` checks the diagram of every system.
+  for (const system of pick(["zookeeper"], systems)) {
     await page.selectOption("#system-field", system);
     await api(page).pause();
     await api(page).seek(4_000_000);
@@ -100,7 +103,8 @@ test("a tap seeks to an event, and zoom and filters change the drawing", async (
 
 test("Mermaid's parser accepts the export, whatever the user has typed", async () => {
   const hostile = "c1 SET 'k;%%{init}%%#<b>' \\\"end:-->>\\\"";
-  const texts = [[scenario("duel"), 150], [`lab = "redis"\n[[action]]\nat = "10ms"\ndo = "${hostile}"\n`, 100]];
+  const typed = [`lab = "redis"\n[[action]]\nat = "10ms"\ndo = "${hostile}"\n`, 100];
+  const texts = pick([typed], [[scenario("duel"), 150], typed]);
   const parser = await (await synod.browser.newContext()).newPage();
   await parser.addScriptTag({ path: createRequire(import.meta.url).resolve("@mermaid-js/tiny") });
   const parse = (text) => parser.evaluate((text) => window.mermaid.parse(text, { suppressErrors: true }), text);
@@ -167,24 +171,18 @@ test("at an outcome Why? explains the outage, and offers the last event", async 
   await page.done();
 });
 
-test("a step of Why? opens its rule by keyboard, with the branch taken and its values", async () => {
-  const page = await open(scenario("normal-case"), 50);
-  await page.keyboard.press("Shift+W");
-  const rule = page.locator(".reasons .pseudocode:not([open])", { hasText: "Rule: PRE-PREPARE" }).first();
-  await rule.locator("summary").press("Enter");
-  const opened = page.locator(".reasons .pseudocode[open]", { hasText: "Rule: PRE-PREPARE" });
-  await eventually.match(() => opened.locator(".is-taken").last().textContent(), /^Taken: else: accept it.*\(0, 1\): A$/);
-  assert.match(await opened.locator(".code-source").textContent(), /Castro and Liskov §4\.2/);
-  await page.done();
-});
-
-for (const [theme, size] of variants(2)) {
-  test(`the diagram and its explanation fit and axe finds nothing, ${theme}, ${SIZES[size].width} px wide`, async () => {
+for (const [theme, size] of variants()) {
+  test(`the diagram and its explanation fit, axe finds nothing, and a step opens its rule, ${theme}, ${SIZES[size].width} px wide`, async () => {
     const page = await open(scenario("normal-case"), 50, { theme, size: SIZES[size] });
     await page.keyboard.press("Shift+W");
     await page.waitForSelector(".reasons");
     assert.deepEqual(await axe(page), []);
     assert.equal(await page.evaluate(() => document.documentElement.scrollWidth - document.documentElement.clientWidth), 0);
+    const rule = page.locator(".reasons .pseudocode:not([open])", { hasText: "Rule: PRE-PREPARE" }).first();
+    await rule.locator("summary").press("Enter");
+    const opened = page.locator(".reasons .pseudocode[open]", { hasText: "Rule: PRE-PREPARE" });
+    await eventually.match(() => opened.locator(".is-taken").last().textContent(), /^Taken: else: accept it.*\(0, 1\): A$/);
+    assert.match(await opened.locator(".code-source").textContent(), /Castro and Liskov §4\.2/);
     await page.done();
   });
 }

@@ -6,6 +6,7 @@ import { readFile } from "node:fs/promises";
 import { posix } from "node:path";
 import { after, before, test } from "node:test";
 import { PNG } from "pngjs";
+import { paintOnDemand } from "../lib/paint.mjs";
 import { api, isReady, saveData, start } from "../lib/synod.mjs";
 import { eventually } from "../lib/wait.mjs";
 import { unzip } from "../lib/zip.mjs";
@@ -59,6 +60,7 @@ function parse(documents) {
 test("the page on a disk saves a well-formed PPTX without a network", async () => {
   const context = await synod.browser.newContext({ offline: true });
   const page = await context.newPage();
+  await paintOnDemand(page);
   await page.goto(new URL("../../dist/synod.html", import.meta.url).href);
   await isReady(page);
   await api(page).open(DECK);

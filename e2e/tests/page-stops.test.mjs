@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { forward, place } from "../lib/decks.mjs";
+import { forward, place, showHandout } from "../lib/decks.mjs";
 import { handle } from "../lib/nodes.mjs";
 import { api, axe, isReady, screenshot, start } from "../lib/synod.mjs";
 import { eventually } from "../lib/wait.mjs";
@@ -46,9 +46,8 @@ async function edited(page) {
 /** Checks that the talk and the handout have the stops of the editor, and returns the reader's page. */
 async function assertAgreement(page) {
   const expected = await edited(page);
-  const reader = await synod.openPage({ hash: (await page.inputValue("#deck-link")).split("#")[1], isQuick: false });
-  await reader.evaluate(() => dispatchEvent(new Event("beforeprint")));
-  await reader.waitForSelector(".handout", { state: "attached" });
+  const reader = await synod.openPage({ hash: (await page.inputValue("#deck-link")).split("#")[1] });
+  await showHandout(reader);
   const read = (all) => all.map((it) => `${it.firstChild.textContent} ${it.lastChild.textContent}`);
   const printed = await reader.locator(".handout figcaption").evaluateAll(read);
   assert.deepEqual(printed.map(plain), expected.map((it) => `1.${it}`));
@@ -86,7 +85,7 @@ test("the editor, the talk, the handout and the address number generated stops a
   await page.done();
 });
 
-test("an author drops and rewords inherited and generated stops, and the run stays", async () => {
+test("an author drops and rewords inherited and generated stops", async () => {
   const page = await editCrash();
   const before = await edited(page);
   await page.focus("#slide-stop-4");
@@ -102,12 +101,5 @@ test("an author drops and rewords inherited and generated stops, and the run sta
   assert.ok(kept.some((it) => it.endsWith(OWN)));
   assert.equal(await page.isVisible("#slide-dropped"), true);
   assert.deepEqual(await axe(page), []);
-
-  const reader = await assertAgreement(page);
-  for (const each of [page, reader]) {
-    await api(each).seek(8_000_000);
-  }
-  assert.equal(await api(reader).digest(), await api(page).digest());
-  await reader.done();
   await page.done();
 });

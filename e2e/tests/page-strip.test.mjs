@@ -5,6 +5,7 @@ import { readFile } from "node:fs/promises";
 import { after, before, test } from "node:test";
 import { PNG } from "pngjs";
 import { openTab } from "../lib/controls.mjs";
+import { showHandout } from "../lib/decks.mjs";
 import { illegibleTexts } from "../lib/legibility.mjs";
 import { jumpToPausePoint } from "../lib/playback.mjs";
 import { SIZES, api, axe, start } from "../lib/synod.mjs";
@@ -71,23 +72,37 @@ test("on a phone a tap selects a bar and offers Why?", async () => {
   await page.done();
 });
 
-test("Compare puts both runs on one axis, and a bar makes its run the active one", async () => {
+test("Share saves the strip of an outcome; Compare puts both runs on one axis, and leads to many seeds", async () => {
   const page = await atOutcome();
-  await page.click("#do-baseline");
-  const titles = () => page.locator("#strip .strip-title").allTextContents();
-  await eventually.match(async () => (await titles()).join("|"), /With .*\|.*Without /);
-  await page.locator("#strip .strip-row").nth(1).locator(".strip-bar").last().click();
-  await eventually.equal(() => page.getAttribute("#choose-beside", "aria-pressed"), "true");
-  await page.done();
-});
+  await page.keyboard.press("l");
+  await page.click("#share-show-more");
+  const [download] = await Promise.all([page.waitForEvent("download"), page.click("#save-strip-svg")]);
+  const svg = await readFile(await download.path(), "utf8");
+  assert.match(svg, />nobody, [\d.]+ s<[^]*>without the crash</);
 
-test("the dialog Compare leads to the baseline, and then to many seeds", async () => {
-  const page = await atOutcome();
+  const [image] = await Promise.all([page.waitForEvent("download"), page.click("#save-strip-png")]);
+  const png = PNG.sync.read(await readFile(await image.path()));
+  const [width, height] = svg.match(/viewBox="0 0 ([\d.]+) ([\d.]+)"/).slice(1).map(Number);
+  const scale = png.width / width;
+  assert.ok(Math.abs(png.height - height * scale) <= scale, "the PNG has the shape of the strip");
+  const pixel = (x, y) => png.data.readUInt32BE(4 * (Math.round(y * scale) * png.width + Math.round(x * scale)));
+  assert.notEqual(pixel(width - 16, 20), pixel(2, 2), "the bar of c2 is painted");
+  await page.keyboard.press("Escape");
+
   await page.keyboard.press("o");
   assert.ok(await page.isDisabled("#rival-seeds"));
   await page.click("#rival-baseline");
   await page.waitForSelector("dialog", { state: "detached" });
   await page.waitForSelector(".picture.is-pair");
+  await page.keyboard.press("Shift+C");
+  await page.waitForSelector(".picture.is-pair", { state: "detached" });
+
+  await page.click("#do-baseline");
+  const titles = () => page.locator("#strip .strip-title").allTextContents();
+  await eventually.match(async () => (await titles()).join("|"), /With .*\|.*Without /);
+  await page.locator("#strip .strip-row").nth(1).locator(".strip-bar").last().click();
+  await eventually.equal(() => page.getAttribute("#choose-beside", "aria-pressed"), "true", "a bar makes its run the active one");
+
   await page.keyboard.press("o");
   await page.click("#rival-seeds");
   await page.waitForSelector("dialog", { state: "detached" });
@@ -104,24 +119,6 @@ test("a slider has a strip, and Details has every lane", async () => {
   await page.done();
 });
 
-test("Share saves the strip of the outcome", async () => {
-  const page = await atOutcome();
-  await page.keyboard.press("l");
-  await page.click("#share-show-more");
-  const [download] = await Promise.all([page.waitForEvent("download"), page.click("#save-strip-svg")]);
-  const svg = await readFile(await download.path(), "utf8");
-  assert.match(svg, />nobody, [\d.]+ s<[^]*>without the crash</);
-
-  const [image] = await Promise.all([page.waitForEvent("download"), page.click("#save-strip-png")]);
-  const png = PNG.sync.read(await readFile(await image.path()));
-  const [width, height] = svg.match(/viewBox="0 0 ([\d.]+) ([\d.]+)"/).slice(1).map(Number);
-  const scale = png.width / width;
-  assert.ok(Math.abs(png.height - height * scale) <= scale, "the PNG has the shape of the strip");
-  const pixel = (x, y) => png.data.readUInt32BE(4 * (Math.round(y * scale) * png.width + Math.round(x * scale)));
-  assert.notEqual(pixel(width - 16, 20), pixel(2, 2), "the bar of c2 is painted");
-  await page.done();
-});
-
 test("the deck editor gives a slide a strip, which its handout has too", async () => {
   const page = await synod.openPage({ hash: "scenario=leader-crash" });
   await api(page).pause();
@@ -134,10 +131,10 @@ test("the deck editor gives a slide a strip, which its handout has too", async (
   await eventually.ok(async () => (await page.inputValue("#deck-link")) !== link);
 
   for (const [address, hasStrip] of [[link, false], [await page.inputValue("#deck-link"), true]]) {
-    const reader = await synod.openPage({ hash: address.split("#")[1], isQuick: false });
+    const reader = await synod.openPage({ hash: address.split("#")[1] });
     await jumpToPausePoint(reader);
     await eventually.deepEqual(() => reader.locator("#strip .strip-title").allTextContents(), hasStrip ? ["Leader"] : []);
-    await reader.evaluate(() => dispatchEvent(new Event("beforeprint")));
+    await showHandout(reader);
     const last = reader.locator(".handout figure").last().locator("img").last();
     const svg = decodeURIComponent(await last.getAttribute("src"));
     assert.equal(/>Leader<[^]*>s1<[^]*>\d+ ms<[^]*>s5</.test(svg), hasStrip);

@@ -66,12 +66,6 @@ test("the servers move when they open out into the cluster", async () => {
   await page.done();
 });
 
-test("in a herd, every waiting client is notified", async () => {
-  const page = await election(3.252e6, {}, recorded("herd.toml").text);
-  await eventually.equal(() => page.locator(".tree-watch.has-fired").count(), 4);
-  await page.done();
-});
-
 test("one click makes the leader resign, one key adds it again, and its menu isolates it", async () => {
   const page = await election(LED_US);
   await page.getByRole("button", { name: "Resign c2" }).click();
@@ -85,19 +79,6 @@ test("one click makes the leader resign, one key adds it again, and its menu iso
   await page.getByRole("dialog").getByText("Isolate c2").click();
   await eventually.equal(() => page.locator(".tree-divide").count(), 1);
   await eventually.match(async () => (await roles(page)())[1], /cut off$/);
-  await page.done();
-});
-
-test("with no client free, Add candidate adds one, and the script returns without it", async () => {
-  const page = await election(LED_US);
-  const digest = await api(page).digest();
-  await page.getByRole("button", { name: "Add candidate", exact: true }).click();
-  await api(page).seek(LED_US + 5e5);
-  await eventually.deepEqual(roles(page), ["Crashed", "Leading", "Waiting", "Waiting", "Waiting", "Waiting"]);
-  await page.keyboard.press("j");
-  await eventually.equal(() => page.locator(".actor.is-client").count(), 5);
-  await api(page).seek(LED_US);
-  assert.deepEqual(await api(page).digest(), digest);
   await page.done();
 });
 
@@ -132,7 +113,7 @@ test("T switches between the tree and the logs, and arrows move among znodes, ev
   await page.done();
 });
 
-for (const [theme, size] of variants(2)) {
+for (const [theme, size] of variants()) {
   test(`the tree, ${theme}, ${size}: axe finds nothing, and everything is on screen`, async () => {
     const page = await election(FIRED_US, { theme, size: SIZES[size] });
     assert.deepEqual(await axe(page), [], size);

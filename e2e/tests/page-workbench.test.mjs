@@ -2,7 +2,9 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
+import { paintOnDemand } from "../lib/paint.mjs";
 import { api, axe, isReady, SIZES, start } from "../lib/synod.mjs";
+import { pick } from "../lib/tier.mjs";
 import { pressRun } from "../lib/user-node.mjs";
 import { eventually, settleAfterInput, TIMEOUT_MS } from "../lib/wait.mjs";
 
@@ -45,6 +47,7 @@ async function visit(t, url) {
   const page = Object.assign(await context.newPage(), { complaints: [] });
   page.setDefaultTimeout(TIMEOUT_MS);
   settleAfterInput(page);
+  await paintOnDemand(page);
   await page.goto(url);
   await isReady(page);
   return page;
@@ -89,12 +92,14 @@ async function solveAndShare(t, url) {
   assert.match(await page.innerText(".step-tab[aria-current]"), /Election/);
 }
 
-test("an exercise goes from its starter to a shared solution", (t) => solveAndShare(t, synod.server.url));
-
-test("the same works offline in synod.html", (t) => solveAndShare(t, ON_DISK));
+// `page-editor` and `page-lessons` also run checks on the site.
+for (const place of pick(["offline in synod.html"], ["offline in synod.html", "on the site"])) {
+  test(`an exercise goes from its starter to a shared solution, ${place}`, (t) =>
+    solveAndShare(t, place === "on the site" ? synod.server.url : ON_DISK));
+}
 
 test("an edit keeps the faults and the playhead, and an error keeps the picture and the draft", async () => {
-  const page = await synod.openPage({ hash: "exercise=free" });
+  const page = await synod.openPage({ hash: "exercise=free", mayHaveRunCode: true });
   await started(page);
   const { pause, seek, inject, digest, state } = api(page);
   await pause();
@@ -125,7 +130,7 @@ test("an edit keeps the faults and the playhead, and an error keeps the picture 
 });
 
 test("a selected message shows the line that sent it", async () => {
-  const page = await synod.openPage({ hash: "exercise=free" });
+  const page = await synod.openPage({ hash: "exercise=free", mayHaveRunCode: true });
   await started(page);
   await api(page).pause();
   await api(page).seek(0);
@@ -141,7 +146,7 @@ test("a selected message shows the line that sent it", async () => {
 
 test("files open as a program, and code that is too long for a link is shared as a file", async () => {
   const page = await synod.openPage();
-  const noise = Array.from({ length: 6000 }, (_, index) => (Math.sin(index) * 1e15).toString(36)).join("\n// ");
+  const noise = Array.from({ length: 1500 }, (_, index) => (Math.sin(index) * 1e15).toString(36)).join(" ");
   const main = '\ufeffconst { answer } = require("./lib/answer");\r\nfunction onRequest(node, request) { answer(node, request); }\r\n';
   const library = `exports.answer = (node, request) => node.reply(request, { echo: request.echo });\n// ${noise}`;
   await page.setInputFiles("#file-field", [file("answer.js", library), file("echo.js", main)]);
@@ -191,7 +196,7 @@ test("the link of an exercise opens its task, waits for Run, and survives a relo
 });
 
 test("checks that show nothing give no verdict, and say why", async () => {
-  const page = await synod.openPage();
+  const page = await synod.openPage({ mayHaveRunCode: true });
   const exercise = `exercise = 1
 title = "Lossy"
 [[step]]
@@ -244,7 +249,7 @@ test("code that is too large warns, and opens again after a reload and from its 
     await eventually.match(text(page, ".remark.is-bad"), /135 KiB, and the maximum is 128 KiB/, when);
     assert.ok((await code(page)) === large, when);
   };
-  const page = await synod.openPage({ hash: "exercise=raft" });
+  const page = await synod.openPage({ hash: "exercise=raft", mayHaveRunCode: true });
   await started(page);
   await paste(page, large);
   await assertShown(page, "after the paste");

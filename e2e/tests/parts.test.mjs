@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { api, axe, isReady, saveData, start } from "../lib/synod.mjs";
+import { pick } from "../lib/tier.mjs";
 import { eventually, trackDownloads } from "../lib/wait.mjs";
 
 /** The files of the parts, without those that the controls need, which every page fetches. */
@@ -163,7 +164,8 @@ test("the calls of a script wait for a part, and keep their order", async () => 
     const [opened] = await Promise.all([window.synod.open(text), window.synod.pause(), window.synod.seek(900000)]);
     return [opened.ok, window.synod.state().at_us, window.synod.digest()];
   };
-  for (const name of SYSTEMS) {
+  // The registry shares a file with etcd.
+  for (const name of pick(["etcd", "registry"], SYSTEMS)) {
     const result = await page.evaluate(play, file(name));
     assert.deepEqual(result, [true, 900000, (await whole.evaluate(play, file(name)))[2]], name);
   }
@@ -183,11 +185,15 @@ test("a link in the address bar and the gallery wait for their parts", async () 
 });
 
 test("a dialog waits for the tools, but Share needs no download", async () => {
-  for (const [key, title] of [["l", "Share"], ["?", "Keyboard"], ["v", "Model check"], ["e", "Scenario editor"], ["Shift+Q", "your phone"]]) {
+  const dialogs = [["e", "Scenario editor"], ["?", "Keyboard"], ["v", "Model check"], ["Shift+Q", "your phone"]];
+  for (const withTools of pick(dialogs.slice(0, 1), dialogs)) {
     const page = await openSaving();
-    await page.keyboard.press(key);
-    await page.locator("#app dialog", { hasText: title }).waitFor();
-    assert.equal(page.parts.includes("part.tools"), key !== "l", title);
+    for (const [key, title] of [["l", "Share"], withTools]) {
+      await page.keyboard.press(key);
+      await page.locator("#app dialog", { hasText: title }).waitFor();
+      assert.equal(page.parts.includes("part.tools"), key !== "l", title);
+      await page.keyboard.press("Escape");
+    }
     await page.done();
   }
 });
@@ -233,7 +239,7 @@ test("the speaker window loads what draws its picture", async () => {
 });
 
 test("printing before the handout has loaded says so, and works the second time", async () => {
-  for (const hash of ["deck=raft", "scenario=minority-leader"]) {
+  for (const hash of pick(["deck=raft"], ["deck=raft", "scenario=minority-leader"])) {
     const page = await openSaving({ hash, prepare: (page) => page.addInitScript(trackDownloads) });
     const send = (name) => page.evaluate((name) => dispatchEvent(new Event(name)), name);
     await send("beforeprint");

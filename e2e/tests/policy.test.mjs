@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { serve } from "../lib/server.mjs";
-import { start } from "../lib/synod.mjs";
+import { api, start } from "../lib/synod.mjs";
 
 let synod;
 /** A second origin, which would answer if the policy let a request through. */
@@ -78,17 +78,24 @@ const PROBES = {
   },
 };
 
-for (const [name, probe] of Object.entries(PROBES)) {
-  test(`the policy blocks ${name}`, async () => {
-    // An inline script with the probe would itself be blocked, so the probe is added before the policy applies.
-    const prepare = (page) =>
-      page.addInitScript(`window.probeAlone = () => new Promise((resolve) => setTimeout(async () => {
+test("the policy blocks each probe", async (t) => {
+  // An inline script with a probe would itself be blocked, so the probes are added before the policy applies.
+  const prepare = async (page) => {
+    for (const [name, probe] of Object.entries(PROBES)) {
+      await page.addInitScript(`window["probe ${name}"] = () => new Promise((resolve) => setTimeout(async () => {
         try { resolve((await (${probe})("${other.url}")) ?? "nothing"); } catch { resolve("nothing"); }
       }));`);
-    const page = await synod.openPage({ ready: false, prepare });
-    assert.equal(await page.evaluate(() => window.probeAlone()), "nothing");
-    await page.waitForFunction(() => 0 < window.blockedByPolicy.length, null, { polling: 50 });
-    assert.deepEqual(other.requests, []);
-    await page.abandon();
-  });
-}
+    }
+  };
+  const page = await synod.openPage({ prepare });
+  t.after(page.abandon);
+  await api(page).pause();
+  for (const name of Object.keys(PROBES)) {
+    await t.test(name, async () => {
+      await page.evaluate(() => (window.blockedByPolicy = []));
+      assert.equal(await page.evaluate((name) => window[`probe ${name}`](), name), "nothing");
+      await page.waitForFunction(() => 0 < window.blockedByPolicy.length, null, { polling: 50 });
+      assert.deepEqual(other.requests, []);
+    });
+  }
+});

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { api, axe, isReady, start } from "../lib/synod.mjs";
+import { axe, isReady, start } from "../lib/synod.mjs";
 import { eventually } from "../lib/wait.mjs";
 
 let synod;
@@ -40,20 +40,14 @@ test("a truncated program is not started", async () => {
   await page.abandon();
 });
 
-test("a host may send another content type for the program", async () => {
-  const prepare = (page) =>
-    page.route("**/*.wasm*", async (route) => {
-      const response = await route.fetch();
-      await route.fulfill({ response, contentType: "application/octet-stream" });
-    });
-  const page = await synod.openPage({ prepare });
-  await page.done();
-});
-
-test("a bar shows the progress of the download", async () => {
+test("a bar shows the progress of the download, for which a host may send another content type", async () => {
   let arrive;
   const arrived = new Promise((resolve) => (arrive = resolve));
-  const prepare = (page) => page.route("**/*.wasm*", (route) => arrived.then(() => route.continue()));
+  const prepare = (page) =>
+    page.route("**/*.wasm*", async (route) => {
+      await arrived;
+      await route.fulfill({ response: await route.fetch(), contentType: "application/octet-stream" });
+    });
   const page = await synod.openPage({ ready: false, prepare });
   await eventually.equal(() => page.locator("#shell-bar").isVisible(), true);
   await eventually.match(() => page.locator("#shell-progress").innerText(), /Loading/);
@@ -106,22 +100,6 @@ test("an uncaught error ends in the panel, not in silence", async () => {
   await panel(page).waitFor();
   await eventually.match(() => panel(page).innerText(), /thisIsNotAFunction/);
   await page.abandon();
-});
-
-test("the page in one file plays without a server", async () => {
-  const context = await synod.browser.newContext({ offline: true });
-  const page = await context.newPage();
-  page.complaints = [];
-  page.on("pageerror", (error) => page.complaints.push(error.message));
-  await page.goto(new URL("../../dist/synod.html", import.meta.url).href);
-  const links = await page.waitForSelector(".home-footer").then(() => page.$$eval("a", (all) => all.map((link) => link.getAttribute("href"))));
-  assert.deepEqual(links.filter((href) => !href.startsWith("#")), [], "no link needs a site");
-  await isReady(page);
-  const before = await api(page).digest();
-  await api(page).step();
-  assert.notEqual(await api(page).digest(), before);
-  assert.deepEqual(page.complaints, []);
-  await context.close();
 });
 
 /** The parts of a selector between these separators, ignoring those in brackets. */

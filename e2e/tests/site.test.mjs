@@ -15,7 +15,8 @@ import { pick } from "../lib/tier.mjs";
 import { TIMEOUT_MS, eventually } from "../lib/wait.mjs";
 
 const LESSONS = readdirSync(`${DIST}learn`).filter((name) => !name.includes("."));
-const ARTICLES = ["learn/", "teach/", ...LESSONS.map((name) => `learn/${name}/`)];
+/** All lessons have the same markup around their text. The sample has one with a tree, and one with code. */
+const ARTICLES = ["learn/", "teach/", ...pick(["zookeeper", "gossip"], LESSONS).map((name) => `learn/${name}/`)];
 const MAIN_MODULE = "**/synod-web_bg-*.wasm";
 
 /** The embed snippets and the offline cache of a release, for a site at this address. Nothing rewrites that file. */
@@ -30,10 +31,13 @@ before(async () => {
 });
 after(() => synod.stop());
 
-/** Opens an address in a new profile. */
-async function visit(t, url, options = {}) {
+/** Opens an address in a new profile. If it `savesData`, a player fetches only the parts that it needs. */
+async function visit(t, url, { savesData = pick(true, false), ...options } = {}) {
   const context = await synod.browser.newContext({ viewport: SIZES.desktop, ...options });
   t.after(() => context.close());
+  if (savesData) {
+    await context.addInitScript(saveData);
+  }
   const page = await context.newPage();
   page.setDefaultTimeout(TIMEOUT_MS);
   await page.goto(url);
@@ -83,14 +87,13 @@ test("an article steps through a figure and judges a choice without JavaScript",
   assert.ok(await section.locator("> p").last().isVisible(), "the conclusion is not folded");
 });
 
-test("every article is valid, accessible in both themes, and fits a phone, and its links resolve", async (t) => {
-  const validator = new HtmlValidate({ extends: ["html-validate:standard"] });
-  const page = await visit(t, "about:blank", { viewport: SIZES.phone });
-  for (const [index, path] of ARTICLES.entries()) {
+const validator = new HtmlValidate({ extends: ["html-validate:standard"] });
+for (const [index, path] of ARTICLES.entries()) {
+  const colorScheme = index % 2 === 0 ? "light" : "dark";
+  test(`${path} is valid, accessible in the ${colorScheme} theme, and fits a phone, and its links resolve`, async (t) => {
     const report = await validator.validateString(readFileSync(`${DIST}${path}index.html`, "utf8"));
     assert.deepEqual(report.results.flatMap((it) => it.messages.map(({ message }) => message)).slice(0, 5), [], path);
-    await page.emulateMedia({ colorScheme: index % 2 === 0 ? "light" : "dark" });
-    await page.goto(synod.server.url + path);
+    const page = await visit(t, synod.server.url + path, { viewport: SIZES.phone, colorScheme, savesData: false });
     await page.evaluate(() => document.querySelectorAll("details").forEach((it) => (it.open = true)));
     assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), SIZES.phone.width, path);
     const links = await page.evaluate(() => [...document.querySelectorAll("a:not(.web-link), link[rel=stylesheet], script")].map((it) => it.href ?? it.src));
@@ -101,15 +104,11 @@ test("every article is valid, accessible in both themes, and fits a phone, and i
       const slide = /slide=([\w-]+)/.exec(hash)?.[1];
       assert.ok(file === "index.html" ? !slide || ids.includes(`#${slide}`) : hash === "" || ids.includes(hash), `${path}: ${hash}`);
     }
-    // All articles have the same markup around their text, so the default tier takes a sample with both themes.
-    if (index % pick(5, 1) !== 0) {
-      continue;
-    }
     // Each picture is one image with a title, and checking its thousands of shapes would take minutes.
     await page.evaluate(() => document.querySelectorAll("svg > :not(title)").forEach((it) => it.remove()));
     assert.deepEqual(await axe(page), [], path);
-  }
-});
+  });
+}
 
 test("without JavaScript the home page leads to each article, and that back home", async (t) => {
   const page = await visit(t, synod.server.url, { javaScriptEnabled: false });
@@ -145,7 +144,7 @@ test("each link for teachers starts its task", async (t) => {
 
 test("a figure steps at once, and then comes alive at its size and its stop, one at a time", async (t) => {
   const requests = synod.server.requests.length;
-  const page = await visit(t, `${synod.server.url}learn/raft/`, { viewport: SIZES.phone, hasTouch: true });
+  const page = await visit(t, `${synod.server.url}learn/raft/`, { viewport: SIZES.phone, hasTouch: true, savesData: false });
   assert.deepEqual(synod.server.requests.slice(requests).filter((path) => !path.includes("/learn/")), []);
   const figure = page.locator("#introduction .stops").first();
   await figure.locator("label:visible", { hasText: "Continue" }).tap();
@@ -168,9 +167,7 @@ test("a figure steps at once, and then comes alive at its size and its stop, one
 });
 
 test("a browser that saves data fetches the player of a figure only on request", async (t) => {
-  const page = await visit(t, "about:blank");
-  await page.addInitScript(saveData);
-  await page.goto(`${synod.server.url}learn/raft/`);
+  const page = await visit(t, `${synod.server.url}learn/raft/`, { savesData: true });
   await page.locator("label:visible", { hasText: "Continue" }).first().click();
   assert.equal(await page.locator("iframe").count(), 0);
   await page.locator(".run").first().click();
@@ -180,8 +177,7 @@ test("a browser that saves data fetches the player of a figure only on request",
 for (const [hash, text] of [
   ["scenario=minority-leader", ".headline"],
   ["deck=raft", ".slide-points"],
-  ["deck=zookeeper&slide=election&stop=1", ".headline"],
-  ["deck=gossip&slide=rumour", ".slide-intro"],
+  ...pick([], [["deck=zookeeper&slide=election&stop=1", ".headline"], ["deck=gossip&slide=rumour", ".slide-intro"]]),
   ["play=zookeeper", ".headline"],
   ["", ".home-text"],
 ]) {
@@ -315,7 +311,7 @@ test("the snippets of 594f76a2 open their stop and their talk", async (t) => {
 test("the offline cache of c3476a0c serves its open tabs, and its successor is as complete", async (t) => {
   const url = synod.server.url.replace("127.0.0.1", "site.localhost");
   const { worker, cache, entries } = released(url).offline;
-  const page = await visit(t, `${url}embed.js`);
+  const page = await visit(t, `${url}embed.js`, { savesData: false });
   const fill = async ({ cache, entries }) => {
     const opened = await caches.open(cache);
     await Promise.all(entries.map((entry) => opened.put(entry, new Response("released"))));
@@ -482,7 +478,7 @@ test("the published page reloads without a network, keeps the rest on request, a
   const { port } = new URL(server.url);
   // Browsers resolve this name to the loopback address, and the page takes it for a published site.
   const url = server.url.replace("127.0.0.1", "site.localhost");
-  const page = await visit(t, `${url}#scenario=first-put`);
+  const page = await visit(t, `${url}#scenario=first-put`, { savesData: false });
   const isKept = () => page.waitForSelector("html[data-offline=ready]", { state: "attached" });
   /** Stops the server and empties the browser's own cache, so that only the worker can answer. */
   const goOffline = async () => {

@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { api, start } from "../lib/synod.mjs";
+import { pick } from "../lib/tier.mjs";
 import { installTranslator } from "../lib/translator.mjs";
 import { eventually } from "../lib/wait.mjs";
 
@@ -42,7 +43,8 @@ test("a rewritten page says the same as an untouched one", async () => {
   const expected = await visit(plain);
   assert.equal(new Set(expected).size, PLACES.length);
   await plain.done();
-  for (const manner of ["replace", "mixed"]) {
+  // `mixed` includes the way of `replace`.
+  for (const manner of pick(["mixed"], ["replace", "mixed"])) {
     const page = await synod.openPage({ reducedMotion: true });
     await page.evaluate(installTranslator, manner);
     await visit(page, expected);
@@ -52,7 +54,7 @@ test("a rewritten page says the same as an untouched one", async () => {
 });
 
 test("code and the names of nodes are not translated", async () => {
-  const page = await synod.openPage({ hash: "deck=gossip&slide=rumour&stop=1" });
+  const page = await synod.openPage({ hash: "deck=gossip&slide=rumour&stop=1", mayHaveRunCode: true });
   await page.waitForSelector(".listing .source-lines");
   await page.evaluate(installTranslator, "replace");
   await page.evaluate(() => window.translate());

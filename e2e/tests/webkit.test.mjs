@@ -17,6 +17,7 @@ before(async () => {
   if (!skip) {
     server = await serve({ gzipLevel: 0 });
     page = await launchWebKit();
+    await open();
   }
 });
 after(async () => {
@@ -42,22 +43,29 @@ function point(selector, across = 0.5) {
 
 const zoom = () => page.evaluate(() => Number(getComputedStyle(document.querySelector(".page")).zoom));
 
-test("a scenario plays to the digest that it has without a browser", { skip }, async () => {
-  const { text, untilUs, digest } = recorded("joint-consensus.toml");
-  await open();
-  assert.deepEqual(await api(page).openPaused(text), { ok: true, error: null });
-  await arrive(api(page).seek, untilUs);
-  assert.equal(await api(page).digest(), digest);
-});
-
-test("a user's node has its native digests in the page from a disk, also after a rewind and a branch", { skip }, async () => {
-  await open(new URL("../../dist/synod.html", import.meta.url).href);
-  await assertNativeDigests(page);
-});
+// A load takes seconds, so a test goes on in the page of the one before it where it can.
 
 test("the page's font is loaded", { skip }, async () => {
-  await open();
   assert.deepEqual(await page.evaluate(() => Array.from(document.fonts, (font) => font.status)), ["loaded"]);
+});
+
+test("a click on the timeline seeks to the same time with and without the projector theme", { skip }, async () => {
+  const times = [];
+  for (const theme of ["light", "projector"]) {
+    if (theme === "projector") {
+      await page.evaluate(() => localStorage.setItem("synod.theme", "projector"));
+      await open();
+      await page.evaluate(() => localStorage.removeItem("synod.theme"));
+    }
+    assert.equal((await zoom()) > 1, theme === "projector");
+    await api(page).seek(4_000_000);
+    await page.clickAt(await point(".track", 0.3));
+    const now = async () => (await api(page).state()).frame.position.at_us;
+    await eventually.notEqual(now, 4_000_000);
+    await stopped(page);
+    times.push(await now());
+  }
+  assert.ok(Math.abs(times[0] - times[1]) < 0.02 * times[1], `${times}`);
 });
 
 test("a fault in a slide, which the address does not hold, survives a reload", { skip }, async () => {
@@ -69,8 +77,15 @@ test("a fault in a slide, which the address does not hold, survives a reload", {
   assert.equal(await api(page).digest(), digest);
 });
 
+test("a scenario plays to the digest that it has without a browser", { skip }, async () => {
+  const { text, untilUs, digest } = recorded("joint-consensus.toml");
+  assert.deepEqual(await api(page).openPaused(text), { ok: true, error: null });
+  await arrive(api(page).seek, untilUs);
+  assert.equal(await api(page).digest(), digest);
+});
+
 test("in the lecture view a right click opens the menu of its server, inside the window", { skip }, async () => {
-  await open();
+  await api(page).openPaused('system = "raft"');
   await api(page).seek(1_200_000);
   await page.press("c");
   await eventually.ok(async () => (await zoom()) > 1);
@@ -85,24 +100,7 @@ test("in the lecture view a right click opens the menu of its server, inside the
   assert.ok(x <= (await page.evaluate(() => innerWidth)), `the menu ends at ${x}`);
 });
 
-test("a click on the timeline seeks to the same time with and without the projector theme", { skip }, async () => {
-  const times = [];
-  for (const theme of ["projector", "light"]) {
-    await open();
-    await page.evaluate((theme) => localStorage.setItem("synod.theme", theme), theme);
-    await open();
-    assert.equal((await zoom()) > 1, theme === "projector");
-    await api(page).seek(4_000_000);
-    await page.clickAt(await point(".track", 0.3));
-    const now = async () => (await api(page).state()).frame.position.at_us;
-    await eventually.notEqual(now, 4_000_000);
-    await stopped(page);
-    times.push(await now());
-  }
-  assert.ok(Math.abs(times[0] - times[1]) < 0.02 * times[1], `${times}`);
-});
-
-test("a model check runs in the page from a disk", { skip }, async () => {
+test("in the page from a disk, a model check runs, and a user's node has its native digests", { skip }, async () => {
   await open(new URL("../../dist/synod.html", import.meta.url).href);
   await page.press("v");
   await page.waitForFunction(() => document.getElementById("seek-flaw") !== null);
@@ -112,4 +110,7 @@ test("a model check runs in the page from a disk", { skip }, async () => {
     bug.form.requestSubmit();
   });
   await page.waitForFunction(() => document.body.textContent.includes("Open the counterexample"));
+  await page.evaluate(() => document.getElementById("dialog-close").click());
+  await page.waitForFunction(() => document.querySelector("#app dialog") === null);
+  await assertNativeDigests(page);
 });
