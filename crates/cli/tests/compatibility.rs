@@ -6,17 +6,24 @@
 //! and the exit `status` and `digests` of `synod run`. A comparison has two digests, and a deck has
 //! one for each slide. The decks are copies with another title, so that their links hold the whole
 //! deck. The files `-shared.jsonl` have runs that are no scenarios: links with a suspended script,
-//! with code or with a problem, and their files (`synod show`). `c90ad958-columns.jsonl` has the CSV
-//! `header` of the metrics of each deployment. A release has only what the earlier ones lack: the
-//! scenarios of `c3476a0c` and `594f76a2` have the names and the runs of `6c36164c`.
+//! with code, with a problem or with the display `names` of each run, and their files (`synod show`).
+//! `c90ad958-columns.jsonl` has the CSV `header` of the metrics of each deployment. A release has only
+//! what the earlier ones lack: the scenarios of all later releases have the names and the runs of
+//! `6c36164c`.
+//!
+//! [`in_process`] plays each stored run once. The command takes several times as long for each, so the
+//! tests that call it take a [`sample`].
 //!
 //! Nothing rewrites these files: if a test here fails, fix the code.
 
 pub(crate) mod corrections;
 mod exercises;
+mod formats;
 mod grades;
+mod in_process;
 mod lessons;
 mod pause_points;
+mod playgrounds;
 mod talks;
 
 use std::collections::BTreeMap;
@@ -34,9 +41,10 @@ const DECKS_6C36164C: &str = include_str!("compatibility/6c36164c-decks.jsonl");
 const SHARED_6C36164C: &str = include_str!("compatibility/6c36164c-shared.jsonl");
 const DECKS_C3476A0C: &str = include_str!("compatibility/c3476a0c-decks.jsonl");
 const SHARED_C3476A0C: &str = include_str!("compatibility/c3476a0c-shared.jsonl");
+const SHARED_4B165C9D: &str = include_str!("compatibility/4b165c9d-shared.jsonl");
 
 /// The fixtures whose digests a correction may name.
-const RELEASED_RUNS: [&str; 17] = [
+const RELEASED_RUNS: [&str; 22] = [
     SCENARIOS_C6335CA,
     SCENARIOS_C90AD958,
     SCENARIOS_6C36164C,
@@ -54,6 +62,11 @@ const RELEASED_RUNS: [&str; 17] = [
     exercises::LINKED_594F76A2,
     pause_points::PAUSE_POINTS_594F76A2,
     talks::TALKS_594F76A2,
+    SHARED_4B165C9D,
+    formats::EMBEDS_4B165C9D,
+    pause_points::PAUSE_POINTS_4B165C9D,
+    playgrounds::PLAYGROUNDS_4B165C9D,
+    talks::TALKS_4B165C9D,
 ];
 
 fn fixtures(file: &str) -> impl Iterator<Item = Value> {
@@ -65,13 +78,32 @@ fn scenarios() -> impl Iterator<Item = Value> {
 }
 
 fn decks() -> impl Iterator<Item = Value> {
-    [DECKS_C90AD958, DECKS_6C36164C, DECKS_C3476A0C, talks::TALKS_594F76A2]
-        .into_iter()
-        .flat_map(fixtures)
+    let lessons = [DECKS_C90AD958, DECKS_6C36164C, DECKS_C3476A0C].into_iter().flat_map(fixtures);
+    lessons.chain(talks::all())
 }
 
 fn shared_runs() -> impl Iterator<Item = Value> {
-    [SHARED_6C36164C, SHARED_C3476A0C].into_iter().flat_map(fixtures)
+    [SHARED_6C36164C, SHARED_C3476A0C, SHARED_4B165C9D].into_iter().flat_map(fixtures)
+}
+
+/// The fixtures with these names, or all of them in the long tier.
+fn sample(fixtures: impl Iterator<Item = Value>, names: &[&str]) -> std::vec::IntoIter<Value> {
+    let mut chosen: Vec<Value> = fixtures.collect();
+    for name in names {
+        assert!(chosen.iter().any(|fixture| fixture["name"] == *name), "no fixture is “{name}”");
+    }
+    if !test_tier::is_long() {
+        chosen.retain(|fixture| names.contains(&text(fixture, "name")));
+    }
+    chosen.into_iter()
+}
+
+/// The fixture with this name.
+fn named(file: &str, name: &str) -> Value {
+    // Parsing every line of a large file takes long in a build that is not optimised.
+    let quoted = format!("\"{name}\"");
+    let lines = file.lines().filter(|line| line.contains(&quoted));
+    lines.flat_map(fixtures).find(|fixture| fixture["name"] == name).expect(name)
 }
 
 /// A folder with the `files` of a fixture.
@@ -90,6 +122,11 @@ fn expected(fixture: &Value) -> Value {
     let digests = fixture["digests"].as_array().unwrap().iter();
     let digests: Vec<_> = digests.map(|digest| digest.as_str().map(current_digest)).collect();
     json!([fixture["status"], digests])
+}
+
+/// Whether a fixture plays as it did in its release.
+fn is_uncorrected(fixture: &Value) -> bool {
+    expected(fixture)[1] == fixture["digests"]
 }
 
 /// The exit status and the digests of a run or a comparison.
@@ -122,38 +159,53 @@ fn assert_equal_results(
     assert!(differences.is_empty(), "\n{}\n", differences.join("\n"));
 }
 
+/// A run that holds, one with a violation, and a comparison with one. Every release has them.
+const SCENARIO_SAMPLE: &[&str] = &["election", "double-vote", "one-fault-more"];
+
+/// A suspended script beside its baseline, a failing program, one of two files, and named nodes.
+const SHARED_SAMPLE: &[&str] =
+    &["log-repair-baseline", "failure-two-leaders", "code-maelstrom-two-files", "election-renamed"];
+
 #[test]
+#[ignore = "slow: plays scenarios of three releases"]
 fn released_links_keep_their_digests() {
-    assert_equal_results(scenarios(), |it| [expected(it), play(text(it, "link"))]);
+    let scenarios = sample(scenarios(), SCENARIO_SAMPLE);
+    assert_equal_results(scenarios, |it| [expected(it), play(text(it, "link"))]);
 }
 
 #[test]
+#[ignore = "slow: plays scenarios of two releases"]
 fn released_files_keep_their_digests() {
     let scenarios = [SCENARIOS_C6335CA, SCENARIOS_C90AD958].into_iter().flat_map(fixtures);
+    let scenarios = sample(scenarios, SCENARIO_SAMPLE);
     assert_equal_results(scenarios, |it| [expected(it), play(text(it, "file"))]);
 }
 
 /// These files need not be played, because their links are.
 #[test]
+#[ignore = "slow: opens runs and decks twice each"]
 fn released_links_match_files() {
     let runs = fixtures(SCENARIOS_6C36164C).chain(shared_runs());
-    assert_equal_results(decks().chain(runs), |fixture| {
+    let names = ["one-fault-more", "code-maelstrom-two-files", "names-and-table"];
+    assert_equal_results(sample(decks().chain(runs), &names), |fixture| {
         ["link", "file"]
             .map(|field| json!(synod(&["show", "-"], text(fixture, field)).assert_status(0).stdout))
     });
 }
 
 #[test]
+#[ignore = "slow: plays runs with code"]
 fn shared_links_keep_their_digests() {
-    assert_equal_results(shared_runs(), |it| [expected(it), play(text(it, "link"))]);
+    let runs = sample(shared_runs(), SHARED_SAMPLE);
+    assert_equal_results(runs, |it| [expected(it), play(text(it, "link"))]);
 }
 
 /// A link records digests before its interventions and at its moment, which the final one does not
 /// cover: the same steps could be counted differently.
 #[test]
+#[ignore = "slow: plays runs with code"]
 fn shared_links_keep_their_moments() {
-    let is_uncorrected = |fixture: &Value| expected(fixture)[1] == fixture["digests"];
-    assert_equal_results(shared_runs().filter(is_uncorrected), |fixture| {
+    assert_equal_results(sample(shared_runs(), SHARED_SAMPLE).filter(is_uncorrected), |fixture| {
         let report = synod(&["run", "-", "--json"], text(fixture, "link")).json();
         [Value::Null, report["diverges"].clone()]
     });
@@ -181,6 +233,7 @@ fn corrected_scripts_have_pinned_digests() {
 }
 
 #[test]
+#[ignore = "slow: plays every built-in scenario"]
 fn scenarios_keep_names_and_digests() {
     // Most names are in several releases.
     let mut played = BTreeMap::new();
@@ -189,19 +242,29 @@ fn scenarios_keep_names_and_digests() {
         let rewritten = REWRITTEN.iter().find(|it| it.name == name);
         let expected =
             rewritten.map_or(expected(fixture), |it| json!([fixture["status"], it.digests]));
-        let play_current = || play(&synod(&["scenarios", name], "").stdout);
+        let play_current = || {
+            if test_tier::is_long() {
+                play(&synod(&["scenarios", name], "").stdout)
+            } else {
+                in_process::play(catalog::scenario(name).expect(name).toml)
+            }
+        };
         [expected, played.entry(name.to_owned()).or_insert_with(play_current).clone()]
     });
 }
 
 #[test]
+#[ignore = "slow: rehearses whole decks"]
 fn released_decks_keep_their_digests() {
-    assert_equal_results(decks(), |deck| {
+    // A lesson as two releases had it, and a talk with recorded stops.
+    let names = ["paxos", "names-and-table"];
+    assert_equal_results(sample(decks(), &names), |deck| {
         [expected(deck), deck_result(&synod(&["run", "-", "--json"], text(deck, "link")))]
     });
 }
 
 #[test]
+#[ignore = "slow: searches all fixtures for each digest"]
 fn digest_corrections_refer_to_released_runs() {
     let is_released = |digest: &str| {
         RELEASED_RUNS.iter().any(|file| file.contains(digest))
@@ -245,12 +308,18 @@ fn fixtures_are_unmodified() {
             (5, 0x4a1c_ffaa),
             (1, 0xf3c2_c879),
             (9, 0x8ef5_1aa9),
-            (5, 0xcbf2_02da)
+            (5, 0xcbf2_02da),
+            (4, 0x10bd_f67e),
+            (3, 0x2544_5e14),
+            (63, 0xadb6_cda4),
+            (16, 0xe1d5_3e60),
+            (2, 0x7d0c_94f4)
         ]
     );
 }
 
 #[test]
+#[ignore = "slow: plays a whole deck three times"]
 fn reports_changed_link() {
     let deck = text(&decks().next().unwrap(), "file").to_owned();
     for (source, changed) in [("system = 'etcd'".to_owned(), "this run"), (deck, "slide 3")] {
@@ -268,6 +337,7 @@ fn reports_changed_link() {
 }
 
 #[test]
+#[ignore = "slow: plays every deployment"]
 fn csv_keeps_released_column_order() {
     for fixture in fixtures(include_str!("compatibility/c90ad958-columns.jsonl")) {
         let csv = synod(&["run", "-", "--metrics", "-"], text(&fixture, "file")).stdout;

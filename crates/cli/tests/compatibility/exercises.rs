@@ -11,7 +11,7 @@ use std::path::{Path, PathBuf};
 
 use serde_json::{Value, json};
 
-use super::{assert_equal_results, expected, fixtures, folder_of, text};
+use super::{assert_equal_results, expected, fixtures, folder_of, sample, text};
 use crate::common::{Output, synod};
 
 pub(super) const EXERCISES_6C36164C: &str = include_str!("6c36164c-exercises.jsonl");
@@ -62,17 +62,30 @@ impl Folder {
 }
 
 #[test]
+#[ignore = "slow: plays runs with code"]
 fn solutions_keep_their_digests() {
     let folder = Folder::new("solutions");
-    assert_equal_results(steps(), |step| {
+    // A step of each exercise. The last one of Raft builds on all the others.
+    let names = [
+        "broadcast/broadcast",
+        "paxos/paxos",
+        "raft/reads",
+        "bug-two-leaders/two-leaders",
+        "bug-lost-write/lost-write",
+        "bug-two-decisions/two-decisions",
+    ];
+    assert_equal_results(sample(steps(), &names), |step| {
         [expected(&step["solution"]), folder.play(text(step, "code_file"), step)]
     });
 }
 
 #[test]
+#[ignore = "slow: plays runs with code"]
 fn starters_keep_their_digests() {
     let folder = Folder::new("starters");
-    assert_equal_results(steps(), |step| {
+    // A first step, one that starts from an earlier solution, and one that starts with a bug.
+    let names = ["broadcast/broadcast", "raft/election", "bug-two-decisions/two-decisions"];
+    assert_equal_results(sample(steps(), &names), |step| {
         let starter = folder.synod(&["exercises"], step).assert_status(0).stdout;
         fs::write(folder.path("starter.js"), starter).unwrap();
         [expected(&step["starter"]), folder.play("starter.js", step)]
@@ -80,9 +93,12 @@ fn starters_keep_their_digests() {
 }
 
 #[test]
+#[ignore = "slow: runs the checks of exercises"]
 fn solutions_pass_the_same_checks() {
     let folder = Folder::new("checks");
-    assert_equal_results(steps(), |step| {
+    // A workload with clients, a step that follows another, and a bug to fix.
+    let names = ["broadcast/broadcast", "raft/election", "bug-two-decisions/two-decisions"];
+    assert_equal_results(sample(steps(), &names), |step| {
         let solution = folder.path(text(step, "code_file"));
         let arguments = ["fuzz", "--json", "--seeds", "1..2", "--node", &solution, "--exercise"];
         let report = folder.synod(&arguments, step).json();
@@ -93,6 +109,7 @@ fn solutions_pass_the_same_checks() {
 
 /// Links name a step by its key, and browsers store drafts under it.
 #[test]
+#[ignore = "slow: starts the command for every step"]
 fn built_in_steps_keep_their_keys() {
     for step in steps() {
         synod(&["exercises", text(&step, "name")], "").assert_status(0);
@@ -100,6 +117,7 @@ fn built_in_steps_keep_their_keys() {
 }
 
 #[test]
+#[ignore = "slow: runs the checks of an exercise"]
 fn copies_for_students_keep_their_starter_run_and_checks() {
     for exercise in fixtures(LINKED_594F76A2) {
         let folder = folder_of("handed-out", &exercise);

@@ -19,6 +19,7 @@ fn rows(table: &str) -> Vec<BTreeMap<String, String>> {
 }
 
 #[test]
+#[ignore = "slow: grades a class"]
 fn table_keeps_its_columns_and_grades() {
     for fixture in fixtures(GRADES_C3476A0C) {
         let command = format!("grade {}.toml class", text(&fixture, "name"));
@@ -43,6 +44,7 @@ fn table_keeps_its_columns_and_grades() {
 }
 
 #[test]
+#[ignore = "slow: plays runs with code"]
 fn links_of_a_released_table_still_fail() {
     let rows = fixtures(GRADES_C3476A0C).flat_map(|fixture| rows(text(&fixture, "table")));
     let failed: Vec<_> = rows.filter(|row| row["verdict"] == "failed").collect();

@@ -14,21 +14,27 @@
 //! `594f76a2-changes.jsonl` has the `link` that Share gave for a slide with `&then=`, the `moments` of
 //! its runs on screen, and the result of `synod run`.
 
+use std::collections::BTreeMap;
+
 use catalog::decks::slider::SliderRuns;
 use catalog::decks::stops::Counter;
-use catalog::decks::{Place, Runs, SlideRun, Target, seek_time};
+use catalog::decks::{Moment, Place, Runs, SlideRun, Target, seek_time};
 use catalog::links::{Link, LinkContent};
 use playback::{Seek, Simulation, StopReason};
 use run_format::deck::{Content, Deck, NamedScenario};
 use scene::Window;
 use serde_json::{Value, json};
 
-use super::{assert_equal_results, current_digest, expected, fixtures, play, text};
+use super::in_process::{linked_deck, moment};
+use super::{
+    assert_equal_results, current_digest, expected, fixtures, is_uncorrected, play, sample, text,
+};
 
-const PAUSE_POINTS_C90AD958: &str = include_str!("c90ad958-pause-points.jsonl");
+pub(super) const PAUSE_POINTS_C90AD958: &str = include_str!("c90ad958-pause-points.jsonl");
 pub(super) const PAUSE_POINTS_6C36164C: &str = include_str!("6c36164c-pause-points.jsonl");
 pub(super) const PAUSE_POINTS_C3476A0C: &str = include_str!("c3476a0c-pause-points.jsonl");
 pub(super) const PAUSE_POINTS_594F76A2: &str = include_str!("594f76a2-pause-points.jsonl");
+pub(super) const PAUSE_POINTS_4B165C9D: &str = include_str!("4b165c9d-pause-points.jsonl");
 pub(super) const CHANGES_594F76A2: &str = include_str!("594f76a2-changes.jsonl");
 
 /// The lines that have this field, except those of corrected runs.
@@ -39,6 +45,7 @@ fn recorded(field: &'static str) -> impl Iterator<Item = Value> {
         PAUSE_POINTS_6C36164C,
         PAUSE_POINTS_C3476A0C,
         PAUSE_POINTS_594F76A2,
+        PAUSE_POINTS_4B165C9D,
     ];
     let all = files.into_iter().flat_map(fixtures);
     all.filter(move |it| it.get(field).is_some() && is_same(it)).map(|mut it| {
@@ -48,11 +55,23 @@ fn recorded(field: &'static str) -> impl Iterator<Item = Value> {
     })
 }
 
-/// The deck that a link opens.
-fn linked_deck(link: &str) -> Deck {
-    catalog::user_node::install_engine(javascript_engine::execute);
-    let LinkContent::Deck(linked) = Link::parse(link).content else { panic!("{link}") };
-    linked.checked().unwrap()
+/// The built-in decks by name. Reading one takes as long as playing a slide, so each is read once.
+#[derive(Default)]
+struct Decks(BTreeMap<String, Deck>);
+
+impl Decks {
+    /// The deck that a link to the slide of a fixture opens.
+    fn open(&mut self, fixture: &Value) -> Deck {
+        let name = text(fixture, "deck");
+        let read = || linked_deck(&format!("#deck={name}"));
+        let deck = self.0.entry(name.to_owned()).or_insert_with(read);
+        let link = slide_link(fixture, 0);
+        // Only its own link puts a retired slide back.
+        if test_tier::is_long() || Target::find(deck, &Place::parse(&link)).is_err() {
+            return linked_deck(&link);
+        }
+        deck.clone()
+    }
 }
 
 /// The run that a link opens, as the page does it. `None` for a title card.
@@ -64,8 +83,24 @@ fn open(deck: &Deck, link: &str) -> Option<Simulation> {
     Some(sim)
 }
 
-fn moment(sim: &Simulation) -> Value {
-    json!([sim.position().at_us, sim.position().digest])
+/// The moments of links to one slide, which are in the order of their pause points.
+///
+/// The long tier opens the run again for each link. The default tier goes on from the last one.
+fn moments(deck: &Deck, links: impl Iterator<Item = String>) -> Vec<Value> {
+    let mut played: Option<Simulation> = None;
+    let mut moments = Vec::new();
+    for link in links {
+        let target = Target::find(deck, &Place::parse(&link)).unwrap().moment;
+        // A time counts the pause points of its instant from the start of the run.
+        let goes_on = matches!(target, Moment::PausePoint(_)) && !test_tier::is_long();
+        if goes_on && let Some(sim) = &mut played {
+            target.seek(sim);
+        } else {
+            played = open(deck, &link);
+        }
+        moments.extend(played.as_ref().map(moment));
+    }
+    moments
 }
 
 /// The link to a pause point of a fixture's slide.
@@ -74,23 +109,42 @@ fn slide_link(fixture: &Value, pause: usize) -> String {
     format!("#deck={}&slide={slide}&pause={pause}", text(fixture, "deck"))
 }
 
-#[test]
-fn slides_keep_their_moments() {
-    assert_equal_results(recorded("moments"), |fixture| {
+fn has_code(fixture: &Value) -> bool {
+    catalog::decks::built_in(text(fixture, "deck")).unwrap().has_code()
+}
+
+fn assert_same_moments(slides: impl Iterator<Item = Value>) {
+    let mut decks = Decks::default();
+    assert_equal_results(slides, |fixture| {
         let expected = &fixture["moments"];
-        let deck = linked_deck(&slide_link(fixture, 0));
+        let deck = decks.open(fixture);
         let link = |pause| slide_link(fixture, pause);
         let pauses = 0..expected.as_array().unwrap().len().max(1);
-        let actual = pauses.filter_map(|pause| open(&deck, &link(pause))).map(|sim| moment(&sim));
-        [expected.clone(), actual.collect()]
+        [expected.clone(), json!(moments(&deck, pauses.map(link)))]
     });
 }
 
 #[test]
+#[ignore = "slow: plays every released slide"]
+fn slides_keep_their_moments() {
+    assert_same_moments(recorded("moments").filter(|fixture| !has_code(fixture)));
+}
+
+#[test]
+#[ignore = "slow: plays the released slides with code"]
+fn slides_with_code_keep_their_moments() {
+    // Its 25 servers take long, and `added_pause_points_keep_their_times` plays them.
+    let is_played = |fixture: &Value| test_tier::is_long() || fixture["slide"] != "fan-out";
+    assert_same_moments(recorded("moments").filter(has_code).filter(is_played));
+}
+
+#[test]
+#[ignore = "slow: plays slides to their last stops"]
 fn stops_keep_their_numbers() {
+    let mut decks = Decks::default();
     assert_equal_results(recorded("last_stop"), |fixture| {
         let link = slide_link(fixture, 0);
-        let deck = linked_deck(&link);
+        let deck = decks.open(fixture);
         let mut sim = open(&deck, &link).unwrap();
         let counter = Counter::new(&sim.frame(Window::default()));
         let expected = &fixture["last_stop"];
@@ -100,6 +154,7 @@ fn stops_keep_their_numbers() {
 }
 
 #[test]
+#[ignore = "slow: plays every value of each slider"]
 fn slider_values_keep_their_moments() {
     assert_equal_results(recorded("values"), |fixture| {
         let deck = linked_deck(&slide_link(fixture, 1));
@@ -118,10 +173,12 @@ fn slider_values_keep_their_moments() {
 }
 
 #[test]
+#[ignore = "slow: reads nine decks"]
 fn numbered_slides_stay_distinct() {
+    let mut decks = Decks::default();
     let slide = |fixture: Value| {
         let link = slide_link(&fixture, 0);
-        let deck = linked_deck(&link);
+        let deck = decks.open(&fixture);
         let target = Target::find(&deck, &Place::parse(&link)).unwrap();
         (text(&fixture, "deck").to_owned(), deck.slides[target.slide].id.clone())
     };
@@ -131,19 +188,23 @@ fn numbered_slides_stay_distinct() {
 
 /// A user's deck can name any scenario.
 #[test]
+#[ignore = "slow: plays many scenarios"]
 fn numbered_pause_points_keep_their_times() {
-    assert_equal_results(recorded("pause_points_us"), |fixture| {
+    // The scenarios with a link are those of that release's lessons.
+    let is_played = |fixture: &Value| test_tier::is_long() || fixture.get("link").is_some();
+    assert_equal_results(recorded("pause_points_us").filter(is_played), |fixture| {
         let name = text(fixture, "scenario").to_owned();
         let slide = Content::Scenario(NamedScenario { name, ..NamedScenario::default() }).into();
         let (deck, expected) =
             (Deck { slides: vec![slide], ..Deck::default() }, &fixture["pause_points_us"]);
-        let at_us =
-            |pause| open(&deck, &format!("&slide=1&pause={pause}")).unwrap().position().at_us;
-        [expected.clone(), (1..=expected.as_array().unwrap().len()).map(at_us).collect()]
+        let pauses = 1..=expected.as_array().unwrap().len();
+        let actual = moments(&deck, pauses.map(|pause| format!("&slide=1&pause={pause}")));
+        [expected.clone(), actual.iter().map(|moment| moment[0].clone()).collect()]
     });
 }
 
 #[test]
+#[ignore = "slow: plays every scenario that has a link"]
 fn scenario_links_keep_their_moments() {
     assert_equal_results(recorded("link"), |fixture| {
         let link = Link::parse(text(fixture, "link"));
@@ -156,6 +217,7 @@ fn scenario_links_keep_their_moments() {
 }
 
 #[test]
+#[ignore = "slow: plays slides with code"]
 fn added_pause_points_keep_their_times() {
     assert_equal_results(recorded("added_pause"), |fixture| {
         let (number, at_us): (usize, u64) =
@@ -167,15 +229,15 @@ fn added_pause_points_keep_their_times() {
 }
 
 #[test]
+#[ignore = "slow: explains the faults of several runs"]
 fn changed_slides_keep_their_digests() {
-    assert_equal_results(fixtures(CHANGES_594F76A2), |fixture| {
-        [expected(fixture), play(text(fixture, "link"))]
-    });
+    // Each takes its runs from another place: a slider, a second run, and the link itself.
+    let changes = sample(fixtures(CHANGES_594F76A2), &["slider", "comparison", "own-talk"]);
+    assert_equal_results(changes, |fixture| [expected(fixture), play(text(fixture, "link"))]);
 }
 
 #[test]
 fn changed_slides_keep_their_moments() {
-    let is_uncorrected = |fixture: &Value| expected(fixture)[1] == fixture["digests"];
     assert_equal_results(fixtures(CHANGES_594F76A2).filter(is_uncorrected), |fixture| {
         let link = text(fixture, "link");
         let slide = SlideRun::find(&linked_deck(link), &Place::parse(link)).unwrap();

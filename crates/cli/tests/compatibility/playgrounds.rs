@@ -1,0 +1,63 @@
+//! A shared playground keeps its settings and its run, whatever a new playground starts with.
+//!
+//! For each system the fixture has the `link` that Share gave for its playground as it opened, and
+//! one after some use. A line has the `settings` that the page listed, the `file`, and the exit
+//! `status` and the `digests` of `synod run`. `later` has a time after the shared moment, and the
+//! digest there.
+
+use catalog::decks::seek_time;
+use catalog::links::{Link, LinkContent};
+use serde_json::{Value, json};
+
+use super::corrections::current_digest;
+use super::in_process::{linked_runs, open_at_moment, play};
+use super::{assert_equal_results, expected, fixtures, text};
+use crate::common::open;
+
+pub(super) const PLAYGROUNDS_4B165C9D: &str = include_str!("4b165c9d-playgrounds.jsonl");
+
+pub(super) fn all() -> impl Iterator<Item = Value> {
+    fixtures(PLAYGROUNDS_4B165C9D)
+}
+
+#[test]
+fn playgrounds_keep_their_settings() {
+    for fixture in all() {
+        let (name, link) = (text(&fixture, "name"), text(&fixture, "link"));
+        let sim = open(&linked_runs(link)[0]);
+        assert!(Link::parse(link).options.playground, "{name}");
+        // A later version may have more settings.
+        let settings = sim.setup().settings();
+        for (key, released) in fixture["settings"].as_object().unwrap() {
+            let current = settings.iter().find(|form| form.key == *key);
+            assert_eq!(current.map(|form| form.value.as_str()), released.as_str(), "{name}: {key}");
+        }
+    }
+}
+
+#[test]
+fn playgrounds_keep_their_digests() {
+    assert_equal_results(all(), |fixture| [expected(fixture), play(text(fixture, "link"))]);
+}
+
+/// The page plays on from the shared moment, into timeouts that had not yet mattered.
+#[test]
+fn playgrounds_go_on_as_they_did() {
+    assert_equal_results(all(), |fixture| {
+        let (at_us, digest): (u64, String) =
+            serde_json::from_value(fixture["later"].clone()).unwrap();
+        let mut sim = open_at_moment(&linked_runs(text(fixture, "link"))[0]);
+        seek_time(&mut sim, at_us);
+        [json!(current_digest(&digest)), json!(sim.position().digest)]
+    });
+}
+
+/// Such a link opens the playground as it is today.
+#[test]
+fn playgrounds_keep_their_names() {
+    for name in ["raft", "paxos", "multipaxos", "pbft", "zookeeper", "etcd", "redis", "registry"] {
+        let link = Link::parse(&format!("#play={name}"));
+        let LinkContent::Playground(linked) = link.content else { panic!("{name}") };
+        assert_eq!(catalog::playground::listing(&linked).unwrap().name, name);
+    }
+}

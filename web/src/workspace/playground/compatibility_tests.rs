@@ -1,0 +1,32 @@
+//! The page opens a playground that a release has shared as its link has it, and not as a new one
+//! starts. The command's tests compare the same links with what that release recorded.
+
+use catalog::links::{Link, LinkContent};
+use playback::Seek;
+
+use crate::test_support::workspace;
+use crate::ui::effect::Effects;
+
+const PLAYGROUNDS_4B165C9D: &str =
+    include_str!("../../../../crates/cli/tests/compatibility/4b165c9d-playgrounds.jsonl");
+
+#[test]
+fn released_playgrounds_open_as_they_were_shared() {
+    for line in PLAYGROUNDS_4B165C9D.lines() {
+        // This crate has no parser for JSON, and a link has no quotes.
+        let link = line.split('"').find(|text| text.starts_with("#s=")).expect("a line has a link");
+        let LinkContent::Runs(stored) = Link::parse(link).content else { panic!("{link}") };
+        let mut expected = catalog::open(&stored.first).expect("a released run opens");
+        expected.seek_through_violations(Seek::SavedPosition);
+
+        let mut page = workspace(link);
+        let fx = &mut Effects::default();
+        page.session.finish_seek(fx);
+        page.refresh(fx);
+
+        assert!(page.playground().is_some(), "{link}");
+        let opened = &page.pane().run.simulation;
+        assert_eq!(opened.setup().settings(), expected.setup().settings(), "{link}");
+        assert_eq!(opened.position().digest, expected.position().digest, "{link}");
+    }
+}
