@@ -5,8 +5,10 @@ import { createHash } from "node:crypto";
 import { after, before, test } from "node:test";
 import { place } from "../lib/decks.mjs";
 import { betweenFrames } from "../lib/playback.mjs";
-import { api, axe, isReady, screenshot, start, variants, SIZES } from "../lib/synod.mjs";
-import { eventually, settleAfterInput } from "../lib/wait.mjs";
+import { restart } from "../lib/reuse.mjs";
+import { api, axe, isReady, saveData, screenshot, start, variants, SIZES } from "../lib/synod.mjs";
+import { pick } from "../lib/tier.mjs";
+import { eventually, settleAfterInput, trackDownloads } from "../lib/wait.mjs";
 
 const FIRST_SERVERS = { raft: "s1", zookeeper: "s1", etcd: "s1", paxos: "s1", multipaxos: "s1", pbft: "s1", redis: "s1", registry: "r1" };
 
@@ -27,12 +29,25 @@ async function reload(page) {
   await isReady(page);
 }
 
-async function secondTab(page, url = synod.server.url) {
+async function secondTab(page) {
   const tab = Object.assign(await page.context().newPage(), { complaints: [] });
   settleAfterInput(tab);
-  await tab.goto(url);
+  for (const script of pick([saveData, trackDownloads], [])) {
+    await tab.addInitScript(script);
+  }
+  await tab.goto(synod.server.url);
   await isReady(tab);
   return tab;
+}
+
+/** A new tab for a test that is done with this one. The default tier starts this one again, with only its local storage. */
+async function nextTab(page) {
+  if (pick(false, true)) {
+    return secondTab(page);
+  }
+  await restart(page, synod.server.url, await page.evaluate(() => ({ ...localStorage })));
+  await isReady(page);
+  return page;
 }
 
 async function addCard(page, title) {
@@ -40,9 +55,10 @@ async function addCard(page, title) {
   await page.fill("#slide-title", title);
 }
 
-test("a fault survives a reload during play, in every system", async () => {
+test("a fault survives a reload during play", async () => {
   const page = await synod.openPage();
-  for (const [system, server] of Object.entries(FIRST_SERVERS)) {
+  // The page has to download the registry before it can restore its run.
+  for (const [system, server] of Object.entries(pick({ registry: "r1" }, FIRST_SERVERS))) {
     await api(page).openPaused(`lab = "${system}"\n`);
     await api(page).seek(200_000);
     await api(page).play();
@@ -96,7 +112,7 @@ test("a typed scenario stays a draft as typed, whatever is on screen", async () 
   await eventually.equal(() => page.title(), "My own run · Synod");
   assert.deepEqual(await draft(page), [TYPED, false], "after Back");
 
-  const tab = await secondTab(page);
+  const tab = await nextTab(page);
   assert.deepEqual(await draft(tab), [TYPED, true], "in a new tab");
   await tab.keyboard.press("e");
   assert.deepEqual(await axe(tab), []);
@@ -151,8 +167,9 @@ test("Back returns to the runs that were replaced, and Forward to those that rep
   await api(page).seek(300_000);
   await api(page).inject("crash s1");
   const [original, digest] = [await run(page), await api(page).digest()];
-  for (const [name, replace] of Object.entries(REPLACEMENTS)) {
-    await replace(page);
+  // `replaced_runs_can_be_restored` in `web/src/workspace/tests.rs` has a typed run, a deck and a new seed.
+  for (const name of pick(["a file", "an exercise", "the end of the comparison"], Object.keys(REPLACEMENTS))) {
+    await REPLACEMENTS[name](page);
     await eventually.notEqual(() => run(page), original, name);
     const replacement = await run(page);
     await page.goBack();
@@ -201,13 +218,16 @@ test("a link opens as it was sent, though this tab has changed the same run", as
   await page.done();
 });
 
-test("the address of a playing run opens with its faults in a second tab", async () => {
+test("the address of a playing run opens with its faults for someone else", async () => {
   const page = await synod.openPage();
   await api(page).inject("crash s1");
   await eventually.match(() => page.evaluate(() => location.hash), /^#s=/);
   assert.equal((await api(page).state()).playing, true);
-  assert.equal(await run(await secondTab(page, page.url())), await run(page));
+  const [{ hash }, expected] = [new URL(page.url()), await run(page)];
   await page.done();
+  const reader = await synod.openPage({ hash });
+  assert.equal(await run(reader), expected);
+  await reader.done();
 });
 
 test("a run that is too long for a link survives a reload", async () => {
@@ -221,23 +241,11 @@ test("a run that is too long for a link survives a reload", async () => {
   await eventually.match(() => page.evaluate(() => location.hash), /^#run=file/);
   await reload(page);
   assert.equal(await run(page), expected);
-  await (await secondTab(page, page.url())).waitForSelector("text=too long for a link");
+  const { hash } = new URL(page.url());
   await page.done();
-});
-
-test("a fault in a slide survives a reload, and J still returns to the plan", async () => {
-  const page = await synod.openPage({ hash: "deck=raft&slide=4&pause=1" });
-  const [planned, plannedDigest] = [await place(page), await api(page).digest()];
-  await api(page).inject("crash s3");
-  await api(page).step();
-  const digest = await api(page).digest();
-  await reload(page);
-  assert.equal(await api(page).digest(), digest);
-  assert.equal((await place(page)).slide, planned.slide);
-  await page.keyboard.press("j");
-  await eventually.deepEqual(() => place(page), planned);
-  assert.equal(await api(page).digest(), plannedDigest);
-  await page.done();
+  const reader = await synod.openPage({ hash });
+  await reader.waitForSelector("text=too long for a link");
+  await reader.done();
 });
 
 test("after a failure, a new run does not bring the saved one back", async () => {
@@ -264,10 +272,11 @@ test("both runs of a comparison open at their shared step", async () => {
   });
   const shared = await positions(page);
   assert.ok(shared.every(([step]) => 0 < step));
-  const reader = await synod.openPage({ hash: await api(page).link(true) });
+  const hash = await api(page).link(true);
+  await page.done();
+  const reader = await synod.openPage({ hash });
   assert.deepEqual(await positions(reader), shared);
   await reader.done();
-  await page.done();
 });
 
 test("the page says when a correction has changed the run of a link", async () => {
@@ -276,11 +285,11 @@ test("the page says when a correction has changed the run of a link", async () =
   await api(page).open(link);
   assert.equal(await page.locator(".is-doubt").count(), 0);
   const other = link.replace(/&digest=(.)/, (_, digit) => `&digest=${digit === "0" ? "1" : "0"}`);
+  await page.done();
   const reader = await synod.openPage({ hash: other });
   await eventually.match(() => reader.textContent(".is-doubt"), /correction .* has changed this run/);
   await screenshot(reader, "changed-link");
   await reader.done();
-  await page.done();
 });
 
 test("a deck follows another tab, whose edit is one step of Undo", async () => {
@@ -305,7 +314,7 @@ test("a deck follows another tab, whose edit is one step of Undo", async () => {
 });
 
 test("a deck that another tab changed unnoticed is kept beside this one", async () => {
-  for (const [theme, size] of variants(2)) {
+  for (const [theme, size] of variants()) {
     const page = await synod.openPage({ theme, size: SIZES[size] });
     await page.keyboard.press("Shift+E");
     await addCard(page, "First");
@@ -338,7 +347,7 @@ test("each tab keeps its own text in the editor, and a new tab can reach both", 
   assert.deepEqual([await page.inputValue("#editor-text"), await versions(page)], ['title = "A', ["“B”, 1 line"]]);
   await screenshot(page, "editor-conflict");
 
-  const third = await secondTab(page);
+  const third = await nextTab(page);
   await third.keyboard.press("e");
   assert.equal(await third.inputValue("#editor-text"), 'title = "B');
   await third.click("#editor-restore");

@@ -8,15 +8,17 @@ import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
 import { choose } from "../lib/controls.mjs";
 import { place } from "../lib/decks.mjs";
-import { api, isReady, start } from "../lib/synod.mjs";
+import { api, hasStarted, isReady, start } from "../lib/synod.mjs";
+import { pick } from "../lib/tier.mjs";
 import { pressRun } from "../lib/user-node.mjs";
-import { eventually } from "../lib/wait.mjs";
+import { eventually, until } from "../lib/wait.mjs";
 
 const fixture = (commit) => JSON.parse(readFileSync(new URL(`../fixtures/storage-${commit}.json`, import.meta.url), "utf8"));
 const RELEASE_C90AD958 = fixture("c90ad958");
 const RELEASE_6C36164C = fixture("6c36164c");
 const RELEASE_C3476A0C = fixture("c3476a0c");
 const RELEASE_594F76A2 = fixture("594f76a2");
+const RELEASE_4B165C9D = fixture("4b165c9d");
 const CODE = ".code-editor textarea";
 
 let synod;
@@ -28,13 +30,33 @@ after(() => synod.stop());
 const slides = (page) => page.locator(".deck-slide-name b").allTextContents();
 const versions = (page) => page.locator(".versions li > span").allTextContents();
 
-function openReleased({ hash, state = null, local, session }, options) {
+/** Loads a page that finds what a released tab has left. */
+function loadReleased({ hash, state = null, local, session }, options) {
   const fill = ({ state, local, session }) => {
     history.replaceState(state, "");
     Object.assign(localStorage, local);
     Object.assign(sessionStorage, session);
   };
   return synod.openPage({ ...options, hash, prepare: (page) => page.addInitScript(fill, { state, local, session }) });
+}
+
+/** The same, but the default tier saves the load: it starts the program of a kept page again, as `reuse.mjs` does. */
+async function openReleased(tab, { home = false, ...options } = {}) {
+  if (pick(false, true)) {
+    return loadReleased(tab, { home, ...options });
+  }
+  const page = await synod.openPage({ mayHaveRunCode: true, ...options, home: true });
+  const startAgain = ({ hash = "", state = null, local, session }) => {
+    history.replaceState(state, "", location.pathname + hash.replace(/^#?(?=.)/, "#"));
+    sessionStorage.clear();
+    Object.assign(localStorage, local);
+    Object.assign(sessionStorage, session);
+    delete window.synod;
+    window.synodShell.restart();
+  };
+  await page.evaluate(startAgain, tab);
+  await (home ? hasStarted(page) : isReady(page));
+  return page;
 }
 
 test("the run, drafts and preferences that c90ad958 stored open whole", async () => {
@@ -106,7 +128,7 @@ test("a long run that 6c36164c kept in its tab opens, also without the history s
   await page.done();
 
   // WebKit drops the history state on a reload.
-  const reloaded = await synod.openPage({ hash: longRun.hash });
+  const reloaded = await synod.openPage({ hash: longRun.hash, mayHaveRunCode: true });
   await reloaded.addInitScript((session) => {
     history.replaceState(null, "");
     sessionStorage.clear();
@@ -129,7 +151,7 @@ test("a slide with a fault, of a long deck that 6c36164c kept in its tab, opens 
 });
 
 test("the exercise, code and progress that 6c36164c stored open whole", async () => {
-  const page = await openReleased(RELEASE_6C36164C.code);
+  const page = await openReleased(RELEASE_6C36164C.code, { mayHaveRunCode: false });
   await pressRun(page);
   await eventually.equal(() => api(page).digest(), RELEASE_6C36164C.code.digest);
   assert.match(await page.innerText("#task"), /Return it\./);
@@ -148,7 +170,8 @@ test("the exercise, code and progress that 6c36164c stored open whole", async ()
 });
 
 test("a run that crashed in 6c36164c reopens at its moment", async () => {
-  const page = await openReleased(RELEASE_6C36164C.crashed);
+  // Only a load makes the shell read the moment.
+  const page = await loadReleased(RELEASE_6C36164C.crashed);
   assert.equal(await api(page).digest(), RELEASE_6C36164C.crashed.digest);
   await page.done();
 });
@@ -156,7 +179,7 @@ test("a run that crashed in 6c36164c reopens at its moment", async () => {
 test("the run with a problem, and the width of the workbench, that c3476a0c stored open whole", async () => {
   const { problem } = RELEASE_C3476A0C;
   // Without its address, the run can only come from the storage.
-  const page = await openReleased({ ...problem, hash: "" });
+  const page = await openReleased({ ...problem, hash: "" }, { mayHaveRunCode: false });
   await pressRun(page);
   await eventually.equal(() => api(page).digest(), problem.digest);
   assert.ok((await api(page).state()).frame.lamps.some((invariant) => invariant.name === "Monotonic Level"));
@@ -208,5 +231,57 @@ test("a new tab gets the choice of all controls and the linked exercise that 594
   assert.equal(await page.locator("#app .is-simple").count(), 0);
   await page.evaluate(() => (location.hash = "exercise=tickets/dispenser"));
   await eventually.match(() => page.innerText("#task"), /No two requests may get the same one/);
+  await page.done();
+});
+
+const names = async (page) => (await api(page).state()).frame.scene.actors.flatMap((actor) => actor.display_name ?? []);
+
+test("the playground that 4b165c9d stored opens with its names and its fault", async () => {
+  const { playground } = RELEASE_4B165C9D;
+  const page = await openReleased({ ...playground, hash: "" }, { isSimple: true });
+  assert.equal(await api(page).digest(), playground.digest);
+  assert.deepEqual(await names(page), ["scheduler A"]);
+  await page.waitForSelector(".is-playground");
+  await page.done();
+});
+
+test("the recorded slide, its half-typed question and the table that 4b165c9d stored open whole", async () => {
+  const { editedSlide } = RELEASE_4B165C9D;
+  const page = await openReleased(editedSlide, { isSimple: true });
+  assert.equal(await api(page).digest(), editedSlide.digest);
+  assert.deepEqual(await names(page), ["Frankfurt", "東京"]);
+  await page.keyboard.press("Shift+P");
+  assert.equal(await page.inputValue("#pause-question"), "Who leads next?");
+  assert.equal(await page.inputValue("#pause-answer"), "A follower.");
+  await page.click("#dialog-close");
+  await page.keyboard.press("Shift+E");
+  await page.click(".deck-slide-name >> nth=0");
+  assert.match(await page.inputValue("#slide-rows"), /Latency *\| *2 ms *\| *120 ms/);
+  await page.done();
+});
+
+test("the talk that 4b165c9d was presenting gets its speaker window, its clock and its arrows back", async () => {
+  // While the page is opening a window, it cannot answer whether it is ready.
+  const page = await loadReleased(RELEASE_4B165C9D.presented, { isSimple: true, ready: false });
+  const speaker = await until(() => {
+    const [, popup] = page.context().pages();
+    assert.ok(popup, "the speaker window opens");
+    return popup;
+  });
+  await eventually.match(() => speaker.textContent("#speaker-clock"), /^1[23]:\d\d$/);
+  await isReady(page);
+  await page.waitForSelector(".is-lecture table >> text=120 ms");
+  await page.keyboard.press("ArrowDown");
+  await eventually.equal(async () => (await place(page)).slide, "2 of 3");
+  await page.done();
+});
+
+test("the link in an embed of 4b165c9d lets the arrows move between stops", async () => {
+  const { arrows } = JSON.parse(readFileSync(new URL("../fixtures/site-4b165c9d.json", import.meta.url), "utf8"));
+  const hash = /<synod-run src="[^#]*#([^"]*)"/.exec(arrows.snippet)[1].replaceAll("&amp;", "&");
+  const page = await synod.openPage({ hash, isSimple: true, mayHaveRunCode: true });
+  assert.equal(await api(page).digest(), arrows.digest);
+  await page.keyboard.press("ArrowLeft");
+  await eventually.equal(() => api(page).digest(), arrows.digestAfterArrowLeft);
   await page.done();
 });
