@@ -1,8 +1,6 @@
 //! Opens a playground, and starts it again with another cluster.
 
 #[cfg(test)]
-mod compatibility_tests;
-#[cfg(test)]
 mod tests;
 
 use catalog::playground;

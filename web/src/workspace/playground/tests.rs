@@ -1,5 +1,7 @@
 //! What a user does in the playgrounds, frame by frame.
 
+mod compatibility;
+
 use std::cell::Cell;
 
 use catalog::LISTINGS;

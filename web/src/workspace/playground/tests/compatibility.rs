@@ -8,7 +8,7 @@ use crate::test_support::workspace;
 use crate::ui::effect::Effects;
 
 const PLAYGROUNDS_4B165C9D: &str =
-    include_str!("../../../../crates/cli/tests/compatibility/4b165c9d-playgrounds.jsonl");
+    include_str!("../../../../../crates/cli/tests/compatibility/4b165c9d-playgrounds.jsonl");
 
 #[test]
 fn released_playgrounds_open_as_they_were_shared() {
