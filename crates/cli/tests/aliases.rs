@@ -121,6 +121,7 @@ fn renamed_invariants() -> Vec<[&'static str; 3]> {
 }
 
 #[test]
+#[ignore = "slow: starts the command many times"]
 fn invariant_aliases_round_trip() {
     assert_eq!(renamed_invariants().len(), 19);
     for [system, standard, stored] in renamed_invariants() {

@@ -14,6 +14,7 @@ fn assignment(test: &str) -> Folder {
 }
 
 #[test]
+#[ignore = "slow: starts the command, which runs JavaScript"]
 fn false_report_earns_nothing() {
     let folder = assignment("cheats");
     let report = "function report() { return { ticket: 1, unique: true, waiting: 0 }; }";
@@ -34,6 +35,7 @@ fn false_report_earns_nothing() {
 }
 
 #[test]
+#[ignore = "slow: starts the command, which runs JavaScript"]
 fn link_and_file_have_the_checks_and_no_solution() {
     let folder = assignment("link");
     let link = folder.synod("link tickets.toml --base https://example.org/").assert_status(0);

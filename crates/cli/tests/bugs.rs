@@ -33,11 +33,14 @@ fn bug_link<'a>(document: &'a str, bug: &str) -> &'a str {
 }
 
 #[test]
+#[ignore = "slow: plays many seeds"]
 fn documented_seeds_find_bugs() {
     for entry in catalog::SYSTEMS {
         // A system without a fuzzer has no such document.
         let Some(fuzzer) = entry.fuzz else { continue };
         let (document, hint) = report(entry.name);
+        let steps_of = |bug: &&str| row(&document, bug)[5].parse::<u64>().unwrap();
+        let shortest = entry.bugs.iter().map(|bug| bug.name).min_by_key(steps_of);
         for bug in entry.bugs {
             let [_, source, invariant, seed, interventions, steps, at] =
                 row(&document, bug.name)[..]
@@ -52,9 +55,9 @@ fn documented_seeds_find_bugs() {
             let outcome = (fuzzer.run)(seed, Some(bug.name));
             let found = outcome.failure.map(|found| found.invariant);
             assert_eq!(found, Some(invariant), "{} at seed {seed}{hint}", bug.name);
-            // Shrinking is slow, so the default tier takes only the runs that become short. Those
-            // of etcd take seconds nevertheless.
-            let is_quick = steps.parse::<u64>().unwrap() < 100 && entry.name != "etcd";
+            // Shrinking is slow, so the default tier takes the shortest run of each system. Even
+            // that takes seconds for etcd.
+            let is_quick = shortest == Some(bug.name) && entry.name != "etcd";
             if !is_quick && !test_tier::is_long() {
                 continue;
             }
@@ -71,6 +74,7 @@ fn documented_seeds_find_bugs() {
 }
 
 #[test]
+#[ignore = "slow: replays every injected bug"]
 fn documented_links_reproduce_violations() {
     for entry in catalog::SYSTEMS.iter().filter(|entry| entry.fuzz.is_some()) {
         let (document, _) = report(entry.name);

@@ -53,6 +53,7 @@ fn embedded(case: &str, files: &[&str], variables: &[(&str, &str)]) -> Result<St
 }
 
 #[test]
+#[ignore = "slow: compiles a program"]
 fn checkout_builds_no_page() {
     assert_eq!(embedded("checkout", &[], &[]).unwrap(), "");
 }

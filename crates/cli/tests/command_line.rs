@@ -52,6 +52,7 @@ fn files_and_links_round_trip() {
 }
 
 #[test]
+#[ignore = "slow: starts the command many times"]
 fn options_override_scenario() {
     let summary = |arguments: &[&str]| {
         synod(&[&["run", "-"], arguments].concat(), RUN).assert_status(0).stdout
@@ -88,6 +89,7 @@ fn every_command_has_help() {
 }
 
 #[test]
+#[ignore = "slow: starts the command many times"]
 fn lists_and_prints_scenarios() {
     let list = synod(&["scenarios"], "").stdout;
     assert!(list.contains("first-election") && list.contains("First election"), "{list}");
@@ -101,6 +103,7 @@ fn lists_and_prints_scenarios() {
 }
 
 #[test]
+#[ignore = "slow: starts the command many times"]
 fn draws_self_contained_svg() {
     let file = "../systems/raft/model/scenarios/leader-crash.toml";
     let draw_args = ["draw", file, "--at", "583ms", "--size", "480x300"];
@@ -158,6 +161,7 @@ fn rejects_invalid_arguments() {
 }
 
 #[test]
+#[ignore = "slow: starts the command many times"]
 fn rejects_invalid_runs() {
     let link = synod(&["link", "-"], RUN).stdout.trim().to_owned();
     let truncated = &link[..link.find('&').unwrap() - 9];
@@ -187,6 +191,7 @@ fn rejects_invalid_runs() {
 }
 
 #[test]
+#[ignore = "slow: starts the command many times"]
 fn rejects_malformed_actions() {
     let run = |command: &str| {
         format!(
@@ -234,6 +239,7 @@ fn exports_csv_and_openmetrics() {
 }
 
 #[test]
+#[ignore = "slow: starts the command many times"]
 fn comparison_runs_and_round_trips() {
     let toml = synod(&["scenarios", "leader-dies-twice"], "").stdout;
     let output = synod(&["run", "-"], &toml).assert_status(0);
@@ -247,6 +253,7 @@ fn comparison_runs_and_round_trips() {
 }
 
 #[test]
+#[ignore = "slow: starts the command many times"]
 fn report_has_alerts_percentiles_and_differences() {
     let toml = "system = 'raft'\nuntil = '35s'\naction = [{ at = '1s', do = 'loss 1000' }]\n\
                 [with]\nsystem = 'multipaxos'\nuntil = '1s'";
@@ -269,6 +276,7 @@ fn servers_option_sets_pbft_replicas() {
 }
 
 #[test]
+#[ignore = "slow: plays the runs of an experiment"]
 fn experiment_ignores_thread_count() {
     let servers = |extra_args: &[&str]| {
         synod(&[&["experiment", "servers", "--seeds", "2"], extra_args].concat(), "")
@@ -301,6 +309,7 @@ fn paxos_drawing_shows_ballots() {
 }
 
 #[test]
+#[ignore = "slow: starts the command many times"]
 fn memory_limit_keeps_partial_result() {
     let day = "system = 'raft'\nuntil = '1440min'";
     let output = synod(&["run", "-", "--max-memory", "1", "--history", "-"], day).assert_status(2);

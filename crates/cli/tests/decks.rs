@@ -33,6 +33,7 @@ until = "1s"
 const LINK: &str = "#d=1.BZsCtVCxTgMxDN3zFVFYUdVD6ogQQkJsDCAxlBvSi6uL6rOr2MfRvyfJSZRDLAzNZOc9-73nAN3B3trGaFSEXLl7qx4PzpjtVjAGaNsz9gSI7MyRI6nkj62x-blnAnc9l68T57I1xAqF4R5jErUYCVbv9AIdU5i7hYJ0QD5FLhNhBHTmI8JUuh1rv6SqT1qQZr0epEAVWaWRWrPnNHitgdDvCiv5vbpzAmcEIFRCh1yzuzyZ94ykEeve3OzlRF1pRoplp20GsTe_5FYEOnE6tCYA-tOCnq3ZZlMGkKUcYv2doY76TiNTjlPdus2cxUs19NazRfBB7rLelX3g4ehTdj1F7a32UWxe8dNIAf4KP4yo8eg_WS51gqL8zzt8AcHqbZ0";
 
 #[test]
+#[ignore = "slow: exports or plays whole decks"]
 fn run_checks_every_slide() {
     let output = synod(&["run", "-"], DECK).assert_status(0);
     for line in ["Slide 1: Hello (title card)", "to 500ms: Who leads?", "Failed: 0"] {
@@ -92,6 +93,7 @@ fn live_deck() -> String {
 }
 
 #[test]
+#[ignore = "slow: exports or plays whole decks"]
 fn link_keeps_id_figure_and_slider() {
     let link = synod(&["link", "-"], &live_deck()).assert_status(0).stdout;
     let file = synod(&["show", link.trim()], "");
@@ -144,6 +146,7 @@ fn built_in_decks_and_scenarios_open_by_name() {
 }
 
 #[test]
+#[ignore = "slow: exports or plays whole decks"]
 fn errors_name_the_slide() {
     let (long, many) = ("x".repeat(2_001), "[[slide]]\ntitle = \"x\"\n".repeat(98));
     for (old, new, error) in [

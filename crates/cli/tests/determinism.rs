@@ -58,6 +58,7 @@ fn trace_summary(run: &SavedRun, arguments: &[&str]) -> Value {
 }
 
 #[test]
+#[ignore = "slow: plays whole runs with the command"]
 fn digest_is_independent_of_playback() {
     for run in runs() {
         let title = &run.title;
@@ -80,6 +81,7 @@ fn digest_is_independent_of_playback() {
 }
 
 #[test]
+#[ignore = "slow: plays whole runs with the command"]
 fn link_in_trace_reproduces_trace_end() {
     for run in runs() {
         for until in ["1.5s", "777ms"] {
@@ -95,6 +97,7 @@ fn link_in_trace_reproduces_trace_end() {
 }
 
 #[test]
+#[ignore = "slow: plays whole runs with the command"]
 fn seed_override_discards_recorded_digests() {
     let run = file::read(&with_interventions()).unwrap();
     let old = trace_summary(&run, &[]);

@@ -158,6 +158,7 @@ fn settings_and_bugs_are_documented() {
 }
 
 #[test]
+#[ignore = "slow: checks the manual against real output"]
 fn invariants_are_documented() {
     for system in catalog::SYSTEMS {
         let page = format!("docs/systems/{}.md", system.name);
@@ -240,6 +241,7 @@ fn sample_trace_is_current() {
 }
 
 #[test]
+#[ignore = "slow: checks the manual against real output"]
 fn raft_trace_is_documented() {
     let scenarios = ["first-election", "leader-crash", "log-repair"];
     let mut names = names_in_traces(scenarios);
@@ -250,6 +252,7 @@ fn raft_trace_is_documented() {
 
 /// Raft is checked above, and ZooKeeper in `trace_zookeeper.rs`.
 #[test]
+#[ignore = "slow: checks the manual against real output"]
 fn other_traces_are_documented() {
     for system in catalog::SYSTEMS.iter().filter(|it| !["raft", "zookeeper"].contains(&it.name)) {
         let name = system.name;

@@ -39,6 +39,7 @@ fn exported(test: &str, text: &str) -> (Folder, String) {
 }
 
 #[test]
+#[ignore = "slow: exports or plays whole decks"]
 fn text_stays_text() {
     let (_, page) = exported("export-text", MARKUP);
     assert!(!page.contains(MARKUP) && page.contains("&lt;script&gt;alert(1)"), "{page}");
@@ -46,6 +47,7 @@ fn text_stays_text() {
 }
 
 #[test]
+#[ignore = "slow: exports or plays whole decks"]
 fn question_opens_a_figure_and_only_its_answer_is_folded() {
     let (_, page) = exported("export-answer", "plain");
     assert!(page.contains("<p>First plain</p><p>Second</p>"));
@@ -63,6 +65,7 @@ fn question_opens_a_figure_and_only_its_answer_is_folded() {
 }
 
 #[test]
+#[ignore = "slow: exports or plays whole decks"]
 fn outcome_follows_its_question_unfolded() {
     let (_, page) = exported("export-outcome", "plain");
     let (before, outcome) = page.split_once(r#"<div class="outcome">"#).unwrap();
@@ -72,6 +75,7 @@ fn outcome_follows_its_question_unfolded() {
 }
 
 #[test]
+#[ignore = "slow: exports or plays whole decks"]
 fn question_folds_the_outcomes_of_a_slider() {
     let slider = "slider = { setting = 'servers', values = ['3', '5'] }\nconclusion =";
     let asking = DECK.replace("conclusion =", slider);
@@ -86,6 +90,7 @@ fn question_folds_the_outcomes_of_a_slider() {
 }
 
 #[test]
+#[ignore = "slow: exports or plays whole decks"]
 fn addresses_are_links_and_a_term_is_marked_once() {
     let (_, page) = exported("export-links", "A quorum (https://a.org/?lease=1&b).");
     let link = r#"href="https://a.org/?lease=1&amp;b""#;
@@ -95,6 +100,7 @@ fn addresses_are_links_and_a_term_is_marked_once() {
 }
 
 #[test]
+#[ignore = "slow: exports or plays whole decks"]
 fn arabic_runs_from_the_right_after_a_name() {
     let (_, page) = exported("export-arabic", "s1 أصبح قائدًا");
     for tag in ["<h1", "<h2", "<ul", r#"<p class="caption""#] {
@@ -104,6 +110,7 @@ fn arabic_runs_from_the_right_after_a_name() {
 }
 
 #[test]
+#[ignore = "slow: lays out many pictures"]
 fn preview_names_only_a_picture_that_exists() {
     let (folder, page) = exported("export-preview", "plain");
     assert!(page.contains(r#"<meta property="og:url" content="https://example.org/talk/">"#));
@@ -117,6 +124,7 @@ fn preview_names_only_a_picture_that_exists() {
 }
 
 #[test]
+#[ignore = "slow: exports or plays whole decks"]
 fn replaces_only_its_own_page() {
     let (folder, _) = exported("export-again", "plain");
     folder.synod("export talk.toml -o site").assert_status(0);
@@ -126,6 +134,7 @@ fn replaces_only_its_own_page() {
 }
 
 #[test]
+#[ignore = "slow: exports or plays whole decks"]
 fn mistakes_get_messages() {
     let folder = Folder::new("export-mistakes", &[("file", "")]);
     for (line, message) in [

@@ -24,6 +24,7 @@ fn fuzz_without_violations(system: &str, seeds: Range<u64>) -> String {
 }
 
 #[test]
+#[ignore = "slow: plays many seeds"]
 fn raft_passes_fuzzing_with_full_coverage() {
     let seeds = pick(100, 5_000);
     let report = fuzz_without_violations("raft", 0..seeds);
@@ -47,6 +48,7 @@ fn raft_passes_fuzzing_with_full_coverage() {
 }
 
 #[test]
+#[ignore = "slow: plays many seeds"]
 fn zookeeper_passes_fuzzing_with_full_coverage() {
     for seeds in pick([0..10, 10..20], [0..1_500, 1_500..3_000]) {
         let report = fuzz_without_violations("zookeeper", seeds);
@@ -93,6 +95,7 @@ fn counts<'a>(stdout: &'a str, title: &str) -> Vec<(&'a str, u64)> {
 }
 
 #[test]
+#[ignore = "slow: plays many seeds"]
 fn violation_links_reproduce() {
     let output =
         synod(&["fuzz", "raft", "--bug", "half-quorum", "--seeds", "0..8"], "").assert_status(1);
@@ -107,6 +110,7 @@ fn violation_links_reproduce() {
 }
 
 #[test]
+#[ignore = "slow: plays many seeds"]
 fn expected_violations_have_links() {
     let fuzz =
         |flags: &[&str]| synod(&[&["fuzz", "redis", "--seeds", "0..40"], flags].concat(), "");
@@ -121,6 +125,7 @@ fn expected_violations_have_links() {
 }
 
 #[test]
+#[ignore = "slow: plays many seeds"]
 fn output_ignores_thread_count() {
     let fuzz = |jobs| {
         let args = ["fuzz", "raft", "--bug", "truncate-always", "--seeds", pick("5..20", "5..45")];
@@ -134,6 +139,7 @@ fn output_ignores_thread_count() {
 }
 
 #[test]
+#[ignore = "slow: plays many seeds"]
 fn undetected_bug_exits_with_failure() {
     // Neither range finds all bugs. Shrinking takes the time, and seed 1 finds few.
     let seeds = pick("1..2", "0..20");

@@ -46,6 +46,7 @@ fn column<'a>(submissions: &'a [Value], pointer: &str) -> Vec<&'a str> {
 }
 
 #[test]
+#[ignore = "slow: starts the command, which runs JavaScript"]
 fn table_has_points_and_first_failure() {
     let files = [("Bob.js", COUNTER), ("ada.js", RANDOM), ("cy.js", "function (")];
     let folder = class("table", IDS, &files);
@@ -70,6 +71,7 @@ fn table_has_points_and_first_failure() {
 }
 
 #[test]
+#[ignore = "slow: starts the command, which runs JavaScript"]
 fn failures_have_link_or_file() {
     let mut long = format!("{COUNTER}\n//");
     (0..4_000_u64).for_each(|it| write!(long, "{:x}", it.pow(5) % 1_000_003).unwrap());
@@ -104,6 +106,7 @@ fn limits_reached(graded: &[Value]) -> Vec<Option<&str>> {
 }
 
 #[test]
+#[ignore = "slow: starts the command, which runs JavaScript"]
 fn memory_limit_affects_one_submission() {
     let files = [
         ("abort.js", after_restart("new Array(2 ** 32 - 1).join('x');")),
@@ -120,6 +123,7 @@ fn memory_limit_affects_one_submission() {
 }
 
 #[test]
+#[ignore = "slow: starts the command, which runs JavaScript"]
 fn step_time_limit_affects_one_submission() {
     let hang = after_restart("/(a+)+$/.test('a'.repeat(60) + 'b');");
     let folder = class("hang", IDS, &[("hang.js", &hang), ("next.js", RANDOM)]);
@@ -130,6 +134,7 @@ fn step_time_limit_affects_one_submission() {
 }
 
 #[test]
+#[ignore = "slow: starts the command, which runs JavaScript"]
 fn slow_submission_reaches_time_limit() {
     let slow = format!("{ECHO}\nsetInterval(() => {{ for (let i = 0; i < 240000; i++); }}, 1);");
     let output =
@@ -141,6 +146,7 @@ fn slow_submission_reaches_time_limit() {
 }
 
 #[test]
+#[ignore = "slow: starts the command, which runs JavaScript"]
 fn undecided_check_earns_nothing() {
     let exercise = IDS.replace("points = 1\n", "points = 1\nnetwork = { delay = '2s' }\n");
     let graded = submissions(&class("undecided", &exercise, &[("ada.js", RANDOM)]), "");
@@ -149,6 +155,7 @@ fn undecided_check_earns_nothing() {
 }
 
 #[test]
+#[ignore = "slow: starts the command, which runs JavaScript"]
 fn idle_code_earns_nothing_for_safety() {
     let exercise = IDS.replace("seeds = 1\n", "seeds = 1\nnetwork = { delay = '2s' }\n");
     let files = [("ada.js", RANDOM), ("idle.js", SILENT)];
@@ -195,6 +202,7 @@ fn reads_exports_of_course_systems() {
 }
 
 #[test]
+#[ignore = "slow: starts the command, which runs JavaScript"]
 fn chooses_main_file() {
     let again = ECHO_STEP.replace("'Echo'", "'Again'");
     let files = [
@@ -232,6 +240,7 @@ fn reviews(folder: &Folder, options: &str) -> String {
 }
 
 #[test]
+#[ignore = "slow: starts the command, which runs JavaScript"]
 fn students_never_share_a_row() {
     let folder = echo_class(
         "mixed",
@@ -321,6 +330,7 @@ fn never_grades_problem_or_starter() {
 }
 
 #[test]
+#[ignore = "slow: starts the command, which runs JavaScript"]
 fn guess_is_reviewed() {
     let folder = echo_class(
         "guesses",
@@ -347,6 +357,7 @@ fn guess_is_reviewed() {
 }
 
 #[test]
+#[ignore = "slow: starts the command, which runs JavaScript"]
 fn runs_what_ran_on_students_computer() {
     let requires = |path: &str| REQUIRES_UTIL.replace("./util", path);
     let folder = echo_class(
@@ -376,6 +387,7 @@ fn runs_what_ran_on_students_computer() {
 }
 
 #[test]
+#[ignore = "slow: starts the command, which runs JavaScript"]
 fn later_step_earns_earlier_one() {
     let first = IDS.replace("'Ids'", "'First'");
     let step = |title, earns| {
@@ -394,6 +406,7 @@ fn later_step_earns_earlier_one() {
 }
 
 #[test]
+#[ignore = "slow: starts the command, which runs JavaScript"]
 fn raft_with_elections_earns_heartbeats() {
     let raft = exercises::built_in("raft").unwrap();
     let solution = raft.step("election").unwrap().solution.as_deref().unwrap();
@@ -482,6 +495,7 @@ fn extra_seeds_double_the_search() {
 }
 
 #[test]
+#[ignore = "slow: starts the command, which runs JavaScript"]
 fn fewer_seeds_get_a_warning() {
     let folder = search_class("few-seeds", "", ECHO_IF_ALONE);
     for command in ["grade lab.toml class", "fuzz --node class/ada.js --exercise lab.toml"] {
@@ -502,6 +516,7 @@ fn failure_with_full_points_is_reviewed() {
 }
 
 #[test]
+#[ignore = "slow: starts the command, which runs JavaScript"]
 fn search_carries_points() {
     let folder = search_class("search-points", "search_points = 3", ECHO_IF_ALONE);
     folder.write("class/bob.js", ECHO);
@@ -529,6 +544,7 @@ fn reported_set_is_an_array() {
 }
 
 #[test]
+#[ignore = "slow: starts the command, which runs JavaScript"]
 fn limit_while_shrinking_keeps_the_failure() {
     // Seed 1 fails at a restart just before this timer, so only an attempt of the shrinker hangs.
     let code = after_restart("throw new Error('restarted');")

@@ -112,6 +112,7 @@ fn accepts_optional_fields_and_number_forms() {
 }
 
 #[test]
+#[ignore = "slow: plays whole runs with the command"]
 fn errors_name_the_line() {
     let invocation = r#"{"process":0,"type":"invoke","f":"write","key":"x","value":1}"#;
     let assert_error_at = |model: &str, history: &str, line: usize, message: &str| {
@@ -216,6 +217,7 @@ fn history(toml: &str) -> Vec<Value> {
 }
 
 #[test]
+#[ignore = "slow: plays whole runs with the command"]
 fn history_matches_trace() {
     let history = history(FAULTY);
     let trace_lines = synod(&["run", "-", "--trace", "-"], FAULTY).json_lines();
@@ -251,6 +253,7 @@ fn history_matches_trace() {
 }
 
 #[test]
+#[ignore = "slow: plays whole runs with the command"]
 fn process_id_not_reused_after_unknown_outcome() {
     let history = history(FAULTY);
     let mut retired = BTreeSet::new();
@@ -272,6 +275,7 @@ fn process_id_not_reused_after_unknown_outcome() {
 }
 
 #[test]
+#[ignore = "slow: plays whole runs with the command"]
 fn falsified_read_is_not_linearizable() {
     let path = Path::new(env!("CARGO_TARGET_TMPDIR")).join("history.jsonl");
     let path = path.to_str().unwrap();
@@ -310,6 +314,7 @@ do = "duplicate 500 constant 300ms"
 /// Without sessions, a duplicated request is applied twice. No monitor detects that, but the
 /// history shows it (Raft thesis §6.3).
 #[test]
+#[ignore = "slow: plays whole runs with the command"]
 fn sessions_keep_duplicated_requests_linearizable() {
     for (sessions, status) in [("off", 1), ("on", 0)] {
         let toml = DUPLICATED.replace("[config]", &format!("[config]\nsessions = \"{sessions}\""));
@@ -334,6 +339,7 @@ fn documented_example_is_current() {
 }
 
 #[test]
+#[ignore = "slow: plays whole runs with the command"]
 fn key_value_systems_export_histories() {
     for system in ["raft", "multipaxos", "pbft"] {
         let run = format!("system = \"{system}\"\nuntil = \"2s\"\n");

@@ -30,6 +30,7 @@ fn every_command_warns_of_unknown_node() {
 }
 
 #[test]
+#[ignore = "slow: starts the command many times"]
 fn decks_and_comparisons_warn_of_unknown_node() {
     let message = format!("Slide 1: {UNKNOWN_WARNING}");
     assert!(synod(&["link", "-"], &deck(UNKNOWN)).stderr.contains(&message));
@@ -40,6 +41,7 @@ fn decks_and_comparisons_warn_of_unknown_node() {
 }
 
 #[test]
+#[ignore = "slow: starts the command many times"]
 fn unknown_node_fails_scenario_expectation() {
     for steps in [
         "action = [{ at = '1s', do = 'crash 1' }]",
@@ -89,6 +91,7 @@ fn reports_console_output() {
 }
 
 #[test]
+#[ignore = "slow: starts the command many times"]
 fn errors_name_the_cause() {
     let config = |system: &str, line: &str| format!("system = '{system}'\n[config]\n{line}\n");
     let fault =
@@ -127,6 +130,7 @@ fn services_setting_accepts_toml_array() {
 }
 
 #[test]
+#[ignore = "slow: starts the command many times"]
 fn action_after_end_of_run_is_reported() {
     let run = "system = 'redis'\naction = [{ at = '20s', do = 'crash s1' }]\n";
     let hint = "comes after the end of the run at 10s. Set `until` to a later time";

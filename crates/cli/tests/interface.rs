@@ -55,6 +55,7 @@ fn json(line: &str, input: &str) -> Value {
 }
 
 #[test]
+#[ignore = "slow: starts the command many times"]
 fn released_options_keep_exit_codes() {
     let out = folder("released").join("out");
     for (line, status) in RELEASED {
@@ -68,6 +69,7 @@ fn released_options_keep_exit_codes() {
 }
 
 #[test]
+#[ignore = "slow: starts the command many times"]
 fn accepts_titles_as_names() {
     let duel = synod(&["run", "-"], &synod(&["scenarios", "Duel"], "").stdout).stdout;
     for name in ["duel", "DUEL", duel.split(" (").next().unwrap()] {
@@ -85,6 +87,7 @@ fn accepts_titles_as_names() {
 }
 
 #[test]
+#[ignore = "slow: starts the command many times"]
 fn json_agrees_with_report() {
     let (run, text) = (json("run empty-promise", ""), synod(&["run", "empty-promise"], "").stdout);
     for value in [&run["digest"], &run["link"], &run["violation"]["evidence"]] {

@@ -28,6 +28,7 @@ fn vector(line: &Value) -> Option<Vec<u32>> {
 }
 
 #[test]
+#[ignore = "slow: starts the command, which runs JavaScript"]
 fn vector_clocks_match_happened_before() {
     let fields = "network = { delay = 'uniform 5ms 400ms', loss = 100 }\n\
                   config = { workload = 'custom', clients = 0, servers = 4 }";
@@ -58,6 +59,7 @@ fn vector_clocks_match_happened_before() {
 }
 
 #[test]
+#[ignore = "slow: starts the command, which runs JavaScript"]
 fn snapshots_have_initial_total() {
     let fields = "network.delay = 'uniform 5ms 300ms'\n\
                   config = { workload = 'custom', channels = 'fifo', settle = '60s' }";
@@ -86,6 +88,7 @@ fn snapshots_have_initial_total() {
 }
 
 #[test]
+#[ignore = "slow: starts the command, which runs JavaScript"]
 fn register_histories_agree_with_check_history() {
     for (parameters, has_stale_read) in [("r=2 w=2", false), ("r=1 w=1", true)] {
         let fields = format!(

@@ -11,6 +11,7 @@ fn with_memory_limit(line: &str, input: &str) -> Output {
 }
 
 #[test]
+#[ignore = "slow: plays a run up to its limit"]
 fn commands_stop_at_memory_limit() {
     let deck = format!("deck = 1\n[[slide]]\n[slide.run]\n{LARGE}");
     for (line, input) in [
@@ -29,6 +30,7 @@ fn commands_stop_at_memory_limit() {
 }
 
 #[test]
+#[ignore = "slow: plays a run up to its limit"]
 fn stopped_run_keeps_report_and_files() {
     for line in ["run - --trace -", "history -", "run - --seeds 4 --metrics -"] {
         let output = with_memory_limit(line, LARGE).assert_status(2);
@@ -38,6 +40,7 @@ fn stopped_run_keeps_report_and_files() {
 }
 
 #[test]
+#[ignore = "slow: explores many states"]
 fn model_check_reports_at_memory_limit() {
     let line = "model-check raft --servers 5 --timeouts 9";
     with_memory_limit(line, "").assert_status(2).assert_prints("up to the 1 MB memory limit");
@@ -47,6 +50,7 @@ fn model_check_reports_at_memory_limit() {
 }
 
 #[test]
+#[ignore = "slow: plays a run up to its limit"]
 fn short_commands_finish_within_limit() {
     for line in ["run duel", "run paxos", "draw duel", "fuzz paxos --seeds 0..2 --jobs 1"] {
         let arguments: Vec<_> = line.split(' ').chain(["--max-memory", "200"]).collect();

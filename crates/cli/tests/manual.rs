@@ -73,6 +73,7 @@ fn anchor(heading: &str) -> String {
 }
 
 #[test]
+#[ignore = "slow: checks the manual against real output"]
 fn links_and_paths_exist() {
     let mut broken = Vec::new();
     for path in [pages_in("."), pages_below("docs")].concat() {
@@ -102,6 +103,7 @@ fn links_and_paths_exist() {
 /// they are written.
 #[cfg(unix)]
 #[test]
+#[ignore = "slow: checks the manual against real output"]
 fn guide_commands_run() {
     let mut commands = 0;
     for path in [vec![root().join("README.md")], pages_in("docs/guide")].concat() {

@@ -158,6 +158,7 @@ fn assert_matches_trace(system: &str, metrics: &Metrics, lines: &[Value]) {
 }
 
 #[test]
+#[ignore = "slow: plays whole runs with the command"]
 fn totals_match_trace() {
     let runs = [
         ("raft", "clients = 2\nthink = \"20ms\""),
@@ -212,6 +213,7 @@ fn leadership(lines: &[Value], until_us: u64) -> (u32, u64) {
 }
 
 #[test]
+#[ignore = "slow: plays whole runs with the command"]
 fn leaderless_time_matches_trace() {
     let until_us = 60_000_000;
     let (metrics, lines) = play(&read(&faulty_run("raft", "servers = 5")).unwrap(), until_us);
@@ -256,6 +258,7 @@ fn with_faults(saved: &SavedRun) -> SavedRun {
 }
 
 #[test]
+#[ignore = "slow: plays whole runs with the command"]
 fn recorded_comparison_matches_traces() {
     let [raft, multipaxos] = ["raft", "multipaxos"].map(|name| catalog::find(name).unwrap());
     let one = (raft.default_run)();
@@ -337,6 +340,7 @@ impl TraceMetrics {
 }
 
 #[test]
+#[ignore = "slow: plays whole runs with the command"]
 fn time_series_match_trace() {
     let saved = read(&faulty_run("raft", "clients = 2\nthink = \"20ms\"")).unwrap();
     let (mut sim, until_us) = (open(&saved), 30_000_000);

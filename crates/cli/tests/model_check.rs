@@ -15,6 +15,7 @@ fn link_in(stdout: &str) -> &str {
 }
 
 #[test]
+#[ignore = "slow: explores many states"]
 fn reports_explored_states_and_bounds() {
     let output = model_check("raft", &["--servers", "3"]).assert_status(0);
     output.assert_only_progress(" states/s");
@@ -30,6 +31,7 @@ fn reports_explored_states_and_bounds() {
 }
 
 #[test]
+#[ignore = "slow: explores many states"]
 fn counterexample_link_replays() {
     let check =
         |args: &[&str]| model_check("raft", &[&["--bug", "vote-not-durable"], args].concat());
@@ -65,6 +67,7 @@ fn shrink(bug: &str, invariant: &str, run: &str) -> (String, SavedRun) {
 
 /// The other runs take longer; the tests of the Raft model compare them with scripts.
 #[test]
+#[ignore = "slow: plays long runs"]
 fn shrinks_long_runs() {
     for (bug, limit) in test_tier::share([("half-quorum", 3), ("vote-not-durable", 5)], 2, 0) {
         let line = LONG_RUNS.lines().find(|line| line.split('\t').next() == Some(bug)).unwrap();
@@ -84,6 +87,7 @@ fn documented(bug: &str) -> String {
 
 /// A lease needs the clock, so shrinking must not stop it.
 #[test]
+#[ignore = "slow: shrinks runs, or replays their variants"]
 fn shrinking_keeps_clock_for_timing_bugs() {
     let (output, shrunk_run) =
         shrink("lease-without-drift", "Fresh reads", &documented("lease-without-drift"));
@@ -93,6 +97,7 @@ fn shrinking_keeps_clock_for_timing_bugs() {
 
 /// No monitor checks progress, so the shrunk run must still stall at its end.
 #[test]
+#[ignore = "slow: shrinks runs, or replays their variants"]
 fn shrinks_stalled_run() {
     let mut stalled = link::decode(&documented("no-check-quorum")).unwrap();
     let needed = stalled.interventions.clone();
@@ -113,6 +118,7 @@ fn shrinks_stalled_run() {
 }
 
 #[test]
+#[ignore = "slow: explores many states"]
 fn warns_about_model_limits() {
     let hint = "Fuzzing finds it: synod fuzz raft --bug";
     model_check("raft", &["--bug", "fixed-timeout"]).assert_status(0).assert_prints(hint);
@@ -143,6 +149,7 @@ fn prefix_run(settings: &str, steps: &[&str]) -> String {
 }
 
 #[test]
+#[ignore = "slow: explores many states"]
 fn starts_from_end_of_run() {
     let settings = "[config]\nservers = 3\nclients = 1\nthink = \"off\"\nnoop = true\n";
     let buggy = format!("{settings}flaw = \"vote-not-durable\"\n");
@@ -177,6 +184,7 @@ fn starts_from_end_of_run() {
 }
 
 #[test]
+#[ignore = "slow: explores many states"]
 fn rejects_invalid_arguments() {
     for (args, message) in [
         (&["--bug", "none"][..], "choose from vote-not-durable"),

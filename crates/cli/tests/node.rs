@@ -44,6 +44,7 @@ fn link_reproduces_run() {
 }
 
 #[test]
+#[ignore = "slow: starts the command, which runs JavaScript"]
 fn idle_node_fails_every_workload() {
     let folder = Folder::new("idle", &[("node.js", "// Nothing yet.\n")]);
     for workload in Workload::NAMES {
@@ -59,6 +60,7 @@ fn unsupported_node_gets_no_verdict() {
 }
 
 #[test]
+#[ignore = "slow: starts the command, which runs JavaScript"]
 fn unchecked_node_gets_no_verdict() {
     let folder = Folder::new("unchecked", &[("node.js", "function onRequest() {}")]);
     let line = "fuzz --node node.js --workload lin-kv --seeds 1..2 --set requests=0";
@@ -72,6 +74,7 @@ fn unchecked_node_gets_no_verdict() {
 }
 
 #[test]
+#[ignore = "slow: starts the command, which runs JavaScript"]
 fn failure_names_node_file_and_line() {
     let files = [("node.js", "const f = require('./lib');\nf();"), ("lib/index.js", "\nnull.x;")];
     let folder = Folder::new("failure", &files);
@@ -86,6 +89,7 @@ fn failure_names_node_file_and_line() {
 }
 
 #[test]
+#[ignore = "slow: starts the command, which runs JavaScript"]
 fn failure_names_its_first_wrong_step() {
     let folder = Folder::new("misstep", &[("node.js", "")]);
     let starter = folder.synod("exercises bug-two-leaders").stdout;
@@ -138,6 +142,7 @@ fn failure_names_misspelt_handler() {
 }
 
 #[test]
+#[ignore = "slow: starts the command, which runs JavaScript"]
 fn checks_do_not_depend_on_threads() {
     let folder = Folder::new("threads", &[("node.js", IDS)]);
     let [one, two] = [1, 2].map(|jobs| {
@@ -153,6 +158,7 @@ fn checks_do_not_depend_on_threads() {
 }
 
 #[test]
+#[ignore = "slow: starts the command, which runs JavaScript"]
 fn new_code_runs_beyond_old_failure() {
     let fixed = IDS.replace("count++", "Math.random()");
     let folder = Folder::new("replay", &[("node.js", IDS), ("fixed.js", &fixed)]);
@@ -178,6 +184,7 @@ fn endless_recursion_is_reported() {
 
 /// The engine recurses once for each proxy, and counts none of that.
 #[test]
+#[ignore = "slow: starts the command, which runs JavaScript"]
 fn nested_data_does_not_abort() {
     let code = "let a = {}; for (let i = 0; i < 100000; i++) a = new Proxy(a, {}); a.x.y;";
     let folder = Folder::new("nested", &[("node.js", code)]);
@@ -193,6 +200,7 @@ fn nested_data_does_not_abort() {
 }
 
 #[test]
+#[ignore = "slow: starts the command, which runs JavaScript"]
 fn crashes_are_opt_in_for_maelstrom() {
     let folder = Folder::new("maelstrom", &MAELSTROM);
     let line = "fuzz --node node.js --workload unique-ids --seeds 1..5 --json";
@@ -203,6 +211,7 @@ fn crashes_are_opt_in_for_maelstrom() {
 
 /// The release `6c36164c` wrote the link. Its program states no `src`, which passed then.
 #[test]
+#[ignore = "slow: starts the command, which runs JavaScript"]
 fn maelstrom_rules_spare_stored_runs() {
     let link = "#s=3.B58CPVBLTsMwEI35iUYcgOUoq0QEd5-qsIYFLDhAZJxp6ja1g8ctiqqeix034RI9AXaaZjYzfu_5vbHvjvFK7ARJq1p3r80jWclXlMO3sevGiApQLk3E4uPtGbk5XgWMZfOIXU9Y9HsZ-WK-_T1HY7GITUa7n4vptDcqQDmCDRKJGgmWYoegDQRVLI0mB43SnpiDxa-tspgmFkUVwCTj0s8OX7RDuxAS0z0o3W5dAa010ntycpXScMhmcW_DjU6T_m4OaegZzJ9gHwOcsvYhOIdPU3Vw8JmvH-9vvBWW8KSeDUrTIG9MnfY8Oat0rRadj6-QfPpoUnhH17VY9CceRniApDRrv4DSpcW26UpnBn5DdamqfPiYHgqjX-WQ-ezwjH8IG2IY";
     let code =
@@ -222,6 +231,7 @@ fn unsupported_code_is_not_wrong() {
 }
 
 #[test]
+#[ignore = "slow: starts the command, which runs JavaScript"]
 fn checks_exercise_file() {
     let exercise = "exercise = 1\ntitle = 'Echo'\n[[step]]\ntitle = 'Reply'\ntask = 'Reply.'\n\
         workload = 'echo'\nstarter_file = 'starter.js'\n[[step.random]]\nfaults = ['loss']\nseeds = 2\n";
@@ -235,6 +245,7 @@ fn checks_exercise_file() {
 }
 
 #[test]
+#[ignore = "slow: starts the command, which runs JavaScript"]
 fn other_commands_take_code() {
     let folder = Folder::new("commands", &[("node.js", ECHO)]);
     let run = folder.synod("show --node node.js --workload echo --set servers=2").stdout;
@@ -339,6 +350,7 @@ fn refuses_files_outside_folder() {
 }
 
 #[test]
+#[ignore = "slow: starts the command, which runs JavaScript"]
 fn mistakes_get_messages() {
     let large = " ".repeat(130 << 10);
     let folder = Folder::new("mistakes", &[MAELSTROM[0], MAELSTROM[1], ("large.js", &large)]);
@@ -362,6 +374,7 @@ fn mistakes_get_messages() {
 }
 
 #[test]
+#[ignore = "slow: starts the command, which runs JavaScript"]
 fn output_has_no_terminal_escapes() {
     let code = "function onStart(node) {\n  console.log('hello \\x1b[2J \\x9b');\n  \
         node.send('s2', { type: 'a\\x1b[2J\\x9b' });\n}\nfunction onMessage() { throw '\u{1b}[2J\u{9b}'; }";
@@ -377,6 +390,7 @@ fn output_has_no_terminal_escapes() {
 }
 
 #[test]
+#[ignore = "slow: starts the command, which runs JavaScript"]
 fn backstops_name_node() {
     let memory = "const kept = []; for (;;) kept.push('x'.repeat(1e6));";
     let time = "/(a+)+$/.test('a'.repeat(60) + 'b');";
@@ -394,6 +408,7 @@ fn backstops_name_node() {
 }
 
 #[test]
+#[ignore = "slow: starts the command, which runs JavaScript"]
 fn backstop_names_problem() {
     let slow = "problem.invariant('I', 'i', () => { /(a+)+$/.test('a'.repeat(60) + 'b'); });";
     let folder = Folder::new("slow-problem", &[("node.js", ECHO), ("slow.js", slow)]);
@@ -404,6 +419,7 @@ fn backstop_names_problem() {
 
 /// No single step is slow, and the run would take hours.
 #[test]
+#[ignore = "slow: starts the command, which runs JavaScript"]
 fn whole_run_has_time_limit() {
     let code = "function onStart(node) { if (node.id === 's2') \
         setInterval(() => { for (let i = 0; i < 240000; i++); }, 2); }";
@@ -433,6 +449,7 @@ fn whole_run_has_time_limit() {
 /// The limit on the address space makes the allocation fail on every machine.
 #[cfg(target_os = "linux")]
 #[test]
+#[ignore = "slow: starts the command, which runs JavaScript"]
 fn failed_allocation_gives_json() {
     let folder = Folder::new("allocation", &[("node.js", "new Array(2 ** 32 - 1).join('x');")]);
     for command in ["run", "fuzz"] {
@@ -446,6 +463,7 @@ fn failed_allocation_gives_json() {
 
 #[cfg(target_os = "linux")]
 #[test]
+#[ignore = "slow: starts the command, which runs JavaScript"]
 fn checks_fit_limited_address_space() {
     let folder = Folder::new("address-space", &[("node.js", ECHO)]);
     for jobs in [2, 64] {

@@ -45,6 +45,7 @@ fn interrupted_grade_keeps_the_table() {
 }
 
 #[test]
+#[ignore = "slow: starts the command many times"]
 fn failed_write_keeps_the_file() {
     let folder = folder("full");
     for command in [

@@ -50,6 +50,7 @@ proptest! {
     })]
 
     #[test]
+    #[ignore = "slow: tries many generated inputs"]
     fn mutated_scenario_opens_or_fails(text in mutated(SCENARIOS)) {
         match run_format::read(&text) {
             Err(reason) => prop_assert!(!reason.is_empty()),

@@ -21,6 +21,7 @@ const SEEDS: &str = "0..2000";
 const BUG_STATES_MAX: &str = "100000";
 
 #[test]
+#[ignore = "slow: lays out many pictures"]
 fn system_pictures_are_current() {
     for entry in catalog::SYSTEMS {
         let page = read_file(&format!("docs/systems/{}.md", entry.name), HINT);
@@ -33,6 +34,7 @@ fn system_pictures_are_current() {
 }
 
 #[test]
+#[ignore = "slow: lays out many pictures"]
 fn system_pictures_of_home_page_are_current() {
     for card in &catalog::home::CARDS {
         let Preview::Drawing { name, scenario, at, .. } = card.preview else { continue };

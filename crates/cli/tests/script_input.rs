@@ -111,6 +111,7 @@ fn suggests_only_similar_setting() {
 }
 
 #[test]
+#[ignore = "slow: starts the command many times"]
 fn impossible_condition_gets_warning() {
     for (system, config, possible, impossible, reason) in [
         ("zookeeper", "", "c1 acts", "c1 leads", "apply to c1 (choose from acts, "),

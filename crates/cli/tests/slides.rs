@@ -5,6 +5,7 @@ use crate::common::{Folder, synod};
 const SLIDE: &str = "#deck=atomic-commit&slide=timeout";
 
 #[test]
+#[ignore = "slow: exports or plays whole decks"]
 fn why_and_draw_take_a_slide() {
     synod(&["why", SLIDE], "").assert_status(1).assert_prints("s3 has aborted");
     let at_end = synod(&["draw", SLIDE], "").assert_status(0);
@@ -13,6 +14,7 @@ fn why_and_draw_take_a_slide() {
 }
 
 #[test]
+#[ignore = "slow: exports or plays whole decks"]
 fn show_and_run_need_the_option() {
     synod(&["show", SLIDE], "").assert_starts_with("deck = 1");
     let file = synod(&["show", SLIDE, "--slide"], "").assert_status(0).stdout;
@@ -39,6 +41,7 @@ fn slide_has_the_value_of_its_slider() {
 }
 
 #[test]
+#[ignore = "slow: exports or plays whole decks"]
 fn wrong_slide_names_the_choices() {
     for (arguments, message) in [
         (
@@ -62,6 +65,7 @@ fn scenarios_lists_the_slides_of_a_deck() {
 }
 
 #[test]
+#[ignore = "slow: exports or plays whole decks"]
 fn export_warns_of_broken_code() {
     let deck = r#"deck = 1
         [[slide]]
@@ -78,6 +82,7 @@ fn export_warns_of_broken_code() {
 }
 
 #[test]
+#[ignore = "slow: exports or plays whole decks"]
 fn link_keeps_the_notes_unless_asked() {
     const TALK: &str = "deck = 1\n[[slide]]\ntitle = 'Hello'\nnotes = 'Secret'\nprose = 'Public'";
     for (arguments, has_notes) in

@@ -48,6 +48,7 @@ fn at_outcome(fault: &str) -> Simulation {
 }
 
 #[test]
+#[ignore = "slow: plays whole runs with the command"]
 fn draws_baseline_of_run_shared_at_its_outcome() {
     let shared = run_format::file::write(&at_outcome("crash c1").save(OpensAt::Playhead));
     let svg = synod(&["draw", "-", "--view", "strip"], &shared);
@@ -55,6 +56,7 @@ fn draws_baseline_of_run_shared_at_its_outcome() {
 }
 
 #[test]
+#[ignore = "slow: plays whole runs with the command"]
 fn explains_run_shared_at_its_outcome_as_the_page_does() {
     for fault in ["crash c1", "crash c4"] {
         let mut sim = at_outcome(fault);

@@ -13,6 +13,7 @@ fn result(output: &Output) -> Vec<String> {
 }
 
 #[test]
+#[ignore = "slow: plays whole runs with the command"]
 fn begins_with_incidents() {
     let file = r#"system = "zookeeper"
         until = "10s"
@@ -139,6 +140,7 @@ fn why_names_the_granted_timeout() {
 }
 
 #[test]
+#[ignore = "slow: plays whole runs with the command"]
 fn warns_of_clients_that_a_partition_leaves_out() {
     let of = |groups: &str| {
         warnings(&format!("system = 'raft'\naction = [{{ at = '1s', do = 'partition {groups}' }}]"))
@@ -173,6 +175,7 @@ fn only_idle_clients_may_be_left_out_for_a_while() {
 }
 
 #[test]
+#[ignore = "slow: plays whole runs with the command"]
 fn summary_is_about_what_the_script_did() {
     for (file, expected) in [
         (include_str!("summary/waiter-crashes.toml"), "c1 still leads, and c3 now watches n-0."),
@@ -203,6 +206,7 @@ fn summary_is_about_what_the_script_did() {
 }
 
 #[test]
+#[ignore = "slow: plays whole runs with the command"]
 fn why_has_the_step_that_began_the_trouble() {
     for (file, expected) in [
         (

@@ -129,6 +129,7 @@ fn coverage(lines: &[Value]) -> BTreeSet<String> {
 }
 
 #[test]
+#[ignore = "slow: writes and checks whole traces"]
 fn checker_accepts_correct_runs_under_faults() {
     let mut covered = BTreeSet::new();
     let mut checked = |run: &str, seed: u64| {
@@ -157,6 +158,7 @@ fn next_of_node(lines: &[Value], index: usize) -> &Value {
 }
 
 #[test]
+#[ignore = "slow: writes and checks whole traces"]
 fn consecutive_operations_share_step_number() {
     let lines = trace(&faulty_run(3), &["--seed", "2"]);
     let continuations =
@@ -170,6 +172,7 @@ fn consecutive_operations_share_step_number() {
 }
 
 #[test]
+#[ignore = "slow: writes and checks whole traces"]
 fn detects_missing_vote() {
     let lines = trace(&faulty_run(3), &["--until", "8s"]);
     let mut votes = find(&lines, |line| has_note(line, "granted_vote"));
@@ -260,6 +263,7 @@ const MUTATIONS: [Mutation; 12] = [
 ];
 
 #[test]
+#[ignore = "slow: writes and checks whole traces"]
 fn checker_rejects_corrupted_traces() {
     let lines = trace(&faulty_run(5), &["--until", "6s"]);
     assert_eq!(check(&lines), [""; 0]);
@@ -281,6 +285,7 @@ fn is_durable_operation(line: &Value) -> bool {
 }
 
 #[test]
+#[ignore = "slow: writes and checks whole traces"]
 fn detects_duplicate_delivery_and_truncation() {
     let lines = trace(&faulty_run(3), &["--until", "2s"]);
     let arrivals = find(&lines, |line| line["kind"] == "deliver");

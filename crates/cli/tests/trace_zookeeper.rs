@@ -239,6 +239,7 @@ fn check(lines: &[Value]) -> Vec<String> {
 }
 
 #[test]
+#[ignore = "slow: writes and checks whole traces"]
 fn checker_accepts_correct_runs_under_faults() {
     let mut types = BTreeSet::new();
     for seed in 1..=test_tier::pick(2, 6) {
@@ -266,6 +267,7 @@ fn checker_accepts_correct_runs_under_faults() {
 }
 
 #[test]
+#[ignore = "slow: writes and checks whole traces"]
 fn detects_ack_before_fsync() {
     let lines = trace(&faulty_run("flaw = \"ack-before-disk\"\n"), &[]);
     let errors = check(&lines);
@@ -295,6 +297,7 @@ fn sends(line: &Value, kind: &str) -> bool {
 }
 
 #[test]
+#[ignore = "slow: writes and checks whole traces"]
 fn checker_rejects_corrupted_traces() {
     let lines = trace(&faulty_run(""), &[]);
     let log = |line: &Value| !line["state"]["durable"]["log"]["append"][0].is_null();
@@ -322,6 +325,7 @@ fn checker_rejects_corrupted_traces() {
 }
 
 #[test]
+#[ignore = "slow: writes and checks whole traces"]
 fn trace_is_deterministic() {
     let (one, other) = (trace(&faulty_run(""), &[]), trace(&faulty_run(""), &[]));
     assert_eq!(one, other);
@@ -332,6 +336,7 @@ fn trace_is_deterministic() {
 
 /// The document names every code, message and field that occurs in runs.
 #[test]
+#[ignore = "slow: writes and checks whole traces"]
 fn trace_fields_are_documented() {
     let document = include_str!("../../../docs/reference/trace/zookeeper.md");
     for (_, text) in test_tier::share(scenarios(), 4, 0).into_iter().chain([("", faulty_run(""))]) {

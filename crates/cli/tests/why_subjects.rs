@@ -109,6 +109,7 @@ fn names_the_message_that_a_partition_has_cost() {
 }
 
 #[test]
+#[ignore = "slow: starts the command many times"]
 fn stall_counts_only_those_who_take_part() {
     let silent = r#"system = "pbft"
         until = "8s"

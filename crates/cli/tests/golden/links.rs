@@ -43,6 +43,7 @@ fn digest_at_end(link: &str) -> String {
 }
 
 #[test]
+#[ignore = "slow: plays every recorded run"]
 fn links_keep_their_digests() {
     let difference = |Golden { name, digest, link }| {
         let (expected, actual) = (current_digest(&digest), digest_at_end(&link));

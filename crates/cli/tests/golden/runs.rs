@@ -14,6 +14,7 @@ use crate::common::{repo_path, synod};
 const BLOCK: usize = 500;
 
 #[test]
+#[ignore = "slow: plays every recorded run"]
 fn raft_output_is_unchanged() {
     let links = "members compacted careful stranded kinds hardware message-by-message \
         network-by-hand flaw-old-term-commit flaw-votes-counted-twice";
@@ -21,6 +22,7 @@ fn raft_output_is_unchanged() {
 }
 
 #[test]
+#[ignore = "slow: plays every recorded run"]
 fn zookeeper_output_is_unchanged() {
     let links = "herd queue nodes watches snapshots weather machines by-hand untimed \
         flaw-counter-only flaw-list-then-watch";

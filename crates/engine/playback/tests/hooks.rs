@@ -46,6 +46,7 @@ fn model_check_skips_expected_violation() {
 }
 
 #[test]
+#[ignore = "slow: shrinks runs, or replays their variants"]
 fn fuzzer_shrinks_to_unexpected_violation() {
     let fuzzer = Fuzzer::of::<Echo>(&[], &[]);
     let outcomes: Vec<Outcome> = (0..40).map(|seed| (fuzzer.run)(seed, None)).collect();

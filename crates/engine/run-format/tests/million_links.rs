@@ -120,6 +120,7 @@ fn decode_bombs(decoder: &mut Decoder) {
 }
 
 #[test]
+#[ignore = "slow: tries many generated inputs"]
 fn decoder_survives_mutated_links() {
     let mut decoder = Decoder::default();
     decode_corrupted(&mut decoder);

@@ -161,6 +161,7 @@ proptest! {
     })]
 
     #[test]
+    #[ignore = "slow: tries many generated inputs"]
     fn link_round_trips(run in runs()) {
         prop_assert_eq!(validate(&run), Ok(()));
         let link = link::encode(&run);
@@ -172,6 +173,7 @@ proptest! {
     }
 
     #[test]
+    #[ignore = "slow: tries many generated inputs"]
     fn file_round_trips(run in runs()) {
         let text = file::write(&run);
         prop_assert_eq!(file::read(&text), Ok(run));

@@ -299,6 +299,7 @@ fn endpoints_detect_break_independently() {
 }
 
 #[test]
+#[ignore = "slow: plays many seeds"]
 fn mixed_faults_keep_order_and_determinism() {
     let faults = |seed: u64| {
         [

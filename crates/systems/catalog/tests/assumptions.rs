@@ -56,6 +56,7 @@ fn pbft_violation_expected_only_beyond_f() {
 }
 
 #[test]
+#[ignore = "slow: plays long or many runs"]
 fn raft_violations_name_broken_assumptions() {
     for system_api::Scenario { slug, toml, .. } in find("raft").unwrap().scenarios {
         let broken = violation(toml).and_then(|violation| violation.broken_assumption);

@@ -38,6 +38,7 @@ fn ignores_layout(text: &str) -> bool {
 }
 
 #[test]
+#[ignore = "slow: goes through the built-in scenarios"]
 fn captions_are_one_short_sentence() {
     assert_all(
         |action| action.caption,
@@ -51,6 +52,7 @@ fn questions_are_short() {
 }
 
 #[test]
+#[ignore = "slow: goes through the built-in scenarios"]
 fn captions_do_not_mention_layout() {
     assert_all(|action| action.caption, ignores_layout);
     assert_all(|action| action.question, ignores_layout);

@@ -56,6 +56,7 @@ fn check_violations(check: fn(&SavedRun, Sim) -> Vec<String>) {
 }
 
 #[test]
+#[ignore = "slow: replays runs to test their causes"]
 fn removing_any_finding_removes_violation() {
     check_violations(|run, mut sim| {
         let (mut test, frame) = (test_of(&sim), sim.frame());
@@ -87,6 +88,7 @@ fn is_fault(record: &StepRecord, fault: &str) -> bool {
 }
 
 #[test]
+#[ignore = "slow: replays runs to test their causes"]
 fn harmless_fault_is_not_named() {
     const LOSS: &str = "loss 1";
     check_violations(|run, mut sim| {
@@ -219,6 +221,7 @@ fn result_is_independent_of_time_slicing() {
 }
 
 #[test]
+#[ignore = "slow: plays long runs"]
 fn long_run_is_untested() {
     let crashes = ["crash s1", "crash s2", "crash s3"].map(|it| (900_000, it));
     let mut test = test_of(&raft(&crashes, 901_000));

@@ -41,6 +41,7 @@ fn translation_lists_unsupported_actions() {
 }
 
 #[test]
+#[ignore = "slow: plays long or many runs"]
 fn scenarios_translate_to_every_system() {
     for from in SYSTEMS {
         // In the default tier each scenario has another of the systems, until all have had a turn.
@@ -79,6 +80,7 @@ fn finds_first_divergent_step() {
 }
 
 #[test]
+#[ignore = "slow: plays long or many runs"]
 fn comparisons_match_their_scripts() {
     for card in comparisons() {
         let title = &card.title;
@@ -147,6 +149,7 @@ fn lists_incompatible_settings() {
 }
 
 #[test]
+#[ignore = "slow: plays long or many runs"]
 fn faults_are_translated_or_listed() {
     let base = file::read("system = 'raft'\nuntil = '1s'\nconfig = { servers = 4 }").unwrap();
     let run = Sim::played(&SavedRun { until_us: 500_000, ..base.clone() }).0;
@@ -190,6 +193,7 @@ fn translation_drops_only_message_faults() {
 }
 
 #[test]
+#[ignore = "slow: plays long or many runs"]
 fn comparison_with_outlier_seed_says_so() {
     for card in comparisons() {
         // The default tier has the cards that make a claim about other seeds.

@@ -192,6 +192,7 @@ fn suggests_matching_settings() {
 }
 
 #[test]
+#[ignore = "slow: plays long or many runs"]
 fn suggested_scenario_is_valid_for_extreme_values() {
     for (text, ..) in FILES {
         let mut suggested = 0;

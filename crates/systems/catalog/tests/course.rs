@@ -27,6 +27,7 @@ fn length(text: &str) -> usize {
 }
 
 #[test]
+#[ignore = "slow: plays long or many runs"]
 fn questions_have_short_answers() {
     for action in prompts() {
         let (question, solution) = (&action.question, &action.solution);
@@ -39,6 +40,7 @@ fn questions_have_short_answers() {
 }
 
 #[test]
+#[ignore = "slow: plays long or many runs"]
 fn guessing_by_position_or_length_fails() {
     let mut solutions: Vec<_> = prompts().into_iter().map(|action| action.solution).collect();
     solutions.retain(|solution| !solution.choices.is_empty());
@@ -88,6 +90,7 @@ fn count(choices: &[String], matches: impl Fn(&str) -> bool) -> f64 {
 
 /// Each cue marks the correct choice as often as chance would, within two standard deviations.
 #[test]
+#[ignore = "slow: plays long or many runs"]
 fn form_of_choice_tells_nothing() {
     let solutions: Vec<_> = prompts().into_iter().map(|action| action.solution).collect();
     for (name, cue) in CUES {

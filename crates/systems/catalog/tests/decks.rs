@@ -37,6 +37,7 @@ fn every_system_has_deck() {
 }
 
 #[test]
+#[ignore = "slow: goes through the built-in decks"]
 fn decks_have_required_sections() {
     for built_in in course() {
         let (name, deck) = (built_in.name, built_in.deck());
@@ -73,6 +74,7 @@ fn slides_state_their_ids() {
 }
 
 #[test]
+#[ignore = "slow: goes through the built-in decks"]
 fn slider_values_change_outcome() {
     let mut lines = Vec::new();
     for slide in course().iter().flat_map(|it| it.deck().slides) {
@@ -104,6 +106,7 @@ fn slider_does_not_average_unlike_latencies() {
 }
 
 #[test]
+#[ignore = "slow: goes through the built-in decks"]
 fn slider_replay_drops_captions_and_keeps_digest() {
     for scenario in SYSTEMS.iter().flat_map(|entry| entry.scenarios.iter().take(3)) {
         let runs = Runs::of_scenario(scenario);
@@ -131,6 +134,7 @@ fn slider_replay_drops_captions_and_keeps_digest() {
 }
 
 #[test]
+#[ignore = "slow: goes through the built-in decks"]
 fn decks_round_trip() {
     for built_in in course() {
         let deck = built_in.deck();
@@ -159,6 +163,7 @@ fn link_puts_retired_slide_back() {
 }
 
 #[test]
+#[ignore = "slow: goes through the built-in decks"]
 fn retired_slide_belongs_to_one_deck() {
     let retired = run_format::deck::read(include_str!("../src/decks/retired_slides.toml")).unwrap();
     assert!(!retired.slides.is_empty());

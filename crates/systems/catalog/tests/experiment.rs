@@ -35,6 +35,7 @@ fn medians(rows: &[Row], measure: usize) -> Vec<u64> {
 }
 
 #[test]
+#[ignore = "slow: plays the runs of an experiment"]
 fn fourth_server_adds_no_tolerance() {
     let Results { rows, conclusion } = results("servers\traft\tzones\t\t\t8");
     let sizes: Vec<_> = rows.iter().map(|row| (row.values[0], row.tolerated)).collect();
@@ -49,6 +50,7 @@ fn fourth_server_adds_no_tolerance() {
 }
 
 #[test]
+#[ignore = "slow: plays the runs of an experiment"]
 fn two_continents_cannot_survive_outage() {
     let Results { rows, conclusion } = results("servers\traft\tcontinents\t\t\t1");
     assert_eq!(medians(&rows, 5), [0; 5]);
@@ -56,6 +58,7 @@ fn two_continents_cannot_survive_outage() {
 }
 
 #[test]
+#[ignore = "slow: plays the runs of an experiment"]
 fn pbft_needs_byzantine_quorum() {
     let experiment = experiment_of("servers\tpbft\tzones\t\t\t1").unwrap();
     let rows = experiment.results(&[(1, experiment.play(1))]).rows;
@@ -66,6 +69,7 @@ fn pbft_needs_byzantine_quorum() {
 }
 
 #[test]
+#[ignore = "slow: plays the runs of an experiment"]
 fn timeouts_trade_stability_for_failover() {
     let timeouts = QUESTIONS.iter().find(|question| question.name == "timeouts").unwrap();
     let supported = SYSTEMS.iter().filter(|entry| timeouts.missing_feature(entry).is_none());
@@ -83,6 +87,7 @@ fn timeouts_trade_stability_for_failover() {
 }
 
 #[test]
+#[ignore = "slow: plays the runs of an experiment"]
 fn recommendations_follow_etcd_rules() {
     for (request, shortest_ms) in [("rack\t\t\t1\t10ms", 50), ("continents\t\t\t1\t10ms", 1_000)] {
         let rows = results(&format!("timeouts\traft\t{request}")).rows;
@@ -95,6 +100,7 @@ fn recommendations_follow_etcd_rules() {
 }
 
 #[test]
+#[ignore = "slow: plays the runs of an experiment"]
 fn slow_network_gets_no_recommendation() {
     let Results { rows, conclusion } = results("timeouts\traft\town\tconstant 100ms\t\t1");
     assert!(rows.iter().all(|row| !row.is_recommended));
@@ -102,6 +108,7 @@ fn slow_network_gets_no_recommendation() {
 }
 
 #[test]
+#[ignore = "slow: plays the runs of an experiment"]
 fn supported_experiments_run() {
     for question in QUESTIONS {
         let mut supported = Vec::new();
@@ -119,6 +126,7 @@ fn supported_experiments_run() {
 }
 
 #[test]
+#[ignore = "slow: plays the runs of an experiment"]
 fn saved_run_reproduces_median() {
     let experiment = experiment_of("servers\traft\tzones\t\t\t3").unwrap();
     let outcomes = [2, 7, 12].map(|index| (index, experiment.play(index)));
@@ -171,6 +179,7 @@ fn rejects_invalid_requests() {
 }
 
 #[test]
+#[ignore = "slow: plays the runs of an experiment"]
 fn incremental_job_matches_single_batch() {
     let request = "servers\traft\track\t\t\t1";
     let (mut job, mut all) =

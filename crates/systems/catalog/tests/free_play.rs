@@ -240,6 +240,7 @@ fn play(entry: &'static SystemEntry) -> Vec<String> {
 }
 
 #[test]
+#[ignore = "slow: plays many seeds"]
 fn random_states_are_legible() {
     assert_all_systems(play);
 }

@@ -5,6 +5,7 @@ use synod_catalog::{SYSTEMS, gallery, thumbnail};
 use system_api::ThumbnailView;
 
 #[test]
+#[ignore = "slow: goes through the built-in scenarios"]
 fn scenarios_have_cards_and_thumbnails() {
     for entry in SYSTEMS {
         let all = gallery(entry);

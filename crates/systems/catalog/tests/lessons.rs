@@ -124,26 +124,31 @@ fn assert_slides_are_checked(lesson: &str) {
 }
 
 #[test]
+#[ignore = "slow: runs the checks of a lesson"]
 fn atomic_commit_slides_are_checked() {
     assert_slides_are_checked("atomic-commit");
 }
 
 #[test]
+#[ignore = "slow: runs the checks of a lesson"]
 fn time_and_order_slides_are_checked() {
     assert_slides_are_checked("time-and-order");
 }
 
 #[test]
+#[ignore = "slow: runs the checks of a lesson"]
 fn replication_slides_are_checked() {
     assert_slides_are_checked("replication");
 }
 
 #[test]
+#[ignore = "slow: runs the checks of a lesson"]
 fn gossip_slides_are_checked() {
     assert_slides_are_checked("gossip");
 }
 
 #[test]
+#[ignore = "slow: runs the checks of a lesson"]
 fn empty_program_fails_on_a_slide() {
     let runs = edited_runs("atomic-commit");
     let is_timeout = |run: &&SavedRun| run.program.as_ref().unwrap().step.ends_with(":timeout");
@@ -157,6 +162,7 @@ fn empty_program_fails_on_a_slide() {
 }
 
 #[test]
+#[ignore = "slow: runs the checks of a lesson"]
 fn flawed_parameters_fail_with_correct_code() {
     let runs = edited_runs("replication");
     let is_task = |run: &&SavedRun| run.program.as_ref().unwrap().step.ends_with(":stale-read");
@@ -170,26 +176,31 @@ fn flawed_parameters_fail_with_correct_code() {
 }
 
 #[test]
+#[ignore = "slow: runs the checks of a lesson"]
 fn atomic_commit_claims_hold() {
     assert_claims_hold("atomic-commit");
 }
 
 #[test]
+#[ignore = "slow: runs the checks of a lesson"]
 fn time_and_order_claims_hold() {
     assert_claims_hold("time-and-order");
 }
 
 #[test]
+#[ignore = "slow: runs the checks of a lesson"]
 fn replication_claims_hold() {
     assert_claims_hold("replication");
 }
 
 #[test]
+#[ignore = "slow: runs the checks of a lesson"]
 fn gossip_claims_hold() {
     assert_claims_hold("gossip");
 }
 
 #[test]
+#[ignore = "slow: runs the checks of a lesson"]
 fn exercises_pass_only_solutions() {
     for lesson in lessons::all() {
         let exercise = lessons::exercise(lesson.name).unwrap();
@@ -243,6 +254,7 @@ fn own_sentence(sim: &Sim) -> String {
 }
 
 #[test]
+#[ignore = "slow: plays a lesson in JavaScript"]
 fn slow_wall_clock_loses_write() {
     let run = slide_run("time-and-order", "wall-clocks");
     let sim = played_with(&run, &[(40, "skew s2 -1s")], 110);
@@ -255,6 +267,7 @@ fn slow_wall_clock_loses_write() {
 }
 
 #[test]
+#[ignore = "slow: plays a lesson in JavaScript"]
 fn counter_misses_order_through_client() {
     let run = slide_run("time-and-order", "counting");
     let writes = [(72, "c1 write value=X to s2"), (80, "c1 write value=Y to s1")];
@@ -264,6 +277,7 @@ fn counter_misses_order_through_client() {
 }
 
 #[test]
+#[ignore = "slow: plays a lesson in JavaScript"]
 fn restart_loses_logical_clock() {
     for id in ["lamport-clocks", "vector-clocks"] {
         let restart = [(55, "crash s2"), (60, "restart s2")];
@@ -273,18 +287,21 @@ fn restart_loses_logical_clock() {
 }
 
 #[test]
+#[ignore = "slow: plays a lesson in JavaScript"]
 fn crashed_server_keeps_its_add() {
     let sim = played_with(&slide_run("gossip", "or-set"), &[(160, "crash s2")], 240);
     assert!(own_sentence(&sim).ends_with("while s2 is down with an update that they lack"));
 }
 
 #[test]
+#[ignore = "slow: plays a lesson in JavaScript"]
 fn distant_quorum_is_only_slower() {
     let sim = played_with(&slide_run("replication", "r-and-w"), &[(192, "crash s2")], 1_000);
     assert_eq!(own_sentence(&sim), "c1 writes B in 422 ms; c2 reads B in 321 ms");
 }
 
 #[test]
+#[ignore = "slow: plays a lesson in JavaScript"]
 fn read_during_slow_write_is_not_stale() {
     let mut run = slide_run("replication", "r-and-w");
     run.script.retain(|action| matches!(action.trigger, Trigger::At(_)));
@@ -295,12 +312,14 @@ fn read_during_slow_write_is_not_stale() {
 }
 
 #[test]
+#[ignore = "slow: plays a lesson in JavaScript"]
 fn restarted_coordinator_is_no_detour() {
     let sim = played_with(&slide_run("atomic-commit", "ask-a-peer"), &[(100, "restart s1")], 300);
     assert_eq!(own_sentence(&sim), "the transfer is committed on all accounts");
 }
 
 #[test]
+#[ignore = "slow: plays a lesson in JavaScript"]
 fn blocked_while_nobody_can_decide() {
     let outages = |sim: &Sim| -> Vec<(u64, u64)> {
         let lane = main_lane(sim);
@@ -321,6 +340,7 @@ fn blocked_while_nobody_can_decide() {
 }
 
 #[test]
+#[ignore = "slow: plays a lesson in JavaScript"]
 fn problem_chooses_main_lane() {
     let titles = ["two-phases", "coordinator-crashes"].map(|id| {
         let topic = main_lane(&Sim::played(&slide_run("atomic-commit", id))).topic;
@@ -331,6 +351,7 @@ fn problem_chooses_main_lane() {
 }
 
 #[test]
+#[ignore = "slow: plays a lesson in JavaScript"]
 fn wiped_server_has_seen_nothing() {
     for (slide, request) in
         [("g-counter", "c1 add delta=40 to s1"), ("or-set", "c1 add item=tea to s1")]

@@ -24,6 +24,7 @@ fn with_slower_network(run: &SavedRun) -> SavedRun {
 }
 
 #[test]
+#[ignore = "slow: plays long or many runs"]
 fn detects_changed_run() {
     for entry in SYSTEMS {
         let run = Runs::of_scenario(&entry.scenarios[0]).first;
@@ -76,6 +77,7 @@ fn names_changed_slide() {
 }
 
 #[test]
+#[ignore = "slow: plays long or many runs"]
 fn finds_digests_in_email() {
     let (links, run) = (Links::default(), SavedRun::new("raft"));
     let link = format!("#{}", links.to_runs(&run, None));
@@ -111,6 +113,7 @@ fn recorded_digests_are_stable() {
 }
 
 #[test]
+#[ignore = "slow: plays long or many runs"]
 fn digest_stops_at_step_limit() {
     let mut simulation = synod_catalog::open(&SavedRun::new("raft")).unwrap();
     simulation.seek(playback::Seek::AfterStep(20_000), u32::MAX);

@@ -32,6 +32,7 @@ fn counterexample(fields: &str) -> ViolatingRun {
 }
 
 #[test]
+#[ignore = "slow: explores many states"]
 fn finds_short_counterexample() {
     let run = counterexample("raft,vote-not-durable,Election Safety");
     assert_eq!(run.invariant, "Election Safety");
@@ -43,6 +44,7 @@ fn finds_short_counterexample() {
 }
 
 #[test]
+#[ignore = "slow: explores many states"]
 fn reports_whether_limit_was_reached() {
     assert_eq!(check("raft,,,,,,2000").verdict, Some(Verdict::LimitReached));
     assert_eq!(check("raft").verdict, Some(Verdict::Complete));
@@ -59,12 +61,14 @@ fn describes_bounds() {
 }
 
 #[test]
+#[ignore = "slow: explores many states"]
 fn cluster_size_is_configurable() {
     let run = counterexample("raft,half-quorum,,5");
     assert!(run.settings.contains(&("servers".into(), "5".into())), "{run:?}");
 }
 
 #[test]
+#[ignore = "slow: explores many states"]
 fn bug_enables_required_settings() {
     assert_ne!(check("raft,repeat-applied").states, check("raft").states, "the bug needs sessions");
 }

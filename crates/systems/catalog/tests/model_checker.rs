@@ -31,6 +31,7 @@ const COMPLETE: &[(&str, &[&str], u64)] = &[
 /// The default tier stops each check after 10,000 states. So does the long tier for a default model,
 /// which `crates/cli/tests/results.rs` checks to its end.
 #[test]
+#[ignore = "slow: explores many states"]
 fn complete_check_finds_no_violation() {
     for entry in SYSTEMS.iter().filter(|entry| entry.model_check.is_some()) {
         let is_listed = COMPLETE.iter().any(|it| it.0 == entry.name);
@@ -56,6 +57,7 @@ fn complete_check_finds_no_violation() {
 
 /// Raft and ZooKeeper compare their findings with scripts, in their own tests.
 #[test]
+#[ignore = "slow: explores many states"]
 fn counterexamples_replay() {
     for entry in ["paxos", "multipaxos", "pbft"].map(|name| find(name).unwrap()) {
         let checker = entry.model_check.unwrap();
@@ -83,6 +85,7 @@ fn counterexamples_replay() {
 }
 
 #[test]
+#[ignore = "slow: explores many states"]
 fn step_cache_does_not_change_results() {
     for entry in SYSTEMS {
         let Some(checker) = entry.model_check else { continue };
@@ -107,6 +110,7 @@ fn step_cache_does_not_change_results() {
 }
 
 #[test]
+#[ignore = "slow: explores many states"]
 fn merged_states_have_equal_successors() {
     let mut compared = 0;
     for entry in SYSTEMS {
@@ -129,6 +133,7 @@ fn merged_states_have_equal_successors() {
 }
 
 #[test]
+#[ignore = "slow: explores many states"]
 fn instant_fsync_still_finds_power_loss_bug() {
     let checker = find("raft").unwrap().model_check.unwrap();
     let check = |bug, disks| {

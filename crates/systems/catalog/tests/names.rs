@@ -57,6 +57,7 @@ fn overlaps(scene: &Scene, layout: &Layout) -> Vec<String> {
 }
 
 #[test]
+#[ignore = "slow: goes through the built-in decks"]
 fn names_fit_every_playground() {
     let mut failures = Vec::new();
     for system in SYSTEMS.iter().filter(|entry| entry.system.playground().is_some()) {

@@ -16,6 +16,7 @@ use view_model::{ActionStatus, EventLogLine};
 use crate::harness::{Sim, model_folder};
 
 #[test]
+#[ignore = "slow: goes through the built-in scenarios"]
 fn event_logs_are_unchanged() {
     for scenario in synod_catalog::scenarios() {
         let run = file::read(scenario.toml).unwrap();

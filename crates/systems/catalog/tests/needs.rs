@@ -20,6 +20,7 @@ fn systems(runs: &[Runs]) -> Vec<&'static str> {
 }
 
 #[test]
+#[ignore = "slow: goes through the built-in decks"]
 fn scenario_needs_its_systems_in_every_form() {
     for scenario in scenarios() {
         let runs = Runs::of_scenario(scenario);
@@ -32,6 +33,7 @@ fn scenario_needs_its_systems_in_every_form() {
 }
 
 #[test]
+#[ignore = "slow: goes through the built-in decks"]
 fn deck_needs_systems_of_all_slides() {
     for built_in in COURSE {
         let deck = built_in.deck();

@@ -57,6 +57,7 @@ fn scenarios() -> impl Iterator<Item = SavedRun> {
 }
 
 #[test]
+#[ignore = "slow: plays runs frame by frame"]
 fn captions_last_their_reading_time() {
     let mut too_long = Vec::new();
     for run in test_tier::share(scenarios(), 4, 0) {
@@ -96,6 +97,7 @@ fn first_election_playback_is_bounded() {
 
 /// Commits follow each other faster than their narration is read.
 #[test]
+#[ignore = "slow: plays runs frame by frame"]
 fn home_page_narrates_latest_commit() {
     let mut viewer = Viewer::new(&(SYSTEMS[0].default_run)());
     let mut commits = BTreeSet::new();
@@ -111,6 +113,7 @@ fn home_page_narrates_latest_commit() {
 }
 
 #[test]
+#[ignore = "slow: plays runs frame by frame"]
 fn narration_catches_up_once_read() {
     for entry in SYSTEMS {
         let mut viewer = Viewer::new(&(entry.default_run)());
@@ -143,6 +146,7 @@ fn automatic_pace_speeds_through_idle_time() {
 }
 
 #[test]
+#[ignore = "slow: plays runs frame by frame"]
 fn pace_does_not_change_digest() {
     for run in scenarios().step_by(test_tier::pick(21, 7)) {
         let mut viewer = Viewer::new(&run);

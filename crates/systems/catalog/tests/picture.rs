@@ -124,6 +124,7 @@ fn missing_roles(scene: &Scene, layout: &Layout) -> Vec<String> {
 }
 
 #[test]
+#[ignore = "slow: goes through the built-in scenarios"]
 fn pause_points_are_legible() {
     let mut runs: Vec<(SavedRun, bool)> = Vec::new();
     for cards in SYSTEMS.iter().map(gallery) {

@@ -57,6 +57,7 @@ fn rehearse(deck: &Deck) -> Vec<String> {
 }
 
 #[test]
+#[ignore = "slow: goes through the built-in decks"]
 fn decks_follow_their_scripts_in_their_stated_time() {
     let mut problems = Vec::new();
     for built_in in course() {

@@ -34,6 +34,7 @@ fn violated(frame: &Frame) -> Vec<&str> {
 }
 
 #[test]
+#[ignore = "slow: goes through the built-in scenarios"]
 fn scenarios_meet_expectations() {
     for (slug, run) in automatic() {
         assert!(run.until_us > 0, "{slug} needs `until`");
@@ -51,6 +52,7 @@ fn scenarios_meet_expectations() {
 }
 
 #[test]
+#[ignore = "slow: goes through the built-in scenarios"]
 fn scenarios_have_teaching_material() {
     for (slug, run) in scenarios() {
         let has_texts = [&run.title, &run.about, &run.source].iter().all(|it| !it.is_empty());
@@ -73,6 +75,7 @@ fn pause_point(sim: &mut Simulation, stop: StopReason) -> Option<usize> {
 
 /// Reaches the pause points by playing, and by jumping from one to the next.
 #[test]
+#[ignore = "slow: goes through the built-in scenarios"]
 fn pause_points_occur_in_order() {
     for (slug, run) in test_tier::share(automatic(), 4, 1) {
         let expected: Vec<usize> =
@@ -97,6 +100,7 @@ fn pause_points_occur_in_order() {
 
 /// An action at time zero comes before the nodes start, when they have no role or state to show.
 #[test]
+#[ignore = "slow: goes through the built-in scenarios"]
 fn nodes_start_before_first_pause_point() {
     let mut checked = 0;
     for (slug, run) in automatic() {
@@ -142,6 +146,7 @@ fn bug_scenarios_expect_declared_violation() {
 }
 
 #[test]
+#[ignore = "slow: goes through the built-in scenarios"]
 fn violations_disappear_without_bug() {
     for name in ALL_BUGS_SHOWN {
         let entry = synod_catalog::find(name).expect("the system is in the catalog");

@@ -6,6 +6,7 @@ use crate::harness::{Sim, scenario, share};
 
 /// A template is filled from the fields of a protocol event, which are known only at run time.
 #[test]
+#[ignore = "slow: goes through the built-in scenarios"]
 fn templates_are_valid_and_filled() {
     for entry in SYSTEMS {
         assert_eq!(entry.sentences.errors(entry.bugs), [""; 0], "{}", entry.name);

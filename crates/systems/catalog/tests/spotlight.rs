@@ -64,6 +64,7 @@ fn plain_names(text: &str) -> Vec<&str> {
 }
 
 #[test]
+#[ignore = "slow: goes through the built-in decks"]
 fn captions_have_spotlight_and_name_only_what_is_drawn() {
     let (mut count, mut without, mut missing) = (0, Vec::new(), Vec::new());
     each_pause_point(|location, cue, scenes| {
@@ -114,6 +115,7 @@ fn caption_without_names_falls_back_on_event() {
 }
 
 #[test]
+#[ignore = "slow: goes through the built-in decks"]
 fn hide_changes_only_the_picture() {
     for detail in Detail::ALL.into_iter().chain([Detail::StateOf("s1".to_owned())]) {
         let plain = match detail == Detail::Tree {

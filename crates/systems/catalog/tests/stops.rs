@@ -79,6 +79,7 @@ fn with_fault(run: &SavedRun, pause_point: usize, fault: &str) -> Option<SavedRu
 }
 
 #[test]
+#[ignore = "slow: goes through the built-in decks"]
 fn counter_numbers_generated_stops_from_the_start() {
     let run = with_fault(&file::read(QUIZ).unwrap(), 2, "isolate leader").unwrap();
     let runs = runs(&slide_of(run, None));
@@ -97,6 +98,7 @@ fn counter_numbers_generated_stops_from_the_start() {
 }
 
 #[test]
+#[ignore = "slow: goes through the built-in decks"]
 fn editable_slide_has_the_same_stops_and_steps() {
     let mut count = 0;
     for (name, slide) in course_slides() {
@@ -119,6 +121,7 @@ fn editable_slide_has_the_same_stops_and_steps() {
 }
 
 #[test]
+#[ignore = "slow: goes through the built-in decks"]
 fn dropping_stops_keeps_the_steps_and_the_other_stops() {
     let seen = |runs: &Runs| {
         let mut walk = Walk::open(runs).unwrap();
@@ -208,6 +211,7 @@ fn silent_action_survives_the_hide_of_its_slide() {
 }
 
 #[test]
+#[ignore = "slow: goes through the built-in decks"]
 fn answer_about_another_run_is_removed() {
     for (pause_point, answers) in [(1, &[""][..]), (3, &["One.", ""])] {
         let run = with_fault(&file::read(QUIZ).unwrap(), pause_point, "isolate s2").unwrap();

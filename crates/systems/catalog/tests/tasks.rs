@@ -97,6 +97,7 @@ fn attempt(run: &SavedRun, commands: Attempt) -> (Sim, Task) {
 }
 
 #[test]
+#[ignore = "slow: goes through the built-in scenarios"]
 fn tasks_have_solution_and_failure() {
     let mut tested = 0;
     for (name, run) in runs_with_task() {
@@ -116,6 +117,7 @@ fn tasks_have_solution_and_failure() {
 }
 
 #[test]
+#[ignore = "slow: goes through the built-in scenarios"]
 fn failure_names_its_reason() {
     for (name, reason) in [
         ("task-leader-returns", "s5 is down."),

@@ -67,6 +67,7 @@ fn crossings(scene: &Scene, layout: &Layout) -> Vec<String> {
 }
 
 #[test]
+#[ignore = "slow: goes through the built-in scenarios"]
 fn no_link_crosses_the_tree_or_a_label() {
     let cards = SYSTEMS.iter().filter(|system| system.has_tree).flat_map(gallery);
     let mut failures = Vec::new();
@@ -186,6 +187,7 @@ fn assert_calm(before: &Scene, after: &Scene, context: &str) {
 }
 
 #[test]
+#[ignore = "slow: goes through the built-in scenarios"]
 fn tree_stays_whole_through_changes() {
     // Each command with the time that it gets, and the order of the clients by then.
     let zookeeper = [

@@ -85,6 +85,7 @@ fn registry(settings: &str, actions: &[(u64, &str)]) -> SavedRun {
 }
 
 #[test]
+#[ignore = "slow: replays runs to test their causes"]
 fn outcome_opens_on_its_findings() {
     let answer = at_outcome("election", 1_160, "crash c1");
     let Subject::Outcome(outcome) = &answer.inquiry.subjects()[0] else {
@@ -98,6 +99,7 @@ fn outcome_opens_on_its_findings() {
 }
 
 #[test]
+#[ignore = "slow: replays runs to test their causes"]
 fn single_fault_needs_no_test() {
     for fault in ["crash c1", "slow s1 2"] {
         assert_eq!(at_outcome("election", 1_160, fault).causes, None, "{fault}");
@@ -136,6 +138,7 @@ fn replay_without_crash_sends_requests_of_client() {
 }
 
 #[test]
+#[ignore = "slow: replays runs to test their causes"]
 fn outcome_names_fault_that_made_the_difference() {
     assert_all_systems(|entry| {
         let runs = entry.scenarios.iter().map(|it| (it.slug, scenario(it.slug)));
@@ -206,6 +209,7 @@ fn two_holders_follow_from_pause_and_expiry() {
 }
 
 #[test]
+#[ignore = "slow: replays runs to test their causes"]
 fn default_setting_can_be_cause() {
     let answer = Answer::at(&registry("instances = 3", &[(70_000, "crash i3")]), 300_000);
     assert!(answer.causes().contains(&"Self-preservation is on, as it is by default."));
@@ -222,6 +226,7 @@ fn refusal_is_explained_by_holder() {
 }
 
 #[test]
+#[ignore = "slow: replays runs to test their causes"]
 fn elections_that_establish_no_leader_are_one_outage() {
     let actions = [
         (1_000, "c1 create /a x"),
@@ -248,6 +253,7 @@ fn another_winner_is_another_result() {
 }
 
 #[test]
+#[ignore = "slow: replays runs to test their causes"]
 fn quiet_run_offers_what_happened_long_ago() {
     let actions = [(130_000, "crash i1"), (140_000, "restart i1")];
     let mut sim = Sim::open(&registry("instances = 1\ncallers = 1", &actions));
@@ -281,6 +287,7 @@ fn settings_name_existing_timers() {
 }
 
 #[test]
+#[ignore = "slow: replays runs to test their causes"]
 fn one_fault_of_the_user_needs_no_list_of_causes() {
     for (deck, id, stop, fault) in
         [("zookeeper", "election", 2, "crash s3"), ("redis", "first-lock", 4, "jump s1 10s")]

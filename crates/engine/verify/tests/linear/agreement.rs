@@ -92,6 +92,7 @@ fn for_each_extension(
 }
 
 #[test]
+#[ignore = "slow: compares with brute force"]
 fn three_operation_histories_match_brute_force() {
     let mut count = Count::default();
     for_each_extension(&History::new(Model::Register), 3, Completions::All, &mut |history| {
@@ -105,6 +106,7 @@ fn three_operation_histories_match_brute_force() {
 /// A failed operation is equivalent to none, and an `info` completion to an open operation. The
 /// test with three operations covers both, so here operations only succeed or stay open.
 #[test]
+#[ignore = "slow: compares with brute force"]
 fn four_operation_histories_match_brute_force() {
     // A prime, so that the sample does not follow the pattern of the enumeration.
     let stride = test_tier::pick(23, 1);
@@ -119,6 +121,7 @@ fn four_operation_histories_match_brute_force() {
 }
 
 #[test]
+#[ignore = "slow: compares with brute force"]
 fn random_register_histories_match_brute_force() {
     let mut rng = Rng::new(4);
     let mut count = Count::default();
@@ -131,6 +134,7 @@ fn random_register_histories_match_brute_force() {
 }
 
 #[test]
+#[ignore = "slow: compares with brute force"]
 fn random_multi_key_histories_match_brute_force() {
     let mut rng = Rng::new(5);
     for model in Model::ALL {

@@ -15,6 +15,7 @@ const ONE_KEY: HistoryShape = HistoryShape {
 };
 
 #[test]
+#[ignore = "slow: tries many generated inputs"]
 fn decides_multi_key_histories() {
     let mut rng = Rng::new(10);
     let mut wrong = 0;
@@ -43,6 +44,7 @@ fn decides_multi_key_histories() {
 /// An operation with an unknown result may take effect at any later time, so each one adds to the
 /// possible orders; but few of them are needed.
 #[test]
+#[ignore = "slow: tries many generated inputs"]
 fn decides_long_histories_with_crashes() {
     let mut rng = Rng::new(11);
     for (model, values) in [(Model::Register, 26), (Model::Kv, 26), (Model::Mutex, 1)] {

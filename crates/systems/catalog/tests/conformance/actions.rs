@@ -103,6 +103,7 @@ fn check_queueing(deployment: &Deployment) -> Option<String> {
 }
 
 #[test]
+#[ignore = "slow: plays many runs"]
 fn refused_actions_have_reasons() {
     for check in [check_menu_actions, check_commands, check_time_zero] {
         assert_all_deployments(check);

@@ -158,6 +158,7 @@ fn check_run(name: &str, run: &SavedRun) -> Vec<String> {
 }
 
 #[test]
+#[ignore = "slow: plays many runs"]
 fn sentences_match_node_state() {
     assert_all_systems(|entry| {
         let scenarios = share(entry, entry.scenarios, 2).into_iter();

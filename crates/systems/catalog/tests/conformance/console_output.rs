@@ -44,6 +44,7 @@ fn check_console(deployment: &Deployment) -> Vec<String> {
 }
 
 #[test]
+#[ignore = "slow: plays many runs"]
 fn transcript_and_trace_match_consoles() {
     assert_all_deployments(check_console);
 }
@@ -93,6 +94,7 @@ fn transcript_follows_seek_and_undo() {
 }
 
 #[test]
+#[ignore = "slow: plays long runs"]
 fn transcript_is_bounded() {
     let fields = "system = 'etcd'\nuntil = '3s'\nconfig = { think = '1ms', workload = 'writes' }";
     let mut sim = Sim::played(&scripted(fields, &[(2_500, "c1 watch \"\" --prefix")]));

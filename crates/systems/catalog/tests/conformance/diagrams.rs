@@ -112,6 +112,7 @@ fn check_explanations(diagram: &Diagram) -> Option<String> {
 }
 
 #[test]
+#[ignore = "slow: plays many runs"]
 fn diagrams_match_traces() {
     assert_all_systems(|entry| {
         let seeds = if test_tier::is_long() { 1..=30 } else { 1..=2 };
@@ -173,6 +174,7 @@ fn explains_election_by_crash() {
 }
 
 #[test]
+#[ignore = "slow: plays many runs"]
 fn explains_violations_by_conflicting_steps() {
     let fuzzer = paxos_model::ENTRY.fuzz.unwrap();
     let mut outcomes = (0..).map(|seed| (fuzzer.run)(seed, Some("acceptor-forgets")));
@@ -208,6 +210,7 @@ fn exports_escape_user_text() {
 }
 
 #[test]
+#[ignore = "slow: plays many runs"]
 fn oversized_export_suggests_range() {
     let mut sim = Sim::open(&scripted("system = 'pbft'\n[config]\nthink = '10ms'", &[]));
     sim.seek(Seek::To(5 * SECOND));

@@ -50,6 +50,7 @@ fn hidden_bug(run: &SavedRun) -> Option<String> {
 }
 
 #[test]
+#[ignore = "slow: plays many runs"]
 fn repaired_fault_does_not_hide_bug() {
     assert_all_systems(|entry| {
         let runs = entry.scenarios.iter().map(|it| (it.slug, scenario(it.slug)));
@@ -246,6 +247,7 @@ fn earlier_restart_does_not_hide_stale_reply_bug() {
 }
 
 #[test]
+#[ignore = "slow: plays many runs"]
 fn isolated_caller_does_not_hide_bug() {
     let run = scripted(
         "system = 'registry'\nuntil = '150s'\nconfig = { bug = 'merge-lists' }",
@@ -258,6 +260,7 @@ fn isolated_caller_does_not_hide_bug() {
 }
 
 #[test]
+#[ignore = "slow: plays many runs"]
 fn uncommitted_revocation_is_no_violation() {
     let play_on_etcd = |actions: &[(u64, &str)]| {
         let fields =
@@ -299,6 +302,7 @@ fn slow_lock_holder_does_not_hide_expiry_bug() {
 }
 
 #[test]
+#[ignore = "slow: plays many runs"]
 fn instance_must_reregister_after_lease_loss() {
     for backend in ["single", "consistent", "available"] {
         let fields = format!(

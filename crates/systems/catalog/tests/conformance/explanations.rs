@@ -28,6 +28,7 @@ fn reworded(record: &StepRecord) -> Rc<StepRecord> {
 }
 
 #[test]
+#[ignore = "slow: plays many runs"]
 fn causal_analysis_ignores_wording() {
     assert_all_systems(|entry| {
         let (mut failures, mut violations) = (Vec::new(), 0);

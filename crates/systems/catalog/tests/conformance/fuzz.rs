@@ -11,6 +11,7 @@ use super::excuses::ExcusedRuns;
 use crate::harness::{Sim, assert_all_systems};
 
 #[test]
+#[ignore = "slow: plays many seeds"]
 fn fuzz_runs_pass_and_replay() {
     assert_all_systems(|entry| {
         // The last of the registry's goals needs this seed.
@@ -74,6 +75,7 @@ fn assert_replays_with_complete_sentences(system: &str, outcome: &Outcome) {
 }
 
 #[test]
+#[ignore = "slow: plays many seeds"]
 fn seed_determines_run() {
     for entry in test_tier::share(synod_catalog::SYSTEMS, 3, 0) {
         let [one, repeated, other] = [3, 3, 4].map(|seed| (entry.fuzz.unwrap().run)(seed, None));

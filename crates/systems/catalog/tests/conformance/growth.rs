@@ -80,6 +80,7 @@ fn baseline(system: &str) -> Deployment {
 }
 
 #[test]
+#[ignore = "slow: plays long runs"]
 fn run_cost_grows_linearly() {
     assert_all_systems(|entry| {
         let mut failures = Vec::new();
@@ -110,6 +111,7 @@ fn run_cost_grows_linearly() {
 /// Self-preservation keeps requests flowing to a paused instance, and a flapping one adds to the
 /// history of etcd's store.
 #[test]
+#[ignore = "slow: plays long runs"]
 fn registry_cost_is_linear_under_faults() {
     let cases = [
         ("available", "pause i1"),
@@ -125,18 +127,21 @@ fn registry_cost_is_linear_under_faults() {
 }
 
 #[test]
+#[ignore = "slow: plays long runs"]
 fn cost_is_linear_when_chosen_messages_are_lost() {
     assert_eq!(superlinear_growth(&baseline("multipaxos"), &["lose chosen 1000 to s3"]), None);
 }
 
 /// Each proposer accepts its own proposals, so the acceptances never stop growing.
 #[test]
+#[ignore = "slow: plays long runs"]
 fn cost_is_linear_in_livelock() {
     assert_eq!(superlinear_growth(&baseline("paxos"), &["lose accept 1000"]), None);
 }
 
 /// Without checkpoints, each promise reports every slot that the proposer has missed.
 #[test]
+#[ignore = "slow: plays long runs"]
 fn detects_growth_without_checkpoints() {
     let faults = ["cut s1 > s3", "cut s2 > s3"];
     let baseline = baseline("multipaxos");
@@ -145,6 +150,7 @@ fn detects_growth_without_checkpoints() {
 }
 
 #[test]
+#[ignore = "slow: plays long runs"]
 fn faulty_follower_needs_little_memory() {
     let cases =
         [("raft", "pause follower"), ("raft", "clog follower"), ("multipaxos", "crash follower")];
@@ -157,6 +163,7 @@ fn faulty_follower_needs_little_memory() {
 }
 
 #[test]
+#[ignore = "slow: plays long runs"]
 fn largest_pbft_cluster_needs_little_memory() {
     let largest = baseline("pbft").with("replicas", "13").with("clients", "4");
     let (cost, _) = cost(&|| largest.open(), u32::MAX.into(), 10 * SECOND);

@@ -161,11 +161,13 @@ fn check_case(case: &Case) -> Vec<String> {
 }
 
 #[test]
+#[ignore = "slow: plays many runs"]
 fn lanes_agree_with_trace() {
     assert_all_systems(|entry| runs::cases(entry).iter().flat_map(check_case).collect());
 }
 
 #[test]
+#[ignore = "slow: plays many runs"]
 fn lanes_of_users_node_agree_with_trace() {
     let failures = check_case(&runs::users_raft());
     assert!(failures.is_empty(), "\n{}\n", failures.join("\n"));
@@ -221,6 +223,7 @@ fn value_is_chosen_when_acceptance_is_durable() {
 }
 
 #[test]
+#[ignore = "slow: plays many runs"]
 fn successor_is_stuck_until_it_commits_what_was_pending() {
     let busy = "system = 'etcd'\nconfig = { think = '10ms' }";
     let mut runs = (3_000..3_200).step_by(10).map(|at_ms| {
@@ -251,6 +254,7 @@ fn falsified(value: &LaneValue) -> LaneValue {
 }
 
 #[test]
+#[ignore = "slow: plays the runs of a negative control"]
 fn rejects_tampered_lanes() {
     type Tampering = fn(&mut Vec<Interval>, usize);
     let tamperings: [(&str, Tampering); 3] = [

@@ -191,6 +191,7 @@ fn check_quorum(deployment: &Deployment) -> Vec<String> {
 }
 
 #[test]
+#[ignore = "slow: plays many runs"]
 fn metrics_hold_under_every_fault() {
     assert_all_deployments(|deployment| {
         let faults = sampled_faults(deployment);

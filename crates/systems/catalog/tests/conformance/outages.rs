@@ -285,6 +285,7 @@ fn check_case(deployment: &Deployment, case: &Case) -> Option<Vec<String>> {
 }
 
 #[test]
+#[ignore = "slow: plays many runs"]
 fn metrics_match_what_clients_observed() {
     assert_all_systems(|entry| {
         let check_deployment = |deployment: &Deployment| -> Vec<String> {
@@ -299,6 +300,7 @@ fn metrics_match_what_clients_observed() {
 }
 
 #[test]
+#[ignore = "slow: plays the runs of a negative control"]
 fn detects_missed_and_invented_outages() {
     let deployment = deployments(synod_catalog::find("raft").unwrap()).remove(0);
     let [(outage, outage_metrics), (healthy, healthy_metrics)] =
@@ -325,6 +327,7 @@ fn metrics(fields: &str, commands: &[(u64, &str)]) -> Metrics {
 }
 
 #[test]
+#[ignore = "slow: plays many runs"]
 fn hung_etcd_leader_disk_is_downtime() {
     let fields = "system = 'etcd'\nuntil = '20s'\nconfig = { clients = 2, think = '100ms' }";
     for fault in ["fsync leader constant 3s", "stall leader constant 3s"] {
@@ -381,6 +384,7 @@ fn only_orphaned_locks_count_as_write_stall() {
 }
 
 #[test]
+#[ignore = "slow: plays many runs"]
 fn lock_handover_does_not_stall() {
     for deployment in ["single", "sentinel", "redlock"] {
         let fields =

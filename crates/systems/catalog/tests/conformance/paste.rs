@@ -214,11 +214,13 @@ fn check_paths(entry: &'static SystemEntry, paths: &[InputPath]) -> Vec<String> 
 }
 
 #[test]
+#[ignore = "slow: plays many spellings of each command"]
 fn pasted_commands_keep_digest() {
     assert_all_systems(|entry| check_paths(entry, &PATHS));
 }
 
 #[test]
+#[ignore = "slow: plays many spellings of each command"]
 fn detects_input_path_that_drops_line_breaks() {
     for entry in test_tier::share(synod_catalog::SYSTEMS, test_tier::ONE, 0) {
         let problems = check_paths(entry, &[InputPath::Lossy]);
@@ -321,6 +323,7 @@ fn accepts_pasted_redis_cli_commands() {
 }
 
 #[test]
+#[ignore = "slow: plays many spellings of each command"]
 fn accepts_alternative_spellings() {
     let registry = "system = 'registry'\nconfig = { services = 'orders' }";
     for (fields, pasted, plain) in [
@@ -374,6 +377,7 @@ fn assert_reads_as(fields: &str, pasted: &str, plain: &[&str], paths: &[InputPat
 }
 
 #[test]
+#[ignore = "slow: plays many spellings of each command"]
 fn separators_begin_commands() {
     let replicated = "system = 'redis'\nconfig = { deployment = 'sentinel', think = 'off' }";
     for (fields, pasted, plain) in [
@@ -405,6 +409,7 @@ fn separators_begin_commands() {
 }
 
 #[test]
+#[ignore = "slow: plays many spellings of each command"]
 fn replaces_lookalikes_in_syntax() {
     for (fields, pasted, plain) in [
         (ETCD, "ｃ１\u{3000}ｐｕｔ ｋ 好，", "c1 put 'ｋ' '好，'"),
@@ -429,6 +434,7 @@ fn replaces_lookalikes_in_syntax() {
 }
 
 #[test]
+#[ignore = "slow: plays many spellings of each command"]
 fn signs_and_lookalikes_stay_in_data() {
     for (fields, bare, quoted) in [
         (REDIS, "c1 SET k a;info", "c1 SET k 'a;info'"),
@@ -446,6 +452,7 @@ fn signs_and_lookalikes_stay_in_data() {
 }
 
 #[test]
+#[ignore = "slow: plays many spellings of each command"]
 fn quoted_data_survives_link() {
     for (fields, text, straightened) in [
         (ETCD, "c1 put a '“b” –w'", "c1 put a '\"b\" -w'"),

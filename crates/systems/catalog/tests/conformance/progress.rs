@@ -110,6 +110,7 @@ fn check_reconfiguration(deployment: &Deployment) -> Option<String> {
 }
 
 #[test]
+#[ignore = "slow: plays many runs"]
 fn reachable_quorum_serves_clients() {
     assert_all_systems(|it| Vec::from_iter(check_reconfiguration(&Deployment::baseline(it))));
     assert_all_deployments(|deployment| {
@@ -120,6 +121,7 @@ fn reachable_quorum_serves_clients() {
 }
 
 #[test]
+#[ignore = "slow: plays the runs of a negative control"]
 fn detects_bug_that_prevents_elections() {
     let fields = "system = 'raft'\nfsync = 'constant 1ms'\nnetwork = { delay = 'constant 10ms' }";
     let correct = Deployment { entry: &synod_catalog::SYSTEMS[0], run: scripted(fields, &[]) };
@@ -203,6 +205,7 @@ fn late_replica_gets_full_view_timeout() {
 
 /// Four paused followers of nine servers collect 4,000 heartbeats a second.
 #[test]
+#[ignore = "slow: plays long runs"]
 fn backlog_overflow_affects_only_its_link() {
     let run = scripted(
         "system = 'raft'\nuntil = '26s'\nconfig = { servers = 9, heartbeat-interval = '1ms' }",

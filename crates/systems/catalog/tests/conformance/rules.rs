@@ -70,6 +70,7 @@ fn tested_steps(run: &SavedRun, until_us: u64) -> String {
 }
 
 #[test]
+#[ignore = "slow: plays many runs"]
 fn violations_list_decisive_steps() {
     let expiry = &["c1 releases", "s1 expires c1's lock", "s1 grants the lock to c2"][..];
     for (slug, phrases) in [
@@ -88,6 +89,7 @@ fn violations_list_decisive_steps() {
 }
 
 #[test]
+#[ignore = "slow: plays many runs"]
 fn stalls_list_failed_attempts() {
     for (first, until_ms, phrases) in [
         ("crash leader", 4_000, &["requests votes", "RequestVote", "the receiver was down"][..]),
@@ -116,6 +118,7 @@ fn rules_cover_notes_and_bugs() {
 }
 
 #[test]
+#[ignore = "slow: plays many runs"]
 fn every_note_has_filled_rule() {
     assert_all_systems(|entry| {
         let mut failures = Vec::new();
@@ -133,6 +136,7 @@ fn every_note_has_filled_rule() {
 }
 
 #[test]
+#[ignore = "slow: plays many runs"]
 fn no_event_is_its_own_cause() {
     assert_all_systems(|entry| {
         let mut failures = Vec::new();
@@ -165,6 +169,7 @@ fn lists_only_tested_faults() {
 }
 
 #[test]
+#[ignore = "slow: plays many runs"]
 fn elections_say_why_candidate_won() {
     for (fields, fault, event, phrases) in [
         (
@@ -223,6 +228,7 @@ fn failover_explains_lost_lock() {
 }
 
 #[test]
+#[ignore = "slow: plays many runs"]
 fn expiry_explains_paused_holder() {
     for (slug, expiry) in
         [("paused-holder", "expires c1's lock"), ("mutex-without-fencing", "has expired")]

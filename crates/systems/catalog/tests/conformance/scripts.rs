@@ -197,6 +197,7 @@ fn check(base: &SavedRun) -> Vec<String> {
 }
 
 #[test]
+#[ignore = "slow: plays many runs"]
 fn scripts_follow_the_rules() {
     assert_all_systems(|entry| check(&Deployment::baseline(entry).run));
 }

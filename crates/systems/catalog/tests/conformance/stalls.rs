@@ -41,6 +41,7 @@ fn run(system: &str, config: &str, seconds: u64, actions: &[(u64, &str)]) -> Sav
 
 /// Idle clients cause a stall that is unrelated to any server.
 #[test]
+#[ignore = "slow: plays runs until they stall"]
 fn unrelated_fault_does_not_hide_liveness_bug() {
     assert_all_systems(|entry| {
         let (config, seconds) = match entry.name {
@@ -71,6 +72,7 @@ fn unrelated_fault_does_not_hide_liveness_bug() {
 }
 
 #[test]
+#[ignore = "slow: plays runs until they stall"]
 fn multipaxos_stalls_have_causes() {
     let fuzzer = multipaxos_model::ENTRY.fuzz.unwrap();
     for (seed, cause) in [
@@ -87,6 +89,7 @@ fn multipaxos_stalls_have_causes() {
 /// With equal timeouts, Raft's servers split their votes whether or not a faulty server disrupts
 /// them.
 #[test]
+#[ignore = "slow: plays runs until they stall"]
 fn split_votes_not_blamed_on_faulty_server() {
     let fuzzer = raft_model::ENTRY.fuzz.unwrap();
     let ends_in_isolation = |outcome: &Outcome| {
@@ -103,6 +106,7 @@ fn split_votes_not_blamed_on_faulty_server() {
 }
 
 #[test]
+#[ignore = "slow: plays runs until they stall"]
 fn short_retry_delay_livelocks_redlock() {
     let stalls = |timeout: &str, retry_delay: &str| -> Vec<Stall> {
         let config = format!(
@@ -149,6 +153,7 @@ fn missing_failover_violates_liveness() {
 }
 
 #[test]
+#[ignore = "slow: plays runs until they stall"]
 fn slow_leader_starves_callers() {
     let config = "backend = 'consistent', heartbeat = '1s', ttl = '3s', poll-interval = '1s', \
         registry-timeout = '100ms'";

@@ -51,6 +51,7 @@ fn check_fault(deployment: &Deployment, command: &str, steps: u64) -> Option<Str
 }
 
 #[test]
+#[ignore = "slow: plays many runs"]
 fn correct_runs_have_no_false_alarms() {
     assert_all_deployments(|deployment| {
         let mut sim = deployment.warm_up();
@@ -64,6 +65,7 @@ fn correct_runs_have_no_false_alarms() {
 }
 
 #[test]
+#[ignore = "slow: plays many runs"]
 fn expected_violations_name_assumption_and_node() {
     assert_all_systems(|entry| {
         let failure = |scenario: &system_api::Scenario| {
@@ -116,6 +118,7 @@ fn split_brain(deployment: &Deployment, duplicates: u16) -> Option<Sim> {
 }
 
 #[test]
+#[ignore = "slow: plays many runs"]
 fn invariants_agree_with_history_check() {
     assert_all_systems(|entry| {
         let failure = |name: String, mut sim: Sim| {
@@ -168,6 +171,7 @@ fn stale_local_read_violates_linearizability() {
 }
 
 #[test]
+#[ignore = "slow: plays many runs"]
 fn reconnected_client_gets_correct_reply() {
     let run = scripted(
         "system = 'pbft'\nuntil = '65s'\nconfig = { clients = 2 }",

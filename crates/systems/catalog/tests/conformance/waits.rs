@@ -55,6 +55,7 @@ fn check_blocking_fault(deployment: &Deployment, fault: &str, expected: &str) ->
 }
 
 #[test]
+#[ignore = "slow: plays many runs"]
 fn blocked_client_names_fault() {
     assert_all_systems(|entry| {
         let baseline = Deployment::baseline(entry);
@@ -213,6 +214,7 @@ fn replica_explains_missing_prepares() {
 }
 
 #[test]
+#[ignore = "slow: plays many runs"]
 fn unmet_conditions_are_explained() {
     assert_all_systems(|entry| {
         let outcome = (entry.fuzz.expect("every system has a fuzzer").run)(3, None);

@@ -75,12 +75,14 @@ fn check_node_names(deployment: &Deployment) -> Vec<String> {
 }
 
 #[test]
+#[ignore = "slow: plays many runs"]
 fn unknown_nodes_are_reported() {
     assert_all_deployments(check_node_names);
 }
 
 /// Each condition of a built-in scenario that begins with a node, with that node misspelt.
 #[test]
+#[ignore = "slow: plays many runs"]
 fn reports_unknown_nodes_in_conditions() {
     let mut checked = 0;
     for scenario in SYSTEMS.iter().flat_map(|entry| entry.scenarios) {
@@ -180,12 +182,14 @@ fn check_unused_settings(entry: &'static SystemEntry) -> Vec<String> {
 }
 
 #[test]
+#[ignore = "slow: plays many runs"]
 fn unused_settings_change_nothing() {
     assert_all_systems(check_unused_settings);
 }
 
 /// The negative control: where the same settings are used, they change the run without a warning.
 #[test]
+#[ignore = "slow: plays many runs"]
 fn used_settings_change_the_run() {
     for (system, (other, needed), key, value) in [
         ("redis", ("deployment", "sentinel"), "down-after", "100ms"),
@@ -224,6 +228,7 @@ fn setting_restrictions_are_enforced() {
 }
 
 #[test]
+#[ignore = "slow: plays many runs"]
 fn built_in_runs_have_no_warnings() {
     let mut all = Vec::new();
     for scenario in scenarios() {

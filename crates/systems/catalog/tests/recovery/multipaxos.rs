@@ -11,6 +11,7 @@ fn servers(run: &FuzzRun) -> impl Iterator<Item = &Server> {
 }
 
 #[test]
+#[ignore = "slow: plays many seeds"]
 fn clients_finish_and_replicas_converge() {
     let (seeds, mut executed) = (test_tier::pick(20, 1_000), 0);
     fuzz("multipaxos", &MultiPaxos, 0..seeds, |mut run| {

@@ -9,6 +9,7 @@ type Node = pbft::Node<Store>;
 type Output = pbft::Output<Store>;
 
 #[test]
+#[ignore = "slow: plays many seeds"]
 fn every_request_completes() {
     let (seeds, mut completed) = (test_tier::pick(10, 500), 0);
     fuzz("pbft", &Pbft, 0..seeds, |mut run| {

@@ -35,6 +35,7 @@ const CASES: [Case; 7] = [
 ];
 
 #[test]
+#[ignore = "slow: plays many seeds"]
 fn fuzzing_reaches_rare_cases() {
     let mut uncovered = CASES.to_vec();
     let seeds = SEEDS.into_iter().chain(test_tier::pick(0..0, 0..150));

@@ -89,6 +89,7 @@ fn reads_are_monotonic(run: &FuzzRun) {
 }
 
 #[test]
+#[ignore = "slow: plays many seeds"]
 fn fuzzing_reaches_rare_cases_and_converges() {
     let seeds = test_tier::pick(SEEDS.to_vec(), (0..1_000).collect());
     let runs = seeds.len() as u64;

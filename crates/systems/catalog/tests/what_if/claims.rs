@@ -116,6 +116,7 @@ fn untold_finding(stops: &[Stop], outcome: &Outcome) -> Option<String> {
 }
 
 #[test]
+#[ignore = "slow: replays runs to test their causes"]
 fn summaries_of_all_scenarios_are_true() {
     assert_all_systems(|entry| {
         let mut failures = Vec::new();

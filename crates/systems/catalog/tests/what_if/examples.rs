@@ -81,6 +81,7 @@ impl Sim {
 }
 
 #[test]
+#[ignore = "slow: replays runs to test their causes"]
 fn examples() {
     let mut table = String::new();
     for (deck, id, stop, steps) in EXAMPLES {

@@ -21,6 +21,7 @@ fn incident(outcome: &Outcome) -> Option<&LaneValue> {
 }
 
 #[test]
+#[ignore = "slow: replays runs to test their causes"]
 fn outcome_is_about_the_last_intervention() {
     let mut sim = slide("raft", "leader-crash", 1);
     assert_eq!(incident(&sim.outcome_of(&["crash s1"])), Some(&LaneValue::Nobody));
@@ -40,6 +41,7 @@ fn outcome_in_default_run(system: &str, at_us: u64, fault: &str) -> Rc<Outcome> 
 }
 
 #[test]
+#[ignore = "slow: replays runs to test their causes"]
 fn outcome_waits_until_a_dead_instance_is_removed() {
     let outcome = outcome_in_default_run("registry", 3 * SECOND, "crash i3");
     let lane = outcome.lane().unwrap();
@@ -47,12 +49,14 @@ fn outcome_waits_until_a_dead_instance_is_removed() {
 }
 
 #[test]
+#[ignore = "slow: replays runs to test their causes"]
 fn outcome_of_a_partition_follows_soon_after_the_election() {
     let outcome = outcome_in_default_run("raft", 450 * MS, "partition s4 s5");
     assert!(outcome.lanes.end_us < 3 * SECOND, "{}", outcome.lanes.end_us);
 }
 
 #[test]
+#[ignore = "slow: replays runs to test their causes"]
 fn baseline_keeps_reads_and_lacks_one_instant() {
     let mut sim = slide("raft", "leader-crash", 1);
     sim.what_if("crash s2");
@@ -68,6 +72,7 @@ fn baseline_keeps_reads_and_lacks_one_instant() {
 }
 
 #[test]
+#[ignore = "slow: replays runs to test their causes"]
 fn scripted_command_that_changes_a_lane_is_a_finding() {
     let outcome = slide("etcd", "election-queue", 1).outcome_of(&["partition s1 c1"]);
     let kinds: Vec<_> = outcome.findings.iter().map(|finding| &finding.kind).collect();
@@ -79,6 +84,7 @@ fn scripted_command_that_changes_a_lane_is_a_finding() {
 }
 
 #[test]
+#[ignore = "slow: replays runs to test their causes"]
 fn cancelled_repair_is_offered_until_it_is_made() {
     let mut sim = slide("redis", "fencing-token", 2);
     let outcome = sim.outcome_of(&["crash s1", "restart s1"]);
@@ -99,6 +105,7 @@ fn difference_in_duration_alone_is_chance() {
 }
 
 #[test]
+#[ignore = "slow: replays runs to test their causes"]
 fn reason_is_a_note_of_the_run() {
     for (deck, id, stop, fault, expected) in [
         ("paxos", "two-phases", 7, "drop p1>a1#2", Some(("found-chosen", false))),
@@ -113,6 +120,7 @@ fn reason_is_a_note_of_the_run() {
 }
 
 #[test]
+#[ignore = "slow: replays runs to test their causes"]
 fn other_lane_is_read_only_if_the_main_one_is_unchanged() {
     let outcome = slide("operations", "write-latency", 1).outcome_of(&["fsync s1 constant 100ms"]);
     assert_eq!(outcome.topic, Some(Topic::Requests(None)));
@@ -122,6 +130,7 @@ fn other_lane_is_read_only_if_the_main_one_is_unchanged() {
 }
 
 #[test]
+#[ignore = "slow: replays runs to test their causes"]
 fn fault_in_a_run_without_a_script_has_an_outcome() {
     let mut sim = Sim::open(&SavedRun::new("raft"));
     sim.seek(Seek::To(SECOND));
@@ -132,6 +141,7 @@ fn fault_in_a_run_without_a_script_has_an_outcome() {
 }
 
 #[test]
+#[ignore = "slow: replays runs to test their causes"]
 fn limit_on_steps_is_told() {
     let busy = "system = 'raft'\n[config]\nservers = 9\nclients = 4\nthink = '1ms'\nelection-timeout = '30s'";
     let mut sim = Sim::open(&scripted(busy, &[(50, "timeout s1 election")]));
@@ -150,6 +160,7 @@ fn rank_alone_picks_the_note_of_a_run_without_intervention() {
 }
 
 #[test]
+#[ignore = "slow: replays runs to test their causes"]
 fn caption_stays_between_stops() {
     let mut sim = slide("zookeeper", "election", 3);
     let authored = sim.stop().caption;

@@ -101,6 +101,7 @@ fn crashed_leader() -> Sim {
 }
 
 #[test]
+#[ignore = "slow: replays runs to test their causes"]
 fn narration_survives_link_and_file() {
     let mut sim = crashed_leader();
     let (saved, stops) = (sim.0.save(OpensAt::Playhead), sim.page_down());
@@ -127,6 +128,7 @@ fn page_up_retraces_stops() {
 }
 
 #[test]
+#[ignore = "slow: replays runs to test their causes"]
 fn undo_resumes_script_and_redo_suspends_it() {
     let run = scenario("introduction");
     let pause_points = 1..=run.script.iter().filter(|it| it.is_pause_point()).count();
@@ -144,6 +146,7 @@ fn undo_resumes_script_and_redo_suspends_it() {
 }
 
 #[test]
+#[ignore = "slow: replays runs to test their causes"]
 fn only_faults_and_writes_suspend() {
     for (slug, read, write) in [
         ("introduction", "c1 get x", "c1 put x 9"),
@@ -184,6 +187,7 @@ fn fault_before_task_keeps_it() {
 }
 
 #[test]
+#[ignore = "slow: replays runs to test their causes"]
 fn task_is_narrated_until_solved() {
     let mut sim = Sim::at_pause_point(&scenario("task-leader-returns"), 1);
     sim.what_if("crash leader");

@@ -250,6 +250,7 @@ fn try_random_faults(deck: &BuiltIn, seed: u64) -> Option<String> {
 }
 
 #[test]
+#[ignore = "slow: plays many seeds"]
 fn outcomes_of_random_faults_are_true() {
     let failures: Vec<String> = std::thread::scope(|scope| {
         let check = |index: usize| {

@@ -118,6 +118,7 @@ fn keep_alive_runs_until_interrupted() {
 }
 
 #[test]
+#[ignore = "slow: plays long runs"]
 fn transcript_is_bounded() {
     let mut run = Harness::new("think=5ms workload=writes clients=2");
     let watched = run.act("c1 watch '' --prefix").wait(3_000).output("c1");

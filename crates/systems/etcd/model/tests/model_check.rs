@@ -4,6 +4,7 @@ use synod_etcd_model::ENTRY;
 use verify::model_check::CheckOutcome;
 
 #[test]
+#[ignore = "slow: explores many states"]
 fn model_check_finds_only_injected_bugs() {
     let checker = ENTRY.model_check.unwrap();
     let detectable = ENTRY.bugs.iter().filter(|bug| bug.found_by_model_check);

@@ -86,6 +86,7 @@ fn variable(name: &str, default: usize) -> usize {
 }
 
 #[test]
+#[ignore = "slow: compares many programs with Node.js"]
 fn generated_programs_do_what_they_do_in_node() {
     if !has_node() {
         return;

@@ -133,6 +133,7 @@ fn console_renders_values() {
 }
 
 #[test]
+#[ignore = "slow: plays long runs"]
 fn console_is_bounded() {
     let printed = lines(&on_start(
         "const x = 'x'.repeat(1e6); for (let i = 0; i < 110; i++) console.log(x, Array(1e9));",

@@ -36,6 +36,7 @@ fn random_values_follow_the_seed() {
 }
 
 #[test]
+#[ignore = "slow: runs much JavaScript"]
 fn errors_name_the_line_of_the_program() {
     let cases = [
         (

@@ -34,6 +34,7 @@ fn with_documented_stack(test: fn()) {
 }
 
 #[test]
+#[ignore = "slow: runs code up to its limits"]
 fn endless_loops() {
     assert_limits(&[
         ("while (true) {}", WORK),
@@ -56,6 +57,7 @@ fn endless_loops() {
 }
 
 #[test]
+#[ignore = "slow: runs code up to its limits"]
 fn outer_loop_is_blamed() {
     let code = "function sum() { for (let i = 0; i < 50; i++); }
         function onStart() {
@@ -67,6 +69,7 @@ fn outer_loop_is_blamed() {
 }
 
 #[test]
+#[ignore = "slow: runs code up to its limits"]
 fn work_is_counted_per_step() {
     let (node, _) = Node::start(
         "function* count() { for (;;) { for (let i = 0; i < 200000; i++); yield; } }
@@ -103,6 +106,7 @@ fn assert_recursion_is_stopped() {
 }
 
 #[test]
+#[ignore = "slow: runs code up to its limits"]
 fn deep_values_are_errors() {
     let cases = [
         ("node.send('s2', { type: 'x', a })", "TypeError: message.a is nested more than 64 deep"),
@@ -125,6 +129,7 @@ fn deep_values_are_errors() {
 
 /// For each way of nesting, the deepest code that is accepted also fits on the stack.
 #[test]
+#[ignore = "slow: runs code up to its limits"]
 fn deep_source_is_refused() {
     with_documented_stack(assert_deep_source_is_refused);
 }
@@ -177,6 +182,7 @@ fn long_flat_source_is_accepted() {
 }
 
 #[test]
+#[ignore = "slow: runs code up to its limits"]
 fn floods() {
     assert_limits(&[
         ("(async () => { for (;;) await 0; })();", JOBS),

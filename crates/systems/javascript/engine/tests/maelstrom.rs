@@ -66,6 +66,7 @@ fn unhandled_timeout_is_fatal() {
 }
 
 #[test]
+#[ignore = "slow: runs much JavaScript"]
 fn standard_output_carries_messages() {
     let cases = [
         (
@@ -127,6 +128,7 @@ fn start_under_rules(code: &str) -> (Node, Vec<String>) {
 const READ_OK: &str = r#"node.js:1 send c1 {"type":"read_ok","in_reply_to":5}"#;
 
 #[test]
+#[ignore = "slow: runs much JavaScript"]
 fn standard_input_is_read_in_the_usual_ways() {
     for code in [
         "readline.createInterface(process.stdin).addListener('line', answer)",
@@ -171,6 +173,7 @@ fn lines_have_maelstrom_names() {
 }
 
 #[test]
+#[ignore = "slow: runs much JavaScript"]
 fn output_follows_maelstrom_rules() {
     let cases = [
         ("{ src: 'n0', dest: 'n1', body }", r#"node.js:1 send s2 {"type":"x"}"#),

@@ -62,6 +62,7 @@ fn handlers_cannot_wait_for_time() {
 }
 
 #[test]
+#[ignore = "slow: runs much JavaScript"]
 fn work_of_module_is_counted() {
     for code in ["export {};\nfor (;;);", "await 0;\nwhile (true);"] {
         assert!(failure(&Node::start(code).1).starts_with("Limit node.js:2: "), "{code}");

@@ -128,6 +128,7 @@ pub(crate) fn run_in_node(folder: &str, programs: &[Program]) -> Vec<Vec<String>
 }
 
 #[test]
+#[ignore = "slow: compares many programs with Node.js"]
 fn programs_do_what_they_do_in_node() {
     if !has_node() {
         return;

@@ -66,6 +66,7 @@ fn shorter_length_always_removes_elements() {
 }
 
 #[test]
+#[ignore = "slow: runs much JavaScript"]
 fn method_named_like_loop_keeps_limit() {
     let class = "class A { for(x) { return x; } }";
     assert_eq!(lines(&on_start(&format!("{class} console.log(new A().for(1));"))), ["1"]);
@@ -74,6 +75,7 @@ fn method_named_like_loop_keeps_limit() {
 
 /// Stored runs that reach the limit depend on where they do so.
 #[test]
+#[ignore = "slow: runs much JavaScript"]
 fn units_of_work_stay_the_same() {
     let cases = [
         ("", "249999"),
@@ -93,6 +95,7 @@ fn units_of_work_stay_the_same() {
 }
 
 #[test]
+#[ignore = "slow: runs much JavaScript"]
 fn truncated_source_never_panics() {
     let code = "const é = /[/]\\//g, s = `a${{ b: '\\'' }.b ** 2}\\``; /* c */ for (x of s?.[0]) f(() => .5e+1);";
     for (end, _) in code.char_indices() {

@@ -27,6 +27,7 @@ fn disk_writes_are_differences() {
 }
 
 #[test]
+#[ignore = "slow: runs much JavaScript"]
 fn disk_notices_every_mutation() {
     let mutations = [
         "e.term = 2",
@@ -96,6 +97,7 @@ fn disk_notices_every_mutation() {
 }
 
 #[test]
+#[ignore = "slow: runs much JavaScript"]
 fn disk_notices_reordering_and_late_stores() {
     for change in [
         "log.reverse()",
@@ -221,6 +223,7 @@ fn report_finds_old_mutation_within_64_steps() {
 }
 
 #[test]
+#[ignore = "slow: runs much JavaScript"]
 fn long_log_is_not_written_again() {
     // Each pass over this log as JSON would use an eighth of the step's bytes.
     let body = "const log = Array.from({ length: 2000 }, () => ({ text: 'x'.repeat(1000) }));

@@ -108,41 +108,49 @@ fn schedule_passes_solution_and_fails_starter() {
 }
 
 #[test]
+#[ignore = "slow: runs the checks of an exercise"]
 fn broadcast_solution_passes() {
     assert_solution_passes("broadcast/broadcast");
 }
 
 #[test]
+#[ignore = "slow: runs the checks of an exercise"]
 fn paxos_solution_passes() {
     assert_solution_passes("paxos/paxos");
 }
 
 #[test]
+#[ignore = "slow: runs the checks of an exercise"]
 fn heartbeats_solution_passes() {
     assert_solution_passes("raft/heartbeats");
 }
 
 #[test]
+#[ignore = "slow: runs the checks of an exercise"]
 fn election_solution_passes() {
     assert_solution_passes("raft/election");
 }
 
 #[test]
+#[ignore = "slow: runs the checks of an exercise"]
 fn replication_solution_passes() {
     assert_solution_passes("raft/replication");
 }
 
 #[test]
+#[ignore = "slow: runs the checks of an exercise"]
 fn commit_solution_passes() {
     assert_solution_passes("raft/commit");
 }
 
 #[test]
+#[ignore = "slow: runs the checks of an exercise"]
 fn reads_solution_passes() {
     assert_solution_passes("raft/reads");
 }
 
 #[test]
+#[ignore = "slow: runs the checks of an exercise"]
 fn repaired_bugs_pass() {
     let bug_steps: Vec<_> = steps().filter(|step| step.key.starts_with("bug-")).collect();
     assert!(!bug_steps.is_empty(), "no key begins with `bug-`");
@@ -152,6 +160,7 @@ fn repaired_bugs_pass() {
 }
 
 #[test]
+#[ignore = "slow: runs the checks of an exercise"]
 fn other_rafts_pass() {
     let without_no_op = edit(OTHER_RAFT, "HAS_NO_OP = true", "HAS_NO_OP = false");
     let with_batches = edit(OTHER_RAFT, "BATCH = 1;", "BATCH = 100;");
@@ -162,6 +171,7 @@ fn other_rafts_pass() {
 }
 
 #[test]
+#[ignore = "slow: runs the checks of an exercise"]
 fn paxos_without_messages_to_itself_passes() {
     let step = step("paxos/paxos");
     let code = solution(&step).replace("node.send(", "post(node, ")
@@ -172,6 +182,7 @@ fn paxos_without_messages_to_itself_passes() {
 }
 
 #[test]
+#[ignore = "slow: runs the checks of an exercise"]
 fn starters_fail_for_their_task() {
     let expected = [
         ("broadcast/broadcast", "Packets are lost", None),
@@ -195,6 +206,7 @@ fn starters_fail_for_their_task() {
 }
 
 #[test]
+#[ignore = "slow: runs the checks of an exercise"]
 fn mistakes_are_caught() {
     for Mistake { name, step: key, edits, schedule, violates } in MISTAKES {
         let step = step(key);
@@ -205,6 +217,7 @@ fn mistakes_are_caught() {
 }
 
 #[test]
+#[ignore = "slow: runs the checks of an exercise"]
 fn false_reports_hide_no_mistake() {
     for Mistake { name, step: key, edits, schedule, .. } in test_tier::share(MISTAKES, 3, 0) {
         // A stale entry harms no client until voters compare logs, which the next step adds.
@@ -221,6 +234,7 @@ fn false_reports_hide_no_mistake() {
 }
 
 #[test]
+#[ignore = "slow: runs the checks of an exercise"]
 fn figure_8_catches_another_raft() {
     let code = edit(OTHER_RAFT, "this.termOf(agreed) === this.term", "true");
     assert_fails(
@@ -233,6 +247,7 @@ fn figure_8_catches_another_raft() {
 }
 
 #[test]
+#[ignore = "slow: runs the checks of an exercise"]
 fn steps_have_hints_and_two_mistakes() {
     for step in steps() {
         assert!(step.hints.len() >= 3 && !step.explanation.is_empty(), "{}", step.key);

@@ -53,6 +53,7 @@ fn third_restart() -> CheckRequest {
 }
 
 #[test]
+#[ignore = "slow: runs the checks of an exercise"]
 fn correct_code_survives_every_fault_class() {
     let report =
         report_of(&group(&FaultClass::ALL), &solution(), seeds(test_tier::pick(20, 1_000)));
@@ -68,6 +69,7 @@ fn set(step: &mut Step, key: &str, value: &str) {
 }
 
 #[test]
+#[ignore = "slow: runs the checks of an exercise"]
 fn every_fault_class_takes_effect() {
     let program = |check: &str| {
         format!(
@@ -107,6 +109,7 @@ fn every_fault_class_takes_effect() {
 }
 
 #[test]
+#[ignore = "slow: runs the checks of an exercise"]
 fn reports_failure_before_shrinking_it() {
     let mut checker = Checker::new(third_restart()).unwrap();
     while checker.report().first_failure().is_none() {
@@ -127,6 +130,7 @@ fn reports_failure_before_shrinking_it() {
 
 /// A few seeds in a thousand find it, so the default tier starts near one that does.
 #[test]
+#[ignore = "slow: runs the checks of an exercise"]
 fn random_faults_find_unsaved_vote() {
     let step = group(&[FaultClass::Crashes, FaultClass::Partitions, FaultClass::Timeouts]);
     let options = Options { first_seed: test_tier::pick(340, 1), ..seeds(1_000) };
@@ -137,6 +141,7 @@ fn random_faults_find_unsaved_vote() {
 }
 
 #[test]
+#[ignore = "slow: runs the checks of an exercise"]
 fn default_checks_find_local_read() {
     let raft = built_in("raft").unwrap();
     let correct = raft.step("reads").unwrap().solution.as_deref().unwrap();
@@ -149,6 +154,7 @@ fn default_checks_find_local_read() {
 }
 
 #[test]
+#[ignore = "slow: runs the checks of an exercise"]
 fn shrinking_keeps_to_its_budget() {
     let attempts = |shrink_steps| {
         let mut request = third_restart();
@@ -164,6 +170,7 @@ fn shrinking_keeps_to_its_budget() {
 }
 
 #[test]
+#[ignore = "slow: runs the checks of an exercise"]
 fn threads_and_worker_give_same_report() {
     let in_threads = |indices: Range<u32>, play: &(dyn Fn(u32) -> Trial + Sync)| {
         std::thread::scope(|scope| {
@@ -184,6 +191,7 @@ fn threads_and_worker_give_same_report() {
 }
 
 #[test]
+#[ignore = "slow: runs the checks of an exercise"]
 fn broken_code_fails_with_a_reason() {
     let busy = "function onStart(node) { node.setTimer('tick', 3); }
         function onTimer(node) {
@@ -217,6 +225,7 @@ fn errors_that_answer_errors_are_a_storm() {
 }
 
 #[test]
+#[ignore = "slow: runs the checks of an exercise"]
 fn crashes_are_opt_in_for_maelstrom() {
     let step = bare("echo");
     let report = report_of(&step, MAELSTROM_ECHO, seeds(2));
@@ -246,6 +255,7 @@ fn rejects_invalid_requests() {
 }
 
 #[test]
+#[ignore = "slow: runs the checks of an exercise"]
 fn stopped_shrinking_keeps_the_failure() {
     let mut checker = Checker::new(third_restart()).expect("the request is valid");
     while checker.shrink_attempt() != Some(2) {

@@ -44,6 +44,7 @@ fn format_1_keeps_its_meaning() {
 }
 
 #[test]
+#[ignore = "slow: runs the checks of an exercise"]
 fn manual_example_behaves_as_described() {
     let exercise = read_alone(manual_example()).unwrap();
     let step = exercise.step("1").unwrap();

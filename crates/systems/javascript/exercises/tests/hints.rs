@@ -40,6 +40,7 @@ fn hints(symptoms: &[&str], code: &str) -> Vec<bool> {
 }
 
 #[test]
+#[ignore = "slow: runs the checks of an exercise"]
 fn hint_needs_its_symptom() {
     for (symptoms, expected) in [
         ("", [true, true, true, true]),

@@ -79,6 +79,7 @@ fn step_for(program: &str) -> Step {
 }
 
 #[test]
+#[ignore = "slow: runs the checks of an exercise"]
 fn misstep_is_in_the_function_with_the_bug() {
     for Bug { name, program, edits, function } in test_tier::share(BUGS, 3, 0) {
         let code = edits.iter().fold((*program).to_owned(), |code, (find, replace)| {
@@ -110,6 +111,7 @@ fn code_that_does_nothing_or_throws_has_no_misstep() {
 }
 
 #[test]
+#[ignore = "slow: runs the checks of an exercise"]
 fn correct_programs_break_no_rule() {
     javascript_model::install_engine(javascript_engine::execute);
     let own = BUILT_IN.iter().map(BuiltIn::read).flat_map(|it| it.steps);

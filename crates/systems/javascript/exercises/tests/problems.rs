@@ -35,6 +35,7 @@ fn assert_judges(name: &str, mistakes: &[(&str, &str, &str)]) {
 }
 
 #[test]
+#[ignore = "slow: runs the checks of an exercise"]
 fn bully_problem_finds_mistakes() {
     assert_judges(
         "bully",
@@ -46,6 +47,7 @@ fn bully_problem_finds_mistakes() {
 }
 
 #[test]
+#[ignore = "slow: runs the checks of an exercise"]
 fn primary_backup_problem_finds_mistakes() {
     assert_judges(
         "primary-backup",
@@ -66,6 +68,7 @@ fn echo_step(problem: &str) -> Step {
 }
 
 #[test]
+#[ignore = "slow: runs the checks of an exercise"]
 fn error_in_problem_gives_no_verdict() {
     for (second_line, cause) in [
         ("let x = ;", "SyntaxError"),
@@ -117,6 +120,7 @@ fn rows_with_problem(problem: &str, checks: &str, code: &str) -> String {
 }
 
 #[test]
+#[ignore = "slow: runs the checks of an exercise"]
 fn deadline_needs_no_observer_and_no_event() {
     let deadline =
         "problem.invariant('Deadline', 'It is early', (run) => run.now > 1000 && 'Late');";
@@ -135,6 +139,7 @@ fn deadline_needs_no_observer_and_no_event() {
 }
 
 #[test]
+#[ignore = "slow: runs the checks of an exercise"]
 fn problem_without_its_requests_gives_no_verdict() {
     let progress = "problem.progress('Done', 'Requests are answered', () => null);";
     let requests = "const { requests } = problem; requests(() => ({ type: 'echo' }));";

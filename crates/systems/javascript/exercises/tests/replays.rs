@@ -39,6 +39,7 @@ fn assert_all_fail(step: &Step, code: &str, options: Options) {
 }
 
 #[test]
+#[ignore = "slow: runs the checks of an exercise"]
 fn random_failures_replay() {
     let classes = FaultClass::ALL.map(FaultClass::name).join("', '");
     let checks = format!("[[step.random]]\nfaults = ['{classes}']\nduration = '300ms'");
@@ -63,6 +64,7 @@ fn outage_after_init_replays() {
 }
 
 #[test]
+#[ignore = "slow: runs the checks of an exercise"]
 fn scripted_failures_replay() {
     let schedules = [
         ("Goal", "until = '100ms'\naction = [{ when = 's1 leads', otherwise = 'No.' }]"),

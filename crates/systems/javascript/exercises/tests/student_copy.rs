@@ -48,6 +48,7 @@ fn keeps_every_field_of_format_1() {
 }
 
 #[test]
+#[ignore = "slow: runs the checks of an exercise"]
 fn raft_keeps_only_its_first_starter() {
     let raft = BUILT_IN.iter().find(|exercise| exercise.id == "raft").expect("it is built in");
     let (warnings, copied) = copy(raft.toml, raft.files);

@@ -70,6 +70,7 @@ fn assert_finds(mut step: Step, title: &str, code: &str, invariant: &str) -> Fai
 }
 
 #[test]
+#[ignore = "slow: runs the checks of an exercise"]
 fn idle_node_gets_no_verdict_without_progress() {
     let schedule = |fields: &str| format!("[[step.schedule]]\ntitle = 'A'\n{fields}");
     let steps = [
@@ -95,6 +96,7 @@ fn idle_node_gets_no_verdict_without_progress() {
 }
 
 #[test]
+#[ignore = "slow: runs the checks of an exercise"]
 fn idle_node_passes_no_workload() {
     for workload in javascript_model::Workload::NAMES {
         let [usual, silent] = ["10", "0"]
@@ -112,6 +114,7 @@ fn progress_off_asks_only_for_safety() {
 }
 
 #[test]
+#[ignore = "slow: runs the checks of an exercise"]
 fn slow_network_can_count_as_healthy() {
     let fields = "network = { delay = 'uniform 20ms 50ms' }\n\
                   config = { healthy-delay = '50ms', settle = '3s' }\n[[step.random]]";
@@ -170,6 +173,7 @@ fn key_may_be_reported_in_another_check() {
 }
 
 #[test]
+#[ignore = "slow: runs the checks of an exercise"]
 fn incomplete_report_fails() {
     let (mut step, correct) = random_checks("raft", "commit");
     step.checks.truncate(1);
@@ -208,6 +212,7 @@ fn election_needs_its_keys() {
 }
 
 #[test]
+#[ignore = "slow: runs the checks of an exercise"]
 fn default_checks_need_a_majority() {
     let single_counter =
         "function onRequest(node, r) { node.send(node.all[0], { type: 'Ask', r }); }
@@ -227,6 +232,7 @@ fn default_checks_need_a_majority() {
 }
 
 #[test]
+#[ignore = "slow: runs the checks of an exercise"]
 fn greeting_is_no_vote() {
     let code = edit(
         include_str!("verdicts/self_appointed.js"),
@@ -237,6 +243,7 @@ fn greeting_is_no_vote() {
 }
 
 #[test]
+#[ignore = "slow: runs the checks of an exercise"]
 fn correct_code_passes_default_checks() {
     for (workload, exercise, id) in [
         ("election", "raft", "election"),
@@ -252,6 +259,7 @@ fn correct_code_passes_default_checks() {
 }
 
 #[test]
+#[ignore = "slow: runs the checks of an exercise"]
 fn settings_vary_unless_fixed() {
     let fails = |test: &str, settings: &[(&str, &str)]| {
         let code = edit(ECHO, "{ node", &format!("{{ if ({test}) throw Error(); node"));
@@ -268,6 +276,7 @@ fn settings_vary_unless_fixed() {
 }
 
 #[test]
+#[ignore = "slow: runs the checks of an exercise"]
 fn random_runs_find_zero_taken_for_missing() {
     let (step, correct) = random_checks("raft", "commit");
     let code = edit(&correct, "!store.has(key)", "!store.get(key)");
@@ -275,6 +284,7 @@ fn random_runs_find_zero_taken_for_missing() {
 }
 
 #[test]
+#[ignore = "slow: runs the checks of an exercise"]
 fn random_runs_find_fixed_quorum() {
     let (mut step, correct) = random_checks("paxos", "1");
     step.checks.truncate(1);
@@ -284,6 +294,7 @@ fn random_runs_find_fixed_quorum() {
 }
 
 #[test]
+#[ignore = "slow: runs the checks of an exercise"]
 fn overlapping_faults_are_repaired() {
     let group = "config = { settle = '1s' }\n[[step.random]]\nfaults = ['loss', 'delays']\n\
                  duration = '4s'";

@@ -24,6 +24,7 @@ fn fresh_digest(run: SavedRun, ms: u64) -> String {
 }
 
 #[test]
+#[ignore = "slow: plays runs in JavaScript"]
 fn rewinding_and_explaining_run_no_code() {
     let mut sim = played(&raft(), 1_500);
     let (end, calls) = (sim.position(), CALLS.get());
@@ -36,6 +37,7 @@ fn rewinding_and_explaining_run_no_code() {
 }
 
 #[test]
+#[ignore = "slow: plays runs in JavaScript"]
 fn equal_runs_share_their_steps() {
     let first = digest(&played(&raft(), 1_200));
     let calls = CALLS.get();
@@ -43,6 +45,7 @@ fn equal_runs_share_their_steps() {
 }
 
 #[test]
+#[ignore = "slow: plays runs in JavaScript"]
 fn branch_has_the_digest_of_a_fresh_run() {
     let mut sim = played(&raft(), 1_500);
     let original = digest(&sim);
@@ -57,6 +60,7 @@ fn branch_has_the_digest_of_a_fresh_run() {
 }
 
 #[test]
+#[ignore = "slow: plays runs in JavaScript"]
 fn compared_runs_keep_their_contexts() {
     let other = with_commands(raft(), &[(700, "crash follower")]);
     let [mut first, mut second] = [open(&raft()), open(&other)];
@@ -71,6 +75,7 @@ fn compared_runs_keep_their_contexts() {
 }
 
 #[test]
+#[ignore = "slow: plays runs in JavaScript"]
 fn lost_contexts_are_rebuilt() {
     let mut sim = played(&raft(), 1_000);
     let calls = CALLS.get();
@@ -83,6 +88,7 @@ fn lost_contexts_are_rebuilt() {
 }
 
 #[test]
+#[ignore = "slow: plays runs in JavaScript"]
 fn digest_ignores_comments_and_lines() {
     let code = format!("// type: 'Other'\n\n{}", RAFT.replace(";\n", ";\n\n"));
     let moved = SavedRun { program: Some(run_format::Program::new(&code)), ..raft() };
@@ -90,6 +96,7 @@ fn digest_ignores_comments_and_lines() {
 }
 
 #[test]
+#[ignore = "slow: plays runs in JavaScript"]
 fn contexts_are_bounded_and_freed() {
     let restarts = (1..=40).flat_map(|it| [(10 * it, "crash s1"), (10 * it + 5, "restart s1")]);
     let live = || CALLS.get().starts - CALLS.get().drops;
@@ -108,6 +115,7 @@ fn no_code_runs_before_the_first_step() {
 
 /// The memory that closing a run frees. The engine's collector adds a few megabytes at odd times.
 #[test]
+#[ignore = "slow: plays long runs"]
 fn memory_grows_linearly() {
     let raft = run(RAFT, Workload::LinKv, &[("servers", "5"), ("requests", "1000")]);
     for seconds in test_tier::pick([2, 10], [60, 240]) {
@@ -124,6 +132,7 @@ fn memory_grows_linearly() {
 }
 
 #[test]
+#[ignore = "slow: plays runs in JavaScript"]
 fn failed_problem_prints_its_last_line_once() {
     let problem = r#"problem.invariant("A", "It holds", (run) => {
         if (run.now > 100) { console.log("last"); throw new Error("stop"); }

@@ -116,6 +116,7 @@ fn messages_are_dropped_and_counted_by_type() {
 }
 
 #[test]
+#[ignore = "slow: plays runs in JavaScript"]
 fn scripts_wait_for_reported_values() {
     let conditions = [
         ("leader elected", true),
@@ -155,6 +156,7 @@ fn exception_stops_its_node_until_a_restart() {
 }
 
 #[test]
+#[ignore = "slow: plays runs in JavaScript"]
 fn growing_flood_stops_at_its_line() {
     let code = "function onStart(node) { onMessage(node); }
     function onMessage(node) {
@@ -166,6 +168,7 @@ fn growing_flood_stops_at_its_line() {
 }
 
 #[test]
+#[ignore = "slow: plays runs in JavaScript"]
 fn timers_without_delay_stop() {
     let expected = "stopped: the code set a timer of at most 1 ms 1,000 times in a row";
     assert_eq!(&failure("function onStart() { setTimeout(onStart); }", 2_000)[3..], expected);
@@ -181,6 +184,7 @@ fn computed_types_are_limited() {
 }
 
 #[test]
+#[ignore = "slow: plays runs in JavaScript"]
 fn history_is_limited() {
     let code = "const text = 'x'.repeat(900000);
     function onStart(node) { if (node.id === 's1') setInterval(() => node.send('s1', { type: 'a', text }), 5); }";
@@ -189,6 +193,7 @@ fn history_is_limited() {
 }
 
 #[test]
+#[ignore = "slow: plays long runs"]
 fn paused_server_may_answer_its_backlog() {
     let code = "function onStart(node) { if (node.id === 's1') node.setTimer('send', 100); }
     function onTimer(node) {

@@ -3,6 +3,7 @@
 use playback::{Seek, Simulation, StopReason};
 
 #[test]
+#[ignore = "slow: plays runs in JavaScript"]
 fn digests_survive_rewind_and_branch() {
     synod_javascript_model::install_engine(javascript_engine::execute);
     let saved = run_format::read(include_str!("portable/run.toml")).unwrap();

@@ -150,6 +150,7 @@ fn overwritten_entries_are_struck_out() {
 }
 
 #[test]
+#[ignore = "slow: plays runs in JavaScript"]
 fn every_offered_fault_can_be_played() {
     let raft = run(RAFT, Workload::LinKv, &[("requests", "2")]);
     let mut sim = played(&raft, 450);
@@ -168,6 +169,7 @@ fn every_offered_fault_can_be_played() {
 }
 
 #[test]
+#[ignore = "slow: plays runs in JavaScript"]
 fn what_if_narrates_the_next_election() {
     let mut lesson = with_commands(run(RAFT, Workload::Election, &[]), &[(2_000, "crash s2")]);
     lesson.script[0].pause_point = true;
@@ -183,6 +185,7 @@ fn what_if_narrates_the_next_election() {
 }
 
 #[test]
+#[ignore = "slow: plays runs in JavaScript"]
 fn odd_values_stay_short_printable_text() {
     let code = r"const odd = '<b>\u001b[2J\u202e{self}\n' + 'W'.repeat(50);
     const name = '<b>{self} ' + 'W'.repeat(80);

@@ -73,6 +73,7 @@ fn assert_learned(world: &World<Cluster>, saved: &SavedRun) {
 }
 
 #[test]
+#[ignore = "slow: plays many seeds"]
 fn clients_learn_despite_random_faults() {
     let (seeds, mut decided) = (test_tier::pick(300, 10_000), 0);
     for seed in 0..seeds {

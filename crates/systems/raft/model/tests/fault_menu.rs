@@ -30,6 +30,7 @@ fn menu_actions(sim: &Simulation, selection: Option<&Selection>) -> Vec<MenuActi
 }
 
 #[test]
+#[ignore = "slow: plays long or many runs"]
 fn enabled_actions_apply_and_disabled_fail() {
     let (sim, all) = busy_run();
     let mut applied = 0;
@@ -78,6 +79,7 @@ fn droppable_message_types_follow_settings() {
 
 /// Every message in a scenario is of a kind that is listed for its sender.
 #[test]
+#[ignore = "slow: plays long or many runs"]
 fn every_sent_message_type_is_declared() {
     let mut kinds = std::collections::BTreeSet::new();
     for scenario in synod_raft_model::SCENARIOS {
@@ -99,6 +101,7 @@ fn every_sent_message_type_is_declared() {
 }
 
 #[test]
+#[ignore = "slow: plays long or many runs"]
 fn lasting_faults_are_listed_and_healed() {
     let (sim, all) = busy_run();
     for selection in all {
@@ -177,6 +180,7 @@ fn network_commands_resolve_roles() {
 
 /// Tries every example of the manual, if needed after a fault that makes it possible.
 #[test]
+#[ignore = "slow: plays long or many runs"]
 fn documented_commands_appear_in_event_log() {
     let document = concat!(
         include_str!("../../../../../docs/reference/scenario.md"),

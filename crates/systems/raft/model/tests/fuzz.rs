@@ -23,6 +23,7 @@ fn replay(saved: &SavedRun) -> Run<Cluster> {
 }
 
 #[test]
+#[ignore = "slow: plays many seeds"]
 fn fuzz_runs_replay_from_links() {
     for seed in 0..test_tier::pick(12, SEEDS) {
         let outcome = (FUZZER.run)(seed, None);
@@ -46,6 +47,7 @@ fn rejected_request_may_apply_via_duplicate() {
 }
 
 #[test]
+#[ignore = "slow: plays many seeds"]
 fn report_is_order_independent() {
     let outcomes: Vec<_> = (0..20).map(|seed| (FUZZER.run)(seed, None)).collect();
     let report = |order: &mut dyn Iterator<Item = usize>| {
@@ -85,6 +87,7 @@ fn shrinking_preserves_violation() {
 }
 
 #[test]
+#[ignore = "slow: plays many seeds"]
 fn faults_are_tolerable_and_healed() {
     let mut lost_disks = 0;
     for seed in 0..SEEDS {

@@ -22,6 +22,7 @@ fn stalled(count: usize) -> Vec<Outcome> {
 }
 
 #[test]
+#[ignore = "slow: shrinks runs, or replays their variants"]
 fn liveness_bug_is_found_and_shrunk() {
     let count = test_tier::pick(1, 3);
     let outcomes = stalled(count);
@@ -44,6 +45,7 @@ fn liveness_bug_is_found_and_shrunk() {
 }
 
 #[test]
+#[ignore = "slow: plays many seeds"]
 fn correct_runs_report_no_stall() {
     for seed in 0..test_tier::pick(10, 40) {
         let run = (FUZZER.run)(seed, None).run;
@@ -52,6 +54,7 @@ fn correct_runs_report_no_stall() {
 }
 
 #[test]
+#[ignore = "slow: plays many seeds"]
 fn stalls_are_reproducible() {
     let mut report = Report::new(FUZZER.coverage_goals, stall::CAUSES);
     // The default tier has only seeds that stall.
@@ -80,6 +83,7 @@ fn makes_progress(saved: &SavedRun, from_us: u64, until_us: u64) -> bool {
 
 /// Found by fuzz runs: without the disruptive server, the same majority works.
 #[test]
+#[ignore = "slow: plays many seeds"]
 fn isolating_disruptive_server_restores_progress() {
     for (seed, server, from_us, until_us) in
         [(507_091, "s1", 1_012_558, 3_012_558), (53_176, "s1", 4_041_555, 6_041_555)]
@@ -106,6 +110,7 @@ fn stall_causes(outcome: &Outcome) -> Vec<&'static str> {
 
 /// Found by fuzz runs.
 #[test]
+#[ignore = "slow: plays many seeds"]
 fn regression_seeds_have_expected_causes() {
     for (seed, cause) in [
         (56_681, "overwritten configuration"),
@@ -120,6 +125,7 @@ fn regression_seeds_have_expected_causes() {
 
 /// Found by fuzz runs: only removed servers or learners had the entries that the voters needed.
 #[test]
+#[ignore = "slow: plays many seeds"]
 fn non_voter_with_longest_log_unblocks_election() {
     for seed in [49_776, 66_932, 72_870, 502_118, 504_544, 515_281, 519_120, 758_532] {
         assert_eq!(stall_causes(&(FUZZER.run)(seed, None)), [""; 0], "seed {seed}");

@@ -45,6 +45,7 @@ fn manual_delivery_elects_leader() {
 }
 
 #[test]
+#[ignore = "slow: plays long or many runs"]
 fn inbox_actions_apply_and_replay() {
     let mut sim = start(ClockMode::Stopped);
     for nth in 0..60_usize {

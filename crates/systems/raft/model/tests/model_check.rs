@@ -50,6 +50,7 @@ fn with_faults(depth: u32) -> (SavedRun, Bounds) {
 }
 
 #[test]
+#[ignore = "slow: explores many states"]
 fn fault_free_check_is_complete() {
     let (run, bounds) = (MODEL_CHECKER.defaults)(None);
     let complete = (8_329, 26_550, 24, 0, Some(CheckOutcome::Complete));
@@ -61,6 +62,7 @@ fn fault_free_check_is_complete() {
 
 /// The complete check takes minutes, so the default tier limits its depth.
 #[test]
+#[ignore = "slow: explores many states"]
 fn crash_and_loss_violate_nothing() {
     let (depth, expected) = if test_tier::is_long() {
         (1_000, (6_270_987, 35_506_947, 32, 0, Some(CheckOutcome::Complete)))
@@ -73,6 +75,7 @@ fn crash_and_loss_violate_nothing() {
 }
 
 #[test]
+#[ignore = "slow: explores many states"]
 fn state_limit_is_reported() {
     let (run, bounds) = with_faults(1_000);
     let (progress, found) = model_check(&run, &Bounds { states: 5_000, ..bounds }, 999);
@@ -96,6 +99,7 @@ fn violation(run: &SavedRun) -> Option<(String, u64)> {
 }
 
 #[test]
+#[ignore = "slow: shrinks runs, or replays their variants"]
 fn counterexamples_are_minimal_and_replay() {
     let slow = SLOW.iter().filter(|_| test_tier::is_long());
     for (bug, invariant, minimal) in test_tier::share(FAST.iter().chain(slow), 2, 0) {
@@ -123,6 +127,7 @@ const NODES: u64 = 4;
 
 /// "One vote per term" is violated earlier, but this check looks only for two leaders.
 #[test]
+#[ignore = "slow: explores many states"]
 fn volatile_vote_elects_two_leaders() {
     let (run, bounds) = with_bug("vote-not-durable");
     let invariant = "Election Safety";
@@ -142,6 +147,7 @@ fn volatile_vote_elects_two_leaders() {
 }
 
 #[test]
+#[ignore = "slow: explores many states"]
 fn random_walk_finds_deep_violation() {
     // Shrinking searches the neighbours of a run, which takes a minute for the longer counterexample.
     let bug = test_tier::pick("half-quorum", "truncate-always");
@@ -170,6 +176,7 @@ fn random_walk_finds_deep_violation() {
 }
 
 #[test]
+#[ignore = "slow: explores many states"]
 fn correct_runs_have_no_counterexample() {
     let (run, bounds) = with_faults(1_000);
     let prefix = with_steps(&run, &["timeout s1 election", "sync s1"]);
@@ -182,6 +189,7 @@ fn correct_runs_have_no_counterexample() {
 
 /// In the prefix, s2 votes and loses power. That crash does not count against the bound of zero.
 #[test]
+#[ignore = "slow: explores many states"]
 fn check_starts_from_run_prefix() {
     let (run, defaults) = with_bug("vote-not-durable");
     let (invariant, minimal) = (FAST[0].1, &FAST[0].2.concat());

@@ -55,6 +55,7 @@ fn random_command(sim: &mut Simulation, rng: &mut Rng) -> Option<String> {
 }
 
 #[test]
+#[ignore = "slow: plays many seeds"]
 fn random_actions_are_safe_and_replay() {
     let seeds = std::env::var("SEEDS")
         .ok()

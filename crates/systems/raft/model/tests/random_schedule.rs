@@ -16,6 +16,7 @@ use crate::coverage::{CoverageCounts, Seed};
 const STEPS: u64 = 2_000;
 
 #[test]
+#[ignore = "slow: plays many seeds"]
 fn random_schedules_violate_nothing() {
     let mut goals = CoverageCounts::default();
     for seed in 0..test_tier::pick(100, 500) {

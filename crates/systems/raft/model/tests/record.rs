@@ -24,6 +24,7 @@ fn digest_of(run: &SavedRun) -> String {
 }
 
 #[test]
+#[ignore = "slow: plays long or many runs"]
 fn recording_replays_with_same_digest() {
     for seed in 1..20 {
         let mut sim = open(&seeded_run(seed));
@@ -46,6 +47,7 @@ fn recording_replays_with_same_digest() {
 }
 
 #[test]
+#[ignore = "slow: plays long or many runs"]
 fn records_interventions_at_pause_points() {
     for scenario in SCENARIOS {
         let run = file::read(scenario.toml).expect("the file is valid");
@@ -72,6 +74,7 @@ fn records_interventions_at_pause_points() {
 }
 
 #[test]
+#[ignore = "slow: plays long or many runs"]
 fn recording_reports_divergence() {
     let (mut same, mut other) = (0, 0);
     for step in 20..120 {

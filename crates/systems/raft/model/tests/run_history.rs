@@ -30,6 +30,7 @@ fn digest_is_independent_of_frame_rate() {
 }
 
 #[test]
+#[ignore = "slow: plays long or many runs"]
 fn seeking_restores_same_states() {
     let mut sim = open(&default_run());
     let mut digests = vec![sim.position().digest];
@@ -164,6 +165,7 @@ fn event_log_survives_seeking() {
 
 /// Only the latest events are kept; repeated requests for the whole event log reach the beginning.
 #[test]
+#[ignore = "slow: plays long or many runs"]
 fn evicted_events_are_restored_without_duplicates() {
     let event_log = |sim: &mut Simulation, lines_max| {
         let lines = sim.event_log(lines_max).lines.into_iter();

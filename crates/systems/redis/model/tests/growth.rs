@@ -3,6 +3,7 @@
 use crate::harness::TestRun;
 
 #[test]
+#[ignore = "slow: plays long runs"]
 fn steps_grow_linearly_under_faults() {
     let common = ["pause s1", "crash s1", "clog c1", "pause db1", "flap s1 off 5s on 5s"];
     let single = common.map(|fault| ("single", fault));

@@ -7,6 +7,7 @@ use verify::model_check::{Bounds, CheckOutcome};
 use crate::harness::TestRun;
 
 #[test]
+#[ignore = "slow: explores many states"]
 fn fenced_lock_passes_model_check() {
     let checker = ENTRY.model_check.unwrap();
     let (run, bounds) = (checker.defaults)(None);

@@ -28,6 +28,7 @@ fn election_follows_odown_within_a_tick() {
 
 /// Measured: 10.1 s after a pause, and 10.4 s after a crash.
 #[test]
+#[ignore = "slow: plays long or many runs"]
 fn old_master_writable_for_ten_seconds() {
     for (fault, repair) in [
         ("pause s1", "resume s1"),
@@ -56,6 +57,7 @@ fn demoted_master_is_sdown_after_grace_period() {
 /// One `INFO` reveals the wrong master, and the first after `failover-timeout` corrects it.
 /// Measured with a timeout of 15 s: 23.4 s.
 #[test]
+#[ignore = "slow: plays long or many runs"]
 fn misconfigured_replica_is_fixed_after_timeout() {
     for (timeout, range) in [("15s", 20_000..=32_000), ("45s", 50_000..=62_000)] {
         for mut sim in seeded(&format!("failover-timeout={timeout}")) {

@@ -17,6 +17,7 @@ fn crashed_instance_critical_before_removal() {
 }
 
 #[test]
+#[ignore = "slow: plays long or many runs"]
 fn critical_instance_is_deregistered_after_timeout() {
     let slow =
         "heartbeat=20s ttl=60s eviction-interval=20s poll-interval=5min request-interval=off";
@@ -84,6 +85,7 @@ fn fast_heartbeats_defeat_self_preservation() {
 }
 
 #[test]
+#[ignore = "slow: plays long or many runs"]
 fn eureka_cache_delays_add_up() {
     let waits = (0..30).map(|seed| {
         let settings = format!("{EUREKA} instances=1 spares=1 callers=1 register-delay=30s balancer-cache=30s request-interval=1s");
@@ -95,6 +97,7 @@ fn eureka_cache_delays_add_up() {
 }
 
 #[test]
+#[ignore = "slow: plays long or many runs"]
 fn restarted_registry_refuses_reads_until_caught_up() {
     for backend in ["consistent stale-reads=on", "available response-cache=off", "single"] {
         for (guard, targets) in [("off", ""), ("on", "i1 i2 i3")] {

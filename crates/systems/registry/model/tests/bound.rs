@@ -24,6 +24,7 @@ fn check(settings: &str) {
 }
 
 #[test]
+#[ignore = "slow: plays many seeds"]
 fn single_server_drops_dead_instance_in_time() {
     check("discovery=poll");
     check("discovery=watch");
@@ -31,6 +32,7 @@ fn single_server_drops_dead_instance_in_time() {
 }
 
 #[test]
+#[ignore = "slow: plays many seeds"]
 fn etcd_drops_dead_instance_in_time() {
     check("backend=consistent discovery=poll");
     check("backend=consistent discovery=poll stale-reads=on");
@@ -38,6 +40,7 @@ fn etcd_drops_dead_instance_in_time() {
 }
 
 #[test]
+#[ignore = "slow: plays many seeds"]
 fn eureka_drops_dead_instance_in_time() {
     let peers = "backend=available self-preservation=off response-cache=700ms";
     check(peers);

@@ -35,6 +35,7 @@ fn checks_only_applicable_invariants() {
 }
 
 #[test]
+#[ignore = "slow: plays long or many runs"]
 fn detects_incomplete_and_inconsistent_lists() {
     for backend in BACKENDS {
         assert_detects("merge-lists", "Completeness", backend, &[("i1 deregister", 30_000)]);

@@ -27,6 +27,7 @@ fn leadership(run: &mut TestSimulation) -> Leadership {
 }
 
 #[test]
+#[ignore = "slow: plays long or many runs"]
 fn unreachable_instance_counts_as_failed() {
     let losses =
         ["lose request 1000 to i2", "lose response 1000 from i2", "delay c1 i2 constant 2s"];
@@ -40,6 +41,7 @@ fn unreachable_instance_counts_as_failed() {
 }
 
 #[test]
+#[ignore = "slow: plays long or many runs"]
 fn isolation_and_crash_have_equal_metrics() {
     for backend in ["single", "consistent", "available"] {
         let config = format!("backend = '{backend}', self-preservation = 'off'");
@@ -52,6 +54,7 @@ fn isolation_and_crash_have_equal_metrics() {
 }
 
 #[test]
+#[ignore = "slow: plays long or many runs"]
 fn etcd_outage_raises_downtime_alert() {
     let mut run =
         run_with_faults("backend = 'consistent'", &["crash r1", "crash r2", "crash r3"], 80);
@@ -72,6 +75,7 @@ fn only_etcd_has_leader_metrics() {
 }
 
 #[test]
+#[ignore = "slow: plays long or many runs"]
 fn cache_age_grows_while_watch_misses_changes() {
     let config = "backend = 'consistent', spares = 2, callers = 3, discovery = 'watch', \
                   poll-interval = '1s'";

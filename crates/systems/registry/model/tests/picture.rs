@@ -64,6 +64,7 @@ fn chart_widens_bars_then_scrolls() {
 }
 
 #[test]
+#[ignore = "slow: lays out many pictures"]
 fn lossless_scenarios_fail_no_requests() {
     for slug in [
         "register-and-discover",

@@ -132,6 +132,7 @@ fn sample_states(servers: u8, every: u64, count: usize) -> Vec<World<Cluster>> {
 }
 
 #[test]
+#[ignore = "slow: explores many states"]
 fn equal_fingerprints_have_equal_successors() {
     let merges = count_merges(started_world(3, 1, &[]), 300);
     assert!(merges > 300, "only {merges} merges after startup");

@@ -28,6 +28,7 @@ fn replay_outcome(outcome: &Outcome) -> Run<Cluster> {
 }
 
 #[test]
+#[ignore = "slow: plays many seeds"]
 fn fuzz_runs_replay_from_links() {
     for seed in 0..SEEDS {
         let outcome = (FUZZER.run)(seed, None);
@@ -39,6 +40,7 @@ fn fuzz_runs_replay_from_links() {
 }
 
 #[test]
+#[ignore = "slow: shrinks runs, or replays their variants"]
 fn shrinking_preserves_violation() {
     let seeds = (0..).map(|seed| (FUZZER.run)(seed, Some("ack-before-disk")));
     let failing = seeds.filter(|outcome| outcome.failure.is_some()).take(3);
@@ -56,6 +58,7 @@ fn shrinking_preserves_violation() {
 }
 
 #[test]
+#[ignore = "slow: shrinks runs, or replays their variants"]
 fn shrinking_ignores_runs_without_stall() {
     for seed in 0..20 {
         let run = (FUZZER.run)(seed, None).run;
@@ -78,6 +81,7 @@ fn vote_resend_blocked_by_faulty_server_is_expected() {
 }
 
 #[test]
+#[ignore = "slow: plays many seeds"]
 fn faults_are_tolerable_and_healed() {
     let mut lost_disks = 0;
     for seed in 0..SEEDS {

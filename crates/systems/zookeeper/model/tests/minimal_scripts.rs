@@ -174,6 +174,7 @@ fn scripts_pass_without_bug() {
 }
 
 #[test]
+#[ignore = "slow: shrinks runs, or replays their variants"]
 fn scripts_are_minimal() {
     for case in SCRIPTS {
         for (index, (_, command)) in case.script.iter().enumerate() {

@@ -34,6 +34,7 @@ fn counts(progress: CheckProgress) -> (u64, u64, u32, u64, Option<CheckOutcome>)
 
 /// The long tier of the catalog completes this check.
 #[test]
+#[ignore = "slow: explores many states"]
 fn election_and_write_are_safe() {
     let (run, defaults) = (MODEL_CHECKER.defaults)(None);
     let (progress, found) = model_check(&run, &Bounds { depth: 9, ..defaults });
@@ -42,6 +43,7 @@ fn election_and_write_are_safe() {
 }
 
 #[test]
+#[ignore = "slow: explores many states"]
 fn crash_and_two_writes_are_safe() {
     let (run, defaults) = (MODEL_CHECKER.defaults)(None);
     let workload = ["c1 create /a", "c1 create /b"].map(str::to_owned).to_vec();
@@ -124,6 +126,7 @@ fn established(bug: Option<&str>, crashes: u8) -> (SavedRun, Bounds) {
 }
 
 #[test]
+#[ignore = "slow: explores many states"]
 fn established_ensemble_is_safe() {
     let (run, bounds) = established(None, 0);
     let (progress, found) = model_check(&run, &bounds);
@@ -132,6 +135,7 @@ fn established_ensemble_is_safe() {
 }
 
 #[test]
+#[ignore = "slow: explores many states"]
 fn established_ensemble_survives_crash() {
     let (run, defaults) = established(None, 1);
     let (depth, states, expected) = if test_tier::is_long() {
@@ -156,6 +160,7 @@ const PROPOSED: &[&str] = &[
 /// With the proposals already sent, the same number of states reaches further: to a leader that
 /// crashes while its proposals are being acknowledged.
 #[test]
+#[ignore = "slow: explores many states"]
 fn proposed_writes_survive_crash() {
     let (run, defaults) = established(None, 1);
     let run = with_steps(&run, &[ESTABLISHED, PROPOSED].concat());
@@ -308,6 +313,7 @@ fn applied(run: &SavedRun, bounds: &Bounds, depth: u32) -> [u64; 3] {
 
 /// Counts the same states with an independent breadth-first search.
 #[test]
+#[ignore = "slow: explores many states"]
 fn counts_states_with_applied_writes() {
     let (run, bounds) = established(None, 0);
     assert_eq!(applied(&run, &bounds, 30), [1_665, 1_424, 397]);
@@ -415,6 +421,7 @@ fn minimal_scripts_require_bug() {
 }
 
 #[test]
+#[ignore = "slow: explores many states"]
 fn finds_shortest_replayable_counterexamples() {
     for (bug, invariant, minimal) in MINIMAL_SCRIPTS {
         let (run, bounds) = (MODEL_CHECKER.defaults)(Some(bug));

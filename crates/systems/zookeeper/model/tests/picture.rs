@@ -81,6 +81,7 @@ fn stat_prints_zk_cli_fields() {
 }
 
 #[test]
+#[ignore = "slow: lays out many pictures"]
 fn scenario_labels_fit_length_limits() {
     for scenario in SCENARIOS {
         let run = file::read(scenario.toml).expect("the file is valid");

@@ -4,13 +4,13 @@
 use std::collections::BTreeSet;
 use std::process::Command;
 
-use crate::{assert_no_errors, root, sources};
+use crate::{assert_no_errors, has_word, root, sources};
 
 /// Whether a line is an `ignore` attribute that does not say why its test is slow.
 fn ignores_for_another_reason(line: &str) -> bool {
     let line = line.trim_start();
-    let is_ignore =
-        line.starts_with("#[") && (line.contains("[ignore") || line.contains(" ignore"));
+    let is_conditional = line.starts_with("#[cfg_attr(") && has_word(line, "ignore");
+    let is_ignore = line.starts_with("#[ignore") || is_conditional;
     is_ignore && !line.starts_with("#[ignore = \"slow: ")
 }
 

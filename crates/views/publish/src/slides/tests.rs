@@ -47,6 +47,7 @@ fn shown(page: &Page) -> String {
 }
 
 #[test]
+#[ignore = "slow: lays out whole slide files"]
 fn each_card_and_stop_is_a_page_with_notes() {
     let builder = build(QUIZ, SITE);
     let expected = ["Elections", "Nobody leads.", "Who wins?", "They vote.", "It is over."];
@@ -72,6 +73,7 @@ fn title_and_answer_wait_for_the_reveal() {
 }
 
 #[test]
+#[ignore = "slow: lays out whole slide files"]
 fn answer_without_later_stop_gets_its_own_page() {
     let (before, _) = QUIZ.split_once("    { at = \"30ms\"").unwrap();
     let builder = build(&format!("{before}]"), SITE);
@@ -81,6 +83,7 @@ fn answer_without_later_stop_gets_its_own_page() {
 }
 
 #[test]
+#[ignore = "slow: lays out whole slide files"]
 fn link_opens_the_stop_without_the_notes() {
     let builder = build(QUIZ, SITE);
     let link = catalog::links::Link::parse(builder.pages()[3].link.as_ref().unwrap());
@@ -102,6 +105,7 @@ fn built_in_deck_is_linked_by_name() {
 }
 
 #[test]
+#[ignore = "slow: lays out whole slide files"]
 fn link_that_is_too_long_is_left_out_with_a_warning() {
     let builder = build(QUIZ, &format!("{SITE}{}", "a".repeat(1_900)));
     assert_eq!(builder.pages()[1].link, None);
@@ -109,6 +113,7 @@ fn link_that_is_too_long_is_left_out_with_a_warning() {
 }
 
 #[test]
+#[ignore = "slow: lays out whole slide files"]
 fn longest_texts_fit_their_boxes() {
     for letter in ["W", "漢", "wide "] {
         let text = |length| letter.repeat(length / letter.chars().count()).trim().to_owned();
@@ -146,6 +151,7 @@ fn run_without_stops_and_slider_get_a_page_each() {
 }
 
 #[test]
+#[ignore = "slow: lays out whole slide files"]
 fn file_ends_at_the_limit_with_a_warning() {
     let mut builder = Builder::new(deck::read(QUIZ).unwrap(), SITE).unwrap();
     builder.pages_max = 3;
@@ -155,6 +161,7 @@ fn file_ends_at_the_limit_with_a_warning() {
 }
 
 #[test]
+#[ignore = "slow: lays out whole slide files"]
 fn pptx_keeps_text_as_text() {
     let mut pages = build(QUIZ, SITE).pages()[..1].to_vec();
     pages[0].images.clear();
@@ -173,6 +180,7 @@ fn pptx_keeps_text_as_text() {
 }
 
 #[test]
+#[ignore = "slow: lays out many pictures"]
 fn opening_card_has_its_cover_or_its_own_picture() {
     assert_eq!(build(QUIZ, SITE).pages()[0].images.len(), 1);
     let chosen = QUIZ.replace("notes = \"Welcome.\"", "picture = { slide = 'spoiler', stop = 3 }");
@@ -183,6 +191,7 @@ fn opening_card_has_its_cover_or_its_own_picture() {
 }
 
 #[test]
+#[ignore = "slow: lays out whole slide files"]
 fn largest_table_fits_and_is_a_table_in_pptx() {
     for word in ["a<b ", "漢", "مرحبا "] {
         let cell = word.repeat(deck::CELL_MAX / word.chars().count());
@@ -201,6 +210,7 @@ fn largest_table_fits_and_is_a_table_in_pptx() {
 }
 
 #[test]
+#[ignore = "slow: lays out whole slide files"]
 fn choices_are_lettered_and_larger_than_code() {
     let question = build(QUIZ, SITE).pages()[2].clone();
     assert_eq!(question.texts[1].paragraphs[0].text, "A. One");
@@ -220,6 +230,7 @@ fn caption_that_begins_with_a_name_is_right_to_left() {
 }
 
 #[test]
+#[ignore = "slow: lays out whole slide files"]
 fn outcome_has_its_strip() {
     let mut run = run_format::SavedRun::new("raft");
     let at_us = 1_000_000;

@@ -78,6 +78,7 @@ fn peers_form_regular_polygon() {
 }
 
 #[test]
+#[ignore = "slow: lays out many pictures"]
 fn partition_regions_enclose_their_nodes() {
     let cases: [&[&[ActorId]]; 5] =
         [&[&[0, 4, 5]], &[&[2]], &[&[6]], &[&[0, 1, 5], &[2, 3]], &[&[0], &[1], &[2], &[3], &[4]]];

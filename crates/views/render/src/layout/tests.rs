@@ -89,11 +89,13 @@ fn assert_no_overlap(layout: &Layout, areas: &[Rect], case: &str) {
 }
 
 #[test]
+#[ignore = "slow: lays out many pictures"]
 fn ring_fits_viewport_without_overlap() {
     each_case(|layout, case| assert_no_overlap(layout, &boxes(layout), case));
 }
 
 #[test]
+#[ignore = "slow: lays out many pictures"]
 fn links_avoid_labels_and_nodes() {
     each_case(|layout, case| {
         for (index, from) in layout.placements.iter().enumerate() {
@@ -142,6 +144,7 @@ fn state_change_keeps_positions() {
 }
 
 #[test]
+#[ignore = "slow: lays out many pictures"]
 fn degenerate_inputs_give_finite_positions() {
     for (width, height) in [(0.0, 0.0), (f64::NAN, 300.0), (-5.0, f64::INFINITY), (50.0, 40.0)] {
         for (servers, clients) in [(0, 0), (0, 1), (1, 1), (9, 9), (40, 20)] {

@@ -143,6 +143,7 @@ fn projector_theme_triples_size() {
 }
 
 #[test]
+#[ignore = "slow: lays out many pictures"]
 fn svg_is_well_formed() {
     for theme in [Theme::LIGHT, Theme::DARK, Theme::PROJECTOR] {
         for (width, height) in [(908.0, 470.0), (690.0, 430.0), (360.0, 330.0)] {

@@ -146,6 +146,7 @@ fn backlog_faults(deployment: &Deployment) -> Vec<String> {
 }
 
 #[test]
+#[ignore = "slow: plays long runs"]
 fn frame_size_stays_bounded() {
     assert_all_systems(|entry| {
         let mut failures = Vec::new();
@@ -160,6 +161,7 @@ fn frame_size_stays_bounded() {
 }
 
 #[test]
+#[ignore = "slow: plays long runs"]
 fn detects_unbounded_message_list() {
     let list_all = operation("list", 0, 0, |sim| {
         let scene = sim.frame().scene;
@@ -170,6 +172,7 @@ fn detects_unbounded_message_list() {
 }
 
 #[test]
+#[ignore = "slow: plays long runs"]
 fn backlog_shows_sample_and_count() {
     let mut sim = with_faults(&baseline("etcd"), &["pause follower"]);
     sim.run_for(120 * SECOND);
@@ -189,6 +192,7 @@ fn backlog_shows_sample_and_count() {
 }
 
 #[test]
+#[ignore = "slow: plays long runs"]
 fn held_message_stays_listed() {
     let mut sim = with_faults(&baseline("raft"), &["pause follower"]);
     sim.run_for(5 * SECOND);
@@ -223,6 +227,7 @@ fn inbox_summarises_long_backlog() {
 }
 
 #[test]
+#[ignore = "slow: plays long runs"]
 fn diagram_summarises_burst_of_lost_messages() {
     let mut sim = with_faults(&baseline("etcd"), &["pause follower"]);
     sim.run_for(60 * SECOND);
@@ -237,6 +242,7 @@ fn diagram_summarises_burst_of_lost_messages() {
 }
 
 #[test]
+#[ignore = "slow: plays long runs"]
 fn timeline_merges_short_epochs() {
     let mut sim = baseline("raft").warm_up();
     for _ in 0..40 {

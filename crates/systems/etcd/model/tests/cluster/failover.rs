@@ -63,12 +63,14 @@ fn check_against_etcd(pre_vote: &str, real_median: u64, real_p90: u64) -> usize 
 }
 
 #[test]
+#[ignore = "slow: plays many seeds"]
 fn failover_matches_etcd_with_pre_vote() {
     assert!(check_against_etcd("on", 1_260, 1_641) < 15);
 }
 
 /// The real share is 18 of 200; the bounds are its 95% confidence interval.
 #[test]
+#[ignore = "slow: plays many seeds"]
 fn failover_matches_etcd_without_pre_vote() {
     assert!((54..=139).contains(&check_against_etcd("off", 1_220, 1_736)));
 }

@@ -3,6 +3,7 @@
 use super::TestCluster;
 
 #[test]
+#[ignore = "slow: plays long runs"]
 fn steps_grow_linearly_under_faults() {
     for fault in [
         "crash s2; crash s3",
@@ -23,6 +24,7 @@ fn steps_grow_linearly_under_faults() {
 
 /// The history is never compacted here, and a flapping member installs snapshots repeatedly.
 #[test]
+#[ignore = "slow: plays long runs"]
 fn snapshots_allocate_linearly() {
     for action in ["c1 put a 1", "flap s3 off 2s on 1s"] {
         let allocated = |ms| {

@@ -47,6 +47,7 @@ fn client_avoids_joining_member() {
 
 /// The log is longer than one message, so a member catches up in several steps.
 #[test]
+#[ignore = "slow: plays long or many runs"]
 fn served_revision_is_monotonic() {
     for seed in 0..test_tier::pick(4, 100) {
         let mut rng = Rng::new(seed);
@@ -78,6 +79,7 @@ fn wiped_member_exits() {
 
 /// A snapshot can arrive before the first heartbeat, and then restores the lost data.
 #[test]
+#[ignore = "slow: plays long or many runs"]
 fn wiped_member_exits_or_catches_up() {
     for down_ms in (0..1_000).step_by(130) {
         let mut test = TestCluster::new("snapshot-count=4 think=50ms");

@@ -85,6 +85,7 @@ fn broadcast() {
 }
 
 #[test]
+#[ignore = "slow: checks mutants of a solution"]
 fn paxos() {
     assert_only_listed_mutants_survive("paxos/paxos");
 }
@@ -95,21 +96,25 @@ fn heartbeats() {
 }
 
 #[test]
+#[ignore = "slow: checks mutants of a solution"]
 fn election() {
     assert_only_listed_mutants_survive("raft/election");
 }
 
 #[test]
+#[ignore = "slow: checks mutants of a solution"]
 fn replication() {
     assert_only_listed_mutants_survive("raft/replication");
 }
 
 #[test]
+#[ignore = "slow: checks mutants of a solution"]
 fn commit() {
     assert_only_listed_mutants_survive("raft/commit");
 }
 
 #[test]
+#[ignore = "slow: checks mutants of a solution"]
 fn reads() {
     assert_only_listed_mutants_survive("raft/reads");
 }

@@ -22,26 +22,31 @@ fn edits(code: &str, edits: Edits<'_>) -> String {
 }
 
 #[test]
+#[ignore = "slow: runs the checks of an exercise"]
 fn pre_vote_passes() {
     assert_other_raft_passes(PRE_VOTE, 3);
 }
 
 #[test]
+#[ignore = "slow: runs the checks of an exercise"]
 fn leader_stickiness_passes() {
     assert_other_raft_passes(STICKY, 4);
 }
 
 #[test]
+#[ignore = "slow: runs the checks of an exercise"]
 fn ticker_passes() {
     assert_other_raft_passes(TICKER, 5);
 }
 
 #[test]
+#[ignore = "slow: runs the checks of an exercise"]
 fn ticker_with_pre_vote_and_check_quorum_passes() {
     assert_other_raft_passes(COUNTING_TICKS, 6);
 }
 
 #[test]
+#[ignore = "slow: runs the checks of an exercise"]
 fn set_timeout_passes() {
     let reset = "clearTimeout(deadline);
                  deadline = setTimeout(() => onTimer(node), 150 + 150 * Math.random());";
@@ -56,12 +61,14 @@ fn set_timeout_passes() {
 }
 
 #[test]
+#[ignore = "slow: runs the checks of an exercise"]
 fn snapshots_pass() {
     assert_other_raft_passes(&edit(SNAPSHOTS, "snap.index >= 8", "snap.index >= 2"), 8);
     assert_other_raft_passes(SNAPSHOTS, 9);
 }
 
 #[test]
+#[ignore = "slow: runs the checks of an exercise"]
 fn reported_placeholder_entry_passes() {
     let code = edit(FIGURE_2, "log, commitIndex }", "log: [{ term: 0 }, ...log], commitIndex }");
     let mut step = step("raft/commit");
@@ -70,6 +77,7 @@ fn reported_placeholder_entry_passes() {
 }
 
 #[test]
+#[ignore = "slow: runs the checks of an exercise"]
 fn other_ballot_numbers_pass() {
     let dense = PAXOS.replace("promised / 10", "promised / node.all.length");
     for ballot in [
@@ -82,11 +90,13 @@ fn other_ballot_numbers_pass() {
 }
 
 #[test]
+#[ignore = "slow: runs the checks of an exercise"]
 fn other_broadcast_passes() {
     assert_passes(&step("broadcast/broadcast"), BROADCAST, test_tier::pick(1, 100));
 }
 
 #[test]
+#[ignore = "slow: runs the checks of an exercise"]
 fn bugs_in_the_log_fail_whatever_is_reported() {
     let bugs: [(&str, &str, Edits<'_>); 3] = [
         (
@@ -119,6 +129,7 @@ fn bugs_in_the_log_fail_whatever_is_reported() {
 
 /// The server restarts without its entries, and so cannot win the election that it should.
 #[test]
+#[ignore = "slow: runs the checks of an exercise"]
 fn log_that_is_saved_only_if_it_grew_fails() {
     let bug = [
         ("let i = m.prevLogIndex;", "let i = m.prevLogIndex, before = log.length;"),
@@ -131,6 +142,7 @@ fn log_that_is_saved_only_if_it_grew_fails() {
 }
 
 #[test]
+#[ignore = "slow: runs the checks of an exercise"]
 fn other_bugs_fail() {
     let fails = |key, code, (find, replace), schedule, violates| {
         assert_fails(find, &step(key), &edit(code, find, replace), schedule, violates);

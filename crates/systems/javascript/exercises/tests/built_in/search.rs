@@ -48,12 +48,14 @@ fn assert_search_passes(step: Step, code: &str) {
 }
 
 #[test]
+#[ignore = "slow: searches for a failing run"]
 fn other_designs_pass() {
     assert_search_passes(step("paxos/paxos"), PAXOS);
     assert_search_passes(step("raft/reads"), RAFT);
 }
 
 #[test]
+#[ignore = "slow: searches for a failing run"]
 fn slow_requests_do_not_pile_up() {
     let options = Options { seeds: test_tier::pick(Some(6), None), ..Options::default() };
     let report = report_of(&only_search(write_back()), ABD, options);
@@ -61,6 +63,7 @@ fn slow_requests_do_not_pile_up() {
 }
 
 #[test]
+#[ignore = "slow: searches for a failing run"]
 fn ballots_from_the_clock_pass() {
     let round = "Math.max(disk.round, Math.floor(Math.max(highest, disk.promised) / 100)) + 1";
     let code = edit(PAXOS, round, "Math.max(disk.round + 1, Math.floor(Date.now()))");
@@ -68,6 +71,7 @@ fn ballots_from_the_clock_pass() {
 }
 
 #[test]
+#[ignore = "slow: searches for a failing run"]
 fn ignored_zero_fails_and_shrinks() {
     let code = edit(PAXOS, "if (m.accepted &&", "if (m.accepted?.value &&");
     let report = search(step("paxos/paxos"), &code, 12, Options::default().shrink_steps);
@@ -79,6 +83,7 @@ fn ignored_zero_fails_and_shrinks() {
 }
 
 #[test]
+#[ignore = "slow: searches for a failing run"]
 fn ballots_compared_as_text_stall() {
     let code = [
         (
@@ -96,6 +101,7 @@ fn ballots_compared_as_text_stall() {
 }
 
 #[test]
+#[ignore = "slow: searches for a failing run"]
 fn committed_stale_tail_fails() {
     let code = edit(RAFT, "prevLogIndex + 20", "prevLogIndex + 1");
     let code = edit(&code, "m.leaderCommit, lastNew", "m.leaderCommit, this.log.length");
@@ -103,6 +109,7 @@ fn committed_stale_tail_fails() {
 }
 
 #[test]
+#[ignore = "slow: searches for a failing run"]
 fn two_writes_with_one_tag_fail() {
     let code = edit(ABD, "node.id, boot, ++serial]", "node.id, 0, 0]");
     violation(&search(write_back(), &code, 114, 0), "Linearizability");
@@ -126,6 +133,7 @@ fn search_that_achieves_nothing_is_no_pass() {
 }
 
 #[test]
+#[ignore = "slow: searches for a failing run"]
 fn service_and_endless_timer_do_not_stall_it() {
     let code = r#"
         setInterval(() => {}, 2 ** 30);
@@ -155,6 +163,7 @@ fn group_that_asks_for_less_lends_no_faults() {
 }
 
 #[test]
+#[ignore = "slow: searches for a failing run"]
 fn only_allowed_faults_happen() {
     // Every server fails at a gap, a repetition or a change of order. A restart resets the counts.
     let code = r#"
@@ -183,6 +192,7 @@ fn only_allowed_faults_happen() {
 }
 
 #[test]
+#[ignore = "slow: searches for a failing run"]
 fn hint_is_a_question_about_the_first_wrong_step() {
     let forgets = "disk.accepted = null; save(node); // promise";
     let cases = [

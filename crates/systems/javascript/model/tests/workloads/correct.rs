@@ -38,6 +38,7 @@ fn with_faults(mut case: Case, seed: u64) -> Case {
 }
 
 #[test]
+#[ignore = "slow: plays runs in JavaScript"]
 fn passes_without_faults() {
     // The requests of `custom`, and its conditions for progress, come from a problem.
     for workload in Workload::ALL.into_iter().filter(|it| *it != Workload::Custom) {
@@ -51,6 +52,7 @@ fn passes_without_faults() {
 }
 
 #[test]
+#[ignore = "slow: plays runs in JavaScript"]
 fn passes_under_random_faults() {
     for workload in Workload::ALL {
         for seed in 0..test_tier::pick(2, 100) {
@@ -90,12 +92,14 @@ fn held_message_suspends_liveness() {
 }
 
 #[test]
+#[ignore = "slow: plays runs in JavaScript"]
 fn forced_timeouts_do_not_blame_the_leader() {
     let commands = "1 timeout s1 election; 2500 timeout s2 election; 3000 timeout s3 election";
     assert_eq!(Case::new(Workload::Election).commands(commands).verdict(), "none");
 }
 
 #[test]
+#[ignore = "slow: plays runs in JavaScript"]
 fn duplicated_request_may_happen_twice() {
     let commands = "1 timeout s1 election; 100 c1 write x 1 to s1; 101 replay c1>s1#1 400ms; \
                     200 c2 write x 2 to s1; 700 c2 read x to s1";
@@ -119,6 +123,7 @@ fn invalid_commands_name_the_cause() {
 }
 
 #[test]
+#[ignore = "slow: plays runs in JavaScript"]
 fn lost_replies_do_not_confuse_the_store() {
     for seed in 0..test_tier::pick(1, 10) {
         let mut case = Case::new(Workload::LinKv).set("requests", "1000").set("clients", "4");

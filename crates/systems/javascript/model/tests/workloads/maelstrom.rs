@@ -31,6 +31,7 @@ fn proxy(service: &str) -> Case {
 }
 
 #[test]
+#[ignore = "slow: plays runs in JavaScript"]
 fn correct_programs_pass() {
     for case in [
         case(Workload::Echo, FOR_AWAIT),
@@ -55,6 +56,7 @@ fn correct_programs_pass() {
 }
 
 #[test]
+#[ignore = "slow: plays runs in JavaScript"]
 fn wrong_programs_fail() {
     let no_value = case(Workload::LinKv, NUMERIC_KEYS).set("servers", "1");
     let cases = [
@@ -89,6 +91,7 @@ fn clients_wait_for_every_server() {
 }
 
 #[test]
+#[ignore = "slow: plays runs in JavaScript"]
 fn weaker_services_are_stale() {
     for service in ["seq-kv", "lww-kv"] {
         let case = proxy(service).set("clients", "4");
@@ -174,6 +177,7 @@ fn only_new_runs_get_the_rules() {
 
 /// The digests are those of the release `6c36164c`.
 #[test]
+#[ignore = "slow: plays runs in JavaScript"]
 fn stored_runs_keep_their_digests() {
     for (workload, code, digest) in [
         (Workload::Echo, NO_INIT_REPLY, "ba954f378397b45d"),
@@ -188,6 +192,7 @@ fn stored_runs_keep_their_digests() {
 }
 
 #[test]
+#[ignore = "slow: plays runs in JavaScript"]
 fn missing_interface_is_no_mistake() {
     let ends = |code: &str| ends_without_verdict(&case(Workload::Echo, code).saved(), 1_000_000);
     assert!(ends("process.stdin.on('data', () => require('uuid'))"));

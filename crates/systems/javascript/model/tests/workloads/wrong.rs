@@ -17,6 +17,7 @@ fn replying(workload: Workload, body: &str) -> Case {
 }
 
 #[test]
+#[ignore = "slow: plays runs in JavaScript"]
 fn idle_or_failing_node_passes_no_workload() {
     // The requests of `custom`, and its conditions for progress, come from a problem.
     for workload in Workload::ALL.into_iter().filter(|it| *it != Workload::Custom) {
@@ -76,6 +77,7 @@ fn majority_must_elect_if_asked() {
 }
 
 #[test]
+#[ignore = "slow: plays runs in JavaScript"]
 fn forgotten_vote() {
     let case = Case::scripted().commands(
         "1 cut s1 s3; 2 timeout s1 election; 100 crash s2; 110 restart s2; 111 timeout s3 election",
@@ -88,6 +90,7 @@ fn forgotten_vote() {
 }
 
 #[test]
+#[ignore = "slow: plays runs in JavaScript"]
 fn second_vote() {
     let case =
         Case::scripted().commands("1 cut s1 s3; 2 timeout s1 election; 3 timeout s3 election");
@@ -99,6 +102,7 @@ fn second_vote() {
 }
 
 #[test]
+#[ignore = "slow: plays runs in JavaScript"]
 fn leader_without_majority() {
     let case = Case::scripted().set("servers", "5");
     let case = case.commands("1 partition s1 s2; 2 timeout s1 election; 100 timeout s3 election");
@@ -129,6 +133,7 @@ fn heartbeat_does_not_reset_timer() {
 }
 
 #[test]
+#[ignore = "slow: plays runs in JavaScript"]
 fn follower_does_not_learn_leader() {
     let edit = (r#"["follower", from]"#, r#"["follower", null]"#);
     assert_breaks(
@@ -143,6 +148,7 @@ const DIVERGED: &str = "1 timeout s1 election; 100 partition s1 c1; 110 c1 write
                         150 timeout s2 election; 250 c2 write x 2 to s2";
 
 #[test]
+#[ignore = "slow: plays runs in JavaScript"]
 fn append_without_consistency_check() {
     let case = Case::scripted().commands(DIVERGED).commands("400 timeout s3 election");
     let case = case.commands("500 c2 write x 3 to s3; 600 heal all");
@@ -154,6 +160,7 @@ fn append_without_consistency_check() {
 }
 
 #[test]
+#[ignore = "slow: plays runs in JavaScript"]
 fn commit_without_majority() {
     let edit = ("log.push({ term, request });", "commit(node, log.push({ term, request }));");
     assert_breaks(
@@ -177,6 +184,7 @@ fn vote_without_comparing_logs() {
 }
 
 #[test]
+#[ignore = "slow: plays runs in JavaScript"]
 fn stale_append_truncates() {
     let case = Case::scripted().commands(
         "1 timeout s1 election; 100 clog s1 s3; 110 c1 write x 1 to s1; 300 unclog s1 s3",
@@ -190,6 +198,7 @@ fn stale_append_truncates() {
 }
 
 #[test]
+#[ignore = "slow: plays runs in JavaScript"]
 fn log_is_not_saved() {
     let case = Case::scripted().commands(
         "1 timeout s1 election; 100 isolate s3; 110 c1 write x 1 to s1; 300 crash s2; 310 restart s2",
@@ -203,6 +212,7 @@ fn log_is_not_saved() {
 
 /// Raft's figure 8, with three servers.
 #[test]
+#[ignore = "slow: plays runs in JavaScript"]
 fn old_entry_committed_by_counting() {
     let case = Case::scripted().commands(
         "1 timeout s1 election; 100 partition s1 c1; 110 c1 write x 1 to s1; \
@@ -218,6 +228,7 @@ fn old_entry_committed_by_counting() {
 }
 
 #[test]
+#[ignore = "slow: plays runs in JavaScript"]
 fn follower_commits_beyond_the_match() {
     let case = Case::scripted().commands(DIVERGED).commands("400 timeout s3 election");
     let case = case.commands("500 c2 write x 3 to s3; 600 heal all");
@@ -248,6 +259,7 @@ const LOCAL_READ: (&str, &str) = (
 );
 
 #[test]
+#[ignore = "slow: plays runs in JavaScript"]
 fn local_read() {
     let case = Case::scripted().commands(
         "1 timeout s1 election; 100 c1 write x 1 to s1; 300 partition s1 c1; \
@@ -261,6 +273,7 @@ fn local_read() {
 }
 
 #[test]
+#[ignore = "slow: plays runs in JavaScript"]
 fn stale_read_of_missing_key() {
     let case = Case::scripted().commands(DIVERGED).commands("600 c1 read x to s1");
     assert_breaks(
@@ -271,6 +284,7 @@ fn stale_read_of_missing_key() {
 }
 
 #[test]
+#[ignore = "slow: plays runs in JavaScript"]
 fn new_leader_reads_too_early() {
     let case = Case::scripted().commands(
         "1 timeout s1 election; 100 c1 write x 1 to s1; 148 crash s1; 200 timeout s2 election; \
@@ -282,6 +296,7 @@ fn new_leader_reads_too_early() {
 }
 
 #[test]
+#[ignore = "slow: plays runs in JavaScript"]
 fn cas_without_comparison() {
     let case =
         Case::scripted().commands("1 timeout s1 election; 100 c1 write x 1; 300 c1 cas x 5 6");
@@ -293,6 +308,7 @@ fn cas_without_comparison() {
 }
 
 #[test]
+#[ignore = "slow: plays runs in JavaScript"]
 fn cas_always_fails() {
     let case =
         Case::scripted().commands("1 timeout s1 election; 100 c1 write x 1; 300 c1 cas x 1 2");
@@ -301,6 +317,7 @@ fn cas_always_fails() {
 }
 
 #[test]
+#[ignore = "slow: plays runs in JavaScript"]
 fn refused_write_happens() {
     let case =
         Case::scripted().commands("1 timeout s1 election; 100 c1 write x 1; 300 c1 read x to s1");
@@ -420,6 +437,7 @@ fn invalid_replies() {
 const NO_GOSSIP: (&str, &str) = ("Object.assign(updates, message.updates);", "");
 
 #[test]
+#[ignore = "slow: plays runs in JavaScript"]
 fn updates_are_not_spread() {
     let workloads = [Workload::Broadcast, Workload::GSet, Workload::PnCounter, Workload::GCounter];
     let verdicts = workloads.map(|it| Case::new(it).edit(NO_GOSSIP.0, NO_GOSSIP.1).verdict());

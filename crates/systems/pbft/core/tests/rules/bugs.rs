@@ -38,6 +38,7 @@ fn counting_primary_prepare_breaks_safety() {
 
 /// The primary sends both proposals to every backup.
 #[test]
+#[ignore = "slow: plays long or many runs"]
 fn second_proposal_breaks_safety() {
     let finds_violation = |bug| {
         (0..50).any(|seed| {

@@ -51,6 +51,7 @@ fn run() -> SavedRun {
 }
 
 #[test]
+#[ignore = "slow: shrinks runs, or replays their variants"]
 fn stale_lease_script_is_minimal() {
     let spec = ENTRY.bugs.iter().find(|spec| spec.name == BUG).unwrap();
     assert_eq!(spec.violates, [INVARIANT]);

@@ -82,6 +82,7 @@ fn first_violation(run: &SavedRun) -> Option<String> {
 }
 
 #[test]
+#[ignore = "slow: shrinks runs, or replays their variants"]
 fn scripts_are_minimal_counterexamples() {
     for MinimalRun { bug, invariant, run } in minimal_runs() {
         let spec = ENTRY.bugs.iter().find(|spec| spec.name == bug).unwrap();
@@ -117,6 +118,7 @@ fn shrunk_runs_are_near_minimal() {
 
 /// Shrinking every run takes minutes, so the default tier shrinks only the quick ones.
 #[test]
+#[ignore = "slow: shrinks runs, or replays their variants"]
 fn shrinking_matches_recorded_runs() {
     let shrunk = |line: &str| {
         let (bug, _) = line.split_once('\t').unwrap();

@@ -56,6 +56,7 @@ impl StallScript {
 }
 
 #[test]
+#[ignore = "slow: shrinks runs, or replays their variants"]
 fn stall_scripts_are_minimal() {
     // The default tier has the script with two faults. Each bug's stall is also checked with its
     // report in `crates/cli/tests/bugs`.

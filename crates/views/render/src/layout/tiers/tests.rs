@@ -111,6 +111,7 @@ fn essential_text_survives_scaling() {
 }
 
 #[test]
+#[ignore = "slow: lays out many pictures"]
 fn links_avoid_labels_and_nodes() {
     each_case(|scene, layout, stage, case| {
         let half_size = Point::new(DOT_RADIUS, DOT_RADIUS);

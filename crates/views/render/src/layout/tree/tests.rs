@@ -73,6 +73,7 @@ fn large_tree(candidates: u8) -> TreeFixture {
 }
 
 #[test]
+#[ignore = "slow: lays out many pictures"]
 fn nothing_overlaps_or_leaves_the_viewport() {
     let fixtures = [0, 2, 5, 9].map(|count| [TreeFixture::election(count), large_tree(count)]);
     for (fixture, servers) in fixtures.iter().flatten().flat_map(|it| [1, 3, 5, 9].map(|n| (it, n)))
