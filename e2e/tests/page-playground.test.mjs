@@ -80,3 +80,18 @@ test("a line beside the leading candidate shows whom it cuts off, and Heal on it
   assert.deepEqual((await frame(page)).faults, []);
   await page.done();
 });
+
+test("two fingers cut nothing", async () => {
+  const page = await open({ size: { width: 390, height: 844 }, touch: true });
+  const devtools = await page.context().newCDPSession(page);
+  const touch = (type, touchPoints) => devtools.send("Input.dispatchTouchEvent", { type, touchPoints });
+  const fingers = (up) => [{ id: 1, x: 133, y: 425 - up }, { id: 2, x: 203, y: 439 - up }];
+  await touch("touchStart", fingers(0).slice(0, 1));
+  await touch("touchStart", fingers(0));
+  for (const up of [20, 50, 80, 110]) {
+    await touch("touchMove", fingers(up));
+  }
+  await touch("touchEnd", []);
+  assert.deepEqual((await frame(page)).faults, []);
+  await page.done();
+});

@@ -74,6 +74,11 @@ test("Present fills the screen, keeps it awake, and lets the arrows turn slides"
   const countLocks = () => {
     window.locks = 0;
     navigator.wakeLock.request = async () => {
+      // Safari refuses the first request.
+      if (!window.hasRefused) {
+        window.hasRefused = true;
+        throw new DOMException("No gesture", "NotAllowedError");
+      }
       window.locks += 1;
       return { release: async () => (window.locks -= 1) };
     };
@@ -81,13 +86,35 @@ test("Present fills the screen, keeps it awake, and lets the arrows turn slides"
   const page = await openDeck({ isSimple: true, prepare: (tab) => tab.addInitScript(countLocks) });
   const screen = () => page.evaluate(() => [document.fullscreenElement !== null, window.locks]);
   await page.click("#do-present");
-  await eventually.deepEqual(screen, [true, 1]);
+  await eventually.deepEqual(screen, [true, 0]);
   for (const [key, slide] of [["ArrowDown", "2 of 3"], ["ArrowLeft", "1 of 3"]]) {
     await page.keyboard.press(key);
     await eventually.equal(async () => (await place(page)).slide, slide);
   }
+  await eventually.deepEqual(screen, [true, 1]);
   await page.keyboard.press("c");
   await eventually.deepEqual(screen, [false, 0]);
+  await page.done();
+});
+
+test("in the lecture view a drag leaves a trail that fades, and only Shift or the switch lets it cut", async () => {
+  const page = await synod.openPage({ hash: "deck=raft&slide=leader-crash&stop=1&lecture=on" });
+  const faults = async () => (await api(page).state()).frame.faults.length;
+  const { x, y, width, height } = await page.locator(".cluster").boundingBox();
+  const drag = async () => {
+    await page.mouse.move(x + 0.4 * width, y + 5);
+    await page.mouse.down();
+    await page.mouse.move(x + 0.4 * width, y + height - 5, { steps: 3 });
+  };
+  await drag();
+  await page.waitForSelector(".trail.is-drawn", { state: "attached" });
+  await page.mouse.up();
+  await page.waitForSelector(".trail.is-drawn", { state: "detached" });
+  assert.equal(await faults(), 0);
+  await page.click("#swap-drag");
+  await drag();
+  await page.mouse.up();
+  await eventually.equal(faults, 1);
   await page.done();
 });
 

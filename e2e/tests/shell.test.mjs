@@ -138,3 +138,23 @@ test("no rule below a :has() applies to any element, or to a common one", async 
   assert.deepEqual(dependent.filter(isBroad), []);
   await page.done();
 });
+
+test("only an error of our own stops the page", async () => {
+  const page = await synod.openPage({ prepare: () => {} });
+  await page.evaluate(async () => {
+    void Promise.reject(new Error("a wallet is missing"));
+    dispatchEvent(new ErrorEvent("error", { message: "a browser's own script fails", filename: location.href }));
+    await new Promise((resolve) => setTimeout(resolve, 100));
+  });
+  await eventually.equal(() => page.complaints.length, 1);
+  assert.equal(await panel(page).count(), 0);
+  // This throws below the program, which cannot go on from there.
+  await page.evaluate(() => {
+    document.getElementById = () => {
+      delete document.getElementById;
+      throw new Error("half a frame is drawn");
+    };
+  });
+  await eventually.match(() => panel(page).innerText(), /Synod crashed.*half a frame/s);
+  await page.abandon();
+});

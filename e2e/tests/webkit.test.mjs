@@ -100,6 +100,18 @@ test("in the lecture view a right click opens the menu of its server, inside the
   assert.ok(x <= (await page.evaluate(() => innerWidth)), `the menu ends at ${x}`);
 });
 
+test("in a playground, a click on a client and one on Write get a reply", { skip }, async () => {
+  await page.evaluate(() => localStorage.clear());
+  await api(page).open("#play=raft&lecture=on");
+  await page.waitForFunction(() => document.querySelector(".is-playground") !== null);
+  await page.clickAt(await point('.handle[aria-label^="c1,"]'));
+  await page.waitForFunction(() => document.querySelector("#verb-text") !== null);
+  await page.clickAt(await point(".verb-form .primary"));
+  await page.waitForFunction(() => window.synod.state().frame.can_undo);
+  await api(page).seek((await api(page).state()).at_us + 500_000);
+  await page.waitForFunction(() => document.querySelector(".narration").textContent.includes("has written x = 7"));
+});
+
 test("in the page from a disk, a model check runs, and a user's node has its native digests", { skip }, async () => {
   await open(new URL("../../dist/synod.html", import.meta.url).href);
   await page.press("v");

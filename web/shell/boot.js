@@ -79,20 +79,30 @@ window.synodShell = {
   reopenAtUs: takeReopenAt(),
 };
 
+// Extensions, and some browsers, run scripts of their own in every page. Their failures leave ours working.
 addEventListener("error", (event) => {
-  // An extension's script that fails is not our failure.
-  const ours = !event.filename || event.filename.startsWith("data:") || event.filename.startsWith(location.origin);
-  const harmless = /^ResizeObserver loop/.test(event.message);
-  if (ours && !harmless && (event.error || event.message)) {
+  if (isOurs(`${event.filename} ${event.error?.stack}`) && !/^ResizeObserver loop/.test(event.message)) {
     window.synodShell.fail(event.message);
   }
 });
-addEventListener("unhandledrejection", (event) => {
-  // A browser API that refuses leaves the page working.
-  if (!(event.reason instanceof DOMException)) {
-    window.synodShell.fail(event.reason?.message ?? event.reason);
+addEventListener("unhandledrejection", ({ reason }) => {
+  // So does a browser API that refuses.
+  if (isOurs(String(reason?.stack)) && !(reason instanceof DOMException)) {
+    window.synodShell.fail(reason.message);
   }
 });
+
+/**
+ * Whether the file name and the stack of an error name one of our scripts, or a Wasm module.
+ * @param {string} origin
+ * @returns {boolean}
+ */
+function isOurs(origin) {
+  const scripts = [import.meta.url, address(own.glue), address(own.downloads)];
+  // Browsers shorten the `data:` addresses of `synod.html`, whose policy allows no other scripts.
+  const names = scripts.map((url) => (url.startsWith("data:") ? "data:text/javascript" : url));
+  return [...names, "wasm://", "wasm-function["].some((name) => origin.includes(name));
+}
 
 // A sandboxed frame without `allow-forms` fires no submit event, although no form here sends anything.
 if (window.parent !== window) {

@@ -1,13 +1,13 @@
 //! One run with its selection and its view settings. A comparison shows two panes side by side.
 
 mod added_client;
+mod arrangement;
 pub(crate) mod data;
 pub(crate) mod diagram;
 pub(crate) mod paint;
 mod pause_summary;
 pub(crate) mod pointer;
 pub(crate) mod run;
-pub(crate) mod script;
 pub(crate) mod stage;
 pub(crate) mod surface;
 pub(crate) mod table;

@@ -12,12 +12,12 @@ mod intervene;
 pub(crate) mod intervention;
 pub(crate) mod open_runs;
 mod outcome;
-mod pause_points;
 mod planning;
 mod play;
 pub(crate) mod player;
 mod rerun;
 mod scenario;
+pub(crate) mod stops;
 #[cfg(test)]
 mod tests;
 mod variant;

@@ -88,11 +88,29 @@ pub(crate) fn run_job(fx: &mut Effects, on_progress: impl FnMut(JobProgress)) {
 /// Requires consent to code, and installs an engine in which all code does nothing, except that the
 /// word `BROKEN` is a syntax error on line 2.
 pub(crate) fn install_engine() {
-    const FAILED: &str = r#"{"Failed":[[],{"kind":"Syntax","message":"SyntaxError","location":{"file":"node.js","line":2}}]}"#;
-    catalog::user_node::install_engine(|request| {
-        if request.contains("BROKEN") { FAILED } else { r#"{"Done":[]}"# }.to_owned()
-    });
+    catalog::user_node::install_engine(execute);
     crate::ports::engine::require_consent();
+}
+
+thread_local!(static HAS_REAL_ENGINE: Cell<bool> = const { Cell::new(false) });
+
+/// Lets code really run during a test. A process has one engine, which all its tests share.
+pub(crate) fn with_real_engine(test: impl FnOnce()) {
+    install_engine();
+    HAS_REAL_ENGINE.set(true);
+    test();
+    HAS_REAL_ENGINE.set(false);
+}
+
+fn execute(request: &str) -> String {
+    const FAILED: &str = r#"{"Failed":[[],{"kind":"Syntax","message":"SyntaxError","location":{"file":"node.js","line":2}}]}"#;
+    if HAS_REAL_ENGINE.get() {
+        javascript_engine::execute(request)
+    } else if request.contains("BROKEN") {
+        FAILED.to_owned()
+    } else {
+        r#"{"Done":[]}"#.to_owned()
+    }
 }
 
 /// The fragment that the address bar would show.

@@ -9,6 +9,7 @@ mod arrows;
 mod bookmark;
 mod code;
 pub(crate) mod consent;
+mod drag;
 mod edited_slide;
 mod embedding;
 mod first_caption;
@@ -57,6 +58,7 @@ use crate::features::why::ExplanationPanel;
 use crate::pane::Pane;
 use crate::ports::address::Host;
 use crate::session::Session;
+use crate::session::stops::Stops;
 use crate::ui::effect::{Derived, Effects};
 use crate::ui::intent::{Arrows, Tab};
 
@@ -99,7 +101,9 @@ pub(crate) struct Workspace {
     /// The restarts that Undo takes back, oldest first.
     restarts: Vec<off_script::Restarted>,
     pub(crate) autopilot: Autopilot,
+    playground_runs: playground::PlaygroundRuns,
     pub(crate) view: ViewState,
+    drag_choices: drag::DragChoices,
     /// Whether the home page surrounds the run, in place of the player.
     pub(crate) is_home: bool,
     pub(crate) strips: Strips,
@@ -138,9 +142,8 @@ impl Workspace {
         &self.session.runs.active
     }
 
-    /// The pane whose stops a talk follows.
-    pub(crate) fn leading_pane(&self) -> &Pane {
-        self.session.runs.leading()
+    pub(crate) fn stops(&self) -> Stops<'_> {
+        self.session.runs.stops()
     }
 
     /// The title of the run, or in a deck that of the slide.
@@ -167,7 +170,7 @@ impl Workspace {
             && self.environment.host != Some(Host::Figure)
             && !self.is_off_script()
             && deck.moved_slider().is_none()
-            && deck.is_at_first_stop(&self.leading_pane().data.frame)
+            && deck.is_at_first_stop(&self.session)
             && self.quiz().verdict().is_none();
         is_shown.then(|| (deck.title(), deck.premise()))
     }
@@ -216,7 +219,7 @@ impl Workspace {
         }
         // Whoever presents a run waits at its stops, unless they have turned that off.
         if self.view.is_lecture && self.session.player.pause_preference.is_none() {
-            self.session.player.stops_at_pause_points |= self.pane().has_pause_points();
+            self.session.player.stops_at_pause_points |= self.stops().exist();
         }
         self.autopilot.follow(&self.session);
         // In a playground "Why?" is an aside, which ends when the run goes on.

@@ -16,7 +16,7 @@ use crate::base::Direction;
 use crate::features::drawer::PANEL_ID;
 use crate::features::view_state::Level;
 use crate::pane::data::{Motion, Size};
-use crate::pane::stage::{CUT_PREVIEW, LASSO, PointerInput};
+use crate::pane::stage::{CUT_PREVIEW, LASSO, PointerInput, TRAIL};
 use crate::pane::surface::MeasuredElement;
 use crate::ports::address::Host;
 use crate::ports::api::Api;
@@ -120,6 +120,11 @@ impl Browser {
             Effect::ResetEventLogScroll => self.scroll.reset_event_log(),
             Effect::DrawLasso(slot, points) => gauges::outline(&slot.id(LASSO), &points),
             Effect::PreviewCut(slot, path) => gauges::path(&slot.id(CUT_PREVIEW), &path),
+            Effect::DrawTrail(slot, points) => {
+                gauges::outline(&slot.id(TRAIL), &points);
+                gauges::class(&slot.id(TRAIL), "trail is-drawn");
+            }
+            Effect::FadeTrail(slot) => gauges::class(&slot.id(TRAIL), "trail"),
             Effect::StartLongPress(slot, point, position) => {
                 let elapsed = self.link.callback(move |()| {
                     Msg::Pointer(slot, PointerInput::LongPress(point, position))

@@ -7,7 +7,6 @@ use crate::features::caption::{
     Caption, CaptionText, Instruction, SecondLine, Violation, has_long_answer, is_long,
 };
 use crate::pane::Pane;
-use crate::pane::script::open_task;
 use crate::workspace::Headline;
 
 impl App {
@@ -60,7 +59,7 @@ impl App {
         let instruction = match workspace.quiz().choices() {
             _ if has_second_line => None,
             Some(_) => Some(Instruction::PickChoice),
-            None => open_task(frame).map(|_| Instruction::ActOnNode),
+            None => workspace.stops().open_task().map(|_| Instruction::ActOnNode),
         };
         let has_two_outcomes = is_outcome && matches!(content, CaptionText::Pair(_));
         let is_tall = has_two_outcomes || has_long_text(workspace.pane());

@@ -19,6 +19,10 @@ impl App {
             self.route(intent, fx);
             return;
         }
+        self.browser.screen.forget_refusal();
+        if matches!(intent, Intent::Do(Action::Playback(_)) | Intent::Pick(_)) {
+            self.browser.screen.refill();
+        }
         let closed_menu = !intent.keeps_menu_open() && document::close_popover();
         let closed_notice = self.notice.take_if(|notice| notice.is_transient()).is_some();
         // Any input ends a blank screen, and has no other effect.

@@ -41,7 +41,10 @@ impl App {
                 }
             }
             PageAction::Blank => presenter.blank(session, fx),
-            PageAction::Speaker => presenter.open_speaker_window(browser.remote(), fx),
+            PageAction::Speaker => {
+                browser.screen.expect_window();
+                presenter.open_speaker_window(browser.remote(), fx);
+            }
             PageAction::Print => presenter.print(workspace, fx),
         }
     }

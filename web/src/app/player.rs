@@ -11,6 +11,7 @@ use crate::features::header::{Header, SimpleHeader, bug_badge};
 use crate::features::navigation::{Bar, Guide};
 use crate::features::timeline::{Footer, Playback};
 use crate::pane::diagram::view::switch;
+use crate::pane::pointer::Drag;
 use crate::pane::tree::candidate_button;
 use crate::ui::author_text::dir;
 use crate::ui::intent::{
@@ -152,7 +153,7 @@ impl App {
         }
         // A speaker tells the audience what can be done, and a diagram has no node to crash.
         let has_hint =
-            !workspace.view.is_lecture && workspace.arrangement() != Arrangement::Sequence;
+            !workspace.is_presented() && workspace.arrangement() != Arrangement::Sequence;
         html! {
             <>
                 { self.tree_button() }
@@ -178,6 +179,7 @@ impl App {
                     { workspace.title().to_owned() }
                 </h1>
                 { bug_badge(&workspace.pane().data.panel_frame) }
+                if workspace.is_presented() && !workspace.is_card() { { self.drag_switch() } }
                 if workspace.environment.is_embedded() {
                     <a
                         id="open-page"
@@ -218,6 +220,19 @@ impl App {
                     </div>
                 }
             </>
+        }
+    }
+
+    fn drag_switch(&self) -> Html {
+        let (label, title) = match self.workspace.drag() {
+            Drag::Points => ("Drag points", "Shift+drag cuts the network. Click to swap the two"),
+            Drag::Cuts => ("Drag cuts", "Shift+drag only points. Click to swap the two"),
+        };
+        let onclick = self.callbacks.intent.reform(|_| Intent::View(ViewIntent::SwapDrag));
+        html! {
+            <button type="button" id="swap-drag" class="button small" {title} {onclick}>
+                { label }
+            </button>
         }
     }
 

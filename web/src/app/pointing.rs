@@ -40,9 +40,10 @@ impl App {
         event: &PointerInput,
         fx: &mut Effects,
     ) -> bool {
+        let drag = self.workspace.drag();
         let session = &mut self.workspace.session;
         let has_switched = event.starts_gesture() && session.activate(slot, fx);
-        let Some(gesture) = self.pointer.update(event, &session.runs.active, fx) else {
+        let Some(gesture) = self.pointer.update(event, drag, &session.runs.active, fx) else {
             return has_switched;
         };
         // Unlike the inputs that it is made of, a gesture may have to wait for a download.

@@ -13,7 +13,6 @@ use catalog::decks::{self, Moment, Runs, seek_time};
 use catalog::links::DECK_IN_STORAGE;
 use run_format::deck::{Card, Content, Deck, ShownCode, Slide};
 use run_format::{Arrangement, SavedRun};
-use view_model::Frame;
 
 pub(crate) use self::card::slide_counter;
 use self::slider::SliderState;
@@ -141,16 +140,17 @@ impl OpenDeck {
         format!("{} of {}", self.index + 1, self.deck.slides.len())
     }
 
-    /// How many stops of the current slide a frame has reached, and how many there are. `None` once
-    /// the presenter has suspended the script, because the consequences have their own numbers.
-    pub(crate) fn progress(&self, session: &Session, frame: &Frame) -> Option<(usize, usize)> {
+    /// How many stops of the current slide are reached, and how many there are. `None` once the
+    /// presenter has suspended the script, because the consequences have their own numbers.
+    pub(crate) fn progress(&self, session: &Session) -> Option<(usize, usize)> {
+        let frame = session.runs.stops().frame();
         let is_suspended = frame.what_if.is_some_and(|what_if| what_if.is_suspended);
         (session.first_change.is_none() || !is_suspended).then(|| self.stops.read(frame))
     }
 
-    /// Whether the last stop that a frame has reached is the first of the slide.
-    pub(crate) fn is_at_first_stop(&self, frame: &Frame) -> bool {
-        self.first_stop == Some(self.stops.read(frame).0)
+    /// Whether the last stop that was reached is the first of the slide.
+    pub(crate) fn is_at_first_stop(&self, session: &Session) -> bool {
+        self.first_stop == Some(self.stops.read(session.runs.stops().frame()).0)
     }
 
     pub(crate) fn has_next_slide(&self) -> bool {
@@ -166,11 +166,11 @@ impl OpenDeck {
     /// The parameter that names the last stop on the script. Every release knows `pause`, but it
     /// counts from the start of the run, and only the script's own stops.
     pub(crate) fn place(&self, session: &Session) -> String {
-        let pane = session.runs.leading();
+        let stops = session.runs.stops();
         let (in_run, pause_point) = match session.first_change {
             _ if self.card().is_some() => (0, 0),
             Some(departure) => (departure.stop, departure.pause_point),
-            None => (pane.data.frame.stops.reached, pane.pause_points_passed()),
+            None => (stops.progress().reached, stops.pause_points_passed()),
         };
         let stop = self.stops.number(in_run);
         // A pause point that a fault has left out still counts for `pause`.
@@ -313,11 +313,11 @@ impl OpenDeck {
 
     /// Whether the run is paused at the start of the slide.
     pub(crate) fn is_at_slide_start(&self, session: &Session) -> bool {
-        let frame = &session.runs.leading().data.frame;
+        let frame = session.runs.stops().frame();
         !session.player.is_playing()
             && (frame.what_if.is_none() || session.first_change.is_none())
             && frame.position.at_us <= self.slide().start_us
-            && self.progress(session, frame).is_some_and(|(reached, _)| reached == 0)
+            && self.progress(session).is_some_and(|(reached, _)| reached == 0)
     }
 }
 

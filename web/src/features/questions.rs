@@ -44,7 +44,7 @@ impl Answers {
     pub(crate) fn quiz<'a>(self, session: &'a Session, deck: Option<&OpenDeck>) -> Quiz<'a> {
         let is_paused = !session.player.is_busy() && deck.and_then(OpenDeck::card).is_none();
         Quiz {
-            runs: &session.runs,
+            stops: session.runs.stops(),
             is_paused,
             is_checking: is_checking_task(session),
             answers: self,
@@ -76,7 +76,6 @@ impl Answers {
         if quiz.is_answer_next() {
             self.show(session, fx);
         } else {
-            session.activate_leading(fx);
             session.play_towards_stop();
         }
         fx.push(Effect::FocusAfterRender("do-continue"));
@@ -149,7 +148,7 @@ fn retry_task(
     view: &mut ViewState,
     fx: &mut Effects,
 ) {
-    let pause_point = session.runs.active.pause_points_passed();
+    let pause_point = session.runs.stops().pause_points_passed();
     if let Some(deck) = deck {
         return deck.show(Cursor { slide: deck.index, pause_point }, session, view, fx);
     }

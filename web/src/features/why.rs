@@ -310,6 +310,6 @@ mod tests {
         assert!(page.view.explanation.content.is_none());
         page.session.activate_other(fx);
         page.session.return_to_script(fx);
-        assert!(page.session.runs.comparison.is_none() && page.pane().has_pause_points());
+        assert!(page.session.runs.comparison.is_none() && page.stops().exist());
     }
 }

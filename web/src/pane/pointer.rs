@@ -1,5 +1,5 @@
 //! Recognizes gestures on the stage: a click, a long press, a cut across the stage, a lasso around
-//! nodes, and a node dragged to another side of a partition.
+//! nodes, a node dragged to another side of a partition, and a speaker's pointing.
 
 mod stroke;
 
@@ -13,13 +13,15 @@ use stroke::{Stroke, contains};
 use view_model::Selection;
 
 use super::Pane;
-use super::stage::PointerInput;
+use super::stage::{PointerInput, Press};
 use crate::ui::effect::{Effect, Effects};
 
 /// A pointer that moves less than this many pixels counts as stationary.
 const DRAG_THRESHOLD: f64 = 8.0;
 /// The radius of the ring that stands for a dragged node.
 const OUTLINE_RADIUS: f64 = 24.0;
+/// The length of a trail: a few seconds of movement.
+const TRAIL_POINTS_MAX: usize = 200;
 
 /// A completed gesture.
 #[derive(Debug, PartialEq)]
@@ -35,11 +37,31 @@ pub(crate) enum Gesture {
     Move(ActorId, usize),
 }
 
+/// What dragging does.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) enum Drag {
+    /// It changes the network.
+    #[default]
+    Cuts,
+    /// It draws a trail that fades, and changes nothing.
+    Points,
+}
+
+impl Drag {
+    pub(crate) const fn other(self) -> Self {
+        match self {
+            Self::Cuts => Self::Points,
+            Self::Points => Self::Cuts,
+        }
+    }
+}
+
 /// The gesture in progress.
 #[derive(Default)]
 pub(crate) struct Pointer {
     /// The positions since the press. There is more than one once the pointer is dragged.
     path: Vec<Point>,
+    drag: Drag,
     /// The node that was pressed, if any.
     actor: Option<ActorId>,
     /// The message that was pressed, which has flown on by the time of the click.
@@ -49,9 +71,11 @@ pub(crate) struct Pointer {
 }
 
 impl Pointer {
+    /// `drag` is what dragging does without Shift, which gives it the other meaning.
     pub(crate) fn update(
         &mut self,
         event: &PointerInput,
+        drag: Drag,
         pane: &Pane,
         fx: &mut Effects,
     ) -> Option<Gesture> {
@@ -71,17 +95,18 @@ impl Pointer {
             }
             PointerInput::Click(_) => {}
             PointerInput::Menu((x, y), position) => return menu(Point::new(x, y), position),
-            PointerInput::Down((x, y), position, is_touch) => {
+            PointerInput::Down((x, y), position, press) => {
                 let point = Point::new(x, y);
                 let actor = pane.data.layout.placements.iter().find(|node| node.contains(point));
                 *self = Self {
                     path: vec![point],
+                    drag: if press == Press::MouseWithShift { drag.other() } else { drag },
                     actor: actor.map(|it| it.id),
                     message: pane.message_at(point),
                     ignores_click: false,
                 };
                 let long_press = Effect::StartLongPress(pane.slot, point, position);
-                fx.push(if is_touch { long_press } else { Effect::CancelLongPress });
+                fx.push(if press == Press::Touch { long_press } else { Effect::CancelLongPress });
             }
             PointerInput::LongPress(point, position) => {
                 *self = Self { ignores_click: true, ..Self::default() };
@@ -89,13 +114,17 @@ impl Pointer {
             }
             PointerInput::Move((x, y)) => self.drag(Point::new(x, y), pane, fx),
             PointerInput::Up | PointerInput::Cancel => {
-                let Self { path, actor, message, .. } = std::mem::take(self);
+                let Self { path, drag, actor, message, .. } = std::mem::take(self);
                 self.message = message;
                 fx.push(Effect::CancelLongPress);
                 fx.push(Effect::DrawLasso(pane.slot, String::new()));
                 fx.push(Effect::PreviewCut(pane.slot, String::new()));
                 self.ignores_click = matches!(event, PointerInput::Up) && 1 < path.len();
-                return self.ignores_click.then(|| dragged(&path, actor, pane)).flatten();
+                match drag {
+                    Drag::Points => fx.push(Effect::FadeTrail(pane.slot)),
+                    Drag::Cuts if self.ignores_click => return dragged(&path, actor, pane),
+                    Drag::Cuts => {}
+                }
             }
         }
         None
@@ -108,6 +137,10 @@ impl Pointer {
         }
         self.path.push(point);
         fx.push(Effect::CancelLongPress);
+        if self.drag == Drag::Points {
+            let tail = &self.path[self.path.len().saturating_sub(TRAIL_POINTS_MAX)..];
+            return fx.push(Effect::DrawTrail(pane.slot, shapes::points(tail)));
+        }
         let points = match self.actor {
             None => {
                 fx.push(Effect::PreviewCut(pane.slot, preview(&self.path, pane)));
@@ -182,8 +215,18 @@ mod tests {
     use crate::test_support::workspace;
 
     fn drag(pointer: &mut Pointer, pane: &Pane, path: &[(f64, f64)]) -> Option<Gesture> {
-        let mut send = |event| pointer.update(&event, pane, &mut Effects::default());
-        send(PointerInput::Down(path[0], (0.0, 0.0), false));
+        drag_as(Drag::Cuts, Press::Mouse, pointer, pane, path)
+    }
+
+    fn drag_as(
+        drag: Drag,
+        press: Press,
+        pointer: &mut Pointer,
+        pane: &Pane,
+        path: &[(f64, f64)],
+    ) -> Option<Gesture> {
+        let mut send = |event| pointer.update(&event, drag, pane, &mut Effects::default());
+        send(PointerInput::Down(path[0], (0.0, 0.0), press));
         for at in &path[1..] {
             send(PointerInput::Move(*at));
         }
@@ -200,10 +243,25 @@ mod tests {
             drag(&mut pointer, pane, &path),
             Some(Gesture::Partition(vec!["s1".to_owned()]))
         );
-        let mut click =
-            || pointer.update(&PointerInput::Click((-9.0, -9.0)), pane, &mut Effects::default());
+        let beside = PointerInput::Click((-9.0, -9.0));
+        let mut click = || pointer.update(&beside, Drag::Cuts, pane, &mut Effects::default());
         assert_eq!(click(), None, "the release also sends a click");
         assert_eq!(click(), Some(Gesture::Select(None)));
+    }
+
+    #[test]
+    fn shift_swaps_pointing_and_cutting() {
+        let (workspace, mut pointer) = (workspace(""), Pointer::default());
+        let path = [(300.0, -90.0), (300.0, -10.0)];
+        for (drag, press, cuts) in [
+            (Drag::Points, Press::Mouse, false),
+            (Drag::Points, Press::Touch, false),
+            (Drag::Points, Press::MouseWithShift, true),
+            (Drag::Cuts, Press::MouseWithShift, false),
+        ] {
+            let gesture = drag_as(drag, press, &mut pointer, workspace.pane(), &path);
+            assert_eq!(gesture.is_some(), cuts, "{drag:?}");
+        }
     }
 
     #[test]

@@ -55,6 +55,8 @@ pub(crate) fn bar_id(slot: Slot, id: ActorId, index: usize) -> String {
 pub(crate) const LASSO: &str = "lasso";
 /// The same for the frames around the nodes that this line would cut off.
 pub(crate) const CUT_PREVIEW: &str = "cut-preview";
+/// The same for the line that only points at something.
+pub(crate) const TRAIL: &str = "trail";
 
 /// A pointer event on the stage, with its position on the stage, and in the window where needed.
 pub(crate) enum PointerInput {
@@ -62,15 +64,35 @@ pub(crate) enum PointerInput {
     Click((f64, f64)),
     /// A request for the context menu.
     Menu((f64, f64), (f64, f64)),
-    /// A press. The flag is true for touch input.
-    Down((f64, f64), (f64, f64), bool),
+    /// A press.
+    Down((f64, f64), (f64, f64), Press),
     /// A long press by touch.
     LongPress(Point, (f64, f64)),
     /// A move while pressed.
     Move((f64, f64)),
     Up,
-    /// The browser cancelled the gesture.
+    /// The browser or a second finger has cancelled the gesture.
     Cancel,
+}
+
+/// How the pointer was pressed.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Press {
+    Mouse,
+    MouseWithShift,
+    Touch,
+}
+
+impl Press {
+    fn of(event: &PointerEvent) -> Self {
+        if events::is_touch(event) {
+            Self::Touch
+        } else if event.shift_key() {
+            Self::MouseWithShift
+        } else {
+            Self::Mouse
+        }
+    }
 }
 
 impl PointerInput {
@@ -165,13 +187,15 @@ fn drawing(stage: &StageProps, layout: &Layout) -> Html {
         Some(PointerInput::Menu(position(&event)?, events::window_position(&event)))
     });
     let onpointerdown = on(|event, at| {
-        let is_primary = event.button() == 0 && event.is_primary();
-        is_primary.then(|| {
-            PointerInput::Down(at, events::window_position(event), events::is_touch(event))
-        })
+        // Two fingers zoom the page.
+        if !event.is_primary() {
+            return Some(PointerInput::Cancel);
+        }
+        let position = events::window_position(event);
+        (event.button() == 0).then(|| PointerInput::Down(at, position, Press::of(event)))
     });
     let onpointermove = on(|event, at| {
-        let pressed = event.buttons() & 1 == 1;
+        let pressed = event.is_primary() && event.buttons() & 1 == 1;
         if pressed {
             events::capture_pointer(event);
         }
@@ -202,6 +226,7 @@ fn drawing(stage: &StageProps, layout: &Layout) -> Html {
                 ) }
                 <path id={stage.picture.slot.id(CUT_PREVIEW)} class="cut-preview" />
                 <polyline id={stage.picture.slot.id(LASSO)} class="lasso" />
+                <polyline id={stage.picture.slot.id(TRAIL)} class="trail" />
             </g>
         </svg>
     }

@@ -47,6 +47,11 @@ pub(crate) fn path(id: &str, commands: &str) {
     set(id, "d", commands);
 }
 
+/// Replaces the classes of an element.
+pub(crate) fn class(id: &str, names: &str) {
+    set(id, "class", names);
+}
+
 /// Sets the text content of an element.
 pub(crate) fn text(id: &str, text: &str) {
     if let Some(element) = page().get_element_by_id(id) {

@@ -65,7 +65,7 @@ mod tests {
     /// The scenario at its question, when its queue is complete.
     fn at_question(scenario: &str) -> Workspace {
         let mut workspace = workspace(&format!("#scenario={scenario}"));
-        while crate::pane::script::question(&workspace.pane().data.frame).is_none() {
+        while workspace.stops().question().is_none() {
             workspace.session.seek(Seek::NextPausePoint, &mut Effects::default());
         }
         workspace

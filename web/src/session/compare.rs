@@ -89,18 +89,26 @@ impl Session {
 
     /// Makes the run in this slot active, and returns whether that is a change.
     pub(crate) fn activate(&mut self, slot: Slot, fx: &mut Effects) -> bool {
-        let has_changed = self.runs.activate(slot);
+        let has_changed = self.swap_to(slot);
         if has_changed {
-            self.player.swap_runs();
             self.invalidate_panels(fx);
             fx.invalidate(Derived::Title);
         }
         has_changed
     }
 
-    /// Makes the run with the stops active, because playback pauses only at that run's stops.
-    pub(crate) fn activate_leading(&mut self, fx: &mut Effects) {
-        self.activate(self.runs.leading().slot, fx);
+    /// Like [`Self::activate`], but nothing on screen follows.
+    pub(super) fn swap_to(&mut self, slot: Slot) -> bool {
+        let has_changed = self.runs.activate(slot);
+        if has_changed {
+            self.player.swap_runs();
+        }
+        has_changed
+    }
+
+    /// Makes the run with the stops active, because a seek moves the active run.
+    pub(crate) fn activate_run_with_stops(&mut self, fx: &mut Effects) {
+        self.activate(self.runs.stops().slot(), fx);
     }
 
     pub(crate) fn activate_other(&mut self, fx: &mut Effects) {

@@ -71,11 +71,11 @@ impl Session {
 
     /// Notes where the script is left, if this is the first change. The frame is still that of before.
     pub(crate) fn record_change(&mut self) {
-        let pane = self.runs.leading();
+        let stops = self.runs.stops();
         self.first_change.get_or_insert(Departure {
-            stop: pane.data.frame.stops.reached,
-            pause_point: pane.pause_points_passed(),
-            at_us: pane.position().at_us,
+            stop: stops.progress().reached,
+            pause_point: stops.pause_points_passed(),
+            at_us: stops.run().simulation.position().at_us,
         });
     }
 

@@ -44,15 +44,6 @@ impl OpenRuns {
         self.comparison.as_ref().map(|comparison| &comparison.other)
     }
 
-    /// The run whose stops a talk follows. That is the active one, unless only the other has stops,
-    /// as when a reader looks into the second run of a slide.
-    pub(crate) fn leading(&self) -> &Pane {
-        match self.other() {
-            Some(other) if other.has_pause_points() && !self.active.has_pause_points() => other,
-            Some(_) | None => &self.active,
-        }
-    }
-
     /// The panes, starting with the active one.
     pub(crate) fn iter_mut(&mut self) -> impl Iterator<Item = &mut Pane> {
         let other = self.comparison.as_mut().map(|comparison| &mut comparison.other);

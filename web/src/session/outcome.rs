@@ -19,9 +19,8 @@ impl Session {
 
     /// Lets a run that plays without an author's pause points go on after a fault, up to its outcome.
     pub(super) fn pass_stops_in_free_play(&mut self) {
-        let frame = &self.runs.active.data.frame;
-        let is_free =
-            frame.what_if.is_some() && frame.script.iter().all(|action| !action.pause_point);
+        let stops = self.runs.stops();
+        let is_free = stops.what_if().is_some() && !stops.has_pause_points();
         let may_pause = self.player.pause_preference != Some(false);
         if is_free && may_pause && self.player.mode == Mode::Playing {
             self.player.mode = Mode::ToOutcome;
@@ -31,7 +30,7 @@ impl Session {
     /// Whether the run is playing to an outcome that it has yet to reach.
     pub(super) fn is_outcome_ahead(&self) -> bool {
         self.player.mode == Mode::ToOutcome
-            && self.runs.active.data.frame.what_if.is_some_and(|it| !it.is_finished())
+            && self.runs.stops().what_if().is_some_and(|it| !it.is_finished())
     }
 
     /// Jumps over the stops before the outcome, so that it is the next one.

@@ -124,8 +124,16 @@ impl Session {
     pub(crate) fn continue_seek(&mut self, fx: &mut Effects) {
         let finished = self.player.continue_seek(&mut self.runs.active.run.simulation);
         self.refresh(fx);
-        let Some((PendingSeek { reply, resumes, .. }, stop)) = finished else { return };
-        if stop == StopReason::TimedOut && self.runs.active.task_state() != Some(TaskState::Failed)
+        let Some((seek, stop)) = finished else { return };
+        if seek.target == Seek::NextPausePoint
+            && stop == StopReason::Violation
+            && self.is_violation_scripted()
+        {
+            self.player.pending_seek = Some(seek);
+            return self.continue_seek(fx);
+        }
+        let PendingSeek { reply, resumes, .. } = seek;
+        if stop == StopReason::TimedOut && self.runs.stops().task_state() != Some(TaskState::Failed)
         {
             fx.notify("The event did not occur within 10 minutes of simulated time");
         }
@@ -155,21 +163,27 @@ impl Session {
         if !self.player.is_playing() || self.holds_message() {
             return false;
         }
-        let had_time = self.runs.active.task_state() == Some(TaskState::Open);
+        // The active run sets the clock, but playback has to wait at the stops of the talk.
+        let shown = self.runs.active.slot;
+        let has_swapped =
+            self.player.heeds_pause_points() && self.swap_to(self.runs.stops().slot());
+        let needs_render = self.play_frame(frame, fx);
+        if has_swapped {
+            self.sync_fully(fx);
+            self.swap_to(shown);
+        }
+        needs_render
+    }
+
+    fn play_frame(&mut self, frame: AnimationFrame, fx: &mut Effects) -> bool {
+        let had_time = self.runs.stops().task_state() == Some(TaskState::Open);
         let (active, other) = self.runs.simulations();
         let stop = self.player.advance(active, other, frame);
-        // A playground in which nothing is due waits for the user.
-        let stop = stop.filter(|stop| *stop != StopReason::Idle || !self.is_free());
         if self.runs.is_out_of_sync() {
             self.sync(fx);
         }
-        let is_out_of_time = had_time && self.runs.active.task_state() == Some(TaskState::Failed);
-        if is_out_of_time
-            || matches!(
-                stop,
-                Some(StopReason::Violation | StopReason::Idle | StopReason::PausePoint)
-            )
-        {
+        let is_out_of_time = had_time && self.runs.stops().task_state() == Some(TaskState::Failed);
+        if is_out_of_time || stop.is_some_and(|reason| self.halts_at(reason)) {
             self.player.arrived_ms = frame.started_ms;
             self.refresh_frames();
             if stop == Some(StopReason::PausePoint) && self.is_outcome_ahead() {
@@ -188,6 +202,18 @@ impl Session {
             self.invalidate_panels(fx);
         }
         has_stepped || are_panels_due
+    }
+
+    fn halts_at(&self, reason: StopReason) -> bool {
+        match reason {
+            StopReason::PausePoint => true,
+            StopReason::Violation => {
+                !(self.player.heeds_pause_points() && self.is_violation_scripted())
+            }
+            // A playground in which nothing is due waits for the user.
+            StopReason::Idle => !self.is_free(),
+            StopReason::Reached | StopReason::StepLimit | StopReason::TimedOut => false,
+        }
     }
 
     /// Whether the user has caught a message in a playground. Time waits until they let go of it.

@@ -6,7 +6,6 @@ use view_model::{Frame, Narration};
 use crate::base::{round_to_u64, to_f64};
 use crate::pane::data::Motion;
 use crate::pane::run::{Origin, Run};
-use crate::pane::script::question;
 use crate::ports::api::Reply;
 use crate::ports::frames::AnimationFrame;
 
@@ -140,7 +139,7 @@ impl Player {
     }
 
     /// Whether playback returns at each pause point.
-    fn heeds_pause_points(&self) -> bool {
+    pub(super) fn heeds_pause_points(&self) -> bool {
         self.stops_at_pause_points || self.mode != Mode::Playing
     }
 
@@ -175,9 +174,9 @@ impl Player {
         was_playing
     }
 
-    /// Whether a question has only just appeared.
-    pub(super) fn is_debouncing(&self, frame: &Frame) -> bool {
-        question(frame).is_some() && (self.clock)() - self.arrived_ms < DEBOUNCE_MS
+    /// Whether playback has only just stopped by itself.
+    pub(super) fn has_just_arrived(&self) -> bool {
+        (self.clock)() - self.arrived_ms < DEBOUNCE_MS
     }
 
     /// Chooses one of [`SPEEDS`] from this time on.

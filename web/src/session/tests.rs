@@ -59,7 +59,10 @@ fn second_page_down_jumps_to_pause_point() {
     session.next_stop(&mut fx);
     assert_eq!(session.player.mode, Mode::ToPausePoint);
     session.next_stop(&mut fx);
-    assert_eq!((session.player.mode, session.runs.active.pause_points_passed()), (Mode::Paused, 1));
+    assert_eq!(
+        (session.player.mode, session.runs.stops().pause_points_passed()),
+        (Mode::Paused, 1)
+    );
 }
 
 #[test]
@@ -131,7 +134,7 @@ fn closing_baseline_restores_previous_comparison() {
         (first.suspension, second.map(|it| (it.seed, it.suspension))),
         (None, Some((77, None)))
     );
-    assert_eq!(session.runs.active.pause_points_passed(), 3);
+    assert_eq!(session.runs.stops().pause_points_passed(), 3);
 }
 
 #[test]

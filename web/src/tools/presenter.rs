@@ -64,7 +64,7 @@ impl Presenter {
     /// Lays out the handout of the open deck or run. A run without pause points has none.
     pub(crate) fn prepare_handout(&mut self, workspace: &mut Workspace, fx: &mut Effects) {
         workspace.session.pause(fx);
-        let has_handout = workspace.deck.is_some() || workspace.pane().has_pause_points();
+        let has_handout = workspace.deck.is_some() || workspace.stops().exist();
         if !has_handout || self.handout.is_some() {
             return;
         }

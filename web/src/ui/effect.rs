@@ -34,6 +34,9 @@ pub(crate) enum Effect {
     DrawLasso(Slot, String),
     /// Draws this SVG path around the nodes that the line would cut off.
     PreviewCut(Slot, String),
+    /// Draws a speaker's trail through these SVG points.
+    DrawTrail(Slot, String),
+    FadeTrail(Slot),
     /// Starts the long-press timer for a position on the stage and in the window.
     StartLongPress(Slot, Point, (f64, f64)),
     CancelLongPress,

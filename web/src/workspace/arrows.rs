@@ -15,7 +15,7 @@ impl Workspace {
             return None;
         }
         // Up and down select a node in the picture, and outside a presentation they scroll.
-        let is_presented = self.view.is_lecture || self.environment.host == Some(Host::Slides);
+        let is_presented = self.is_presented();
         match (press.key.as_str(), press.focus) {
             ("ArrowRight", Focus::Page | Focus::Button | Focus::Stage) => Some("PageDown"),
             ("ArrowLeft", Focus::Page | Focus::Button | Focus::Stage) => Some("PageUp"),
@@ -31,7 +31,7 @@ impl Workspace {
     }
 
     fn can_page_by_arrows(&self) -> bool {
-        self.view.is_simple() && (self.deck.is_some() || self.leading_pane().has_pause_points())
+        self.view.is_simple() && (self.deck.is_some() || self.stops().exist())
     }
 }
 

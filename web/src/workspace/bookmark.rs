@@ -47,7 +47,7 @@ impl Workspace {
         let position = self.pane().position();
         let slide = self.deck.as_ref().map(|deck| {
             let value = deck.slider.as_ref().map_or(0, |slider| slider.index);
-            [deck.index, self.pane().pause_points_passed(), value]
+            [deck.index, self.stops().pause_points_passed(), value]
         });
         (position.version, position.at_us, slide, self.link_options().parts())
     }
@@ -65,7 +65,7 @@ impl Workspace {
                 .filter(|main_view| !is_default(main_view))
                 .map(Into::into),
             arrangement: self.view.custom_arrangement(pane),
-            pauses: session.player.stops_at_pause_points && pane.has_pause_points(),
+            pauses: session.player.stops_at_pause_points && self.stops().exist(),
             lecture: self.view.is_lecture,
             playground: session.is_free(),
         }

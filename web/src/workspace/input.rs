@@ -26,7 +26,7 @@ impl Workspace {
 
     pub(crate) fn perform_question_action(&mut self, action: QuestionAction, fx: &mut Effects) {
         self.clear_selection_for_stop(fx);
-        self.session.activate_leading(fx);
+        self.session.activate_run_with_stops(fx);
         self.answers.perform(action, &mut self.session, self.deck.as_mut(), &mut self.view, fx);
     }
 
@@ -162,6 +162,7 @@ impl Workspace {
                 pane.data.filters_by_node ^= true;
                 fx.invalidate(Derived::Panels);
             }
+            ViewIntent::SwapDrag => self.swap_drag(),
             ViewIntent::FocusHeader => fx.push(Effect::FocusAfterRender("do-all-controls")),
             ViewIntent::CloseViolation => session.runs.dismiss_violations(),
         }

@@ -38,7 +38,7 @@ impl Workspace {
         let Some(deck) = self.deck.as_ref().filter(|deck| deck.slider.is_some()) else {
             return false;
         };
-        let progress = deck.progress(&self.session, &self.pane().data.frame);
+        let progress = deck.progress(&self.session);
         let is_told = progress.is_some_and(|(reached, count)| reached == count);
         !self.view.is_simple()
             || !self.is_off_script() && (is_told || deck.moved_slider().is_some())
@@ -52,7 +52,7 @@ impl Workspace {
     /// Whether a reader follows it from stop to stop. An author who tries a run does not.
     fn has_stops(&self) -> bool {
         let is_followed = self.session.player.stops_at_pause_points
-            && self.pane().has_pause_points()
+            && self.stops().exist()
             && self.pane().run.origin != Origin::Page;
         self.deck.is_some() || self.edited_slide.is_some() || is_followed
     }

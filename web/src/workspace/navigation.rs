@@ -15,13 +15,11 @@ type Button = (Action, &'static str);
 
 impl Workspace {
     pub(crate) fn navigation(&self) -> Navigation {
-        let pane = self.leading_pane();
-        let frame = &pane.data.panel_frame;
+        let (run, frame) = (self.stops().run(), self.stops().panel_frame());
         let what_if = self.leading_what_if();
         let progress = self.progress(what_if);
         let (main, side_actions) = self.buttons();
-        let is_first_crash =
-            catalog::home::is_first_crash(&pane.run.saved) && frame.faults.len() == 1;
+        let is_first_crash = catalog::home::is_first_crash(&run.saved) && frame.faults.len() == 1;
         let is_slide = self.deck.is_some() || self.edited_slide.is_some();
         Navigation {
             frame: frame.clone(),
@@ -37,11 +35,7 @@ impl Workspace {
             progress,
             main: (self.deck.is_some() || progress != Progress::NoStops).then_some(main),
             side_actions,
-            repair: pane
-                .run
-                .simulation
-                .outcome()
-                .and_then(|outcome| outcome.cancelled_repair.clone()),
+            repair: run.simulation.outcome().and_then(|outcome| outcome.cancelled_repair.clone()),
             sequel: (is_first_crash && !is_slide).then_some(catalog::home::AFTER_CRASH),
             // The faults of a slide are its author's, and a talk has them already.
             offers_talk: self.is_off_script()
@@ -52,7 +46,7 @@ impl Workspace {
 
     /// What-if mode, while its stops lead the way.
     fn leading_what_if(&self) -> Option<WhatIf> {
-        let frame = &self.leading_pane().data.panel_frame;
+        let frame = self.stops().frame();
         let what_if = frame.what_if.filter(|what_if| what_if.is_suspended)?;
         // Without a story to return to, the run simply goes on after the outcome.
         let is_over = what_if.is_finished() && frame.stops.here.is_none() && !self.has_story();
@@ -60,8 +54,8 @@ impl Workspace {
     }
 
     fn progress(&self, what_if: Option<WhatIf>) -> Progress {
-        let frame = &self.leading_pane().data.panel_frame;
-        let of_slide = self.deck.as_ref().and_then(|deck| deck.progress(&self.session, frame));
+        let frame = self.stops().frame();
+        let of_slide = self.deck.as_ref().and_then(|deck| deck.progress(&self.session));
         let (reached, count) = match (of_slide, what_if) {
             _ if self.is_card() => return Progress::NoStops,
             (Some((reached, count)), _) => (reached, Some(count)),
@@ -82,9 +76,9 @@ impl Workspace {
         let next = self.next();
         let mut main = self.button_of(next);
         let mut beside = Vec::new();
-        let has_task = self.leading_pane().has_open_task() && !self.is_card();
-        let has_failed = has_task && self.leading_pane().task_state() == Some(TaskState::Failed);
-        let has_script = self.deck.is_some() || !self.leading_pane().data.frame.script.is_empty();
+        let has_task = self.stops().open_task().is_some() && !self.is_card();
+        let has_failed = has_task && self.stops().task_state() == Some(TaskState::Failed);
+        let has_script = self.deck.is_some() || !self.stops().frame().script.is_empty();
         if self.is_off_script() && has_script && next != Next::Script && !has_failed {
             beside.push(RunAction::BackToScript.into());
         }
@@ -122,7 +116,7 @@ impl Workspace {
             }
             Next::Answer => labelled(QuestionAction::ShowAnswer).1,
             Next::Check => labelled(QuestionAction::CheckTask).1,
-            Next::Play if self.leading_pane().has_open_task() => return self.play_button("Start"),
+            Next::Play if self.stops().open_task().is_some() => return self.play_button("Start"),
             Next::Play | Next::Pause => return self.play_button("Play"),
             Next::Script => labelled(RunAction::BackToScript).1,
             Next::Slide(_) if self.is_card() => "Continue",
@@ -141,9 +135,7 @@ impl Workspace {
             // Somebody's talk is no part of the course.
             Some(deck) if !deck.is_built_in() => labelled(RunAction::StartAgain),
             // An author goes on to the next moment to speak about.
-            None if self.edited_slide.is_some()
-                || self.leading_pane().run.origin == Origin::Page =>
-            {
+            None if self.edited_slide.is_some() || self.stops().run().origin == Origin::Page => {
                 self.play_button("Play on")
             }
             Some(_) | None => (DialogAction::Lessons.into(), "More lessons"),

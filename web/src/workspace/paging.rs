@@ -54,18 +54,18 @@ pub(crate) enum Previous {
 
 impl Workspace {
     pub(crate) fn next(&self) -> Next {
-        let pane = self.leading_pane();
+        let stops = self.stops();
         // The run behind a card belongs to another slide, and a remote cannot allow code to run.
-        if self.is_card() || self.deck.is_some() && pane.run.simulation.is_held() {
+        if self.is_card() || self.deck.is_some() && stops.run().simulation.is_held() {
             return self.after_run();
         }
         if self.quiz().is_answer_next() {
             return Next::Answer;
         }
-        if pane.has_open_task() {
+        if stops.open_task().is_some() {
             return self.next_in_task();
         }
-        if pane.data.frame.stops.has_next() && !self.session.is_next_stop_unreachable {
+        if stops.progress().has_next() && !self.session.is_next_stop_unreachable {
             return Next::Stop;
         }
         if self.has_script_to_return_to() {
@@ -74,7 +74,7 @@ impl Workspace {
         // A run without stops is played once, also after it has been taken to the workbench.
         let is_unplayed =
             self.deck.as_ref().is_some_and(|deck| deck.is_at_slide_start(&self.session));
-        if !pane.has_pause_points() && (is_unplayed || self.talk().is_some()) {
+        if !stops.exist() && (is_unplayed || self.talk().is_some()) {
             return self.play_or_pause();
         }
         if self.session.is_next_stop_unreachable && !self.is_in_talk() {
@@ -84,17 +84,17 @@ impl Workspace {
     }
 
     fn next_in_task(&self) -> Next {
-        let (pane, player) = (self.leading_pane(), &self.session.player);
+        let (stops, player) = (self.stops(), &self.session.player);
         if self.quiz().is_checking {
             return Next::Check;
         }
-        let is_attempted = pane.run.simulation.script().has_attempt();
+        let is_attempted = stops.script().has_attempt();
         // A remote cannot solve a task, so a talk skips one that nobody has begun.
         let is_skipped = self.is_in_talk() && self.session.first_change.is_none();
-        if is_skipped || pane.task_state() == Some(TaskState::Failed) {
+        if is_skipped || stops.task_state() == Some(TaskState::Failed) {
             return self.after_run();
         }
-        let has_consequence = pane.run.simulation.captions().upcoming_stop().is_some();
+        let has_consequence = stops.run().simulation.captions().upcoming_stop().is_some();
         if has_consequence || self.session.runs.is_planning() {
             return Next::Stop;
         }
@@ -102,7 +102,7 @@ impl Workspace {
         if !is_attempted || player.mode == Mode::Playing {
             return self.play_or_pause();
         }
-        if player.is_playing() || matches!(pane.find_next_pause_point(), NextPausePoint::At(_)) {
+        if player.is_playing() || matches!(stops.find_next(), NextPausePoint::At(_)) {
             Next::Stop
         } else {
             Next::Check
@@ -139,7 +139,7 @@ impl Workspace {
         if self.answers.is_shown() {
             return Previous::HideAnswer;
         }
-        let stops = self.leading_pane().data.frame.stops;
+        let stops = self.stops().progress();
         let Some(deck) = &self.deck else {
             return if 0 < self.session.at_us() || 0 < stops.previous() {
                 Previous::Stop
@@ -156,7 +156,7 @@ impl Workspace {
             if is_at_fault && deck.own_suspension_us.is_some() {
                 return Previous::Script;
             }
-            let is_past_fault = self.leading_pane().data.frame.what_if.is_some()
+            let is_past_fault = self.stops().what_if().is_some()
                 && self.session.first_change.is_some_and(|left| left.at_us < self.session.at_us());
             if is_past_fault || 0 < deck.stops.number(stops.previous()) {
                 return Previous::Stop;
@@ -179,7 +179,7 @@ impl Workspace {
         // Space must not play past an answer, and a card has no run to play or step.
         let skips_answer = action == PlayPause
             && self.quiz().is_answer_next()
-            && !self.leading_pane().has_open_task();
+            && self.stops().open_task().is_none();
         let turns_card = self.is_card() && matches!(action, PlayPause | StepForward);
         if action == NextPausePoint || skips_answer || turns_card {
             self.go_forward(fx);
@@ -192,7 +192,7 @@ impl Workspace {
 
     fn go_forward(&mut self, fx: &mut Effects) {
         self.clear_selection_for_stop(fx);
-        self.session.activate_leading(fx);
+        self.session.activate_run_with_stops(fx);
         match self.next() {
             Next::Answer => self.perform_question_action(QuestionAction::ShowAnswer, fx),
             Next::Stop => self.session.next_stop(fx),
@@ -214,7 +214,7 @@ impl Workspace {
 
     fn go_back(&mut self, fx: &mut Effects) {
         self.clear_selection_for_stop(fx);
-        self.session.activate_leading(fx);
+        self.session.activate_run_with_stops(fx);
         match self.previous() {
             Previous::HideAnswer => return self.answers.hide(fx),
             Previous::Script => return self.return_to_script(fx),

@@ -3,9 +3,11 @@
 #[cfg(test)]
 mod tests;
 
+use catalog::decks::Runs;
 use catalog::playground;
 use playback::OpensAt;
 use run_format::SavedRun;
+use run_format::deck::Deck;
 use system_api::Playground;
 
 use super::Workspace;
@@ -16,6 +18,25 @@ use crate::ui::intent::{MainView, PlaygroundIntent};
 /// The key of the setting for servers that are no members.
 const SPARE: &str = "spare";
 
+/// What the playground of each system opens with, if not with its defaults.
+#[derive(Default)]
+pub(super) struct PlaygroundRuns {
+    /// Runs of the user's talk, whose names and sizes a new run takes over. The latest is last.
+    of_talk: Vec<SavedRun>,
+}
+
+impl PlaygroundRuns {
+    fn take(&mut self, name: &str) -> Result<SavedRun, String> {
+        let system = playground::listing(name)?.name;
+        let earlier = self.of_talk.iter().rfind(|run| run.system == system);
+        // A scenario can have a size that does not go with the settings of the playground.
+        match earlier.map(playground::start_like) {
+            Some(Ok(run)) => Ok(run),
+            Some(Err(_)) | None => playground::start(system),
+        }
+    }
+}
+
 impl Workspace {
     /// The playground, if its controls are on screen.
     pub(crate) fn playground(&self) -> Option<&'static Playground> {
@@ -24,13 +45,20 @@ impl Workspace {
     }
 
     pub(crate) fn open_playground(&mut self, name: &str, fx: &mut Effects) -> Result<(), String> {
-        self.open(playground::start(name)?, Origin::Playground, fx)?;
+        let saved = self.playground_runs.take(name)?;
+        self.open(saved, Origin::Playground, fx)?;
         self.session.runs.suggest_main_view(Some(MainView::Tree));
         fx.push(Effect::CloseDialog);
         if !self.environment.is_embedded() {
             self.session.play_on_arrival();
         }
         Ok(())
+    }
+
+    /// Lets each playground begin like the last run of its system in this talk.
+    pub(crate) fn prepare_playgrounds_for(&mut self, talk: &Deck) {
+        let runs = talk.slides.iter().filter_map(|slide| Runs::of(slide).ok().flatten());
+        self.playground_runs = PlaygroundRuns { of_talk: runs.map(|runs| runs.first).collect() };
     }
 
     pub(crate) fn handle_playground(&mut self, intent: PlaygroundIntent, fx: &mut Effects) {

@@ -161,8 +161,8 @@ impl Workspace {
             changes.encode()
         } else if self.is_at_first_caption(first) {
             String::new()
-        } else if pane.data.frame.pause_point.is_some() {
-            format!("&stop={}", pane.pause_points_passed())
+        } else if self.stops().pause_point().is_some() {
+            format!("&stop={}", self.stops().pause_points_passed())
         } else {
             changes.encode()
         };

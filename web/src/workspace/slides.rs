@@ -145,7 +145,7 @@ impl Workspace {
         }
         let same_slide = ids.iter().position(|id| *id == old_ids[open.index]);
         let slide = same_slide.unwrap_or_else(|| open.index.min(ids.len() - 1));
-        let progress = open.progress(&self.session, &self.session.runs.active.data.frame);
+        let progress = open.progress(&self.session);
         let replaced = self.replaced.take();
         self.open_deck(talk, Some(Cursor::start_of(slide)), fx);
         if let (Some(open), Some((stop @ 1.., _))) = (&self.deck, progress) {

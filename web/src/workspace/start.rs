@@ -137,6 +137,8 @@ impl Workspace {
             answers_on_script: Answers::default(),
             restarts: Vec::new(),
             autopilot: Autopilot::default(),
+            playground_runs: super::playground::PlaygroundRuns::default(),
+            drag_choices: super::drag::DragChoices::default(),
             view,
             is_home: launch.is_plain() && !environment.is_embedded(),
             strips: Strips::default(),

@@ -271,11 +271,16 @@ pub fn is_built_in_description(text: &str) -> bool {
     files.any(|file| file.contains(&line))
 }
 
-/// The slide whose picture stands for a deck: its second run, because the first is often a trivial
-/// case.
+/// The slide whose picture stands for a deck. A lesson begins with a trivial case, so that is its
+/// second run. In a talk the first run is the one that the title is about.
 pub fn cover(deck: &Deck) -> Option<&Slide> {
     let runs = deck.slides.iter().filter(|slide| !matches!(slide.content, Content::Card(_)));
-    runs.take(2).last()
+    let title_line = format!("title = \"{}\"", deck.title);
+    let has_title = |lesson: &BuiltIn| {
+        lesson.toml().lines().find(|line| line.starts_with("title = ")) == Some(&title_line)
+    };
+    let is_lesson = COURSE.iter().any(|lesson| lesson.has_loaded() && has_title(lesson));
+    runs.take(if is_lesson { 2 } else { 1 }).last()
 }
 
 /// The [`cover`], if the deck opens with a card that has no figure, table or picture of its own.

@@ -4,6 +4,7 @@ mod chaos;
 
 use playback::OpensAt;
 use run_format::{Action, SavedRun, Trigger};
+use system_api::Playground;
 
 pub use self::chaos::Chaos;
 use crate::{LISTINGS, Listing, decks, normalize_name, settings};
@@ -31,21 +32,43 @@ pub fn listing(name: &str) -> Result<&'static Listing, String> {
 
 /// The run with which a playground opens. The error is a message for the user.
 pub fn start(name: &str) -> Result<SavedRun, String> {
+    restart(with_defaults(name)?)
+}
+
+/// The same with the names, the sizes and the deployment of an earlier run of its system.
+pub fn start_like(earlier: &SavedRun) -> Result<SavedRun, String> {
+    let mut run = with_defaults(&earlier.system)?;
+    let playground = playground_of(&run)?;
+    let sizes = playground.sizes.iter().map(|(key, _)| *key);
+    let forms = crate::open(earlier)?.setup().settings();
+    for key in playground.deployment.into_iter().chain(sizes) {
+        if let Some(form) = forms.iter().find(|form| form.key == key) {
+            crate::change_setting(&mut run, key, &form.value)?;
+        }
+    }
+    run.names.clone_from(&earlier.names);
+    crate::drop_unused_names(&mut run);
+    restart(run)
+}
+
+fn with_defaults(name: &str) -> Result<SavedRun, String> {
     let entry = crate::require_system(listing(name)?.name)?;
     let title = format!("{} playground", entry.title);
     let mut run = SavedRun { title, seed: (entry.default_run)().seed, ..SavedRun::new(entry.name) };
-    for (key, value) in
-        entry.system.playground().into_iter().flat_map(|playground| playground.settings)
-    {
+    for (key, value) in playground_of(&run)?.settings {
         settings::set(&mut run, key, value);
     }
-    restart(run)
+    Ok(run)
+}
+
+fn playground_of(run: &SavedRun) -> Result<&'static Playground, String> {
+    let system = crate::require_system(&run.system)?.system;
+    system.playground().ok_or_else(|| "This system has no playground".to_owned())
 }
 
 /// A run without interventions, saved at the moment when its cluster has started.
 pub fn restart(mut run: SavedRun) -> Result<SavedRun, String> {
-    let system = crate::require_system(&run.system)?.system;
-    let playground = system.playground().ok_or("This system has no playground")?;
+    let playground = playground_of(&run)?;
     if let Some(join) = playground.join {
         run.script.clear();
         let clients = crate::open(&run)?.faults().clients();

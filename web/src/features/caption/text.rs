@@ -9,7 +9,6 @@ use super::CaptionText;
 use crate::features::deck::OpenDeck;
 use crate::features::questions::view::Verdict;
 use crate::pane::Pane;
-use crate::pane::script::{open_task, question};
 use crate::session::Session;
 use crate::session::open_runs::OpenRuns;
 
@@ -54,8 +53,8 @@ impl CaptionText {
     ) -> Self {
         let text = |text: &str| AttrValue::from(text.to_owned());
         let runs = &session.runs;
-        let Pane { run, data, .. } = runs.leading();
-        let frame = &data.frame;
+        let stops = runs.stops();
+        let (run, frame) = (stops.run(), stops.frame());
         if let Some(card) = deck.and_then(OpenDeck::card) {
             return Self::SlideIntro(text(&card.title), card.points.join(" ").into());
         }
@@ -79,8 +78,8 @@ impl CaptionText {
         if let Some(caption) = Self::of_outcomes(runs).or_else(|| Self::of_what_if(runs)) {
             return caption;
         }
-        let question = question(frame).filter(|_| !session.player.is_playing());
-        if let Some(question) = open_task(frame).or(question) {
+        let question = stops.question().filter(|_| !session.player.is_playing());
+        if let Some(question) = stops.open_task().or(question) {
             return Self::Question(text(question));
         }
         let panes = runs.in_order();
@@ -124,8 +123,8 @@ impl CaptionText {
             (None, Some(_), _) => return None,
         };
         let frame = &pane.data.frame;
-        let task = if frame.what_if?.is_suspended { None } else { open_task(frame) };
-        if task.is_none() && (frame.narration.is_caption || question(frame).is_some()) {
+        let task = if frame.what_if?.is_suspended { None } else { runs.stops().open_task() };
+        if task.is_none() && (frame.narration.is_caption || runs.stops().question().is_some()) {
             return None;
         }
         let mut narration = frame.narration.clone();

@@ -6,11 +6,11 @@ use view_model::{Task, TaskState};
 
 use super::view::{Choices, Verdict, VerdictKind};
 use super::{Answers, Playhead};
-use crate::session::open_runs::OpenRuns;
+use crate::session::stops::Stops;
 
-/// The questions of the leading run at its playhead, with the reader's answers.
+/// The questions at the playhead, with the reader's answers.
 pub(crate) struct Quiz<'a> {
-    pub(super) runs: &'a OpenRuns,
+    pub(super) stops: Stops<'a>,
     /// Whether the run is on screen and paused. The run behind a title card is not.
     pub(super) is_paused: bool,
     /// Whether the run is on its way to the verdict on a task.
@@ -20,26 +20,20 @@ pub(crate) struct Quiz<'a> {
 
 impl Quiz<'_> {
     fn script(&self) -> &[ScriptAction] {
-        self.runs.leading().run.simulation.script().actions()
+        self.stops.script().actions()
     }
 
     pub(super) fn playhead(&self) -> Playhead {
-        let frame = &self.runs.leading().data.frame;
+        let frame = self.stops.frame();
         (frame.position.step, frame.position.at_us, frame.pause_point)
     }
 
     pub(super) fn paused_action(&self) -> Option<usize> {
-        self.runs.leading().data.frame.pause_point.filter(|_| self.is_paused)
+        self.stops.pause_point().filter(|_| self.is_paused)
     }
 
     pub(super) fn paused_task(&self, state: TaskState) -> Option<Task> {
-        self.runs
-            .leading()
-            .run
-            .simulation
-            .script()
-            .task()
-            .filter(|task| task.state == state && self.is_paused)
+        self.stops.script().task().filter(|task| task.state == state && self.is_paused)
     }
 
     /// The index of the question whose answer belongs to the playhead, or of a failed task that has
@@ -87,7 +81,7 @@ impl Quiz<'_> {
 
     /// The answer on screen, or else the end of a task.
     pub(crate) fn verdict(&self) -> Option<Verdict> {
-        let (script, simulation) = (self.script(), &self.runs.leading().run.simulation);
+        let script = self.script();
         let verdict = |kind, index: usize, reason: &str| Verdict {
             kind,
             question: script[index].question.clone().into(),
@@ -107,7 +101,7 @@ impl Quiz<'_> {
         }
         let task = self.paused_task(TaskState::Failed)?;
         let hint = Some(script[task.action].solution.hint.clone()).filter(|it| !it.is_empty());
-        let reason = simulation.script().failure_reason(&task);
+        let reason = self.stops.script().failure_reason(&task);
         Some(Verdict {
             hint: hint.map(Into::into),
             ..verdict(VerdictKind::NotSolved, task.action, &reason)

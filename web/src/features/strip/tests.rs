@@ -104,7 +104,7 @@ fn question_hides_what_follows_it() {
     let count = |page: &mut Workspace| layout(page).unwrap().rows[0].bars.len();
     assert_eq!(count(&mut page), 3);
     let mut at_questions = Vec::new();
-    for _ in 0..page.pane().pause_points_passed() {
+    for _ in 0..page.stops().pause_points_passed() {
         page.session.seek(Seek::PreviousPausePoint, &mut Effects::default());
         if page.quiz().is_asking() {
             at_questions.push(count(&mut page));

@@ -82,7 +82,7 @@ impl Dialogs {
         });
         if let Some(index) = presented.map(|deck| deck.index) {
             // Several stops can have one time, so the time alone does not find this one again.
-            let stops = workspace.pane().data.frame.stops;
+            let stops = workspace.stops().progress();
             let at_us = workspace.session.at_us();
             self.deck.open_run(index, if stops.here.is_some() { 0 } else { at_us }, workspace, fx);
             workspace.session.finish_seek(fx);

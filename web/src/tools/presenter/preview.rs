@@ -38,7 +38,7 @@ fn next_caption(workspace: &Workspace) -> Option<String> {
     if runs.is_planning() {
         return Some("…".to_owned());
     }
-    if let Some(at_us) = runs.leading().next_generated_stop_us() {
+    if let Some(at_us) = runs.stops().next_generated_us() {
         // Either run of a comparison may have it.
         let panes = runs.in_order();
         return panes.iter().map(|pane| &pane.run.simulation).find_map(|run| {
@@ -46,22 +46,22 @@ fn next_caption(workspace: &Workspace) -> Option<String> {
             Some(caption?.named(run.names()).headline.into())
         });
     }
-    let script = runs.leading().run.simulation.script();
+    let script = runs.stops().script();
     let action = &script.actions()[script.next_pause_point()?];
-    let caption = action.shown_caption(runs.leading().run.simulation.names());
+    let caption = action.shown_caption(runs.stops().run().simulation.names());
     [action.question.clone(), caption].into_iter().find(|text| !text.is_empty())
 }
 
 /// The pictures after the next press. An answer has those of the playhead, and a card its own.
 pub(super) fn pictures(next: Next, workspace: &Workspace) -> Option<Vec<Picture>> {
-    let pane = workspace.leading_pane();
-    let reached = pane.data.frame.stops.reached;
+    let stops = workspace.stops();
+    let reached = stops.progress().reached;
     let (slide, place) = match next {
         Next::Check | Next::Play | Next::Pause | Next::Script | Next::Lesson | Next::End => {
             return None;
         }
         Next::Answer => (open_slide(workspace), Place::Stop(reached)),
-        Next::Stop => match pane.next_generated_stop_us() {
+        Next::Stop => match stops.next_generated_us() {
             Some(at_us) => (Slide { start_us: at_us, ..open_slide(workspace) }, Place::Start),
             None => (open_slide(workspace), Place::Stop(reached + 1)),
         },

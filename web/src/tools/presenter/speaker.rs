@@ -8,7 +8,6 @@ use yew::Callback;
 
 use super::preview;
 use crate::base::{ByAddress, round_to_u64, to_f64};
-use crate::pane::script::open_task;
 use crate::ports::files::image_url;
 use crate::ports::frames::now_ms;
 use crate::ports::keyboard::KeyPress;
@@ -117,8 +116,8 @@ impl SpeakerWindow {
     }
 
     fn preview(&mut self, next: Next, workspace: &mut Workspace) {
-        let pane = workspace.leading_pane();
-        let (run, frame) = (pane.run.saved.clone(), &pane.data.frame);
+        let stops = workspace.stops();
+        let (run, frame) = (stops.run().saved.clone(), stops.frame());
         let changed_step = frame.can_undo.then_some(frame.position.step);
         let previewed = Some(Previewed { run, next, reached: frame.stops.reached, changed_step });
         if self.previewed != previewed {
@@ -139,8 +138,8 @@ impl Drop for SpeakerWindow {
 
 /// The answer to the last question until the audience has seen it, or that of the open task.
 fn answer(workspace: &Workspace) -> Option<String> {
-    let pane = workspace.pane();
-    let (script, frame) = (pane.run.simulation.script().actions(), &pane.data.frame);
+    let stops = workspace.stops();
+    let (script, frame) = (stops.script().actions(), stops.frame());
     let reached = frame
         .script
         .iter()
@@ -160,6 +159,6 @@ fn answer(workspace: &Workspace) -> Option<String> {
         (!solution.answer.is_empty()).then(|| solution.answer.clone()),
         (!solution.hint.is_empty()).then(|| format!("Hint: {}", solution.hint)),
     ];
-    (is_open || open_task(frame).is_some())
+    (is_open || stops.open_task().is_some())
         .then(|| lines.into_iter().flatten().collect::<Vec<_>>().join("\n"))
 }

@@ -48,6 +48,8 @@ pub(crate) enum ViewIntent {
     Arrange(Arrangement),
     /// Limits the event log to the selected node, or removes that limit.
     ToggleNodeFilter,
+    /// Swaps what dragging does with and without Shift.
+    SwapDrag,
     /// Closes the report of a violation.
     CloseViolation,
     /// Brings the header into view, in a window that is too low to show it all the time.

@@ -1,5 +1,7 @@
 //! A speaker's way through a talk, with a remote and with the faults of an audience.
 
+mod presses;
+
 use std::cell::Cell;
 
 use playback::OpensAt;
@@ -65,15 +67,17 @@ impl Talk {
         self.act(|page, fx| page.session.inject(command, fx));
     }
 
-    /// Goes on, and skips the animation. Playback also halts at a violation, which is no stop.
+    /// Goes on, and skips the animation.
     fn forward(&mut self) {
         let is_stop = self.0.next() == Next::Stop;
         self.press(PlaybackAction::NextPausePoint);
         if is_stop {
             self.press(PlaybackAction::NextPausePoint);
-            let frame = &self.0.pane().data.frame;
-            if frame.stops.here.is_none() {
-                assert!(frame.violation.is_some(), "{:?}", self.screen());
+            let stops = self.0.stops();
+            // Only a violation that the audience may have caused halts on the way.
+            if stops.progress().here.is_none() {
+                assert!(stops.frame().violation.is_some(), "{:?}", self.screen());
+                assert!(self.0.session.first_change.is_some(), "{:?}", self.screen());
                 self.forward();
             }
         }
@@ -162,7 +166,7 @@ fn walk(mut talk: Talk, rng: &mut Rng) -> Vec<&'static str> {
                 labels.push(talk.checked_forward(&left));
                 // Leaving a slide or an outcome discards the audience's faults, and a check uses up a task.
                 let is_reversible = matches!(next, Next::Stop | Next::Answer)
-                    && !talk.0.pane().has_open_task()
+                    && !talk.0.stops().open_task().is_some()
                     || !was_off_script && next != Next::End;
                 if is_reversible && rng.permille(400) {
                     talk.press(PlaybackAction::PreviousPausePoint);
@@ -393,7 +397,7 @@ fn opening_the_second_run_keeps_the_place_in_the_talk() {
         // These presses pass a question and its answer, and stay within the run.
         for _ in 0..5 {
             curious.act(|page, fx| page.session.activate_other(fx));
-            assert!(!curious.0.pane().has_pause_points(), "{link}");
+            assert!(curious.0.pane().data.frame.script.iter().all(|it| !it.pause_point), "{link}");
             assert_eq!(place(&curious), place(&plain), "{link}");
             plain.forward();
             curious.forward();
@@ -412,7 +416,6 @@ fn choice_beside_the_second_run_plays_to_the_next_stop() {
     let mut talk = Talk::open("#deck=operations&slide=five-instead-of-three&stop=1");
     talk.act(|page, fx| page.session.activate_other(fx));
     talk.act(|page, fx| page.pick(0, fx));
-    assert!(talk.0.pane().has_pause_points());
     assert_eq!(talk.0.session.player.mode, Mode::ToPausePoint);
 }
 

@@ -45,11 +45,16 @@ pub(super) type Row = Vec<(Role, Vec<Paragraph>)>;
 
 /// The runs at their playhead, between a title and a row.
 pub(super) fn stop(title: Paragraph, row: Row, player: &mut SlidePlayer) -> Page {
+    // A question must not rearrange the picture of its slide. So the pictures are laid out for the
+    // room that every page of the slide has, and choices or an answer only shrink them.
+    let mut common = CONTENT_AREA;
+    let code = row.iter().filter(|(role, _)| *role == Role::Code).cloned().collect();
+    place_row(code, Direction::LeftToRight, &mut common);
     let mut free = CONTENT_AREA;
     let row = place_row(row, direction(&title.text), &mut free);
     let mut page = Page::default();
     page.texts.push(TextBox::fit(Role::Title, TITLE_AREA, 26, vec![title]));
-    add_pictures(&mut page, player, free);
+    add_pictures(&mut page, player, common, free);
     page.texts.extend(row);
     page
 }
@@ -95,15 +100,17 @@ fn place_row(row: Row, direction: Direction, free: &mut Rect) -> Vec<TextBox> {
     texts
 }
 
-fn add_pictures(page: &mut Page, player: &mut SlidePlayer, mut free: Rect) {
+/// Lays out the pictures for the area `common`, and fits them into `free`.
+fn add_pictures(page: &mut Page, player: &mut SlidePlayer, mut common: Rect, mut free: Rect) {
     let is_comparison = player.runs.second.is_some();
     if is_comparison {
+        common = below(common, LABEL_HEIGHT);
         free = below(free, LABEL_HEIGHT);
     }
     let is_split = is_comparison || player.arrangement() == Arrangement::Both;
     let zoom_max = if is_split { SPLIT_ZOOM } else { ZOOM };
-    let zoom = zoom_max.min(free.height / STAGE_HEIGHT_MIN);
-    let room = Room { height: Some(free.height / zoom), ..Room::column(free.width / zoom) };
+    let zoom = zoom_max.min(common.height / STAGE_HEIGHT_MIN);
+    let room = Room { height: Some(common.height / zoom), ..Room::column(common.width / zoom) };
     let pictures = player.pictures_within(room);
     let areas = columns(free, pictures.len());
     for ((picture, scene), area) in pictures.iter().zip(player.drawn_scenes()).zip(areas) {

@@ -27,9 +27,6 @@ pub(super) struct RunPages {
     pages: Vec<(usize, Page)>,
     /// The question whose answer is still to come.
     open_question: Option<Action>,
-    /// How many pages come before the answer to the last question. They do not show the title of
-    /// the slide, which may state the outcome.
-    untitled: usize,
 }
 
 impl RunPages {
@@ -41,8 +38,8 @@ impl RunPages {
     ) -> Self {
         player.add_implied_strip(&slide);
         let (counter, next) = player.first_stop(slide.start_us);
-        let (pages, open_question, untitled) = Default::default();
-        Self { slide, number, link, player, counter, next, pages, open_question, untitled }
+        let (pages, open_question) = Default::default();
+        Self { slide, number, link, player, counter, next, pages, open_question }
     }
 
     pub(super) const fn page_count(&self) -> usize {
@@ -78,9 +75,6 @@ impl RunPages {
             row = vec![(Role::Choice, row.into_iter().flat_map(|(_, text)| text).collect())];
         }
         self.add_page(Paragraph::new(&action.question, Style::Marked), row);
-        if !action.is_task() {
-            self.untitled = self.pages.len();
-        }
         // After a suspension, the script's answer may be about another run.
         if let Some((_, page)) =
             self.pages.last_mut().filter(|_| !self.player.runs.has_suspension())
@@ -105,11 +99,7 @@ impl RunPages {
                 "" => self.player.walk.frame().narration.headline.to_string(),
                 caption => caption.to_owned(),
             };
-            self.add_page(Paragraph::new(caption, Style::Strong), Row::new());
-            if self.open_question.is_some() {
-                self.untitled = self.pages.len();
-            }
-            return;
+            return self.add_page(Paragraph::new(caption, Style::Strong), Row::new());
         };
         self.open_question = None;
         if action.caption.is_empty() {
@@ -173,7 +163,7 @@ impl RunPages {
         for (index, (stop, mut page)) in self.pages.into_iter().chain(outcomes).enumerate() {
             let numbers = self.number.into_iter().chain((0 < stop).then_some(stop));
             let place = numbers.map(|number| number.to_string()).collect::<Vec<_>>().join(".");
-            let shown_title = if has_title && self.untitled <= index { title.as_str() } else { "" };
+            let shown_title = if has_title { title.as_str() } else { "" };
             let footer = join(&[&place, shown_title], " · ");
             page.texts.extend((!footer.is_empty()).then(|| layout::footer(footer)));
             // The speaker sets the scene once, and has the slide's notes at every stop.

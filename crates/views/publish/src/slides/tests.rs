@@ -18,7 +18,7 @@ view = "both"
 notes = "Private.\nCollect votes."
 [slide.run]
 system = "raft"
-title = "Spoiler"
+title = "First election"
 action = [
     { at = "10ms", say = "Nobody leads.", pause = true },
     { at = "20ms", ask = "Who wins?", choices = ["One", "Two"], correct = "Two", answer = "Because." },
@@ -62,14 +62,26 @@ fn each_card_and_stop_is_a_page_with_notes() {
 }
 
 #[test]
-fn title_and_answer_wait_for_the_reveal() {
+fn answer_waits_for_the_reveal() {
     let builder = build(QUIZ, SITE);
     let (last, earlier) = builder.pages().split_last().unwrap();
-    for secret in ["Spoiler", "Because.", "Answer: Two"] {
+    for secret in ["Because.", "Answer: Two"] {
         assert!(earlier.iter().all(|page| !shown(page).contains(secret)), "{secret}");
         assert!(shown(last).contains(secret), "{secret}");
     }
     assert!(earlier[2].notes.starts_with("Answer: Two\nBecause."));
+}
+
+#[test]
+fn pages_of_a_run_share_its_title_and_its_layout() {
+    let builder = build(QUIZ, SITE);
+    let pages = &builder.pages()[1..];
+    assert!(pages.iter().all(|page| shown(page).contains("First election")));
+    // The first tag of a picture has the size for which it was laid out.
+    let size = |page: &Page| page.images[0].svg.split('>').next().unwrap().to_owned();
+    let view_box = |page: &Page| size(page).split("aria-").next().unwrap().to_owned();
+    assert!(view_box(&pages[0]).contains("height="));
+    assert!(pages.iter().all(|page| view_box(page) == view_box(&pages[0])));
 }
 
 #[test]
@@ -226,7 +238,8 @@ fn choices_are_lettered_and_larger_than_code() {
 fn caption_that_begins_with_a_name_is_right_to_left() {
     let builder = build("deck = 1\n[[slide]]\ntitle = 's1 أصبح قائدًا'", SITE);
     let file = pptx::write("", builder.pages(), &[]);
-    assert!(String::from_utf8_lossy(&file).contains("algn=\"r\" rtl=\"1\""));
+    let file = String::from_utf8_lossy(&file);
+    assert!(file.contains("algn=\"r\" rtl=\"1\"") && file.contains("lang=\"ar-SA\""));
 }
 
 #[test]

@@ -70,7 +70,7 @@ impl<S: Store> DeckDraft<S> {
         let session = &mut workspace.session;
         session.finish_seek(fx);
         session.finish_planning(fx);
-        if session.runs.active.data.frame.stops.here.is_none() {
+        if session.runs.stops().progress().here.is_none() {
             session.seek(Seek::NextPausePoint, fx);
         }
     }
@@ -254,7 +254,8 @@ impl<S: Store> DeckDraft<S> {
 }
 
 /// Opens the playground, whose run "Add to a talk" makes a slide.
-pub(crate) fn start_new_run(workspace: &mut Workspace, fx: &mut Effects) {
+pub(crate) fn start_new_run(talk: &Deck, workspace: &mut Workspace, fx: &mut Effects) {
+    workspace.prepare_playgrounds_for(talk);
     let result = workspace.open_playground(system_of_new_run(workspace).name, fx);
     if fx.report(result).is_some() {
         fx.notify(

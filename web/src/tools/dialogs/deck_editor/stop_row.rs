@@ -35,8 +35,7 @@ pub(super) struct Tile {
 /// What becomes of a stop in the talk.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Fate {
-    /// It is shown with this number, which is 0 exactly at the start.
-    Shown(usize),
+    Shown,
     BeforeStart,
     Dropped,
     /// It goes with a dropped question or task.
@@ -67,18 +66,20 @@ impl StopRow {
     /// The fate of each stop.
     pub(super) fn fates(&self, edits: &StopEdits, start_us: u64) -> Vec<Fate> {
         let left_out = edits.left_out(&self.script);
-        let mut number = 0;
         let fate = |tile: &Tile| match (tile.index, tile.at_us) {
             (Some(index), _) if edits.is_dropped(index) => Fate::Dropped,
             (Some(index), _) if left_out.contains(&index) => Fate::DroppedWithOther,
             (_, Some(at_us)) if at_us < start_us => Fate::BeforeStart,
-            (_, Some(at_us)) if at_us == start_us => Fate::Shown(0),
-            _ => {
-                number += 1;
-                Fate::Shown(number)
-            }
+            _ => Fate::Shown,
         };
         self.tiles.iter().map(fate).collect()
+    }
+
+    /// The number of a tile, which is 0 up to the start. Dropped stops count, so that no number
+    /// changes while the author works through the row.
+    pub(super) fn number(&self, tile: usize, start_us: u64) -> usize {
+        let is_after_start = |tile: &&Tile| tile.at_us.is_none_or(|at_us| start_us < at_us);
+        self.tiles[..=tile].iter().filter(is_after_start).count()
     }
 
     /// The time at which a slide has to start for this stop to be its first: shortly before it, or
@@ -97,7 +98,7 @@ impl StopRow {
 
 impl Fate {
     pub(super) const fn is_kept(self) -> bool {
-        matches!(self, Self::Shown(_) | Self::BeforeStart)
+        matches!(self, Self::Shown | Self::BeforeStart)
     }
 }
 

@@ -17,7 +17,7 @@ use crate::ui::intent::{Edit, Field, Intent, MainView, SolutionField, ToolIntent
 use crate::ui::widgets::seconds;
 
 const DROPPED_HINT: &str =
-    "A dropped stop is not saved. After a reload or a change of the run, only Undo brings it back.";
+    "The talk skips a dropped stop. You can tick it again until you reload or change the run.";
 
 impl Form<'_> {
     /// The checkbox that keeps a stop of a slide, or drops it.
@@ -75,13 +75,12 @@ impl Form<'_> {
 
     /// The list of the stops that can show the answer to the question in this tile.
     fn answer_stop(&self, index: usize, row: &StopRow, question: usize, fates: &[Fate]) -> Html {
+        let start_us = self.draft.copy.deck.slides[index].start_us;
         let later = (question + 1..row.tiles.len())
             .take_while(|tile| row.tiles[*tile].action.question.is_empty());
-        let shown = later.filter_map(|tile| match fates[tile] {
-            Fate::Shown(number) => Some((tile, number)),
-            Fate::BeforeStart | Fate::Dropped | Fate::DroppedWithOther => None,
-        });
-        let stops: Vec<(usize, usize)> = shown.collect();
+        let shown = later.filter(|tile| fates[*tile] == Fate::Shown);
+        let stops: Vec<(usize, usize)> =
+            shown.map(|tile| (tile, row.number(tile, start_us))).collect();
         let marked = stops.iter().find(|(tile, _)| row.tiles[*tile].action.solution.reveals);
         let Some(chosen) = marked.or(stops.last()) else { return Html::default() };
         let option = |stop @ (tile, number): &(usize, usize)| {
@@ -110,11 +109,11 @@ impl Form<'_> {
     pub(super) fn stops(&self, index: usize, slide: &Slide) -> Html {
         let Some(row) = &self.draft.row else { return Html::default() };
         let fates = row.fates(&self.draft.copy.stops[index], slide.start_us);
-        let first = fates.iter().position(|fate| matches!(fate, Fate::Shown(_)));
+        let first = fates.iter().position(|fate| *fate == Fate::Shown);
         let tile = |tile: usize| {
             let start_us = row.start_before(tile, &fates);
             let start_us = start_us.or((first == Some(tile)).then_some(slide.start_us));
-            let is_shown = matches!(fates[tile], Fate::Shown(_));
+            let is_shown = fates[tile] == Fate::Shown;
             html! {
                 <li key={tile} class={classes!("stop", (!is_shown).then_some("is-left-out"))}>
                     <div role="group" aria-labelledby={format!("slide-stop-{tile}-name")}>
@@ -133,7 +132,9 @@ impl Form<'_> {
             }
         };
         let solution = |(tile, fate): (usize, &Fate)| {
-            let Fate::Shown(number) = fate else { return None };
+            if *fate != Fate::Shown {
+                return None;
+            }
             let position = row.tiles[tile].index?;
             // The run of the slide has the answer as it was typed.
             let action = match &slide.content {
@@ -144,7 +145,7 @@ impl Form<'_> {
                 return None;
             }
             let answer_stop = self.answer_stop(index, row, tile, &fates);
-            Some(self.solution(index, tile, *number, action, answer_stop))
+            Some(self.solution(index, tile, row.number(tile, slide.start_us), action, answer_stop))
         };
         html! {
             <section class="stops" aria-labelledby="slide-stops">
@@ -181,10 +182,11 @@ impl Form<'_> {
         let Tile { index, action, at_us, frame } = stop;
         let typed = index.and_then(|index| self.draft.copy.stops[slide].text(index));
         let own = if action.question.is_empty() { &action.caption } else { &action.question };
+        let number = row.number(tile, self.draft.copy.deck.slides[slide].start_us);
         let name = match fate {
-            Fate::Shown(number) => format!("Stop {number}"),
+            Fate::Shown => format!("Stop {number}"),
             Fate::BeforeStart => "Before the start".to_owned(),
-            Fate::Dropped | Fate::DroppedWithOther => "Dropped".to_owned(),
+            Fate::Dropped | Fate::DroppedWithOther => format!("Stop {number}, dropped"),
         };
         // A generated caption is stored with ids, so its names may take it past the limit.
         let max = if typed.is_some() { TEXT_MAX } else { TEXT_MAX.max(own.chars().count()) };

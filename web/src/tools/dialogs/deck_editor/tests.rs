@@ -196,7 +196,7 @@ fn another_system_goes_to_the_slide() {
 fn new_run_is_the_playground_of_any_system() {
     let mut tab = Tab::open(&MemoryStore::default());
     for (index, listing) in catalog::LISTINGS.iter().enumerate() {
-        super::start_new_run(&mut tab.page, &mut tab.fx);
+        super::start_new_run(&tab.draft.normalized(), &mut tab.page, &mut tab.fx);
         tab.page.open_system(listing.name, &mut tab.fx);
         tab.page.session.finish_seek(&mut tab.fx);
         assert!(tab.page.session.is_free(), "{}", listing.name);

@@ -45,8 +45,19 @@ impl NewPausePoint {
         }
         let mut saved = run.simulation.save(OpensAt::Start);
         let answer_at = self.answer_at.filter(|_| !self.question.trim().is_empty());
-        let place = place(run, &saved, answer_at)?;
-        insert(&mut saved, place, pause_points(self, place.at_us)?, answer_at)?;
+        let mut place = place(run, &saved, answer_at)?;
+        let actions = pause_points(self, place.at_us)?;
+        match generated_stop_here(run).filter(|_| actions[0].question.is_empty()) {
+            // A second stop would have the same picture.
+            Some(generated) => {
+                place = generated;
+                let stop = &mut saved.script[place.index];
+                stop.caption.clone_from(&actions[0].caption);
+                stop.authorship = Authorship::Own;
+                validate(&saved).map_err(|error| error.to_string())?;
+            }
+            None => insert(&mut saved, place, actions, answer_at)?,
+        }
 
         let mut longer = Run { edited: run.edited.clone(), ..Run::open(saved, run.origin)? };
         let simulation = &mut longer.simulation;
@@ -56,6 +67,14 @@ impl NewPausePoint {
         seek_action(simulation, place.index, place.at_us);
         Ok(longer)
     }
+}
+
+/// The stop at the playhead, if Synod has written its caption.
+fn generated_stop_here(run: &Run) -> Option<Place> {
+    let index = run.simulation.frame(Window::default()).pause_point?;
+    let stop = &run.simulation.script().actions()[index];
+    let at_us = run.simulation.position().at_us;
+    (stop.is_generated() && stop.question.is_empty()).then_some(Place { index, at_us })
 }
 
 /// The place at the playhead, or at the stop before it if this one is to show the answer.

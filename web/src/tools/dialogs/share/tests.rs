@@ -1,6 +1,7 @@
 //! Shares from every kind of screen, and opens each link in a fresh workspace.
 
 use catalog::decks::SlideRun;
+use catalog::decks::pause_points_reached;
 use catalog::links::{Link, LinkContent};
 use playback::Seek;
 use run_format::deck::Content;
@@ -82,7 +83,7 @@ fn screen(page: &Workspace) -> Screen {
     let stop = panes.first().map(|pane| {
         let consequence = pane.data.frame.what_if.filter(|what_if| what_if.is_at_stop);
         let consequence = consequence.map(|what_if| what_if.reached);
-        (pane.pause_points_passed(), pane.data.frame.pause_point, consequence)
+        (pause_points_reached(&pane.data.frame).0, pane.data.frame.pause_point, consequence)
     });
     Screen {
         slide: page.deck.as_ref().map(|deck| (deck.title().to_owned(), deck.index)),
@@ -245,7 +246,7 @@ action = [{ at = "1ms", say = "One", beat = true }, { at = "2ms", say = "Two", b
     perform(Act::NextStop, &mut page, rng);
     perform(Act::NextStop, &mut page, rng);
     let (link, expected) = (copied(&mut share(&mut page, [])), screen(&page));
-    assert_eq!(page.pane().pause_points_passed(), 2);
+    assert_eq!(page.stops().pause_points_passed(), 2);
     assert!(link.ends_with("&stop=2"), "as in the links of a slide file: {link}");
     // Consent is kept for each thread.
     let recipient = std::thread::spawn(move || screen(&open(&link)));

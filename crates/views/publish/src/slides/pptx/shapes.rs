@@ -1,11 +1,18 @@
 //! The shapes of a slide (ECMA-376 part 1, §21.1). Their elements must be in the schema's order.
 
+use std::ops::RangeInclusive;
+
 use render::direction::{Direction, direction};
 use render::svg::escape;
 use scene::geometry::Rect;
 
 use crate::slides::page::{Image, Paragraph, Role, Style, TextBox};
 use crate::slides::text::BULLET_INDENT;
+
+const HEBREW: RangeInclusive<char> = '\u{590}'..='\u{5ff}';
+/// Letters that these languages add to the Arabic alphabet.
+const ONLY_URDU: [char; 5] = ['ٹ', 'ڈ', 'ڑ', 'ں', 'ے'];
+const PERSIAN_AND_URDU: [char; 6] = ['پ', 'چ', 'ژ', 'ک', 'گ', 'ی'];
 
 /// The placeholders that the master and the layouts define.
 pub(super) const TITLE: &str = r#"<p:ph type="title"/>"#;
@@ -126,7 +133,8 @@ pub(super) fn paragraph(
     format!(
         "<a:p><a:pPr {indent} algn=\"{alignment}\" rtl=\"{direction}\"><a:spcAft>\
          <a:spcPts val=\"{gap:.0}\"/></a:spcAft>{bullet}</a:pPr>\
-         <a:r><a:rPr sz=\"{}00\" b=\"{bold}\">{colour}{font}{link}</a:rPr><a:t>{}</a:t></a:r></a:p>",
+         <a:r><a:rPr{} sz=\"{}00\" b=\"{bold}\">{colour}{font}{link}</a:rPr><a:t>{}</a:t></a:r></a:p>",
+        language_attribute(text),
         parent.size,
         escape(text),
     )
@@ -138,7 +146,8 @@ pub(super) fn plain_text(text: &str) -> String {
         "" => "<a:p/>".to_owned(),
         _ if direction(line) == Direction::RightToLeft => {
             format!(
-                "<a:p><a:pPr algn=\"r\" rtl=\"1\"/><a:r><a:t>{}</a:t></a:r></a:p>",
+                "<a:p><a:pPr algn=\"r\" rtl=\"1\"/><a:r><a:rPr{}/><a:t>{}</a:t></a:r></a:p>",
+                language_attribute(line),
                 escape(line)
             )
         }
@@ -146,4 +155,21 @@ pub(super) fn plain_text(text: &str) -> String {
     };
     let paragraphs: String = text.split('\n').map(paragraph).collect();
     format!("<p:txBody><a:bodyPr/><a:lstStyle/>{paragraphs}</p:txBody>")
+}
+
+/// The attribute `lang` of right-to-left text, without which PowerPoint misplaces its punctuation.
+/// A deck states no language, so the letters decide.
+fn language_attribute(text: &str) -> &'static str {
+    let has = |letters: RangeInclusive<char>| text.chars().any(|letter| letters.contains(&letter));
+    if direction(text) == Direction::LeftToRight {
+        ""
+    } else if has(HEBREW) {
+        r#" lang="he-IL""#
+    } else if text.contains(ONLY_URDU) {
+        r#" lang="ur-PK""#
+    } else if text.contains(PERSIAN_AND_URDU) {
+        r#" lang="fa-IR""#
+    } else {
+        r#" lang="ar-SA""#
+    }
 }

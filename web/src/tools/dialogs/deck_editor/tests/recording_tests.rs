@@ -296,7 +296,11 @@ fn edit_at_random(tab: &mut Tab, commands: &[&str], number: usize, rng: &mut Rng
     let stop = if rng.below(2) == 0 { count } else { rng.pick(&numbers).unwrap() };
     tab.go_to_stop(stop);
     match rng.below(8) {
-        0 => tab.say(&format!("Mine {number}.")),
+        0 => {
+            let replaces = tab.stops()[stop - 1].is_generated();
+            tab.say(&format!("Mine {number}."));
+            return stop - usize::from(replaces);
+        }
         1 => tab.add(&NewPausePoint { question: format!("Why {number}?"), ..question(None) }),
         2 if tab.stops()[stop - 1].question.is_empty() => {
             tab.draft.expanded = None;
@@ -349,4 +353,42 @@ fn random_edits_keep_earlier_stops_everywhere() {
         tab.draft.present(&mut tab.page, &mut tab.fx);
         assert_eq!(presented(tab.page), in_editor, "the presentation of seed {seed}");
     }
+}
+
+#[test]
+fn caption_at_a_generated_stop_replaces_its_words() {
+    let mut tab = Tab::with_new_run("raft");
+    tab.enter("crash leader");
+    let mut expected = tab.texts();
+    tab.go_to_stop(2);
+    tab.say("Somebody notices.");
+    expected[1] = "Somebody notices.".to_owned();
+    assert_eq!(tab.texts(), expected);
+    assert_eq!(tab.stops()[1].authorship, Authorship::Own);
+}
+
+#[test]
+fn dropped_stop_keeps_its_number_and_comes_back() {
+    let mut tab = Tab::with_new_run("raft");
+    tab.enter("crash leader");
+    let all = tab.texts();
+    tab.draft.toggle_expanded(0);
+    tab.edit(Edit::ToggleStop(0, 1));
+    assert_eq!(tab.texts().len(), all.len() - 1);
+    let row = tab.draft.row.as_ref().unwrap();
+    assert!((0..all.len()).all(|tile| row.number(tile, 0) == tile + 1));
+    tab.edit(Edit::ToggleStop(0, 1));
+    assert_eq!(tab.texts(), all);
+}
+
+#[test]
+fn new_run_has_the_names_and_sizes_of_the_last_one() {
+    let talk = "deck = 1\n[[slide]]\n\
+                run = { system = 'etcd', config = { servers = 5 }, names = { s1 = 'Dublin' } }";
+    let mut tab = Tab::in_playground("raft");
+    super::super::start_new_run(&deck::read(talk).unwrap(), &mut tab.page, &mut tab.fx);
+    tab.page.open_system("etcd", &mut tab.fx);
+    let simulation = &tab.page.pane().run.simulation;
+    assert_eq!(simulation.names().get("s1"), Some("Dublin"));
+    assert_eq!(simulation.faults().active_servers().len(), 5);
 }
