@@ -125,8 +125,8 @@ fn recorded_digits(text: &str) -> Option<String> {
     }
     let text = run_format::link::unwrap_lines(text);
     let (before, after) = text.split_once(&format!("&{KEY}="))?;
-    let links_before: usize =
-        ["s=1.", "s=2.", "s=3.", "s=4."].iter().map(|it| before.matches(it).count()).sum();
+    let starts_link = |text: &&[u8]| matches!(text, [b's', b'=', b'1'..=b'9', b'.']);
+    let links_before = before.as_bytes().windows(4).filter(starts_link).count();
     let digits = after.chars().take_while(char::is_ascii_hexdigit);
     (links_before <= 1).then(|| digits.map(|digit| digit.to_ascii_lowercase()).collect())
 }
