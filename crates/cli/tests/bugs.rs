@@ -32,44 +32,63 @@ fn bug_link<'a>(document: &'a str, bug: &str) -> &'a str {
     section.split("```text\n").nth(1).unwrap().lines().next().unwrap()
 }
 
-#[test]
-#[ignore = "slow: plays many seeds"]
-fn documented_seeds_find_bugs() {
-    for entry in catalog::SYSTEMS {
-        // A system without a fuzzer has no such document.
-        let Some(fuzzer) = entry.fuzz else { continue };
-        let (document, hint) = report(entry.name);
-        let steps_of = |bug: &&str| row(&document, bug)[5].parse::<u64>().unwrap();
-        let shortest = entry.bugs.iter().map(|bug| bug.name).min_by_key(steps_of);
-        for bug in entry.bugs {
-            let [_, source, invariant, seed, interventions, steps, at] =
-                row(&document, bug.name)[..]
-            else {
-                panic!("the row of {} is malformed", bug.name);
-            };
-            assert_eq!(source, bug.source);
-            assert!(bug.violates.contains(&invariant), "{}: {invariant}", bug.name);
-            let seed: u64 = seed.parse().unwrap();
-            let limit = if RARE.contains(&bug.name) { 50_000 } else { 5_000 };
-            assert!(seed < limit, "{}: seed {seed}", bug.name);
-            let outcome = (fuzzer.run)(seed, Some(bug.name));
-            let found = outcome.failure.map(|found| found.invariant);
-            assert_eq!(found, Some(invariant), "{} at seed {seed}{hint}", bug.name);
-            // Shrinking is slow, so the default tier takes the shortest run of each system. Even
-            // that takes seconds for etcd.
-            let is_quick = shortest == Some(bug.name) && entry.name != "etcd";
-            if !is_quick && !test_tier::is_long() {
-                continue;
-            }
-            let (shrunk, found) = (fuzzer.shrink)(&outcome.run, invariant);
-            let found = found.unwrap();
-            let count = shrunk.interventions.len();
-            let cells = [count.to_string(), found.step.to_string(), show_us(found.at.0)];
-            assert_eq!(cells, [interventions, steps, at], "{}{hint}", bug.name);
-            let linked = link::decode(bug_link(&document, bug.name)).unwrap();
-            let title = linked.title.clone();
-            assert_eq!(linked, run_format::SavedRun { title, ..shrunk }, "{}{hint}", bug.name);
+/// A test for each system, because the long tier shrinks the run of every bug.
+macro_rules! seeds_of {
+    ($($system:ident),*) => {
+        const FUZZED: &[&str] = &[$(stringify!($system)),*];
+
+        mod documented_seeds_find_bugs {
+            $(#[test]
+            #[ignore = "slow: plays many seeds"]
+            fn $system() {
+                super::assert_seeds_find_bugs(stringify!($system));
+            })*
         }
+    };
+}
+
+seeds_of!(raft, zookeeper, etcd, paxos, multipaxos, pbft, redis, registry);
+
+#[test]
+fn every_fuzzed_system_has_its_seeds_tested() {
+    for entry in catalog::SYSTEMS.iter().filter(|entry| entry.fuzz.is_some()) {
+        assert!(FUZZED.contains(&entry.name), "add {} to `seeds_of` in {}", entry.name, file!());
+    }
+}
+
+fn assert_seeds_find_bugs(system: &str) {
+    let entry = catalog::require_system(system).unwrap();
+    let fuzzer = entry.fuzz.unwrap();
+    let (document, hint) = report(entry.name);
+    let steps_of = |bug: &&str| row(&document, bug)[5].parse::<u64>().unwrap();
+    let shortest = entry.bugs.iter().map(|bug| bug.name).min_by_key(steps_of);
+    for bug in entry.bugs {
+        let [_, source, invariant, seed, interventions, steps, at] = row(&document, bug.name)[..]
+        else {
+            panic!("the row of {} is malformed", bug.name);
+        };
+        assert_eq!(source, bug.source);
+        assert!(bug.violates.contains(&invariant), "{}: {invariant}", bug.name);
+        let seed: u64 = seed.parse().unwrap();
+        let limit = if RARE.contains(&bug.name) { 50_000 } else { 5_000 };
+        assert!(seed < limit, "{}: seed {seed}", bug.name);
+        let outcome = (fuzzer.run)(seed, Some(bug.name));
+        let found = outcome.failure.map(|found| found.invariant);
+        assert_eq!(found, Some(invariant), "{} at seed {seed}{hint}", bug.name);
+        // Shrinking is slow, so the default tier takes the shortest run of each system. Even
+        // that takes seconds for etcd.
+        let is_quick = shortest == Some(bug.name) && entry.name != "etcd";
+        if !is_quick && !test_tier::is_long() {
+            continue;
+        }
+        let (shrunk, found) = (fuzzer.shrink)(&outcome.run, invariant);
+        let found = found.unwrap();
+        let count = shrunk.interventions.len();
+        let cells = [count.to_string(), found.step.to_string(), show_us(found.at.0)];
+        assert_eq!(cells, [interventions, steps, at], "{}{hint}", bug.name);
+        let linked = link::decode(bug_link(&document, bug.name)).unwrap();
+        let title = linked.title.clone();
+        assert_eq!(linked, run_format::SavedRun { title, ..shrunk }, "{}{hint}", bug.name);
     }
 }
 
