@@ -112,7 +112,7 @@ test("pauses go to the edited slide through a reload and Back, and move nothing"
   await closed(page);
   await page.click(".playground-bar #do-add-to-deck");
   await api(page).pause();
-  await api(page).seek(700_000);
+  await api(page).seek(3_700_000);
   const boxes = () => Promise.all([".stage-room", ".key-table"].map((part) => page.locator(part).boundingBox()));
   const before = await boxes();
   await addPause(page, { caption: "One." });
@@ -134,7 +134,7 @@ test("pauses go to the edited slide through a reload and Back, and move nothing"
   await page.waitForSelector(".edited-slide", { state: "detached" });
   await page.goBack();
   await page.waitForSelector(".edited-slide >> text=Slide 2 of your talk");
-  await api(page).seek(900_000);
+  await api(page).seek(3_900_000);
   await addPause(page, { caption: "Two." });
   await page.click("#do-present");
   await page.waitForSelector(".is-lecture.has-card");

@@ -40,7 +40,7 @@ test("one drag of a slider is one step of Undo, and the lane rewinds", async () 
   await page.click("#do-undo");
   assert.equal(await page.inputValue("#cluster-loss"), "0");
   await api(page).pause();
-  await api(page).seek(2_000_000);
+  await api(page).seek(5_000_000);
   await page.keyboard.press("x");
   assert.equal((await frame(page)).faults.length, 1);
   await page.click(".strip .track", { position: { x: 20, y: 10 } });

@@ -17,6 +17,7 @@ use render::svg::Theme;
 use scene::{ActorId, Group, Point, Prominence, Spotlight, Window};
 use view_model::{Frame, Narration, Position, Selection};
 
+pub(crate) use self::added_client::CLIENTS;
 use self::data::{MainPicture, PaneData, Size};
 use self::diagram::DiagramState;
 use self::pause_summary::PauseSummary;

@@ -14,10 +14,8 @@ use crate::pane::diagram::view::switch;
 use crate::pane::pointer::Drag;
 use crate::pane::tree::candidate_button;
 use crate::ui::author_text::dir;
-use crate::ui::intent::{
-    DeckIntent, DialogAction, Intent, PageAction, ViewAction, ViewIntent, action_info,
-};
-use crate::ui::widgets::{button, icon_button, on_action};
+use crate::ui::intent::{DeckIntent, Intent, PageAction, ViewAction, ViewIntent, action_info};
+use crate::ui::widgets::{icon_button, on_action};
 use crate::workspace::Next;
 
 impl App {
@@ -109,15 +107,8 @@ impl App {
         } else {
             ("do-menu", "More…", on_action(PageAction::Menu, intent))
         };
-        // The captions of a lesson are its author's, and would not use the names.
-        let is_own = self.workspace.playground().is_some() || self.workspace.edited_slide.is_some();
         let last = html! {
-            <>
-                if is_own && pane.selected_actor().is_some() {
-                    { button(DialogAction::Rename, "quiet", intent) }
-                }
-                <button type="button" {id} class="button quiet" {onclick}>{ label }</button>
-            </>
+            <button type="button" {id} class="button quiet" {onclick}>{ label }</button>
         };
         selection::view(pane, last, intent)
     }

@@ -1,6 +1,7 @@
 //! The playground: the simple player on a free run. This file has what goes on there by itself:
 //! chaos, and a change of the membership that takes several commands.
 
+pub(crate) mod experiment;
 pub(crate) mod overlay;
 pub(crate) mod row;
 pub(crate) mod sizes;

@@ -11,8 +11,8 @@ use view_model::{ActionStatus, SettingForm, SettingKind};
 
 use super::run::Run;
 
-/// The key of the setting.
-const CLIENTS: &str = "clients";
+/// The key of the setting that counts the clients.
+pub(crate) const CLIENTS: &str = "clients";
 
 /// The number of clients after one is added, or `None` if the system allows no more.
 pub(crate) fn next_client_count(settings: &[SettingForm]) -> Option<u64> {

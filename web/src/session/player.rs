@@ -226,6 +226,7 @@ impl Player {
         other: Option<&mut Simulation>,
     ) {
         self.anchor(active.position().at_us);
+        self.step_narration = None;
         let (now_ms, lookahead) = ((self.clock)(), lookahead(other.as_deref()));
         self.pace = Some(Pace::after_change(active, now_ms, lookahead));
         self.other_pace = other.map(|other| Pace::after_change(other, now_ms, lookahead));
@@ -334,7 +335,10 @@ impl Player {
             let progress = run.seek(target, run.steps_per_slice());
             if progress.stop != StopReason::StepLimit {
                 self.reset(progress.at_us);
-                if matches!(target, Seek::Step | Seek::Back) {
+                if matches!(
+                    target,
+                    Seek::Step | Seek::Back | Seek::NextNotable | Seek::PreviousNotable
+                ) {
                     self.step_narration = Some(run.captions().step_narration());
                 }
                 return self.pending_seek.take().map(|seek| (seek, progress.stop));

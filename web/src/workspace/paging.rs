@@ -185,6 +185,10 @@ impl Workspace {
             self.go_forward(fx);
         } else if action == PreviousPausePoint || self.is_card() && action == StepBack {
             self.go_back(fx);
+        } else if self.playground().is_some() && action == StepForward {
+            self.session.seek(Seek::NextNotable, fx);
+        } else if self.playground().is_some() && action == StepBack {
+            self.session.seek(Seek::PreviousNotable, fx);
         } else {
             self.session.perform(action, fx);
         }

@@ -1,7 +1,9 @@
-//! Opens a playground, and starts it again with another cluster.
+//! Opens a playground, keeps its run while another is open, and starts it again with another cluster.
 
 #[cfg(test)]
 mod tests;
+
+use std::collections::BTreeMap;
 
 use catalog::decks::Runs;
 use catalog::playground;
@@ -11,24 +13,33 @@ use run_format::deck::Deck;
 use system_api::Playground;
 
 use super::Workspace;
+use crate::base::ByAddress;
+use crate::features::playground::experiment::Experiment;
+use crate::pane::Pane;
 use crate::pane::run::Origin;
 use crate::ui::effect::{Effect, Effects};
 use crate::ui::intent::{MainView, PlaygroundIntent};
 
-/// The key of the setting for servers that are no members.
-const SPARE: &str = "spare";
-
-/// What the playground of each system opens with, if not with its defaults.
+/// What the playgrounds keep while another one is open.
 #[derive(Default)]
 pub(super) struct PlaygroundRuns {
-    /// Runs of the user's talk, whose names and sizes a new run takes over. The latest is last.
-    of_talk: Vec<SavedRun>,
+    /// The run that the user has left in each system, saved at its playhead.
+    left: Vec<SavedRun>,
+    /// While a talk is being made, its runs. A new run takes over their names and sizes.
+    of_talk: Option<Vec<SavedRun>>,
+    /// The index of the experiment that each system shows.
+    experiments: BTreeMap<&'static str, usize>,
+    /// The run that the user had already changed when they turned to the present experiment.
+    used_run: Option<ByAddress<SavedRun>>,
 }
 
 impl PlaygroundRuns {
-    fn take(&mut self, name: &str) -> Result<SavedRun, String> {
-        let system = playground::listing(name)?.name;
-        let earlier = self.of_talk.iter().rfind(|run| run.system == system);
+    /// The run with which the playground of a system opens.
+    fn take(&mut self, system: &str) -> Result<SavedRun, String> {
+        if let Some(index) = self.left.iter().position(|run| run.system == system) {
+            return Ok(self.left.swap_remove(index));
+        }
+        let earlier = self.of_talk.iter().flatten().rfind(|run| run.system == system);
         // A scenario can have a size that does not go with the settings of the playground.
         match earlier.map(playground::start_like) {
             Some(Ok(run)) => Ok(run),
@@ -45,8 +56,19 @@ impl Workspace {
     }
 
     pub(crate) fn open_playground(&mut self, name: &str, fx: &mut Effects) -> Result<(), String> {
-        let saved = self.playground_runs.take(name)?;
+        let system = playground::listing(name)?.name;
+        let is_other_playground = self.session.is_free() && self.pane().run.system.name != system;
+        let left = is_other_playground.then(|| self.session.save(OpensAt::Playhead).0);
+        // Only the tabs keep runs. A lesson's or a link's playground is a new one.
+        if left.is_none() {
+            self.playground_runs.left.retain(|run| run.system != system);
+        }
+        let saved = self.playground_runs.take(system)?;
         self.open(saved, Origin::Playground, fx)?;
+        if let Some(left) = left {
+            self.playground_runs.left.retain(|run| run.system != left.system);
+            self.playground_runs.left.push(left);
+        }
         self.session.runs.suggest_main_view(Some(MainView::Tree));
         fx.push(Effect::CloseDialog);
         if !self.environment.is_embedded() {
@@ -58,7 +80,28 @@ impl Workspace {
     /// Lets each playground begin like the last run of its system in this talk.
     pub(crate) fn prepare_playgrounds_for(&mut self, talk: &Deck) {
         let runs = talk.slides.iter().filter_map(|slide| Runs::of(slide).ok().flatten());
-        self.playground_runs = PlaygroundRuns { of_talk: runs.map(|runs| runs.first).collect() };
+        self.playground_runs.of_talk = Some(runs.map(|runs| runs.first).collect());
+        self.playground_runs.left.clear();
+    }
+
+    /// Whether the user has come to the playground for a new run of their talk.
+    pub(crate) const fn is_making_talk(&self) -> bool {
+        self.playground_runs.of_talk.is_some()
+    }
+
+    /// The thing to try that the row shows.
+    pub(crate) fn experiment(&self, playground: &Playground) -> Experiment {
+        let (runs, run) = (&self.playground_runs, &self.pane().run);
+        let count = playground.experiments.len();
+        let index = runs.experiments.get(run.system.name).map_or(0, |turned| turned % count);
+        let needs_new_start =
+            runs.used_run.as_ref() == Some(&run.saved) && self.pane().data.frame.can_undo;
+        Experiment {
+            text: playground.experiments[index],
+            number: index + 1,
+            count,
+            needs_new_start,
+        }
     }
 
     pub(crate) fn handle_playground(&mut self, intent: PlaygroundIntent, fx: &mut Effects) {
@@ -78,32 +121,39 @@ impl Workspace {
                 }
             }
             PlaygroundIntent::StartOver => {
-                self.start_again(playground::start(self.pane().run.system.name), fx);
+                let start = self.as_it_stands().and_then(|run| playground::start_like(&run));
+                self.start_again(start, fx);
+            }
+            PlaygroundIntent::AddCandidate => self.session.add_candidate(fx),
+            PlaygroundIntent::NextExperiment => {
+                let Pane { run, data, .. } = &self.session.runs.active;
+                *self.playground_runs.experiments.entry(run.system.name).or_default() += 1;
+                self.playground_runs.used_run = data.frame.can_undo.then(|| run.saved.clone());
             }
         }
     }
 
-    /// The start of this playground with one setting changed. It keeps the network and the number of
-    /// members that the row shows.
+    /// The start of this playground with one setting changed.
     fn with_setting(&self, key: &str, value: &str) -> Result<SavedRun, String> {
+        let mut saved = self.as_it_stands()?;
+        playground::change_setting(&mut saved, key, value)?;
+        playground::restart(saved)
+    }
+
+    /// This run without its actions, but with the network and the sizes that the row shows.
+    fn as_it_stands(&self) -> Result<SavedRun, String> {
         let run = &self.pane().run;
         let faults = run.simulation.faults();
         // Unlike the run as it was opened, this has the candidates that were added since.
         let config = run.save(OpensAt::Start).config;
         let mut saved =
             SavedRun { config, network: faults.network(), ..run.without_interventions() };
-        let Some((members, _)) = faults.membership() else {
-            catalog::change_setting(&mut saved, key, value)?;
-            return playground::restart(saved);
-        };
-        let members = self.autopilot.wanted_members.unwrap_or(members);
-        catalog::change_setting(&mut saved, &catalog::size_key(run.system), &members.to_string())?;
-        catalog::change_setting(&mut saved, key, value)?;
-        // The spares count towards the largest size.
-        playground::restart(saved.clone()).or_else(|_| {
-            catalog::change_setting(&mut saved, SPARE, "0")?;
-            playground::restart(saved)
-        })
+        if let Some((members, _)) = faults.membership() {
+            let members = self.autopilot.wanted_members.unwrap_or(members).to_string();
+            playground::change_setting(&mut saved, &catalog::size_key(run.system), &members)?;
+            catalog::drop_unused_names(&mut saved);
+        }
+        Ok(saved)
     }
 
     /// Opens a run with the names of this one in its place, so that Undo returns. Returns whether

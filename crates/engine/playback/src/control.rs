@@ -10,6 +10,10 @@ pub enum Seek {
     Step,
     /// One event back.
     Back,
+    /// To the next event that is worth telling: a message, a decision, an action or a violation.
+    NextNotable,
+    /// To the previous such event, or to the start.
+    PreviousNotable,
     /// To the next event with a mark on the timeline, or the next pause point.
     NextMark,
     /// To the previous event with a mark, or to the start.

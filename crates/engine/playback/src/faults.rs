@@ -7,7 +7,7 @@ mod menu;
 mod sentences;
 mod verbs;
 
-use protocol::{Micros, NodeId};
+use protocol::{Micros, NodeId, NodeSet};
 use run_format::Network;
 use sim::{ActiveFaults, Choice, Fault, Host, HostStatus, PacketId, World, fault_syntax};
 use system_api::{Cluster, Roster, Texts};
@@ -15,6 +15,7 @@ use system_api::{Cluster, Roster, Texts};
 pub(crate) use self::sentences::{Sentences, cpu_time_text, drift_text, percent, skew_text};
 pub use self::verbs::MemberChange;
 use crate::Timeline;
+use crate::request::RequestLog;
 
 /// The faults of a run at the playhead: those that are active, and those that can be injected.
 pub struct Faults<'a> {
@@ -23,12 +24,22 @@ pub struct Faults<'a> {
     pub(crate) at: Micros,
     /// The network with which the run was set up.
     pub(crate) initial_network: Network,
+    /// The user's requests, if the faults are offered for a timeline.
+    pub(crate) requests: Option<&'a RequestLog>,
+    /// The spare servers that the picture leaves out. That one is switched off is no fault.
+    pub(crate) hidden: NodeSet,
 }
 
 impl<'a> Faults<'a> {
-    pub(crate) const fn of(timeline: &'a Timeline) -> Self {
+    pub(crate) fn of(timeline: &'a Timeline) -> Self {
         let playhead = timeline.playhead();
-        Self { world: playhead.world(), at: playhead.at, initial_network: timeline.saved().network }
+        Self {
+            world: playhead.world(),
+            at: playhead.at,
+            initial_network: timeline.saved().network,
+            requests: Some(&timeline.history().requests),
+            hidden: NodeSet::default(),
+        }
     }
 
     /// A command of the script as a heading: `i5 crashes`. Any but a fault of named nodes is quoted.

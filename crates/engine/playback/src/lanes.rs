@@ -109,6 +109,11 @@ impl LaneTracker {
         !self.ended.is_empty()
     }
 
+    /// The lanes in which the last step has begun an interval.
+    pub(crate) fn changed_topics(&self, step: u64) -> impl Iterator<Item = &Topic> {
+        self.open.iter().filter(move |(_, open)| open.step == step).map(|(topic, _)| topic)
+    }
+
     /// The write stalls. None during the wait for the first leader, which is leaderless time.
     pub(crate) fn stalls(&self) -> Option<&Stalls> {
         self.requests.stalls()

@@ -28,6 +28,8 @@
 //! | `lanes` | what the service does for its users: who leads, who holds a lock, whether requests succeed |
 //! | `pause_points` | the next *pause point*: an action of the scenario's *script* at which playback pauses |
 //! | `narration` | which steps are new to the audience. [`Pace`] turns that into a speed |
+//! | `request` | which reply answers which of the user's commands |
+//! | `timeline::headlines` | in a free run, the steps that the caption tells while it plays |
 //! | `what_if` | how its lanes differ from those of a run without the user's faults: the [`Consequences`] |
 //! | `causes` | what to explain, and whether it still occurs without each fault: a [`Subject`] and its [`CauseTest`] |
 //!
@@ -82,7 +84,6 @@ mod pace;
 mod pause_points;
 mod recording;
 mod replay;
-mod replies;
 mod request;
 mod scenario;
 mod script;
@@ -112,8 +113,7 @@ pub use names::drop_unused_names;
 pub use narration::Captions;
 pub use pace::{AtPausePoints, Pace, PairedRun};
 pub use recording::{generated_stop, record};
-pub use replies::{Reply, replies};
-pub use request::RequestStatus;
+pub use request::{Reply, RequestStatus, replies};
 pub use scenario::captioned_scenario;
 pub use script::ScriptProgress;
 pub use simulation::{Meaning, Simulation};

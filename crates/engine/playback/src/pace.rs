@@ -7,6 +7,9 @@
 //! The run goes on while a narration is read, so its numbers and the state beside it are kept up to
 //! date with the picture.
 //!
+//! A free run slows down for the same events, but tells only its headlines. It shows every one of
+//! them, and waits while one has yet to be shown.
+//!
 //! Invariant: the pace decides when a step is shown, never which step it is.
 
 use view_model::Narration;
@@ -22,6 +25,10 @@ const READ_MS_PER_CHARACTER: f64 = 1_000.0 / 15.0;
 const HOP_MS: f64 = 1_100.0;
 /// While nothing happens, the time since the last event grows by a factor of e in this time.
 const ACCELERATION_MS: f64 = 700.0;
+/// The same in a playground, where the user may want to act before the next event.
+const FREE_ACCELERATION_MS: f64 = 1_500.0;
+/// How much faster than when idle a playground may run while a request of the user has no reply.
+const WAITING_FACTOR: f64 = 15.0;
 /// The real time between two repeated events.
 const REPEAT_MS: f64 = 1_200.0;
 /// The fastest pace: thirty simulated seconds in a second.
@@ -69,6 +76,9 @@ pub struct Pace {
     steps_ahead: u32,
     /// The fastest pace while nothing new lies ahead.
     idle_speed_max: f64,
+    /// Whether a request of the user has no reply. Its retries are no narrated events.
+    is_waiting: bool,
+    acceleration_ms: f64,
 }
 
 impl Pace {
@@ -101,6 +111,11 @@ impl Pace {
             idle_speed_max: simulation
                 .playground()
                 .map_or(FASTEST, |playground| 1_000.0 / f64::from(playground.slowdown)),
+            is_waiting: simulation.playground().is_some()
+                && simulation.last_open_request().is_some(),
+            acceleration_ms: simulation
+                .playground()
+                .map_or(ACCELERATION_MS, |_| FREE_ACCELERATION_MS),
         }
     }
 
@@ -124,7 +139,7 @@ impl Pace {
 
     /// Whether everything has been told and read, and nothing new lies ahead.
     pub fn has_settled(&self, now_ms: f64) -> bool {
-        self.is_read(now_ms) && self.next().novelty == Novelty::None
+        self.is_read(now_ms) && !self.is_behind && self.next().novelty == Novelty::None
     }
 
     /// Plays one event, for users who prefer reduced motion.
@@ -140,6 +155,9 @@ impl Pace {
 
     /// The current speed, in simulated microseconds per real millisecond.
     pub fn speed(&self, now_ms: f64) -> f64 {
+        if self.is_behind && matches!(self.news, News::Headline(_)) {
+            return 0.0;
+        }
         let slow = hop(self.next()) / HOP_MS;
         let awaited = self.next().novelty != Novelty::None;
         let just_after = self.at_us < self.new_us + 2.0 * hop(self.next());
@@ -147,8 +165,14 @@ impl Pace {
         let speed = if just_after || just_before {
             slow
         } else {
-            let accelerated = (self.at_us - self.last_us) / ACCELERATION_MS;
-            let fastest = if awaited { FASTEST } else { self.idle_speed_max };
+            // The user who waits for a reply does not want to watch each heartbeat or retry before it.
+            let since_us = if awaited && self.is_waiting { self.new_us } else { self.last_us };
+            let accelerated = (self.at_us - since_us) / self.acceleration_ms;
+            let fastest = match (awaited, self.is_waiting) {
+                (true, _) => FASTEST,
+                (false, true) => (WAITING_FACTOR * self.idle_speed_max).min(FASTEST),
+                (false, false) => self.idle_speed_max,
+            };
             accelerated.max(self.repeat_interval_us / REPEAT_MS).clamp(slow, fastest.max(slow))
         };
         let (left_us, left_ms) = (to_float(self.next().at_us) - self.at_us, self.read_ms - now_ms);
@@ -169,8 +193,10 @@ impl Pace {
         at_pause_points: AtPausePoints,
         has_time: &mut dyn FnMut() -> bool,
     ) -> Option<StopReason> {
+        self.follow_headlines(&simulation.captions(), now_ms);
         self.look_further(simulation, has_time);
         if let Some(PairedRun { pace, simulation }) = &mut paired {
+            pace.follow_headlines(&simulation.captions(), now_ms);
             pace.look_further(simulation, has_time);
         }
         let mut left_ms = passed_ms;
@@ -204,6 +230,12 @@ impl Pace {
                 && let Some(stop) = pace.catch_up(simulation, self.at_us, now_ms - left_ms.max(0.0))
             {
                 return Some(stop);
+            }
+            if matches!(advanced.stop, StopReason::Violation | StopReason::PausePoint)
+                && matches!(self.news, News::Headline(_))
+            {
+                // The run halts, so what it halts at cannot wait its turn.
+                self.show(&simulation.captions(), now_ms);
             }
             match advanced.stop {
                 StopReason::Reached => {}
@@ -288,6 +320,10 @@ impl Pace {
             self.look_ahead = start_look_ahead(simulation, self.steps_ahead);
         }
         let captions = simulation.captions();
+        if matches!(self.news, News::Headline(_)) {
+            self.is_waiting = simulation.last_open_request().is_some();
+            return self.follow_headlines(&captions, now_ms);
+        }
         match novelty {
             // A caption of the script about the same event takes precedence.
             Novelty::New if self.next().novelty == Novelty::Scripted && self.hops_left() <= 1.0 => {
@@ -299,6 +335,19 @@ impl Pace {
             Novelty::None => {}
         }
         self.narration = captions.with_state(self.news.clone());
+    }
+
+    /// In a free run, shows the next headline once the present one is read.
+    fn follow_headlines(&mut self, captions: &Captions<'_>, now_ms: f64) {
+        let News::Headline(shown) = &self.news else { return };
+        let mut next = captions.headline_after(shown.as_ref().map_or(0, |shown| shown.step));
+        if let Some(headline) = next.filter(|_| self.is_read(now_ms)) {
+            self.narration = headline.narration.clone();
+            self.read_ms = now_ms + reading_ms(&self.narration);
+            self.news = News::Headline(Some(headline.clone()));
+            next = captions.headline_after(headline.step);
+        }
+        self.is_behind = next.is_some();
     }
 
     /// Shows a repeated event. It gets time to be read only if that does not delay the next new

@@ -1,12 +1,13 @@
-//! Follows the user's latest command to a client up to its reply.
+//! Follows each command to a client up to its reply.
 
-use protocol::{Micros, NodeId};
+use protocol::{Micros, NodeId, NodeSet};
 use sim::{Choice, Event, Sentence, World, sentence};
-use system_api::{Cluster, CommandLine, Node, Role, note_text};
+use system_api::{Cluster, CommandLine, Node, Role, command_text, note_text};
 use verify::Run;
 use verify::linearizability::{Completion, HistoryEvent, Operation, Value};
 use view_model::{RequestEvent, rounded_duration};
 
+use crate::Timeline;
 use crate::views::operations::text;
 
 /// What has become of the user's request.
@@ -18,32 +19,96 @@ pub struct RequestStatus {
     pub ended_us: Option<u64>,
 }
 
-/// Observes the steps of a run. It has a request until the next intervention.
+/// A command to a client, and how its request ended.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Reply {
+    /// When the command was entered, in microseconds.
+    pub at_us: u64,
+    /// The command: `c2 get x`.
+    pub command: String,
+    /// When the request ended, and the client's sentence about that. None if it has not ended.
+    pub end: Option<(u64, String)>,
+}
+
+/// The replies up to the playhead, in the order of their commands. It replays the run.
+pub fn replies(timeline: &Timeline) -> Vec<Reply> {
+    let mut replay = timeline.replay_before(0);
+    let has_commands = timeline.saved().script.iter().any(|action| !action.command().is_empty())
+        || !timeline.script().interventions.is_empty();
+    // A real client's console has a transcript, and one of its commands may be many requests.
+    if !has_commands || has_console(replay.world()) {
+        return Vec::new();
+    }
+    let mut follower = RequestFollower::default();
+    let mut replies: Vec<(u64, Reply)> = Vec::new();
+    while replay.world().steps() < timeline.playhead().steps() {
+        let step = replay.step().expect("the steps of the history can be replayed");
+        follower.observe(replay.run(), &step.choice, replay.events());
+        let world = replay.world();
+        if follower.requests.last().is_some_and(|request| request.step == world.steps()) {
+            let command = command_text(world.config(), &step.choice);
+            replies.push((world.steps(), Reply { at_us: step.at.0, command, end: None }));
+        }
+        for (request, ending) in follower.ended_in(world.steps()) {
+            let entered = replies.iter_mut().rfind(|(step, _)| *step == request.step);
+            let (_, reply) = entered.expect("a request is entered before it ends");
+            reply.end = Some((ending.at.0, ending.note.to_string()));
+        }
+    }
+    replies.into_iter().map(|(_, reply)| reply).collect()
+}
+
+/// Matches commands with requests. A busy client queues its commands, and sends them in order.
 #[derive(Clone, Default)]
 pub(crate) struct RequestFollower {
     interventions_done: usize,
-    request: Option<Request>,
-    /// The client of each command of the user that has not been sent yet.
-    queued: Vec<NodeId>,
+    /// The step of the last intervention.
+    last_intervention: u64,
+    /// Oldest first. One that has ended stays for that step, or while it is the last intervention.
+    requests: Vec<Request>,
 }
 
 #[derive(Clone)]
-struct Request {
+pub(crate) struct Request {
     client: NodeId,
     command: String,
+    /// The step in which it was entered.
+    pub(crate) step: u64,
     entered: Micros,
+    /// Whether the user has entered it, and not the script.
+    pub(crate) is_intervention: bool,
+    /// Whether it is more than a request, such as asking for a lock, and has its own words.
+    is_recipe: bool,
+    /// Where the client has sent it last, if that was a single server.
+    target: Option<NodeId>,
     phase: Phase,
 }
 
 #[derive(Clone)]
 enum Phase {
-    /// The client has yet to send it, after this many other commands.
-    Queued(usize),
+    /// The client has yet to send it.
+    Queued,
     /// It was sent with this number. A key-value client also reports the operation.
     Sent(u64, Option<HistoryEvent>),
-    Ended(Micros, Sentence),
-    /// It has turned out to be a recipe of several requests, whose progress the client's notes tell.
-    Recipe,
+    Ended(Ending),
+}
+
+/// How a request has ended.
+#[derive(Clone)]
+pub(crate) struct Ending {
+    step: u64,
+    at: Micros,
+    /// What the client says of it.
+    note: Sentence,
+    /// The result of a read or a write that has succeeded.
+    result: Option<Sentence>,
+    pub(crate) has_succeeded: bool,
+}
+
+impl Ending {
+    pub(crate) fn text(&self) -> Sentence {
+        self.result.as_ref().unwrap_or(&self.note).clone()
+    }
 }
 
 impl RequestFollower {
@@ -52,16 +117,23 @@ impl RequestFollower {
         Self { interventions_done: run.interventions_done(), ..Self::default() }
     }
 
-    /// Whether a step with these events may change anything.
-    pub(crate) fn is_concerned(&self, run: &Run<Cluster>, events: &[Event<Node>]) -> bool {
-        let open = self.request.as_ref().filter(|request| !request.has_ended());
+    /// Whether a step with this choice and these events may change anything.
+    fn is_concerned(
+        &self,
+        run: &Run<Cluster>,
+        choice: &Choice<Node>,
+        events: &[Event<Node>],
+    ) -> bool {
+        let concerns = |request: &Request, event: &Event<Node>| {
+            if let Event::Output { node, .. } | Event::Stopped(node) = event {
+                *node == request.client
+            } else {
+                request.next_target(run.world(), events) != request.target
+            }
+        };
         self.interventions_done != run.interventions_done()
-            || events.iter().any(|event| {
-                let (Event::Output { node, .. } | Event::Stopped(node)) = event else {
-                    return false;
-                };
-                self.queued.contains(node) || open.is_some_and(|request| request.client == *node)
-            })
+            || matches!(choice, Choice::Command(..))
+            || self.open().any(|request| events.iter().any(|event| concerns(request, event)))
     }
 
     /// Takes note of the step that the run has just made.
@@ -71,38 +143,77 @@ impl RequestFollower {
         choice: &Choice<Node>,
         events: &[Event<Node>],
     ) {
-        if run.is_intervention(self.interventions_done) {
-            self.request = Request::begin(run, choice, events, &self.queued);
-            self.queued.extend(self.request.as_ref().map(|request| request.client));
-        }
+        let world = run.world();
+        let is_intervention = run.is_intervention(self.interventions_done);
         self.interventions_done = run.interventions_done();
-        if let Some(request) = self.request.as_mut().filter(|request| !request.has_ended()) {
-            request.observe(run.world(), events);
+        if is_intervention {
+            self.last_intervention = world.steps();
         }
-        for event in events {
+        self.requests
+            .retain(|request| request.ending().is_none() || request.step == self.last_intervention);
+        self.requests.extend(Request::begin(run, choice, events, self.last_intervention));
+        for (position, event) in events.iter().enumerate() {
             if let Event::Stopped(node) = event {
-                self.queued.retain(|client| client != node);
-            } else if let Some(node) = sender(run.world(), event)
-                && let Some(index) = self.queued.iter().position(|client| *client == node)
-            {
-                self.queued.remove(index);
+                // After its restart, a client numbers its requests afresh.
+                self.requests.retain(|it| it.client != *node || it.ending().is_some());
             }
+            self.observe_output(world, events, position);
+        }
+        for request in &mut self.requests {
+            request.target = request.next_target(world, events);
         }
     }
 
+    fn observe_output(&mut self, world: &World<Cluster>, events: &[Event<Node>], position: usize) {
+        let system = world.config().system;
+        let Event::Output { node, output } = &events[position] else { return };
+        let Some((number, kind)) = system.request_event(output) else { return };
+        let mut of_client = self.requests.iter_mut().filter(|request| request.client == *node);
+        if kind != RequestEvent::Invoked {
+            for request in of_client {
+                let Phase::Sent(sent, invocation) = &request.phase else { continue };
+                if *sent == number {
+                    let ends = invocation.clone().zip(system.history_event(output));
+                    let result = ends.and_then(|(start, end)| request.result(world, start, end));
+                    let note = note_beside(world, *node, events, position);
+                    let (step, at) = (world.steps(), world.now());
+                    let has_succeeded = kind == RequestEvent::Succeeded;
+                    request.phase = Phase::Ended(Ending { step, at, note, result, has_succeeded });
+                }
+            }
+        } else if let Some(next) = of_client.find(|it| matches!(it.phase, Phase::Queued)) {
+            next.phase = Phase::Sent(number, system.history_event(output));
+        } else if has_console(world) {
+            // The command has turned out to be a chain of requests, such as joining an election.
+            // The client's notes tell its progress.
+            self.requests.retain(|it| it.client != *node || !it.has_ended_in(world.steps()));
+        }
+    }
+
+    fn open(&self) -> impl DoubleEndedIterator<Item = &Request> {
+        self.requests.iter().filter(|request| request.ending().is_none())
+    }
+
+    /// The requests that this step has ended. It must be the last one that was observed.
+    pub(crate) fn ended_in(&self, step: u64) -> impl Iterator<Item = (&Request, &Ending)> {
+        let ended = self.requests.iter().filter(move |request| request.has_ended_in(step));
+        ended.filter_map(|request| Some((request, request.ending()?)))
+    }
+
+    /// What has become of the last intervention, if that is a request.
     pub(crate) fn status(&self, world: &World<Cluster>) -> Option<RequestStatus> {
-        let Request { client, command, phase, .. } = self.request.as_ref()?;
-        if let Phase::Ended(at, text) = phase {
-            return Some(RequestStatus { text: text.clone(), ended_us: Some(at.0) });
-        }
-        if matches!(phase, Phase::Recipe) || world.process(*client).is_none() {
-            return None;
-        }
-        let mut text = sentence!(world, "{} waits for the reply to “{command}”.", client);
-        if let Some(obstacle) = obstacle(world, *client) {
-            text = Sentence::join([text, obstacle.finished()], " ");
-        }
-        Some(RequestStatus { text, ended_us: None })
+        let request = self.requests.iter().find(|it| it.step == self.last_intervention)?;
+        Some(match request.ending() {
+            Some(ending) => RequestStatus { text: ending.text(), ended_us: Some(ending.at.0) },
+            None => {
+                RequestStatus { text: request.waiting(world, NodeSet::default()), ended_us: None }
+            }
+        })
+    }
+
+    /// The last of the user's plain requests that has no reply yet.
+    pub(crate) fn pending(&self) -> Option<&Request> {
+        self.open().rfind(|request| request.is_intervention && !request.is_recipe)
     }
 }
 
@@ -111,60 +222,79 @@ impl Request {
         run: &Run<Cluster>,
         choice: &Choice<Node>,
         events: &[Event<Node>],
-        queued: &[NodeId],
+        last_intervention: u64,
     ) -> Option<Self> {
         let Choice::Command(client, command) = choice else { return None };
         let (world, config) = (run.world(), run.world().config());
-        let is_ignored = run.ignored().last().is_some_and(|ignored| ignored.step == world.steps());
-        let is_sent = events.iter().any(|event| sender(world, event).is_some());
-        // A command that the client has acted on without a request gets no reply.
-        let has_acted = events.iter().any(|event| {
-            matches!(event, Event::Note { .. } | Event::Output { .. } | Event::Sent(_))
-        });
-        // A client with only the key-value form may open its session first.
         let command_line = config.system.command_line()?;
-        let is_request = is_sent || !has_acted || command_line.examples().is_empty();
-        if !config.roster.is_client(*client) || is_ignored || !is_request {
+        let is_ignored = run.ignored().last().is_some_and(|ignored| ignored.step == world.steps());
+        if !config.roster.is_client(*client) || is_ignored || !asks_for_reply(world, events) {
             return None;
         }
-        let ahead =
-            if is_sent { 0 } else { queued.iter().filter(|other| *other == client).count() };
-        let command = command_line.print(config, command);
-        Some(Self { client: *client, command, entered: world.now(), phase: Phase::Queued(ahead) })
+        Some(Self {
+            client: *client,
+            command: command_line.print(config, command),
+            step: world.steps(),
+            entered: world.now(),
+            is_intervention: last_intervention == world.steps(),
+            is_recipe: command_line.effect(command).is_some(),
+            target: None,
+            phase: Phase::Queued,
+        })
     }
 
-    const fn has_ended(&self) -> bool {
-        matches!(self.phase, Phase::Ended(..) | Phase::Recipe)
+    const fn ending(&self) -> Option<&Ending> {
+        if let Phase::Ended(ending) = &self.phase { Some(ending) } else { None }
     }
 
-    fn observe(&mut self, world: &World<Cluster>, events: &[Event<Node>]) {
-        let system = world.config().system;
-        // In a real console one command may be a chain of requests, such as joining an election.
-        let may_go_on = system.command_line().is_some_and(CommandLine::is_verbatim);
-        for event in events {
-            let Event::Output { node, output } = event else { continue };
-            let Some((number, kind)) =
-                system.request_event(output).filter(|_| *node == self.client)
-            else {
-                continue;
-            };
-            let is_invoked = kind == RequestEvent::Invoked;
-            self.phase = match &self.phase {
-                Phase::Queued(0) if is_invoked => Phase::Sent(number, system.history_event(output)),
-                Phase::Queued(ahead) if is_invoked => Phase::Queued(ahead - 1),
-                Phase::Ended(..) if is_invoked && may_go_on => Phase::Recipe,
-                Phase::Sent(sent, invocation) if *sent == number && !is_invoked => {
-                    let ends = invocation.clone().zip(system.history_event(output));
-                    let result =
-                        ends.and_then(|(invocation, end)| self.result(world, invocation, end));
-                    Phase::Ended(
-                        world.now(),
-                        result.unwrap_or_else(|| self.last_note(world, events)),
-                    )
-                }
-                Phase::Queued(_) | Phase::Sent(..) | Phase::Ended(..) | Phase::Recipe => continue,
-            };
+    fn has_ended_in(&self, step: u64) -> bool {
+        self.ending().is_some_and(|ending| ending.step == step)
+    }
+
+    /// The target after a step with these events. A console also sends pings, so it names none.
+    fn next_target(&self, world: &World<Cluster>, events: &[Event<Node>]) -> Option<NodeId> {
+        let mut receivers = events.iter().filter_map(|event| {
+            let Event::Sent(id) = event else { return None };
+            (id.from() == self.client).then(|| id.to())
+        });
+        match (receivers.next(), receivers.next()) {
+            (None, _) => self.target,
+            (Some(only), None) if !has_console(world) => Some(only),
+            (Some(_), _) => None,
         }
+    }
+
+    /// What the client waits for, and what is known to keep that from coming. It names none of
+    /// the `hidden` servers.
+    pub(crate) fn waiting(&self, world: &World<Cluster>, hidden: NodeSet) -> Sentence {
+        let Self { client, command, .. } = self;
+        let text = if let Some(server) = self.target.filter(|server| !hidden.contains(*server)) {
+            sentence!(world, "{} waits for {} to answer “{command}”.", client, server)
+        } else {
+            sentence!(world, "{} waits for the reply to “{command}”.", client)
+        };
+        match self.obstacle(world) {
+            Some(obstacle) => Sentence::join([text, obstacle], " "),
+            None => text,
+        }
+    }
+
+    pub(crate) fn obstacle(&self, world: &World<Cluster>) -> Option<Sentence> {
+        let config = world.config();
+        if world.active_faults().isolated.contains(self.client) {
+            return Some("It is isolated.".into());
+        }
+        if let Some(diagnosis) = config.system.diagnosis(world) {
+            return Some(Sentence::from(diagnosis).finished());
+        }
+        config.election()?;
+        if is_cut_off_from_quorum(world, self.client) {
+            return Some("Its side of the partition has no quorum.".into());
+        }
+        let leads = |node| {
+            world.process(node).is_some() && config.system.status(world, node).role == Role::Leader
+        };
+        (!config.roster.servers().any(leads)).then(|| "No server leads.".into())
     }
 
     /// The result of a read or a write that has succeeded.
@@ -189,45 +319,63 @@ impl Request {
         let elapsed = rounded_duration(world.now().0 - self.entered.0);
         Some(sentence!(world, "{} {result}, after {elapsed}.", self.client))
     }
+}
 
-    /// What the client itself says of this step.
-    fn last_note(&self, world: &World<Cluster>, events: &[Event<Node>]) -> Sentence {
-        let notes = events.iter().filter_map(|event| {
-            let Event::Note { node, note } = event else { return None };
-            Some(note_text(world, *node, note))
-        });
-        let Some(note) = notes.max_by_key(|note| note.weight) else {
-            return sentence!(world, "The request of {} has ended.", self.client);
-        };
-        sentence!(world, "{} {}", self.client, note.text)
+/// Whether this client reaches no server that reaches a quorum.
+fn is_cut_off_from_quorum(world: &World<Cluster>, client: NodeId) -> bool {
+    let Some(&(voters, needed)) = world.config().system.quorums(world).first() else {
+        return false;
+    };
+    let reaches = |from, to| from == to || !world.active_faults().blocks(from, to, world.now());
+    let has_quorum = |server: NodeId| {
+        let reached: NodeSet = voters.iter().filter(|other| reaches(server, *other)).collect();
+        needed <= reached.count()
+    };
+    !voters.iter().any(|server| reaches(client, server) && has_quorum(server))
+}
+
+/// Whether the clients take the commands of a real console.
+fn has_console(world: &World<Cluster>) -> bool {
+    world.config().system.command_line().is_some_and(CommandLine::is_verbatim)
+}
+
+/// Whether the command that has caused these events is a request, now or once the client is free.
+fn asks_for_reply(world: &World<Cluster>, events: &[Event<Node>]) -> bool {
+    let system = world.config().system;
+    let (mut is_sent, mut has_other_output, mut has_acted) = (false, false, false);
+    for event in events {
+        if let Event::Output { output, .. } = event {
+            let kind = system.request_event(output).map(|(_, kind)| kind);
+            is_sent |= kind == Some(RequestEvent::Invoked);
+            has_other_output |= kind.is_none();
+        }
+        has_acted |= matches!(event, Event::Note { .. } | Event::Output { .. } | Event::Sent(_));
+    }
+    if has_console(world) {
+        is_sent || !has_acted
+    } else {
+        // A client may open its session first. Another output is something like `c1 topology`.
+        !has_other_output
     }
 }
 
-/// The client that sends a new request in this event.
-fn sender(world: &World<Cluster>, event: &Event<Node>) -> Option<NodeId> {
-    let Event::Output { node, output } = event else { return None };
-    let (_, kind) = world.config().system.request_event(output)?;
-    (kind == RequestEvent::Invoked).then_some(*node)
+/// The note that goes with the output at this position: the last before it, or else the next.
+fn note_beside(
+    world: &World<Cluster>,
+    client: NodeId,
+    events: &[Event<Node>],
+    position: usize,
+) -> Sentence {
+    let (before, after) = events.split_at(position);
+    let note = before.iter().rev().chain(after).find_map(|event| {
+        let Event::Note { node, note } = event else { return None };
+        Some(sentence!(world, "{} {}", node, note_text(world, *node, note).text))
+    });
+    note.unwrap_or_else(|| sentence!(world, "The request of {} has ended.", client))
 }
 
 fn unwrapped(event: HistoryEvent) -> HistoryEvent {
     if let HistoryEvent::Concurrent(_, inner) = event { *inner } else { event }
-}
-
-/// What is known to keep a reply from coming.
-fn obstacle(world: &World<Cluster>, client: NodeId) -> Option<Sentence> {
-    let config = world.config();
-    if world.active_faults().isolated.contains(client) {
-        return Some("it is isolated".into());
-    }
-    if let Some(diagnosis) = config.system.diagnosis(world) {
-        return Some(diagnosis.into());
-    }
-    config.election()?;
-    let leads = |node| {
-        world.process(node).is_some() && config.system.status(world, node).role == Role::Leader
-    };
-    (!config.roster.servers().any(leads)).then(|| "no server leads".into())
 }
 
 /// The states of a follower up to the tip of a run, each with the step that led to it.
@@ -243,7 +391,7 @@ impl RequestLog {
     ) {
         let first = RequestFollower::default();
         let latest = self.0.last().map_or(&first, |(_, follower)| follower);
-        if latest.is_concerned(run, events) {
+        if latest.is_concerned(run, choice, events) {
             let mut follower = latest.clone();
             follower.observe(run, choice, events);
             self.0.push((run.world().steps(), follower));
@@ -254,8 +402,17 @@ impl RequestLog {
         self.0.retain(|(step, _)| *step <= steps);
     }
 
-    pub(crate) fn status(&self, world: &World<Cluster>) -> Option<RequestStatus> {
-        let (_, follower) = self.0.iter().rfind(|(step, _)| *step <= world.steps())?;
-        follower.status(world)
+    /// The state after this many steps.
+    pub(crate) fn after(&self, steps: u64) -> Option<&RequestFollower> {
+        self.0.iter().rfind(|(step, _)| *step <= steps).map(|(_, follower)| follower)
+    }
+
+    /// How many requests the user has entered in this many steps.
+    pub(crate) fn count(&self, steps: u64) -> usize {
+        let states = self.0.iter().take_while(|(step, _)| *step <= steps);
+        let enters_one = |(step, follower): &&(u64, RequestFollower)| {
+            follower.requests.last().is_some_and(|it| it.is_intervention && it.step == *step)
+        };
+        states.filter(enters_one).count()
     }
 }

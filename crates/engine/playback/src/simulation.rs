@@ -4,19 +4,21 @@ use std::ops::RangeInclusive;
 use std::rc::Rc;
 
 use protocol::{Micros, NodeId, NodeSet};
-use run_format::{Detail, DisplayNames, SavedPosition, SavedRun, Suspension};
+use run_format::{Action, Detail, DisplayNames, SavedPosition, SavedRun, Suspension};
 use scene::{ActorId, Panel, Scene, Window};
+use sim::{Choice, Fault, Sentence};
 use system_api::SystemRef;
 use view_model::{EventLog, Frame, Outcome, Position, StepRecord, StopProgress, Topic, Waiting};
 
 use crate::command::Command;
 use crate::narration::{LookAhead, Narrator};
 use crate::pause_points::Navigator;
+use crate::request::Request;
 use crate::split::single_commands;
 use crate::views::operations::OperationLog;
 use crate::views::step_records::StepRecords;
 use crate::views::tables::Tables;
-use crate::views::{event_log, frame, spares, waiting};
+use crate::views::{event_log, frame, waiting};
 use crate::{
     Captions, Consequences, Faults, Inspector, NarratedAdvance, NextNarration, NextPausePoint,
     Novelty, OpenError, OpensAt, Refused, RunEdit, RunMetrics, RunSetup, ScriptProgress, Seek,
@@ -34,7 +36,7 @@ pub struct Simulation {
     /// The times of the pause points that the user has added.
     added_pause_points: Vec<u64>,
     meaning: Meaning,
-    /// Whether its members can change, and the other servers stay in the background.
+    /// Whether its members can change, and its spare servers are hidden.
     has_spares: bool,
 }
 
@@ -127,8 +129,8 @@ impl Simulation {
     }
 
     /// The faults that can be injected at the playhead.
-    pub const fn faults(&self) -> Faults<'_> {
-        Faults::of(&self.timeline)
+    pub fn faults(&self) -> Faults<'_> {
+        Faults { hidden: self.spares(), ..Faults::of(&self.timeline) }
     }
 
     /// The details of the nodes, links and messages at the playhead.
@@ -161,10 +163,9 @@ impl Simulation {
         Captions::new(&self.timeline, self.consequences.stops(), self.spares())
     }
 
-    /// The servers that a free run keeps in the background. A removed one campaigns in vain for
-    /// ever, which would drown everything else.
+    /// The servers that are hidden until they are added.
     fn spares(&self) -> NodeSet {
-        if self.has_spares { self.faults().non_members() } else { NodeSet::default() }
+        if self.has_spares { Faults::of(&self.timeline).spares() } else { NodeSet::default() }
     }
 
     /// The outcome of the last intervention, while the playhead is at its stop, or at the later
@@ -189,10 +190,21 @@ impl Simulation {
 
     /// What has become of the last intervention before the playhead, if that is a client's request.
     pub fn request(&self) -> Option<crate::RequestStatus> {
-        let mut status =
-            self.timeline.history().requests.status(self.timeline.playhead().world())?;
+        let world = self.timeline.playhead().world();
+        let mut status = self.timeline.history().requests.after(world.steps())?.status(world)?;
         status.text = self.names().substitute_in(status.text);
         Some(status)
+    }
+
+    /// What the client of the user's last open request waits for.
+    pub fn pending_request(&self) -> Option<Sentence> {
+        let text =
+            self.last_open_request()?.waiting(self.timeline.playhead().world(), self.spares());
+        Some(self.names().substitute_in(text))
+    }
+
+    pub(crate) fn last_open_request(&self) -> Option<&Request> {
+        self.timeline.history().requests.after(self.timeline.playhead().steps())?.pending()
     }
 
     /// The playground of the system, if this is a free run.
@@ -226,6 +238,8 @@ impl Simulation {
             _ if self.is_held() => StopReason::Idle,
             Seek::Step => self.timeline.step_forward(),
             Seek::Back => self.timeline.seek_step(previous_step, budget),
+            Seek::NextNotable => self.timeline.seek_next_notable(budget),
+            Seek::PreviousNotable => self.timeline.seek_previous_notable(),
             Seek::NextMark => self.timeline.seek_next_mark(budget),
             Seek::PreviousMark => self.timeline.seek_previous_mark(),
             Seek::NextPausePoint => self.navigate(steps_max, |it| it.seek_next(steps_max)),
@@ -316,14 +330,28 @@ impl Simulation {
     /// Runs a command at the playhead: `crash s1`, `c1 put x 7`, `drop s1>s2#3`. If the playhead is
     /// in the past, this starts a new branch, and the old one is kept.
     pub fn intervene(&mut self, text: &str) -> Result<(), Refused> {
-        self.run_commands(text, Meaning::Free)
+        self.run_commands(text, Meaning::Free).map(drop)
     }
 
     /// Like [`Self::intervene`], but a fault or a write also suspends the script: its remaining
-    /// faults and captions are left out, and only its client requests go on. In a free run, the two
-    /// are the same.
+    /// faults and captions are left out, and only its client requests go on. A free run suspends
+    /// nothing, and there a restarted candidate joins its election again, as its program would.
     pub fn what_if(&mut self, text: &str) -> Result<(), Refused> {
-        self.run_commands(text, self.meaning)
+        let restarted = self.run_commands(text, self.meaning)?;
+        for join in restarted.iter().filter_map(|node| self.join_command(node)).collect::<Vec<_>>()
+        {
+            self.run_commands(&join, self.meaning)?;
+        }
+        Ok(())
+    }
+
+    /// The command with which this client has become a candidate in a playground, if it has.
+    fn join_command(&self, client: NodeId) -> Option<String> {
+        let name = self.timeline.playhead().world().name(client);
+        let join = format!("{name} {}", self.playground()?.join?);
+        let scripted = self.timeline.saved().script.iter().map(Action::command);
+        let entered = self.timeline.script().interventions.iter().map(|it| &*it.saved.command);
+        scripted.chain(entered).any(|command| command == join).then_some(join)
     }
 
     /// Replaces the display names. That is no intervention, and changes no step and no stop.
@@ -337,6 +365,11 @@ impl Simulation {
     /// Decides what [`Self::what_if`] does from now on.
     pub fn set_meaning(&mut self, meaning: Meaning) {
         self.meaning = meaning;
+        if meaning == Meaning::Free {
+            self.timeline.keep_headlines();
+        } else {
+            self.timeline.drop_headlines();
+        }
         let hidden = self.timeline.saved().presentation.hide.as_deref().unwrap_or_default();
         let hides_spares = meaning == Meaning::Free || hidden.contains(&Detail::Spares);
         self.has_spares = hides_spares && self.faults().membership().is_some();
@@ -393,8 +426,10 @@ impl Simulation {
         Ok(())
     }
 
-    fn run_commands(&mut self, text: &str, meaning: Meaning) -> Result<(), Refused> {
+    /// Returns the nodes that the commands have restarted.
+    fn run_commands(&mut self, text: &str, meaning: Meaning) -> Result<NodeSet, Refused> {
         self.require_playable()?;
+        let mut restarted = NodeSet::default();
         let playhead = self.timeline.playhead();
         for command in Command::read_all(&playhead.run, playhead.at, text)? {
             let suspends = match meaning {
@@ -403,9 +438,14 @@ impl Simulation {
                 Meaning::Script => !self.script().expects_intervention(),
             };
             let suspension = suspends.then(|| self.suspension_here());
+            if let Choice::Fault(fault) = &command.choice
+                && let Fault::Restart(node) = **fault
+            {
+                restarted.insert(node);
+            }
             self.edit(|timeline| timeline.intervene(command, suspension));
         }
-        Ok(())
+        Ok(restarted)
     }
 
     fn suspension_here(&self) -> Suspension {
@@ -497,11 +537,7 @@ impl Simulation {
 
     /// The scene at the playhead, without the texts and the spotlight of a frame.
     pub fn scene(&self, window: Window) -> Scene {
-        let non_members = self.spares();
-        let mut scene = self.tables.scene(&self.timeline, window, non_members);
-        if self.has_spares {
-            spares::quieten(&mut scene, non_members);
-        }
+        let mut scene = self.tables.scene(&self.timeline, window, self.spares());
         for actor in &mut scene.actors {
             self.names().get(&actor.name).unwrap_or_default().clone_into(&mut actor.display_name);
         }

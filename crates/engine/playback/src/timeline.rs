@@ -12,6 +12,7 @@ mod digests;
 pub(crate) mod discards;
 mod edit;
 pub(crate) mod event_buffer;
+pub(crate) mod headlines;
 mod history;
 pub(crate) mod marks;
 mod overview;
@@ -31,6 +32,7 @@ use view_model::{Lanes, Position, Transcript};
 use self::branches::Branches;
 use self::digests::Digests;
 use self::event_buffer::EventBuffer;
+use self::headlines::Seen;
 use self::history::History;
 use self::playhead::Playhead;
 use crate::host::{Budget, ProgramClock};
@@ -154,6 +156,15 @@ impl Timeline {
         self.version += 1;
     }
 
+    /// Gives the steps from the tip on headlines, which costs time for each.
+    pub(crate) fn keep_headlines(&mut self) {
+        self.history.headlines.get_or_insert_default();
+    }
+
+    pub(crate) fn drop_headlines(&mut self) {
+        self.history.headlines = None;
+    }
+
     pub(crate) fn script(&self) -> &Script<Cluster> {
         &self.script
     }
@@ -263,7 +274,7 @@ impl Timeline {
             let advance = advance?;
             let is_event = match &advance {
                 Advance::Step(step) => {
-                    self.record_step(step);
+                    self.record_step(step, interventions);
                     true
                 }
                 Advance::Caption(_) => match granularity {
@@ -279,7 +290,7 @@ impl Timeline {
         }
     }
 
-    fn record_step(&mut self, step: &Step<Node>) {
+    fn record_step(&mut self, step: &Step<Node>, interventions_before: usize) {
         let Playhead { run, counts, events, log, .. } = &mut self.playhead;
         let mark = log.record(run, step, events, self.saved.expect.as_ref());
         let is_new = self.history.steps.len() < run.world().steps();
@@ -291,7 +302,21 @@ impl Timeline {
         }
         counts.observe(run, step, events, mark);
         if is_new {
-            self.history.lanes.record(run.world().steps(), &counts.lanes);
+            let History { lanes, requests, headlines, .. } = &mut self.history;
+            let tracker = &counts.lanes;
+            lanes.record(run.world().steps(), tracker);
+            if let Some(headlines) = headlines {
+                let requests = requests.after(run.world().steps());
+                headlines.record(Seen {
+                    run,
+                    step,
+                    events,
+                    is_intervention: run.is_intervention(interventions_before),
+                    tracker,
+                    lanes,
+                    requests,
+                });
+            }
         }
         self.history.keep_checkpoint(&self.playhead);
     }

@@ -14,7 +14,7 @@ pub(crate) mod operations;
 mod picture;
 mod pseudocode;
 mod setup;
-pub(crate) mod spares;
+mod spares;
 pub(crate) mod step_records;
 pub(crate) mod tables;
 mod traffic;

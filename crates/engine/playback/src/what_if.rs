@@ -25,6 +25,7 @@ use system_api::Cluster;
 use verify::Run;
 use view_model::{Outcome, StopKind, WhatIf};
 
+pub(crate) use self::actions::narration as action_narration;
 use self::planner::{Plan, Planner, Progress};
 pub(crate) use self::stops::{StopPosition, Stops};
 pub(crate) use self::summary::{opening_note, reading, summary};

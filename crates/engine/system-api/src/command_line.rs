@@ -4,7 +4,7 @@ use protocol::NodeId;
 use sim::World;
 use verify::ActionError;
 
-use crate::{Cluster, Config, Message, Syntax};
+use crate::{Button, Cluster, Config, Message, Syntax};
 
 /// Parses and prints the commands that users and scripts give to nodes, such as `c1 put x 7`.
 /// A command is the `Command` of the system's [`Process`](protocol::Process), with its type erased.
@@ -19,8 +19,8 @@ pub trait CommandLine {
     ) -> &'static [(&'static str, &'static str)] {
         if config.roster.is_client(node) { self.examples() } else { &[] }
     }
-    /// The commands that have a button on each node that accepts them: text, label and help.
-    fn buttons(&self) -> &'static [(&'static str, &'static str, &'static str)] {
+    /// The commands that have a button on each node that accepts them.
+    fn buttons(&self) -> &'static [Button] {
         &[]
     }
     /// Whether the text after the node reaches [`Self::parse`] exactly as typed. Otherwise a role

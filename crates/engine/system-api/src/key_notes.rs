@@ -12,8 +12,8 @@ use crate::{Cluster, Datum, Note, NoteData, Observed, Sentences};
 /// - the code of a note and conditions, as in [`Sentences`]. `restarted=true` holds for a node that
 ///   has been restarted. The first matching line is used;
 /// - its rank, from 1 to 9. An outcome quotes the highest;
-/// - `new` if it is worth quoting only where the baseline lacks it, or `routine` if it keeps the
-///   service going;
+/// - `new` if it is worth quoting only where the baseline lacks it, `routine` if it keeps the
+///   service going, or `headline` if it explains no fault, but is what a user of a playground waits for;
 /// - a sentence without its first capital, with the placeholders of [`Sentences`]. `[wins|won]` gives a word for the
 ///   note's own stop, and one for the outcome. Its subject is `{self}`, so that it claims no more
 ///   than that node did.
@@ -26,6 +26,7 @@ struct Line {
     pattern: &'static str,
     rank: u8,
     is_routine: bool,
+    is_only_headline: bool,
     text: &'static str,
 }
 
@@ -37,6 +38,16 @@ enum Tense {
 
 /// The note as a key note, if its system or the run's program marks it as one.
 pub fn key_note(
+    world: &World<Cluster>,
+    observed: &Observed,
+    node: NodeId,
+    note: &Note,
+) -> Option<KeyNote> {
+    headline_note(world, observed, node, note).filter(|note| !note.is_only_headline)
+}
+
+/// The same, or one that is marked only for the headlines of a playground.
+pub fn headline_note(
     world: &World<Cluster>,
     observed: &Observed,
     node: NodeId,
@@ -110,6 +121,7 @@ impl KeyNotes {
             kind: line.pattern.to_owned(),
             rank: line.rank,
             is_routine: line.is_routine,
+            is_only_headline: line.is_only_headline,
             proposal: Datum::find(&note.context, "proposal").map(|value| value.text(names)),
             present: note.fill(&in_tense(line.text, Tense::Present), names),
             past: note.fill(&in_tense(line.text, Tense::Past), names),
@@ -122,12 +134,13 @@ impl Line {
         let mut parts = line.split('\t');
         let pattern = parts.next()?;
         let rank = parts.next()?.parse().ok().filter(|rank| KeyNote::RANKS.contains(rank))?;
-        let is_routine = match parts.next()? {
-            "new" => false,
-            "routine" => true,
+        let (is_routine, is_only_headline) = match parts.next()? {
+            "new" => (false, false),
+            "routine" => (true, false),
+            "headline" => (false, true),
             _ => return None,
         };
-        Some(Self { pattern, rank, is_routine, text: parts.next()? })
+        Some(Self { pattern, rank, is_routine, is_only_headline, text: parts.next()? })
     }
 }
 

@@ -40,6 +40,7 @@
 
 mod adapter;
 mod any_state;
+mod button;
 mod cluster;
 mod command_line;
 pub mod config_file;
@@ -82,6 +83,7 @@ mod waits;
 
 pub use adapter::{Protocol, TimerSpec};
 pub use any_state::AnyState;
+pub use button::{Button, FirstAction};
 pub use cluster::{Cluster, Config, Observed};
 pub use command_line::CommandLine;
 pub use data::{Data, Datum, FieldOrder, TraceData};
@@ -92,7 +94,7 @@ pub use electorate::Electorate;
 pub use entry::SystemEntry;
 pub use fuzzing::{FuzzSpec, Fuzzing, draw_settings, fuzzing_hooks, pick_node};
 pub use invariants::{Events, Finding, Invariant, InvariantBuilder, Unhashed, invariant};
-pub use key_notes::{KeyNotes, key_note};
+pub use key_notes::{KeyNotes, headline_note, key_note};
 pub use lanes::{Claim, Reading, SessionLog, contention};
 pub use model_checking::{CheckPreset, ModelChecking};
 pub use node_conditions::{NodeConditions, condition_obstacle};
@@ -100,7 +102,7 @@ pub use parsed_command::{ParsedCommand, plain_choice, requote};
 #[cfg(feature = "split")]
 pub use parts::without_waiting;
 pub use paste::{Layout, PastedLine, QUEUED, Syntax, is_dash, may_be_several, read_commands};
-pub use playground::{Playground, Verb};
+pub use playground::{Membership, Playground, Switch};
 #[cfg(debug_assertions)]
 pub use precompile::precompile;
 pub use presentation::{Presentation, is_silent, lease_gauge, note_text};

@@ -1,49 +1,94 @@
-//! What a system supplies for its playground: a run without a story, and what can be done in it.
+//! What a system supplies for its playground: a run without a story, and what can be tried in it.
 
-/// The playground of a system.
+/// The playground of a system. Its settings are whatever makes all of its experiments work.
 #[derive(Debug, PartialEq, Eq)]
 pub struct Playground {
+    /// Things to try, each from the opening state and with the first actions of the nodes.
+    pub experiments: &'static [&'static str],
     /// The keys and values of the settings that it starts with.
     pub settings: &'static [(&'static str, &'static str)],
-    /// The command with which each client becomes a candidate, if it opens on an election.
-    pub join: Option<&'static str>,
+    /// The command that every client runs before it opens. `{number}` is that of the client.
+    pub first_command: Option<&'static str>,
     /// The time at which it opens. By then a cluster of any size has started.
     pub ready_us: u64,
     /// How many times slower than real time it runs while nothing new is about to happen.
     pub slowdown: u32,
-    /// Its first caption: one thing to try.
-    pub suggestion: &'static str,
     /// The settings that count nodes: the key of each, and the noun for one such node.
     pub sizes: &'static [(&'static str, &'static str)],
     /// The key of the setting that chooses among its deployments.
     pub deployment: Option<&'static str>,
-    /// The key and the value of the setting that makes clients act by themselves. `off` stops them.
-    pub traffic: Option<(&'static str, &'static str)>,
-    /// What the field beside the verbs is filled with: `x = 7`, or only a value.
-    pub example: &'static str,
-    /// The first actions of its nodes, beside the faults. Lessons offer them too.
-    pub verbs: &'static [Verb],
+    /// The settings that are switched on and off below the picture.
+    pub switches: &'static [Switch],
+    /// What the field beside the actions offers for one request after the other: `x = 7`, or only a
+    /// value.
+    pub examples: &'static [&'static str],
+    /// The command with which a client becomes a candidate, if clients can hold an election.
+    pub join: Option<&'static str>,
+    /// How its servers join and leave while it runs, if they can.
+    pub membership: Option<Membership>,
 }
 
-/// An action that is natural for one kind of node.
-#[derive(Debug, PartialEq, Eq)]
-pub struct Verb {
-    /// The [prefix](crate::NodeGroup::prefix) of those nodes.
-    pub nodes: &'static str,
-    /// The text on its button.
-    pub label: &'static str,
-    /// Its command. `{node}` stands for the node, and `{key}` and `{value}` for what the user enters.
-    pub command: &'static str,
-}
+impl Playground {
+    /// For the fields that a system has no use for.
+    pub const PLAIN: Self = Self {
+        experiments: &[],
+        settings: &[],
+        first_command: None,
+        ready_us: 10_000,
+        slowdown: 60,
+        sizes: &[("servers", "server"), ("clients", "client")],
+        deployment: None,
+        switches: &[],
+        examples: &["x = 7", "x = 8", "x = 9"],
+        join: None,
+        membership: None,
+    };
 
-impl Verb {
-    /// A client of a key-value store writes a key.
-    pub const PUT: Self = Self::new("c", "Write", "{node} put {key} {value}");
-    /// It reads a key.
-    pub const GET: Self = Self::new("c", "Read", "{node} get {key}");
-
-    /// A verb with these fields.
-    pub const fn new(nodes: &'static str, label: &'static str, command: &'static str) -> Self {
-        Self { nodes, label, command }
+    /// Whether every client is a candidate from the start.
+    pub fn has_only_candidates(&self) -> bool {
+        self.join.is_some() && self.join == self.first_command
     }
+}
+
+/// A setting that is either `off` or has one other value. A change starts the run again.
+#[derive(Debug, PartialEq, Eq)]
+pub struct Switch {
+    /// The text beside it.
+    pub label: &'static str,
+    /// The key of its setting.
+    pub key: &'static str,
+    /// The value while it is on.
+    pub on: &'static str,
+    /// What it does, in a sentence without a full stop.
+    pub help: &'static str,
+    /// A deployment with which it has to be off.
+    pub not_with: Option<&'static str>,
+}
+
+impl Switch {
+    /// Lets the clients act by themselves, at this interval.
+    pub const fn traffic(think: &'static str) -> Self {
+        let help = "Lets the clients act by themselves";
+        Self { label: "Traffic", key: "think", on: think, help, not_with: None }
+    }
+
+    /// Whether this is the switch of [`Self::traffic`].
+    pub fn is_traffic(&self) -> bool {
+        self.key == Self::traffic("").key
+    }
+}
+
+/// Changes of the members, which take their new servers from a few spares.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Membership {
+    /// The verb of a server's action that makes it a member.
+    pub add: &'static str,
+    /// The verb of the one that removes it.
+    pub remove: &'static str,
+    /// The key of the setting that counts the spares.
+    pub spares_key: &'static str,
+    /// How many spares there are, as far as [`Self::servers_max`] allows.
+    pub spares: u64,
+    /// The most members and spares together.
+    pub servers_max: u64,
 }

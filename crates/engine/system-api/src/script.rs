@@ -9,7 +9,7 @@ use verify::ActionError;
 use view_model::{MenuAction, MenuGroup};
 
 use super::{node_conditions, roles};
-use crate::{Cluster, CommandLine, Config, LeaderElection, Node, plain_choice};
+use crate::{Button, Cluster, CommandLine, Config, LeaderElection, Node, plain_choice};
 
 /// Tests whether a condition holds after a step with these events.
 pub type Predicate = Rc<dyn Fn(&World<Cluster>, &[Event<Node>]) -> bool>;
@@ -188,7 +188,7 @@ pub fn unknown_command(
     node: NodeId,
 ) -> ActionError {
     let examples = command_line.examples().iter().map(|(text, _)| *text);
-    let buttons = command_line.buttons().iter().map(|(text, ..)| *text);
+    let buttons = command_line.buttons().iter().filter(|it| it.is_in_menu()).map(|it| it.command);
     let (name, all) =
         (config.roster.name(node), examples.chain(buttons).collect::<Vec<_>>().join(", "));
     ActionError::Invalid(format!("Unknown command for {name} (choose from {all})"))
@@ -219,10 +219,13 @@ pub fn buttons(world: &World<Cluster>, node: NodeId) -> MenuGroup {
     let Some(command_line) = config.system.command_line() else {
         return MenuGroup { title, actions: Vec::new() };
     };
-    let accepts = |command: &str| command_line.parse(config, node, command).is_ok();
-    let buttons = command_line.buttons().iter().filter(|(command, ..)| accepts(command));
-    let button = |(command, label, help): &(&str, &str, &str)| {
-        menu_action(world, command, format!("{name} {command}"), format!("{name}: {label}"), help)
+    let is_offered = |button: &&Button| {
+        button.is_in_menu() && command_line.parse(config, node, button.command).is_ok()
+    };
+    let buttons = command_line.buttons().iter().filter(is_offered);
+    let button = |button: &Button| {
+        let label = format!("{name}: {}", button.label);
+        menu_action(world, button.command, button.command_for(&name), label, button.help)
     };
     MenuGroup { title, actions: buttons.map(button).collect() }
 }

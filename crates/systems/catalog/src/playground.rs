@@ -9,10 +9,13 @@ use system_api::Playground;
 pub use self::chaos::Chaos;
 use crate::{LISTINGS, Listing, decks, normalize_name, settings};
 
-/// When the first candidate joins, and how long after it each further one, so that they queue in the
-/// order of their names.
-const FIRST_JOIN_US: u64 = 600_000;
-const JOIN_GAP_US: u64 = 200_000;
+/// When the first client runs its first command, and how long after it each further one, so that
+/// candidates queue in the order of their names.
+const FIRST_COMMAND_US: u64 = 600_000;
+const COMMAND_GAP_US: u64 = 200_000;
+
+/// The caption until the user has done something.
+pub const OPENING_CAPTION: &str = "Select a node to act on it, or drag a line to cut the network.";
 
 /// The fragment that opens the playground of a system.
 pub fn link(system: &str) -> String {
@@ -35,15 +38,17 @@ pub fn start(name: &str) -> Result<SavedRun, String> {
     restart(with_defaults(name)?)
 }
 
-/// The same with the names, the sizes and the deployment of an earlier run of its system.
+/// The same with the names, the sizes, the deployment and the switches of an earlier run of its system.
 pub fn start_like(earlier: &SavedRun) -> Result<SavedRun, String> {
     let mut run = with_defaults(&earlier.system)?;
     let playground = playground_of(&run)?;
     let sizes = playground.sizes.iter().map(|(key, _)| *key);
+    // Traffic would act before the user does.
+    let switches = playground.switches.iter().filter(|it| !it.is_traffic()).map(|it| it.key);
     let forms = crate::open(earlier)?.setup().settings();
-    for key in playground.deployment.into_iter().chain(sizes) {
+    for key in playground.deployment.into_iter().chain(sizes).chain(switches) {
         if let Some(form) = forms.iter().find(|form| form.key == key) {
-            crate::change_setting(&mut run, key, &form.value)?;
+            change_setting(&mut run, key, &form.value)?;
         }
     }
     run.names.clone_from(&earlier.names);
@@ -55,10 +60,34 @@ fn with_defaults(name: &str) -> Result<SavedRun, String> {
     let entry = crate::require_system(listing(name)?.name)?;
     let title = format!("{} playground", entry.title);
     let mut run = SavedRun { title, seed: (entry.default_run)().seed, ..SavedRun::new(entry.name) };
-    for (key, value) in playground_of(&run)?.settings {
+    let playground = playground_of(&run)?;
+    for (key, value) in playground.settings {
         settings::set(&mut run, key, value);
     }
+    if let Some(membership) = playground.membership {
+        settings::set(&mut run, membership.spares_key, &membership.spares.to_string());
+    }
     Ok(run)
+}
+
+/// Changes a setting of a playground, and those that would not go with it. The error is a message
+/// for the user.
+pub fn change_setting(run: &mut SavedRun, key: &str, value: &str) -> Result<(), String> {
+    let playground = playground_of(run)?;
+    crate::change_setting(run, key, value)?;
+    for switch in playground.switches {
+        if playground.deployment == Some(key) && switch.not_with == Some(value) {
+            crate::change_setting(run, switch.key, "off")?;
+        }
+    }
+    if let Some(membership) = playground.membership
+        && playground.sizes[0].0 == key
+        && let Ok(members) = value.parse::<u64>()
+    {
+        let spares = membership.spares.min(membership.servers_max.saturating_sub(members));
+        crate::change_setting(run, membership.spares_key, &spares.to_string())?;
+    }
+    Ok(())
 }
 
 fn playground_of(run: &SavedRun) -> Result<&'static Playground, String> {
@@ -69,12 +98,12 @@ fn playground_of(run: &SavedRun) -> Result<&'static Playground, String> {
 /// A run without interventions, saved at the moment when its cluster has started.
 pub fn restart(mut run: SavedRun) -> Result<SavedRun, String> {
     let playground = playground_of(&run)?;
-    if let Some(join) = playground.join {
+    if let Some(command) = playground.first_command {
         run.script.clear();
-        let clients = crate::open(&run)?.faults().clients();
-        for (index, _) in (0..).zip(clients) {
-            let trigger = Trigger::At(FIRST_JOIN_US + index * JOIN_GAP_US);
-            run.script.push(Action::new(trigger, &format!("c{} {join}", index + 1), ""));
+        for (index, name) in (0..).zip(crate::open(&run)?.faults().client_names()) {
+            let trigger = Trigger::At(FIRST_COMMAND_US + index * COMMAND_GAP_US);
+            let command = command.replace("{number}", &(index + 1).to_string());
+            run.script.push(Action::new(trigger, &format!("{name} {command}"), ""));
         }
     }
     let mut simulation = crate::open(&run)?;

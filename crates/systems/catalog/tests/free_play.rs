@@ -42,10 +42,9 @@ fn start(system: &str, size: Size) -> SavedRun {
             Size::Usual => continue,
             Size::Largest => (min..=max).rev().collect(),
         };
-        // Spare servers count towards the largest size.
         let with_count = |count: u64| {
             let mut changed = run.clone();
-            synod_catalog::change_setting(&mut changed, key, &count.to_string()).ok()?;
+            playground::change_setting(&mut changed, key, &count.to_string()).ok()?;
             playground::restart(changed).ok()
         };
         run = counts.into_iter().find_map(with_count).unwrap();
@@ -79,7 +78,7 @@ impl User {
             6 | 7 if render::tree::panel(&scene).is_some() => self.rejoin(&scene),
             _ => self.verb(&scene),
         };
-        let command = command.filter(|command| self.sim.0.intervene(command).is_ok());
+        let command = command.filter(|command| self.sim.0.what_if(command).is_ok());
         let watched_us = self.rng.log_uniform(8_000, 8);
         self.sim.run_for(watched_us);
         command

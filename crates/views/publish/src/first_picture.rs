@@ -25,7 +25,7 @@ use crate::web_links;
 
 /// The room of the picture in windows of 1280 × 800 and 360 × 740. In others it is scaled.
 const HOME_ROOMS: [(f64, f64); 2] = [(635.0, 470.0), (360.0, 310.0)];
-const PLAYGROUND_ROOMS: [(f64, f64); 2] = [(1240.0, 522.0), (360.0, 432.0)];
+const PLAYGROUND_ROOMS: [(f64, f64); 2] = [(1240.0, 520.0), (360.0, 373.0)];
 const COVER_ROOMS: [(f64, f64); 2] = [(580.0, 541.0), (360.0, 292.0)];
 
 /// The first picture of the home page.
@@ -60,7 +60,7 @@ pub fn of_playground(system: &Listing) -> Value {
     let tabs: Vec<_> = LISTINGS.iter().map(tab).collect();
     json!({
         "title": title,
-        "playground": { "system": system.title, "tabs": tabs, "suggestion": playground.suggestion },
+        "playground": { "system": system.title, "tabs": tabs, "suggestion": playground::OPENING_CAPTION },
         "moments": [still(&mut player, PLAYGROUND_ROOMS)],
         "parts": parts(&playground::link(system.name)),
     })

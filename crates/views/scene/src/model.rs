@@ -33,6 +33,9 @@ pub struct Scene {
     pub at_us: u64,
     /// All nodes, servers first, each group ordered by id.
     pub actors: Vec<Actor>,
+    /// The servers that wait outside the cluster to be added. They are not drawn, and have no place.
+    #[serde(skip)]
+    pub spares: Vec<Actor>,
     /// The columns from left to right; every actor is in one. Empty for a ring of servers and
     /// their clients.
     pub tiers: Vec<Tier>,
@@ -84,7 +87,6 @@ pub struct Tier {
 
 /// A node on the stage.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
-#[expect(clippy::struct_excessive_bools, reason = "the flags are independent")]
 pub struct Actor {
     /// The id.
     pub id: ActorId,
@@ -146,9 +148,6 @@ pub struct Actor {
     /// Whether a lesson has yet to introduce the node. It keeps its place, but is not drawn.
     #[serde(skip)]
     pub is_hidden: bool,
-    /// Whether it is a server that waits outside the cluster to be added.
-    #[serde(skip)]
-    pub is_spare: bool,
 }
 
 impl Actor {

@@ -160,8 +160,8 @@ impl Diagram {
     /// An empty diagram for the nodes of this scene: tier by tier, or else clients first.
     pub fn new(scene: &Scene) -> Self {
         let tier = |node| scene.tiers.iter().position(|tier| tier.actors.contains(&node));
-        let mut actors: Vec<_> = scene.actors.iter().collect();
-        actors.order_by_key(|actor| (tier(actor.id), actor.group != Group::Client));
+        let mut actors: Vec<_> = scene.actors.iter().chain(&scene.spares).collect();
+        actors.order_by_key(|actor| (tier(actor.id), actor.group != Group::Client, actor.id));
         let lanes = actors.iter().map(|actor| Lane { node: actor.id, name: actor.name.clone() });
         Self { lanes: lanes.collect(), ..Self::default() }
     }

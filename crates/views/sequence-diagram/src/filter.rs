@@ -32,7 +32,7 @@ pub enum Heartbeats {
 impl Filter {
     /// Leaves out the nodes that a script has hidden in this scene.
     pub fn of_scene(scene: &Scene) -> Self {
-        let hidden = scene.actors.iter().filter(|it| it.is_hidden);
+        let hidden = scene.actors.iter().filter(|it| it.is_hidden).chain(&scene.spares);
         Self { hidden_nodes: hidden.map(|it| it.id).collect(), ..Self::default() }
     }
 

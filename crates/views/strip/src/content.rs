@@ -87,7 +87,7 @@ impl Strip {
         let row = |(index, (run, main)): (usize, (ComparedRun, Option<Topic>))| {
             let topic = shared.clone().or(main);
             let number = index + 1;
-            let titles = match topic.as_ref().map(|topic| run.lanes.title(topic)) {
+            let titles = match topic.as_ref().map(|topic| run.lanes.headings(topic).remove(0)) {
                 Some(title) => vec![
                     format!("{title} · {}", run.label),
                     format!("{title} · run {number}"),
@@ -151,8 +151,8 @@ impl Strip {
 
 impl Row {
     fn new(lanes: &Rc<Lanes>, topic: Option<Topic>) -> Self {
-        let title = topic.as_ref().map(|topic| lanes.title(topic)).unwrap_or_default();
-        Self { lanes: lanes.clone(), topic, titles: vec![title], run: Some(0) }
+        let titles = topic.as_ref().map_or(vec![String::new()], |topic| lanes.headings(topic));
+        Self { lanes: lanes.clone(), topic, titles, run: Some(0) }
     }
 
     pub(crate) fn lane(&self) -> Option<&Lane> {

@@ -99,11 +99,13 @@ pub struct LaneTerms {
     pub leader: &'static str,
     /// What a client asks for: `request` or `call`. The plural adds an s.
     pub request: &'static str,
+    /// Whether clients can elect a leader too, so that a title has to say which one it means.
+    pub has_candidates: bool,
 }
 
 impl LaneTerms {
     /// `leader` and `request`.
-    pub const DEFAULT: Self = Self { leader: "leader", request: "request" };
+    pub const DEFAULT: Self = Self { leader: "leader", request: "request", has_candidates: false };
 }
 
 impl Default for LaneTerms {

@@ -1,6 +1,6 @@
 //! Chooses the text of the caption.
 
-use playback::RequestStatus;
+use catalog::playground::OPENING_CAPTION;
 use system_api::Playground;
 use view_model::{Narration, Sentence};
 use yew::AttrValue;
@@ -12,38 +12,27 @@ use crate::pane::Pane;
 use crate::session::Session;
 use crate::session::open_runs::OpenRuns;
 
-/// How long a reply stays above the events that follow it, in real microseconds at the idle speed.
-const REPLY_US: u64 = 8_000_000;
-
 impl CaptionText {
-    /// What to try, and from the first action on the latest event or the reply to a request.
+    /// How to begin, and from the first action on the latest headline. Below it is what a request
+    /// still waits for, or why the cluster is stalled, or else the headline's own reason.
     pub(crate) fn of_playground(playground: &Playground, session: &Session) -> Self {
-        let Pane { run, data, .. } = &session.runs.active;
-        let event = data.frame.narration.clone();
+        let Pane { run, data, diagnosis, .. } = &session.runs.active;
+        let latest = data.frame.narration.clone();
         if session.player.has_stepped() {
-            return Self::Event(event);
+            return Self::Event(latest);
         }
-        let has_traffic = playground.traffic.is_some_and(|(key, _)| {
-            data.settings.iter().any(|form| form.key == key && form.value != "off")
-        });
+        let is_on = |key| data.settings.iter().any(|form| form.key == key && form.value != "off");
+        let has_traffic = playground.switches.iter().any(|it| it.is_traffic() && is_on(it.key));
         let is_untouched = !data.frame.can_undo && !has_traffic && data.frame.violation.is_none();
         if is_untouched && playground.ready_us <= session.at_us() {
-            return Self::Scripted(playground.suggestion.into(), "".into());
+            return Self::Scripted(OPENING_CAPTION.into(), "".into());
         }
-        let Some(RequestStatus { text, ended_us }) = run.simulation.request() else {
-            return Self::Event(event);
-        };
-        let Some(ended_us) = ended_us else {
-            return Self::Outcome(Narration { detail: text, ..event });
-        };
-        let captions = run.simulation.captions();
-        if captions.event_after(ended_us + REPLY_US / u64::from(playground.slowdown)).is_some() {
-            return Self::Event(event);
-        }
-        let detail = captions.event_after(ended_us).map(|later| later.headline).unwrap_or_default();
-        let detail = run.simulation.names().substitute_in(detail);
-        Self::Outcome(Narration { headline: text, detail, ..Narration::default() })
+        let stall = diagnosis.as_ref().map(|text| run.simulation.names().substitute(text));
+        let stall = stall.map(|text| Sentence::from(text).finished());
+        let detail = run.simulation.pending_request().or(stall).unwrap_or(latest.detail.clone());
+        Self::Outcome(Narration { detail, ..latest })
     }
+
     /// The first that applies: the title of a slide, a question or task, the script's caption, or
     /// the latest event of each run.
     pub(crate) fn choose(

@@ -69,7 +69,7 @@ fn of_node(pane: &Pane, intent: &Callback<Intent>) -> Html {
     let has_field = verbs.example.is_some() && !is_candidate;
     let mut faults = if has_field {
         vec!["crash"]
-    } else if has_leases && (is_candidate || verbs.actions.len() < 2) {
+    } else if has_leases && (is_candidate || verbs.actions.len() <= 2) {
         vec!["crash", "cut", "pause"]
     } else if verbs.actions.is_empty() {
         vec!["crash", "cut", "slow"]
@@ -86,7 +86,7 @@ fn of_node(pane: &Pane, intent: &Callback<Intent>) -> Html {
     };
     let actor = pane.selected_actor().and_then(|id| pane.data.frame.scene.actor(id));
     if !is_candidate && actor.is_some_and(|actor| actor.group == Group::Client) {
-        html! { <>{ queue }{ form }{ faults }</> }
+        html! { <>{ form }{ queue }{ faults }</> }
     } else {
         html! { <>{ faults }{ form }{ queue }</> }
     }

@@ -33,18 +33,20 @@ pub(crate) fn Row(props: &RowProps) -> Html {
     let send = intent.reform(Intent::Playground);
     let inject = intent.reform(|command| Intent::Fault(FaultIntent::Intervene(command)));
     let setting = |key: &str| settings.iter().find(|form| form.key == key);
-    let traffic = playground.traffic.map(|(key, busy)| {
-        let is_on = setting(key).is_some_and(|form| form.value != "off");
-        let toggle = PlaygroundIntent::Setting(key, if is_on { "off" } else { busy }.to_owned());
-        let title = "Starts again, with clients that act by themselves or wait for you";
-        Switch { id: "traffic", label: "Traffic", title, is_on, toggle }.view(&send)
+    let deployed = playground.deployment.and_then(setting).map(|form| form.value.as_str());
+    let switches = playground.switches.iter().map(|switch| {
+        let is_on = setting(switch.key).is_some_and(|form| form.value != "off");
+        let value = if is_on { "off" } else { switch.on };
+        let is_possible = switch.not_with.is_none() || switch.not_with != deployed;
+        let toggle = is_possible.then(|| PlaygroundIntent::Setting(switch.key, value.to_owned()));
+        let title = format!("{}. A change starts the run again", switch.help);
+        Switch { label: switch.label, title, is_on, toggle }.view(&send)
     });
     let chaos = Switch {
-        id: "chaos",
         label: "Chaos",
-        title: "Injects and repairs random faults",
+        title: "Injects and repairs random faults".to_owned(),
         is_on: *has_chaos,
-        toggle: PlaygroundIntent::ToggleChaos,
+        toggle: Some(PlaygroundIntent::ToggleChaos),
     };
     let deployment = playground.deployment.and_then(|key| Some(choice(key, setting(key)?, &send)));
     let fold = {
@@ -83,7 +85,7 @@ pub(crate) fn Row(props: &RowProps) -> Html {
                     value={loss}
                     on_set={set_loss}
                 />
-                { traffic }
+                { for switches }
             </div>
             { chaos.view(&send) }
             { button(FaultAction::Undo, "", intent) }
@@ -112,7 +114,7 @@ fn stepper(
 ) -> Html {
     let step = |sign: &'static str, change: &str, pressed: Option<PlaygroundIntent>| {
         let title = match pressed {
-            Some(PlaygroundIntent::Members(_)) => {
+            Some(PlaygroundIntent::Members(_) | PlaygroundIntent::AddCandidate) => {
                 format!("One {noun} {change}, while the run goes on")
             }
             Some(_) => format!("Start again with one {noun} {change}"),
@@ -162,25 +164,26 @@ fn choice(key: &'static str, form: &SettingForm, send: &Callback<PlaygroundInten
 }
 
 struct Switch {
-    id: &'static str,
     label: &'static str,
-    title: &'static str,
+    title: String,
     is_on: bool,
-    toggle: PlaygroundIntent,
+    /// `None` while it cannot be switched.
+    toggle: Option<PlaygroundIntent>,
 }
 
 impl Switch {
     fn view(self, send: &Callback<PlaygroundIntent>) -> Html {
-        let Self { id, label, title, is_on, toggle } = self;
+        let Self { label, title, is_on, toggle } = self;
         html! {
             <button
                 type="button"
-                {id}
+                id={label.to_lowercase()}
                 class="cluster-switch"
                 role="switch"
                 aria-checked={is_on.to_string()}
+                aria-disabled={toggle.is_none().then_some("true")}
                 {title}
-                onclick={send.reform(move |_| toggle.clone())}
+                onclick={forward(send, move |_| toggle.clone())}
             >
                 <i />{ label }
             </button>

@@ -1,8 +1,9 @@
 //! The numbers of nodes that the playground can change, and what − and + do to each.
 
+use system_api::Playground;
 use view_model::SettingKind;
 
-use crate::pane::Pane;
+use crate::pane::{CLIENTS, Pane};
 use crate::ui::intent::PlaygroundIntent;
 
 /// One number of nodes.
@@ -19,6 +20,7 @@ pub(crate) struct Size {
 /// The sizes of a playground. The first one counts the members, if those can change while it runs.
 pub(crate) fn of(pane: &Pane, wanted_members: Option<u64>) -> Vec<Size> {
     let simulation = &pane.run.simulation;
+    let has_only_candidates = simulation.playground().is_some_and(Playground::has_only_candidates);
     let size = |(index, &(key, noun)): (usize, &(&'static str, &'static str))| {
         let form = pane.data.settings.iter().find(|form| form.key == key)?;
         let SettingKind::Number(min, max) = form.kind else { return None };
@@ -30,6 +32,8 @@ pub(crate) fn of(pane: &Pane, wanted_members: Option<u64>) -> Vec<Size> {
                 None
             } else if next <= live_max {
                 Some(PlaygroundIntent::Members(next))
+            } else if key == CLIENTS && has_only_candidates && count < next {
+                Some(PlaygroundIntent::AddCandidate)
             } else {
                 Some(PlaygroundIntent::Setting(key, next.to_string()))
             }

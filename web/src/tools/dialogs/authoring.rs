@@ -146,6 +146,10 @@ impl Dialogs {
         if workspace.view.is_lecture && !self.deck.is_unsaved {
             return fx.notify(format!("Added as slide {} of your talk (Shift+E)", index + 1));
         }
+        // The playground has this action under Share, and goes on as the slide.
+        if self.open == Some(Dialog::Share) && !self.deck.is_unsaved {
+            return fx.push(Effect::CloseDialog);
+        }
         // Any run but that of a deck has got a banner, which says what has happened.
         if workspace.deck.is_some() || self.open.is_some() || self.deck.is_unsaved {
             self.open = Some(Dialog::DeckEditor);

@@ -240,7 +240,7 @@ impl Dialogs {
             ToolIntent::OpenSlideRun(index) => self.edit_run(index, workspace, fx),
             ToolIntent::KeepChange => self.deck.keep_change(workspace, fx),
             ToolIntent::AddNewRun => {
-                super::deck_editor::start_new_run(&self.deck.normalized(), workspace, fx)
+                super::deck_editor::start_new_run(&self.deck.normalized(), workspace, fx);
             }
             ToolIntent::EditPause(edit) => self.pause.edit(edit),
             ToolIntent::AddPause => self.add_pause(workspace, fx),

@@ -1,12 +1,16 @@
 //! User input from the row of the playground.
 
-/// A change of the whole cluster.
+/// A change of the whole cluster, or of what is suggested.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum PlaygroundIntent {
     /// Adds or removes members while the run goes on, until it has this many.
     Members(u64),
     /// Starts again with this value for the setting with this key.
     Setting(&'static str, String),
+    /// Adds a client that joins the election, and keeps what the user has done.
+    AddCandidate,
+    /// Shows the next thing to try.
+    NextExperiment,
     ToggleChaos,
     StartOver,
 }

@@ -166,7 +166,7 @@ fn walk(mut talk: Talk, rng: &mut Rng) -> Vec<&'static str> {
                 labels.push(talk.checked_forward(&left));
                 // Leaving a slide or an outcome discards the audience's faults, and a check uses up a task.
                 let is_reversible = matches!(next, Next::Stop | Next::Answer)
-                    && !talk.0.stops().open_task().is_some()
+                    && talk.0.stops().open_task().is_none()
                     || !was_off_script && next != Next::End;
                 if is_reversible && rng.permille(400) {
                     talk.press(PlaybackAction::PreviousPausePoint);

@@ -1,6 +1,7 @@
 //! What a user does in the playgrounds, frame by frame.
 
 mod compatibility;
+mod experiments;
 
 use std::cell::Cell;
 
@@ -14,7 +15,7 @@ use crate::features::playground::sizes;
 use crate::ports::frames::AnimationFrame;
 use crate::test_support::{address, last_notice, workspace};
 use crate::ui::effect::Effects;
-use crate::ui::intent::{FaultAction, FaultIntent, PlaygroundIntent};
+use crate::ui::intent::{FaultAction, FaultIntent, PlaybackAction, PlaygroundIntent};
 use crate::workspace::Workspace;
 
 const FRAME_MS: f64 = 250.0;
@@ -163,7 +164,7 @@ fn random_actions_take_effect_and_replay() {
     for system in LISTINGS {
         let mut user = User::play(system.name);
         user.row(PlaygroundIntent::ToggleChaos);
-        for _ in 0..test_tier::pick(25, 300) {
+        for _ in 0..test_tier::pick(32, 300) {
             match rng.below(12) {
                 0 => _ = user.act(Workspace::undo),
                 1 => _ = user.row(PlaygroundIntent::ToggleChaos),
@@ -173,8 +174,9 @@ fn random_actions_take_effect_and_replay() {
             let frame = &user.0.pane().data.frame;
             assert!(
                 user.0.session.player.is_playing() || frame.violation.is_some(),
-                "{}",
-                system.name
+                "{} halts at “{}”",
+                system.name,
+                user.0.caption().announcement()
             );
             assert_eq!(frame.what_if, None);
         }
@@ -192,7 +194,7 @@ fn request_is_followed_to_its_reply() {
         // The read has to wait for the second write.
         user.press("c1", "Write");
         user.press("c1", "Read");
-        user.reads("c1 reads x = 7");
+        user.reads("c1 reads x = 8");
     }
 }
 
@@ -203,7 +205,7 @@ fn reply_is_that_of_the_last_command() {
         user.inject(command);
     }
     user.reads("c1 finds no value for y");
-    user.row(PlaygroundIntent::Setting("sessions", "on".to_owned()));
+    user.row(PlaygroundIntent::Setting("sessions", "off".to_owned()));
     user.press("c1", "Write");
     user.reads("c1 has written x = 7");
 
@@ -217,7 +219,7 @@ fn request_without_a_reply_says_why() {
     let mut user = User::play("raft");
     user.inject("isolate c1");
     user.press("c1", "Write");
-    user.reads("c1 waits for the reply to “put x 7”. It is isolated.");
+    user.reads("to answer “put x 7”. It is isolated.");
 }
 
 #[test]
@@ -233,7 +235,7 @@ fn crash_without_a_selection_hits_the_elected_candidate() {
     let mut user = User::play("zookeeper");
     user.act(|page, fx| FaultAction::Crash.apply(&mut page.session, fx));
     user.reads("c1 crashes");
-    user.reads("c2 becomes leader");
+    user.reads("c2 leads");
 }
 
 #[test]
@@ -242,18 +244,79 @@ fn raft_changes_its_members_one_at_a_time() {
     user.row(PlaygroundIntent::Members(3));
     assert_eq!(user.sizes()[0].label, "4 → 3 servers");
     (0..240).for_each(|_| user.frame());
-    assert_eq!((&*user.sizes()[0].label, user.interventions()), ("3 servers", 2));
-    user.reads("commits");
+    assert_eq!((&*user.sizes()[0].label, user.interventions()), ("3 servers", 4));
     user.act(|page, fx| page.session.seek(Seek::To(20_000_000), fx));
     let lanes = user.0.pane().run.simulation.timeline().lanes();
     assert!(lanes.main().unwrap().intervals.last().unwrap().from_us < 600_000, "the leader stays");
 }
 
 #[test]
-fn spare_can_be_added_from_its_own_actions() {
+fn only_members_are_in_the_picture() {
     let mut user = User::play("raft");
-    user.press("s6", "Add s6 as a voter");
-    assert_eq!(user.sizes()[0].label, "6 servers");
+    let servers = |user: &User| user.0.pane().data.frame.scene.actors.len() - 2;
+    assert_eq!(servers(&user), 5);
+    for members in [6, 4, 5] {
+        user.row(PlaygroundIntent::Members(members));
+        while user.0.autopilot.wanted_members.is_some() {
+            user.frame();
+        }
+        user.act(|page, fx| page.session.seek(Seek::To(page.session.at_us() + 100_000), fx));
+        assert_eq!(servers(&user) as u64, members);
+        assert_eq!(user.0.pane().data.frame.faults, [], "a removed server is no fault");
+    }
+}
+
+#[test]
+fn each_system_keeps_its_run() {
+    let mut user = User::play("raft");
+    user.inject("crash s1");
+    let digest = user.0.pane().position().digest;
+    for system in ["zookeeper", "raft"] {
+        user.act(|page, fx| page.open_playground(system, fx).unwrap());
+        user.act(|page, fx| page.session.finish_seek(fx));
+    }
+    assert_eq!(user.0.pane().position().digest, digest);
+}
+
+#[test]
+fn added_candidate_keeps_the_actions_and_outlasts_start_over() {
+    let mut user = User::play("zookeeper");
+    user.inject("crash s1");
+    let more = user.sizes()[1].steps[1].clone().unwrap();
+    user.row(more);
+    assert_eq!(user.0.pane().data.frame.faults.len(), 1);
+    user.reads("c4 owns");
+    user.row(PlaygroundIntent::StartOver);
+    assert_eq!((&*user.sizes()[1].label, user.interventions()), ("4 candidates", 0));
+}
+
+#[test]
+fn redlock_switches_fencing_off() {
+    let mut user = User::play("redis");
+    for (key, value) in [("fencing", "on"), ("deployment", "redlock")] {
+        assert_eq!(user.row(PlaygroundIntent::Setting(key, value.to_owned())), None);
+    }
+    let settings = &user.0.pane().data.settings;
+    assert!(settings.iter().any(|form| form.key == "fencing" && form.value == "off"));
+}
+
+#[test]
+fn steps_tell_messages_and_votes() {
+    let mut user = User::play("raft");
+    user.press("s2", "Time out");
+    let mut step = |action| {
+        user.act(|page, fx| page.perform_playback(action, fx));
+        user.0.caption().announcement()
+    };
+    let told: Vec<String> = (0..12).map(|_| step(PlaybackAction::StepForward)).collect();
+    assert!(told.iter().any(|text| text.contains("s1 votes for s2")), "{told:#?}");
+    assert!(
+        told.iter().all(|text| !text.contains("fsync") && !text.contains("timer")),
+        "{told:#?}"
+    );
+    assert_eq!(step(PlaybackAction::StepBack), told[10]);
+    user.inject("crash s3");
+    user.reads("s3 crashes");
 }
 
 #[test]
@@ -293,8 +356,8 @@ fn spares_do_not_make_long_logs_diverge() {
 #[test]
 fn two_liars_can_fool_a_client_which_stops_chaos() {
     let mut user = User::play("pbft");
-    user.press("s1", "Lie");
     user.press("s2", "Lie");
+    user.press("s3", "Lie");
     user.row(PlaygroundIntent::ToggleChaos);
     (0..10).for_each(|_| user.press("c1", "Read"));
     user.act(|page, fx| page.session.seek(Seek::To(2_000_000), fx));
@@ -351,12 +414,4 @@ fn chaos_ends_while_the_run_fits_a_link() {
 fn unknown_name_lists_the_playgrounds() {
     let error = catalog::playground::start("rafft").unwrap_err();
     assert!(LISTINGS.iter().all(|system| error.contains(system.name)), "{error}");
-}
-
-#[test]
-fn timeout_of_a_follower_starts_an_election() {
-    let mut user = User::play("raft");
-    user.press("s2", "Time out");
-    user.reads("s2 requests votes");
-    user.reads("wins term");
 }

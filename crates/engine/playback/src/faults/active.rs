@@ -37,7 +37,7 @@ impl Faults<'_> {
     fn host_faults(&self) -> Vec<Entry> {
         let name = |node: NodeId| self.name(node);
         let mut faults = Vec::new();
-        for (node, host) in self.nodes() {
+        for (node, host) in self.nodes().filter(|(node, _)| !self.hidden.contains(*node)) {
             if host.lost_disk {
                 faults.push((format!("{} has lost its disk", name(node)), None));
             } else if !host.is_up && host.has_booted {

@@ -3,7 +3,7 @@
 use protocol::{NodeId, NodeSet};
 use scene::ActorId;
 use sim::{Step, World};
-use system_api::{Cluster, Verb, menu_action, plain_choice};
+use system_api::{Cluster, Role, menu_action, plain_choice};
 use view_model::{MenuAction, Verbs};
 
 use super::Faults;
@@ -18,37 +18,43 @@ pub enum MemberChange {
 }
 
 impl Faults<'_> {
-    /// The verbs of a node that would have an effect now. A spare server can only be added.
+    /// The first actions of a node that would have an effect now.
     pub fn verbs(&self, node: ActorId) -> Verbs {
-        let node = NodeId(node);
-        let playground = self.world.config().system.playground();
-        let Some((playground, group)) = playground.zip(self.roster().group(node)) else {
+        let (node, system) = (NodeId(node), self.world.config().system);
+        let (Some(playground), Some(command_line), Some(group)) =
+            (system.playground(), system.command_line(), self.roster().group(node))
+        else {
             return Verbs::default();
         };
-        if self.membership().is_some() && self.non_members().contains(node) {
-            let add = self.member_action(node, MemberChange::Add);
-            let actions = add.into_iter().filter(|action| action.disabled.is_none()).collect();
-            return Verbs { actions, example: None };
+        // Each request gets another value, so that the picture can tell them apart.
+        let entered = self.requests.map_or(0, |requests| requests.count(self.world.steps()));
+        let example = playground.examples[entered % playground.examples.len()];
+        let is_leader = system.status(self.world, node).role == Role::Leader;
+        let mut actions = Vec::new();
+        for button in command_line.buttons() {
+            let Some(first) = button.first else { continue };
+            if first.nodes != group.prefix || first.for_leader == Some(!is_leader) {
+                continue;
+            }
+            let command = button.command_for(&self.name(node));
+            let filled = Verbs::fill(&command, example).expect("an example fits its commands");
+            let action = menu_action(self.world, "", filled, first.label.to_owned(), button.help);
+            if action.disabled.is_none() {
+                actions.push(MenuAction { command, ..action });
+            }
         }
-        let possible = |verb: &Verb| {
-            let command = verb.command.replace("{node}", &self.name(node));
-            let example = Verbs::fill(&command, playground.example).ok()?;
-            let action = menu_action(self.world, "", example, verb.label.to_owned(), "");
-            action.disabled.is_none().then_some(MenuAction { command, ..action })
-        };
-        let own = playground.verbs.iter().filter(|verb| verb.nodes == group.prefix);
-        let actions: Vec<MenuAction> = own.filter_map(possible).collect();
         let has_field = actions.iter().any(|action| action.command.contains('{'));
-        Verbs { actions, example: has_field.then_some(playground.example) }
+        Verbs { actions, example: has_field.then_some(example) }
     }
 
     /// How many servers are members, and how many could be, if that can change during the run.
     pub fn membership(&self) -> Option<(u64, u64)> {
-        self.member_action(NodeId(0), MemberChange::Add)?;
+        self.world.config().system.playground()?.membership?;
         Some((members(self.world).count(), self.roster().servers().collect::<NodeSet>().count()))
     }
 
-    /// A command for this change that the leader would accept now.
+    /// The commands for this change, if the leader would accept it now. As an operator would, they
+    /// switch a server on before it is added, and off once it is removed: it would campaign for ever.
     pub fn member_command(&self, change: MemberChange) -> Option<String> {
         let is_up = |node: NodeId| self.host_status(node).is_some_and(|host| host.is_up);
         let leader = self.world.config().system.default_target(self.world);
@@ -63,25 +69,42 @@ impl Faults<'_> {
             .servers()
             .filter_map(|node| Some((node, self.member_action(node, change).filter(is_accepted)?)));
         let best = match change {
-            MemberChange::Add => accepted.min_by_key(|(node, _)| !is_up(*node)),
+            MemberChange::Add => accepted.min_by_key(|(node, _)| *node),
             MemberChange::Remove => {
                 accepted.max_by_key(|(node, _)| (!is_up(*node), *node != leader))
             }
         };
-        best.map(|(_, action)| action.command)
+        let (node, MenuAction { command, .. }) = best?;
+        let name = self.name(node);
+        Some(match change {
+            MemberChange::Add if !is_up(node) => format!("restart {name}\n{command}"),
+            // A leader has to commit its own removal.
+            MemberChange::Remove if is_up(node) && node != leader => {
+                format!("{command}\ncrash {name}")
+            }
+            MemberChange::Add | MemberChange::Remove => command,
+        })
     }
 
     fn member_action(&self, node: NodeId, change: MemberChange) -> Option<MenuAction> {
+        let membership = self.world.config().system.playground()?.membership?;
         let verb = match change {
-            MemberChange::Add => "member-add",
-            MemberChange::Remove => "member-remove",
+            MemberChange::Add => membership.add,
+            MemberChange::Remove => membership.remove,
         };
         let groups = self.world.config().system.node_actions(self.world, node);
         groups.into_iter().flat_map(|group| group.actions).find(|action| action.verb == verb)
     }
 
-    pub(crate) fn non_members(&self) -> NodeSet {
-        self.roster().servers().collect::<NodeSet>().without(members(self.world))
+    /// The servers that are no members, and either are switched off or have never taken part.
+    pub(crate) fn spares(&self) -> NodeSet {
+        let system = self.world.config().system;
+        let is_idle = |node: &NodeId| {
+            self.world.process(*node).is_none()
+                || system.status(self.world, *node).epoch.is_none_or(|epoch| epoch.number == 0)
+        };
+        let servers: NodeSet = self.roster().servers().collect();
+        servers.without(members(self.world)).iter().filter(is_idle).collect()
     }
 
     /// The servers that are no spares.
@@ -96,6 +119,11 @@ impl Faults<'_> {
     /// The clients.
     pub fn clients(&self) -> Vec<ActorId> {
         self.roster().clients().map(|node| node.0).collect()
+    }
+
+    /// The names of the clients.
+    pub fn client_names(&self) -> Vec<String> {
+        self.roster().clients().map(|node| self.name(node)).collect()
     }
 
     /// The latency and the loss at the playhead.

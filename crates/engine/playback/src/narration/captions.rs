@@ -1,6 +1,6 @@
 //! The sentences at the playhead: the narration, and the cue that directs the spotlight.
 
-use protocol::{Micros, NodeSet};
+use protocol::{Micros, NodeId, NodeSet};
 use run_format::solution::{last_question, reveal_point};
 use run_format::{Action, DisplayNames, Focus};
 use scene::{Scene, Spotlight};
@@ -13,6 +13,7 @@ use crate::faults::Sentences;
 use crate::lanes::LaneLog;
 use crate::spotlight::{self, Cue};
 use crate::timeline::event_buffer::EventKind;
+use crate::timeline::headlines::{Headline, Headlines};
 use crate::timeline::playhead::Playhead;
 use crate::what_if::Stops;
 use crate::{ScriptProgress, Timeline};
@@ -26,6 +27,8 @@ const CAPTION_US: u64 = 400_000;
 pub(crate) enum News {
     /// The caption of a stop of what-if mode.
     Stop(Narration),
+    /// A headline of a free run, or before the first one nothing.
+    Headline(Option<Headline>),
     /// The last caption of the script and the last key event, each with its time.
     Latest { caption: Option<(Micros, Sentence)>, event: Option<(Micros, Narration)> },
 }
@@ -36,6 +39,7 @@ pub struct Captions<'a> {
     script: ScriptProgress<'a>,
     stops: &'a Stops,
     lanes: &'a LaneLog,
+    headlines: Option<&'a Headlines>,
     /// The nodes whose key events are not told.
     muted: NodeSet,
     /// The focus of the pause points that have none of their own.
@@ -51,6 +55,7 @@ impl<'a> Captions<'a> {
             script: ScriptProgress::of(timeline),
             stops,
             lanes: &timeline.history().lanes,
+            headlines: timeline.history().headlines.as_ref(),
             focus: timeline.saved().presentation.focus.as_ref(),
             names: &timeline.saved().names,
         }
@@ -100,6 +105,12 @@ impl<'a> Captions<'a> {
 
     /// What the narration tells, apart from the state.
     pub(crate) fn news(&self) -> News {
+        // A free run can have a stop that the user has added.
+        if let Some(headlines) = self.headlines
+            && self.script.pause_point_here().is_none()
+        {
+            return News::Headline(headlines.at(self.playhead.steps()).cloned());
+        }
         if let Some(narration) = self.stop_caption() {
             return News::Stop(narration);
         }
@@ -127,7 +138,8 @@ impl<'a> Captions<'a> {
     pub(crate) fn with_state(&self, news: News) -> Narration {
         let world = self.playhead.world();
         match news {
-            News::Stop(narration) => narration,
+            News::Stop(narration) | News::Headline(Some(Headline { narration, .. })) => narration,
+            News::Headline(None) => world.config().system.narrate(world),
             News::Latest { caption, event } => {
                 combine(caption, event, world.config().system.narrate(world))
             }
@@ -137,23 +149,38 @@ impl<'a> Captions<'a> {
     /// The narration of the last step, even if it is a routine one.
     pub fn step_narration(&self) -> Narration {
         let world = self.playhead.world();
-        let notes = self.playhead.log.notes_of(world.steps()).map(|(node, note)| {
-            let NoteText { text, rule, weight, .. } = note_text(world, node, note);
-            (weight, Narration::new(sentence!(world, "{} {}", node, text), rule))
-        });
-        let best = notes.reduce(|best, other| if best.0 < other.0 { other } else { best });
-        match (best.filter(|(weight, _)| *weight != Weight::Silent), self.playhead.single_step()) {
-            (Some((_, narration)), _) => narration,
-            (None, Some(Choice::Deliver(id))) if self.playhead.log.has_lost(world.steps(), *id) => {
-                let headline =
-                    sentence!(world, "A message from {} to {} is lost.", id.from(), id.to());
-                Narration { headline, ..Narration::default() }
-            }
-            (None, Some(choice)) => {
-                Narration { headline: step_sentence(world, choice), ..Narration::default() }
-            }
-            (None, None) => self.narration(),
+        let choice = self.playhead.single_step();
+        let mut notes: Vec<(NodeId, NoteText)> = (self.playhead.log.notes_of(world.steps()))
+            .map(|(node, note)| (node, note_text(world, node, note)))
+            .collect();
+        // A silent note says more than that a timer has expired, as when heartbeats are sent.
+        let is_timer = matches!(choice, Some(Choice::Expire(..)));
+        let weight = notes.iter().map(|(_, note)| note.weight).max();
+        let weight = weight.filter(|weight| is_timer || *weight != Weight::Silent);
+        notes.retain(|(_, note)| Some(note.weight) == weight);
+        // A node comes to its decision last: it adopts a term, and then votes.
+        if let [.., (_, decision)] = &notes[..] {
+            let last_two = &notes[notes.len().saturating_sub(2)..];
+            let told =
+                last_two.iter().map(|(node, note)| sentence!(world, "{} {}", node, note.text));
+            return Narration::new(Sentence::join(told, " "), decision.rule.clone());
         }
+        let headline = match (choice, self.playhead.delivered_label()) {
+            (Some(Choice::Deliver(id)), _) if self.playhead.log.has_lost(world.steps(), *id) => {
+                sentence!(world, "A message from {} to {} is lost.", id.from(), id.to())
+            }
+            (Some(Choice::Deliver(id)), Some(label)) => {
+                sentence!(world, "{} receives {label} from {}.", id.to(), id.from())
+            }
+            (Some(choice), _) => step_sentence(world, choice),
+            (None, _) => return self.narration(),
+        };
+        Narration::new(headline, "")
+    }
+
+    /// The first headline of a free run after this step and up to the playhead.
+    pub(crate) fn headline_after(&self, step: u64) -> Option<&'a Headline> {
+        self.headlines?.after(step).filter(|headline| headline.step <= self.playhead.steps())
     }
 
     /// The time of the next stop in microseconds, and its caption unless a compared run has it.
@@ -200,11 +227,6 @@ impl<'a> Captions<'a> {
 
     fn stop_caption(&self) -> Option<Narration> {
         self.stops.caption(self.playhead, self.script)
-    }
-
-    /// The last key event, action or violation, if it is later than this time.
-    pub fn event_after(&self, at_us: u64) -> Option<Narration> {
-        self.latest_event().filter(|(at, _)| at_us < at.0).map(|(_, event)| event)
     }
 
     /// The last key event, action or violation, with its time.

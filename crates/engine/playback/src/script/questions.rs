@@ -74,7 +74,13 @@ impl<'a> ScriptProgress<'a> {
     fn final_state(self) -> String {
         let world = self.run.world();
         let state = world.config().system.narrate(world).headline;
-        let faults = Faults { world, at: self.at, initial_network: self.saved.network };
+        let faults = Faults {
+            world,
+            at: self.at,
+            initial_network: self.saved.network,
+            requests: None,
+            hidden: protocol::NodeSet::default(),
+        };
         match &faults.list()[..] {
             [fault] => format!("{state} {}.", fault.text),
             _ => state.to_string(),

@@ -170,6 +170,7 @@ impl Timeline {
         let steps = self.playhead.steps();
         self.history.truncate(&self.playhead.run, tip);
         self.playhead.single_step.take_if(|(step, _)| steps < *step);
+        self.playhead.delivered.take_if(|(step, _)| steps < *step);
         self.violation_reported = self.violation_reported.min(steps);
         self.revision += 1;
     }

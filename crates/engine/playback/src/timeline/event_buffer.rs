@@ -192,6 +192,11 @@ impl EventBuffer {
             .any(|event| matches!(event.kind, EventKind::Lost(lost, _) if lost == packet))
     }
 
+    /// Whether this step has a note, a loss, an action or a violation.
+    pub(crate) fn has_events(&self, step: u64) -> bool {
+        self.events_of(step).next().is_some()
+    }
+
     fn events_of(&self, step: u64) -> impl Iterator<Item = LoggedEvent<'_>> {
         self.chunks
             .iter()

@@ -8,6 +8,7 @@ use view_model::MarkKind;
 
 use super::console_log::ConsoleLog;
 use super::discards::Discards;
+use super::headlines::Headlines;
 use super::marks::encode;
 use super::playhead::Playhead;
 use crate::lanes::{LaneLog, LaneRecorder};
@@ -28,6 +29,8 @@ pub(crate) struct History {
     pub(crate) discards: Discards,
     pub(crate) lanes: LaneLog,
     pub(crate) requests: RequestLog,
+    /// Only a free run has them.
+    pub(crate) headlines: Option<Headlines>,
     /// The counters over time.
     pub(crate) samples: Recorder,
     /// The counters at the tip, while the playhead is before it.
@@ -62,6 +65,7 @@ impl History {
             discards: Discards::default(),
             lanes: LaneLog::default(),
             requests: RequestLog::default(),
+            headlines: None,
             samples: Recorder::default(),
             tip_counts: start.counts.clone(),
             epochs: Vec::new(),
@@ -163,6 +167,7 @@ impl History {
         self.console_log.truncate(steps);
         self.discards.truncate(steps);
         self.requests.truncate(steps);
+        self.headlines.iter_mut().for_each(|headlines| headlines.truncate(steps));
         self.lanes.truncate(Moment { step: steps, at: tip });
         self.checkpoints.truncate(steps);
         self.pause_points.truncate(run.pause_points().len());

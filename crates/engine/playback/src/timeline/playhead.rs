@@ -23,6 +23,8 @@ pub(crate) struct Playhead {
     pub(super) events: Vec<Event<Node>>,
     /// The number and the choice of the last step that was played on its own.
     pub(super) single_step: Option<(u64, Choice<Node>)>,
+    /// The number of a step that has delivered a message, and the label of that message.
+    pub(super) delivered: Option<(u64, String)>,
 }
 
 impl Playhead {
@@ -34,6 +36,7 @@ impl Playhead {
             log: EventBuffer::after(0),
             events: Vec::new(),
             single_step: None,
+            delivered: None,
             run,
         }
     }
@@ -62,6 +65,12 @@ impl Playhead {
     pub(crate) fn single_step(&self) -> Option<&Choice<Node>> {
         let (step, choice) = self.single_step.as_ref()?;
         (*step == self.steps()).then_some(choice)
+    }
+
+    /// The label of the message that the last step has delivered, if that is known.
+    pub(crate) fn delivered_label(&self) -> Option<&str> {
+        let (step, label) = self.delivered.as_ref()?;
+        (*step == self.steps()).then_some(label)
     }
 
     pub(super) fn restore(&mut self, checkpoint: &Checkpoint) {

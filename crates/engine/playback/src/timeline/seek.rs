@@ -1,7 +1,7 @@
 //! Moves the playhead to a time, a step, a mark or an event.
 
 use protocol::Micros;
-use sim::World;
+use sim::{Choice, World};
 use system_api::Cluster;
 use verify::Advance;
 
@@ -24,6 +24,52 @@ impl Timeline {
             self.playhead.single_step = Some((self.playhead.steps(), step.choice));
         }
         self.report_violation().unwrap_or(StopReason::Reached)
+    }
+
+    /// Goes to the next step that [is notable](Self::is_notable).
+    pub(crate) fn seek_next_notable(&mut self, mut budget: Budget) -> StopReason {
+        while budget.take_step() {
+            let stop = self.step_and_name_message();
+            if stop != StopReason::Reached || self.is_notable() {
+                return stop;
+            }
+        }
+        StopReason::StepLimit
+    }
+
+    pub(crate) fn seek_previous_notable(&mut self) -> StopReason {
+        for step in (1..self.playhead.steps()).rev() {
+            // Only playing a step shows what it does.
+            self.rewind(step - 1);
+            while self.playhead.steps() < step {
+                self.step_and_name_message();
+            }
+            if self.is_notable() {
+                return StopReason::Reached;
+            }
+        }
+        self.rewind(0);
+        StopReason::Reached
+    }
+
+    /// Whether the last step has delivered a message, or has anything to report. A timer or an fsync
+    /// without a consequence does neither.
+    fn is_notable(&self) -> bool {
+        matches!(self.playhead.single_step(), Some(Choice::Deliver(_)))
+            || self.playhead.log.has_events(self.playhead.steps())
+    }
+
+    /// Plays one event. A message that it delivers is gone afterwards, so its label is kept.
+    fn step_and_name_message(&mut self) -> StopReason {
+        let before = self.playhead.world().clone();
+        let stop = self.step_forward();
+        if let Some(Choice::Deliver(id)) = self.playhead.single_step()
+            && let Some(packet) = before.packet(*id)
+        {
+            let label = before.config().system.message_view(&packet.message).label;
+            self.playhead.delivered = Some((self.playhead.steps(), label));
+        }
+        stop
     }
 
     /// Goes to the next step with a mark, or to the next pause point.

@@ -1,13 +1,13 @@
 //! The scene of a run at one time: its nodes, links and messages.
 
-use protocol::{Micros, NodeId};
+use protocol::{Micros, NodeId, NodeSet};
 use run_format::{ClockMode, Detail};
 use scene::{Actor, Group, Lifecycle, Link, LinkState, Panel, Scene, TimerArc};
 use sim::{ActiveFaults, World};
 use system_api::{Cluster, Role, SystemRef};
 use verify::Run;
 
-use super::{bottleneck, hide};
+use super::{bottleneck, hide, spares};
 
 /// A run at the time of a picture.
 pub(crate) struct Picture<'a> {
@@ -25,16 +25,17 @@ impl<'a> Picture<'a> {
         Self { run, world: run.world(), system: run.world().config().system, at, clock }
     }
 
-    /// The scene with these panels and without these details. It has no spotlight.
+    /// The scene with these panels and without these servers and details. It has no spotlight.
     pub(crate) fn scene<'d>(
         &self,
         panels: Vec<Panel>,
+        spares: NodeSet,
         hidden: impl Iterator<Item = &'d Detail>,
     ) -> Scene {
         let world = self.world;
         let (packets, backlogs) = self.traffic();
         let bug = world.config().settings.bug();
-        let mut scene = self.with_network(Scene {
+        let mut scene = Scene {
             at_us: self.at.0,
             actors: world.hosts().map(|(node, _)| self.actor(node)).collect(),
             packets,
@@ -49,7 +50,10 @@ impl<'a> Picture<'a> {
             tiers: world.config().roster.tiers(),
             channels: self.channels().map(|(a, b)| (a.0, b.0)).collect(),
             ..Scene::default()
-        });
+        };
+        // This comes first, so that the spares are on no side of a partition.
+        spares::remove(&mut scene, spares);
+        let mut scene = self.with_network(scene);
         hidden.for_each(|detail| hide::hide(detail, &mut scene));
         scene
     }
@@ -93,7 +97,6 @@ impl<'a> Picture<'a> {
             entries: view.entries,
             used_links: view.used_links,
             is_hidden: false,
-            is_spare: false,
         }
     }
 

@@ -1,35 +1,23 @@
-//! Makes the spare servers of a playground inconspicuous. They stay in the picture, because a client
-//! may still ask one.
+//! Takes the servers out of a scene that are not part of the cluster.
 
 use protocol::{NodeId, NodeSet};
-use scene::{Panel, Parts, Scene, Shape, Tone};
+use scene::{ActorId, Panel, Scene};
 
-/// Leaves each server that is no member only its name and its faults.
-pub(crate) fn quieten(scene: &mut Scene, non_members: NodeSet) {
-    let mut spares = Vec::new();
-    for actor in &mut scene.actors {
-        // A leader that has removed itself leads until that is committed.
-        actor.is_spare = non_members.contains(NodeId(actor.id)) && !actor.is_leader;
-        if actor.is_spare {
-            spares.push(actor.id);
-            "Spare".clone_into(&mut actor.role);
-            actor.role_noun = None;
-            "Spare".clone_into(&mut actor.headline);
-            actor.tone = Tone::Plain;
-            actor.shape = Shape::Circle;
-            actor.epoch = None;
-            actor.tally = None;
-            actor.votes.clear();
-            actor.caption = Parts::default();
-            actor.mark.clear();
-            actor.state.clear();
-            actor.timers.clear();
-        }
+/// Moves these servers to [`Scene::spares`], and removes their links, messages and logs.
+pub(super) fn remove(scene: &mut Scene, spares: NodeSet) {
+    if spares.is_empty() {
+        return;
     }
-    scene.channels.retain(|(one, other)| !spares.contains(one) && !spares.contains(other));
+    let is_shown = |id: ActorId| !spares.contains(NodeId(id));
+    (scene.actors, scene.spares) =
+        std::mem::take(&mut scene.actors).into_iter().partition(|actor| is_shown(actor.id));
+    scene.channels.retain(|(one, other)| is_shown(*one) && is_shown(*other));
+    scene.links.retain(|link| is_shown(link.from) && is_shown(link.to));
+    scene.packets.retain(|packet| is_shown(packet.from) && is_shown(packet.to));
+    scene.backlogs.retain(|backlog| is_shown(backlog.from) && is_shown(backlog.to));
     for panel in &mut scene.panels {
         if let Panel::Log(logs) = panel {
-            logs.edit_rows(&|rows| rows.retain(|row| !spares.contains(&row.actor)));
+            logs.edit_rows(&|rows| rows.retain(|row| is_shown(row.actor)));
         }
     }
 }

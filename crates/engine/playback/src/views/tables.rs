@@ -68,7 +68,7 @@ impl Tables {
         let playhead = timeline.playhead();
         let picture = Picture::new(&playhead.run, playhead.at, timeline.saved().clock);
         let panels = self.panels(timeline, window, spares);
-        picture.scene(panels, ScriptProgress::of(timeline).hidden_details())
+        picture.scene(panels, spares, ScriptProgress::of(timeline).hidden_details())
     }
 
     fn panels(self, timeline: &Timeline, window: Window, spares: NodeSet) -> Vec<Panel> {

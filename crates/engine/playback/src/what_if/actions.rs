@@ -15,7 +15,7 @@ const LISTED_MAX: usize = 3;
 pub(super) const COMMAND: &str = "the command";
 
 /// The caption of the interventions of one instant. The last of them is the run's last step.
-pub(super) fn narration(run: &Run<Cluster>, choices: &[&Choice<Node>]) -> Narration {
+pub(crate) fn narration(run: &Run<Cluster>, choices: &[&Choice<Node>]) -> Narration {
     let world = run.world();
     let sentences = Sentences::of(world);
     let sentence = |choice: &&Choice<Node>| match choice {

@@ -5,6 +5,7 @@
 
 use playback::Simulation;
 use scene::ActorId;
+use system_api::Playground;
 use verify::Rng;
 use view_model::{MenuAction, Selection};
 
@@ -38,7 +39,7 @@ impl Chaos {
         for server in faults.active_servers() {
             choices.extend(["crash", "cut", "pause"].map(|verb| (server, verb)));
         }
-        if join(simulation).is_some() {
+        if simulation.playground().is_some_and(Playground::has_only_candidates) {
             choices.extend(faults.clients().into_iter().map(|client| (client, "crash")));
         }
         // A second fault of a node would hide the first, and its repair could end one of the user's.
@@ -49,26 +50,17 @@ impl Chaos {
         Some(action.command)
     }
 
-    /// The commands that repair its oldest fault which is still active, if there is one.
+    /// The command that repairs its oldest fault which is still active, if there is one.
     pub fn repair(&mut self, simulation: &Simulation) -> Option<String> {
         while !self.active.is_empty() {
             let (node, verb) = self.active.remove(0);
             let is_repair = |action: &MenuAction| action.verb == verb && action.active;
-            let Some(MenuAction { command, .. }) = actions(simulation, node).find(is_repair) else {
-                continue;
-            };
-            let client = simulation.faults().clients().iter().position(|client| *client == node);
-            return Some(match client.zip(join(simulation)) {
-                Some((index, join)) => format!("{command}\nc{} {join}", index + 1),
-                None => command,
-            });
+            if let Some(repair) = actions(simulation, node).find(is_repair) {
+                return Some(repair.command);
+            }
         }
         None
     }
-}
-
-fn join(simulation: &Simulation) -> Option<&'static str> {
-    simulation.playground()?.join
 }
 
 /// The actions on a node that are possible.

@@ -9,7 +9,7 @@ use protocol::NodeId;
 use run_format::check::TEXT_MAX;
 use scene::ConsolePanel;
 use sim::World;
-use system_api::{Cluster, CommandLine, Config, Layout, QUEUED, Syntax};
+use system_api::{Button, Cluster, CommandLine, Config, Layout, QUEUED, Syntax};
 use verify::ActionError;
 
 use crate::nodes::{self, Nodes};
@@ -50,6 +50,25 @@ const SYNTAX: Syntax = Syntax {
     },
 };
 
+const BUTTONS: &[Button] = &[
+    Button::PUT,
+    Button::GET,
+    Button::only_first("watch {key}", "c", "Watch"),
+    Button::new("put mode fast", "Put a key", "Runs etcdctl put mode fast"),
+    Button::new("get mode", "Get the key", "Runs etcdctl get mode, a linearizable read"),
+    Button::new(
+        "watch '' --prefix",
+        "Watch all keys",
+        "Receives every change until you interrupt it",
+    ),
+    Button::new("register", "Register", "Writes a key under a lease, and keeps the lease alive"),
+    Button::new("acquire", "Acquire", "Waits for the lock"),
+    Button::new("campaign", "Campaign", "Campaigns in the election").first("c", "Campaign"),
+    Button::new("write", "Write", "Writes to the storage with the fencing token"),
+    Button::new("release", "Release", "Releases the lock, resigns, or stops waiting"),
+    Button::new("interrupt", "Interrupt", "Stops the newest running command, as Ctrl-C does"),
+];
+
 impl CommandLine for Etcd {
     fn examples(&self) -> &'static [(&'static str, &'static str)] {
         &[
@@ -76,18 +95,8 @@ impl CommandLine for Etcd {
         ]
     }
 
-    fn buttons(&self) -> &'static [(&'static str, &'static str, &'static str)] {
-        &[
-            ("put mode fast", "Put a key", "Runs etcdctl put mode fast"),
-            ("get mode", "Get the key", "Runs etcdctl get mode, a linearizable read"),
-            ("watch '' --prefix", "Watch all keys", "Receives every change until you interrupt it"),
-            ("register", "Register", "Writes a key under a lease, and keeps the lease alive"),
-            ("acquire", "Acquire", "Waits for the lock"),
-            ("campaign", "Campaign", "Campaigns in the election"),
-            ("write", "Write", "Writes to the storage with the fencing token"),
-            ("release", "Release", "Releases the lock, resigns, or stops waiting"),
-            ("interrupt", "Interrupt", "Stops the newest running command, as Ctrl-C does"),
-        ]
+    fn buttons(&self) -> &'static [Button] {
+        BUTTONS
     }
 
     fn is_verbatim(&self) -> bool {

@@ -1,21 +1,17 @@
-//! The free run of the playground, and the first actions of each kind of node.
+//! The free run of the playground. `web/src/workspace/playground/tests/experiments.rs` performs its experiments.
 
-use system_api::{Playground, Verb};
+use system_api::{Playground, Switch};
 
 pub(crate) const PLAYGROUND: Playground = Playground {
+    experiments: &[
+        "Let c2 watch x, and then let c1 write it.",
+        "Let both clients campaign. Pause the one that leads, until its lease has expired.",
+        "Crash two servers, and let c1 write.",
+    ],
     settings: &[("clients", "2")],
-    join: None,
     ready_us: 3_000_000,
     slowdown: 40,
-    suggestion: "Select c2 and watch x, then let c1 write it. Or let both campaign.",
-    sizes: &[("servers", "server"), ("clients", "client")],
-    deployment: None,
-    traffic: Some(("think", "500ms")),
-    example: "x = 7",
-    verbs: &[
-        Verb::PUT,
-        Verb::GET,
-        Verb::new("c", "Watch", "{node} watch {key}"),
-        Verb::new("c", "Campaign", "{node} campaign"),
-    ],
+    switches: &[Switch::traffic("500ms")],
+    join: Some("campaign"),
+    ..Playground::PLAIN
 };

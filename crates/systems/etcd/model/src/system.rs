@@ -16,7 +16,7 @@ use system_api::{
 use verify::linearizability::HistoryEvent;
 use verify::{Monitor, NamedSystem};
 use view_model::{
-    Fact, FactGroup, MarkKind, MenuGroup, MessageView, Narration, NodeView, RequestEvent,
+    Fact, FactGroup, LaneTerms, MarkKind, MenuGroup, MessageView, Narration, NodeView, RequestEvent,
 };
 
 use crate::nodes::{self, Nodes};
@@ -46,6 +46,7 @@ pub(crate) const SPEC: Spec = Spec {
         slow_disk: "A commit needs only the disks of a majority, but a member sends no heartbeats \
             while an fsync takes longer than a tick (etcd documentation, Tuning)",
         counters: metrics::COUNTERS,
+        lane_terms: LaneTerms { has_candidates: true, ..LaneTerms::DEFAULT },
         ..Texts::DEFAULT
     },
     lost_disk: raft_view::LOST_DISK,

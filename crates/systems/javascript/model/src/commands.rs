@@ -2,7 +2,7 @@
 
 use javascript::{Json, Operation, Request, Workload, kind_name, printable};
 use protocol::NodeId;
-use system_api::{CommandLine, Config, Message};
+use system_api::{Button, CommandLine, Config, Message};
 use verify::ActionError;
 
 use crate::clients::config_of;
@@ -46,6 +46,17 @@ const fn examples(workload: Workload) -> Examples {
     }
 }
 
+const BUTTONS: &[Button] = &[
+    Button::new("propose Z", "propose Z", "Proposes a value to the next server"),
+    Button::new("echo hello", "echo", "Asks the next server to return a value"),
+    Button::new("generate", "generate an id", "Asks the next server for a new id"),
+    Button::new("broadcast hello", "broadcast", "Asks the next server to spread a message"),
+    Button::new("add 100", "add 100", "Sends an add to the next server"),
+    Button::new("read", "read", "Reads from the next server"),
+    Button::new("write x 100", "write x", "Sets the key x to 100"),
+    Button::new("read x", "read x", "Asks for the value of the key x"),
+];
+
 impl CommandLine for UserNode {
     fn examples(&self) -> Examples {
         examples(Workload::LinKv)
@@ -56,17 +67,8 @@ impl CommandLine for UserNode {
         if is_client { examples(config_of(config).workload) } else { &[] }
     }
 
-    fn buttons(&self) -> &'static [(&'static str, &'static str, &'static str)] {
-        &[
-            ("propose Z", "propose Z", "Proposes a value to the next server"),
-            ("echo hello", "echo", "Asks the next server to return a value"),
-            ("generate", "generate an id", "Asks the next server for a new id"),
-            ("broadcast hello", "broadcast", "Asks the next server to spread a message"),
-            ("add 100", "add 100", "Sends an add to the next server"),
-            ("read", "read", "Reads from the next server"),
-            ("write x 100", "write x", "Sets the key x to 100"),
-            ("read x", "read x", "Asks for the value of the key x"),
-        ]
+    fn buttons(&self) -> &'static [Button] {
+        BUTTONS
     }
 
     fn parse(

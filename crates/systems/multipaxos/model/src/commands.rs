@@ -4,11 +4,32 @@ use kv_store::{ClientCommand, Operation};
 use multipaxos::{Command, Node, Role};
 use protocol::{NodeId, NodeSet};
 use sim::{Choice, Step, World};
-use system_api::{Cluster, CommandLine, Config};
+use system_api::{Button, Cluster, CommandLine, Config};
 use verify::ActionError;
 
 use crate::notes;
 use crate::system::{MultiPaxos, core_config};
+
+const BUTTONS: &[Button] = &[
+    Button::PUT,
+    Button::GET,
+    Button::new(
+        "prepare",
+        "start a ballot",
+        "Sends Prepare to become the leader (Paxos Made Simple §2.2, §3)",
+    )
+    .first("s", "Time out"),
+    Button::new(
+        "members all",
+        "add the spare servers",
+        "Proposes a membership change that takes effect α slots later. Leader only (Paxos Made Simple §3)",
+    ),
+    Button::new(
+        "members first",
+        "restore the initial members",
+        "Proposes the initial membership again. Leader only (Paxos Made Simple §3)",
+    ),
+];
 
 impl CommandLine for MultiPaxos {
     /// Clients use the key-value form instead.
@@ -16,24 +37,8 @@ impl CommandLine for MultiPaxos {
         &[]
     }
 
-    fn buttons(&self) -> &'static [(&'static str, &'static str, &'static str)] {
-        &[
-            (
-                "prepare",
-                "start a ballot",
-                "Sends Prepare to become the leader (Paxos Made Simple §2.2, §3)",
-            ),
-            (
-                "members all",
-                "add the spare servers",
-                "Proposes a membership change that takes effect α slots later. Leader only (Paxos Made Simple §3)",
-            ),
-            (
-                "members first",
-                "restore the initial members",
-                "Proposes the initial membership again. Leader only (Paxos Made Simple §3)",
-            ),
-        ]
+    fn buttons(&self) -> &'static [Button] {
+        BUTTONS
     }
 
     fn parse(

@@ -1,16 +1,19 @@
-//! The free run of the playground, and the first actions of each kind of node.
+//! The free run of the playground. `web/src/workspace/playground/tests/experiments.rs` performs its experiments.
 
-use system_api::{Playground, Verb};
+use system_api::{Playground, Switch};
 
 pub(crate) const PLAYGROUND: Playground = Playground {
-    settings: &[("clients", "1"), ("think", "off")],
-    join: None,
-    ready_us: 600_000,
-    slowdown: 60,
-    suggestion: "Select the leader and crash it, or select c1 and write a value.",
-    sizes: &[("servers", "server"), ("clients", "client")],
-    deployment: None,
-    traffic: Some(("think", "200ms")),
-    example: "x = 7",
-    verbs: &[Verb::PUT, Verb::GET, Verb::new("s", "Time out", "{node} prepare")],
+    experiments: &[
+        "Let c1 write twice. Does the leader repeat phase 1?",
+        "Let c1 write. Crash the leader, and let c1 write again.",
+        "Cut off the leader with c1, and let c1 write.",
+    ],
+    // With a session, a client tries another server until its write has an answer.
+    // The default timeout of a second would take twenty to watch.
+    settings: &[("clients", "2"), ("think", "off"), ("sessions", "on"), ("timeout", "300ms")],
+    // That opens its session and finds the leader, so the user's first write goes straight there.
+    first_command: Some("put x {number}"),
+    ready_us: 3_000_000,
+    switches: &[Switch::traffic("200ms")],
+    ..Playground::PLAIN
 };

@@ -3,29 +3,32 @@
 use paxos::Command;
 use protocol::NodeId;
 use sim::{Choice, Step, World};
-use system_api::{Cluster, CommandLine, Config};
+use system_api::{Button, Cluster, CommandLine, Config};
 use verify::ActionError;
 
 use crate::system::{Paxos, core_config};
+
+const BUTTONS: &[Button] = &[
+    Button::only_first("propose {value}", "c", "Propose"),
+    Button::new(
+        "prepare",
+        "start a ballot",
+        "Sends Prepare to all acceptors (Paxos Made Simple §2.2)",
+    ),
+    Button::new(
+        "learn",
+        "learn the chosen value",
+        "Asks a proposer to run a ballot (Paxos Made Simple §2.3)",
+    ),
+];
 
 impl CommandLine for Paxos {
     fn examples(&self) -> &'static [(&'static str, &'static str)] {
         &[("propose x", "asks a proposer to propose this value; add “to” and a name to choose it")]
     }
 
-    fn buttons(&self) -> &'static [(&'static str, &'static str, &'static str)] {
-        &[
-            (
-                "prepare",
-                "start a ballot",
-                "Sends Prepare to all acceptors (Paxos Made Simple §2.2)",
-            ),
-            (
-                "learn",
-                "learn the chosen value",
-                "Asks a proposer to run a ballot (Paxos Made Simple §2.3)",
-            ),
-        ]
+    fn buttons(&self) -> &'static [Button] {
+        BUTTONS
     }
 
     fn parse(

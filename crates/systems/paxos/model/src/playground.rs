@@ -1,16 +1,15 @@
-//! The free run of the playground, and the first actions of each kind of node.
+//! The free run of the playground. `web/src/workspace/playground/tests/experiments.rs` performs its experiments.
 
-use system_api::{Playground, Verb};
+use system_api::Playground;
 
 pub(crate) const PLAYGROUND: Playground = Playground {
+    experiments: &[
+        "Let c1 propose a value. Once it is chosen, let c2 propose another.",
+        "Pause the run, let both clients propose, and play on. Which value wins?",
+        "Crash two acceptors, and let c1 propose.",
+    ],
     settings: &[("roles", "apart"), ("think", "off")],
-    join: None,
-    ready_us: 10_000,
-    slowdown: 60,
-    suggestion: "Select c1 and propose a value. Then let c2 propose another.",
     sizes: &[("servers", "acceptor"), ("clients", "client")],
-    deployment: None,
-    traffic: None,
-    example: "pizza",
-    verbs: &[Verb::new("c", "Propose", "{node} propose {value}")],
+    examples: &["pizza", "sushi", "tacos"],
+    ..Playground::PLAIN
 };

@@ -5,7 +5,7 @@
 
 use pbft::{Behaviour, Config};
 use protocol::{NodeId, NodeSet};
-use system_api::Roster;
+use system_api::{Button, Roster};
 
 /// One behaviour of each kind.
 fn all() -> [Behaviour; 16] {
@@ -29,99 +29,108 @@ fn all() -> [Behaviour; 16] {
     ]
 }
 
-/// The commands of a replica: text, label and help. The fuzzer draws from them by position.
-pub(crate) const COMMANDS: &[(&str, &str, &str)] = &[
-    (
+/// The commands of a replica. The fuzzer draws from them by position.
+pub(crate) const COMMANDS: &[Button] = BUTTONS.split_at(2).1;
+
+/// The two of a client, and those of a replica. A primary lies about the order of requests, which
+/// costs it its role, and a backup about their results.
+pub(crate) const BUTTONS: &[Button] = &[
+    Button::PUT,
+    Button::GET,
+    Button::new(
         "change-view",
         "Start a view change",
         "Sends VIEW-CHANGE without waiting for a timeout (Castro and Liskov §4.4)",
     ),
-    ("byzantine silent", "Byzantine: stay silent", "Receives messages but sends none"),
-    (
+    Button::new("byzantine silent", "Byzantine: stay silent", "Receives messages but sends none"),
+    Button::new(
         "byzantine omit half",
         "Byzantine: omit messages",
         "Sends nothing to half of the other replicas",
     ),
-    (
+    Button::new(
         "byzantine delay",
         "Byzantine: delay messages",
         "Holds its messages back for three quarters of the view-change timeout",
     ),
-    (
+    Button::new(
         "byzantine equivocate",
         "Byzantine: equivocate",
         "As primary, assigns one sequence number to two requests and sends each to half of the backups",
     ),
-    (
+    Button::new(
         "byzantine equivocate together",
         "Byzantine: collude to equivocate",
         "Apply this to each of the first f + 1 replicas: one fault more than PBFT tolerates (Castro and Liskov §3)",
     ),
-    (
+    Button::new(
         "byzantine twins",
         "Byzantine: run as twins",
         "Runs two copies with the same identity and key, each connected to half of the other nodes",
     ),
-    (
+    Button::new(
         "byzantine wrong-digest",
         "Byzantine: send wrong digests",
         "Proposes and votes for a digest that matches no request",
-    ),
-    (
+    )
+    .first_for_leader("Lie"),
+    Button::new(
         "byzantine wrong-sequence",
         "Byzantine: send wrong sequence numbers",
         "Proposes and votes for sequence numbers far above the high watermark",
     ),
-    (
+    Button::new(
         "byzantine wrong-view",
         "Byzantine: send wrong view numbers",
         "Proposes and votes in the next view before it has started",
     ),
-    (
+    Button::new(
         "byzantine impersonate",
         "Byzantine: impersonate a replica",
         "Votes in the name of another replica, whose signature it cannot forge",
     ),
-    (
+    Button::new(
         "byzantine replay",
         "Byzantine: replay messages",
         "Keeps resending messages that it received earlier",
     ),
-    (
+    Button::new(
         "byzantine invalid-certificate",
         "Byzantine: send an invalid certificate",
         "Its VIEW-CHANGE claims that a request is prepared, with only its own PREPARE as proof",
     ),
-    (
+    Button::new(
         "byzantine stale-view-change",
         "Byzantine: hide prepared requests",
         "Its VIEW-CHANGE is valid but omits its checkpoints and prepared certificates",
     ),
-    (
+    Button::new(
         "byzantine invalid-new-view",
         "Byzantine: send an invalid NEW-VIEW",
         "As the next primary, omits requests that may be committed, or a VIEW-CHANGE",
     ),
-    (
+    Button::new(
         "byzantine wrong-checkpoint",
         "Byzantine: corrupt checkpoints",
         "Signs a wrong state digest, and sends a corrupt state to lagging replicas",
     ),
-    (
+    Button::new(
         "byzantine wrong-reply",
         "Byzantine: send wrong replies",
         "Sends clients a wrong result, the same as every other replica with this behaviour",
-    ),
-    (
+    )
+    .first_for_others("Lie"),
+    Button::new(
         "byzantine censor",
         "Byzantine: censor a client",
         "Ignores the requests of c1. As primary, it orders only those of the other clients",
     ),
-    (
+    Button::new(
         "honest",
         "Follow the protocol again",
         "Ends its Byzantine behaviour. It still counts as one of the f faulty replicas",
-    ),
+    )
+    .first("s", "Stop lying"),
 ];
 
 /// The standard keyword, the stored keyword and the summary of a behaviour.

@@ -2,7 +2,7 @@
 
 use protocol::NodeId;
 use sim::{Choice, Step, World};
-use system_api::{Cluster, CommandLine, Config};
+use system_api::{Button, Cluster, CommandLine, Config};
 use verify::ActionError;
 
 use crate::behaviours;
@@ -20,8 +20,8 @@ impl CommandLine for Pbft {
         ]
     }
 
-    fn buttons(&self) -> &'static [(&'static str, &'static str, &'static str)] {
-        behaviours::COMMANDS
+    fn buttons(&self) -> &'static [Button] {
+        behaviours::BUTTONS
     }
 
     fn parse(

@@ -81,7 +81,7 @@ impl Fuzzing for Pbft {
         let byzantine: Vec<NodeId> = may_be_byzantine(world).iter().collect();
         let name = |node| world.name(node);
         let replica = name(rng.pick(&byzantine)?);
-        let (command, ..) = rng.pick(behaviours::COMMANDS)?;
+        let command = rng.pick(behaviours::COMMANDS)?.command;
         let colluders: Vec<String> = byzantine.iter().copied().map(name).collect();
         let command = command.replace("together", &format!("with {}", colluders.join(" ")));
         Some(format!("{replica} {command}"))

@@ -6,7 +6,7 @@ use kv_server::{ClientCommand, NodeCommand, Operation, Output};
 use protocol::NodeId;
 use raft_view::{Admin, server_named};
 use sim::World;
-use system_api::{Cluster, CommandLine, Config, Message, Predicate, outputs};
+use system_api::{Button, Cluster, CommandLine, Config, Message, Predicate, outputs};
 use verify::ActionError;
 
 use crate::system::RaftKv;
@@ -26,7 +26,14 @@ pub(crate) fn client_condition(config: &Config, text: &str) -> Option<Predicate>
     }))
 }
 
+const BUTTONS: &[Button] =
+    &[Button::PUT, Button::GET, Button::only_first("timeout {node} election", "s", "Time out")];
+
 impl CommandLine for RaftKv {
+    fn buttons(&self) -> &'static [Button] {
+        BUTTONS
+    }
+
     /// Clients use the key-value form instead.
     fn examples(&self) -> &'static [(&'static str, &'static str)] {
         &[]

@@ -5,7 +5,7 @@ use redis::{Action, Bytes, Client, Command, Exchange, Reply, join_line, split_li
 use run_format::duration::{parse_us, show_us};
 use scene::ConsolePanel;
 use sim::World;
-use system_api::{Cluster, CommandLine, Config, QUEUED, Syntax};
+use system_api::{Button, Cluster, CommandLine, Config, QUEUED, Syntax};
 use verify::ActionError;
 
 use crate::nodes::{self, Nodes};
@@ -18,6 +18,20 @@ const ACQUIRE_US_MAX: u64 = 600_000_000;
 /// The commands for the worker. All others go to a server.
 pub(crate) const WORKER_VERBS: [&str; 6] =
     ["acquire", "try-acquire", "extend", "write", "release", "interrupt"];
+
+const BUTTONS: &[Button] = &[
+    Button::new("acquire", "Acquire", "Tries to acquire the lock until the acquire timeout")
+        .first("c", "Acquire"),
+    Button::new("try-acquire", "Try once", "Makes one attempt to acquire the lock"),
+    Button::new("write", "Write", "Writes to the storage and keeps the lock"),
+    Button::new("extend", "Extend", "Resets the TTL of the lock"),
+    Button::new("release", "Release", "Releases the lock").first("c", "Release"),
+    Button::new(
+        "interrupt",
+        "Interrupt",
+        "Interrupts the worker thread; the process keeps running",
+    ),
+];
 
 impl CommandLine for Redis {
     fn examples(&self) -> &'static [(&'static str, &'static str)] {
@@ -44,15 +58,8 @@ impl CommandLine for Redis {
         ]
     }
 
-    fn buttons(&self) -> &'static [(&'static str, &'static str, &'static str)] {
-        &[
-            ("acquire", "Acquire", "Tries to acquire the lock until the acquire timeout"),
-            ("try-acquire", "Try once", "Makes one attempt to acquire the lock"),
-            ("write", "Write", "Writes to the storage and keeps the lock"),
-            ("extend", "Extend", "Resets the TTL of the lock"),
-            ("release", "Release", "Releases the lock"),
-            ("interrupt", "Interrupt", "Interrupts the worker thread; the process keeps running"),
-        ]
+    fn buttons(&self) -> &'static [Button] {
+        BUTTONS
     }
 
     fn is_verbatim(&self) -> bool {

@@ -1,19 +1,28 @@
-//! The free run of the playground, and the first actions of each kind of node.
+//! The free run of the playground. `web/src/workspace/playground/tests/experiments.rs` performs its experiments.
 
-use system_api::{Playground, Verb};
+use system_api::{Playground, Switch};
+
+const FENCING: Switch = Switch {
+    label: "Fencing",
+    key: "fencing",
+    on: "on",
+    help: "The storage rejects a write with an old token. Redlock supplies none",
+    not_with: Some("redlock"),
+};
 
 pub(crate) const PLAYGROUND: Playground = Playground {
-    settings: &[("think", "off")],
-    join: None,
+    experiments: &[
+        "Let c1 acquire the lock, and pause it. Let c2 ask for it, and wait for c1's key to expire.",
+        "Switch Fencing on, and do the same. Play on until c2 has written, and resume c1. Can it write?",
+        "Choose Sentinel, and cut off the master with c1. After the failover, let both acquire.",
+    ],
+    // A holder works for most of the TTL, which leaves time to pause it.
+    // Each attempt of a waiting client takes a second to watch, so it makes few.
+    settings: &[("think", "off"), ("work", "9s"), ("retry-delay", "2s")],
     ready_us: 2_000_000,
     slowdown: 4,
-    suggestion: "Switch Traffic on, and pause the lock holder. Resume it once the other client has the lock.",
     sizes: &[("clients", "client")],
     deployment: Some("deployment"),
-    traffic: Some(("think", "2s")),
-    example: "",
-    verbs: &[
-        Verb::new("c", "Acquire", "{node} acquire"),
-        Verb::new("c", "Release", "{node} release"),
-    ],
+    switches: &[FENCING, Switch::traffic("2s")],
+    ..Playground::PLAIN
 };

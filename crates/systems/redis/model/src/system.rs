@@ -35,7 +35,7 @@ pub(crate) const SPEC: Spec = Spec {
     title: "Redis locks",
     texts: Texts {
         epoch_name: "epoch",
-        lane_terms: LaneTerms { leader: "master", request: "attempt" },
+        lane_terms: LaneTerms { leader: "master", request: "attempt", ..LaneTerms::DEFAULT },
         roles: &[
             (Shape::Box, "Redis server, or the storage"),
             (Shape::Circle, "Client or Sentinel"),

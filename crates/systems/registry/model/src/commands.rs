@@ -3,7 +3,7 @@
 use protocol::NodeId;
 use registry::{Backend, Behaviour, Command, Discovery, InstancePhase};
 use sim::World;
-use system_api::{Cluster, CommandLine, Config, Syntax};
+use system_api::{Button, Cluster, CommandLine, Config, Syntax};
 use verify::ActionError;
 
 use crate::nodes::{self, Nodes};
@@ -65,6 +65,30 @@ fn examples(config: &registry::Config, node: NodeId) -> Examples {
     }
 }
 
+const BUTTONS: &[Button] = &[
+    Button::new("register", "Start", "Starts the stopped instance, which then registers")
+        .first("i", "Register"),
+    Button::new("deregister", "Drain and stop", DRAIN_HELP).first("i", "Deregister"),
+    Button::new(
+        "fail",
+        "Fail requests",
+        "Answers every request with 500, but keeps sending heartbeats",
+    )
+    .first("i", "Fail"),
+    Button::new("hang", "Hang", "Answers no request, but keeps sending heartbeats"),
+    Button::new("slow", "Respond slowly", "Answers every request late"),
+    Button::new("recover", "Recover", "Answers requests normally again").first("i", "Recover"),
+    Button::new("request", "Send a request", "Sends one request through the load balancer"),
+    Button::new("watch", "Watch", "Watches the registry for changes instead of polling it")
+        .first("c", "Watch"),
+    Button::new(
+        "self-preservation off",
+        "Disable self-preservation",
+        "Evicts however few heartbeats arrive",
+    ),
+    Button::new("self-preservation on", "Enable self-preservation", PRESERVATION_HELP),
+];
+
 impl CommandLine for Registry {
     fn examples(&self) -> Examples {
         CALLER_COMMANDS
@@ -74,27 +98,8 @@ impl CommandLine for Registry {
         examples(nodes::core_config(config), node)
     }
 
-    fn buttons(&self) -> &'static [(&'static str, &'static str, &'static str)] {
-        &[
-            ("register", "Start", "Starts the stopped instance, which then registers"),
-            ("deregister", "Drain and stop", DRAIN_HELP),
-            (
-                "fail",
-                "Fail requests",
-                "Answers every request with 500, but keeps sending heartbeats",
-            ),
-            ("hang", "Hang", "Answers no request, but keeps sending heartbeats"),
-            ("slow", "Respond slowly", "Answers every request late"),
-            ("recover", "Recover", "Answers requests normally again"),
-            ("request", "Send a request", "Sends one request through the load balancer"),
-            ("watch", "Watch", "Watches the registry for changes instead of polling it"),
-            (
-                "self-preservation off",
-                "Disable self-preservation",
-                "Evicts however few heartbeats arrive",
-            ),
-            ("self-preservation on", "Enable self-preservation", PRESERVATION_HELP),
-        ]
+    fn buttons(&self) -> &'static [Button] {
+        BUTTONS
     }
 
     fn is_verbatim(&self) -> bool {

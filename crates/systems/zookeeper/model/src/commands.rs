@@ -3,14 +3,24 @@
 use std::collections::BTreeSet;
 
 use protocol::NodeId;
-use system_api::{CommandLine, Config, QUEUED};
+use system_api::{Button, CommandLine, Config, QUEUED};
 use verify::ActionError;
 use zookeeper::command::{self, ParseError};
 use zookeeper::{ClientCommand, LockKind, Op, RecipeSpec, WalkAction};
 
 use crate::system::{ZooKeeper, core_config};
 
+const BUTTONS: &[Button] = &[
+    Button::only_first("create {key} {value}", "c", "Create"),
+    Button::only_first("set {key} {value}", "c", "Write"),
+    Button::only_first("get -w {key}", "c", "Watch"),
+];
+
 impl CommandLine for ZooKeeper {
+    fn buttons(&self) -> &'static [Button] {
+        BUTTONS
+    }
+
     fn examples(&self) -> &'static [(&'static str, &'static str)] {
         &[
             ("create /a 1", "create a znode with data"),

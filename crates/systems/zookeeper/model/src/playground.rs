@@ -1,20 +1,20 @@
-//! The free run of the playground, and the first actions of each kind of node.
+//! The free run of the playground. `web/src/workspace/playground/tests/experiments.rs` performs its experiments.
 
-use system_api::{Playground, Verb};
+use system_api::Playground;
+
+const JOIN: &str = "elect /election";
 
 pub(crate) const PLAYGROUND: Playground = Playground {
-    settings: &[],
-    join: Some("elect /election"),
+    experiments: &[
+        "Crash the leading candidate. Who is notified?",
+        "Crash a waiting candidate that another one watches. Who watches whom now?",
+        "Crash the leading candidate, and restart it at once.",
+    ],
     ready_us: 3_000_000,
     slowdown: 30,
-    suggestion: "Select the leading candidate and crash it. Who leads next?",
     sizes: &[("servers", "server"), ("clients", "candidate")],
-    deployment: None,
-    traffic: None,
-    example: "/x = 7",
-    verbs: &[
-        Verb::new("c", "Create", "{node} create {key} {value}"),
-        Verb::new("c", "Write", "{node} set {key} {value}"),
-        Verb::new("c", "Watch", "{node} get -w {key}"),
-    ],
+    examples: &["/x = 7", "/x = 8", "/x = 9"],
+    first_command: Some(JOIN),
+    join: Some(JOIN),
+    ..Playground::PLAIN
 };

@@ -11,7 +11,9 @@ use system_api::{
     Texts, TimerSpec, Value,
 };
 use verify::{Monitor, NamedSystem};
-use view_model::{FactGroup, MarkKind, MenuGroup, MessageView, Narration, NodeView, RequestEvent};
+use view_model::{
+    FactGroup, LaneTerms, MarkKind, MenuGroup, MessageView, Narration, NodeView, RequestEvent,
+};
 use zab::ServerState;
 use zookeeper::{Client, ClientTimer, Code, Message, Note, Op, Output, Server, ServerTimer, Timer};
 
@@ -93,6 +95,7 @@ pub(crate) const SPEC: Spec = Spec {
             (SessionTrackerImpl, ContainerManager)",
         slow_disk: "Pings do not wait for fsync and a commit needs only a quorum of disks, \
             so the leader keeps its role (SyncRequestProcessor)",
+        lane_terms: LaneTerms { has_candidates: true, ..LaneTerms::DEFAULT },
         ..Texts::DEFAULT
     },
     lost_disk: "A server that lost its disk must not rejoin under the same id: it may have \

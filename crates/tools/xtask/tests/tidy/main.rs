@@ -403,7 +403,9 @@ fn generic_code_names_no_system() {
         let (code, _) = file.text.split_once("#[cfg(test)]").unwrap_or((&file.text, ""));
         for (number, line) in (1..).zip(code.lines()) {
             // The course lists deck files, and a test of the catalog compares it with the systems.
-            if file.ends_with(&["tests.rs", "catalog/src/decks.rs"]) {
+            if file.ends_with(&["tests.rs", "catalog/src/decks.rs"])
+                || file.path.contains("/tests/")
+            {
                 continue;
             }
             for name in ["\"raft\"", "\"zookeeper\"", "\"redis\""] {

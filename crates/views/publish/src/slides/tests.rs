@@ -195,7 +195,8 @@ fn pptx_keeps_text_as_text() {
 #[ignore = "slow: lays out many pictures"]
 fn opening_card_has_its_cover_or_its_own_picture() {
     assert_eq!(build(QUIZ, SITE).pages()[0].images.len(), 1);
-    let chosen = QUIZ.replace("notes = \"Welcome.\"", "picture = { slide = 'spoiler', stop = 3 }");
+    let chosen =
+        QUIZ.replace("notes = \"Welcome.\"", "picture = { slide = 'first-election', stop = 3 }");
     let mut builder = Builder::new(deck::read(&chosen).unwrap(), SITE).unwrap().first_slide_only();
     while builder.step() {}
     let [page] = builder.pages() else { panic!("{:?}", titles(&builder)) };

@@ -17,7 +17,6 @@ pub struct LayoutPlan {
     size: Point,
     /// The kind of each actor, and the number of registry entries that it shows.
     actors: Vec<(ActorId, CellKind, usize)>,
-    spares: Vec<ActorId>,
     /// Whether each actor has a display name, for which its label needs more height.
     named: Vec<bool>,
     tiers: Vec<Tier>,
@@ -53,7 +52,6 @@ impl LayoutPlan {
         Self {
             size,
             actors: kinds(scene).collect(),
-            spares: spares(scene).collect(),
             named: scene.actors.iter().map(Actor::is_named).collect(),
             tiers: scene.tiers.clone(),
             channels: scene.channels.clone(),
@@ -67,7 +65,6 @@ impl LayoutPlan {
     pub fn matches(&self, scene: &Scene) -> bool {
         self.tiers == scene.tiers
             && self.channels == scene.channels
-            && spares(scene).eq(self.spares.iter().copied())
             && scene.actors.iter().map(Actor::is_named).eq(self.named.iter().copied())
             && self.parts == Part::all(scene)
             && kinds(scene).eq(self.actors.iter().copied())
@@ -107,8 +104,4 @@ impl LayoutPlan {
 
 fn kinds(scene: &Scene) -> impl Iterator<Item = (ActorId, CellKind, usize)> {
     scene.actors.iter().map(|actor| (actor.id, CellKind::from_actor(actor), actor.entries.len()))
-}
-
-fn spares(scene: &Scene) -> impl Iterator<Item = ActorId> {
-    scene.actors.iter().filter(|actor| actor.is_spare).map(|actor| actor.id)
 }

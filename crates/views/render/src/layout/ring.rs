@@ -179,9 +179,7 @@ impl<'a> NodeGroup<'a> {
 
 /// The nodes of a part that form its polygon, and those that stand outside.
 fn peers_and_others(scene: &Scene, part: &Part) -> (Vec<ActorId>, Vec<ActorId>) {
-    let is_peer = |id: &ActorId| {
-        scene.actor(*id).is_some_and(|actor| actor.group == Group::Server && !actor.is_spare)
-    };
+    let is_peer = |id: &ActorId| scene.actor(*id).is_some_and(|actor| actor.group == Group::Server);
     let ids = scene.actors.iter().map(|actor| actor.id);
     ids.filter(|id| part.actors.contains(id)).partition(is_peer)
 }
@@ -225,12 +223,7 @@ impl Candidate {
             }
             let ids = peers.into_iter().chain(others);
             for (id, (centre, slot)) in ids.zip(&figure.slots) {
-                let is_spare = scene.actor(id).is_some_and(|actor| actor.is_spare);
-                cells.push(if is_spare {
-                    slot.spare_cell(id, *centre)
-                } else {
-                    slot.cell(id, *centre)
-                });
+                cells.push(slot.cell(id, *centre));
             }
         }
         cells.order_by_key(|cell| scene.actors.iter().position(|actor| actor.id == cell.id));

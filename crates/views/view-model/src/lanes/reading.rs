@@ -1,6 +1,6 @@
 //! Reads a lane aloud, with one template for each kind of value.
 
-use protocol::NodeSet;
+use protocol::{NodeId, NodeSet};
 use sim::{Sentence, sentence};
 
 use super::{
@@ -170,6 +170,7 @@ impl Lanes {
             {
                 // The lane does not know whether the key of a paused holder has expired.
                 let verb = match resource.kind {
+                    ResourceKind::Election if self.is_paused(*node) => "believes that it leads",
                     ResourceKind::Election => "leads",
                     ResourceKind::Lock => "acts as the lock's holder",
                 };
@@ -191,6 +192,12 @@ impl Lanes {
             }
             _ => self.change(lane, index),
         }
+    }
+
+    /// Whether the last thing that was done to this node is a pause.
+    fn is_paused(&self, node: NodeId) -> bool {
+        let last = self.injections.iter().rfind(|it| it.label.nodes().contains(node));
+        last.is_some_and(|injection| injection.paused == Some(node))
     }
 
     /// How the last leader or holder has followed another since this step, if it has.

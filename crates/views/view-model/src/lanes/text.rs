@@ -56,6 +56,19 @@ impl Lanes {
         Sentence::from(title).capitalised().into()
     }
 
+    /// The headings of a lane in a picture, longest first. They say whether a leader is a server or
+    /// a client, which the [title](Self::title) cannot: programs select a lane by it.
+    pub fn headings(&self, topic: &Topic) -> Vec<String> {
+        let title = self.title(topic);
+        match topic {
+            Topic::Holder(_) if title == "Leader" => vec!["Leading client".into(), "Client".into()],
+            Topic::Leader if self.terms.has_candidates => {
+                vec!["Leading server".into(), "Server".into()]
+            }
+            _ => vec![title],
+        }
+    }
+
     /// What the leader of the servers is called. Where clients elect a leader too, it needs a name
     /// of its own.
     pub fn leader_noun(&self) -> &'static str {
@@ -148,7 +161,7 @@ impl Lanes {
             Topic::Leader if *value == LaneValue::Nobody && !previous.nodes().is_empty() => {
                 sentence!(
                     self,
-                    "{} can no longer act as the {}, and nobody else does",
+                    "{} can no longer work as the {}, and has no successor yet",
                     previous.nodes(),
                     self.leader_noun()
                 )

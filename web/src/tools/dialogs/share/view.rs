@@ -8,7 +8,7 @@ use crate::features::deck::{OpenDeck, figure};
 use crate::tools::dialogs::thumbnail;
 use crate::ui::intent::{
     DialogAction, DialogIntent, ExportAction, Intent, MainView, ShareIntent, SharePanel,
-    ShareScope, SpeakerNotes,
+    ShareScope, SpeakerNotes, ToolAction,
 };
 use crate::ui::widgets::{button, on_action, seconds};
 use crate::workspace::{Opens, ShortLink, Workspace};
@@ -304,6 +304,9 @@ impl View<'_> {
                         { label }
                     </button>
                 }) }
+                if self.workspace.playground().is_some() && !self.workspace.is_making_talk() {
+                    { button(ToolAction::AddToDeck, "", self.intent) }
+                }
             </div>
         }
     }

@@ -50,7 +50,13 @@ impl Talk {
             match self.0.next() {
                 Next::Stop => self.play_to_next_stop(action, context),
                 Next::Answer => self.press(action),
-                _ => return,
+                Next::Check
+                | Next::Play
+                | Next::Pause
+                | Next::Script
+                | Next::Slide(_)
+                | Next::Lesson
+                | Next::End => return,
             }
         }
     }

@@ -157,7 +157,7 @@ pub(super) fn plain_text(text: &str) -> String {
     format!("<p:txBody><a:bodyPr/><a:lstStyle/>{paragraphs}</p:txBody>")
 }
 
-/// The attribute `lang` of right-to-left text, without which PowerPoint misplaces its punctuation.
+/// The attribute `lang` of right-to-left text, without which its punctuation may be misplaced.
 /// A deck states no language, so the letters decide.
 fn language_attribute(text: &str) -> &'static str {
     let has = |letters: RangeInclusive<char>| text.chars().any(|letter| letters.contains(&letter));

@@ -133,7 +133,6 @@ impl Rows {
         let role = actor.role.as_str();
         let emphasis = match actor.lifecycle {
             Lifecycle::Crashed | Lifecycle::Wiped => Emphasis::Muted(Tone::Plain),
-            Lifecycle::Up | Lifecycle::Paused if actor.is_spare => Emphasis::Muted(Tone::Plain),
             Lifecycle::Up | Lifecycle::Paused if actor.shape == Shape::Spiked => {
                 Emphasis::Filled(Tone::Bad)
             }

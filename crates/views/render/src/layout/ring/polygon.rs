@@ -22,8 +22,6 @@ const EDGE_MIN: f64 = 2.0;
 const ROOMY_LINK: f64 = 235.0;
 /// The radius of the largest polygon of a few nodes. Larger ones are hard to read at a glance.
 const RADIUS_MAX: f64 = 270.0;
-/// The radius of a spare server, unless the other nodes are smaller.
-const SPARE_RADIUS: f64 = 17.0;
 /// For each way to place the labels, the range of a vertex's distance from the vertical axis in
 /// which its label is beside it. The other labels are above or below their nodes.
 const BESIDE: [(f64, f64); 5] = [(0.1, 2.0), (-1.0, 2.0), (0.1, 0.8), (-1.0, 0.1), (2.0, 2.0)];
@@ -92,15 +90,6 @@ impl Slot {
         };
         let (body, text) = (Body::Node { radius: self.radius }, self.text.moved(centre));
         Cell { id, frame: self.bounds(centre), is_framed: false, centre, body, text, anchor, align }
-    }
-
-    /// The cell of a spare server: a smaller node, with its one line close to it.
-    pub(super) fn spare_cell(&self, id: ActorId, centre: Point) -> Cell {
-        let label = Point::new(self.text.width, self.text.height);
-        let cell =
-            Self::new(self.radius.min(SPARE_RADIUS), label, self.label_edge).cell(id, centre);
-        let align = if self.label_edge.is_sideways() { Align::Middle } else { cell.align };
-        Cell { align, ..cell }
     }
 
     /// Slides the label along its node, away from the polygon, until no edge touches it.

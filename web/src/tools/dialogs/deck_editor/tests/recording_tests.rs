@@ -162,10 +162,10 @@ fn question_goes_before_the_stop_that_answers_it() {
 #[test]
 fn playground_becomes_a_slide_with_every_action() {
     let mut tab = Tab::in_playground("raft");
-    for (at_ms, command) in [(700, "c1 put x 7"), (1_000, "crash leader"), (3_000, "c1 get x")] {
+    for (at_ms, command) in [(3_700, "c1 put x 7"), (4_000, "crash leader"), (6_000, "c1 get x")] {
         tab.inject(at_ms, command);
     }
-    tab.seek(5_000);
+    tab.seek(8_000);
     let digest = tab.page.pane().position().digest;
     tab.add_to_talk();
     assert_eq!(tab.page.pane().position().digest, digest);
@@ -174,7 +174,7 @@ fn playground_becomes_a_slide_with_every_action() {
     let places = ["has written x = 7", "crashes", "took over", "reads x = 7"].map(place);
     assert!(places[0].is_some() && places.is_sorted(), "{texts:#?}");
     assert_eq!(place("Nothing changes"), None);
-    assert!(tab.page.pane().data.frame.scene.actors.iter().any(|actor| actor.is_spare));
+    assert!(!tab.page.pane().data.frame.scene.spares.is_empty());
 }
 
 #[test]
@@ -232,12 +232,13 @@ fn new_seed_writes_the_stops_again_and_marks_all_words() {
 #[test]
 fn moved_fault_takes_its_stops_along() {
     let mut tab = Tab::with_new_run("raft");
-    tab.inject(1_000, "crash s1");
+    tab.inject(4_000, "crash s1");
     let (mut run, _) = tab.page.slide_runs().runs;
-    run.script[0].trigger = Trigger::At(3_000_000);
+    let crash = run.script.iter_mut().find(|action| action.command() == "crash s1").unwrap();
+    crash.trigger = Trigger::At(6_000_000);
     tab.page.open_in_place(run, &mut tab.fx).unwrap();
     tab.sync();
-    assert_eq!(tab.stops()[0].at_us(), Some(3_000_000));
+    assert_eq!(tab.stops()[0].at_us(), Some(6_000_000));
 }
 
 #[test]

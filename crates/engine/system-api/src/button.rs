@@ -1,0 +1,79 @@
+//! The commands that a node has buttons for.
+
+/// A command with a button, in the menu of each node that accepts it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Button {
+    /// The text after the name of the node, or with `{node}` the whole command. `{key}` and
+    /// `{value}` stand for what the user enters. A menu has no field, and leaves those commands out.
+    pub command: &'static str,
+    /// Its text in the menu.
+    pub label: &'static str,
+    /// What it does.
+    pub help: &'static str,
+    /// Where the simple player also offers it directly.
+    pub first: Option<FirstAction>,
+}
+
+/// A button that is shown as soon as a node is selected.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct FirstAction {
+    /// The [prefix](crate::NodeGroup::prefix) of the nodes that have it.
+    pub nodes: &'static str,
+    /// Its text, which is a word or two.
+    pub label: &'static str,
+    /// Whether only the leader has it, or only the others. `None` if all have it.
+    pub for_leader: Option<bool>,
+}
+
+impl Button {
+    /// A client of a key-value store writes a key.
+    pub const PUT: Self = Self::only_first("put {key} {value}", "c", "Write");
+    /// It reads a key.
+    pub const GET: Self = Self::only_first("get {key}", "c", "Read");
+
+    /// A button in the menu.
+    pub const fn new(command: &'static str, label: &'static str, help: &'static str) -> Self {
+        Self { command, label, help, first: None }
+    }
+
+    /// A first action of these nodes, whose command has a placeholder.
+    pub const fn only_first(
+        command: &'static str,
+        nodes: &'static str,
+        label: &'static str,
+    ) -> Self {
+        Self::new(command, label, "").first(nodes, label)
+    }
+
+    /// Makes it a first action of these nodes too.
+    #[must_use]
+    pub const fn first(self, nodes: &'static str, label: &'static str) -> Self {
+        Self { first: Some(FirstAction { nodes, label, for_leader: None }), ..self }
+    }
+
+    /// Like [`Self::first`], for the server that leads.
+    #[must_use]
+    pub const fn first_for_leader(self, label: &'static str) -> Self {
+        Self { first: Some(FirstAction { nodes: "s", label, for_leader: Some(true) }), ..self }
+    }
+
+    /// Like [`Self::first`], for the servers that do not lead.
+    #[must_use]
+    pub const fn first_for_others(self, label: &'static str) -> Self {
+        Self { first: Some(FirstAction { nodes: "s", label, for_leader: Some(false) }), ..self }
+    }
+
+    /// Whether its command is complete after the name of a node.
+    pub fn is_in_menu(&self) -> bool {
+        !self.command.contains('{')
+    }
+
+    /// Its command for the node of this name.
+    pub fn command_for(&self, node: &str) -> String {
+        if self.command.contains("{node}") {
+            self.command.replace("{node}", node)
+        } else {
+            format!("{node} {}", self.command)
+        }
+    }
+}

@@ -1,0 +1,42 @@
+//! The thing to try that the row shows. The user pages through them, and nothing is ticked off.
+
+use yew::{Callback, Html, html};
+
+use crate::ui::intent::{Intent, PlaygroundIntent};
+
+/// One of the experiments of a playground.
+pub(crate) struct Experiment {
+    pub(crate) text: &'static str,
+    pub(crate) number: usize,
+    pub(crate) count: usize,
+    /// Whether the run still has what the user did for an earlier one.
+    pub(crate) needs_new_start: bool,
+}
+
+impl Experiment {
+    pub(crate) fn view(&self, intent: &Callback<Intent>) -> Html {
+        let send =
+            |sent: PlaygroundIntent| intent.reform(move |_| Intent::Playground(sent.clone()));
+        html! {
+            <div class="experiment">
+                <button
+                    type="button"
+                    id="next-experiment"
+                    title="Show the next thing to try"
+                    onclick={send(PlaygroundIntent::NextExperiment)}
+                >
+                    { format!("Try {} of {} ›", self.number, self.count) }
+                </button>
+                <p aria-live="polite">
+                    if self.needs_new_start {
+                        <button type="button" onclick={send(PlaygroundIntent::StartOver)}>
+                            { "Start over." }
+                        </button>
+                        { " " }
+                    }
+                    { self.text }
+                </p>
+            </div>
+        }
+    }
+}
