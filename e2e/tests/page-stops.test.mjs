@@ -96,7 +96,7 @@ test("an author drops and rewords inherited and generated stops", async () => {
     await page.keyboard.press("Space");
   }
   const texts = before.map((it) => it.replace(/^\d+ /, "")).with(4, "Pull the plug on c3.");
-  const kept = texts.filter((_, tile) => ![0, 3, 6].includes(tile)).map((it, index) => `${index + 1} ${it}`);
+  const kept = texts.map((it, tile) => `${tile + 1} ${it}`).filter((_, tile) => ![0, 3, 6].includes(tile));
   await eventually.deepEqual(() => edited(page), kept);
   assert.ok(kept.some((it) => it.endsWith(OWN)));
   assert.equal(await page.isVisible("#slide-dropped"), true);

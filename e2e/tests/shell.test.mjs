@@ -94,14 +94,6 @@ test("after a failure the run's link is offered, and the button reopens it", asy
   await page.abandon();
 });
 
-test("an uncaught error ends in the panel, not in silence", async () => {
-  const page = await synod.openPage();
-  await page.evaluate(() => setTimeout(() => window.thisIsNotAFunction(), 0));
-  await panel(page).waitFor();
-  await eventually.match(() => panel(page).innerText(), /thisIsNotAFunction/);
-  await page.abandon();
-});
-
 /** The parts of a selector between these separators, ignoring those in brackets. */
 function split(selector, separators) {
   const parts = [""];

@@ -77,6 +77,20 @@ test("a fault in a slide, which the address does not hold, survives a reload", {
   assert.equal(await api(page).digest(), digest);
 });
 
+test("in a playground, a click on a client and one on Write get a reply", { skip }, async () => {
+  await page.evaluate(() => localStorage.clear());
+  await api(page).open("#play=raft&lecture=on");
+  await page.waitForFunction(() => document.querySelector(".is-playground") !== null);
+  await page.clickAt(await point('.handle[aria-label^="c1,"]'));
+  await page.waitForFunction(() => document.querySelector("#verb-text") !== null);
+  await page.clickAt(await point(".verb-form .primary"));
+  await page.waitForFunction(() => window.synod.state().frame.can_undo);
+  await api(page).seek((await api(page).state()).at_us + 500_000);
+  await page.waitForFunction(() => document.querySelector(".narration").textContent.includes("has written x = 7"));
+  await page.press("c");
+  await eventually.equal(zoom, 1);
+});
+
 test("a scenario plays to the digest that it has without a browser", { skip }, async () => {
   const { text, untilUs, digest } = recorded("joint-consensus.toml");
   assert.deepEqual(await api(page).openPaused(text), { ok: true, error: null });
@@ -84,6 +98,7 @@ test("a scenario plays to the digest that it has without a browser", { skip }, a
   assert.equal(await api(page).digest(), digest);
 });
 
+// WebKit's driver keeps the right button down afterwards, so a later click would have no `pointerdown`.
 test("in the lecture view a right click opens the menu of its server, inside the window", { skip }, async () => {
   await api(page).openPaused('system = "raft"');
   await api(page).seek(1_200_000);
@@ -98,18 +113,6 @@ test("in the lecture view a right click opens the menu of its server, inside the
   await eventually.equal(() => page.evaluate(() => document.querySelector("dialog.menu h2")?.textContent), "s2");
   const { x } = await point("dialog.menu", 1);
   assert.ok(x <= (await page.evaluate(() => innerWidth)), `the menu ends at ${x}`);
-});
-
-test("in a playground, a click on a client and one on Write get a reply", { skip }, async () => {
-  await page.evaluate(() => localStorage.clear());
-  await api(page).open("#play=raft&lecture=on");
-  await page.waitForFunction(() => document.querySelector(".is-playground") !== null);
-  await page.clickAt(await point('.handle[aria-label^="c1,"]'));
-  await page.waitForFunction(() => document.querySelector("#verb-text") !== null);
-  await page.clickAt(await point(".verb-form .primary"));
-  await page.waitForFunction(() => window.synod.state().frame.can_undo);
-  await api(page).seek((await api(page).state()).at_us + 500_000);
-  await page.waitForFunction(() => document.querySelector(".narration").textContent.includes("has written x = 7"));
 });
 
 test("in the page from a disk, a model check runs, and a user's node has its native digests", { skip }, async () => {
