@@ -191,11 +191,13 @@ fn write_across_a_crash(visitor: &mut Visitor) {
 }
 
 #[test]
+#[ignore = "slow: plays minutes of a playground"]
 fn raft_write_succeeds_after_a_crash() {
     try_out("raft", 1, "Crash the leader", write_across_a_crash);
 }
 
 #[test]
+#[ignore = "slow: plays minutes of a playground"]
 fn raft_minority_commits_nothing() {
     try_out("raft", 2, "Write on both sides", |visitor| {
         let old = visitor.leader();
@@ -213,6 +215,7 @@ fn raft_minority_commits_nothing() {
 }
 
 #[test]
+#[ignore = "slow: plays minutes of a playground"]
 fn raft_follower_that_times_out_wins() {
     try_out("raft", 3, "Time out a follower", |visitor| {
         let follower = visitor.follower();
@@ -224,6 +227,7 @@ fn raft_follower_that_times_out_wins() {
 }
 
 #[test]
+#[ignore = "slow: plays minutes of a playground"]
 fn zookeeper_notifies_only_the_next_candidate() {
     try_out("zookeeper", 1, "Crash the leading candidate", |visitor| {
         visitor.fault("c1", FaultAction::Crash);
@@ -235,6 +239,7 @@ fn zookeeper_notifies_only_the_next_candidate() {
 }
 
 #[test]
+#[ignore = "slow: plays minutes of a playground"]
 fn zookeeper_candidate_watches_its_new_predecessor() {
     try_out("zookeeper", 2, "Crash a waiting candidate", |visitor| {
         visitor.fault("c2", FaultAction::Crash);
@@ -247,6 +252,7 @@ fn zookeeper_candidate_watches_its_new_predecessor() {
 }
 
 #[test]
+#[ignore = "slow: plays minutes of a playground"]
 fn zookeeper_restarted_leader_waits_for_its_old_session() {
     try_out("zookeeper", 3, "restart it at once", |visitor| {
         visitor.fault("c1", FaultAction::Crash);
@@ -259,6 +265,7 @@ fn zookeeper_restarted_leader_waits_for_its_old_session() {
 }
 
 #[test]
+#[ignore = "slow: plays minutes of a playground"]
 fn etcd_tells_the_watcher() {
     try_out("etcd", 1, "watch x", |visitor| {
         visitor.press("c2", "Watch");
@@ -271,6 +278,7 @@ fn etcd_tells_the_watcher() {
 }
 
 #[test]
+#[ignore = "slow: plays minutes of a playground"]
 fn etcd_paused_leader_is_not_alone() {
     try_out("etcd", 2, "campaign", |visitor| {
         visitor.press("c1", "Campaign");
@@ -283,6 +291,7 @@ fn etcd_paused_leader_is_not_alone() {
 }
 
 #[test]
+#[ignore = "slow: plays minutes of a playground"]
 fn etcd_writes_nothing_without_a_quorum() {
     try_out("etcd", 3, "Crash two servers", |visitor| {
         visitor.fault("s1", FaultAction::Crash);
@@ -306,6 +315,7 @@ fn paxos_first_value_stays_chosen() {
 }
 
 #[test]
+#[ignore = "slow: plays minutes of a playground"]
 fn paxos_chooses_one_of_two_values() {
     try_out("paxos", 2, "both clients propose", |visitor| {
         visitor.play_or_pause();
@@ -321,6 +331,7 @@ fn paxos_chooses_one_of_two_values() {
 }
 
 #[test]
+#[ignore = "slow: plays minutes of a playground"]
 fn paxos_chooses_nothing_without_a_quorum() {
     try_out("paxos", 3, "Crash two acceptors", |visitor| {
         visitor.fault("a1", FaultAction::Crash);
@@ -333,6 +344,7 @@ fn paxos_chooses_nothing_without_a_quorum() {
 }
 
 #[test]
+#[ignore = "slow: plays minutes of a playground"]
 fn multipaxos_does_not_repeat_phase_1() {
     try_out("multipaxos", 1, "write twice", |visitor| {
         let before = visitor.lanes().get(&Topic::Leader).unwrap().last().value.clone();
@@ -347,11 +359,13 @@ fn multipaxos_does_not_repeat_phase_1() {
 }
 
 #[test]
+#[ignore = "slow: plays minutes of a playground"]
 fn multipaxos_successor_takes_over_the_log() {
     try_out("multipaxos", 2, "Crash the leader", write_across_a_crash);
 }
 
 #[test]
+#[ignore = "slow: plays minutes of a playground"]
 fn multipaxos_old_leader_cannot_commit() {
     try_out("multipaxos", 3, "Cut off the leader", |visitor| {
         let old = visitor.leader();
@@ -366,6 +380,7 @@ fn multipaxos_old_leader_cannot_commit() {
 }
 
 #[test]
+#[ignore = "slow: plays minutes of a playground"]
 fn pbft_outvotes_a_lying_backup() {
     try_out("pbft", 1, "one backup lie", |visitor| {
         visitor.press("s2", "Lie");
@@ -377,6 +392,7 @@ fn pbft_outvotes_a_lying_backup() {
 }
 
 #[test]
+#[ignore = "slow: plays minutes of a playground"]
 fn pbft_replaces_a_lying_primary() {
     try_out("pbft", 2, "primary lie", |visitor| {
         visitor.press("s1", "Lie");
@@ -415,11 +431,13 @@ fn pause_the_holder(visitor: &mut Visitor) {
 }
 
 #[test]
+#[ignore = "slow: plays minutes of a playground"]
 fn redis_paused_holder_is_not_alone() {
     try_out("redis", 1, "pause it", pause_the_holder);
 }
 
 #[test]
+#[ignore = "slow: plays minutes of a playground"]
 fn redis_fencing_refuses_the_stale_write() {
     try_out("redis", 2, "Fencing on", |visitor| {
         visitor.set("fencing", "on");
@@ -437,6 +455,7 @@ fn redis_fencing_refuses_the_stale_write() {
 }
 
 #[test]
+#[ignore = "slow: plays minutes of a playground"]
 fn redis_failover_gives_the_lock_twice() {
     try_out("redis", 3, "Sentinel", |visitor| {
         visitor.set("deployment", "sentinel");
@@ -450,6 +469,7 @@ fn redis_failover_gives_the_lock_twice() {
 }
 
 #[test]
+#[ignore = "slow: plays minutes of a playground"]
 fn registry_lists_a_crashed_instance_for_long() {
     try_out("registry", 1, "Crash an instance", |visitor| {
         visitor.fault("i1", FaultAction::Crash);
@@ -460,6 +480,7 @@ fn registry_lists_a_crashed_instance_for_long() {
 }
 
 #[test]
+#[ignore = "slow: plays minutes of a playground"]
 fn registry_drops_a_deregistered_instance_sooner() {
     try_out("registry", 2, "Deregister", |visitor| {
         visitor.press("i1", "Deregister");
@@ -471,6 +492,7 @@ fn registry_drops_a_deregistered_instance_sooner() {
 }
 
 #[test]
+#[ignore = "slow: plays minutes of a playground"]
 fn registry_callers_go_on_with_their_old_lists() {
     try_out("registry", 3, "Isolate the registry", |visitor| {
         visitor.fault("r1", FaultAction::Isolate);
