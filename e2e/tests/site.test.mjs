@@ -82,9 +82,11 @@ test("an article steps through a figure and judges a choice without JavaScript",
 
   const section = page.locator("#split-vote");
   assert.equal(await section.locator(".answer p:visible").count(), 0);
+  const conclusion = section.locator(".after-answer > p").last();
+  assert.ok(await conclusion.isHidden(), "the conclusion would give the answer away");
   await section.locator(".is-wrong:visible").first().click();
   assert.match(await section.locator(".answer").first().innerText(), /^✕ Not quite\./);
-  assert.ok(await section.locator("> p").last().isVisible(), "the conclusion is not folded");
+  assert.ok(await conclusion.isVisible());
 });
 
 const validator = new HtmlValidate({ extends: ["html-validate:standard"] });

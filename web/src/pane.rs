@@ -133,7 +133,7 @@ impl Pane {
         let mut frame = self.run.simulation.frame(self.window);
         frame.scene.spotlight.clone_from(&self.spotlight);
         if let Some(caption) = caption {
-            frame.narration = caption.clone().named(self.run.simulation.names());
+            frame.narration.clone_from(caption);
         }
         self.data.set_frame(frame, self.surface.stage.size);
     }

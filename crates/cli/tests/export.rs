@@ -13,8 +13,11 @@ about = "\" TEXT"
 
 [[slide]]
 title = "TEXT"
-points = ["TEXT"]
 prose = "First TEXT\n\nSecond"
+
+[[slide]]
+title = "Points"
+points = ["TEXT"]
 
 [[slide]]
 id = "quiz"
@@ -48,30 +51,22 @@ fn text_stays_text() {
 
 #[test]
 #[ignore = "slow: exports or plays whole decks"]
-fn question_opens_a_figure_and_only_its_answer_is_folded() {
+fn figure_rests_at_its_question_and_what_follows_waits_for_the_answer() {
     let (_, page) = exported("export-answer", "plain");
     assert!(page.contains("<p>First plain</p><p>Second</p>"));
     assert!(page.contains(r#"<link rel="canonical" href="https://example.org/talk/">"#));
-    let figures: Vec<&str> = page.split(r#"<figure class="stops""#).skip(1).collect();
-    let [before, rest] = figures[..] else { panic!("{} figures", figures.len()) };
-    assert!(before.contains("Before plain") && !before.contains("Which?"));
+    let parts: Vec<&str> = page.split(r#"<figure class="stops""#).collect();
+    let [before, rest] = parts[..] else { panic!("{} figures", parts.len() - 1) };
+    assert!(before.contains("Before plain") && !before.contains("The outcome."));
 
     let (figure, rest) = rest.split_once(r#"<div class="answer">"#).unwrap();
     assert!(figure.contains(r#"aria-label="Stop 2 of 3: Which?" checked"#), "{figure}");
     assert!(figure.contains("The outcome."));
-    let (answer, after) = rest.split_once("</details>").unwrap();
+    let (answer, after) = rest.split_once(r#"<div class="after-answer">"#).unwrap();
     assert!(answer.contains("The reason.") && !figure.contains("The reason."));
-    assert!(after.contains("The conclusion."));
-}
-
-#[test]
-#[ignore = "slow: exports or plays whole decks"]
-fn outcome_follows_its_question_unfolded() {
-    let (_, page) = exported("export-outcome", "plain");
-    let (before, outcome) = page.split_once(r#"<div class="outcome">"#).unwrap();
-    assert!(before.contains("Which?") && before.ends_with("</details></div>"));
-    let (picture, captions) = outcome.split_once("<ol>").unwrap();
-    assert!(picture.contains("<svg") && captions.contains("The outcome."));
+    for text in ["The outcome.", "<svg", "The conclusion."] {
+        assert!(after.contains(text) && !answer.contains(text), "{text}");
+    }
 }
 
 #[test]
@@ -85,7 +80,7 @@ fn question_folds_the_outcomes_of_a_slider() {
         folder.synod("export talk.toml -o site").assert_status(0);
         let page = fs::read_to_string(folder.0.join("site/index.html")).unwrap();
         let (before, _) = page.split_once(r#"<dl class="outcomes">"#).unwrap();
-        assert_eq!(before.ends_with("</summary>"), is_folded);
+        assert_eq!(before.contains(r#"<div class="after-answer">"#), is_folded);
     }
 }
 

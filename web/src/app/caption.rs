@@ -105,12 +105,9 @@ impl App {
             None => workspace.caption(),
         };
         let outcome = pane.run.simulation.outcome().filter(|_| workspace.view.is_simple());
-        let names = pane.run.simulation.names();
         match (text, outcome) {
-            (CaptionText::Event(event), Some(outcome))
-                if event.headline == names.substitute_in(outcome.text()) =>
-            {
-                CaptionText::Outcome(outcome.narration().named(names))
+            (CaptionText::Event(event), Some(outcome)) if event.headline == outcome.text() => {
+                CaptionText::Outcome(outcome.narration())
             }
             (text, _) => text,
         }
@@ -119,19 +116,17 @@ impl App {
     /// Why the only run is stalled. Each run of a comparison says so beside its name.
     pub(super) fn diagnosis(&self) -> Option<String> {
         let runs = &self.workspace.session.runs;
-        let diagnosis = runs.active.diagnosis.as_ref().filter(|_| runs.comparison.is_none())?;
-        Some(runs.active.run.simulation.names().substitute(diagnosis))
+        runs.active.diagnosis.clone().filter(|_| runs.comparison.is_none())
     }
 
     /// The violation of a run, unless the user has closed its report.
     fn violation(&self, pane: &Pane) -> Option<Violation> {
         let (runs, frame) = (&self.workspace.session.runs, &pane.data.frame);
-        let report =
-            frame.reported.as_ref().filter(|it| pane.dismissed_violation != Some(it.step))?;
-        let mut named = report.clone();
-        named.evidence = pane.run.simulation.names().substitute_in(named.evidence);
+        let is_simple = self.workspace.view.is_simple();
+        let report = if is_simple { frame.told_violation() } else { frame.reported.as_ref() };
+        let report = report.filter(|it| pane.dismissed_violation != Some(it.step))?;
         Some(Violation {
-            report: named,
+            report: report.clone(),
             frame: pane.data.panel_frame.clone(),
             run: runs.comparison.is_some().then(|| runs.label(pane).into()),
             is_now: report.step == frame.position.step,

@@ -69,8 +69,9 @@ impl App {
         if workspace.playground().is_some() {
             return (controls::loaded().playground_bar)(self);
         }
-        // A verdict or an outcome has said why already.
-        let is_told = workspace.quiz().verdict().is_some()
+        // The author, a verdict or an outcome has said why already.
+        let is_told = workspace.pane().data.frame.is_told()
+            || workspace.quiz().verdict().is_some()
             || workspace.pane().run.simulation.outcome().is_some();
         let stall = self.diagnosis().filter(|_| !is_told && !self.workspace.is_card());
         let choices = workspace.quiz().choices();
@@ -164,12 +165,13 @@ impl App {
     /// The title, and the way out of the lecture view or the embed.
     fn in_place_of_header(&self) -> Html {
         let (workspace, intent) = (&self.workspace, &self.callbacks.intent);
+        let frame = &workspace.pane().data.panel_frame;
         html! {
             <>
                 <h1 class="crumb-title" dir={dir(workspace.title())}>
                     { workspace.title().to_owned() }
                 </h1>
-                { bug_badge(&workspace.pane().data.panel_frame) }
+                { bug_badge(frame, frame.told_bug()) }
                 if workspace.is_presented() && !workspace.is_card() { { self.drag_switch() } }
                 if workspace.environment.is_embedded() {
                     <a
@@ -276,7 +278,7 @@ impl App {
         html! {
             <Footer
                 node={node.filter(|_| !self.workspace.is_card()).map(|node| {
-                    AttrValue::from(node.name.clone())
+                    AttrValue::from(node.shown_name().to_owned())
                 })}
                 frame={data.panel_frame.clone()}
                 timeline={data.timeline.clone()}

@@ -139,8 +139,8 @@ impl ExplanationPanel {
 
     fn explain_playhead(&mut self, pane: &mut Pane) -> WhyContent {
         let (actors, simulation) = (pane.data.frame.scene.actors.iter(), &mut pane.run.simulation);
-        let waiting =
-            actors.filter_map(|it| Some((it.id, it.name.clone(), simulation.waiting(it.id)?)));
+        let waiting = actors
+            .filter_map(|it| Some((it.id, it.shown_name().to_owned(), simulation.waiting(it.id)?)));
         let waiting: Vec<_> = waiting.collect();
         pane.sync_diagram();
         let position = pane.position();

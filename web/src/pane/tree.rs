@@ -113,7 +113,7 @@ fn run(
     scene: &Scene,
     intent: &Callback<Intent>,
 ) -> Html {
-    let label = format!("{verb} {}", scene.actor_name(client));
+    let label = format!("{verb} {}", scene.shown_name(client));
     let intervene = Intent::Fault(FaultIntent::Intervene(statement.clone()));
     button(label, format!("Runs {statement}"), intervene, intent)
 }

@@ -178,7 +178,7 @@ fn play_one(mut saved: SavedRun, options: &Run) -> Result<RunResult, Failure> {
     let trace = options.trace.as_deref().map(create).transpose()?;
     let history = options.history.as_deref().map(create).transpose()?;
     let metrics = options.metrics.as_deref().map(create).transpose()?.zip(format);
-    let mut sim = catalog::open(&saved).map_err(Failure::Input)?;
+    let mut sim = source::open_with_ids(&saved)?;
     // The digest recorded at the saved position reveals whether this version diverges.
     let shared = saved.position.filter(|it| matches!(end, RunEnd::Time(us) if it.at_us <= us));
     let mut stages = shared.map(RunEnd::SavedPosition).into_iter().chain([end]);
@@ -189,7 +189,7 @@ fn play_one(mut saved: SavedRun, options: &Run) -> Result<RunResult, Failure> {
     // The other seeds would exceed the limit too, and so would a replay.
     let seeds = options.seeds.filter(|_| stopped_at.is_none());
     let replays = !options.json && stopped_at.is_none();
-    let final_run = sim.save(OpensAt::Playhead);
+    let final_run = SavedRun { names: saved.names.clone(), ..sim.save(OpensAt::Playhead) };
     let until_us = sim.position().at_us;
     let end = stopped_at.and(final_run.position).map_or(end, RunEnd::SavedPosition);
     let mut result = RunResult {

@@ -52,7 +52,7 @@ struct Answer {
 /// Prints the explanation, and returns the exit status.
 pub(crate) fn why(options: &Options, out: &mut dyn Write) -> Result<u8, Failure> {
     let saved = options.source.open()?;
-    let mut simulation = catalog::open(&saved).map_err(Failure::Input)?;
+    let mut simulation = crate::input::source::open_with_ids(&saved)?;
     let (target, end_us) = draw::destination(&saved, options.at_us);
     if options.at_us.is_none() {
         seek(&mut simulation, Seek::To(end_us));

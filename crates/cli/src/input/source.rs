@@ -297,6 +297,13 @@ fn warn(prefix: &str, warnings: &[Warning]) {
     warnings.iter().for_each(|warning| print_warning(prefix, &warning.message));
 }
 
+/// Opens a run without its display names. Programs read the reports, and commands are typed beside
+/// them.
+pub(crate) fn open_with_ids(saved: &SavedRun) -> Result<playback::Simulation, Failure> {
+    let unnamed = SavedRun { names: run_format::DisplayNames::default(), ..saved.clone() };
+    catalog::open(&unnamed).map_err(Failure::Input)
+}
+
 /// The link to a run, from `#` on, if it is short enough to be opened again.
 pub(crate) fn link(saved: &SavedRun) -> Option<String> {
     comparison_link(saved, None)

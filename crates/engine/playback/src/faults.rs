@@ -54,8 +54,8 @@ impl<'a> Faults<'a> {
         Sentences::of(self.world)
     }
 
-    fn name(&self, node: NodeId) -> String {
-        self.world.name(node)
+    fn display_name(&self, node: NodeId) -> String {
+        self.world.display_name(node)
     }
 
     fn roster(&self) -> &Roster {
@@ -85,7 +85,7 @@ impl<'a> Faults<'a> {
     }
 
     pub(crate) fn packet_name(&self, id: PacketId) -> String {
-        fault_syntax::show_packet(id, &|node| self.name(node))
+        fault_syntax::show_packet(id, &|node| self.world.name(node))
     }
 
     pub(crate) fn find_packet(&self, name: &str) -> Option<PacketId> {

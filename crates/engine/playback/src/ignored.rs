@@ -19,7 +19,7 @@ pub(crate) fn sentence(run: &Run<Cluster>, choice: &Choice<Node>) -> Option<Sent
 
 /// Why an action had no effect, as a sentence without its full stop.
 pub(crate) fn reason(world: &World<Cluster>, ignored: &Ignored<Cluster>) -> String {
-    let name = world.name(ignored.node);
+    let name = world.display_name(ignored.node);
     match (&ignored.reason, main_note(world, ignored)) {
         (Some(reason), _) => reason.clone(),
         (None, Some(note)) => format!("{name} {}", note.text.trim_end_matches('.')),

@@ -85,6 +85,7 @@ mod tests {
         let actor = &frame.scene.actors[1];
         assert_eq!((&*actor.name, &*actor.display_name), ("s2", "Dublin"));
         assert!(frame.narration.headline.starts_with("Dublin crashes"));
-        assert!(simulation.captions().narration().headline.starts_with("s2 crashes"));
+        assert_eq!(frame.faults[0].text, "Dublin is down");
+        assert_eq!(frame.faults[0].heal, "restart s2");
     }
 }

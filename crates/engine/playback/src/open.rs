@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use run_format::check::RunField;
-use run_format::{Expect, SavedRun, Setting};
+use run_format::{DisplayNames, Expect, SavedRun, Setting};
 use sim::World;
 use system_api::{Cluster, Config, SystemRef};
 use verify::{Run, Script};
@@ -18,13 +18,14 @@ pub(crate) fn start(
 ) -> Result<(Run<Cluster>, Script<Cluster>), OpenError> {
     let error_at = |message, field| OpenError { message, location: Some(field), setting: None };
     run_format::validate(saved).map_err(|error| error_at(error.to_string(), error.field))?;
-    let config = Config::read(system, saved).map_err(|error| OpenError {
+    let mut config = Config::read(system, saved).map_err(|error| OpenError {
         message: error.to_string(),
         setting: Some(error),
         location: invalid_setting(system, saved),
     })?;
     names::check(&saved.names, &config.roster)
         .map_err(|message| error_at(message, RunField::Names))?;
+    config.roster.set_display_names(saved.names.clone());
     let world = World::<Cluster>::new(config, saved.setup());
     let script = Script::read(saved, &world)
         .map_err(|error| error_at(error.to_string(), RunField::Condition(error.action)))?;
@@ -40,9 +41,10 @@ pub(crate) fn start(
     Ok((if host::must_hold(saved) { run.held() } else { run }, script))
 }
 
-/// A replay of a valid run from its start.
+/// A replay of a valid run from its start. Its texts have ids, because they are written to files.
 pub(crate) fn replay(system: SystemRef, saved: &SavedRun) -> Result<Replay, OpenError> {
-    start(system, saved).map(|(run, script)| Replay::new(run, Rc::new(script)))
+    let unnamed = SavedRun { names: DisplayNames::default(), ..saved.clone() };
+    start(system, &unnamed).map(|(run, script)| Replay::new(run, Rc::new(script)))
 }
 
 /// The first setting that the system rejects.

@@ -323,7 +323,7 @@ impl Request {
 
 /// Whether this client reaches no server that reaches a quorum.
 fn is_cut_off_from_quorum(world: &World<Cluster>, client: NodeId) -> bool {
-    let Some(&(voters, needed)) = world.config().system.quorums(world).first() else {
+    let Some(&(voters, needed)) = world.config().system.effective_quorums(world).first() else {
         return false;
     };
     let reaches = |from, to| from == to || !world.active_faults().blocks(from, to, world.now());

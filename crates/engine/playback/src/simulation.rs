@@ -107,8 +107,7 @@ impl Simulation {
         self.timeline.save(opens_at)
     }
 
-    /// The display names. A frame, a scene and a request have them already. Every other text has
-    /// ids, such as those of [`Self::captions`] and of an outcome.
+    /// The display names, which all texts for a reader have already.
     pub const fn names(&self) -> &DisplayNames {
         &self.timeline.saved().names
     }
@@ -191,16 +190,12 @@ impl Simulation {
     /// What has become of the last intervention before the playhead, if that is a client's request.
     pub fn request(&self) -> Option<crate::RequestStatus> {
         let world = self.timeline.playhead().world();
-        let mut status = self.timeline.history().requests.after(world.steps())?.status(world)?;
-        status.text = self.names().substitute_in(status.text);
-        Some(status)
+        self.timeline.history().requests.after(world.steps())?.status(world)
     }
 
     /// What the client of the user's last open request waits for.
     pub fn pending_request(&self) -> Option<Sentence> {
-        let text =
-            self.last_open_request()?.waiting(self.timeline.playhead().world(), self.spares());
-        Some(self.names().substitute_in(text))
+        Some(self.last_open_request()?.waiting(self.timeline.playhead().world(), self.spares()))
     }
 
     pub(crate) fn last_open_request(&self) -> Option<&Request> {
@@ -358,7 +353,7 @@ impl Simulation {
     pub fn set_names(&mut self, names: DisplayNames) -> Result<(), Refused> {
         let roster = &self.timeline.playhead().world().config().roster;
         crate::names::check(&names, roster).map_err(Refused)?;
-        self.timeline.set_names(names);
+        self.edit(|timeline| timeline.set_names(names));
         Ok(())
     }
 
@@ -513,7 +508,7 @@ impl Simulation {
         Frame {
             scene,
             position: timeline.position(),
-            narration: captions.narration().named(self.names()),
+            narration: captions.narration(),
             invariants: frame::invariants(run),
             unchecked: config.system.unchecked_guarantees(config, run.observed()),
             bug: config.settings.bug(),
@@ -537,11 +532,7 @@ impl Simulation {
 
     /// The scene at the playhead, without the texts and the spotlight of a frame.
     pub fn scene(&self, window: Window) -> Scene {
-        let mut scene = self.tables.scene(&self.timeline, window, self.spares());
-        for actor in &mut scene.actors {
-            self.names().get(&actor.name).unwrap_or_default().clone_into(&mut actor.display_name);
-        }
-        scene
+        self.tables.scene(&self.timeline, window, self.spares())
     }
 
     /// Looks ahead through the script, and from now on gives the table of rounds only the rows that

@@ -150,12 +150,6 @@ impl Timeline {
         &self.saved
     }
 
-    /// The names are no part of the history, so nothing that was learned from it is outdated.
-    pub(crate) fn set_names(&mut self, names: run_format::DisplayNames) {
-        self.saved.names = names;
-        self.version += 1;
-    }
-
     /// Gives the steps from the tip on headlines, which costs time for each.
     pub(crate) fn keep_headlines(&mut self) {
         self.history.headlines.get_or_insert_default();

@@ -5,8 +5,6 @@
 use std::fmt;
 use std::ops::Range;
 
-use sim::Sentence;
-
 use crate::check::{NAME_MAX, clean_text, is_invisible};
 
 /// The maximum length of a display name, in characters.
@@ -100,24 +98,21 @@ impl DisplayNames {
         }
     }
 
-    /// A generated text with names in the place of ids. An id within a path, a key or a quoted value
-    /// is data, and stays.
+    /// A text with names in the place of ids. It is for texts that have no references: a stored
+    /// caption, or what a user's code shows. An id within a path, a key or a quoted value is data,
+    /// and stays.
     pub fn substitute(&self, text: &str) -> String {
-        self.substitute_in(text.into()).into()
-    }
-
-    /// Like [`Self::substitute`], and keeps the references of the sentence.
-    pub fn substitute_in(&self, mut sentence: Sentence) -> Sentence {
+        let mut named = text.to_owned();
         if self.is_empty() {
-            return sentence;
+            return named;
         }
         // From the end, so that the earlier words stay where they are.
-        for word in words(&sentence).into_iter().rev() {
-            if let Some(name) = self.get(&sentence[word.clone()]) {
-                sentence.replace_word(word, name);
+        for word in words(text).into_iter().rev() {
+            if let Some(name) = self.get(&text[word.clone()]) {
+                named.replace_range(word, name);
             }
         }
-        sentence
+        named
     }
 
     fn check(&self, id: &str, name: &str) -> Result<(), NameError> {

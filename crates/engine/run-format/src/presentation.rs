@@ -140,6 +140,8 @@ pub enum Detail {
     State,
     /// All state of one node of any kind, which a question mark replaces: `state db1`.
     StateOf(String),
+    /// One node, with its links and messages: `node db1`.
+    Node(String),
     /// The counts towards a quorum.
     Tallies,
     /// The logs, or the table of rounds.
@@ -174,7 +176,7 @@ impl Detail {
 
     /// The name of the node in it, if any.
     pub fn node(&self) -> Option<&str> {
-        if let Self::StateOf(node) = self { Some(node) } else { None }
+        if let Self::StateOf(node) | Self::Node(node) = self { Some(node) } else { None }
     }
 
     /// The keyword in a file.
@@ -184,6 +186,7 @@ impl Detail {
             Self::Timers => "timers",
             Self::Commits => "commits",
             Self::State | Self::StateOf(_) => "state",
+            Self::Node(_) => "node",
             Self::Tallies => "tallies",
             Self::Logs => "logs",
             Self::Clients => "clients",
@@ -200,13 +203,14 @@ impl FromStr for Detail {
 
     fn from_str(text: &str) -> Result<Self, String> {
         let text: String = clean_text(text).chars().take(TITLE_MAX).collect();
-        let found = match text.to_ascii_lowercase().strip_prefix("state ") {
-            Some(node) => node_name(node).map(Self::StateOf),
-            None => Self::ALL.into_iter().find(|it| it.keyword().eq_ignore_ascii_case(&text)),
+        let found = match text.to_ascii_lowercase().split_once(' ') {
+            Some(("state", node)) => node_name(node).map(Self::StateOf),
+            Some(("node", node)) => node_name(node).map(Self::Node),
+            _ => Self::ALL.into_iter().find(|it| it.keyword().eq_ignore_ascii_case(&text)),
         };
         found.ok_or_else(|| {
             let names = Self::ALL.map(|it| it.keyword()).join(", ");
-            format!("unknown name `{text}` in `hide`; choose from {names}, or `state` and a node")
+            format!("unknown name `{text}` in `hide`; choose from {names}, or `state` or `node` and an id")
         })
     }
 }

@@ -68,7 +68,7 @@ impl Reference {
 
 /// Writes a [`Sentence`] like `format!`.
 ///
-/// The first argument is anything with a method `name(NodeId) -> String`, such as a
+/// The first argument is anything with a method `display_name(NodeId) -> String`, such as a
 /// [`World`](crate::World). Positional arguments are [`Phrase`]s and keep their references.
 /// Variables that the template captures become plain text.
 ///
@@ -76,7 +76,7 @@ impl Reference {
 /// # use protocol::NodeId;
 /// # use synod_sim::{Reference, sentence};
 /// # struct Servers;
-/// # impl Servers { fn name(&self, node: NodeId) -> String { format!("s{}", node.0 + 1) } }
+/// # impl Servers { fn display_name(&self, node: NodeId) -> String { format!("s{}", node.0 + 1) } }
 /// # let world = Servers;
 /// let (node, entry) = (NodeId(0), Reference::entry(7));
 /// let sentence = sentence!(world, "{} commits entry {}.", node, entry);
@@ -86,7 +86,7 @@ impl Reference {
 #[macro_export]
 macro_rules! sentence {
     ($names:expr, $template:literal $(, $phrase:expr)* $(,)?) => {{
-        let names = |node| $names.name(node);
+        let names = |node| $names.display_name(node);
         let writer = $crate::SentenceWriter::new(&names);
         writer.write(format_args!($template $(, writer.argument(&$phrase))*))
     }};
@@ -127,20 +127,6 @@ impl Sentence {
         for (range, reference) in &other.references {
             self.references.push((range.start + offset..range.end + offset, reference.clone()));
         }
-    }
-
-    /// Replaces a word. The references to it, around it and after it keep their phrases.
-    pub fn replace_word(&mut self, word: Range<usize>, text: &str) {
-        for (range, _) in &mut self.references {
-            for bound in [&mut range.start, &mut range.end] {
-                if word.end <= *bound {
-                    *bound = *bound - word.len() + text.len();
-                } else if word.start < *bound {
-                    *bound = word.start;
-                }
-            }
-        }
-        self.text.replace_range(word, text);
     }
 
     /// Begins it with a capital letter, unless it begins with a name.
@@ -325,7 +311,7 @@ mod tests {
     struct Servers(&'static str);
 
     impl Servers {
-        fn name(&self, node: NodeId) -> String {
+        fn display_name(&self, node: NodeId) -> String {
             format!("{}{}", self.0, node.0 + 1)
         }
     }

@@ -19,6 +19,10 @@ pub trait System: Clone + Debug + 'static {
     fn nodes(config: &Self::Config) -> u8;
     /// The name of a node: `s1`.
     fn name(config: &Self::Config, node: NodeId) -> String;
+    /// What people call a node. Commands, traces and other programs use [`Self::name`].
+    fn display_name(config: &Self::Config, node: NodeId) -> String {
+        Self::name(config, node)
+    }
     /// Boots a node from its disk. `incarnation` counts its boots from 0.
     fn boot(
         config: &Self::Config,

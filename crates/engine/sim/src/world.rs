@@ -205,6 +205,11 @@ impl<S: System> World<S> {
         S::name(&self.config, node)
     }
 
+    /// See [`System::display_name`].
+    pub fn display_name(&self, node: NodeId) -> String {
+        S::display_name(&self.config, node)
+    }
+
     /// The number of nodes.
     pub const fn node_count(&self) -> usize {
         self.hosts.len()

@@ -99,6 +99,10 @@ impl System for Cluster {
         config.roster.name(node)
     }
 
+    fn display_name(config: &Config, node: NodeId) -> String {
+        config.roster.display_name(node)
+    }
+
     fn boot(config: &Config, node: NodeId, disk: &Disk, incarnation: u32) -> Node {
         config.system.boot_node(config, node, disk, incarnation)
     }

@@ -52,7 +52,7 @@ pub trait Description: Adapter + Presentation + Debug + Sync {
         let spec = self.spec();
         let is_assumed = spec.texts.assumptions.contains(&Texts::STABLE_STORAGE);
         let (returned, _) = world.hosts().find(|(_, host)| is_assumed && host.rejoined)?;
-        let (name, title, reason) = (world.name(returned), spec.title, spec.lost_disk);
+        let (name, title, reason) = (world.display_name(returned), spec.title, spec.lost_disk);
         Some(format!(
             "{name} rejoined with an empty disk, which {title} does not tolerate. {reason}."
         ))
@@ -87,6 +87,11 @@ pub trait Description: Adapter + Presentation + Debug + Sync {
     fn quorums(&self, world: &World<Cluster>) -> Vec<(NodeSet, u64)> {
         let voters = self.members(world.config());
         vec![(voters, majority(voters.count()))]
+    }
+    /// The same as the servers count them, which an injected bug can change. A diagnosis and the
+    /// sides of a partition use these, so that they agree with what happens.
+    fn effective_quorums(&self, world: &World<Cluster>) -> Vec<(NodeSet, u64)> {
+        self.quorums(world)
     }
     /// The servers that the partition commands with `majority`, `bridge` or `ring` apply to.
     fn members(&self, config: &Config) -> NodeSet {

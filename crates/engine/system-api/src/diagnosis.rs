@@ -36,7 +36,7 @@ pub fn diagnose_election(world: &World<Cluster>, timeout: &'static str) -> Optio
     if leaders(world).iter().any(is_followed) {
         return None;
     }
-    let mut quorums = system.quorums(world).into_iter();
+    let mut quorums = system.effective_quorums(world).into_iter();
     quorums.find_map(|(voters, size)| {
         // Observers and learners run too, but do not count.
         let has_others = world.config().roster.servers().any(|server| !voters.contains(server));
@@ -66,7 +66,7 @@ impl Quorum {
         let running: NodeSet = up.iter().filter(|node| is_running(world, *node)).collect();
         if let Some(only) = voters.first().filter(|_| total == 1 && running.is_empty()) {
             let state = if up.is_empty() { "down" } else { "paused" };
-            return Some(format!("{}, the only voter, is {state}", world.name(only)));
+            return Some(format!("{}, the only voter, is {state}", world.display_name(only)));
         }
         for (count, state) in [(up.count(), "up"), (running.count(), "up and not paused")] {
             if count < size {

@@ -40,7 +40,7 @@ fn excess_drift(world: &World<Cluster>, permille: u64, source: &str) -> Option<S
     (slow * (1_000 + permille) < fast * 1_000).then(|| {
         let actual = ((fast - slow) * 1_000).div_ceil(slow);
         let [bound, actual] = [permille, actual].map(|it| format!("{}.{}%", it / 10, it % 10));
-        let [slowest, fastest] = [slowest, fastest].map(|node| world.name(node));
+        let [slowest, fastest] = [slowest, fastest].map(|node| world.display_name(node));
         format!(
             "Clock drift exceeded its bound: {fastest} ran {actual} faster than {slowest}, where leases allow {bound} ({source})."
         )

@@ -39,7 +39,7 @@ impl Electorate {
             let size = leader.quorum.unwrap_or_else(|| majority(leader.voters.count()));
             ((leader.voters, size), leader.joint_voters)
         } else {
-            let mut sets = system.quorums(world).into_iter();
+            let mut sets = system.effective_quorums(world).into_iter();
             (sets.next()?, sets.next().unwrap_or_default().0)
         };
         Some(Self { old_voters, ..Self::new("voters", current) })

@@ -72,7 +72,7 @@ pub fn headline_note(
             *value = config.roster.list(nodes).into();
         }
     }
-    table.render(&data, &|node| config.roster.name(node))
+    table.render(&data, &|node| config.roster.display_name(node))
 }
 
 fn listed_nodes(value: &Datum) -> Option<Vec<NodeId>> {

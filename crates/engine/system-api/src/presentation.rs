@@ -36,7 +36,7 @@ pub trait Presentation {
             let field = data.iter_mut().find(|(name, _)| *name == key);
             field.expect("a message has this field").1 = text.into();
         }
-        data_facts(&data, &|node| config.roster.name(node))
+        data_facts(&data, &|node| config.roster.display_name(node))
     }
 
     /// The line of the run's program that sent a message.
@@ -188,13 +188,13 @@ pub fn lease_gauge(
 pub fn note_text(world: &World<Cluster>, node: NodeId, note: &Note) -> NoteText {
     let (config, data) = (world.config(), note_data(world, node, note));
     let sentences = note.system.spec().sentences;
-    sentences.render(&data, config.settings.bug(), &|node| config.roster.name(node))
+    sentences.render(&data, config.settings.bug(), &|node| config.roster.display_name(node))
 }
 
 /// Whether the sentence of a note is silent. This is quicker than writing the sentence.
 pub fn is_silent(world: &World<Cluster>, node: NodeId, note: &Note) -> bool {
     let data = note_data(world, node, note);
-    note.system.spec().sentences.is_silent(&data, &|node| world.config().roster.name(node))
+    note.system.spec().sentences.is_silent(&data, &|node| world.config().roster.display_name(node))
 }
 
 /// A note with all the fields that its sentence can use.

@@ -3,12 +3,16 @@
 use std::collections::BTreeMap;
 
 use protocol::NodeId;
+use run_format::DisplayNames;
 use scene::Tier;
 use sim::{Phrase, Sentence, sentence};
 
 /// The nodes of a run. The first group has the lowest ids.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Roster(Vec<NodeGroup>);
+pub struct Roster {
+    groups: Vec<NodeGroup>,
+    display_names: DisplayNames,
+}
 
 /// Nodes with the same function and name prefix.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -81,18 +85,38 @@ impl Roster {
         assert!(groups.is_sorted_by_key(|group| group.is_client), "clients are numbered last");
         let columns = groups.iter().filter(|group| matches!(group.zone, Zone::Column(_))).count();
         assert!(columns == 0 || columns == groups.len(), "columns do not mix with a ring");
-        Self(groups)
+        Self { groups, display_names: DisplayNames::default() }
+    }
+
+    /// Gives the nodes the names that an audience knows them by.
+    pub fn set_display_names(&mut self, names: DisplayNames) {
+        self.display_names = names;
+    }
+
+    /// The names that were set.
+    pub const fn display_names(&self) -> &DisplayNames {
+        &self.display_names
     }
 
     /// How many nodes there are.
     pub fn count(&self) -> u8 {
-        self.0.iter().map(|group| group.count).sum()
+        self.groups.iter().map(|group| group.count).sum()
     }
 
-    /// The name of a node.
+    /// The id of a node, as commands and programs write it: `s1`.
     pub fn name(&self, node: NodeId) -> String {
         self.find(node)
             .map_or(String::new(), |(group, index)| format!("{}{}", group.prefix, index + 1))
+    }
+
+    /// What people call a node: its display name, or else its id. Every text for a reader names
+    /// its nodes through this function.
+    pub fn display_name(&self, node: NodeId) -> String {
+        let id = self.name(node);
+        match self.display_names.get(&id) {
+            Some(name) => name.to_owned(),
+            None => id,
+        }
     }
 
     /// The node of this name, if there is one.
@@ -104,7 +128,7 @@ impl Roster {
         }
         let number: u8 = digits.parse().ok()?;
         let mut first = 0;
-        for group in &self.0 {
+        for group in &self.groups {
             if group.prefix == prefix && (1..=group.count).contains(&number) {
                 return Some(NodeId(first + number - 1));
             }
@@ -171,7 +195,7 @@ impl Roster {
 
     /// Like [`Self::names`], with the nodes as subjects.
     pub fn list(&self, nodes: impl IntoIterator<Item = NodeId>) -> Sentence {
-        let phrase = |node: NodeId| node.phrase(&|node| self.name(node));
+        let phrase = |node: NodeId| node.phrase(&|node| self.display_name(node));
         let mut names: Vec<Sentence> = nodes.into_iter().map(phrase).collect();
         match names.pop() {
             None => "nobody".into(),
@@ -183,7 +207,7 @@ impl Roster {
     /// The group of a node, and its index in that group.
     fn find(&self, node: NodeId) -> Option<(&NodeGroup, u8)> {
         let mut index = node.0;
-        self.0.iter().find_map(|group| match index.checked_sub(group.count) {
+        self.groups.iter().find_map(|group| match index.checked_sub(group.count) {
             None => Some((group, index)),
             Some(rest) => {
                 index = rest;

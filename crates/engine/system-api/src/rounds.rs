@@ -80,7 +80,7 @@ impl Rounds {
 
     /// A table with a row for each round, a column for its value, and one for each of these nodes.
     pub fn table(&self, title: &str, roster: &Roster, nodes: NodeSet) -> GridPanel {
-        let names = nodes.iter().map(|node| roster.name(node));
+        let names = nodes.iter().map(|node| roster.display_name(node));
         let duel = if self.has_dueling_proposers(nodes) { ": dueling proposers" } else { "" };
         GridPanel {
             title: format!("{title}{duel}"),

@@ -174,7 +174,7 @@ pub fn pseudocode(
         data.context.extend(data! { received: kind, message: fields });
     }
     let bug = config.settings.bug().map(|bug| bug.name);
-    system.spec().rules.apply(&data, bug, &|node| config.roster.name(node))
+    system.spec().rules.apply(&data, bug, &|node| config.roster.display_name(node))
 }
 
 #[cfg(test)]

@@ -118,7 +118,7 @@ fn first_expiry(world: &World<Cluster>, node: NodeId) -> Result<Choice<Node>, Ac
     let timers = world.host(node).into_iter().flat_map(|host| &host.timers);
     match timers.min_by_key(|armed| (armed.due, armed.set_at)) {
         Some(armed) => Ok(Choice::Expire(node, armed.timer)),
-        None => Err(ActionError::NotYet(format!("{} has set no timer", world.name(node)))),
+        None => Err(ActionError::NotYet(format!("{} has set no timer", world.display_name(node)))),
     }
 }
 
@@ -127,7 +127,10 @@ fn expiry(world: &World<Cluster>, node: NodeId, timer: &str) -> Result<Choice<No
     let mut timers = world.host(node).into_iter().flat_map(|host| &host.timers);
     let armed =
         timers.find(|armed| armed.timer.name().eq_ignore_ascii_case(timer)).ok_or_else(|| {
-            ActionError::NotYet(format!("{} has not set the timer “{timer}”", world.name(node)))
+            ActionError::NotYet(format!(
+                "{} has not set the timer “{timer}”",
+                world.display_name(node)
+            ))
         })?;
     Ok(Choice::Expire(node, armed.timer))
 }

@@ -92,7 +92,7 @@ impl Wait {
         server: NodeId,
         exchange: Exchange,
     ) -> Self {
-        let label = format!("The {} from {}", exchange.reply.0, world.name(server));
+        let label = format!("The {} from {}", exchange.reply.0, world.display_name(server));
         let mut depends_on = leaders(world);
         depends_on.insert(server);
         Self { depends_on, ..Self::new(question, Requirement::any(&label, [server], exchange)) }
@@ -105,7 +105,12 @@ impl Wait {
         server: NodeId,
         exchange: Exchange,
     ) -> Self {
-        Self::on(world, format!("Why has {} no reply?", world.name(client)), server, exchange)
+        Self::on(
+            world,
+            format!("Why has {} no reply?", world.display_name(client)),
+            server,
+            exchange,
+        )
     }
 
     /// A follower's wait for a leader. None if the one that it follows still leads.
@@ -124,7 +129,7 @@ impl Wait {
             ..Requirement::any("A message from a leader", leaders.iter().chain(followed), exchange)
         };
         let is_deposed = |it| (!leaders.contains(it)).then(|| "no longer leads".to_owned());
-        let question = format!("Why has {} no leader?", world.name(node));
+        let question = format!("Why has {} no leader?", world.display_name(node));
         let depends_on = with_role(world, |role| role == Role::Candidate).take(1).collect();
         Some(Self { depends_on, ..Self::new(question, requirement.with_obstacles(&is_deposed)) })
     }

@@ -92,7 +92,7 @@ const BYZANTINE: Card = Card {
 
 const OUTAGES: Card = Card {
     question: "What breaks in real life?",
-    subject: "Five real failures, replayed",
+    subject: "Five real cases, replayed",
     link: "#deck=outages",
     preview: drawing!("outage" of "half-a-switch" at "2500ms"),
 };

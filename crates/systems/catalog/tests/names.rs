@@ -1,12 +1,16 @@
-//! Display names in the pictures of all systems: they come first, cover nothing, and leave the ids.
+//! Display names take the place of ids wherever a person reads them, fit the pictures of all
+//! systems, and change nothing that a program reads.
 
 use playback::Seek;
 use render::layout::{self, Body, Layout};
 use render::shapes::outer_radius;
+use render::svg::{self, Theme};
 use scene::{Actor, Group, Scene};
+use sequence_diagram::{Diagram, Inquiry, Question};
+use synod_catalog::decks::{Runs, pause_points_reached, seek_pause_point};
 use synod_catalog::{SYSTEMS, playground};
 
-use crate::harness::Sim;
+use crate::harness::{Deployment, SECOND, Sim, assert_all_systems, course, trace};
 use crate::picture::collisions;
 
 const DESKTOP: (f64, f64) = (1280.0, 500.0);
@@ -27,6 +31,10 @@ fn name_all(scene: &mut Scene, names: &[&str]) {
 fn defect(actor: &Actor, layout: &Layout) -> Option<String> {
     let placement = layout.placement(actor.id)?;
     let lines: Vec<&str> = placement.label.lines.iter().map(|line| &*line.text).collect();
+    let inscription = placement.inscription(actor).map(|inscription| inscription.main.0);
+    if inscription == Some(&actor.display_name) {
+        return None;
+    }
     let text = lines.concat().replace(' ', "");
     let name = actor.display_name.replace(' ', "");
     let is_tree_server = layout.tree.is_some() && actor.group == Group::Server;
@@ -37,10 +45,8 @@ fn defect(actor: &Actor, layout: &Layout) -> Option<String> {
     } else {
         text.starts_with(&name)
     };
-    let inscription = placement.inscription(actor);
-    let has_id =
-        text.contains(&actor.name) || inscription.is_some_and(|it| it.main.0 == actor.name);
-    (!has_name || !has_id).then(|| format!("{} has {lines:?}", actor.name))
+    let has_id = inscription == Some(&actor.name);
+    (!has_name || has_id).then(|| format!("{} has {inscription:?} and {lines:?}", actor.name))
 }
 
 /// The overlaps in a picture. A tree draws no timers, so its labels come closer to the bodies.
@@ -90,4 +96,97 @@ fn failures_of(scene: &Scene) -> Vec<String> {
         }
     }
     failures
+}
+
+/// The texts of the simple player at the playhead: the picture, the caption, the strip, the diagram
+/// and "Why?".
+fn texts(sim: &mut Sim) -> Vec<String> {
+    let frame = sim.frame();
+    let scene = &frame.scene;
+    let mut pictures = vec![svg::paint_figure(scene, DESKTOP.0, &Theme::LIGHT)];
+    if scene.panels.iter().any(|panel| matches!(panel, scene::Panel::Tree(_))) {
+        let tree = layout::tree::arrange(scene, DESKTOP.0, DESKTOP.1);
+        pictures.push(svg::paint(scene, &tree, &Theme::LIGHT));
+    }
+    let elements = pictures.iter().flat_map(|picture| picture.split('<'));
+    let mut texts: Vec<String> =
+        elements.filter_map(|element| Some(element.split_once('>')?.1.to_owned())).collect();
+
+    texts.extend([&frame.narration.headline, &frame.narration.detail].map(ToString::to_string));
+    texts.extend(frame.faults.iter().map(|fault| fault.text.clone()));
+    texts.extend(frame.reported.iter().map(|violation| violation.evidence.to_string()));
+    texts.extend(sim.0.inspector().diagnosis());
+    let lanes = sim.0.timeline().lanes();
+    texts.extend(lanes.injections.iter().map(|injection| injection.label.to_string()));
+    for lane in &lanes.lanes {
+        texts.push(lanes.title(&lane.topic));
+        texts.extend(lane.intervals.iter().map(|interval| lanes.label(&lane.topic, interval)));
+    }
+
+    let diagram = Diagram::of_last_steps(&mut sim.0, scene, Diagram::EXPLAINED_STEPS);
+    texts.extend(scene.actors.iter().map(|actor| diagram.name(actor.id).to_owned()));
+    let mut inquiry = Inquiry::new(&mut sim.0, diagram, &Question::Playhead);
+    let findings = inquiry.finish().into_iter().flat_map(|causes| causes.findings);
+    texts.extend(findings.flat_map(|finding| finding.causes).map(|cause| cause.text.to_string()));
+    let why = inquiry.explanation(&sim.0);
+    texts.push(why.title.to_string());
+    texts.extend(why.reasons.iter().map(|reason| reason.text.to_string()));
+    texts
+}
+
+/// Whether a text has this word outside of quotation marks, in which commands and data stand.
+fn has_word(text: &str, word: &str) -> bool {
+    let unquoted = text.split('“').map(|part| part.split_once('”').map_or(part, |(_, rest)| rest));
+    let mut words = unquoted.flat_map(|part| part.split(|letter: char| !letter.is_alphanumeric()));
+    words.any(|other| other == word)
+}
+
+#[test]
+#[ignore = "slow: goes through the built-in decks"]
+fn lessons_show_no_id_of_a_named_node() {
+    let (mut stops, mut failures) = (0, Vec::new());
+    for slide in course().iter().flat_map(|built_in| built_in.deck().slides) {
+        let Some(Runs { first, second, .. }) = Runs::of(&slide).unwrap() else { continue };
+        for run in [first].into_iter().chain(second).filter(|run| !run.names.is_empty()) {
+            let mut sim = Sim::open(&run);
+            for stop in 1.. {
+                seek_pause_point(&mut sim.0, stop);
+                if pause_points_reached(&sim.frame()).0 < stop {
+                    break;
+                }
+                stops += 1;
+                let mut texts = texts(&mut sim);
+                texts.retain(|text| run.names.iter().any(|(id, _)| has_word(text, id)));
+                failures.extend(texts.iter().map(|text| format!("{} {stop}: {text}", slide.id)));
+            }
+        }
+    }
+    assert!(failures.is_empty(), "{failures:#?}");
+    assert!(30 < stops, "only {stops} stops have names");
+}
+
+#[test]
+#[ignore = "slow: plays every system"]
+fn names_change_no_trace_and_no_command() {
+    assert_all_systems(|entry| {
+        let plain = Deployment::baseline(entry).run;
+        let mut named = plain.clone();
+        for (actor, letter) in Sim::open(&plain).frame().scene.actors.iter().zip('A'..) {
+            named.names.set(&actor.name, &format!("Host {letter}")).unwrap();
+        }
+        let [plain, named] = [plain, named].map(|run| {
+            let mut sim = Sim::open(&run);
+            sim.run_for(2 * SECOND);
+            let mut commands = Vec::new();
+            for actor in sim.frame().scene.actors {
+                let actions = sim.0.faults().actions(Some(&view_model::Selection::Actor(actor.id)));
+                commands.extend(actions.into_iter().map(|action| action.command));
+                commands.extend(sim.commands(&actor));
+            }
+            // The first line of a trace describes the run, with its names.
+            (trace(&run, 2 * SECOND).split_off(1), sim.0.position().digest, commands)
+        });
+        assert!(!plain.0.is_empty() && !plain.2.is_empty());
+        if plain == named { Vec::new() } else { vec![format!("{}: names change it", entry.name)] }
+    });
 }

@@ -107,7 +107,7 @@ addEventListener("message", ({ source, data }) => {
 
 // Older browsers cannot open the answers by a print style.
 addEventListener("beforeprint", () => {
-  const closed = [...document.querySelectorAll(":is(.answer details, .folded):not([open])")];
+  const closed = [...document.querySelectorAll(".answer details:not([open])")];
   closed.forEach((answer) => answer.setAttribute("open", ""));
   addEventListener("afterprint", () => closed.forEach((answer) => answer.removeAttribute("open")), { once: true });
 });

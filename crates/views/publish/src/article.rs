@@ -1,7 +1,6 @@
 //! A deck as an ordinary web page, for reading alone.
 //!
-//! The stops of a slide become figures, between its prose and its conclusion. A reader who only
-//! scrolls sees how each figure ends, and misses nothing but the answers, which are folded.
+//! The stops of a slide become a figure, between its prose and its conclusion.
 
 mod prose;
 mod stops;
@@ -54,7 +53,7 @@ pub fn article(deck: &Deck, links: &Links<'_>) -> Markup {
             @if !deck.about.is_empty() { p.lead dir=[dir(&deck.about)] { (deck.about) } }
             @if let Some(card) = opening {
                 (writer.still(Still::of_deck(deck), deck))
-                (writer.card(&deck.slides[0], card, &html! {}))
+                (writer.opening(&deck.slides[0], card))
             }
             @if 3 < rest().count() {
                 details.contents {
@@ -114,11 +113,19 @@ impl Writer<'_> {
         }
     }
 
+    /// The prose of the first card says in full what its points only hint at.
+    fn opening(&self, slide: &Slide, card: &Card) -> Markup {
+        let points = if slide.prose.is_empty() { card.points.clone() } else { Vec::new() };
+        self.card(slide, &Card { points, ..card.clone() }, &html! {})
+    }
+
     fn card(&self, slide: &Slide, card: &Card, picture: &Markup) -> Markup {
         let exercise = self.links.page.filter(|_| !card.exercise.is_empty());
+        // Prose takes the place of a subtitle, as it does for a run.
+        let has_subtitle = !card.subtitle.is_empty() && slide.prose.is_empty();
         html! {
             (self.prose.paragraphs(&slide.prose))
-            @if !card.subtitle.is_empty() { p.subtitle dir=[dir(&card.subtitle)] { (card.subtitle) } }
+            @if has_subtitle { p.subtitle dir=[dir(&card.subtitle)] { (card.subtitle) } }
             (self.prose.points(&card.points))
             (picture)
             // A wide table scrolls, which a keyboard can do only with the focus.
@@ -169,18 +176,14 @@ impl Writer<'_> {
         });
         let introduction =
             if slide.prose.is_empty() { &decks::subtitle(slide) } else { &slide.prose };
+        // The first use of a term is explained, so the texts are written in their order.
+        let introduction = self.prose.paragraphs(introduction);
+        let ending = html! { (outcomes(slide)) (self.prose.paragraphs(&slide.conclusion)) };
         html! {
-            (self.prose.paragraphs(introduction))
+            (introduction)
             (code(slide))
             @if let Some(start) = start { (stops::still(&start, live.as_ref())) }
-            (stops::figures(&stops, id, live.as_ref()))
-            @if slide.slider.is_some() && stops.iter().any(stops::is_question) {
-                // The question of such a slide is usually what another value would do.
-                details.folded { summary { "Show what each value does" } (outcomes(slide)) }
-            } @else {
-                (outcomes(slide))
-            }
-            (self.prose.paragraphs(&slide.conclusion))
+            (stops::figures(&stops, id, live.as_ref(), &ending))
         }
     }
 

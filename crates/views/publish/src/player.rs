@@ -143,7 +143,7 @@ impl SlidePlayer {
 
     /// What the main run shows at its playhead.
     pub fn scene(&self) -> Scene {
-        self.walk.frame().scene
+        told_scene(&self.walk.first)
     }
 
     /// The main run. The other one follows it when the pictures are drawn.
@@ -186,7 +186,7 @@ impl SlidePlayer {
     pub(crate) fn drawn_scenes(&self) -> Vec<Scene> {
         let has_panels = self.arrangement() == Arrangement::Cluster;
         let drawn = |simulation: &Simulation| {
-            let mut scene = simulation.frame(Window::default()).scene;
+            let mut scene = told_scene(simulation);
             let shows_tree = shows_tree(&scene, self.runs.view);
             scene.panels.retain(|panel| match panel {
                 Panel::Tree(_) => has_panels && shows_tree,
@@ -270,6 +270,15 @@ fn scripted_view(run: &SavedRun, frame: &Frame) -> Arrangement {
     done.filter_map(|(action, _)| action.view()).next_back().unwrap_or(Arrangement::Cluster)
 }
 
+/// The scene at the playhead, which names an injected bug only where the simple player does.
+fn told_scene(simulation: &Simulation) -> Scene {
+    let mut frame = simulation.frame(Window::default());
+    if frame.told_bug().is_none() {
+        frame.scene.notice.clear();
+    }
+    frame.scene
+}
+
 fn shows_tree(scene: &Scene, main_view: ThumbnailView) -> bool {
     let has_tree = scene.panels.iter().any(|panel| matches!(panel, Panel::Tree(_)));
     has_tree && main_view == ThumbnailView::Tree
@@ -281,7 +290,7 @@ fn images(
     shown: ViewChoice,
     room: Room,
 ) -> Vec<String> {
-    let (scene, Room { width, height, theme }) = (simulation.frame(Window::default()).scene, room);
+    let (scene, Room { width, height, theme }) = (told_scene(simulation), room);
     let shows_tree = shows_tree(&scene, shown.main_view);
     let arrange = if shows_tree { layout::tree::arrange } else { layout::arrange };
     let stage = |height| paint(&scene, &arrange(&scene, width, height), theme);

@@ -38,6 +38,14 @@ pub fn split(text: &str) -> Vec<Piece<'_>> {
 pub fn label(address: &str) -> String {
     let rest = without_scheme(address).unwrap_or(address);
     let rest = rest.strip_prefix("www.").unwrap_or(rest).trim_end_matches('/');
+    // The reports of a talk are often all on GitHub, where the host tells nothing.
+    if let ["github.com", _, repository, "issues" | "pull", number] =
+        rest.split('/').collect::<Vec<_>>()[..]
+        && number.parse::<u32>().is_ok()
+        && repository.len() <= LABEL_MAX
+    {
+        return format!("github.com/…/{repository}#{number}");
+    }
     match rest.find(['/', '?', '#']) {
         Some(host_end) if LABEL_MAX < rest.len() => format!("{}/…", &rest[..host_end]),
         _ => rest.to_owned(),
@@ -136,5 +144,6 @@ mod tests {
             shorten("https://www.usenix.org/conference/atc14/technical-sessions"),
             "usenix.org/…"
         );
+        assert_eq!(shorten("https://github.com/etcd-io/etcd/pull/9924"), "github.com/…/etcd#9924");
     }
 }

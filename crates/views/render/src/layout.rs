@@ -30,7 +30,8 @@
 //! | | `ring.rs` | a scene without tiers: a polygon of peers, with the clients outside |
 //! | | `tiers.rs` | a column for each kind of node, or a row where that is more legible |
 //! | | `directory.rs` | a row of registries, with instances and callers at the sides |
-//! | | `tiling.rs`, `partition.rs` | the area of each side of a partition; its regions and walls |
+//! | | `in_place.rs` | a partition that moves no node, if a straight wall fits between its sides |
+//! | | `tiling.rs`, `partition.rs` | otherwise an area for each side; the regions and walls of both |
 //! | | `homes.rs` | the order of the sides, and of the nodes in a ring, so that a partition moves them little |
 //! | | `sides.rs` | tiers or a directory within those areas; a ring does that itself |
 //! | | `route.rs`, `detour.rs` | a link's path; the shortest one around obstacles, for links that the `wiring.rs` of tiers or a directory has not routed |
@@ -102,6 +103,7 @@ mod counter;
 mod detour;
 mod directory;
 mod homes;
+mod in_place;
 mod label;
 mod links;
 mod motion;
@@ -325,17 +327,35 @@ impl Placement {
     }
 
     /// The text in a round body: the value, or else the name, with the mark below it if that fits.
+    /// A named node never shows its id.
     pub fn inscription<'a>(&self, actor: &'a Actor) -> Option<Inscription<'a>> {
         let Body::Node { radius } = self.body else { return None };
         let alone = |text, position| Some(Inscription { main: (text, position), mark: None });
         if !actor.value.is_empty() {
             return alone(&actor.value, shapes::centred_value(&actor.value, self.centre, radius));
         }
-        if self.body.is_small() || actor.mark.is_empty() || actor.lifecycle.is_down() {
-            return alone(&actor.name, shapes::centred_name(&actor.name, self.centre, radius));
+        let has_mark = !actor.mark.is_empty() && !actor.lifecycle.is_down();
+        let centred = |text| shapes::centred_name(text, self.centre, radius);
+        let size = name::size_in_body(actor, self.body);
+        if actor.is_named() && size.is_none() {
+            // The label has the name. A small body leaves its mark to the label too.
+            let shows_mark = has_mark && !self.body.is_small();
+            let text = if shows_mark { &actor.mark } else { name::monogram(&actor.display_name) };
+            return alone(text, centred(text));
         }
-        let [name, mark] = shapes::name_and_mark(self.centre, radius);
-        Some(Inscription { main: (&actor.name, name), mark: Some((&actor.mark, mark)) })
+        let name = actor.shown_name();
+        if self.body.is_small() || !has_mark {
+            let of_size = |size| (self.centre.offset(0.0, size * 0.33), size);
+            return alone(name, size.map_or_else(|| centred(name), of_size));
+        }
+        let [mut main, mut mark] = shapes::name_and_mark(self.centre, radius);
+        if let Some(size) = size {
+            // A name needs the middle, where a diamond is widest.
+            main = (self.centre.offset(0.0, size * 0.2), size);
+            mark.1 = mark.1.min(size * 0.85).max(shapes::SIZE_MIN);
+            mark.0 = main.0.offset(0.0, mark.1 * 1.05);
+        }
+        Some(Inscription { main: (name, main), mark: Some((&actor.mark, mark)) })
     }
 
     /// Whether a pointer at this point is on the actor.

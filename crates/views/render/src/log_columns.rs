@@ -3,7 +3,7 @@
 mod choice;
 
 pub use choice::{Column, Columns, first_referenced};
-use scene::{LogCell, LogPanel, Panel};
+use scene::{LogCell, LogPanel, Panel, Scene};
 
 use crate::measure::{Face, width};
 
@@ -45,20 +45,34 @@ pub(crate) fn term_width(panel: &LogPanel, cell: &LogCell) -> f64 {
     }
 }
 
-/// The width of the names and the padding beside the page's columns, as in `tables.css`.
-pub const NON_COLUMN_WIDTH: f64 = 52.0 + 2.0 * 12.0;
+/// The width of an id and the padding beside the page's columns, as in `tables.css`.
+const NON_COLUMN_WIDTH: f64 = 52.0 + 2.0 * 12.0;
+/// The part of that which the id may fill.
+const ID_WIDTH: f64 = 26.0;
 /// The widths that the page's logs can have beside the cluster, in CSS pixels, as in `frame.css`.
 const ROOMS: [u16; 6] = [160, 230, 300, 370, 440, 520];
 /// The width of logs that no script bounds. They show their newest entries.
 pub const OPEN_ENDED_ROOM: u16 = 440;
 
+/// How much more room than an id the longest display name beside these logs takes.
+pub(crate) fn name_excess(panel: &LogPanel, scene: &Scene) -> f64 {
+    let named =
+        panel.rows.iter().filter_map(|row| scene.actor(row.actor)).filter(|it| it.is_named());
+    named.map(|actor| width(&actor.display_name, Face::Role) - ID_WIDTH).fold(0.0, f64::max).ceil()
+}
+
+/// The width of the names and the padding beside the page's columns.
+pub fn non_column_width(panel: &LogPanel, scene: &Scene) -> f64 {
+    NON_COLUMN_WIDTH + name_excess(panel, scene)
+}
+
 /// The narrowest room that shows all entries of these logs. `None` if there are no logs, or if they
 /// are wider than any room.
-pub fn room(panels: &[Panel]) -> Option<u16> {
+pub fn room(panels: &[Panel], scene: &Scene) -> Option<u16> {
     let width = |panel: &Panel| {
         let Panel::Log(log) = panel else { return None };
         let columns = (log.first..=log.end()).map(|index| column_width(log, index) + GAP);
-        Some(NON_COLUMN_WIDTH + columns.sum::<f64>() - GAP)
+        Some(non_column_width(log, scene) + columns.sum::<f64>() - GAP)
     };
     let widest = panels.iter().filter_map(width).reduce(f64::max)?;
     ROOMS.into_iter().find(|room| widest <= f64::from(*room))

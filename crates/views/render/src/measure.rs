@@ -27,10 +27,12 @@ pub const HEADLINE_SIZE: f64 = 16.0;
 const UNITS_PER_EM: f64 = 2816.0;
 /// The width of a character that the font lacks, as a fraction of the font size. It fits an emoji.
 const WIDE_ADVANCE: f64 = 1.25;
-/// The same for Latin, Greek and Cyrillic letters, which are narrower.
+/// The same for Latin, Greek, Cyrillic and Indian letters, which are narrower.
 const LETTER_ADVANCE: f64 = 0.9;
 /// The same for Arabic and Hebrew letters.
 const RIGHT_TO_LEFT_ADVANCE: f64 = 0.7;
+/// The same for Thai and Lao letters.
+const THAI_ADVANCE: f64 = 0.75;
 /// The width of one monospaced character, as a fraction of the font size: 7.25 px at 12 px.
 pub const MONO_ADVANCE: f64 = 7.25 / 12.0;
 
@@ -89,8 +91,11 @@ pub fn width(text: &str, face: Face) -> f64 {
     let em = |character: char| {
         let is_letter = character < '\u{530}';
         match advance(character, face.weight()) {
+            None if is_combining(character) => 0.0,
             None if is_right_to_left(character) => RIGHT_TO_LEFT_ADVANCE,
             None if is_full_width(character) => 1.0,
+            None if is_thai(character) => THAI_ADVANCE,
+            None if is_indic(character) => LETTER_ADVANCE,
             None if !is_letter => WIDE_ADVANCE,
             _ if face.is_mono() => MONO_ADVANCE,
             known => known.unwrap_or(LETTER_ADVANCE),
@@ -110,6 +115,43 @@ pub(crate) const fn is_full_width(character: char) -> bool {
     )
 }
 
+const fn is_thai(character: char) -> bool {
+    matches!(character, '\u{e00}'..='\u{eff}')
+}
+
+/// Devanagari, and the scripts up to Malayalam, which Unicode lays out alike in blocks of 128.
+const fn is_indic(character: char) -> bool {
+    matches!(character, '\u{900}'..='\u{d7f}')
+}
+
+/// Whether a character stands above or below the one before it, and so takes no room.
+const fn is_combining(character: char) -> bool {
+    matches!(
+        character,
+        // Accents, and the vowel signs of Hebrew and Arabic.
+        '\u{300}'..='\u{36f}' | '\u{591}'..='\u{5bd}' | '\u{64b}'..='\u{65f}'
+            // Devanagari.
+            | '\u{900}'..='\u{902}' | '\u{93c}' | '\u{941}'..='\u{948}' | '\u{94d}'
+            // Thai and Lao.
+            | '\u{e31}' | '\u{e34}'..='\u{e3a}' | '\u{e47}'..='\u{e4e}'
+            | '\u{eb1}' | '\u{eb4}'..='\u{ebc}' | '\u{ec8}'..='\u{ece}'
+            // Joiners and variation selectors.
+            | '\u{200c}' | '\u{200d}' | '\u{fe00}'..='\u{fe0f}'
+    )
+}
+
+/// Whether two characters are parts of what a reader takes for one letter (UAX #14, LB9).
+pub(crate) fn are_one_letter(before: char, after: char) -> bool {
+    let place_in_block = |character: char| u32::from(character) % 128;
+    let is_indic_sign = is_indic(after)
+        && matches!(place_in_block(after), 0..=3 | 0x3c | 0x3e..=0x4f | 0x55..=0x57 | 0x62 | 0x63);
+    // A virama joins two consonants.
+    let is_conjunct = is_indic(before) && place_in_block(before) == 0x4d && is_indic(after);
+    // Thai writes some vowels before their consonant, and some after it.
+    let is_thai_vowel = matches!(before, 'เ'..='ไ') || matches!(after, 'ะ' | 'า' | 'ำ');
+    is_combining(after) || before == '\u{200d}' || is_indic_sign || is_conjunct || is_thai_vowel
+}
+
 /// Truncates a text with `…` to fit `max_width`. Empty if not even one character fits.
 pub fn fit(text: &str, face: Face, max_width: f64) -> String {
     if width(text, face) <= max_width {
@@ -117,6 +159,9 @@ pub fn fit(text: &str, face: Face, max_width: f64) -> String {
     }
     let chars: Vec<char> = text.chars().collect();
     for kept in (1..chars.len()).rev() {
+        if are_one_letter(chars[kept - 1], chars[kept]) {
+            continue;
+        }
         let mut cut: String = chars[..kept].iter().collect();
         cut.truncate(cut.trim_end_matches([' ', ',', '·']).len());
         cut.push('…');

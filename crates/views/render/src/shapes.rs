@@ -1,6 +1,7 @@
 //! Node outlines as SVG attribute values, shared by all painters, and the proportions of a node.
 
 use std::f64::consts::{FRAC_PI_2, TAU};
+use std::fmt::Write as _;
 
 use scene::geometry::{Point, Rect, clamp, elapsed, to_f64, unit_vector};
 pub use scene::geometry::{decimal, number};
@@ -75,7 +76,8 @@ pub fn name_and_mark(centre: Point, radius: f64) -> [(Point, f64); 2] {
 
 /// The baseline and the size of a name that has no mark below it.
 pub fn centred_name(name: &str, centre: Point, radius: f64) -> (Point, f64) {
-    let size = clamp((radius * 0.62).min(radius * 2.7 / to_f64(name.len())), SIZE_MIN, 22.0);
+    let size =
+        clamp((radius * 0.62).min(radius * 2.7 / to_f64(name.chars().count())), SIZE_MIN, 22.0);
     (centre.offset(0.0, size * 0.33), size)
 }
 
@@ -96,6 +98,23 @@ pub fn box_path(area: Rect, corner: f64) -> String {
     format!(
         "M{x} {y}h{across}{arc} {r} {r}v{down}{arc} -{r} {r}h-{across}{arc} -{r} -{r}v-{down}{arc} {r} -{r}z"
     )
+}
+
+/// The SVG path of a tinted area: a polygon with round corners.
+pub fn polygon_path(corners: &[Point]) -> String {
+    let (mut path, count) = (String::new(), corners.len());
+    for (index, corner) in corners.iter().enumerate() {
+        let toward = |other: Point| {
+            corner.advanced(corner.direction_to(other), (corner.distance(other) / 2.0).min(18.0))
+        };
+        let before = toward(corners[(index + count - 1) % count]);
+        let after = toward(corners[(index + 1) % count]);
+        let [before, corner, after] =
+            [before, *corner, after].map(|at| format!("{} {}", number(at.x), number(at.y)));
+        let command = if index == 0 { 'M' } else { 'L' };
+        write!(path, "{command}{before}Q{corner} {after}").expect("a string accepts any text");
+    }
+    path + "z"
 }
 
 /// The SVG path of a diagonal cross.

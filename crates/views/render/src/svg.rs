@@ -65,6 +65,8 @@ pub struct Theme {
     pub pale_terms: [&'static str; 6],
     /// The halo of a subject that has no colour of its own.
     pub plain_halo: &'static str,
+    /// The tints of a partition's sides: a plain one, one with a quorum, and one without.
+    pub washes: [&'static str; 3],
     /// The scale of the picture, relative to its layout.
     pub scale: u8,
 }
@@ -92,6 +94,7 @@ impl Theme {
         terms: TERMS,
         pale_terms: PALE_TERMS,
         plain_halo: PLAIN_HALO,
+        washes: ["#e8eff7", "#e3f2ec", "#fbeedd"],
         scale: 1,
     };
 
@@ -113,6 +116,7 @@ impl Theme {
         terms: TERMS,
         pale_terms: ["#1f3647", "#3f3214", "#0c322d", "#392938", "#414122", "#3b2414"],
         plain_halo: PLAIN_HALO,
+        washes: ["#1f2a38", "#14302a", "#33261a"],
         scale: 1,
     };
 
@@ -134,6 +138,7 @@ impl Theme {
         terms: TERMS,
         pale_terms: PALE_TERMS,
         plain_halo: PLAIN_HALO,
+        washes: ["#dbe8f7", "#d9f0e6", "#ffe7c7"],
         scale: 3,
     };
 

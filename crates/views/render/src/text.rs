@@ -44,10 +44,7 @@ pub fn paint(scene: &Scene) -> String {
 }
 
 fn actor_line(scene: &Scene, actor: &Actor) -> String {
-    let mut parts = vec![actor.name.clone(), actor.role.to_ascii_lowercase()];
-    if actor.is_named() {
-        parts[0] = format!("{} ({})", actor.name, actor.display_name);
-    }
+    let mut parts = vec![actor.shown_name().to_owned(), actor.role.to_ascii_lowercase()];
     parts.extend(actor.epoch.iter().map(|epoch| format!("{} {epoch}", scene.epoch_name)));
     parts.extend((!actor.value.is_empty()).then(|| format!("value {}", actor.value)));
     parts.extend((actor.headline != actor.role).then(|| actor.headline.clone()));
@@ -270,7 +267,7 @@ fn table_lines(scene: &Scene, table: &TablePanel, lines: &mut Vec<String>) {
 }
 
 fn name(scene: &Scene, id: ActorId) -> String {
-    scene.actor(id).map_or_else(|| format!("node {id}"), |actor| actor.name.clone())
+    scene.actor(id).map_or_else(|| format!("node {id}"), |actor| actor.shown_name().to_owned())
 }
 
 #[cfg(test)]
@@ -416,7 +413,15 @@ pub(crate) mod tests {
     /// An entry of a log in which only the first is committed.
     pub(crate) fn log_cell(index: u64, term: u64, text: &str) -> LogCell {
         let (name, term_name) = (index.to_string(), term.to_string());
-        LogCell { index, term, term_name, name, text: text.into(), committed: index == 1 }
+        LogCell {
+            index,
+            term,
+            term_name,
+            name,
+            text: text.into(),
+            committed: index == 1,
+            is_skipped: false,
+        }
     }
 
     pub(crate) fn log_row(actor: u8, cells: Vec<LogCell>, length: u64) -> LogRow {

@@ -70,7 +70,7 @@ pub fn inspect(scene: &Scene, panel: &TreePanel, id: u64) -> Option<NodeFacts> {
     let watches = panel.watches.iter().filter(|watch| watch.node as usize == index);
     facts.extend(watches.map(|watch| {
         let client = panel.watchers.get(watch.watcher as usize);
-        let client = client.map_or("", |watcher| scene.actor_name(watcher.actor));
+        let client = client.map_or("", |watcher| scene.shown_name(watcher.actor));
         let state = if watch.notification.is_some() { "fired" } else { "pending" };
         ("watched by".to_owned(), format!("{client}, {}, {state}", watch.kind))
     }));

@@ -26,18 +26,24 @@ pub fn wrap(text: &str, face: Face, max_width: f64) -> Vec<&str> {
     lines
 }
 
-/// Where the first line ends. It has at least one character.
+/// Where the first line ends. It has at least one letter.
 fn line_end(text: &str, face: Face, max_width: f64) -> usize {
     let mut used = 0.0;
     let mut last_break = None;
+    let mut letter_start = 0;
     let mut previous = None;
     for (index, character) in text.char_indices() {
-        if previous.is_some_and(|previous| may_break(previous, character)) {
-            last_break = Some(index);
+        if let Some(previous) = previous
+            && !measure::are_one_letter(previous, character)
+        {
+            letter_start = index;
+            if may_break(previous, character) {
+                last_break = Some(index);
+            }
         }
         used += measure::width(character.encode_utf8(&mut [0; 4]), face);
-        if 0 < index && character != ' ' && max_width + TOLERANCE < used {
-            return last_break.unwrap_or(index);
+        if 0 < letter_start && character != ' ' && max_width + TOLERANCE < used {
+            return last_break.unwrap_or(letter_start);
         }
         previous = Some(character);
     }
@@ -63,6 +69,13 @@ mod tests {
         assert_eq!(wrap("a linearizable", Face::Caption, width), ["a", "lineari", "zable"]);
         assert_eq!(wrap("ab", Face::Caption, 0.0), ["a", "b"]);
         assert!(wrap(" ", Face::Caption, width).is_empty());
+    }
+
+    #[test]
+    fn thai_and_hindi_break_between_letters() {
+        assert_eq!(wrap("ผู้นำเก่า", Face::Text, 0.0), ["ผู้", "นำ", "เก่า"]);
+        assert_eq!(wrap("दिल्ली", Face::Text, 0.0), ["दि", "ल्ली"]);
+        assert!(measure::width("ผู้", Face::Text) <= measure::width("ผ", Face::Text));
     }
 
     #[test]

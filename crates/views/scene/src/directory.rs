@@ -9,8 +9,11 @@ use crate::model::{Actor, ActorId, Gauge, Scene, Tone};
 /// One node's record of another node, which may be out of date.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct DirectoryEntry {
-    /// The name of the other node.
+    /// The id of the other node.
     pub name: String,
+    /// What people call it.
+    #[serde(skip)]
+    pub shown_name: String,
     /// The recorded status: `passing`. May be empty.
     #[serde(rename = "word")]
     pub status: &'static str,
@@ -25,7 +28,8 @@ pub struct DirectoryEntry {
 impl DirectoryEntry {
     /// Describes the entry: `i3 passing (stale)`.
     pub fn describe(&self) -> String {
-        let parts = [self.name.as_str(), self.status, if self.is_stale { "(stale)" } else { "" }];
+        let parts =
+            [self.shown_name.as_str(), self.status, if self.is_stale { "(stale)" } else { "" }];
         parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(" ")
     }
 }
@@ -47,7 +51,7 @@ impl Actor {
         let entries = self.entries.iter().flatten().map(DirectoryEntry::describe).collect();
         let receivers = |wanted| {
             let ids = self.used_links.iter().filter(|(_, usage)| *usage == wanted);
-            ids.filter_map(|(id, _)| Some(scene.actor(*id)?.name.clone())).collect()
+            ids.filter_map(|(id, _)| Some(scene.actor(*id)?.shown_name().to_owned())).collect()
         };
         let parts: [(&str, Vec<String>); 3] = [
             ("lists", entries),

@@ -111,6 +111,13 @@ impl Rect {
         Point::new(self.x + self.width / 2.0, self.y + self.height / 2.0)
     }
 
+    /// The corners, clockwise from the top left.
+    pub fn corners(&self) -> [Point; 4] {
+        let (right, bottom) = (self.right(), self.bottom());
+        [(self.x, self.y), (right, self.y), (right, bottom), (self.x, bottom)]
+            .map(|(x, y)| Point::new(x, y))
+    }
+
     /// The rectangle translated by a vector.
     #[must_use]
     pub fn moved(&self, by: Point) -> Self {

@@ -90,9 +90,9 @@ pub struct Tier {
 pub struct Actor {
     /// The id.
     pub id: ActorId,
-    /// The name, `s1` or `c1`.
+    /// The id that commands and programs use: `s1` or `c1`.
     pub name: String,
-    /// What the audience calls it, `Frankfurt`: the first line of its label. May be empty.
+    /// What the audience calls it, `Frankfurt`. Empty if it goes by its id.
     #[serde(skip_serializing_if = "String::is_empty")]
     pub display_name: String,
     /// Server or client.
@@ -157,6 +157,11 @@ impl Actor {
     /// Whether it has a display name.
     pub const fn is_named(&self) -> bool {
         !self.display_name.is_empty()
+    }
+
+    /// What people call it: its display name, or else its id.
+    pub fn shown_name(&self) -> &str {
+        if self.is_named() { &self.display_name } else { &self.name }
     }
 
     /// The state lines, or the parts of the caption if there are none.

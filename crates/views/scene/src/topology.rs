@@ -44,6 +44,11 @@ impl Scene {
         self.actor(id).map_or("", |actor| &actor.name)
     }
 
+    /// The same as people read it: see [`Actor::shown_name`].
+    pub fn shown_name(&self, id: ActorId) -> &str {
+        self.actor(id).map_or("", Actor::shown_name)
+    }
+
     /// Whether the scene is drawn as tiers rather than as a ring.
     pub const fn has_tiers(&self) -> bool {
         !self.tiers.is_empty()

@@ -41,7 +41,9 @@ pub struct Diagram {
 pub struct Lane {
     /// The node.
     pub node: ActorId,
-    /// Its name.
+    /// Its id, for other programs: `s1`.
+    pub id: String,
+    /// What people call it.
     pub name: String,
 }
 
@@ -162,7 +164,11 @@ impl Diagram {
         let tier = |node| scene.tiers.iter().position(|tier| tier.actors.contains(&node));
         let mut actors: Vec<_> = scene.actors.iter().chain(&scene.spares).collect();
         actors.order_by_key(|actor| (tier(actor.id), actor.group != Group::Client, actor.id));
-        let lanes = actors.iter().map(|actor| Lane { node: actor.id, name: actor.name.clone() });
+        let lanes = actors.iter().map(|actor| Lane {
+            node: actor.id,
+            id: actor.name.clone(),
+            name: actor.shown_name().to_owned(),
+        });
         Self { lanes: lanes.collect(), ..Self::default() }
     }
 
@@ -197,7 +203,12 @@ impl Diagram {
         diagram
     }
 
-    /// The name of a node.
+    /// The id of a node.
+    pub fn id(&self, node: ActorId) -> &str {
+        self.lanes.iter().find(|lane| lane.node == node).map_or("", |lane| &lane.id)
+    }
+
+    /// What people call a node.
     pub fn name(&self, node: ActorId) -> &str {
         self.lanes.iter().find(|lane| lane.node == node).map_or("", |lane| &lane.name)
     }

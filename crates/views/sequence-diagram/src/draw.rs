@@ -110,7 +110,7 @@ impl View {
     /// Zooms out until the whole diagram is visible, as far as its labels allow.
     pub fn zoom_to_fit(&mut self, diagram: &Diagram) {
         let needed = self.axis(diagram).length() * self.unit_floor(diagram);
-        self.zoom = clamp((self.size.0 - LEFT - RIGHT) / needed, FITTED_ZOOM_MIN, 1.0);
+        self.zoom = clamp((self.size.0 - left(diagram) - RIGHT) / needed, FITTED_ZOOM_MIN, 1.0);
     }
 
     /// The least width of the axis's unit, without zoom.
@@ -165,11 +165,17 @@ fn unit_min(diagram: &Diagram) -> f64 {
     if has_broadcast { UNIT_MIN } else { UNIT_MIN / 4.0 }
 }
 
+/// The width of the margin that has the names of the lanes.
+fn left(diagram: &Diagram) -> f64 {
+    let named = diagram.lanes.iter().filter(|lane| lane.name != lane.id);
+    named.map(|lane| width(&lane.name, Face::Role) + 24.0).fold(LEFT, f64::max)
+}
+
 /// The size at which the whole diagram is legible.
 pub(crate) fn natural_size(diagram: &Diagram, view: &View) -> (f64, f64) {
     let lanes = diagram.lanes.iter().filter(|it| view.filter.has_lane(Some(it.node)));
     let height = lanes.map(|_| 72.0).sum::<f64>() + TOP + BOTTOM;
-    (view.axis(diagram).length() * unit_min(diagram) + LEFT + RIGHT + 1.0, height)
+    (view.axis(diagram).length() * unit_min(diagram) + left(diagram) + RIGHT + 1.0, height)
 }
 
 /// A drawing in progress.
@@ -193,8 +199,9 @@ struct Painter<'a> {
 
 /// Lays the diagram out.
 pub fn draw(diagram: &Diagram, view: &View, theme: &Theme) -> Drawing {
-    let (full_width, full_height) = (view.size.0 - LEFT - RIGHT, view.size.1 - TOP - BOTTOM);
-    let area = Rect::new(LEFT, TOP, full_width.max(1.0), full_height.max(1.0));
+    let (full_width, full_height) =
+        (view.size.0 - left(diagram) - RIGHT, view.size.1 - TOP - BOTTOM);
+    let area = Rect::new(left(diagram), TOP, full_width.max(1.0), full_height.max(1.0));
     let axis = view.axis(diagram);
     let unit_floor = view.unit_floor(diagram);
     let unit = clamp(area.width / axis.length().max(1e-9), unit_floor, UNIT_MAX) * view.zoom;

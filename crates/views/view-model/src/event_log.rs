@@ -16,6 +16,8 @@ pub struct EventLogLine {
     pub step: u64,
     /// The node: `s1`. Empty if the event belongs to no node.
     pub node: String,
+    /// What people call that node.
+    pub display_name: String,
     /// The event, as the rest of the sentence: `wins term 4 with the votes of s1, s2, s3.`
     pub text: String,
     /// Why it is allowed, and the source: `A majority of five. Raft 5.2`

@@ -1,7 +1,6 @@
 //! The picture at the playhead, with the state of the invariants, the faults and the script.
 //! The serialised keys are stored names of `window.synod`, which never change.
 
-use run_format::DisplayNames;
 use run_format::alias::stored_invariant;
 use scene::Scene;
 use serde::{Serialize, Serializer};
@@ -87,6 +86,33 @@ pub struct Frame {
     pub running_lines: Vec<SourceLine>,
 }
 
+/// What the simple player and its exports show of the checker. While an author tells the run, their
+/// caption is the only sentence.
+impl Frame {
+    /// Whether the run is untouched, and at a scripted stop or on its way to one.
+    pub fn is_told(&self) -> bool {
+        !self.can_undo && (self.pause_point.is_some() || self.stops.has_next())
+    }
+
+    /// The injected bug, unless the author tells the run and does not speak of a bug here.
+    pub fn told_bug(&self) -> Option<&'static Bug> {
+        self.bug.filter(|_| !self.is_told() || self.caption_has("bug"))
+    }
+
+    /// The violation to report, unless the author tells the run and does not speak of it here.
+    pub fn told_violation(&self) -> Option<&ViolationReport> {
+        let report = self.reported.as_ref()?;
+        let is_subject = self.caption_has(&report.invariant) || self.caption_has("invariant");
+        (!self.is_told() || is_subject).then_some(report)
+    }
+
+    fn caption_has(&self, words: &str) -> bool {
+        let Some(index) = self.pause_point else { return false };
+        let ScriptAction { caption, question, .. } = &self.script[index];
+        format!("{caption} {question}").to_lowercase().contains(&words.to_lowercase())
+    }
+}
+
 /// The progress through all stops of a run: those of its script, and those that follow a fault.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct StopProgress {
@@ -167,17 +193,6 @@ impl Narration {
     /// A headline and its rule, without a detail.
     pub fn new(headline: impl Into<Sentence>, rule: impl Into<String>) -> Self {
         Self { headline: headline.into(), rule: rule.into(), ..Self::default() }
-    }
-
-    /// With display names in the place of ids. An author's caption stays as it was written.
-    #[must_use]
-    pub fn named(mut self, names: &DisplayNames) -> Self {
-        if !self.is_caption {
-            self.headline = names.substitute_in(self.headline);
-        }
-        self.detail = names.substitute_in(self.detail);
-        self.rule = names.substitute(&self.rule);
-        self
     }
 }
 

@@ -11,6 +11,7 @@ mod value;
 use std::ops::Range;
 
 use protocol::NodeId;
+use run_format::DisplayNames;
 use sim::Sentence;
 
 pub use self::reading::held;
@@ -32,8 +33,10 @@ pub struct Lanes {
     pub lanes: Vec<Lane>,
     /// The faults, repairs and interventions, in order.
     pub injections: Vec<Injection>,
-    /// The name of each node.
+    /// The id of each node: `s1`.
     pub names: Vec<String>,
+    /// What people call the nodes that have another name.
+    pub display_names: DisplayNames,
     /// The system's own words.
     pub terms: LaneTerms,
 }
@@ -162,7 +165,13 @@ impl Lanes {
         })
     }
 
-    /// The name of a node, as [`sim::sentence!`] needs it.
+    /// What people call a node, as [`sim::sentence!`] needs it.
+    pub fn display_name(&self, node: NodeId) -> String {
+        let id = self.name(node);
+        self.display_names.get(&id).unwrap_or(&id).to_owned()
+    }
+
+    /// The id of a node.
     pub fn name(&self, node: NodeId) -> String {
         self.names.get(usize::from(node.0)).cloned().unwrap_or_default()
     }

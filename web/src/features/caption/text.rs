@@ -27,8 +27,7 @@ impl CaptionText {
         if is_untouched && playground.ready_us <= session.at_us() {
             return Self::Scripted(OPENING_CAPTION.into(), "".into());
         }
-        let stall = diagnosis.as_ref().map(|text| run.simulation.names().substitute(text));
-        let stall = stall.map(|text| Sentence::from(text).finished());
+        let stall = diagnosis.clone().map(|text| Sentence::from(text).finished());
         let detail = run.simulation.pending_request().or(stall).unwrap_or(latest.detail.clone());
         Self::Outcome(Narration { detail, ..latest })
     }
@@ -94,7 +93,7 @@ impl CaptionText {
             runs.active.run.simulation.outcome().and(Some(runs.active.position().at_us))?;
         let labelled = |pane: &Pane| {
             let outcome = pane.run.simulation.consequences().outcome()?;
-            let text = pane.run.simulation.names().substitute(&outcome.text());
+            let text = outcome.text().to_string();
             (outcome.lanes.end_us <= now_us).then(|| (runs.label(pane).into(), text.into()))
         };
         Some(Self::Pair([labelled(first)?, labelled(second)?]))

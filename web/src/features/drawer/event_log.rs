@@ -53,7 +53,7 @@ fn item(nth: usize, line: &EventLogLine, intent: &Callback<Intent>) -> Html {
             >
                 <time>{ seconds(line.at_us).trim_end_matches(" s").to_owned() }</time>
                 <span class="story-words">
-                    if !line.node.is_empty() { <b>{ line.node.clone() }</b>{ " " } }
+                    if !line.node.is_empty() { <b>{ line.display_name.clone() }</b>{ " " } }
                     { line.text.clone() }
                     if !line.rule.is_empty() {
                         <span class="story-rule" title={citation(&line.rule)}>

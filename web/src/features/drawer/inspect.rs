@@ -24,7 +24,12 @@ pub(crate) fn inspect(drawer: &DrawerProps) -> Html {
     html! {
         <div class="inspect">
             <div class="inspect-head">
-                <h2 class="inspect-title">{ inspection.title.clone() }</h2>
+                <h2 class="inspect-title">
+                    { inspection.title.clone() }
+                    if let Some(actor) = actor.filter(|actor| actor.is_named()) {
+                        { format!(" ({})", actor.name) }
+                    }
+                </h2>
                 <p class="inspect-subtitle">{ inspection.subtitle.clone() }</p>
                 if actor.is_some() {
                     { button_without_id(Enabled::Yes, DialogAction::Rename, &drawer.intent) }
@@ -89,7 +94,7 @@ fn links_of(actor: &Actor, scene: &Scene, intent: &Callback<Intent>) -> Html {
                         let ends = (actor.id.min(other.id), actor.id.max(other.id));
                         select(
                             Selection::Link(ends.0, ends.1),
-                            format!("{}–{}", actor.name, other.name),
+                            format!("{}–{}", actor.shown_name(), other.shown_name()),
                             intent,
                         )
                     }) }
@@ -102,7 +107,7 @@ fn links_of(actor: &Actor, scene: &Scene, intent: &Callback<Intent>) -> Html {
 /// A list of everything that can be selected.
 fn choices(drawer: &DrawerProps) -> Html {
     let scene = &drawer.frame.scene;
-    let name = |id| scene.actor(id).map_or("?", |actor| actor.name.as_str());
+    let name = |id| scene.actor(id).map_or("?", |actor| actor.shown_name());
     html! {
         <div class="inspect">
             <p class="empty">{ "Select a node, link or message in the picture or below." }</p>
@@ -110,7 +115,7 @@ fn choices(drawer: &DrawerProps) -> Html {
                 <h2 class="panel-title">{ "Nodes" }</h2>
                 <ul class="choice-list">
                     { for scene.actors.iter().map(|it| {
-                        select(Selection::Actor(it.id), it.name.clone(), &drawer.intent)
+                        select(Selection::Actor(it.id), it.shown_name().to_owned(), &drawer.intent)
                     }) }
                 </ul>
             </section>

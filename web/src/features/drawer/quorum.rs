@@ -14,7 +14,7 @@ pub(crate) fn quorum(panel: &QuorumPanel, scene: &Scene) -> Html {
                     { kind }
                     { ": " }
                     { members.iter().map(|id| {
-                        scene.actor_name(*id)
+                        scene.shown_name(*id)
                     }).collect::<Vec<_>>().join(", ") }
                 </p>
             }) }
@@ -36,7 +36,7 @@ fn part(part: &QuorumPart, scene: &Scene) -> Html {
                 };
                 html! {
                     <li {class}>
-                        { scene.actor_name(*id) }
+                        { scene.shown_name(*id) }
                         <i aria-hidden="true">{ icon }</i>
                         <span class="unseen">{ answer }</span>
                     </li>

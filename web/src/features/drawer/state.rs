@@ -54,7 +54,7 @@ fn table(panel: &TablePanel, scene: &Scene) -> Html {
                         <tbody>
                             { for panel.rows.iter().map(|(id, texts)| html! {
                                 <tr>
-                                    <th scope="row">{ scene.actor_name(*id) }</th>
+                                    <th scope="row">{ scene.shown_name(*id) }</th>
                                     {
                                         for texts
                                             .iter()

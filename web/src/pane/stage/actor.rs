@@ -137,7 +137,7 @@ fn actor_button(
 fn accessible_name(actor: &Actor, scene: &Scene) -> String {
     let directory = actor.describe_directory(scene);
     let tally = actor.tally.map(|tally| tally.describe());
-    let mut parts = vec![actor.name.as_str(), &actor.display_name, &actor.mark, &actor.role];
+    let mut parts = vec![actor.shown_name(), &actor.mark, &actor.role];
     match actor.lifecycle {
         Lifecycle::Up => {}
         Lifecycle::Crashed => parts.push("crashed"),

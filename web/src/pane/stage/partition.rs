@@ -1,10 +1,9 @@
 //! Draws a partition: a tinted region with a heading for each side, and the walls between them.
 
 use render::layout::{HeadingLine, PartitionLayout, SideRegion};
-use render::shapes::{decimal, number};
+use render::shapes::{decimal, number, polygon_path};
 use yew::{Html, classes, html};
 
-use super::tile::rounded;
 use crate::ui::widgets::tone_class;
 
 pub(super) fn partition(partition: &PartitionLayout) -> Html {
@@ -32,7 +31,7 @@ fn region(region: &SideRegion) -> Html {
     };
     html! {
         <g class={classes!("side-region", tone_class(region.tone))}>
-            { rounded(classes!("side-area"), region.area, SideRegion::CORNER, None) }
+            <path class="side-area" d={polygon_path(&region.corners)} />
             { for region.heading.iter().map(line) }
         </g>
     }

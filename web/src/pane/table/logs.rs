@@ -1,7 +1,7 @@
 //! Logs side by side. An entry shows its term as a colour and a badge, and is dashed until
 //! committed. A discarded one is struck out. Marks show the leader's replication progress.
 
-use render::log_columns::{Column, Columns, NON_COLUMN_WIDTH, first_referenced, is_shared};
+use render::log_columns::{Column, Columns, first_referenced, is_shared, non_column_width};
 use scene::{Actor, Group, LogCell, LogPanel, LogRow, Panel, Prominence, Scene, Shape, Subject};
 use view_model::Frame;
 use yew::{Callback, Html, InputEvent, Properties, classes, function_component, html};
@@ -77,8 +77,9 @@ pub(crate) fn has_logs(scene: &Scene) -> bool {
 
 fn log(panel: &LogPanel, scene: &Scene, logs: &LogsProps) -> Html {
     let referenced = first_referenced(panel, &scene.spotlight.subjects);
-    let columns = Columns::new(panel, logs.first.or(referenced), logs.width - NON_COLUMN_WIDTH);
-    let zoom = zoom(panel, &columns, logs).map(|zoom| zoom.to_string());
+    let names = non_column_width(panel, scene);
+    let columns = Columns::new(panel, logs.first.or(referenced), logs.width - names);
+    let zoom = zoom(panel, &columns, names, logs).map(|zoom| zoom.to_string());
     html! {
         <section class="logs" aria-label={logs.slot.label(&panel.title)} tabindex="0">
             <div class="log-table" data-zoom={zoom}>
@@ -97,13 +98,13 @@ fn log(panel: &LogPanel, scene: &Scene, logs: &LogsProps) -> Html {
     }
 }
 
-/// The largest zoom at which the whole logs still fit.
-fn zoom(panel: &LogPanel, columns: &Columns<'_>, logs: &LogsProps) -> Option<f64> {
+/// The largest zoom at which the whole logs still fit beside names of this width.
+fn zoom(panel: &LogPanel, columns: &Columns<'_>, names: f64, logs: &LogsProps) -> Option<f64> {
     if !logs.is_open_ended || columns.newest_first != 1 {
         return None;
     }
     let fits = |(zoom, rows_max): &(f64, usize)| {
-        panel.rows.len() <= *rows_max && (columns.width() + NON_COLUMN_WIDTH) * zoom <= logs.width
+        panel.rows.len() <= *rows_max && (columns.width() + names) * zoom <= logs.width
     };
     ZOOMS.into_iter().find(fits).map(|(zoom, _)| zoom)
 }
@@ -164,7 +165,7 @@ fn row(number: usize, panel: &LogPanel, columns: &Columns<'_>, scene: &Scene) ->
                 title={row_tooltip(row)}
             >
                 { actor.map(role_icon) }
-                <b translate="no">{ actor.map(|actor| actor.name.clone()) }</b>
+                <b translate="no">{ actor.map(|actor| actor.shown_name().to_owned()) }</b>
             </span>
             <span class="log-cells">
                 { for columns.shown.iter().map(|column| html! { <span>{ slot(column) }</span> }) }
@@ -263,6 +264,7 @@ fn entry_cell(cell: &LogCell, panel: &LogPanel, row: &LogRow, scene: &Scene) -> 
         "cell",
         term_class(cell.term),
         if cell.committed { "is-committed" } else { "is-open" },
+        cell.is_skipped.then_some("is-skipped"),
         (cell.index == row.applied).then_some("is-applied"),
         (!durable).then_some("is-volatile"),
         prominence_class(scene.spotlight.of_cell(row.actor, cell)),

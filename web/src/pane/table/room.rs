@@ -25,7 +25,8 @@ impl TableRoom {
             return Self { log_width, grid: None, is_planned: false };
         };
         if panels.iter().any(|panel| matches!(panel, Panel::Log(_))) {
-            return Self { log_width: room(&panels), grid: None, is_planned: true };
+            let log_width = room(&panels, &simulation.scene(Window::default()));
+            return Self { log_width, grid: None, is_planned: true };
         }
         let grid = |panel| if let Panel::Grid(grid) = panel { Some(grid) } else { None };
         Self { log_width: None, grid: panels.into_iter().rev().find_map(grid), is_planned: true }

@@ -15,7 +15,7 @@ pub(super) fn form(scene: &Scene, intent: &Callback<Intent>) -> Html {
         html! {
             <label class="tick">
                 <input type="checkbox" autofocus={index == 0} value={actor.name.clone()} />
-                { actor.name.clone() }
+                { actor.shown_name().to_owned() }
             </label>
         }
     };

@@ -43,7 +43,7 @@ fn next_caption(workspace: &Workspace) -> Option<String> {
         let panes = runs.in_order();
         return panes.iter().map(|pane| &pane.run.simulation).find_map(|run| {
             let (_, caption) = run.captions().upcoming_stop().filter(|stop| stop.0 == at_us)?;
-            Some(caption?.named(run.names()).headline.into())
+            Some(caption?.headline.into())
         });
     }
     let script = runs.stops().script();

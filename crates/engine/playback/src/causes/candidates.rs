@@ -175,7 +175,9 @@ fn config_without(saved: &SavedRun, config: &Config, key: &str) -> Option<Config
     let others = saved.config.iter().filter(|it| it.key != key).cloned().collect();
     let program = saved.program.clone();
     let run = SavedRun { config: others, program, ..SavedRun::new(&saved.system) };
-    Config::read(config.system, &run).ok()
+    let mut without = Config::read(config.system, &run).ok()?;
+    without.roster.set_display_names(saved.names.clone());
+    Some(without)
 }
 
 fn value_label(form: &SettingForm) -> String {

@@ -253,7 +253,7 @@ impl Recorder {
         self.losses.push_back(Candidate {
             kind: CauseKind::LostMessage,
             text: message_sentence(world, id, &label, "lost"),
-            name: format!("the loss of a message to {}", world.name(id.to())),
+            name: format!("the loss of a message to {}", world.display_name(id.to())),
             moment: Some((world.steps(), world.now().0)),
             removal: Removal::Delivery(intervention(run, &Fault::DeliverNow(id).into())),
             is_lossy: false,

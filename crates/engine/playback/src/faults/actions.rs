@@ -30,7 +30,7 @@ impl Faults<'_> {
         let mut actions: Vec<MenuAction> = self.main_actions(node).into();
         actions.push(self.pause_action(node));
         if self.texts().depends_on_wall_clock {
-            let label = format!("Jump {}'s clock +10\u{a0}s", self.name(node));
+            let label = format!("Jump {}'s clock +10\u{a0}s", self.display_name(node));
             let jump = Fault::Jump(node, 10_000_000);
             actions.push(self.action("jump", label, jump, self.texts().wall_clock));
         }
@@ -46,13 +46,13 @@ impl Faults<'_> {
     /// Power loss, only for nodes with a disk: to any other, a crash does the same.
     pub(super) fn power_action(&self, node: NodeId) -> Option<MenuAction> {
         let help = "Loses its memory and all writes that were not yet fsynced";
-        let label = format!("Power off {}", self.name(node));
+        let label = format!("Power off {}", self.display_name(node));
         let has_disk = self.roster().has_disk(node);
         has_disk.then(|| self.action("power", label, Fault::PowerLoss(node), help))
     }
 
     pub(super) fn pause_action(&self, node: NodeId) -> MenuAction {
-        let name = self.name(node);
+        let name = self.display_name(node);
         if self.host_status(node).is_some_and(|host| host.paused) {
             let help = "Resumes the process, which then handles its queued messages and timers";
             self.heal_action("pause", format!("Resume {name}"), Fault::Resume(node), help)
@@ -65,7 +65,7 @@ impl Faults<'_> {
 
     /// The three main actions: crash, cut and slow. Each is a toggle.
     pub(super) fn main_actions(&self, node: NodeId) -> [MenuAction; 3] {
-        let name = self.name(node);
+        let name = self.display_name(node);
         let crash = if self.host_status(node).is_some_and(|host| host.is_up || !host.has_booted) {
             let help = "Kills the process: memory is lost, but data written to disk survives";
             self.action("crash", format!("Crash {name}"), Fault::Crash(node), help)
@@ -87,7 +87,7 @@ impl Faults<'_> {
     }
 
     pub(super) fn isolate_action(&self, node: NodeId) -> MenuAction {
-        let name = self.name(node);
+        let name = self.display_name(node);
         if self.active_faults().touches(node) {
             let help = "Restores its links";
             self.heal_action("cut", format!("Reconnect {name}"), Fault::Heal(node), help)
@@ -98,7 +98,7 @@ impl Faults<'_> {
     }
 
     pub(super) fn slow_disk_action(&self, node: NodeId) -> MenuAction {
-        let name = self.name(node);
+        let name = self.display_name(node);
         let slow = Delay::Constant { us: 100_000 };
         if self.active_faults().slow_disks.contains(node) {
             let help = "Restores the normal fsync latency";
@@ -118,7 +118,7 @@ impl Faults<'_> {
 
     /// Blocks a server during each fsync, a failure that is familiar from operating etcd.
     pub(super) fn stall_action(&self, node: NodeId) -> MenuAction {
-        let name = self.name(node);
+        let name = self.display_name(node);
         let stall = |ms: u64| Fault::DiskStall(node, Some(Delay::Constant { us: ms * 1_000 }));
         if self.active_faults().disk_stalls.contains(node) {
             let help = "Lets it keep working during an fsync";
@@ -133,7 +133,7 @@ impl Faults<'_> {
     }
 
     pub(super) fn link_actions(&self, a: NodeId, b: NodeId) -> Vec<MenuAction> {
-        let name = |node| self.name(node);
+        let name = |node| self.display_name(node);
         let (from, to) = (name(a), name(b));
         let cuts = &self.active_faults().cuts;
         let cut = cuts.contains((a, b)) || cuts.contains((b, a));
@@ -259,7 +259,7 @@ impl Faults<'_> {
 
     /// The command that injects a fault.
     pub(super) fn command(&self, fault: &Fault) -> String {
-        fault_syntax::show(fault, &|node| self.name(node))
+        fault_syntax::show(fault, &|node| self.world.name(node))
     }
 
     /// Adds the variants of the fault that are possible now.

@@ -35,7 +35,7 @@ impl Faults<'_> {
     }
 
     fn host_faults(&self) -> Vec<Entry> {
-        let name = |node: NodeId| self.name(node);
+        let name = |node: NodeId| self.display_name(node);
         let mut faults = Vec::new();
         for (node, host) in self.nodes().filter(|(node, _)| !self.hidden.contains(*node)) {
             if host.lost_disk {
@@ -67,7 +67,7 @@ impl Faults<'_> {
 
     fn link_faults(&self) -> Vec<Entry> {
         let active_faults = self.active_faults();
-        let name = |node: NodeId| self.name(node);
+        let name = |node: NodeId| self.display_name(node);
         let mut faults = Vec::new();
         if !active_faults.partition.is_empty() {
             let sides = self.sentences().partition_text(&active_faults.partition);
@@ -111,7 +111,7 @@ impl Faults<'_> {
 
     fn delay_faults(&self) -> Vec<Entry> {
         let active_faults = self.active_faults();
-        let name = |node: NodeId| self.name(node);
+        let name = |node: NodeId| self.display_name(node);
         let mut faults = Vec::new();
         for (node, factor) in active_faults.slow_nodes.iter() {
             let text = format!("{} has {factor}× network latency", name(node));

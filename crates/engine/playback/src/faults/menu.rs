@@ -69,7 +69,7 @@ impl Faults<'_> {
         if !self.roster().has_disk(node) {
             return Vec::new();
         }
-        let name = self.name(node);
+        let name = self.display_name(node);
         let help = "Stops the server and erases its disk permanently";
         let lost = self.action("wipe", format!("Wipe {name}'s disk"), Fault::LoseDisk(node), help);
         let mut actions = vec![self.slow_disk_action(node), self.stall_action(node), lost];
@@ -83,7 +83,7 @@ impl Faults<'_> {
     }
 
     fn clock_actions(&self, node: NodeId) -> Vec<MenuAction> {
-        let name = self.name(node);
+        let name = self.display_name(node);
         let clocks = self.host_status(node).map(|host| host.clocks).unwrap_or_default();
         let wall_clock = self.texts().wall_clock;
         let skew = if clocks.skew_us == 0 {
@@ -117,7 +117,7 @@ impl Faults<'_> {
     }
 
     fn cpu_action(&self, node: NodeId) -> MenuAction {
-        let name = self.name(node);
+        let name = self.display_name(node);
         if self.active_faults().slow_cpus.contains(node) {
             let help = "Removes the processing delay";
             let label = format!("Restore {name}'s CPU");
@@ -137,7 +137,7 @@ impl Faults<'_> {
         }
         let bridge = Fault::Bridge(Bridge::between_halves(&self.servers(), via));
         let help = "Splits the other servers into two halves, both of which still reach this one";
-        let label = format!("Partition with {} as the bridge", self.name(via));
+        let label = format!("Partition with {} as the bridge", self.display_name(via));
         self.action("bridge", label, bridge, help)
     }
 
@@ -189,7 +189,7 @@ impl Faults<'_> {
     fn partition_actions(&self) -> Vec<MenuAction> {
         let voters: Vec<NodeId> = self.roster().voters().collect();
         let target = self.world.config().system.default_target(self.world);
-        let name = self.name(target);
+        let name = self.display_name(target);
         let set = |nodes: &[NodeId]| nodes.iter().copied().collect::<NodeSet>();
         let split = if self.active_faults().partition.is_empty() {
             let halves = Fault::Partition(vec![set(&voters[..voters.len() / 2])]);
@@ -214,7 +214,8 @@ impl Faults<'_> {
         let client = self.roster().clients().next();
         let with_client = client.map(|client| {
             group.insert(client);
-            let label = format!("Partition {name} and {} into a minority", self.name(client));
+            let label =
+                format!("Partition {name} and {} into a minority", self.display_name(client));
             let help = "The client reaches only the minority";
             self.action("minority-client", label, Fault::Partition(vec![group]), help)
         });

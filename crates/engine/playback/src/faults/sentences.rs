@@ -46,7 +46,8 @@ impl<'a> Sentences<'a> {
 
     /// The text of a command without the name of its receiver.
     pub(crate) fn command_words(self, node: NodeId, choice: &Choice<Node>) -> String {
-        let (receiver, text) = (self.world.name(node), command_text(self.world.config(), choice));
+        let (receiver, text) =
+            (self.world.display_name(node), command_text(self.world.config(), choice));
         let first = text.strip_prefix(&format!("{receiver} "));
         first.or(text.strip_suffix(&format!(" to {receiver}"))).unwrap_or(&text).to_owned()
     }
@@ -181,7 +182,8 @@ impl<'a> Sentences<'a> {
             }
             Fault::EndBridge => "The bridge partition heals.".into(),
             Fault::Ring(ring) => {
-                let ring = ring.iter().map(|node| node.phrase(&|node| self.world.name(node)));
+                let ring =
+                    ring.iter().map(|node| node.phrase(&|node| self.world.display_name(node)));
                 let ring = Sentence::join(ring, ", ");
                 sentence!(
                     self.world,
@@ -301,7 +303,7 @@ impl<'a> Sentences<'a> {
 
     fn groups_text(self, groups: &[NodeSet], between: &str) -> Sentence {
         Sentence::join(
-            groups.iter().map(|group| group.phrase(&|node| self.world.name(node))),
+            groups.iter().map(|group| group.phrase(&|node| self.world.display_name(node))),
             between,
         )
     }

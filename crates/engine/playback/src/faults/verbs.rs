@@ -36,7 +36,7 @@ impl Faults<'_> {
             if first.nodes != group.prefix || first.for_leader == Some(!is_leader) {
                 continue;
             }
-            let command = button.command_for(&self.name(node));
+            let command = button.command_for(&self.world.name(node));
             let filled = Verbs::fill(&command, example).expect("an example fits its commands");
             let action = menu_action(self.world, "", filled, first.label.to_owned(), button.help);
             if action.disabled.is_none() {
@@ -75,7 +75,7 @@ impl Faults<'_> {
             }
         };
         let (node, MenuAction { command, .. }) = best?;
-        let name = self.name(node);
+        let name = self.world.name(node);
         Some(match change {
             MemberChange::Add if !is_up(node) => format!("restart {name}\n{command}"),
             // A leader has to commit its own removal.
@@ -123,7 +123,7 @@ impl Faults<'_> {
 
     /// The names of the clients.
     pub fn client_names(&self) -> Vec<String> {
-        self.roster().clients().map(|node| self.name(node)).collect()
+        self.roster().clients().map(|node| self.world.name(node)).collect()
     }
 
     /// The latency and the loss at the playhead.

@@ -64,7 +64,7 @@ fn label(world: &World<Cluster>, choice: &Choice<Node>) -> Sentence {
 /// A fault without its figures. It is plain text, so "Why?" gives its full sentence instead.
 #[expect(clippy::wildcard_enum_match_arm, reason = "the rarer faults are named by their commands")]
 fn summary(world: &World<Cluster>, fault: &Fault) -> Option<String> {
-    let name = |node: &NodeId| world.name(*node);
+    let name = |node: &NodeId| world.display_name(*node);
     Some(match fault {
         Fault::Loss(0) => "loss ends".to_owned(),
         Fault::NormalSpeed(node) => format!("{} is fast again", name(node)),
@@ -114,16 +114,16 @@ fn action_label(world: &World<Cluster>, choice: &Choice<Node>) -> String {
         Choice::Command(node, command)
             if config.system.harmless_command(config, command).is_some() =>
         {
-            format!("{} turns Byzantine", world.name(*node))
+            format!("{} turns Byzantine", world.display_name(*node))
         }
         Choice::Command(node, command) if !config.roster.is_client(*node) => {
             let effect = config.system.command_line().and_then(|it| it.effect(command));
             let effect = effect.unwrap_or_else(|| {
                 format!("gets “{}”", Sentences::of(world).command_words(*node, choice))
             });
-            format!("{} {effect}", world.name(*node))
+            format!("{} {effect}", world.display_name(*node))
         }
-        Choice::Expire(node, _) => format!("{} times out", world.name(*node)),
+        Choice::Expire(node, _) => format!("{} times out", world.display_name(*node)),
         _ => command_text(config, choice),
     }
 }

@@ -106,6 +106,7 @@ impl LaneLog {
             end_us: now.at.0,
             lanes,
             injections: self.injections.iter().filter(is_in_range).cloned().collect(),
+            display_names: config.roster.display_names().clone(),
             names: (0..config.roster.count()).map(|id| config.roster.name(NodeId(id))).collect(),
             terms: config.system.spec().texts.lane_terms,
         }

@@ -31,7 +31,9 @@ pub(crate) fn conflict_alert(config: &Config, topic: Topic, interval: Interval) 
     let names = (0..config.roster.count()).map(|id| config.roster.name(NodeId(id))).collect();
     let (from_us, to_us) = (interval.from_us, interval.to_us);
     let lane = Lane { topic, intervals: vec![interval] };
-    let rule = Lanes { names, ..Lanes::default() }.change(&lane, 0).capitalised().into();
+    let display_names = config.roster.display_names().clone();
+    let lanes = Lanes { names, display_names, ..Lanes::default() };
+    let rule = lanes.change(&lane, 0).capitalised().into();
     Alert { from_us, to_us, label: HOLDERS, rule }
 }
 

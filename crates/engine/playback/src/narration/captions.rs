@@ -97,7 +97,7 @@ impl<'a> Captions<'a> {
         Some(match self.lanes.last_fault(here.step) {
             // The question is about this fault, so the audience has to be told when it strikes.
             Some(fault) if paused.step < fault.step && !fault.label.nodes().is_empty() => {
-                self.names.substitute(&fault.label.clone().finished())
+                fault.label.clone().finished().into()
             }
             _ => actions[index].question.clone(),
         })

@@ -30,6 +30,7 @@ fn log() -> Panel {
         name: index.to_string(),
         text: text.to_owned(),
         committed: true,
+        is_skipped: false,
     };
     let row = LogRow {
         discarded: Vec::new(),

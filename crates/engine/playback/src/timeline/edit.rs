@@ -3,15 +3,17 @@
 use std::rc::Rc;
 
 use protocol::Micros;
-use run_format::{Intervention, SavedPosition, Suspension};
+use run_format::{DisplayNames, Intervention, SavedPosition, Suspension};
 use system_api::ParsedCommand;
 use verify::ParsedIntervention;
 
 use super::branches::Branch;
+use super::history::History;
+use super::playhead::Playhead;
 use super::{Granularity, Timeline};
-use crate::Refused;
 use crate::command::Command;
 use crate::replay::{Moment, Unobserved};
+use crate::{Refused, open};
 
 impl Timeline {
     /// Runs a command at the playhead. If that is in the past, the rest is kept as a branch.
@@ -134,6 +136,37 @@ impl Timeline {
         // Put the playhead at the fork, so that the user can watch the difference.
         self.seek_time(fork, self.budget(u32::MAX));
         Ok(())
+    }
+
+    /// Replaces the display names, which must be valid. The history has sentences with the old
+    /// ones, so the same steps are played again.
+    pub(crate) fn set_names(&mut self, names: DisplayNames) {
+        let here = self.playhead.moment();
+        let pause_points = self.playhead.run.pause_points().len();
+        let tip = Moment { step: self.history.steps.len(), at: self.history.tip };
+        let has_headlines = self.history.headlines.is_some();
+
+        self.saved.names = names;
+        let system = self.playhead.world().config().system;
+        let (run, _) = open::start(system, &self.saved).expect("only the names have changed");
+        self.playhead = Playhead::new(run);
+        self.history = History::new(&self.playhead);
+        if has_headlines {
+            self.keep_headlines();
+        }
+        self.version += 1;
+        self.revision += 1;
+        if self.playhead.run.is_held() {
+            return;
+        }
+
+        // The user has seen the violations, so they do not stop the replay.
+        let reported = std::mem::replace(&mut self.violation_reported, u64::MAX);
+        self.seek_step(tip.step, self.budget(u32::MAX));
+        self.move_playhead(tip.at);
+        self.go_to(here);
+        self.show_captions(pause_points);
+        self.violation_reported = reported;
     }
 
     /// Makes the interventions that are due at the playhead.

@@ -26,20 +26,17 @@ pub(crate) fn lines(
 }
 
 fn line(world: &World<Cluster>, logged: &LoggedEvent<'_>) -> Option<EventLogLine> {
-    let name = |node| world.name(node);
-    let (node_name, text, rule, weight) = match &logged.kind {
+    let (node, text, rule, weight) = match &logged.kind {
         EventKind::Note(node, note) => {
             let sentence = note_text(world, *node, note);
-            (name(*node), sentence.text.to_string(), sentence.rule, sentence.weight)
+            (Some(*node), sentence.text.to_string(), sentence.rule, sentence.weight)
         }
         EventKind::Action(choice) => {
             let rule = "Manual or scripted action".to_owned();
             let text = Sentences::of(world).choice_sentence(choice).to_string();
-            (String::new(), text, rule, Weight::KeyEvent)
+            (None, text, rule, Weight::KeyEvent)
         }
-        EventKind::Ignored(text) => {
-            (String::new(), text.to_string(), String::new(), Weight::KeyEvent)
-        }
+        EventKind::Ignored(text) => (None, text.to_string(), String::new(), Weight::KeyEvent),
         EventKind::Lost(id, reason) => {
             let rule = match reason {
                 LossReason::Random => "Random message loss",
@@ -49,18 +46,20 @@ fn line(world: &World<Cluster>, logged: &LoggedEvent<'_>) -> Option<EventLogLine
                 LossReason::Overflow => "Too many messages were waiting on the link",
                 LossReason::Dropped => "Dropped by a manual or scripted action",
             };
-            let text = format!("Message {} is lost.", fault_syntax::show_packet(*id, &name));
-            (String::new(), text, rule.to_owned(), Weight::Routine)
+            let message = fault_syntax::show_packet(*id, &|node| world.name(node));
+            let text = format!("Message {message} is lost.");
+            (None, text, rule.to_owned(), Weight::Routine)
         }
         EventKind::Violation(evidence) => {
             let text = format!("Invariant violated. {evidence}");
-            (String::new(), text, String::new(), Weight::KeyEvent)
+            (None, text, String::new(), Weight::KeyEvent)
         }
     };
     (weight != Weight::Silent).then(|| EventLogLine {
         at_us: logged.at.0,
         step: logged.step,
-        node: node_name,
+        node: node.map(|node| world.name(node)).unwrap_or_default(),
+        display_name: node.map(|node| world.display_name(node)).unwrap_or_default(),
         text,
         rule,
         is_key_event: weight == Weight::KeyEvent,

@@ -25,7 +25,8 @@ fn hide_on_node(detail: &Detail, actor: &mut Actor) {
             }
         }
         Detail::Tallies => (actor.tally, actor.votes) = Default::default(),
-        Detail::Clients => actor.is_hidden = !is_server,
+        Detail::Clients => actor.is_hidden |= !is_server,
+        Detail::Node(name) => actor.is_hidden |= *name == actor.name,
         Detail::StateOf(name) if *name == actor.name => {
             (actor.state, actor.caption, actor.gauge, actor.tally) = Default::default();
             // Any colour but that of an epoch tells the state.
@@ -58,14 +59,16 @@ fn hide_elsewhere(detail: &Detail, scene: &mut Scene) {
             for panel in &mut scene.panels {
                 if let Panel::Log(log) = panel {
                     log.edit_rows(&|rows| {
-                        let cells = rows.iter_mut().flat_map(|row| &mut row.cells);
+                        let cells = rows
+                            .iter_mut()
+                            .flat_map(|row| row.cells.iter_mut().chain(&mut row.discarded));
                         cells.for_each(|cell| cell.term_name.clear());
                     });
                 }
             }
         }
         Detail::Logs => scene.panels.retain(|it| !matches!(it, Panel::Log(_) | Panel::Grid(_))),
-        Detail::Clients => {
+        Detail::Clients | Detail::Node(_) => {
             let is_hidden = |id| scene.actors.iter().any(|it| it.id == id && it.is_hidden);
             scene.packets.retain(|it| !is_hidden(it.from) && !is_hidden(it.to));
             scene.backlogs.retain(|it| !is_hidden(it.from) && !is_hidden(it.to));

@@ -14,7 +14,7 @@ impl Inspector<'_> {
     pub fn inbox(&self) -> Vec<MenuGroup> {
         let mut groups: Vec<MenuGroup> = Vec::new();
         for (node, _) in self.world.hosts() {
-            let title = self.world.name(node);
+            let title = self.world.display_name(node);
             groups.push(MenuGroup { title, actions: Vec::new() });
         }
         let sampled = self.world.sampled_packets().map(|(id, _)| id);
@@ -25,7 +25,7 @@ impl Inspector<'_> {
         for sample in self.world.link_samples().filter(|sample| 0 < sample.omitted) {
             let can_arrive = |id: PacketId| self.world.check(&Choice::Deliver(id)).is_ok();
             if sample.packets.last().is_some_and(|(id, _)| can_arrive(*id)) {
-                let action = unlisted(sample.omitted, &self.world.name(sample.from));
+                let action = unlisted(sample.omitted, &self.world.display_name(sample.from));
                 groups[usize::from(sample.to.0)].actions.push(action);
             }
         }
@@ -40,7 +40,7 @@ impl Inspector<'_> {
             Choice::Deliver(id) => {
                 let name = self.faults.packet_name(*id);
                 let message = self.system.message_view(&world.packet(*id)?.message).label;
-                let label = format!("{message}, from {}", world.name(id.from()));
+                let label = format!("{message}, from {}", world.display_name(id.from()));
                 let variants = vec![
                     ("Drop".to_owned(), format!("drop {name}")),
                     ("Duplicate".to_owned(), format!("duplicate {name}")),

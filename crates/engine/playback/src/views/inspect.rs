@@ -93,7 +93,7 @@ impl<'a> Inspector<'a> {
             }),
             commands => Some(CommandInput::CommandLine(commands)),
         };
-        let (title, actions) = (world.name(node), Vec::new());
+        let (title, actions) = (world.display_name(node), Vec::new());
         Inspection { title, subtitle, groups, actions, command_input, source: None }
     }
 
@@ -157,8 +157,8 @@ impl<'a> Inspector<'a> {
             (PacketState::Waiting, _) => "queued at a paused receiver".to_owned(),
         };
         let facts = vec![
-            fact("From", self.world.name(id.from())),
-            fact("To", self.world.name(id.to())),
+            fact("From", self.world.display_name(id.from())),
+            fact("To", self.world.display_name(id.to())),
             fact("Sent at", show_us(sent.0)),
             fact("Arrives at", arrives),
         ];
@@ -166,7 +166,7 @@ impl<'a> Inspector<'a> {
     }
 
     fn inspect_link(&self, a: NodeId, b: NodeId) -> Inspection {
-        let (from, to) = (self.world.name(a), self.world.name(b));
+        let (from, to) = (self.world.display_name(a), self.world.display_name(b));
         let faults = self.world.active_faults();
         let state =
             |from, to| match (faults.blocks(from, to, self.faults.at), faults.clogs(from, to)) {

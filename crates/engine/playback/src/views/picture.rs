@@ -71,10 +71,12 @@ impl<'a> Picture<'a> {
         let status = self.system.status(world, node);
         let epoch = status.epoch.map(|epoch| epoch.to_string());
         let is_client = world.config().roster.is_client(node);
+        let name = world.name(node);
+        let names = world.config().roster.display_names();
         Actor {
             id: node.0,
-            name: world.name(node),
-            display_name: String::new(),
+            display_name: names.get(&name).unwrap_or_default().to_owned(),
+            name,
             group: if is_client { Group::Client } else { Group::Server },
             shape: view.shape.unwrap_or(status.shape()),
             role: view.role,

@@ -429,11 +429,13 @@ fn latency_label(world: &World<Cluster>, fault: &Fault) -> Option<String> {
     let (subject, delay) = match *fault {
         Fault::Delay(None, delay) => ("network latency".to_owned(), delay),
         Fault::Delay(Some((a, b)), delay) => {
-            (format!("latency {}–{}", world.name(a), world.name(b)), delay)
+            (format!("latency {}–{}", world.display_name(a), world.display_name(b)), delay)
         }
-        Fault::Fsync(node, Some(delay)) => (format!("fsync of {}", world.name(node)), delay),
+        Fault::Fsync(node, Some(delay)) => {
+            (format!("fsync of {}", world.display_name(node)), delay)
+        }
         Fault::DiskStall(node, Some(delay)) => {
-            (format!("disk stall of {}", world.name(node)), delay)
+            (format!("disk stall of {}", world.display_name(node)), delay)
         }
         _ => return None,
     };

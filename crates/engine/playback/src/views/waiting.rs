@@ -61,14 +61,14 @@ pub(crate) fn explain(
     let mut needs = Vec::new();
     let mut steps = BTreeSet::new();
     if world.host(node).is_some_and(|host| host.paused) {
-        let details = vec![format!("{} is paused.", world.name(node))];
+        let details = vec![format!("{} is paused.", world.display_name(node))];
         needs.push(Need { is_met: false, text: "A running process".to_owned(), details });
     }
     needs.extend(wait.requirements.iter().map(|it| need(world, records, node, it, &mut steps)));
     for other in wait.depends_on.iter().filter(|other| *other != node) {
         let wait = world.config().system.wait(world, other);
         for mut it in wait.into_iter().flat_map(|wait| wait.requirements) {
-            it.label = format!("{}, at {}", it.label, world.name(other));
+            it.label = format!("{}, at {}", it.label, world.display_name(other));
             needs.push(need(world, records, other, &it, &mut steps));
         }
     }
@@ -185,7 +185,7 @@ impl<'a> PeerExchange<'a> {
             return None;
         }
         let cut = self.outcomes().next().filter(|it| it.loss == Some(LossReason::Cut));
-        let state = format!("cut off from {} by the partition", self.world.name(self.node));
+        let state = format!("cut off from {} by the partition", self.world.display_name(self.node));
         Some(cut.map_or(Obstacle::State(state), |it| Obstacle::Lost(it.direction, LossReason::Cut)))
     }
 

@@ -477,8 +477,20 @@ impl Fields<'_> {
 /// The error for text that is not TOML.
 pub fn syntax_error(text: &str, error: &toml::de::Error) -> FileError {
     let offset = error.span().map_or(0, |span| span.start);
-    let message: String = clean_text(error.message()).chars().take(200).collect();
+    let mut message: String = clean_text(error.message()).chars().take(200).collect();
+    let word = error.span().and_then(|span| text.get(span)).unwrap_or_default();
+    if is_unquoted_text(word, &message) {
+        "string values must be quoted, expected literal string".clone_into(&mut message);
+    }
     invalid(fields::line_at(text, offset), format_args!("invalid TOML: {message}"))
+}
+
+/// The parser goes by a value's first letter, and takes `Frankfurt` for a misspelt `false`, and
+/// `Nairobi` for `nan`.
+fn is_unquoted_text(word: &str, message: &str) -> bool {
+    let is_guess = message.starts_with("invalid boolean") || message.starts_with("invalid float");
+    let is_boolean = word.eq_ignore_ascii_case("true") || word.eq_ignore_ascii_case("false");
+    is_guess && word.starts_with(char::is_alphabetic) && !is_boolean
 }
 
 fn invalid(line: usize, message: impl fmt::Display) -> FileError {

@@ -1,7 +1,5 @@
 //! Tests of display names: their rules, their substitution, and their files and links.
 
-use sim::{Reference, Sentence};
-
 use super::{DisplayNames, NameError};
 use crate::deck::{self, Content};
 use crate::{Program, SavedRun, file, link, pair};
@@ -12,6 +10,20 @@ fn names(entries: &[(&str, &str)]) -> DisplayNames {
         names.set(id, name).unwrap();
     }
     names
+}
+
+#[test]
+fn any_unquoted_name_gets_the_same_advice() {
+    let error = |name| {
+        crate::file::read(&format!("system = 'raft'\n[names]\ns1 = {name}"))
+            .unwrap_err()
+            .to_string()
+    };
+    assert!(error("Berlin").contains("must be quoted"));
+    for name in ["Frankfurt", "Tokyo", "Nairobi", "Istanbul"] {
+        assert_eq!(error(name), error("Berlin"));
+    }
+    assert!(error("True").contains("must be a quoted string"));
 }
 
 #[test]
@@ -49,16 +61,6 @@ fn substitutes_ids_but_not_data() {
     }
     let data = "/election/c1 c1-n-0 x=c1 \"c1\" s1>c1#3 dc1 c1.lock";
     assert_eq!(names.substitute(data), data);
-}
-
-#[test]
-fn references_follow_their_words() {
-    let part = |text: &str| Sentence::from(text).referring_to(Reference::key(text));
-    let link = Sentence::join([part("s1"), part("c1")], " and ").referring_to(Reference::key(""));
-    let sentence = Sentence::join([link, part("/a")], " lose ");
-    let named = names(&[("s1", "東京"), ("c1", "B")]).substitute_in(sentence);
-    let phrases = named.references().iter().map(|(range, _)| &named[range.clone()]);
-    assert_eq!(phrases.collect::<Vec<_>>(), ["東京", "B", "東京 and B", "/a"]);
 }
 
 #[test]

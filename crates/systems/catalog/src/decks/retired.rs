@@ -30,6 +30,8 @@ const RETIRED: &[Retired] = &[
     Retired { id: "a-session-can-expire-while-its-client-runs", before: "paused-leader" },
     Retired { id: "quorums", before: "leader-crash-in-write" },
     Retired { id: "a-partition-on-etcd-and-on-peers", before: "dead-or-cut-off" },
+    Retired { id: "duel", before: "endless-tie" },
+    Retired { id: "random-waits", before: "random-timeouts" },
 ];
 
 /// Puts the slide with this id back into a built-in deck, if it has left that deck.

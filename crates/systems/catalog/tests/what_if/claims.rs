@@ -80,7 +80,7 @@ fn unnamed_node(stops: &[Stop], outcome: &Outcome) -> Option<String> {
         let [before, after] = [&pair[0], &pair[1]].map(|interval| interval.value.nodes());
         for node in before.union(after).without(before.intersection(after)).iter() {
             changed.insert(node);
-            let name = outcome.lanes.name(node);
+            let name = outcome.lanes.display_name(node);
             // A new leader counts from its first commit.
             let is_due = |stop: &&Stop| {
                 let is_stuck = matches!(pair[1].value, LaneValue::Stuck { .. });

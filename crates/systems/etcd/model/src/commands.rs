@@ -201,7 +201,7 @@ impl CommandLine for Etcd {
         command: &system_api::Message,
     ) -> Option<String> {
         let reason = world.app(node)?.rejection(command.get())?;
-        Some(format!("{} {reason}", world.name(node)))
+        Some(format!("{} {reason}", world.display_name(node)))
     }
 }
 

@@ -85,7 +85,10 @@ pub(crate) fn log_cell(request: &mvcc::Request) -> String {
         mvcc::Request::Txn(txn) => txn_cell(txn),
         mvcc::Request::LeaseGrant { ttl, .. } => format!("grant {ttl} s"),
         mvcc::Request::LeaseRevoke(lease) => format!("revoke {lease}"),
-        mvcc::Request::LeaseCheckpoint(_) => "checkpoint".to_owned(),
+        mvcc::Request::LeaseCheckpoint(leases) => match leases[..] {
+            [(_, remaining_s)] => format!("{remaining_s} s left"),
+            _ => "checkpoint".to_owned(),
+        },
         mvcc::Request::Range(_) | mvcc::Request::DeleteRange(_) | mvcc::Request::Compact(_) => {
             store_request(request).into()
         }

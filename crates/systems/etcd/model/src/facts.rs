@@ -30,7 +30,7 @@ pub(crate) fn inspect(world: &World<Cluster>, id: NodeId) -> (String, Vec<FactGr
         None => {
             let last = world.storage(id).last();
             let fields = vec![
-                ("Last writer", list(last.map(|write| world.name(write.client)))),
+                ("Last writer", list(last.map(|write| world.display_name(write.client)))),
                 ("Fencing token", list(last.and_then(|write| write.fence))),
             ];
             ("The resource that the lock protects".to_owned(), vec![facts("On disk", fields)])
@@ -49,7 +49,7 @@ fn list(items: impl IntoIterator<Item = impl ToString>) -> String {
 }
 
 fn member_fields(world: &World<Cluster>, id: NodeId, member: &Member) -> Fields {
-    let (store, names) = (member.store(), |node| world.name(node));
+    let (store, names) = (member.store(), |node| world.display_name(node));
     let leases = store.leases().map(|(lease, it)| {
         let remaining = world.lease_remaining(id, lease).map(|remaining| {
             format!(", {} left", format_duration(remaining.0 / 100_000 * 100_000))
@@ -73,7 +73,7 @@ fn member_fields(world: &World<Cluster>, id: NodeId, member: &Member) -> Fields 
 }
 
 fn client_fields(world: &World<Cluster>, app: &App) -> Fields {
-    let (client, names) = (app.client(), |node| world.name(node));
+    let (client, names) = (app.client(), |node| world.display_name(node));
     let watches = client.watches().iter().map(|open| {
         let from = match open.watch.start {
             0 => "now".to_owned(),

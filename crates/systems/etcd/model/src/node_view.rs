@@ -74,8 +74,9 @@ fn newest_keys(member: &Member) -> Option<StateLine> {
 
 fn storage_view(world: &World<Cluster>, observed: &Observations, id: NodeId) -> NodeView {
     let last = world.storage(id).last();
-    let written = last
-        .map_or("no write yet".to_owned(), |it| format!("last write: {}", world.name(it.client)));
+    let written = last.map_or("no write yet".to_owned(), |it| {
+        format!("last write: {}", world.display_name(it.client))
+    });
     let fencing = match (world.etcd().storage, last.and_then(|write| write.fence)) {
         (Some(Fencing::On), Some(token)) => format!("needs token ≥ {token}"),
         (Some(Fencing::On), None) => "fencing on".to_owned(),

@@ -2,9 +2,9 @@
 
 use std::borrow::Cow;
 
-use etcd::{AppNote, CallId, ClientNote, MemberNote, Note, Response, WatchResponse};
+use etcd::{AppNote, CallId, ClientNote, MemberNote, Note, Request, Response, WatchResponse};
 use mvcc::LeaseId;
-use protocol::{NodeId, SortedMap};
+use protocol::{Micros, NodeId, SortedMap};
 use sim::Event;
 use system_api::Observed;
 
@@ -18,6 +18,8 @@ struct Grant {
     client: NodeId,
     /// Whether that client has restarted since.
     is_forgotten: bool,
+    /// When it was granted. None once somebody has renewed it.
+    since: Option<Micros>,
 }
 
 #[derive(Clone, Debug, Default)]
@@ -37,7 +39,11 @@ impl Observations {
         observed.custom.get().map_or_else(Cow::default, Cow::Borrowed)
     }
 
-    pub(crate) fn observe(state: &mut system_api::AnyState, events: &[Event<system_api::Node>]) {
+    pub(crate) fn observe(
+        state: &mut system_api::AnyState,
+        now: Micros,
+        events: &[Event<system_api::Node>],
+    ) {
         for event in events {
             if let Event::Stopped(node) = event {
                 state.get_mut::<Self>().received.remove(*node);
@@ -57,22 +63,30 @@ impl Observations {
                 *highest = write.fence.max(*highest);
             } else if let Note::App(AppNote::Ended { .. }) = note {
                 state.get_mut::<Self>().received.remove(node);
-            } else if let Note::Client(note) = note
+            } else if let Note::Client(ClientNote::Completed { call, .. }) = note
+                && let Request::LeaseKeepAlive(lease) = *call.request
+                && state.get::<Self>().is_some_and(|seen| seen.unrenewed_since(lease).is_some())
+            {
+                for grant in &mut state.get_mut::<Self>().grants {
+                    grant.since.take_if(|_| grant.lease == lease);
+                }
+            }
+            if let Note::Client(note) = note
                 && is_shown(note)
             {
-                state.get_mut::<Self>().receive(node, note);
+                state.get_mut::<Self>().receive(node, now, note);
             }
         }
     }
 
-    fn receive(&mut self, client: NodeId, note: &ClientNote) {
+    fn receive(&mut self, client: NodeId, now: Micros, note: &ClientNote) {
         if let ClientNote::Completed { result: Ok(reply), .. } = note
             && let Response::Store(mvcc::Response::LeaseGrant { id, .. }) = reply.response
         {
             if self.grants.len() == GRANTS_MAX {
                 self.grants.remove(0);
             }
-            self.grants.push(Grant { lease: id, client, is_forgotten: false });
+            self.grants.push(Grant { lease: id, client, is_forgotten: false, since: Some(now) });
         }
         self.received.insert(client, note.clone());
     }
@@ -85,6 +99,11 @@ impl Observations {
     /// Whether the client of this lease has restarted since it was granted.
     pub(crate) fn is_forgotten(&self, lease: LeaseId) -> bool {
         self.grant(lease).is_some_and(|grant| grant.is_forgotten)
+    }
+
+    /// When this lease was granted, unless it has been renewed since.
+    pub(crate) fn unrenewed_since(&self, lease: LeaseId) -> Option<Micros> {
+        self.grant(lease)?.since
     }
 
     fn grant(&self, lease: LeaseId) -> Option<&Grant> {

@@ -276,7 +276,9 @@ impl Presentation for Etcd {
         if let Message::Raft(message) = message.get() {
             return raft_view::message_facts::<Self>(config, from, message);
         }
-        system_api::data_facts(&self.message_data(from, message), &|node| config.roster.name(node))
+        system_api::data_facts(&self.message_data(from, message), &|node| {
+            config.roster.display_name(node)
+        })
     }
 
     fn note(&self, config: &Config, note: &system_api::Note) -> NoteData {
@@ -302,8 +304,8 @@ impl Presentation for Etcd {
         notes::mark(note.get())
     }
 
-    fn observe(&self, state: &mut AnyState, _: &World<Cluster>, events: &Events) {
-        Observations::observe(state, events);
+    fn observe(&self, state: &mut AnyState, world: &World<Cluster>, events: &Events) {
+        Observations::observe(state, world.now(), events);
     }
 
     fn node_view(&self, world: &World<Cluster>, observed: &Observed, node: NodeId) -> NodeView {

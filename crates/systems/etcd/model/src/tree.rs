@@ -63,11 +63,11 @@ pub(crate) fn panel(
     let mut nodes: Vec<_> = outline.0.iter().map(|row| cards.card(row)).collect();
     // The latest keys are those of the cluster. Only a chosen copy needs a name.
     nodes[0].note = match selected == Some(id.0) {
-        true => format!("on {}, rev {}", world.name(id), shown.store().revision()),
+        true => format!("on {}, rev {}", world.display_name(id), shown.store().revision()),
         false => format!("rev {}", shown.store().revision()),
     };
     TreePanel {
-        title: format!("Keys on {}", world.name(id)),
+        title: format!("Keys on {}", world.display_name(id)),
         summary: summary(world, shown),
         server: id.0,
         nodes,

@@ -34,10 +34,10 @@ fn contender_wait(world: &World<Cluster>, id: NodeId, endpoint: NodeId) -> Optio
     }
     let ContenderPhase::Waiting(key) = phase else { return None };
     let owner = world.contenders().find(|(_, it)| it.key() == Some(key));
-    let owner = owner.map_or("its owner".to_owned(), |(owner, _)| world.name(owner));
+    let owner = owner.map_or("its owner".to_owned(), |(owner, _)| world.display_name(owner));
     let requirement = Requirement {
         hint: Some(format!("The key is deleted when {owner} releases it or its lease expires.")),
         ..Requirement::any("The deletion of the key before its own", [endpoint], DELETION)
     };
-    Some(Wait::new(format!("Why is it not the turn of {}?", world.name(id)), requirement))
+    Some(Wait::new(format!("Why is it not the turn of {}?", world.display_name(id)), requirement))
 }

@@ -199,7 +199,8 @@ pub(crate) fn node_view(world: &World<Cluster>, node: NodeId) -> NodeView {
 pub(crate) fn facts(world: &World<Cluster>, node: NodeId) -> (String, Vec<FactGroup>) {
     let subtitle = format!("Client of the workload {}", config_of(world.config()).workload.name());
     let Some(client) = client(world, node) else { return (subtitle, Vec::new()) };
-    let describe = |call: &Call| format!("{} to {}", call.operation, world.name(call.server));
+    let describe =
+        |call: &Call| format!("{} to {}", call.operation, world.display_name(call.server));
     let mut fields: Fields = vec![("Answered", client.answered().to_string())];
     if let Some(latest) = client.latest() {
         fields.extend([("Last request", describe(&latest.call)), ("Result", result_text(latest))]);

@@ -19,6 +19,10 @@ pub(crate) fn of_server(world: &World<Cluster>, observed: &Observed, node: NodeI
         Some(server) => running(world, server),
         None => stopped(world, observed, node),
     };
+    // The code knows only ids, so its words are searched for them.
+    let names = world.config().roster.display_names();
+    view.role = names.substitute(&view.role);
+    view.state.iter_mut().for_each(|line| line.text = names.substitute(&line.text));
     let alias = maelstrom::own_name(world, node);
     view.state.extend(alias.map(|name| StateLine::plain(format!("{name} in the code"))));
     if let Some(line) = double_vote(world, observed, node) {
@@ -42,7 +46,7 @@ fn on_disk(world: &World<Cluster>, node: NodeId) -> Option<StateLine> {
 /// The line of a server that has voted for two candidates in its term, even across a restart.
 fn double_vote(world: &World<Cluster>, observed: &Observed, node: NodeId) -> Option<StateLine> {
     let votes = Observations::of(observed)?.double_vote(node, term(world, node)?)?;
-    let [first, latest] = votes.map(|candidate| world.name(candidate));
+    let [first, latest] = votes.map(|candidate| world.display_name(candidate));
     Some(StateLine::strong(format!("voted {first}, then {latest}"), Tone::Bad))
 }
 

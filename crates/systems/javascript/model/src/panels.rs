@@ -87,6 +87,7 @@ pub(crate) fn log_cell(index: u64, entry: &Json, commit: u64) -> LogCell {
         name: index.to_string(),
         text: entry_text(entry),
         committed: index <= commit,
+        is_skipped: false,
     }
 }
 
@@ -175,9 +176,13 @@ fn table(
 ) -> Option<GridPanel> {
     let width = ROW_MAX / keys.len().max(2);
     let row = |node: NodeId| {
-        let cell = |key: &&str| cell(node, key, width);
+        let cell = |key: &&str| {
+            let cell = cell(node, key, width)?;
+            let text = world.config().roster.display_names().substitute(&cell.text);
+            Some(GridCell { text, ..cell })
+        };
         GridRow {
-            name: world.name(node),
+            name: world.display_name(node),
             subject: Subject::Actor(node.0),
             tone: Tone::Plain,
             cells: keys.iter().map(|key| cell(key).unwrap_or_default()).collect(),

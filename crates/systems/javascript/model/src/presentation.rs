@@ -155,8 +155,8 @@ impl Presentation for UserNode {
         if world.config().roster.is_client(node) {
             return vec![system_api::buttons(world, node)];
         }
-        let name = world.name(node);
-        let (command, label) = (format!("timeout {name} election"), format!("Time out {name} now"));
+        let command = format!("timeout {} election", world.name(node));
+        let label = format!("Time out {} now", world.display_name(node));
         let help = "Expires its timer “election” immediately";
         let action = system_api::menu_action(world, "timeout", command, label, help);
         let timers = MenuGroup { title: "Timers".to_owned(), actions: vec![action] };

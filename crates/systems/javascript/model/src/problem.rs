@@ -6,7 +6,7 @@ use javascript::{
 };
 use protocol::{NodeId, NodeSet};
 use run_format::{Program, SavedRun};
-use sim::{Event, Reference, Sentence, World, executing_node};
+use sim::{Event, Sentence, World, executing_node};
 use system_api::{Cluster, Config, Events, Reading};
 use view_model::{LaneValue, Topic};
 
@@ -270,16 +270,14 @@ fn lane_value(config: &Config, value: &Json) -> Option<LaneValue> {
     Some(LaneValue::Custom(with_references(config, &text), health))
 }
 
-/// A user's text as a sentence in which the names of nodes refer to them, for the spotlight.
+/// A user's text as a sentence in which the ids of nodes are references, and read as their names.
 pub(crate) fn with_references(config: &Config, text: &str) -> Sentence {
     let text = printable(text, SENTENCE_MAX);
     let mut sentence = Sentence::default();
     for piece in text.split_inclusive(|it: char| !it.is_alphanumeric()) {
         let word = piece.trim_end_matches(|it: char| !it.is_alphanumeric());
         match config.roster.node(word) {
-            Some(node) => {
-                sentence.append(&Sentence::from(word).referring_to(Reference::Node(node)));
-            }
+            Some(node) => sentence.append(&sim::sentence!(config.roster, "{}", node)),
             None => sentence.push_str(word),
         }
         sentence.push_str(&piece[word.len()..]);

@@ -83,7 +83,7 @@ pub(crate) fn ignore_reason(
         }
         (_, _) => return None,
     };
-    Some(format!("{} {reason}", world.name(*node)))
+    Some(format!("{} {reason}", world.display_name(*node)))
 }
 
 fn command(config: &Config, node: NodeId, tokens: &[&str]) -> Option<Command> {

@@ -58,7 +58,7 @@ fn role_fields(config: &Config, server: &Server) -> Fields {
     };
     match server.role() {
         Role::Following { leader } => {
-            let leader = leader.map_or("unknown".to_owned(), |it| config.roster.name(it));
+            let leader = leader.map_or("unknown".to_owned(), |it| config.roster.display_name(it));
             vec![state("follower"), ("Leader", leader)]
         }
         Role::Preparing(promises) => vec![
@@ -115,11 +115,11 @@ fn client_fields(config: &Config, client: &Client) -> Fields {
         Phase::Idle => vec![("State", "idle".to_owned())],
         Phase::Pending { request, server, attempts, .. } => vec![
             ("Pending request", request.operation.to_string()),
-            ("Server", config.roster.name(*server)),
+            ("Server", config.roster.display_name(*server)),
             ("Attempts", attempts.to_string()),
         ],
     };
-    fields.push(("Presumed leader", config.roster.name(client.leader_hint())));
+    fields.push(("Presumed leader", config.roster.display_name(client.leader_hint())));
     fields.push(("Queued operations", client.queued().to_string()));
     fields.extend(client.session().map(|session| ("Session", session.0.to_string())));
     if let Some((operation, outcome)) = client.last() {

@@ -207,7 +207,8 @@ impl History {
         } else if let Note::CountedAccepted { acceptor, ballot, slot, .. } = note {
             self.accept(world, *acceptor, *ballot, *slot);
         } else if let Note::Read { client, mode: ReadMode::Local, .. } = note {
-            let cause = kv_history::local_read(&world.name(node), &world.name(*client));
+            let cause =
+                kv_history::local_read(&world.display_name(node), &world.display_name(*client));
             self.unsafe_reads.insert(*client, cause);
         } else if let Note::Read { client, mode: ReadMode::Lease, .. } = note
             && let Some(cause) = self

@@ -88,7 +88,7 @@ fn lease(world: &World<Cluster>, node: NodeId, server: &Server) -> Option<(State
         return Some((StateLine::strong("holds a lease", Tone::Good), gauge));
     }
     let grant = server.grant().filter(|_| server.role().ballot().is_none())?;
-    let holder = world.name(grant.holder.filter(|holder| *holder != node)?);
+    let holder = world.display_name(grant.holder.filter(|holder| *holder != node)?);
     let gauge = lease_gauge(world, node, config.length, grant.until)?;
     Some((StateLine::plain(format!("lease for {holder}")), gauge))
 }
@@ -125,9 +125,10 @@ fn tally(config: &Config, server: &Server) -> Option<Tally> {
 
 fn client_view(world: &World<Cluster>, client: &Client) -> NodeView {
     let (caption, tone) = match (client.phase(), client.last()) {
-        (Phase::Pending { request, server, .. }, _) => {
-            (format!("{} → {}", request.operation.short(), world.name(*server)), Tone::Warning)
-        }
+        (Phase::Pending { request, server, .. }, _) => (
+            format!("{} → {}", request.operation.short(), world.display_name(*server)),
+            Tone::Warning,
+        ),
         (Phase::Idle, Some((operation, outcome))) => {
             let tone = match outcome {
                 Some(Outcome::NotLeader(_)) => Tone::Bad,

@@ -155,7 +155,7 @@ pub(crate) fn fields(roster: &Roster, note: &Note) -> (&'static str, Data) {
             ("refused-prepare", vec![ballot(*it), higher_ballot(*promised)])
         }
         Note::KeptLease { ballot: it, holder } => {
-            let holder = holder.map_or("another leader".to_owned(), |it| roster.name(it));
+            let holder = holder.map_or("another leader".to_owned(), |it| roster.display_name(it));
             ("kept-lease", vec![ballot(*it), ("node", holder.into())])
         }
         Note::Accepted { proposal: it } => {
@@ -202,7 +202,9 @@ pub(crate) fn fields(roster: &Roster, note: &Note) -> (&'static str, Data) {
         Note::LostSlot { request: it, slot: at, outcome } => {
             let outcome = match outcome {
                 LostRequest::Requeued => "it proposes it for another one".to_owned(),
-                LostRequest::Forwarded(leader) => format!("{} gets it", roster.name(*leader)),
+                LostRequest::Forwarded(leader) => {
+                    format!("{} gets it", roster.display_name(*leader))
+                }
                 LostRequest::Refused => "the client must ask another server".to_owned(),
             };
             ("lost-slot", vec![request(it), slot(*at), ("goes", outcome.into())])
@@ -255,7 +257,9 @@ pub(crate) fn sentence_fields(roster: &Roster, note: &Note) -> Data {
     } else if let Note::LostSlot { outcome, .. } = note {
         let next = match outcome {
             LostRequest::Requeued => "proposes it again".to_owned(),
-            LostRequest::Forwarded(leader) => format!("forwards it to {}", roster.name(*leader)),
+            LostRequest::Forwarded(leader) => {
+                format!("forwards it to {}", roster.display_name(*leader))
+            }
             LostRequest::Refused => "rejects it".to_owned(),
         };
         vec![("next", next.into())]

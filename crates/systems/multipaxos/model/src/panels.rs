@@ -89,6 +89,7 @@ fn undecided_cell(slot: Slot, value: &Value, ballot: Option<Ballot>) -> LogCell 
         name: slot.0.to_string(),
         text: if let Value::Members(it) = value { servers(*it) } else { short(value) },
         committed: false,
+        is_skipped: false,
     }
 }
 

@@ -27,7 +27,7 @@ pub(crate) fn wait(world: &World<Cluster>, node: NodeId) -> Option<Wait> {
 }
 
 fn server_wait(world: &World<Cluster>, node: NodeId, local: &Server) -> Option<Wait> {
-    let (config, name) = (core_config(world.config()), world.name(node));
+    let (config, name) = (core_config(world.config()), world.display_name(node));
     let (question, requirement) = match local.role() {
         Role::Following { .. } if !local.members().contains(node) => return None,
         Role::Following { leader } => return Wait::leader(world, node, *leader, HEARTBEAT),

@@ -74,7 +74,7 @@ pub(crate) fn ignore_reason(
         None => "is not a learner",
         Some(learner) => learner.chosen().map(|_| "already knows the chosen value")?,
     };
-    Some(format!("{} {reason}", world.name(node)))
+    Some(format!("{} {reason}", world.display_name(node)))
 }
 
 fn command(config: &Config, node: NodeId, tokens: &[&str]) -> Option<Command> {

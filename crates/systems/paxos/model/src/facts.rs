@@ -90,6 +90,6 @@ fn client_fields(config: &Config, client: &Client) -> Fields {
     vec![
         ("Pending request", or_none(client.pending())),
         ("Chosen value", or_none(client.chosen())),
-        ("Proposer", config.roster.name(client.proposer())),
+        ("Proposer", config.roster.display_name(client.proposer())),
     ]
 }

@@ -25,7 +25,7 @@ pub(crate) fn wait(world: &World<Cluster>, node: NodeId) -> Option<Wait> {
 }
 
 fn server_wait(world: &World<Cluster>, node: NodeId, server: &Server) -> Option<Wait> {
-    let (config, name) = (core_config(world.config()), world.name(node));
+    let (config, name) = (core_config(world.config()), world.display_name(node));
     let votes = |label, need, have, exchange, ballot: Ballot| {
         Requirement::quorum(label, (config.acceptors, need), have, exchange).with_obstacles(
             &|acceptor| {

@@ -70,7 +70,7 @@ pub(crate) fn ignore_reason(
             return None;
         }
     };
-    Some(format!("{} {reason}", world.name(*node)))
+    Some(format!("{} {reason}", world.display_name(*node)))
 }
 
 fn parse_command(config: &Config, node: NodeId, tokens: &[&str]) -> Option<Command> {

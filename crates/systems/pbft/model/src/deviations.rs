@@ -61,9 +61,9 @@ pub(crate) fn format_nodes(roster: &Roster, nodes: NodeSet) -> String {
     let nodes: Vec<NodeId> = nodes.iter().collect();
     match nodes[..] {
         [first, _, .., last] if usize::from(last.0 - first.0) + 1 == nodes.len() => {
-            format!("{}–{}", roster.name(first), roster.name(last))
+            format!("{}–{}", roster.display_name(first), roster.display_name(last))
         }
-        _ => nodes.iter().map(|node| roster.name(*node)).collect::<Vec<_>>().join(","),
+        _ => nodes.iter().map(|node| roster.display_name(*node)).collect::<Vec<_>>().join(","),
     }
 }
 
@@ -116,7 +116,7 @@ pub(crate) fn latest(roster: &Roster, adversary: &Adversary<Store>) -> Vec<Strin
 pub(crate) fn footnote(world: &World<Cluster>, number: SeqNo) -> String {
     let roster = &world.config().roster;
     let sentence = |node: NodeId| {
-        let (name, adversary) = (roster.name(node), adversary(world, node)?);
+        let (name, adversary) = (roster.display_name(node), adversary(world, node)?);
         if let Some(equivocation) = Equivocation::find(adversary, number) {
             let (number, sent) = (equivocation.number.0, equivocation.phrase(roster));
             return Some(format!("{name} equivocated on #{number}: it sent {sent}."));

@@ -68,7 +68,7 @@ fn replica_facts(config: &Config, replica: &Replica) -> Fields {
         replica.pending().map(|it| request_text(it)).reduce(|all, it| format!("{all}, {it}"));
     vec![
         ("View", format!("{}{changing}", replica.view().0)),
-        ("Primary", config.roster.name(replica.primary())),
+        ("Primary", config.roster.display_name(replica.primary())),
         ("Highest pre-prepared", reached(Phase::PrePrepared)),
         ("Highest prepared", reached(Phase::Prepared)),
         ("Highest committed", reached(Phase::Committed)),
@@ -99,11 +99,14 @@ fn client_facts(config: &Config, client: &Client<Store>) -> Fields {
     let mut fields = vec![
         ("Outstanding request", or_none(client.pending().map(request_text))),
         ("Matching replies needed", core_config(config).replies_needed().to_string()),
-        ("Primary", config.roster.name(client.primary())),
+        ("Primary", config.roster.display_name(client.primary())),
         ("Last result", or_none(client.last().map(result))),
     ];
     let reply = |(replica, result): (NodeId, &_)| {
-        ("Reply", format!("“{}” from {}", result_text(*result), config.roster.name(replica)))
+        (
+            "Reply",
+            format!("“{}” from {}", result_text(*result), config.roster.display_name(replica)),
+        )
     };
     fields.extend(client.replies().iter().map(reply));
     fields

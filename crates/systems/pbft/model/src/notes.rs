@@ -56,7 +56,7 @@ pub(crate) fn fields(roster: &Roster, note: &Note) -> (&'static str, Data) {
     let node = |it: NodeId| ("node", it.into());
     let signed_by = |it: NodeSet| ("by", roster.list(it.iter()).into());
     let request = |client: NodeId, timestamp: Timestamp| {
-        ("request", format!("request {} of {}", timestamp.0, roster.name(client)).into())
+        ("request", format!("request {} of {}", timestamp.0, roster.display_name(client)).into())
     };
     let extend = |it: Proposal, extra: Data| [proposal(it), extra].concat();
     match note {

@@ -111,7 +111,7 @@ fn row(
     node: NodeId,
     number: SeqNo,
 ) -> GridRow {
-    let (name, subject) = (world.name(node), scene::Subject::Actor(node.0));
+    let (name, subject) = (world.display_name(node), scene::Subject::Actor(node.0));
     let Some(replica) = replica(world, node) else {
         return GridRow {
             name: format!("{name} down"),

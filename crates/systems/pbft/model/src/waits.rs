@@ -50,7 +50,7 @@ fn client_wait(world: &World<Cluster>, node: NodeId, client: &Client<Store>) -> 
 
 /// The wait for the lowest sequence number that the replica has not executed.
 fn ordering_wait(world: &World<Cluster>, node: NodeId, local: &Replica) -> Option<Wait> {
-    let (config, name) = (core_config(world.config()), world.name(node));
+    let (config, name) = (core_config(world.config()), world.display_name(node));
     let (number, primary) = (local.state().executed.next(), config.primary(local.view()));
     let Some(status) = local.slot_status(number).filter(|it| it.phase != Phase::Empty) else {
         let is_expected = local.slot_status(number).is_some() || local.pending().next().is_some();
@@ -109,8 +109,10 @@ fn view_change_wait(world: &World<Cluster>, node: NodeId, local: &Replica) -> Wa
             let peer_view = replica(world, other)?.view();
             (peer_view != view).then(|| format!("is in view {}", peer_view.0))
         });
-    let mut wait =
-        Wait::new(format!("Why has {} not entered view {}?", world.name(node), view.0), votes);
+    let mut wait = Wait::new(
+        format!("Why has {} not entered view {}?", world.display_name(node), view.0),
+        votes,
+    );
     let primary = Some(config.primary(view)).filter(|it| *it != node);
     let new_view =
         primary.map(|it| Requirement::any("The NEW-VIEW of the primary", [it], NEW_VIEW));
@@ -152,7 +154,7 @@ fn silence(world: &World<Cluster>) -> Option<String> {
         return None;
     }
     let who = match silent.count() {
-        1 => format!("{} is", world.name(silent.first()?)),
+        1 => format!("{} is", world.display_name(silent.first()?)),
         count => format!("{count} are"),
     };
     let verb = if left == 1 { "takes" } else { "take" };

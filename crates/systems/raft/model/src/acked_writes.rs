@@ -100,7 +100,7 @@ fn status(world: &World<Cluster>, write: &Write) -> String {
     match leader::<RaftKv>(world) {
         _ if count == 0 => "lost: no server has it".to_owned(),
         Some((node, _)) if !has(node) => {
-            format!("lost: leader {} lacks it", world.name(node))
+            format!("lost: leader {} lacks it", world.display_name(node))
         }
         _ => format!("on {count} of {servers} servers"),
     }

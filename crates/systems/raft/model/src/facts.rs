@@ -37,14 +37,14 @@ fn client_facts(world: &World<Cluster>, client: &kv_server::Client) -> (String, 
             let fields = vec![
                 ("Request", request.serial.0.to_string()),
                 ("Operation", request.operation.to_string()),
-                ("Server", world.name(*server)),
+                ("Server", world.display_name(*server)),
                 ("Attempts", attempts.to_string()),
                 ("In doubt", doubt.to_owned()),
             ];
             ("Waiting for a reply", fields)
         }
     };
-    fields.push(("Presumed leader", world.name(client.leader_hint())));
+    fields.push(("Presumed leader", world.display_name(client.leader_hint())));
     fields.push(("Queued operations", client.queued().to_string()));
     fields.extend(client.session().map(|session| ("Session", session.0.to_string())));
     if let Some((operation, result)) = client.last() {
@@ -67,7 +67,9 @@ fn outcome(config: &Config, outcome: Outcome) -> String {
         Outcome::Applied(Answer::Superseded) => "superseded by a later request".to_owned(),
         Outcome::Read { value, mode } => format!("read {}: {}", mode.describe(), value_text(value)),
         Outcome::NotLeader(None) => "rejected: no known leader".to_owned(),
-        Outcome::NotLeader(Some(leader)) => format!("redirected to {}", config.roster.name(leader)),
+        Outcome::NotLeader(Some(leader)) => {
+            format!("redirected to {}", config.roster.display_name(leader))
+        }
         Outcome::Unknown => "unknown: it may or may not have taken effect".to_owned(),
     }
 }
@@ -81,5 +83,5 @@ pub(crate) fn message_facts(config: &Config, from: NodeId, message: &Message) ->
     };
     let mut fields = messages::fields(from, message);
     fields.extend(session.map(|session| ("session", session.0.into())));
-    data_facts(&fields, &|node| config.roster.name(node))
+    data_facts(&fields, &|node| config.roster.display_name(node))
 }

@@ -74,6 +74,9 @@ pub(crate) fn unchecked(
     may_be_stale.then_some(stale).into_iter().chain(may_repeat.then_some(twice)).collect()
 }
 
+/// How many skipped entries are remembered, to be struck out in the logs.
+const SKIPS_MAX: usize = 64;
+
 /// State that is accumulated over a run, apart from that of the invariants.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct RaftObservations {
@@ -81,6 +84,8 @@ pub(crate) struct RaftObservations {
     /// Whether the network has duplicated a message.
     has_duplicates: bool,
     pub(crate) acked_writes: Rc<AckedWrites>,
+    /// The indexes of the latest entries that the servers skip.
+    pub(crate) skipped: Rc<Vec<u64>>,
 }
 
 impl RaftObservations {
@@ -91,9 +96,24 @@ impl RaftObservations {
         if changed.intersects(OUTPUT.union(LOG)) {
             let server = touched_server::<RaftKv>(world, events).map(|(_, raft)| raft);
             AckedWrites::observe(&mut self.acked_writes, server, events);
+            self.record_skips(events);
         }
         self.has_duplicates |=
             events.iter().any(|it| matches!(it, Event::Sent(id) if 0 < id.copy()));
         changed
+    }
+
+    fn record_skips(&mut self, events: &Events) {
+        for (_, note) in system_api::notes(events) {
+            if let kv_server::Note::Server(kv_server::ServerNote::Filtered { index, .. }) = note
+                && !self.skipped.contains(&index.0)
+            {
+                let skipped = Rc::make_mut(&mut self.skipped);
+                if skipped.len() == SKIPS_MAX {
+                    skipped.remove(0);
+                }
+                skipped.push(index.0);
+            }
+        }
     }
 }

@@ -20,7 +20,7 @@ pub(crate) fn client(world: &World<Cluster>, client: Option<&kv_server::Client>)
     let Some(client) = client else { return view(Tone::Plain, String::new(), Vec::new()) };
     match (client.phase(), client.last()) {
         (Phase::Pending { request, server, .. }, _) => {
-            let (operation, server) = (request.operation, world.name(*server));
+            let (operation, server) = (request.operation, world.display_name(*server));
             let state = vec![line(operation.to_string()), line(format!("waiting for {server}"))];
             view(Tone::Warning, format!("{} → {server}", operation.short()), state)
         }

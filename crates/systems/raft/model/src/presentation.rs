@@ -75,13 +75,18 @@ impl Presentation for RaftKv {
     }
 
     fn panels(&self, world: &World<Cluster>, observed: &Observed, window: Window) -> Vec<Panel> {
+        let observations = observed.custom.get::<RaftObservations>();
+        let mut logs = raft_view::log_panel::<Self>(world, window.log_first);
+        for cell in logs.rows.iter_mut().flat_map(|row| &mut row.cells) {
+            cell.is_skipped = cell.committed
+                && observations.is_some_and(|seen| seen.skipped.contains(&cell.index));
+        }
         let mut panels = vec![
-            Panel::Log(raft_view::log_panel::<Self>(world, window.log_first)),
+            Panel::Log(logs),
             Panel::Quorum(raft_view::quorum_panel::<Self>(world)),
             Panel::Table(panels::contents(world)),
         ];
-        let writes =
-            observed.custom.get().and_then(|it: &RaftObservations| it.acked_writes.panel(world));
+        let writes = observations.and_then(|seen| seen.acked_writes.panel(world));
         panels.extend(writes.map(Panel::Table));
         panels
     }
@@ -117,8 +122,8 @@ impl Presentation for RaftKv {
 
 /// The menu entry that expires the election timer of a server.
 fn timers(world: &World<Cluster>, node: NodeId) -> MenuGroup {
-    let name = world.name(node);
-    let (command, label) = (format!("timeout {name} election"), format!("Time out {name} now"));
+    let command = format!("timeout {} election", world.name(node));
+    let label = format!("Time out {} now", world.display_name(node));
     let help = "Expires its election timeout immediately";
     let mut action = system_api::menu_action(world, "timeout", command, label, help);
     if raft_view::server::<RaftKv>(world, node).is_some_and(raft::Raft::is_leader) {

@@ -164,7 +164,7 @@ impl Description for RaftKv {
             return raft_view::ignores_timeout::<Self>(world, step);
         };
         let is_full = world.process(node)?.get::<Node>().client()?.is_full();
-        is_full.then(|| format!("{} {}", world.name(node), kv_history::QUEUE_FULL))
+        is_full.then(|| format!("{} {}", world.display_name(node), kv_history::QUEUE_FULL))
     }
 
     fn changes(
@@ -186,6 +186,10 @@ impl Description for RaftKv {
         } else {
             raft_view::status::<Self>(world, node)
         }
+    }
+
+    fn effective_quorums(&self, world: &World<Cluster>) -> Vec<(NodeSet, u64)> {
+        raft_view::effective_quorums::<Self>(world)
     }
 
     fn quorums(&self, world: &World<Cluster>) -> Vec<(NodeSet, u64)> {

@@ -19,12 +19,12 @@ pub fn broken_assumption<T: HasRaft>(world: &World<Cluster>) -> Option<String> {
     if let Some(node) = rejoined {
         return Some(format!(
             "Raft does not tolerate this: {} rejoined under its old name with an empty disk, and may have forgotten a vote or an entry (Raft thesis §3.8).",
-            world.name(node)
+            world.display_name(node)
         ));
     }
     let forced = servers().find(|node| last_disk::<T>(world, *node).forced)?;
     Some(format!(
         "Raft does not tolerate this: {} was forced into a new cluster without a majority, and may lack committed entries (etcd, --force-new-cluster).",
-        world.name(forced)
+        world.display_name(forced)
     ))
 }

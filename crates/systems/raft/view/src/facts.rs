@@ -20,7 +20,7 @@ fn group(title: &str, facts: Vec<Fact>) -> FactGroup {
 }
 
 fn name_or_none(config: &Config, node: Option<NodeId>) -> String {
-    node.map_or("none".to_owned(), |node| config.roster.name(node))
+    node.map_or("none".to_owned(), |node| config.roster.display_name(node))
 }
 
 fn position_text(at: Position) -> String {
@@ -65,7 +65,7 @@ fn persistent_state<T: HasRaft>(world: &World<Cluster>, node: NodeId) -> FactGro
 fn volatile_state<T: HasRaft>(world: &World<Cluster>, raft: &Raft<T::Op>) -> (String, FactGroup) {
     let config = world.config();
     let names = |set: NodeSet| {
-        set.iter().map(|node| config.roster.name(node)).collect::<Vec<_>>().join(", ")
+        set.iter().map(|node| config.roster.display_name(node)).collect::<Vec<_>>().join(", ")
     };
     let mut facts = vec![
         fact("currentTerm", raft.term().0),
@@ -106,7 +106,7 @@ fn volatile_state<T: HasRaft>(world: &World<Cluster>, raft: &Raft<T::Op>) -> (St
         Role::Leader { progress, .. } => {
             for (peer, follower) in progress.iter() {
                 let (next, matched) = (follower.next().0, follower.matched().0);
-                let label = format!("{} nextIndex, matchIndex", config.roster.name(peer));
+                let label = format!("{} nextIndex, matchIndex", config.roster.display_name(peer));
                 let value = format!("next {next}, match {matched}{}", flow(follower.flow()));
                 facts.push(fact(&label, value));
             }
@@ -134,7 +134,7 @@ pub fn message_facts<T: HasRaft>(
     message: &Message<T::Op>,
 ) -> Vec<Fact> {
     let fields = [data! { type: message_name(message) }, message_data::<T>(from, message)].concat();
-    let mut facts = data_facts(&fields, &|node| config.roster.name(node));
+    let mut facts = data_facts(&fields, &|node| config.roster.display_name(node));
     if let Message::Append(append) = message {
         let entry = |entry: Entry<T::Op>| format!("{} ({})", entry_text::<T>(&entry), entry.term.0);
         let entries: Vec<String> = append.entries.iter().map(entry).collect();

@@ -43,7 +43,7 @@ pub use messages::{entry_data, message_data, message_name};
 pub use narration::narrate;
 pub use node_view::{entry_cell, entry_text, node_view};
 pub use notes::{SENTENCES, mark, note};
-pub use quorum::{quorum_panel, quorums};
+pub use quorum::{effective_quorums, quorum_panel, quorums};
 pub use rules::{RULES, rule_values};
 pub use status::{candidate, epoch, has_uncommitted, status};
 pub use waits::wait;

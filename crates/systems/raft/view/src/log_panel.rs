@@ -42,11 +42,19 @@ fn cell<T: HasRaft>(
     commit: Index,
 ) -> LogCell {
     let text = match entry.op.as_ref().and_then(T::op_author) {
-        Some(client) => format!("{}: {}", world.name(client), entry_cell::<T>(entry)),
+        Some(client) => format!("{}: {}", world.display_name(client), entry_cell::<T>(entry)),
         None => entry_cell::<T>(entry),
     };
     let (term, committed) = (entry.term.0, index <= commit.0);
-    LogCell { index, term, term_name: term.to_string(), name: index.to_string(), text, committed }
+    LogCell {
+        index,
+        term,
+        term_name: term.to_string(),
+        name: index.to_string(),
+        text,
+        committed,
+        is_skipped: false,
+    }
 }
 
 fn row<T: HasRaft>(world: &World<Cluster>, node: NodeId, first: u64) -> LogRow {

@@ -16,7 +16,7 @@ pub fn admin_actions<T: HasRaft>(world: &World<Cluster>, node: NodeId) -> MenuGr
         world,
         "force-new-cluster",
         Admin::ForceNewCluster.to_command(world.config(), node),
-        format!("Force a new cluster on {}", world.name(node)),
+        format!("Force a new cluster on {}", world.display_name(node)),
         "Recovers from the permanent loss of a majority. Entries that only other servers had are lost, even committed ones, and those servers must not rejoin (etcd, --force-new-cluster)",
     ));
     MenuGroup { title: "Cluster".to_owned(), actions }
@@ -33,12 +33,12 @@ pub fn ignores_timeout<T: HasRaft>(world: &World<Cluster>, step: &Step<Node>) ->
         NoCampaignReason::NonVoter => "it is not a voter (Raft thesis §4.2.1)",
         NoCampaignReason::Lease => "the lease of its leader has not expired (Raft thesis §6.4.1)",
     };
-    Some(format!("{} starts no election: {reason}", world.name(node)))
+    Some(format!("{} starts no election: {reason}", world.display_name(node)))
 }
 
 /// The commands to the leader that concern this server.
 fn leader_actions<T: HasRaft>(world: &World<Cluster>, node: NodeId) -> Vec<MenuAction> {
-    let name = world.name(node);
+    let name = world.display_name(node);
     let current_leader = leader::<T>(world);
     let transfer = leader_action::<T>(
         world,
@@ -113,8 +113,10 @@ fn leader_action<T: HasRaft>(
     let Some(node) = current_leader else {
         return MenuAction { disabled: Some("There is no leader".to_owned()), ..action };
     };
-    let unavailable =
-        action.disabled.as_ref().map(|reason| format!("Leader {}: {reason}", world.name(node)));
+    let unavailable = action
+        .disabled
+        .as_ref()
+        .map(|reason| format!("Leader {}: {reason}", world.display_name(node)));
     MenuAction { disabled: refused.or(unavailable), ..action }
 }
 

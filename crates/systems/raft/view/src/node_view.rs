@@ -71,7 +71,7 @@ fn pending_decision<T: HasRaft>(world: &World<Cluster>, raft: &Raft<T::Op>) -> O
 }
 
 fn voted_for(world: &World<Cluster>, candidate: Option<NodeId>) -> Option<String> {
-    candidate.map(|candidate| format!("voted for {}", world.name(candidate)))
+    candidate.map(|candidate| format!("voted for {}", world.display_name(candidate)))
 }
 
 fn votes<T: HasRaft>(raft: &Raft<T::Op>, tally: raft::Tally) -> Vec<VoteMark> {

@@ -47,15 +47,24 @@ pub fn quorums<T: HasRaft>(world: &World<Cluster>) -> Vec<(NodeSet, u64)> {
     current_configuration::<T>(world).majorities(QuorumRule::Majorities).collect()
 }
 
+/// The same by the rule that the servers follow.
+pub fn effective_quorums<T: HasRaft>(world: &World<Cluster>) -> Vec<(NodeSet, u64)> {
+    current_configuration::<T>(world).majorities(quorum_rule::<T>(world)).collect()
+}
+
+fn quorum_rule<T: HasRaft>(world: &World<Cluster>) -> QuorumRule {
+    match servers::<T>(world).next() {
+        Some((_, raft)) => raft.quorum_rule(),
+        None if T::raft_config(world.config()).has_bug(raft::Bug::HalfQuorum) => QuorumRule::Half,
+        None => QuorumRule::Majorities,
+    }
+}
+
 /// Describes the shortfall if too few servers are up to form a quorum.
 pub(crate) fn missing_quorum<T: HasRaft>(world: &World<Cluster>) -> Option<String> {
     let up: NodeSet = servers::<T>(world).map(|(node, _)| node).collect();
     let members = current_configuration::<T>(world);
-    let rule = match servers::<T>(world).next() {
-        Some((_, raft)) => raft.quorum_rule(),
-        None if T::raft_config(world.config()).has_bug(raft::Bug::HalfQuorum) => QuorumRule::Half,
-        None => QuorumRule::Majorities,
-    };
+    let rule = quorum_rule::<T>(world);
     let (voters, need) =
         members.majorities(rule).find(|(part, need)| part.intersection(up).count() < *need)?;
     let prefix = match (members.is_joint(), voters == members.outgoing()) {
@@ -127,7 +136,7 @@ pub fn quorum_panel<T: HasRaft>(world: &World<Cluster>) -> QuorumPanel {
         let summary = "All servers are down.".to_owned();
         return QuorumPanel { title, summary, parts: Vec::new(), others: Vec::new() };
     };
-    let name = world.name(node);
+    let name = world.display_name(node);
     let (summary, granted, refused) = match raft.role() {
         Role::Leader { .. } => {
             let (commit, last) = (raft.commit().0, raft.log().len());

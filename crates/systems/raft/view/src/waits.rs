@@ -22,7 +22,7 @@ const COMMIT_INDEX: Exchange = Exchange::unsolicited("commit update", HEARTBEAT.
 /// See [`Presentation::wait`](system_api::Presentation::wait).
 pub fn wait<T: HasRaft>(world: &World<Cluster>, node: NodeId) -> Option<Wait> {
     let raft = server::<T>(world, node)?;
-    let (name, term, index) = (world.name(node), raft.term().0, raft.commit().next().0);
+    let (name, term, index) = (world.display_name(node), raft.term().0, raft.commit().next().0);
     let is_pending = index <= raft.log().len();
     let uncommitted = format!("Why has {name} not committed entry {index}?");
     let election = |label: String, tally: &Tally, exchange| {

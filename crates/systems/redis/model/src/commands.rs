@@ -130,7 +130,7 @@ impl CommandLine for Redis {
         command: &system_api::Message,
     ) -> Option<String> {
         let reason = world.client(node)?.rejection(command.get())?;
-        Some(format!("{} {reason}", world.name(node)))
+        Some(format!("{} {reason}", world.display_name(node)))
     }
 }
 

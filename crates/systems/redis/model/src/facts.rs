@@ -38,10 +38,12 @@ fn disk_fields(world: &World<Cluster>, id: NodeId) -> Fields {
     if config.server_ids().contains(id) {
         dataset_fields(&disk.data)
     } else if config.sentinel_ids().contains(id) {
-        let vote =
-            disk.sentinel.vote.map(|(epoch, it)| format!("{} in epoch {epoch}", world.name(it)));
+        let vote = disk
+            .sentinel
+            .vote
+            .map(|(epoch, it)| format!("{} in epoch {epoch}", world.display_name(it)));
         vec![
-            ("Master", world.name(disk.sentinel.master)),
+            ("Master", world.display_name(disk.sentinel.master)),
             ("Config epoch", disk.sentinel.config_epoch.to_string()),
             ("Current epoch", disk.sentinel.current_epoch.to_string()),
             ("Vote", or_none(vote)),
@@ -65,7 +67,7 @@ fn server_fields(world: &World<Cluster>, server: &Server) -> Fields {
     let mut fields = dataset_fields(server.data());
     if let Some((master, link)) = server.upstream() {
         let link = if link == Upstream::Up { "up" } else { "down" };
-        fields.extend([("Master", world.name(master)), ("Master link", link.to_owned())]);
+        fields.extend([("Master", world.display_name(master)), ("Master link", link.to_owned())]);
     }
     fields
 }
@@ -88,7 +90,7 @@ fn sentinel_fields(sentinel: &Sentinel) -> Fields {
 
 fn storage_fields(world: &World<Cluster>, storage: &Storage) -> Fields {
     vec![
-        ("Last writer", or_none(storage.last().map(|write| world.name(write.client)))),
+        ("Last writer", or_none(storage.last().map(|write| world.display_name(write.client)))),
         ("Fencing token", or_none(storage.last().and_then(|write| write.fence))),
     ]
 }

@@ -51,7 +51,7 @@ fn server_view(
 ) -> NodeView {
     let plain = match server.master() {
         Some(master) => NodeView {
-            role: format!("Replica of {}", world.name(master)),
+            role: format!("Replica of {}", world.display_name(master)),
             role_noun: Some("Replica".to_owned()),
             ..NodeView::default()
         },
@@ -74,17 +74,23 @@ fn server_view(
     });
     let skew_us = world.host_of(id).clocks.skew_us;
     let sign = if skew_us < 0 { '−' } else { '+' };
-    let replication = match (server.upstream(), locks.discarded.get(id)) {
-        (None, _) => server.write_error(world.clocks(id)).map(|_| "rejects writes".to_owned()),
-        (Some((_, Upstream::Down | Upstream::Syncing)), _) => Some("link down".to_owned()),
-        (_, None | Some(0)) => None,
-        (_, Some(1)) => Some("lost 1 write".to_owned()),
-        (_, Some(writes)) => Some(format!("lost {writes} writes")),
+    let (replication, is_loss) = match (server.upstream(), locks.discarded.get(id)) {
+        (None, _) => {
+            (server.write_error(world.clocks(id)).map(|_| "rejects writes".to_owned()), false)
+        }
+        (Some((_, Upstream::Down | Upstream::Syncing)), _) => (Some("link down".to_owned()), false),
+        (_, None | Some(0)) => (None, false),
+        (_, Some(1)) => (Some("lost 1 write".to_owned()), true),
+        (_, Some(writes)) => (Some(format!("lost {writes} writes")), true),
     };
+    // While the lock is still missing, the loss is all that matters about a replica.
+    let loss = replication.as_ref().filter(|_| is_loss && lock.is_none());
+    let state = loss.map(|text| scene::StateLine::strong(text, Tone::Bad)).into_iter().collect();
     let offender = locks.tampered.get(id);
     NodeView {
-        headline: lock
-            .map_or("lock is free".to_owned(), |it| format!("lock = {}", world.name(it.writer))),
+        headline: lock.map_or("lock is free".to_owned(), |it| {
+            format!("lock = {}", world.display_name(it.writer))
+        }),
         tone: lock.map(|lock| colour(world, lock.writer)),
         caption: joined([
             (skew_us != 0).then(|| format!("clock {sign}{}", duration(skew_us.unsigned_abs()))),
@@ -92,8 +98,10 @@ fn server_view(
             lock.filter(|lock| lock.expires_ms.is_none()).map(|_| "no TTL".to_owned()),
             first_value(server),
         ]),
-        alert: offender.map_or(String::new(), |it| format!("not {}'s lock", world.name(*it))),
+        alert: offender
+            .map_or(String::new(), |it| format!("not {}'s lock", world.display_name(*it))),
         gauge,
+        state,
         ..plain
     }
 }
@@ -112,14 +120,16 @@ fn gauge_us(ms: u64) -> u64 {
 
 fn sentinel_view(world: &World<Cluster>, sentinel: &Sentinel) -> NodeView {
     let (config, state) = (world.redis(), sentinel.state());
-    let master = world.name(state.master);
+    let master = world.display_name(state.master);
     let tally = |label, have, need| Some(Tally::new(label, have, config.sentinels.into(), need));
     let reports = tally("agree", sentinel.down_reports(), config.quorum.into());
     let (role, tally) = match sentinel.failover() {
         Failover::Electing(_, votes) => {
             ("candidate".to_owned(), tally("votes", votes.count(), config.votes_needed()))
         }
-        Failover::Promoting(_, replica) => (format!("promotes {}", world.name(replica)), None),
+        Failover::Promoting(_, replica) => {
+            (format!("promotes {}", world.display_name(replica)), None)
+        }
         _ if sentinel.is_odown() => (format!("{master} ODOWN"), reports),
         _ if sentinel.is_sdown() => (format!("{master} SDOWN"), reports),
         Failover::Idle | Failover::Scheduled | Failover::BackingOff => {
@@ -201,7 +211,7 @@ fn storage_view(world: &World<Cluster>, locks: &LockHistory, fencing: Fencing) -
     };
     NodeView {
         headline: last.map_or("no write yet".to_owned(), |it| {
-            format!("last write: {}", world.name(it.client))
+            format!("last write: {}", world.display_name(it.client))
         }),
         tone: last.map(|write| colour(world, write.client)),
         alert: if locks.writes.is_stale() { "stale write" } else { "" }.to_owned(),

@@ -29,7 +29,8 @@ pub(crate) fn values(before: &World<Cluster>, node: NodeId, note: &Note) -> Data
 /// How the chosen replica compares with the others.
 fn comparison(world: &World<Cluster>, sentinel: &Sentinel, chosen: NodeId) -> Data {
     let replicas: Vec<(NodeId, u64)> = sentinel.reachable_replicas().collect();
-    let offsets = replicas.iter().map(|(id, offset)| format!("{} = {offset}", world.name(*id)));
+    let offsets =
+        replicas.iter().map(|(id, offset)| format!("{} = {offset}", world.display_name(*id)));
     let best = replicas.iter().map(|(_, offset)| offset).max();
     let runner_up = replicas.iter().filter(|(id, _)| *id != chosen).max_by_key(|it| it.1);
     data! {

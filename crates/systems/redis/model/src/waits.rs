@@ -26,7 +26,7 @@ pub(crate) fn node_wait(world: &World<Cluster>, id: NodeId) -> Option<Wait> {
         Node::Server(server) => {
             let (master, _) =
                 server.upstream().filter(|(_, link)| !matches!(link, Upstream::Up))?;
-            let question = format!("Why is {} not replicating?", world.name(id));
+            let question = format!("Why is {} not replicating?", world.display_name(id));
             Some(Wait::on(world, question, master, SYNC))
         }
         Node::Storage(..) => None,
@@ -52,15 +52,15 @@ fn client_wait(world: &World<Cluster>, id: NodeId, client: &Client) -> Option<Wa
             return Some("waits out its restart delay".to_owned());
         }
         let holder = world.lock(server).filter(|lock| lock.writer != id)?.writer;
-        Some(format!("has granted the lock to {}", world.name(holder)))
+        Some(format!("has granted the lock to {}", world.display_name(holder)))
     };
-    let question = format!("Why does {} not hold the lock?", world.name(id));
+    let question = format!("Why does {} not hold the lock?", world.display_name(id));
     Some(Wait::new(question, Requirement { hint, ..requirement.with_obstacles(&obstacle) }))
 }
 
 fn sentinel_wait(world: &World<Cluster>, id: NodeId, sentinel: &Sentinel) -> Option<Wait> {
     let config = world.redis();
-    let question = format!("Why has {} not replaced the master?", world.name(id));
+    let question = format!("Why has {} not replaced the master?", world.display_name(id));
     let (label, need, have) = match sentinel.failover() {
         Failover::Promoting(_, replica) => {
             return Some(Wait::on(world, question, replica, PROMOTE));
@@ -96,7 +96,7 @@ pub(crate) fn diagnosis(world: &World<Cluster>) -> Option<String> {
     if config.deployment != Deployment::Sentinel {
         let server = config.server_ids().first()?;
         let state = outage(world, server, clients)?;
-        let name = world.name(server);
+        let name = world.display_name(server);
         return Some(format!("No working master: {name} is {state}, and there is no failover"));
     }
     if status::masters(world).any(|master| outage(world, master, clients).is_none()) {

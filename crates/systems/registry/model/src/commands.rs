@@ -166,7 +166,7 @@ impl CommandLine for Registry {
         command: &system_api::Message,
     ) -> Option<String> {
         let reason = rejection(world, node, command.get())?;
-        Some(format!("{} {reason}", world.name(node)))
+        Some(format!("{} {reason}", world.display_name(node)))
     }
 }
 

@@ -61,7 +61,7 @@ fn registrations(world: &World<Cluster>, id: NodeId) -> FactGroup {
         let parts = [&**service, &it.address, health(state), &it.metadata];
         let value =
             parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(", ");
-        Fact { label: world.name(it.instance), value, changed: false }
+        Fact { label: world.display_name(it.instance), value, changed: false }
     };
     let facts = world.rows(id).into_iter().map(|row| fact(row.endpoint)).collect();
     FactGroup { title: "Registrations".to_owned(), facts }
@@ -101,13 +101,13 @@ fn instance_fields(world: &World<Cluster>, instance: &Instance) -> Fields {
         ("Metadata", metadata.unwrap_or("none").to_owned()),
         ("Incarnation", registration.incarnation.to_string()),
         ("Believes it is registered", yes_or_no(instance.is_registered())),
-        ("Registry node", world.name(instance.server())),
+        ("Registry node", world.display_name(instance.server())),
         ("Requests received", instance.requests().to_string()),
     ]
 }
 
 fn caller_fields(world: &World<Cluster>, caller: &Caller) -> Fields {
-    let mut fields = vec![("Registry node", world.name(caller.server()))];
+    let mut fields = vec![("Registry node", world.display_name(caller.server()))];
     if let Some(list) = caller.cached() {
         fields.extend([
             ("Cached list", names(world, list.listing.passing())),

@@ -58,6 +58,7 @@ fn table(world: &World<Cluster>, id: NodeId) -> Vec<Option<DirectoryEntry>> {
         });
         Some(DirectoryEntry {
             name: world.name(instance),
+            shown_name: world.display_name(instance),
             status: health(endpoint.health),
             tone: if is_passing { Tone::Good } else { Tone::Bad },
             is_stale: is_passing && ground_truth::instance_fault(world, instance).is_some(),
@@ -150,6 +151,7 @@ fn cached_list(world: &World<Cluster>, id: NodeId) -> Vec<Option<DirectoryEntry>
         let is_used = active_targets.contains(instance);
         cached?.contains(instance).then(|| DirectoryEntry {
             name: world.name(instance),
+            shown_name: world.display_name(instance),
             status: if is_used { "" } else { "unused" },
             tone: if is_used { Tone::Good } else { Tone::Warning },
             is_stale: is_used && ground_truth::request_fault(world, id, instance).is_some(),

@@ -18,7 +18,7 @@ const SYNC: Exchange =
     Exchange { request: ("sync request", &["sync"]), reply: ("table", &["sync-reply"]) };
 
 pub(crate) fn wait(world: &World<Cluster>, id: NodeId) -> Option<Wait> {
-    let name = world.name(id);
+    let name = world.display_name(id);
     match world.node(id)? {
         Node::Caller(caller) => caller_wait(world, id, caller),
         Node::Instance(it) => {
@@ -52,7 +52,7 @@ fn caller_wait(world: &World<Cluster>, id: NodeId, caller: &Caller) -> Option<Wa
         let wait = Wait::reply(world, id, attempt.to, CALL);
         return Some(Wait { depends_on: NodeSet::default(), ..wait });
     }
-    let question = format!("Why has {} no instance to call?", world.name(id));
+    let question = format!("Why has {} no instance to call?", world.display_name(id));
     caller.targets().is_empty().then(|| {
         let mut wait = Wait::on(world, question, caller.server(), DISCOVER);
         wait.requirements[0].hint =
@@ -76,6 +76,6 @@ pub(crate) fn diagnosis(world: &World<Cluster>) -> Option<String> {
         let is_dead = |row: &Row| world.node(row.endpoint.registration.instance).is_none();
         world.server(*id).is_some_and(Server::is_preserving) && world.rows(*id).iter().any(is_dead)
     };
-    let name = world.name(servers.iter().find(lists_dead_instance)?);
+    let name = world.display_name(servers.iter().find(lists_dead_instance)?);
     Some(format!("Self-preservation: {name} keeps listing an instance that is down"))
 }

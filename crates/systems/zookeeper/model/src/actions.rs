@@ -50,7 +50,7 @@ pub(crate) fn menu(world: &World<Cluster>, node: NodeId) -> Vec<MenuGroup> {
     let (title, actions): (&str, Vec<MenuAction>) = if config(world).zab.servers().contains(node) {
         let expire = |(timer, label): &(&str, &str)| {
             let command = format!("timeout {name} {timer}");
-            let label = format!("{label} {name}");
+            let label = format!("{label} {}", world.display_name(node));
             menu_action(world, "timeout", command, label, "Fires the timer now")
         };
         let running = TIMERS.iter().map(expire).filter(|action| action.disabled.is_none());

@@ -70,7 +70,7 @@ fn disk_facts(world: &World<Cluster>, node: NodeId) -> FactGroup {
 fn memory_facts(world: &World<Cluster>, server: &Server) -> Vec<FactGroup> {
     let (zab, loaded) = (server.zab(), server.loaded());
     let list = |set: protocol::NodeSet| world.config().roster.names(set.iter());
-    let vote_text = |it| Datum::from(vote(it)).text(&|node| world.name(node));
+    let vote_text = |it| Datum::from(vote(it)).text(&|node| world.display_name(node));
     let mut facts = vec![
         fact("Election round (logicalclock)", zab.round().0),
         fact("Last zxid", zab.last_zxid()),
@@ -81,13 +81,13 @@ fn memory_facts(world: &World<Cluster>, server: &Server) -> Vec<FactGroup> {
             let own_vote = election.proposal.map_or("none".to_owned(), vote_text);
             facts.push(fact("Vote (epoch, zxid, server)", own_vote));
             for (voter, received) in election.received.iter() {
-                let label = format!("Vote from {}", world.name(voter));
+                let label = format!("Vote from {}", world.display_name(voter));
                 facts.push(fact(&label, vote_text(received.vote)));
             }
             facts.push(fact("Quorum reached", if election.finalizing { "yes" } else { "no" }));
         }
         Role::Following(following) => {
-            facts.push(fact("Leader", world.name(following.leader)));
+            facts.push(fact("Leader", world.display_name(following.leader)));
             facts.push(fact("Leader's epoch", following.epoch.0));
             facts.push(fact("Last COMMIT received", following.committed));
             facts.push(fact("Proposals not yet logged", following.pending.len()));
@@ -103,7 +103,7 @@ fn memory_facts(world: &World<Cluster>, server: &Server) -> Vec<FactGroup> {
                 facts.push(fact("Last zxid on disk", leading.durable));
             }
             for (learner, handler) in leading.learners.iter() {
-                let label = format!("Last ACK from {}", world.name(learner));
+                let label = format!("Last ACK from {}", world.display_name(learner));
                 facts.push(fact(&label, handler.acked));
             }
         }
@@ -147,8 +147,8 @@ fn client_facts(world: &World<Cluster>, client: &Client) -> (String, Vec<FactGro
     };
     let server = match client.link() {
         Link::Idle => "none".to_owned(),
-        Link::Connecting(server) => format!("connecting to {}", world.name(server)),
-        Link::Connected(server) => world.name(server),
+        Link::Connecting(server) => format!("connecting to {}", world.display_name(server)),
+        Link::Connected(server) => world.display_name(server),
     };
     let mut facts = vec![
         fact("Server", server),

@@ -23,7 +23,7 @@ pub(crate) fn values(
         }
         // It is plain text, because the note is about the leader, and not about that client.
         Note::Zab(zab::Note::Established { .. }) => {
-            data! { absent: absent_client(world, observed, node).map(|client| world.name(client)) }
+            data! { absent: absent_client(world, observed, node).map(|client| world.display_name(client)) }
         }
         Note::Zab(_) | Note::Server(_) | Note::Client(_) => Data::new(),
     }

@@ -224,7 +224,7 @@ impl Description for ZooKeeper {
     ) -> Option<String> {
         let Choice::Command(node, command) = &step.choice else { return None };
         let reason = client(world, *node)?.ignore_reason(command.get())?;
-        Some(format!("{} {reason}", world.name(*node)))
+        Some(format!("{} {reason}", world.display_name(*node)))
     }
 
     fn request_event(&self, output: &system_api::Message) -> Option<(u64, RequestEvent)> {

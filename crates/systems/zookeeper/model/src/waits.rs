@@ -34,7 +34,7 @@ pub(crate) fn node_wait(world: &World<Cluster>, node: NodeId) -> Option<Wait> {
 }
 
 fn client_wait(world: &World<Cluster>, node: NodeId, client: &Client) -> Option<Wait> {
-    let question = format!("Why is {} not connected?", world.name(node));
+    let question = format!("Why is {} not connected?", world.display_name(node));
     let is_pending = 0 < client.pending_count();
     match client.link() {
         Link::Connected(server) if is_pending => Some(Wait::reply(world, node, server, REQUEST)),
@@ -67,11 +67,11 @@ fn lock_wait(
         ),
         ..Requirement::any(&format!("The deletion of {path}"), [server], DELETION)
     };
-    Some(Wait::new(format!("Why is it not the turn of {}?", world.name(node)), requirement))
+    Some(Wait::new(format!("Why is it not the turn of {}?", world.display_name(node)), requirement))
 }
 
 fn server_wait(world: &World<Cluster>, node: NodeId, server: &Server) -> Option<Wait> {
-    let (zab, name) = (server.zab(), world.name(node));
+    let (zab, name) = (server.zab(), world.display_name(node));
     let votes = |label: &str, have, exchange| {
         let quorum = (zab.config().voters, zab.config().quorum());
         Requirement::quorum(label.to_owned(), quorum, have, exchange)

@@ -1,8 +1,9 @@
-//! The figures of a slide. Each looks like the simple player, which can take its place.
+//! The figure of a slide. It looks like the simple player, which can take its place.
 //!
-//! A question begins a new figure, so that it is on screen with the moment that it is about. The
-//! steps of a figure and the choices of a question are radio buttons, so they work without a script.
-//! A figure rests at its first stop, so what follows that is told again below it, for a reader who only scrolls.
+//! A figure rests at its question, or else at its last stop, and the captions before that stand above
+//! it. So a reader who only scrolls follows the run. All that could answer a question waits until the
+//! reader has chosen, or has asked for the answer. The steps and the choices are radio buttons, so
+//! they work without a script.
 
 use maud::{Markup, html};
 use playback::spotlight::highlighted_names;
@@ -31,15 +32,43 @@ pub(super) struct LiveLink<'a> {
     pub(super) player: Option<&'a str>,
 }
 
-/// The figures of the slide with this id, each followed by the answer to its question and by its outcome.
-pub(super) fn figures(stops: &[Stop], id: &str, live: Option<&LiveLink<'_>>) -> Markup {
-    let groups: Vec<&[Stop]> = stops.chunk_by(|_, next| !is_question(next)).collect();
+/// The figure of the slide with this id, and then `ending`. A second question begins a second figure.
+pub(super) fn figures(
+    stops: &[Stop],
+    id: &str,
+    live: Option<&LiveLink<'_>>,
+    ending: &Markup,
+) -> Markup {
+    if stops.is_empty() {
+        return ending.clone();
+    }
+    let mut questions = (0..stops.len()).filter(|index| is_question(&stops[*index]));
+    let resting = questions.next().unwrap_or(stops.len() - 1);
+    let (own, later) = stops.split_at(questions.next().unwrap_or(stops.len()));
+    let figure = Figure { slide_id: id, stops: own, resting };
+    let is_open = own[resting].stop.action.solution.explanation().is_some();
     html! {
-        @for (index, stops) in groups.iter().enumerate() {
-            @let figure = Figure { slide_id: id, stops, next: groups.get(index + 1).map(|next| &next[0]) };
-            (figure.write(live))
-            (answer(&stops[0]))
+        (captions(&own[..resting]))
+        (figure.write(live))
+        (answer(&own[resting]))
+        div.after-answer[is_open] {
             (figure.outcome())
+            (figures(later, id, live, ending))
+        }
+    }
+}
+
+/// The captions of these stops, by their numbers.
+fn captions(stops: &[Stop]) -> Markup {
+    let captioned = || stops.iter().filter(|stop| !stop.stop.action.caption.is_empty());
+    let texts: Vec<&str> = captioned().map(|stop| stop.stop.action.caption.as_str()).collect();
+    html! {
+        @if !texts.is_empty() {
+            ol.captions dir=[dir(&texts.join(" "))] {
+                @for (stop, text) in captioned().zip(&texts) {
+                    li value=(stop.number) { (isolated(text, text)) }
+                }
+            }
         }
     }
 }
@@ -56,20 +85,20 @@ pub(super) fn still(pictures: &Markup, live: Option<&LiveLink<'_>>) -> Markup {
 struct Figure<'a> {
     slide_id: &'a str,
     stops: &'a [Stop],
-    /// The first stop of the next figure of the slide.
-    next: Option<&'a Stop>,
+    /// The index of the stop that it shows at first.
+    resting: usize,
 }
 
 impl Figure<'_> {
     fn write(&self, live: Option<&LiveLink<'_>>) -> Markup {
         let first = &self.stops[0];
         html! {
-            figure.stops id={ (self.id(first)) "_figure" } {
+            figure.stops {
                 @for (index, stop) in self.stops.iter().enumerate() {
                     @let text = self.caption(stop);
                     @if 1 < self.stops.len() {
                         input type="radio" id=(self.id(stop)) name=(self.id(first)) value=(stop.number)
-                            aria-label={ "Stop " (stop.number) " of " (stop.count) ": " (text) } checked[index == 0];
+                            aria-label={ "Stop " (stop.number) " of " (stop.count) ": " (text) } checked[index == self.resting];
                     }
                     div.stop {
                         p.caption.question[is_question(stop)] dir=[dir(text)] { span { (with_coloured_names(text, &stop.pictures.scene)) } }
@@ -78,35 +107,21 @@ impl Figure<'_> {
                         (self.steps(index))
                     }
                 }
-                (run_link(live, first.number))
+                (run_link(live, self.stops[self.resting].number))
             }
         }
     }
 
-    /// The last picture, and the captions after the first. They stand below the picture, which keeps them away
-    /// from a question that they answer.
+    /// The captions after a question, and the last picture.
     fn outcome(&self) -> Markup {
-        let [first, .., last] = self.stops else { return html! {} };
-        let captioned = self.stops[1..].iter().filter(|stop| !stop.stop.action.caption.is_empty());
-        let captions: Vec<&str> =
-            captioned.clone().map(|stop| stop.stop.action.caption.as_str()).collect();
-        // Stops that only lead up to a question end in the picture of that question.
-        let has_picture = is_question(first) || self.next.is_none();
-        if !has_picture && captions.is_empty() {
-            return html! {};
-        }
+        let rest = &self.stops[self.resting + 1..];
+        let Some(last) = rest.last() else { return html! {} };
         html! {
             div.outcome {
-                p.outcome-label { @if has_picture { "How it ends" } @else { "What happens next" } }
+                p.outcome-label { "How it ends" }
+                (captions(rest))
                 // The figure has this picture too, so its ids need another prefix.
-                @if has_picture { div.picture { (inline_svg(&last.pictures.pictures.0, "end")) } }
-                @if !captions.is_empty() {
-                    ol dir=[dir(&captions.join(" "))] {
-                        @for (stop, text) in captioned.zip(&captions) {
-                            li value=(stop.number) { (isolated(text, text)) }
-                        }
-                    }
-                }
+                div.picture { (inline_svg(&last.pictures.pictures.0, "end")) }
             }
         }
     }
@@ -124,7 +139,12 @@ impl Figure<'_> {
         } else if !action.caption.is_empty() {
             &action.caption
         } else {
-            self.stops[0].stop.action.solution.explanation().unwrap_or("The run has come this far.")
+            self.stops[self.resting]
+                .stop
+                .action
+                .solution
+                .explanation()
+                .unwrap_or("The run has come this far.")
         }
     }
 
@@ -160,10 +180,8 @@ impl Figure<'_> {
                 }
                 @if let Some(stop) = self.stops.get(index + 1) {
                     label.button for=(self.id(stop)) aria-hidden="true" { "Continue" }
-                } @else if let Some(next) = self.next {
-                    a.button href={ "#" (self.id(next)) "_figure" } { "Continue" }
                 } @else if 0 < index {
-                    label.button for=(self.id(&self.stops[0])) aria-hidden="true" { "Start again" }
+                    label.button for=(self.id(&self.stops[0])) aria-hidden="true" { "From the start" }
                 }
             }
         }

@@ -188,7 +188,7 @@ fn chosen([first, second]: &[Vec<bool>; 2]) -> Diagram {
         )
     } else if shared.is_empty() {
         format!(
-            "{a} + {b} servers fit side by side in {count}, so two such quorums could decide apart."
+            "{a} + {b} servers fit side by side in {count}, so two such groups could decide apart."
         )
     } else {
         format!("That is luck: {a} + {b} servers fit side by side in {count}.")

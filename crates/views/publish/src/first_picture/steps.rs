@@ -98,17 +98,15 @@ impl Moment {
             let is_running = slide.code == Some(ShownCode::Running);
             json!({ "name": excerpt.function, "lines": lines, "marked": excerpt.marked, "isRunning": is_running })
         });
-        let reported = frame
-            .reported
-            .clone()
-            .or_else(|| player.walk.second.as_ref()?.frame(scene::Window::default()).reported);
+        let other = player.walk.second.as_ref().map(|run| run.frame(scene::Window::default()));
+        let reported = frame.told_violation().or_else(|| other.as_ref()?.told_violation());
         Self {
             pictures: json!(WINDOWS.each_ref().map(|window| player.screen(slide, window))),
             code,
             has_slider: player.shows_slider(slide),
-            bug: frame.bug.map(|bug| if frame.is_bug_hidden { "" } else { bug.label }),
+            bug: frame.told_bug().map(|bug| if frame.is_bug_hidden { "" } else { bug.label }),
             violation: reported
-                .map(|report| format!("{}: {}.", violation_heading(&report), report.invariant)),
+                .map(|report| format!("{}: {}.", violation_heading(report), report.invariant)),
         }
     }
 }

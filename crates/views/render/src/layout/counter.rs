@@ -73,7 +73,7 @@ fn counter(
     let count: usize = backlogs().map(|backlog| backlog.count).sum();
     let are_queued = backlogs().all(|backlog| backlog.delivery == Some(Delivery::Queued));
     let state = if are_queued { "queued" } else { "more" };
-    let name = &receiver.name;
+    let name = receiver.shown_name();
     let texts = [
         format!("+{count} {state} for {name}"),
         format!("+{count} for {name}"),

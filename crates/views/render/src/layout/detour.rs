@@ -201,7 +201,7 @@ fn origin(cell: &Cell) -> Point {
 }
 
 /// The point at which a link towards `target` leaves a cell.
-fn port(cell: &Cell, target: Point) -> Point {
+pub(super) fn port(cell: &Cell, target: Point) -> Point {
     let on_circle = |radius| cell.centre.advanced(cell.centre.direction_to(target), radius);
     round_radius(cell).map_or_else(|| cell.frame.edge_toward(target), on_circle)
 }

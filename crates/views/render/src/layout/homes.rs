@@ -14,7 +14,7 @@ impl Homes {
         Self(cells.iter().map(|cell| (cell.id, in_pixels(cell.centre, zoom))).collect())
     }
 
-    fn of(&self, id: ActorId) -> Point {
+    pub(super) fn of(&self, id: ActorId) -> Point {
         let (_, home) = self.0.iter().find(|(other, _)| *other == id).expect("all nodes have one");
         *home
     }

@@ -1,8 +1,8 @@
-//! Fits the display name of a node into the width of its label.
+//! Fits the display name of a node into its body, or else into the width of its label.
 
-use scene::{Actor, Scene, Tone};
+use scene::{Actor, Shape, Tone};
 
-use super::Emphasis;
+use super::{Body, Emphasis};
 use crate::measure::{self, Face};
 use crate::shapes::SIZE_MIN;
 use crate::wrap::wrap;
@@ -12,9 +12,43 @@ pub(super) const HEIGHT: f64 = 18.0;
 /// The height of each line of a name at the smallest size.
 pub(super) const LINE_MIN: f64 = 15.0;
 
-/// The further height that the labels of a scene get. All get the same, so that they stay aligned.
-pub(super) fn reserved_height(scene: &Scene) -> f64 {
-    if scene.actors.iter().any(Actor::is_named) { HEIGHT } else { 0.0 }
+/// A smaller name is easier to read in the label.
+const SIZE_IN_BODY_MIN: f64 = 13.0;
+
+/// The font size of a display name in this body. `None` if the name belongs in the label.
+pub(super) fn size_in_body(actor: &Actor, body: Body) -> Option<f64> {
+    let Body::Node { radius } = body else { return None };
+    if !actor.value.is_empty() {
+        return None;
+    }
+    size_within(actor, radius)
+}
+
+/// The same for a body of this radius that shows no value.
+pub(super) fn size_within(actor: &Actor, radius: f64) -> Option<f64> {
+    if !actor.is_named() {
+        return None;
+    }
+    // A server gets the room of its narrowest outline, so that a new role keeps its name's size.
+    let room = radius * if actor.shape == Shape::Card { 1.72 } else { 1.6 };
+    let width_per_size =
+        measure::width(&actor.display_name, Face::Headline) / Face::Headline.size();
+    let size = (room / width_per_size).min((radius * 0.52).max(SIZE_IN_BODY_MIN));
+    (SIZE_IN_BODY_MIN <= size).then_some(size)
+}
+
+/// What stands for a name in a body that is too small for it: the `A` of `worker A`, or else its
+/// first letter.
+pub(super) fn monogram(name: &str) -> &str {
+    match name.rsplit_once(' ') {
+        Some((_, last)) if last.chars().count() <= 2 => last,
+        _ => &name[..name.chars().next().map_or(0, char::len_utf8)],
+    }
+}
+
+/// Whether the label of a node with this body begins with a display name.
+pub(super) fn is_in_label(actor: &Actor, body: Body) -> bool {
+    actor.is_named() && size_in_body(actor, body).is_none()
 }
 
 /// The name of a node that is down recedes with it.

@@ -77,6 +77,28 @@ fn peers_form_regular_polygon() {
     }
 }
 
+/// What a node takes of the stage. The frame of a round one has empty corners, which a wall may cut.
+fn areas(node: &super::Placement) -> [scene::Rect; 2] {
+    if node.is_framed { [node.frame; 2] } else { [node.bounds(), node.label.bounds] }
+}
+
+pub(super) fn is_within(node: &super::Placement, region: &super::SideRegion) -> bool {
+    areas(node).iter().flat_map(scene::Rect::corners).all(|corner| region.contains(corner))
+}
+
+#[test]
+fn nodes_stay_if_a_line_separates_them() {
+    let places = |groups: &[&[ActorId]]| -> Vec<scene::Point> {
+        let layout = arrange(&partitioned(5, 0, groups), 960.0, 560.0);
+        assert_eq!(layout.partition.walls.len(), groups.len());
+        layout.placements.iter().map(|node| node.centre).collect()
+    };
+    for side in [&[0][..], &[0, 1], &[2, 3], &[3]] {
+        assert_eq!(places(&[side]), places(&[]), "{side:?}");
+    }
+    assert_ne!(places(&[&[0, 2]]), places(&[]), "no line separates a diagonal from the rest");
+}
+
 #[test]
 #[ignore = "slow: lays out many pictures"]
 fn partition_regions_enclose_their_nodes() {
@@ -94,17 +116,19 @@ fn partition_regions_enclose_their_nodes() {
                 "{case}"
             );
             assert!(
-                regions
-                    .iter()
-                    .all(|it| layout.stage().encloses(&it.area) && !it.heading.is_empty())
+                regions.iter().all(|it| it.corners.iter().all(|at| layout.stage().contains(*at))
+                    && !it.heading.is_empty())
             );
             for node in &layout.placements {
                 assert!(
-                    regions[scene.partition.side_of(node.id).unwrap()].area.encloses(&node.frame),
+                    is_within(node, &regions[scene.partition.side_of(node.id).unwrap()]),
                     "{case}"
                 );
                 assert!(
-                    !layout.partition.headings().any(|it| it.area.overlaps(&node.frame)),
+                    !layout
+                        .partition
+                        .headings()
+                        .any(|it| areas(node).iter().any(|area| it.area.overlaps(area))),
                     "{case}"
                 );
             }

@@ -28,12 +28,14 @@ pub struct PartitionLayout {
 /// The area of one side of a partition.
 #[derive(Clone, Debug, PartialEq)]
 pub struct SideRegion {
-    /// The tinted area.
-    pub area: Rect,
+    /// The corners of the tinted area, which is convex, clockwise.
+    pub corners: Vec<Point>,
     /// Good with a quorum, a warning without one, and plain where that does not apply.
     pub tone: Tone,
     /// At most two lines.
     pub heading: Vec<HeadingLine>,
+    /// The heading is centred at the top of this area.
+    heading_room: Rect,
     heading_lines_max: usize,
 }
 
@@ -56,8 +58,23 @@ impl HeadingLine {
 }
 
 impl SideRegion {
-    /// The corner radius.
-    pub const CORNER: f64 = 16.0;
+    pub(super) const fn new(corners: Vec<Point>, heading_room: Rect, lines_max: usize) -> Self {
+        Self {
+            corners,
+            tone: Tone::Plain,
+            heading: Vec::new(),
+            heading_room,
+            heading_lines_max: lines_max,
+        }
+    }
+
+    /// Whether a point is in the tinted area.
+    pub fn contains(&self, at: Point) -> bool {
+        let next_corners = self.corners.iter().cycle().skip(1);
+        self.corners.iter().zip(next_corners).all(|(from, to)| {
+            0.0 <= (to.x - from.x) * (at.y - from.y) - (to.y - from.y) * (at.x - from.x)
+        })
+    }
 
     /// Sets the tone, and the most complete heading that fits.
     fn describe(&mut self, scene: &Scene, side: &Side) {
@@ -85,12 +102,13 @@ impl SideRegion {
         let width = |text: &str, size: f64| {
             measure::width(text, Face::Headline) * size / Face::Headline.size()
         };
-        let fits = |size: &f64| lines.iter().all(|it| width(it, *size) <= self.area.width - 10.0);
+        let fits =
+            |size: &f64| lines.iter().all(|it| width(it, *size) <= self.heading_room.width - 10.0);
         let size = HEADING_SIZES.into_iter().skip(lines.len() - 1).find(fits)?;
         let line = |(index, text): (usize, &String)| {
-            let y = self.area.y + 6.0 + (to_f64(index) + 0.5) * HEADING_LINE;
+            let y = self.heading_room.y + 6.0 + (to_f64(index) + 0.5) * HEADING_LINE;
             let half = Point::new(width(text, size) / 2.0, HEADING_LINE / 2.0);
-            let area = Rect::around(Point::new(self.area.centre().x, y), half);
+            let area = Rect::around(Point::new(self.heading_room.centre().x, y), half);
             HeadingLine { text: text.clone(), size, area }
         };
         (lines.len() <= self.heading_lines_max)
@@ -102,11 +120,8 @@ impl PartitionLayout {
     /// The regions and walls of tiled parts, without headings.
     pub(super) fn new(parts: &[Part], tiling: Tiling, areas: &[Rect]) -> Self {
         let sides = parts.iter().zip(areas).filter(|(part, _)| part.side.is_some());
-        let region = |(part, area): (&Part, &Rect)| SideRegion {
-            area: *area,
-            tone: Tone::Plain,
-            heading: Vec::new(),
-            heading_lines_max: part.heading_lines(area.width),
+        let region = |(part, area): (&Part, &Rect)| {
+            SideRegion::new(area.corners().into(), *area, part.heading_lines(area.width))
         };
         let mut sides: Vec<(&Part, &Rect)> = sides.collect();
         let tiled: Vec<Rect> = sides.iter().map(|(_, area)| **area).collect();
@@ -128,7 +143,10 @@ impl PartitionLayout {
     pub(super) fn scaled(mut self, by: f64) -> Self {
         let scaled = |it: Rect| Rect::new(it.x * by, it.y * by, it.width * by, it.height * by);
         for region in &mut self.regions {
-            region.area = scaled(region.area);
+            region.heading_room = scaled(region.heading_room);
+            for corner in &mut region.corners {
+                *corner = Point::new(corner.x * by, corner.y * by);
+            }
             for line in &mut region.heading {
                 (line.area, line.size) = (scaled(line.area), line.size * by);
             }
@@ -145,7 +163,7 @@ impl PartitionLayout {
 
     /// The index of the side whose region contains a point.
     pub fn side_at(&self, at: Point) -> Option<usize> {
-        self.regions.iter().position(|region| region.area.contains(at))
+        self.regions.iter().position(|region| region.contains(at))
     }
 
     /// The lines of all headings.
@@ -157,18 +175,24 @@ impl PartitionLayout {
     pub(super) fn barriers(&self) -> impl Iterator<Item = Rect> {
         let with_headings = self.regions.iter().filter(|region| 0 < region.heading_lines_max);
         self.wall_bounds().chain(with_headings.map(|region| {
+            let room = region.heading_room;
             let half = Point::new(
-                (region.area.width / 2.0 - 12.0).min(80.0),
+                (room.width / 2.0 - 12.0).min(80.0),
                 to_f64(region.heading_lines_max) * HEADING_LINE / 2.0 - 2.0,
             );
-            Rect::around(Point::new(region.area.centre().x, region.area.y + 7.0 + half.y), half)
+            Rect::around(Point::new(room.centre().x, room.y + 7.0 + half.y), half)
         }))
     }
 
-    /// The box around each wall.
+    /// Boxes that cover the walls. A slanted wall has many, so that the room beside it stays free.
     pub(super) fn wall_bounds(&self) -> impl Iterator<Item = Rect> {
-        self.walls.iter().filter_map(|wall| {
-            wall.points().iter().map(|at| Rect::square(*at, 0.0)).reduce(|all, it| all.union(&it))
+        self.walls.iter().flat_map(|wall| {
+            let points = wall.points();
+            let whole = bounds(points);
+            if whole.width.min(whole.height) < GAP {
+                return vec![whole];
+            }
+            points.windows(2).map(bounds).collect()
         })
     }
 
@@ -182,7 +206,7 @@ impl PartitionLayout {
     ) -> Option<[Point; 2]> {
         let side_of = |id: ActorId| scene.partition.side_of(id);
         let side = side_of(from.id).filter(|_| scene.partition.separates(from.id, to.id))?;
-        let area = self.regions.get(side)?.area.inflated(1.0);
+        let area = bounds(&self.regions.get(side)?.corners).inflated(1.0);
         let (start, direction) = (from.centre, from.centre.direction_to(to.centre));
         let to_edge = |at: f64, step: f64, low: f64, high: f64| {
             if step.abs() < 1e-9 {
@@ -197,6 +221,12 @@ impl PartitionLayout {
         let [x, y] = [direction.x, direction.y].map(|step| (GAP / 2.0 - 1.0).copysign(step));
         Some([exit, if across < down { exit.offset(x, 0.0) } else { exit.offset(0.0, y) }])
     }
+}
+
+/// The box around some points.
+fn bounds(points: &[Point]) -> Rect {
+    let boxes = points.iter().map(|at| Rect::square(*at, 0.0));
+    boxes.reduce(|all, next| all.union(&next)).unwrap_or_default()
 }
 
 /// A wall before each region but the first: beside it, or along its line of the tiling.

@@ -3,13 +3,15 @@
 use std::rc::Rc;
 
 use scene::geometry::Point;
-use scene::{Actor, ActorId, Scene, Tier};
+use scene::{ActorId, Scene, Tier};
 
 use super::cell::{Cell, CellKind};
 use super::partition::PartitionLayout;
 use super::route::Routes;
 use super::tiling::Part;
-use super::{Layout, Placement, Title, counter, label, links, motion, region, ring, sets, sides};
+use super::{
+    Layout, Placement, Title, counter, in_place, label, links, motion, region, ring, sets, sides,
+};
 
 /// The positions of the nodes of a cluster on a stage of a given size.
 #[derive(Clone, Debug, PartialEq)]
@@ -17,8 +19,8 @@ pub struct LayoutPlan {
     size: Point,
     /// The kind of each actor, and the number of registry entries that it shows.
     actors: Vec<(ActorId, CellKind, usize)>,
-    /// Whether each actor has a display name, for which its label needs more height.
-    named: Vec<bool>,
+    /// The display name of each actor, for which its body or its label needs room.
+    names: Vec<String>,
     tiers: Vec<Tier>,
     channels: Vec<(ActorId, ActorId)>,
     parts: Vec<Part>,
@@ -42,17 +44,11 @@ impl LayoutPlan {
     pub fn new(scene: &Scene, width: f64, height: f64) -> Self {
         let usable = |side: f64| if side.is_finite() { side.max(1.0) } else { 1.0 };
         let size = Point::new(usable(width), usable(height));
-        let (arrangement, partition) = if !scene.has_tiers() {
-            ring::arrange(scene, size)
-        } else if scene.partition.sides.is_empty() {
-            (sides::arrange_undivided(scene, size), PartitionLayout::default())
-        } else {
-            sides::arrange(scene, size)
-        };
+        let (arrangement, partition) = arrange(scene, size);
         Self {
             size,
             actors: kinds(scene).collect(),
-            named: scene.actors.iter().map(Actor::is_named).collect(),
+            names: scene.actors.iter().map(|actor| actor.display_name.clone()).collect(),
             tiers: scene.tiers.clone(),
             channels: scene.channels.clone(),
             parts: Part::all(scene),
@@ -65,7 +61,7 @@ impl LayoutPlan {
     pub fn matches(&self, scene: &Scene) -> bool {
         self.tiers == scene.tiers
             && self.channels == scene.channels
-            && scene.actors.iter().map(Actor::is_named).eq(self.named.iter().copied())
+            && scene.actors.iter().map(|actor| &actor.display_name).eq(&self.names)
             && self.parts == Part::all(scene)
             && kinds(scene).eq(self.actors.iter().copied())
     }
@@ -82,7 +78,7 @@ impl LayoutPlan {
             width: self.size.x,
             height: self.size.y,
             zoom: *zoom,
-            titles: titles.clone(),
+            titles: titles.iter().filter(|title| !is_hidden(title, scene)).cloned().collect(),
             placements: cells.iter().filter_map(placement).collect(),
             partition: self.partition.described(scene),
             link_notes: Vec::new(),
@@ -100,6 +96,33 @@ impl LayoutPlan {
         layout.counters = counter::lay_out(scene, &layout);
         layout
     }
+}
+
+fn arrange(scene: &Scene, size: Point) -> (Arrangement, PartitionLayout) {
+    if !scene.has_tiers() && scene.is_large() {
+        return ring::grid::arrange(scene, size);
+    }
+    let whole = if scene.has_tiers() {
+        sides::arrange_undivided(scene, size)
+    } else {
+        ring::arrange_undivided(scene, size)
+    };
+    if scene.partition.sides.is_empty() {
+        (whole, PartitionLayout::default())
+    } else if let Some(divided) = in_place::divide(scene, &whole, size) {
+        divided
+    } else if scene.has_tiers() {
+        sides::arrange(scene, whole, size)
+    } else {
+        ring::arrange_sides(scene, &whole, size)
+    }
+}
+
+/// Whether a lesson hides all the nodes below a title.
+fn is_hidden(title: &Title, scene: &Scene) -> bool {
+    let is_hidden = |id: &ActorId| scene.actor(*id).is_some_and(|actor| actor.is_hidden);
+    let mut hidden = scene.tiers.iter().filter(|tier| tier.actors.iter().all(is_hidden));
+    hidden.any(|tier| tier.title.eq_ignore_ascii_case(&title.text))
 }
 
 fn kinds(scene: &Scene) -> impl Iterator<Item = (ActorId, CellKind, usize)> {

@@ -4,7 +4,7 @@
 //! The layout scores every level of detail, zoom, tiling and [`Figure`], and takes the best.
 
 mod figure;
-mod grid;
+pub(super) mod grid;
 mod polygon;
 
 use std::rc::Rc;
@@ -12,7 +12,7 @@ use std::rc::Rc;
 use figure::{Figure, Fitted};
 use polygon::Edge;
 use scene::geometry::{Point, Rect, to_f64};
-use scene::{ActorId, Group, Order, Scene};
+use scene::{Actor, ActorId, Group, Order, Scene};
 
 use super::cell::{self, Axis, Cell, LABEL_HEIGHT, LABEL_WIDTH, RADIUS_MAX};
 use super::detour::Router;
@@ -56,6 +56,20 @@ impl Detail {
     const fn new(width: f64, height: f64, radius: f64, score: f64) -> Self {
         Self { label: Point::new(width, height), radius, score }
     }
+
+    /// This level with room for the display names: in larger bodies if all fit there, and otherwise
+    /// in the labels. All nodes get the same, so that they stay aligned.
+    fn with_names(&self, scene: &Scene) -> Self {
+        let named: Vec<&Actor> = scene.actors.iter().filter(|actor| actor.is_named()).collect();
+        let radius = self.radius + name::HEIGHT / 2.0;
+        if named.is_empty() {
+            Self { ..*self }
+        } else if named.iter().all(|actor| name::size_within(actor, radius).is_some()) {
+            Self { radius, ..*self }
+        } else {
+            Self { label: self.label.offset(0.0, name::HEIGHT), ..*self }
+        }
+    }
 }
 
 /// The nodes of one part of the stage, and the ways to draw them at one level of detail.
@@ -74,40 +88,45 @@ struct Candidate {
     figures: Vec<Fitted>,
 }
 
-pub(super) fn arrange(scene: &Scene, stage: Point) -> (Arrangement, PartitionLayout) {
-    if scene.is_large() {
-        return grid::arrange(scene, stage);
-    }
+/// The ring as it is while the network is in one piece.
+pub(super) fn arrange_undivided(scene: &Scene, stage: Point) -> Arrangement {
     let whole = [Part::whole(scene)];
-    let undivided = search(scene, &whole, stage);
-    if scene.partition.sides.is_empty() {
-        return undivided.arrangement(scene, &whole, None);
-    }
-    let homes = Homes::new(&undivided.cells(scene, &whole, None), undivided.zoom);
+    search(scene, &whole, stage, None).arrangement(scene, &whole, None).0
+}
+
+/// A ring for each side of a partition, with the nodes near their places in `whole`.
+pub(super) fn arrange_sides(
+    scene: &Scene,
+    whole: &Arrangement,
+    stage: Point,
+) -> (Arrangement, PartitionLayout) {
+    let homes = Homes::new(&whole.cells, whole.zoom);
     let mut parts = Part::all(scene);
     homes.sort_sides(&mut parts, Axis::along(stage));
-    let mut best = search(scene, &parts, stage);
+    let mut best = search(scene, &parts, stage, Some(&homes));
     // Only the search tells in which direction the sides line up.
     if best.tiling.axis != Axis::along(stage) {
         homes.sort_sides(&mut parts, best.tiling.axis);
-        best = search(scene, &parts, stage);
+        best = search(scene, &parts, stage, Some(&homes));
     }
     best.arrangement(scene, &parts, Some(&homes))
 }
 
 /// The best layout of these parts, in this order.
-fn search(scene: &Scene, parts: &[Part], stage: Point) -> Candidate {
+fn search(scene: &Scene, parts: &[Part], stage: Point, homes: Option<&Homes>) -> Candidate {
     let zoom_max = cell::zoom_max(stage);
     let sides = parts.iter().filter(|part| part.side.is_some()).count();
     let mut best: Option<Candidate> = None;
-    let name_height = name::reserved_height(scene);
     for detail in &DETAILS {
-        let detail = &Detail { label: detail.label.offset(0.0, name_height), ..*detail };
+        let detail = &detail.with_names(scene);
         let best_score = |best: &Option<Candidate>| best.as_ref().map_or(-1.0, |it| it.score);
         if detail.score * legibility(zoom_max) <= best_score(&best) {
             break;
         }
-        let group = |(index, part)| NodeGroup::new(scene, part, index, detail);
+        let group = |(index, part)| {
+            let far_edge = homes.and_then(|homes| far_edge(scene, part, homes, stage));
+            NodeGroup::new(scene, part, index, far_edge, detail)
+        };
         let groups: Vec<NodeGroup<'_>> = parts.iter().enumerate().map(group).collect();
         for tiling in Tiling::all(sides.max(1)) {
             for zoom in zooms(&groups, tiling, stage) {
@@ -120,6 +139,19 @@ fn search(scene: &Scene, parts: &[Part], stage: Point) -> Candidate {
         }
     }
     best.expect("every figure fits at some zoom")
+}
+
+/// The edge to which the clients of a side would have to cross the stage, if there is one.
+fn far_edge(scene: &Scene, part: &Part, homes: &Homes, stage: Point) -> Option<Edge> {
+    let (_, clients) = peers_and_others(scene, part);
+    let heights = || clients.iter().map(|client| homes.of(*client).y / stage.y);
+    if heights().any(|height| 0.6 < height) {
+        Some(Edge::Top)
+    } else if heights().any(|height| height < 0.4) {
+        Some(Edge::Bottom)
+    } else {
+        None
+    }
 }
 
 /// The value of a zoom. Text below its natural size loses far more than larger text gains.
@@ -163,10 +195,17 @@ fn areas(groups: &[NodeGroup<'_>], tiling: Tiling, stage: Point, zoom: f64) -> O
 }
 
 impl<'a> NodeGroup<'a> {
-    fn new(scene: &Scene, part: &'a Part, index: usize, detail: &Detail) -> Self {
+    fn new(
+        scene: &Scene,
+        part: &'a Part,
+        index: usize,
+        far_edge: Option<Edge>,
+        detail: &Detail,
+    ) -> Self {
         let peers = peers_and_others(scene, part).0.len();
         let outer = if index == 0 { Edge::Left } else { Edge::Right };
-        Self { part, peers, figures: Figure::all(peers, part.actors.len() - peers, outer, detail) }
+        let figures = Figure::all(peers, part.actors.len() - peers, outer, far_edge, detail);
+        Self { part, peers, figures }
     }
 
     fn best_fit(&self, area: Rect, entry_edge: Option<Edge>) -> Option<Fitted> {

@@ -48,8 +48,11 @@ struct Candidate {
     sides: Vec<Arrangement>,
 }
 
-pub(super) fn arrange(scene: &Scene, stage: Point) -> (Arrangement, PartitionLayout) {
-    let whole = arrange_undivided(scene, stage);
+pub(super) fn arrange(
+    scene: &Scene,
+    whole: Arrangement,
+    stage: Point,
+) -> (Arrangement, PartitionLayout) {
     let natural = natural_axis(scene, &whole, stage);
     let mut parts = Part::all(scene);
     Homes::new(&whole.cells, whole.zoom).sort_sides(&mut parts, natural);

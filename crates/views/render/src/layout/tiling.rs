@@ -22,7 +22,7 @@ pub(super) struct Part {
     pub(super) actors: Vec<ActorId>,
     /// The index of its side. `None` for an undivided network, and for the nodes between the sides.
     pub(super) side: Option<usize>,
-    has_heading: bool,
+    pub(super) has_heading: bool,
 }
 
 impl Part {

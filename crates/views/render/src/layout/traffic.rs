@@ -214,6 +214,13 @@ impl Traffic {
         self.obstacles.extend(layout.obstacles());
         self.follow(scene, layout.stage());
         self.add(scene, layout);
+        // A pill hides its dot, and does not fade with it. So a cross blocks its way.
+        for pill in self.pills.iter().filter(|pill| pill.marker.is_vanishing()) {
+            let PacketPose { direction, .. } = pill.marker.pose;
+            let edge = pill.area.edge_toward(pill.area.centre().advanced(direction, 1.0));
+            self.crosses
+                .push(Cross { at: edge.advanced(direction, 2.0 * DROP_ARM), arm: DROP_ARM });
+        }
     }
 
     fn mark_losses(&mut self, scene: &Scene, layout: &Layout, time_of: &impl Fn(&Packet) -> u64) {

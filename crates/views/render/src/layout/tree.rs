@@ -335,7 +335,7 @@ pub fn arrange_with_selection(
     let mut servers = frame.servers.clone();
     servers.order_by(|a, b| a.centre.x.total_cmp(&b.centre.x));
     let tree = TreeLayout {
-        area: frame::area_path(&frame.corners),
+        area: crate::shapes::polygon_path(&frame.corners),
         corners: frame.corners.clone(),
         texts,
         lines,

@@ -52,7 +52,7 @@ pub fn paint_screen(
 ) -> String {
     if WIDE <= width
         && let Some(log) = log_of(&scene.panels)
-        && let Some(room) = room_beside(log, planned)
+        && let Some(room) = room_beside(scene, log, planned)
     {
         let zoom = log_zoom(log, room, width);
         let side = (f64::from(room) * zoom).min(LOGS_SHARE_MAX * width);
@@ -70,7 +70,7 @@ pub fn paint_screen(
 /// The width beside the stage, and the height below it, that the page keeps free for logs which a
 /// script hides until later.
 pub fn room_of_hidden_logs(scene: &Scene, width: f64, planned: &[Panel]) -> (f64, f64) {
-    match (log_of(&scene.panels), log_of(planned), log_columns::room(planned)) {
+    match (log_of(&scene.panels), log_of(planned), log_columns::room(planned, scene)) {
         (None, Some(log), Some(room)) if WIDE <= width => {
             (f64::from(room) * log_zoom(log, room, width), 0.0)
         }
@@ -80,8 +80,8 @@ pub fn room_of_hidden_logs(scene: &Scene, width: f64, planned: &[Panel]) -> (f64
 }
 
 /// The width of logs beside the stage. `None` if they belong below it.
-fn room_beside(log: &LogPanel, planned: Option<&[Panel]>) -> Option<u16> {
-    match planned.map(log_columns::room) {
+fn room_beside(scene: &Scene, log: &LogPanel, planned: Option<&[Panel]>) -> Option<u16> {
+    match planned.map(|panels| log_columns::room(panels, scene)) {
         Some(Some(room)) => Some(room),
         // They outgrow every room, and show more of their entries below.
         Some(None) if log.rows.len() <= ROWS_BELOW_MAX => None,
@@ -113,7 +113,7 @@ fn beside(
 ) -> String {
     let height = stage_height(scene, layout).max(zoom * logs::height(log));
     let corner = Point::new(layout.width / zoom, (height / zoom - logs::height(log)) / 2.0);
-    let mut logs = logs::paint(scene, log, corner, side / zoom, theme);
+    let mut logs = logs::paint_table(scene, log, corner, side / zoom, theme);
     if 1.0 < zoom {
         logs = format!("<g transform=\"scale({zoom})\">\n{logs}</g>\n");
     }

@@ -2,27 +2,30 @@
 //! colour. Committed entries are solid, and the others dashed. Discarded ones are struck out.
 
 use scene::geometry::{Point, Rect, to_f64};
-use scene::{LogCell, LogPanel, LogRow, Prominence, Scene, Spotlight, Tone};
+use scene::{LogCell, LogPanel, LogRow, Prominence, Scene, Shape, Spotlight, Tone};
 
-use super::{TextStyle, Theme, push, write_box, write_line, write_text};
+use super::{TextStyle, Theme, push, write_box, write_circle, write_line, write_text};
 use crate::layout::Anchor;
 use crate::log_columns::{
-    Column, Columns, GAP, WIDTH_MIN, entry_width, first_referenced, is_shared, term_width,
+    Column, Columns, GAP, WIDTH_MIN, entry_width, first_referenced, is_shared, name_excess,
+    term_width,
 };
 use crate::measure::Face;
-use crate::shapes::number;
+use crate::shapes::{Outline, number, outline};
 
 const ROW: f64 = 27.0;
 const HEADER_HEIGHT: f64 = 36.0;
 const FOOTER_HEIGHT: f64 = 12.0;
 const CELL_HEIGHT: f64 = 22.0;
-const NAMES_X: f64 = 18.0;
-const CELLS_X: f64 = 70.0;
+const NAMES_X: f64 = 12.0;
+const SIGN_WIDTH: f64 = 18.0;
+const CELLS_X: f64 = 64.0;
 
 pub(super) fn height(log: &LogPanel) -> f64 {
     HEADER_HEIGHT + to_f64(log.rows.len()) * ROW + FOOTER_HEIGHT
 }
 
+/// The logs on a panel of their own, below a stage.
 pub(super) fn paint(scene: &Scene, log: &LogPanel, at: Point, width: f64, theme: &Theme) -> String {
     let mut out = String::new();
     let [x, y, w, h] = [at.x, at.y, width, height(log)].map(number);
@@ -30,18 +33,34 @@ pub(super) fn paint(scene: &Scene, log: &LogPanel, at: Point, width: f64, theme:
     push(&mut out, format_args!("<rect {area} fill=\"{}\"/>", theme.panel));
     let border = format!("stroke=\"{}\"", theme.line);
     write_line(&mut out, at, at.offset(width, 0.0), &border);
+    out + &paint_table(scene, log, at, width, theme)
+}
+
+/// The logs without a background.
+pub(super) fn paint_table(
+    scene: &Scene,
+    log: &LogPanel,
+    at: Point,
+    width: f64,
+    theme: &Theme,
+) -> String {
+    let mut out = String::new();
+    let cells_x = CELLS_X + name_excess(log, scene);
     let header_style = |anchor| TextStyle::new(Face::Note, anchor, theme.soft);
     write_text(&mut out, at.offset(NAMES_X, 24.0), header_style(Anchor::Start), "Log");
     let first = first_referenced(log, &scene.spotlight.subjects);
-    let columns = Columns::new(log, first, width - CELLS_X - 10.0);
+    let columns = Columns::new(log, first, width - cells_x - 10.0);
     let row_top = |index: usize| at.y + HEADER_HEIGHT + to_f64(index) * ROW;
     for (index, row) in log.rows.iter().enumerate() {
         let ink = theme.at(scene.spotlight.of_actor(row.actor)).ink;
         let style = TextStyle::new(Face::Role, Anchor::Start, ink);
-        let baseline = Point::new(at.x + NAMES_X, row_top(index) + 16.0);
-        write_text(&mut out, baseline, style, scene.actor_name(row.actor));
+        let baseline = Point::new(at.x + NAMES_X + SIGN_WIDTH, row_top(index) + 16.0);
+        if let Some(actor) = scene.actor(row.actor) {
+            role_sign(&mut out, actor.shape, baseline.offset(6.0 - SIGN_WIDTH, -4.5), ink);
+        }
+        write_text(&mut out, baseline, style, scene.shown_name(row.actor));
     }
-    let mut x = at.x + CELLS_X;
+    let mut x = at.x + cells_x;
     for column in &columns.shown {
         let width = column.width();
         let middle = Point::new(x + width / 2.0, at.y + 24.0);
@@ -65,6 +84,16 @@ pub(super) fn paint(scene: &Scene, log: &LogPanel, at: Point, width: f64, theme:
     out
 }
 
+/// The outline of a server, in small. That of a leader is filled.
+fn role_sign(out: &mut String, shape: Shape, centre: Point, ink: &str) {
+    let fill = if shape == Shape::Hexagon { ink } else { "none" };
+    let pen = format!("fill=\"{fill}\" stroke=\"{ink}\" stroke-width=\"1.4\"");
+    match outline(shape, centre, 4.6) {
+        Outline::Polygon(points) => push(out, format_args!("<polygon points=\"{points}\" {pen}/>")),
+        Outline::Circle | Outline::Box(_) => write_circle(out, centre, 4.6, &pen),
+    }
+}
+
 /// Paints what a log has at one index.
 fn slot(
     out: &mut String,
@@ -82,12 +111,8 @@ fn slot(
     }
     if let Some(old) = row.discarded_cell(index) {
         let width = if is_shared(log, index) { entry_width(log, old) } else { area.width };
-        let (struck, pen) =
-            (Rect { width, ..area }, format!("stroke=\"{}\" stroke-width=\"1.5\"", theme.bad));
-        write_box(out, struck, 5.0, &format!("fill=\"none\" {pen}"));
-        text(out, log, old, struck, theme.ink, theme);
-        let start = Point::new(area.x + 2.0, area.bottom() - 2.0);
-        write_line(out, start, start.offset(width - 4.0, 4.0 - area.height), &pen);
+        let struck = Rect { width, ..area };
+        struck_entry(out, log, old, struck, theme);
         if spotlight.prominence(&scene::Subject::Entry(old.text.clone())) == Prominence::Highlighted
         {
             super::spotlight::ring(out, struck, theme);
@@ -102,13 +127,25 @@ fn slot(
     }
     if let Some(cell) = current {
         let prominence = spotlight.of_cell(row.actor, cell);
-        entry(out, log, cell, rest, prominence, theme);
+        if cell.is_skipped {
+            struck_entry(out, log, cell, rest, theme);
+        } else {
+            entry(out, log, cell, rest, prominence, theme);
+        }
         match prominence {
             Prominence::Highlighted if cell.committed => super::spotlight::ring(out, rest, theme),
             Prominence::Highlighted => super::spotlight::dashed_ring(out, rest, theme),
             Prominence::Normal | Prominence::Receded => {}
         }
     }
+}
+
+fn struck_entry(out: &mut String, log: &LogPanel, cell: &LogCell, area: Rect, theme: &Theme) {
+    let pen = format!("stroke=\"{}\" stroke-width=\"1.5\"", theme.bad);
+    write_box(out, area, 5.0, &format!("fill=\"none\" {pen}"));
+    text(out, log, cell, area, theme.ink, theme);
+    let start = Point::new(area.x + 2.0, area.bottom() - 2.0);
+    write_line(out, start, start.offset(area.width - 4.0, 4.0 - area.height), &pen);
 }
 
 fn entry(

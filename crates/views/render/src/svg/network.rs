@@ -4,18 +4,20 @@
 use scene::Tone;
 
 use super::{TextStyle, Theme, push, style, write_box, write_text};
-use crate::layout::{Anchor, LinkNote, PartitionLayout, SideRegion};
+use crate::layout::{Anchor, LinkNote, PartitionLayout};
 use crate::measure::Face;
+use crate::shapes::polygon_path;
 
 pub(super) fn partition(out: &mut String, partition: &PartitionLayout, theme: &Theme) {
     for region in &partition.regions {
         let colour = theme.text(region.tone);
-        write_box(
-            out,
-            region.area,
-            SideRegion::CORNER,
-            &format!("fill=\"{colour}\" opacity=\"0.11\""),
-        );
+        let [plain, good, warning] = theme.washes;
+        let wash = match region.tone {
+            Tone::Good => good,
+            Tone::Warning => warning,
+            Tone::Plain | Tone::Bad | Tone::Term(_) | Tone::Value(_) => plain,
+        };
+        push(out, format_args!("<path d=\"{}\" fill=\"{wash}\"/>", polygon_path(&region.corners)));
         for line in &region.heading {
             let style = TextStyle::new(Face::Headline, Anchor::Middle, colour);
             write_text(out, line.baseline(), TextStyle { size: line.size, ..style }, &line.text);

@@ -12,17 +12,9 @@ use crate::shapes::{self, Outline};
 
 /// Describes a node: its name, role, mark, value, headline and alert.
 pub(super) fn title(actor: &Actor) -> String {
-    let mut parts = [
-        &actor.name,
-        &actor.display_name,
-        &actor.role,
-        &actor.mark,
-        &actor.value,
-        &actor.headline,
-        &actor.alert,
-    ]
-    .map(String::as_str)
-    .to_vec();
+    let mut parts =
+        [actor.shown_name(), &actor.role, &actor.mark, &actor.value, &actor.headline, &actor.alert]
+            .to_vec();
     parts.retain(|part| !part.is_empty());
     // A client's headline can be its role.
     parts.dedup();

@@ -40,6 +40,7 @@ fn themes_match_the_style_sheet() {
             on_term,
             terms,
             plain_halo,
+            washes,
             pale_terms: _,
             scale: _,
         } = theme;
@@ -60,7 +61,8 @@ fn themes_match_the_style_sheet() {
             ("--halo", plain_halo),
         ];
         let terms = ["--t1", "--t2", "--t3", "--t4", "--t5", "--t6"].into_iter().zip(terms);
-        for (token, colour) in colours.into_iter().chain(terms) {
+        let washes = ["--now", "--good-wash", "--warn-wash"].into_iter().zip(washes);
+        for (token, colour) in colours.into_iter().chain(terms).chain(washes) {
             assert_eq!(colour.to_lowercase(), page[token], "{token} of {selector}");
         }
     }

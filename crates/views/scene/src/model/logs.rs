@@ -81,7 +81,9 @@ impl LogPanel {
 
     /// The text of a cell. It begins with the name of the entry, unless that is the heading.
     pub fn text(&self, cell: &LogCell) -> String {
-        if self.header(cell.index) == cell.name {
+        if cell.is_skipped {
+            format!("skip {}", cell.text)
+        } else if self.header(cell.index) == cell.name {
             cell.text.clone()
         } else {
             format!("{} {}", cell.name, cell.text)
@@ -152,6 +154,9 @@ pub struct LogCell {
     pub text: String,
     /// Whether the node knows that the entry is committed. Uncommitted entries are dashed.
     pub committed: bool,
+    /// Whether the state machine has left it out, as a duplicate. It is drawn struck out.
+    #[serde(skip)]
+    pub is_skipped: bool,
 }
 
 impl LogCell {

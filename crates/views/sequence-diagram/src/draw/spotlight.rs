@@ -42,7 +42,8 @@ impl Painter<'_> {
     /// Paints the halo behind the name of each lane that is a subject, and frames the selected one.
     pub(super) fn name_halos(&mut self) {
         for node in self.lanes.clone() {
-            let area = Rect::around(Point::new(self.area.x / 2.0, self.y(node)), NAME_HALO);
+            let half = NAME_HALO.offset((self.area.x - super::LEFT) / 2.0, 0.0);
+            let area = Rect::around(Point::new(self.area.x / 2.0, self.y(node)), half);
             if self.view.spotlight.of_actor(node) == Prominence::Highlighted {
                 self.block(area, 8.0, Pen::fill(self.theme.halo(Tone::Plain), HALO_OPACITY), None);
             }

@@ -13,9 +13,9 @@ use crate::filter::Filter;
 /// A Mermaid sequence diagram. Mermaid has no sloped arrows, so a message is drawn where it was sent.
 pub(super) fn mermaid(diagram: &Diagram, filter: &Filter) -> String {
     let lanes: Vec<_> = diagram.lanes.iter().filter(|it| filter.has_lane(Some(it.node))).collect();
-    let all = [lanes.first(), lanes.last()].map(|lane| lane.map_or("", |it| &it.name)).join(",");
+    let all = [lanes.first(), lanes.last()].map(|lane| lane.map_or("", |it| &it.id)).join(",");
     let notes = diagram.marks.iter().filter(|it| filter.has_lane(it.node)).map(|mark| {
-        let over = mark.node.map_or(all.as_str(), |node| diagram.name(node));
+        let over = mark.node.map_or(all.as_str(), |node| diagram.id(node));
         (mark.step, format!("Note over {over}: {}", escape(&mark.text)))
     });
     let arrows = diagram.arrows.iter().filter(|it| filter.shows(it)).map(|arrow| {
@@ -24,12 +24,18 @@ pub(super) fn mermaid(diagram: &Diagram, filter: &Filter) -> String {
             Some(None) => "->>",
             Some(Some(_)) => "--x",
         };
-        let [from, to] = [arrow.message.from, arrow.message.to].map(|node| diagram.name(node));
+        let [from, to] = [arrow.message.from, arrow.message.to].map(|node| diagram.id(node));
         (arrow.message.sent_in.unwrap_or(0), format!("{from}{head}{to}: {}", escape(arrow.label())))
     });
     let mut lines: Vec<_> = notes.chain(arrows).collect();
     lines.order_by_key(|(step, _)| *step);
-    let participants = lanes.iter().map(|lane| format!("participant {}", lane.name));
+    let participants = lanes.iter().map(|lane| {
+        if lane.name == lane.id {
+            format!("participant {}", lane.id)
+        } else {
+            format!("participant {} as {}", lane.id, escape(&lane.name))
+        }
+    });
     let lines = participants.chain(lines.into_iter().map(|(_, line)| line));
     lines.fold("sequenceDiagram\n".to_owned(), |text, line| text + "    " + &line + "\n")
 }
@@ -58,7 +64,7 @@ pub(super) fn shiviz(diagram: &Diagram) -> String {
     let mut log = format!("{SHIVIZ_PARSER}\n\n");
     for record in &diagram.steps {
         if let Some(node) = record.node {
-            let (name, clock) = (diagram.name(node), clocks.entry(node).or_default());
+            let (name, clock) = (diagram.id(node), clocks.entry(node).or_default());
             let received = record.delivered().and_then(|it| carried.get(original(&it.id)));
             for (other, time) in received.into_iter().flatten() {
                 let known = clock.entry(other).or_default();

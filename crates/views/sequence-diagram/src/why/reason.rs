@@ -332,7 +332,7 @@ impl Reason {
 struct NodeNames<'a>(&'a Diagram);
 
 impl NodeNames<'_> {
-    fn name(&self, node: NodeId) -> String {
+    fn display_name(&self, node: NodeId) -> String {
         self.0.name(node.0).to_owned()
     }
 }

@@ -41,7 +41,7 @@ impl Lanes {
             },
             Topic::Queue(_) if count <= 1 => "waiting".to_owned(),
             Topic::Queue(resource) => format!("waiting for {}", resource.name),
-            Topic::List(caller) => format!("list of {}", self.name(*caller)),
+            Topic::List(caller) => format!("list of {}", self.display_name(*caller)),
             Topic::Custom(_, title) => title.to_string(),
             Topic::Chosen => "chosen value".to_owned(),
             Topic::Learned => "learned by".to_owned(),
@@ -49,7 +49,9 @@ impl Lanes {
             Topic::StaleLeaders => format!("stale {}", self.terms.leader),
             Topic::Masters => "masters".to_owned(),
             Topic::Requests(None) => format!("{request}s"),
-            Topic::Requests(Some(client)) => format!("{request}s of {}", self.name(*client)),
+            Topic::Requests(Some(client)) => {
+                format!("{request}s of {}", self.display_name(*client))
+            }
             Topic::Sessions(SessionKind::Key) => "lock's key".to_owned(),
             Topic::Sessions(kind) => format!("{}s", kind.noun()),
         };
@@ -90,7 +92,9 @@ impl Lanes {
             // The picture may still label a server as the leader.
             (LaneValue::Nobody, Topic::Leader) => format!("no working {}", self.terms.leader),
             (LaneValue::Nobody, _) => "nobody".into(),
-            (LaneValue::Stuck { node, .. }, _) => format!("{} commits nothing", self.name(*node)),
+            (LaneValue::Stuck { node, .. }, _) => {
+                format!("{} commits nothing", self.display_name(*node))
+            }
             (LaneValue::Custom(clause, _), _) => clause.to_string(),
             (LaneValue::Conflict(nodes), _) => self.list(*nodes).into(),
             (LaneValue::Chosen(values), _) => values.join(" and "),
@@ -194,7 +198,7 @@ impl Lanes {
 
     /// `s1, s2 and s3`.
     pub fn list(&self, nodes: NodeSet) -> Sentence {
-        let phrase = |node: NodeId| node.phrase(&|node| self.name(node));
+        let phrase = |node: NodeId| node.phrase(&|node| self.display_name(node));
         let mut names: Vec<Sentence> = nodes.iter().map(phrase).collect();
         match names.pop() {
             None => "nobody".into(),

@@ -80,8 +80,7 @@ impl End {
     /// The sentences about a lane, or about the main one. Each compared run gets one.
     fn summary(&self, topic: Option<&Topic>, from_us: u64) -> Vec<String> {
         // The reason is left out, because it is the same for nearly all values.
-        let reading =
-            |run: &Simulation| run.reading(from_us, topic).narration().named(run.names()).headline;
+        let reading = |run: &Simulation| run.reading(from_us, topic).narration().headline;
         if let [only] = &self.runs[..] {
             return vec![reading(only).into()];
         }

@@ -122,7 +122,10 @@ impl MutualExclusion {
         }
         let has_lease = holder.lease().and_then(|lease| store.lease(lease)).is_some();
         let loss = if has_lease { "key was deleted" } else { "lease ended" };
-        Some(format!("{}'s {loss} before it stopped acting as the holder.", world.name(node)))
+        Some(format!(
+            "{}'s {loss} before it stopped acting as the holder.",
+            world.display_name(node)
+        ))
     }
 }
 
@@ -147,7 +150,7 @@ impl NoStaleWrite {
                 && let Some(last) = self.last.replace(write)
                 && write.acquisition < last.acquisition
             {
-                let stale = world.name(write.client);
+                let stale = world.display_name(write.client);
                 let text = sentence!(
                     world,
                     "{}, the holder from revision {}, overwrote {}, the holder from revision {}",
@@ -214,7 +217,7 @@ impl NoOrphanedLock {
         self.held.remove_mut(&lease);
         applied.store.get(&key).filter(|kv| kv.create_revision == created)?;
         let cause = overwritten_by.map(|client| {
-            format!("{} overwrote {key} without naming its lease.", world.name(client))
+            format!("{} overwrote {key} without naming its lease.", world.display_name(client))
         });
         let key = Reference::key(&key);
         let text =

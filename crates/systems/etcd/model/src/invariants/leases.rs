@@ -110,8 +110,12 @@ impl LeaseDuration {
         let ran_fast = self.last_ran_fast.get(leader).is_some_and(|at| since <= *at)
             && ttl <= (lasted_ms + 1) * 11 / 10_000;
         let cause = forced
-            .map(|member| format!("{}'s lease timer was made to expire early.", world.name(member)))
-            .or_else(|| ran_fast.then(|| format!("{}'s clock ran fast.", world.name(leader))));
+            .map(|member| {
+                format!("{}'s lease timer was made to expire early.", world.display_name(member))
+            })
+            .or_else(|| {
+                ran_fast.then(|| format!("{}'s clock ran fast.", world.display_name(leader)))
+            });
         let text = sentence!(
             world,
             "{} revoked lease {lease} {lasted_ms} ms after its last renewal, but its TTL is {ttl} s",

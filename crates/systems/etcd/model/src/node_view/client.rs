@@ -44,7 +44,8 @@ pub(crate) fn activity(world: &World<Cluster>, observed: &Observations, id: Node
         };
     };
     if let Some(contender) = app.contender() {
-        contender_activity(world, contender)
+        blocked_holder(world, app, contender)
+            .unwrap_or_else(|| contender_activity(world, contender))
     } else if let Some(cache) = app.discovery() {
         discovery_activity(world, cache)
     } else if let Some(cache) = app.observer() {
@@ -56,6 +57,17 @@ pub(crate) fn activity(world: &World<Cluster>, observed: &Observations, id: Node
     } else {
         request_activity(app, observed.received(id))
     }
+}
+
+/// The activity of a holder that has sent a write, while no member could commit it.
+fn blocked_holder(world: &World<Cluster>, app: &App, contender: &Contender) -> Option<Activity> {
+    let is_writing = app.client().calls().any(|(call, _)| call.id != CallId::KEEP_ALIVE);
+    let has_leader = world.members().any(|(_, member)| member.is_primary());
+    if !contender.phase().is_holder() || !is_writing || has_leader {
+        return None;
+    }
+    let detail = "its write is stuck".to_owned();
+    Some(Activity { tone: Tone::Warning, detail, ..contender_activity(world, contender) })
 }
 
 fn contender_activity(world: &World<Cluster>, contender: &Contender) -> Activity {
@@ -181,7 +193,9 @@ pub(super) fn view(world: &World<Cluster>, observed: &Observations, id: NodeId) 
     let Activity { role, tone, detail } = activity(world, observed, id);
     let member = connected_member(world, id);
     let connection = world.client(id).map(|_| {
-        member.map_or("not connected".to_owned(), |it| format!("connected to {}", world.name(it)))
+        member.map_or("not connected".to_owned(), |it| {
+            format!("connected to {}", world.display_name(it))
+        })
     });
     let lines = [
         (!detail.is_empty()).then(|| state_line(detail, tone)),

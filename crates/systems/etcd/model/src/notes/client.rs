@@ -8,7 +8,8 @@ use crate::display;
 
 pub(super) fn data(config: &Config, note: &ClientNote) -> NoteData {
     let with_call = |call: &Call, fields: Data| {
-        let request = display::request(&call.request, &|node| config.roster.name(node)).to_string();
+        let request =
+            display::request(&call.request, &|node| config.roster.display_name(node)).to_string();
         let background = [CallId::WORKLOAD, CallId::KEEP_ALIVE].contains(&call.id);
         [data! { id: call.serial.number, request: request, background: background }, fields]
             .concat()

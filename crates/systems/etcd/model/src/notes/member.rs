@@ -12,8 +12,9 @@ use crate::display;
 use crate::system::Etcd;
 
 pub(super) fn data(config: &Config, note: &MemberNote) -> NoteData {
-    let text =
-        |request: &Request| display::request(request, &|node| config.roster.name(node)).to_string();
+    let text = |request: &Request| {
+        display::request(request, &|node| config.roster.display_name(node)).to_string()
+    };
     let with_op = |op: &Op, fields: Data| [Etcd::op_data(op), fields].concat();
     let (code, fields) = match note {
         MemberNote::Raft(note) => return raft_view::note::<Etcd>(config, note),

@@ -130,7 +130,16 @@ impl<'a> CardBuilder<'a> {
         let Some(lease) = kv.lease else { return card };
         let description = format!("lease {lease}");
         // A contender's key names its lease already. What counts is its place in the queue.
-        let note = if !is_contender_key(&kv.key, lease) {
+        let mut tone = card.tone;
+        let note = if let Some((age_s, ttl_s)) = self.age_of_timer(lease) {
+            // Each new leader starts the countdown again, so only the age shows a missed deadline.
+            if ttl_s < age_s {
+                tone = Tone::Bad;
+                format!("{} s overdue", age_s - ttl_s)
+            } else {
+                format!("{age_s} s old, TTL {ttl_s} s")
+            }
+        } else if !is_contender_key(&kv.key, lease) {
             format!("{} · {description}", card.note)
         } else if self.world.etcd().storage.is_some() {
             format!("token = rev {}", kv.create_revision)
@@ -138,11 +147,25 @@ impl<'a> CardBuilder<'a> {
             format!("rev {}", kv.create_revision)
         };
         let description = description.into();
-        let card = TreeNode { shape: TreeShape::Dashed, description, note, ..card };
+        let card = TreeNode { shape: TreeShape::Dashed, description, note, tone, ..card };
         TreeNode {
             old_session: self.old_lease(lease, Some(&kv.key)),
             ..self.with_lease(lease, card)
         }
+    }
+
+    /// The age and the TTL, in seconds, of a lease that nobody renews and that only deletes its keys.
+    fn age_of_timer(&self, lease: LeaseId) -> Option<(u64, u64)> {
+        let since = self.observed.unrenewed_since(lease)?;
+        // A recipe renews its lease, even if it has yet to begin.
+        let app = self.world.app(self.observed.grantee(lease)?)?;
+        if app.contender().is_some()
+            || app.registration().is_some()
+            || self.observed.is_forgotten(lease)
+        {
+            return None;
+        }
+        Some(((self.world.now().0 - since.0) / 1_000_000, self.store.lease(lease)?.ttl))
     }
 
     /// `last` is the key as it was before its deletion.
@@ -199,7 +222,7 @@ impl<'a> CardBuilder<'a> {
         let revision = |store: &Store| store.get(key).map(|kv| kv.mod_revision);
         let others = self.others.iter().filter(|(_, it)| revision(it) != revision(self.store));
         let detail = others.map(|(id, other)| {
-            let name = self.world.name(*id);
+            let name = self.world.display_name(*id);
             match revision(other) {
                 Some(revision) => format!("rev {revision} on {name}"),
                 None if other.revision() < self.store.revision() => format!("not on {name} yet"),

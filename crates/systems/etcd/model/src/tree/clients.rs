@@ -46,7 +46,7 @@ pub(super) fn arrows(world: &World<Cluster>) -> Vec<WatchArrow<'_>> {
         let arrow = |events, in_flight, packet| WatchArrow {
             packet,
             client: world.etcd().client_index(watcher.caller.client),
-            member: world.name(member),
+            member: world.display_name(member),
             keys: watcher.watch.keys.clone(),
             events,
             in_flight,
@@ -123,9 +123,9 @@ pub(super) fn is_contender_key(key: &Bytes, lease: LeaseId) -> bool {
 /// and its member.
 fn details(world: &World<Cluster>, id: NodeId, activity: &node_view::Activity) -> Vec<String> {
     let member = node_view::connected_member(world, id);
-    let connection = world
-        .client(id)
-        .map(|_| member.map_or("not connected".to_owned(), |it| format!("on {}", world.name(it))));
+    let connection = world.client(id).map(|_| {
+        member.map_or("not connected".to_owned(), |it| format!("on {}", world.display_name(it)))
+    });
     let is_waiting = world
         .app(id)
         .and_then(etcd::App::contender)

@@ -65,12 +65,12 @@ impl Cause {
                 ("that its key has a TTL", id, " left it without one in its console")
             }
             Self::TokenRegressed((one, first), (other, later)) => {
-                let [one, other] = [one, other].map(|client| world.name(client));
+                let [one, other] = [one, other].map(|client| world.display_name(client));
                 return format!(
                     "Fencing assumes increasing tokens, but INCR returned {later} to {other} after it had returned {first} to {one}."
                 );
             }
         };
-        format!("The lock assumes {assumption}, but {}{fact}.", world.name(node))
+        format!("The lock assumes {assumption}, but {}{fact}.", world.display_name(node))
     }
 }

@@ -86,7 +86,7 @@ impl Accuracy {
         let (local, ttl) = (world.clock(server), world.registry().ttl);
         let message =
             sentence!(world, "{} expired the lease of {}, which is still running", server, id);
-        let (server, instance) = (world.name(server), world.name(id));
+        let (server, instance) = (world.display_name(server), world.display_name(id));
         let cause = match last.at {
             None => Some(format!("{server} received no heartbeat for this lease of {instance}.")),
             Some((at, _)) if at.0 + ttl.0 <= world.now().0 => {

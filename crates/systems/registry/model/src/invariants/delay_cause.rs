@@ -39,7 +39,7 @@ impl DelayCause {
     }
 
     pub(super) fn explain(self, world: &World<Cluster>) -> String {
-        let name = |node| world.name(node);
+        let name = |node| world.display_name(node);
         match self {
             Self::Preserved(server) => {
                 format!("{} suspended eviction for self-preservation.", name(server))

@@ -93,7 +93,7 @@ impl MonotonicReads {
         let index = listing.index;
         let (before, earlier) = self.last.insert(caller, (index, process))?;
         (index < before).then(|| {
-            let server = world.name(*from);
+            let server = world.display_name(*from);
             // The index of one process never decreases, so only a change of process explains this.
             let cause = if config.backend == Backend::Single {
                 (earlier < process).then(|| format!("{server} restarted with an empty registry."))

@@ -33,11 +33,14 @@ impl NoResurrection {
                     format!(
                         "An earlier incarnation of {} wrote its key late, and etcd cannot \
                          compare that with a deleted key.",
-                        world.name(id)
+                        world.display_name(id)
                     )
                 })
             } else {
-                Some(format!("{} restarted and forgot the deregistration.", world.name(server)))
+                Some(format!(
+                    "{} restarted and forgot the deregistration.",
+                    world.display_name(server)
+                ))
             };
             let message =
                 sentence!(world, "{} lists {} again, although it has deregistered", server, id);

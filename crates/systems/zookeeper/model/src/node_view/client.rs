@@ -101,8 +101,8 @@ fn session_line(world: &World<Cluster>, node: NodeId, client: &Client) -> String
         (SessionState::Closed, _) => "session closed".to_owned(),
         (SessionState::Lost, _) => "session expired".to_owned(),
         (_, Link::Idle) => "disconnected".to_owned(),
-        (_, Link::Connecting(server)) => format!("connecting to {}", world.name(server)),
-        (_, Link::Connected(server)) => format!("connected to {}", world.name(server)),
+        (_, Link::Connecting(server)) => format!("connecting to {}", world.display_name(server)),
+        (_, Link::Connected(server)) => format!("connected to {}", world.display_name(server)),
     })
 }
 

@@ -66,11 +66,11 @@ fn state_lines(world: &World<Cluster>, server: &Server) -> Vec<StateLine> {
     let activity = match zab.role() {
         _ if zab.established().is_some() => return log_position(server),
         Role::Looking(election) => election.proposal.map(|vote| {
-            let text = format!("votes for {}", world.name(vote.leader));
+            let text = format!("votes for {}", world.display_name(vote.leader));
             StateLine::strong(text, vote_tone(vote.leader))
         }),
         Role::Following(following) => {
-            Some(StateLine::plain(format!("joins {}", world.name(following.leader))))
+            Some(StateLine::plain(format!("joins {}", world.display_name(following.leader))))
         }
         Role::Leading(_) => Some(StateLine::strong("elected", Tone::Warning)),
     };

@@ -63,6 +63,7 @@ fn cell(index: u64, entry: &Entry<Transaction>, committed: u64) -> LogCell {
         name: node_view::short_zxid(entry.zxid),
         text: txn_label(&entry.txn.body),
         committed: index <= committed,
+        is_skipped: false,
     }
 }
 

@@ -48,18 +48,18 @@ fn last_proposal_epoch(server: &Server) -> Epoch {
 
 /// A sentence about the decision that currently needs a quorum, and the servers that agree.
 fn decision(world: &World<Cluster>, node: NodeId, server: &Server) -> (String, NodeSet) {
-    let (zab, name) = (server.zab(), world.name(node));
+    let (zab, name) = (server.zab(), world.display_name(node));
     match zab.role() {
         Role::Looking(election) => {
             let summary = match election.proposal {
                 Some(vote) if election.finalizing => {
-                    let candidate = world.name(vote.leader);
+                    let candidate = world.display_name(vote.leader);
                     format!(
                         "{name} has a quorum for {candidate}, and waits briefly for a better vote."
                     )
                 }
                 Some(vote) => {
-                    let candidate = world.name(vote.leader);
+                    let candidate = world.display_name(vote.leader);
                     format!("{name} elects {candidate} once a quorum has the same vote.")
                 }
                 None => format!("{name} is an observer and does not vote."),
@@ -67,7 +67,7 @@ fn decision(world: &World<Cluster>, node: NodeId, server: &Server) -> (String, N
             (summary, agreeing_voters(server))
         }
         Role::Following(following) => {
-            let leader = world.name(following.leader);
+            let leader = world.display_name(following.leader);
             let summary = format!("{name} follows {leader}, which is not established as leader.");
             (summary, NodeSet::default())
         }

@@ -72,7 +72,7 @@ pub(super) fn panel(
     let (mut nodes, indices) = (builder.nodes, builder.indices);
     // The leader's tree is the tree of the ensemble. Only another copy needs a name.
     if leader(world).is_none_or(|(leader, _)| leader != node) {
-        nodes[0].note = format!("on {}", world.name(node));
+        nodes[0].note = format!("on {}", world.display_name(node));
     }
     clients.mark_lowest(&mut nodes, &indices);
     let epoch = shown.zab().current().0;
@@ -80,7 +80,7 @@ pub(super) fn panel(
         if shown.zab().leads() { format!("leader, epoch {epoch}") } else { lag_text(world, shown) };
     TreePanel {
         style: &STYLE,
-        title: format!("Znode tree on {} ({role})", world.name(node)),
+        title: format!("Znode tree on {} ({role})", world.display_name(node)),
         summary: clients.summary(),
         server: node.0,
         servers: servers(world).map(|(node, _)| node.0).collect(),
@@ -254,7 +254,7 @@ impl TreeBuilder<'_> {
         let others =
             self.loaded.iter().filter(|(_, other)| other.applied() != self.shown.applied());
         let others = others.filter_map(|(node, other)| {
-            let name = self.world.name(*node);
+            let name = self.world.display_name(*node);
             match other.tree().get(path) {
                 None if other.applied() < self.shown.applied() => {
                     Some(format!("not on {name} yet"))

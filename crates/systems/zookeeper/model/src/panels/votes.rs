@@ -14,7 +14,8 @@ use crate::system::{all_servers, config, server};
 /// and its round. A vote equal to its own is marked. The server decides once a quorum is marked.
 pub(super) fn panel(world: &World<Cluster>) -> TablePanel {
     let config = config(world);
-    let received = config.zab.voters.iter().map(|voter| format!("From {}", world.name(voter)));
+    let received =
+        config.zab.voters.iter().map(|voter| format!("From {}", world.display_name(voter)));
     let columns = std::iter::once("Vote".to_owned()).chain(received);
     let columns: Vec<String> = columns.chain(["Round".to_owned()]).collect();
     let rows = all_servers(world).map(|node| {
@@ -38,7 +39,7 @@ fn row(world: &World<Cluster>, server: &Server) -> Vec<String> {
                 Some(received) => {
                     let agrees =
                         election.proposal == Some(received.vote) && received.round == zab.round();
-                    world.name(received.vote.leader) + if agrees { " ✓" } else { "" }
+                    world.display_name(received.vote.leader) + if agrees { " ✓" } else { "" }
                 }
                 None => "–".to_owned(),
             };
@@ -47,7 +48,7 @@ fn row(world: &World<Cluster>, server: &Server) -> Vec<String> {
             (own_vote, voters.map(cell).collect())
         }
         Role::Following(following) => {
-            let leader = world.name(following.leader);
+            let leader = world.display_name(following.leader);
             (format!("follows {leader}"), vec![String::new(); voters.count()])
         }
         Role::Leading(_) => ("leader".to_owned(), vec![String::new(); voters.count()]),
@@ -58,5 +59,5 @@ fn row(world: &World<Cluster>, server: &Server) -> Vec<String> {
 
 fn vote_text(world: &World<Cluster>, vote: Vote) -> String {
     let zxid = node_view::short_zxid(vote.zxid);
-    format!("({}, {zxid}, {})", vote.epoch.0, world.name(vote.leader))
+    format!("({}, {zxid}, {})", vote.epoch.0, world.display_name(vote.leader))
 }

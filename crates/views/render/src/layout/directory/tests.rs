@@ -15,7 +15,14 @@ fn scene(clients: u8, registries: u8, members: u8) -> Scene {
     let gauge = Some(Gauge { label: "", full_us: 10, due_us: 5, tone: Tone::Good });
     let entry = |index| {
         let (name, is_stale) = (format!("m{index}"), index == members);
-        Some(DirectoryEntry { name, status: "passing", tone: Tone::Good, is_stale, gauge })
+        Some(DirectoryEntry {
+            shown_name: name.clone(),
+            name,
+            status: "passing",
+            tone: Tone::Good,
+            is_stale,
+            gauge,
+        })
     };
     let registry = Actor {
         shape: Shape::Box,

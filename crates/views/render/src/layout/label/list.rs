@@ -120,7 +120,7 @@ impl Label {
             (false, _) => Emphasis::Normal,
         };
         let row_layout = RowLayout { anchor: Anchor::Middle, ..row };
-        let area = self.add_line(&entry.name, Face::Role, Emphasis::Normal, row_layout);
+        let area = self.add_line(&entry.shown_name, Face::Role, Emphasis::Normal, row_layout);
         if let Some(line) = self.lines.last_mut() {
             (line.emphasis, line.area) =
                 (emphasis, Rect { x: row.area.x, width: row.area.width, ..area });

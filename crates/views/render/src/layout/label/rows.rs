@@ -71,7 +71,7 @@ impl Content {
 pub(super) fn build(scene: &Scene, actor: &Actor, cell: &Cell, density: Density) -> Vec<Row> {
     let role_lines_max = if density == Density::Minimal { 1 } else { LINES_MAX };
     let mut rows = Rows { all: Vec::with_capacity(4), width: cell.text.width, role_lines_max };
-    if actor.is_named() {
+    if name::is_in_label(actor, cell.body) {
         rows.name(actor, cell, density);
     }
     match cell.body {
@@ -108,18 +108,8 @@ impl Rows {
     /// Adds the display name, as large as it fits.
     fn name(&mut self, actor: &Actor, cell: &Cell, density: Density) {
         let height = cell.text.height - ROLE_HEIGHT;
-        let is_id_in_body = matches!(cell.body, Body::Node { .. }) && actor.value.is_empty();
-        let (lines, mut face) = if height < name::LINE_MIN && !is_id_in_body {
-            // The next line, which has the id, finds no room.
-            let id = format!(" · {}", actor.name);
-            let width = self.width - width_min(&id, Face::Role);
-            let (lines, face) = name::lines(&actor.display_name, width, 1);
-            (vec![lines.concat() + &id], face)
-        } else {
-            let lines_max =
-                if density == Density::Minimal { 1 } else { name::lines_within(height) };
-            name::lines(&actor.display_name, self.width, lines_max)
-        };
+        let lines_max = if density == Density::Minimal { 1 } else { name::lines_within(height) };
+        let (lines, mut face) = name::lines(&actor.display_name, self.width, lines_max);
         let is_ample = density == Density::Full && name::HEIGHT <= height;
         if is_ample && self.fits(&actor.display_name, Face::Headline, Emphasis::Normal) {
             face = Face::Headline;
@@ -142,14 +132,15 @@ impl Rows {
         let fault = fault(scene, actor);
         // What has no room in the body comes here.
         let has_value = !actor.value.is_empty();
-        let name = if has_value { &*actor.name } else { "" };
+        let name = if has_value { id(actor) } else { "" };
         let lacks_mark = (has_value || cell.body.is_small()) && !actor.lifecycle.is_down();
         let mark = if lacks_mark { &*actor.mark } else { "" };
         let is_plain = emphasis == Emphasis::Normal && joined([name, fault, mark]).is_empty();
-        if is_plain
-            && (density != Density::Full || scene.is_directory())
-            && is_in_title(scene, role)
-        {
+        let is_stated =
+            (density != Density::Full || scene.is_directory()) && is_in_title(scene, role);
+        // Alice's card says that she is a client.
+        let is_obvious = actor.is_named() && role == "Client";
+        if is_plain && (is_stated || is_obvious) {
             return;
         }
         let mut text =
@@ -172,12 +163,12 @@ impl Rows {
 
     /// Adds the first lines of a box or a card: its name, role and headline.
     fn heading(&mut self, scene: &Scene, actor: &Actor, density: Density) {
-        let Actor { name, role, headline, .. } = actor;
+        let (name, Actor { role, headline, .. }) = (id(actor), actor);
         let (fault, muted) = (fault(scene, actor), Emphasis::Muted(Tone::Plain));
         if actor.lifecycle.is_down() {
             self.text(&joined([name, fault]), Face::Role, muted, Rank::Role);
         } else if headline.is_empty() || actor.group == Group::Client {
-            let text = joined([&format!("{role} {name}"), fault]);
+            let text = joined([format!("{role} {name}").trim_end(), fault]);
             self.text(&text, Face::Role, Emphasis::Normal, Rank::Role);
         } else {
             let emphasis = if actor.is_leader { Emphasis::Leader } else { muted };
@@ -196,9 +187,9 @@ impl Rows {
             Lifecycle::Up | Lifecycle::Paused if actor.is_leader => Emphasis::Leader,
             Lifecycle::Up | Lifecycle::Paused => Emphasis::Normal,
         };
-        let text = joined([&actor.name, detail]);
+        let text = joined([id(actor), detail]);
         let is_too_long = self.role_lines_max == 1 && !self.fits(&text, Face::Text, emphasis);
-        self.text(if is_too_long { &actor.name } else { &text }, Face::Role, emphasis, Rank::Role);
+        self.text(if is_too_long { id(actor) } else { &text }, Face::Role, emphasis, Rank::Role);
     }
 
     /// Adds a server's table, in which every entry has a fixed slot, or a client's list of names.
@@ -265,6 +256,11 @@ impl Rows {
     }
 }
 
+/// The id as a label shows it. A named node has its name in a line of its own instead.
+fn id(actor: &Actor) -> &str {
+    if actor.is_named() { "" } else { &actor.name }
+}
+
 const fn is_round(actor: &Actor) -> bool {
     !matches!(actor.shape, Shape::Box | Shape::Card)
 }
@@ -274,11 +270,13 @@ fn is_in_title(scene: &Scene, role: &str) -> bool {
 }
 
 fn fault(scene: &Scene, actor: &Actor) -> &'static str {
+    let mut sides = scene.partition.sides.iter();
+    let has_company = sides.any(|side| 1 < side.actors.len() && side.actors.contains(&actor.id));
     match actor.lifecycle {
         Lifecycle::Crashed => "crashed",
         Lifecycle::Wiped => "disk lost",
         Lifecycle::Paused => "paused",
-        Lifecycle::Up if scene.is_isolated(actor) => "isolated",
+        Lifecycle::Up if scene.is_isolated(actor) && !has_company => "isolated",
         Lifecycle::Up => "",
     }
 }

@@ -99,8 +99,15 @@ impl Line {
 }
 
 impl Figure {
-    /// All figures for these numbers of peers and clients. Clients prefer the edge `outer`.
-    pub(super) fn all(peers: usize, clients: usize, outer: Edge, detail: &Detail) -> Vec<Self> {
+    /// All figures for these numbers of peers and clients. Clients prefer the edge `outer`, and
+    /// avoid the edge `far`.
+    pub(super) fn all(
+        peers: usize,
+        clients: usize,
+        outer: Edge,
+        far: Option<Edge>,
+        detail: &Detail,
+    ) -> Vec<Self> {
         let mut choices: Vec<(Vec<Line>, f64)> = Vec::new();
         for (edges, preference) in
             CLIENT_EDGES.into_iter().filter(|(edges, _)| edges.len() <= clients.min(peers + 1))
@@ -110,7 +117,11 @@ impl Figure {
                     let count = (clients + edges.len() - 1 - index) / edges.len();
                     Line::new(*edge, count, labels, detail)
                 };
-                let preference = if edges == [outer] { 1.01 } else { preference };
+                let preference = match edges {
+                    [edge] if *edge == outer => 1.01,
+                    [edge] if Some(*edge) == far => 0.7,
+                    _ => preference,
+                };
                 choices.push((edges.iter().enumerate().map(line).collect(), preference));
             }
         }

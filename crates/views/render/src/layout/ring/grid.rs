@@ -20,7 +20,7 @@ const RADIUS_MAX: f64 = 20.0;
 const LABEL_HEIGHTS: [f64; 2] = [17.0, 35.0];
 const ZOOM_STEP: f64 = 0.96;
 
-pub(super) fn arrange(scene: &Scene, stage: Point) -> (Arrangement, PartitionLayout) {
+pub(in crate::layout) fn arrange(scene: &Scene, stage: Point) -> (Arrangement, PartitionLayout) {
     let parts = Part::all(scene);
     let needs: Vec<(f64, f64)> =
         parts.iter().map(|it| (CELL_MIN.x, to_f64(it.actors.len()) + 1.0)).collect();

@@ -209,7 +209,10 @@ fn partition_gives_each_side_its_tiers() {
             );
             for node in &layout.placements {
                 let region = &layout.partition.regions[scene.partition.side_of(node.id).unwrap()];
-                assert!(region.area.encloses(&node.frame), "{inside:?}: {node:?}");
+                assert!(
+                    crate::layout::network_tests::is_within(node, region),
+                    "{inside:?}: {node:?}"
+                );
             }
         }
     }

@@ -11,7 +11,7 @@ use super::frame::{ActorPosition, Frame, TEXT_LINE, client_box, status_lines};
 use super::label_writer::{CHIP_PADDING, LabelWriter};
 use super::regions::lacks_quorum;
 use super::{MarkKind, TreeMark, TreeText, server_names};
-use crate::layout::{Anchor, Body, Emphasis, Label, Placement};
+use crate::layout::{Anchor, Body, Emphasis, Label, Placement, name};
 use crate::measure::{self, Face};
 
 /// How far a halo reaches beyond a body. Its outline stops short of the label.
@@ -40,7 +40,7 @@ pub(super) fn placements(
     clients.order_by_key(|position| (!is_client(position.id), position.id));
     let clients = clients.iter().filter_map(|position| {
         let state = State::new(scene, panel, frame, scene.actor(position.id)?);
-        Some(place(position, state.label(position.label, frame.label_anchor())))
+        Some(place(position, state.label(position, frame.label_anchor())))
     });
     servers.chain(clients).collect()
 }
@@ -85,7 +85,8 @@ pub(super) fn marks(scene: &Scene, panel: &TreePanel, frame: &Frame) -> Vec<Tree
 pub(super) fn group_texts(scene: &Scene, panel: &TreePanel, frame: &Frame) -> Vec<TreeText> {
     let servers: Vec<&Actor> = frame.servers.iter().filter_map(|it| scene.actor(it.id)).collect();
     let names = |has: &dyn Fn(&Actor) -> bool, state: &str| {
-        let names: Vec<&str> = servers.iter().filter(|it| has(it)).map(|it| &*it.name).collect();
+        let names: Vec<&str> =
+            servers.iter().filter(|it| has(it)).map(|it| it.shown_name()).collect();
         match names.len() {
             0 => None,
             1 | 2 => Some(format!("{} {state}", names.join(", "))),
@@ -103,9 +104,9 @@ pub(super) fn group_texts(scene: &Scene, panel: &TreePanel, frame: &Frame) -> Ve
     let has_leader = servers.iter().any(|server| server.is_leader);
     let lines = [
         (!faults.is_empty()).then_some((faults, Tone::Bad)),
-        servers
-            .iter()
-            .find_map(|it| warning(it).map(|(text, tone)| (format!("{}: {text}", it.name), tone))),
+        servers.iter().find_map(|it| {
+            warning(it).map(|(text, tone)| (format!("{}: {text}", it.shown_name()), tone))
+        }),
         (!has_leader).then(|| ("no leader".to_owned(), Tone::Plain)),
         (0 < count)
             .then(|| (format!("{count} watch {}{plural}", panel.style.notification), Tone::Plain)),
@@ -201,9 +202,10 @@ impl<'a> State<'a> {
     }
 
     /// The display name, the role, an alert, the gauge, and as many details as fit.
-    fn label(&self, area: Rect, anchor: Anchor) -> Label {
+    fn label(&self, position: &ActorPosition, anchor: Anchor) -> Label {
+        let area = position.label;
         let mut writer = LabelWriter::new(area, anchor);
-        if self.actor.is_named() {
+        if name::is_in_label(self.actor, Body::Node { radius: position.radius }) {
             writer.name_above_role(self.actor);
         }
         let emphasis = match self.tone {
@@ -252,7 +254,7 @@ fn link_faults(
         let others = scene.links.iter().filter(|link| link.state == state).filter_map(other);
         let others =
             others.filter_map(|id| scene.actor(id)).filter(|it| !is_cut_from_all(scene, it));
-        let names: Vec<&str> = others.map(|other| &*other.name).collect();
+        let names: Vec<&str> = others.map(Actor::shown_name).collect();
         if names.is_empty() {
             return None;
         }

@@ -2,9 +2,8 @@
 //! cards, and the positions of servers and clients.
 
 use std::f64::consts::{FRAC_PI_2, TAU};
-use std::fmt::Write as _;
 
-use scene::geometry::{Point, Rect, clamp, number, to_f64, unit_vector};
+use scene::geometry::{Point, Rect, clamp, to_f64, unit_vector};
 use scene::{Actor, ActorId, Group, Scene, Shape, TreeNode, TreePanel};
 
 use super::label_writer::NAME_GAP;
@@ -226,21 +225,6 @@ fn name_height(clients: &[&Actor], width: f64) -> f64 {
         None | Some(0) => 0.0,
         Some(lines) => to_f64(lines) * name::LINE_MIN + NAME_GAP,
     }
-}
-
-/// The SVG path of the tinted area, with round corners.
-pub(super) fn area_path(corners: &[Point]) -> String {
-    let (mut path, count) = (String::new(), corners.len());
-    for (index, corner) in corners.iter().enumerate() {
-        let toward = |other: Point| corner.advanced(corner.direction_to(other), 18.0);
-        let before = toward(corners[(index + count - 1) % count]);
-        let after = toward(corners[(index + 1) % count]);
-        let [before, corner, after] =
-            [before, *corner, after].map(|at| format!("{} {}", number(at.x), number(at.y)));
-        let command = if index == 0 { 'M' } else { 'L' };
-        write!(path, "{command}{before}Q{corner} {after}").expect("a string accepts any text");
-    }
-    path + "z"
 }
 
 impl Request {

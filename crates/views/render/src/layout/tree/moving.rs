@@ -6,7 +6,6 @@
 use scene::geometry::{Point, Rect};
 use scene::{ActorId, Order};
 
-use super::frame::area_path;
 use super::{LineKind, TreeCard, TreeLayout, TreeLine, TreeMark, TreeText};
 use crate::layout::{Route, Transition};
 
@@ -96,7 +95,7 @@ impl TreeLayout {
             lines: lines.filter_map(line).collect(),
             marks: self.marks.iter().filter_map(mark).collect(),
             texts: self.texts.iter().filter_map(text).collect(),
-            area: area_path(&corners),
+            area: crate::shapes::polygon_path(&corners),
             corners,
             notifications: self.notifications.iter().map(notification).collect(),
             fading: entering.iter().map(opacity).collect(),

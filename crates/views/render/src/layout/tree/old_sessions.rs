@@ -16,7 +16,7 @@ const NAME_SIZE: f64 = 16.0;
 pub(super) fn lay_out(scene: &Scene, panel: &TreePanel, frame: &Frame) -> Vec<TreeCard> {
     let card = |(node, position): &(usize, ActorPosition)| {
         let node = &panel.nodes[*node];
-        let client = scene.actor_name(position.id);
+        let client = scene.shown_name(position.id);
         let title = format!("old {}", panel.style.session_noun);
         let mut writer = LabelWriter::new(position.label, frame.label_anchor());
         writer.line(&title, Face::Role, Emphasis::Muted(Tone::Warning));

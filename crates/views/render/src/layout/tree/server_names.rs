@@ -7,7 +7,7 @@ use scene::{Actor, Scene};
 use super::TreeText;
 use super::frame::{ActorPosition, Frame};
 use super::label_writer::LabelWriter;
-use crate::layout::{Anchor, Label, name};
+use crate::layout::{Anchor, Body, Label, name};
 
 /// The distance between a server and its name.
 const GAP: f64 = 3.0;
@@ -21,7 +21,8 @@ pub(super) fn lay_out(scene: &Scene, frame: &Frame, texts: &[TreeText]) -> Vec<L
     let mut taken: Vec<Rect> = bodies.chain(texts.iter().map(TreeText::bounds)).collect();
     let mut labels = Vec::new();
     for server in &frame.servers {
-        let actor = scene.actor(server.id).filter(|actor| actor.is_named());
+        let body = Body::Node { radius: server.radius };
+        let actor = scene.actor(server.id).filter(|actor| name::is_in_label(actor, body));
         let label = actor.and_then(|actor| place(actor, server, frame, &taken));
         // Two names in a row must not read as one.
         let widened = |area: Rect| Rect { x: area.x - GAP, width: area.width + 2.0 * GAP, ..area };

@@ -45,7 +45,7 @@ impl Clients {
             let is_connected = client.is_some_and(|it| it.state() == SessionState::Connected);
             let connected = contender.as_ref().filter(|_| is_connected);
             let woken_by = connected.and_then(|it| woken_by(observed, node, it));
-            ClientInfo { node, name: world.name(node), contender, is_waiting, woken_by }
+            ClientInfo { node, name: world.display_name(node), contender, is_waiting, woken_by }
         };
         Self { all: clients.map(info).collect(), observed: observed.clone() }
     }
@@ -84,7 +84,7 @@ impl Clients {
     }
 
     pub(super) fn name(&self, world: &World<Cluster>, index: u32) -> String {
-        world.name(self.all[index as usize].node)
+        world.display_name(self.all[index as usize].node)
     }
 
     fn contenders(&self) -> impl Iterator<Item = (&ClientInfo, &Contender)> {
@@ -241,8 +241,10 @@ impl ClientInfo {
         };
         let link = match client.link() {
             Link::Idle => None,
-            Link::Connecting(server) => Some(format!("connecting to {}", world.name(server))),
-            Link::Connected(server) => Some(format!("on {}", world.name(server))),
+            Link::Connecting(server) => {
+                Some(format!("connecting to {}", world.display_name(server)))
+            }
+            Link::Connected(server) => Some(format!("on {}", world.display_name(server))),
         };
         let timeout = client.session().map(|session| {
             let timeout_us = 1_000 * session.timeout_ms;

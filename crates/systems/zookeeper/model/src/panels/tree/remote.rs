@@ -37,7 +37,7 @@ pub(super) fn children(
             if shown.tree().get(&child).is_some() {
                 continue;
             }
-            let (name, is_ahead) = (world.name(*node), shown.applied() < other.applied());
+            let (name, is_ahead) = (world.display_name(*node), shown.applied() < other.applied());
             let held_by =
                 format!("{name} {}", if is_ahead { "has it already" } else { "still has it" });
             match remote.iter_mut().find(|known| known.path == child) {

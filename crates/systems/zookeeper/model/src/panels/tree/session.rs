@@ -72,8 +72,8 @@ pub(super) fn details(
         (SessionState::Closed, _) => "session closed".to_owned(),
         (state, _) if is_expired || state == SessionState::Lost => "session expired".to_owned(),
         (_, Link::Idle) => "disconnected".to_owned(),
-        (_, Link::Connecting(server)) => format!("trying {}", world.name(server)),
-        (_, Link::Connected(server)) => format!("session on {}", world.name(server)),
+        (_, Link::Connecting(server)) => format!("trying {}", world.display_name(server)),
+        (_, Link::Connected(server)) => format!("session on {}", world.display_name(server)),
     };
     let result = last_result(observed, node).filter(|_| client.recipe().is_none());
     result.into_iter().chain([state]).collect()

@@ -1,0 +1,44 @@
+//! What the first lesson shows beside its captions.
+
+use render::layout;
+use scene::geometry::Point;
+use synod_catalog::decks::{Runs, seek_pause_point};
+
+use crate::harness::{Sim, course};
+
+/// A slide of `consensus` at one of its stops.
+fn at_stop(id: &str, stop: usize) -> Sim {
+    let deck = course().iter().find(|built_in| built_in.name == "consensus").unwrap().deck();
+    let slide = deck.slides.iter().find(|slide| slide.id == id).unwrap();
+    let mut sim = Sim::open(&Runs::of(slide).unwrap().unwrap().first);
+    seek_pause_point(&mut sim.0, stop);
+    sim
+}
+
+#[test]
+fn checker_is_silent_until_the_user_acts() {
+    let mut sim = at_stop("split-brain", 4);
+    let frame = sim.frame();
+    assert!(frame.bug.is_some() && frame.reported.is_some());
+    assert!(frame.told_bug().is_none() && frame.told_violation().is_none());
+    sim.intervene("skew s1 1s");
+    assert!(sim.frame().told_bug().is_some());
+}
+
+#[test]
+fn diagnosis_knows_the_injected_rule() {
+    let sim = at_stop("split-brain", 4);
+    assert_eq!(sim.0.inspector().diagnosis(), None, "each side is a quorum under that rule");
+}
+
+#[test]
+fn cities_stay_when_the_network_splits() {
+    for (width, height) in [(900.0, 480.0), (780.0, 440.0), (1280.0, 500.0)] {
+        let places = |stop| -> Vec<Point> {
+            let layout =
+                layout::arrange(&at_stop("split-brain", stop).frame().scene, width, height);
+            layout.placements.iter().map(|node| node.centre).collect()
+        };
+        assert_eq!(places(1), places(2), "on {width}x{height}");
+    }
+}
