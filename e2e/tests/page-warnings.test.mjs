@@ -12,9 +12,9 @@ const SUGGESTED = `system = "zookeeper"
 
 # Settings that are not listed have Synod's defaults.
 [config]
-servers = 1
-tick = "2000ms"
-sync-limit = 2
+servers = 1 # not found, so the real default
+tick = "2000ms" # line 1
+sync-limit = 2 # line 2
 snapshot-count = 100000 # not found, so the real default
 ttl-nodes = "off" # not found, so the real default
 container-check = "60s" # not found, so the real default`;
@@ -72,7 +72,7 @@ test("a chosen or dropped configuration file shows a scenario that opens", async
     dataTransfer.items.add(new File(["sentinel monitor mymaster 127.0.0.1 6379 2"], "sentinel.conf"));
     document.body.dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true, cancelable: true }));
   });
-  await eventually.match(suggested, /^system = "redis"\n\n#.*\n\[config\]\npersistence = "off" #.*\ndeployment = "sentinel"\n/);
+  await eventually.match(suggested, /^system = "redis"\n\n#.*\n\[config\]\n(#.*\n)+persistence = "off" #.*\ndeployment = "sentinel" #/);
   await page.click("text=Open this scenario");
   await eventually.equal(() => page.inputValue("#system-field"), "redis");
   assert.equal(await page.locator(".bad-link").count(), 0);

@@ -222,8 +222,113 @@ fn rejected_value_becomes_comment() {
 fn missing_value_gets_real_default() {
     let compose = "services:\n  a:\n    image: zookeeper:3.8\n  b:\n    image: zookeeper:3.8\n";
     let error = read_run(compose).expect_err("not a scenario").to_string();
-    let expected = "servers = 2\ntick = \"2000ms\" # not found, so the real default\n";
+    let expected = "servers = 2 # lines 3, 5\ntick = \"2000ms\" # not found, so the real default\n";
     assert!(error.contains(expected), "{error}");
+}
+
+/// The suggested scenario for a file.
+fn scenario(text: &str) -> String {
+    suggestion(text);
+    read_run(text).expect_err("not a scenario").suggestion.expect("it has just opened")
+}
+
+#[test]
+fn reads_members_as_images_write_them() {
+    let anchors = "x-node: &node
+  image: bitnami/zookeeper:3.9
+  restart: always
+services:
+  a:
+    <<: *node
+  b: *node
+  c:
+    <<: [*node]
+  kafka:
+    <<: *node
+    image: bitnami/kafka
+";
+    let redis = "services:
+  master:
+    image: &image bitnami/redis
+    environment: [REDIS_REPLICATION_MODE=master]
+  replica:
+    image: *image
+    deploy:
+      replicas: 3
+";
+    let cases = [
+        (
+            "ZOOKEEPER_SERVER_ID=2\nZOOKEEPER_SERVERS=\"n:2888:3888;s:2888:3888;w:2888:3888\"",
+            "servers = 3 # line 2",
+        ),
+        (
+            "ZOO_SERVERS=0.0.0.0:2888:3888,b:2888:3888::2\nZOO_SERVERS=a:2888:3888,0.0.0.0:2888:3888",
+            "servers = 2 # lines 1, 2",
+        ),
+        (
+            "ZOO_SERVERS: server.1=a:2888:3888;2181 server.2=b:2888:3888;2181",
+            "servers = 2 # line 1",
+        ),
+        (
+            "ZOO_SERVERS: >-\n  a:2888:3888\n  b:2888:3888\n  c:2888:3888:observer",
+            "observers = 1 # line 1",
+        ),
+        (anchors, "servers = 3 # line 2"),
+        (redis, "servers = 4 # lines 3, 6, 8"),
+    ];
+    for (text, expected) in cases {
+        assert!(scenario(text).lines().any(|line| line == expected), "{}", scenario(text));
+    }
+}
+
+#[test]
+fn empty_value_counts_as_absent() {
+    let alone = "name: solo\nlisten-client-urls: http://localhost:2379\n";
+    assert!(scenario(alone).contains("servers = 1 # not found, so the real default"));
+    for empty in ["initial-cluster:", "initial-cluster: ''", "initial-cluster: ~", "discovery="] {
+        assert_eq!(scenario(&format!("{alone}{empty}\n")), scenario(alone), "{empty}");
+    }
+}
+
+#[test]
+fn unread_size_is_not_guessed() {
+    for text in [
+        "ZOO_TICK_TIME=2000\nZOO_SERVERS=${MEMBERS}\n",
+        "tickTime=2000\ndynamicConfigFile=/conf/zoo.cfg.dynamic\n",
+        "kind: StatefulSet\nspec:\n  replicas: 5\n  containers:\n    - image: zookeeper\n",
+        "initial-cluster: ${MEMBERS}\n",
+        "sentinel monitor mymaster 127.0.0.1 6379 2\n",
+    ] {
+        let scenario = scenario(text);
+        assert!(scenario.contains("# servers: not found, so Synod's default"), "{scenario}");
+        assert!(!scenario.contains("servers ="), "{scenario}");
+    }
+}
+
+#[test]
+fn names_used_lines_and_unused_keys() {
+    let text = "eureka.client.registryFetchIntervalSeconds=8\r
+ribbon.ServerListRefreshInterval=4000\r
+ribbon.ReadTimeout=500\r
+server.port=8080\r
+";
+    let scenario = scenario(text);
+    let end = "poll-interval = \"8s\" # line 1
+balancer-cache = \"4000ms\" # line 2
+
+# These keys were not used:
+#   ribbon.ReadTimeout, line 3";
+    assert!(scenario.ends_with(end), "{scenario}");
+}
+
+#[test]
+fn nested_aliases_stay_small() {
+    let level = |level: usize| {
+        format!("x-{level}: &a{level}\n  <<: [{}]\n", format!("*a{}, ", level - 1).repeat(9))
+    };
+    let levels: String = (1..30).map(level).collect();
+    let text = format!("tickTime: 2000\nx-0: &a0\n  key: value\n{levels}");
+    assert!(scenario(&text).contains("tick = \"2000ms\" # line 1"));
 }
 
 #[test]

@@ -1,31 +1,34 @@
 //! Recognises `zoo.cfg`, and ZooKeeper's environment variables in other files.
 
-use std::collections::BTreeSet;
+use std::collections::BTreeMap;
 
-use system_api::config_file::{ConfigFile, Recognised, count};
+use system_api::config_file::{ConfigFile, Entry, Found, Recognised};
+
+const IMAGES: &[&str] = &["zookeeper", "cp-zookeeper"];
+/// The variables that list the members: of the official and Bitnami's images, and of Confluent's.
+const LISTS: [&str; 2] = ["zoo-servers", "zookeeper-servers"];
+
+/// The servers that a file lists.
+struct Members<'a> {
+    /// The address of each, with `:observer` in it for an observer.
+    addresses: Vec<&'a str>,
+    entries: Vec<Entry<'a>>,
+}
 
 pub(crate) fn recognise(file: &ConfigFile<'_>) -> Option<Recognised> {
-    let containers = file.containers(&["zookeeper", "cp-zookeeper"]);
-    // `server.1=zoo1:2888:3888`, with `:observer` after it for an observer.
-    let pairs = file.lines().flat_map(|line| line.windows(2));
-    let servers = pairs.filter_map(|pair| {
-        let id: u64 = pair[0].strip_prefix("server.")?.parse().ok()?;
-        Some((id, pair[1].contains(":observer")))
-    });
-    let servers: BTreeSet<(u64, bool)> = servers.collect();
+    let Members { addresses, entries } = members(file);
     let has_known_keys = file.has_any(&["tickTime", "initLimit", "syncLimit", "maxClientCnxns"])
         || file.has_any(&["clientPort"]) && file.has_any(&["dataDir"]) && !file.is_compose();
-    if containers == 0 && servers.is_empty() && !has_known_keys {
+    if !file.has_image(IMAGES) && addresses.is_empty() && !has_known_keys {
         return None;
     }
-    let observers = servers.iter().filter(|(_, is_observer)| *is_observer).count();
-    // Without a list of servers, ZooKeeper runs standalone.
-    let voters = count(servers.len() - observers).or(count(containers.max(1)));
+    let observers = addresses.iter().filter(|address| address.contains(":observer")).count();
+    let voters = Found::count(addresses.len() - observers, entries.clone());
     Some(Recognised {
         description: "a configuration file of ZooKeeper",
         settings: vec![
-            ("servers", voters),
-            ("observers", count(observers)),
+            ("servers", voters.or_else(|| file.containers(IMAGES, |_| true))),
+            ("observers", Found::count(observers, entries)),
             ("tick", file.number("tickTime", "ms")),
             ("init-limit", file.number("initLimit", "")),
             ("sync-limit", file.number("syncLimit", "")),
@@ -37,17 +40,49 @@ pub(crate) fn recognise(file: &ConfigFile<'_>) -> Option<Recognised> {
     })
 }
 
+/// The members by their numbers, as in `server.1=zoo1:2888:3888`, or else in a list without numbers.
+fn members<'a>(file: &'a ConfigFile<'_>) -> Members<'a> {
+    let mut entries: Vec<Entry<'a>> = LISTS.iter().flat_map(|name| file.named(name)).collect();
+    // Each server has its own list, in which it may call itself 0.0.0.0. So they are not merged.
+    let lists = entries.iter().map(|list| {
+        let items = list.rest.iter().flat_map(|word| word.split(';'));
+        items.filter(|item| is_address(item)).collect::<Vec<_>>()
+    });
+    let longest = lists.max_by_key(Vec::len).unwrap_or_default();
+
+    let mut numbered = BTreeMap::new();
+    for entry in file.entries() {
+        if let Some(Ok(id)) = entry.name.strip_prefix("server.").map(str::parse::<u64>) {
+            numbered.insert(id, entry.rest[0]);
+            entries.push(entry);
+        }
+    }
+    let addresses = if numbered.is_empty() { longest } else { numbered.into_values().collect() };
+    Members { addresses, entries }
+}
+
+/// Whether a text begins like `zoo1:2888:3888`.
+fn is_address(text: &str) -> bool {
+    text.split(':').skip(1).take(2).filter(|port| port.parse::<u16>().is_ok()).count() == 2
+}
+
 /// The defaults of the server, or those that its image writes into `zoo.cfg`.
 fn defaults(file: &ConfigFile<'_>) -> Vec<(&'static str, &'static str)> {
-    let tick = if file.containers(&["zookeeper"]) == 0 { "3000ms" } else { "2000ms" };
+    let tick = if file.has_image(&["zookeeper"]) { "2000ms" } else { "3000ms" };
     let mut defaults = vec![
         ("tick", tick),
         ("snapshot-count", "100000"),
         ("ttl-nodes", "off"),
         ("container-check", "60s"),
     ];
+    // Without a list of servers, ZooKeeper runs standalone. A list that was not read proves nothing.
+    let may_have_peers =
+        file.has_image(IMAGES) || file.has_any(&LISTS) || file.has_any(&["dynamicConfigFile"]);
+    if !may_have_peers {
+        defaults.push(("servers", "1"));
+    }
     // The server has no default limits, and the model has those of the sample configuration.
-    if file.after("image").flatten().copied().any(is_official_image) {
+    if file.named("image").any(|image| is_official_image(image.rest[0])) {
         defaults.extend([("init-limit", "5"), ("sync-limit", "2")]);
     }
     defaults
