@@ -42,4 +42,5 @@ mod trace;
 mod trace_checker;
 mod trace_zookeeper;
 mod why;
+mod why_claims;
 mod why_subjects;

@@ -158,7 +158,9 @@ impl ExplanationPanel {
         }
         let simulation = &mut pane.run.simulation;
         let inquiry = self.inquiry.get_or_insert_with(|| {
-            let question = self.question.clone().unwrap_or_default();
+            // Beside the headline of a free run, "Why?" asks about what that says.
+            let told = simulation.told_note().map(Question::Step);
+            let question = self.question.clone().or(told).unwrap_or_default();
             Inquiry::new(simulation, pane.diagram.diagram.clone(), &question)
         });
         let why = inquiry.explanation(simulation);
@@ -166,6 +168,7 @@ impl ExplanationPanel {
         pane.diagram.view.highlight = (!steps.is_empty()).then(|| steps.clone());
         WhyContent {
             why: Some(why),
+            earlier: inquiry.earlier_incident(simulation),
             subjects: inquiry.subjects().iter().map(Subject::label).collect(),
             chosen: inquiry.chosen(),
             tested: inquiry.test().map(|it| it.causes().map_or(Tested::Pending, Tested::Done)),
@@ -246,6 +249,17 @@ mod tests {
         page.refresh(fx);
         assert!(title(&page).starts_with("There was no working leader for"), "{}", title(&page));
         assert!(matches!(tested(&page), Some(Tested::Done(it)) if !it.findings.is_empty()));
+    }
+
+    #[test]
+    fn offers_incident_that_has_ended() {
+        let (mut page, fx) = (after_failover(), &mut Effects::default());
+        let incident = page.view.explanation.content.as_ref().unwrap().earlier.clone().unwrap();
+        let (topic, interval) = (incident.topic().clone(), incident.interval().clone());
+        page.view.explanation.explain_interval(topic, interval, &mut page.session, fx);
+        page.refresh(fx);
+        assert!(title(&page).starts_with("There was no working leader for"), "{}", title(&page));
+        assert!(page.view.explanation.content.as_ref().unwrap().earlier.is_none());
     }
 
     #[test]

@@ -3,8 +3,10 @@
 use std::io::{self, Write};
 
 use playback::{
-    CauseKind, CauseSet, CauseTest, Causes, Necessity, Seek, Simulation, StopReason, Subject,
+    CauseKind, CauseSet, CauseTest, Causes, Necessity, Period, Seek, Simulation, StopReason,
+    Subject,
 };
+use run_format::duration::show_us;
 use sequence_diagram::{Diagram, Explanation, Inquiry, Question, Reason};
 use serde_json::{Value, json};
 use view_model::{Waiting, format_duration};
@@ -43,10 +45,19 @@ struct Answer {
     /// None if the subject is a single event.
     causes: Option<Causes>,
     steps: Explanation,
+    /// The incident of the run, if it has ended and is not the subject.
+    earlier: Option<EarlierIncident>,
     /// The other subjects at that moment, whose causes are not tested.
     others: Vec<Explanation>,
     /// What the nodes wait for, during a stall.
     waiting: Vec<Waiting>,
+}
+
+/// An incident that has ended.
+struct EarlierIncident {
+    period: Period,
+    /// The options with which the command explains it.
+    options: Vec<String>,
 }
 
 /// Prints the explanation, and returns the exit status.
@@ -75,6 +86,10 @@ pub(crate) fn why(options: &Options, out: &mut dyn Write) -> Result<u8, Failure>
         None => Question::Playhead,
     };
     let mut answer = Answer::new(&mut simulation, &question);
+    if options.about.is_none() {
+        let incident = answer.inquiry.earlier_incident(&simulation);
+        answer.earlier = incident.map(|period| EarlierIncident::new(period, options));
+    }
     if options.about.is_none() && options.at_us.is_none() {
         answer.add_key_note(&simulation);
     }
@@ -105,6 +120,37 @@ fn has_violation(simulation: &mut Simulation) -> bool {
     simulation.frame(scene::Window::default()).violation.is_some()
 }
 
+impl EarlierIncident {
+    fn new(period: Period, asked: &Options) -> Self {
+        let title = period.lanes().title(period.topic()).to_lowercase();
+        // `--about` chooses the latest trouble of a lane, which may be a later and lesser one.
+        let question = Question::Interval(period.topic().clone(), period.interval().clone());
+        let is_latest = Question::about(period.lanes(), &title) == Ok(question);
+        let mut options = vec!["--about".to_owned(), title];
+        if !is_latest || asked.at_us.is_some() {
+            options.extend(["--at".to_owned(), show_us(period.interval().to_us)]);
+        }
+        Self { period, options }
+    }
+
+    fn write(&self, out: &mut dyn Write) -> io::Result<()> {
+        let quoted = |word: &String| {
+            if word.contains(' ') { format!("\"{word}\"") } else { word.clone() }
+        };
+        let options: Vec<String> = self.options.iter().map(quoted).collect();
+        let (time, title) = (format_duration(self.period.interval().from_us), self.period.title());
+        writeln!(out, "Earlier, at {time}: {title} {} explains that.", options.join(" "))
+    }
+
+    fn json(&self) -> Value {
+        json!({
+            "event": self.period.title().as_str(),
+            "event_at_us": self.period.interval().from_us,
+            "options": self.options,
+        })
+    }
+}
+
 impl Answer {
     fn new(simulation: &mut Simulation, question: &Question) -> Self {
         let (scene, now) =
@@ -129,6 +175,7 @@ impl Answer {
             at_us: now.at_us,
             waiting: stalled.filter_map(|actor| simulation.waiting(actor.id)).collect(),
             steps: inquiry.explanation(simulation),
+            earlier: None,
             others,
             inquiry,
             causes,
@@ -164,7 +211,14 @@ impl Answer {
             Some(title) => writeln!(out, "{}: {title}", self.steps.when)?,
             None => writeln!(out, "At {}: Nothing has happened yet.", format_duration(self.at_us))?,
         }
+        if let Some(incident) = &self.earlier {
+            incident.write(out)?;
+        }
         if let Some(event) = &self.steps.event {
+            // The rule belongs to the first line.
+            if self.earlier.is_some() && !event.rule_text(2).is_empty() {
+                writeln!(out, "\nRule at {}", format_duration(event.at_us))?;
+            }
             write!(out, "{}", event.rule_text(2))?;
         }
         if !self.steps.reasons.is_empty() {
@@ -213,6 +267,7 @@ impl Answer {
             "at_us": self.at_us,
             "event": self.title(),
             "event_at_us": self.steps.at_us,
+            "earlier_incident": self.earlier.as_ref().map(EarlierIncident::json),
             "others": others.collect::<Vec<_>>(),
             "event_step": self.steps.event.as_ref().map(Reason::to_json),
             "tested": tested,

@@ -12,7 +12,7 @@ use crate::output::write_columns;
 const INCIDENTS_MAX: usize = 6;
 const OTHER_LANES_MAX: usize = 8;
 
-/// Writes the incidents of the main lane, and how each lane ends.
+/// Writes the incidents of the main lane and of the servers' leader, and how each lane ends.
 pub(crate) fn write(lanes: &Lanes, out: &mut dyn Write) -> io::Result<()> {
     let Some(main) = lanes.main() else { return Ok(()) };
     let mut rows = Vec::new();
@@ -22,7 +22,7 @@ pub(crate) fn write(lanes: &Lanes, out: &mut dyn Write) -> io::Result<()> {
             rows.push(vec![format!("  {}", std::mem::take(&mut title)), time, label]);
         }
     };
-    let mut lines = earlier_incidents(lanes, main);
+    let mut lines = earlier_incidents(lanes, main, 0);
     lines.extend(ending(lanes, main));
     add(main, lines);
 
@@ -32,7 +32,13 @@ pub(crate) fn write(lanes: &Lanes, out: &mut dyn Write) -> io::Result<()> {
     let others = lanes.lanes.iter().filter(is_other);
     let endings: Vec<_> = others.filter_map(|lane| Some((lane, ending(lanes, lane)?))).collect();
     for (lane, line) in endings.iter().take(OTHER_LANES_MAX) {
-        add(lane, vec![line.clone()]);
+        let mut lines = Vec::new();
+        if lane.topic == Topic::Leader {
+            // Every run begins without one, which says nothing about the clients' trouble.
+            lines = earlier_incidents(lanes, lane, lane.first_normal().unwrap_or(0));
+        }
+        lines.push(line.clone());
+        add(lane, lines);
     }
     write_columns(&rows, out)?;
     if OTHER_LANES_MAX < endings.len() {
@@ -45,9 +51,10 @@ fn is_incident(lane: &Lane, interval: &Interval) -> bool {
     Health::Normal < lane.topic.health(&interval.value)
 }
 
-/// The incidents that are over, in order of time. Of too many, the worst and longest stay.
-fn earlier_incidents(lanes: &Lanes, lane: &Lane) -> Vec<[String; 2]> {
-    let earlier = &lane.intervals[..lane.intervals.len() - 1];
+/// The incidents from the interval with this index on that are over, in order of time. Of too many,
+/// the worst and longest stay.
+fn earlier_incidents(lanes: &Lanes, lane: &Lane, first: usize) -> Vec<[String; 2]> {
+    let earlier = &lane.intervals[first..lane.intervals.len() - 1];
     let mut incidents: Vec<_> = earlier.iter().filter(|it| is_incident(lane, it)).collect();
     let left_out = incidents.len().saturating_sub(INCIDENTS_MAX);
     incidents.sort_by_key(|it| Reverse((lane.topic.health(&it.value), it.duration_us())));

@@ -195,7 +195,10 @@ impl CauseTest {
         match purpose {
             Purpose::Recording(recorder) => recorder.finish(replay.run(), &mut self.record),
             Purpose::Trial(trial) => {
-                self.results.insert(trial, self.effect.occurrence(replay.run(), lanes.as_ref()));
+                let moment = |candidate: &usize| self.record.candidates[*candidate].moment;
+                let removed: Vec<_> = trial.removed.iter().map(moment).collect();
+                let occurrence = self.effect.occurrence(replay.run(), lanes.as_ref(), &removed);
+                self.results.insert(trial, occurrence);
             }
         }
         while self.experiment.is_none() && self.work < Self::WORK_MAX {
@@ -226,7 +229,11 @@ impl Experiment {
         effect: &Effect,
         purpose: Purpose,
     ) -> Option<Self> {
-        let (run, script) = Run::<Cluster>::open(system, saved).ok()?;
+        let (run, script) = match purpose {
+            // Its sentences are told, so its nodes need their names.
+            Purpose::Recording(_) => crate::open::start(system, saved).ok()?,
+            Purpose::Trial(_) => Run::<Cluster>::open(system, saved).ok()?,
+        };
         let needs_lanes = effect.period().is_some() && matches!(purpose, Purpose::Trial(_));
         let lanes = needs_lanes.then(|| LaneRecorder::new(run.world().config()));
         let replay = Replay::new(run, Rc::new(script)).until(Micros(saved.until_us));

@@ -118,5 +118,5 @@ pub use scenario::captioned_scenario;
 pub use script::ScriptProgress;
 pub use simulation::{Meaning, Simulation};
 pub use timeline::Timeline;
-pub use views::{Inspector, RunMetrics, RunSetup};
+pub use views::{Fate, Inspector, RunMetrics, RunSetup};
 pub use what_if::Consequences;

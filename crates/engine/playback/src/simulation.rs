@@ -581,13 +581,22 @@ impl Simulation {
     }
 
     /// What a node is waiting for at the playhead, and what became of each missing message. None if
-    /// it is down or waits for nothing.
+    /// it is down or lacks nothing.
     pub fn waiting(&mut self, node: ActorId) -> Option<Waiting> {
         let node = NodeId(node);
         let world = self.timeline.playhead().world();
         world.process(node)?;
         let wait = world.config().system.wait(world, node)?;
         let recent = (world.steps() + 1).saturating_sub(waiting::LOOK_BACK)..=world.steps();
-        Some(waiting::explain(world, &self.step_records.get(&self.timeline, recent), node, wait))
+        let records = self.step_records.get(&self.timeline, recent);
+        let waiting = waiting::explain(world, &records, node, wait);
+        // A node that has all it needs goes on with its next step.
+        waiting.needs.iter().any(|need| !need.is_met).then_some(waiting)
+    }
+
+    /// The step of the key note that the headline of a free run tells at the playhead.
+    pub fn told_note(&self) -> Option<u64> {
+        let headline = self.timeline.history().headlines.as_ref()?.at(self.position().step)?;
+        headline.is_note.then_some(headline.step)
     }
 }

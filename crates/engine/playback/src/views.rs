@@ -4,6 +4,7 @@
 
 mod bottleneck;
 pub(crate) mod event_log;
+mod fate;
 pub(crate) mod frame;
 mod hide;
 mod inbox;
@@ -20,6 +21,7 @@ pub(crate) mod tables;
 mod traffic;
 pub(crate) mod waiting;
 
+pub use self::fate::Fate;
 pub use self::inspect::Inspector;
 pub use self::metrics::RunMetrics;
 pub(crate) use self::picture::Picture;

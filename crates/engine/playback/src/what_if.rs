@@ -28,7 +28,7 @@ use view_model::{Outcome, StopKind, WhatIf};
 pub(crate) use self::actions::narration as action_narration;
 use self::planner::{Plan, Planner, Progress};
 pub(crate) use self::stops::{StopPosition, Stops};
-pub(crate) use self::summary::{opening_note, reading, summary};
+pub(crate) use self::summary::{opening_note, reading, summary, summary_of_lanes};
 use crate::replay::Moment;
 use crate::script::Departure;
 use crate::{OpensAt, ScriptProgress, Timeline};

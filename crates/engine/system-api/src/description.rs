@@ -175,6 +175,11 @@ pub trait Description: Adapter + Presentation + Debug + Sync {
         let Event::Output { output, .. } = event else { return None };
         self.request_event(output)
     }
+    /// Whether a server's output applies the request with this client and number. None if the
+    /// system cannot tell.
+    fn applies_request(&self, _: &Observed, _output: &Message, _: (NodeId, u64)) -> Option<bool> {
+        None
+    }
     /// Whether a client holds a write that it has not reported yet, for lack of a connection.
     fn has_queued_write(&self, _client: &Node) -> bool {
         false

@@ -13,7 +13,8 @@ use crate::{Cluster, Datum, Note, NoteData, Observed, Sentences};
 ///   has been restarted. The first matching line is used;
 /// - its rank, from 1 to 9. An outcome quotes the highest;
 /// - `new` if it is worth quoting only where the baseline lacks it, `routine` if it keeps the
-///   service going, or `headline` if it explains no fault, but is what a user of a playground waits for;
+///   service going, `relief` if it tells of trouble that was avoided, or `headline` if it explains
+///   no fault, but is what a user of a playground waits for;
 /// - a sentence without its first capital, with the placeholders of [`Sentences`]. `[wins|won]` gives a word for the
 ///   note's own stop, and one for the outcome. Its subject is `{self}`, so that it claims no more
 ///   than that node did.
@@ -25,8 +26,7 @@ pub struct KeyNotes(pub &'static [&'static str]);
 struct Line {
     pattern: &'static str,
     rank: u8,
-    is_routine: bool,
-    is_only_headline: bool,
+    kind: &'static str,
     text: &'static str,
 }
 
@@ -120,8 +120,9 @@ impl KeyNotes {
         Some(KeyNote {
             kind: line.pattern.to_owned(),
             rank: line.rank,
-            is_routine: line.is_routine,
-            is_only_headline: line.is_only_headline,
+            is_routine: line.kind == "routine",
+            is_relief: line.kind == "relief",
+            is_only_headline: line.kind == "headline",
             proposal: Datum::find(&note.context, "proposal").map(|value| value.text(names)),
             present: note.fill(&in_tense(line.text, Tense::Present), names),
             past: note.fill(&in_tense(line.text, Tense::Past), names),
@@ -134,13 +135,9 @@ impl Line {
         let mut parts = line.split('\t');
         let pattern = parts.next()?;
         let rank = parts.next()?.parse().ok().filter(|rank| KeyNote::RANKS.contains(rank))?;
-        let (is_routine, is_only_headline) = match parts.next()? {
-            "new" => (false, false),
-            "routine" => (true, false),
-            "headline" => (false, true),
-            _ => return None,
-        };
-        Some(Self { pattern, rank, is_routine, is_only_headline, text: parts.next()? })
+        let kind =
+            parts.next().filter(|kind| ["new", "routine", "relief", "headline"].contains(kind))?;
+        Some(Self { pattern, rank, kind, text: parts.next()? })
     }
 }
 

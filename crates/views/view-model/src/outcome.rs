@@ -122,6 +122,8 @@ pub struct KeyNote {
     pub rank: u8,
     /// Whether it keeps the service going, so that it is worth quoting even if it is not new.
     pub is_routine: bool,
+    /// Whether it tells of trouble that was avoided, so that it is no reason for any other.
+    pub is_relief: bool,
     /// Whether it explains no fault, and is only a headline of a playground.
     pub is_only_headline: bool,
     /// The proposed value that it is about, as the lane of the chosen value would spell it.

@@ -1,5 +1,6 @@
 //! The Why card: the causes of its subject, and what a waiting node still needs.
 
+use playback::Period;
 use run_format::Arrangement;
 use scene::{ActorId, Scene};
 use sequence_diagram::{Explanation, Reason};
@@ -16,6 +17,8 @@ use crate::ui::spotlight::sentence;
 pub(crate) struct WhyContent {
     /// The steps that led to the subject. `None` while the run plays.
     pub(crate) why: Option<Explanation>,
+    /// An incident that has ended, and that the subject is not about.
+    pub(crate) earlier: Option<Period>,
     /// The name of each subject that can be explained.
     pub(crate) subjects: Vec<String>,
     /// The index of the one that is.
@@ -41,7 +44,7 @@ pub(crate) struct WhyProps {
 /// The card. If a waiting node is selected, its needs replace the causes.
 #[function_component]
 pub(crate) fn Why(props: &WhyProps) -> Html {
-    let (WhyContent { why, subjects, chosen, tested, waiting, selected }, intent) =
+    let (WhyContent { why, earlier, subjects, chosen, tested, waiting, selected }, intent) =
         (&*props.content, &props.intent);
     let node = |(at, (id, name, _)): (usize, &(ActorId, String, Waiting))| {
         let (id, is_shown) = (*id, *selected == Some(at));
@@ -104,6 +107,9 @@ pub(crate) fn Why(props: &WhyProps) -> Html {
                     { for subjects.iter().enumerate().map(subject) }
                 </div>
             }
+            if let Some(incident) = earlier.as_ref().filter(|_| selected.is_none()) {
+                { earlier_incident(incident, intent) }
+            }
             <div aria-live="polite">
                 { body }
             </div>
@@ -126,6 +132,20 @@ pub(crate) fn Why(props: &WhyProps) -> Html {
                 </div>
             }
         </aside>
+    }
+}
+
+fn earlier_incident(incident: &Period, intent: &Callback<Intent>) -> Html {
+    let (topic, interval) = (incident.topic().clone(), incident.interval().clone());
+    let onclick = intent
+        .reform(move |_| Intent::Why(WhyIntent::ExplainInterval(topic.clone(), interval.clone())));
+    html! {
+        <p class="hint why-earlier">
+            { format!("Earlier: {} ", incident.title()) }
+            <button type="button" id="explain-earlier" class="why-link" {onclick}>
+                { "Explain that" }
+            </button>
+        </p>
     }
 }
 

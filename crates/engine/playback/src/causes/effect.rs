@@ -132,10 +132,12 @@ impl Effect {
     }
 
     /// What a finished replay shows. It has recorded its lanes if the event is an interval.
+    /// `removed` has the step and the time of each candidate that it lacks, or None for a setting.
     pub(super) fn occurrence(
         &self,
         run: &Run<Cluster>,
         lanes: Option<&LaneRecorder>,
+        removed: &[Option<(u64, u64)>],
     ) -> Occurrence {
         let world = run.world();
         let diagnosis = || world.config().system.diagnosis(world);
@@ -145,7 +147,11 @@ impl Effect {
             EffectKind::Interval(it) => {
                 let end = Moment { step: world.steps(), at: self.horizon() };
                 let lanes = lanes.expect("its replays record lanes").lanes(world.config(), end);
-                return it.1.occurrence(&lanes, diagnosis().as_deref());
+                let is_direct =
+                    removed.iter().flatten().any(|(step, _)| self.direct.contains(step));
+                let times_us = removed.iter().map(|moment| moment.map_or(0, |(_, at_us)| at_us));
+                let differs_from_us = if is_direct { None } else { times_us.min().or(Some(0)) };
+                return it.1.occurrence(&lanes, diagnosis().as_deref(), differs_from_us);
             }
         };
         if occurs { Occurrence::Same } else { Occurrence::Absent }

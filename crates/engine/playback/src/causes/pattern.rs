@@ -1,7 +1,7 @@
 //! Tells whether the lanes of a replay have an interval of the run.
 //!
 //! A replay has other timing, so it counts if it has the same value at about the same time. What
-//! lasted must also last at least half as long.
+//! lasted must also last at least half as long. What recurs counts at any time, if it is as frequent.
 
 use protocol::NodeSet;
 use view_model::{Health, Interval, LaneValue, Lanes, Topic};
@@ -69,9 +69,33 @@ impl Pattern {
         self.overlaps_us(lanes).any(|us| self.length_min_us <= us)
     }
 
-    /// What a finished replay shows, by its lanes and its diagnosis.
-    pub(super) fn occurrence(&self, lanes: &Lanes, diagnosis: Option<&str>) -> Occurrence {
-        if self.is_in(lanes) && (diagnosis.is_some() || self.period.diagnosis.is_none()) {
+    /// Whether a replay has such intervals again and again since this time, and about as often as
+    /// the run. What it lacks has then only shifted them.
+    fn recurs_in(&self, replay: &Lanes, since_us: u64) -> bool {
+        let count = |lanes: &Lanes| {
+            let intervals = lanes.get(self.period.topic()).into_iter().flat_map(|it| &it.intervals);
+            let is_alike = |interval: &&Interval| {
+                (since_us..=self.to_us).contains(&interval.from_us)
+                    && self.has_value(interval)
+                    && self.length_min_us <= interval.duration_us()
+            };
+            intervals.filter(is_alike).count()
+        };
+        let in_replay = count(replay);
+        2 <= in_replay && 3 * count(self.period.lanes()) <= 4 * in_replay
+    }
+
+    /// What a finished replay shows, by its lanes and its diagnosis. `differs_from_us` is the time
+    /// from which it differs from the run, unless what it lacks is no matter of timing.
+    pub(super) fn occurrence(
+        &self,
+        lanes: &Lanes,
+        diagnosis: Option<&str>,
+        differs_from_us: Option<u64>,
+    ) -> Occurrence {
+        let has_interval =
+            self.is_in(lanes) || differs_from_us.is_some_and(|since| self.recurs_in(lanes, since));
+        if has_interval && (diagnosis.is_some() || self.period.diagnosis.is_none()) {
             Occurrence::Same
         } else if self.has_other_winner(lanes) {
             Occurrence::Similar

@@ -75,6 +75,18 @@ impl Period {
         )
     }
 
+    /// The incident that the summary of a run tells, if it has ended by the playhead.
+    pub fn ended_incident(simulation: &Simulation) -> Option<Self> {
+        let incident = Self::of_outcome(&what_if::summary_of_lanes(simulation.timeline()))?;
+        (incident.span().end < incident.lanes.end_us).then_some(incident)
+    }
+
+    /// Whether both are in one lane, and tell of the same time.
+    pub fn overlaps(&self, other: &Self) -> bool {
+        let (one, another) = (self.span(), other.span());
+        self.topic() == other.topic() && one.start <= another.end && another.start <= one.end
+    }
+
     /// Adds the diagnosis at the playhead, at which the lanes end.
     pub(super) fn diagnosed(self, simulation: &Simulation) -> Self {
         // Masters that are no quorum have an outage, although each of them works.

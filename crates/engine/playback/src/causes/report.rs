@@ -132,6 +132,8 @@ const fn summary_without_findings(found: &Conclusions, candidates: &[Candidate])
         "The causes are untested: this run is too long to replay that often."
     } else if candidates.is_empty() {
         "No fault, command or unusual setting came before this."
+    } else if found.is_inconclusive {
+        "No cause was found. A replay without all faults, commands and unusual settings takes another course."
     } else if found.coincidences.is_empty() {
         "No fault, command or unusual setting was needed: this also happens in a replay without them."
     } else {

@@ -62,6 +62,8 @@ pub(super) struct Conclusions {
     pub(super) sets: Vec<(Vec<usize>, Necessity)>,
     /// The candidates whose removal does so only by chance.
     pub(super) coincidences: Vec<usize>,
+    /// Whether no cause was found, although no replay has the event without all candidates.
+    pub(super) is_inconclusive: bool,
     pub(super) is_complete: bool,
 }
 
@@ -84,25 +86,81 @@ type NeedsTrial<T> = Result<T, Trial>;
 impl Search<'_> {
     /// Adds to `found` until it is complete, or until a trial is missing.
     pub(super) fn run(&self, found: &mut Conclusions) -> NeedsTrial<()> {
-        let (losses, mut others): (Vec<usize>, Vec<usize>) = (0..self.candidates.len())
+        let (losses, others): (Vec<usize>, Vec<usize>) = (0..self.candidates.len())
             .partition(|it| matches!(self.candidates[*it].removal, Removal::Delivery(_)));
-        // The most informative ones come first, in case the work runs out.
-        others.order_by_key(|it| self.candidates[*it].kind);
-        let is_setup =
-            |it: &usize| self.candidates[*it].kind == CauseKind::Command && !self.is_direct(*it);
-        if self.defers_commands {
-            self.find_sets(others.iter().copied().filter(|it| !is_setup(it)).collect(), found)?;
-        }
-        let has_action = |it: usize| self.candidates[it].moment.is_some() && found.is_cause(it);
-        if !(0..self.candidates.len()).any(has_action) {
-            *found = Conclusions::default();
-            self.find_sets(others, found)?;
+        if let Err(trial) = self.find_causes(others, found) {
+            // A group is claimed only after all of its replays, and the work may end before them.
+            found.sets.retain(|(_, necessity)| *necessity == Necessity::Necessary);
+            return Err(trial);
         }
         if (0..self.candidates.len()).any(|it| self.candidates[it].is_lossy && found.is_cause(it)) {
             self.find_losses(&losses, found)?;
         }
         found.is_complete = true;
         Ok(())
+    }
+
+    /// Finds the causes among these candidates, and tests what is claimed of them.
+    fn find_causes(&self, mut candidates: Vec<usize>, found: &mut Conclusions) -> NeedsTrial<()> {
+        // The most informative ones come first, in case the work runs out.
+        candidates.order_by_key(|it| self.candidates[*it].kind);
+        let is_setup =
+            |it: &usize| self.candidates[*it].kind == CauseKind::Command && !self.is_direct(*it);
+        if self.defers_commands {
+            self.find_sets(candidates.iter().copied().filter(|it| !is_setup(it)).collect(), found)?;
+        }
+        let has_action = |it: usize| self.candidates[it].moment.is_some() && found.is_cause(it);
+        if !(0..self.candidates.len()).any(has_action) {
+            *found = Conclusions::default();
+            self.find_sets(candidates.clone(), found)?;
+        }
+        for index in 0..found.sets.len() {
+            if found.sets[index].1 == Necessity::AnyOne {
+                found.sets[index] = self.test_any_one(&found.sets[index].0, found)?;
+            }
+        }
+        if found.sets.is_empty() && found.coincidences.is_empty() && !candidates.is_empty() {
+            found.is_inconclusive = !self.is_seen_without(&candidates)?;
+        }
+        Ok(())
+    }
+
+    /// Tests that each member of a group suffices without the others, and without the faults that no
+    /// finding names. If one does not, the faults that it needs join the group.
+    fn test_any_one(
+        &self,
+        group: &[usize],
+        found: &Conclusions,
+    ) -> NeedsTrial<(Vec<usize>, Necessity)> {
+        let is_unnamed = |candidate: &usize| {
+            self.candidates[*candidate].kind == CauseKind::Fault && !found.is_cause(*candidate)
+        };
+        let unnamed: Vec<usize> = (0..self.candidates.len()).filter(is_unnamed).collect();
+        let mut helpers = Vec::new();
+        let mut necessity = Necessity::AnyOne;
+        for member in group {
+            let others: Vec<usize> = group.iter().copied().filter(|it| it != member).collect();
+            let all_others = [&others[..], &unnamed].concat();
+            if self.is_seen_without(&all_others)? {
+                continue;
+            }
+            necessity = Necessity::Several;
+            if !unnamed.is_empty() && !self.occurs_without(&all_others)? {
+                helpers.extend(self.minimal_removal(unnamed.clone(), &others)?);
+            }
+        }
+        Ok((self.extended(group, &helpers)?, necessity))
+    }
+
+    /// A group with these further members, if a replay without all of them lacks the event too.
+    fn extended(&self, group: &[usize], further: &[usize]) -> NeedsTrial<Vec<usize>> {
+        let mut all = [group, further].concat();
+        all.sort_unstable();
+        all.dedup();
+        if self.occurs_without(&all)? {
+            all.retain(|candidate| group.contains(candidate));
+        }
+        Ok(all)
     }
 
     /// Finds the single causes among these candidates, and then the groups.
@@ -150,7 +208,7 @@ impl Search<'_> {
             if rest.is_empty() || self.occurs_without(&rest)? {
                 break;
             }
-            let mut set = self.minimal_removal(rest.clone())?;
+            let set = self.minimal_removal(rest.clone(), &[])?;
             rest.retain(|it| !set.contains(it));
             if self.is_coincidence(&set)? {
                 found.coincidences.extend(set);
@@ -158,22 +216,22 @@ impl Search<'_> {
             }
             let substitutes = self.substitutes(&set, &rest)?;
             rest.retain(|it| !substitutes.contains(it));
-            let necessity = match (set.len(), substitutes.len()) {
-                (1, 0) => Necessity::Necessary,
-                (_, 0) => Necessity::AnyOne,
+            let group = self.extended(&set, &substitutes)?;
+            let necessity = match group.len() {
+                1 => Necessity::Necessary,
+                _ if substitutes.is_empty() => Necessity::AnyOne,
                 _ => Necessity::Several,
             };
-            set.extend(substitutes);
-            set.sort_unstable();
-            found.sets.push((set, necessity));
+            found.sets.push((group, necessity));
         }
         Ok(())
     }
 
-    /// Restores as many of these candidates as possible without restoring the event.
-    fn minimal_removal(&self, removed: Vec<usize>) -> NeedsTrial<Vec<usize>> {
+    /// Restores as many of these candidates as possible without restoring the event. Those in
+    /// `absent` stay removed.
+    fn minimal_removal(&self, removed: Vec<usize>, absent: &[usize]) -> NeedsTrial<Vec<usize>> {
         Ddmin::quick(removed.len(), removed.len().div_ceil(4), 4).run(removed, |fewer| {
-            let occurs = fewer.is_empty() || self.occurs_without(&fewer)?;
+            let occurs = fewer.is_empty() || self.occurs_without(&[&fewer, absent].concat())?;
             Ok((!occurs).then_some(fewer))
         })
     }
@@ -213,7 +271,12 @@ impl Search<'_> {
     /// Whether the event still occurs, or nothing shows that it does not.
     fn occurs_without(&self, removed: &[usize]) -> NeedsTrial<bool> {
         let scripted = self.result(removed, Timing::Scripted, 0)?;
-        Ok(matches!(scripted, Occurrence::Same | Occurrence::Inconclusive)
+        Ok(scripted == Occurrence::Inconclusive || self.is_seen_without(removed)?)
+    }
+
+    /// Whether a replay has the event.
+    fn is_seen_without(&self, removed: &[usize]) -> NeedsTrial<bool> {
+        Ok(self.result(removed, Timing::Scripted, 0)? == Occurrence::Same
             || self.has_conditions
                 && self.result(removed, Timing::Recorded, 0)? == Occurrence::Same)
     }
@@ -315,6 +378,20 @@ mod tests {
         assert_eq!(found.sets, [(vec![0], Necessary), (vec![2, 5], AnyOne)]);
         let found = search(4, |_, has| 2 <= [0, 1, 3].into_iter().filter(|it| has(*it)).count());
         assert_eq!(found.sets, [(vec![0, 1, 3], Several)]);
+    }
+
+    #[test]
+    fn group_has_the_fault_that_a_member_needs() {
+        // Fault 0 suffices alone, but fault 1 only together with fault 2.
+        let found = search(4, |_, has| has(0) || has(1) && has(2));
+        assert_eq!(found.sets, [(vec![0, 1, 2], Several)]);
+    }
+
+    #[test]
+    fn two_groups_do_not_help_each_other() {
+        let mut found = search(4, |_, has| (has(0) || has(1)) && (has(2) || has(3)));
+        found.sets.sort_by(|one, other| one.0.cmp(&other.0));
+        assert_eq!(found.sets, [(vec![0, 1], AnyOne), (vec![2, 3], AnyOne)]);
     }
 
     #[test]

@@ -56,6 +56,11 @@ impl Discards {
         self.until(steps).iter().rev().take(RECENT_MAX)
     }
 
+    /// That of this step.
+    pub(crate) fn at(&self, step: u64) -> Option<&Discard> {
+        self.until(step).last().filter(|discard| discard.step == step)
+    }
+
     fn until(&self, steps: u64) -> &[Discard] {
         &self.0[..self.0.partition_point(|it| it.step <= steps)]
     }

@@ -31,6 +31,8 @@ const NOTABLE_WAIT_US: u64 = 1_000_000;
 pub(crate) struct Headline {
     pub(crate) step: u64,
     pub(crate) narration: Narration,
+    /// Whether it tells only a key note.
+    pub(crate) is_note: bool,
 }
 
 /// The headlines up to the tip of a run.
@@ -84,6 +86,7 @@ impl Headlines {
         let action = self.action(seen);
         let note = self.best_note(seen);
         let change = lane_change(seen);
+        let mut is_note = false;
         let narration = if let Some(action) = action {
             // What it changes at once is its consequence.
             match change {
@@ -97,6 +100,7 @@ impl Headlines {
         } else if let Some(reply) = self.reply(seen) {
             reply
         } else if let Some(note) = note {
+            is_note = true;
             Narration {
                 detail: self.time_since_action(seen.step.at),
                 ..Narration::new(note.present.finished(), "")
@@ -104,7 +108,7 @@ impl Headlines {
         } else {
             return;
         };
-        self.told.push_back(Headline { step, narration });
+        self.told.push_back(Headline { step, narration, is_note });
         if HEADLINES_MAX < self.told.len() {
             self.told.pop_front();
         }

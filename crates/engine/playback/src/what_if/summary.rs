@@ -14,10 +14,8 @@ use crate::{StopReason, Timeline};
 
 /// What the script or the user has done to the run up to the playhead, with the reason.
 pub(crate) fn summary(timeline: &Timeline) -> Outcome {
-    let lanes = timeline.lanes();
-    let no_baseline = Lanes::default();
-    let comparison = Comparison { skips_start_up: true, ..alone(timeline, &lanes, &no_baseline) };
-    let mut outcome = outcome(timeline, &lanes, subject(comparison));
+    let mut outcome = summary_of_lanes(timeline);
+    let lanes = outcome.lanes.clone();
     // No lane shows this harm, so their reading would say that all is well.
     if let Some(violation) = timeline.playhead().run.violations().first()
         && outcome.incident().is_none()
@@ -39,6 +37,14 @@ pub(crate) fn summary(timeline: &Timeline) -> Outcome {
     let diagnosis = diagnosis(&timeline.playhead().run, lanes.end_us);
     outcome.findings = outcome.best_note().cloned().into_iter().chain(diagnosis).collect();
     outcome
+}
+
+/// The first sentence of that, which needs no replay.
+pub(crate) fn summary_of_lanes(timeline: &Timeline) -> Outcome {
+    let lanes = timeline.lanes();
+    let no_baseline = Lanes::default();
+    let comparison = Comparison { skips_start_up: true, ..alone(timeline, &lanes, &no_baseline) };
+    outcome(timeline, &lanes, subject(comparison))
 }
 
 /// One lane, or else the main one, from this time up to the playhead. It gives no reason.

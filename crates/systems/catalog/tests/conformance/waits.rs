@@ -224,7 +224,10 @@ fn unmet_conditions_are_explained() {
             sim.play(steps, outcome.duration.0);
             failures.extend(sim.0.inspector().diagnosis().filter(|it| 70 < it.chars().count()));
             for waiting in nodes.iter().filter_map(|node| sim.0.waiting(node.id)) {
-                if waiting.needs.iter().any(|it| it.is_met != it.details.is_empty()) {
+                let names_nothing = waiting.needs.iter().all(|need| need.is_met);
+                if names_nothing
+                    || waiting.needs.iter().any(|it| it.is_met != it.details.is_empty())
+                {
                     failures.push(format!("{} at step {steps}: {waiting:?}", entry.name));
                 }
             }

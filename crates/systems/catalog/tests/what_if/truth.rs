@@ -7,8 +7,8 @@ use run_format::duration::parse_us;
 use run_format::{Action, ClockMode, SavedRun};
 use scene::Group;
 use synod_catalog::decks::{BuiltIn, Runs};
-use system_api::{Cluster, key_note};
-use verify::{Rng, Run};
+use system_api::{Cluster, Config, key_note};
+use verify::{Rng, Run, Script};
 use view_model::{
     FindingKind, Health, Interval, KeyNote, Lane, LaneValue, Lanes, Outcome, Selection, Topic,
 };
@@ -31,7 +31,11 @@ pub(super) struct Replayed {
 impl Replayed {
     pub(super) fn of(saved: &SavedRun, from_step: u64, end_us: u64) -> Self {
         let system = synod_catalog::find(&saved.system).unwrap().system;
-        let (mut run, script) = Run::<Cluster>::open(system, saved).unwrap();
+        let mut config = Config::read(system, saved).unwrap();
+        config.roster.set_display_names(saved.names.clone());
+        let world = sim::World::<Cluster>::new(config, saved.setup());
+        let script = Script::read(saved, &world).unwrap();
+        let mut run = Run::new(world, &script);
         let (mut notes, mut events) = (Vec::new(), Vec::new());
         while run.step(&script, Micros(end_us), &mut events).is_some() {
             for event in events.drain(..) {
@@ -76,11 +80,14 @@ pub(super) fn falsehood(
         }
         quotations.push(note.past.to_string());
     }
-    // An outcome about another lane also says how the main one ends.
+    // An outcome about another lane also says how the main one ends, and the reason may be an outage
+    // of the servers.
     let read = outcome.topic.as_ref().and_then(|topic| run.lanes.get(topic));
-    let lanes: Vec<&Lane> = read.into_iter().chain(run.lanes.main_in_use()).collect();
+    let servers = run.lanes.get(&Topic::Leader).filter(|_| text.contains("The servers ha"));
+    let lanes: Vec<&Lane> =
+        read.into_iter().chain(run.lanes.main_in_use()).chain(servers).collect();
     for waiter in run.lanes.lanes.iter().flat_map(|lane| lane.last().value.waiters()) {
-        let name = run.lanes.name(waiter.node);
+        let name = run.lanes.display_name(waiter.node);
         quotations
             .extend(waiter.watches.iter().map(|watched| format!("{name} now watches {watched}")));
     }

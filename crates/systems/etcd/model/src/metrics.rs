@@ -1,6 +1,11 @@
 //! etcd's metrics. The shared request metrics count all calls except keep-alives.
 
-use etcd::{CallId, ClientNote, ClientOutput, MemberNote, Note, Output, WatchResponse};
+use etcd::{
+    CallError, CallId, ClientNote, ClientOutput, MemberNote, Note, Origin, Output, Serial,
+    WatchResponse,
+};
+use mvcc::Error;
+use protocol::NodeId;
 use sim::Event;
 use system_api::Node;
 use view_model::{Counter, RequestEvent};
@@ -52,8 +57,43 @@ pub(crate) fn request_event(output: &Output) -> Option<(u64, RequestEvent)> {
         },
         Output::Client(_) | Output::Applied(_) | Output::Contender(_) => return None,
     };
-    let number = u64::from(call.serial.incarnation) << 32 | u64::from(call.serial.number);
-    (call.id != CallId::KEEP_ALIVE).then_some((number, event))
+    (call.id != CallId::KEEP_ALIVE).then_some((number(call.serial), event))
+}
+
+/// Like [`request_event`], but a client that is told of an error in its request has been served.
+pub(crate) fn attempt_event(output: &Output) -> Option<(u64, RequestEvent)> {
+    let (number, event) = request_event(output)?;
+    let Output::Client(ClientOutput::Completed { result: Err(CallError::Etcd(error)), .. }) =
+        output
+    else {
+        return Some((number, event));
+    };
+    Some((number, if is_refusal(*error) { event } else { RequestEvent::Succeeded }))
+}
+
+/// Whether a member cannot serve now, so that the same request may succeed later or elsewhere.
+const fn is_refusal(error: Error) -> bool {
+    matches!(
+        error,
+        Error::NoLeader
+            | Error::NotLeader
+            | Error::LeaderChanged
+            | Error::Timeout
+            | Error::TimeoutLeaderFailure
+            | Error::Unhealthy
+            | Error::NotSupportedForLearner
+    )
+}
+
+/// The client and the number of the request that a member has applied.
+pub(crate) fn applied_request(output: &Output) -> Option<(NodeId, u64)> {
+    let Output::Applied(applied) = output else { return None };
+    let Origin::Client(caller) = applied.entry.op.as_ref()?.origin else { return None };
+    Some((caller.client, number(caller.serial)))
+}
+
+fn number(serial: Serial) -> u64 {
+    u64::from(serial.incarnation) << 32 | u64::from(serial.number)
 }
 
 pub(crate) fn begins_read(output: &Output) -> bool {

@@ -183,6 +183,24 @@ impl Description for Etcd {
         raft_view::ignores_timeout::<Self>(world, step)
     }
 
+    fn applies_request(
+        &self,
+        _: &Observed,
+        output: &system_api::Message,
+        request: (NodeId, u64),
+    ) -> Option<bool> {
+        Some(metrics::applied_request(output.get()) == Some(request))
+    }
+
+    fn attempt_event(
+        &self,
+        _: &World<Cluster>,
+        event: &sim::Event<system_api::Node>,
+    ) -> Option<(u64, RequestEvent)> {
+        let sim::Event::Output { output, .. } = event else { return None };
+        metrics::attempt_event(output.get())
+    }
+
     fn request_event(&self, output: &system_api::Message) -> Option<(u64, RequestEvent)> {
         metrics::request_event(output.get())
     }

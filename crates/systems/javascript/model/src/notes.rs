@@ -78,6 +78,7 @@ pub(crate) fn key_note(config: &Config, node: NodeId, note: &ServerNote) -> Opti
         kind: location.as_ref().map_or_else(|| text.to_string(), failure::place),
         rank: mark.rank,
         is_routine: mark.is_routine,
+        is_relief: false,
         is_only_headline: false,
         proposal: None,
         present: with_references(config, &sentence),

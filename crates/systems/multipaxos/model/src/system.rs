@@ -153,6 +153,18 @@ impl Description for MultiPaxos {
         commands::ignore_reason(world, step)
     }
 
+    fn applies_request(
+        &self,
+        _: &Observed,
+        output: &system_api::Message,
+        request: (NodeId, u64),
+    ) -> Option<bool> {
+        let Output::Executed { value: multipaxos::Value::Request(op), .. } = output.get() else {
+            return Some(false);
+        };
+        Some((op.client, op.serial.0.into()) == request)
+    }
+
     fn request_event(&self, output: &system_api::Message) -> Option<(u64, RequestEvent)> {
         let Output::Client(output) = output.get() else { return None };
         let (serial, event) = match output {

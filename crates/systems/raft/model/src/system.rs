@@ -213,6 +213,16 @@ impl Description for RaftKv {
         server_condition.or_else(|| script::client_condition(config, text)).map(Ok)
     }
 
+    fn applies_request(
+        &self,
+        _: &Observed,
+        output: &system_api::Message,
+        request: (NodeId, u64),
+    ) -> Option<bool> {
+        let Output::Applied { entry, .. } = output.get() else { return Some(false) };
+        Some(entry.op.as_ref().is_some_and(|op| (op.client, op.serial.0.into()) == request))
+    }
+
     fn request_event(&self, output: &system_api::Message) -> Option<(u64, RequestEvent)> {
         let (serial, event) = match output.get() {
             Output::Applied { .. } => return None,

@@ -16,6 +16,7 @@ const SYNC: Exchange =
     Exchange { request: ("PSYNC", &["sync"]), reply: ("dataset", &["full-resync"]) };
 const POLL: Exchange =
     Exchange { request: ("query", &["is-master-down"]), reply: ("reply", &["master-state"]) };
+const PING: Exchange = Exchange { request: ("PING", &["ping"]), reply: ("reply", &["pong"]) };
 const PROMOTE: Exchange =
     Exchange { request: ("REPLICAOF", &["replicaof"]), reply: ("role report", &["pong"]) };
 
@@ -78,7 +79,25 @@ fn sentinel_wait(world: &World<Cluster>, id: NodeId, sentinel: &Sentinel) -> Opt
         (!world.sentinel(other)?.is_sdown()).then(|| "does not consider its master down".to_owned())
     };
     let requirement = Requirement::quorum(label, (config.sentinel_ids(), need), have, POLL);
-    Some(Wait::new(question, requirement.with_obstacles(&obstacle)))
+    let mut wait = Wait::new(question, requirement.with_obstacles(&obstacle));
+
+    let mut replicas = config.server_ids();
+    replicas.remove(sentinel.state().master);
+    let reachable = sentinel.reachable_replicas().map(|(replica, _)| replica).collect();
+    let label = "A replica that it can reach".to_owned();
+    wait.requirements.push(Requirement {
+        hint: replicas.is_empty().then(|| "The master has no replica.".to_owned()),
+        ..Requirement::quorum(label, (replicas, 1), reachable, PING)
+    });
+    if sentinel.failover() == Failover::BackingOff {
+        let hint =
+            "After an attempt, or a vote for another Sentinel, it waits before it tries again.";
+        wait.requirements.push(Requirement {
+            hint: Some(hint.to_owned()),
+            ..Requirement::any("The end of its back-off", [], POLL)
+        });
+    }
+    Some(wait)
 }
 
 fn masters(world: &World<Cluster>) -> (NodeSet, u64) {

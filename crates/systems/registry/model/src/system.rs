@@ -5,7 +5,7 @@ use std::rc::Rc;
 use etcd::{ClientTimer, MemberTimer};
 use protocol::{Micros, NodeId, NodeSet, majority};
 use raft_view::HasRaft;
-use registry::{Backend, Disk, Node, Output, Timer};
+use registry::{Backend, Discovery, Disk, Node, Output, Timer};
 use scene::{Outcomes, Panel, Shape, Window};
 use sim::{Link, World};
 use system_api::{
@@ -305,8 +305,13 @@ impl Presentation for Registry {
         node: NodeId,
         note: &system_api::Note,
     ) -> Data {
-        let Some(note) = Self::raft_note(note.get()) else { return Data::new() };
-        raft_view::key_note_values(world, node, note)
+        if let Some(note) = Self::raft_note(note.get()) {
+            return raft_view::key_note_values(world, node, note);
+        }
+        let config = world.registry();
+        let poll = (config.discovery == Discovery::Poll).then_some(config.poll_interval);
+        let shown = |interval: Micros| view_model::format_duration(interval.0);
+        system_api::data! { cache: config.response_cache.map(shown), poll: poll.map(shown) }
     }
 
     fn rule_values(&self, before: &World<Cluster>, node: NodeId, note: &system_api::Note) -> Data {

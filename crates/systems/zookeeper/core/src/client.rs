@@ -142,10 +142,10 @@ impl Client {
     }
 
     pub(crate) fn command(&mut self, command: ClientCommand, out: &mut impl Effects<Node>) {
-        match command {
-            ClientCommand::Request { op, watcher } => {
-                let default = default_watcher(&op);
-                self.submit(op, watcher.unwrap_or_else(|| Rc::from(default)), out);
+        match command.clone() {
+            ClientCommand::Request { op, watcher, .. } => {
+                let watcher = watcher.unwrap_or_else(|| Rc::from(default_watcher(&op)));
+                self.submit(op, watcher, Some(Rc::new(command)), out);
             }
             ClientCommand::Connect { server, timeout_ms } => {
                 self.timeout_ms = timeout_ms.unwrap_or(self.timeout_ms);
@@ -176,7 +176,7 @@ impl Client {
             ClientCommand::Walk { action, root } => {
                 let (walk, first) = Walk::start(action, &root);
                 self.walk = Some(Box::new(walk));
-                self.submit(Rc::new(first), Rc::from(WALK), out);
+                self.submit(Rc::new(first), Rc::from(WALK), Some(Rc::new(command)), out);
             }
             ClientCommand::Queued(line) => self.queue.push_back(line),
         }
@@ -277,12 +277,18 @@ impl Client {
 
     /// Sends a request, or queues it until the client connects. No request is accepted after a
     /// request to close the session (`queuePacket`).
-    fn submit(&mut self, op: Rc<Op>, watcher: Watcher, out: &mut impl Effects<Node>) {
-        let mut pending = Pending { cxid: None, op, watcher };
+    fn submit(
+        &mut self,
+        op: Rc<Op>,
+        watcher: Watcher,
+        command: Option<Rc<ClientCommand>>,
+        out: &mut impl Effects<Node>,
+    ) {
+        let mut pending = Pending { cxid: None, op, watcher, command };
         if self.state == SessionState::Closed {
-            self.fail(pending, Code::SessionExpired, out);
+            self.fail(&pending, Code::SessionExpired, out);
         } else if self.is_closing() {
-            self.fail(pending, Code::ConnectionLoss, out);
+            self.fail(&pending, Code::ConnectionLoss, out);
         } else {
             self.send(&mut pending, out);
             self.pending.push_back(pending);
@@ -356,7 +362,7 @@ impl Client {
         if let Some(request) = self.watches.to_set_watches(self.last_zxid) {
             out.note(Note::Client(ClientNote::RestoredWatches { last_zxid: self.last_zxid }));
             let op = Rc::new(Op::SetWatches(Rc::new(request)));
-            let mut first = Pending { cxid: None, op, watcher: Rc::from(LIBRARY) };
+            let mut first = Pending { cxid: None, op, watcher: Rc::from(LIBRARY), command: None };
             self.send(&mut first, out);
             self.pending.push_front(first);
         }
@@ -416,10 +422,10 @@ impl Client {
         let Some(index) = self.pending.iter().position(|pending| pending.cxid == Some(cxid)) else {
             return;
         };
-        let Some(Pending { op, watcher, .. }) = self.pending.remove(index) else { return };
-        self.watches.register(&op, &outcome, &watcher);
-        let is_closed = *op == Op::Close && outcome.is_ok();
-        self.complete_request(cxid, &op, &watcher, outcome, out);
+        let Some(request) = self.pending.remove(index) else { return };
+        self.watches.register(&request.op, &outcome, &request.watcher);
+        let is_closed = *request.op == Op::Close && outcome.is_ok();
+        self.complete_request(cxid, &request, outcome, out);
         if is_closed {
             if let Some(session) = self.session {
                 out.note(Note::Client(ClientNote::Closed { session: session.id }));
@@ -454,21 +460,24 @@ impl Client {
     fn complete_request(
         &mut self,
         cxid: Cxid,
-        op: &Rc<Op>,
-        watcher: &Watcher,
+        Pending { op, watcher, command, .. }: &Pending,
         outcome: Outcome,
         out: &mut impl Effects<Node>,
     ) {
         if **watcher == *LIBRARY {
             return;
         }
-        let user_op = (!Recipe::is_recipe_watcher(watcher)).then(|| Rc::clone(op));
-        out.note(Note::Client(ClientNote::Completed { cxid, outcome: outcome.clone(), user_op }));
+        out.note(Note::Client(ClientNote::Completed {
+            cxid,
+            op: Rc::clone(op),
+            outcome: outcome.clone(),
+            command: command.clone(),
+        }));
         out.output(Output::Completed { cxid, outcome: outcome.clone() });
         if **watcher == *WALK {
             let next = self.walk.as_mut().map_or(Vec::new(), |walk| walk.next(op, &outcome));
             for op in next {
-                self.submit(Rc::new(op), Rc::clone(watcher), out);
+                self.submit(Rc::new(op), Rc::clone(watcher), command.clone(), out);
             }
         }
         if self.is_recipe_watcher(watcher) {
@@ -539,18 +548,17 @@ impl Client {
 
     fn fail_pending(&mut self, code: Code, out: &mut impl Effects<Node>) {
         for pending in std::mem::take(&mut self.pending) {
-            self.fail(pending, code, out);
+            self.fail(&pending, code, out);
         }
     }
 
-    fn fail(&mut self, pending: Pending, code: Code, out: &mut impl Effects<Node>) {
-        let Pending { cxid, op, watcher } = pending;
-        let cxid = cxid.unwrap_or_else(|| {
+    fn fail(&mut self, pending: &Pending, code: Code, out: &mut impl Effects<Node>) {
+        let cxid = pending.cxid.unwrap_or_else(|| {
             self.cxid.0 += 1;
-            out.output(Output::Invoked { cxid: self.cxid, op: Rc::clone(&op) });
+            out.output(Output::Invoked { cxid: self.cxid, op: Rc::clone(&pending.op) });
             self.cxid
         });
-        self.complete_request(cxid, &op, &watcher, Err(code), out);
+        self.complete_request(cxid, pending, Err(code), out);
     }
 
     pub(crate) fn on_timer(&mut self, timer: ClientTimer, out: &mut impl Effects<Node>) {
@@ -587,7 +595,7 @@ impl Client {
         }
         let (is_releasing, name) = (recipe.is_releasing(), Rc::clone(&recipe.name));
         for op in reaction.requests {
-            self.submit(Rc::new(op), Rc::clone(&name), out);
+            self.submit(Rc::new(op), Rc::clone(&name), None, out);
         }
         if !is_releasing && let Some(next) = self.next_recipe.take() {
             self.start_recipe(next, out);

@@ -93,12 +93,15 @@ pub fn parse(
         "multi" => multi(std::mem::take(&mut tokens.rest))?,
         "deleteall" => ClientCommand::Walk { action: WalkAction::Delete, root: tokens.path()? },
         "ls" if tokens.rest.split_whitespace().any(|token| token == "-R") => {
-            let Op::Children { path: root, watch } = parse_op(name, &mut tokens)? else {
+            let (Op::Children { path: root, watch }, _) = parse_op(name, &mut tokens)? else {
                 unreachable!("ls reads children")
             };
             ClientCommand::Walk { action: WalkAction::List(watch), root }
         }
-        _ => request(parse_op(name, &mut tokens)?),
+        _ => {
+            let (op, shows_stat) = parse_op(name, &mut tokens)?;
+            ClientCommand::Request { op: Rc::new(op), watcher: None, shows_stat }
+        }
     };
     tokens.end()?;
     Ok(command)
@@ -107,7 +110,8 @@ pub fn parse(
 /// Formats a command so that [`parse`] reads it back. `name` gives the names of servers.
 pub fn show(command: &ClientCommand, name: &dyn Fn(NodeId) -> String) -> String {
     match command {
-        ClientCommand::Request { op, .. } => show_op(op),
+        ClientCommand::Request { op, shows_stat: false, .. } => show_op(op),
+        ClientCommand::Request { op, .. } => show_op(op).replacen(' ', " -s ", 1),
         ClientCommand::Connect { server, timeout_ms } => {
             let timeout = timeout_ms.map_or(String::new(), |ms| format!(" -t {ms}"));
             let server = server.map_or(String::new(), |server| format!(" {}", name(server)));
@@ -230,7 +234,7 @@ fn has_sign(data: &str) -> bool {
 }
 
 fn request(op: Op) -> ClientCommand {
-    ClientCommand::Request { op: Rc::new(op), watcher: None }
+    ClientCommand::Request { op: Rc::new(op), watcher: None, shows_stat: false }
 }
 
 /// Parses `multi create /a; set /b 1; check -v 3 /c; delete /d`, which `zkCli` does not have.
@@ -238,7 +242,7 @@ fn multi(rest: &str) -> Result<ClientCommand, ParseError> {
     let ops = rest.split(';').map(|part| {
         let mut tokens = Tokens { rest: part };
         let name = tokens.next().ok_or(ParseError::Empty)?;
-        let op = parse_op(name, &mut tokens)?;
+        let (op, _) = parse_op(name, &mut tokens)?;
         tokens.end()?;
         Ok(op)
     });
@@ -293,7 +297,8 @@ struct Options<'a> {
     mode: Option<&'a str>,
 }
 
-fn parse_op(name: &str, tokens: &mut Tokens<'_>) -> Result<Op, ParseError> {
+/// Parses an operation, and whether the console is to print its `Stat`.
+fn parse_op(name: &str, tokens: &mut Tokens<'_>) -> Result<(Op, bool), ParseError> {
     let allowed: &[&str] = match name {
         "create" => &["-s", "-e", "-c", "-t"],
         "delete" | "check" => &["-v"],
@@ -315,10 +320,10 @@ fn parse_op(name: &str, tokens: &mut Tokens<'_>) -> Result<Op, ParseError> {
     let mut options = Options::default();
     options.read(allowed, tokens)?;
     if name == "close" {
-        return Ok(Op::Close);
+        return Ok((Op::Close, false));
     }
     if name == "getEphemerals" && tokens.peek().is_none() {
-        return Ok(Op::Ephemerals { path: Path::root() });
+        return Ok((Op::Ephemerals { path: Path::root() }, false));
     }
     let path = tokens.path()?;
     let mut trailing = tokens.split_off_options(allowed);
@@ -330,7 +335,7 @@ fn parse_op(name: &str, tokens: &mut Tokens<'_>) -> Result<Op, ParseError> {
     options.read_positional(name, tokens)?;
     let watch = if options.watch.is_some() { Watch::Yes } else { Watch::No };
     let version = options.version.filter(|version| *version != -1);
-    Ok(match name {
+    let op = match name {
         "create" => {
             let sequential =
                 if options.sequential.is_some() { Sequential::Yes } else { Sequential::No };
@@ -354,7 +359,8 @@ fn parse_op(name: &str, tokens: &mut Tokens<'_>) -> Result<Op, ParseError> {
         "getEphemerals" => Op::Ephemerals { path },
         "removewatches" => Op::RemoveWatches { path },
         _ => Op::Sync { path },
-    })
+    };
+    Ok((op, name != "create" && options.sequential.is_some()))
 }
 
 /// Whether a token is an ACL, such as `world:anyone:cdrwa`.
@@ -373,7 +379,7 @@ impl<'a> Options<'a> {
                 return Err(ParseError::Option(option.to_owned()));
             }
             match option {
-                // For reads, `-s` requests the `Stat`, which every reply includes anyway.
+                // Except in `create`, `-s` prints the `Stat`.
                 "-s" => self.sequential = Some(()),
                 "-R" | "-a" => {}
                 "-e" => self.ephemeral = Some(()),

@@ -9,6 +9,7 @@ use crate::code::Code;
 use crate::lock::LockKind;
 use crate::op::{Op, Outcome, WatchEvent};
 use crate::path::Path;
+use crate::session::ClientCommand;
 use crate::tree::SessionId;
 use crate::txn::{Cxid, Transaction};
 
@@ -81,8 +82,8 @@ pub enum ClientNote {
     Closed { session: SessionId },
     /// The client sent a request.
     Sent { cxid: Cxid, op: Rc<Op> },
-    /// A request completed. `user_op` is the operation, unless a recipe issued it.
-    Completed { cxid: Cxid, outcome: Outcome, user_op: Option<Rc<Op>> },
+    /// A request completed. `command` is the user's, unless a recipe issued it.
+    Completed { cxid: Cxid, op: Rc<Op>, outcome: Outcome, command: Option<Rc<ClientCommand>> },
     /// The client received a watch event.
     WatchFired { watcher: Rc<str>, event: WatchEvent },
     /// The client restored its watches after a reconnection (`SetWatches`).

@@ -22,6 +22,8 @@ pub enum ClientCommand {
         op: Rc<Op>,
         /// Name of the watcher, or none for the default of that kind of watch.
         watcher: Option<Watcher>,
+        /// Whether the console prints the `Stat`, for `-s`. Every reply has it anyway.
+        shows_stat: bool,
     },
     /// Connects, trying this server first.
     Connect {
@@ -107,6 +109,8 @@ pub struct Pending {
     pub op: Rc<Op>,
     /// Name of the watcher, if it sets a watch.
     pub watcher: Watcher,
+    /// The user's command that it belongs to. None if a recipe or the library has issued it.
+    pub command: Option<Rc<ClientCommand>>,
 }
 
 impl Canonical for ClientTimer {
@@ -122,7 +126,7 @@ impl Canonical for ClientTimer {
 impl Canonical for ClientCommand {
     fn canonical(&self, digest: &mut Digest) {
         match self {
-            Self::Request { op, watcher } => {
+            Self::Request { op, watcher, shows_stat: _ } => {
                 digest.variant(1, op);
                 digest.text(watcher.as_deref().unwrap_or_default());
             }

@@ -167,9 +167,9 @@ fn client_facts(world: &World<Cluster>, client: &Client) -> (String, Vec<FactGro
 /// An operation of a client with its outcome, or a watch event.
 fn console_fact(line: &ConsoleLine) -> Fact {
     match line {
-        ConsoleLine::Request(_, op, result) => {
-            let result =
-                result.as_ref().map_or("no reply yet".to_owned(), format::outcome_with_stat);
+        ConsoleLine::Request(.., Some(printed)) => fact(&printed.0, printed.1.clone()),
+        ConsoleLine::Request(_, op, result, None) => {
+            let result = result.as_ref().map_or("no reply yet".to_owned(), format::outcome);
             fact(&command::show_op(op), result)
         }
         ConsoleLine::Notification(event) => {

@@ -63,7 +63,7 @@ fn stat_fields(stat: &Stat) -> String {
 /// The last reply that a client has received.
 pub(crate) fn last_reply(observed: &ObservedState, client: NodeId) -> Option<String> {
     let completed = |line| match line {
-        &ConsoleLine::Request(_, ref op, Some(ref result)) => Some((op, result)),
+        &ConsoleLine::Request(_, ref op, Some(ref result), _) => Some((op, result)),
         ConsoleLine::Request(..) | ConsoleLine::Notification(_) => None,
     };
     let (op, result) = observed.console(client).filter_map(completed).last()?;

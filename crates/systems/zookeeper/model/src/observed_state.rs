@@ -16,8 +16,9 @@ const LINES_MAX: usize = 8;
 /// A line of a client's console.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum ConsoleLine {
-    /// A request, and its outcome once the client knows it.
-    Request(Cxid, Rc<Op>, Option<Outcome>),
+    /// A request, and its outcome once the client knows it. If it is the user's, it then has their
+    /// command and what that has printed.
+    Request(Cxid, Rc<Op>, Option<Outcome>, Option<Rc<(String, String)>>),
     /// A watch event.
     Notification(WatchEvent),
 }
@@ -59,7 +60,7 @@ impl ObservedState {
         let line = match output {
             // A client restores its watches by itself and does not show the outcome.
             Output::Invoked { op, .. } if matches!(**op, Op::SetWatches(_)) => return,
-            Output::Invoked { cxid, op } => ConsoleLine::Request(*cxid, Rc::clone(op), None),
+            Output::Invoked { cxid, op } => ConsoleLine::Request(*cxid, Rc::clone(op), None, None),
             Output::Notified { event, .. } => {
                 self.notifications += 1;
                 ConsoleLine::Notification(event.clone())
@@ -73,8 +74,8 @@ impl ObservedState {
                     let index = console.iter().position(is_request)?;
                     console.remove(index)
                 });
-                let Some(ConsoleLine::Request(_, op, _)) = request else { return };
-                ConsoleLine::Request(*cxid, op, Some(outcome.clone()))
+                let Some(ConsoleLine::Request(_, op, ..)) = request else { return };
+                ConsoleLine::Request(*cxid, op, Some(outcome.clone()), None)
             }
             Output::StartedServing(_)
             | Output::StoppedServing
@@ -104,7 +105,23 @@ impl ObservedState {
             }
         }
         outputs(events).for_each(|(node, output)| self.record_output(node, output));
-        notes(events).for_each(|(node, note)| self.record_owner(node, note));
+        for (node, note) in notes(events) {
+            self.record_owner(node, note);
+            self.record_command(node, note);
+        }
+    }
+
+    /// Adds to a completed request the command that the user typed for it.
+    fn record_command(&mut self, client: NodeId, note: &Note) {
+        let Note::Client(note @ ClientNote::Completed { cxid, .. }) = note else { return };
+        let Some(printed) = crate::console_output::printed(note).map(Rc::new) else { return };
+        for line in Rc::make_mut(&mut self.consoles).get_mut(client).into_iter().flatten() {
+            if let ConsoleLine::Request(id, .., own) = line
+                && id == cxid
+            {
+                *own = Some(Rc::clone(&printed));
+            }
+        }
     }
 
     /// A client that has started knows neither its console nor its session.
@@ -159,7 +176,7 @@ mod tests {
         [invoked(1), invoked(2), completed]
             .iter()
             .for_each(|output| state.record_output(client, output));
-        let line = |cxid, result| ConsoleLine::Request(Cxid(cxid), Rc::clone(&op), result);
+        let line = |cxid, result| ConsoleLine::Request(Cxid(cxid), Rc::clone(&op), result, None);
         let both = [line(2, None), line(1, Some(Ok(Response::Done)))];
         assert!(state.console(client).eq(&both), "a completed request moves to the end");
         assert_eq!(state.console(NodeId(4)).count(), 0);

@@ -10,19 +10,34 @@ use crate::data::vote;
 use crate::system::server;
 
 /// For an election, the winner's own vote, the best other one in its quorum, and the first part in
-/// which the winner's is higher. The world is the one before the step.
+/// which the winner's is higher, and why a server with a higher id has lost. The world is the one before the step.
 pub(crate) fn values(before: &World<Cluster>, node: NodeId, note: &Note) -> Data {
     let Note::Zab(zab::Note::Elected { voters, .. }) = note else { return Data::new() };
     let own_vote = |leader| {
         let zab = server(before, leader)?.zab();
         Some(Vote { epoch: zab.current(), zxid: zab.last_zxid(), leader })
     };
-    let rival = voters.iter().filter(|voter| *voter != node).filter_map(own_vote).max();
+    let others = || voters.iter().filter(|voter| *voter != node).filter_map(own_vote);
+    let rival = others().max();
     let Some((own, rival)) = own_vote(node).zip(rival) else { return Data::new() };
     let part = match (own.epoch == rival.epoch, own.zxid == rival.zxid) {
         (false, _) => "epoch",
         (true, false) => "zxid",
         (true, true) => "id",
     };
-    data! { own: vote(own), rival: vote(rival), decided_by: (rival < own).then_some(part) }
+    // People expect the highest id to win, so its loss needs a reason too.
+    let highest = others().max_by_key(|other| other.leader);
+    let also = match highest.filter(|other| node < other.leader && *other != rival) {
+        Some(Vote { leader, epoch, zxid }) => {
+            let lack = if epoch < own.epoch {
+                format!("a lower epoch, {}", epoch.0)
+            } else {
+                format!("a lower zxid, {zxid}")
+            };
+            format!(" {} has a higher id, but {lack}.", before.display_name(leader))
+        }
+        None => String::new(),
+    };
+    let decided_by = (rival < own).then_some(part);
+    data! { own: vote(own), rival: vote(rival), decided_by: decided_by, also: also }
 }

@@ -227,6 +227,17 @@ impl Description for ZooKeeper {
         Some(format!("{} {reason}", world.display_name(*node)))
     }
 
+    fn applies_request(
+        &self,
+        observed: &Observed,
+        output: &system_api::Message,
+        request: (NodeId, u64),
+    ) -> Option<bool> {
+        let Output::Applied { txn, .. } = output.get() else { return Some(false) };
+        let client = ObservedState::from_observed(observed).owner(txn.session);
+        Some(client.map(|client| (client, txn.cxid.0.into())) == Some(request))
+    }
+
     fn request_event(&self, output: &system_api::Message) -> Option<(u64, RequestEvent)> {
         let (cxid, event) = match output.get() {
             // The client library sends this itself, and reports no result.

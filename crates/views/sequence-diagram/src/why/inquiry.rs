@@ -1,12 +1,12 @@
 //! One question to "Why?": its subject, the test of its causes, and the steps that led to it.
 
-use playback::{CauseTest, Causes, LastEvent, Simulation, Subject};
+use playback::{CauseTest, Causes, LastEvent, Period, Simulation, Subject};
 use protocol::NodeId;
 use view_model::{Health, Interval, Lanes, Topic};
 
 use super::causes::History;
 use super::story::Story;
-use super::{Explanation, is_fault, of_event, why};
+use super::{Explanation, is_fault, why};
 use crate::diagram::Diagram;
 
 /// What the reader asks about.
@@ -19,6 +19,8 @@ pub enum Question {
     Event,
     /// The last thing that this node has noted.
     Node(NodeId),
+    /// What happened in this step.
+    Step(u64),
     /// An interval of a lane.
     Interval(Topic, Interval),
 }
@@ -82,13 +84,9 @@ impl Inquiry {
                 let mut steps = History(&recent).before(simulation.position().step + 1);
                 let last =
                     steps.find(|record| record.node == Some(node.0) && !record.notes.is_empty());
-                last.map(|record| {
-                    let asked = Subject::Event(record.step);
-                    subjects.retain(|offered| *offered != asked);
-                    subjects.insert(0, asked);
-                    0
-                })
+                last.map(|record| put_first(&mut subjects, record.step))
             }
+            Question::Step(step) => Some(put_first(&mut subjects, *step)),
             Question::Interval(topic, interval) => {
                 Subject::of_interval(simulation, topic, interval).map(|asked| {
                     // The offered one ends at the playhead, and may know less.
@@ -110,6 +108,20 @@ impl Inquiry {
     /// Whether its subject is the one that the question asked for, if that named any.
     pub const fn is_as_asked(&self) -> bool {
         self.is_as_asked
+    }
+
+    /// The run's incident, if it has ended and the chosen subject is about something else.
+    pub fn earlier_incident(&self, simulation: &Simulation) -> Option<Period> {
+        let incident = Period::ended_incident(simulation)?;
+        let is_told = match self.subjects.get(self.chosen)? {
+            Subject::Period(period) => period.trouble().is_some_and(|it| it.overlaps(&incident)),
+            Subject::Outcome(outcome) => outcome.from_us <= incident.interval().to_us,
+            Subject::Violation(step) => {
+                incident.interval().step <= *step && *step <= incident.last_step()
+            }
+            Subject::Diagnosis(_) | Subject::Event(_) => false,
+        };
+        (!is_told).then_some(incident)
     }
 
     /// What can be explained, the most useful first. Empty if nothing has happened yet.
@@ -163,7 +175,7 @@ impl Inquiry {
         let explanation = match subject {
             Subject::Violation(step) => story.of_violation(*step),
             Subject::Event(step) => match History(diagram).get(*step) {
-                Some(record) => of_event(diagram, record, None),
+                Some(record) => story.of_step(record),
                 None => why(diagram, *step, None),
             },
             Subject::Period(period) => story.of_period(period),
@@ -172,4 +184,12 @@ impl Inquiry {
         };
         explanation.with_rules(simulation)
     }
+}
+
+/// Makes a step the first subject, and returns its index.
+fn put_first(subjects: &mut Vec<Subject>, step: u64) -> usize {
+    let asked = Subject::Event(step);
+    subjects.retain(|offered| *offered != asked);
+    subjects.insert(0, asked);
+    0
 }

@@ -196,7 +196,7 @@ impl<'a> StepPart<'a> {
 }
 
 impl Reason {
-    fn plain(record: &StepRecord, text: Sentence) -> Self {
+    pub(super) fn plain(record: &StepRecord, text: Sentence) -> Self {
         Self { step: record.step, at_us: record.at_us, text, ..Self::default() }
     }
 

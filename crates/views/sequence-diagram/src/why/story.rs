@@ -6,12 +6,12 @@
 use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
 
-use playback::{Period, Simulation, Timeout};
+use playback::{Fate, Period, Simulation, Timeout};
 use protocol::NodeId;
 use scene::Order;
 use view_model::{
-    Injection, LaneValue, MarkKind, NoteText, Outcome, RequestEvent, StepRecord, Topic, Weight,
-    format_duration,
+    Injection, LaneValue, Lanes, MarkKind, NoteText, Outcome, RequestEvent, StepRecord, Topic,
+    Weight, format_duration,
 };
 
 use super::causes::{History, commits};
@@ -21,6 +21,8 @@ use crate::diagram::Diagram;
 
 /// The most timeouts in a story.
 const TIMEOUTS_MAX: usize = 3;
+/// The most faults during a period that are steps without being causes. The latest are kept.
+const OTHER_FAULTS_MAX: usize = 12;
 /// The most lost messages that are added to the steps of a violation: one for each way of a link.
 const LOSSES_MAX: usize = 2;
 
@@ -37,8 +39,13 @@ pub(super) struct Story<'a> {
 impl Story<'_> {
     /// From the faults, through the timeouts that had to pass, to the change or the end of the period.
     pub(super) fn of_period(&self, period: &Period) -> Explanation {
-        let faults = self.faults(period);
+        let mut faults = self.faults(period);
         let steps = span(period, &faults);
+        // A fault that is no cause may still decide how the period goes on.
+        let others = faults_in(period.lanes(), |fault| {
+            steps.contains(&fault.step) && !faults.contains(&fault)
+        });
+        faults.extend(others);
         let Explanation { reasons: last_steps, event: decision, steps: highlighted, .. } =
             self.ending(period);
         let (mut waits, mut closing) = (self.waits(period, &steps), self.closing(period, decision));
@@ -87,6 +94,48 @@ impl Story<'_> {
             reasons,
             event,
         }
+    }
+
+    /// One step. If a client gives up in it, the steps are what became of its request.
+    pub(super) fn of_step(&self, record: &StepRecord) -> Explanation {
+        let mut explanation = of_event(self.diagram, record, None);
+        if let Some(reasons) = self.course_of_request(record) {
+            explanation.steps.extend(reasons.iter().map(|reason| reason.step));
+            explanation.reasons = reasons;
+        }
+        let sender = record.delivered().map(|message| NodeId(message.from));
+        // With the injected bug, the entries need not conflict with anything.
+        let sender = sender.filter(|_| record.notes.iter().all(|(note, _)| !note.shows_bug));
+        let discarded = self.simulation.inspector().discard_sentence(record.step, sender);
+        explanation.reasons.extend(discarded.map(|text| Reason::plain(record, text)));
+        explanation
+    }
+
+    /// For a step in which a write ends with an unknown outcome: its start, the faults since, and
+    /// whether a server has applied it by now.
+    fn course_of_request(&self, record: &StepRecord) -> Option<Vec<Reason>> {
+        let mut requests = record.requests.iter();
+        let (number, _) = requests.find(|(_, event)| *event == RequestEvent::Indeterminate)?;
+        let start = History(self.diagram).before(record.step).find(|earlier| {
+            earlier.node == record.node
+                && earlier.requests.contains(&(*number, RequestEvent::Invoked))
+        })?;
+        let (lanes, inspector) = (self.simulation.timeline().lanes(), self.simulation.inspector());
+        let faults = faults_in(&lanes, |fault| {
+            start.at_us <= fault.at_us && fault.step < record.step && fault.step != start.step
+        });
+        let mut reasons: Vec<Reason> =
+            faults.iter().map(|fault| Reason::injection(fault, &inspector)).collect();
+        reasons.extend(StepPart::main(start).map(|part| part.reason(self.diagram)));
+        let fate = inspector.fate_of_write(NodeId(record.node?), *number, start.step);
+        reasons.extend(fate.map(|Fate { step, at_us, text }| Reason {
+            step,
+            at_us,
+            text,
+            ..Reason::default()
+        }));
+        reasons.order_by_key(|reason| reason.step);
+        Some(reasons)
     }
 
     /// The steps of a violation, after what the servers decided on timers before the diagram begins.
@@ -339,6 +388,14 @@ impl Story<'_> {
         let (note, mark) = &record.notes[reason.note?];
         Some((record, note, *mark))
     }
+}
+
+/// The latest faults of a run that `select` accepts, in order. Repairs are none.
+fn faults_in<'a>(lanes: &'a Lanes, select: impl Fn(&'a Injection) -> bool) -> Vec<&'a Injection> {
+    let latest = lanes.injections.iter().rev().filter(|fault| !fault.is_repair && select(fault));
+    let mut faults: Vec<&Injection> = latest.take(OTHER_FAULTS_MAX).collect();
+    faults.reverse();
+    faults
 }
 
 /// Whether a lecturer could read a note out. Hexadecimal ids are for the event log.

@@ -1,5 +1,7 @@
 //! Reads a lane aloud, with one template for each kind of value.
 
+use std::ops::Range;
+
 use protocol::{NodeId, NodeSet};
 use sim::{Sentence, sentence};
 
@@ -138,20 +140,78 @@ impl Lanes {
         Some(sentence!(self, "then {} {verb}", names))
     }
 
-    /// How often the servers have lost their leader since this time, if that was often.
-    pub(crate) fn repeated_outage(&self, lane: &Lane, from_us: u64) -> Option<Sentence> {
-        let mut outages = lane.outages();
-        outages.retain(|outage| from_us < outage.end);
-        if self.is_start_up(lane, 0) {
-            outages.retain(|outage| lane.ready_us() < outage.end);
-        }
-        let count = outages.len();
-        let total_us: u64 = outages.iter().map(|outage| outage.end - outage.start).sum();
-        if lane.topic != Topic::Leader || count < REPEATS_MIN {
+    /// How often the trouble of this interval has come since this time, if that was often.
+    pub(crate) fn repeated_trouble(
+        &self,
+        lane: &Lane,
+        index: usize,
+        from_us: u64,
+    ) -> Option<Sentence> {
+        let mut spans = if lane.topic == Topic::Leader {
+            let mut outages = lane.outages();
+            if self.is_start_up(lane, 0) {
+                outages.retain(|outage| lane.ready_us() < outage.end);
+            }
+            outages
+        } else if lane.told_span(index).end == self.end_us {
+            // That it has not ended says more.
+            return None;
+        } else {
+            repeats(lane, index)
+        };
+        spans.retain(|span| from_us < span.end);
+        let count = spans.len();
+        if count < REPEATS_MIN {
             return None;
         }
-        let (leader, total) = (self.leader_noun(), rounded_duration(total_us));
-        Some(format!("there was no working {leader} {count} times, for {total} in all").into())
+        let total = rounded_duration(spans.iter().map(|span| span.end - span.start).sum());
+        let trouble = match (&lane.topic, &lane.intervals[index].value) {
+            (Topic::Leader, _) => {
+                let leader = self.leader_noun();
+                let clause =
+                    format!("there was no working {leader} {count} times, for {total} in all");
+                return Some(clause.into());
+            }
+            (Topic::Masters, LaneValue::Nobody) => {
+                format!("there was no working {}", self.leader_noun()).into()
+            }
+            (Topic::Holder(resource), LaneValue::Nobody) => {
+                format!("nobody {}", held(resource.kind)).into()
+            }
+            (Topic::Holder(resource), LaneValue::Conflict(_)) => {
+                format!("several clients believed that they {}", held(resource.kind)).into()
+            }
+            (Topic::Requests(None), LaneValue::Stalled) => {
+                format!("no {} succeeded", self.terms.request).into()
+            }
+            (Topic::List(caller), LaneValue::List { dead, .. }) if !dead.is_empty() => {
+                sentence!(self, "{} listed instances that could not serve it", caller)
+            }
+            _ => return None,
+        };
+        Some(sentence!(self, "{count} times, {}, for {total} in all", trouble))
+    }
+
+    /// The outage of the servers that covers at least half of their clients' trouble in this
+    /// interval, and whether it has ended.
+    pub(crate) fn outage_below(&self, lane: &Lane, index: usize) -> Option<(Sentence, bool)> {
+        let servers = self.get(&Topic::Leader)?;
+        let is_of_clients =
+            matches!(lane.topic, Topic::Holder(_) | Topic::List(_) | Topic::Requests(_));
+        if !is_of_clients || lane.health(index) == Health::Unsafe {
+            return None;
+        }
+        let trouble = lane.told_span(index);
+        let covers_half = |outage: &Range<u64>| {
+            let shared_us =
+                outage.end.min(trouble.end).saturating_sub(outage.start.max(trouble.start));
+            !trouble.is_empty() && trouble.end - trouble.start <= 2 * shared_us
+        };
+        let outage = servers.outages().into_iter().find(covers_half)?;
+        let has_ended = outage.end < self.end_us;
+        let had = if has_ended { "had" } else { "have had" };
+        let (leader, length) = (self.leader_noun(), rounded_duration(outage.end - outage.start));
+        Some((format!("The servers {had} no working {leader} for {length}.").into(), has_ended))
     }
 
     /// How a lane ends: `c1 still leads`, if it has since before this step.
@@ -271,6 +331,29 @@ impl Lanes {
             _ => self.change(lane, index),
         }
     }
+}
+
+/// The times with the same trouble as this interval, after the start-up. Much shorter ones are left
+/// out: a lock has no holder for a moment whenever it is handed over.
+fn repeats(lane: &Lane, index: usize) -> Vec<Range<u64>> {
+    let has_dead =
+        |value: &LaneValue| matches!(value, LaneValue::List { dead, .. } if !dead.is_empty());
+    let is_same = |other: &usize| {
+        let (own, value) = (&lane.intervals[index].value, &lane.intervals[*other].value);
+        lane.health(*other) == lane.health(index) && has_dead(own) == has_dead(value)
+    };
+    let mut spans: Vec<Range<u64>> = Vec::new();
+    for span in lane.indices().filter(is_same).map(|other| lane.told_span(other)) {
+        match spans.last_mut() {
+            Some(last) if span.start <= last.end => last.end = last.end.max(span.end),
+            _ => spans.push(span),
+        }
+    }
+    let own = lane.told_span(index);
+    spans.retain(|span| {
+        lane.ready_us() < span.end && own.end - own.start <= 4 * (span.end - span.start)
+    });
+    spans
 }
 
 const fn awaited(kind: ResourceKind) -> &'static str {

@@ -3,6 +3,7 @@
 //! Invariant: a reason is about the event of the first sentence. Otherwise there is none.
 
 use protocol::NodeSet;
+use sim::Sentence;
 
 use super::{Finding, FindingKind, NoteSource, Outcome};
 use crate::{Health, Lane, LaneValue, Lanes, Topic};
@@ -13,6 +14,16 @@ impl Outcome {
         let mut findings = self.findings.iter();
         let diagnosis = findings.find(|finding| matches!(finding.kind, FindingKind::Diagnosis(_)));
         diagnosis.or_else(|| self.best_note())
+    }
+
+    /// The servers' lane read aloud, if their outage is the reason for the trouble of their clients.
+    pub(super) fn outage_of_servers(&self) -> Option<Sentence> {
+        let (lane, index) = self.told_incident()?;
+        let (outage, has_ended) = self.lanes.outage_below(lane, index)?;
+        // While it lasts, a diagnosis also says why it does.
+        let is_diagnosed =
+            self.findings.iter().any(|finding| matches!(finding.kind, FindingKind::Diagnosis(_)));
+        (has_ended || !is_diagnosed).then_some(outage)
     }
 
     /// The note of the step that began the trouble, or else the highest one that is about it.
@@ -52,6 +63,9 @@ impl Outcome {
         let FindingKind::Note(note, source) = &finding.kind else { return false };
         // What keeps the service going explains no trouble that lasts.
         if note.is_routine && self.is_troubled() {
+            return false;
+        }
+        if note.is_relief && self.told_incident().is_some() {
             return false;
         }
         // A proposal explains only its own value being chosen.

@@ -19,6 +19,7 @@ impl Outcome {
             headline.push_str(&format!(" The look-ahead ends after {length}."));
         }
         let detail = match self.reason().map(|finding| &finding.kind) {
+            _ if let Some(outage) = self.outage_of_servers() => outage,
             Some(FindingKind::Note(note, _)) => note.past.clone().finished(),
             Some(FindingKind::Diagnosis(diagnosis)) => diagnosis.clone().finished(),
             _ => Sentence::default(),
@@ -183,7 +184,7 @@ impl Outcome {
     }
 
     fn incident_clause(&self, lane: &Lane, index: usize) -> Sentence {
-        if let Some(clause) = self.lanes.repeated_outage(lane, self.from_us) {
+        if let Some(clause) = self.lanes.repeated_trouble(lane, index, self.from_us) {
             return clause;
         }
         let clause = self.lanes.duration_clause(lane, index);

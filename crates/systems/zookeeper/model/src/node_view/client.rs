@@ -71,10 +71,10 @@ fn recipe_step(recipe: &RecipeState) -> Option<StateLine> {
 
 /// The last reply or watch notification that a client has received.
 pub(crate) fn last_result(observed: &ObservedState, node: NodeId) -> Option<String> {
-    let is_received = |line: &&ConsoleLine| !matches!(line, ConsoleLine::Request(_, _, None));
+    let is_received = |line: &&ConsoleLine| !matches!(line, ConsoleLine::Request(_, _, None, _));
     Some(match observed.console(node).filter(is_received).last()? {
         ConsoleLine::Notification(event) => tags::notification(event, LINE_MAX).into(),
-        ConsoleLine::Request(_, op, outcome) => match (&**op, outcome.as_ref()?) {
+        ConsoleLine::Request(_, op, outcome, _) => match (&**op, outcome.as_ref()?) {
             (Op::Get { path, .. }, Ok(Response::Data { data, .. })) if !data.is_empty() => {
                 format!("read {} = {data}", tags::znode(path))
             }

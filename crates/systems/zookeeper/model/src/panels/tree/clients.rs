@@ -278,7 +278,7 @@ fn woken_by(observed: &ObservedState, node: NodeId, contender: &Contender) -> Op
         ContenderState::Listing | ContenderState::Watching(_) | ContenderState::Verifying
     );
     let is_read =
-        |line: &&ConsoleLine| matches!(line, ConsoleLine::Request(_, op, _) if !op.is_write());
+        |line: &&ConsoleLine| matches!(line, ConsoleLine::Request(_, op, ..) if !op.is_write());
     let ConsoleLine::Notification(event) =
         observed.console(node).filter(|it| !is_read(it)).last()?
     else {

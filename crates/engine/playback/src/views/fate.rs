@@ -1,0 +1,70 @@
+//! What became of a write: whether a server has applied it, or has discarded its entry.
+
+use protocol::NodeId;
+use sim::{Event, Sentence, sentence};
+
+use super::Inspector;
+
+/// The most steps after the start of a write that are searched for its effect.
+const STEPS_MAX: u64 = 20_000;
+
+/// Whether a write has taken effect.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Fate {
+    /// The step in which it did, or else the last one that was searched.
+    pub step: u64,
+    /// Its time, in microseconds.
+    pub at_us: u64,
+    /// The answer, in a sentence.
+    pub text: Sentence,
+}
+
+impl Inspector<'_> {
+    /// What has become, by the playhead, of the request with this number, which a client began in
+    /// this step. None if it is a read, or if the system cannot tell.
+    pub fn fate_of_write(&self, client: NodeId, number: u64, start: u64) -> Option<Fate> {
+        let previous = start.checked_sub(1)?;
+        let mut replay = self.timeline.replay_before(previous).skip_to(previous)?;
+        let last = self.world.steps().min(start + STEPS_MAX);
+        while replay.world().steps() < last {
+            replay.step()?;
+            let (world, observed) = (replay.world(), replay.run().observed());
+            let (step, at_us) = (world.steps(), world.now().0);
+            for event in replay.events() {
+                let Event::Output { node, output } = event else { continue };
+                let is_own = self.system.request_event(output).is_some_and(|(it, _)| it == number);
+                if step == start && is_own && self.system.begins_read(output) {
+                    return None;
+                }
+                if self.system.applies_request(observed, output, (client, number))? {
+                    let text = sentence!(
+                        world,
+                        "{} applies the request: it has taken effect, which {} does not learn.",
+                        *node,
+                        client
+                    );
+                    return Some(Fate { step, at_us, text });
+                }
+            }
+        }
+        let text = "No server has applied the request so far.".into();
+        Some(Fate { step: last, at_us: replay.world().now().0, text })
+    }
+
+    /// The first log entry that a node discarded in this step. `leader` has sent it other entries.
+    pub fn discard_sentence(&self, step: u64, leader: Option<NodeId>) -> Option<Sentence> {
+        let discard = self.timeline.history().discards.at(step)?;
+        let cell = discard.cells.first()?;
+        let (name, content) = (&cell.name, &cell.text);
+        let had = sentence!(self.world, "{} has “{content}” as entry {name}", discard.node);
+        Some(match leader {
+            Some(leader) => sentence!(
+                self.world,
+                "{}. That conflicts with the log of {}, and the leader’s log wins.",
+                had,
+                leader
+            ),
+            None => had.finished(),
+        })
+    }
+}
