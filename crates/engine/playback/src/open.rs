@@ -1,14 +1,11 @@
 //! Opens a saved run: checks it, and reads its settings and its commands.
 
-use std::rc::Rc;
-
 use run_format::check::RunField;
-use run_format::{DisplayNames, Expect, SavedRun, Setting};
+use run_format::{Expect, SavedRun, Setting};
 use sim::World;
 use system_api::{Cluster, Config, SystemRef};
 use verify::{Run, Script};
 
-use crate::replay::Replay;
 use crate::{OpenError, host, names};
 
 /// A valid run at its start, with its script.
@@ -39,12 +36,6 @@ pub(crate) fn start(
         return Err(error_at(format!("Unknown invariant “{name}”"), RunField::Expect));
     }
     Ok((if host::must_hold(saved) { run.held() } else { run }, script))
-}
-
-/// A replay of a valid run from its start. Its texts have ids, because they are written to files.
-pub(crate) fn replay(system: SystemRef, saved: &SavedRun) -> Result<Replay, OpenError> {
-    let unnamed = SavedRun { names: DisplayNames::default(), ..saved.clone() };
-    start(system, &unnamed).map(|(run, script)| Replay::new(run, Rc::new(script)))
 }
 
 /// The first setting that the system rejects.

@@ -16,7 +16,8 @@ use system_api::SystemRef;
 
 pub use self::consequences::generated_stop;
 use self::cut::{Cut, Line, Role, is_same_cluster};
-use crate::{OpenError, open};
+use crate::OpenError;
+use crate::replay::Replay;
 
 /// The run without its suspension. The interventions since then are lines of its script, and the
 /// stops that they or other changes have made false are written again.
@@ -115,7 +116,7 @@ impl Writer {
         self.run.script.append(&mut self.upcoming);
         let last_us = self.run.script.iter().filter_map(Action::at_us).max().unwrap_or(0);
         let mut run = SavedRun { until_us: self.run.until_us.max(last_us + 1), ..self.run };
-        let mut replay = open::replay(self.system, &run)?.until(Micros(run.until_us));
+        let mut replay = Replay::open(self.system, &run)?.until(Micros(run.until_us));
         while replay.step().is_some() {}
         run.expect = Some(match replay.run().violations().first() {
             Some(violation) => Expect::Violates(violation.invariant.name.to_owned()),

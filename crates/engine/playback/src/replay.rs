@@ -8,12 +8,14 @@
 use std::rc::Rc;
 
 use protocol::Micros;
+use run_format::{DisplayNames, SavedRun};
 use sim::{Event, Step, World};
-use system_api::{Cluster, Node};
+use system_api::{Cluster, Node, SystemRef};
 use verify::{Advance, Run, Script};
 
 use crate::StopReason;
 use crate::host::Budget;
+use crate::{OpenError, open};
 
 /// Follows a run while it plays, in a [`Replay`] or on the timeline, and keeps what it needs of it.
 pub(crate) trait Observer {
@@ -78,6 +80,12 @@ pub(crate) struct Replay {
 }
 
 impl Replay {
+    /// A replay of a valid run from its start. Its texts have ids, because they are written to files.
+    pub(crate) fn open(system: SystemRef, saved: &SavedRun) -> Result<Self, OpenError> {
+        let unnamed = SavedRun { names: DisplayNames::default(), ..saved.clone() };
+        open::start(system, &unnamed).map(|(run, script)| Self::new(run, Rc::new(script)))
+    }
+
     /// Continues this run with this script, without a time limit.
     pub(crate) const fn new(run: Run<Cluster>, script: Rc<Script<Cluster>>) -> Self {
         Self { run, script, until: World::<Cluster>::TIME_MAX, events: Vec::new() }

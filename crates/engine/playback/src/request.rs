@@ -7,9 +7,6 @@ use verify::Run;
 use verify::linearizability::{Completion, HistoryEvent, Operation, Value};
 use view_model::{RequestEvent, rounded_duration};
 
-use crate::Timeline;
-use crate::views::operations::text;
-
 /// What has become of the user's request.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RequestStatus {
@@ -17,45 +14,6 @@ pub struct RequestStatus {
     pub text: Sentence,
     /// When the reply came, in microseconds.
     pub ended_us: Option<u64>,
-}
-
-/// A command to a client, and how its request ended.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Reply {
-    /// When the command was entered, in microseconds.
-    pub at_us: u64,
-    /// The command: `c2 get x`.
-    pub command: String,
-    /// When the request ended, and the client's sentence about that. None if it has not ended.
-    pub end: Option<(u64, String)>,
-}
-
-/// The replies up to the playhead, in the order of their commands. It replays the run.
-pub fn replies(timeline: &Timeline) -> Vec<Reply> {
-    let mut replay = timeline.replay_before(0);
-    let has_commands = timeline.saved().script.iter().any(|action| !action.command().is_empty())
-        || !timeline.script().interventions.is_empty();
-    // A real client's console has a transcript, and one of its commands may be many requests.
-    if !has_commands || has_console(replay.world()) {
-        return Vec::new();
-    }
-    let mut follower = RequestFollower::default();
-    let mut replies: Vec<(u64, Reply)> = Vec::new();
-    while replay.world().steps() < timeline.playhead().steps() {
-        let step = replay.step().expect("the steps of the history can be replayed");
-        follower.observe(replay.run(), &step.choice, replay.events());
-        let world = replay.world();
-        if follower.requests.last().is_some_and(|request| request.step == world.steps()) {
-            let command = command_text(world.config(), &step.choice);
-            replies.push((world.steps(), Reply { at_us: step.at.0, command, end: None }));
-        }
-        for (request, ending) in follower.ended_in(world.steps()) {
-            let entered = replies.iter_mut().rfind(|(step, _)| *step == request.step);
-            let (_, reply) = entered.expect("a request is entered before it ends");
-            reply.end = Some((ending.at.0, ending.note.to_string()));
-        }
-    }
-    replies.into_iter().map(|(_, reply)| reply).collect()
 }
 
 /// Matches commands with requests. A busy client queues its commands, and sends them in order.
@@ -97,9 +55,9 @@ enum Phase {
 #[derive(Clone)]
 pub(crate) struct Ending {
     step: u64,
-    at: Micros,
+    pub(crate) at: Micros,
     /// What the client says of it.
-    note: Sentence,
+    pub(crate) note: Sentence,
     /// The result of a read or a write that has succeeded.
     result: Option<Sentence>,
     pub(crate) has_succeeded: bool,
@@ -112,6 +70,11 @@ impl Ending {
 }
 
 impl RequestFollower {
+    /// Whether a request was entered in this step.
+    pub(crate) fn has_entered_in(&self, step: u64) -> bool {
+        self.requests.last().is_some_and(|request| request.step == step)
+    }
+
     /// For a replay that continues this run.
     pub(crate) fn new(run: &Run<Cluster>) -> Self {
         Self { interventions_done: run.interventions_done(), ..Self::default() }
@@ -309,11 +272,11 @@ impl Request {
         else {
             return None;
         };
-        let key = text(&key.0);
+        let key = value_text(&key.0);
         let result = match (operation, read.filter(|value| *value != Value::Null)) {
-            (Operation::Read, Some(value)) => format!("reads {key} = {}", text(&value)),
+            (Operation::Read, Some(value)) => format!("reads {key} = {}", value_text(&value)),
             (Operation::Read, None) => format!("finds no value for {key}"),
-            (Operation::Write(value), _) => format!("has written {key} = {}", text(&value)),
+            (Operation::Write(value), _) => format!("has written {key} = {}", value_text(&value)),
             _ => return None,
         };
         let elapsed = rounded_duration(world.now().0 - self.entered.0);
@@ -335,7 +298,7 @@ fn is_cut_off_from_quorum(world: &World<Cluster>, client: NodeId) -> bool {
 }
 
 /// Whether the clients take the commands of a real console.
-fn has_console(world: &World<Cluster>) -> bool {
+pub(crate) fn has_console(world: &World<Cluster>) -> bool {
     world.config().system.command_line().is_some_and(CommandLine::is_verbatim)
 }
 
@@ -415,4 +378,9 @@ impl RequestLog {
         };
         states.filter(enters_one).count()
     }
+}
+
+/// A value without quotes.
+pub(crate) fn value_text(value: &Value) -> String {
+    if *value == Value::Null { "none".to_owned() } else { value.text().to_owned() }
 }

@@ -10,7 +10,7 @@ use verify::ActionState;
 
 pub use self::captioned::captioned_scenario;
 use crate::replay::Replay;
-use crate::{OpensAt, RecordedScenario, Refused, Timeline, open};
+use crate::{OpensAt, RecordedScenario, Refused, Timeline};
 
 /// The most steps of a run that becomes a scenario: it is played up to four times to compare.
 const STEPS_MAX: u64 = 200_000;
@@ -74,7 +74,7 @@ impl RecordedScenario {
 
 impl Outcome {
     fn play(system: SystemRef, saved: &SavedRun, tip: Micros) -> Result<Self, Refused> {
-        let mut replay = open::replay(system, saved).map_err(|it| Refused(it.message))?.until(tip);
+        let mut replay = Replay::open(system, saved).map_err(|it| Refused(it.message))?.until(tip);
         let mut preceding = vec![None; saved.interventions.len()];
         loop {
             let index = replay.run().interventions_done();

@@ -86,7 +86,7 @@ impl<'a> ScriptProgress<'a> {
 
     /// The first action that is a pause point and is yet to come.
     pub fn next_pause_point(self) -> Option<usize> {
-        crate::stops::open_pause_points(self.run, self.actions()).next()
+        open_pause_points(self.run, self.actions()).next()
     }
 
     /// The action and the position of the last pause point up to the playhead.
@@ -105,4 +105,17 @@ impl<'a> ScriptProgress<'a> {
         });
         Micros(times.max().unwrap_or(0) + LAST_ACTION_US)
     }
+}
+
+/// The indices of the pause points that a run has yet to reach. A suspended run still sends the
+/// request of a pause point, but does not wait there.
+pub(crate) fn open_pause_points(
+    run: &Run<Cluster>,
+    script: &[Action],
+) -> impl Iterator<Item = usize> {
+    (0..script.len()).filter(move |index| {
+        script[*index].is_pause_point()
+            && run.actions()[*index].is_open()
+            && run.rescheduled(*index).is_none()
+    })
 }

@@ -7,6 +7,7 @@ use system_api::Cluster;
 use verify::Run;
 use view_model::{StopKind, StopProgress};
 
+use crate::script::open_pause_points;
 use crate::what_if::StopPosition;
 use crate::{Consequences, ScriptProgress, Timeline};
 
@@ -49,17 +50,4 @@ pub(crate) fn progress(timeline: &Timeline, consequences: &Consequences) -> Stop
 /// The pause points that a run has passed, and those that it can still reach.
 fn pause_point_count(run: &Run<Cluster>, script: &[Action]) -> usize {
     run.pause_points().len() + open_pause_points(run, script).count()
-}
-
-/// The indices of the pause points that a run has yet to reach. A suspended run still sends the
-/// request of a pause point, but does not wait there.
-pub(crate) fn open_pause_points(
-    run: &Run<Cluster>,
-    script: &[Action],
-) -> impl Iterator<Item = usize> {
-    (0..script.len()).filter(move |index| {
-        script[*index].is_pause_point()
-            && run.actions()[*index].is_open()
-            && run.rescheduled(*index).is_none()
-    })
 }

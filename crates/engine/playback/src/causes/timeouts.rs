@@ -6,8 +6,8 @@ use protocol::NodeId;
 use sim::{Choice, Event};
 use view_model::{NoteText, Weight};
 
+use crate::notes::listed_note;
 use crate::replay::Observation;
-use crate::views::step_records::listed_note;
 
 /// The most timeouts that are kept. The oldest are dropped first.
 const TIMEOUTS_MAX: usize = 32;

@@ -7,8 +7,8 @@ use system_api::SystemRef;
 use verify::ActionState;
 
 use super::is_own_command;
+use crate::OpenError;
 use crate::replay::Replay;
-use crate::{OpenError, open};
 
 /// A run, cut where it has changed.
 pub(super) struct Cut {
@@ -131,7 +131,7 @@ fn play_to_cut(
     let stale_us = stale.and_then(|index| run.script[index].at_us());
     let suspension_us = run.suspension.as_ref().map(|suspension| suspension.at_us);
     let cut_us = stale_us.into_iter().chain(suspension_us).min().expect("the run has changed");
-    let mut replay = open::replay(system, run)?.until(Micros(cut_us));
+    let mut replay = Replay::open(system, run)?.until(Micros(cut_us));
     while !replay.run().is_suspended() && replay.step().is_some() {}
     Ok(replay)
 }
@@ -227,7 +227,7 @@ fn later_lines(
 
 /// What becomes of each action of a run. It is only played if a condition needs that.
 fn scripted_states(system: SystemRef, run: &SavedRun) -> Result<Vec<ActionState>, OpenError> {
-    let mut replay = open::replay(system, run)?.until(Micros(run.length_us()));
+    let mut replay = Replay::open(system, run)?.until(Micros(run.length_us()));
     let has_open_condition = |replay: &Replay| {
         let mut actions = run.script.iter().zip(replay.run().actions());
         actions.any(|(action, state)| action.at_us().is_none() && state.is_open())

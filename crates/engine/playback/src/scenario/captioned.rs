@@ -8,7 +8,8 @@ use sim::{Event, World};
 use system_api::{Cluster, Node, note_text};
 
 use crate::faults::Sentences;
-use crate::{OpensAt, Refused, Timeline, open};
+use crate::replay::Replay;
+use crate::{OpensAt, Refused, Timeline};
 
 /// The longest caption, in characters.
 const CAPTION_MAX: usize = 200;
@@ -18,7 +19,7 @@ const CAPTION_MAX: usize = 200;
 pub fn captioned_scenario(timeline: &Timeline) -> Result<SavedRun, Refused> {
     let system = timeline.playhead().world().config().system;
     let saved = SavedRun { digests: Vec::new(), ..timeline.save(OpensAt::Start) };
-    let mut replay = open::replay(system, &saved).map_err(|reason| Refused(reason.message))?;
+    let mut replay = Replay::open(system, &saved).map_err(|reason| Refused(reason.message))?;
     let mut script = saved.script.clone();
     let mut done = 0;
     while let Some(step) = replay.step() {

@@ -13,6 +13,7 @@ use verify::linearizability::{
 use view_model::{ClientOperation, OperationEnd, Operations, Ordering};
 
 use crate::replay::Replay;
+use crate::request::value_text;
 use crate::timeline::Timeline;
 
 /// A verdict needs the history from its start, and has to be found within a frame or two. So it
@@ -96,23 +97,18 @@ const fn end(completion: &Completion) -> OperationEnd {
 }
 
 fn label(call: &Call) -> String {
-    let key = text(&call.key.0);
+    let key = value_text(&call.key.0);
     match (&call.operation, value_after(call)) {
-        (Operation::Read, Some(value)) => format!("read {key} → {}", text(value)),
+        (Operation::Read, Some(value)) => format!("read {key} → {}", value_text(value)),
         (Operation::Read, None) => format!("read {key}"),
-        (Operation::Write(value), _) => format!("write {key} = {}", text(value)),
+        (Operation::Write(value), _) => format!("write {key} = {}", value_text(value)),
         (Operation::CompareAndSet { from, to }, _) => {
-            format!("cas {key}: {} → {}", text(from), text(to))
+            format!("cas {key}: {} → {}", value_text(from), value_text(to))
         }
         (Operation::Append(value), _) => format!("append {value} to {key}"),
         (Operation::Acquire, _) => format!("acquire {key}"),
         (Operation::Release, _) => format!("release {key}"),
     }
-}
-
-/// A value without quotes.
-pub(crate) fn text(value: &Value) -> String {
-    if *value == Value::Null { "none".to_owned() } else { value.text().to_owned() }
 }
 
 /// The value that the key had right after an operation, if its success shows that.

@@ -5,7 +5,8 @@ use system_api::pseudocode;
 use view_model::Pseudocode;
 
 use super::Inspector;
-use super::step_records::{arrival, listed_note};
+use super::step_records::arrival;
+use crate::notes::listed_note;
 use crate::replay::Replay;
 
 impl Inspector<'_> {

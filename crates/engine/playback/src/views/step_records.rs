@@ -8,16 +8,16 @@ use std::rc::Rc;
 use protocol::{NodeId, WriteId};
 use scene::{ActorId, Lifecycle, PacketKind, Tone};
 use sim::{Choice, Event, Fault, PacketId, Step, World, executing_node, fault_syntax};
-use system_api::{Cluster, Node, Note, Role, command_text, is_silent, key_note, note_text};
+use system_api::{Cluster, Node, Role, command_text};
 use verify::Run;
 use view_model::{
-    HoldChange, LaneBar, LaneState, MessageView, NodeView, NoteText, StepInput, StepRecord,
-    Transmission, Weight,
+    HoldChange, LaneBar, LaneState, MessageView, NodeView, StepInput, StepRecord, Transmission,
 };
 
 use super::picture::lifecycle;
 use crate::Timeline;
 use crate::faults::Sentences;
+use crate::notes::listed_note;
 use crate::replay::Replay;
 
 /// Records beyond this number are dropped once a request no longer covers them.
@@ -85,19 +85,6 @@ impl StepRecords {
         }
         span.records.iter().filter(|it| (first..=last).contains(&it.step)).cloned().collect()
     }
-}
-
-/// The text of a note, if the record of its step lists it. That includes a key note whose kind is
-/// too frequent for the event log.
-pub(crate) fn listed_note(run: &Run<Cluster>, node: NodeId, note: &Note) -> Option<NoteText> {
-    let world = run.world();
-    if !is_silent(world, node, note) {
-        return Some(note_text(world, node, note));
-    }
-    if key_note(world, run.observed(), node, note)?.is_routine {
-        return None;
-    }
-    Some(NoteText { weight: Weight::KeyEvent, ..note_text(world, node, note) })
 }
 
 impl Span {

@@ -11,9 +11,9 @@ use super::actions::narration;
 use crate::StopReason;
 use crate::faults::Sentences;
 use crate::lanes::LaneRecorder;
+use crate::notes::listed_note;
 use crate::replay::{Moment, Observation, Observer};
 use crate::request::RequestFollower;
-use crate::views::step_records::listed_note;
 
 /// A replay that has ended.
 pub(super) struct Record {
