@@ -66,58 +66,40 @@
 //!
 //! Invariant: nothing here names a protocol or a browser.
 
-mod causes;
-mod command;
-mod control;
-mod difference;
-mod error;
-mod faults;
-pub mod history;
-mod host;
-mod ignored;
-mod lanes;
-mod metrics;
-mod names;
-mod narration;
-mod notes;
-mod open;
-mod pace;
-mod pause_points;
-mod recording;
-mod replay;
-mod request;
-mod scenario;
-mod script;
+mod explain;
+mod input;
+mod observe;
+mod present;
 mod simulation;
-mod split;
-pub mod spotlight;
-mod stops;
+mod story;
 #[cfg(test)]
 mod test_support;
 mod timeline;
-pub mod trace;
 mod views;
-mod what_if;
+mod wording;
+mod write;
 
-pub use causes::{
+pub use explain::causes::{
     Cause, CauseKind, CauseSet, CauseTest, Causes, LastEvent, Necessity, Period, Subject, Timeout,
 };
-pub use control::{
+pub use explain::difference::{Difference, first_difference};
+pub use input::control::{
     NarratedAdvance, NextNarration, NextPausePoint, Novelty, OpensAt, RecordedScenario, RunEdit,
     Seek, SeekResult, StopReason, TargetEvent,
 };
-pub use difference::{Difference, first_difference};
-pub use error::{OpenError, Refused};
-pub use faults::{Faults, MemberChange};
-pub use host::Host;
-pub use names::drop_unused_names;
-pub use narration::Captions;
-pub use pace::{AtPausePoints, Pace, PairedRun};
-pub use recording::{generated_stop, record};
-pub use request::RequestStatus;
-pub use scenario::captioned_scenario;
-pub use script::ScriptProgress;
+pub use input::error::{OpenError, Refused};
+pub use input::host::Host;
+pub use input::names::drop_unused_names;
+pub use observe::request::RequestStatus;
+pub use present::pace::{AtPausePoints, Pace, PairedRun};
+pub use present::recording::{generated_stop, record};
 pub use simulation::{Meaning, Simulation};
+pub use story::faults::{Faults, MemberChange};
+pub use story::narration::Captions;
+pub use story::script::ScriptProgress;
+pub use story::spotlight;
+pub use story::what_if::Consequences;
 pub use timeline::Timeline;
 pub use views::{Fate, Inspector, Reply, RunMetrics, RunSetup, replies};
-pub use what_if::Consequences;
+pub use write::scenario::captioned_scenario;
+pub use write::{history, trace};

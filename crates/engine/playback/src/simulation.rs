@@ -10,20 +10,25 @@ use sim::{Choice, Fault, Sentence};
 use system_api::SystemRef;
 use view_model::{EventLog, Frame, Outcome, Position, StepRecord, StopProgress, Topic, Waiting};
 
-use crate::command::Command;
-use crate::narration::{LookAhead, Narrator};
-use crate::pause_points::Navigator;
-use crate::request::Request;
-use crate::split::single_commands;
+use crate::input::command::Command;
+use crate::input::control::{
+    NarratedAdvance, NextNarration, NextPausePoint, Novelty, OpensAt, RunEdit, Seek, SeekResult,
+    StopReason,
+};
+use crate::input::error::{OpenError, Refused};
+use crate::input::single_commands;
+use crate::observe::request::Request;
+use crate::story::faults::Faults;
+use crate::story::narration::{Captions, LookAhead, Narrator};
+use crate::story::pause_points::Navigator;
+use crate::story::script::ScriptProgress;
+use crate::story::what_if;
+use crate::story::what_if::Consequences;
+use crate::timeline::Timeline;
 use crate::views::operations::OperationLog;
 use crate::views::step_records::StepRecords;
 use crate::views::tables::Tables;
-use crate::views::{event_log, frame, waiting};
-use crate::{
-    Captions, Consequences, Faults, Inspector, NarratedAdvance, NextNarration, NextPausePoint,
-    Novelty, OpenError, OpensAt, Refused, RunEdit, RunMetrics, RunSetup, ScriptProgress, Seek,
-    SeekResult, StopReason, Timeline, what_if,
-};
+use crate::views::{Inspector, RunMetrics, RunSetup, event_log, frame, waiting};
 
 /// A run of one system, as the page and the command line drive it.
 pub struct Simulation {
@@ -59,7 +64,7 @@ impl Simulation {
     pub fn open(system: SystemRef, saved: &SavedRun) -> Result<Self, OpenError> {
         // The run opens as it was written first, so that an error names the author's action.
         let mut timeline = Timeline::open(system, saved)?;
-        if let Some(split) = single_commands(timeline.playhead().world(), saved) {
+        if let Some(split) = single_commands::split(timeline.playhead().world(), saved) {
             timeline = Timeline::open(system, &split)?;
         }
         let mut simulation = Self {
@@ -144,7 +149,7 @@ impl Simulation {
 
     /// Where the playhead is among the stops of the run.
     pub fn stops(&self) -> StopProgress {
-        crate::stops::progress(&self.timeline, &self.consequences)
+        crate::story::stops::progress(&self.timeline, &self.consequences)
     }
 
     /// The time of the next stop in microseconds, if that is one of what-if mode. It looks at most
@@ -188,7 +193,7 @@ impl Simulation {
     }
 
     /// What has become of the last intervention before the playhead, if that is a client's request.
-    pub fn request(&self) -> Option<crate::RequestStatus> {
+    pub fn request(&self) -> Option<crate::observe::request::RequestStatus> {
         let world = self.timeline.playhead().world();
         self.timeline.history().requests.after(world.steps())?.status(world)
     }
@@ -352,7 +357,7 @@ impl Simulation {
     /// Replaces the display names. That is no intervention, and changes no step and no stop.
     pub fn set_names(&mut self, names: DisplayNames) -> Result<(), Refused> {
         let roster = &self.timeline.playhead().world().config().roster;
-        crate::names::check(&names, roster).map_err(Refused)?;
+        crate::input::names::check(&names, roster).map_err(Refused)?;
         self.edit(|timeline| timeline.set_names(names));
         Ok(())
     }

@@ -3,8 +3,9 @@
 use protocol::Micros;
 use run_format::{Action, SavedRun, Setting, Trigger};
 
-use crate::command::Command;
-use crate::{Simulation, Timeline};
+use crate::input::command::Command;
+use crate::simulation::Simulation;
+use crate::timeline::Timeline;
 
 pub(crate) const SECOND_US: u64 = 1_000_000;
 

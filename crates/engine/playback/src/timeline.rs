@@ -14,7 +14,6 @@ mod edit;
 pub(crate) mod event_buffer;
 pub(crate) mod headlines;
 mod history;
-pub(crate) mod marks;
 mod overview;
 pub(crate) mod playhead;
 mod seek;
@@ -35,9 +34,11 @@ use self::event_buffer::EventBuffer;
 use self::headlines::Seen;
 use self::history::History;
 use self::playhead::Playhead;
-use crate::host::{Budget, ProgramClock};
-use crate::replay::{Moment, Observation, Observer, Replay};
-use crate::{OpenError, OpensAt, StopReason, open};
+use crate::input::control::{OpensAt, StopReason};
+use crate::input::error::OpenError;
+use crate::input::host::{Budget, ProgramClock};
+use crate::input::open;
+use crate::observe::replay::{Moment, Observation, Observer, Replay};
 
 /// A run of one system, with its history and its branches.
 pub struct Timeline {

@@ -11,9 +11,10 @@ use super::branches::Branch;
 use super::history::History;
 use super::playhead::Playhead;
 use super::{Granularity, Timeline};
-use crate::command::Command;
-use crate::replay::{Moment, Unobserved};
-use crate::{Refused, open};
+use crate::input::command::Command;
+use crate::input::error::Refused;
+use crate::input::open;
+use crate::observe::replay::{Moment, Unobserved};
 
 impl Timeline {
     /// Runs a command at the playhead. If that is in the past, the rest is kept as a branch.

@@ -10,8 +10,8 @@ use system_api::{Cluster, Node, Note};
 use verify::Run;
 use view_model::MarkKind;
 
-use super::marks::{action_mark, step_mark};
-use crate::ignored;
+use crate::observe::marks::{action_mark, step_mark};
+use crate::wording::ignored;
 
 /// The events of the last steps, in chunks. The oldest chunk is evicted whole, and its memory reused.
 ///

@@ -14,10 +14,10 @@ use system_api::{Cluster, Node, headline_note};
 use verify::Run;
 use view_model::{Health, KeyNote, Lane, LaneValue, Lanes, Narration, Topic, rounded_duration};
 
-use crate::lanes::{LaneLog, LaneTracker};
-use crate::replay::Moment;
-use crate::request::RequestFollower;
-use crate::what_if::action_narration;
+use crate::observe::lanes::{LaneLog, LaneTracker};
+use crate::observe::replay::Moment;
+use crate::observe::request::RequestFollower;
+use crate::wording::interventions;
 
 /// The most headlines that are kept. The oldest are dropped first.
 const HEADLINES_MAX: usize = 4_096;
@@ -122,7 +122,7 @@ impl Headlines {
         self.actions.push((run.world().steps(), step.clone()));
         let simultaneous = self.actions.iter().filter(|(_, earlier)| earlier.at == step.at);
         let choices: Vec<&Choice<Node>> = simultaneous.map(|(_, it)| &it.choice).collect();
-        Some(action_narration(run, &choices))
+        Some(interventions::narration(run, &choices))
     }
 
     /// Remembers the key notes of a step, and returns the highest that is news. After each action of

@@ -9,12 +9,12 @@ use view_model::MarkKind;
 use super::console_log::ConsoleLog;
 use super::discards::Discards;
 use super::headlines::Headlines;
-use super::marks::encode;
 use super::playhead::Playhead;
-use crate::lanes::{LaneLog, LaneRecorder};
-use crate::metrics::{Counts, Recorder, Sample};
-use crate::replay::Moment;
-use crate::request::RequestLog;
+use crate::observe::lanes::{LaneLog, LaneRecorder};
+use crate::observe::marks::encode;
+use crate::observe::metrics::{Counts, Recorder, Sample};
+use crate::observe::replay::Moment;
+use crate::observe::request::RequestLog;
 
 const CHECKPOINT_EVERY: u64 = 512;
 const CHECKPOINTS_MAX: usize = 1_024;

@@ -6,7 +6,7 @@ use system_api::Config;
 use view_model::{Band, Mark};
 
 use super::history::{Epoch, History};
-use super::marks::decode;
+use crate::observe::marks::decode;
 
 /// The most important mark in each of this many equal buckets of time.
 pub(super) fn marks(history: &History, buckets: usize) -> Vec<Mark> {

@@ -8,8 +8,8 @@ use verify::Run;
 
 use super::event_buffer::EventBuffer;
 use super::history::Checkpoint;
-use crate::metrics::Counts;
-use crate::replay::Moment;
+use crate::observe::metrics::Counts;
+use crate::observe::replay::Moment;
 
 /// A run at the position that is shown.
 pub(crate) struct Playhead {

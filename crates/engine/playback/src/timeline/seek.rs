@@ -7,9 +7,9 @@ use verify::Advance;
 
 use super::target::TargetFinder;
 use super::{Granularity, Timeline};
-use crate::host::Budget;
-use crate::replay::{Moment, Unobserved};
-use crate::{StopReason, TargetEvent};
+use crate::input::control::{StopReason, TargetEvent};
+use crate::input::host::Budget;
+use crate::observe::replay::{Moment, Unobserved};
 
 const FOREVER: Micros = World::<Cluster>::TIME_MAX;
 

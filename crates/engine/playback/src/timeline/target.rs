@@ -4,8 +4,8 @@ use run_format::Action;
 use sim::Event;
 use view_model::MarkKind;
 
-use crate::replay::{Observation, Observer};
-use crate::{StopReason, TargetEvent};
+use crate::input::control::{StopReason, TargetEvent};
+use crate::observe::replay::{Observation, Observer};
 
 /// Waits for an event. The step at the playhead does not count, so asking again finds the next one.
 pub(super) struct TargetFinder {

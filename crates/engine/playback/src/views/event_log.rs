@@ -5,8 +5,8 @@ use sim::{LossReason, World, fault_syntax};
 use system_api::{Cluster, note_text};
 use view_model::{EventLogLine, Weight};
 
-use crate::faults::Sentences;
 use crate::timeline::event_buffer::{EventBuffer, EventKind, LoggedEvent};
+use crate::wording::actions::Sentences;
 
 /// The last lines that the buffer has up to this state, oldest first. With `node`, only those of that
 /// node.

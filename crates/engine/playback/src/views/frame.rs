@@ -8,7 +8,7 @@ use view_model::{
     ActionStatus, InvariantState, InvariantStatus, ScriptAction, Skipped, ViolationReport,
 };
 
-use crate::ignored;
+use crate::wording::ignored;
 
 /// See [`view_model::Frame::violation`].
 pub(crate) fn violation(run: &Run<Cluster>) -> Option<ViolationReport> {

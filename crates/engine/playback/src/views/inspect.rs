@@ -6,9 +6,10 @@ use sim::{Choice, Clocks, PacketId, PacketState, PendingSync, Sentence, World};
 use system_api::{Cluster, SystemRef};
 use view_model::{CommandInput, Fact, FactGroup, Inspection, Selection, SettingForm};
 
-use crate::faults::{Sentences, cpu_time_text, drift_text, skew_text};
-use crate::replay::Replay;
-use crate::{Faults, Timeline};
+use crate::observe::replay::Replay;
+use crate::story::faults::Faults;
+use crate::timeline::Timeline;
+use crate::wording::actions::{Sentences, cpu_time_text, drift_text, skew_text};
 
 /// Answers questions about the nodes, links and messages at the playhead.
 pub struct Inspector<'a> {

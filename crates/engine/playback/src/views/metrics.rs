@@ -4,8 +4,8 @@ use scene::Order;
 use system_api::LeaderElection;
 use view_model::{Histogram, Metrics, Series};
 
-use crate::Timeline;
-use crate::metrics::{MetricsConfig, Recorder, Sample, conflict_alert};
+use crate::observe::metrics::{MetricsConfig, Recorder, Sample, conflict_alert};
+use crate::timeline::Timeline;
 use crate::timeline::playhead::Playhead;
 
 /// The metrics of a run.
@@ -73,8 +73,8 @@ impl<'a> RunMetrics<'a> {
 
 #[cfg(test)]
 mod tests {
+    use crate::input::control::{Seek, StopReason};
     use crate::test_support::{SECOND_US, action, simulation};
-    use crate::{Seek, StopReason};
 
     #[test]
     fn series_does_not_depend_on_how_a_quiet_time_was_played() {

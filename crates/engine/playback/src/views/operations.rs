@@ -12,8 +12,8 @@ use verify::linearizability::{
 };
 use view_model::{ClientOperation, OperationEnd, Operations, Ordering};
 
-use crate::replay::Replay;
-use crate::request::value_text;
+use crate::observe::replay::Replay;
+use crate::observe::request::value_text;
 use crate::timeline::Timeline;
 
 /// A verdict needs the history from its start, and has to be found within a frame or two. So it

@@ -6,8 +6,8 @@ use view_model::Pseudocode;
 
 use super::Inspector;
 use super::step_records::arrival;
-use crate::notes::listed_note;
-use crate::replay::Replay;
+use crate::observe::replay::Replay;
+use crate::wording::notes::listed_note;
 
 impl Inspector<'_> {
     /// The rule behind each of these notes, which are given as a step and an index into its

@@ -2,8 +2,8 @@
 
 use system_api::command_text;
 
-use crate::Timeline;
-use crate::request::{RequestFollower, has_console};
+use crate::observe::request::{RequestFollower, has_console};
+use crate::timeline::Timeline;
 
 /// A command to a client, and how its request ended.
 #[derive(Clone, Debug, PartialEq, Eq)]

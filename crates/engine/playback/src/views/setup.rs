@@ -10,7 +10,7 @@ use system_api::{
 };
 use view_model::{SettingForm, SettingKind, Warning, WarningKind};
 
-use crate::Timeline;
+use crate::timeline::Timeline;
 
 /// A run as it was opened.
 pub struct RunSetup<'a> {

@@ -15,10 +15,10 @@ use view_model::{
 };
 
 use super::picture::lifecycle;
-use crate::Timeline;
-use crate::faults::Sentences;
-use crate::notes::listed_note;
-use crate::replay::Replay;
+use crate::observe::replay::Replay;
+use crate::timeline::Timeline;
+use crate::wording::actions::Sentences;
+use crate::wording::notes::listed_note;
 
 /// Records beyond this number are dropped once a request no longer covers them.
 const RECORDS_MAX: u64 = 8_192;

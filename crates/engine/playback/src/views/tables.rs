@@ -6,10 +6,12 @@ use run_format::{Action, SavedRun};
 use scene::{LogPanel, LogRow, Panel, Scene, Window};
 
 use super::Picture;
-use crate::pause_points::Navigator;
+use crate::input::control::StopReason;
+use crate::story::pause_points::Navigator;
+use crate::story::script::ScriptProgress;
+use crate::story::what_if::Stops;
+use crate::timeline::Timeline;
 use crate::timeline::discards::Discard;
-use crate::what_if::Stops;
-use crate::{ScriptProgress, StopReason, Timeline};
 
 /// How many steps may lie between two pause points. More would delay the opening of the run.
 const LOOK_AHEAD_STEPS: u32 = 3_000;

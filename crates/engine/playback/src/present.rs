@@ -1,0 +1,4 @@
+//! Drives a simulation for a talk: at the pace of an audience, or to record a slide.
+
+pub(crate) mod pace;
+pub(crate) mod recording;
