@@ -12,6 +12,21 @@
 //!     narration, pause points, what-if, tested causes
 //! ```
 //!
+//! Its modules are layers. Each uses only those below it, which `xtask`'s tidy tests check.
+//!
+//! | layer | its job |
+//! | --- | --- |
+//! | `present` | drives a simulation for a talk: [`Pace`], and [`record`] for an author's faults |
+//! | `explain` | tests causes, and finds the [`first_difference`] of two runs |
+//! | `simulation` | holds a timeline with the state of its observers |
+//! | `write` | [`trace`], [`history`], and a run as a scenario |
+//! | `views` | the frame, the picture and the inspector, as plain data |
+//! | `story` | the script, stops, faults, consequences and captions |
+//! | `timeline` | the run with its past and its branches |
+//! | `observe` | a replay, and what reads its steps: lanes, metrics and requests |
+//! | `wording` | the sentence for one fault, command or note |
+//! | `input` | opens a run and reads commands. [`Host`] lets the page hold back a user's program |
+//!
 //! **The [`Timeline`]** is the run with its past. Its *playhead* is the position that is shown, and
 //! its *tip* the furthest one played so far. It goes back by restoring a checkpoint and playing on from
 //! there. An *intervention* is a command of the user, and one made before the tip starts a new
@@ -39,11 +54,6 @@
 //!
 //! **A [`Simulation`]** holds a timeline with the state of its observers, and keeps them consistent:
 //! an edit discards what they had learned about the future.
-//!
-//! Beside these, [`trace`] and [`history`] write a run for external tools, [`RecordedScenario`] turns
-//! it into a scenario, [`record`] writes an author's faults into a slide with their stops,
-//! [`first_difference`] finds where two runs diverge, and [`Host`] lets the page
-//! hold back a user's program.
 //!
 //! # Example
 //!

@@ -368,6 +368,17 @@ impl Trigger {
     pub const IMMEDIATELY: &str = "at once";
     /// The stored condition of an action that waits for an invariant violation.
     pub const VIOLATION: &str = "promise broken";
+
+    /// The time of an action that follows everything at this instant. A timed action goes before the
+    /// steps of its own instant, so the stored time is the next microsecond.
+    pub const fn after_instant_us(at_us: u64) -> u64 {
+        at_us + 1
+    }
+
+    /// Whether two times are one instant, or one of them is [after](Self::after_instant_us) the other.
+    pub const fn is_same_instant(one_us: u64, other_us: u64) -> bool {
+        one_us <= Self::after_instant_us(other_us) && other_us <= Self::after_instant_us(one_us)
+    }
 }
 
 /// An action of the user.

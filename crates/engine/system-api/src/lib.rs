@@ -101,7 +101,9 @@ pub use node_conditions::{NodeConditions, condition_obstacle};
 pub use parsed_command::{ParsedCommand, plain_choice, requote};
 #[cfg(feature = "split")]
 pub use parts::without_waiting;
-pub use paste::{Layout, PastedLine, QUEUED, Syntax, is_dash, may_be_several, read_commands};
+pub use paste::{
+    Layout, PastedLine, QUEUED, Syntax, Token, is_dash, may_be_several, read_commands,
+};
 pub use playground::{Membership, Playground, Switch};
 #[cfg(debug_assertions)]
 pub use precompile::precompile;

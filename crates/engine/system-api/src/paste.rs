@@ -22,7 +22,7 @@ use verify::ActionError;
 
 use self::separators::Ending;
 pub use self::separators::may_be_several;
-pub use self::syntax::{Layout, PastedLine, QUEUED, Syntax};
+pub use self::syntax::{Layout, PastedLine, QUEUED, Syntax, Token};
 pub use self::typography::is_dash;
 use super::{roles, script};
 use crate::{Cluster, CommandLine, Config};

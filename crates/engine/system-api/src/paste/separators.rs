@@ -3,7 +3,7 @@
 //! A key or a value may contain the same signs, so what surrounds a sign decides its meaning.
 
 use super::typography::{find_unquoted, is_quote, pieces};
-use super::{Entry, Layout, Reader, lookalikes, roles};
+use super::{Entry, Layout, Reader, Token, lookalikes, roles};
 
 /// The signs that a shell gives a meaning, each before those that it begins with.
 const SIGNS: [&str; 8] = [";", "&&", "&", "||", "|", ">>", ">", "<"];
@@ -80,7 +80,11 @@ impl Reader<'_> {
             }
             let may_be_data = is_whole_valid
                 && !first.has_program
-                && (self.syntax.is_data)(sign.before, sign.name, sign.after);
+                && (self.syntax.is_data)(Token {
+                    before: sign.before,
+                    text: sign.name,
+                    after: sign.after,
+                });
             let is_separator = SEPARATORS.contains(&sign.name);
             let after = sign.after.trim_matches([' ', ';']);
             if after.is_empty() || after.starts_with("# ") {

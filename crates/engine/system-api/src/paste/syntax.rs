@@ -14,10 +14,8 @@ pub struct Syntax {
     pub has_queue: bool,
     /// What line breaks mean in the command that begins with this line.
     pub layout: fn(&str) -> Layout,
-    /// Whether a word with a typographic dash, a text in curly quotes, or a sign such as `;` is data
-    /// and stays as it is. The arguments are the command before it, the word, text or sign, and the
-    /// rest. A sign before another command is never data.
-    pub is_data: fn(&str, &str, &str) -> bool,
+    /// Whether a token is data, and stays as it is. A sign before another command is never data.
+    pub is_data: fn(Token<'_>) -> bool,
     /// The command as [`CommandLine::parse`](crate::CommandLine::parse) reads it; empty if the
     /// line only starts or sets up the program. The error is a message for the user.
     pub rewrite: fn(&Config, PastedLine<'_>) -> Result<String, String>,
@@ -29,9 +27,21 @@ impl Syntax {
         programs: &[],
         has_queue: false,
         layout: |_| Layout::Line,
-        is_data: |_, _, _| false,
+        is_data: |_| false,
         rewrite: |_, line| Ok(line.text.to_owned()),
     };
+}
+
+/// A part of a command that may be syntax or data: a word with a typographic dash, a text in curly
+/// quotes, or a sign such as `;`.
+#[derive(Clone, Copy, Debug)]
+pub struct Token<'a> {
+    /// The command up to it.
+    pub before: &'a str,
+    /// The word, text or sign.
+    pub text: &'a str,
+    /// The rest of the line.
+    pub after: &'a str,
 }
 
 /// What line breaks mean in a command.

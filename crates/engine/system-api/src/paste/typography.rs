@@ -1,6 +1,6 @@
 //! Quotations, and the curly quotes and dashes that word processors put into commands.
 
-use super::lookalikes;
+use super::{Token, lookalikes};
 
 const DOUBLE_QUOTES: [char; 7] = ['“', '”', '„', '‟', '«', '»', '＂'];
 const SINGLE_QUOTES: [char; 5] = ['‘', '’', '‚', '‛', '＇'];
@@ -66,10 +66,7 @@ pub(super) fn find_unquoted(text: &str, pattern: &str) -> Option<usize> {
 
 /// The command with straight quotes, and with hyphens in its options. Text in straight quotes stays
 /// as it is, and so does what [`Syntax::is_data`](super::Syntax::is_data) accepts.
-pub(super) fn straighten(
-    text: &str,
-    is_data: fn(&str, &str, &str) -> bool,
-) -> Result<String, String> {
+pub(super) fn straighten(text: &str, is_data: fn(Token<'_>) -> bool) -> Result<String, String> {
     let (mut plain, mut rest) = (String::with_capacity(text.len()), text);
     while let Some(mut next) = piece(&plain, rest) {
         let is_first = plain.chars().next_back().is_none_or(char::is_whitespace);
@@ -86,7 +83,7 @@ pub(super) fn straighten(
             && !is_inch_mark;
         let has_dash = is_option && next.contains(|c| is_dash(lookalikes::to_ascii(c)) && c != '-');
         let token = if is_option { &lookalikes::fold(next) } else { next };
-        if !(is_curly || has_dash) || is_data(&plain, token, rest) {
+        if !(is_curly || has_dash) || is_data(Token { before: &plain, text: token, after: rest }) {
             plain.push_str(next);
         } else {
             plain.push_str(&if is_curly { straight_quotes(token)? } else { hyphens(token)? });
@@ -136,7 +133,7 @@ mod tests {
             ("–prefix —prev‑kv -–hex –w −1", "--prefix --prev-kv --hex -w -1"),
             ("－－prefix ーｗ ﹣-hex ＂a b＂", r#"--prefix -w --hex "a b""#),
         ] {
-            assert_eq!(straighten(pasted, |_, _, _| false).as_deref(), Ok(plain));
+            assert_eq!(straighten(pasted, |_| false).as_deref(), Ok(plain));
         }
     }
 
@@ -144,7 +141,7 @@ mod tests {
     fn preserves_characters_in_quoted_data() {
         for text in [r#"put "“a” –b" '– ‘c'"#, r#"put "a\" –b""#, "put it’s 3–5 dogs’ --a=–b"]
         {
-            assert_eq!(straighten(text, |_, _, _| false).as_deref(), Ok(text));
+            assert_eq!(straighten(text, |_| false).as_deref(), Ok(text));
         }
     }
 
@@ -152,7 +149,7 @@ mod tests {
     fn rejects_unmatched_typographic_marks() {
         for text in ["put a “b c", "put a \"b c”", "put a ‘b c", "put – a", r#"put “'a' "b"”"#]
         {
-            assert!(straighten(text, |_, _, _| false).is_err(), "{text}");
+            assert!(straighten(text, |_| false).is_err(), "{text}");
         }
     }
 }

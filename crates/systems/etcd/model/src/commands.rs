@@ -40,8 +40,10 @@ const SYNTAX: Syntax = Syntax {
     has_queue: true,
     layout: |line| if etcdctl::reads_input(line) { Layout::Input } else { Layout::Line },
     // Keep a typographic dash before a digit: as a hyphen it would parse as an unknown flag.
-    is_data: |_, arg, _| {
-        arg.strip_prefix(system_api::is_dash)
+    is_data: |token| {
+        token
+            .text
+            .strip_prefix(system_api::is_dash)
             .is_some_and(|it| it.starts_with(|c: char| c.is_ascii_digit()))
     },
     rewrite: |_, line| {

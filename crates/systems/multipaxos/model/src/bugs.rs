@@ -126,6 +126,7 @@ pub(crate) fn core_bug(bug: &Bug) -> CoreBug {
         "checkpoint-ignored" => CoreBug::CheckpointIgnored,
         "repeats-executed" => CoreBug::DuplicatesExecuted,
         "lease-broken" => CoreBug::LeaseIgnored,
-        _ => CoreBug::ImmediateReconfiguration,
+        "members-at-once" => CoreBug::ImmediateReconfiguration,
+        other => unreachable!("unknown bug {other}"),
     }
 }

@@ -101,6 +101,7 @@ pub(crate) fn core_bug(bug: &Bug) -> CoreBug {
         "acceptor-forgets" => CoreBug::AcceptorForgets,
         "ballots-collide" => CoreBug::BallotsCollide,
         "accept-without-promise" => CoreBug::AcceptWithoutPromise,
-        _ => CoreBug::BallotsMixed,
+        "ballots-mixed" => CoreBug::BallotsMixed,
+        other => unreachable!("unknown bug {other}"),
     }
 }

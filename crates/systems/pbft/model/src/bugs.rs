@@ -155,6 +155,7 @@ pub(crate) fn core_bug(bug: &Bug) -> CoreBug {
         "first-reply" => CoreBug::FirstReply,
         "too-many-liars" => CoreBug::TooManyFaults,
         "no-commit-phase" => CoreBug::NoCommitPhase,
-        _ => CoreBug::NoWatermarks,
+        "no-watermarks" => CoreBug::NoWatermarks,
+        other => unreachable!("unknown bug {other}"),
     }
 }

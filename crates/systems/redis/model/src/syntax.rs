@@ -2,7 +2,7 @@
 //! `-p`.
 
 use redis::{Bytes, Command, SENTINEL_PORT, SERVER_PORT, join_line, split_line};
-use system_api::{Config, Layout, PastedLine, Syntax, is_dash};
+use system_api::{Config, Layout, PastedLine, Syntax, Token, is_dash};
 
 use crate::commands::WORKER_VERBS;
 use crate::nodes;
@@ -22,7 +22,7 @@ fn layout(line: &str) -> Layout {
 
 /// Only options precede the command. After it, a dash is data unless it is a minus sign. A sign such
 /// as `;` is data only in a command that takes a value.
-fn is_data(before: &str, word: &str, _after: &str) -> bool {
+fn is_data(Token { before, text: word, .. }: Token<'_>) -> bool {
     if word.starts_with([';', '&', '|', '<', '>']) {
         let name = before.split_whitespace().find(|it| Command::is_known(&(*it).into()));
         return name.is_some_and(|name| VALUE_COMMANDS.contains(&name.to_lowercase().as_str()));

@@ -38,7 +38,7 @@ const PEER_COMMANDS: Examples = &[
 ];
 
 const SYNTAX: Syntax = Syntax {
-    is_data: |before, _, _| takes_metadata(before),
+    is_data: |token| takes_metadata(token.before),
     rewrite: |_, line| {
         let (verb, argument) = line.text.split_once(' ').unwrap_or_default();
         let unquote = |quote| argument.trim().strip_prefix(quote)?.strip_suffix(quote);

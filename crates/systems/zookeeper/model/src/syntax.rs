@@ -1,6 +1,6 @@
 //! Accepts `zkCli` lines as they are pasted from tutorials.
 
-use system_api::{Config, Layout, PastedLine, Syntax, is_dash};
+use system_api::{Config, Layout, PastedLine, Syntax, Token, is_dash};
 
 pub(crate) const SYNTAX: Syntax = Syntax {
     programs: &["zkCli.sh", "zkCli.cmd", "zkCli"],
@@ -17,7 +17,7 @@ fn layout(line: &str) -> Layout {
 
 /// The data of a znode is the rest of the line. Only quotes around all of it, and options after
 /// it, are syntax.
-fn is_data(before: &str, token: &str, after: &str) -> bool {
+fn is_data(Token { before, text: token, after }: Token<'_>) -> bool {
     // Each operation of `multi` has its own path. Before a sign, an earlier `;` was data.
     let is_sign = token.starts_with([';', '&', '|', '<', '>']);
     let operation = if is_sign { before } else { before.rsplit(';').next().unwrap_or_default() };

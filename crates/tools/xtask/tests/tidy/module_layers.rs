@@ -1,5 +1,5 @@
-//! The modules of the page, and those of the command, depend on each other in one direction. The
-//! `main.rs` of each explains its layers. Tests may use any module, because they build their
+//! The modules of the page, of the command and of `playback` depend on each other in one direction.
+//! The root of each crate explains its layers. Tests may use any module, because they build their
 //! fixtures with the upper ones.
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -15,16 +15,37 @@ struct Layered {
     folder: &'static str,
     /// Each may use only those before it.
     layers: &'static [&'static str],
+    /// How far down siblings must not use each other. 2 stands for the modules of a layer.
+    acyclic_depth: usize,
 }
 
 const PAGE: Layered = Layered {
     folder: "web/src/",
     layers: &["base", "ports", "ui", "pane", "session", "features", "workspace", "tools", "app"],
+    acyclic_depth: usize::MAX,
 };
 
 const COMMAND: Layered = Layered {
     folder: "crates/cli/src/",
     layers: &["base", "output", "limits", "input", "reports", "commands"],
+    acyclic_depth: usize::MAX,
+};
+
+const PLAYBACK: Layered = Layered {
+    folder: "crates/engine/playback/src/",
+    layers: &[
+        "input",
+        "wording",
+        "observe",
+        "timeline",
+        "story",
+        "views",
+        "write",
+        "simulation",
+        "explain",
+        "present",
+    ],
+    acyclic_depth: 2,
 };
 
 /// The segments of a path after `crate`.
@@ -96,7 +117,12 @@ fn read_tree(tokens: &[TokenTree], mut path: Path, from: &Path, references: &mut
 /// The module of a Rust file, if it is in this folder of sources.
 fn module_of(file: &File, folder: &str) -> Option<Path> {
     let path = file.path.strip_prefix(folder)?.strip_suffix(".rs")?;
-    Some(path.split('/').filter(|it| !matches!(*it, "main" | "mod")).map(str::to_owned).collect())
+    Some(
+        path.split('/')
+            .filter(|it| !matches!(*it, "main" | "lib" | "mod"))
+            .map(str::to_owned)
+            .collect(),
+    )
 }
 
 /// The modules of a crate, and the paths in them.
@@ -155,10 +181,10 @@ impl Graph {
     }
 
     /// Finds the sibling modules that use each other, directly or through further siblings.
-    fn cycle_errors(&self) -> BTreeSet<String> {
+    fn cycle_errors(&self, depth_max: usize) -> BTreeSet<String> {
         let mut uses: BTreeMap<&[String], BTreeSet<&[String]>> = BTreeMap::new();
         for reference in &self.references {
-            for depth in 2..=reference.from.len() {
+            for depth in 2..=reference.from.len().min(depth_max) {
                 let siblings = self.siblings_used(reference, depth);
                 uses.entry(&reference.from[..depth]).or_default().extend(siblings);
             }
@@ -186,7 +212,11 @@ fn reachable<T: Copy + Ord>(edges: &BTreeMap<T, BTreeSet<T>>, start: &T) -> BTre
 impl Layered {
     fn errors(&self, files: &[File]) -> Vec<String> {
         let graph = Graph::read(files, self.folder);
-        graph.upward_errors(self.layers).into_iter().chain(graph.cycle_errors()).collect()
+        graph
+            .upward_errors(self.layers)
+            .into_iter()
+            .chain(graph.cycle_errors(self.acyclic_depth))
+            .collect()
     }
 
     /// Checks the real sources, in which every layer must exist.
@@ -219,6 +249,11 @@ fn page_modules_depend_in_one_direction() {
 #[test]
 fn command_modules_depend_in_one_direction() {
     COMMAND.check();
+}
+
+#[test]
+fn playback_modules_depend_in_one_direction() {
+    PLAYBACK.check();
 }
 
 #[test]

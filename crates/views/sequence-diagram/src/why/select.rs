@@ -1,5 +1,6 @@
 //! Chooses the few steps that an explanation lists.
 
+use sim::Sentence;
 use view_model::{StepRecord, Weight};
 
 use super::causal_past::{CausalPast, NEAR};
@@ -36,63 +37,64 @@ pub(super) fn steps<'a>(
     tested: Option<&[u64]>,
 ) -> Selection<'a> {
     let evidence = event.violations.first().map(|(_, evidence)| evidence);
-    let item = |record| StepPart::most_relevant(record, evidence);
-    let decision = evidence.filter(|_| !is_fault(event)).and_then(|_| item(event));
-    let last = decision.or_else(|| StepPart::main(event));
+    let last = if evidence.is_some() && !is_fault(event) {
+        StepPart::most_relevant(event, evidence).or_else(|| StepPart::main(event))
+    } else {
+        StepPart::main(event)
+    };
     let mut selection = Selection { causes: Vec::new(), steps: Vec::new(), last };
+    // A fault comes from outside, so no step has led to it.
     if is_fault(event) && evidence.is_none() {
         return selection;
     }
+
     let (faults, conflicts): (Vec<_>, Vec<_>) =
-        conflicts.iter().copied().partition(|it| is_fault(it));
-    let subjects = evidence.map_or(Vec::new(), |it| history.about_subjects(event, it));
+        conflicts.iter().copied().partition(|record| is_fault(record));
+    let subjects = evidence.map_or(Vec::new(), |evidence| history.about_subjects(event, evidence));
     let starts = [event].into_iter().chain(conflicts.iter().copied());
-    let starts: Vec<_> = starts.chain(subjects.iter().map(|it| it.record)).collect();
+    let starts: Vec<_> = starts.chain(subjects.iter().map(|subject| subject.record)).collect();
     let (past, influences) = influence::search(history, &starts, tested);
-
-    let guessed =
-        influences.iter().map(|it| it.cause).chain(faults.into_iter().filter_map(StepPart::main));
-    match tested {
-        Some(steps) => {
-            selection.add_causes(steps.iter().filter_map(|it| history.cause(*it)), event);
-        }
-        None => selection.add_causes(guessed, event),
+    if let Some(steps) = tested {
+        selection.add_causes(steps.iter().filter_map(|step| history.cause(*step)), event);
+    } else {
+        let guessed = influences.iter().map(|influence| influence.cause);
+        selection.add_causes(guessed.chain(faults.into_iter().filter_map(StepPart::main)), event);
     }
-    let first_side = conflicts.iter().map(|it| it.step).min();
-    // A violation may show only when the write of a decision reaches the disk.
-    let written = history.origin(event).filter(|_| event.notes.is_empty());
-    written.into_iter().chain(conflicts).filter_map(item).for_each(|it| selection.push(it));
-    subjects.into_iter().for_each(|it| selection.push(it));
-    if let Some(evidence) = evidence {
-        let shows_bug = |record| StepPart::notes(record).find(|it| it.shows_bug());
-        let near = || past.within(HOPS_MAX).filter_map(shows_bug);
-        let decisions = near().filter(|it| it.is_key_event() && Some(*it) != last);
-        // What the bug did between the two sides of a conflict matters more than what it did before.
-        let is_earlier = |it: &StepPart<'a>| Some(it.record.step) < first_side;
-        selection.extend(decisions.min_by_key(is_earlier), STEPS_MAX);
-        if !selection.shows_bug() {
-            let latest = || history.before(event.step).find_map(shows_bug);
-            selection
-                .extend(near().min_by_key(|it| !it.is_by(evidence)).or_else(latest), STEPS_MAX);
-        }
-        selection.extend(history.initiating_timeout(event).and_then(item), STEPS_MAX);
-    }
-    selection.extend(losses(history, event, &influences).into_iter().take(SIMILAR_MAX), STEPS_MAX);
-    let has_visit = |cause| influences.iter().any(|it| it.cause == cause && it.visit.is_some());
-    let effects = selection.causes.iter().filter_map(|cause| {
-        let is_told = has_visit(*cause) && !is_decision(cause.record);
-        history.first_effect(cause.record, event).filter(|_| !is_told)
-    });
-    selection.extend(effects.collect::<Vec<_>>(), STEPS_MAX);
-    selection
-        .extend(consequences(history, &past, &influences).into_iter().filter_map(item), STEPS_MAX);
 
-    let chain = history.chain(event, HOPS_MAX);
-    let decisions = past.within(HOPS_MAX).filter(|it| is_decision(it));
-    let rest = chain.last().copied().into_iter().chain(decisions).chain(chain.iter().copied());
-    selection.extend(rest.filter_map(item), STEPS_MIN);
-    selection.add_side_effects(history, event, tested.unwrap_or_default());
+    // The list is short, so the rules go from the most telling steps to those that only fill it.
+    let found = Found { history, event, evidence, conflicts, subjects, past, influences };
+    selection.add_sides_of_violation(&found);
+    selection.add_steps_of_bug(&found);
+    selection.add_timeout_of_violation(&found);
+    selection.add_direct_effects(&found);
+    selection.add_consequences(&found);
+    selection.fill_with_last_messages(&found);
+    selection.add_side_effects(&found, tested.unwrap_or_default());
     selection
+}
+
+/// What is known about an event, from which the rules choose.
+struct Found<'a> {
+    history: History<'a>,
+    event: &'a StepRecord,
+    /// The evidence of its violation, if it is one.
+    evidence: Option<&'a Sentence>,
+    /// The decisions that it contradicts.
+    conflicts: Vec<&'a StepRecord>,
+    /// The notes about the things that the evidence names.
+    subjects: Vec<StepPart<'a>>,
+    past: CausalPast<'a>,
+    influences: Vec<Influence<'a>>,
+}
+
+impl<'a> Found<'a> {
+    /// The part of each step that matters most for the event.
+    fn parts(
+        &self,
+        records: impl IntoIterator<Item = &'a StepRecord>,
+    ) -> impl Iterator<Item = StepPart<'a>> {
+        records.into_iter().filter_map(|record| StepPart::most_relevant(record, self.evidence))
+    }
 }
 
 /// A message that each cause made the network lose. For a violation, a restart takes its place: the
@@ -137,23 +139,82 @@ impl<'a> Selection<'a> {
         }
     }
 
+    /// The decisions that a violation is made of.
+    fn add_sides_of_violation(&mut self, found: &Found<'a>) {
+        // A violation may show only when the write of a decision reaches the disk.
+        let written = found.history.origin(found.event).filter(|_| found.event.notes.is_empty());
+        let decisions = found.parts(written.into_iter().chain(found.conflicts.iter().copied()));
+        for part in decisions.chain(found.subjects.iter().copied()) {
+            self.push(part);
+        }
+    }
+
+    /// What the injected bug did on the way to a violation.
+    fn add_steps_of_bug(&mut self, found: &Found<'a>) {
+        let Some(evidence) = found.evidence else { return };
+        let note_of_bug = |record| StepPart::notes(record).find(|note| note.shows_bug());
+        let near = || found.past.within(HOPS_MAX).filter_map(note_of_bug);
+        // What it did between the two sides of a conflict matters more than what it did before.
+        let first_side = found.conflicts.iter().map(|record| record.step).min();
+        let decisions = near().filter(|note| note.is_key_event() && Some(*note) != self.last);
+        let decision = decisions.min_by_key(|note| Some(note.record.step) < first_side);
+        self.extend(decision, STEPS_MAX);
+        if self.shows_bug() {
+            return;
+        }
+        // Any trace of it is better than none, and one at a node of the evidence is the best.
+        let latest = || found.history.before(found.event.step).find_map(note_of_bug);
+        self.extend(near().min_by_key(|note| !note.is_by(evidence)).or_else(latest), STEPS_MAX);
+    }
+
+    fn add_timeout_of_violation(&mut self, found: &Found<'a>) {
+        if found.evidence.is_some() {
+            self.extend(found.parts(found.history.initiating_timeout(found.event)), STEPS_MAX);
+        }
+    }
+
+    /// The messages that the causes have cost, and the first thing that each of them changed.
+    fn add_direct_effects(&mut self, found: &Found<'a>) {
+        let Found { history, event, influences, .. } = found;
+        self.extend(losses(*history, event, influences).into_iter().take(SIMILAR_MAX), STEPS_MAX);
+        for cause in self.causes.clone() {
+            // The way from such a cause is among the consequences.
+            let is_on_path = influences.iter().any(|it| it.cause == cause && it.visit.is_some());
+            if !is_on_path || is_decision(cause.record) {
+                self.extend(history.first_effect(cause.record, event), STEPS_MAX);
+            }
+        }
+    }
+
+    fn add_consequences(&mut self, found: &Found<'a>) {
+        let decisions = consequences(found.history, &found.past, &found.influences);
+        self.extend(found.parts(decisions), STEPS_MAX);
+    }
+
+    /// A list that is still very short gets the start of the last exchange, the decisions near the
+    /// event, and then the exchange itself.
+    fn fill_with_last_messages(&mut self, found: &Found<'a>) {
+        let chain = found.history.chain(found.event, HOPS_MAX);
+        let decisions = found.past.within(HOPS_MAX).filter(|record| is_decision(record));
+        let records =
+            chain.last().copied().into_iter().chain(decisions).chain(chain.iter().copied());
+        self.extend(found.parts(records), STEPS_MIN);
+    }
+
     /// Uses the remaining room for steps that are not in the causal past.
-    fn add_side_effects(&mut self, history: History<'a>, event: &'a StepRecord, tested: &[u64]) {
-        let evidence = event.violations.first().map(|(_, evidence)| evidence);
-        let item = |record| StepPart::most_relevant(record, evidence);
+    fn add_side_effects(&mut self, found: &Found<'a>, tested: &[u64]) {
+        let Found { history, event, evidence, .. } = *found;
         // An event with tested causes that is neither a violation nor an election is in a stall.
         let is_stall = evidence.is_none() && !history.changes_role(event);
         if is_stall || self.steps.is_empty() && event.notes.is_empty() {
-            let reactions = side_effects::reactions(history, event, tested);
-            self.extend(reactions.into_iter().filter_map(item), STEPS_MAX);
+            self.extend(found.parts(side_effects::reactions(history, event, tested)), STEPS_MAX);
             let losses = side_effects::losses(history, event, tested, &self.steps);
-            let listed = self.steps.iter().filter(|it| it.lost().is_some()).count();
+            let listed = self.steps.iter().filter(|step| step.lost().is_some()).count();
             self.extend(losses.into_iter().take(SIMILAR_MAX.saturating_sub(listed)), STEPS_MAX);
         }
         let Some(evidence) = evidence else { return };
         self.extend(side_effects::expiry(history, event, evidence), STEPS_MAX);
-        let writes = side_effects::writes(history, event, tested);
-        self.extend(writes.into_iter().filter_map(item), STEPS_MAX);
+        self.extend(found.parts(side_effects::writes(history, event, tested)), STEPS_MAX);
     }
 
     fn all(&self) -> impl Iterator<Item = StepPart<'a>> {

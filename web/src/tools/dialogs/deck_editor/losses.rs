@@ -1,26 +1,27 @@
 //! Tells the author what a change of a slide's run has taken from it, or has put in doubt.
 
 use run_format::deck::Slide;
-use run_format::{Action, Authorship, SavedRun};
+use run_format::{Action, Authorship, SavedRun, Trigger};
 
 use crate::workspace::SlideRuns;
 
 /// The notice about a change from one version of the slide with this index to the next, if the author
 /// should know of anything.
 pub(super) fn notice(index: usize, before: &Slide, after: &Slide) -> Option<String> {
-    let (old, new) = (SlideRuns::of(before)?.runs, SlideRuns::of(after)?.runs);
-    let loss = if old.0.system != new.0.system {
-        (!is_untouched(&old.0)).then(|| "its run of the other system".to_owned())
+    let (old_first, old_second) = SlideRuns::of(before)?.runs;
+    let (new_first, new_second) = SlideRuns::of(after)?.runs;
+    let loss = if old_first.system != new_first.system {
+        (!is_untouched(&old_first)).then(|| "its run of the other system".to_owned())
     } else if before.slider.is_some() && after.slider.is_none() {
         Some("its slider".to_owned())
-    } else if old.1.is_some() && new.1.is_none() {
+    } else if old_second.is_some() && new_second.is_none() {
         Some("its second run".to_owned())
     } else {
-        lost_commands(&old.0, &new.0).or_else(|| lost_lesson(&old.0, &new.0))
+        lost_commands(&old_first, &new_first).or_else(|| lost_lesson(&old_first, &new_first))
     };
-    let has_doubt = unchecked(&old.0) < unchecked(&new.0);
+    let has_unchecked_captions = unchecked(&old_first) < unchecked(&new_first);
     let number = index + 1;
-    Some(match (loss, has_doubt) {
+    Some(match (loss, has_unchecked_captions) {
         (None, false) => return None,
         (Some(loss), false) => format!("Slide {number} has lost {loss}. Ctrl+Z takes that back"),
         (None, true) => format!(
@@ -49,10 +50,10 @@ fn lost_commands(before: &SavedRun, after: &SavedRun) -> Option<String> {
     let mut remaining = own_commands(after);
     let mut lost = Vec::new();
     for (command, at_us) in own_commands(before) {
-        // A recording gives a time to a condition, and may make a command wait for a microsecond.
+        // A recording gives a time to a condition, and may move a command behind its instant.
         let is_same = |(other, other_us): &(&str, Option<u64>)| {
             *other == command
-                && at_us.zip(*other_us).is_none_or(|(old, new)| old.abs_diff(new) <= 1)
+                && at_us.zip(*other_us).is_none_or(|(old, new)| Trigger::is_same_instant(old, new))
         };
         match remaining.iter().position(is_same) {
             Some(index) => _ = remaining.remove(index),

@@ -15,8 +15,7 @@ const REPLY_WAITS_US: [u64; 4] = [100_000, 400_000, 1_600_000, 6_400_000];
 
 /// A stop with Synod's words, after everything that happens at this time.
 pub fn generated_stop(at_us: u64, text: &str) -> Action {
-    // A timed action goes before the steps of its instant.
-    let action = Action::new(Trigger::At(at_us + 1), "", &caption(text));
+    let action = Action::new(Trigger::At(Trigger::after_instant_us(at_us)), "", &caption(text));
     Action { pause_point: true, authorship: Authorship::Generated, ..action }
 }
 
@@ -49,7 +48,9 @@ pub(super) fn of_last_commands(
     let mut stops: Vec<Action> =
         planned.map(|(at, narration)| generated_stop(at.0, &narration.headline)).collect();
     // The stop of the command itself follows it at once, before anything else at that time.
-    if let Some(first) = stops.first_mut().filter(|first| first.at_us() == Some(at_us + 1)) {
+    if let Some(first) =
+        stops.first_mut().filter(|first| first.at_us() == Some(Trigger::after_instant_us(at_us)))
+    {
         first.trigger = Trigger::At(at_us);
     }
     let changes_nothing =

@@ -188,24 +188,12 @@ fn later_lines(
         }
         let is_request = at_cut.run().rescheduled(index).is_some()
             || at_cut.run().is_request(at_cut.script(), index) == Some(true);
-        let (role, mut action) = match (action.is_generated(), action.command().is_empty()) {
-            (true, _) if is_request => (Role::Request, without_words(action)),
-            (true, _) => continue,
-            (false, true) => (Role::Words, action.clone()),
-            (false, false) if has_generated_stops(&run.script, index) => {
-                (Role::Narrated, action.clone())
-            }
-            (false, false) => (Role::Silent, action.clone()),
-        };
+        let mut action = if action.is_generated() { without_words(action) } else { action.clone() };
         if let (Trigger::When(_), ActionState::Done(at)) = (&action.trigger, &states[index]) {
-            // A timed action goes before the steps of its instant, and this one followed them.
-            action.trigger = Trigger::At(at.0 + 1);
+            // It followed the step in which its condition came to hold.
+            action.trigger = Trigger::At(Trigger::after_instant_us(at.0));
         }
-        let role = match (action.at_us(), role) {
-            (None, Role::Request) => continue,
-            (None, Role::Narrated) => Role::Silent,
-            _ => role,
-        };
+        let Some(role) = role_of(&run.script, index, is_request, action.at_us()) else { continue };
         let has_generated_twin = |action: &Action| {
             run.script
                 .iter()
@@ -223,6 +211,23 @@ fn later_lines(
     }
     lines.sort_by_key(|line| line.at_us);
     Ok(lines)
+}
+
+/// The role of the action with this index, which now has this time. None if it does not stay.
+fn role_of(script: &[Action], index: usize, is_request: bool, at_us: Option<u64>) -> Option<Role> {
+    let action = &script[index];
+    if action.is_generated() {
+        // Generated stops are written again. A lesson's clients still send what has a time.
+        return (is_request && at_us.is_some()).then_some(Role::Request);
+    }
+    if action.command().is_empty() {
+        return Some(Role::Words);
+    }
+    // A command whose condition never holds has no consequences to tell.
+    if at_us.is_some() && has_generated_stops(script, index) {
+        return Some(Role::Narrated);
+    }
+    Some(Role::Silent)
 }
 
 /// What becomes of each action of a run. It is only played if a condition needs that.
@@ -272,7 +277,7 @@ fn insert_commands(
             .filter(|action| action.at_us() == Some(entered_us) && !action.command().is_empty());
         // Only the script's own commands can precede a timed action within its instant.
         let is_late = scripted.count() < instant[0].nth as usize;
-        let at_us = entered_us + u64::from(is_late);
+        let at_us = if is_late { Trigger::after_instant_us(entered_us) } else { entered_us };
         // The suspension has told which actions of its instant the author had seen.
         let first = if suspension_us == Some(entered_us) {
             lines.partition_point(|line| line.at_us < entered_us)

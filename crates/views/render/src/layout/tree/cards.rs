@@ -43,39 +43,57 @@ pub(super) fn lay_out(
         let mut all = grid.row(row).into_iter();
         all.all(|it| contents[it].name_width(LARGE) + 2.0 * INSET_MIN + 6.0 <= grid.boxes[it].width)
     };
-    let keys = keys(panel, items);
-    let card = |((index, item), key): ((usize, &Item), String)| {
-        let (node, content, bounds) =
-            (&panel.nodes[item.node], &contents[index], grid.boxes[index]);
-        let size = if is_large(item.row) { LARGE } else { Face::Name.size() };
+    let mut cards = Vec::new();
+    for (index, key) in keys(panel, items).into_iter().enumerate() {
+        let (item, bounds) = (&items[index], grid.boxes[index]);
         if 0 < item.folded {
             let parent = item.parent.map(|parent| panel.nodes[items[parent].node].id);
-            return fold(TreeItem::Fold { parent, next: node.id }, key, item.folded, bounds);
+            let next = panel.nodes[item.node].id;
+            cards.push(fold(TreeItem::Fold { parent, next }, key, item.folded, bounds));
+        } else {
+            let size = if is_large(item.row) { LARGE } else { Face::Name.size() };
+            cards.push(card(scene, panel, item, &contents[index], Slot { key, bounds, size }));
         }
-        let (texts, bar) = match item.row {
-            Row::Leaves if size + LINE + 4.0 <= bounds.height => {
-                content.stacked(node, bounds, size)
-            }
-            Row::Leaves | Row::Upper(_) => (content.in_line(bounds, size), None),
-        };
-        TreeCard {
-            item: TreeItem::Node(node.id),
-            key,
-            path: node.path.clone(),
-            bounds,
-            texts,
-            gauge: bar.map(|(gauge, area)| match is_renewed(scene, panel, node) {
-                true => GaugeBar::bare(gauge, area),
-                false => GaugeBar::inline(gauge, area),
-            }),
-            shape: node.shape,
-            change: node.change,
-            tone: node.tone,
-            prominence: prominence(scene, panel, item.node),
-            tooltip: describe(node),
-        }
+    }
+    cards
+}
+
+/// Where a card goes.
+struct Slot {
+    /// See [`TreeCard::key`].
+    key: String,
+    bounds: Rect,
+    /// The font size of the names in its row.
+    size: f64,
+}
+
+/// The card of one node.
+fn card(scene: &Scene, panel: &TreePanel, item: &Item, content: &Content, slot: Slot) -> TreeCard {
+    let Slot { key, bounds, size } = slot;
+    let node = &panel.nodes[item.node];
+    let has_room_below_name = size + LINE + 4.0 <= bounds.height;
+    let (texts, bar) = match item.row {
+        Row::Leaves if has_room_below_name => content.stacked(node, bounds, size),
+        Row::Leaves | Row::Upper(_) => (content.in_line(bounds, size), None),
     };
-    items.iter().enumerate().zip(keys).map(card).collect()
+    let gauge = match bar {
+        Some((gauge, area)) if is_renewed(scene, panel, node) => Some(GaugeBar::bare(gauge, area)),
+        Some((gauge, area)) => Some(GaugeBar::inline(gauge, area)),
+        None => None,
+    };
+    TreeCard {
+        item: TreeItem::Node(node.id),
+        key,
+        path: node.path.clone(),
+        bounds,
+        texts,
+        gauge,
+        shape: node.shape,
+        change: node.change,
+        tone: node.tone,
+        prominence: prominence(scene, panel, item.node),
+        tooltip: describe(node),
+    }
 }
 
 /// The [`TreeCard::key`] of each item.
