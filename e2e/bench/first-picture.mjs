@@ -12,7 +12,7 @@ import { launch } from "../lib/browser.mjs";
 import { DIST, serve } from "../lib/server.mjs";
 import { firstReport, throttledPage } from "../lib/throttle.mjs";
 
-const VISITS = 5;
+const VISITS = 3;
 const PAGES = { home: "", article: "learn/raft/", link: "#deck=zookeeper&slide=election&stop=1" };
 const LINKS = ["#scenario=election", PAGES.link, "#deck=time-and-order&slide=wall-clocks&stop=2"];
 

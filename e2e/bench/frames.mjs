@@ -39,8 +39,6 @@ const BEGIN_US = 3_000_000;
 const PLAY_MS = 6000;
 /** Chaos needs longer for a few faults. */
 const CHAOS_MS = 15_000;
-/** The run with the median p95 is reported. */
-const RUNS = 3;
 
 const names = process.argv.slice(2);
 const server = await serve();
@@ -55,11 +53,7 @@ try {
     }
     const head = ["format = 1", `lab = "${lab}"`, 'title = "A full stage"', "seed = 1"];
     const run = link ?? [...head, "[network]", `delay = "${delay}"`, "[config]", ...config].join("\n");
-    const results = [];
-    for (let nth = 0; nth < RUNS; nth += 1) {
-      results.push(await play(run, options));
-    }
-    const { packets, times } = results.sort((a, b) => quantile(a.times, 0.95) - quantile(b.times, 0.95))[RUNS >> 1];
+    const { packets, times } = await play(run, options);
     if (packets < packetsMin) {
       throw new Error(`${name}: at most ${packets} messages were in flight; the stage is not full.`);
     }

@@ -7,7 +7,7 @@ import { extname, join, normalize } from "node:path";
 import { fileURLToPath } from "node:url";
 import { gzipSync } from "node:zlib";
 
-export const DIST = fileURLToPath(new URL("../../dist/", import.meta.url));
+export const DIST = process.env.SYNOD_SITE ? join(process.env.SYNOD_SITE, "/") : fileURLToPath(new URL("../../dist/", import.meta.url));
 
 const TYPES = {
   ".html": "text/html; charset=utf-8",

@@ -1,9 +1,9 @@
-//! `synod-bench`: prints the engine's rows of the budget table, native and in WebAssembly.
+//! `synod-bench`: prints the engine's rows of the benchmark, native and in WebAssembly.
 //!
 //! `--quick` takes under a minute once built; without it there are more rounds and longer runs.
 //! `--rows` omits the table header, for `cargo xtask bench`. Compared implementations are measured
-//! alternately, and their medians and the worst round are printed. The row of a missed budget ends
-//! in `MISSED` or `MISSED by 1.20x`, which `cargo xtask bench` then judges.
+//! alternately, and the median and the worst of their ratios are printed. The row of a missed limit
+//! ends in `MISSED`, on which `cargo xtask bench` fails.
 //!
 //! `--digests` measures nothing: it builds the Wasm module and writes the digests of all runs
 //! beside it, for `e2e/tests/hosts.test.mjs`. `--memory-of-synod` and `--memory-of-stateright`
@@ -56,7 +56,7 @@ fn main() -> ExitCode {
         return ExitCode::SUCCESS;
     }
     if !has_flag("--rows") {
-        println!("| what | budget | measured |\n| --- | --- | --- |");
+        println!("| what | limit | measured |\n| --- | --- | --- |");
     }
     exit_code(rows::print_all(if has_flag("--quick") { QUICK } else { FULL }))
 }

@@ -39,7 +39,9 @@ Usage:
   cargo xtask build --source URL with the repository's, also links to the source and the manual
   cargo xtask release            build the files of a release in target/archive/
   cargo xtask notices            collect the licences of third-party code again
-  cargo xtask bench              measure the performance budgets and print them as a table";
+  cargo xtask bench [WORD…]      measure sizes and speeds, or only the rows with such a word
+  cargo xtask bench --against DIR [WORD…]
+                                 also fail if the page is clearly slower than the site in DIR";
 
 fn main() -> ExitCode {
     let args: Vec<String> = env::args().skip(1).collect();
@@ -67,7 +69,10 @@ fn dispatch(args: &[&str]) -> TaskResult {
         // Scripts of users may still call it by its former name.
         ["release" | "archive"] => release::release(),
         ["notices"] => notices::update(),
-        ["bench"] => bench::bench(),
+        ["bench", "--against", other, words @ ..] => bench::bench(Some(other), words),
+        ["bench", words @ ..] if words.iter().all(|word| !word.starts_with('-')) => {
+            bench::bench(None, words)
+        }
         // The next two are called by the build script of `synod-cli` and by trunk.
         ["page"] => site::build_single_file(site::Profile::Release).map(drop),
         ["finish"] => site::finish_staged(),

@@ -5,23 +5,23 @@ use std::path::Path;
 
 use miniz_oxide::deflate::compress_to_vec;
 
-use crate::engine;
 use crate::shell::{TaskResult, failure, files_below, read_bytes};
 use crate::site::{SINGLE_FILE, parts_of};
+use crate::{engine, tools};
 
 /// The budget for the download before the home page moves, in bytes.
-pub(crate) const HOME_MAX: usize = 1_300_000;
+const HOME_MAX: usize = 1_300_000;
 /// The same for a link to a run of any system that is written in Rust.
-pub(crate) const SYSTEM_MAX: usize = 1_900_000;
+const SYSTEM_MAX: usize = 1_900_000;
 /// The same for a link that also waits for the controls, such as one with a fault or with code.
-pub(crate) const LINK_MAX: usize = 2_400_000;
+const LINK_MAX: usize = 2_400_000;
 /// The most Wasm modules that a link to a run of one system needs, with the controls.
 const MODULES_MAX: usize = 6;
 /// The budget for the JavaScript engine, which is fetched when code is first run.
-pub(crate) const ENGINE_MAX: usize = 1_500_000;
+const ENGINE_MAX: usize = 1_500_000;
 
 /// The budget for an article with its figures.
-pub(crate) const ARTICLE_MAX: usize = 300_000;
+const ARTICLE_MAX: usize = 300_000;
 
 /// The part that the page fetches after it has started, unless its link needs it before.
 const CONTROLS: &str = "controls";
@@ -47,11 +47,11 @@ const GZIP_FRAME: usize = 18;
 const LEVEL: u8 = 9;
 
 /// The name and gzipped size of each file of a built site, largest first.
-pub(crate) struct Sizes(Vec<(String, usize)>);
+struct Sizes(Vec<(String, usize)>);
 
 impl Sizes {
     /// Measures the files that the home page or a run may request.
-    pub(crate) fn of(site: &Path) -> TaskResult<Self> {
+    fn of(site: &Path) -> TaskResult<Self> {
         let mut files = Vec::new();
         for file in files_below(site)? {
             let name = file.strip_prefix(site).expect("the file is below the site");
@@ -66,23 +66,23 @@ impl Sizes {
     }
 
     /// The download before the home page moves: every file that belongs to no part, but the engine.
-    pub(crate) fn home(&self) -> usize {
+    fn home(&self) -> usize {
         self.download(&[])
     }
 
     /// The download of the JavaScript engine.
-    pub(crate) fn engine(&self) -> usize {
+    fn engine(&self) -> usize {
         self.0.iter().filter(|(name, _)| engine::is_file(name)).map(|(_, bytes)| bytes).sum()
     }
 
     /// The largest download before a run of one system in Rust moves.
-    pub(crate) fn system(&self) -> usize {
+    fn system(&self) -> usize {
         let systems = self.parts().into_iter().filter(|part| !OTHER_PARTS.contains(part));
         systems.map(|system| self.download(&[system])).max().unwrap_or(0)
     }
 
     /// The largest download of one part together with the controls.
-    pub(crate) fn link(&self) -> usize {
+    fn link(&self) -> usize {
         self.parts().into_iter().map(|part| self.download(&[part, CONTROLS])).max().unwrap_or(0)
     }
 
@@ -115,7 +115,7 @@ fn gzipped(file: &Path) -> TaskResult<usize> {
 }
 
 /// The download of the largest article, with its style sheet and its script.
-pub(crate) fn article(site: &Path) -> TaskResult<usize> {
+fn article(site: &Path) -> TaskResult<usize> {
     let (mut page, mut shared) = (0, 0);
     for file in files_below(&site.join("learn"))? {
         match file.ends_with("index.html") {
@@ -126,7 +126,8 @@ pub(crate) fn article(site: &Path) -> TaskResult<usize> {
     Ok(page + shared)
 }
 
-/// Prints the size of each file of a built site. Fails if a first download exceeds its budget.
+/// Prints the size of each file of a built site. On the pinned Rust, fails if a download exceeds its
+/// limit.
 pub(crate) fn check(site: &Path) -> TaskResult {
     let sizes = Sizes::of(site)?;
     for (name, bytes) in &sizes.0 {
@@ -134,26 +135,45 @@ pub(crate) fn check(site: &Path) -> TaskResult {
     }
     let total = sizes.0.iter().map(|(_, bytes)| bytes).sum();
     println!("  {:>7.1} kB  total (gzip)", kilobytes(total));
-    let budgets = [
-        ("the download before the home page moves", sizes.home(), HOME_MAX),
-        ("the download before a run of any Rust system moves", sizes.system(), SYSTEM_MAX),
-        ("the download of any system with the controls", sizes.link(), LINK_MAX),
-        ("the JavaScript engine", sizes.engine(), ENGINE_MAX),
-        ("the largest article", article(site)?, ARTICLE_MAX),
-    ];
-    for (what, bytes, limit) in budgets {
+    let mut errors = Vec::new();
+    for (what, bytes, limit) in limits_of(&sizes, site)? {
         let [size_kb, limit_kb] = [bytes, limit].map(kilobytes);
         println!("  {size_kb:>7.1} kB  {what}; the limit is {limit_kb:.0} kB");
         if limit < bytes {
-            return failure(format!("{what} has {bytes} bytes, gzipped; the limit is {limit}"));
+            errors.push(format!("{what} has {bytes} bytes, gzipped; the limit is {limit}"));
         }
     }
     let modules = sizes.modules();
     println!("  {modules:>7} modules for any system with the controls; the limit is {MODULES_MAX}");
     if MODULES_MAX < modules {
-        return failure(format!("a link needs {modules} modules; the limit is {MODULES_MAX}"));
+        errors.push(format!("a link needs {modules} modules; the limit is {MODULES_MAX}"));
     }
-    Ok(())
+    if errors.is_empty() {
+        return Ok(());
+    }
+    // Another compiler makes other code, and its user can do nothing about that.
+    if !tools::is_pinned_rust("Sizes") {
+        return Ok(());
+    }
+    failure(errors.join("\n"))
+}
+
+/// A download, its size and its limit, in bytes.
+type Limit = (&'static str, usize, usize);
+
+/// The downloads of a built site that have a limit.
+pub(crate) fn limits(site: &Path) -> TaskResult<[Limit; 5]> {
+    limits_of(&Sizes::of(site)?, site)
+}
+
+fn limits_of(sizes: &Sizes, site: &Path) -> TaskResult<[Limit; 5]> {
+    Ok([
+        ("the download before the home page moves", sizes.home(), HOME_MAX),
+        ("the download before a run of any Rust system moves", sizes.system(), SYSTEM_MAX),
+        ("the download of any system with the controls", sizes.link(), LINK_MAX),
+        ("the JavaScript engine", sizes.engine(), ENGINE_MAX),
+        ("the largest article", article(site)?, ARTICLE_MAX),
+    ])
 }
 
 /// Converts bytes to kilobytes for display.

@@ -59,13 +59,18 @@ pub(crate) fn cargo_about() -> TaskResult {
 
 /// The clippy flags that deny warnings, but only on the pinned Rust: newer versions add lints.
 pub(crate) fn warnings_are_errors() -> &'static [&'static str] {
+    if is_pinned_rust("Warnings") { &["-D", "warnings"] } else { &[] }
+}
+
+/// Whether the compiler is the one that CI uses. If not, says that these findings are no errors.
+pub(crate) fn is_pinned_rust(findings: &str) -> bool {
     let version = capture(&mut command("rustc", &["--version"])).unwrap_or_default();
     let pinned = env!("CARGO_PKG_RUST_VERSION");
-    if version.starts_with(&format!("rustc {pinned}.")) {
-        return &["-D", "warnings"];
+    let is_pinned = version.starts_with(&format!("rustc {pinned}."));
+    if !is_pinned {
+        println!("Found {version}. {findings} are errors only on Rust {pinned}, which CI uses.");
     }
-    println!("Found {version}. Warnings are errors only on Rust {pinned}, which CI uses.");
-    &[]
+    is_pinned
 }
 
 /// Installs packages with apt. This needs Debian or Ubuntu, and root.
