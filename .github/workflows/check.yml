@@ -31,7 +31,8 @@ jobs:
             ~/.cargo/registry
             .tools
             target
-          key: check-${{ runner.os }}-${{ hashFiles('Cargo.lock') }}
+          # A cache is never replaced, so its key covers the profiles and flags too.
+          key: check-${{ runner.os }}-${{ env.RUSTUP_TOOLCHAIN }}-${{ hashFiles('Cargo.lock', 'Cargo.toml', '.cargo/config.toml', '.ci/*') }}
       - run: rustup toolchain install "$RUSTUP_TOOLCHAIN" --profile minimal --component rustfmt,clippy --target wasm32-unknown-unknown
       - run: sudo apt-get update && sudo apt-get install -y webkit2gtk-driver xvfb xauth
       - run: .ci/run

@@ -29,6 +29,17 @@ jobs:
       - run: rustup toolchain install "$RUSTUP_TOOLCHAIN" --profile minimal
       - run: cargo test
 
+  # `rust-toolchain.toml` gives users the stable release, which may be newer than the pinned one.
+  stable:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    env:
+      RUSTUP_TOOLCHAIN: stable
+    steps:
+      - uses: actions/checkout@v6
+      - run: rustup toolchain install stable --profile minimal --target wasm32-unknown-unknown
+      - run: cargo xtask build
+
   long:
     runs-on: ubuntu-24.04
     timeout-minutes: 360
@@ -43,7 +54,7 @@ jobs:
             ~/.cargo/registry
             .tools
             target
-          key: long-${{ runner.os }}-${{ hashFiles('Cargo.lock') }}
+          key: long-${{ runner.os }}-${{ env.RUSTUP_TOOLCHAIN }}-${{ hashFiles('Cargo.lock', 'Cargo.toml', '.cargo/config.toml', '.ci/*') }}
       - run: rustup toolchain install "$RUSTUP_TOOLCHAIN" --profile minimal --component rustfmt,clippy --target wasm32-unknown-unknown
       - run: sudo apt-get update && sudo apt-get install -y webkit2gtk-driver xvfb xauth
       - run: .ci/run --long

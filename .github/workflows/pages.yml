@@ -44,7 +44,7 @@ jobs:
             ~/.cargo/registry
             .tools
             target
-          key: check-${{ runner.os }}-${{ hashFiles('Cargo.lock') }}
+          key: check-${{ runner.os }}-${{ env.RUSTUP_TOOLCHAIN }}-${{ hashFiles('Cargo.lock', 'Cargo.toml', '.cargo/config.toml', '.ci/*') }}
       - run: rustup toolchain install "$RUSTUP_TOOLCHAIN" --profile minimal --target wasm32-unknown-unknown
       - run: cargo xtask build --base "$SITE_URL" --source "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY"
       - uses: actions/upload-pages-artifact@v5

@@ -1,9 +1,11 @@
 # Builds the files of a release for a tag such as v1.0.0, and attaches them to a draft.
+# Started by hand, it only builds them.
 name: release
 
 on:
   push:
     tags: ["v*"]
+  workflow_dispatch:
 
 permissions:
   contents: read
@@ -36,6 +38,7 @@ jobs:
       - if: matrix.container != ''
         run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - name: Check that the tag names the version
+        if: github.event_name == 'push'
         run: grep -qxF "version = \"${GITHUB_REF_NAME#v}\"" Cargo.toml
       - run: rustup toolchain install "$RUSTUP_TOOLCHAIN" --profile minimal --target wasm32-unknown-unknown
       - run: cargo xtask release
@@ -48,6 +51,7 @@ jobs:
           if-no-files-found: error
 
   draft:
+    if: github.event_name == 'push'
     needs: build
     runs-on: ubuntu-24.04
     timeout-minutes: 15
