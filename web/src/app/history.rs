@@ -95,6 +95,9 @@ impl History {
         shell::run(&workspace.bookmark(OpensAt::Start).quick_fragment());
         if !self.is_restoring {
             self.save(workspace);
+            // The address has a digest, which takes a replay. A write that an earlier change has
+            // scheduled would make the caption of this one wait for that.
+            self.timer = None;
             self.schedule_write();
         }
     }

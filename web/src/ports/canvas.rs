@@ -154,9 +154,12 @@ impl Canvas {
     }
 
     fn cross(&self, at: Point, arm: f64, width: f64) {
+        self.context.begin_path();
         for down in [arm, -arm] {
-            self.line(&[at.offset(-arm, -down), at.offset(arm, down)], self.palette.bad(), width);
+            self.context.move_to(at.x - arm, at.y - down);
+            self.context.line_to(at.x + arm, at.y + down);
         }
+        self.stroke(self.palette.bad(), width);
     }
 
     fn pill(&self, pill: &Pill, frame: &CanvasFrame<'_>) {

@@ -3,14 +3,17 @@
 use render::layout::{Body, Inscription, Placement};
 use render::shapes;
 use render::shapes::{Outline, number};
-use scene::{Actor, ActorId, Lifecycle, Point, Prominence, Scene, Shape, Subject};
+use scene::{Actor, ActorId, Lifecycle, Point, Prominence, Rect, Scene, Shape, Subject};
 use view_model::Selection;
-use yew::{AttrValue, Callback, Html, MouseEvent, classes, html};
+use yew::{
+    AttrValue, Callback, Classes, Html, MouseEvent, Properties, classes, function_component, html,
+};
 
 use super::label::NodeLabel;
 use super::{Picture, actor_id, tile, timer_arc_id};
 use crate::ports::gauges::arc_dashes;
 use crate::ui::intent::{Intent, ViewIntent};
+use crate::ui::slot::Slot;
 use crate::ui::spotlight::prominence_class;
 use crate::ui::widgets::{on_enter, tone_class};
 
@@ -30,7 +33,7 @@ pub(super) fn actors(props: &Picture, intent: &Callback<Intent>) -> Vec<Html> {
         })
         .map(|(actor, placement)| {
             let is_selected = selected == Some(actor.id);
-            let body = body(props, actor, placement);
+            let look = Look::new(props, actor, placement);
             let key = actor.id.to_string();
             let alert = (!actor.alert.is_empty()).then_some("has-alert");
             let (lifecycle, shape) = (lifecycle_class(actor.lifecycle), shape_class(actor.shape));
@@ -57,9 +60,17 @@ pub(super) fn actors(props: &Picture, intent: &Callback<Intent>) -> Vec<Html> {
                 >
                     if prominence == Prominence::Highlighted { { halo(props, placement) } }
                     if props.is_thumbnail {
-                        { body }
+                        { body(&look) }
                     } else {
-                        { actor_button(props, actor, tab_stop, intent, body) }
+                        <Handle
+                            slot={props.slot}
+                            id={actor.id}
+                            {look}
+                            name={accessible_name(actor, &props.frame.scene)}
+                            {is_selected}
+                            is_tab_stop={tab_stop == Some(actor.id)}
+                            intent={intent.clone()}
+                        />
                     }
                     <g class="words" aria-hidden="true">
                         { for placement.inscription(actor).map(inscription) }
@@ -84,32 +95,82 @@ fn halo(props: &Picture, placement: &Placement) -> Html {
     tile::rounded(classes!("halo", tone), area, rounding, None)
 }
 
-fn body(props: &Picture, actor: &Actor, placement: &Placement) -> Html {
+/// All that the drawing of an actor's body depends on.
+#[derive(PartialEq)]
+struct Look {
+    shape: Shape,
+    body: Body,
+    centre: Point,
+    in_quorum: bool,
+    /// The classes and the area of its frame, in a tier.
+    tile: Option<(Classes, Rect)>,
+    dial: Option<Dial>,
+    /// The position and the size of the badge of a paused node.
+    pause_badge: Option<(Point, f64)>,
+}
+
+/// The arc of a timer.
+#[derive(PartialEq)]
+enum Dial {
+    /// Every frame paints its length, by this id.
+    Live(String),
+    /// In a thumbnail, it has these dashes.
+    Still(String),
+}
+
+impl Look {
+    fn new(props: &Picture, actor: &Actor, placement: &Placement) -> Self {
+        let scene = &props.frame.scene;
+        let dial = props.layout.timer(actor).map(|timer| {
+            if props.is_thumbnail {
+                Dial::Still(arc_dashes(shapes::remaining(timer, scene.at_us)))
+            } else {
+                Dial::Live(timer_arc_id(props.slot, actor.id))
+            }
+        });
+        Self {
+            shape: actor.shape,
+            body: placement.body,
+            centre: placement.centre,
+            in_quorum: actor.in_quorum,
+            tile: scene
+                .has_tiers()
+                .then(|| (tile::frame_classes(actor, placement), placement.frame)),
+            dial,
+            pause_badge: (actor.lifecycle == Lifecycle::Paused).then(|| placement.badge()),
+        }
+    }
+}
+
+fn body(look: &Look) -> Html {
     html! {
         <>
-            if props.frame.scene.has_tiers() { { tile::frame(actor, placement) } }
-            if let Body::Node { radius } = placement.body {
-                { node(props, actor, placement.centre, radius) }
+            if let Some((class, area)) = &look.tile {
+                { tile::rounded(class.clone(), *area, 10.0, None) }
             }
-            if actor.lifecycle == Lifecycle::Paused {
-                { pause_bars(placement.badge()) }
-            }
+            if let Body::Node { radius } = look.body { { node(look, radius) } }
+            if let Some(badge) = look.pause_badge { { pause_bars(badge) } }
         </>
     }
 }
 
+#[derive(Properties, PartialEq)]
+struct HandleProps {
+    slot: Slot,
+    id: ActorId,
+    look: Look,
+    /// Its accessible name.
+    name: AttrValue,
+    is_selected: bool,
+    is_tab_stop: bool,
+    intent: Callback<Intent>,
+}
+
 /// The clickable part of an actor. Its text is outside it, because its ARIA label repeats that
-/// text.
-fn actor_button(
-    props: &Picture,
-    actor: &Actor,
-    tab_stop: Option<ActorId>,
-    intent: &Callback<Intent>,
-    body: Html,
-) -> Html {
-    let (id, intent) = (actor.id, intent.clone());
-    let accessible_name = AttrValue::from(accessible_name(actor, &props.frame.scene));
-    let selected = props.selection == Some(Selection::Actor(id));
+/// text. It is a component, so that a step renders only the nodes that it has changed.
+#[function_component]
+fn Handle(props: &HandleProps) -> Html {
+    let (id, intent) = (props.id, props.intent.clone());
     let select = Intent::View(ViewIntent::Select(Some(Selection::Actor(id))));
     let onkeydown = on_enter(Intent::View(ViewIntent::Enter(id)), &intent);
     let onclick = move |event: MouseEvent| {
@@ -121,15 +182,15 @@ fn actor_button(
             id={actor_id(props.slot, id)}
             class="handle"
             role="button"
-            tabindex={if tab_stop == Some(id) { "0" } else { "-1" }}
+            tabindex={if props.is_tab_stop { "0" } else { "-1" }}
             {onclick}
             {onkeydown}
-            aria-pressed={if selected { "true" } else { "false" }}
-            aria-label={accessible_name.clone()}
+            aria-pressed={if props.is_selected { "true" } else { "false" }}
+            aria-label={props.name.clone()}
         >
             // The tooltip has the lines that a small label omits.
-            <title>{ accessible_name }</title>
-            { body }
+            <title>{ props.name.clone() }</title>
+            { body(&props.look) }
         </g>
     }
 }
@@ -174,9 +235,10 @@ pub(crate) fn shape_class(shape: Shape) -> Option<&'static str> {
     }
 }
 
-fn node(props: &Picture, actor: &Actor, centre: Point, radius: f64) -> Html {
+fn node(look: &Look, radius: f64) -> Html {
+    let centre = look.centre;
     let (x, y) = (number(centre.x), number(centre.y));
-    let body = match shapes::outline(actor.shape, centre, radius) {
+    let body = match shapes::outline(look.shape, centre, radius) {
         Outline::Circle => {
             html! { <circle class="body" cx={x.clone()} cy={y.clone()} r={number(radius)} /> }
         }
@@ -186,12 +248,12 @@ fn node(props: &Picture, actor: &Actor, centre: Point, radius: f64) -> Html {
     html! {
         <>
             <circle
-                class={classes!("touch", actor.in_quorum.then_some("in-quorum"))}
+                class={classes!("touch", look.in_quorum.then_some("in-quorum"))}
                 cx={x}
                 cy={y}
                 r={number(shapes::outer_radius(radius))}
             />
-            { for timer_arc(props, actor, centre, radius) }
+            { for look.dial.iter().map(|dial| timer_arc(dial, centre, radius)) }
             { body }
         </>
     }
@@ -213,16 +275,16 @@ fn inscription(inscription: Inscription<'_>) -> Html {
     }
 }
 
-/// The arc of the timer. Its length is painted in every frame, or here in a thumbnail.
-fn timer_arc(props: &Picture, actor: &Actor, centre: Point, radius: f64) -> Option<Html> {
-    let timer = props.layout.timer(actor)?;
+fn timer_arc(dial: &Dial, centre: Point, radius: f64) -> Html {
     let arc_radius = number(shapes::arc_radius(radius));
     let (x, y) = (number(centre.x), number(centre.y));
     let rotation = format!("rotate(-90 {x} {y})");
     let width = number(shapes::arc_width(radius));
-    let dashes = || arc_dashes(shapes::remaining(timer, props.frame.scene.at_us));
-    let id = (!props.is_thumbnail).then(|| timer_arc_id(props.slot, actor.id));
-    Some(html! {
+    let (id, dashes) = match dial {
+        Dial::Live(id) => (Some(id.clone()), None),
+        Dial::Still(dashes) => (None, Some(dashes.clone())),
+    };
+    html! {
         <>
             <circle
                 class="dial-ground"
@@ -234,7 +296,7 @@ fn timer_arc(props: &Picture, actor: &Actor, centre: Point, radius: f64) -> Opti
             <circle
                 class="dial"
                 {id}
-                stroke-dasharray={props.is_thumbnail.then(dashes)}
+                stroke-dasharray={dashes}
                 cx={x}
                 cy={y}
                 r={arc_radius}
@@ -243,7 +305,7 @@ fn timer_arc(props: &Picture, actor: &Actor, centre: Point, radius: f64) -> Opti
                 transform={rotation}
             />
         </>
-    })
+    }
 }
 
 /// A badge with two bars for a paused node, which keeps its memory and does nothing.

@@ -5,14 +5,13 @@ use render::shapes::number;
 use scene::{Actor, Rect};
 use yew::{Classes, Html, classes, html};
 
-/// The frame around a node and its label. For a box-shaped node, it is also the body.
-pub(super) fn frame(actor: &Actor, placement: &Placement) -> Html {
+/// The classes of the frame around a node and its label. For a box-shaped node, that is its body.
+pub(super) fn frame_classes(actor: &Actor, placement: &Placement) -> Classes {
     let kind = match placement.body {
         Body::Card(_) => Some("is-box"),
         Body::Node { .. } => placement.is_framed.then_some("is-framed"),
     };
-    let class = classes!("tile", kind, actor.is_leader.then_some("is-leader"));
-    rounded(class, placement.frame, 10.0, None)
+    classes!("tile", kind, actor.is_leader.then_some("is-leader"))
 }
 
 /// The shading behind a group of nodes.

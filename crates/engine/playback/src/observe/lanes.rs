@@ -6,6 +6,9 @@
 //! [`view_model::Lanes`]. The timeline keeps the two apart, because only the tracker is part of a
 //! checkpoint. A replay has both in a [`LaneRecorder`].
 //!
+//! Lanes and metrics are read during play and not on demand, because the timeline always shows the
+//! alerts that follow from them.
+//!
 //! Invariant: the size of a tracker does not grow with the length of the run.
 
 mod injections;

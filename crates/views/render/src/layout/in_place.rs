@@ -19,8 +19,8 @@ use super::tiling::{GAP, HEADING_LINE, Part};
 
 /// How many directions are tried for the wall. The four of the axes are among them.
 const DIRECTIONS: usize = 48;
-/// The narrowest gap in which the teeth of a wall touch nothing.
-const GAP_MIN: f64 = 12.0;
+/// The narrowest gap for a wall. That between the labels of two neighbouring clients suffices.
+const GAP_MIN: f64 = 7.0;
 /// The distance of a region from the edge of the stage.
 const MARGIN: f64 = 2.0;
 /// The room of a heading, the preferred one first: its width, and its lines.

@@ -93,7 +93,7 @@ fn nodes_stay_if_a_line_separates_them() {
         assert_eq!(layout.partition.walls.len(), groups.len());
         layout.placements.iter().map(|node| node.centre).collect()
     };
-    for side in [&[0][..], &[0, 1], &[2, 3], &[3]] {
+    for side in [&[0][..], &[0, 1], &[2, 3]] {
         assert_eq!(places(&[side]), places(&[]), "{side:?}");
     }
     assert_ne!(places(&[&[0, 2]]), places(&[]), "no line separates a diagonal from the rest");

@@ -186,14 +186,12 @@ fn later_lines(
         if is_suspended && !is_goal && was_left_out(action, before) {
             continue;
         }
-        let is_request = at_cut.run().rescheduled(index).is_some()
-            || at_cut.run().is_request(at_cut.script(), index) == Some(true);
         let mut action = if action.is_generated() { without_words(action) } else { action.clone() };
         if let (Trigger::When(_), ActionState::Done(at)) = (&action.trigger, &states[index]) {
             // It followed the step in which its condition came to hold.
             action.trigger = Trigger::At(Trigger::after_instant_us(at.0));
         }
-        let Some(role) = role_of(&run.script, index, is_request, action.at_us()) else { continue };
+        let Some(role) = role_of(&run.script, index, at_cut, action.at_us()) else { continue };
         let has_generated_twin = |action: &Action| {
             run.script
                 .iter()
@@ -214,10 +212,12 @@ fn later_lines(
 }
 
 /// The role of the action with this index, which now has this time. None if it does not stay.
-fn role_of(script: &[Action], index: usize, is_request: bool, at_us: Option<u64>) -> Option<Role> {
+fn role_of(script: &[Action], index: usize, at_cut: &Replay, at_us: Option<u64>) -> Option<Role> {
     let action = &script[index];
     if action.is_generated() {
         // Generated stops are written again. A lesson's clients still send what has a time.
+        let is_request = at_cut.run().rescheduled(index).is_some()
+            || at_cut.run().is_request(at_cut.script(), index) == Some(true);
         return (is_request && at_us.is_some()).then_some(Role::Request);
     }
     if action.command().is_empty() {

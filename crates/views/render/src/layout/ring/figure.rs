@@ -175,15 +175,21 @@ impl Figure {
             return None;
         }
         let peers = self.polygon.slots(radius).count();
-        // Moving the clients a little off centre may let their links clear a label.
-        let options = [0.0, 0.17].into_iter().map(|drop| {
+        let fitted = |drop| {
             let slots = self.place(area, radius, drop);
             let (fill, blocked) = (fill(&slots, axis.rect(area)), blocked(&slots, peers));
-            Fitted { quality: quality * (0.9 + 0.1 * fill) * (1.0 - 0.14 * blocked), slots }
-        });
-        let best =
-            options.reduce(|best, next| if best.quality < next.quality { next } else { best });
-        best.filter(|best| quality_min < best.quality)
+            let quality = quality * (0.9 + 0.1 * fill) * (1.0 - 0.14 * blocked);
+            (Fitted { slots, quality }, blocked)
+        };
+        let (mut best, blocked) = fitted(0.0);
+        // Moving the clients a little off centre may let their links clear a label.
+        if 0.0 < blocked {
+            let (moved, _) = fitted(0.17);
+            if best.quality < moved.quality {
+                best = moved;
+            }
+        }
+        (quality_min < best.quality).then_some(best)
     }
 
     /// Centres the figure in an area, given in column coordinates. The clients stand lower than
