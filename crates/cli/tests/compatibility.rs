@@ -1,7 +1,10 @@
 //! Every scenario, comparison and deck of a release plays as it did in that release, unless it is
 //! listed in [`corrections`].
 //!
-//! Each file in `compatibility` was written by the `synod` of the release that it is named after.
+//! Each file in `compatibility` was written by the `synod` of the release that it is named after:
+//! `d5d5ce1`, `c6335ca`, `c90ad958` and `6c36164c` came before 1.0, which is `c3476a0c`. 1.1 is
+//! `594f76a2`, and 1.2 is `4b165c9d`.
+//!
 //! A line has a scenario's `name`, its `file` (`synod scenarios NAME`), its `link` (`synod link`),
 //! and the exit `status` and `digests` of `synod run`. A comparison has two digests, and a deck has
 //! one for each slide. The decks are copies with another title, so that their links hold the whole

@@ -1,5 +1,7 @@
 //! Turns the text of a file into code that counts its own work.
 //!
+//! Every node and every restart parses that code again, because boa ties compiled code to one context.
+//!
 //! Boa's parser reads the file (`syntax`), and passes over its `tree` edit the text: `counters`
 //! counts work, `stores` records changes of objects, and `marks` gives errors their line.
 //! Others avoid boa's bugs: `keys` turns its caches off, `receivers` keeps `this`, `early` and
