@@ -113,7 +113,8 @@ fn errors_name_the_cause() {
         (
             "tickTime=2000".to_owned(),
             "settings:\n\nsystem = \"zookeeper\"\n\n# Settings that are not listed have Synod's \
-             defaults.\n[config]\nservers = 1\ntick = \"2000ms\"\n",
+             defaults.\n[config]\nservers = 1 # not found, so the real default\n\
+             tick = \"2000ms\" # line 1\n",
         ),
     ] {
         synod(&["run", "-"], &input).assert_error(message);

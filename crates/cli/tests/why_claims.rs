@@ -44,7 +44,7 @@ fn group_has_every_fault_that_it_needs() {
 #[test]
 #[ignore = "slow: replays runs to test their causes"]
 fn shift_in_timing_is_no_cause() {
-    assert_has(&why(NO_REPLICA, &[]), "No fault, command or unusual setting was needed");
+    assert_has(&why(NO_REPLICA, &[]), "No fault or command was needed");
 }
 
 #[test]

@@ -4,6 +4,7 @@
 use std::hash::{DefaultHasher, Hash, Hasher};
 
 use js_sys::JSON;
+use scene::Order;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use web_sys::Storage;
@@ -55,7 +56,7 @@ impl Store for StorageArea {
         let Some(storage) = self.storage() else { return Vec::new() };
         let all = (0..).map_while(|index| storage.key(index).ok().flatten());
         let mut keys: Vec<String> = all.filter(|key| key.starts_with(prefix)).collect();
-        keys.sort();
+        keys.order_by(Ord::cmp);
         keys
     }
 }

@@ -88,7 +88,7 @@ pub(crate) fn why(options: &Options, out: &mut dyn Write) -> Result<u8, Failure>
     let mut answer = Answer::new(&mut simulation, &question);
     if options.about.is_none() {
         let incident = answer.inquiry.earlier_incident(&simulation);
-        answer.earlier = incident.map(|period| EarlierIncident::new(period, options));
+        answer.earlier = incident.map(|period| EarlierIncident::new(&simulation, period, options));
     }
     if options.about.is_none() && options.at_us.is_none() {
         answer.add_key_note(&simulation);
@@ -121,11 +121,16 @@ fn has_violation(simulation: &mut Simulation) -> bool {
 }
 
 impl EarlierIncident {
-    fn new(period: Period, asked: &Options) -> Self {
+    fn new(simulation: &Simulation, period: Period, asked: &Options) -> Self {
         let title = period.lanes().title(period.topic()).to_lowercase();
         // `--about` chooses the latest trouble of a lane, which may be a later and lesser one.
-        let question = Question::Interval(period.topic().clone(), period.interval().clone());
-        let is_latest = Question::about(period.lanes(), &title) == Ok(question);
+        let latest = match Question::about(period.lanes(), &title) {
+            Ok(Question::Interval(topic, latest)) => {
+                Subject::of_interval(simulation, &topic, &latest)
+            }
+            _ => None,
+        };
+        let is_latest = matches!(latest, Some(Subject::Period(latest)) if latest.overlaps(&period));
         let mut options = vec!["--about".to_owned(), title];
         if !is_latest || asked.at_us.is_some() {
             options.extend(["--at".to_owned(), show_us(period.interval().to_us)]);

@@ -1,6 +1,7 @@
 //! Why a cluster cannot make progress, from its state and its faults alone.
 
 use protocol::{NodeId, NodeSet};
+use scene::Order;
 use sim::delay::Delay;
 use sim::{Fault, System, World};
 use view_model::format_duration;
@@ -98,7 +99,7 @@ impl Quorum {
         let for_quorum = |delay_us: &dyn Fn(NodeId) -> u64| {
             let running = self.voters.iter().filter(|node| is_running(world, *node));
             let mut total: Vec<u64> = running.map(delay_us).collect();
-            total.sort_unstable();
+            total.order_by(Ord::cmp);
             total.get(usize::try_from(self.size).ok()?.checked_sub(1)?).copied()
         };
         let fsync_us = for_quorum(&|node| {

@@ -1,6 +1,7 @@
 //! Role aliases in commands, such as `leader`, and their resolution to nodes.
 
 use protocol::{NodeId, NodeSet};
+use scene::Order;
 use sim::{Host, World};
 use verify::ActionError;
 
@@ -134,6 +135,6 @@ fn minority(mut voters: Vec<NodeId>, leader: NodeId) -> Vec<NodeId> {
     voters.retain(|node| *node != leader);
     voters.truncate((voters.len() / 2).saturating_sub(1));
     voters.push(leader);
-    voters.sort_unstable();
+    voters.order_by(Ord::cmp);
     voters
 }

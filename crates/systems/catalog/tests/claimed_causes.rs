@@ -61,11 +61,17 @@ impl FaultyRun {
         sim
     }
 
-    /// The longest time, within these, for which one outage of a lane lasts without those faults.
-    fn outage_us(&self, removed_us: &[u64], topic: &Topic, within_us: (u64, u64)) -> u64 {
+    /// The longest time, within these, for which a lane stays this bad without those faults.
+    fn trouble_us(
+        &self,
+        removed_us: &[u64],
+        (topic, least): (&Topic, Health),
+        within_us: (u64, u64),
+    ) -> u64 {
         let lanes = self.play_without(removed_us).0.timeline().lanes();
         let intervals = lanes.get(topic).into_iter().flat_map(|lane| &lane.intervals);
-        let outages = intervals.filter(|interval| topic.health(&interval.value) == Health::Outage);
+        let outages = intervals
+            .filter(|interval| (least..=Health::Outage).contains(&topic.health(&interval.value)));
         let part_us = |outage: &Interval| {
             outage.to_us.min(within_us.1).saturating_sub(outage.from_us.max(within_us.0))
         };
@@ -113,6 +119,8 @@ fn check(run: &FaultyRun) -> (usize, Vec<String>) {
     };
     let named_us: Vec<u64> = findings.iter().flat_map(times_us).collect();
     let half_us = outage.duration_us() / 2;
+    // A lane merges short stalls that repeat into one interval of failing requests.
+    let least = if matches!(topic, Topic::Requests(_)) { Health::Degraded } else { Health::Outage };
     let mut claims = 0;
     for finding in &findings {
         if finding.causes.iter().any(|cause| cause.kind != CauseKind::Fault) {
@@ -120,14 +128,16 @@ fn check(run: &FaultyRun) -> (usize, Vec<String>) {
         }
         claims += 1;
         let own_us = times_us(finding);
-        if half_us <= run.outage_us(&own_us, &topic, (outage.from_us, outage.to_us)) {
+        if half_us
+            <= run.trouble_us(&own_us, (&topic, Health::Outage), (outage.from_us, outage.to_us))
+        {
             wrong.push(format!("the outage remains without the faults at {own_us:?}"));
         }
         for member_us in own_us.iter().filter(|_| finding.necessity == Necessity::AnyOne) {
             let mut removed_us = run.faults_us.clone();
             removed_us
                 .retain(|us| us != member_us && (own_us.contains(us) || !named_us.contains(us)));
-            if run.outage_us(&removed_us, &topic, (0, u64::MAX)) < half_us {
+            if run.trouble_us(&removed_us, (&topic, least), (0, u64::MAX)) < half_us {
                 wrong.push(format!("the fault at {member_us} does not suffice"));
             }
         }

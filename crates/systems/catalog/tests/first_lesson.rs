@@ -33,7 +33,7 @@ fn diagnosis_knows_the_injected_rule() {
 
 #[test]
 fn cities_stay_when_the_network_splits() {
-    for (width, height) in [(900.0, 480.0), (780.0, 440.0), (1280.0, 500.0)] {
+    for (width, height) in [(900.0, 480.0), (780.0, 440.0), (360.0, 420.0)] {
         let places = |stop| -> Vec<Point> {
             let layout =
                 layout::arrange(&at_stop("split-brain", stop).frame().scene, width, height);

@@ -134,11 +134,13 @@ fn texts(sim: &mut Sim) -> Vec<String> {
     texts
 }
 
-/// Whether a text has this word outside of quotation marks, in which commands and data stand.
-fn has_word(text: &str, word: &str) -> bool {
+/// Whether a text has this id as a word. A client may also store its id as data, which stays: in
+/// quotation marks, as a value after `=`, or in a token such as `c1-1`.
+fn has_word(text: &str, id: &str) -> bool {
+    let text = text.replace(&format!("= {id}"), "");
     let unquoted = text.split('“').map(|part| part.split_once('”').map_or(part, |(_, rest)| rest));
-    let mut words = unquoted.flat_map(|part| part.split(|letter: char| !letter.is_alphanumeric()));
-    words.any(|other| other == word)
+    let is_boundary = |letter: char| !letter.is_alphanumeric() && letter != '-';
+    unquoted.flat_map(|part| part.split(is_boundary)).any(|word| word == id)
 }
 
 #[test]

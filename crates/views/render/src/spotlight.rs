@@ -2,6 +2,7 @@
 //! painters share it: the halos behind subjects, and the choice of the messages that keep their
 //! labels.
 
+use scene::Order;
 use scene::geometry::{Point, Rect, clamp};
 use scene::{Prominence, Scene};
 
@@ -54,7 +55,7 @@ pub(crate) fn label_subjects(markers: &mut [Marker], scene: &Scene) {
     let is_subject = |packet| spotlight.of_packet(packet) == Prominence::Highlighted;
     let labelled = markers.iter().filter(|it| 0 < it.label_count);
     let mut tags: Vec<&str> = labelled.map(|it| scene.packets[it.packet].tag.as_str()).collect();
-    tags.sort_unstable();
+    tags.order_by(Ord::cmp);
     tags.dedup();
     let subjects: Vec<_> = scene.packets.iter().filter(|it| is_subject(it)).collect();
     for marker in markers {

@@ -104,7 +104,7 @@ impl Partition {
         if groups.len() < 2 {
             return Self::default();
         }
-        groups.iter_mut().for_each(|group| group.sort_unstable());
+        groups.iter_mut().for_each(|group| group.order_by(Ord::cmp));
         groups.order_by_key(Vec::len);
         let sides = groups.into_iter().map(|actors| Side { actors, quorum: None });
         Self { sides: sides.collect(), between }

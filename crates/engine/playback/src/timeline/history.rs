@@ -9,7 +9,7 @@ use view_model::MarkKind;
 use super::console_log::ConsoleLog;
 use super::discards::Discards;
 use super::headlines::Headlines;
-use super::playhead::Playhead;
+use super::playhead::{Checkpoint, Playhead};
 use crate::observe::lanes::{LaneLog, LaneRecorder};
 use crate::observe::marks::encode;
 use crate::observe::metrics::{Counts, Recorder, Sample};
@@ -38,13 +38,6 @@ pub(crate) struct History {
     pub(super) epochs: Vec<Epoch>,
     pub(super) console_log: ConsoleLog,
     checkpoints: Checkpoints<Checkpoint>,
-}
-
-/// All that is needed to play on from a step.
-#[derive(Clone)]
-pub(crate) struct Checkpoint {
-    pub(crate) run: Run<Cluster>,
-    pub(super) counts: Counts,
 }
 
 /// A term or epoch, and where it begins.

@@ -7,9 +7,15 @@ use system_api::{Cluster, Node};
 use verify::Run;
 
 use super::event_buffer::EventBuffer;
-use super::history::Checkpoint;
 use crate::observe::metrics::Counts;
 use crate::observe::replay::Moment;
+
+/// All that is needed to play on from a step.
+#[derive(Clone)]
+pub(crate) struct Checkpoint {
+    pub(crate) run: Run<Cluster>,
+    pub(super) counts: Counts,
+}
 
 /// A run at the position that is shown.
 pub(crate) struct Playhead {

@@ -260,9 +260,19 @@ impl Unreadable {
     /// What is wrong. For the configuration file of a real server, the error names its format and
     /// suggests a scenario with the same settings.
     pub fn error(&self) -> ReadError {
-        let explanation = self.file.as_deref().and_then(config_file::explain);
+        let explanation = self.file.as_deref().and_then(|text| config_explainer()?(text));
         explanation.unwrap_or_else(|| self.message.clone().into())
     }
+}
+
+/// Its code is not needed to play a run, so the page fetches it with the controls.
+fn config_explainer() -> Option<fn(&str) -> Option<ReadError>> {
+    system_api::in_part!(
+        controls,
+        fn explain_config_file() -> fn(&str) -> Option<ReadError> {
+            config_file::explain
+        }
+    )
 }
 
 /// Only a link that holds runs or an exercise is recognised after a line break has been put into it.

@@ -61,7 +61,7 @@ impl Link {
             | LinkContent::ExerciseFile(_)
             | LinkContent::Playground(_)
             | LinkContent::TalkEditor => true,
-            LinkContent::Unreadable(_) => false,
+            LinkContent::Unreadable(text) => text.file.is_some(),
         }
     }
 }

@@ -151,7 +151,8 @@ impl Transition {
             };
             return self.end.routes.iter().map(route).collect();
         }
-        let links: BTreeSet<_> = self.start.routes.keys().chain(self.end.routes.keys()).collect();
+        let mut links = BTreeSet::new();
+        links.extend(self.start.routes.keys().chain(self.end.routes.keys()));
         let route = |&(from, to): &(_, _)| {
             let (start, end) = (self.start.route(from, to)?, self.end.route(from, to)?);
             Some(((from, to), self.blend_route(&start, &end)))

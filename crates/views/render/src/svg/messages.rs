@@ -1,6 +1,6 @@
 //! Messages in flight. Requests are filled, replies hollow, and refusals red with a cross.
 
-use scene::{Packet, PacketKind, Prominence, Scene};
+use scene::{Actor, Packet, PacketKind, Prominence, Scene};
 
 use super::{
     TextStyle, Theme, escape, push, style, write_box, write_circle, write_cross, write_line,
@@ -29,7 +29,7 @@ pub(super) fn paint(out: &mut String, scene: &Scene, layout: &Layout, theme: &Th
             (Prominence::Receded, _) => marker.pose.opacity *= RECEDED_OPACITY,
             (Prominence::Highlighted | Prominence::Normal, _) => {}
         }
-        dot(out, &marker, packet, theme);
+        dot(out, scene, &marker, packet, theme);
     }
     for label in traffic.pills() {
         let packet = &scene.packets[label.marker.packet];
@@ -60,9 +60,11 @@ fn colours(packet: &Packet, theme: &Theme) -> (String, &'static str) {
     }
 }
 
-fn dot(out: &mut String, marker: &Marker, packet: &Packet, theme: &Theme) {
+fn dot(out: &mut String, scene: &Scene, marker: &Marker, packet: &Packet, theme: &Theme) {
     let Marker { pose, radius, .. } = *marker;
-    let title = escape(&format!("{} {}", packet.id, packet.label));
+    let [from, to] =
+        [packet.from, packet.to].map(|id| scene.actor(id).map_or("", Actor::shown_name));
+    let title = escape(&format!("{from} to {to}: {}", packet.label));
     let opacity = pose.opacity * if packet.tag.is_empty() { FAINT_OPACITY } else { 1.0 };
     push(out, format_args!("<g opacity=\"{}\"><title>{title}</title>", decimal(opacity, 2)));
     if packet.delivery.is_moving() {

@@ -210,7 +210,7 @@ impl Lanes {
         let outage = servers.outages().into_iter().find(covers_half)?;
         let has_ended = outage.end < self.end_us;
         let had = if has_ended { "had" } else { "have had" };
-        let (leader, length) = (self.leader_noun(), rounded_duration(outage.end - outage.start));
+        let (leader, length) = (self.terms.leader, rounded_duration(outage.end - outage.start));
         Some((format!("The servers {had} no working {leader} for {length}.").into(), has_ended))
     }
 

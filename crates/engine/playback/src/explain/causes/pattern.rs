@@ -97,9 +97,11 @@ impl Pattern {
             self.is_in(lanes) || differs_from_us.is_some_and(|since| self.recurs_in(lanes, since));
         if has_interval && (diagnosis.is_some() || self.period.diagnosis.is_none()) {
             Occurrence::Same
+        } else if self.names_other_nodes(lanes) {
+            Occurrence::Inconclusive
         } else if self.has_other_winner(lanes) {
             Occurrence::Similar
-        } else if self.misses_target(lanes) || self.names_other_nodes(lanes) {
+        } else if self.misses_target(lanes) {
             Occurrence::Inconclusive
         } else {
             Occurrence::Absent

@@ -5,7 +5,7 @@ use scene::Order;
 use sim::Sentence;
 
 use super::candidates::Candidate;
-use super::search::Conclusions;
+use super::search::{Conclusions, Needless};
 
 /// The result of a [`CauseTest`](super::CauseTest).
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -132,12 +132,20 @@ const fn summary_without_findings(found: &Conclusions, candidates: &[Candidate])
         "The causes are untested: this run is too long to replay that often."
     } else if candidates.is_empty() {
         "No fault, command or unusual setting came before this."
-    } else if found.is_inconclusive {
-        "No cause was found. A replay without all faults, commands and unusual settings takes another course."
-    } else if found.coincidences.is_empty() {
-        "No fault, command or unusual setting was needed: this also happens in a replay without them."
-    } else {
+    } else if !found.coincidences.is_empty() {
         "This is a matter of timing: with other seeds, it needs no particular fault, command or setting."
+    } else {
+        match found.needless {
+            Needless::All => {
+                "No fault, command or unusual setting was needed: this also happens in a replay without them."
+            }
+            Needless::Actions => {
+                "No fault or command was needed: this also happens in a replay without them."
+            }
+            Needless::Unknown => {
+                "No cause was found. A replay without the faults and commands takes another course."
+            }
+        }
     }
 }
 

@@ -62,9 +62,21 @@ pub(super) struct Conclusions {
     pub(super) sets: Vec<(Vec<usize>, Necessity)>,
     /// The candidates whose removal does so only by chance.
     pub(super) coincidences: Vec<usize>,
-    /// Whether no cause was found, although no replay has the event without all candidates.
-    pub(super) is_inconclusive: bool,
+    /// If no candidate matters, the most that a replay has lacked while it still had the event.
+    pub(super) needless: Needless,
     pub(super) is_complete: bool,
+}
+
+/// What an event has been seen without.
+#[derive(Debug, Default, PartialEq, Eq)]
+pub(super) enum Needless {
+    /// All candidates.
+    #[default]
+    All,
+    /// All faults and commands. With the default settings too, the replay says nothing.
+    Actions,
+    /// Nothing: those replays take another course.
+    Unknown,
 }
 
 /// The input of the search.
@@ -120,9 +132,17 @@ impl Search<'_> {
             }
         }
         if found.sets.is_empty() && found.coincidences.is_empty() && !candidates.is_empty() {
-            found.is_inconclusive = !self.is_seen_without(&candidates)?;
+            found.needless = self.needless(candidates)?;
         }
         Ok(())
+    }
+
+    fn needless(&self, mut candidates: Vec<usize>) -> NeedsTrial<Needless> {
+        if self.is_seen_without(&candidates)? {
+            return Ok(Needless::All);
+        }
+        candidates.retain(|candidate| self.candidates[*candidate].moment.is_some());
+        Ok(if self.is_seen_without(&candidates)? { Needless::Actions } else { Needless::Unknown })
     }
 
     /// Tests that each member of a group suffices without the others, and without the faults that no

@@ -3,6 +3,7 @@
 
 use std::rc::Rc;
 
+use scene::Order;
 use scene::geometry::to_f64;
 use scene::{Point, Rect, Scene};
 
@@ -46,7 +47,7 @@ pub(in crate::layout) fn arrange(scene: &Scene, stage: Point) -> (Arrangement, P
     let height = grids.iter().map(|it| it.cell().y).fold(f64::INFINITY, f64::min);
     let mut cells: Vec<Cell> =
         parts.iter().zip(&grids).flat_map(|(part, grid)| grid.cells(part, height)).collect();
-    cells.sort_by_key(|cell| scene.actors.iter().position(|actor| actor.id == cell.id));
+    cells.order_by_key(|cell| scene.actors.iter().position(|actor| actor.id == cell.id));
     let arrangement = Arrangement { zoom, titles: Vec::new(), cells, routes: Rc::default() };
     (arrangement, PartitionLayout::new(&parts, tiling, &areas))
 }
