@@ -263,6 +263,27 @@ mod tests {
     }
 
     #[test]
+    fn playground_explains_the_conflict_that_its_headline_tells() {
+        let (mut page, fx) = (workspace("play=raft"), &mut Effects::default());
+        page.session.pause(fx);
+        page.session.inject("partition s5 s4 c1", fx);
+        page.session.inject("c1 put y 2 to s5", fx);
+        page.session.seek(Seek::To(page.session.at_us() + 900_000), fx);
+        page.session.inject("heal all", fx);
+        let tells_conflict = (0..100).any(|_| {
+            page.session.seek(Seek::To(page.session.at_us() + 5_000), fx);
+            let simulation = &page.pane().run.simulation;
+            simulation.captions().narration().headline.contains("drops its uncommitted")
+        });
+        assert!(tells_conflict);
+        page.view.explanation.toggle(&mut page.session, fx);
+        page.refresh(fx);
+        let content = page.view.explanation.content.as_ref().unwrap();
+        let last = &content.why.as_ref().unwrap().reasons.last().unwrap().text;
+        assert!(last.contains("has “y=2” as entry 6. That conflicts with the log"), "{last}");
+    }
+
+    #[test]
     fn waiting_node_does_not_displace_outcome_or_interval() {
         let (mut page, fx) = (workspace("scenario=leader-crash"), &mut Effects::default());
         page.session.pause(fx);
