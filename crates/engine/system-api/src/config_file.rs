@@ -36,6 +36,9 @@ const NUMBER_WORDS: &[&str] = &[
 const LIST_WORDS: &[&str] =
     &["servers", "members", "peers", "initialcluster", "defaultzone", "dynamicconfigfile"];
 
+/// The most words of such a list that are read.
+const LIST_WORDS_MAX: usize = 256;
+
 /// A configuration file that a system has recognised.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Recognised {
@@ -75,6 +78,7 @@ pub struct Entry<'a> {
     /// The words after it. There is at least one.
     pub rest: &'a [&'a str],
     line: usize,
+    is_merged: bool,
 }
 
 /// The words of each line, without comments.
@@ -109,19 +113,26 @@ impl Found {
     }
 }
 
-impl Entry<'_> {
+impl<'a> Entry<'a> {
+    /// The words after it as a list of members. A limit keeps the work linear in a line of many lists.
+    pub fn list(self) -> &'a [&'a str] {
+        &self.rest[..self.rest.len().min(LIST_WORDS_MAX)]
+    }
+
     fn key(self) -> Key {
         Key { line: self.line, name: self.name.to_owned() }
     }
 
     fn is_timeout_or_size(&self) -> bool {
         let name = letters(self.name);
-        let is_number = |word: &&str| word.starts_with(|first: char| first.is_ascii_digit());
+        // A variable may hold a number too.
+        let is_number =
+            |word: &&str| word.starts_with(|first: char| first.is_ascii_digit() || first == '$');
         // In `sentinel.conf` the master's name precedes the value.
         let has_number =
             is_number(&self.rest[0]) || self.rest.len() == 2 && is_number(&self.rest[1]);
         has_number && NUMBER_WORDS.iter().any(|word| name.contains(word))
-            || LIST_WORDS.iter().any(|word| name.ends_with(word))
+            || LIST_WORDS.iter().any(|word| name.ends_with(word)) && !name.contains("bootstrap")
     }
 }
 
@@ -154,7 +165,8 @@ impl<'a> ConfigFile<'a> {
 
     /// The last value of a name, as in a server that reads the file from top to bottom.
     pub fn value(&self, name: &str) -> Option<Found> {
-        let value = self.named(name).last()?.rest[0];
+        // In YAML, a key overrides one that an alias merges in, wherever it stands.
+        let value = self.named(name).max_by_key(|entry| !entry.is_merged)?.rest[0];
         Some(Found::new(value, self.named(name).filter(|entry| entry.rest[0] == value)))
     }
 

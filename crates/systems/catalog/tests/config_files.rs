@@ -273,6 +273,23 @@ services:
             "ZOO_SERVERS: >-\n  a:2888:3888\n  b:2888:3888\n  c:2888:3888:observer",
             "observers = 1 # line 1",
         ),
+        (
+            "server.1=[::1]:2888:3888\nserver.2=[::2]:2888:3888:observer",
+            "observers = 1 # lines 1, 2",
+        ),
+        (
+            "command:\n  - --initial-cluster\n  - a=http://a,b=http://b\n  - --debug",
+            "servers = 2 # line 2",
+        ),
+        (
+            "x-env: &env\n  ZOO_TICK_TIME: 9\nenv:\n  ZOO_TICK_TIME: 500\n  <<: *env",
+            "tick = \"500ms\" # line 4",
+        ),
+        ("ZOO_TICK_TIME=${TICK}", "#   ZOO_TICK_TIME, line 1"),
+        (
+            "services:\n  a:\n    image: redis\n  b:\n    image: redis\n    command:\n      - redis-sentinel",
+            "sentinels = 1 # line 5",
+        ),
         (anchors, "servers = 3 # line 2"),
         (redis, "servers = 4 # lines 3, 6, 8"),
     ];

@@ -2,16 +2,17 @@
 
 use protocol::NodeId;
 use sim::{Event, Sentence, sentence};
+use view_model::RequestEvent;
 
 use super::Inspector;
 
 /// The most steps after the start of a write that are searched for its effect.
 const STEPS_MAX: u64 = 20_000;
 
-/// Whether a write has taken effect.
+/// Whether a server has applied a write.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Fate {
-    /// The step in which it did, or else the last one that was searched.
+    /// The step in which one did, or else the last one that was searched.
     pub step: u64,
     /// Its time, in microseconds.
     pub at_us: u64,
@@ -36,10 +37,16 @@ impl Inspector<'_> {
                 if step == start && is_own && self.system.begins_read(output) {
                     return None;
                 }
+                // A client that has restarted may count from the beginning, so the number says nothing.
+                let is_invoked =
+                    self.system.request_event(output) == Some((number, RequestEvent::Invoked));
+                if start < step && *node == client && is_invoked {
+                    return None;
+                }
                 if self.system.applies_request(observed, output, (client, number))? {
                     let text = sentence!(
                         world,
-                        "{} applies the request: it has taken effect, which {} does not learn.",
+                        "{} applies the request from its log, but {} does not learn the result.",
                         *node,
                         client
                     );
@@ -47,7 +54,11 @@ impl Inspector<'_> {
                 }
             }
         }
-        let text = "No server has applied the request so far.".into();
+        let text = if last < self.world.steps() {
+            "No server has applied the request by this time. Later steps were not searched.".into()
+        } else {
+            "No server has applied the request so far.".into()
+        };
         Some(Fate { step: last, at_us: replay.world().now().0, text })
     }
 

@@ -32,6 +32,7 @@ impl Line<'_> {
             name: self.words[index - 1],
             rest: &self.words[index..],
             line: self.number,
+            is_merged: self.is_merged,
         })
     }
 }
@@ -70,13 +71,21 @@ fn split(text: &str) -> Vec<Line<'_>> {
     lines.filter(|line| !line.words.is_empty()).collect()
 }
 
-/// Joins the lines of a folded value, `key: >`, to that of its key.
+/// Joins a value to the line of its key: the lines after `key: >`, and the item after a lone flag.
 fn fold(lines: Vec<Line<'_>>) -> Vec<Line<'_>> {
     let mut folded: Vec<Line<'_>> = Vec::new();
     let mut is_open = false;
     for mut line in lines {
         if let Some(key) = folded.last_mut().filter(|key| is_open && key.indent < line.indent) {
             key.words.append(&mut line.words);
+            continue;
+        }
+        if let Some(flag) = folded.last_mut()
+            && matches!(flag.words[..], [name] if name.starts_with("--"))
+            && flag.indent == line.indent
+            && !line.words[0].starts_with("--")
+        {
+            flag.words.append(&mut line.words);
             continue;
         }
         // The flags of a command keep their own line numbers.

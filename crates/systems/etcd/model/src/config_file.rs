@@ -47,7 +47,7 @@ pub(crate) fn recognise(file: &ConfigFile<'_>) -> Option<Recognised> {
 fn initial_members(file: &ConfigFile<'_>) -> Option<Found> {
     let is_member = |pair: &&[&str]| matches!(pair, [name, url] if !name.starts_with("--") && url.contains("://"));
     let lists = || file.named("initial-cluster");
-    let members = lists().flat_map(|list| list.rest.chunks(2).take_while(is_member));
+    let members = lists().flat_map(|list| list.list().chunks(2).take_while(is_member));
     let names: BTreeSet<&str> = members.map(|pair| pair[0]).collect();
     Found::count(names.len(), lists())
 }

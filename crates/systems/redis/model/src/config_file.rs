@@ -92,13 +92,21 @@ fn persistence(file: &ConfigFile<'_>) -> Option<Found> {
 
 /// Whether the service with these lines is a Sentinel, by its image or its command.
 fn runs_sentinel(service: &[&[&str]]) -> bool {
-    service.iter().any(|line| {
-        if let ["image", image, ..] = line {
-            return image.contains("redis-sentinel");
-        }
-        // A long command continues on a line of its own, with the name of the configuration file.
-        let is_command = matches!(line[0], "command" | "entrypoint")
-            || line.iter().any(|word| word.contains(".conf"));
-        is_command && line.iter().any(|word| matches!(*word, "redis-sentinel" | "--sentinel"))
-    })
+    // As a list, a command has a line for each word.
+    let is_listed = service.windows(2).any(|lines| {
+        matches!(
+            lines,
+            [["command" | "entrypoint"], ["redis-sentinel", ..]] | [_, ["--sentinel", ..]]
+        )
+    });
+    is_listed
+        || service.iter().any(|line| {
+            if let ["image", image, ..] = line {
+                return image.contains("redis-sentinel");
+            }
+            // A long command continues on a line of its own, with the name of the configuration file.
+            let is_command = matches!(line[0], "command" | "entrypoint")
+                || line.iter().any(|word| word.contains(".conf"));
+            is_command && line.iter().any(|word| matches!(*word, "redis-sentinel" | "--sentinel"))
+        })
 }

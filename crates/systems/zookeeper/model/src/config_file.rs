@@ -45,7 +45,7 @@ fn members<'a>(file: &'a ConfigFile<'_>) -> Members<'a> {
     let mut entries: Vec<Entry<'a>> = LISTS.iter().flat_map(|name| file.named(name)).collect();
     // Each server has its own list, in which it may call itself 0.0.0.0. So they are not merged.
     let lists = entries.iter().map(|list| {
-        let items = list.rest.iter().flat_map(|word| word.split(';'));
+        let items = list.list().iter().flat_map(|word| word.split(';'));
         items.filter(|item| is_address(item)).collect::<Vec<_>>()
     });
     let longest = lists.max_by_key(Vec::len).unwrap_or_default();
@@ -53,7 +53,9 @@ fn members<'a>(file: &'a ConfigFile<'_>) -> Members<'a> {
     let mut numbered = BTreeMap::new();
     for entry in file.entries() {
         if let Some(Ok(id)) = entry.name.strip_prefix("server.").map(str::parse::<u64>) {
-            numbered.insert(id, entry.rest[0]);
+            // The brackets of an IPv6 address split it into two words.
+            let role = entry.rest.iter().take(2).find(|word| word.contains(":observer"));
+            numbered.insert(id, *role.unwrap_or(&entry.rest[0]));
             entries.push(entry);
         }
     }

@@ -1,6 +1,6 @@
 //! Messages in flight. Requests are filled, replies hollow, and refusals red with a cross.
 
-use scene::{Actor, Packet, PacketKind, Prominence, Scene};
+use scene::{Packet, PacketKind, Prominence, Scene};
 
 use super::{
     TextStyle, Theme, escape, push, style, write_box, write_circle, write_cross, write_line,
@@ -62,9 +62,13 @@ fn colours(packet: &Packet, theme: &Theme) -> (String, &'static str) {
 
 fn dot(out: &mut String, scene: &Scene, marker: &Marker, packet: &Packet, theme: &Theme) {
     let Marker { pose, radius, .. } = *marker;
-    let [from, to] =
-        [packet.from, packet.to].map(|id| scene.actor(id).map_or("", Actor::shown_name));
-    let title = escape(&format!("{from} to {to}: {}", packet.label));
+    let heading = match [packet.from, packet.to].map(|id| scene.actor(id)) {
+        [Some(from), Some(to)] if from.is_named() || to.is_named() => {
+            format!("{} to {}:", from.shown_name(), to.shown_name())
+        }
+        _ => packet.id.clone(),
+    };
+    let title = escape(&format!("{heading} {}", packet.label));
     let opacity = pose.opacity * if packet.tag.is_empty() { FAINT_OPACITY } else { 1.0 };
     push(out, format_args!("<g opacity=\"{}\"><title>{title}</title>", decimal(opacity, 2)));
     if packet.delivery.is_moving() {
