@@ -1,5 +1,7 @@
 //! A set of nodes.
 
+use std::ops::Range;
+
 use crate::digest::{Canonical, Digest};
 use crate::process::NodeId;
 
@@ -10,6 +12,16 @@ pub struct NodeSet(u64, u64);
 impl NodeSet {
     /// The exclusive upper limit of node IDs.
     pub const NODES_MAX: u8 = 128;
+
+    /// The nodes with these IDs.
+    pub fn of_range(ids: Range<u8>) -> Self {
+        assert!(ids.end <= Self::NODES_MAX, "the node ID is out of range");
+        let below = |end: u8| {
+            let ones = |count: u8| if count < 64 { (1 << count) - 1 } else { u64::MAX };
+            Self(ones(end.saturating_sub(64)), ones(end))
+        };
+        below(ids.end).without(below(ids.start))
+    }
 
     /// Adds a node, and returns whether it was new.
     pub const fn insert(&mut self, node: NodeId) -> bool {
@@ -120,6 +132,13 @@ mod tests {
         assert_eq!((set.count(), set.iter().collect()), (2, vec![NodeId(3), NodeId(127)]));
         set.remove(NodeId(3));
         assert!(!set.contains(NodeId(3)) && !set.is_empty());
+    }
+
+    #[test]
+    fn range_has_exactly_its_nodes() {
+        for ids in [0..0, 0..1, 3..9, 0..64, 63..65, 64..128, 0..128, 128..128] {
+            assert_eq!(NodeSet::of_range(ids.clone()), ids.map(NodeId).collect());
+        }
     }
 
     #[test]

@@ -87,7 +87,7 @@ impl MemberConfig {
 
     /// The initial members and the spares.
     pub fn ids(&self) -> NodeSet {
-        (0..self.count()).map(NodeId).collect()
+        NodeSet::of_range(0..self.count())
     }
 
     /// The number of initial members and spares.
@@ -170,7 +170,7 @@ impl Config {
 
     /// The clients.
     pub fn client_ids(&self) -> NodeSet {
-        (0..self.clients).map(|index| NodeId(self.first_client() + index)).collect()
+        NodeSet::of_range(self.first_client()..self.first_client() + self.clients)
     }
 
     /// The zero-based index of a client.

@@ -94,7 +94,7 @@ impl Config {
 
     /// All replicas.
     pub fn replicas(&self) -> NodeSet {
-        (0..self.replicas).map(NodeId).collect()
+        NodeSet::of_range(0..self.replicas)
     }
 
     /// The first f + 1 replicas: one Byzantine fault more than is tolerated (§3).

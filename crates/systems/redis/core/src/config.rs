@@ -122,12 +122,12 @@ impl Config {
 
     /// The Redis servers.
     pub fn server_ids(&self) -> NodeSet {
-        (0..self.servers).map(NodeId).collect()
+        NodeSet::of_range(0..self.servers)
     }
 
     /// The Sentinels.
     pub fn sentinel_ids(&self) -> NodeSet {
-        (self.servers..self.storage_id().0).map(NodeId).collect()
+        NodeSet::of_range(self.servers..self.storage_id().0)
     }
 
     /// The storage node.

@@ -170,17 +170,17 @@ pub struct Config {
 impl Config {
     /// The registry servers.
     pub fn server_ids(&self) -> NodeSet {
-        (0..self.servers).map(NodeId).collect()
+        NodeSet::of_range(0..self.servers)
     }
 
     /// The instances, including the spares.
     pub fn instance_ids(&self) -> NodeSet {
-        (self.servers..self.first_caller()).map(NodeId).collect()
+        NodeSet::of_range(self.servers..self.first_caller())
     }
 
     /// The callers.
     pub fn caller_ids(&self) -> NodeSet {
-        (0..self.callers).map(|index| NodeId(self.first_caller() + index)).collect()
+        NodeSet::of_range(self.first_caller()..self.first_caller() + self.callers)
     }
 
     /// Whether this node is a spare instance, which is initially stopped.

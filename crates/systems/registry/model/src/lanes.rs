@@ -1,6 +1,6 @@
 //! The lanes of service discovery: whether the list of each caller is right.
 
-use protocol::{NodeId, NodeSet};
+use protocol::NodeId;
 use registry::InstancePhase;
 use sim::World;
 use system_api::{Cluster, Reading};
@@ -28,9 +28,9 @@ fn list(world: &World<Cluster>, id: NodeId) -> Option<LaneValue> {
             && world.instance(*instance).is_some_and(|it| it.phase() == InstancePhase::Serving)
             && !fails(instance)
     };
-    let serving: NodeSet = config.instance_ids().iter().filter(should_be_listed).collect();
+    let unlisted = config.instance_ids().without(caller.targets());
     Some(LaneValue::List {
         dead: active_targets(caller).iter().filter(fails).collect(),
-        missing: serving.without(caller.targets()),
+        missing: unlisted.iter().filter(should_be_listed).collect(),
     })
 }
