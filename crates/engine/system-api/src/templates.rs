@@ -54,11 +54,11 @@ impl Sentences {
         self.lines().filter(move |line| weight(line) != Some(Weight::Silent)).map(pattern)
     }
 
-    /// The codes of the notes that can be key events.
-    pub fn key_event_codes(self) -> Vec<&'static str> {
+    /// Whether a note with this code can be a key event.
+    pub fn can_be_key_event(self, note_code: &'static str) -> bool {
         let weight = |line: &str| line.split('\t').nth(1).and_then(parse_weight);
-        let lines = self.lines().filter(|line| weight(line) == Some(Weight::KeyEvent));
-        lines.map(pattern).map(code).collect()
+        let mut lines = self.lines_of(note_code).iter();
+        lines.any(|line| code(pattern(line)) == note_code && weight(line) == Some(Weight::KeyEvent))
     }
 
     fn lines(self) -> impl Iterator<Item = &'static str> {

@@ -14,7 +14,7 @@ use crate::story::script::ScriptProgress;
 use crate::story::spotlight::{self, Cue};
 use crate::story::what_if::Stops;
 use crate::timeline::Timeline;
-use crate::timeline::event_buffer::EventKind;
+use crate::timeline::event_buffer::{EventKind, LoggedNote};
 use crate::timeline::headlines::{Headline, Headlines};
 use crate::timeline::playhead::Playhead;
 use crate::wording::actions::Sentences;
@@ -235,12 +235,13 @@ impl<'a> Captions<'a> {
         let world = self.playhead.world();
         let config = world.config();
         let recent = self.playhead.log.newest_first().filter(|it| it.at <= self.playhead.at);
-        // Every frame calls this, and most notes are routine, so their sentences are not built.
-        let codes = config.system.spec().sentences.key_event_codes();
-        let is_routine = |note| !codes.contains(&config.system.note(config, note).code);
         recent.take(400).find_map(|logged| match &logged.kind {
-            EventKind::Note(node, note) if self.muted.contains(*node) || is_routine(note) => None,
-            EventKind::Note(node, note) => {
+            EventKind::Note(node, note)
+                if self.muted.contains(*node) || note.is_routine(config) =>
+            {
+                None
+            }
+            EventKind::Note(node, LoggedNote { note, .. }) => {
                 let event = note_text(world, *node, note);
                 (event.weight == Weight::KeyEvent).then(|| {
                     let headline = sentence!(world, "{} {}", node, event.text);
