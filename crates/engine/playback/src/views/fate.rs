@@ -33,13 +33,13 @@ impl Inspector<'_> {
             let (step, at_us) = (world.steps(), world.now().0);
             for event in replay.events() {
                 let Event::Output { node, output } = event else { continue };
-                let is_own = self.system.request_event(output).is_some_and(|(it, _)| it == number);
+                let request_event = self.system.request_event(output);
+                let is_own = request_event.is_some_and(|(it, _)| it == number);
                 if step == start && is_own && self.system.begins_read(output) {
                     return None;
                 }
                 // A client that has restarted may count from the beginning, so the number says nothing.
-                let is_invoked =
-                    self.system.request_event(output) == Some((number, RequestEvent::Invoked));
+                let is_invoked = request_event == Some((number, RequestEvent::Invoked));
                 if start < step && *node == client && is_invoked {
                     return None;
                 }

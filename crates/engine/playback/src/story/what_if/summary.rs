@@ -16,7 +16,6 @@ use crate::timeline::Timeline;
 /// What the script or the user has done to the run up to the playhead, with the reason.
 pub(crate) fn summary(timeline: &Timeline) -> Outcome {
     let mut outcome = summary_of_lanes(timeline);
-    let lanes = outcome.lanes.clone();
     // No lane shows this harm, so their reading would say that all is well.
     if let Some(violation) = timeline.playhead().run.violations().first()
         && outcome.incident().is_none()
@@ -28,14 +27,15 @@ pub(crate) fn summary(timeline: &Timeline) -> Outcome {
         (Some(lane), Effect::Incident(index)) => Some(steps_of_incident(timeline, lane, index)),
         // The faults have caused no incident, so their notes tell what they did instead.
         (Some(lane), _) => {
-            let fault = lanes.injections.iter().find(|fault| lane.ready_us() <= fault.at_us);
-            outcome.from_step = fault.map_or(0, |fault| fault.step);
-            fault.map(|fault| fault.step..=outcome.step)
+            let mut faults = outcome.lanes.injections.iter();
+            let step = faults.find(|fault| lane.ready_us() <= fault.at_us).map(|fault| fault.step);
+            outcome.from_step = step.unwrap_or(0);
+            step.map(|step| step..=outcome.step)
         }
         (None, _) => None,
     };
     outcome.findings = steps.map(|steps| key_notes(timeline, steps)).unwrap_or_default();
-    let diagnosis = diagnosis(&timeline.playhead().run, lanes.end_us);
+    let diagnosis = diagnosis(&timeline.playhead().run, outcome.lanes.end_us);
     outcome.findings = outcome.best_note().cloned().into_iter().chain(diagnosis).collect();
     outcome
 }
