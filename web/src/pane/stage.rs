@@ -162,7 +162,7 @@ pub(crate) fn cluster(props: &Picture, intent: &Callback<Intent>) -> Html {
             if let Some(layout) = &props.layout.tree { { tree::tree(layout, props, intent) } }
             <g>{ for props.layout.sets.iter().map(set::outline) }</g>
             <g>{ for titles }</g>
-            <g>{ link::links(props) }</g>
+            { link::links(props) }
             <g>{ for props.layout.link_notes.iter().map(link::note) }</g>
             <g>{ for props.layout.sets.iter().map(set::title) }</g>
             <g>{ for actor::actors(props, intent) }</g>

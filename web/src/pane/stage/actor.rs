@@ -1,16 +1,15 @@
 //! Draws servers and clients. Outline, label and colour each show the role, so none is essential.
 
-use render::layout::{Body, Inscription, Placement};
+use render::layout::{Body, Label, Placement};
 use render::shapes;
 use render::shapes::{Outline, number};
-use scene::{Actor, ActorId, Lifecycle, Point, Prominence, Rect, Scene, Shape, Subject};
+use scene::{Actor, ActorId, Lifecycle, Point, Prominence, Rect, Scene, Shape, Subject, Tone};
 use view_model::Selection;
 use yew::{
     AttrValue, Callback, Classes, Html, MouseEvent, Properties, classes, function_component, html,
 };
 
-use super::label::NodeLabel;
-use super::{Picture, actor_id, tile, timer_arc_id};
+use super::{Picture, actor_id, label, tile, timer_arc_id};
 use crate::ports::gauges::arc_dashes;
 use crate::ui::intent::{Intent, ViewIntent};
 use crate::ui::slot::Slot;
@@ -26,78 +25,57 @@ pub(super) fn actors(props: &Picture, intent: &Callback<Intent>) -> Vec<Html> {
     };
     // The stage is a single tab stop: the selected actor, or the first.
     let tab_stop = selected.or_else(|| placements.first().map(|placement| placement.id));
-    placements
-        .iter()
-        .filter_map(|placement| {
-            props.frame.scene.actor(placement.id).map(|actor| (actor, placement))
+    let draw = |placement: &Placement| {
+        let actor = props.frame.scene.actor(placement.id)?;
+        let handle = (!props.is_thumbnail).then(|| Handle {
+            name: accessible_name(actor, &props.frame.scene).into(),
+            is_tab_stop: tab_stop == Some(actor.id),
+        });
+        let ring = (selected == Some(actor.id)).then(|| selection_ring(props, placement));
+        Some(html! {
+            <Node
+                key={actor.id}
+                slot={props.slot}
+                id={actor.id}
+                look={Look::new(props, actor, placement)}
+                {handle}
+                {ring}
+                intent={intent.clone()}
+            />
         })
-        .map(|(actor, placement)| {
-            let is_selected = selected == Some(actor.id);
-            let look = Look::new(props, actor, placement);
-            let key = actor.id.to_string();
-            let alert = (!actor.alert.is_empty()).then_some("has-alert");
-            let (lifecycle, shape) = (lifecycle_class(actor.lifecycle), shape_class(actor.shape));
-            let (subject, prominence) =
-                (Subject::Actor(actor.id), props.frame.scene.spotlight.of_actor(actor.id));
-            let class = classes!(
-                "actor",
-                tone_class(actor.tone),
-                lifecycle,
-                shape,
-                alert,
-                prominence_class(prominence)
-            );
-            // A click on the text of a tile selects its node.
-            let glossary =
-                (!props.is_thumbnail && !props.frame.scene.has_tiers()).then(|| intent.clone());
-            let thumbnail_us = props.is_thumbnail.then_some(props.frame.scene.at_us);
-            html! {
-                <g
-                    {key}
-                    {class}
-                    opacity={props.layout.opacity(actor.id).map(number)}
-                    data-subject={(!props.is_thumbnail).then(|| subject.to_string())}
-                >
-                    if prominence == Prominence::Highlighted { { halo(props, placement) } }
-                    if props.is_thumbnail {
-                        { body(&look) }
-                    } else {
-                        <Handle
-                            slot={props.slot}
-                            id={actor.id}
-                            {look}
-                            name={accessible_name(actor, &props.frame.scene)}
-                            {is_selected}
-                            is_tab_stop={tab_stop == Some(actor.id)}
-                            intent={intent.clone()}
-                        />
-                    }
-                    <g class="words" aria-hidden="true">
-                        { for placement.inscription(actor).map(inscription) }
-                        <NodeLabel
-                            slot={props.slot}
-                            id={actor.id}
-                            label={placement.label.clone()}
-                            {thumbnail_us}
-                            intent={glossary}
-                        />
-                    </g>
-                    if is_selected { { selection_ring(props, placement) } }
-                </g>
-            }
-        })
-        .collect()
+    };
+    placements.iter().filter_map(draw).collect()
 }
 
-fn halo(props: &Picture, placement: &Placement) -> Html {
-    let (area, rounding) = render::spotlight::node_halo(&props.layout, placement);
-    let tone = props.frame.scene.tone_of(&Subject::Actor(placement.id)).map(tone_class);
-    tile::rounded(classes!("halo", tone), area, rounding, None)
+/// An area, and the radius of its corners.
+type Rounded = (Rect, f64);
+
+#[derive(Properties, PartialEq)]
+struct NodeProps {
+    slot: Slot,
+    id: ActorId,
+    look: Look,
+    /// A thumbnail has none.
+    handle: Option<Handle>,
+    /// The ring around it, if it is selected.
+    ring: Option<Rounded>,
+    intent: Callback<Intent>,
 }
 
-/// All that the drawing of an actor's body depends on.
+/// What the clickable part of an actor needs.
+#[derive(PartialEq)]
+struct Handle {
+    /// Its accessible name.
+    name: AttrValue,
+    is_tab_stop: bool,
+}
+
+/// All that the drawing of an actor depends on.
 #[derive(PartialEq)]
 struct Look {
+    classes: [Option<&'static str>; 5],
+    opacity: Option<f64>,
+    halo: Option<(Rounded, Option<Tone>)>,
     shape: Shape,
     body: Body,
     centre: Point,
@@ -107,13 +85,19 @@ struct Look {
     dial: Option<Dial>,
     /// The position and the size of the badge of a paused node.
     pause_badge: Option<(Point, f64)>,
+    /// The texts in its body, each with its baseline and its size.
+    name: Option<(String, (Point, f64))>,
+    mark: Option<(String, (Point, f64))>,
+    label: Label,
+    /// The time of a thumbnail. `None` on a live stage, where each frame updates the gauges.
+    thumbnail_us: Option<u64>,
 }
 
 /// The arc of a timer.
 #[derive(PartialEq)]
 enum Dial {
-    /// Every frame paints its length, by this id.
-    Live(String),
+    /// Every frame paints its length.
+    Live,
     /// In a thumbnail, it has these dashes.
     Still(String),
 }
@@ -121,14 +105,30 @@ enum Dial {
 impl Look {
     fn new(props: &Picture, actor: &Actor, placement: &Placement) -> Self {
         let scene = &props.frame.scene;
+        let prominence = scene.spotlight.of_actor(actor.id);
+        let halo = (prominence == Prominence::Highlighted).then(|| {
+            let area = render::spotlight::node_halo(&props.layout, placement);
+            (area, scene.tone_of(&Subject::Actor(actor.id)))
+        });
         let dial = props.layout.timer(actor).map(|timer| {
             if props.is_thumbnail {
                 Dial::Still(arc_dashes(shapes::remaining(timer, scene.at_us)))
             } else {
-                Dial::Live(timer_arc_id(props.slot, actor.id))
+                Dial::Live
             }
         });
+        let inscription = placement.inscription(actor);
+        let owned = |(text, position): (&str, _)| (text.to_owned(), position);
         Self {
+            classes: [
+                Some(tone_class(actor.tone)),
+                Some(lifecycle_class(actor.lifecycle)),
+                shape_class(actor.shape),
+                (!actor.alert.is_empty()).then_some("has-alert"),
+                prominence_class(prominence),
+            ],
+            opacity: props.layout.opacity(actor.id),
+            halo,
             shape: actor.shape,
             body: placement.body,
             centre: placement.centre,
@@ -138,38 +138,57 @@ impl Look {
                 .then(|| (tile::frame_classes(actor, placement), placement.frame)),
             dial,
             pause_badge: (actor.lifecycle == Lifecycle::Paused).then(|| placement.badge()),
+            name: inscription.map(|inscription| owned(inscription.main)),
+            mark: inscription.and_then(|inscription| inscription.mark).map(owned),
+            label: placement.label.clone(),
+            thumbnail_us: props.is_thumbnail.then_some(scene.at_us),
         }
     }
 }
 
-fn body(look: &Look) -> Html {
+/// An actor. It is a component, so that a step renders only the nodes that it has changed.
+#[function_component]
+fn Node(props: &NodeProps) -> Html {
+    let NodeProps { slot, id, look, handle, ring, intent } = props;
+    // A click on the text of a tile selects its node.
+    let glossary = (handle.is_some() && look.tile.is_none()).then_some(intent);
+    html! {
+        <g
+            class={classes!("actor", look.classes.as_slice())}
+            opacity={look.opacity.map(number)}
+            data-subject={handle.as_ref().map(|_| Subject::Actor(*id).to_string())}
+        >
+            if let Some(((area, rounding), tone)) = look.halo {
+                { tile::rounded(classes!("halo", tone.map(tone_class)), area, rounding, None) }
+            }
+            if let Some(handle) = handle { { clickable(props, handle) } } else { { body(props) } }
+            <g class="words" aria-hidden="true">
+                if let Some(name) = &look.name { { inscription("name", name) } }
+                if let Some(mark) = &look.mark { { inscription("term", mark) } }
+                { label::view(&look.label, *slot, *id, look.thumbnail_us, glossary) }
+            </g>
+            if let Some((area, rounding)) = *ring {
+                { tile::rounded(classes!("chosen"), area, rounding, None) }
+            }
+        </g>
+    }
+}
+
+fn body(props: &NodeProps) -> Html {
+    let look = &props.look;
     html! {
         <>
             if let Some((class, area)) = &look.tile {
                 { tile::rounded(class.clone(), *area, 10.0, None) }
             }
-            if let Body::Node { radius } = look.body { { node(look, radius) } }
+            if let Body::Node { radius } = look.body { { node(props, radius) } }
             if let Some(badge) = look.pause_badge { { pause_bars(badge) } }
         </>
     }
 }
 
-#[derive(Properties, PartialEq)]
-struct HandleProps {
-    slot: Slot,
-    id: ActorId,
-    look: Look,
-    /// Its accessible name.
-    name: AttrValue,
-    is_selected: bool,
-    is_tab_stop: bool,
-    intent: Callback<Intent>,
-}
-
-/// The clickable part of an actor. Its text is outside it, because its ARIA label repeats that
-/// text. It is a component, so that a step renders only the nodes that it has changed.
-#[function_component]
-fn Handle(props: &HandleProps) -> Html {
+/// The body as a button. The actor's text is outside it, because its ARIA label repeats that text.
+fn clickable(props: &NodeProps, handle: &Handle) -> Html {
     let (id, intent) = (props.id, props.intent.clone());
     let select = Intent::View(ViewIntent::Select(Some(Selection::Actor(id))));
     let onkeydown = on_enter(Intent::View(ViewIntent::Enter(id)), &intent);
@@ -182,15 +201,15 @@ fn Handle(props: &HandleProps) -> Html {
             id={actor_id(props.slot, id)}
             class="handle"
             role="button"
-            tabindex={if props.is_tab_stop { "0" } else { "-1" }}
+            tabindex={if handle.is_tab_stop { "0" } else { "-1" }}
             {onclick}
             {onkeydown}
-            aria-pressed={if props.is_selected { "true" } else { "false" }}
-            aria-label={props.name.clone()}
+            aria-pressed={if props.ring.is_some() { "true" } else { "false" }}
+            aria-label={handle.name.clone()}
         >
             // The tooltip has the lines that a small label omits.
-            <title>{ props.name.clone() }</title>
-            { body(&props.look) }
+            <title>{ handle.name.clone() }</title>
+            { body(props) }
         </g>
     }
 }
@@ -235,8 +254,8 @@ pub(crate) fn shape_class(shape: Shape) -> Option<&'static str> {
     }
 }
 
-fn node(look: &Look, radius: f64) -> Html {
-    let centre = look.centre;
+fn node(props: &NodeProps, radius: f64) -> Html {
+    let (look, centre) = (&props.look, props.look.centre);
     let (x, y) = (number(centre.x), number(centre.y));
     let body = match shapes::outline(look.shape, centre, radius) {
         Outline::Circle => {
@@ -253,35 +272,28 @@ fn node(look: &Look, radius: f64) -> Html {
                 cy={y}
                 r={number(shapes::outer_radius(radius))}
             />
-            { for look.dial.iter().map(|dial| timer_arc(dial, centre, radius)) }
+            { for look.dial.iter().map(|dial| timer_arc(props, dial, radius)) }
             { body }
         </>
     }
 }
 
-fn inscription(inscription: Inscription<'_>) -> Html {
-    let text = |class: &'static str, (text, (at, size)): (&str, (Point, f64))| {
-        html! {
-            <text {class} x={number(at.x)} y={number(at.y)} font-size={number(size)}>
-                { text.to_owned() }
-            </text>
-        }
-    };
+fn inscription(class: &'static str, (text, (at, size)): &(String, (Point, f64))) -> Html {
     html! {
-        <>
-            { text("name", inscription.main) }
-            if let Some(mark) = inscription.mark { { text("term", mark) } }
-        </>
+        <text {class} x={number(at.x)} y={number(at.y)} font-size={number(*size)}>
+            { text.clone() }
+        </text>
     }
 }
 
-fn timer_arc(dial: &Dial, centre: Point, radius: f64) -> Html {
+fn timer_arc(props: &NodeProps, dial: &Dial, radius: f64) -> Html {
+    let centre = props.look.centre;
     let arc_radius = number(shapes::arc_radius(radius));
     let (x, y) = (number(centre.x), number(centre.y));
     let rotation = format!("rotate(-90 {x} {y})");
     let width = number(shapes::arc_width(radius));
     let (id, dashes) = match dial {
-        Dial::Live(id) => (Some(id.clone()), None),
+        Dial::Live => (Some(timer_arc_id(props.slot, props.id)), None),
         Dial::Still(dashes) => (None, Some(dashes.clone())),
     };
     html! {
@@ -330,13 +342,12 @@ fn pause_bars((at, size): (Point, f64)) -> Html {
     }
 }
 
-fn selection_ring(props: &Picture, placement: &Placement) -> Html {
-    let (area, rounding) = if props.layout.tree.is_some() {
+fn selection_ring(props: &Picture, placement: &Placement) -> Rounded {
+    if props.layout.tree.is_some() {
         render::spotlight::node_halo(&props.layout, placement)
     } else if placement.is_framed {
         (placement.frame.inflated(3.0), 13.0)
     } else {
         (placement.bounds().inflated(2.0), f64::MAX)
-    };
-    tile::rounded(classes!("chosen"), area, rounding, None)
+    }
 }

@@ -5,39 +5,32 @@ use render::layout::{Emphasis, EntryBar, GaugeBar, Label, LabelLine, Pip};
 use render::measure::Face;
 use render::shapes::number;
 use scene::{ActorId, Rect};
-use yew::{Callback, Html, MouseEvent, Properties, classes, function_component, html};
+use yew::{Callback, Html, MouseEvent, classes, html};
 
 use super::tile::rounded;
 use super::{bar_id, gauge_ids};
 use crate::ui::intent::{DialogIntent, Intent};
 use crate::ui::slot::Slot;
-use crate::ui::widgets::{never_empty, tone_class};
+use crate::ui::widgets::tone_class;
 
-#[derive(Properties, PartialEq)]
-pub(super) struct NodeLabelProps {
-    pub(super) slot: Slot,
-    pub(super) id: ActorId,
-    pub(super) label: Label,
-    /// The time of a thumbnail. `None` on a live stage, where each frame updates the gauge.
-    pub(super) thumbnail_us: Option<u64>,
-    /// If set, a role that is in the glossary gets a tooltip, and a click looks it up.
-    pub(super) intent: Option<Callback<Intent>>,
-}
-
-/// A separate component, so that unchanged labels are not rendered again.
-#[function_component]
-pub(super) fn NodeLabel(props: &NodeLabelProps) -> Html {
-    let label = &props.label;
-    never_empty(html! {
+/// A thumbnail draws its gauges as they are at `thumbnail_us`. With a `glossary`, a role that is in
+/// it gets a tooltip, and a click looks it up.
+pub(super) fn view(
+    label: &Label,
+    slot: Slot,
+    id: ActorId,
+    thumbnail_us: Option<u64>,
+    glossary: Option<&Callback<Intent>>,
+) -> Html {
+    let bar = |(index, bar)| entry_bar(bar, bar_id(slot, id, index), thumbnail_us);
+    html! {
         <>
-            { for label.lines.iter().map(|it| line_with_glossary(it, props.intent.as_ref())) }
+            { for label.lines.iter().map(|line| line_with_glossary(line, glossary)) }
             { for label.pips.iter().map(pip) }
-            { for label.bars.iter().enumerate().map(|(index, bar)| entry_bar(props, index, bar)) }
-            if let Some(bar) = &label.gauge {
-                { gauge(bar, gauge_ids(props.slot, props.id), props.thumbnail_us) }
-            }
+            { for label.bars.iter().enumerate().map(bar) }
+            if let Some(bar) = &label.gauge { { gauge(bar, gauge_ids(slot, id), thumbnail_us) } }
         </>
-    })
+    }
 }
 
 fn line_with_glossary(label_line: &LabelLine, intent: Option<&Callback<Intent>>) -> Html {
@@ -106,10 +99,9 @@ fn pip(pip: &Pip) -> Html {
     }
 }
 
-fn entry_bar(props: &NodeLabelProps, index: usize, bar: &EntryBar) -> Html {
-    let id = props.thumbnail_us.is_none().then(|| bar_id(props.slot, props.id, index));
-    let filled =
-        props.thumbnail_us.map_or(Rect { width: 0.0, ..bar.track }, |at_us| bar.filled(at_us));
+fn entry_bar(bar: &EntryBar, id: String, thumbnail_us: Option<u64>) -> Html {
+    let id = thumbnail_us.is_none().then_some(id);
+    let filled = thumbnail_us.map_or(Rect { width: 0.0, ..bar.track }, |at_us| bar.filled(at_us));
     html! {
         <g class={classes!("gauge", tone_class(bar.gauge.tone))}>
             { rounded(classes!("gauge-track"), bar.track, 4.0, None) }

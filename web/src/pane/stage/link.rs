@@ -2,7 +2,9 @@
 //!
 //! The stage handles clicks, because a message on a link takes priority over the link.
 
-use render::layout::{LinkNote, fault_sign};
+use std::borrow::Cow;
+
+use render::layout::{LinkNote, Route, fault_sign};
 use render::shapes::number;
 use scene::{Connection, LinkState, Prominence, Subject, Usage};
 use view_model::Selection;
@@ -14,33 +16,46 @@ use crate::ui::widgets::tone_class;
 
 /// All links: those between neighbours always, others while a message is in flight on them.
 pub(super) fn links(props: &Picture) -> Html {
-    let lines = props.layout.connections(&props.frame.scene);
-    html! { <>{ for lines.into_iter().map(|line| draw(line, props)) }</> }
-}
-
-fn draw(line: Connection, props: &Picture) -> Html {
-    let Some(route) = props.layout.route(line.from, line.to) else { return Html::default() };
-    let is_selected = matches!(&props.selection, Some(Selection::Link(a, b))
-        if (*a, *b) == (line.from, line.to) || (*b, *a) == (line.from, line.to));
-    let sign = fault_sign(&line, &route).map(|d| html! { <path class="link-sign" {d} /> });
-    let fault_icon = sign.unwrap_or_default();
-    let prominence = props.frame.scene.spotlight.of_link(line.from, line.to);
-    html! { <Link {line} points={route.outline()} {fault_icon} {is_selected} {prominence} /> }
+    let connections = props.layout.connections(&props.frame.scene);
+    let links: Vec<LinkProps> =
+        connections.into_iter().filter_map(|line| LinkProps::new(line, props)).collect();
+    html! { <Links {links} /> }
 }
 
 #[derive(Properties, PartialEq)]
+struct LinksProps {
+    links: Vec<LinkProps>,
+}
+
+/// A component, because most steps change no link, and a directory has about a hundred.
+#[function_component]
+fn Links(props: &LinksProps) -> Html {
+    html! { <g>{ for props.links.iter().map(|link| html! { <Link ..link.clone() /> }) }</g> }
+}
+
+#[derive(Clone, Properties, PartialEq)]
 struct LinkProps {
     line: Connection,
-    points: AttrValue,
-    fault_icon: Html,
+    route: Route,
     is_selected: bool,
     prominence: Prominence,
 }
 
-/// A separate component, so that unchanged links are not rendered again.
+impl LinkProps {
+    fn new(line: Connection, props: &Picture) -> Option<Self> {
+        let route = props.layout.route(line.from, line.to).map(Cow::into_owned)?;
+        let is_selected = matches!(&props.selection, Some(Selection::Link(a, b))
+            if (*a, *b) == (line.from, line.to) || (*b, *a) == (line.from, line.to));
+        let prominence = props.frame.scene.spotlight.of_link(line.from, line.to);
+        Some(Self { line, route, is_selected, prominence })
+    }
+}
+
+/// A component too, so that a step which changes one link renders only that one.
 #[function_component]
 fn Link(props: &LinkProps) -> Html {
-    let LinkProps { line, points, fault_icon, is_selected, prominence } = props;
+    let LinkProps { line, route, is_selected, prominence } = props;
+    let points = AttrValue::from(route.outline());
     let class = match line.fault {
         None => "link",
         Some(LinkState::Cut) => "link cut",
@@ -62,8 +77,8 @@ fn Link(props: &LinkProps) -> Html {
             data-subject={Subject::link(line.from, line.to).to_string()}
         >
             <polyline class="link-touch" points={points.clone()} />
-            <polyline class={classes!(class, usage)} points={points.clone()} />
-            { fault_icon.clone() }
+            <polyline class={classes!(class, usage)} {points} />
+            if let Some(d) = fault_sign(line, route) { <path class="link-sign" {d} /> }
         </g>
     }
 }
