@@ -185,10 +185,14 @@ impl Component for App {
     }
 
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
+        let is_frame = matches!(msg, Msg::Frame(_));
+        if is_frame && self.browser.frames.is_rendering {
+            self.browser.frames.skip();
+            return false;
+        }
         let Some(msg) = self.loading.admit(msg, &self.workspace, ctx.link()) else { return false };
         let (had_dialog, mut fx) = (self.dialogs.open.is_some(), Effects::default());
         self.browser.focus.remember();
-        let is_frame = matches!(msg, Msg::Frame(_));
         let mut needs_render = self.receive(msg, &mut fx);
         needs_render |= self.release_held_actions(&mut fx);
         if !had_dialog && self.dialogs.open.is_some() {
@@ -206,7 +210,9 @@ impl Component for App {
         if is_frame && self.workspace.session.player.is_playing() {
             self.paint_canvases();
         }
-        if !needs_render {
+        if needs_render {
+            self.browser.frames.is_rendering = true;
+        } else {
             self.paint();
         }
         needs_render
@@ -217,6 +223,7 @@ impl Component for App {
     }
 
     fn rendered(&mut self, _ctx: &Context<Self>, _first_render: bool) {
+        self.browser.frames.is_rendering = false;
         self.browser.after_render(
             &mut self.workspace,
             self.dialogs.open.as_ref(),
@@ -363,7 +370,6 @@ impl App {
         }
         self.browser.retain_jobs(|kind| is_job_running(kind, &self.workspace, &self.dialogs));
         self.browser.follow_talk(&self.workspace);
-        self.browser.frames.schedule(&self.workspace);
     }
 
     fn paint_canvases(&mut self) {
@@ -376,6 +382,7 @@ impl App {
         self.paint_canvases();
         paint::paint_elements(&self.workspace, self.browser.timeline.size.0);
         self.browser.frames.finish();
+        self.browser.frames.schedule(&self.workspace);
     }
 }
 

@@ -63,6 +63,11 @@ impl FrameSource {
         AnimationFrame { elapsed_ms, started_ms, budget_ms: Some(budget_ms) }
     }
 
+    /// Completes the pending request without a frame. Its time counts for the next one.
+    pub(crate) fn skip(&mut self) {
+        self.request = None;
+    }
+
     /// Forgets the last frame, so that idle time does not count as elapsed.
     pub(crate) fn reset(&mut self) {
         self.last_ms = None;

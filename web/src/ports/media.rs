@@ -47,7 +47,9 @@ pub(crate) fn reduced_motion() -> bool {
 
 /// Whether the page uses the phone layout.
 pub(crate) fn is_narrow() -> bool {
-    matches(NARROW)
+    // Every render asks, and the browser parses a query each time that it is made.
+    thread_local!(static QUERY: Option<MediaQueryList> = query(NARROW));
+    QUERY.with(|query| query.as_ref().is_some_and(MediaQueryList::matches))
 }
 
 /// The theme that the system prefers.

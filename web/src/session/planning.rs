@@ -5,8 +5,9 @@ use super::open_runs::OpenRuns;
 use super::player::Clock;
 use crate::ui::effect::Effects;
 
-/// The time for planning before the caption of a change is shown.
-const FIRST_BUDGET_MS: f64 = 6.0;
+/// The time for planning before the caption of a change is shown. Most plans take many frames, so
+/// more would only delay that caption.
+const FIRST_BUDGET_MS: f64 = 2.0;
 /// The most steps between two checks of the time. The planner records each step, so a slice that
 /// suits playback can take it many frames.
 const PLAN_SLICE_MAX: u32 = 20;

@@ -11,6 +11,8 @@ use crate::ui::effect::{Derived, Effect, Effects};
 
 /// The time between two refreshes of the panels during playback.
 const PANEL_REFRESH_MS: f64 = 125.0;
+/// The same while every frame has a step. Until then the panels wait for one that has less to do.
+const BUSY_PANEL_REFRESH_MS: f64 = 300.0;
 /// The longest simulated time to wait for an event: ten minutes.
 const UNTIL_US_MAX: u64 = 600_000_000;
 /// The memory limit. WebAssembly has at most 4 GB, and a growing vector briefly needs two copies.
@@ -195,13 +197,25 @@ impl Session {
         }
         let has_stepped = self.runs.iter_mut().any(|pane| pane.is_frame_stale());
         if has_stepped {
-            self.refresh_frames();
+            self.refresh_stale_frames();
         }
-        let are_panels_due = PANEL_REFRESH_MS <= frame.started_ms - self.panels_refreshed_ms;
+        let interval_ms = if has_stepped { BUSY_PANEL_REFRESH_MS } else { PANEL_REFRESH_MS };
+        let are_panels_due = interval_ms <= frame.started_ms - self.panels_refreshed_ms;
         if are_panels_due {
             self.invalidate_panels(fx);
         }
         has_stepped || are_panels_due
+    }
+
+    /// Reads the frames that have changed. Two compared runs seldom take a step in the same one.
+    fn refresh_stale_frames(&mut self) {
+        self.runs.plan_consequences(self.player.clock);
+        for (pane, caption) in self.runs.iter_mut().zip(self.player.captions()) {
+            let has_new_caption = caption.is_some_and(|it| *it != pane.data.frame.narration);
+            if pane.is_frame_stale() || has_new_caption {
+                pane.refresh_frame(caption);
+            }
+        }
     }
 
     fn halts_at(&self, reason: StopReason) -> bool {

@@ -7,7 +7,7 @@ use super::Session;
 use super::player::Mode;
 use crate::ports::frames::AnimationFrame;
 use crate::test_support::{last_notice, workspace};
-use crate::ui::effect::Effects;
+use crate::ui::effect::{Derived, Effects};
 use crate::ui::intent::{ComparisonIntent, Variation};
 
 /// The first lesson, paused at its start.
@@ -18,10 +18,10 @@ fn lesson() -> (Session, Effects) {
     (workspace.session, fx)
 }
 
-/// The default run beside the same run with seed 7.
+/// The default run beside the same run with another seed.
 fn comparison() -> (Session, Effects) {
     let (mut session, mut fx) = (workspace("").session, Effects::default());
-    let settings = Variation::Settings(vec![("seed".to_owned(), "7".to_owned())]);
+    let settings = Variation::Settings(vec![("seed".to_owned(), "8".to_owned())]);
     session.handle_comparison(&ComparisonIntent::Compare(settings), &mut fx);
     (session, fx)
 }
@@ -169,4 +169,43 @@ fn many_seeds_keep_playhead_after_dialog() {
     session.handle_comparison(&ComparisonIntent::RunSeeds, &mut fx);
     session.resume();
     assert!(!session.player.is_playing());
+}
+
+/// Plays one frame that begins at this time, and returns whether it has invalidated the panels.
+fn refreshes_panels(session: &mut Session, elapsed_ms: f64, started_ms: f64) -> bool {
+    let fx = &mut Effects::default();
+    session.tick(AnimationFrame { elapsed_ms, started_ms, budget_ms: None }, fx);
+    fx.take_stale(Derived::Panels)
+}
+
+#[test]
+fn panels_wait_for_a_frame_without_a_step() {
+    let mut session = workspace("").session;
+    session.seek(Seek::To(1_000_000), &mut Effects::default());
+    // In real time, 100 ms always have a heartbeat, and no time has none.
+    session.player.set_speed(9, session.at_us());
+    assert!(!refreshes_panels(&mut session, 100.0, 200.0));
+    assert!(refreshes_panels(&mut session, 0.0, 200.0));
+    assert!(refreshes_panels(&mut session, 100.0, 400.0), "they do not wait for ever");
+}
+
+#[test]
+fn step_of_one_run_leaves_the_frame_of_the_other() {
+    let (mut session, fx) = (comparison().0, &mut Effects::default());
+    session.seek(Seek::To(1_000_000), fx);
+    session.sync_fully(fx);
+    session.player.set_speed(9, session.at_us());
+    session.play();
+    let frames = |session: &Session| -> Vec<_> {
+        session.runs.in_order().iter().map(|pane| pane.data.frame.clone()).collect()
+    };
+    let mut lone_steps = 0;
+    for _ in 0..100 {
+        let before = frames(&session);
+        refreshes_panels(&mut session, 2.0, 0.0);
+        assert!(session.runs.in_order().iter().all(|pane| !pane.is_frame_stale()));
+        let after = frames(&session);
+        lone_steps += usize::from((before[0] == after[0]) != (before[1] == after[1]));
+    }
+    assert!(0 < lone_steps);
 }

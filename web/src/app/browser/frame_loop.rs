@@ -13,6 +13,9 @@ pub(crate) struct FrameLoop {
     pub(crate) last_duration_ms: f64,
     /// Whether the canvases were painted for the current message.
     pub(crate) has_painted_canvases: bool,
+    /// Whether a render has yet to end. Yew interrupts one that takes over 16 ms, and a frame that
+    /// ran in that gap would hold back the rest of it, such as the caption of a fault.
+    pub(crate) is_rendering: bool,
     source: FrameSource,
     started_ms: Option<f64>,
 }
@@ -23,6 +26,7 @@ impl FrameLoop {
             is_hidden: false,
             last_duration_ms: 0.0,
             has_painted_canvases: false,
+            is_rendering: false,
             source: FrameSource::new(on_frame),
             started_ms: None,
         }
@@ -39,10 +43,13 @@ impl FrameLoop {
 
     pub(crate) fn start(&mut self, times: (f64, f64), budget_ms: f64) -> AnimationFrame {
         let frame = self.source.take(times, budget_ms);
-        // After a long update, Yew lets the next frame begin before it renders. Both then count as
-        // one, or the longest frames would never be reported.
-        self.started_ms.get_or_insert(frame.started_ms);
+        self.started_ms = Some(frame.started_ms);
         frame
+    }
+
+    /// Lets a frame pass. The end of the render requests the next one.
+    pub(crate) fn skip(&mut self) {
+        self.source.skip();
     }
 
     pub(crate) fn finish(&mut self) {
