@@ -48,6 +48,12 @@ async function crashLeader(name) {
   /** @param {string} key */
   const press = (key) => document.body.dispatchEvent(new KeyboardEvent("keydown", { key, bubbles: true }));
   const counter = () => document.querySelector(".what-if .pause-number")?.textContent;
+  // Yew spreads a long render over tasks. A key that came before their end would also wait for them.
+  const painted = async () => {
+    for (let frames = 0; frames < 4; frames += 1) {
+      await nextFrame();
+    }
+  };
   await synod.open(`#scenario=${name}`);
   await synod.pause();
   // A scenario may open at an earlier caption. The second press jumps to the pause point.
@@ -56,6 +62,7 @@ async function crashLeader(name) {
     await nextFrame();
   }
   await synod.settled();
+  await painted();
 
   let shown = 0;
   const observer = new MutationObserver(() => (shown ||= counter() ? performance.now() : 0));
