@@ -105,7 +105,7 @@ fn untold_finding(stops: &[Stop], outcome: &Outcome) -> Option<String> {
                     && clause
                         .nodes()
                         .iter()
-                        .all(|node| fault.caption.contains(&outcome.lanes.name(node)))
+                        .all(|node| fault.caption.contains(&outcome.lanes.display_name(node)))
             });
         is_implied
             || stops.iter().any(|stop| stop.caption.to_lowercase().contains(&clause.to_lowercase()))

@@ -86,6 +86,11 @@ pub(super) fn falsehood(
     let servers = run.lanes.get(&Topic::Leader).filter(|_| text.contains("The servers ha"));
     let lanes: Vec<&Lane> =
         read.into_iter().chain(run.lanes.main_in_use()).chain(servers).collect();
+    // That outage may be over by the last fault, if the clients' trouble has lasted until then.
+    let trouble = read.and_then(|lane| lane.at(outcome.from_us.saturating_sub(1)));
+    let trouble_from_us = trouble.map_or(outcome.from_us, |interval| interval.from_us);
+    let outages = servers.into_iter().flat_map(Lane::outages).filter(|it| trouble_from_us < it.end);
+    let outages_us: Vec<u64> = outages.map(|outage| outage.end - outage.start).collect();
     for waiter in run.lanes.lanes.iter().flat_map(|lane| lane.last().value.waiters()) {
         let name = run.lanes.display_name(waiter.node);
         quotations
@@ -111,6 +116,7 @@ pub(super) fn falsehood(
         lanes.iter().all(|lane| match words.get(index + 1) {
             Some(unit @ &("s" | "ms")) => {
                 let mut known_us = durations_us(lane, outcome.from_us);
+                known_us.extend(&outages_us);
                 known_us.extend(latencies_us(&run.lanes, &run.before));
                 known_us.extend(latencies_us(&baseline.lanes, &baseline.before));
                 !known_us.iter().any(|us| is_about(words[*index], unit, *us))
@@ -152,8 +158,18 @@ fn durations_us(lane: &Lane, from_us: u64) -> Vec<u64> {
         let outages = lane.outages().into_iter().filter(|outage| since_us < outage.end);
         durations.push(outages.map(|outage| outage.end - outage.start).sum());
     }
+    durations.extend(repeated_outages_us(lane, from_us).iter().map(|all| all.iter().sum::<u64>()));
     durations.push(lane.last().to_us - from_us);
     durations
+}
+
+/// For each outage, the lengths of those that count as its repeats. Much shorter ones do not: a lock
+/// has no holder for a moment whenever it is handed over.
+fn repeated_outages_us(lane: &Lane, from_us: u64) -> Vec<Vec<u64>> {
+    let outages = lane.outages().into_iter().filter(|it| from_us.max(lane.ready_us()) < it.end);
+    let lengths: Vec<u64> = outages.map(|outage| outage.end - outage.start).collect();
+    let repeats = |own: &u64| lengths.iter().copied().filter(|other| *own <= 4 * other).collect();
+    lengths.iter().map(repeats).collect()
 }
 
 /// The nodes that a lane names from a time on, its numbers of failures, and that of its outages.
@@ -184,6 +200,7 @@ fn names_and_counts(lanes: &Lanes, lane: &Lane, from_us: u64) -> Vec<String> {
         known
             .push(lane.outages().iter().filter(|outage| since_us < outage.end).count().to_string());
     }
+    known.extend(repeated_outages_us(lane, from_us).iter().map(|all| all.len().to_string()));
     known
 }
 
