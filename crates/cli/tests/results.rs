@@ -47,7 +47,7 @@ fn system_pictures_of_home_page_are_current() {
     }
 }
 
-/// Two tests for each system, because each takes minutes in the long tier.
+/// Three tests for each system, because each can take minutes in the long tier.
 macro_rules! results_of {
     ($($system:ident),*) => {
         const MEASURED: &[&str] = &[$(stringify!($system)),*];
@@ -61,6 +61,11 @@ macro_rules! results_of {
             #[test]
             fn model_checking_results_are_current() {
                 super::assert_model_checking_row(stringify!($system));
+            }
+
+            #[test]
+            fn model_checking_results_count_bugs() {
+                super::assert_count_of_bugs(stringify!($system));
             }
         })*
     };
@@ -110,10 +115,16 @@ fn assert_model_checking_row(system: &str) {
     let complete = if report["result"] == "complete" { "yes" } else { "no" };
     let measured = [report["states"].to_string(), report["depth"].to_string(), complete.into()];
     assert_eq!(documented[..3], measured);
+}
+
+fn assert_count_of_bugs(system: &str) {
+    let documented = row(&read_file("docs/results/model-checking.md", HINT), system);
+    let (found, all) = documented[3].split_once(" of ").unwrap();
+    let bugs = catalog::find(system).unwrap().bugs;
+    assert_eq!(all, bugs.len().to_string());
     if test_tier::is_long() {
-        let bugs = catalog::find(system).unwrap().bugs;
-        let found = bugs.iter().filter(|bug| finds_bug(system, bug.name)).count();
-        assert_eq!(documented[3], format!("{found} of {}", bugs.len()));
+        let count = bugs.iter().filter(|bug| finds_bug(system, bug.name)).count();
+        assert_eq!(found, count.to_string());
     }
 }
 
