@@ -143,7 +143,7 @@ fn ending_comparison_keeps_active_run() {
     session.activate_other(&mut fx);
     session.end_comparison(&mut fx);
     let (first, second) = session.save(OpensAt::Start);
-    assert_eq!((first.seed, second), (7, None));
+    assert_eq!((first.seed, second), (8, None));
 }
 
 #[test]

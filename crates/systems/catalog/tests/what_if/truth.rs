@@ -86,11 +86,6 @@ pub(super) fn falsehood(
     let servers = run.lanes.get(&Topic::Leader).filter(|_| text.contains("The servers ha"));
     let lanes: Vec<&Lane> =
         read.into_iter().chain(run.lanes.main_in_use()).chain(servers).collect();
-    // That outage may be over by the last fault, if the clients' trouble has lasted until then.
-    let trouble = read.and_then(|lane| lane.at(outcome.from_us.saturating_sub(1)));
-    let trouble_from_us = trouble.map_or(outcome.from_us, |interval| interval.from_us);
-    let outages = servers.into_iter().flat_map(Lane::outages).filter(|it| trouble_from_us < it.end);
-    let outages_us: Vec<u64> = outages.map(|outage| outage.end - outage.start).collect();
     for waiter in run.lanes.lanes.iter().flat_map(|lane| lane.last().value.waiters()) {
         let name = run.lanes.display_name(waiter.node);
         quotations
@@ -116,7 +111,6 @@ pub(super) fn falsehood(
         lanes.iter().all(|lane| match words.get(index + 1) {
             Some(unit @ &("s" | "ms")) => {
                 let mut known_us = durations_us(lane, outcome.from_us);
-                known_us.extend(&outages_us);
                 known_us.extend(latencies_us(&run.lanes, &run.before));
                 known_us.extend(latencies_us(&baseline.lanes, &baseline.before));
                 !known_us.iter().any(|us| is_about(words[*index], unit, *us))
@@ -289,6 +283,20 @@ fn outcomes_of_random_faults_are_true() {
     });
     assert_eq!(course().len(), 16);
     assert!(failures.is_empty(), "\n{}", failures.join("\n"));
+}
+
+/// The last fault takes the quorum away, just after an earlier outage of the servers has ended.
+#[test]
+#[ignore = "slow: plans two outcomes"]
+fn earlier_outage_does_not_hide_the_diagnosis() {
+    let mut sim = slide("outages", "switch", 7);
+    sim.what_if("heal s1");
+    sim.what_if("power s3");
+    sim.0.seek(Seek::NextPausePoint, u32::MAX);
+    assert_eq!(
+        sim.outcome_of(&["pause s1"]).text().to_string(),
+        "Nobody led for 372 ms. Then database B took over. No quorum: 1 of 3 servers is up and not paused."
+    );
 }
 
 #[test]

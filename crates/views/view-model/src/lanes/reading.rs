@@ -193,8 +193,13 @@ impl Lanes {
     }
 
     /// The outage of the servers that covers at least half of their clients' trouble in this
-    /// interval, and whether it has ended.
-    pub(crate) fn outage_below(&self, lane: &Lane, index: usize) -> Option<(Sentence, bool)> {
+    /// interval, and whether it has ended. One that was over before `from_us` is no news.
+    pub(crate) fn outage_below(
+        &self,
+        lane: &Lane,
+        index: usize,
+        from_us: u64,
+    ) -> Option<(Sentence, bool)> {
         let servers = self.get(&Topic::Leader)?;
         let is_of_clients =
             matches!(lane.topic, Topic::Holder(_) | Topic::List(_) | Topic::Requests(_));
@@ -207,7 +212,11 @@ impl Lanes {
                 outage.end.min(trouble.end).saturating_sub(outage.start.max(trouble.start));
             !trouble.is_empty() && trouble.end - trouble.start <= 2 * shared_us
         };
-        let outage = servers.outages().into_iter().find(covers_half)?;
+        let outage = servers
+            .outages()
+            .into_iter()
+            .filter(|outage| from_us <= outage.end)
+            .find(covers_half)?;
         let has_ended = outage.end < self.end_us;
         let had = if has_ended { "had" } else { "have had" };
         let (leader, length) = (self.terms.leader, rounded_duration(outage.end - outage.start));

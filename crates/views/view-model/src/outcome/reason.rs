@@ -19,7 +19,7 @@ impl Outcome {
     /// The servers' lane read aloud, if their outage is the reason for the trouble of their clients.
     pub(super) fn outage_of_servers(&self) -> Option<Sentence> {
         let (lane, index) = self.told_incident()?;
-        let (outage, has_ended) = self.lanes.outage_below(lane, index)?;
+        let (outage, has_ended) = self.lanes.outage_below(lane, index, self.from_us)?;
         // While it lasts, a diagnosis also says why it does.
         let is_diagnosed =
             self.findings.iter().any(|finding| matches!(finding.kind, FindingKind::Diagnosis(_)));
