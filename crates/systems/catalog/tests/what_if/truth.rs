@@ -15,7 +15,7 @@ use view_model::{
 
 use super::claims::misleading;
 use super::{STOPS_MAX, slide};
-use crate::harness::{Sim, course};
+use crate::harness::{Sim, course, scenario};
 
 /// A run up to the time of an outcome.
 pub(super) struct Replayed {
@@ -152,18 +152,20 @@ fn durations_us(lane: &Lane, from_us: u64) -> Vec<u64> {
         let outages = lane.outages().into_iter().filter(|outage| since_us < outage.end);
         durations.push(outages.map(|outage| outage.end - outage.start).sum());
     }
-    durations.extend(repeated_outages_us(lane, from_us).iter().map(|all| all.iter().sum::<u64>()));
+    durations.push(repeated_outages_us(lane, from_us).iter().sum());
     durations.push(lane.last().to_us - from_us);
     durations
 }
 
-/// For each outage, the lengths of those that count as its repeats. Much shorter ones do not: a lock
-/// has no holder for a moment whenever it is handed over.
-fn repeated_outages_us(lane: &Lane, from_us: u64) -> Vec<Vec<u64>> {
-    let outages = lane.outages().into_iter().filter(|it| from_us.max(lane.ready_us()) < it.end);
-    let lengths: Vec<u64> = outages.map(|outage| outage.end - outage.start).collect();
-    let repeats = |own: &u64| lengths.iter().copied().filter(|other| *own <= 4 * other).collect();
-    lengths.iter().map(repeats).collect()
+/// The lengths of the outages, without those under a quarter of the longest: a lock has no holder
+/// for a moment whenever it is handed over.
+fn repeated_outages_us(lane: &Lane, from_us: u64) -> Vec<u64> {
+    let since_us = from_us.max(lane.ready_us());
+    let outages = lane.outages().into_iter().filter(|outage| since_us < outage.end);
+    let mut lengths: Vec<u64> = outages.map(|outage| outage.end - outage.start).collect();
+    let longest = lengths.iter().copied().max().unwrap_or(0);
+    lengths.retain(|length| longest <= 4 * length);
+    lengths
 }
 
 /// The nodes that a lane names from a time on, its numbers of failures, and that of its outages.
@@ -194,7 +196,7 @@ fn names_and_counts(lanes: &Lanes, lane: &Lane, from_us: u64) -> Vec<String> {
         known
             .push(lane.outages().iter().filter(|outage| since_us < outage.end).count().to_string());
     }
-    known.extend(repeated_outages_us(lane, from_us).iter().map(|all| all.len().to_string()));
+    known.push(repeated_outages_us(lane, from_us).len().to_string());
     known
 }
 
@@ -311,4 +313,19 @@ fn falsified_outcome_is_detected() {
         assert!(falsehood(&falsified, &outcome, runs.each_ref()).is_some(), "{falsified}");
     }
     assert!(falsehood(&text, &outcome, [&runs[0]; 2]).unwrap().starts_with("the baseline has"));
+}
+
+/// The lock is free for 358, 369, 156 and 31 ms. Only the last of them may be left out.
+#[test]
+fn miscounted_repeats_are_detected() {
+    let saved = scenario("five-workers");
+    let summary = Sim::played(&saved).0.summary();
+    let run = Replayed::of(&saved, 1, summary.lanes.end_us);
+    let is_true = |count: usize, total_ms: u64| {
+        let text = format!("{count} times, nobody held the lock, for {total_ms} ms in all.");
+        falsehood(&text, &summary, [&run, &run]).is_none()
+    };
+    assert!(is_true(3, 883));
+    assert!(!is_true(2, 883));
+    assert!(!is_true(3, 727));
 }
