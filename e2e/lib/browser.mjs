@@ -3,6 +3,7 @@
 import { execFileSync } from "node:child_process";
 import { isAbsolute } from "node:path";
 import { chromium } from "playwright-core";
+import { slipOnPress } from "./slip.mjs";
 
 const NAMES = ["chromium", "chromium-browser", "google-chrome-stable", "google-chrome"];
 
@@ -46,7 +47,7 @@ const STARTS = 3;
 export async function launch(moreFlags = []) {
   for (let start = 1; ; start += 1) {
     try {
-      return await chromium.launch({ executablePath: executable(), headless: true, args: [...FLAGS, ...moreFlags] });
+      return withSlip(await chromium.launch({ executablePath: executable(), headless: true, args: [...FLAGS, ...moreFlags] }));
     } catch (error) {
       if (start === STARTS) {
         throw error;
@@ -57,7 +58,21 @@ export async function launch(moreFlags = []) {
 }
 
 /**
- * The same with a profile on disk, which has a cache like a user's.
+ * Makes the presses slip in every page of a browser.
+ * @param {import("playwright-core").Browser} browser
+ */
+function withSlip(browser) {
+  const newContext = browser.newContext.bind(browser);
+  browser.newContext = async (options) => {
+    const context = await newContext(options);
+    await context.addInitScript(slipOnPress);
+    return context;
+  };
+  return browser;
+}
+
+/**
+ * A browser with a profile on disk, which has a cache like a user's.
  * @param {string} folder
  */
 export function launchWithProfile(folder) {

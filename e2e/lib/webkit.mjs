@@ -61,6 +61,7 @@ function page(session) {
       act("pointer", [
         { type: "pointerMove", x: Math.round(x), y: Math.round(y) },
         { type: "pointerDown", button },
+        { type: "pointerMove", x: Math.round(x), y: Math.round(y) + 3 },
         { type: "pointerUp", button },
       ]),
   };

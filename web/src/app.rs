@@ -60,9 +60,9 @@ use crate::features::header::SYSTEM_FIELD;
 use crate::features::home::TITLE;
 use crate::features::questions::EarlyAnswer;
 use crate::pane::pointer::{Gesture, Pointer};
-use crate::pane::stage::PointerInput;
 use crate::ports::api::{Reply, Request};
 use crate::ports::frames::AnimationFrame;
+use crate::ports::pointer::PointerInput;
 use crate::ports::storage::StorageArea;
 use crate::ports::{document, media, memory_used_mb, shell};
 use crate::session::comparison::Comparison;
@@ -81,7 +81,7 @@ pub(crate) enum Msg {
     Intent(Intent),
     /// An intent from one pane, which becomes the active one.
     PaneIntent(Slot, Intent),
-    Pointer(Slot, PointerInput),
+    Pointer(PointerInput),
     /// What the pointer's inputs have added up to, in the active pane.
     Gesture(Gesture),
     /// A call of `window.synod`.
@@ -190,6 +190,12 @@ impl Component for App {
             self.browser.frames.skip();
             return false;
         }
+        // The mouse moves all the time, and that changes nothing else.
+        if let Msg::Pointer(input @ PointerInput::Hover(_)) = msg {
+            self.dispatch_pointer(input, &mut Effects::default());
+            self.paint_hover();
+            return false;
+        }
         let Some(msg) = self.loading.admit(msg, &self.workspace, ctx.link()) else { return false };
         let (had_dialog, mut fx) = (self.dialogs.open.is_some(), Effects::default());
         self.browser.focus.remember();
@@ -244,7 +250,7 @@ impl App {
                 workspace.session.activate(slot, fx);
                 self.dispatch(intent, fx);
             }
-            Msg::Pointer(slot, event) => return self.dispatch_pointer(slot, &event, fx),
+            Msg::Pointer(input) => return self.dispatch_pointer(input, fx),
             Msg::Gesture(gesture) => (controls::loaded().route_gesture)(self, gesture, fx),
             Msg::ApiCall(request, reply) => {
                 workspace.leave_home(fx);
@@ -381,6 +387,7 @@ impl App {
     fn paint(&mut self) {
         self.paint_canvases();
         paint::paint_elements(&self.workspace, self.browser.timeline.size.0);
+        self.paint_hover();
         self.browser.frames.finish();
         self.browser.frames.schedule(&self.workspace);
     }

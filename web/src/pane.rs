@@ -7,6 +7,7 @@ pub(crate) mod diagram;
 pub(crate) mod paint;
 mod pause_summary;
 pub(crate) mod pointer;
+mod recent_messages;
 pub(crate) mod run;
 pub(crate) mod stage;
 pub(crate) mod surface;
@@ -14,7 +15,7 @@ pub(crate) mod table;
 pub(crate) mod tree;
 
 use render::svg::Theme;
-use scene::{ActorId, Group, Point, Prominence, Spotlight, Window};
+use scene::{ActorId, Group, Prominence, Spotlight, Window};
 use view_model::{Frame, Narration, Position, Selection};
 
 pub(crate) use self::added_client::CLIENTS;
@@ -28,10 +29,6 @@ use self::tree::inspect_tree_node;
 use crate::base::{ByAddress, Direction};
 use crate::ui::intent::MainView;
 use crate::ui::slot::Slot;
-
-/// How far a pointer may be from a message or a link and still hit it, in layout units.
-const MESSAGE_HIT_RADIUS: f64 = 16.0;
-const LINK_HIT_RADIUS: f64 = 8.0;
 
 /// A run on screen.
 pub(crate) struct Pane {
@@ -218,6 +215,14 @@ impl Pane {
         (self.selection, self.tree_node, self.command_error) = (selection, None, None);
     }
 
+    pub(crate) const fn has_selection(&self) -> bool {
+        self.selection.is_some() || self.tree_node.is_some()
+    }
+
+    pub(crate) fn is_in_flight(&self, message: &str) -> bool {
+        self.data.frame.scene.packets.iter().any(|packet| packet.id == message)
+    }
+
     pub(crate) const fn selected_actor(&self) -> Option<ActorId> {
         if let Some(Selection::Actor(id)) = self.selection { Some(id) } else { None }
     }
@@ -246,37 +251,5 @@ impl Pane {
         }
         let current = ids.iter().position(|id| Some(*id) == self.tree_node);
         ids.iter().cycle().nth(current.map_or(0, |index| index + 1)).copied()
-    }
-
-    /// The message at a point of the stage, as it was last painted.
-    pub(crate) fn message_at(&self, point: Point) -> Option<Selection> {
-        let index = self.surface.traffic.packet_at(point, MESSAGE_HIT_RADIUS)?;
-        Some(Selection::Packet(self.data.frame.scene.packets.get(index)?.id.clone()))
-    }
-
-    pub(crate) fn message_or_actor_at(&self, point: Point) -> Option<Selection> {
-        let actor = self.data.layout.placements.iter().find(|node| node.contains(point));
-        let actor = actor.map(|node| Selection::Actor(node.id));
-        // The servers of a tree are so close that some message is usually within reach.
-        match self.data.layout.tree {
-            Some(_) => actor.or_else(|| self.message_at(point)),
-            None => self.message_at(point).or(actor),
-        }
-    }
-
-    /// The link at a point of the stage. In a tree, the line to an owner stands for its link.
-    pub(crate) fn link_at(&self, point: Point) -> Option<Selection> {
-        let layout = &self.data.layout;
-        let mut links = Vec::new();
-        for link in layout.connections(&self.data.frame.scene) {
-            let route = layout.route(link.from, link.to);
-            links.extend(route.map(|route| (route.distance(point), (link.from, link.to))));
-        }
-        for line in layout.tree.iter().flat_map(|tree| &tree.lines) {
-            links.extend(line.link.map(|ends| (line.route.distance(point), ends)));
-        }
-        links.retain(|(distance, _)| *distance <= LINK_HIT_RADIUS);
-        let (_, (a, b)) = links.into_iter().min_by(|a, b| a.0.total_cmp(&b.0))?;
-        Some(Selection::Link(a.min(b), a.max(b)))
     }
 }

@@ -192,7 +192,7 @@ impl Workspace {
     /// Closes the first of these: the selection, the explanation, the lecture view, the drawer.
     pub(crate) fn escape(&mut self, fx: &mut Effects) {
         let pane = &mut self.session.runs.active;
-        if pane.selection.is_some() || pane.tree_node.is_some() {
+        if pane.has_selection() {
             self.view.select(None, pane, fx);
         } else if self.view.explanation.content.is_some() {
             self.view.explanation.toggle(&mut self.session, fx);
@@ -205,8 +205,9 @@ impl Workspace {
 
     /// Whether something lies over the run that Escape would close.
     pub(crate) fn has_overlay(&self) -> bool {
-        let has_selection = self.pane().selection.is_some() || self.pane().tree_node.is_some();
-        has_selection || self.view.explanation.content.is_some() || self.view.shows_drawer()
+        self.pane().has_selection()
+            || self.view.explanation.content.is_some()
+            || self.view.shows_drawer()
     }
 
     /// Recomputes the stale data that the components show.

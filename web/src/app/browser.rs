@@ -16,7 +16,7 @@ use crate::base::Direction;
 use crate::features::drawer::PANEL_ID;
 use crate::features::view_state::Level;
 use crate::pane::data::{Motion, Size};
-use crate::pane::stage::{CUT_PREVIEW, LASSO, PointerInput, TRAIL};
+use crate::pane::stage::{CUT_PREVIEW, LASSO, TRAIL};
 use crate::pane::surface::MeasuredElement;
 use crate::ports::address::Host;
 use crate::ports::api::Api;
@@ -29,6 +29,7 @@ use crate::ports::job::Job;
 use crate::ports::listener::Listener;
 use crate::ports::media::{self, Theme};
 use crate::ports::parts::{self, Download, Requester};
+use crate::ports::pointer::{self, PointerInput};
 use crate::ports::screen::Screen;
 use crate::ports::shell;
 use crate::ports::{address, clipboard, frames, gauges, keyboard, storage};
@@ -70,6 +71,8 @@ pub(crate) struct Browser {
     pub(super) timeline: MeasuredElement,
     pub(super) dialog_node: NodeRef,
     pub(super) modal: Option<OpenDialog>,
+    /// The cursor over the picture, and the outline of what a press would select, as last painted.
+    pub(super) hover: (&'static str, String),
     hover_highlight: HoverHighlight,
     jobs: Vec<(JobKind, Job)>,
     notice_timer: Option<Delayed>,
@@ -91,6 +94,7 @@ impl Browser {
             timeline: MeasuredElement::new(TIMELINE_SIZE),
             dialog_node: NodeRef::default(),
             modal: None,
+            hover: Default::default(),
             hover_highlight: HoverHighlight::new(),
             jobs: Vec::new(),
             notice_timer: None,
@@ -125,10 +129,8 @@ impl Browser {
                 gauges::class(&slot.id(TRAIL), "trail is-drawn");
             }
             Effect::FadeTrail(slot) => gauges::class(&slot.id(TRAIL), "trail"),
-            Effect::StartLongPress(slot, point, position) => {
-                let elapsed = self.link.callback(move |()| {
-                    Msg::Pointer(slot, PointerInput::LongPress(point, position))
-                });
+            Effect::StartLongPress => {
+                let elapsed = self.link.callback(|()| Msg::Pointer(PointerInput::LongPress));
                 self.long_press_timer = Some(Delayed::after(LONG_PRESS_MS, elapsed));
             }
             Effect::CancelLongPress => self.long_press_timer = None,
@@ -276,6 +278,7 @@ fn listeners(link: &Scope<App>) -> Vec<Listener> {
     listeners.push(storage::on_change(link.callback(|()| Msg::StorageChanged)));
     listeners.extend(document::on_print(&link.callback(Msg::Printing)));
     listeners.extend(FileRead::on_drop(link.callback(Msg::of_files)));
+    listeners.extend(pointer::listen(link.callback(Msg::Pointer)));
     listeners.push(keyboard::listen(keys::handler(link)));
     listeners.push(keyboard::blur_after_click());
     listeners.push(keyboard::blur_after_select());

@@ -130,7 +130,7 @@ impl App {
             frame: pane.data.panel_frame.clone(),
             run: runs.comparison.is_some().then(|| runs.label(pane).into()),
             is_now: report.step == frame.position.step,
-            intent: self.callbacks.of(pane).0,
+            intent: self.callbacks.of(pane),
         })
     }
 }

@@ -8,7 +8,6 @@ use crate::tools::dialogs::Dialog;
 use crate::ui::effect::{Effect, Effects, JobKind};
 use crate::ui::intent::{
     Action, Arrows, FaultAction, Intent, PageAction, PlaybackAction, ToolAction, ToolIntent,
-    ViewIntent,
 };
 use crate::ui::notice::Notice;
 
@@ -75,9 +74,6 @@ impl App {
                 dialogs.close_after_fault(fx);
             }
             Intent::Comparison(intent) => workspace.handle_comparison(&intent, fx),
-            // WebKit follows a right click with a click, which would undo the menu's selection.
-            Intent::View(ViewIntent::Select(_))
-                if matches!(dialogs.open, Some(Dialog::Menu { .. })) => {}
             Intent::View(intent) => workspace.handle_view(intent, fx),
             Intent::Why(intent) => workspace.handle_why(intent, fx),
             Intent::Diagram(intent) => self.handle_diagram(intent, fx),

@@ -7,7 +7,8 @@ use scene::Point;
 use super::controls;
 use crate::features::timeline::{CLOCK_ID, PLAYHEAD_ID, Scale};
 use crate::pane::paint::{paint_gauges, paint_message_halos, paint_messages};
-use crate::ports::gauges;
+use crate::pane::surface::Surface;
+use crate::ports::{frames, gauges};
 use crate::ui::spotlight::Layer;
 use crate::ui::widgets::seconds;
 use crate::workspace::Workspace;
@@ -18,11 +19,16 @@ use crate::workspace::Workspace;
 /// playback this comes before every change to the document.
 pub(super) fn paint_canvases(workspace: &mut Workspace, theme: &Theme) {
     let (motion, arrangement) = (workspace.session.player.motion, workspace.arrangement());
+    let is_playing = workspace.session.player.is_playing();
     for pane in workspace.session.runs.iter_mut() {
         let at_us = pane.position().at_us;
         pane.data.motion = motion;
         if arrangement != Arrangement::Sequence {
             paint_messages(pane, at_us, motion);
+            if is_playing {
+                let Surface { recent_messages, traffic, .. } = &mut pane.surface;
+                recent_messages.record(traffic, &pane.data.frame, at_us, frames::now_ms());
+            }
         }
         if arrangement != Arrangement::Cluster {
             (controls::loaded().paint_diagram)(pane, at_us, theme);

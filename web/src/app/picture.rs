@@ -65,7 +65,7 @@ fn explanation(workspace: &Workspace, callbacks: &Callbacks) -> Html {
 
 fn pane(pane: &Pane, overlay: &Html, workspace: &Workspace, callbacks: &Callbacks) -> Html {
     let (Pane { slot, data, surface, .. }, session) = (pane, &workspace.session);
-    let (intent, on_pointer) = callbacks.of(pane);
+    let intent = callbacks.of(pane);
     // While a lesson hides the tree, there is no choice.
     let main_view =
         session.runs.main_view(pane).filter(|_| render::tree::panel(&data.frame.scene).is_some());
@@ -97,7 +97,6 @@ fn pane(pane: &Pane, overlay: &Html, workspace: &Workspace, callbacks: &Callback
                     picture={picture(pane)}
                     description={data.alt_text.clone()}
                     canvas={surface.canvas_node.clone()}
-                    on_pointer={on_pointer}
                     intent={intent.clone()}
                 />
                 { consent(pane, workspace, callbacks) }
@@ -213,7 +212,7 @@ fn title(pane: &Pane, runs: &OpenRuns, callbacks: &Callbacks) -> Html {
                 <span class="pane-verdict">{ violation_heading(violation) }</span>
             }
             if let Some(text) = &pane.diagnosis {
-                { diagnosis(text, &callbacks.of(pane).0) }
+                { diagnosis(text, &callbacks.of(pane)) }
             }
             if slot == Slot::Second {
                 { icon_button(

@@ -1,7 +1,13 @@
 //! Recognizes gestures on the stage: a click, a long press, a cut across the stage, a lasso around
 //! nodes, a node dragged to another side of a partition, and a speaker's pointing.
+//!
+//! [`Pointer`] alone decides between them. It remembers what was pressed, so it does not matter where
+//! the pointer slips to, or what moves meanwhile. If the intent is in doubt, the run does not change.
 
 mod stroke;
+mod target;
+#[cfg(test)]
+mod tests;
 
 use std::f64::consts::TAU;
 
@@ -9,15 +15,18 @@ use render::layout::Placement;
 use render::shapes;
 use scene::geometry::{to_f64, unit_vector};
 use scene::{ActorId, Point};
-use stroke::{Stroke, contains};
-use view_model::Selection;
 
+use self::stroke::{Stroke, contains, crosses};
+pub(crate) use self::target::Target;
 use super::Pane;
-use super::stage::{PointerInput, Press};
+use crate::ports::pointer::{PointerInput, Position, Press};
 use crate::ui::effect::{Effect, Effects};
 
-/// A pointer that moves less than this many pixels counts as stationary.
-const DRAG_THRESHOLD: f64 = 8.0;
+/// How far a click and a tap may slip before they become a drag, in pixels of the window.
+const MOUSE_SLIP: f64 = 10.0;
+const FINGER_SLIP: f64 = 20.0;
+/// A press this soon after a click, and in the same place, is the second half of a double click.
+const DOUBLE_CLICK_MS: f64 = 400.0;
 /// The radius of the ring that stands for a dragged node.
 const OUTLINE_RADIUS: f64 = 24.0;
 /// The length of a trail: a few seconds of movement.
@@ -26,15 +35,18 @@ const TRAIL_POINTS_MAX: usize = 200;
 /// A completed gesture.
 #[derive(Debug, PartialEq)]
 pub(crate) enum Gesture {
-    Select(Option<Selection>),
-    /// Asks for the context menu of a selection, at a position in the window.
-    Menu(Option<Selection>, (f64, f64)),
+    /// `None` for the background.
+    Select(Option<Target>),
+    /// Asks for the context menu, at a position in the window.
+    Menu(Option<Target>, Point),
     /// Asks to partition these nodes from the rest.
     Partition(Vec<String>),
     /// Asks for a further wall, with these nodes on one side of it.
     Cut(Vec<ActorId>),
     /// Asks to move a node to the side of the partition that has this index.
     Move(ActorId, usize),
+    /// A line that separates no nodes.
+    MissedCut,
 }
 
 /// What dragging does.
@@ -56,130 +68,223 @@ impl Drag {
     }
 }
 
-/// The gesture in progress.
+/// Turns the inputs of the pointer into gestures.
 #[derive(Default)]
 pub(crate) struct Pointer {
-    /// The positions since the press. There is more than one once the pointer is dragged.
-    path: Vec<Point>,
+    pressed: Option<Pressed>,
+    /// The last press that selected something, and when it ended.
+    last_click: Option<(Pressed, f64)>,
+    /// Where the mouse rests, if that is on or around a stage.
+    pub(crate) hover: Option<Position>,
+}
+
+/// A press that has not been released.
+struct Pressed {
+    target: Option<Target>,
+    in_window: Point,
+    slip_max: f64,
     drag: Drag,
-    /// The node that was pressed, if any.
-    actor: Option<ActorId>,
-    /// The message that was pressed, which has flown on by the time of the click.
-    message: Option<Selection>,
-    /// Whether the next click only ends a drag or a long press.
-    ignores_click: bool,
+    /// The points of the layout since the press. There is more than one once the pointer is dragged.
+    path: Vec<Point>,
 }
 
 impl Pointer {
     /// `drag` is what dragging does without Shift, which gives it the other meaning.
     pub(crate) fn update(
         &mut self,
-        event: &PointerInput,
+        input: PointerInput,
         drag: Drag,
         pane: &Pane,
+        now_ms: f64,
         fx: &mut Effects,
     ) -> Option<Gesture> {
-        let menu = |point, position| {
-            let selection = pane.message_or_actor_at(point).or_else(|| pane.link_at(point));
-            Some(Gesture::Menu(selection, position))
-        };
-        match *event {
-            PointerInput::Click((x, y)) if !std::mem::take(&mut self.ignores_click) => {
-                let point = Point::new(x, y);
-                return Some(Gesture::Select(
-                    self.message
-                        .take()
-                        .or_else(|| pane.message_at(point))
-                        .or_else(|| pane.link_at(point)),
-                ));
-            }
-            PointerInput::Click(_) => {}
-            PointerInput::Menu((x, y), position) => return menu(Point::new(x, y), position),
-            PointerInput::Down((x, y), position, press) => {
-                let point = Point::new(x, y);
-                let actor = pane.data.layout.placements.iter().find(|node| node.contains(point));
-                *self = Self {
-                    path: vec![point],
+        match input {
+            PointerInput::Hover(position) => self.hover = position,
+            PointerInput::Down(position, press) => {
+                let is_touch = press == Press::Touch;
+                self.pressed = Some(Pressed {
+                    target: self.target_of_press(position, pane, now_ms),
+                    in_window: position.in_window,
+                    slip_max: if is_touch { FINGER_SLIP } else { MOUSE_SLIP },
                     drag: if press == Press::MouseWithShift { drag.other() } else { drag },
-                    actor: actor.map(|it| it.id),
-                    message: pane.message_at(point),
-                    ignores_click: false,
-                };
-                let long_press = Effect::StartLongPress(pane.slot, point, position);
-                fx.push(if press == Press::Touch { long_press } else { Effect::CancelLongPress });
-            }
-            PointerInput::LongPress(point, position) => {
-                *self = Self { ignores_click: true, ..Self::default() };
-                return menu(point, position);
-            }
-            PointerInput::Move((x, y)) => self.drag(Point::new(x, y), pane, fx),
-            PointerInput::Up | PointerInput::Cancel => {
-                let Self { path, drag, actor, message, .. } = std::mem::take(self);
-                self.message = message;
-                fx.push(Effect::CancelLongPress);
-                fx.push(Effect::DrawLasso(pane.slot, String::new()));
-                fx.push(Effect::PreviewCut(pane.slot, String::new()));
-                self.ignores_click = matches!(event, PointerInput::Up) && 1 < path.len();
-                match drag {
-                    Drag::Points => fx.push(Effect::FadeTrail(pane.slot)),
-                    Drag::Cuts if self.ignores_click => return dragged(&path, actor, pane),
-                    Drag::Cuts => {}
+                    path: vec![in_layout(position, pane)],
+                });
+                if is_touch {
+                    fx.push(Effect::StartLongPress);
                 }
+            }
+            PointerInput::Move(position) => self.pressed.as_mut()?.move_to(position, pane, fx),
+            PointerInput::Up => {
+                let pressed = self.end(pane, fx)?;
+                let gesture = pressed.gesture(pane);
+                if let Some(Gesture::Select(Some(_))) = gesture {
+                    self.last_click = Some((pressed, now_ms));
+                }
+                return gesture;
+            }
+            PointerInput::Cancel => _ = self.end(pane, fx),
+            PointerInput::LongPress => {
+                let pressed = self.end(pane, fx)?;
+                return Some(Gesture::Menu(pressed.target, pressed.in_window));
+            }
+            PointerInput::Menu(position) => {
+                let target = Target::at(in_layout(position, pane), pane, now_ms);
+                return Some(Gesture::Menu(target, position.in_window));
             }
         }
         None
     }
 
-    fn drag(&mut self, point: Point, pane: &Pane, fx: &mut Effects) {
-        let step_min = if self.path.len() < 2 { DRAG_THRESHOLD } else { 2.0 };
-        if self.path.last().is_none_or(|last| last.distance(point) < step_min) {
+    fn target_of_press(&mut self, position: Position, pane: &Pane, now_ms: f64) -> Option<Target> {
+        // The first click may have moved the picture, as it does on the home page.
+        if let Some((click, ended_ms)) = self.last_click.take()
+            && now_ms - ended_ms < DOUBLE_CLICK_MS
+            && click.is_near(position)
+        {
+            return click.target;
+        }
+        Target::at(in_layout(position, pane), pane, now_ms)
+    }
+
+    /// Ends the press, and removes what it has drawn.
+    fn end(&mut self, pane: &Pane, fx: &mut Effects) -> Option<Pressed> {
+        self.hover = None;
+        fx.push(Effect::CancelLongPress);
+        fx.push(Effect::DrawLasso(pane.slot, String::new()));
+        fx.push(Effect::PreviewCut(pane.slot, String::new()));
+        fx.push(Effect::FadeTrail(pane.slot));
+        self.pressed.take()
+    }
+
+    /// What shows the effect of a press at this position: a CSS cursor, and an SVG path.
+    pub(crate) fn feedback(
+        &self,
+        position: Position,
+        drag: Drag,
+        pane: &Pane,
+        now_ms: f64,
+    ) -> (&'static str, String) {
+        let target = match &self.pressed {
+            Some(pressed) if pressed.is_dragged() && pressed.can_cut() => None,
+            Some(pressed) => pressed.target.clone(),
+            None => Target::at(in_layout(position, pane), pane, now_ms),
+        };
+        let cursor = match (&target, drag) {
+            (Some(Target::Node(_)), Drag::Cuts) if pane.data.layout.partition.is_divided() => {
+                "grab"
+            }
+            (Some(_), _) => "pointer",
+            (None, Drag::Cuts) => "crosshair",
+            (None, Drag::Points) => "",
+        };
+        (cursor, target.and_then(|target| target.outline(pane)).unwrap_or_default())
+    }
+}
+
+impl Pressed {
+    fn is_near(&self, position: Position) -> bool {
+        self.in_window.distance(position.in_window) <= self.slip_max
+    }
+
+    const fn is_dragged(&self) -> bool {
+        self.path.len() > 1
+    }
+
+    /// Whoever drags a node or a card means to move it. Links and messages are hard to avoid.
+    const fn can_cut(&self) -> bool {
+        !matches!(self.target, Some(Target::Node(_) | Target::TreeNode(_)))
+    }
+
+    fn end_point(&self) -> Point {
+        *self.path.last().expect("a path begins with the press")
+    }
+
+    fn move_to(&mut self, position: Position, pane: &Pane, fx: &mut Effects) {
+        let point = in_layout(position, pane);
+        let is_slip = !self.is_dragged() && self.is_near(position);
+        if is_slip || self.end_point().distance(point) < 2.0 {
             return;
         }
         self.path.push(point);
         fx.push(Effect::CancelLongPress);
         if self.drag == Drag::Points {
             let tail = &self.path[self.path.len().saturating_sub(TRAIL_POINTS_MAX)..];
-            return fx.push(Effect::DrawTrail(pane.slot, shapes::points(tail)));
+            fx.push(Effect::DrawTrail(pane.slot, shapes::points(tail)));
+        } else if self.can_cut() {
+            fx.push(Effect::PreviewCut(pane.slot, preview(&self.path, pane)));
+            fx.push(Effect::DrawLasso(pane.slot, shapes::points(&self.path)));
+        } else if matches!(self.target, Some(Target::Node(_)))
+            && pane.data.layout.partition.is_divided()
+        {
+            fx.push(Effect::DrawLasso(pane.slot, drag_outline(self.path[0], point)));
         }
-        let points = match self.actor {
-            None => {
-                fx.push(Effect::PreviewCut(pane.slot, preview(&self.path, pane)));
-                shapes::points(&self.path)
-            }
-            Some(_) if pane.data.layout.partition.is_divided() => drag_outline(self.path[0], point),
-            Some(_) => return,
-        };
-        fx.push(Effect::DrawLasso(pane.slot, points));
+    }
+
+    /// What the press means once it is released.
+    fn gesture(&self, pane: &Pane) -> Option<Gesture> {
+        if !self.is_dragged() {
+            return Some(Gesture::Select(self.target.clone()));
+        }
+        if self.drag == Drag::Points {
+            return None;
+        }
+        if let Some(Target::Node(id)) = self.target
+            && let Some(side) = pane.data.layout.partition.side_at(self.end_point())
+            && pane.data.frame.scene.partition.side_of(id) != Some(side)
+        {
+            return Some(Gesture::Move(id, side));
+        }
+        if self.can_cut()
+            && let Some(stroke) = Stroke::new(self.path.clone())
+        {
+            return Some(cut(&stroke, &self.path, pane));
+        }
+        // Any other drag is a click that has slipped far.
+        self.target.clone().map(|target| Gesture::Select(Some(target)))
     }
 }
 
-/// The gesture of a completed drag, which began on a node or on the background.
-fn dragged(path: &[Point], actor: Option<ActorId>, pane: &Pane) -> Option<Gesture> {
-    if let Some(id) = actor {
-        let home = pane.data.frame.scene.partition.side_of(id);
-        let side = pane.data.layout.partition.side_at(*path.last()?).filter(|it| Some(*it) != home);
-        let select = Gesture::Select(Some(Selection::Actor(id)));
-        return Some(side.map_or(select, |side| Gesture::Move(id, side)));
-    }
-    let stroke = Stroke::new(path.to_vec())?;
-    let nodes = set_apart(&stroke, path, pane);
+fn in_layout(position: Position, pane: &Pane) -> Point {
+    pane.data.layout.camera().to_layout(position.in_drawing)
+}
+
+fn cut(stroke: &Stroke, path: &[Point], pane: &Pane) -> Gesture {
+    let nodes = set_apart(stroke, path, pane);
     let name = |id: &ActorId| pane.data.frame.scene.actor_name(*id).to_owned();
-    Some(match stroke {
+    match stroke {
+        _ if nodes.is_empty() => Gesture::MissedCut,
         Stroke::Lasso(_) => Gesture::Partition(nodes.iter().map(name).collect()),
         Stroke::Cut(_) => Gesture::Cut(nodes),
-    })
+    }
 }
 
 /// The nodes on one side of a stroke along this path.
 fn set_apart(stroke: &Stroke, path: &[Point], pane: &Pane) -> Vec<ActorId> {
     let layout = &pane.data.layout;
     let (Stroke::Lasso(polygon) | Stroke::Cut(polygon)) = stroke;
-    if let (Stroke::Cut(_), Some(tree)) = (stroke, &layout.tree) {
-        return tree.cut_off_by(layout, path, |at| contains(polygon, at));
+    if let Stroke::Cut(_) = stroke {
+        // A line is continued at both ends, so even one beside the cluster would divide it.
+        if !passes_between_nodes(path, pane) {
+            return Vec::new();
+        }
+        if let Some(tree) = &layout.tree {
+            return tree.cut_off_by(layout, path, |at| contains(polygon, at));
+        }
     }
     let is_inside =
         |id: &ActorId| layout.placement(*id).is_some_and(|node| contains(polygon, node.centre));
     pane.data.frame.scene.actors.iter().map(|actor| actor.id).filter(is_inside).collect()
+}
+
+/// Whether a path crosses a link, or the straight line between any two nodes.
+fn passes_between_nodes(path: &[Point], pane: &Pane) -> bool {
+    let nodes = &pane.data.layout.placements;
+    for (index, node) in nodes.iter().enumerate() {
+        if nodes[..index].iter().any(|other| crosses(path, &[node.centre, other.centre])) {
+            return true;
+        }
+    }
+    target::links(pane).iter().any(|(_, route)| crosses(path, route.points()))
 }
 
 /// The SVG path of a frame around each node that the line would cut off from the greater part.
@@ -207,73 +312,4 @@ fn drag_outline(from: Point, at: Point) -> String {
             .advanced(back.perpendicular(), OUTLINE_RADIUS * turn.y)
     });
     shapes::points(&std::iter::once(from).chain(ring).collect::<Vec<_>>())
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::test_support::workspace;
-
-    fn drag(pointer: &mut Pointer, pane: &Pane, path: &[(f64, f64)]) -> Option<Gesture> {
-        drag_as(Drag::Cuts, Press::Mouse, pointer, pane, path)
-    }
-
-    fn drag_as(
-        drag: Drag,
-        press: Press,
-        pointer: &mut Pointer,
-        pane: &Pane,
-        path: &[(f64, f64)],
-    ) -> Option<Gesture> {
-        let mut send = |event| pointer.update(&event, drag, pane, &mut Effects::default());
-        send(PointerInput::Down(path[0], (0.0, 0.0), press));
-        for at in &path[1..] {
-            send(PointerInput::Move(*at));
-        }
-        send(PointerInput::Up)
-    }
-
-    #[test]
-    fn lasso_partitions_enclosed_nodes() {
-        let (workspace, mut pointer) = (workspace(""), Pointer::default());
-        let pane = workspace.pane();
-        let Point { x, y } = pane.data.layout.placements[0].centre;
-        let path = [(x - 45.0, y - 45.0), (x + 45.0, y), (x, y + 45.0), (x - 45.0, y - 30.0)];
-        assert_eq!(
-            drag(&mut pointer, pane, &path),
-            Some(Gesture::Partition(vec!["s1".to_owned()]))
-        );
-        let beside = PointerInput::Click((-9.0, -9.0));
-        let mut click = || pointer.update(&beside, Drag::Cuts, pane, &mut Effects::default());
-        assert_eq!(click(), None, "the release also sends a click");
-        assert_eq!(click(), Some(Gesture::Select(None)));
-    }
-
-    #[test]
-    fn shift_swaps_pointing_and_cutting() {
-        let (workspace, mut pointer) = (workspace(""), Pointer::default());
-        let path = [(300.0, -90.0), (300.0, -10.0)];
-        for (drag, press, cuts) in [
-            (Drag::Points, Press::Mouse, false),
-            (Drag::Points, Press::Touch, false),
-            (Drag::Points, Press::MouseWithShift, true),
-            (Drag::Cuts, Press::MouseWithShift, false),
-        ] {
-            let gesture = drag_as(drag, press, &mut pointer, workspace.pane(), &path);
-            assert_eq!(gesture.is_some(), cuts, "{drag:?}");
-        }
-    }
-
-    #[test]
-    fn straight_drag_partitions_in_either_direction() {
-        let (workspace, mut pointer) = (workspace(""), Pointer::default());
-        let pane = workspace.pane();
-        let nodes = &pane.data.layout.placements;
-        let x = nodes[0].centre.x + 5.0;
-        let left: Vec<_> = nodes.iter().filter(|it| it.centre.x < x).map(|it| it.id).collect();
-        for path in [[(x, -90.0), (x, -10.0)], [(x, -10.0), (x, -90.0)]] {
-            assert_eq!(drag(&mut pointer, pane, &path), Some(Gesture::Cut(left.clone())));
-        }
-        assert_eq!(drag(&mut pointer, pane, &[(x, -30.0), (x, -10.0)]), None, "a slip");
-    }
 }

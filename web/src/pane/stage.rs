@@ -16,20 +16,15 @@ pub(crate) use actor::shape_class;
 pub(crate) use message::messages;
 use render::layout::Layout;
 use render::shapes::number;
-use scene::{ActorId, Point};
+use scene::ActorId;
 pub(crate) use tile::rounded;
 pub(crate) use tree::{card_gauge_ids, selected_card_id};
 use view_model::{Frame, Selection};
-use yew::{
-    Callback, Html, MouseEvent, NodeRef, PointerEvent, Properties, classes, function_component,
-    html,
-};
+use yew::{Callback, Html, NodeRef, Properties, classes, function_component, html};
 
 use crate::base::ByAddress;
-use crate::ports::events;
 use crate::ui::intent::Intent;
 use crate::ui::slot::Slot;
-use crate::ui::widgets::forward;
 
 /// The id of an actor's drawing.
 pub(crate) fn actor_id(slot: Slot, id: ActorId) -> String {
@@ -57,50 +52,8 @@ pub(crate) const LASSO: &str = "lasso";
 pub(crate) const CUT_PREVIEW: &str = "cut-preview";
 /// The same for the line that only points at something.
 pub(crate) const TRAIL: &str = "trail";
-
-/// A pointer event on the stage, with its position on the stage, and in the window where needed.
-pub(crate) enum PointerInput {
-    /// A click that hit no server or client.
-    Click((f64, f64)),
-    /// A request for the context menu.
-    Menu((f64, f64), (f64, f64)),
-    /// A press.
-    Down((f64, f64), (f64, f64), Press),
-    /// A long press by touch.
-    LongPress(Point, (f64, f64)),
-    /// A move while pressed.
-    Move((f64, f64)),
-    Up,
-    /// The browser or a second finger has cancelled the gesture.
-    Cancel,
-}
-
-/// How the pointer was pressed.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Press {
-    Mouse,
-    MouseWithShift,
-    Touch,
-}
-
-impl Press {
-    fn of(event: &PointerEvent) -> Self {
-        if events::is_touch(event) {
-            Self::Touch
-        } else if event.shift_key() {
-            Self::MouseWithShift
-        } else {
-            Self::Mouse
-        }
-    }
-}
-
-impl PointerInput {
-    /// Whether this event starts a gesture rather than continuing one.
-    pub(crate) const fn starts_gesture(&self) -> bool {
-        matches!(self, Self::Click(_) | Self::Menu(..) | Self::Down(..))
-    }
-}
+/// The same for the outline of what a press would select.
+pub(crate) const HOVER: &str = "hover";
 
 /// Everything that the drawing of a cluster depends on.
 #[derive(Clone, PartialEq)]
@@ -121,7 +74,6 @@ pub(crate) struct StageProps {
     /// The text alternative of the drawing.
     pub(crate) description: ByAddress<String>,
     pub(crate) canvas: NodeRef,
-    pub(crate) on_pointer: Callback<PointerInput>,
     pub(crate) intent: Callback<Intent>,
 }
 
@@ -173,36 +125,6 @@ pub(crate) fn cluster(props: &Picture, intent: &Callback<Intent>) -> Html {
 
 fn drawing(stage: &StageProps, layout: &Layout) -> Html {
     let camera = layout.camera();
-    let position = move |event: &MouseEvent| {
-        let (x, y) = events::stage_position(event)?;
-        let at = camera.to_layout(Point::new(x, y));
-        Some((at.x, at.y))
-    };
-    let on = |convert: fn(&PointerEvent, (f64, f64)) -> Option<PointerInput>| {
-        forward(&stage.on_pointer, move |event: PointerEvent| convert(&event, position(&event)?))
-    };
-    let onclick = forward(&stage.on_pointer, move |it| position(&it).map(PointerInput::Click));
-    let oncontextmenu = forward(&stage.on_pointer, move |event: MouseEvent| {
-        event.prevent_default();
-        Some(PointerInput::Menu(position(&event)?, events::window_position(&event)))
-    });
-    let onpointerdown = on(|event, at| {
-        // Two fingers zoom the page.
-        if !event.is_primary() {
-            return Some(PointerInput::Cancel);
-        }
-        let position = events::window_position(event);
-        (event.button() == 0).then(|| PointerInput::Down(at, position, Press::of(event)))
-    });
-    let onpointermove = on(|event, at| {
-        let pressed = event.is_primary() && event.buttons() & 1 == 1;
-        if pressed {
-            events::capture_pointer(event);
-        }
-        pressed.then_some(PointerInput::Move(at))
-    });
-    let onpointerup = on(|_, _| Some(PointerInput::Up));
-    let onpointercancel = on(|_, _| Some(PointerInput::Cancel));
     let (width, height) = (number(layout.width), number(layout.height));
     html! {
         <svg
@@ -210,12 +132,6 @@ fn drawing(stage: &StageProps, layout: &Layout) -> Html {
             {width}
             {height}
             role="group"
-            {onclick}
-            {oncontextmenu}
-            {onpointerdown}
-            {onpointermove}
-            {onpointerup}
-            {onpointercancel}
             aria-label="Servers and clients; up and down arrows move among them"
         >
             <g transform={camera.transform()}>
@@ -224,6 +140,7 @@ fn drawing(stage: &StageProps, layout: &Layout) -> Html {
                     stage.picture.slot,
                     &stage.picture.frame.scene,
                 ) }
+                <path id={stage.picture.slot.id(HOVER)} class="hover" />
                 <path id={stage.picture.slot.id(CUT_PREVIEW)} class="cut-preview" />
                 <polyline id={stage.picture.slot.id(LASSO)} class="lasso" />
                 <polyline id={stage.picture.slot.id(TRAIL)} class="trail" />

@@ -4,6 +4,7 @@ use render::layout::Traffic;
 use yew::{Callback, NodeRef};
 
 use super::data::Size;
+use super::recent_messages::RecentMessages;
 use crate::ports::canvas::Canvas;
 use crate::ports::size::SizeObserver;
 
@@ -46,6 +47,7 @@ pub(crate) struct Surface {
     pub(crate) canvas: Option<Canvas>,
     /// The positions of the messages as they were last painted.
     pub(crate) traffic: Traffic,
+    pub(crate) recent_messages: RecentMessages,
 }
 
 impl Surface {
@@ -57,6 +59,7 @@ impl Surface {
             canvas_node,
             canvas,
             traffic,
+            recent_messages: RecentMessages::default(),
         }
     }
 

@@ -4,7 +4,7 @@ use js_sys::Array;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{
     Element, HtmlDialogElement, HtmlElement, HtmlInputElement, HtmlSelectElement,
-    HtmlTextAreaElement, SvgElement,
+    HtmlTextAreaElement, NodeList, SvgElement,
 };
 use yew::{Callback, KeyboardEvent};
 
@@ -28,7 +28,13 @@ pub(crate) fn select_field(id: &str) {
     }
 }
 
-/// Sets a custom property for every style sheet.
+/// The elements that a query has found.
+pub(super) fn elements(list: Option<NodeList>) -> impl Iterator<Item = Element> {
+    let length = list.as_ref().map_or(0, NodeList::length);
+    (0..length).filter_map(move |index| list.as_ref()?.get(index)?.dyn_into().ok())
+}
+
+/// Sets a style property that the whole page inherits. An empty value removes it.
 pub(crate) fn set_property(name: &str, value: &str) {
     if let Some(root) = page().document_element() {
         let style = root.unchecked_ref::<HtmlElement>().style();
@@ -226,9 +232,7 @@ pub(crate) fn scroll_to_top(ids: &[&str]) {
 
 /// Focuses the next or the previous visible button that matches the selector.
 pub(crate) fn focus_next(buttons: &str, direction: Direction) {
-    let Ok(found) = page().query_selector_all(buttons) else { return };
-    let mut buttons: Vec<Element> = (0..found.length())
-        .filter_map(|index| found.get(index)?.dyn_into::<Element>().ok())
+    let mut buttons: Vec<Element> = elements(page().query_selector_all(buttons).ok())
         .filter(|button| 0.0 < button.get_bounding_client_rect().width())
         .collect();
     if direction == Direction::Previous {

@@ -64,14 +64,8 @@ fn text_of(element: Option<Element>) -> String {
 
 /// The closest ancestor of the event's target that matches. `currentTarget` is of no use, because
 /// Yew listens at the root.
-fn closest(event: &MouseEvent, selector: &str) -> Option<Element> {
+pub(super) fn closest(event: &Event, selector: &str) -> Option<Element> {
     event.target_dyn_into::<Element>()?.closest(selector).ok()?
-}
-
-/// The pointer's position in the cluster drawing, in the drawing's CSS pixels. They differ from
-/// window pixels when the projector theme zooms the page.
-pub(crate) fn stage_position(event: &MouseEvent) -> Option<(f64, f64)> {
-    Some(position_in(event, &closest(event, ".cluster")?))
 }
 
 /// The pointer's position relative to the event's target.
@@ -79,7 +73,7 @@ pub(crate) fn target_position(event: &MouseEvent) -> Option<(f64, f64)> {
     Some(position_in(event, &event.target_dyn_into()?))
 }
 
-fn position_in(event: &MouseEvent, element: &Element) -> (f64, f64) {
+pub(super) fn position_in(event: &MouseEvent, element: &Element) -> (f64, f64) {
     let (bounds, zoom, (x, y)) =
         (bounds::in_window(element), bounds::zoom(element), window_position(event));
     ((x - bounds.x) / zoom, (y - bounds.y) / zoom)
@@ -120,10 +114,6 @@ pub(crate) fn grab(event: &PointerEvent) -> Option<(f64, f64)> {
     Some((parent.width, parent.height))
 }
 
-pub(crate) fn is_touch(event: &PointerEvent) -> bool {
-    event.pointer_type() == "touch"
-}
-
 /// Whether the click hit a dialog's backdrop, in which case its target is the dialog itself.
 pub(crate) fn is_on_backdrop(event: &MouseEvent) -> bool {
     event.target_dyn_into::<HtmlDialogElement>().is_some()
@@ -137,14 +127,6 @@ pub(crate) fn checked_values(event: &SubmitEvent) -> Vec<String> {
     };
     let values = (0..boxes.length()).filter_map(|index| boxes.get(index)?.dyn_into().ok());
     values.map(|checkbox: HtmlInputElement| checkbox.value()).collect()
-}
-
-/// Captures the pointer for the drawing of the cluster until it is released.
-pub(crate) fn capture_pointer(event: &PointerEvent) {
-    if let Some(element) = closest(event, ".cluster") {
-        // This fails harmlessly if the pointer is no longer active.
-        drop(element.set_pointer_capture(event.pointer_id()));
-    }
 }
 
 /// The position of a pressed pointer on the timeline, from 0 to 1. The timeline captures the

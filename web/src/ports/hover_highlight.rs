@@ -6,8 +6,9 @@ use std::rc::Rc;
 
 use scene::Point;
 use wasm_bindgen::JsCast;
-use web_sys::{Element, Event, HtmlElement, KeyboardEvent, MouseEvent, NodeList};
+use web_sys::{Element, Event, HtmlElement, KeyboardEvent, MouseEvent};
 
+use super::document::elements;
 use super::listener::Listener;
 use super::{bounds, events, page};
 
@@ -87,11 +88,6 @@ fn under_pointer(event: &Event) -> Option<Element> {
 fn focused(event: &Event) -> Option<Element> {
     let target = target(event)?;
     enclosing_source(&target).or_else(|| target.matches("button, p").ok()?.then_some(target))
-}
-
-fn elements(list: Option<NodeList>) -> impl Iterator<Item = Element> {
-    let length = list.as_ref().map_or(0, NodeList::length);
-    (0..length).filter_map(move |index| list.as_ref()?.get(index)?.dyn_into().ok())
 }
 
 fn with_attribute(name: &str) -> impl Iterator<Item = Element> + use<> {

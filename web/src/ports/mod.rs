@@ -23,6 +23,7 @@ pub(crate) mod keyboard;
 pub(crate) mod listener;
 pub(crate) mod media;
 pub(crate) mod parts;
+pub(crate) mod pointer;
 pub(crate) mod popup;
 mod promise;
 pub(crate) mod screen;

@@ -230,11 +230,22 @@ impl Session {
         }
     }
 
+    /// Goes back to when the user saw a message, if it has arrived while they aimed at it.
+    pub(crate) fn catch_message(&mut self, id: &str, seen_us: u64, fx: &mut Effects) {
+        if !self.runs.active.is_in_flight(id) {
+            // Only a playground waits by itself while a message is selected.
+            if !self.is_free() {
+                self.pause(fx);
+            }
+            self.seek(Seek::To(seen_us), fx);
+        }
+    }
+
     /// Whether the user has caught a message in a playground. Time waits until they let go of it.
     pub(crate) fn holds_message(&self) -> bool {
         let pane = &self.runs.active;
         let Some(Selection::Packet(id)) = &pane.selection else { return false };
-        self.is_free() && pane.data.frame.scene.packets.iter().any(|packet| packet.id == *id)
+        self.is_free() && pane.is_in_flight(id)
     }
 
     /// Pauses before the page runs out of memory and loses the run. Returns whether it paused.

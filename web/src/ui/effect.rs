@@ -1,7 +1,6 @@
 //! The output of a reducer: requests to the browser, and the derived data that is out of date.
 
 use catalog::job;
-use scene::Point;
 use yew::AttrValue;
 
 use super::intent::Intent;
@@ -37,8 +36,7 @@ pub(crate) enum Effect {
     /// Draws a speaker's trail through these SVG points.
     DrawTrail(Slot, String),
     FadeTrail(Slot),
-    /// Starts the long-press timer for a position on the stage and in the window.
-    StartLongPress(Slot, Point, (f64, f64)),
+    StartLongPress,
     CancelLongPress,
     /// Resolves the promise of a `window.synod` call with success.
     Resolve(Reply),

@@ -127,10 +127,6 @@ impl Workspace {
         let Self { session, view, strips, .. } = self;
         let pane = &mut session.runs.active;
         match intent {
-            // The simple player has no button that clears the selection.
-            ViewIntent::Select(selection) if view.is_simple() && selection == pane.selection => {
-                view.select(None, pane, fx);
-            }
             ViewIntent::Select(selection) => view.select(selection, pane, fx),
             ViewIntent::Enter(id) => {
                 view.select(Some(Selection::Actor(id)), pane, fx);

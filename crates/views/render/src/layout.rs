@@ -358,13 +358,18 @@ impl Placement {
         Some(Inscription { main: (name, main), mark: Some((&actor.mark, mark)) })
     }
 
-    /// Whether a pointer at this point is on the actor.
-    pub fn contains(&self, at: Point) -> bool {
-        match self.body {
+    /// The distance from the actor or its label to a point, which is 0 for one on either.
+    pub fn distance(&self, at: Point) -> f64 {
+        let to_body = match self.body {
             Body::Node { radius } if !self.is_framed => {
-                self.centre.distance(at) <= shapes::outer_radius(radius)
+                (self.centre.distance(at) - shapes::outer_radius(radius)).max(0.0)
             }
-            Body::Node { .. } | Body::Card(_) => self.frame.contains(at),
+            Body::Node { .. } | Body::Card(_) => self.frame.distance(at),
+        };
+        if self.label.lines.is_empty() {
+            to_body
+        } else {
+            to_body.min(self.label.bounds.distance(at))
         }
     }
 

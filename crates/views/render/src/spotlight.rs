@@ -3,10 +3,10 @@
 //! labels.
 
 use scene::Order;
-use scene::geometry::{Point, Rect, clamp};
+use scene::geometry::Rect;
 use scene::{Prominence, Scene};
 
-use crate::layout::{Body, LabelLine, Layout, Marker, Placement, Traffic};
+use crate::layout::{Body, Layout, Marker, Placement, Traffic};
 use crate::shapes;
 
 /// The opacity of a halo.
@@ -27,10 +27,8 @@ pub fn node_halo(layout: &Layout, placement: &Placement) -> (Rect, f64) {
         Body::Node { radius } if !placement.is_framed => {
             let (centre, outer) = (placement.centre, shapes::outer_radius(radius));
             // The halo stops short of the label.
-            let distances = placement.label.lines.iter().map(|LabelLine { area, .. }| {
-                let x = clamp(centre.x, area.x, area.right());
-                centre.distance(Point::new(x, clamp(centre.y, area.y, area.bottom()))) - 1.5
-            });
+            let distances =
+                placement.label.lines.iter().map(|line| line.area.distance(centre) - 1.5);
             let radius = distances.fold(outer + HALO, f64::min).max(outer + 1.5);
             (Rect::square(placement.centre, radius), radius)
         }

@@ -143,6 +143,13 @@ impl Rect {
         (self.x..self.right()).contains(&at.x) && (self.y..self.bottom()).contains(&at.y)
     }
 
+    /// The distance to a point, which is 0 for one inside.
+    pub fn distance(&self, at: Point) -> f64 {
+        let x = clamp(at.x, self.x, self.right());
+        let y = clamp(at.y, self.y, self.bottom());
+        at.distance(Point::new(x, y))
+    }
+
     /// Whether `other` is entirely inside.
     pub fn encloses(&self, other: &Self) -> bool {
         self.x <= other.x

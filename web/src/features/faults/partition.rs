@@ -6,6 +6,8 @@ use view_model::{MenuAction, Selection};
 use crate::session::Session;
 use crate::ui::effect::Effects;
 
+pub(crate) const MISSED_CUT: &str = "To cut the network, draw a line that has nodes on both sides";
+
 /// A change of the sides of the network.
 pub(crate) enum PartitionEdit {
     /// Partitions the nodes with these names from the rest.
@@ -29,7 +31,7 @@ impl PartitionEdit {
             Self::Split(names) => session.inject(&format!("partition {}", names.join(" ")), fx),
             Self::Cut(nodes) => match Sides::of(scene).cut(&nodes) {
                 Some(sides) => session.inject(&sides.without_rest().command(scene), fx),
-                None => fx.notify("To cut the network, draw a line that has nodes on both sides"),
+                None => fx.notify(MISSED_CUT),
             },
             Self::Move(id, side) => {
                 if let Some(node_move) = NodeMove::new(vec![id], side, scene) {

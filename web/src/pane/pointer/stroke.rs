@@ -3,7 +3,7 @@
 use scene::Point;
 
 /// A shorter stroke is accidental, in layout units.
-const LENGTH_MIN: f64 = 40.0;
+const LENGTH_MIN: f64 = 60.0;
 /// A stroke is closed if the gap between its ends is less than this fraction of its length.
 const GAP_MAX: f64 = 0.35;
 /// Farther than any node.
@@ -44,4 +44,17 @@ pub(super) fn contains(polygon: &[Point], p: Point) -> bool {
         (a.y <= p.y) != (b.y <= p.y) && p.x < a.x + (p.y - a.y) / (b.y - a.y) * (b.x - a.x)
     });
     crossings.count() % 2 == 1
+}
+
+/// Whether two lines cross, each given by its points.
+pub(super) fn crosses(one: &[Point], other: &[Point]) -> bool {
+    let separates = |line: &[Point], ends: &[Point]| {
+        let normal = line[0].direction_to(line[1]).perpendicular();
+        let is_left =
+            |end: Point| (end.x - line[0].x) * normal.x + (end.y - line[0].y) * normal.y < 0.0;
+        is_left(ends[0]) != is_left(ends[1])
+    };
+    one.windows(2).any(|first| {
+        other.windows(2).any(|second| separates(first, second) && separates(second, first))
+    })
 }

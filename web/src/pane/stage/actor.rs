@@ -5,9 +5,7 @@ use render::shapes;
 use render::shapes::{Outline, number};
 use scene::{Actor, ActorId, Lifecycle, Point, Prominence, Rect, Scene, Shape, Subject, Tone};
 use view_model::Selection;
-use yew::{
-    AttrValue, Callback, Classes, Html, MouseEvent, Properties, classes, function_component, html,
-};
+use yew::{AttrValue, Callback, Classes, Html, Properties, classes, function_component, html};
 
 use super::{Picture, actor_id, label, tile, timer_arc_id};
 use crate::ports::gauges::arc_dashes;
@@ -149,9 +147,10 @@ impl Look {
 /// An actor. It is a component, so that a step renders only the nodes that it has changed.
 #[function_component]
 fn Node(props: &NodeProps) -> Html {
-    let NodeProps { slot, id, look, handle, ring, intent } = props;
-    // A click on the text of a tile selects its node.
-    let glossary = (handle.is_some() && look.tile.is_none()).then_some(intent);
+    let NodeProps { slot, id, look, handle, ring, .. } = props;
+    // A tile has the tooltip of its node.
+    let line =
+        if handle.is_some() && look.tile.is_none() { label::explained_line } else { label::line };
     html! {
         <g
             class={classes!("actor", look.classes.as_slice())}
@@ -165,7 +164,7 @@ fn Node(props: &NodeProps) -> Html {
             <g class="words" aria-hidden="true">
                 if let Some(name) = &look.name { { inscription("name", name) } }
                 if let Some(mark) = &look.mark { { inscription("term", mark) } }
-                { label::view(&look.label, *slot, *id, look.thumbnail_us, glossary) }
+                { label::view(&look.label, *slot, *id, look.thumbnail_us, line) }
             </g>
             if let Some((area, rounding)) = *ring {
                 { tile::rounded(classes!("chosen"), area, rounding, None) }
@@ -192,10 +191,8 @@ fn clickable(props: &NodeProps, handle: &Handle) -> Html {
     let (id, intent) = (props.id, props.intent.clone());
     let select = Intent::View(ViewIntent::Select(Some(Selection::Actor(id))));
     let onkeydown = on_enter(Intent::View(ViewIntent::Enter(id)), &intent);
-    let onclick = move |event: MouseEvent| {
-        event.stop_propagation();
-        intent.emit(select.clone());
-    };
+    // Only a screen reader's click arrives here. `Pointer` handles those of the pointer.
+    let onclick = intent.reform(move |_| select.clone());
     html! {
         <g
             id={actor_id(props.slot, id)}

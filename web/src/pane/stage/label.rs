@@ -5,27 +5,25 @@ use render::layout::{Emphasis, EntryBar, GaugeBar, Label, LabelLine, Pip};
 use render::measure::Face;
 use render::shapes::number;
 use scene::{ActorId, Rect};
-use yew::{Callback, Html, MouseEvent, classes, html};
+use yew::{Html, classes, html};
 
 use super::tile::rounded;
 use super::{bar_id, gauge_ids};
-use crate::ui::intent::{DialogIntent, Intent};
 use crate::ui::slot::Slot;
 use crate::ui::widgets::tone_class;
 
-/// A thumbnail draws its gauges as they are at `thumbnail_us`. With a `glossary`, a role that is in
-/// it gets a tooltip, and a click looks it up.
+/// A thumbnail draws its gauges as they are at `thumbnail_us`. `line` draws each line of text.
 pub(super) fn view(
     label: &Label,
     slot: Slot,
     id: ActorId,
     thumbnail_us: Option<u64>,
-    glossary: Option<&Callback<Intent>>,
+    line: fn(&LabelLine) -> Html,
 ) -> Html {
     let bar = |(index, bar)| entry_bar(bar, bar_id(slot, id, index), thumbnail_us);
     html! {
         <>
-            { for label.lines.iter().map(|line| line_with_glossary(line, glossary)) }
+            { for label.lines.iter().map(line) }
             { for label.pips.iter().map(pip) }
             { for label.bars.iter().enumerate().map(bar) }
             if let Some(bar) = &label.gauge { { gauge(bar, gauge_ids(slot, id), thumbnail_us) } }
@@ -33,26 +31,21 @@ pub(super) fn view(
     }
 }
 
-fn line_with_glossary(label_line: &LabelLine, intent: Option<&Callback<Intent>>) -> Html {
-    let intent = intent.filter(|_| label_line.face == Face::Role);
-    let Some((intent, entry)) =
-        intent.and_then(|it| Some((it.clone(), glossary::explain(&label_line.text)?)))
-    else {
+/// A line that has a tooltip if it is a role from the glossary.
+pub(super) fn explained_line(label_line: &LabelLine) -> Html {
+    if label_line.face != Face::Role {
         return line(label_line);
-    };
-    let onclick = move |event: MouseEvent| {
-        event.stop_propagation();
-        intent.emit(Intent::Dialog(DialogIntent::LookUp(entry.term.to_owned())));
-    };
+    }
+    let Some(entry) = glossary::explain(&label_line.text) else { return line(label_line) };
     html! {
-        <g class="explained" {onclick}>
+        <g class="explained">
             <title>{ format!("{}: {}", entry.term, entry.definition) }</title>
             { line(label_line) }
         </g>
     }
 }
 
-fn line(line: &LabelLine) -> Html {
+pub(super) fn line(line: &LabelLine) -> Html {
     let (emphasis, tone) = match line.emphasis {
         Emphasis::Normal => (None, None),
         Emphasis::Muted(tone) => (Some("is-muted"), Some(tone)),

@@ -1,6 +1,4 @@
 //! Draws the links between actors: faint if healthy, otherwise styled by their fault.
-//!
-//! The stage handles clicks, because a message on a link takes priority over the link.
 
 use std::borrow::Cow;
 

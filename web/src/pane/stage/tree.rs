@@ -8,7 +8,7 @@ use render::measure::Face;
 use render::shapes::{number, points};
 use scene::{Subject, TreeChange, TreeShape};
 use view_model::Selection;
-use yew::{Callback, Html, MouseEvent, Properties, classes, function_component, html};
+use yew::{Callback, Html, Properties, classes, function_component, html};
 
 use super::label::gauge;
 use super::tile::rounded;
@@ -126,10 +126,11 @@ struct CardProps {
 #[function_component]
 fn Card(props: &CardProps) -> Html {
     let card = &props.card;
-    let (kind, node) = match card.item {
-        TreeItem::Node(id) => ("tree-node", id),
-        TreeItem::Fold { next, .. } => ("tree-fold", next),
-        TreeItem::OldSession { node } => ("tree-session", node),
+    let node = card.item.node();
+    let kind = match card.item {
+        TreeItem::Node(_) => "tree-node",
+        TreeItem::Fold { .. } => "tree-fold",
+        TreeItem::OldSession { .. } => "tree-session",
     };
     let (shape, change) =
         (shape_class(card.shape), (card.change == TreeChange::Deleted).then_some("is-gone"));
@@ -156,14 +157,12 @@ fn Card(props: &CardProps) -> Html {
     if props.thumbnail_us.is_some() {
         return html! { <g {class} {transform}>{ body }</g> };
     }
-    let onclick = props.intent.reform(move |event: MouseEvent| {
-        event.stop_propagation();
-        Intent::View(ViewIntent::SelectTreeNode(node))
-    });
+    // Only a screen reader's click arrives here. `Pointer` handles those of the pointer.
+    let onclick = props.intent.reform(move |_| Intent::View(ViewIntent::SelectTreeNode(node)));
     let title = html! { <title>{ card.tooltip.clone() }</title> };
     // The arrow keys visit the nodes that any other card leads to, so it needs no focus.
     if !matches!(card.item, TreeItem::Node(_)) {
-        return html! { <g {class} {transform} {onclick}>{ title }{ body }</g> };
+        return html! { <g {class} {transform}>{ title }{ body }</g> };
     }
     html! {
         <g

@@ -174,6 +174,15 @@ pub enum TreeItem {
     },
 }
 
+impl TreeItem {
+    /// The id of the node that a press on its card selects.
+    pub const fn node(self) -> u64 {
+        match self {
+            Self::Node(node) | Self::Fold { next: node, .. } | Self::OldSession { node } => node,
+        }
+    }
+}
+
 /// A line of a tree.
 #[derive(Clone, Debug, PartialEq)]
 pub struct TreeLine {
