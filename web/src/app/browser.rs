@@ -32,7 +32,7 @@ use crate::ports::parts::{self, Download, Requester};
 use crate::ports::pointer::{self, PointerInput};
 use crate::ports::screen::Screen;
 use crate::ports::shell;
-use crate::ports::{address, clipboard, frames, gauges, keyboard, storage};
+use crate::ports::{address, clipboard, controls, frames, gauges, keyboard, storage};
 use crate::session::player::Player;
 use crate::tools::dialogs::{CopyResult, Dialog};
 use crate::tools::presenter::Remote;
@@ -280,8 +280,7 @@ fn listeners(link: &Scope<App>) -> Vec<Listener> {
     listeners.extend(FileRead::on_drop(link.callback(Msg::of_files)));
     listeners.extend(pointer::listen(link.callback(Msg::Pointer)));
     listeners.push(keyboard::listen(keys::handler(link)));
-    listeners.push(keyboard::blur_after_click());
-    listeners.push(keyboard::blur_after_select());
+    listeners.extend(controls::listen());
     listeners
 }
 

@@ -269,9 +269,11 @@ impl App {
             single_keys: self.preferences.single_keys,
             intent: self.callbacks.intent.clone(),
         };
-        let content = self.dialogs.content(context);
-        content
-            .map(|it| frame(it, &self.browser.dialog_node, &self.callbacks.intent))
-            .unwrap_or_default()
+        match (self.dialogs.content(context), &self.dialogs.open) {
+            (Some(content), Some(dialog)) => {
+                frame(content, dialog, &self.browser.dialog_node, &self.callbacks.intent)
+            }
+            _ => Html::default(),
+        }
     }
 }

@@ -8,13 +8,16 @@ mod guide;
 
 use catalog::links::Link;
 use view_model::{Frame, Repair, WhatIf};
-use yew::{Callback, Html, classes, html};
+use yew::{
+    Callback, Classes, Html, MouseEvent, Properties, classes, function_component, html, use_mut_ref,
+};
 
 pub(crate) use self::bar::Bar;
 pub(crate) use self::guide::Guide;
 use crate::base::ByAddress;
+use crate::ports::frames::now_ms;
 use crate::ui::intent::{Action, FaultIntent, Intent, RunIntent, action_info};
-use crate::ui::widgets::on_action;
+use crate::ui::widgets::{forward, on_action};
 
 /// What the open run is a part of.
 #[derive(Clone, PartialEq, Eq)]
@@ -85,9 +88,51 @@ impl Navigation {
             (!self.is_playing).then_some("primary"),
             sequel.map(|_| "is-suggestion")
         );
-        html! {
-            <button type="button" id="do-continue" {class} {title} {onclick}>{ label }</button>
-        }
+        html! { <MainButton {label} {class} {title} is_playing={self.is_playing} {onclick} /> }
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct MainButtonProps {
+    label: &'static str,
+    class: Classes,
+    title: Option<String>,
+    is_playing: bool,
+    onclick: Callback<MouseEvent>,
+}
+
+/// When a stop arrives, “Skip ahead” becomes “Continue”. A press that began before the user could
+/// see that would skip the stop, and is ignored.
+#[function_component]
+fn MainButton(props: &MainButtonProps) -> Html {
+    const REACTION_MS: f64 = 300.0;
+    let MainButtonProps { label, class, title, is_playing, onclick } = props;
+    let was_playing = use_mut_ref(|| false);
+    let stopped_ms = use_mut_ref(|| f64::NEG_INFINITY);
+    let pressed_ms = use_mut_ref(|| f64::INFINITY);
+    if was_playing.replace(*is_playing) && !is_playing {
+        stopped_ms.replace(now_ms());
+    }
+    let onpointerdown = {
+        let pressed_ms = pressed_ms.clone();
+        move |_| _ = pressed_ms.replace(now_ms())
+    };
+    let onclick = forward(onclick, move |click: MouseEvent| {
+        let is_by_pointer = click.detail() > 0;
+        let is_too_early = pressed_ms.replace(f64::INFINITY) < *stopped_ms.borrow() + REACTION_MS;
+        if is_by_pointer && is_too_early { None } else { Some(click) }
+    });
+    html! {
+        <button
+            type="button"
+            id="do-continue"
+            class={class.clone()}
+            title={title.clone()}
+            {onpointerdown}
+            {onclick}
+        >
+            { *label }
+        </button>
     }
 }
 

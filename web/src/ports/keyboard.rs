@@ -3,11 +3,11 @@
 use gloo_events::EventListenerOptions;
 use js_sys::Reflect;
 use wasm_bindgen::{JsCast, JsValue};
-use web_sys::{Document, Element, HtmlElement, HtmlSelectElement, KeyboardEvent, MouseEvent};
+use web_sys::{Document, Element, KeyboardEvent};
 use yew::Callback;
 
 use super::listener::Listener;
-use super::page;
+use super::{controls, page};
 
 /// The kind of the focused element. Some kinds handle certain keys themselves.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -35,6 +35,8 @@ pub(crate) enum Focus {
 pub(crate) struct KeyPress {
     /// The key's name: `x`, `ArrowLeft`, `?`.
     pub(crate) key: String,
+    /// What it would type, in the user's own alphabet.
+    pub(crate) character: Option<char>,
     pub(crate) shift: bool,
     /// Ctrl, or Command on a Mac.
     pub(crate) control: bool,
@@ -61,13 +63,21 @@ pub(super) fn listen_in(document: &Document, handle: Callback<KeyPress, bool>) -
             return;
         }
         let target = event.target().filter(|target| has(target, "tagName"));
+        let focus = match target.as_ref().map(JsCast::unchecked_ref) {
+            Some(control) if event.key() == " " && controls::blur_if_clicked(control) => {
+                Focus::Page
+            }
+            Some(element) => focus_of(element),
+            None => Focus::Page,
+        };
         let press = KeyPress {
-            key: latin_equivalent(&event.key(), &event.code()).unwrap_or_else(|| event.key()),
+            key: shortcut_key(event),
+            character: event.key().parse().ok(),
             shift: event.shift_key(),
             control: event.ctrl_key() || event.meta_key(),
             alt: event.alt_key(),
             repeat: event.repeat(),
-            focus: target.map_or(Focus::Page, |target| focus_of(target.unchecked_ref())),
+            focus,
         };
         if handle.emit(press) {
             event.prevent_default();
@@ -75,41 +85,9 @@ pub(super) fn listen_in(document: &Document, handle: Callback<KeyPress, bool>) -
     })
 }
 
-/// Blurs a button after a pointer click, so that Space plays or pauses as elsewhere on the page,
-/// and Tab continues from there. A click by keyboard or assistive technology has a `detail` of 0,
-/// and keeps the focus. This runs in the capture phase, before a dialog opens and records the
-/// focused element.
-pub(crate) fn blur_after_click() -> Listener {
-    let options = EventListenerOptions::run_in_capture_phase();
-    Listener::new_with_options(&page(), "click", options, |event| {
-        let Some(event) = event.dyn_ref::<MouseEvent>().filter(|event| event.detail() > 0) else {
-            return;
-        };
-        let Some(target) = event.target().and_then(|it| it.dyn_into::<Element>().ok()) else {
-            return;
-        };
-        let pressed = target
-            .closest("button, summary, input:is([type=checkbox], [type=radio], [type=range])");
-        let outside = |element: &Element| matches!(element.closest("dialog"), Ok(None));
-        if let Some(pressed) = pressed.ok().flatten().filter(outside) {
-            let element: &HtmlElement = pressed.unchecked_ref();
-            element.blur().expect("blur() does not throw");
-        }
-    })
-}
-
-/// Blurs a drop-down list after a selection by pointer.
-pub(crate) fn blur_after_select() -> Listener {
-    Listener::new(&page(), "change", |event| {
-        let Some(target) = event.target().and_then(|it| it.dyn_into::<HtmlSelectElement>().ok())
-        else {
-            return;
-        };
-        // A keyboard user keeps the focus, to continue from there.
-        if matches!(target.matches(":focus-visible"), Ok(false)) {
-            target.blur().expect("blur() does not throw");
-        }
-    })
+/// The name of the pressed key, as a shortcut has it.
+pub(crate) fn shortcut_key(event: &KeyboardEvent) -> String {
+    latin_equivalent(&event.key(), &event.code()).unwrap_or_else(|| event.key())
 }
 
 /// The character at the same position on a US keyboard, if the key types a non-Latin one.

@@ -8,6 +8,7 @@ pub(crate) mod api;
 mod bounds;
 pub(crate) mod canvas;
 pub(crate) mod clipboard;
+pub(crate) mod controls;
 pub(crate) mod delayed;
 pub(crate) mod diagram_canvas;
 pub(crate) mod document;

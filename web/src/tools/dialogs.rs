@@ -119,6 +119,11 @@ impl Dialog {
             || matches!(self, Self::Share | Self::Qr { .. })
     }
 
+    /// Whether a press outside closes it. A form or an editor stays, so that a slip costs no work.
+    const fn closes_on_backdrop(&self) -> bool {
+        self.keeps_home_page() || matches!(self, Self::Menu { .. } | Self::Overview)
+    }
+
     /// The dialog that an action may open, before its handler has filled in any field.
     pub(crate) fn opened_by(action: Action, workspace: &Workspace) -> Option<Self> {
         if let Action::Dialog(action) = action {

@@ -12,7 +12,7 @@ mod printed;
 
 use catalog::links::systems_of_deck;
 use run_format::deck::Deck;
-use yew::{AttrValue, Callback, Component, Context, Html, MouseEvent, Properties, html};
+use yew::{AttrValue, Component, Context, Html, Properties, html};
 
 use self::job::{Format, JobProps};
 use crate::base::ByAddress;
@@ -113,7 +113,7 @@ impl Component for SlideFiles {
                     id={button_id(format)}
                     class="button"
                     disabled={context.props().deck.slides.is_empty()}
-                    onclick={first_click(context.link().callback(move |()| Msg::Press(format)))}
+                    onclick={context.link().callback(move |_| Msg::Press(format))}
                 >
                     { label }
                 </button>
@@ -131,15 +131,6 @@ impl Component for SlideFiles {
             </div>
         }
     }
-}
-
-/// Ignores the second half of a double click. The progress bar may have moved another button there.
-fn first_click(pressed: Callback<()>) -> Callback<MouseEvent> {
-    Callback::from(move |event: MouseEvent| {
-        if event.detail() <= 1 {
-            pressed.emit(());
-        }
-    })
 }
 
 const fn button_id(format: Format) -> &'static str {

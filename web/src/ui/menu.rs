@@ -76,6 +76,7 @@ pub(crate) fn labelled_item(
             class="menu-item"
             data-action={row.id}
             title={row.title()}
+            data-repeats={row.repeats_on_click().then_some("")}
             aria-disabled={(enabled == Enabled::No).then_some("true")}
             {onclick}
         >

@@ -152,6 +152,7 @@ pub(crate) fn button_enabled_if(
             id={format!("do-{}", row.id)}
             class={classes!("button", class)}
             title={row.title()}
+            data-repeats={row.repeats_on_click().then_some("")}
             disabled={enabled == Enabled::No}
             {onclick}
         >
@@ -173,6 +174,7 @@ pub(crate) fn button_without_id(
             type="button"
             class="button small"
             title={row.title()}
+            data-repeats={row.repeats_on_click().then_some("")}
             disabled={enabled == Enabled::No}
             {onclick}
         >
@@ -225,6 +227,7 @@ pub(crate) fn icon_button(
             id={format!("do-{}", row.id)}
             class={classes!("button", class)}
             title={row.title()}
+            data-repeats={row.repeats_on_click().then_some("")}
             aria-label={label}
             {onclick}
         >

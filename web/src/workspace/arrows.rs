@@ -45,6 +45,7 @@ mod tests {
     fn arrows_page_only_by_choice_in_the_simple_player() {
         let key = "ArrowRight".to_owned();
         let press = KeyPress {
+            character: None,
             key,
             shift: false,
             control: false,

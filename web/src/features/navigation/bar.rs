@@ -47,6 +47,7 @@ pub(crate) fn Bar(props: &BarProps) -> Html {
                     type="button"
                     id="do-previous-pause-point"
                     class="button bar-back"
+                    data-repeats=""
                     title={action_info(back).title()}
                     onclick={on_action(back, intent)}
                 >

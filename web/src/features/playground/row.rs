@@ -125,6 +125,7 @@ fn stepper(
             <button
                 type="button"
                 id={format!("{change}-{noun}s")}
+                data-repeats=""
                 aria-label={title.clone()}
                 aria-disabled={is_disabled.then_some("true")}
                 {title}

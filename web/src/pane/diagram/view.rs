@@ -91,6 +91,7 @@ pub(crate) fn Sequence(props: &SequenceProps) -> Html {
                 class="button quiet small"
                 aria-label={name}
                 title={name}
+                data-repeats=""
                 onclick={dispatch.reform(move |_| intent)}
             >
                 { icon }

@@ -1,7 +1,8 @@
 //! The frame of every dialog: a heading and a close button.
 
-use yew::{Callback, Html, NodeRef, PointerEvent, classes, html};
+use yew::{Callback, Html, MouseEvent, NodeRef, classes, html};
 
+use super::Dialog;
 use crate::ports::events;
 use crate::ui::intent::{Intent, PageAction};
 
@@ -11,7 +12,6 @@ pub(super) const BODY_ID: &str = "dialog-body";
 /// What a dialog puts into the frame.
 pub(crate) struct Content {
     pub(super) title: String,
-    /// A dialog of the class `menu` also closes when the user presses outside it.
     pub(super) class: &'static str,
     pub(super) body: Html,
 }
@@ -19,14 +19,18 @@ pub(crate) struct Content {
 /// Renders a `<dialog>`. The caller shows it once it is in the document.
 pub(crate) fn frame(
     Content { title, class, body }: Content,
+    dialog: &Dialog,
     node: &NodeRef,
     intent: &Callback<Intent>,
 ) -> Html {
     let close = intent.reform(|()| Intent::of(PageAction::Escape));
     let onclick = close.reform(|_| ());
-    // A click would not work: the long press that opens the menu ends with a click outside it.
-    let onpointerdown = move |event: PointerEvent| {
-        if class == "menu" && events::is_on_backdrop(&event) {
+    let closes_on_backdrop = dialog.closes_on_backdrop();
+    // A click would also come from selecting a text up to the backdrop.
+    let onmousedown = move |event: MouseEvent| {
+        // The first half of a double click has only just opened the dialog.
+        if closes_on_backdrop && events::is_on_backdrop(&event) && event.detail() <= 1 {
+            event.prevent_default();
             close.emit(());
         }
     };
@@ -35,7 +39,7 @@ pub(crate) fn frame(
             class={classes!("dialog", class)}
             ref={node.clone()}
             aria-labelledby="dialog-title"
-            {onpointerdown}
+            {onmousedown}
         >
             <div class="dialog-head">
                 <h2 class="dialog-title" id="dialog-title">{ title }</h2>

@@ -110,7 +110,7 @@ impl Component for Job {
                     type="button"
                     id="cancel-slides"
                     class="button"
-                    onclick={super::first_click(on_end.reform(|()| "Cancelled.".to_owned()))}
+                    onclick={on_end.reform(|_| "Cancelled.".to_owned())}
                 >
                     { "Cancel" }
                 </button>

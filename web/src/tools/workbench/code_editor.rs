@@ -23,8 +23,8 @@ use self::indent::Key;
 use self::search::Search;
 use self::tokens::{Carry, TokenKind};
 use crate::base::Direction;
-use crate::ports::document;
 use crate::ports::text_area::TextArea;
+use crate::ports::{document, keyboard};
 
 const KEYS: &str = "Tab indents. To leave the editor, press Escape and then Tab.";
 
@@ -253,7 +253,7 @@ impl Editor {
     /// Ctrl+F opens the search, with the selected text if that is part of one line.
     fn on_search_key(&self, event: &KeyboardEvent) {
         let is_command = (event.ctrl_key() || event.meta_key()) && !event.alt_key();
-        if !(is_command && event.key().eq_ignore_ascii_case("f")) {
+        if !(is_command && keyboard::shortcut_key(event).eq_ignore_ascii_case("f")) {
             return;
         }
         event.prevent_default();

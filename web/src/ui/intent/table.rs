@@ -66,6 +66,16 @@ impl ActionInfo {
         Self { repeats: true, ..self }
     }
 
+    /// Whether each click of a double click counts, because people press its button in a row.
+    pub(crate) const fn repeats_on_click(&self) -> bool {
+        self.repeats
+            || matches!(
+                self.action,
+                Action::Playback(PlaybackAction::PreviousPausePoint)
+                    | Action::Page(PageAction::Theme)
+            )
+    }
+
     /// The tooltip of the button: the help and the keys.
     pub(crate) fn title(&self) -> String {
         let keys = self.keys.iter().map(Key::label).collect::<Vec<_>>().join(", ");

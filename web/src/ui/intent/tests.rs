@@ -8,7 +8,15 @@ use crate::ports::keyboard::{Focus, KeyPress};
 
 fn press(key: &str, focus: Focus) -> KeyPress {
     let key = key.to_owned();
-    KeyPress { key, shift: false, control: false, alt: false, repeat: false, focus }
+    KeyPress {
+        key,
+        character: None,
+        shift: false,
+        control: false,
+        alt: false,
+        repeat: false,
+        focus,
+    }
 }
 
 #[test]

@@ -99,6 +99,7 @@ impl Search {
                     class="button quiet small"
                     aria-label={label}
                     title={label}
+                    data-repeats=""
                     onclick={send.reform(move |_| command())}
                 >
                     { sign }
