@@ -46,6 +46,7 @@ mod view;
 use catalog::job::JobProgress;
 use catalog::links::Link;
 use run_format::SourceFile;
+use scene::ActorId;
 use yew::{Component, Context, Html};
 
 use self::browser::{Browser, Region};
@@ -135,6 +136,9 @@ pub(crate) struct App {
     dialogs: Dialogs,
     presenter: Presenter,
     pointer: Pointer,
+    /// The node that the user has clicked or sent a request from. While it stays selected, letters go
+    /// to its field. Whoever selects a node by keyboard expects the shortcuts instead.
+    typing_for: Option<ActorId>,
     notice: Option<Notice>,
     preferences: Preferences,
     history: History,
@@ -164,6 +168,7 @@ impl Component for App {
             dialogs: Dialogs::load(),
             presenter: Presenter::default(),
             pointer: Pointer::default(),
+            typing_for: None,
             notice: None,
             preferences,
             history,

@@ -32,7 +32,7 @@ use crate::ports::parts::{self, Download, Requester};
 use crate::ports::pointer::{self, PointerInput};
 use crate::ports::screen::Screen;
 use crate::ports::shell;
-use crate::ports::{address, clipboard, controls, frames, gauges, keyboard, storage};
+use crate::ports::{address, clipboard, controls, frames, gauges, keyboard, storage, text_area};
 use crate::session::player::Player;
 use crate::tools::dialogs::{CopyResult, Dialog};
 use crate::tools::presenter::Remote;
@@ -74,6 +74,7 @@ pub(crate) struct Browser {
     /// The cursor over the picture, and the outline of what a press would select, as last painted.
     pub(super) hover: (&'static str, String),
     hover_highlight: HoverHighlight,
+    editor_to_focus: Option<&'static str>,
     jobs: Vec<(JobKind, Job)>,
     notice_timer: Option<Delayed>,
     long_press_timer: Option<Delayed>,
@@ -96,6 +97,7 @@ impl Browser {
             modal: None,
             hover: Default::default(),
             hover_highlight: HoverHighlight::new(),
+            editor_to_focus: None,
             jobs: Vec::new(),
             notice_timer: None,
             long_press_timer: None,
@@ -117,8 +119,12 @@ impl Browser {
             }
             Effect::Focus(id) => document::focus(&id),
             Effect::FocusAfterRender(id) => self.focus.request(id),
+            // A frame must not take the keys from the page around it.
+            Effect::FocusEditor(id) if !media::is_touch_screen() && !address::is_embedded() => {
+                self.editor_to_focus = Some(id);
+            }
             Effect::BlurDrawer if focus::is_within(".drawer") => self.focus.request("do-details"),
-            Effect::BlurDrawer => {}
+            Effect::FocusEditor(_) | Effect::BlurDrawer => {}
             Effect::SelectLine(id, line) => document::select_line(id, line),
             Effect::ScrollDrawerToTop => document::scroll_to_top(&[PANEL_ID]),
             Effect::ResetEventLogScroll => self.scroll.reset_event_log(),
@@ -221,6 +227,12 @@ impl Browser {
                 document::position_dialog(*position);
                 document::focus_next(document::MENU_BUTTONS, Direction::Next);
             }
+        }
+        // A dialog moves the focus as it opens, and one that is closing still blocks the page.
+        if let Some(id) = self.editor_to_focus
+            && (text_area::focus_by_id(id) || dialog.is_none())
+        {
+            self.editor_to_focus = None;
         }
         if !workspace.session.player.is_playing() {
             self.scroll.follow_event_log(workspace);

@@ -4,8 +4,10 @@ use yew::Callback;
 use yew::html::Scope;
 
 use super::{App, Msg};
+use crate::features::faults::selection::REQUEST_FIELD;
 use crate::features::questions::view::Choices;
-use crate::ports::keyboard::KeyPress;
+use crate::ports::document;
+use crate::ports::keyboard::{Focus, KeyPress};
 use crate::tools::dialogs::Dialog;
 use crate::ui::intent::{
     Action, DialogAction, FaultAction, Intent, PageAction, PlaybackAction, ViewIntent,
@@ -17,6 +19,11 @@ use crate::workspace::Workspace;
 pub(super) fn handler(link: &Scope<App>) -> Callback<KeyPress, bool> {
     let link = link.clone();
     Callback::from(move |mut press: KeyPress| {
+        // The browser types the character into whatever has the focus after this listener.
+        let is_typed = link.get_component().is_some_and(|app| app.is_typing_request(&press));
+        if is_typed && document::select_field(REQUEST_FIELD) {
+            return false;
+        }
         let intent = link.get_component().and_then(|app| {
             if let Some(key) = app.workspace.paging_key(&press) {
                 key.clone_into(&mut press.key);
@@ -29,6 +36,21 @@ pub(super) fn handler(link: &Scope<App>) -> Callback<KeyPress, bool> {
         });
         intent.map(|intent| link.send_message(Msg::Intent(intent))).is_some()
     })
+}
+
+impl App {
+    /// Whether a key begins a request, although the user has not clicked its field.
+    fn is_typing_request(&self, press: &KeyPress) -> bool {
+        // The path of a znode begins with a slash.
+        let is_text = press.character.is_some_and(|typed| typed.is_alphanumeric() || typed == '/');
+        is_text
+            && !press.control
+            && !press.alt
+            && press.focus != Focus::Field
+            && self.dialogs.open.is_none()
+            && self.typing_for.is_some()
+            && self.typing_for == self.workspace.pane().selected_actor()
+    }
 }
 
 /// Adapts the intent of a key to the state of the page. `None` leaves the key to the browser.

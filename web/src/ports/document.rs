@@ -20,12 +20,12 @@ pub(crate) fn focus(id: &str) {
     }
 }
 
-/// Focuses the text field with this id, if it exists, and selects its text.
-pub(crate) fn select_field(id: &str) {
-    focus(id);
-    if let Some(field) = page().get_element_by_id(id).and_then(|found| found.dyn_into().ok()) {
-        HtmlInputElement::select(&field);
-    }
+/// Focuses the text field with this id, and selects its text. Returns whether it exists.
+pub(crate) fn select_field(id: &str) -> bool {
+    let Some(field) = page().get_element_by_id(id) else { return false };
+    focus_element(&field);
+    field.unchecked_ref::<HtmlInputElement>().select();
+    true
 }
 
 /// The elements that a query has found.

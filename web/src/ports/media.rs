@@ -45,6 +45,10 @@ pub(crate) fn reduced_motion() -> bool {
     matches(REDUCED_MOTION)
 }
 
+pub(crate) fn is_touch_screen() -> bool {
+    matches("(pointer: coarse)")
+}
+
 /// Whether the page uses the phone layout.
 pub(crate) fn is_narrow() -> bool {
     // Every render asks, and the browser parses a query each time that it is made.

@@ -84,7 +84,7 @@ impl TextArea {
         }
     }
 
-    fn select(&self, range: Range<usize>) {
+    pub(crate) fn select(&self, range: Range<usize>) {
         let text = self.text();
         let units = |offset: usize| {
             let count = text.get(..offset).unwrap_or(&text).encode_utf16().count();
@@ -101,6 +101,13 @@ fn byte_offset(text: &str, units: Option<u32>) -> usize {
     let is_at =
         |(_, it): &(usize, char)| left.checked_sub(it.len_utf16()).map(|it| left = it).is_none();
     text.char_indices().find(is_at).map_or(text.len(), |(at, _)| at)
+}
+
+/// Focuses a field or a text area without scrolling, and returns whether it has taken the focus.
+pub(crate) fn focus_by_id(id: &str) -> bool {
+    let Some(element) = page().get_element_by_id(id) else { return false };
+    focus_in_place(element.unchecked_ref());
+    page().active_element() == Some(element)
 }
 
 /// Focuses an element without scrolling.

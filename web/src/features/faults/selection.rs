@@ -11,11 +11,13 @@ use super::buttons::possible_faults;
 use super::quick_actions;
 use crate::pane::Pane;
 use crate::pane::tree::{candidate_button, is_candidate};
-use crate::ports::events;
+use crate::ports::{document, events};
 use crate::ui::intent::{FaultIntent, Intent};
 
 /// The id of the group of buttons.
 pub(crate) const SELECTION_BUTTONS: &str = "selection-buttons";
+/// The id of the field for a request.
+pub(crate) const REQUEST_FIELD: &str = "verb-text";
 /// The most fields of a message that are named beside its actions.
 const FIELDS_MAX: usize = 6;
 
@@ -107,8 +109,13 @@ fn VerbForm(VerbFormProps { verbs, intent }: &VerbFormProps) -> Html {
         Intent::Fault(FaultIntent::Verb { command: action.command.clone(), text: text.clone() })
     };
     let first = intent_of(&verbs.actions[0]);
+    let is_valid = Verbs::fill(&verbs.actions[0].command, &text).is_ok();
     let onsubmit = intent.reform(move |event: SubmitEvent| {
         event.prevent_default();
+        // Space should pause again. A text with a mistake keeps the focus, to be corrected.
+        if is_valid {
+            document::focus(SELECTION_BUTTONS);
+        }
         first.clone()
     });
     let button = |(index, action): (usize, &MenuAction)| {
@@ -129,7 +136,7 @@ fn VerbForm(VerbFormProps { verbs, intent }: &VerbFormProps) -> Html {
         <form class="verb-form" {onsubmit}>
             if let Some(example) = verbs.example {
                 <input
-                    id="verb-text"
+                    id={REQUEST_FIELD}
                     class="field"
                     aria-label={format!("What to send, such as {example}")}
                     autocomplete="off"

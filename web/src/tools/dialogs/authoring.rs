@@ -58,6 +58,7 @@ impl Dialogs {
     /// Opens the editor of the user's talk, which ends its presentation.
     pub(super) fn open_talk(&mut self, workspace: &mut Workspace, fx: &mut Effects) {
         self.open_deck_editor(fx);
+        fx.push(Effect::FocusEditor("deck-title"));
         if workspace.presents_own_talk() && workspace.view.is_lecture {
             workspace.view.toggle_lecture(&mut workspace.session.runs.active, fx);
         }

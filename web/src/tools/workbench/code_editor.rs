@@ -123,6 +123,12 @@ pub(crate) fn CodeEditor(props: &CodeEditorProps) -> Html {
         editor.area.focus_on(offset..offset);
         editor.area.reveal_sibling(&format!(".source-lines li:nth-child({line})"));
     });
+    // An editor that opens for a line has its caret there, so that typing does not scroll away.
+    let first_line = marker.as_ref().map_or(1, |marker| marker.line);
+    use_effect_with(area.clone(), move |area| {
+        let offset = indent::line_offset(&area.text(), first_line);
+        area.select(offset..offset);
+    });
     let is_invalid = marker.as_ref().is_some_and(|it| it.kind == MarkerKind::Error);
     html! {
         <div
@@ -140,6 +146,7 @@ pub(crate) fn CodeEditor(props: &CodeEditorProps) -> Html {
                         { for lines(text, marker.as_ref()) }
                     </ol>
                     <textarea
+                        id="code-text"
                         ref={area.0.clone()}
                         spellcheck="false"
                         autocomplete="off"
