@@ -68,7 +68,7 @@ use crate::ports::storage::StorageArea;
 use crate::ports::{document, media, memory_used_mb, shell};
 use crate::session::comparison::Comparison;
 use crate::session::player::PLAY_BUDGET_MS;
-use crate::tools::dialogs::{CopyResult, Dialogs};
+use crate::tools::dialogs::{CopyResult, Dialog, Dialogs};
 use crate::tools::presenter::Presenter;
 use crate::tools::workbench;
 use crate::ui::effect::{Derived, Effect, Effects, JobKind};
@@ -216,6 +216,9 @@ impl Component for App {
             self.dialogs.sync_talk(&mut self.workspace, &mut fx);
         }
         self.commit(fx);
+        if !had_dialog && self.dialogs.open.as_ref().is_some_and(Dialog::keeps_home_page) {
+            self.history.push_for_dialog();
+        }
         // While a run plays, the next frame repaints any canvas that this render replaces.
         self.browser.frames.has_painted_canvases = false;
         if is_frame && self.workspace.session.player.is_playing() {
@@ -283,7 +286,7 @@ impl App {
             }
             Msg::MediaChanged => self.follow_media(),
             Msg::Resized(region, size) => return browser.resize(region, size, workspace, fx),
-            Msg::Navigated => return history.navigate(workspace, fx),
+            Msg::Navigated => return history.navigate(workspace, dialogs.open.as_ref(), fx),
             Msg::StorageChanged => {
                 workspace.workbench.iter_mut().for_each(|it| it.reload_storage());
                 return dialogs.reload_drafts(fx)

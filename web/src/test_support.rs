@@ -63,6 +63,7 @@ pub(crate) fn workspace(fragment: &str) -> Workspace {
     let mut workspace =
         Workspace::start(environment, Player::new(|| 0.0, Motion::Smooth, None), &launch, fx);
     workspace.leave_home(fx);
+    workspace.replaced = None;
     workspace.refresh(fx);
     workspace
 }

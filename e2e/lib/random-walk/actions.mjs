@@ -122,7 +122,12 @@ async function resize({ page, random, log }) {
 async function traverse({ page, random, log }) {
   const direction = random.choose(["back", "back", "forward"]);
   // `navigation` knows only the entries of this site, so the walk never leaves it.
-  if (await page.evaluate((can) => navigation[can], direction === "back" ? "canGoBack" : "canGoForward")) {
+  const canGo = (direction) => {
+    // Back passes over the entry of a dialog that is closed.
+    const stepsBack = history.state?.endsWith("+dialog") ? 2 : 1;
+    return direction === "back" ? navigation.currentEntry.index >= stepsBack : navigation.canGoForward;
+  };
+  if (await page.evaluate(canGo, direction)) {
     log(`go ${direction}`);
     await page.evaluate((direction) => navigation[direction]().finished.then(() => {}, () => {}), direction);
   }

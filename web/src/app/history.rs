@@ -7,6 +7,9 @@
 //!
 //! Whatever replaces the open runs starts a new entry, so Back returns to them. Playing, faults,
 //! edits of code and the slides of a deck stay within one entry.
+//!
+//! Lessons, Share and the like add a copy of the entry, so that Back closes them. No script can remove
+//! an entry, so the copy stays until the next entry replaces it, and Back passes over it.
 
 use catalog::links::Link;
 use playback::OpensAt;
@@ -16,7 +19,8 @@ use crate::ports::address::{self, AddressBar};
 use crate::ports::delayed::Delayed;
 use crate::ports::shell;
 use crate::ports::storage::{StorageArea, Store, hex_hash};
-use crate::ui::effect::Effects;
+use crate::tools::dialogs::Dialog;
+use crate::ui::effect::{Effect, Effects};
 use crate::workspace::{Destination, HistoryEntry, Launch, RUN_IN_STORAGE, Workspace};
 
 const KEY_PREFIX: &str = "synod.visit.";
@@ -38,6 +42,8 @@ pub(crate) struct History {
     on_timer: Callback<()>,
     /// Whether the run was just opened from this entry, so that it need not be saved to it.
     is_restoring: bool,
+    /// Whether this is the copy for a dialog.
+    is_for_dialog: bool,
 }
 
 impl History {
@@ -51,7 +57,9 @@ impl History {
     fn new(id: Option<String>, on_timer: Callback<()>) -> Self {
         let id = id.unwrap_or_else(new_id);
         let address = AddressBar::claim(&id);
-        let history = Self { id, address, timer: None, on_timer, is_restoring: true };
+        let is_for_dialog = address::is_dialog_entry();
+        let history =
+            Self { id, address, timer: None, on_timer, is_restoring: true, is_for_dialog };
         history.mark_current();
         history
     }
@@ -87,6 +95,13 @@ impl History {
         let id = new_id();
         if self.address.push(&replaced.fragment, &id, &current.fragment) {
             *self = Self { is_restoring: false, ..Self::new(Some(id), self.on_timer.clone()) };
+        }
+    }
+
+    /// Lets Back close the dialog that has just opened.
+    pub(super) fn push_for_dialog(&mut self) {
+        if !address::is_embedded() && self.address.is_current_entry() {
+            self.is_for_dialog = address::push_dialog_entry();
         }
     }
 
@@ -157,19 +172,33 @@ impl History {
     }
 
     /// Follows Back, Forward, or a link in the address bar. Returns whether the entry changed.
-    pub(super) fn navigate(&mut self, workspace: &mut Workspace, fx: &mut Effects) -> bool {
+    pub(super) fn navigate(
+        &mut self,
+        workspace: &mut Workspace,
+        dialog: Option<&Dialog>,
+        fx: &mut Effects,
+    ) -> bool {
         if shell::has_failed() {
             return false;
         }
         let (id, link) = (address::entry_id(), address::fragment());
         if id.as_ref().map_or(link.is_none(), |id| *id == self.id) {
-            // This is an anchor within the page, so both entries show the same run.
+            // This is an anchor within the page or the copy for a dialog, so the run stays.
+            let was_for_dialog =
+                std::mem::replace(&mut self.is_for_dialog, address::is_dialog_entry());
+            if was_for_dialog && !self.is_for_dialog && id.is_some() {
+                match dialog {
+                    Some(_) => fx.push(Effect::CloseDialog),
+                    None => address::go_back(),
+                }
+            }
             self.address = AddressBar::claim(&self.id);
             return false;
         }
         self.save(workspace);
         *self = Self::new(id, self.on_timer.clone());
         workspace.leave_home(fx);
+        workspace.replaced = None;
         match destination() {
             Some(Destination::Home) => workspace.open_home(fx),
             Some(Destination::Entry(entry)) => workspace.restore(&entry, fx),

@@ -65,9 +65,11 @@ impl Autopilot {
     /// Switches chaos on, or switches it off and repairs its faults.
     pub(crate) fn toggle_chaos(&mut self, session: &mut Session, fx: &mut Effects) {
         if let Some(mut chaos) = self.chaos.take() {
-            while let Some(repair) = chaos.repair(&session.runs.active.run.simulation) {
-                session.inject(&repair, fx);
-            }
+            session.as_one_change(|session| {
+                while let Some(repair) = chaos.repair(&session.runs.active.run.simulation) {
+                    session.inject(&repair, fx);
+                }
+            });
         } else {
             self.chaos = Some(Chaos::new(session.at_us()));
             self.acted_ms = f64::NEG_INFINITY;

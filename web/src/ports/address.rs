@@ -13,6 +13,8 @@ use super::listener::Listener;
 use super::window;
 
 const WRITE_INTERVAL_MS: f64 = 1000.0;
+/// What follows the id in the state of an entry that was added for a dialog.
+const DIALOG_SUFFIX: &str = "+dialog";
 
 /// The part of the URL that holds a run, if any: the fragment, or the query if a messaging app
 /// moved it there.
@@ -79,7 +81,31 @@ pub(crate) type AddressState = (u64, u64, Option<[usize; 3]>, [&'static str; 5])
 
 /// The id of the current history entry, if the page has assigned one.
 pub(crate) fn entry_id() -> Option<String> {
+    Some(entry_state()?.trim_end_matches(DIALOG_SUFFIX).to_owned())
+}
+
+/// Whether the current entry repeats the one before it, so that Back can close a dialog.
+pub(crate) fn is_dialog_entry() -> bool {
+    entry_state().is_some_and(|state| state.ends_with(DIALOG_SUFFIX))
+}
+
+fn entry_state() -> Option<String> {
     window().history().ok()?.state().ok()?.as_string()
+}
+
+/// Adds such an entry, unless this is one. Returns whether the current entry is one now.
+pub(crate) fn push_dialog_entry() -> bool {
+    if let Some(id) = entry_id()
+        && !is_dialog_entry()
+    {
+        let state = format!("{id}{DIALOG_SUFFIX}");
+        let _pushed = window().history().and_then(|history| history.push_state(&state.into(), ""));
+    }
+    is_dialog_entry()
+}
+
+pub(crate) fn go_back() {
+    let _gone = window().history().and_then(|history| history.back());
 }
 
 /// Whether the page was opened by a reload.
@@ -132,8 +158,12 @@ impl AddressBar {
         self.replace(left);
         // The home page has no fragment, and an empty URL would keep that of the entry before.
         let url = if fragment.is_empty() { &base() } else { fragment };
-        let history = window().history();
-        history.and_then(|it| it.push_state_with_url(&id.into(), "", Some(url))).is_ok()
+        let Ok(history) = window().history() else { return false };
+        if is_dialog_entry() {
+            history.replace_state_with_url(&id.into(), "", Some(url)).is_ok()
+        } else {
+            history.push_state_with_url(&id.into(), "", Some(url)).is_ok()
+        }
     }
 
     /// Writes a run into the URL, unless the user has left this entry.
@@ -150,10 +180,10 @@ impl AddressBar {
         if is_current || !self.is_current_entry() {
             return false;
         }
-        let id = self.id.as_deref().map_or(JsValue::NULL, JsValue::from);
+        let state = entry_state().map_or(JsValue::NULL, JsValue::from);
         // An embedded page may have no URL of its own; session storage still works.
         let _written =
-            window().history().and_then(|it| it.replace_state_with_url(&id, "", Some(fragment)));
+            window().history().and_then(|it| it.replace_state_with_url(&state, "", Some(fragment)));
         true
     }
 }

@@ -6,6 +6,7 @@ use view_model::Selection;
 use super::comparison::latest_intervention_us;
 use super::intervention::Intervention;
 use super::{Departure, Session};
+use crate::pane::Pane;
 use crate::ui::effect::{Derived, Effects};
 
 impl Session {
@@ -47,6 +48,18 @@ impl Session {
         let intervention = Intervention::of_button(verb, &self.runs);
         let result = intervention.and_then(|intervention| self.intervene(&intervention, fx));
         fx.report(result);
+    }
+
+    /// Makes one step of Undo of all the commands that a press needs.
+    pub(crate) fn as_one_change(&mut self, inject: impl FnOnce(&mut Self)) {
+        let made = |pane: &mut Pane| (pane.slot, pane.run.simulation.interventions_made());
+        let before: Vec<_> = self.runs.iter_mut().map(made).collect();
+        inject(self);
+        for (slot, first) in before {
+            if let Some(pane) = self.runs.get_mut(slot) {
+                pane.run.simulation.group_interventions(first);
+            }
+        }
     }
 
     /// Undoes, redoes, heals all faults, or switches to another branch.

@@ -23,9 +23,11 @@ impl Workspace {
         self.is_home = true;
     }
 
-    /// Shows the full player, if the home page is shown.
+    /// Shows the full player, if the home page is shown. Back returns to that.
     pub(crate) fn leave_home(&mut self, fx: &mut Effects) {
-        if std::mem::take(&mut self.is_home) {
+        if self.is_home {
+            self.replaced = Some(self.history_entry());
+            self.is_home = false;
             fx.invalidate(Derived::Title);
         }
     }

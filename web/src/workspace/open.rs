@@ -46,6 +46,7 @@ impl Workspace {
 
     /// Replaces the runs and the deck.
     pub(super) fn load(&mut self, run: Run, fx: &mut Effects) {
+        self.leave_playground_for(run.origin);
         self.deck = None;
         self.edited_slide = None;
         self.view.adapt_to(&run);

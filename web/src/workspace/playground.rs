@@ -58,23 +58,30 @@ impl Workspace {
     pub(crate) fn open_playground(&mut self, name: &str, fx: &mut Effects) -> Result<(), String> {
         let system = playground::listing(name)?.name;
         let is_other_playground = self.session.is_free() && self.pane().run.system.name != system;
-        let left = is_other_playground.then(|| self.session.save(OpensAt::Playhead).0);
-        // Only the tabs keep runs. A lesson's or a link's playground is a new one.
-        if left.is_none() {
+        // The tabs and the home page return to a run. A lesson's or a link's playground is a new one.
+        if !is_other_playground && !self.is_home {
             self.playground_runs.left.retain(|run| run.system != system);
         }
         let saved = self.playground_runs.take(system)?;
         self.open(saved, Origin::Playground, fx)?;
-        if let Some(left) = left {
-            self.playground_runs.left.retain(|run| run.system != left.system);
-            self.playground_runs.left.push(left);
-        }
         self.session.runs.suggest_main_view(Some(MainView::Tree));
         fx.push(Effect::CloseDialog);
         if !self.environment.is_embedded() {
             self.session.play_on_arrival();
         }
         Ok(())
+    }
+
+    /// Keeps the run of the open playground, if there is one, before another run replaces it.
+    pub(super) fn leave_playground_for(&mut self, next: Origin) {
+        if self.session.is_free() {
+            let (left, _) = self.session.save(OpensAt::Playhead);
+            self.playground_runs.left.retain(|run| run.system != left.system);
+            self.playground_runs.left.push(left);
+        }
+        if next != Origin::Playground {
+            self.playground_runs.of_talk = None;
+        }
     }
 
     /// Lets each playground begin like the last run of its system in this talk.

@@ -337,12 +337,24 @@ impl Simulation {
     /// faults and captions are left out, and only its client requests go on. A free run suspends
     /// nothing, and there a restarted candidate joins its election again, as its program would.
     pub fn what_if(&mut self, text: &str) -> Result<(), Refused> {
+        let first = self.interventions_made();
         let restarted = self.run_commands(text, self.meaning)?;
         for join in restarted.iter().filter_map(|node| self.join_command(node)).collect::<Vec<_>>()
         {
             self.run_commands(&join, self.meaning)?;
         }
+        self.group_interventions(first);
         Ok(())
+    }
+
+    /// The number of interventions up to the playhead.
+    pub fn interventions_made(&self) -> usize {
+        self.timeline.playhead().run.interventions_done()
+    }
+
+    /// Makes one step of Undo of all that came after [`Self::interventions_made`] was this number.
+    pub fn group_interventions(&mut self, first: usize) {
+        self.timeline.group_interventions(first);
     }
 
     /// The command with which this client has become a candidate in a playground, if it has.
@@ -474,6 +486,7 @@ impl Simulation {
         }
         // A fault can return at once: a server whose code throws as it starts is down again.
         let mut ineffective = Vec::new();
+        let first = self.interventions_made();
         while let Some(heal) = left.iter().find(|it| !ineffective.contains(*it)).cloned() {
             self.what_if(&heal)?;
             let remaining = healable(self);
@@ -482,6 +495,7 @@ impl Simulation {
             }
             left = remaining;
         }
+        self.group_interventions(first);
         Ok(())
     }
 

@@ -18,6 +18,7 @@ mod overview;
 pub(crate) mod playhead;
 mod seek;
 mod target;
+mod undo_groups;
 
 use std::rc::Rc;
 

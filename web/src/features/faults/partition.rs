@@ -126,6 +126,10 @@ impl NodeMove {
     }
 
     fn apply(&self, session: &mut Session, fx: &mut Effects) {
+        session.as_one_change(|session| self.inject(session, fx));
+    }
+
+    fn inject(&self, session: &mut Session, fx: &mut Effects) {
         let menu = session.runs.active.run.simulation.faults().menu(None);
         let heal = heal_command(menu.into_iter().flat_map(|group| group.actions), "partition");
         // Sides that no partition command has made come from isolations and cuts.

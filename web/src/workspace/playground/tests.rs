@@ -2,6 +2,7 @@
 
 mod compatibility;
 mod experiments;
+mod going_back;
 
 use std::cell::Cell;
 

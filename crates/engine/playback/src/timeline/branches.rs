@@ -5,6 +5,8 @@ use run_format::Suspension;
 use system_api::Cluster;
 use verify::{ParsedIntervention, Script};
 
+use super::undo_groups::UndoGroups;
+
 const BRANCHES_MAX: usize = 16;
 
 /// All that the user can return to.
@@ -15,6 +17,7 @@ pub(super) struct Branches {
     last_number: u32,
     /// The undone interventions, each with the suspension that it had made.
     pub(super) undone: Vec<(ParsedIntervention<Cluster>, Option<Suspension>)>,
+    pub(super) undo_groups: UndoGroups,
 }
 
 /// An abandoned branch. It keeps no steps, since its interventions reproduce them.

@@ -50,6 +50,7 @@ impl Timeline {
         self.digests.before_interventions.truncate(done);
         self.digests.before_interventions.push(Some(digest));
         self.branches.undone.clear();
+        self.branches.undo_groups.truncate(done);
         self.apply_interventions();
         self.show_captions(pause_points);
     }
@@ -73,8 +74,25 @@ impl Timeline {
         self.violation_reported = reported;
     }
 
-    /// Removes the last intervention, and goes to where it was made.
+    /// Makes the interventions from this index up to the playhead one step of Undo.
+    pub(crate) fn group_interventions(&mut self, first: usize) {
+        self.branches.undo_groups.join(first..self.playhead.run.interventions_done());
+    }
+
+    fn is_within_group(&self) -> bool {
+        self.branches.undo_groups.is_split_at(self.script.interventions.len())
+    }
+
+    /// Removes the last intervention with its group, and goes to where it was made.
     pub(crate) fn undo(&mut self) -> Result<(), Refused> {
+        self.undo_one()?;
+        while self.is_within_group() {
+            self.undo_one()?;
+        }
+        Ok(())
+    }
+
+    fn undo_one(&mut self) -> Result<(), Refused> {
         let script = Rc::make_mut(&mut self.script);
         let last = script.interventions.pop();
         let last = last.ok_or_else(|| Refused("Nothing to undo".to_owned()))?;
@@ -91,8 +109,16 @@ impl Timeline {
         !self.branches.undone.is_empty()
     }
 
-    /// Repeats the intervention that was undone last.
+    /// Repeats what was undone last.
     pub(crate) fn redo(&mut self) -> Result<(), Refused> {
+        self.redo_one()?;
+        while self.is_within_group() {
+            self.redo_one()?;
+        }
+        Ok(())
+    }
+
+    fn redo_one(&mut self) -> Result<(), Refused> {
         let next = self.branches.undone.pop();
         let (next, suspension) = next.ok_or_else(|| Refused("Nothing to redo".to_owned()))?;
         self.return_to(next.saved.at_us, next.saved.nth);
@@ -122,6 +148,7 @@ impl Timeline {
             None => "without the intervention".to_owned(),
         };
         self.keep_branch(label, fork);
+        self.branches.undo_groups.truncate(branch.shared_interventions(&self.script));
         self.rewind(self.history.steps_before(fork));
         self.truncate(fork);
 
