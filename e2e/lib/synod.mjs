@@ -228,8 +228,10 @@ export async function axe(page, within = "document") {
   }
   const run = async (within) => {
     const context = within === "document" ? document : within;
+    // WCAG 2.2 has this rule, but axe leaves it off.
+    const rules = { "target-size": { enabled: true } };
     // `preload` would fetch the style sheets again, and the page must make no request after load.
-    const { violations } = await window.axe.run(context, { preload: false, resultTypes: ["violations"] });
+    const { violations } = await window.axe.run(context, { preload: false, resultTypes: ["violations"], rules });
     return violations.flatMap((rule) =>
       rule.nodes.map((node) => `${rule.id}: ${rule.help} at ${node.target.join(" ")}`),
     );

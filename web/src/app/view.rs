@@ -98,7 +98,10 @@ impl App {
         html! {
             <main {class}>
                 if workspace.is_home {
-                    <Introduction intent={intent.clone()} />
+                    <Introduction
+                        is_playing={workspace.session.player.is_playing()}
+                        intent={intent.clone()}
+                    />
                 } else if is_card {
                     { (controls::loaded().card)(self) }
                 } else {

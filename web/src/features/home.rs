@@ -7,8 +7,8 @@ use yew::{Callback, Html, MouseEvent, Properties, function_component, html};
 
 use crate::ports::media::Theme;
 use crate::ports::shell;
-use crate::ui::intent::{Intent, RunIntent};
-use crate::ui::widgets::{never_empty, on_link, playground_link};
+use crate::ui::intent::{Intent, PlaybackAction, RunIntent};
+use crate::ui::widgets::{never_empty, on_action, on_link, playground_link};
 
 /// The title of the document, which `index.html` has too.
 pub(crate) const TITLE: &str = "Synod: a consensus cluster you can break";
@@ -18,12 +18,13 @@ const KEYWORDS: [&str; 3] = ["function", "const", "if"];
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct IntroductionProps {
+    pub(crate) is_playing: bool,
     pub(crate) intent: Callback<Intent>,
 }
 
 /// Says what Synod is, and offers the first action.
 #[function_component]
-pub(crate) fn Introduction(IntroductionProps { intent }: &IntroductionProps) -> Html {
+pub(crate) fn Introduction(IntroductionProps { is_playing, intent }: &IntroductionProps) -> Html {
     let lesson = lesson_link();
     html! {
         <>
@@ -54,7 +55,14 @@ pub(crate) fn Introduction(IntroductionProps { intent }: &IntroductionProps) -> 
                 { "The cluster is live. " }
                 <span class="wide-only">{ "Click" }</span>
                 <span class="narrow-only">{ "Tap" }</span>
-                { " a server to act on it." }
+                { " a server to act on it. " }
+                <button
+                    type="button"
+                    id="home-pause"
+                    onclick={on_action(PlaybackAction::PlayPause, intent)}
+                >
+                    { if *is_playing { "Pause" } else { "Play" } }
+                </button>
             </p>
         </>
     }

@@ -75,14 +75,17 @@ impl Intent {
         Self::Run(RunIntent::Open(catalog::links::Link::parse(&catalog::playground::link(system))))
     }
 
-    /// Whether this concerns only the page around the run, so that the home page stays.
+    /// Whether this needs none of the player's controls, so that the home page stays.
     pub(crate) const fn keeps_home_page(&self) -> bool {
         use PageAction::{Escape, FullScreen, OpenFile, Theme};
         matches!(
             self,
             Self::Dismiss
                 | Self::Run(RunIntent::Home)
-                | Self::Do(Action::Page(Escape | FullScreen | OpenFile | Theme))
+                | Self::Do(
+                    Action::Page(Escape | FullScreen | OpenFile | Theme)
+                        | Action::Playback(PlaybackAction::PlayPause)
+                )
         )
     }
 
@@ -107,6 +110,7 @@ impl Intent {
         matches!(
             self,
             Self::Playback(PlaybackIntent::Speed(_))
+                | Self::Playground(_)
                 | Self::Comparison(ComparisonIntent::Mirror(_))
                 | Self::Do(
                     Action::Page(PageAction::PausePoints | PageAction::Theme)

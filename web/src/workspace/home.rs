@@ -3,6 +3,7 @@
 use super::Workspace;
 use super::start::default_run;
 use crate::features::view_state::ViewState;
+use crate::pane::data::Motion;
 use crate::pane::run::Origin;
 use crate::ui::effect::{Derived, Effect, Effects};
 
@@ -21,6 +22,14 @@ impl Workspace {
         self.view = ViewState::new(self.environment.is_narrow);
         self.load(default_run(), fx);
         self.is_home = true;
+        self.heed_reduced_motion(fx);
+    }
+
+    /// Nobody has asked the cluster of the home page to move.
+    pub(super) fn heed_reduced_motion(&mut self, fx: &mut Effects) {
+        if self.is_home && self.session.player.motion == Motion::Reduced {
+            self.session.pause(fx);
+        }
     }
 
     /// Shows the full player, if the home page is shown. Back returns to that.

@@ -131,6 +131,7 @@ impl Workspace {
                 let start = self.as_it_stands().and_then(|run| playground::start_like(&run));
                 self.start_again(start, fx);
             }
+            PlaygroundIntent::Network(command) => self.session.inject(&command, fx),
             PlaygroundIntent::AddCandidate => self.session.add_candidate(fx),
             PlaygroundIntent::NextExperiment => {
                 let Pane { run, data, .. } = &self.session.runs.active;

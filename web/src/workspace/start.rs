@@ -168,6 +168,7 @@ impl Workspace {
             }
             Some(Destination::Home) | None => {}
         }
+        workspace.heed_reduced_motion(fx);
         fx.invalidate(Derived::Title);
         fx.invalidate(Derived::SavedRun);
         workspace

@@ -2,14 +2,12 @@
 
 use system_api::Playground;
 use view_model::{Frame, InvariantState, SettingForm, SettingKind};
-use yew::{
-    Callback, Event, Html, InputEvent, Properties, classes, function_component, html, use_state,
-};
+use yew::{Callback, Event, Html, InputEvent, Properties, function_component, html, use_state};
 
 use super::sizes::Size;
 use crate::base::ByAddress;
 use crate::ports::events;
-use crate::ui::intent::{FaultAction, FaultIntent, Intent, PlaygroundIntent};
+use crate::ui::intent::{FaultAction, Intent, PlaygroundIntent};
 use crate::ui::widgets::{button, forward};
 
 /// The values of the two sliders.
@@ -29,9 +27,8 @@ pub(crate) struct RowProps {
 #[function_component]
 pub(crate) fn Row(props: &RowProps) -> Html {
     let RowProps { playground, sizes, settings, network, has_chaos, intent } = props;
-    let is_unfolded = use_state(|| false);
     let send = intent.reform(Intent::Playground);
-    let inject = intent.reform(|command| Intent::Fault(FaultIntent::Intervene(command)));
+    let inject = send.reform(PlaygroundIntent::Network);
     let setting = |key: &str| settings.iter().find(|form| form.key == key);
     let deployed = playground.deployment.and_then(setting).map(|form| form.value.as_str());
     let switches = playground.switches.iter().map(|switch| {
@@ -49,10 +46,6 @@ pub(crate) fn Row(props: &RowProps) -> Html {
         toggle: Some(PlaygroundIntent::ToggleChaos),
     };
     let deployment = playground.deployment.and_then(|key| Some(choice(key, setting(key)?, &send)));
-    let fold = {
-        let is_unfolded = is_unfolded.clone();
-        move |_| is_unfolded.set(!*is_unfolded)
-    };
     let set_latency = inject.reform(|ms: u64| format!("delay all uniform {ms}ms {}us", ms * 1_500));
     let set_loss = inject.reform(|percent: u64| format!("loss {}", percent * 10));
     let (latency_ms, loss) = (network.delay.draw(0) / 1_000, u64::from(network.loss_permille / 10));
@@ -63,12 +56,12 @@ pub(crate) fn Row(props: &RowProps) -> Html {
                 type="button"
                 id="cluster-fold"
                 class="button has-arrow"
-                aria-expanded={is_unfolded.to_string()}
-                onclick={fold}
+                popovertarget="cluster-settings"
             >
                 { "Cluster" }
             </button>
-            <div class={classes!("cluster-settings", is_unfolded.then_some("is-unfolded"))}>
+            // Where the row has room for it, the style sheet shows it without being opened.
+            <div id="cluster-settings" class="cluster-settings" popover="auto">
                 { deployment }
                 { for sizes.iter().map(|size| stepper(size, &send)) }
                 <Slider

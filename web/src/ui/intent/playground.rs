@@ -7,6 +7,8 @@ pub(crate) enum PlaygroundIntent {
     Members(u64),
     /// Starts again with this value for the setting with this key.
     Setting(&'static str, String),
+    /// Changes the latency or the loss, with this command.
+    Network(String),
     /// Adds a client that joins the election, and keeps what the user has done.
     AddCandidate,
     /// Shows the next thing to try.

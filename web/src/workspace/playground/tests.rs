@@ -416,3 +416,10 @@ fn unknown_name_lists_the_playgrounds() {
     let error = catalog::playground::start("rafft").unwrap_err();
     assert!(LISTINGS.iter().all(|system| error.contains(system.name)), "{error}");
 }
+
+#[test]
+fn text_alternative_leaves_out_spares() {
+    let text = render::text::paint(&User::play("raft").0.pane().data.frame.scene);
+    assert!(text.contains("on 5 of 5 servers"), "{text}");
+    assert!(!text.contains("node 5") && !text.contains("Non-members"), "{text}");
+}

@@ -3,7 +3,7 @@
 use protocol::{NodeId, NodeSet};
 use scene::{ActorId, Panel, Scene};
 
-/// Moves these servers to [`Scene::spares`], and removes their links, messages and logs.
+/// Moves these servers to [`Scene::spares`], and removes their links, messages and rows.
 pub(super) fn remove(scene: &mut Scene, spares: NodeSet) {
     if spares.is_empty() {
         return;
@@ -18,6 +18,13 @@ pub(super) fn remove(scene: &mut Scene, spares: NodeSet) {
     for panel in &mut scene.panels {
         if let Panel::Log(logs) = panel {
             logs.edit_rows(&|rows| rows.retain(|row| is_shown(row.actor)));
+        } else if let Panel::Table(table) = panel {
+            table.rows.retain(|(id, _)| is_shown(*id));
+        } else if let Panel::Quorum(quorum) = panel {
+            for (_, nodes) in &mut quorum.others {
+                nodes.retain(|id| is_shown(*id));
+            }
+            quorum.others.retain(|(_, nodes)| !nodes.is_empty());
         }
     }
 }

@@ -3,9 +3,9 @@
 use std::rc::Rc;
 
 use kv_server::{Answer, Note, Operation, Output, Request, Serial, ServerNote};
-use protocol::{NodeId, SortedMap};
+use protocol::{NodeId, NodeSet, SortedMap};
 use raft::{Index, Position, Raft, log};
-use raft_view::{HasRaft, leader, log_of};
+use raft_view::{HasRaft, leader, log_of, quorums};
 use scene::TablePanel;
 use sim::{Event, World};
 use system_api::{Cluster, Node, outputs};
@@ -96,7 +96,11 @@ fn status(world: &World<Cluster>, write: &Write) -> String {
         at.index.0 <= log.start() || log::position(&log, at.index) == Some(at)
     };
     let servers = ClusterConfig::of(world.config()).servers;
-    let count = (0..servers).map(NodeId).filter(|node| has(*node)).count();
+    let holders: NodeSet = (0..servers).map(NodeId).filter(|node| has(*node)).collect();
+    // A spare server is not expected to have it.
+    let voters = quorums::<RaftKv>(world).into_iter().map(|(voters, _)| voters);
+    let servers = voters.fold(holders, NodeSet::union).count();
+    let count = holders.count();
     match leader::<RaftKv>(world) {
         _ if count == 0 => "lost: no server has it".to_owned(),
         Some((node, _)) if !has(node) => {

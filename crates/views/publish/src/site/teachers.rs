@@ -22,6 +22,7 @@ pub(super) fn page(addresses: &Addresses) -> String {
             (present(addresses))
             (make(addresses))
             (hand_out(addresses))
+            (accessibility(addresses))
         }
         (footer(ROOT, addresses))
     };
@@ -99,6 +100,18 @@ fn hand_out(addresses: &Addresses) -> Markup {
                 code { "synod grade" } " marks a whole class."
             }
             (start("Open the Raft exercise", "#exercise=raft", "assignments.md", addresses))
+        }
+    }
+}
+
+fn accessibility(addresses: &Addresses) -> Markup {
+    let source = addresses.source.as_ref();
+    let statement = source.and_then(|source| source.file("docs/accessibility.md"));
+    html! {
+        p #accessibility {
+            "Synod aims at WCAG 2.2 AA. It works by keyboard, and each picture has a text alternative. "
+            "It has had no audit, and no test with a screen reader. "
+            @if let Some(statement) = statement { a href=(statement) { "More on accessibility" } }
         }
     }
 }

@@ -43,7 +43,7 @@ fn links_to_the_manual_name_its_files_and_headings() {
     let repository = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("../../..");
     let page = teachers::page(&published());
     let links: Vec<&str> = page.split("/blob/HEAD/").skip(1).collect();
-    assert_eq!(links.len(), 4);
+    assert_eq!(links.len(), 5);
     for link in links.iter().filter_map(|rest| rest.split('"').next()) {
         let (path, anchor) = link.split_once('#').unwrap_or((link, ""));
         let text = std::fs::read_to_string(repository.join(path)).expect(link);
