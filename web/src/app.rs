@@ -24,7 +24,6 @@
 mod api;
 mod browser;
 mod callbacks;
-mod caption;
 mod controls;
 mod dispatch;
 mod explanations;

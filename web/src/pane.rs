@@ -125,13 +125,14 @@ impl Pane {
         current.version != drawn.version || current.step != drawn.step
     }
 
-    /// Reads the frame at the playhead. A given caption replaces that of the frame.
+    /// Reads the frame at the playhead. Without a caption from playback, it tells the latest event.
     pub(crate) fn refresh_frame(&mut self, caption: Option<&Narration>) {
-        let mut frame = self.run.simulation.frame(self.window);
+        let simulation = &self.run.simulation;
+        let mut frame = match caption {
+            Some(caption) => simulation.narrated_frame(self.window, caption.clone()),
+            None => simulation.frame(self.window),
+        };
         frame.scene.spotlight.clone_from(&self.spotlight);
-        if let Some(caption) = caption {
-            frame.narration.clone_from(caption);
-        }
         self.data.set_frame(frame, self.surface.stage.size);
     }
 

@@ -7,6 +7,7 @@
 
 mod arrows;
 mod bookmark;
+mod caption;
 mod code;
 pub(crate) mod consent;
 mod drag;
@@ -46,7 +47,6 @@ pub(crate) use self::restart::Restart;
 pub(crate) use self::short_link::{Opens, ShortLink};
 use self::slide_code::Talk;
 pub(crate) use self::start::{Destination, Launch};
-use crate::features::caption::CaptionText;
 use crate::features::caption::announcer::Announcer;
 use crate::features::deck::OpenDeck;
 use crate::features::playground::Autopilot;
@@ -149,13 +149,6 @@ impl Workspace {
     /// The title of the run, or in a deck that of the slide.
     pub(crate) fn title(&self) -> &str {
         self.deck.as_ref().map_or(self.pane().run.title(), OpenDeck::title)
-    }
-
-    pub(crate) fn caption(&self) -> CaptionText {
-        match self.playground() {
-            Some(playground) => CaptionText::of_playground(playground, &self.session),
-            None => CaptionText::choose(&self.session, self.deck.as_ref(), self.quiz().verdict()),
-        }
     }
 
     pub(crate) fn quiz(&self) -> Quiz<'_> {

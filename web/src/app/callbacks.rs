@@ -4,7 +4,6 @@ use yew::Callback;
 use yew::html::Scope;
 
 use super::{App, Msg};
-use crate::pane::Pane;
 use crate::ui::intent::Intent;
 use crate::ui::slot::Slot;
 
@@ -22,7 +21,7 @@ impl Callbacks {
         Self { intent: link.callback(Msg::Intent), panes }
     }
 
-    pub(super) fn of(&self, pane: &Pane) -> Callback<Intent> {
-        self.panes[usize::from(pane.slot == Slot::Second)].clone()
+    pub(super) fn of(&self, slot: Slot) -> Callback<Intent> {
+        self.panes[usize::from(slot == Slot::Second)].clone()
     }
 }

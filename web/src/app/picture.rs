@@ -65,7 +65,7 @@ fn explanation(workspace: &Workspace, callbacks: &Callbacks) -> Html {
 
 fn pane(pane: &Pane, overlay: &Html, workspace: &Workspace, callbacks: &Callbacks) -> Html {
     let (Pane { slot, data, surface, .. }, session) = (pane, &workspace.session);
-    let intent = callbacks.of(pane);
+    let intent = callbacks.of(pane.slot);
     // While a lesson hides the tree, there is no choice.
     let main_view =
         session.runs.main_view(pane).filter(|_| render::tree::panel(&data.frame.scene).is_some());
@@ -212,7 +212,7 @@ fn title(pane: &Pane, runs: &OpenRuns, callbacks: &Callbacks) -> Html {
                 <span class="pane-verdict">{ violation_heading(violation) }</span>
             }
             if let Some(text) = &pane.diagnosis {
-                { diagnosis(text, &callbacks.of(pane)) }
+                { diagnosis(text, &callbacks.of(pane.slot)) }
             }
             if slot == Slot::Second {
                 { icon_button(

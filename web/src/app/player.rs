@@ -4,7 +4,7 @@ use run_format::Arrangement;
 use yew::{AttrValue, Html, html};
 
 use super::{App, controls};
-use crate::features::caption::{diagnosis, why_button};
+use crate::features::caption::{Caption, diagnosis, why_button};
 use crate::features::deck::slide_counter;
 use crate::features::faults::selection;
 use crate::features::header::{Header, SimpleHeader, bug_badge};
@@ -73,7 +73,7 @@ impl App {
         let is_told = workspace.pane().data.frame.is_told()
             || workspace.quiz().verdict().is_some()
             || workspace.pane().run.simulation.outcome().is_some();
-        let stall = self.diagnosis().filter(|_| !is_told && !self.workspace.is_card());
+        let stall = workspace.diagnosis().filter(|_| !is_told && !self.workspace.is_card());
         let choices = workspace.quiz().choices();
         let choice = controls::entries()
             .and_then(|part| (part.selection_buttons)(self))
@@ -229,8 +229,26 @@ impl App {
         }
     }
 
+    pub(super) fn caption(&self) -> Html {
+        let workspace = &self.workspace;
+        let row = workspace.caption_row();
+        let panes = workspace.session.runs.in_order();
+        let frames: Vec<_> = panes.iter().map(|pane| pane.data.panel_frame.clone()).collect();
+        let slot = row.violation.as_ref().map(|violation| violation.slot).unwrap_or_default();
+        html! {
+            <Caption
+                {row}
+                {frames}
+                intent={self.callbacks.intent.clone()}
+                violation_intent={self.callbacks.of(slot)}
+            >
+                if !workspace.view.is_simple() { { self.caption_controls() } }
+            </Caption>
+        }
+    }
+
     /// What all controls have beside the caption. A phone also has "Why?" there.
-    pub(super) fn caption_controls(&self) -> Html {
+    fn caption_controls(&self) -> Html {
         let (workspace, intent) = (&self.workspace, &self.callbacks.intent);
         // The choices of a question need the room of the button.
         let has_room = workspace.quiz().choices().is_none();

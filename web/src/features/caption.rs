@@ -17,6 +17,7 @@ use super::questions::view::{Verdict, VerdictKind};
 use crate::base::ByAddress;
 use crate::ui::author_text::{dir, isolated};
 use crate::ui::intent::{Intent, PlaybackIntent, ViewAction, ViewIntent, WhyIntent, action_info};
+use crate::ui::slot::Slot;
 use crate::ui::spotlight;
 use crate::ui::widgets::{citation, on_action, seconds};
 
@@ -129,48 +130,65 @@ pub(crate) struct Violation {
     pub(crate) run: Option<AttrValue>,
     /// Whether the playhead is at the violating step.
     pub(crate) is_now: bool,
-    /// Sends intents to the run that has the violation.
-    pub(crate) intent: Callback<Intent>,
+    pub(crate) slot: Slot,
+}
+
+/// All that the row says. `Workspace::caption_row` chooses it.
+#[derive(PartialEq)]
+pub(crate) struct CaptionRow {
+    pub(crate) text: CaptionText,
+    /// A violation whose report the user has not closed.
+    pub(crate) violation: Option<Violation>,
+    /// The title and the premise of a slide, above the caption of its first stop.
+    pub(crate) premise: Option<(String, String)>,
+    /// What has become of the user's request, below a caption about something else.
+    pub(crate) request: Option<String>,
+    /// Why the cluster is stalled, if it is.
+    pub(crate) diagnosis: Option<String>,
+    /// Whether to say that the script is suspended.
+    pub(crate) is_suspended: bool,
+    pub(crate) instruction: Option<Instruction>,
+    /// Whether the script has a long sentence, for which the row is higher throughout the run.
+    pub(crate) is_tall: bool,
+    pub(crate) second_line: SecondLine,
+}
+
+impl CaptionRow {
+    pub(crate) const fn new(text: CaptionText, violation: Option<Violation>) -> Self {
+        Self {
+            text,
+            violation,
+            premise: None,
+            request: None,
+            diagnosis: None,
+            is_suspended: false,
+            instruction: None,
+            is_tall: false,
+            second_line: SecondLine::Nothing,
+        }
+    }
 }
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct CaptionProps {
-    pub(crate) content: CaptionText,
+    pub(crate) row: CaptionRow,
     /// The frame of each run, in which the caption names things.
     pub(crate) frames: Vec<ByAddress<Frame>>,
-    /// A violation whose report the user has not closed.
-    pub(crate) violation: Option<Violation>,
-    /// The title and the premise of a slide, above the caption of its first stop.
-    #[prop_or_default]
-    pub(crate) premise: Option<(String, String)>,
-    /// What has become of the user's request, below a caption about something else.
-    #[prop_or_default]
-    pub(crate) request: Option<String>,
-    /// Why the cluster is stalled, if it is.
-    #[prop_or_default]
-    pub(crate) diagnosis: Option<String>,
-    /// Whether to say that the script is suspended.
-    #[prop_or_default]
-    pub(crate) is_suspended: bool,
-    #[prop_or_default]
-    pub(crate) instruction: Option<Instruction>,
-    /// Whether the script has a long sentence, for which the row is higher throughout the run.
-    #[prop_or_default]
-    pub(crate) is_tall: bool,
-    pub(crate) second_line: SecondLine,
+    /// Sends intents to the run that has the violation.
+    pub(crate) violation_intent: Callback<Intent>,
     /// The controls beside it.
-    #[prop_or_default]
     pub(crate) children: Html,
     pub(crate) intent: Callback<Intent>,
 }
 
 #[function_component]
 pub(crate) fn Caption(props: &CaptionProps) -> Html {
-    let is_question = matches!(props.content, CaptionText::Question(_) | CaptionText::Attempt(..));
-    let is_scripted = is_question || matches!(props.content, CaptionText::Scripted(..));
-    let kind = if let CaptionText::Verdict(it) = &props.content { Some(it.kind) } else { None };
+    let row = &props.row;
+    let is_question = matches!(row.text, CaptionText::Question(_) | CaptionText::Attempt(..));
+    let is_scripted = is_question || matches!(row.text, CaptionText::Scripted(..));
+    let kind = if let CaptionText::Verdict(it) = &row.text { Some(it.kind) } else { None };
     let is_failed_check = matches!(
-        &props.content,
+        &row.text,
         CaptionText::Scripted(_, source) if source == FAILED_CHECK,
     ) && props
         .frames
@@ -185,25 +203,25 @@ pub(crate) fn Caption(props: &CaptionProps) -> Html {
                 is_question.then_some("question"),
                 is_scripted.then_some("is-scripted"),
                 is_failed_check.then_some("is-failed-check"),
-                props.is_tall.then_some("is-tall"),
-                props.violation.is_some().then_some("has-violation"),
+                row.is_tall.then_some("is-tall"),
+                row.violation.is_some().then_some("has-violation"),
             )}
         >
-            <div class="narration" dir={props.content.dir()}>
-                if let Some((title, premise)) = props.premise.clone() {
+            <div class="narration" dir={row.text.dir()}>
+                if let Some((title, premise)) = row.premise.clone() {
                     <p class="premise"><b>{ isolated(&title) }</b>{ " " }{ isolated(&premise) }</p>
                 }
-                { content(&props.content, &scenes) }
-                { second_line(props) }
-                if let Some(text) = props.request.clone() { <p class="request">{ text }</p> }
-                if props.is_suspended { { suspension_badge() } }
-                if let Some(text) = &props.diagnosis {
+                { content(&row.text, &scenes) }
+                { second_line(row, &props.intent) }
+                if let Some(text) = row.request.clone() { <p class="request">{ text }</p> }
+                if row.is_suspended { { suspension_badge() } }
+                if let Some(text) = &row.diagnosis {
                     { diagnosis(text, &props.intent) }
-                } else if let Some(instruction) = props.instruction {
+                } else if let Some(instruction) = row.instruction {
                     { instruction.view() }
                 }
             </div>
-            if let Some(report) = &props.violation { { violation(report, &props.intent) } }
+            if let Some(report) = &row.violation { { violation(report, props) } }
             { props.children.clone() }
         </div>
     }
@@ -293,8 +311,11 @@ fn content(content: &CaptionText, scenes: &[&Scene]) -> Html {
     }
 }
 
-fn second_line(CaptionProps { content, second_line, intent, .. }: &CaptionProps) -> Html {
-    let (reason, source) = match content {
+fn second_line(
+    CaptionRow { text, second_line, .. }: &CaptionRow,
+    intent: &Callback<Intent>,
+) -> Html {
+    let (reason, source) = match text {
         CaptionText::Event(narration) => (&*narration.detail, &*narration.rule),
         CaptionText::Scripted(_, source) if *second_line == SecondLine::Details => ("", &**source),
         CaptionText::Outcome(_) | CaptionText::Pair(_) => ("", ""),
@@ -333,13 +354,14 @@ fn detail(reason: &str, source: &str, intent: &Callback<Intent>) -> Html {
 }
 
 /// The report of a violation. It shares the caption row, so that it covers no part of the picture.
-fn violation(violation: &Violation, intent: &Callback<Intent>) -> Html {
+fn violation(violation: &Violation, props: &CaptionProps) -> Html {
     let Violation { report, run, is_now, .. } = violation;
     let step = report.step;
     let evidence = spotlight::sentence(&report.evidence, &violation.frame.scene);
-    let jump = violation.intent.reform(move |_| Intent::Playback(PlaybackIntent::AfterStep(step)));
-    let why = violation.intent.reform(move |_| Intent::Why(WhyIntent::Explain(step)));
-    let close = intent.reform(|_| Intent::View(ViewIntent::CloseViolation));
+    let jump =
+        props.violation_intent.reform(move |_| Intent::Playback(PlaybackIntent::AfterStep(step)));
+    let why = props.violation_intent.reform(move |_| Intent::Why(WhyIntent::Explain(step)));
+    let close = props.intent.reform(|_| Intent::View(ViewIntent::CloseViolation));
     let run = run.as_ref().map(|name| format!(" in {name}")).unwrap_or_default();
     html! {
         <div class={classes!("violation", is_now.then_some("is-now"))} role="alert">

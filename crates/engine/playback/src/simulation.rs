@@ -8,7 +8,9 @@ use run_format::{Action, Detail, DisplayNames, SavedPosition, SavedRun, Suspensi
 use scene::{ActorId, Panel, Scene, Window};
 use sim::{Choice, Fault, Sentence};
 use system_api::SystemRef;
-use view_model::{EventLog, Frame, Outcome, Position, StepRecord, StopProgress, Topic, Waiting};
+use view_model::{
+    EventLog, Frame, Narration, Outcome, Position, StepRecord, StopProgress, Topic, Waiting,
+};
 
 use crate::input::command::Command;
 use crate::input::control::{
@@ -516,6 +518,11 @@ impl Simulation {
 impl Simulation {
     /// The picture at the playhead, with everything that is shown beside it.
     pub fn frame(&self, window: Window) -> Frame {
+        self.narrated_frame(window, self.captions().narration())
+    }
+
+    /// The same with the narration that playback has chosen, which may be that of an earlier step.
+    pub fn narrated_frame(&self, window: Window, narration: Narration) -> Frame {
         let timeline = &self.timeline;
         let run = &timeline.playhead().run;
         let config = run.world().config();
@@ -527,7 +534,7 @@ impl Simulation {
         Frame {
             scene,
             position: timeline.position(),
-            narration: captions.narration(),
+            narration,
             invariants: frame::invariants(run),
             unchecked: config.system.unchecked_guarantees(config, run.observed()),
             bug: config.settings.bug(),

@@ -184,9 +184,21 @@ pub struct Narration {
     pub detail: Sentence,
     /// The rule behind it, and its source: `Raft 5.4.2`.
     pub rule: String,
-    /// Whether the headline is a caption of the script.
+    /// Where the headline comes from.
     #[serde(skip)]
-    pub is_caption: bool,
+    pub kind: NarrationKind,
+}
+
+/// Where the headline of a narration comes from.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum NarrationKind {
+    /// An event of the run, or its state.
+    #[default]
+    Event,
+    /// A caption that the author of the script has written.
+    Script,
+    /// The outcome of an intervention.
+    Outcome,
 }
 
 impl Narration {

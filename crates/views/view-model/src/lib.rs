@@ -30,8 +30,8 @@ pub use appearance::{MessageView, NodeView, NoteText, Weight};
 pub use bug::Bug;
 pub use event_log::{EventLog, EventLogLine};
 pub use frame::{
-    ActionStatus, ActiveFault, Frame, InvariantState, InvariantStatus, Narration, Position,
-    ScriptAction, Skipped, StopKind, StopProgress, ViolationReport, WhatIf,
+    ActionStatus, ActiveFault, Frame, InvariantState, InvariantStatus, Narration, NarrationKind,
+    Position, ScriptAction, Skipped, StopKind, StopProgress, ViolationReport, WhatIf,
 };
 pub use inspector::{
     CommandInput, Fact, FactGroup, Inspection, MenuAction, MenuGroup, Selection, SettingForm,

@@ -2,7 +2,7 @@
 
 use catalog::playground::OPENING_CAPTION;
 use system_api::Playground;
-use view_model::{Narration, Sentence};
+use view_model::{Narration, NarrationKind, Sentence};
 use yew::AttrValue;
 
 use super::CaptionText;
@@ -71,7 +71,9 @@ impl CaptionText {
             return Self::Question(text(question));
         }
         let panes = runs.in_order();
-        if let Some(pane) = panes.iter().find(|pane| pane.data.frame.narration.is_caption) {
+        if let Some(pane) =
+            panes.iter().find(|pane| pane.data.frame.narration.kind == NarrationKind::Script)
+        {
             let caption = text(&pane.data.frame.narration.headline);
             return Self::Scripted(caption, text(&pane.run.saved.source));
         }
@@ -112,12 +114,16 @@ impl CaptionText {
         };
         let frame = &pane.data.frame;
         let task = if frame.what_if?.is_suspended { None } else { runs.stops().open_task() };
-        if task.is_none() && (frame.narration.is_caption || runs.stops().question().is_some()) {
+        if task.is_none()
+            && (frame.narration.kind == NarrationKind::Script || runs.stops().question().is_some())
+        {
             return None;
         }
         let mut narration = frame.narration.clone();
         if let Some(label) = label {
             narration.headline = Sentence::join([label.into(), narration.headline], ": ");
+            // The two lines of an outcome have no place for the name of its run.
+            narration.kind = NarrationKind::Event;
         }
         Some(match task {
             Some(task) => Self::Attempt(task.to_owned().into(), narration),

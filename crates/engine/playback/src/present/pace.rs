@@ -12,7 +12,7 @@
 //!
 //! Invariant: the pace decides when a step is shown, never which step it is.
 
-use view_model::Narration;
+use view_model::{Narration, NarrationKind};
 
 use crate::input::control::{NarratedAdvance, NextNarration, Novelty, StopReason};
 use crate::simulation::Simulation;
@@ -360,7 +360,7 @@ impl Pace {
         let is_quiet = self.next().novelty == Novelty::None && !self.look_ahead.is_searching();
         if is_read && (is_quiet || reading_ms(&latest) <= left_ms) {
             self.show(captions, now_ms);
-        } else if self.narration.is_caption {
+        } else if self.narration.kind == NarrationKind::Script {
             self.is_behind = false;
         } else if is_read || reads_alike(&self.narration, &latest) {
             self.update(captions);

@@ -3,12 +3,10 @@
 //! Only losses and notes (a node's reports of its decisions) outlast their step, so that the memory
 //! of the other events is reused while it is still in the processor's cache.
 
-use std::cell::OnceCell;
-
 use protocol::{Micros, NodeId};
 use run_format::Expect;
 use sim::{Choice, Event, LossReason, PacketId, Sentence, Step, sentence};
-use system_api::{Cluster, Config, Node, Note};
+use system_api::{Cluster, Node, Note};
 use verify::Run;
 use view_model::MarkKind;
 
@@ -33,25 +31,8 @@ struct Chunk {
 }
 
 enum StoredEvent {
-    Note(NodeId, LoggedNote),
+    Note(NodeId, Note),
     Lost(PacketId, LossReason),
-}
-
-/// A note in the buffer.
-pub(crate) struct LoggedNote {
-    pub(crate) note: Note,
-    is_routine: OnceCell<bool>,
-}
-
-impl LoggedNote {
-    /// Whether it cannot be a key event. Every frame asks this of the latest notes, and to find out
-    /// means to format the note's fields, so the answer is kept.
-    pub(crate) fn is_routine(&self, config: &Config) -> bool {
-        *self.is_routine.get_or_init(|| {
-            let code = config.system.note(config, &self.note).code;
-            !config.system.spec().sentences.can_be_key_event(code)
-        })
-    }
 }
 
 /// A step in which something happened.
@@ -81,7 +62,7 @@ pub(crate) struct LoggedEvent<'a> {
 }
 
 pub(crate) enum EventKind<'a> {
-    Note(NodeId, &'a LoggedNote),
+    Note(NodeId, &'a Note),
     Action(&'a Choice<Node>),
     Ignored(&'a Sentence),
     Lost(PacketId, LossReason),
@@ -146,8 +127,7 @@ impl EventBuffer {
         for event in events {
             match event {
                 Event::Note { node, note } => {
-                    let logged = LoggedNote { note: note.clone(), is_routine: OnceCell::new() };
-                    last.events.push(StoredEvent::Note(*node, logged));
+                    last.events.push(StoredEvent::Note(*node, note.clone()));
                 }
                 Event::Lost { packet, reason } => {
                     last.events.push(StoredEvent::Lost(*packet, *reason));
@@ -202,8 +182,8 @@ impl EventBuffer {
     /// The notes of this step.
     pub(crate) fn notes_of(&self, step: u64) -> impl Iterator<Item = (NodeId, &Note)> {
         self.events_of(step).filter_map(|event| {
-            let EventKind::Note(node, logged) = event.kind else { return None };
-            Some((node, &logged.note))
+            let EventKind::Note(node, note) = event.kind else { return None };
+            Some((node, note))
         })
     }
 

@@ -5,7 +5,7 @@ use sim::{LossReason, World, fault_syntax};
 use system_api::{Cluster, note_text};
 use view_model::{EventLogLine, Weight};
 
-use crate::timeline::event_buffer::{EventBuffer, EventKind, LoggedEvent, LoggedNote};
+use crate::timeline::event_buffer::{EventBuffer, EventKind, LoggedEvent};
 use crate::wording::actions::Sentences;
 
 /// The last lines that the buffer has up to this state, oldest first. With `node`, only those of that
@@ -27,7 +27,7 @@ pub(crate) fn lines(
 
 fn line(world: &World<Cluster>, logged: &LoggedEvent<'_>) -> Option<EventLogLine> {
     let (node, text, rule, weight) = match &logged.kind {
-        EventKind::Note(node, LoggedNote { note, .. }) => {
+        EventKind::Note(node, note) => {
             let sentence = note_text(world, *node, note);
             (Some(*node), sentence.text.to_string(), sentence.rule, sentence.weight)
         }

@@ -66,7 +66,8 @@ impl Sim {
             at_us: self.now(),
             caption: narration.headline.into(),
             detail: narration.detail.into(),
-            is_scripted: frame.narration.is_caption || frame.pause_point.is_some(),
+            is_scripted: frame.narration.kind == view_model::NarrationKind::Script
+                || frame.pause_point.is_some(),
             has_spotlight: !frame.scene.spotlight.is_empty(),
         }
     }

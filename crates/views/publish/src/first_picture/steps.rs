@@ -193,7 +193,11 @@ impl Steps {
             // A later caption at the same instant replaces the first.
             let narration = player.walk.frame().narration;
             let own = first.map(stop_text).unwrap_or_default();
-            let text = if narration.is_caption { &*narration.headline } else { own };
+            let text = if narration.kind == view_model::NarrationKind::Script {
+                &*narration.headline
+            } else {
+                own
+            };
             all.moments.push(seen.moment);
             all.steps.push(Step {
                 link: link.to_owned(),

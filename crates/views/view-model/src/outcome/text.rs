@@ -5,6 +5,7 @@
 use sim::{Sentence, sentence};
 
 use super::{Effect, Finding, FindingKind, Outcome};
+use crate::NarrationKind;
 use crate::{Health, Lane, Narration, rounded_duration};
 
 /// Two findings that are less far apart happen at once.
@@ -37,7 +38,11 @@ impl Outcome {
     pub fn caption(&self) -> Narration {
         let repair = self.cancelled_repair.as_ref();
         let detail = repair.map(|repair| format!("Next, the script had: “{}”", repair.sentence));
-        Narration { detail: detail.unwrap_or_default().into(), ..Narration::new(self.text(), "") }
+        Narration {
+            detail: detail.unwrap_or_default().into(),
+            kind: NarrationKind::Outcome,
+            ..Narration::new(self.text(), "")
+        }
     }
 
     /// A finding as a clause in the present tense, with or without a full stop.

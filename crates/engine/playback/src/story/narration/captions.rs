@@ -7,14 +7,14 @@ use scene::{Scene, Spotlight};
 use sim::{Choice, Sentence, World, sentence};
 use system_api::{Cluster, Node, note_text};
 use verify::ActionState;
-use view_model::{Narration, NoteText, Weight};
+use view_model::{Narration, NarrationKind, NoteText, Weight};
 
 use crate::observe::lanes::LaneLog;
 use crate::story::script::ScriptProgress;
 use crate::story::spotlight::{self, Cue};
 use crate::story::what_if::Stops;
 use crate::timeline::Timeline;
-use crate::timeline::event_buffer::{EventKind, LoggedNote};
+use crate::timeline::event_buffer::EventKind;
 use crate::timeline::headlines::{Headline, Headlines};
 use crate::timeline::playhead::Playhead;
 use crate::wording::actions::Sentences;
@@ -234,14 +234,18 @@ impl<'a> Captions<'a> {
     fn latest_event(&self) -> Option<(Micros, Narration)> {
         let world = self.playhead.world();
         let config = world.config();
+        // Finding a note's code is much cheaper than wording it.
+        let can_be_key_event = |note| {
+            config.system.spec().sentences.can_be_key_event(config.system.note(config, note).code)
+        };
         let recent = self.playhead.log.newest_first().filter(|it| it.at <= self.playhead.at);
         recent.take(400).find_map(|logged| match &logged.kind {
             EventKind::Note(node, note)
-                if self.muted.contains(*node) || note.is_routine(config) =>
+                if self.muted.contains(*node) || !can_be_key_event(*note) =>
             {
                 None
             }
-            EventKind::Note(node, LoggedNote { note, .. }) => {
+            EventKind::Note(node, note) => {
                 let event = note_text(world, *node, note);
                 (event.weight == Weight::KeyEvent).then(|| {
                     let headline = sentence!(world, "{} {}", node, event.text);
@@ -287,10 +291,15 @@ fn combine(
     state: Narration,
 ) -> Narration {
     match (caption, event) {
-        (Some((at, text)), Some((event_at, event))) if event_at <= at => {
-            Narration { headline: text, detail: event.headline, rule: event.rule, is_caption: true }
+        (Some((at, text)), Some((event_at, event))) if event_at <= at => Narration {
+            headline: text,
+            detail: event.headline,
+            rule: event.rule,
+            kind: NarrationKind::Script,
+        },
+        (Some((_, text)), None) => {
+            Narration { headline: text, kind: NarrationKind::Script, ..state }
         }
-        (Some((_, text)), None) => Narration { headline: text, is_caption: true, ..state },
         (_, Some((_, event))) if event.rule.is_empty() => {
             Narration { rule: state.headline.to_string(), ..event }
         }

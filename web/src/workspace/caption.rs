@@ -1,0 +1,164 @@
+//! Chooses all that the caption row says. Nothing changes the row afterwards.
+
+use view_model::NarrationKind;
+
+use super::{Headline, Workspace};
+use crate::features::caption::{
+    CaptionRow, CaptionText, Instruction, SecondLine, Violation, has_long_answer, is_long,
+};
+use crate::pane::Pane;
+
+/// What the main text is about. That decides what else the row has room for.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Kind {
+    /// What the workbench says about the code.
+    Code,
+    /// The answer to a question, or the end of a task.
+    Verdict,
+    /// A task, with what follows from the reader's attempt.
+    Attempt,
+    /// An outcome, which states a violation and a diagnosis itself.
+    Outcome,
+    /// An event, or a text of the author.
+    Story,
+}
+
+impl Workspace {
+    pub(crate) fn caption_row(&self) -> CaptionRow {
+        let (kind, text) = self.main_text();
+        let violation = match kind {
+            Kind::Code | Kind::Verdict | Kind::Outcome => None,
+            // A report could give the answer away.
+            Kind::Attempt | Kind::Story if self.quiz().is_asking() => None,
+            Kind::Attempt | Kind::Story => {
+                self.session.runs.in_order().into_iter().find_map(|pane| self.violation(pane))
+            }
+        };
+        let row = CaptionRow::new(text, violation);
+        if self.view.is_simple() { self.simple_row(row) } else { self.detailed_row(kind, row) }
+    }
+
+    /// What the run and its deck have to say.
+    pub(crate) fn caption(&self) -> CaptionText {
+        match self.playground() {
+            Some(playground) => CaptionText::of_playground(playground, &self.session),
+            None => CaptionText::choose(&self.session, self.deck.as_ref(), self.quiz().verdict()),
+        }
+    }
+
+    fn main_text(&self) -> (Kind, CaptionText) {
+        let of_workbench = match &self.workbench {
+            Some(workbench) if self.has_editor() => workbench.headline(self),
+            Some(_) | None => None,
+        };
+        let text = match of_workbench {
+            Some(Headline::Notice { title, detail }) => {
+                return (Kind::Code, CaptionText::SlideIntro(title.into(), detail.into()));
+            }
+            Some(Headline::Misstep(text)) => {
+                return (Kind::Code, CaptionText::Scripted(text.into(), "".into()));
+            }
+            Some(Headline::Evidence) => {
+                CaptionText::Event(self.pane().data.frame.narration.clone())
+            }
+            None => self.caption(),
+        };
+        match (&text, self.pane().run.simulation.outcome()) {
+            (CaptionText::Event(event), Some(outcome))
+                if event.kind == NarrationKind::Outcome && self.view.is_simple() =>
+            {
+                (Kind::Outcome, CaptionText::Outcome(outcome.narration()))
+            }
+            (CaptionText::Event(_) | CaptionText::Pair(_), Some(_)) => (Kind::Outcome, text),
+            (CaptionText::Verdict(_), _) => (Kind::Verdict, text),
+            (CaptionText::Attempt(..), _) => (Kind::Attempt, text),
+            _ => (Kind::Story, text),
+        }
+    }
+
+    fn simple_row(&self, row: CaptionRow) -> CaptionRow {
+        if self.playground().is_some() {
+            return CaptionRow { second_line: SecondLine::Why, ..row };
+        }
+        // A button that comes and goes with each sentence of playback could not be pressed.
+        let is_playing = self.session.player.is_playing();
+        CaptionRow {
+            second_line: if is_playing { SecondLine::Nothing } else { SecondLine::Why },
+            premise: self.premise().map(|(title, text)| (title.to_owned(), text.to_owned())),
+            request: self.untold_request(&row.text),
+            ..row
+        }
+    }
+
+    fn detailed_row(&self, kind: Kind, row: CaptionRow) -> CaptionRow {
+        let (diagnosis, instruction) = match kind {
+            // These have a second line of their own.
+            Kind::Code | Kind::Verdict | Kind::Attempt => (None, None),
+            Kind::Outcome => (None, self.instruction()),
+            Kind::Story => (self.diagnosis(), self.instruction()),
+        };
+        let frame = &self.pane().data.frame;
+        let has_two_outcomes = kind == Kind::Outcome && matches!(row.text, CaptionText::Pair(_));
+        CaptionRow {
+            second_line: SecondLine::Details,
+            diagnosis,
+            instruction,
+            is_suspended: frame.what_if.is_some_and(|what_if| what_if.is_suspended)
+                && !frame.script.is_empty()
+                && self.is_off_script(),
+            is_tall: has_two_outcomes || has_long_text(self.pane()),
+            ..row
+        }
+    }
+
+    fn instruction(&self) -> Option<Instruction> {
+        if self.quiz().choices().is_some() {
+            Some(Instruction::PickChoice)
+        } else if self.stops().open_task().is_some() {
+            Some(Instruction::ActOnNode)
+        } else {
+            None
+        }
+    }
+
+    /// The status of the user's request, unless the main text already has that sentence.
+    fn untold_request(&self, text: &CaptionText) -> Option<String> {
+        self.session.first_change?;
+        let status = self.pane().run.simulation.request()?.text.to_string();
+        if text.announcement().contains(&status) { None } else { Some(status) }
+    }
+
+    /// Why the only run is stalled. Each run of a comparison says so beside its name.
+    pub(crate) fn diagnosis(&self) -> Option<String> {
+        let runs = &self.session.runs;
+        if runs.comparison.is_some() { None } else { runs.active.diagnosis.clone() }
+    }
+
+    /// The violation of a run, unless the user has closed its report.
+    fn violation(&self, pane: &Pane) -> Option<Violation> {
+        let runs = &self.session.runs;
+        let frame = &pane.data.frame;
+        let report = if self.view.is_simple() {
+            frame.told_violation()?
+        } else {
+            frame.reported.as_ref()?
+        };
+        if pane.dismissed_violation == Some(report.step) {
+            return None;
+        }
+        Some(Violation {
+            report: report.clone(),
+            frame: pane.data.panel_frame.clone(),
+            slot: pane.slot,
+            run: runs.comparison.is_some().then(|| runs.label(pane).into()),
+            is_now: report.step == frame.position.step,
+        })
+    }
+}
+
+/// Whether a caption, a question or an answer of the script needs a taller row.
+fn has_long_text(pane: &Pane) -> bool {
+    let script = &pane.data.frame.script;
+    script.iter().any(|action| is_long(&action.caption) || is_long(&action.question))
+        || has_long_answer(&pane.run.saved.script)
+}
