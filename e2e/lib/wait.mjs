@@ -126,9 +126,9 @@ async function settle(page) {
 export function settleAfterInput(page) {
   const inputs = [
     [page.keyboard, ["press", "type"]],
-    [page.mouse, ["click", "down", "move", "up"]],
+    [page.mouse, ["click", "dblclick", "down", "move", "up"]],
     // The methods of the page and of its locators delegate to these.
-    [page.mainFrame(), ["check", "click", "fill", "focus", "press", "selectOption", "tap"]],
+    [page.mainFrame(), ["check", "click", "dblclick", "fill", "focus", "press", "selectOption", "tap"]],
   ];
   for (const [device, names] of inputs) {
     for (const name of names) {

@@ -57,6 +57,22 @@ export const click = (button, selector) => async (walker) => {
   }
 };
 
+/** @type {Action} */
+async function doubleClick(walker) {
+  const target = await findTarget(walker);
+  if (target !== null) {
+    walker.log(`double click on ${target.name} at ${target.x},${target.y}`);
+    await walker.page.mouse.dblclick(target.x, target.y);
+  }
+}
+
+/** @type {Action} */
+async function typeWithoutClick({ page, random, log }) {
+  const text = random.choose(["x=5", "pizza", "/a 1", "My talk"]);
+  log(`type ${JSON.stringify(text)} wherever the focus is`);
+  await page.keyboard.type(text);
+}
+
 /** @type {(keys: string[]) => Action} */
 export const press = (keys) => async ({ page, random, log }) => {
   const key = random.choose(keys);
@@ -157,7 +173,9 @@ export const ACTIONS = [
   [press(PLAYBACK_KEYS), 16],
   [press(SHORTCUTS), 14],
   [press(FOCUS_KEYS), 6],
+  [doubleClick, 5],
   [type, 12],
+  [typeWithoutClick, 2],
   [select, 4],
   // Going from one picture to a very different one adds and removes many elements in one render.
   [follow(INTRODUCTIONS), 2],
