@@ -3,7 +3,7 @@
 //!
 //! Each file in `compatibility` was written by the `synod` of the release that it is named after:
 //! `d5d5ce1`, `c6335ca`, `c90ad958` and `6c36164c` came before 1.0, which is `c3476a0c`. 1.1 is
-//! `594f76a2`, and 1.2 is `4b165c9d`.
+//! `594f76a2`, 1.2 is `4b165c9d`, and 1.3 is `8b373b7d`.
 //!
 //! A line has a scenario's `name`, its `file` (`synod scenarios NAME`), its `link` (`synod link`),
 //! and the exit `status` and `digests` of `synod run`. A comparison has two digests, and a deck has
@@ -47,7 +47,7 @@ const SHARED_C3476A0C: &str = include_str!("compatibility/c3476a0c-shared.jsonl"
 const SHARED_4B165C9D: &str = include_str!("compatibility/4b165c9d-shared.jsonl");
 
 /// The fixtures whose digests a correction may name.
-const RELEASED_RUNS: [&str; 22] = [
+const RELEASED_RUNS: [&str; 24] = [
     SCENARIOS_C6335CA,
     SCENARIOS_C90AD958,
     SCENARIOS_6C36164C,
@@ -70,6 +70,8 @@ const RELEASED_RUNS: [&str; 22] = [
     pause_points::PAUSE_POINTS_4B165C9D,
     playgrounds::PLAYGROUNDS_4B165C9D,
     talks::TALKS_4B165C9D,
+    pause_points::PAUSE_POINTS_8B373B7D,
+    playgrounds::PLAYGROUNDS_8B373B7D,
 ];
 
 fn fixtures(file: &str) -> impl Iterator<Item = Value> {
@@ -316,7 +318,9 @@ fn fixtures_are_unmodified() {
             (3, 0x2544_5e14),
             (63, 0xadb6_cda4),
             (16, 0xe1d5_3e60),
-            (2, 0x7d0c_94f4)
+            (2, 0x7d0c_94f4),
+            (2, 0xfa1a_0e61),
+            (8, 0x7fe4_17fd)
         ]
     );
 }

@@ -35,6 +35,7 @@ pub(super) const PAUSE_POINTS_6C36164C: &str = include_str!("6c36164c-pause-poin
 pub(super) const PAUSE_POINTS_C3476A0C: &str = include_str!("c3476a0c-pause-points.jsonl");
 pub(super) const PAUSE_POINTS_594F76A2: &str = include_str!("594f76a2-pause-points.jsonl");
 pub(super) const PAUSE_POINTS_4B165C9D: &str = include_str!("4b165c9d-pause-points.jsonl");
+pub(super) const PAUSE_POINTS_8B373B7D: &str = include_str!("8b373b7d-pause-points.jsonl");
 pub(super) const CHANGES_594F76A2: &str = include_str!("594f76a2-changes.jsonl");
 
 /// The lines that have this field, except those of corrected runs.
@@ -46,6 +47,7 @@ fn recorded(field: &'static str) -> impl Iterator<Item = Value> {
         PAUSE_POINTS_C3476A0C,
         PAUSE_POINTS_594F76A2,
         PAUSE_POINTS_4B165C9D,
+        PAUSE_POINTS_8B373B7D,
     ];
     let all = files.into_iter().flat_map(fixtures);
     all.filter(move |it| it.get(field).is_some() && is_same(it)).map(|mut it| {

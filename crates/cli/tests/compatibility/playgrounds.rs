@@ -1,9 +1,9 @@
 //! A shared playground keeps its settings and its run, whatever a new playground starts with.
 //!
-//! For each system the fixture has the `link` that Share gave for its playground as it opened, and
+//! For each system `4b165c9d` has the `link` that Share gave for its playground as it opened, and
 //! one after some use. A line has the `settings` that the page listed, the `file`, and the exit
 //! `status` and the `digests` of `synod run`. `later` has a time after the shared moment, and the
-//! digest there.
+//! digest there. `8b373b7d`, whose playgrounds start differently, has only the links after some use.
 
 use catalog::decks::seek_time;
 use catalog::links::{Link, LinkContent};
@@ -15,9 +15,10 @@ use super::{assert_equal_results, expected, fixtures, text};
 use crate::common::open;
 
 pub(super) const PLAYGROUNDS_4B165C9D: &str = include_str!("4b165c9d-playgrounds.jsonl");
+pub(super) const PLAYGROUNDS_8B373B7D: &str = include_str!("8b373b7d-playgrounds.jsonl");
 
 pub(super) fn all() -> impl Iterator<Item = Value> {
-    fixtures(PLAYGROUNDS_4B165C9D)
+    [PLAYGROUNDS_4B165C9D, PLAYGROUNDS_8B373B7D].into_iter().flat_map(fixtures)
 }
 
 #[test]

@@ -9,10 +9,12 @@ use crate::ui::effect::Effects;
 
 const PLAYGROUNDS_4B165C9D: &str =
     include_str!("../../../../../crates/cli/tests/compatibility/4b165c9d-playgrounds.jsonl");
+const PLAYGROUNDS_8B373B7D: &str =
+    include_str!("../../../../../crates/cli/tests/compatibility/8b373b7d-playgrounds.jsonl");
 
 #[test]
 fn released_playgrounds_open_as_they_were_shared() {
-    for line in PLAYGROUNDS_4B165C9D.lines() {
+    for line in PLAYGROUNDS_4B165C9D.lines().chain(PLAYGROUNDS_8B373B7D.lines()) {
         // This crate has no parser for JSON, and a link has no quotes.
         let link = line.split('"').find(|text| text.starts_with("#s=")).expect("a line has a link");
         let LinkContent::Runs(stored) = Link::parse(link).content else { panic!("{link}") };
