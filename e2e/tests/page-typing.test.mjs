@@ -1,8 +1,8 @@
 // Each form of the page is filled in and sent by keys alone. `fill` sends no keys, so it cannot show that a field loses
 // the focus while it is typed into, or that a letter runs its shortcut.
 //
-// Other files type into a client's command line (`page-line`), the verbs of a playground (`page-playground`) and the
-// code editor (`page-editor`).
+// Other files type into a client's command line (`page-line`), the verbs of a playground and a talk's title
+// (`page-unsteady`), and the code editor (`page-editor`).
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
@@ -68,7 +68,7 @@ test("typed settings restart the run", async () => {
   await page.done();
 });
 
-test("letters choose from a list in the drawer", { todo: "they run their shortcuts" }, async (t) => {
+test("letters choose from a list in the drawer", async (t) => {
   const page = await openCluster();
   t.after(() => page.done());
   await openTab(page, "settings");
@@ -121,7 +121,7 @@ test("a typed question becomes a stop", async () => {
   await page.done();
 });
 
-test("a choice keeps the focus when its first letter adds a row", { todo: "the focus moves to the new row" }, async (t) => {
+test("a choice keeps the focus when its first letter adds a row", async (t) => {
   const page = await openCluster();
   t.after(() => page.done());
   await openDialog(page, "Shift+P");

@@ -108,6 +108,8 @@ fn focus_of(element: &Element) -> Focus {
     let role = element.get_attribute("role").unwrap_or_default();
     match (element.tag_name().to_ascii_lowercase().as_str(), role.as_str()) {
         (_, "tab") => Focus::Tab,
+        // Whoever fills in a form chooses from its lists by typing.
+        ("select", _) if matches!(element.closest("form"), Ok(Some(_))) => Focus::Field,
         ("select", _) => Focus::Select,
         ("input", _) if element.get_attribute("type").as_deref() == Some("radio") => Focus::Tab,
         ("input", _) if element.get_attribute("type").as_deref() == Some("range") => Focus::Slider,

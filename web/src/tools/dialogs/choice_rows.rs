@@ -20,12 +20,12 @@ impl ChoiceRows<'_> {
     pub(super) fn view(&self) -> Html {
         let filled =
             self.texts.iter().rposition(|text| !text.is_empty()).map_or(0, |last| last + 1);
+        let count = (filled + 1).clamp(CHOICES_MIN, CHOICES_MAX);
         html! {
             <fieldset class="choice-rows">
                 <legend>{ "Choices, if any: enter at least two, and mark the correct one" }</legend>
-                { for (0..(filled + 1).clamp(CHOICES_MIN, CHOICES_MAX)).map(|index| {
-                    self.row(index)
-                }) }
+                // Keys apply only in a list of their own. They keep the focus when a row is added.
+                <>{ for (0..count).map(|index| self.row(index)) }</>
             </fieldset>
         }
     }
@@ -34,7 +34,7 @@ impl ChoiceRows<'_> {
         let (name, number) = (self.name, index + 1);
         let on_change = self.on_text.reform(move |text| (index, text));
         html! {
-            <div>
+            <div key={index}>
                 <input
                     type="radio"
                     id={format!("{name}-correct-{number}")}
