@@ -76,7 +76,7 @@ fn stat_prints_zk_cli_fields() {
          dataVersion 0, ephemeralOwner 0x300000000000001, dataLength 3, numChildren 0"
     );
     let lines = simulation.event_log(10_000).lines;
-    let reply = "gets the result of request 2: version 0, owned by session 0x300000000000001.";
+    let reply = "gets the reply to “stat /a”: version 0, owned by session 0x300000000000001.";
     assert!(lines.iter().any(|line| line.text == reply), "the event log has a summary");
 }
 

@@ -53,6 +53,12 @@ pub(super) fn arrange(
     whole: Arrangement,
     stage: Point,
 ) -> (Arrangement, PartitionLayout) {
+    // Without its registries the rest is no directory, and its calls would lose their lines.
+    let has_registries_alone =
+        || scene.partition.sides.iter().any(|side| side.actors == scene.tiers[1].actors);
+    if scene.is_directory() && has_registries_alone() {
+        return (whole, PartitionLayout::default());
+    }
     let natural = natural_axis(scene, &whole, stage);
     let mut parts = Part::all(scene);
     Homes::new(&whole.cells, whole.zoom).sort_sides(&mut parts, natural);

@@ -321,7 +321,9 @@ impl Grid<'_> {
         let along = |position: &ActorPosition| axis.point(position.centre).x;
         let owner = |index: &usize| {
             let item = &self.items[*index];
-            if 0 < item.folded {
+            if 0 < item.folded
+                || super::queue::yields_column(self.panel, &self.panel.nodes[item.node])
+            {
                 return None;
             }
             self.frame.owner(self.panel, &self.panel.nodes[item.node])

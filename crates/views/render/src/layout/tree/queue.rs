@@ -69,7 +69,20 @@ fn old_sessions(panel: &TreePanel) -> Vec<(usize, ActorId)> {
 /// Of several nodes, the index of the latest in a queue.
 fn latest(panel: &TreePanel, is_owned: impl Fn(&TreeNode) -> bool) -> Option<usize> {
     let owned = panel.nodes.iter().enumerate().filter(|(_, node)| is_owned(node));
-    let latest =
-        owned.max_by_key(|(_, node)| (node.sequential, node.change != TreeChange::Deleted));
+    // A candidate may own other sequential nodes, which must not move it out of the election.
+    let latest = owned.max_by_key(|(_, node)| {
+        (node.sequential, node.change != TreeChange::Deleted, is_in_queue(panel, node))
+    });
     latest.map(|(index, _)| index)
+}
+
+/// The parent of a queue is highlighted.
+fn is_in_queue(panel: &TreePanel, node: &TreeNode) -> bool {
+    node.parent.is_some_and(|parent| panel.nodes[parent as usize].highlighted)
+}
+
+/// Whether a node has to leave its owner's column to another, which is in a queue.
+pub(super) fn yields_column(panel: &TreePanel, node: &TreeNode) -> bool {
+    let mut of_owner = panel.nodes.iter().filter(|other| other.owner == node.owner);
+    !is_in_queue(panel, node) && of_owner.any(|other| is_in_queue(panel, other))
 }
