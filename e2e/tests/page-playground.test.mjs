@@ -95,3 +95,19 @@ test("two fingers cut nothing", async () => {
   assert.deepEqual((await frame(page)).faults, []);
   await page.done();
 });
+
+test("headlines stay in a row of one height, and Earlier pauses at one", async () => {
+  const page = await open();
+  const height = async () => (await page.locator(".caption-row").boundingBox()).height;
+  const before = await height();
+  await page.keyboard.press("x");
+  await api(page).seek(5_000_000);
+  await reads(page, "is the leader");
+  assert.deepEqual([await page.locator(".earlier li").count(), await height()], [2, before]);
+  await page.click("#do-earlier");
+  assert.deepEqual(await axe(page), []);
+  await page.click(".all-headlines >> text=s5 crashes");
+  await reads(page, "s5 crashes");
+  assert.equal((await api(page).state()).playing, false);
+  await page.done();
+});

@@ -71,7 +71,7 @@ impl Session {
         self.runs.active.position().at_us
     }
 
-    /// Whether the run is that of a playground, which only the user or a violation pauses.
+    /// Whether the run is that of a playground, which only the user or an unexpected violation pauses.
     pub(crate) fn is_free(&self) -> bool {
         self.runs.active.run.simulation.playground().is_some()
     }

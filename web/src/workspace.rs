@@ -58,6 +58,7 @@ use crate::features::why::ExplanationPanel;
 use crate::pane::Pane;
 use crate::ports::address::Host;
 use crate::session::Session;
+use crate::session::player::Mode;
 use crate::session::stops::Stops;
 use crate::ui::effect::{Derived, Effects};
 use crate::ui::intent::{Arrows, Tab};
@@ -239,22 +240,9 @@ impl Workspace {
             }
             let now_ms = (self.session.player.clock)();
             self.session.panels_refreshed_ms = now_ms;
-            if is_paused || self.announcer.is_due(now_ms) {
-                let mut text = self.caption().announcement();
-                if let Some((title, premise)) = self.premise() {
-                    text = format!("{title}. {premise} {text}");
-                }
-                if let Some(choices) = self.quiz().choices() {
-                    text = format!("{text} {}", choices.announcement());
-                }
-                if is_paused {
-                    let Pane { pause_summary, data, .. } = &mut self.session.runs.active;
-                    pause_summary.record_pause(&data.frame, &data.event_log);
-                    text = format!("{text} {}", pause_summary.text);
-                }
-                if self.announcer.announce(&text, now_ms) {
-                    fx.invalidate(Derived::AltText);
-                }
+            let mode = if is_paused { Mode::Paused } else { Mode::Playing };
+            if (is_paused || self.announcer.is_due(now_ms)) && self.announce(mode, now_ms) {
+                fx.invalidate(Derived::AltText);
             }
         }
         if fx.take_stale(Derived::AltText) {

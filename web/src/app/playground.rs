@@ -20,6 +20,19 @@ impl App {
         let step = |action, label, sign: &'static str| {
             icon_button(action, label, "step", html! { sign }, intent)
         };
+        // An audience needs the height for the cluster.
+        let is_folded = workspace.view.is_lecture;
+        let row = html! {
+            <Row
+                {playground}
+                sizes={sizes::of(pane, autopilot.wanted_members)}
+                settings={pane.data.settings.clone()}
+                network={pane.run.simulation.faults().network()}
+                has_chaos={autopilot.has_chaos()}
+                {is_folded}
+                intent={intent.clone()}
+            />
+        };
         html! {
             <footer class="playground-bar">
                 <div class="playground-state">
@@ -40,16 +53,10 @@ impl App {
                     { step(PlaybackAction::StepForward, "Next event", "›") }
                     { self.strip() }
                     { speeds(player.speed_index, intent) }
+                    if is_folded { { row.clone() } }
                     { self.way_to_header() }
                 </div>
-                <Row
-                    {playground}
-                    sizes={sizes::of(pane, autopilot.wanted_members)}
-                    settings={pane.data.settings.clone()}
-                    network={pane.run.simulation.faults().network()}
-                    has_chaos={autopilot.has_chaos()}
-                    intent={intent.clone()}
-                />
+                if !is_folded { { row } }
             </footer>
         }
     }

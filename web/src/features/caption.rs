@@ -16,7 +16,9 @@ use yew::{AttrValue, Callback, Html, Properties, classes, function_component, ht
 use super::questions::view::{Verdict, VerdictKind};
 use crate::base::ByAddress;
 use crate::ui::author_text::{dir, isolated};
-use crate::ui::intent::{Intent, PlaybackIntent, ViewAction, ViewIntent, WhyIntent, action_info};
+use crate::ui::intent::{
+    DialogIntent, Intent, PlaybackIntent, ViewAction, ViewIntent, WhyIntent, action_info,
+};
 use crate::ui::slot::Slot;
 use crate::ui::spotlight;
 use crate::ui::widgets::{citation, on_action, seconds};
@@ -46,6 +48,8 @@ pub(crate) enum CaptionText {
     Event(Narration),
     /// The two sentences of an outcome, where each has a line of its own.
     Outcome(Narration),
+    /// The newest headline of a playground, above its reason or what is true now.
+    Headline(Narration),
     /// A caption from the scenario's script, and the scenario's source.
     Scripted(AttrValue, AttrValue),
     /// The title and the description of a slide that has not started, or a remark on edited code.
@@ -67,7 +71,11 @@ impl CaptionText {
             Self::Scripted(text, _) | Self::Question(text) => dir(text),
             Self::SlideIntro(title, description) => dir(&format!("{title} {description}")),
             Self::Verdict(verdict) => dir(&verdict.reason),
-            Self::Event(_) | Self::Outcome(_) | Self::Attempt(..) | Self::Pair(_) => "ltr",
+            Self::Event(_)
+            | Self::Outcome(_)
+            | Self::Headline(_)
+            | Self::Attempt(..)
+            | Self::Pair(_) => "ltr",
         }
     }
 
@@ -75,7 +83,9 @@ impl CaptionText {
     pub(crate) fn announcement(&self) -> String {
         match self {
             Self::Event(narration) | Self::Attempt(_, narration) => narration.headline.to_string(),
-            Self::Outcome(Narration { headline, detail, .. }) => format!("{headline} {detail}"),
+            Self::Outcome(lines) | Self::Headline(lines) => {
+                format!("{} {}", lines.headline, lines.detail)
+            }
             Self::Scripted(text, _) | Self::Question(text) => text.to_string(),
             Self::Verdict(verdict) => verdict.announcement(),
             Self::SlideIntro(title, description) => format!("{title}. {description}"),
@@ -137,6 +147,8 @@ pub(crate) struct Violation {
 #[derive(PartialEq)]
 pub(crate) struct CaptionRow {
     pub(crate) text: CaptionText,
+    /// In a playground, the headlines before that text, oldest first.
+    pub(crate) earlier: Option<Vec<String>>,
     /// A violation whose report the user has not closed.
     pub(crate) violation: Option<Violation>,
     /// The title and the premise of a slide, above the caption of its first stop.
@@ -158,6 +170,7 @@ impl CaptionRow {
         Self {
             text,
             violation,
+            earlier: None,
             premise: None,
             request: None,
             diagnosis: None,
@@ -207,6 +220,7 @@ pub(crate) fn Caption(props: &CaptionProps) -> Html {
                 row.violation.is_some().then_some("has-violation"),
             )}
         >
+            if let Some(lines) = &row.earlier { { earlier(lines, &props.intent) } }
             <div class="narration" dir={row.text.dir()}>
                 if let Some((title, premise)) = row.premise.clone() {
                     <p class="premise"><b>{ isolated(&title) }</b>{ " " }{ isolated(&premise) }</p>
@@ -223,6 +237,19 @@ pub(crate) fn Caption(props: &CaptionProps) -> Html {
             </div>
             if let Some(report) = &row.violation { { violation(report, props) } }
             { props.children.clone() }
+        </div>
+    }
+}
+
+/// The headlines that stay, and the button that lists all of them.
+fn earlier(lines: &[String], intent: &Callback<Intent>) -> Html {
+    let onclick = intent.reform(|_| Intent::Dialog(DialogIntent::ListHeadlines));
+    html! {
+        <div class="earlier">
+            <ol>{ for lines.iter().map(|line| html! { <li>{ line.clone() }</li> }) }</ol>
+            <button type="button" id="do-earlier" title="List all that has happened" {onclick}>
+                { "Earlier" }
+            </button>
         </div>
     }
 }
@@ -274,7 +301,8 @@ fn content(content: &CaptionText, scenes: &[&Scene]) -> Html {
         CaptionText::Event(Narration { headline: text, .. }) => {
             headline(text, spotlight::sentence(text, scenes[0]))
         }
-        CaptionText::Outcome(Narration { headline: first, detail: second, .. }) => html! {
+        CaptionText::Outcome(Narration { headline: first, detail: second, .. })
+        | CaptionText::Headline(Narration { headline: first, detail: second, .. }) => html! {
             <p class="headline">
                 { spotlight::sentence(first, scenes[0]) }
                 if !second.is_empty() {
@@ -318,7 +346,7 @@ fn second_line(
     let (reason, source) = match text {
         CaptionText::Event(narration) => (&*narration.detail, &*narration.rule),
         CaptionText::Scripted(_, source) if *second_line == SecondLine::Details => ("", &**source),
-        CaptionText::Outcome(_) | CaptionText::Pair(_) => ("", ""),
+        CaptionText::Outcome(_) | CaptionText::Headline(_) | CaptionText::Pair(_) => ("", ""),
         CaptionText::Scripted(..)
         | CaptionText::SlideIntro(..)
         | CaptionText::Question(_)

@@ -46,15 +46,17 @@ impl Autopilot {
         self.fault_steps.partition_point(|step| *step <= self.step)
     }
 
-    /// Stops after Undo, a rewind or a violation, and forgets a run that has been replaced.
+    /// Stops after Undo, a rewind or an unexpected violation, and forgets a run that has been replaced.
     pub(crate) fn follow(&mut self, session: &Session) {
         let pane = &session.runs.active;
         if self.run.as_ref() != Some(&pane.run.saved) {
             *self = Self { run: Some(pane.run.saved.clone()), ..Self::default() };
         }
         let frame = &pane.data.frame;
-        let has_new_violation =
-            frame.reported.as_ref().is_some_and(|report| self.step < report.step);
+        let has_new_violation = frame
+            .reported
+            .as_ref()
+            .is_some_and(|report| self.step < report.step && report.broken_assumption.is_none());
         if frame.position.step < self.step || has_new_violation {
             (self.chaos, self.wanted_members) = (None, None);
         }

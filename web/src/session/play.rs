@@ -26,9 +26,7 @@ impl Session {
 
     pub(crate) fn play(&mut self) {
         self.runs.iter_mut().for_each(|pane| pane.diagram.reset_pan());
-        self.player.anchor(self.at_us());
-        (self.player.mode, self.player.pending_seek) = (Mode::Playing, None);
-        self.player.is_paused_by_user = false;
+        self.player.play(self.at_us());
     }
 
     /// Lets a playground go on, unless the user has paused it.
@@ -221,6 +219,12 @@ impl Session {
     fn halts_at(&self, reason: StopReason) -> bool {
         match reason {
             StopReason::PausePoint => true,
+            StopReason::Violation
+                if self.is_free()
+                    && self.runs.active.run.simulation.is_last_violation_expected() =>
+            {
+                false
+            }
             StopReason::Violation => {
                 !(self.player.heeds_pause_points() && self.is_violation_scripted())
             }

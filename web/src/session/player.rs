@@ -1,6 +1,6 @@
 //! The playback clock: how far each frame advances a simulation, within a time budget.
 
-use playback::{AtPausePoints, Pace, PairedRun, Seek, Simulation, StopReason};
+use playback::{AtPausePoints, FreePace, Pace, PairedRun, Seek, Simulation, StopReason};
 use view_model::{Frame, Narration};
 
 use crate::base::{round_to_u64, to_f64};
@@ -79,6 +79,8 @@ pub(crate) struct Player {
     /// The pacing of the active run and of the other one, since the playhead was last moved.
     pace: Option<Pace>,
     other_pace: Option<Pace>,
+    /// The same for a playground.
+    free_pace: Option<FreePace>,
     /// The narration of the last single step.
     step_narration: Option<Narration>,
     /// The playhead when playback began at this speed, and the real time since. The target is
@@ -104,6 +106,7 @@ impl Player {
             clock,
             pace: None,
             other_pace: None,
+            free_pace: None,
             step_narration: None,
             anchor_us: 0,
             elapsed_ms: 0.0,
@@ -201,6 +204,16 @@ impl Player {
     pub(crate) fn reset(&mut self, at_us: u64) {
         self.anchor(at_us);
         (self.pace, self.other_pace, self.step_narration) = (None, None, None);
+        self.free_pace = None;
+    }
+
+    /// Plays from this time on, at the usual speed.
+    pub(super) fn play(&mut self, at_us: u64) {
+        self.anchor(at_us);
+        self.mode = Mode::Playing;
+        self.pending_seek = None;
+        self.is_paused_by_user = false;
+        self.pace.iter_mut().chain(&mut self.other_pace).for_each(Pace::end_way);
     }
 
     /// Follows a swap of the active run and the other one.
@@ -214,9 +227,9 @@ impl Player {
         self.pace.is_some()
     }
 
-    /// Whether Auto speed has nothing more to tell. A fixed speed waits for no reader.
+    /// Whether Auto speed has nothing more to show in a playground. A fixed speed waits for nothing.
     pub(crate) fn has_settled(&self) -> bool {
-        self.pace.as_ref().is_none_or(|pace| pace.has_settled((self.clock)()))
+        self.free_pace.as_ref().is_none_or(FreePace::has_settled)
     }
 
     /// Starts the narration with the intervention that was just made.
@@ -225,8 +238,11 @@ impl Player {
         active: &mut Simulation,
         other: Option<&mut Simulation>,
     ) {
-        self.anchor(active.position().at_us);
-        self.step_narration = None;
+        self.reset(active.position().at_us);
+        // A playground has its headlines instead.
+        if active.playground().is_some() {
+            return;
+        }
         let (now_ms, lookahead) = ((self.clock)(), lookahead(other.as_deref()));
         self.pace = Some(Pace::after_change(active, now_ms, lookahead));
         self.other_pace = other.map(|other| Pace::after_change(other, now_ms, lookahead));
@@ -241,7 +257,11 @@ impl Player {
 
     /// Simulated seconds per real second at this moment.
     pub(crate) fn current_speed(&self) -> f64 {
-        let auto = || self.pace.as_ref().map_or(0.0, |pace| pace.speed((self.clock)()) / 1000.0);
+        let auto = || match (&self.free_pace, &self.pace) {
+            (Some(pace), _) => pace.speed() / 1000.0,
+            (None, Some(pace)) => pace.speed((self.clock)()) / 1000.0,
+            (None, None) => 0.0,
+        };
         self.speed.unwrap_or_else(auto)
     }
 
@@ -260,12 +280,31 @@ impl Player {
             .filter(|_| self.mode != Mode::ToPausePoint && self.motion == Motion::Smooth)
         {
             Some(speed) => {
-                (self.pace, self.other_pace) = (None, None);
+                (self.pace, self.other_pace, self.free_pace) = (None, None, None);
                 let target_us = self.anchor_us + round_to_u64(self.elapsed_ms * speed * 1000.0);
                 self.advance_to(active, target_us, frame)
             }
+            None if active.playground().is_some()
+                && other.is_none()
+                && self.mode == Mode::Playing =>
+            {
+                self.advance_free(active, frame)
+            }
             None => self.advance_auto(active, other, frame),
         }
+    }
+
+    fn advance_free(&mut self, run: &mut Simulation, frame: AnimationFrame) -> Option<StopReason> {
+        // With reduced motion, the picture changes in jumps, at the same pace.
+        if self.motion == Motion::Reduced && self.elapsed_ms < EVENT_INTERVAL_MS {
+            return None;
+        }
+        self.pace = None;
+        let playground = run.playground()?;
+        let pace = self.free_pace.get_or_insert_with(|| FreePace::new(run, playground));
+        let stop = pace.advance(run, self.elapsed_ms, &mut || has_budget(frame, self.clock));
+        self.anchor(run.position().at_us);
+        stop.filter(|stop| *stop != StopReason::PausePoint || self.heeds_pause_points())
     }
 
     fn advance_auto(
@@ -274,13 +313,17 @@ impl Player {
         other: Option<&mut Simulation>,
         frame: AnimationFrame,
     ) -> Option<StopReason> {
+        self.free_pace = None;
         let pauses = self.heeds_pause_points();
         let (now_ms, lookahead) = (frame.started_ms, lookahead(other.as_deref()));
         let pace = self.pace.get_or_insert_with(|| Pace::new(active, now_ms, lookahead));
-        let paired = other.map(|other| {
+        let mut paired = other.map(|other| {
             let pace = self.other_pace.get_or_insert_with(|| Pace::new(other, now_ms, lookahead));
             PairedRun { pace, simulation: other }
         });
+        if self.mode == Mode::ToPausePoint {
+            pace.head_for_stop(active, paired.as_mut(), now_ms);
+        }
         if self.motion == Motion::Reduced {
             if self.elapsed_ms < EVENT_INTERVAL_MS || !pace.is_read(now_ms) {
                 return None;

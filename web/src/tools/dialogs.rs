@@ -5,9 +5,10 @@ mod bugs;
 mod choice_rows;
 mod compare;
 mod deck_editor;
+pub(crate) mod earlier;
 mod editor;
 mod experiments;
-pub(crate) mod frame;
+mod frame;
 mod gallery;
 mod glossary;
 mod help;
@@ -74,6 +75,8 @@ pub(crate) enum Dialog {
     Bugs,
     Compare,
     DeckEditor,
+    /// All headlines of a playground.
+    Earlier,
     Editor,
     Experiments,
     Gallery {
@@ -121,7 +124,7 @@ impl Dialog {
 
     /// Whether a press outside closes it. A form or an editor stays, so that a slip costs no work.
     const fn closes_on_backdrop(&self) -> bool {
-        self.keeps_home_page() || matches!(self, Self::Menu { .. } | Self::Overview)
+        self.keeps_home_page() || matches!(self, Self::Earlier | Self::Menu { .. } | Self::Overview)
     }
 
     /// The dialog that an action may open, before its handler has filled in any field.
@@ -161,7 +164,7 @@ impl Dialog {
 
     pub(crate) const fn needs(&self) -> Needs {
         match self {
-            Self::Menu { .. } | Self::Partition | Self::Share => Needs::Nothing,
+            Self::Earlier | Self::Menu { .. } | Self::Partition | Self::Share => Needs::Nothing,
             Self::Compare
             | Self::Glossary { .. }
             | Self::Help
@@ -187,6 +190,10 @@ impl Dialog {
     pub(crate) fn glossary(term: &str) -> Self {
         Self::Glossary { query: glossary::split_camel_case(term) }
     }
+}
+
+fn remark(text: &'static str) -> Html {
+    html! { <p class="about">{ text }</p> }
 }
 
 /// The open dialog, and the state that dialogs keep while they are closed.
@@ -344,6 +351,9 @@ impl Dialogs {
                 let is_node = context.workspace.pane().selected_actor().is_some();
                 (title, "menu", html! { <Menu {groups} {frame} {is_node} {intent} /> })
             }
+            Dialog::Earlier => {
+                ("What has happened", "", earlier::list(context.workspace.pane(), &intent))
+            }
             Dialog::Partition => {
                 ("Cut the network", "small", partition::form(&data.frame.scene, &intent))
             }
@@ -362,7 +372,6 @@ impl Dialogs {
         let (system, injected) = (run.system, data.frame.bug);
         let has_code = workspace.pane().run.program().is_some();
         let arrows = workspace.environment.arrows;
-        let remark = |text: &'static str| html! { <p class="about">{ text }</p> };
         let (title, class, body): (&str, _, Html) = match self.open.as_ref()? {
             Dialog::Bugs if has_code => ("Inject a bug", "", remark(NO_BUGS)),
             Dialog::ModelCheck if has_code => ("Model check", "", remark(NO_MODEL_CHECK)),
@@ -423,7 +432,9 @@ impl Dialogs {
             Dialog::Rename => {
                 ("Rename nodes", "small", rename::view(workspace.pane(), notice, intent))
             }
-            Dialog::Menu { .. } | Dialog::Partition | Dialog::Share => return None,
+            Dialog::Earlier | Dialog::Menu { .. } | Dialog::Partition | Dialog::Share => {
+                return None;
+            }
         };
         Some(Content { title: title.to_owned(), class, body })
     }

@@ -110,7 +110,12 @@ impl Intent {
         matches!(
             self,
             Self::Playback(PlaybackIntent::Speed(_))
-                | Self::Playground(_)
+                | Self::Playground(
+                    PlaygroundIntent::Members(_)
+                        | PlaygroundIntent::Setting(..)
+                        | PlaygroundIntent::Network(_)
+                        | PlaygroundIntent::AddCandidate
+                )
                 | Self::Comparison(ComparisonIntent::Mirror(_))
                 | Self::Do(
                     Action::Page(PageAction::PausePoints | PageAction::Theme)

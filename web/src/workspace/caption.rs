@@ -7,6 +7,7 @@ use crate::features::caption::{
     CaptionRow, CaptionText, Instruction, SecondLine, Violation, has_long_answer, is_long,
 };
 use crate::pane::Pane;
+use crate::session::player::Mode;
 
 /// What the main text is about. That decides what else the row has room for.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -78,7 +79,11 @@ impl Workspace {
 
     fn simple_row(&self, row: CaptionRow) -> CaptionRow {
         if self.playground().is_some() {
-            return CaptionRow { second_line: SecondLine::Why, ..row };
+            return CaptionRow {
+                second_line: SecondLine::Why,
+                earlier: Some(self.earlier_headlines(&row.text)),
+                ..row
+            };
         }
         // A button that comes and goes with each sentence of playback could not be pressed.
         let is_playing = self.session.player.is_playing();
@@ -88,6 +93,47 @@ impl Workspace {
             request: self.untold_request(&row.text),
             ..row
         }
+    }
+
+    /// The headlines that stay above the main text of a playground.
+    fn earlier_headlines(&self, text: &CaptionText) -> Vec<String> {
+        let Pane { run, data, .. } = self.pane();
+        let step = data.frame.position.step;
+        let mut shown = run.simulation.headlines(step, playback::Headline::SHOWN);
+        if let CaptionText::Event(_) = text {
+            // The user steps, and the main text tells this step.
+            shown.retain(|headline| headline.step < step);
+            shown.drain(..shown.len().saturating_sub(playback::Headline::SHOWN - 1));
+        } else if let CaptionText::Headline(_) = text {
+            shown.pop();
+        } else {
+            shown.clear();
+        }
+        shown.iter().map(|headline| headline.narration.headline.to_string()).collect()
+    }
+
+    /// Gives screen readers what is new in the caption row, and returns whether there is any.
+    pub(super) fn announce(&mut self, mode: Mode, now_ms: f64) -> bool {
+        let caption = self.caption();
+        let Pane { run, data, .. } = &self.session.runs.active;
+        let missed = self.announcer.missed_headlines(&run.simulation, data.frame.position.step);
+        let mut text = caption.announcement();
+        if let CaptionText::Headline(_) = caption {
+            let Some(missed) = missed else { return false };
+            return self.announcer.announce(&format!("{missed}{text}"), now_ms);
+        }
+        if let Some((title, premise)) = self.premise() {
+            text = format!("{title}. {premise} {text}");
+        }
+        if let Some(choices) = self.quiz().choices() {
+            text = format!("{text} {}", choices.announcement());
+        }
+        if mode == Mode::Paused {
+            let Pane { pause_summary, data, .. } = &mut self.session.runs.active;
+            pause_summary.record_pause(&data.frame, &data.event_log);
+            text = format!("{text} {}", pause_summary.text);
+        }
+        self.announcer.announce(&text, now_ms)
     }
 
     fn detailed_row(&self, kind: Kind, row: CaptionRow) -> CaptionRow {
@@ -143,7 +189,9 @@ impl Workspace {
         } else {
             frame.reported.as_ref()?
         };
-        if pane.dismissed_violation == Some(report.step) {
+        // A playground tells an expected one as a headline.
+        let is_headline = self.playground().is_some() && report.broken_assumption.is_some();
+        if is_headline || pane.dismissed_violation == Some(report.step) {
             return None;
         }
         Some(Violation {

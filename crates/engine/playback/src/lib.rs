@@ -44,7 +44,7 @@
 //! | `pause_points` | the next *pause point*: an action of the scenario's *script* at which playback pauses |
 //! | `narration` | which steps are new to the audience. [`Pace`] turns that into a speed |
 //! | `request` | which reply answers which of the user's commands |
-//! | `timeline::headlines` | in a free run, the steps that the caption tells while it plays |
+//! | `timeline::headlines` | in a free run, the steps that the caption tells while it plays. [`FreePace`] slows down for the deciding ones |
 //! | `what_if` | how its lanes differ from those of a run without the user's faults: the [`Consequences`] |
 //! | `causes` | what to explain, and whether it still occurs without each fault: a [`Subject`] and its [`CauseTest`] |
 //!
@@ -101,6 +101,7 @@ pub use input::error::{OpenError, Refused};
 pub use input::host::Host;
 pub use input::names::drop_unused_names;
 pub use observe::request::RequestStatus;
+pub use present::free_pace::FreePace;
 pub use present::pace::{AtPausePoints, Pace, PairedRun};
 pub use present::recording::{generated_stop, record};
 pub use simulation::{Meaning, Simulation};
@@ -110,6 +111,7 @@ pub use story::script::ScriptProgress;
 pub use story::spotlight;
 pub use story::what_if::Consequences;
 pub use timeline::Timeline;
+pub use timeline::headlines::Headline;
 pub use views::{Fate, Inspector, Reply, RunMetrics, RunSetup, replies};
 pub use write::scenario::captioned_scenario;
 pub use write::{history, trace};

@@ -1,4 +1,5 @@
 //! Drives a simulation for a talk: at the pace of an audience, or to record a slide.
 
+pub(crate) mod free_pace;
 pub(crate) mod pace;
 pub(crate) mod recording;

@@ -21,12 +21,13 @@ use crate::input::error::{OpenError, Refused};
 use crate::input::single_commands;
 use crate::observe::request::Request;
 use crate::story::faults::Faults;
-use crate::story::narration::{Captions, LookAhead, Narrator};
+use crate::story::narration::{Captions, LookAhead, Narrator, way_to_stop};
 use crate::story::pause_points::Navigator;
 use crate::story::script::ScriptProgress;
 use crate::story::what_if;
 use crate::story::what_if::Consequences;
 use crate::timeline::Timeline;
+use crate::timeline::headlines::Headline;
 use crate::views::operations::OperationLog;
 use crate::views::step_records::StepRecords;
 use crate::views::tables::Tables;
@@ -209,6 +210,11 @@ impl Simulation {
         self.timeline.history().requests.after(self.timeline.playhead().steps())?.pending()
     }
 
+    /// Whether the last violation up to the playhead follows from a broken assumption.
+    pub fn is_last_violation_expected(&self) -> bool {
+        self.timeline.playhead().run.violations().last().is_some_and(verify::Violation::is_expected)
+    }
+
     /// The playground of the system, if this is a free run.
     pub fn playground(&self) -> Option<&'static system_api::Playground> {
         let system = self.timeline.playhead().world().config().system;
@@ -306,6 +312,11 @@ impl Simulation {
         // The stops will replace whatever it would find, and an empty result is asked for again.
         let steps_max = if self.consequences.is_planning() { 0 } else { steps_max };
         LookAhead::new(&self.narrator, &self.timeline, self.consequences.stops(), steps_max)
+    }
+
+    /// The narrated events up to the next stop or to this time, within `steps_max` steps.
+    pub(crate) fn way_to_stop(&self, until_us: u64, steps_max: u32) -> Vec<NextNarration> {
+        way_to_stop(&self.narrator, &self.timeline, self.consequences.stops(), until_us, steps_max)
     }
 
     fn navigate<'a>(
@@ -620,9 +631,15 @@ impl Simulation {
         waiting.needs.iter().any(|need| !need.is_met).then_some(waiting)
     }
 
+    /// The last `count` headlines of a free run as they read after this step, oldest first.
+    pub fn headlines(&self, step: u64, count: usize) -> Vec<&Headline> {
+        let headlines = self.timeline.history().headlines.as_ref();
+        headlines.map(|headlines| headlines.up_to(step, count)).unwrap_or_default()
+    }
+
     /// The step of the key note that the headline of a free run tells at the playhead.
     pub fn told_note(&self) -> Option<u64> {
         let headline = self.timeline.history().headlines.as_ref()?.at(self.position().step)?;
-        headline.is_note.then_some(headline.step)
+        headline.is_note().then_some(headline.step)
     }
 }

@@ -68,6 +68,22 @@ impl Button {
         !self.command.contains('{')
     }
 
+    /// What the user has typed into its field to get this command: `x = 7` for `put x 7`. `None` if
+    /// the command is not this button's.
+    pub fn typed_for(&self, command: &str) -> Option<String> {
+        let mut words = command.split(' ');
+        let mut typed = Vec::new();
+        for expected in self.command.split(' ') {
+            let word = words.next()?;
+            if matches!(expected, "{key}" | "{value}") && !word.starts_with('-') {
+                typed.push(word);
+            } else if word != expected {
+                return None;
+            }
+        }
+        words.next().is_none().then(|| typed.join(" = "))
+    }
+
     /// Its command for the node of this name.
     pub fn command_for(&self, node: &str) -> String {
         if self.command.contains("{node}") {

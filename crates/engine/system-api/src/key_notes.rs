@@ -13,11 +13,13 @@ use crate::{Cluster, Datum, Note, NoteData, Observed, Sentences};
 ///   has been restarted. The first matching line is used;
 /// - its rank, from 1 to 9. An outcome quotes the highest;
 /// - `new` if it is worth quoting only where the baseline lacks it, `routine` if it keeps the
-///   service going, `relief` if it tells of trouble that was avoided, or `headline` if it explains
-///   no fault, but is what a user of a playground waits for;
+///   service going, `relief` if it tells of trouble that was avoided, or `headline` for a line that
+///   only playgrounds use. They prefer it to the other lines for its note;
 /// - a sentence without its first capital, with the placeholders of [`Sentences`]. `[wins|won]` gives a word for the
 ///   note's own stop, and one for the outcome. Its subject is `{self}`, so that it claims no more
 ///   than that node did.
+///
+/// A `headline` can have a fifth part: see [`KeyNote::plural`].
 ///
 /// A note about a proposed value has it in the field `proposal`: see [`KeyNote::proposal`].
 #[derive(Clone, Copy, Debug)]
@@ -28,6 +30,14 @@ struct Line {
     rank: u8,
     kind: &'static str,
     text: &'static str,
+    plural: Option<&'static str>,
+}
+
+/// What a note is worded for.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Purpose {
+    Outcome,
+    Headline,
 }
 
 #[derive(Clone, Copy)]
@@ -43,11 +53,21 @@ pub fn key_note(
     node: NodeId,
     note: &Note,
 ) -> Option<KeyNote> {
-    headline_note(world, observed, node, note).filter(|note| !note.is_only_headline)
+    worded(Purpose::Outcome, world, observed, node, note)
 }
 
-/// The same, or one that is marked only for the headlines of a playground.
+/// The same as the headlines of a playground tell it. They tell more kinds of notes.
 pub fn headline_note(
+    world: &World<Cluster>,
+    observed: &Observed,
+    node: NodeId,
+    note: &Note,
+) -> Option<KeyNote> {
+    worded(Purpose::Headline, world, observed, node, note)
+}
+
+fn worded(
+    purpose: Purpose,
     world: &World<Cluster>,
     observed: &Observed,
     node: NodeId,
@@ -60,7 +80,8 @@ pub fn headline_note(
     // Most notes are none, so their fields are not completed.
     let table = system.spec().key_notes;
     let own_code = system.note(config, note).code;
-    if !table.has_code(own_code) {
+    let lines = table.lines_for(own_code, purpose);
+    if lines.is_empty() {
         return None;
     }
     let mut data = note_data(world, node, note);
@@ -72,7 +93,7 @@ pub fn headline_note(
             *value = config.roster.list(nodes).into();
         }
     }
-    table.render(&data, &|node| config.roster.display_name(node))
+    render(&lines, &data, &|node| config.roster.display_name(node))
 }
 
 fn listed_nodes(value: &Datum) -> Option<Vec<NodeId>> {
@@ -85,7 +106,7 @@ impl KeyNotes {
     /// The errors that can be found without running the system that has these sentences.
     pub fn errors(self, sentences: Sentences) -> Vec<String> {
         let mut errors = Vec::new();
-        let mut earlier: Vec<&str> = Vec::new();
+        let mut earlier: Vec<Line> = Vec::new();
         for text in self.0.iter().flat_map(|file| file.lines()) {
             let Some(line) = Line::parse(text) else {
                 errors.push(format!("malformed line: {text}"));
@@ -94,50 +115,61 @@ impl KeyNotes {
             let pattern = line.pattern;
             if sentences.notes().all(|note| code(note) != code(pattern)) {
                 errors.push(format!("{pattern}: unknown note"));
-            } else if earlier.iter().any(|other| covers(other, pattern)) {
+            } else if earlier
+                .iter()
+                .any(|other| other.purpose() == line.purpose() && covers(other.pattern, pattern))
+            {
                 errors.push(format!("{pattern}: an earlier line always matches first"));
             } else if !is_template(line.text) || in_tense(line.text, Tense::Past).contains('[') {
                 errors.push(format!("{pattern}: malformed placeholder"));
             }
-            earlier.push(pattern);
+            earlier.push(line);
         }
         errors
     }
 
-    /// Whether a line is about the notes with this code. Every replayed note asks, so this parses few lines.
-    fn has_code(self, wanted: &str) -> bool {
-        let lines = self.0.iter().flat_map(|file| file.lines());
-        let candidates = lines.filter(|line| line.starts_with(wanted));
-        candidates.filter_map(Line::parse).any(|line| code(line.pattern) == wanted)
-    }
-
-    fn lines(self) -> impl Iterator<Item = Line> {
-        self.0.iter().flat_map(|file| file.lines()).filter_map(Line::parse)
-    }
-
-    fn render(self, note: &NoteData, names: Names<'_>) -> Option<KeyNote> {
-        let line = self.lines().find(|line| note.matches(line.pattern, names))?;
-        Some(KeyNote {
-            kind: line.pattern.to_owned(),
-            rank: line.rank,
-            is_routine: line.kind == "routine",
-            is_relief: line.kind == "relief",
-            is_only_headline: line.kind == "headline",
-            proposal: Datum::find(&note.context, "proposal").map(|value| value.text(names)),
-            present: note.fill(&in_tense(line.text, Tense::Present), names),
-            past: note.fill(&in_tense(line.text, Tense::Past), names),
-        })
+    /// The lines for the notes with this code, in the order in which they are tried. Every replayed
+    /// note asks, so this parses few lines.
+    fn lines_for(self, wanted: &str, purpose: Purpose) -> Vec<Line> {
+        let texts = self.0.iter().flat_map(|file| file.lines());
+        let candidates = texts.filter(|text| text.starts_with(wanted)).filter_map(Line::parse);
+        let (mut headlines, others): (Vec<Line>, Vec<Line>) = candidates
+            .filter(|line| code(line.pattern) == wanted)
+            .partition(|line| line.purpose() == Purpose::Headline);
+        if purpose == Purpose::Outcome {
+            return others;
+        }
+        headlines.extend(others);
+        headlines
     }
 }
 
+fn render(lines: &[Line], note: &NoteData, names: Names<'_>) -> Option<KeyNote> {
+    let line = lines.iter().find(|line| note.matches(line.pattern, names))?;
+    Some(KeyNote {
+        kind: line.pattern.to_owned(),
+        rank: line.rank,
+        is_routine: line.kind == "routine",
+        is_relief: line.kind == "relief",
+        plural: line.plural.map(|text| note.fill(text, names)),
+        proposal: Datum::find(&note.context, "proposal").map(|value| value.text(names)),
+        present: note.fill(&in_tense(line.text, Tense::Present), names),
+        past: note.fill(&in_tense(line.text, Tense::Past), names),
+    })
+}
+
 impl Line {
+    fn purpose(&self) -> Purpose {
+        if self.kind == "headline" { Purpose::Headline } else { Purpose::Outcome }
+    }
+
     fn parse(line: &'static str) -> Option<Self> {
         let mut parts = line.split('\t');
         let pattern = parts.next()?;
         let rank = parts.next()?.parse().ok().filter(|rank| KeyNote::RANKS.contains(rank))?;
         let kind =
             parts.next().filter(|kind| ["new", "routine", "relief", "headline"].contains(kind))?;
-        Some(Self { pattern, rank, kind, text: parts.next()? })
+        Some(Self { pattern, rank, kind, text: parts.next()?, plural: parts.next() })
     }
 }
 
@@ -170,10 +202,18 @@ mod tests {
     fn renders_both_tenses() {
         let table = KeyNotes(&["won by=s2\t3\tnew\tNo.\nwon\t5\troutine\t{by} [wins|won] {what}."]);
         let note = NoteData::new("won", data! { by: NodeId(0), what: "[a|b]" });
-        let rendered = table.render(&note, &|_| "s1".to_owned()).unwrap();
+        let rendered =
+            render(&table.lines_for("won", Purpose::Outcome), &note, &|_| "s1".to_owned()).unwrap();
         assert_eq!((rendered.rank, rendered.is_routine), (5, true));
         assert_eq!(rendered.present, "s1 wins [a|b].");
         assert_eq!(rendered.past, "s1 won [a|b].");
+    }
+
+    #[test]
+    fn only_headlines_prefer_their_own_lines() {
+        let table = KeyNotes(&["won\t5\tnew\tplain\nwon\t3\theadline\tshort"]);
+        let first = |purpose| table.lines_for("won", purpose)[0].text;
+        assert_eq!((first(Purpose::Outcome), first(Purpose::Headline)), ("plain", "short"));
     }
 
     #[test]

@@ -13,6 +13,9 @@ pub struct Playground {
     pub ready_us: u64,
     /// How many times slower than real time it runs while nothing new is about to happen.
     pub slowdown: u32,
+    /// For how many real milliseconds Auto shows the timeouts after an action or a result, at most.
+    /// An experiment that has to beat one of them needs this to be long.
+    pub waits_ms: u32,
     /// The settings that count nodes: the key of each, and the noun for one such node.
     pub sizes: &'static [(&'static str, &'static str)],
     /// The key of the setting that chooses among its deployments.
@@ -36,6 +39,7 @@ impl Playground {
         first_command: None,
         ready_us: 10_000,
         slowdown: 60,
+        waits_ms: 3_000,
         sizes: &[("servers", "server"), ("clients", "client")],
         deployment: None,
         switches: &[],

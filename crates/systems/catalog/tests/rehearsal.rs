@@ -6,7 +6,9 @@ use synod_catalog::decks::{Runs, SlideStep, dry_run};
 
 use crate::harness::course;
 
-const STEP_MS_MAX: u32 = 15_000;
+/// How long an audience waits from one stop to the next, apart from reading.
+const STEP_MS_MAX: u32 = 4_500;
+const CHARACTERS_PER_S: usize = 15;
 
 /// The time that a lecturer is assumed to spend on each kind of stop, in seconds.
 const CAPTION_S: u32 = 10;
@@ -16,6 +18,13 @@ const CARD_S: u32 = 45;
 const SLIDER_S: u32 = 45;
 /// The duration of a deck whose title states none, as the guide gives it.
 const DEFAULT_MINUTES: u32 = 20;
+
+/// The time to read those captions of a slide at which it does not stop.
+fn reading_ms(runs: &Runs) -> u32 {
+    let passing = runs.first.script.iter().filter(|action| !action.is_pause_point());
+    let characters: usize = passing.map(|action| action.caption.chars().count()).sum();
+    u32::try_from(characters * 1_000 / CHARACTERS_PER_S).unwrap()
+}
 
 /// The playback time of a slide's steps plus the assumed time for talking, in seconds.
 fn estimate_s(slide: &Slide, runs: &Runs, steps: &[SlideStep]) -> u32 {
@@ -45,7 +54,8 @@ fn rehearse(deck: &Deck) -> Vec<String> {
         let played = dry_run(&runs, slide.start_us).unwrap();
         assert!(!played.steps.is_empty(), "{} has no stop", slide.id);
         total_s += estimate_s(slide, &runs, &played.steps);
-        let long = played.steps.iter().filter(|step| STEP_MS_MAX < step.playback_ms);
+        let limit_ms = STEP_MS_MAX + reading_ms(&runs);
+        let long = played.steps.iter().filter(|step| limit_ms < step.playback_ms);
         let found = long.map(|step| format!("{step:?}")).chain(played.problems);
         problems.extend(found.map(|problem| format!("{}: {problem}", slide.id)));
     }

@@ -52,7 +52,7 @@ fn key_note_claims_only_what_its_node_did() {
     let own_node = synod_catalog::user_node::LISTING.entry().unwrap();
     let systems = SYSTEMS.iter().map(|entry| entry.system).chain([own_node.system]);
     let lines = systems.flat_map(|system| system.spec().key_notes.0).flat_map(|file| file.lines());
-    let sentences: Vec<&str> = lines.filter_map(|line| line.rsplit('\t').next()).collect();
+    let sentences: Vec<&str> = lines.filter_map(|line| line.split('\t').nth(3)).collect();
     for sentence in sentences.iter().filter(|sentence| !sentence.starts_with("{self} ")) {
         assert!(OTHER_SUBJECTS.iter().any(|start| sentence.starts_with(start)), "{sentence}");
     }

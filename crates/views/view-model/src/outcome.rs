@@ -124,8 +124,8 @@ pub struct KeyNote {
     pub is_routine: bool,
     /// Whether it tells of trouble that was avoided, so that it is no reason for any other.
     pub is_relief: bool,
-    /// Whether it explains no fault, and is only a headline of a playground.
-    pub is_only_headline: bool,
+    /// What follows the names if several nodes do this in a row: `reconnect.`
+    pub plural: Option<Sentence>,
     /// The proposed value that it is about, as the lane of the chosen value would spell it.
     pub proposal: Option<String>,
     /// Its sentence while it happens.

@@ -29,7 +29,7 @@ impl CaptionText {
         }
         let stall = diagnosis.clone().map(|text| Sentence::from(text).finished());
         let detail = run.simulation.pending_request().or(stall).unwrap_or(latest.detail.clone());
-        Self::Outcome(Narration { detail, ..latest })
+        Self::Headline(Narration { detail, ..latest })
     }
 
     /// The first that applies: the title of a slide, a question or task, the script's caption, or

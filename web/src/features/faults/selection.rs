@@ -81,13 +81,15 @@ fn of_node(pane: &Pane, intent: &Callback<Intent>) -> Html {
     // Whatever is broken can be repaired here.
     faults.extend(actions.iter().filter(|action| action.active).map(|action| action.verb.as_str()));
     let faults = possible_faults(actions, &faults, intent);
+    // A lesson's bar has no room for the requests of a candidate.
+    let has_verbs = !is_candidate || pane.run.simulation.playground().is_some();
     let form = html! {
-        if !is_candidate && !verbs.actions.is_empty() {
+        if has_verbs && !verbs.actions.is_empty() {
             <VerbForm verbs={Verbs::clone(verbs)} intent={intent.clone()} />
         }
     };
     let actor = pane.selected_actor().and_then(|id| pane.data.frame.scene.actor(id));
-    if !is_candidate && actor.is_some_and(|actor| actor.group == Group::Client) {
+    if has_verbs && actor.is_some_and(|actor| actor.group == Group::Client) {
         html! { <>{ form }{ queue }{ faults }</> }
     } else {
         html! { <>{ faults }{ form }{ queue }</> }

@@ -21,12 +21,14 @@ pub(crate) struct RowProps {
     pub(crate) settings: ByAddress<Vec<SettingForm>>,
     pub(crate) network: run_format::Network,
     pub(crate) has_chaos: bool,
+    /// Whether all of it is behind its button, and not only what finds no room.
+    pub(crate) is_folded: bool,
     pub(crate) intent: Callback<Intent>,
 }
 
 #[function_component]
 pub(crate) fn Row(props: &RowProps) -> Html {
-    let RowProps { playground, sizes, settings, network, has_chaos, intent } = props;
+    let RowProps { playground, sizes, settings, network, is_folded, intent, .. } = props;
     let send = intent.reform(Intent::Playground);
     let inject = send.reform(PlaygroundIntent::Network);
     let setting = |key: &str| settings.iter().find(|form| form.key == key);
@@ -39,17 +41,10 @@ pub(crate) fn Row(props: &RowProps) -> Html {
         let title = format!("{}. A change starts the run again", switch.help);
         Switch { label: switch.label, title, is_on, toggle }.view(&send)
     });
-    let chaos = Switch {
-        label: "Chaos",
-        title: "Injects and repairs random faults".to_owned(),
-        is_on: *has_chaos,
-        toggle: Some(PlaygroundIntent::ToggleChaos),
-    };
     let deployment = playground.deployment.and_then(|key| Some(choice(key, setting(key)?, &send)));
     let set_latency = inject.reform(|ms: u64| format!("delay all uniform {ms}ms {}us", ms * 1_500));
     let set_loss = inject.reform(|percent: u64| format!("loss {}", percent * 10));
     let (latency_ms, loss) = (network.delay.draw(0) / 1_000, u64::from(network.loss_permille / 10));
-    let start_over = send.reform(|_| PlaygroundIntent::StartOver);
     html! {
         <div class="cluster-row" role="group" aria-label="The whole cluster">
             <button
@@ -79,13 +74,29 @@ pub(crate) fn Row(props: &RowProps) -> Html {
                     on_set={set_loss}
                 />
                 { for switches }
+                if *is_folded { { run_buttons(props, &send) } }
             </div>
-            { chaos.view(&send) }
-            { button(FaultAction::Undo, "", intent) }
+            if !is_folded { { run_buttons(props, &send) } }
+        </div>
+    }
+}
+
+fn run_buttons(props: &RowProps, send: &Callback<PlaygroundIntent>) -> Html {
+    let chaos = Switch {
+        label: "Chaos",
+        title: "Injects and repairs random faults".to_owned(),
+        is_on: props.has_chaos,
+        toggle: Some(PlaygroundIntent::ToggleChaos),
+    };
+    let start_over = send.reform(|_| PlaygroundIntent::StartOver);
+    html! {
+        <>
+            { chaos.view(send) }
+            { button(FaultAction::Undo, "", &props.intent) }
             <button type="button" id="start-over" class="button" onclick={start_over}>
                 { "Start over" }
             </button>
-        </div>
+        </>
     }
 }
 

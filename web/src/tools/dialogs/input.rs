@@ -89,6 +89,11 @@ impl Dialogs {
     ) {
         match intent {
             DialogIntent::LookUp(term) => self.open = Some(Dialog::glossary(&term)),
+            DialogIntent::ListHeadlines => self.open = Some(Dialog::Earlier),
+            DialogIntent::GoToHeadline(step) => {
+                fx.push(Effect::CloseDialog);
+                workspace.session.seek(playback::Seek::AfterStep(step), fx);
+            }
             DialogIntent::SetQuery(query) => self.set_query(query),
             DialogIntent::NotesInTalkLink(notes) => self.deck.notes_in_link = notes,
             DialogIntent::Share(intent) => self.share.update(intent, workspace, fx),

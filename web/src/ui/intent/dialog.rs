@@ -34,6 +34,10 @@ pub(crate) enum DialogAction {
 pub(crate) enum DialogIntent {
     /// Looks up a term in the glossary.
     LookUp(String),
+    /// Lists the headlines of a playground.
+    ListHeadlines,
+    /// Closes that list, and pauses after this step.
+    GoToHeadline(u64),
     /// Filters the gallery or the glossary.
     SetQuery(String),
     Share(ShareIntent),

@@ -3,6 +3,9 @@
 mod compatibility;
 mod experiments;
 mod going_back;
+mod headlines;
+mod lecture_events;
+mod visitor;
 
 use std::cell::Cell;
 
@@ -355,7 +358,7 @@ fn spares_do_not_make_long_logs_diverge() {
 }
 
 #[test]
-fn two_liars_can_fool_a_client_which_stops_chaos() {
+fn two_liars_can_fool_a_client_which_halts_nothing() {
     let mut user = User::play("pbft");
     user.press("s2", "Lie");
     user.press("s3", "Lie");
@@ -363,7 +366,7 @@ fn two_liars_can_fool_a_client_which_stops_chaos() {
     (0..10).for_each(|_| user.press("c1", "Read"));
     user.act(|page, fx| page.session.seek(Seek::To(2_000_000), fx));
     assert!(user.0.pane().data.frame.violation.is_some());
-    assert!(!user.0.autopilot.has_chaos());
+    assert!(user.0.autopilot.has_chaos() && user.0.session.player.is_playing());
 }
 
 #[test]

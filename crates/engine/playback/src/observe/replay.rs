@@ -9,7 +9,7 @@ use std::rc::Rc;
 
 use protocol::Micros;
 use run_format::{DisplayNames, SavedRun};
-use sim::{Event, Step, World};
+use sim::{Choice, Event, Step, World};
 use system_api::{Cluster, Node, SystemRef};
 use verify::{Advance, Run, Script};
 
@@ -56,6 +56,11 @@ impl<'a> Observation<'a> {
             Advance::Step(step) => Some(step),
             Advance::Caption(_) => None,
         }
+    }
+
+    /// Whether a message has led up to it. An fsync follows closely on the message that needed it.
+    pub(crate) fn follows_message(self) -> bool {
+        self.step().is_some_and(|step| matches!(step.choice, Choice::Deliver(_) | Choice::Sync(_)))
     }
 
     pub(crate) const fn moment(self) -> Moment {

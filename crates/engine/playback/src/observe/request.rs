@@ -163,6 +163,11 @@ impl RequestFollower {
         ended.filter_map(|request| Some((request, request.ending()?)))
     }
 
+    /// The request of the user that this step has ended, if any.
+    pub(crate) fn reply_in(&self, step: u64) -> Option<(&Request, &Ending)> {
+        self.ended_in(step).find(|(request, _)| request.is_intervention && !request.is_recipe)
+    }
+
     /// What has become of the last intervention, if that is a request.
     pub(crate) fn status(&self, world: &World<Cluster>) -> Option<RequestStatus> {
         let request = self.requests.iter().find(|it| it.step == self.last_intervention)?;
@@ -240,6 +245,10 @@ impl Request {
             Some(obstacle) => Sentence::join([text, obstacle], " "),
             None => text,
         }
+    }
+
+    pub(crate) fn is_cut_off(&self, world: &World<Cluster>) -> bool {
+        is_cut_off_from_quorum(world, self.client)
     }
 
     pub(crate) fn obstacle(&self, world: &World<Cluster>) -> Option<Sentence> {

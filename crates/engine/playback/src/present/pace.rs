@@ -1,4 +1,4 @@
-//! The automatic playback speed.
+//! The automatic speed of a story. A free run has [`crate::FreePace`].
 //!
 //! Playback accelerates while nothing new happens. It slows down while an important message is in
 //! flight, and never replaces a new narration before the audience has had time to read it. A *hop* is
@@ -7,13 +7,17 @@
 //! The run goes on while a narration is read, so its numbers and the state beside it are kept up to
 //! date with the picture.
 //!
-//! A free run slows down for the same events, but tells only its headlines. It shows every one of
-//! them, and waits while one has yet to be shown.
+//! A press for the next stop ends the reading time. If the way there would be long, all of it is
+//! played faster by one factor, so that its important messages are still the slowest.
 //!
 //! Invariant: the pace decides when a step is shown, never which step it is.
 
+mod tempo;
+
+use scene::Order;
 use view_model::{Narration, NarrationKind};
 
+use self::tempo::Tempo;
 use crate::input::control::{NarratedAdvance, NextNarration, Novelty, StopReason};
 use crate::simulation::Simulation;
 use crate::story::narration::{Captions, LookAhead, News};
@@ -22,18 +26,12 @@ use crate::story::narration::{Captions, LookAhead, News};
 const READ_MS_MIN: f64 = 1_500.0;
 /// The reading speed: 15 characters per second.
 const READ_MS_PER_CHARACTER: f64 = 1_000.0 / 15.0;
-/// How long an important message is shown in flight.
-const HOP_MS: f64 = 1_100.0;
-/// While nothing happens, the time since the last event grows by a factor of e in this time.
-const ACCELERATION_MS: f64 = 700.0;
-/// The same in a playground, where the user may want to act before the next event.
-const FREE_ACCELERATION_MS: f64 = 1_500.0;
-/// How much faster than when idle a playground may run while a request of the user has no reply.
-const WAITING_FACTOR: f64 = 15.0;
-/// The real time between two repeated events.
-const REPEAT_MS: f64 = 1_200.0;
-/// The fastest pace: thirty simulated seconds in a second.
-const FASTEST: f64 = 30_000.0;
+/// The longest way from a press to the next stop.
+const WAY_MS_MAX: f64 = 3_600.0;
+/// If the way turns out longer than it looked, the speed doubles in this time.
+const OVERRUN_MS: f64 = 150.0;
+/// The most that a way is sped up.
+const HASTE_MAX: f64 = 1_000.0;
 /// A remainder of a frame shorter than this is ignored.
 const SHORTEST_MS: f64 = 0.001;
 /// The most steps that are played towards one target.
@@ -68,18 +66,19 @@ pub struct Pace {
     news: News,
     /// Whether a repeated event has happened since, and waits to be shown.
     is_behind: bool,
-    /// The time of the last new narration, and of the last one of any kind.
-    new_us: f64,
-    last_us: f64,
-    /// The smoothed interval between repeated narrations.
-    repeat_interval_us: f64,
+    tempo: Tempo,
     look_ahead: LookAhead,
     steps_ahead: u32,
-    /// The fastest pace while nothing new lies ahead.
-    idle_speed_max: f64,
-    /// Whether a request of the user has no reply. Its retries are no narrated events.
-    is_waiting: bool,
-    acceleration_ms: f64,
+    /// `None` unless the user has pressed for the next stop.
+    way: Option<Way>,
+}
+
+/// Playback from a press to the next stop.
+#[derive(Clone, Copy)]
+struct Way {
+    /// How many times faster than usual it plays.
+    haste: f64,
+    left_ms: f64,
 }
 
 impl Pace {
@@ -103,20 +102,10 @@ impl Pace {
             read_ms: now_ms,
             news,
             is_behind: false,
-            new_us: last_us,
-            last_us,
-            repeat_interval_us: 0.0,
+            tempo: Tempo::after(last_us),
             look_ahead,
             steps_ahead,
-            // A playground waits for the user, who has to see its messages in order to catch one.
-            idle_speed_max: simulation
-                .playground()
-                .map_or(FASTEST, |playground| 1_000.0 / f64::from(playground.slowdown)),
-            is_waiting: simulation.playground().is_some()
-                && simulation.last_open_request().is_some(),
-            acceleration_ms: simulation
-                .playground()
-                .map_or(ACCELERATION_MS, |_| FREE_ACCELERATION_MS),
+            way: None,
         }
     }
 
@@ -124,8 +113,47 @@ impl Pace {
     pub fn after_change(simulation: &mut Simulation, now_ms: f64, steps_ahead: u32) -> Self {
         let mut pace = Self::new(simulation, now_ms, steps_ahead);
         pace.read_ms += reading_ms(&pace.narration);
-        (pace.new_us, pace.last_us) = (pace.at_us, pace.at_us);
+        pace.tempo = Tempo::after(pace.at_us);
         pace
+    }
+
+    /// Ends the reading time, and plans the way to the next stop, unless the run is on that already.
+    pub fn head_for_stop(
+        &mut self,
+        simulation: &Simulation,
+        paired: Option<&mut PairedRun<'_>>,
+        now_ms: f64,
+    ) {
+        if self.way.is_some() {
+            return;
+        }
+        let mut events = simulation.way_to_stop(u64::MAX, Self::STEPS_AHEAD);
+        if let (Some(paired), Some(stop)) = (&paired, events.last()) {
+            events.extend(paired.simulation.way_to_stop(stop.at_us, Self::STEPS_AHEAD));
+            events.order_by(|one, other| one.at_us.cmp(&other.at_us));
+        }
+        let haste = (self.tempo.duration_ms(self.at_us, &events) / WAY_MS_MAX).max(1.0);
+        for pace in std::iter::once(self).chain(paired.map(|paired| &mut *paired.pace)) {
+            pace.way = Some(Way { haste, left_ms: WAY_MS_MAX });
+            pace.read_ms = now_ms;
+        }
+    }
+
+    /// Returns to the usual speed, at a stop or when the user pauses on the way.
+    pub const fn end_way(&mut self) {
+        self.way = None;
+    }
+
+    /// Counts the time on the way. A stop beyond the look-ahead makes that longer than planned.
+    fn follow_way(&mut self, now_ms: f64, passed_ms: f64) {
+        if self.is_read(now_ms)
+            && let Some(way) = &mut self.way
+        {
+            if way.left_ms <= 0.0 {
+                way.haste = (way.haste * (1.0 + passed_ms / OVERRUN_MS)).min(HASTE_MAX);
+            }
+            way.left_ms -= passed_ms;
+        }
     }
 
     /// The narration to show. It stays until it counts as read.
@@ -136,11 +164,6 @@ impl Pace {
     /// Whether the narration has been shown long enough.
     pub fn is_read(&self, now_ms: f64) -> bool {
         self.read_ms <= now_ms
-    }
-
-    /// Whether everything has been told and read, and nothing new lies ahead.
-    pub fn has_settled(&self, now_ms: f64) -> bool {
-        self.is_read(now_ms) && !self.is_behind && self.next().novelty == Novelty::None
     }
 
     /// Plays one event, for users who prefer reduced motion.
@@ -156,26 +179,9 @@ impl Pace {
 
     /// The current speed, in simulated microseconds per real millisecond.
     pub fn speed(&self, now_ms: f64) -> f64 {
-        if self.is_behind && matches!(self.news, News::Headline(_)) {
-            return 0.0;
-        }
-        let slow = hop(self.next()) / HOP_MS;
         let awaited = self.next().novelty != Novelty::None;
-        let just_after = self.at_us < self.new_us + 2.0 * hop(self.next());
-        let just_before = awaited && to_float(self.next().from_us) <= self.at_us;
-        let speed = if just_after || just_before {
-            slow
-        } else {
-            // The user who waits for a reply does not want to watch each heartbeat or retry before it.
-            let since_us = if awaited && self.is_waiting { self.new_us } else { self.last_us };
-            let accelerated = (self.at_us - since_us) / self.acceleration_ms;
-            let fastest = match (awaited, self.is_waiting) {
-                (true, _) => FASTEST,
-                (false, true) => (WAITING_FACTOR * self.idle_speed_max).min(FASTEST),
-                (false, false) => self.idle_speed_max,
-            };
-            accelerated.max(self.repeat_interval_us / REPEAT_MS).clamp(slow, fastest.max(slow))
-        };
+        let haste = self.way.map_or(1.0, |way| way.haste);
+        let speed = haste * self.tempo.speed(self.at_us, self.next());
         let (left_us, left_ms) = (to_float(self.next().at_us) - self.at_us, self.read_ms - now_ms);
         match awaited && 0.0 < left_ms {
             true if left_us < 1.0 => 0.0,
@@ -194,10 +200,10 @@ impl Pace {
         at_pause_points: AtPausePoints,
         has_time: &mut dyn FnMut() -> bool,
     ) -> Option<StopReason> {
-        self.follow_headlines(&simulation.captions(), now_ms);
+        self.follow_way(now_ms, passed_ms);
         self.look_further(simulation, has_time);
         if let Some(PairedRun { pace, simulation }) = &mut paired {
-            pace.follow_headlines(&simulation.captions(), now_ms);
+            pace.follow_way(now_ms, passed_ms);
             pace.look_further(simulation, has_time);
         }
         let mut left_ms = passed_ms;
@@ -231,12 +237,6 @@ impl Pace {
                 && let Some(stop) = pace.catch_up(simulation, self.at_us, now_ms - left_ms.max(0.0))
             {
                 return Some(stop);
-            }
-            if matches!(advanced.stop, StopReason::Violation | StopReason::PausePoint)
-                && matches!(self.news, News::Headline(_))
-            {
-                // The run halts, so what it halts at cannot wait its turn.
-                self.show(&simulation.captions(), now_ms);
             }
             match advanced.stop {
                 StopReason::Reached => {}
@@ -305,27 +305,14 @@ impl Pace {
     }
 
     fn on_narration(&mut self, simulation: &Simulation, novelty: Novelty, now_ms: f64) {
-        if novelty == Novelty::Repeated {
-            let interval_us = self.at_us - self.last_us;
-            self.repeat_interval_us = if self.repeat_interval_us == 0.0 {
-                interval_us
-            } else {
-                self.repeat_interval_us.midpoint(interval_us)
-            };
-            self.last_us = self.at_us;
-        }
-        if Novelty::New <= novelty {
-            (self.new_us, self.last_us, self.repeat_interval_us) = (self.at_us, self.at_us, 0.0);
-        }
+        self.tempo.record(novelty, self.at_us);
         if Novelty::New <= novelty || self.next().at_us <= to_integer(self.at_us) {
             self.look_ahead = start_look_ahead(simulation, self.steps_ahead);
         }
         let captions = simulation.captions();
-        if matches!(self.news, News::Headline(_)) {
-            self.is_waiting = simulation.last_open_request().is_some();
-            return self.follow_headlines(&captions, now_ms);
-        }
         match novelty {
+            // A free run is played here while it is compared, or heads for a stop.
+            _ if simulation.playground().is_some() => self.update(&captions),
             // A caption of the script about the same event takes precedence.
             Novelty::New if self.next().novelty == Novelty::Scripted && self.hops_left() <= 1.0 => {
                 self.is_behind = false;
@@ -336,19 +323,6 @@ impl Pace {
             Novelty::None => {}
         }
         self.narration = captions.with_state(self.news.clone());
-    }
-
-    /// In a free run, shows the next headline once the present one is read.
-    fn follow_headlines(&mut self, captions: &Captions<'_>, now_ms: f64) {
-        let News::Headline(shown) = &self.news else { return };
-        let mut next = captions.headline_after(shown.as_ref().map_or(0, |shown| shown.step));
-        if let Some(headline) = next.filter(|_| self.is_read(now_ms)) {
-            self.narration = headline.narration.clone();
-            self.read_ms = now_ms + reading_ms(&self.narration);
-            self.news = News::Headline(Some(headline.clone()));
-            next = captions.headline_after(headline.step);
-        }
-        self.is_behind = next.is_some();
     }
 
     /// Shows a repeated event. It gets time to be read only if that does not delay the next new
@@ -383,7 +357,9 @@ impl Pace {
     fn show(&mut self, captions: &Captions<'_>, now_ms: f64) {
         self.update(captions);
         let narration = captions.with_state(self.news.clone());
-        if narration.headline != self.narration.headline {
+        // On the way to a stop, only what the author has written is worth waiting for.
+        let is_for_reading = self.way.is_none() || narration.kind == NarrationKind::Script;
+        if is_for_reading && narration.headline != self.narration.headline {
             self.read_ms = now_ms + reading_ms(&narration);
         }
         self.narration = narration;
@@ -440,11 +416,11 @@ fn hop(next: NextNarration) -> f64 {
 }
 
 #[expect(clippy::cast_precision_loss, reason = "playback speed needs no exact time")]
-const fn to_float(us: u64) -> f64 {
+pub(super) const fn to_float(us: u64) -> f64 {
     us as f64
 }
 
 #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "never below zero")]
-const fn to_integer(us: f64) -> u64 {
+pub(super) const fn to_integer(us: f64) -> u64 {
     us as u64
 }

@@ -15,7 +15,7 @@ use view_model::Weight;
 
 pub use self::captions::Captions;
 pub(crate) use self::captions::News;
-pub(crate) use self::look_ahead::LookAhead;
+pub(crate) use self::look_ahead::{LookAhead, way_to_stop};
 use crate::input::control::{NarratedAdvance, Novelty, StopReason};
 use crate::observe::replay::{Observation, Observer};
 use crate::story::pause_points::PauseFinder;

@@ -2,54 +2,94 @@
 //!
 //! A step gets one if it is an action of the user, ends one of their requests, changes the main lane
 //! or the leader, has a key note, or violates an invariant. Everything else is left to the picture
-//! and the event log, so the last headline after an experiment is its result.
+//! and the event log. Headlines stay on screen, so like events share one, which is then reworded.
 //!
 //! Invariant: this only selects. The sentences are those of the faults, requests, lanes and key notes.
+//!
+//! Invariant: a note is the reason for a headline only if it is from the same step.
+
+mod lane_change;
+pub(crate) mod notes;
 
 use std::collections::VecDeque;
 
 use protocol::{Micros, NodeSet};
 use sim::{Choice, Event, Sentence, Step, sentence};
-use system_api::{Cluster, Node, headline_note};
-use verify::Run;
-use view_model::{Health, KeyNote, Lane, LaneValue, Lanes, Narration, Topic, rounded_duration};
+use system_api::{Cluster, Node};
+use verify::{Run, Violation};
+use view_model::{Health, Narration, Topic, rounded_duration};
 
+use self::lane_change::{LaneChange, lane_change};
+use self::notes::{Identity, NoteEvent};
 use crate::observe::lanes::{LaneLog, LaneTracker};
 use crate::observe::replay::Moment;
 use crate::observe::request::RequestFollower;
 use crate::wording::interventions;
 
-/// The most headlines that are kept. The oldest are dropped first.
-const HEADLINES_MAX: usize = 4_096;
-/// A key note of a lower rank is told only as the reason for something else.
-const RANK_MIN: u8 = 3;
+/// The most wordings that are kept. The oldest are dropped first.
+const WORDINGS_MAX: usize = 4_096;
 /// A shorter time since the user's last action is not worth telling.
 const NOTABLE_WAIT_US: u64 = 1_000_000;
 
-/// A headline, and the step that it is about.
-#[derive(Clone, Debug)]
-pub(crate) struct Headline {
-    pub(crate) step: u64,
-    pub(crate) narration: Narration,
-    /// Whether it tells only a key note.
-    pub(crate) is_note: bool,
+/// A headline, as it is worded from one step on.
+#[derive(Clone)]
+pub struct Headline {
+    /// Its place among the headlines of the run, from 1. A new wording keeps it.
+    pub number: usize,
+    /// The step that it is about.
+    pub step: u64,
+    /// The time of that step, in microseconds.
+    pub at_us: u64,
+    /// The event, with its reason as the detail.
+    pub narration: Narration,
+    source: Source,
+}
+
+/// What a headline tells.
+#[derive(Clone)]
+enum Source {
+    /// The user's action, or the same one on several nodes at one instant.
+    Action(Vec<Choice<Node>>),
+    /// A key note of these nodes.
+    Note {
+        identity: Identity,
+        nodes: NodeSet,
+        plural: Option<Sentence>,
+    },
+    /// A change of a lane, after which it has this health.
+    Lane(Health),
+    Reply,
+    /// The violation of the invariant with this name.
+    Violation(&'static str),
+}
+
+impl Headline {
+    /// How many are on screen at once.
+    pub const SHOWN: usize = 3;
+
+    pub(crate) const fn is_note(&self) -> bool {
+        matches!(self.source, Source::Note { .. })
+    }
+
+    /// The health of the lane whose change it tells, if it tells one.
+    pub(crate) const fn health(&self) -> Option<Health> {
+        if let Source::Lane(health) = self.source { Some(health) } else { None }
+    }
+
+    const fn is_action(&self) -> bool {
+        matches!(self.source, Source::Action(_))
+    }
 }
 
 /// The headlines up to the tip of a run.
 #[derive(Default)]
 pub(crate) struct Headlines {
-    told: VecDeque<Headline>,
-    /// The user's actions, by their steps.
-    actions: Vec<(u64, Step<Node>)>,
-    /// The key notes that were told or may explain a reply, by their steps.
-    notes: VecDeque<(u64, SeenNote)>,
-}
-
-#[derive(Clone)]
-struct SeenNote {
-    note: KeyNote,
-    /// The clients that it is about.
-    clients: NodeSet,
+    /// Every wording, in the order of their steps.
+    wordings: VecDeque<Headline>,
+    /// The moments of the user's actions.
+    actions: Vec<Moment>,
+    /// The key notes that were told, by their steps.
+    notes: Vec<(u64, Identity)>,
 }
 
 /// The step that a run has just made, with what the other observers have read from it.
@@ -65,182 +105,248 @@ pub(crate) struct Seen<'a> {
 }
 
 impl Headlines {
-    /// The last one up to this step.
-    pub(crate) fn at(&self, step: u64) -> Option<&Headline> {
-        self.told.iter().rfind(|headline| headline.step <= step)
+    /// The last `count` headlines as they read after this step, oldest first.
+    pub(crate) fn up_to(&self, step: u64, count: usize) -> Vec<&Headline> {
+        let end = self.wordings.partition_point(|headline| headline.step <= step);
+        let mut found: Vec<&Headline> = Vec::new();
+        let wanted = count.max(Headline::SHOWN);
+        // One that is still on screen can be reworded after a newer one, so they come out of order.
+        for wording in self.wordings.range(..end).rev() {
+            if let Err(place) = found.binary_search_by(|other| wording.number.cmp(&other.number)) {
+                found.insert(place, wording);
+            }
+            let has_no_gap = |oldest: &&Headline| found[0].number - oldest.number == wanted - 1;
+            if found.get(wanted - 1).is_some_and(has_no_gap) {
+                break;
+            }
+        }
+        found.truncate(count);
+        found.reverse();
+        found
     }
 
-    /// The first one after this step.
-    pub(crate) fn after(&self, step: u64) -> Option<&Headline> {
-        self.told.get(self.told.partition_point(|headline| headline.step <= step))
+    /// The newest one after this step.
+    pub(crate) fn at(&self, step: u64) -> Option<&Headline> {
+        self.up_to(step, 1).pop()
     }
 
     pub(super) fn truncate(&mut self, steps: u64) {
-        self.told.retain(|headline| headline.step <= steps);
-        self.actions.retain(|(step, _)| *step <= steps);
+        self.wordings.retain(|headline| headline.step <= steps);
+        self.actions.retain(|action| action.step <= steps);
         self.notes.retain(|(step, _)| *step <= steps);
     }
 
     pub(super) fn record(&mut self, seen: Seen<'_>) {
         let step = seen.run.world().steps();
-        let action = self.action(seen);
-        let note = self.best_note(seen);
-        let change = lane_change(seen);
-        let mut is_note = false;
-        let narration = if let Some(action) = action {
+        if seen.is_intervention {
+            self.actions.push(Moment { step, at: seen.step.at });
+        }
+        let notes = NoteEvent::all(seen.run, seen.events);
+        let change = lane_change(seen.run.world(), seen.tracker, seen.lanes);
+        let reply = seen.requests.and_then(|requests| requests.reply_in(step));
+        let mut violation = self.new_violation(seen);
+
+        if seen.is_intervention {
             // What it changes at once is its consequence.
-            match change {
-                Some(change) => Narration { detail: change.headline, ..action },
-                None => action,
-            }
+            let noted = self.reason(&notes, seen);
+            self.add_action(change.map(|change| change.text).or(noted), seen);
         } else if let Some(change) = change {
-            self.with_reason(change, note.as_ref())
-        } else if let Some(violation) = violation(seen) {
-            violation
-        } else if let Some(reply) = self.reply(seen) {
-            reply
-        } else if let Some(note) = note {
-            is_note = true;
-            Narration {
-                detail: self.time_since_action(seen.step.at),
-                ..Narration::new(note.present.finished(), "")
+            // Two holders are the violation itself, so it needs no headline of its own.
+            let same_event = if change.health == Health::Unsafe { violation.take() } else { None };
+            self.add_change(change, same_event, &notes, seen);
+        } else if reply.is_none() {
+            self.add_note(&notes, seen);
+        }
+        if let Some((request, ending)) = reply {
+            let reason = if ending.has_succeeded {
+                self.reason(&notes, seen)
+            } else {
+                request.obstacle(seen.run.world())
+            };
+            self.add(with_detail(ending.text(), reason), Source::Reply, seen);
+        }
+        if let Some(violation) = violation {
+            let evidence = violation.message.clone().finished();
+            let narration = with_detail(violation_sentence(violation), Some(evidence));
+            self.add(narration, Source::Violation(violation.invariant.name), seen);
+        }
+    }
+
+    fn newest(&self) -> Option<&Headline> {
+        self.at(u64::MAX)
+    }
+
+    fn last_action_step(&self) -> u64 {
+        self.actions.last().map_or(0, |action| action.step)
+    }
+
+    fn add(&mut self, narration: Narration, source: Source, seen: Seen<'_>) {
+        let number = self.newest().map_or(1, |newest| newest.number + 1);
+        self.word(number, narration, source, seen);
+    }
+
+    /// Gives the headline with this number its words from now on.
+    fn word(&mut self, number: usize, narration: Narration, source: Source, seen: Seen<'_>) {
+        let step = seen.run.world().steps();
+        self.wordings.push_back(Headline {
+            number,
+            step,
+            at_us: seen.step.at.0,
+            narration,
+            source,
+        });
+        if self.wordings.len() > WORDINGS_MAX {
+            self.wordings.pop_front();
+        }
+    }
+
+    fn add_action(&mut self, consequence: Option<Sentence>, seen: Seen<'_>) {
+        let choice = &seen.step.choice;
+        if let Some(Headline { number, at_us, source: Source::Action(earlier), .. }) = self.newest()
+            && *at_us == seen.step.at.0
+        {
+            let together: Vec<&Choice<Node>> = earlier.iter().chain([choice]).collect();
+            if interventions::shared_verb(&together).is_some() {
+                let narration = interventions::narration(seen.run, &together);
+                let source = Source::Action(together.into_iter().cloned().collect());
+                return self.word(*number, narration, source, seen);
             }
-        } else {
-            return;
+        }
+        let mut narration = interventions::narration(seen.run, &[choice]);
+        if let Some(consequence) = consequence {
+            narration.detail = consequence;
+        }
+        self.add(narration, Source::Action(vec![choice.clone()]), seen);
+    }
+
+    fn add_change(
+        &mut self,
+        change: LaneChange,
+        violation: Option<&Violation>,
+        notes: &[NoteEvent],
+        seen: Seen<'_>,
+    ) {
+        let LaneChange { text, ended_trouble, topic, health } = change;
+        let reason = self.reason(notes, seen);
+        // The notes of an election or of a new list say what the lane would, and how it came about.
+        let is_told_by_note =
+            matches!(topic, Topic::Leader | Topic::List(_)) && notes.iter().any(NoteEvent::is_news);
+        let (headline, reason) = match (violation, reason) {
+            (Some(violation), _) => (text, Some(violation_sentence(violation))),
+            (None, Some(note)) if is_told_by_note => (note, None),
+            (None, reason) => (text, reason),
         };
-        self.told.push_back(Headline { step, narration, is_note });
-        if HEADLINES_MAX < self.told.len() {
-            self.told.pop_front();
-        }
+        let detail = Sentence::join(reason.into_iter().chain(ended_trouble), " ");
+        self.add(with_detail(headline, Some(detail)), Source::Lane(health), seen);
     }
 
-    /// The user's action in this step, together with their others at the same instant.
-    fn action(&mut self, Seen { run, step, is_intervention, .. }: Seen<'_>) -> Option<Narration> {
-        if !is_intervention {
-            return None;
-        }
-        self.actions.push((run.world().steps(), step.clone()));
-        let simultaneous = self.actions.iter().filter(|(_, earlier)| earlier.at == step.at);
-        let choices: Vec<&Choice<Node>> = simultaneous.map(|(_, it)| &it.choice).collect();
-        Some(interventions::narration(run, &choices))
+    /// The highest note of a step, as the second line of that step's headline.
+    fn reason(&mut self, notes: &[NoteEvent], seen: Seen<'_>) -> Option<Sentence> {
+        let reasons = notes.iter().filter(|event| event.is_news() || event.is_stage());
+        let best = reasons.max_by_key(|event| event.note.rank)?;
+        self.remember(best, seen);
+        Some(best.note.present.clone().finished())
     }
 
-    /// Remembers the key notes of a step, and returns the highest that is news. After each action of
-    /// the user, a kind of note is told once for each client, and once for all servers.
-    fn best_note(&mut self, Seen { run, step, events, .. }: Seen<'_>) -> Option<KeyNote> {
-        let world = run.world();
-        let roster = &world.config().roster;
-        let last_action = self.actions.last().map_or(0, |(step, _)| *step);
-        let mut best: Option<KeyNote> = None;
-        for event in events {
-            let Event::Note { node, note } = event else { continue };
-            let Some(note) = headline_note(world, run.observed(), *node, note) else { continue };
-            // A heartbeat is the reason for nothing, and would crowd out all other notes.
-            if note.rank < RANK_MIN && matches!(step.choice, Choice::Expire(..)) {
-                continue;
+    /// Returns whether the note is no repeat.
+    fn remember(&mut self, event: &NoteEvent, seen: Seen<'_>) -> bool {
+        let is_new = !self.is_repeat(event);
+        if is_new {
+            self.notes.push((seen.run.world().steps(), event.identity.clone()));
+        }
+        is_new
+    }
+
+    fn is_repeat(&self, event: &NoteEvent) -> bool {
+        let first = self.notes.partition_point(|(step, _)| *step < self.last_action_step());
+        event.identity.is_repeat(self.notes[first..].iter().map(|(_, identity)| identity))
+    }
+
+    /// Tells the highest note of a step, if that is news.
+    fn add_note(&mut self, notes: &[NoteEvent], seen: Seen<'_>) {
+        let is_awaited = seen.requests.is_some_and(|requests| requests.pending().is_some());
+        let is_told = |event: &&NoteEvent| {
+            if event.is_heartbeat(seen.step) {
+                // It is the result of a fault that has no other.
+                !is_awaited && self.newest().is_some_and(Headline::is_action)
+            } else {
+                event.is_news() || event.is_stage() && is_awaited
             }
-            let named = note.present.nodes();
-            let clients = named.iter().filter(|other| roster.is_client(*other)).collect();
-            let mut since_action = self.notes.iter().rev().take_while(|(at, _)| last_action <= *at);
-            let is_repeat = since_action
-                .any(|(_, seen)| seen.note.kind == note.kind && seen.clients == clients);
-            if RANK_MIN <= note.rank
-                && !is_repeat
-                && best.as_ref().is_none_or(|it| it.rank < note.rank)
-            {
-                best = Some(note.clone());
+        };
+        let best = notes
+            .iter()
+            .filter(is_told)
+            .max_by_key(|event| (!self.is_repeat(event), event.note.rank));
+        let Some(event) = best else { return };
+        let is_new = self.remember(event, seen);
+
+        let (number, mut nodes) = self.headline_to_join(event).unzip();
+        let nodes = nodes.get_or_insert_default();
+        nodes.insert(event.node);
+        let world = seen.run.world();
+        let text = match &event.note.plural {
+            Some(plural) if nodes.count() > 1 => {
+                sentence!(world, "{} {}", world.config().roster.list(nodes.iter()), plural)
             }
-            self.notes.push_back((world.steps(), SeenNote { note, clients }));
-            if HEADLINES_MAX < self.notes.len() {
-                self.notes.pop_front();
+            Some(_) | None => event.note.present.clone(),
+        };
+        let narration = with_detail(text.finished(), self.time_since_action(seen.step.at));
+        let source = Source::Note {
+            identity: event.identity.clone(),
+            nodes: *nodes,
+            plural: event.note.plural.clone(),
+        };
+        match number {
+            Some(number) => self.word(number, narration, source, seen),
+            None if is_new => self.add(narration, source, seen),
+            None => {}
+        }
+    }
+
+    /// The number of a headline on screen that can tell this note too, and the nodes that it keeps.
+    fn headline_to_join(&self, event: &NoteEvent) -> Option<(usize, NodeSet)> {
+        let shown = self.up_to(u64::MAX, Headline::SHOWN);
+        let since_action = shown.into_iter().rev().take_while(|headline| !headline.is_action());
+        for (age, headline) in since_action.enumerate() {
+            let Source::Note { identity, nodes, plural } = &headline.source else { continue };
+            if plural.is_some() && *plural == event.note.plural && !nodes.contains(event.node) {
+                return Some((headline.number, *nodes));
+            }
+            // A server that campaigns again and again would push all else off the screen.
+            let is_next_round = identity.is_like(&event.identity) && *identity != event.identity;
+            if age == 0 && is_next_round && nodes.contains(event.node) {
+                return Some((headline.number, NodeSet::default()));
             }
         }
-        best
+        None
     }
 
-    /// The note of a step goes before the change that it makes. Without one, a note that the
-    /// previous headline has told stays on screen as the reason.
-    fn with_reason(&self, mut change: Narration, note: Option<&KeyNote>) -> Narration {
-        if let Some(note) = note {
-            change.headline =
-                Sentence::join([note.present.clone().finished(), change.headline], " ");
-        } else if change.detail.is_empty() {
-            let previous = self.told.back().map(|headline| headline.step);
-            let of_previous = self.notes.iter().filter(|(step, _)| Some(*step) == previous);
-            let reasons = of_previous.map(|(_, seen)| &seen.note).filter(|note| !note.is_routine);
-            let reason = reasons.max_by_key(|note| note.rank);
-            change.detail = reason.map(|note| note.past.clone().finished()).unwrap_or_default();
-        }
-        change
+    fn time_since_action(&self, now: Micros) -> Option<Sentence> {
+        let passed_us = now.0 - self.actions.last()?.at.0;
+        let text = || format!("{} after the last action.", rounded_duration(passed_us)).into();
+        (passed_us >= NOTABLE_WAIT_US).then(text)
     }
 
-    fn time_since_action(&self, now: Micros) -> Sentence {
-        let Some((_, action)) = self.actions.last() else { return Sentence::default() };
-        let passed_us = now.0 - action.at.0;
-        if passed_us < NOTABLE_WAIT_US {
-            return Sentence::default();
-        }
-        format!("{} after the last action.", rounded_duration(passed_us)).into()
-    }
-
-    /// The end of a request of the user, with what has let it succeed or has kept it from that.
-    fn reply(&self, Seen { run, requests, .. }: Seen<'_>) -> Option<Narration> {
-        let world = run.world();
-        let (request, ending) =
-            requests?.ended_in(world.steps()).find(|(request, _)| request.is_intervention)?;
-        let meanwhile = self.notes.iter().filter(|(step, _)| request.step <= *step);
-        let reason = meanwhile.map(|(_, seen)| &seen.note).rfind(|note| note.is_routine);
-        let reason = reason.map(|note| note.past.clone().finished());
-        let detail = if ending.has_succeeded { reason } else { request.obstacle(world) };
-        Some(Narration { detail: detail.unwrap_or_default(), ..Narration::new(ending.text(), "") })
+    /// The violation of this step, unless its invariant has had a headline since the last action.
+    fn new_violation<'a>(&self, Seen { run, .. }: Seen<'a>) -> Option<&'a Violation> {
+        let latest = run.violations().iter().rev();
+        let violation =
+            latest.take_while(|violation| violation.step == run.world().steps()).last()?;
+        let mut since_action =
+            self.wordings.iter().rev().take_while(|headline| !headline.is_action());
+        let is_told = since_action.any(|headline| {
+            matches!(headline.source, Source::Violation(name) if name == violation.invariant.name)
+        });
+        (!is_told).then_some(violation)
     }
 }
 
-/// What the step has changed in the main lane, or else in who leads the servers.
-fn lane_change(Seen { run, tracker, lanes, .. }: Seen<'_>) -> Option<Narration> {
-    let is_told = |topic: &Topic| {
-        matches!(topic, Topic::Holder(_) | Topic::List(_) | Topic::Chosen | Topic::Leader)
-    };
-    let world = run.world();
-    if !tracker.changed_topics(world.steps()).any(is_told) {
-        return None;
-    }
-    // A moment later, so that what has ended is told in the past tense.
-    let after = Moment { step: world.steps(), at: Micros(world.now().0 + 1) };
-    let lanes = lanes.lanes(tracker, world.config(), after);
-    let has_changed = |lane: &&Lane| is_told(&lane.topic) && lane.last().step == world.steps();
-    let lane = lanes.lanes.iter().find(has_changed)?;
-    let last = lane.intervals.len() - 1;
-    let previous = last.checked_sub(1).map(|previous| &lane.intervals[previous].value);
-    // Every proposal begins with no chosen value, and every lock with a wait.
-    let is_first_wait = lane.last().value == LaneValue::Nobody && lane.first_normal().is_none();
-    // A new leader that is about to commit its first entry is told once, when it has.
-    let is_prelude = matches!(lane.last().value, LaneValue::Stuck { .. })
-        && previous == Some(&LaneValue::Nobody);
-    if is_first_wait || is_prelude {
-        return None;
-    }
-    let headline = lanes.change(lane, last).finished();
-    Some(Narration { detail: ended_trouble(&lanes, lane), ..Narration::new(headline, "") })
+fn with_detail(headline: Sentence, detail: Option<Sentence>) -> Narration {
+    Narration { detail: detail.unwrap_or_default(), ..Narration::new(headline, "") }
 }
 
-/// For how long something was wrong in a lane, if its last change has ended that.
-fn ended_trouble(lanes: &Lanes, lane: &Lane) -> Sentence {
-    let last = lane.intervals.len() - 1;
-    let Some(previous) = last.checked_sub(1) else { return Sentence::default() };
-    let has_recovered =
-        lane.health(last) == Health::Normal && Health::Normal < lane.health(previous);
-    if has_recovered && lane.first_normal() != Some(last) {
-        lanes.duration_clause(lane, previous).finished()
-    } else {
-        Sentence::default()
-    }
-}
-
-fn violation(Seen { run, .. }: Seen<'_>) -> Option<Narration> {
-    let world = run.world();
-    let violation =
-        run.violations().iter().rev().take_while(|it| it.step == world.steps()).last()?;
+fn violation_sentence(violation: &Violation) -> Sentence {
     let name = violation.invariant.name;
-    Some(Narration::new(sentence!(world, "The invariant “{name}” is violated."), ""))
+    let remark = if violation.is_expected() { ", as it may be under such faults" } else { "" };
+    format!("The invariant “{name}” is violated{remark}.").into()
 }

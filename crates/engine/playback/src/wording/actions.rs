@@ -38,10 +38,28 @@ impl<'a> Sentences<'a> {
                 {
                     return sentence!(world, "{} {effect}.", node);
                 }
-                let quoted = self.command_words(*node, choice);
-                sentence!(world, "{} receives the command “{quoted}”.", node)
+                self.request(*node, &self.command_words(*node, choice))
             }
         }
+    }
+
+    /// A command in the words of its button and its field, or else as the user has typed it.
+    fn request(self, node: NodeId, command: &str) -> Sentence {
+        let world = self.world;
+        let buttons = world.config().system.command_line().map(system_api::CommandLine::buttons);
+        for button in buttons.into_iter().flatten() {
+            if let Some(first) = button.first
+                && let Some(typed) = button.typed_for(command)
+            {
+                let verb = first.label.to_lowercase();
+                return if typed.is_empty() {
+                    sentence!(world, "{} is made to {verb}.", node)
+                } else {
+                    sentence!(world, "{} asks to {verb} {typed}.", node)
+                };
+            }
+        }
+        sentence!(world, "{} is asked to run “{command}”.", node)
     }
 
     /// The text of a command without the name of its receiver.

@@ -49,16 +49,19 @@ pub(crate) fn narration(run: &Run<Cluster>, choices: &[&Choice<Node>]) -> Narrat
 
 /// The nodes and the plural verb, if several interventions do the same to one node each.
 #[expect(clippy::wildcard_enum_match_arm, reason = "the rarer faults are told one by one")]
-fn shared_verb(choices: &[&Choice<Node>]) -> Option<(NodeSet, &'static str)> {
+pub(crate) fn shared_verb(choices: &[&Choice<Node>]) -> Option<(NodeSet, &'static str)> {
     let mut nodes = NodeSet::default();
     let mut shared = None;
     for choice in choices {
-        let Choice::Fault(fault) = choice else { return None };
-        let (node, verb) = match **fault {
-            Fault::Crash(node) => (node, "crash"),
-            Fault::Restart(node) => (node, "restart"),
-            Fault::Pause(node) => (node, "are paused"),
-            Fault::Resume(node) => (node, "resume"),
+        let (node, verb) = match choice {
+            Choice::Expire(node, _) => (*node, "are forced to time out"),
+            Choice::Fault(fault) => match **fault {
+                Fault::Crash(node) => (node, "crash"),
+                Fault::Restart(node) => (node, "restart"),
+                Fault::Pause(node) => (node, "are paused"),
+                Fault::Resume(node) => (node, "resume"),
+                _ => return None,
+            },
             _ => return None,
         };
         if *shared.get_or_insert(verb) != verb {

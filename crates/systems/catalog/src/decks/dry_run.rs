@@ -10,8 +10,6 @@ use view_model::{ActionStatus, Frame, InvariantState, Warning};
 use super::Runs;
 
 const FRAME_MS: u32 = 50;
-/// How long the presenter waits at a pause point: longer than any caption takes to read.
-const PAUSE_MS: u32 = 30_000;
 /// A step that plays for longer than this is finished by seeking.
 const STEP_MS_MAX: u32 = 600_000;
 /// How many steps to look ahead for the next pause point.
@@ -106,11 +104,12 @@ pub fn dry_run(runs: &Runs, start_us: u64) -> Result<DryRun, String> {
     let (mut steps, mut now_ms, mut playback_ms) = (Vec::new(), 0.0, 0);
     let mut problems = Vec::new();
     while has_next(&mut sim) {
-        now_ms += f64::from(PAUSE_MS);
+        pace.end_way();
         let stopped = (FRAME_MS..STEP_MS_MAX).step_by(FRAME_MS as usize).find_map(|elapsed_ms| {
             now_ms += f64::from(FRAME_MS);
             let both = second_pace.as_mut().zip(second.as_mut());
-            let paired = both.map(|(pace, simulation)| PairedRun { pace, simulation });
+            let mut paired = both.map(|(pace, simulation)| PairedRun { pace, simulation });
+            pace.head_for_stop(&sim, paired.as_mut(), now_ms);
             let (times, pause) = ((now_ms, f64::from(FRAME_MS)), AtPausePoints::Pause);
             let stop = pace.advance(&mut sim, paired, times, pause, &mut || true)?;
             Some((elapsed_ms, stop))

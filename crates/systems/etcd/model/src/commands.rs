@@ -64,7 +64,7 @@ const BUTTONS: &[Button] = &[
         "Receives every change until you interrupt it",
     ),
     Button::new("register", "Register", "Writes a key under a lease, and keeps the lease alive"),
-    Button::new("acquire", "Acquire", "Waits for the lock"),
+    Button::new("acquire", "Acquire", "Waits for the lock").first("c", "Lock"),
     Button::new("campaign", "Campaign", "Campaigns in the election").first("c", "Campaign"),
     Button::new("write", "Write", "Writes to the storage with the fencing token"),
     Button::new("release", "Release", "Releases the lock, resigns, or stops waiting"),

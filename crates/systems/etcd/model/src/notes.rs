@@ -40,7 +40,7 @@ pub(crate) fn key_note_values(
 ) -> Data {
     let Note::Member(note) = note else { return Data::new() };
     if let MemberNote::Raft(note) = note {
-        raft_view::key_note_values(world, node, note)
+        raft_view::key_note_values::<crate::system::Etcd>(world, node, note)
     } else if let MemberNote::Promoted { leases, .. } = note {
         data! { held: 0 < *leases }
     } else if let MemberNote::Expired(lease) = note {

@@ -79,7 +79,7 @@ pub(crate) fn key_note(config: &Config, node: NodeId, note: &ServerNote) -> Opti
         rank: mark.rank,
         is_routine: mark.is_routine,
         is_relief: false,
-        is_only_headline: false,
+        plural: None,
         proposal: None,
         present: with_references(config, &sentence),
         // The code has only one tense, which must not be read as the state at the end.

@@ -307,15 +307,28 @@ pub(crate) const fn mark(note: &Note) -> Option<MarkKind> {
     }
 }
 
-/// A former leader whose lease has ended, although it still calls itself the leader.
+/// The values that only the sentences in `key_notes.txt` need.
+#[expect(clippy::wildcard_enum_match_arm, reason = "the other notes have all that they need")]
 pub(crate) fn key_note_values(world: &World<Cluster>, node: NodeId, note: &Note) -> Data {
-    if !matches!(note, Note::BecameLeader { .. }) {
-        return Data::new();
+    match note {
+        Note::BecameLeader { .. } => data! { former: former_leader(world, node) },
+        Note::Preempted { ballot, .. } => data! { open: open_value(world, node, *ballot) },
+        _ => Data::new(),
     }
-    let config = world.config();
-    let former = config
-        .roster
-        .servers()
-        .find(|server| *server != node && crate::node_view::leads_without_lease(world, *server));
-    data! { former: former }
+}
+
+/// Another server whose lease has ended, although it still calls itself the leader.
+fn former_leader(world: &World<Cluster>, node: NodeId) -> Option<NodeId> {
+    let mut servers = world.config().roster.servers();
+    servers.find(|server| *server != node && crate::node_view::leads_without_lease(world, *server))
+}
+
+/// A value that a server has proposed in its ballot, and does not know to be chosen.
+fn open_value(world: &World<Cluster>, node: NodeId, ballot: Ballot) -> Option<String> {
+    let server = crate::system::server(world, node)?;
+    let replica = server.replica();
+    let mut accepted = server.acceptor().accepted().after(replica.executed());
+    let (_, open) =
+        accepted.find(|(slot, proposal)| proposal.ballot == ballot && !replica.is_chosen(*slot))?;
+    Some(short(&open.value))
 }

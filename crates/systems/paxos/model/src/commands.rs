@@ -14,7 +14,8 @@ const BUTTONS: &[Button] = &[
         "prepare",
         "start a ballot",
         "Sends Prepare to all acceptors (Paxos Made Simple §2.2)",
-    ),
+    )
+    .first("p", "Prepare"),
     Button::new(
         "learn",
         "learn the chosen value",

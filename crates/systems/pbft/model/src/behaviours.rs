@@ -41,7 +41,8 @@ pub(crate) const BUTTONS: &[Button] = &[
         "change-view",
         "Start a view change",
         "Sends VIEW-CHANGE without waiting for a timeout (Castro and Liskov §4.4)",
-    ),
+    )
+    .first("s", "Change view"),
     Button::new("byzantine silent", "Byzantine: stay silent", "Receives messages but sends none"),
     Button::new(
         "byzantine omit half",

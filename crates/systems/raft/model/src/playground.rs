@@ -16,6 +16,8 @@ pub(crate) const PLAYGROUND: Playground = Playground {
     // That opens its session and finds the leader, so the user's first write goes straight there.
     first_command: Some("put x {number}"),
     ready_us: 3_000_000,
+    // The time to write on the other side of a partition and to heal it, before a client gives up.
+    waits_ms: 30_000,
     switches: &[Switch::traffic("200ms")],
     membership: Some(Membership {
         add: "member-add",

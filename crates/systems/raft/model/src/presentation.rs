@@ -1,6 +1,6 @@
 //! The views and inspector texts of servers, clients and messages.
 
-use kv_server::Node;
+use kv_server::{Node, Note, Request, ServerNote};
 use protocol::NodeId;
 use raft_view::HasRaft;
 use scene::{Panel, Window};
@@ -41,8 +41,11 @@ impl Presentation for RaftKv {
         node: NodeId,
         note: &system_api::Note,
     ) -> Data {
+        if let Note::Server(ServerNote::Filtered { request, index, .. }) = note.get() {
+            return system_api::data! { survivor: surviving_entry(world, node, request, index.0) };
+        }
         let Some(note) = Self::raft_note(note.get()) else { return Data::new() };
-        raft_view::key_note_values(world, node, note)
+        raft_view::key_note_values::<Self>(world, node, note)
     }
 
     fn rule_values(&self, before: &World<Cluster>, node: NodeId, note: &system_api::Note) -> Data {
@@ -130,4 +133,21 @@ fn timers(world: &World<Cluster>, node: NodeId) -> MenuGroup {
         action.disabled = Some("A leader has no election timer (Raft §5.2)".to_owned());
     }
     MenuGroup { title: "Timers".to_owned(), actions: vec![action] }
+}
+
+/// The index of the entry of an earlier term that a retry at this index repeats.
+fn surviving_entry(
+    world: &World<Cluster>,
+    node: NodeId,
+    request: &Request,
+    index: u64,
+) -> Option<u64> {
+    /// A retry follows soon, and a restarted server must not search its whole log for each.
+    const DISTANCE_MAX: u64 = 32;
+    let log = raft_view::server::<RaftKv>(world, node)?.log();
+    let term = log.with(index, |entry| entry.term)?;
+    (index.saturating_sub(DISTANCE_MAX).max(log.start()) + 1..index).find(|earlier| {
+        log.with(*earlier, |entry| entry.term < term && entry.op.as_deref() == Some(request))
+            == Some(true)
+    })
 }

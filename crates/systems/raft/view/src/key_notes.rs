@@ -1,30 +1,99 @@
 //! The key notes of Raft, and the values that only their sentences need.
 
 use protocol::{NodeId, NodeSet};
-use raft::Note;
+use raft::{CampaignReason, Note, Raft, VoteResult};
 use sim::World;
 use system_api::{Cluster, Data, Role, data, outage};
+
+use crate::has_raft::{HasRaft, server, servers};
 
 /// A file for [`KeyNotes`](system_api::KeyNotes).
 pub const KEY_NOTES: &str = include_str!("key_notes.txt");
 
 /// See [`system_api::Presentation::key_note_values`].
-pub fn key_note_values(world: &World<Cluster>, node: NodeId, note: &Note) -> Data {
-    if let Note::WonElection { voters, .. } = note {
-        let leads = |server: &NodeId| {
-            let is_running = outage(world, *server, NodeSet::default()).is_none();
-            is_running && world.config().system.status(world, *server).role == Role::Leader
+#[expect(clippy::wildcard_enum_match_arm, reason = "the other notes have all that they need")]
+pub fn key_note_values<T: HasRaft>(world: &World<Cluster>, node: NodeId, note: &Note) -> Data {
+    match *note {
+        Note::Campaigned { reason, .. } => data! { timed_out: reason == CampaignReason::TimedOut },
+        Note::WonElection { voters, .. } => {
+            data! { votes: voters.count(), former: former_leader(world, node) }
+        }
+        Note::VoteDenied { .. } => lost_election::<T>(world, node).unwrap_or_default(),
+        // Entries that are committed as they arrive have found their majority without this server.
+        Note::Stored { kept, .. } => {
+            data! { was_behind: server::<T>(world, node).is_some_and(|raft| raft.commit() > kept) }
+        }
+        Note::Heartbeat { .. } => reach(world, node),
+        _ => Data::new(),
+    }
+}
+
+fn former_leader(world: &World<Cluster>, winner: NodeId) -> Option<NodeId> {
+    let leads = |server: &NodeId| {
+        let is_running = outage(world, *server, NodeSet::default()).is_none();
+        is_running && world.config().system.status(world, *server).role == Role::Leader
+    };
+    world.config().roster.servers().filter(|server| *server != winner).find(leads)
+}
+
+/// The `rivals` of a candidate if none of them can win its term, or else the number of `refusals` if
+/// those have defeated it.
+fn lost_election<T: HasRaft>(world: &World<Cluster>, node: NodeId) -> Option<Data> {
+    let own = server::<T>(world, node)?;
+    let raft::Role::Candidate { tally, .. } = own.role() else { return None };
+    let stands =
+        |raft: &Raft<T::Op>| raft.term() == own.term() && raft.voted_for() == Some(raft.id());
+    let candidates: Vec<_> = servers::<T>(world).filter(|(_, raft)| stands(raft)).collect();
+    // Without a quorum in reach, the rivals are not why it fails.
+    if candidates.len() > 1
+        && is_majority::<T>(own, reachable(world, node))
+        && !candidates.iter().any(|(_, raft)| can_win::<T>(world, raft))
+    {
+        let rivals: NodeSet =
+            candidates.iter().map(|(id, _)| *id).filter(|id| *id != node).collect();
+        return Some(data! { rivals: rivals });
+    }
+    let has_lost = tally.result(own.configuration(), own.quorum_rule()) == VoteResult::Lost;
+    let servers = own.configuration().voters().count();
+    has_lost.then(|| data! { refusals: tally.refused().count(), servers: servers })
+}
+
+/// Whether a candidate has a majority if every free server in its reach votes for it.
+fn can_win<T: HasRaft>(world: &World<Cluster>, candidate: &Raft<T::Op>) -> bool {
+    let raft::Role::Candidate { tally, .. } = candidate.role() else {
+        return candidate.is_leader();
+    };
+    let reached = reachable(world, candidate.id());
+    let mut possible = tally.granted();
+    for (id, voter) in servers::<T>(world) {
+        let may_vote = match voter.voted_for() {
+            Some(choice) if voter.term() == candidate.term() => choice == candidate.id(),
+            // A server in a later term may have cast its vote before it moved on.
+            Some(_) | None => reached.contains(id),
         };
-        let former = world.config().roster.servers().filter(|server| *server != node).find(leads);
-        return data! { votes: voters.count(), former: former };
+        if may_vote {
+            possible.insert(id);
+        }
     }
-    if !matches!(note, Note::Heartbeat { .. }) {
-        return Data::new();
-    }
+    is_majority::<T>(candidate, possible)
+}
+
+fn is_majority<T: HasRaft>(raft: &Raft<T::Op>, voters: NodeSet) -> bool {
+    let (have, need) = raft.configuration().vote_count(raft.quorum_rule(), voters);
+    have >= need
+}
+
+/// The running servers that this one reaches, including itself.
+fn reachable(world: &World<Cluster>, node: NodeId) -> NodeSet {
+    let sender: NodeSet = [node].into_iter().collect();
+    let is_reached = |server: &NodeId| *server == node || outage(world, *server, sender).is_none();
+    world.config().roster.servers().filter(is_reached).collect()
+}
+
+/// How many voters the heartbeats of a leader reach.
+fn reach(world: &World<Cluster>, node: NodeId) -> Data {
     let status = world.config().system.status(world, node);
-    let leader: NodeSet = [node].into_iter().collect();
-    let is_reached = |voter: &NodeId| *voter == node || outage(world, *voter, leader).is_none();
-    let reached: NodeSet = status.voters.iter().filter(is_reached).collect();
+    let reached = status.voters.intersection(reachable(world, node));
     // That a leader reaches all voters explains nothing.
     if reached == status.voters || !status.is_quorum(reached) {
         return Data::new();

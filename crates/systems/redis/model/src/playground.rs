@@ -13,7 +13,7 @@ const FENCING: Switch = Switch {
 pub(crate) const PLAYGROUND: Playground = Playground {
     experiments: &[
         "Let c1 acquire the lock, and pause it. Let c2 ask for it, and wait for c1's key to expire.",
-        "Switch Fencing on, and do the same. Play on until c2 has written, and resume c1. Can it write?",
+        "Switch Fencing on, and do the same. Wait until c2 has written, and resume c1. Can it write?",
         "Choose Sentinel, and cut off the master with c1. After the failover, let both acquire.",
     ],
     // A holder works for most of the TTL, which leaves time to pause it.
@@ -21,6 +21,7 @@ pub(crate) const PLAYGROUND: Playground = Playground {
     settings: &[("think", "off"), ("work", "9s"), ("retry-delay", "2s")],
     ready_us: 2_000_000,
     slowdown: 4,
+    waits_ms: 7_000,
     sizes: &[("clients", "client")],
     deployment: Some("deployment"),
     switches: &[FENCING, Switch::traffic("2s")],

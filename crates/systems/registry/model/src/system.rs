@@ -5,7 +5,10 @@ use std::rc::Rc;
 use etcd::{ClientTimer, MemberTimer};
 use protocol::{Micros, NodeId, NodeSet, majority};
 use raft_view::HasRaft;
-use registry::{Backend, Discovery, Disk, Node, Output, Timer};
+use registry::{
+    Backend, Behaviour, CallerNote, Discovery, Disk, Health, Instance, Node, Note, Output,
+    ServerNote, Timer,
+};
 use scene::{Outcomes, Panel, Shape, Window};
 use sim::{Link, World};
 use system_api::{
@@ -306,7 +309,18 @@ impl Presentation for Registry {
         note: &system_api::Note,
     ) -> Data {
         if let Some(note) = Self::raft_note(note.get()) {
-            return raft_view::key_note_values(world, node, note);
+            return raft_view::key_note_values::<Self>(world, node, note);
+        }
+        if let Note::Caller(CallerNote::Succeeded { .. }) = note.get() {
+            let lists_any = |server| {
+                world.rows(server).iter().any(|row| row.endpoint.health == Health::Passing)
+            };
+            return system_api::data! { is_unlisted: !world.config().roster.servers().any(lists_any) };
+        }
+        if let Note::Server(ServerNote::Renewed(instance)) = note.get() {
+            let behaviour = world.instance(*instance).map(Instance::behaviour);
+            let is_failing = matches!(behaviour, Some(Behaviour::Failing | Behaviour::Hanging));
+            return system_api::data! { is_failing: is_failing };
         }
         let config = world.registry();
         let poll = (config.discovery == Discovery::Poll).then_some(config.poll_interval);

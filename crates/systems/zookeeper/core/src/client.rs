@@ -95,6 +95,11 @@ impl Client {
         self.last_zxid
     }
 
+    /// Whether it has a watch that stays after it has fired.
+    pub fn has_persistent_watch(&self) -> bool {
+        self.watches.has_persistent()
+    }
+
     /// The running recipe, if any.
     pub fn recipe(&self) -> Option<&Recipe> {
         self.recipe.as_deref()

@@ -89,6 +89,11 @@ impl ClientWatches {
         watchers
     }
 
+    /// Whether any watch stays after it has fired.
+    pub fn has_persistent(&self) -> bool {
+        !self.persistent.is_empty()
+    }
+
     /// The request that restores these watches on the next connection, if there are any.
     pub fn to_set_watches(&self, last_zxid: Zxid) -> Option<SetWatches> {
         let paths = |watched: &Watchers| watched.keys().cloned().collect::<Vec<_>>();

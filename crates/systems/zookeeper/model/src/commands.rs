@@ -13,6 +13,7 @@ use crate::system::{ZooKeeper, core_config};
 const BUTTONS: &[Button] = &[
     Button::only_first("create {key} {value}", "c", "Create"),
     Button::only_first("set {key} {value}", "c", "Write"),
+    Button::GET,
     Button::only_first("get -w {key}", "c", "Watch"),
 ];
 

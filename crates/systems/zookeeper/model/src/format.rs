@@ -2,7 +2,8 @@
 
 use protocol::NodeId;
 use zookeeper::{
-    Change, Code, EventKind, Outcome, Path, Response, SessionId, Stat, TxnBody, WatchEvent, command,
+    Change, Code, EventKind, Op, Outcome, Path, Response, SessionId, Stat, TxnBody, Watch,
+    WatchEvent, command,
 };
 
 use crate::observed_state::{ConsoleLine, ObservedState};
@@ -30,6 +31,31 @@ pub(crate) fn outcome(outcome: &Outcome) -> String {
             parts.join("; ")
         }
         Ok(Response::Session { timeout_ms, .. }) => format!("session with timeout {timeout_ms} ms"),
+    }
+}
+
+/// What a client has achieved, as the rest of a sentence: `has written /x = 7`.
+pub(crate) fn reply(request: &Op, result: &Outcome) -> String {
+    match (request, result) {
+        (_, Ok(Response::Created { path, .. })) => format!("has created {path}"),
+        (Op::Set { path, data, .. }, Ok(_)) => {
+            format!("has written {path} = {data}, as {}", outcome(result))
+        }
+        (Op::Delete { path, .. }, Ok(_)) => format!("has deleted {path}"),
+        (Op::Get { path, watch }, Ok(_)) if *watch == Watch::No => {
+            format!("reads {path}: {}", outcome(result))
+        }
+        (Op::Get { path, .. }, Ok(_)) => format!("reads and watches {path}: {}", outcome(result)),
+        (Op::Set { path, .. }, Err(Code::NoNode)) => {
+            format!("cannot write {path}, because it does not exist (NoNode)")
+        }
+        (Op::Get { path, .. }, Err(Code::NoNode)) => {
+            format!("cannot read or watch {path}, because it does not exist (NoNode)")
+        }
+        (Op::Create { path, .. }, Err(Code::NodeExists)) => {
+            format!("cannot create {path}, because it exists (NodeExists)")
+        }
+        _ => format!("gets the reply to “{}”: {}", command::show_op(request), outcome(result)),
     }
 }
 
@@ -115,14 +141,19 @@ pub(crate) const fn event_type(kind: EventKind) -> &'static str {
 
 /// A watch event as a clause, such as "/election/n-0 was deleted".
 pub(crate) fn event(event: &WatchEvent) -> String {
-    let (parent, name) = event.path.as_str().rsplit_once('/').expect("a path starts with a slash");
-    let path = format!("{parent}/{}", short_name(name));
+    let path = short_path(&event.path);
     match event.kind {
         EventKind::Created => format!("{path} was created"),
         EventKind::Deleted => format!("{path} was deleted"),
         EventKind::Changed => format!("the data of {path} changed"),
         EventKind::Children => format!("the children of {path} changed"),
     }
+}
+
+/// A path that ends in a [`short_name`].
+pub(crate) fn short_path(path: &Path) -> String {
+    let (parent, name) = path.as_str().rsplit_once('/').expect("a path starts with a slash");
+    format!("{parent}/{}", short_name(name))
 }
 
 /// A short name: without the GUID that a recipe puts first, and without leading zeros in the

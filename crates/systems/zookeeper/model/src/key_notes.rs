@@ -3,8 +3,9 @@
 use protocol::NodeId;
 use sim::World;
 use system_api::{Cluster, Data, data};
-use zookeeper::{Change, ContenderState, Note, ServerNote, SessionId};
+use zookeeper::{Change, ClientNote, ContenderState, Note, ServerNote, SessionId};
 
+use crate::format;
 use crate::observed_state::ObservedState;
 use crate::system::{client, servers};
 
@@ -15,7 +16,7 @@ pub(crate) fn values(
     note: &Note,
 ) -> Data {
     match note {
-        Note::Server(ServerNote::Expired { session }) => expiry(world, observed, *session),
+        Note::Server(ServerNote::Expired { session }) => expiry(world, observed, node, *session),
         Note::Server(ServerNote::Applied { txn, .. })
             if let Some(author) = observed.owner(txn.session) =>
         {
@@ -24,6 +25,9 @@ pub(crate) fn values(
         // It is plain text, because the note is about the leader, and not about that client.
         Note::Zab(zab::Note::Established { .. }) => {
             data! { absent: absent_client(world, observed, node).map(|client| world.display_name(client)) }
+        }
+        Note::Client(ClientNote::WatchFired { .. }) => {
+            data! { once: client(world, node).is_some_and(|client| !client.has_persistent_watch()) }
         }
         Note::Zab(_) | Note::Server(_) | Note::Client(_) => Data::new(),
     }
@@ -48,13 +52,27 @@ fn absent_client(world: &World<Cluster>, observed: &ObservedState, node: NodeId)
     owners.find(|owner| world.host(*owner).is_some_and(|host| host.paused || !host.is_up()))
 }
 
-/// The client of an expired session, and what has become of it.
-fn expiry(world: &World<Cluster>, observed: &ObservedState, session: SessionId) -> Data {
+/// The client of a session that this server has expired, what has become of it, and its znodes.
+fn expiry(
+    world: &World<Cluster>,
+    observed: &ObservedState,
+    node: NodeId,
+    session: SessionId,
+) -> Data {
     let Some(owner) = observed.owner(session) else { return Data::new() };
     let state = match world.host(owner) {
         Some(host) if host.paused => "paused",
         Some(host) if host.is_up() && 1 < host.boots => "restarted",
         Some(_) | None => "silent",
     };
-    data! { owner: owner, owner_is: state }
+    let server = servers(world).filter(|(id, _)| *id == node);
+    let ephemerals = server.flat_map(|(_, server)| server.tree().ephemerals(session));
+    let paths: Vec<String> = ephemerals.map(format::short_path).collect();
+    let znodes = match paths.as_slice() {
+        [] => None,
+        [path] => Some(format!("ephemeral znode {path}")),
+        [first, second] => Some(format!("ephemeral znodes {first} and {second}")),
+        many => Some(format!("{} ephemeral znodes", many.len())),
+    };
+    data! { owner: owner, owner_is: state, znodes: znodes }
 }

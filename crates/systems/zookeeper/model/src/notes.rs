@@ -298,9 +298,10 @@ fn client_data(note: &ClientNote) -> NoteParts {
         ClientNote::Sent { cxid, op: operation } => {
             ("asked", data! { cxid: cxid.0, op: op(operation) })
         }
-        ClientNote::Completed { cxid, outcome: result, .. } => {
+        ClientNote::Completed { cxid, op: operation, outcome: result, .. } => {
             let fields = data! { cxid: cxid.0, outcome: outcome(result) };
-            return ("heard", fields, data! { result: format::outcome(result) });
+            let reply = format::reply(operation, result);
+            return ("heard", fields, data! { reply: reply, result: format::outcome(result) });
         }
         ClientNote::WatchFired { watcher, event: notification } => {
             let fields = data! { watcher: &**watcher, event: event(notification) };

@@ -12,6 +12,8 @@ pub(crate) const PLAYGROUND: Playground = Playground {
     ],
     ready_us: 3_000_000,
     slowdown: 30,
+    // The time to restart a candidate before its session expires.
+    waits_ms: 6_500,
     sizes: &[("servers", "server"), ("clients", "candidate")],
     examples: &["/x = 7", "/x = 8", "/x = 9"],
     first_command: Some(JOIN),

@@ -185,10 +185,7 @@ impl<'a> StepPart<'a> {
             }
             (PartKind::Input, StepInput::Command(command)) => {
                 let node = NodeId(record.node.expect("a command has a node"));
-                Reason::plain(
-                    record,
-                    sentence!(lanes, "{} receives the command “{command}”.", node),
-                )
+                Reason::plain(record, sentence!(lanes, "{} is asked to run “{command}”.", node))
             }
             (PartKind::Input, _) => unreachable!("only a fault or a command is listed as an input"),
         }

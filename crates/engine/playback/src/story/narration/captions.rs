@@ -15,7 +15,7 @@ use crate::story::spotlight::{self, Cue};
 use crate::story::what_if::Stops;
 use crate::timeline::Timeline;
 use crate::timeline::event_buffer::EventKind;
-use crate::timeline::headlines::{Headline, Headlines};
+use crate::timeline::headlines::Headlines;
 use crate::timeline::playhead::Playhead;
 use crate::wording::actions::Sentences;
 
@@ -29,7 +29,7 @@ pub(crate) enum News {
     /// The caption of a stop of what-if mode.
     Stop(Narration),
     /// A headline of a free run, or before the first one nothing.
-    Headline(Option<Headline>),
+    Headline(Option<Narration>),
     /// The last caption of the script and the last key event, each with its time.
     Latest { caption: Option<(Micros, Sentence)>, event: Option<(Micros, Narration)> },
 }
@@ -110,7 +110,8 @@ impl<'a> Captions<'a> {
         if let Some(headlines) = self.headlines
             && self.script.pause_point_here().is_none()
         {
-            return News::Headline(headlines.at(self.playhead.steps()).cloned());
+            let newest = headlines.at(self.playhead.steps());
+            return News::Headline(newest.map(|headline| headline.narration.clone()));
         }
         if let Some(narration) = self.stop_caption() {
             return News::Stop(narration);
@@ -139,7 +140,7 @@ impl<'a> Captions<'a> {
     pub(crate) fn with_state(&self, news: News) -> Narration {
         let world = self.playhead.world();
         match news {
-            News::Stop(narration) | News::Headline(Some(Headline { narration, .. })) => narration,
+            News::Stop(narration) | News::Headline(Some(narration)) => narration,
             News::Headline(None) => world.config().system.narrate(world),
             News::Latest { caption, event } => {
                 combine(caption, event, world.config().system.narrate(world))
@@ -177,11 +178,6 @@ impl<'a> Captions<'a> {
             (None, _) => return self.narration(),
         };
         Narration::new(headline, "")
-    }
-
-    /// The first headline of a free run after this step and up to the playhead.
-    pub(crate) fn headline_after(&self, step: u64) -> Option<&'a Headline> {
-        self.headlines?.after(step).filter(|headline| headline.step <= self.playhead.steps())
     }
 
     /// The time of the next stop in microseconds, and its caption unless a compared run has it.

@@ -1,10 +1,9 @@
 //! Searches a copy of the run for the next narrated event that is not a repeat.
 
-use sim::Choice;
-
 use super::Narrator;
 use crate::input::control::{NextNarration, Novelty, StopReason};
 use crate::observe::replay::{Observation, Observer, Replay};
+use crate::story::pause_points::PauseFinder;
 use crate::story::what_if::Stops;
 use crate::timeline::{Timeline, has_new_violation};
 
@@ -31,7 +30,7 @@ impl LookAhead {
         steps_max: u32,
     ) -> Self {
         let here = timeline.playhead().moment();
-        let hop_us = timeline.saved().network.delay.draw(u64::MAX / 2);
+        let hop_us = hop_us(timeline);
         if let Some(stop) = stops.awaited(here) {
             return Self { next: by_message(stop.at.0, Novelty::Scripted, hop_us), search: None };
         }
@@ -63,12 +62,7 @@ impl LookAhead {
                 return (until_us < at_us).then_some(StopReason::StepLimit);
             }
             let novelty = narrator.novelty.max(Novelty::New);
-            let choice = seen.step().map(|step| &step.choice);
-            *next = if matches!(choice, Some(Choice::Deliver(_) | Choice::Sync(_))) {
-                by_message(at_us, novelty, next.hop_us)
-            } else {
-                sudden(at_us, novelty, next.hop_us)
-            };
+            *next = narration_of(seen, at_us, novelty, next.hop_us);
             Some(StopReason::Reached)
         };
         let reason = replay.play(&mut budget, &mut observer);
@@ -78,6 +72,48 @@ impl LookAhead {
         if reason != StopReason::StepLimit || *steps_left == 0 {
             self.search = None;
         }
+    }
+}
+
+/// See [`crate::Simulation::way_to_stop`].
+pub(crate) fn way_to_stop(
+    narrator: &Narrator,
+    timeline: &Timeline,
+    stops: &Stops,
+    until_us: u64,
+    steps_max: u32,
+) -> Vec<NextNarration> {
+    let hop_us = hop_us(timeline);
+    if let Some(stop) = stops.awaited(timeline.playhead().moment()) {
+        return vec![by_message(stop.at.0.min(until_us), Novelty::Scripted, hop_us)];
+    }
+    let mut narrator = narrator.clone();
+    let mut finder = PauseFinder::new(timeline, stops);
+    let mut way = Vec::new();
+    let mut observer = |seen: Observation<'_>| {
+        let at_us = seen.advance.at().0;
+        if at_us > until_us {
+            return Some(StopReason::Reached);
+        }
+        let arrival = finder.observe(seen);
+        if narrator.observe(seen).or(arrival).is_some() {
+            way.push(narration_of(seen, at_us, narrator.novelty, hop_us));
+        }
+        arrival
+    };
+    timeline.replay_ahead().play(&mut timeline.budget(steps_max), &mut observer);
+    way
+}
+
+fn hop_us(timeline: &Timeline) -> u64 {
+    timeline.saved().network.delay.draw(u64::MAX / 2)
+}
+
+fn narration_of(seen: Observation<'_>, at_us: u64, novelty: Novelty, hop_us: u64) -> NextNarration {
+    if seen.follows_message() {
+        by_message(at_us, novelty, hop_us)
+    } else {
+        sudden(at_us, novelty, hop_us)
     }
 }
 

@@ -1,0 +1,207 @@
+//! A user who takes their time over an experiment, remembers the captions, and times the result.
+
+use view_model::{LaneValue, Lanes, RequestTally, Selection, Topic};
+
+use super::{FRAME_MS, User};
+use crate::features::caption::CaptionText;
+use crate::features::faults::partition::PartitionEdit;
+use crate::ui::intent::{FaultAction, PlaybackAction, PlaygroundIntent};
+
+/// How long a user takes from an action or a result to the next action, in seconds.
+pub(super) const WAITS_S: [f64; 2] = [1.0, 7.0];
+/// The longest time from the last action to a result.
+const RESULT_S_MAX: f64 = 15.0;
+/// How long a result must stay after it was told, if it is the last one.
+pub(super) const AFTERWARDS_S: f64 = 20.0;
+
+pub(super) struct Visitor {
+    pub(super) user: User,
+    wait_s: f64,
+    earlier_requests: u32,
+    since_action_s: f64,
+    /// The time from the last action to the last result that was awaited.
+    pub(super) result_s: f64,
+    /// The number of headlines when the playground had opened.
+    opening_headlines: usize,
+    /// The lines of the caption row whenever they have changed, with `since_action_s`.
+    seen: Vec<(f64, String)>,
+}
+
+impl Visitor {
+    pub(super) fn new(system: &str, wait_s: f64) -> Self {
+        let mut visitor = Self {
+            user: User::play(system),
+            wait_s,
+            earlier_requests: 0,
+            since_action_s: 0.0,
+            result_s: 0.0,
+            opening_headlines: 0,
+            seen: Vec::new(),
+        };
+        (visitor.earlier_requests, _) = visitor.all_requests();
+        visitor.opening_headlines = visitor.headline_count();
+        visitor
+    }
+
+    fn headline_count(&self) -> usize {
+        let pane = self.user.0.pane();
+        let newest = pane.run.simulation.headlines(pane.position().step, 1).pop();
+        newest.map_or(0, |headline| headline.number)
+    }
+
+    /// The lines on screen, without the headlines from before the first action.
+    pub(super) fn screen(&self) -> String {
+        let row = self.user.0.caption_row();
+        let CaptionText::Headline(newest) = row.text else { return String::new() };
+        let mut lines = row.earlier.unwrap();
+        lines.push(format!("{} | {}", newest.headline, newest.detail));
+        let own = self.headline_count().saturating_sub(self.opening_headlines);
+        lines[lines.len().saturating_sub(own)..].join(" / ")
+    }
+
+    fn look(&mut self) {
+        let screen = self.screen();
+        for raw in ["0x", "zxid", "fsync", "of request", "receives the command", "{"] {
+            assert!(!screen.contains(raw), "{screen}");
+        }
+        if self.seen.last().is_none_or(|(_, last)| *last != screen) {
+            self.seen.push((self.since_action_s, screen));
+        }
+    }
+
+    pub(super) fn watch(&mut self, seconds: f64) {
+        let mut left_ms = seconds * 1_000.0;
+        while 0.0 < left_ms {
+            self.user.frame();
+            self.since_action_s += FRAME_MS / 1_000.0;
+            self.look();
+            left_ms -= FRAME_MS;
+        }
+    }
+
+    fn transcript(&self) -> String {
+        let lines: Vec<_> =
+            self.seen.iter().map(|(at_s, screen)| format!("\n{at_s:6} {screen}")).collect();
+        lines.concat()
+    }
+
+    pub(super) fn has_seen(&self, text: &str) -> bool {
+        self.seen.iter().any(|(_, screen)| screen.contains(text))
+    }
+
+    /// Watches until the caption row has had this text.
+    pub(super) fn reads(&mut self, text: &str) {
+        self.waits_for(text, |visitor| visitor.has_seen(text));
+    }
+
+    pub(super) fn waits_for(&mut self, result: &str, has_come: impl Fn(&Self) -> bool) {
+        while !has_come(self) {
+            assert!(
+                self.since_action_s < RESULT_S_MAX,
+                "“{result}” is late: {}",
+                self.transcript()
+            );
+            self.watch(FRAME_MS / 1_000.0);
+            self.result_s = self.since_action_s;
+        }
+    }
+
+    /// Like [`Self::reads`], and that stays on screen.
+    pub(super) fn ends_with(&mut self, text: &str) {
+        self.reads(text);
+        self.watch(AFTERWARDS_S);
+        assert!(self.screen().contains(text), "“{text}” has gone: {}", self.transcript());
+    }
+
+    /// Takes the time to find a control, and uses it.
+    pub(super) fn act(&mut self, action: impl FnOnce(&mut User)) {
+        self.watch(self.wait_s);
+        action(&mut self.user);
+        self.since_action_s = 0.0;
+        self.look();
+    }
+
+    pub(super) fn press(&mut self, node: &str, label: &str) {
+        self.act(|user| user.press(node, label));
+    }
+
+    /// Selects a node, and presses the button of a common fault, or of its repair.
+    pub(super) fn fault(&mut self, node: &str, action: FaultAction) {
+        self.user.select(Selection::Actor(self.id(node)));
+        self.act(|user| assert_eq!(user.act(|page, fx| action.apply(&mut page.session, fx)), None));
+    }
+
+    /// Draws a line around these nodes.
+    pub(super) fn cut_off(&mut self, nodes: &[&str]) {
+        let cut = PartitionEdit::Cut(nodes.iter().map(|node| self.id(node)).collect());
+        self.act(|user| assert_eq!(user.act(|page, fx| cut.apply(&mut page.session, fx)), None));
+    }
+
+    pub(super) fn set(&mut self, key: &'static str, value: &str) {
+        self.act(|user| _ = user.row(PlaygroundIntent::Setting(key, value.to_owned())));
+        self.opening_headlines = self.headline_count();
+    }
+
+    pub(super) fn play_or_pause(&mut self) {
+        self.act(|user| {
+            _ = user.act(|page, fx| page.perform_playback(PlaybackAction::PlayPause, fx));
+        });
+    }
+
+    fn id(&self, node: &str) -> scene::ActorId {
+        let actors = &self.user.0.pane().data.frame.scene.actors;
+        actors.iter().find(|actor| actor.name == node).expect(node).id
+    }
+
+    pub(super) fn lanes(&self) -> Lanes {
+        self.user.0.pane().run.simulation.timeline().lanes()
+    }
+
+    /// The nodes that the first such lane has now.
+    pub(super) fn now(&self, is_topic: fn(&Topic) -> bool) -> String {
+        let lanes = self.lanes();
+        let lane = lanes.lanes.iter().find(|lane| is_topic(&lane.topic)).unwrap();
+        lanes.list(lane.last().value.nodes()).into()
+    }
+
+    pub(super) fn leader(&self) -> String {
+        self.now(|topic| *topic == Topic::Leader)
+    }
+
+    pub(super) fn holders(&self) -> String {
+        self.now(|topic| matches!(topic, Topic::Holder(_)))
+    }
+
+    pub(super) fn follower(&self) -> &'static str {
+        if self.leader() == "s4" { "s3" } else { "s4" }
+    }
+
+    pub(super) fn chosen(&self) -> Vec<String> {
+        let lanes = self.lanes();
+        let last = lanes.get(&Topic::Chosen).unwrap().last();
+        if let LaneValue::Chosen(values) = &last.value { values.to_vec() } else { Vec::new() }
+    }
+
+    /// How many requests have succeeded since the playground opened, and how many have failed.
+    pub(super) fn requests(&self) -> (u32, u32) {
+        let (succeeded, failed) = self.all_requests();
+        (succeeded - self.earlier_requests, failed)
+    }
+
+    fn all_requests(&self) -> (u32, u32) {
+        let lanes = self.lanes();
+        let intervals = lanes.get(&Topic::Requests(None)).map_or(&[][..], |lane| &lane.intervals);
+        let all = intervals.iter().map(|interval| interval.requests).reduce(RequestTally::plus);
+        all.map_or((0, 0), |all| (all.succeeded, all.failed()))
+    }
+
+    /// For how long the first caller has had a dead instance in its list.
+    pub(super) fn stale_us(&self) -> u64 {
+        let lanes = self.lanes();
+        lanes.lanes[0].outages().iter().skip(1).map(|outage| outage.end - outage.start).sum()
+    }
+
+    pub(super) fn is_violated(&self) -> bool {
+        self.user.0.pane().data.frame.violation.is_some()
+    }
+}
