@@ -139,7 +139,8 @@ test("pauses go to the edited slide through a reload and Back, and move nothing"
   await page.click("#do-present");
   await page.waitForSelector(".is-lecture.has-card");
   assert.deepEqual((await stops(page)).slice(1).map((stop) => stop.text), ["One.", "Two."]);
-  await page.click("text=End the talk");
+  // A click so soon after a stop is ignored, because no person could have seen the stop.
+  await page.press("text=End the talk", "Enter");
   await page.waitForSelector("#deck-link");
   await page.done();
 });

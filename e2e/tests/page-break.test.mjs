@@ -134,7 +134,8 @@ test("the context menu of a server opens by right click and by key", async () =>
 test("the context menu of a message and of a link", async () => {
   const page = await paused();
   const [one, other] = [await middle(page, await drawn(page, "s2")), await middle(page, await drawn(page, "s3"))];
-  await page.mouse.click((one.x * 2 + other.x) / 3, (one.y * 2 + other.y) / 3, { button: "right" });
+  // A message lies near the other end, and would take the press.
+  await page.mouse.click((one.x + other.x * 2) / 3, (one.y + other.y * 2) / 3, { button: "right" });
   await eventually.match(() => page.textContent("dialog.menu h2"), /s2 . s3/);
   await page.mouse.click(5, 300);
   await page.waitForSelector("dialog", { state: "detached" });
