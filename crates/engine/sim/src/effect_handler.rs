@@ -64,17 +64,26 @@ impl<S: System> Effects<S::Node> for EffectHandler<'_, S> {
         let us = self.world.draw_timer(node, timer, after, cause);
         let (set_at, fault_free) = (self.world.now, self.world.fault_free);
         let host = &mut self.world.hosts[node];
-        let us = match clock {
+        let [us, longest_us] = [us, after.max.0].map(|us| match clock {
             Clock::Monotonic => Rate::of(host.clocks.drift_ppm).world_us(us),
             Clock::Wall => us,
-        };
+        });
         let due = Micros(set_at.0 + us);
         let old_entry = host.take_timer(timer).map(|before| before.queue_entry());
         host.timer_generation += 1;
         let generation = host.timer_generation;
         // Most timers are reset before they expire, so they reuse their old queue entry.
         let reused_entry = old_entry.filter(|old_entry| fault_free && old_entry.at <= due);
-        host.timers.push(ArmedTimer { timer, set_at, due, generation, clock, cause, reused_entry });
+        host.timers.push(ArmedTimer {
+            timer,
+            set_at,
+            due,
+            longest: Micros(longest_us),
+            generation,
+            clock,
+            cause,
+            reused_entry,
+        });
         if reused_entry.is_none() {
             self.world.queue.push(due, Scheduled::Expire(node, generation));
         }

@@ -86,6 +86,8 @@ pub struct ArmedTimer<T> {
     pub set_at: Micros,
     /// When the timer expires.
     pub due: Micros,
+    /// The longest duration that it could have drawn.
+    pub longest: Micros,
     pub(crate) generation: u32,
     pub(crate) clock: Clock,
     pub(crate) cause: u64,

@@ -139,9 +139,9 @@ pub fn arc_path(centre: Point, radius: f64, fraction: f64) -> String {
     format!("M{x1} {y1}A{radius} {radius} 0 {large} 1 {x2} {y2}", radius = number(radius))
 }
 
-/// The remaining fraction of a timer, from 1 when set to 0 when it expires.
+/// The fraction of a full circle that a timer has left.
 pub fn remaining(timer: &TimerArc, at_us: u64) -> f64 {
-    1.0 - elapsed(timer.armed_us, timer.due_us, at_us)
+    elapsed(0, timer.full_us, timer.due_us.saturating_sub(at_us))
 }
 
 fn at_angle(centre: Point, radius: f64, angle: f64) -> Point {
@@ -186,7 +186,7 @@ mod tests {
 
     #[test]
     fn timer_drains_to_zero() {
-        let timer = TimerArc { name: "election".into(), armed_us: 100, due_us: 300 };
+        let timer = TimerArc { name: "election".into(), armed_us: 100, due_us: 300, full_us: 200 };
         for (at_us, left) in [(0, 1.0), (100, 1.0), (150, 0.75), (300, 0.0), (999, 0.0)] {
             assert!((remaining(&timer, at_us) - left).abs() < 1e-9, "{at_us}");
         }

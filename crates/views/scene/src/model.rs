@@ -325,6 +325,9 @@ pub struct TimerArc {
     pub armed_us: u64,
     /// When the timer will expire, in simulated microseconds.
     pub due_us: u64,
+    /// The time that a full circle stands for. Random timeouts share it, so they can be compared.
+    #[serde(skip)]
+    pub full_us: u64,
 }
 
 /// The state of one server's vote.

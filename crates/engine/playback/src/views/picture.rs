@@ -65,7 +65,12 @@ impl<'a> Picture<'a> {
         bottleneck::show(&mut view, world, node);
         let timers = host.timers.iter().filter_map(|armed| {
             let name = armed.timer.name().to_owned();
-            let arc = TimerArc { name, armed_us: armed.set_at.0, due_us: armed.due.0 };
+            let arc = TimerArc {
+                name,
+                armed_us: armed.set_at.0,
+                due_us: armed.due.0,
+                full_us: armed.longest.0,
+            };
             armed.timer.shows_countdown().then_some(arc)
         });
         let status = self.system.status(world, node);

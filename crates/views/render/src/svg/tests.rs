@@ -28,7 +28,7 @@ fn actor(id: u8, shape: Shape, lifecycle: Lifecycle) -> Actor {
         tone: if client { Tone::Warning } else { Tone::Term(if id == 4 { 2 } else { 4 }) },
         lifecycle,
         caption: caption.split(" · ").collect(),
-        timers: vec![TimerArc { name: "election".into(), armed_us: 0, due_us }],
+        timers: vec![TimerArc { name: "election".into(), armed_us: 0, due_us, full_us: due_us }],
         ..Actor::default()
     }
 }
