@@ -126,6 +126,7 @@ mod tests {
             attempts: 1,
             reads: ReadMode::Log,
             sessions: false,
+            registers: true,
         };
         Config {
             servers: servers.clone().collect(),

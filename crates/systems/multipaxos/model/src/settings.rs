@@ -103,7 +103,7 @@ pub(crate) const SETTINGS: &[SettingSpec] = &[
     SettingSpec::new(
         "sessions",
         "Client sessions",
-        SettingValues::Choice(&[("off", "Off"), ("on", "On")]),
+        SettingValues::Choice(&[("off", "Off"), ("on", "On"), ("implicit", "On, without registering")]),
         "off",
         "With a session, a client retries a write that timed out. Without one, the outcome stays unknown (Raft thesis §6.3)",
     ),
@@ -141,7 +141,8 @@ pub(crate) fn build(settings: &Settings) -> Result<(Roster, Rc<Config>), Setting
         backoff: Micros::from_millis(20),
         attempts: 12,
         reads,
-        sessions: settings.text("sessions") == "on",
+        sessions: settings.text("sessions") != "off",
+        registers: settings.text("sessions") != "implicit",
     };
     // A lease ends before any server that has granted it starts a ballot.
     let lease = LeaseConfig { length: election, drift_permille: settings.number("clock-drift") };

@@ -20,6 +20,9 @@ pub struct Config {
     pub noop: bool,
     /// The maximum number of entries per message, at least 1.
     pub batch: u64,
+    /// Whether a rejection lowers `nextIndex` past all that the follower's hint rules out (§5.3),
+    /// rather than by one (figure 2).
+    pub skips_terms: bool,
     /// Whether elections begin with a pre-vote (thesis §9.6).
     pub pre_vote: bool,
     /// Leader stickiness: whether servers with an active leader ignore candidates (§6, last
@@ -53,6 +56,7 @@ impl Config {
             heartbeat: Micros::from_millis(50),
             noop: true,
             batch: 8,
+            skips_terms: true,
             pre_vote: false,
             ignore_candidates: false,
             step_down: false,

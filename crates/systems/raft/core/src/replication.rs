@@ -243,7 +243,11 @@ impl<O: Payload> Raft<O> {
                 (changed.then_some(Note::Matched { follower: from, matched }), changed)
             }
             AppendResult::Refused { probed, hint } => {
-                let hint_index = log::last_at_most(leader_log, hint.index, hint.term).index;
+                let hint_index = if self.config.skips_terms {
+                    log::last_at_most(leader_log, hint.index, hint.term).index
+                } else {
+                    probed
+                };
                 if follower.on_reject(probed, hint_index) {
                     let next = follower.next();
                     (Some(Note::LoweredNextIndex { follower: from, probed, next }), true)

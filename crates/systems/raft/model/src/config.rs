@@ -116,6 +116,7 @@ impl ClusterConfig {
             heartbeat,
             noop: settings.is_on("noop"),
             batch: settings.number("batch"),
+            skips_terms: settings.text("backtrack") == "term",
             pre_vote: settings.is_on("pre-vote"),
             ignore_candidates: settings.is_on("ignore-candidates"),
             step_down: settings.is_on("step-down"),
@@ -136,7 +137,8 @@ impl ClusterConfig {
             timeout: Micros(settings.duration_us("timeout").expect("the timeout cannot be off")),
             backoff: Micros::from_millis(20),
             attempts: 12,
-            sessions: settings.is_on("sessions"),
+            sessions: settings.text("sessions") != "off",
+            registers: settings.text("sessions") != "implicit",
             reads,
         };
         let store = kv_server::Config {

@@ -1,6 +1,6 @@
 //! Inspector fields for a server's store, for clients, and for their messages.
 
-use kv_server::{Answer, Message, Node, Outcome, Phase};
+use kv_server::{Answer, Message, Node, Outcome, Phase, SessionId};
 use protocol::NodeId;
 use sim::World;
 use system_api::{Cluster, Config, data_facts, facts};
@@ -78,7 +78,7 @@ fn outcome(config: &Config, outcome: Outcome) -> String {
 pub(crate) fn message_facts(config: &Config, from: NodeId, message: &Message) -> Vec<Fact> {
     let session = match message {
         Message::Raft(message) => return raft_view::message_facts::<RaftKv>(config, from, message),
-        Message::Request(request) => request.session,
+        Message::Request(request) => request.session.filter(SessionId::is_registered),
         Message::Read { .. } | Message::Reply { .. } => None,
     };
     let mut fields = messages::fields(from, message);

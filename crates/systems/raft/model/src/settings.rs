@@ -73,6 +73,13 @@ pub(crate) const SETTINGS: &[SettingSpec] = &[
         "The maximum number of entries in one AppendEntries",
     ),
     SettingSpec::new(
+        "backtrack",
+        "Log backtracking",
+        SettingValues::Choice(&[("term", "A term at a time"), ("entry", "One entry at a time")]),
+        "term",
+        "How far a leader lowers nextIndex after a rejection: past all that the follower's reply rules out, or by one as in Figure 2 (Raft §5.3)",
+    ),
+    SettingSpec::new(
         "pre-vote",
         "PreVote",
         SettingValues::Choice(&[OFF, ON]),
@@ -154,7 +161,7 @@ pub(crate) const SETTINGS: &[SettingSpec] = &[
     SettingSpec::new(
         "sessions",
         "Client sessions",
-        SettingValues::Choice(&[OFF, ON]),
+        SettingValues::Choice(&[OFF, ON, ("implicit", "On, without registering (Raft §8)")]),
         "off",
         "With a session, a client retries after a timeout and the servers discard duplicates (Raft thesis §6.3). Without one, it gives up on the write",
     ),

@@ -126,7 +126,7 @@ fn parts(config: &Config, raft: &raft::Config, note: &Note) -> Parts {
         Note::Pipelined { follower } => ("pipelined", data! { follower: follower }),
         Note::LoweredNextIndex { follower, probed, next } => {
             let fields = data! { follower: follower, probed: probed.0, next: next.0 };
-            return ("backed_up", fields, data! { window: raft.inflight });
+            return ("backed_up", fields, data! { window: raft.inflight, skips: raft.skips_terms });
         }
         Note::IgnoredReply { from, reason } => {
             let reason = match reason {

@@ -72,7 +72,8 @@ impl Client {
         let serial = Serial(incarnation << 20);
         let (phase, queue) = (Phase::Idle, VecDeque::new());
         let retries = Retries::default();
-        Self { id, workload, serial, phase, leader_hint, retries, queue, last: None, session: None }
+        let session = (workload.sessions && !workload.registers).then(|| SessionId::implicit(id));
+        Self { id, workload, serial, phase, leader_hint, retries, queue, last: None, session }
     }
 
     /// The current phase.
@@ -80,9 +81,9 @@ impl Client {
         &self.phase
     }
 
-    /// The session, if one is open.
-    pub const fn session(&self) -> Option<SessionId> {
-        self.session
+    /// The session, if it has registered one.
+    pub fn session(&self) -> Option<SessionId> {
+        self.session.filter(SessionId::is_registered)
     }
 
     /// The server that the client presumes to be the leader.

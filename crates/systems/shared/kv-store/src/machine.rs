@@ -3,7 +3,7 @@
 
 use std::fmt;
 
-use protocol::{Canonical, Digest, SortedMap};
+use protocol::{Canonical, Digest, NodeId, SortedMap};
 
 use crate::request::Serial;
 use crate::short_string::ShortString;
@@ -48,9 +48,24 @@ pub enum Operation {
     Register,
 }
 
-/// A session id: the index of the entry that opened the session.
+/// A session id: the index of the entry that opened the session, if one did.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct SessionId(pub u64);
+
+impl SessionId {
+    /// No log has an index this high.
+    const FIRST_IMPLICIT: u64 = 1 << 40;
+
+    /// The session that a client has without registering. It never expires.
+    pub(crate) fn implicit(client: NodeId) -> Self {
+        Self(Self::FIRST_IMPLICIT + u64::from(client.0))
+    }
+
+    /// Whether an entry has opened it.
+    pub const fn is_registered(&self) -> bool {
+        self.0 < Self::FIRST_IMPLICIT
+    }
+}
 
 /// The result of an operation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -131,6 +146,9 @@ impl Machine {
         serial: Serial,
         operation: Operation,
     ) -> Applied {
+        if !id.is_registered() && self.sessions.get(id).is_none() {
+            self.sessions.insert(id, Session::default());
+        }
         let Some(session) = self.sessions.get_mut(id) else {
             return Applied::Duplicate(Answer::NoSession);
         };

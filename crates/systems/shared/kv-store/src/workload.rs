@@ -22,8 +22,11 @@ pub struct Workload {
     pub attempts: u32,
     /// The read mode that clients request.
     pub reads: ReadMode,
-    /// Whether clients open a session, so that they can safely retry writes (Raft thesis §6.3).
+    /// Whether clients have a session, so that they can safely retry writes.
     pub sessions: bool,
+    /// Whether a session is opened by an entry of its own (Raft thesis §6.3). Otherwise servers know
+    /// it by the client's id (Raft §8).
+    pub registers: bool,
 }
 
 /// The default workload: a fixed cycle of operations, different from client to client.

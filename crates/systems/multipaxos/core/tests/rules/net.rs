@@ -38,6 +38,7 @@ pub(crate) fn cluster(count: u8) -> Config {
         attempts: 12,
         reads: ReadMode::Log,
         sessions: false,
+        registers: true,
     };
     Config {
         servers: servers(count),
