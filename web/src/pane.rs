@@ -158,9 +158,10 @@ impl Pane {
         let server = self.selected_actor().or(self.tree_node.and(self.window.tree_of));
         let server = server.or_else(|| self.server_in_spotlight());
         let server = server.filter(|_| picture != MainPicture::Cluster);
-        let before = (self.data.main_picture, self.window.tree_of);
-        (self.data.main_picture, self.window.tree_of) = (picture, server);
-        before != (picture, server)
+        let window = Window { tree_of: server, selected: self.selected_actor(), ..self.window };
+        let before = (self.data.main_picture, self.window);
+        (self.data.main_picture, self.window) = (picture, window);
+        before != (picture, window)
     }
 
     fn server_in_spotlight(&self) -> Option<ActorId> {

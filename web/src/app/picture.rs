@@ -153,7 +153,6 @@ fn logs(pane: &Pane, intent: &Callback<Intent>) -> Html {
                 frame={frame.clone()}
                 width={pane.surface.table.size.0}
                 first={pane.window.log_first}
-                is_open_ended={!pane.table_room.is_planned}
                 intent={intent.clone()}
             />
             if pane.table_room.log_width.is_some() {

@@ -12,6 +12,7 @@ mod digests;
 pub(crate) mod discards;
 mod edit;
 pub(crate) mod event_buffer;
+pub(crate) mod evidence;
 pub(crate) mod headlines;
 mod history;
 mod overview;

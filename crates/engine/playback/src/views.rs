@@ -9,6 +9,7 @@ pub(crate) mod frame;
 mod hide;
 mod inbox;
 mod inspect;
+pub(crate) mod mechanism;
 mod metrics;
 mod network;
 pub(crate) mod operations;

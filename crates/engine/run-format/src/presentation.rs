@@ -57,6 +57,8 @@ pub enum Focus {
     Entry(String),
     /// A key or a znode: `key /election/n-0`.
     Key(String),
+    /// The marks of nextIndex and matchIndex in the logs, throughout the run: `nextIndex`.
+    NextIndex,
 }
 
 impl Focus {
@@ -65,11 +67,16 @@ impl Focus {
         match self {
             Self::Node(node) => vec![node],
             Self::Link(from, to) | Self::Traffic(from, to) => vec![from, to],
-            Self::Role(_) | Self::Message(_) | Self::Entry(_) | Self::Key(_) => Vec::new(),
+            Self::Role(_) | Self::Message(_) | Self::Entry(_) | Self::Key(_) | Self::NextIndex => {
+                Vec::new()
+            }
         }
     }
 
     fn parse(text: &str) -> Option<Self> {
+        if text.eq_ignore_ascii_case("nextIndex") {
+            return Some(Self::NextIndex);
+        }
         if let Some((noun, name)) = text.split_once(' ') {
             let variant = match noun.to_ascii_lowercase().as_str() {
                 "role" => Self::Role,
@@ -107,7 +114,7 @@ impl FromStr for Focus {
         Self::parse(&text).ok_or_else(|| {
             format!(
                 "unknown name `{text}` in `focus`; enter a node (s1), a link (s1-s2), its messages \
-                 (s1>s2), or `role`, `message`, `entry` or `key` followed by a name"
+                 (s1>s2), `nextIndex`, or `role`, `message`, `entry` or `key` followed by a name"
             )
         })
     }
@@ -123,6 +130,7 @@ impl fmt::Display for Focus {
             Self::Message(name) => write!(f, "message {name}"),
             Self::Entry(name) => write!(f, "entry {name}"),
             Self::Key(name) => write!(f, "key {name}"),
+            Self::NextIndex => f.write_str("nextIndex"),
         }
     }
 }

@@ -50,6 +50,7 @@ mod diagnosis;
 mod drift;
 mod electorate;
 mod entry;
+mod evidence;
 mod fuzzing;
 mod invariants;
 pub mod json_lines;
@@ -92,6 +93,7 @@ pub use diagnosis::{Quorum, can_deliver, diagnose_election, outage, round_trip_u
 pub use drift::{BOUNDED_DRIFT, ExcessDrift};
 pub use electorate::Electorate;
 pub use entry::SystemEntry;
+pub use evidence::Evidence;
 pub use fuzzing::{FuzzSpec, Fuzzing, draw_settings, fuzzing_hooks, pick_node};
 pub use invariants::{Events, Finding, Invariant, InvariantBuilder, Unhashed, invariant};
 pub use key_notes::{KeyNotes, headline_note, key_note};

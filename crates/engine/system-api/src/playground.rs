@@ -27,6 +27,8 @@ pub struct Playground {
     pub examples: &'static [&'static str],
     /// The command with which a client becomes a candidate, if clients can hold an election.
     pub join: Option<&'static str>,
+    /// Whether its logs show nextIndex and matchIndex.
+    pub shows_progress: bool,
     /// How its servers join and leave while it runs, if they can.
     pub membership: Option<Membership>,
 }
@@ -45,6 +47,7 @@ impl Playground {
         switches: &[],
         examples: &["x = 7", "x = 8", "x = 9"],
         join: None,
+        shows_progress: false,
         membership: None,
     };
 

@@ -13,8 +13,8 @@ use view_model::{
 
 use super::script;
 use crate::{
-    AnyState, Cluster, Config, Data, Electorate, Epoch, Fields, Message, Node, Note, NoteData,
-    Observed, Role, RoundEvent, Wait, data_facts, diagnose_election,
+    AnyState, Cluster, Config, Data, Electorate, Epoch, Evidence, Fields, Message, Node, Note,
+    NoteData, Observed, Role, RoundEvent, Wait, data_facts, diagnose_election,
 };
 
 /// How a system is shown. Only three methods have no default.
@@ -78,6 +78,10 @@ pub trait Presentation {
     /// the one before the step.
     fn rule_values(&self, _before: &World<Cluster>, _: NodeId, _: &Note) -> Data {
         Data::new()
+    }
+    /// What the picture marks for a moment after a note. The world is that after its step.
+    fn evidence(&self, _: &World<Cluster>, _: NodeId, _: &Note) -> Option<Evidence> {
+        None
     }
     /// The mark of a note on the timeline, if any. A change of role or epoch needs
     /// [`MarkKind::Role`], so that the timeline and the metrics read the status again.

@@ -176,6 +176,8 @@ pub struct Layout {
     pub tree: Option<tree::TreeLayout>,
     routes: Rc<route::Routes>,
     queues: motion::Queues,
+    /// The cuts that stop messages, each with the fraction of their route at which it is drawn.
+    cuts: Vec<(scene::Cut, f64)>,
 }
 
 /// The position and label of an actor.

@@ -1,48 +1,27 @@
-//! The widths of the columns of a log table. Each fits its longest entry, so no value is cut off.
+//! The widths of the columns of a log table. All have one width, unless a command needs more.
 
 mod choice;
 
-pub use choice::{Column, Columns, first_referenced};
-use scene::{LogCell, LogPanel, Panel, Scene};
+pub use choice::{Column, Columns};
+use scene::{LogPanel, Panel, Scene};
 
 use crate::measure::{Face, width};
 
-/// The width of a column without entries.
-pub(crate) const WIDTH_MIN: f64 = 44.0;
+/// The width of a column, which fits `no-op` and `x=10`.
+const WIDTH_MIN: f64 = 44.0;
 /// The border and the padding of an entry, on both sides together.
-const PADDING: f64 = 12.0;
+const PADDING: f64 = 6.0;
 /// The gap between two entries.
 pub const GAP: f64 = 3.0;
-/// What the badge of a term takes besides its text. It reaches into the padding of its entry.
-const TERM_GAP: f64 = 4.0;
 
-/// The width of the column at a log index, in CSS pixels. A discarded entry stands beside the one
-/// that has replaced it.
+/// The width of the column at a log index, in CSS pixels. An entry that was replaced takes no room,
+/// because the other logs would seem to have a hole.
 pub fn column_width(panel: &LogPanel, index: u64) -> f64 {
-    let rows = panel.rows.iter().map(|row| {
-        let entries = row.discarded_cell(index).into_iter().chain(row.cell(index));
-        entries.map(|cell| entry_width(panel, cell) + GAP).sum::<f64>() - GAP
-    });
-    rows.fold(WIDTH_MIN, f64::max)
-}
-
-/// Whether some log has both a discarded entry and its replacement at this index. The entries of
-/// the other logs then line up with the replacement.
-pub fn is_shared(panel: &LogPanel, index: u64) -> bool {
-    panel.rows.iter().any(|row| row.discarded_cell(index).and(row.cell(index)).is_some())
-}
-
-/// The width that one entry needs.
-pub(crate) fn entry_width(panel: &LogPanel, cell: &LogCell) -> f64 {
-    (term_width(panel, cell) + width(&panel.text(cell), Face::Text) + PADDING).ceil()
-}
-
-/// The width of an entry's term, with the space after it.
-pub(crate) fn term_width(panel: &LogPanel, cell: &LogCell) -> f64 {
-    match panel.term_label(cell) {
-        "" => 0.0,
-        term => width(term, Face::Role) + TERM_GAP,
-    }
+    let cells =
+        panel.rows.iter().filter_map(|row| row.cell(index).or_else(|| row.discarded_cell(index)));
+    cells
+        .map(|cell| (width(&panel.text(cell), Face::Text) + PADDING).ceil())
+        .fold(WIDTH_MIN, f64::max)
 }
 
 /// The width of an id and the padding beside the page's columns, as in `tables.css`.
@@ -71,7 +50,8 @@ pub fn non_column_width(panel: &LogPanel, scene: &Scene) -> f64 {
 pub fn room(panels: &[Panel], scene: &Scene) -> Option<u16> {
     let width = |panel: &Panel| {
         let Panel::Log(log) = panel else { return None };
-        let columns = (log.first..=log.end()).map(|index| column_width(log, index) + GAP);
+        let columns = (log.first..=log.end() + u64::from(scene.shows_progress))
+            .map(|index| column_width(log, index) + GAP);
         Some(non_column_width(log, scene) + columns.sum::<f64>() - GAP)
     };
     let widest = panels.iter().filter_map(width).reduce(f64::max)?;

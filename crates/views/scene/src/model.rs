@@ -16,6 +16,7 @@ pub use tree::{
 };
 
 use crate::chart::ChartPanel;
+use crate::comparison::LogComparison;
 use crate::directory::{DirectoryEntry, Usage};
 use crate::partition::Partition;
 use crate::parts::Parts;
@@ -52,6 +53,9 @@ pub struct Scene {
     pub dropped: Option<Dropped>,
     /// The links that have a fault.
     pub links: Vec<Link>,
+    /// The cuts that are in the way of messages.
+    #[serde(skip)]
+    pub cuts: Vec<Cut>,
     /// The sides into which the faults divide the network.
     pub partition: Partition,
     /// The named sets of nodes, such as quorums.
@@ -68,6 +72,12 @@ pub struct Scene {
     pub notice: String,
     /// The panels beside the stage: logs, tables.
     pub panels: Vec<Panel>,
+    /// The log entries that nodes have just compared, newest first.
+    #[serde(skip)]
+    pub comparisons: Vec<LogComparison>,
+    /// Whether the logs show nextIndex and matchIndex, with a legend.
+    #[serde(skip)]
+    pub shows_progress: bool,
     /// What the current sentence is about.
     #[serde(skip)]
     pub spotlight: Spotlight,
@@ -124,6 +134,9 @@ pub struct Actor {
     pub votes: Vec<VoteMark>,
     /// Whether the node is one of a quorum that has chosen a value. The quorum is shaded.
     pub in_quorum: bool,
+    /// Whether the node is one of a quorum that has just been completed. It has a halo.
+    #[serde(skip)]
+    pub is_counted: bool,
     /// Whether the node acts as a leader.
     pub is_leader: bool,
     /// The formatted epoch, if the node has one: `4`, or `1.2` for a ballot.
@@ -458,6 +471,17 @@ pub struct Link {
     pub state: LinkState,
 }
 
+/// One direction of a link that is cut.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Cut {
+    /// The sender.
+    pub from: ActorId,
+    /// The receiver.
+    pub to: ActorId,
+    /// When it was cut, in simulated microseconds.
+    pub since_us: u64,
+}
+
 /// The fault of a link.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum LinkState {
@@ -510,6 +534,9 @@ pub struct Window {
     /// The server whose tree is shown. `None` selects the leader, or else the most up-to-date
     /// server.
     pub tree_of: Option<ActorId>,
+    /// The selected node. If it is one of several leaders, the logs show its progress.
+    #[serde(skip)]
+    pub selected: Option<ActorId>,
 }
 
 /// A table of short texts.

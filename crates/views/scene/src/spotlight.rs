@@ -3,7 +3,7 @@
 
 use std::fmt;
 
-use crate::model::{ActorId, GridRow, LogCell, LogRow, Packet, Panel, Scene, Shape, Tone};
+use crate::model::{Actor, ActorId, GridRow, LogCell, LogRow, Packet, Panel, Scene, Shape, Tone};
 
 /// A part of a scene that a sentence can be about. It displays as the page's `data-subject`.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -128,6 +128,17 @@ impl Spotlight {
 }
 
 impl Scene {
+    /// The colour of the halo of a node, if it has one.
+    pub fn halo_of(&self, actor: &Actor) -> Option<Tone> {
+        if actor.is_counted {
+            Some(Tone::Good)
+        } else if self.spotlight.of_actor(actor.id) == Prominence::Highlighted {
+            Some(self.tone_of(&Subject::Actor(actor.id)).unwrap_or_default())
+        } else {
+            None
+        }
+    }
+
     /// The colour in which a subject is drawn, or `None` if the scene does not have it.
     pub fn tone_of(&self, subject: &Subject) -> Option<Tone> {
         match subject {

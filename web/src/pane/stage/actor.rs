@@ -104,10 +104,9 @@ impl Look {
     fn new(props: &Picture, actor: &Actor, placement: &Placement) -> Self {
         let scene = &props.frame.scene;
         let prominence = scene.spotlight.of_actor(actor.id);
-        let halo = (prominence == Prominence::Highlighted).then(|| {
-            let area = render::spotlight::node_halo(&props.layout, placement);
-            (area, scene.tone_of(&Subject::Actor(actor.id)))
-        });
+        let halo = scene
+            .halo_of(actor)
+            .map(|tone| (render::spotlight::node_halo(&props.layout, placement), Some(tone)));
         let dial = props.layout.timer(actor).map(|timer| {
             if props.is_thumbnail {
                 Dial::Still(arc_dashes(shapes::remaining(timer, scene.at_us)))

@@ -1,8 +1,11 @@
-//! Logs side by side. An entry shows its term as a colour and a badge, and is dashed until
+//! Logs side by side. An entry shows its term as a colour and a number, and is dashed until
 //! committed. A discarded one is struck out. Marks show the leader's replication progress.
 
-use render::log_columns::{Column, Columns, first_referenced, is_shared, non_column_width};
-use scene::{Actor, Group, LogCell, LogPanel, LogRow, Panel, Prominence, Scene, Shape, Subject};
+use render::log_columns::{Column, Columns, non_column_width};
+use scene::{
+    Actor, Group, LogCell, LogComparison, LogPanel, LogRow, Panel, Prominence, Scene, Shape,
+    Subject,
+};
 use view_model::Frame;
 use yew::{Callback, Html, InputEvent, Properties, classes, function_component, html};
 
@@ -15,10 +18,6 @@ use crate::ui::slot::Slot;
 use crate::ui::spotlight::prominence_class;
 use crate::ui::widgets::{forward, never_empty, term_class};
 
-/// The factors by which short logs are enlarged, as in `tables.css`, each with the most rows that
-/// it leaves room for.
-const ZOOMS: [(f64, usize); 2] = [(1.6, 5), (1.25, 7)];
-
 #[derive(Properties, PartialEq)]
 pub(crate) struct LogsProps {
     /// The run that the logs belong to.
@@ -28,8 +27,6 @@ pub(crate) struct LogsProps {
     pub(crate) width: f64,
     /// The first column if the user chose one, or `None` to show the newest entries.
     pub(crate) first: Option<u64>,
-    /// Whether no script has fitted the room to the logs, so that short ones are enlarged instead.
-    pub(crate) is_open_ended: bool,
     pub(crate) intent: Callback<Intent>,
 }
 
@@ -57,13 +54,14 @@ pub(crate) fn reserve_logs(scene: &Scene) -> Html {
     let servers = scene.actors.iter().filter(|actor| actor.group == Group::Server);
     html! {
         if !has_logs(scene) {
-            <div class="logs is-reserved">
+            <div class="logs has-terms is-reserved">
                 <div class="log-table">
                     <div class="log-row log-head"><span class="log-title" /></div>
                     { for servers.map(|_| html! {
                         <div class="log-row"><span class="log-who"></span></div>
                     }) }
                 </div>
+                <p class="log-footer" />
                 <div class="log-scroll" />
             </div>
         }
@@ -76,13 +74,16 @@ pub(crate) fn has_logs(scene: &Scene) -> bool {
 }
 
 fn log(panel: &LogPanel, scene: &Scene, logs: &LogsProps) -> Html {
-    let referenced = first_referenced(panel, &scene.spotlight.subjects);
-    let names = non_column_width(panel, scene);
-    let columns = Columns::new(panel, logs.first.or(referenced), logs.width - names);
-    let zoom = zoom(panel, &columns, names, logs).map(|zoom| zoom.to_string());
+    let columns =
+        Columns::of(panel, scene, logs.first, logs.width - non_column_width(panel, scene));
+    let class = classes!(
+        "logs",
+        panel.has_terms().then_some("has-terms"),
+        scene.shows_progress.then_some("shows-progress")
+    );
     html! {
-        <section class="logs" aria-label={logs.slot.label(&panel.title)} tabindex="0">
-            <div class="log-table" data-zoom={zoom}>
+        <section {class} aria-label={logs.slot.label(&panel.title)} tabindex="0">
+            <div class="log-table">
                 <div class="log-row log-head">
                     <span class="log-title">{ "Log" }</span>
                     <span class="log-cells" aria-hidden="true">
@@ -93,20 +94,30 @@ fn log(panel: &LogPanel, scene: &Scene, logs: &LogsProps) -> Html {
                 </div>
                 { for (0..panel.rows.len()).map(|number| row(number, panel, &columns, scene)) }
             </div>
+            if panel.has_terms() { { footer(scene) } }
             { scroll(&columns, logs) }
         </section>
     }
 }
 
-/// The largest zoom at which the whole logs still fit beside names of this width.
-fn zoom(panel: &LogPanel, columns: &Columns<'_>, names: f64, logs: &LogsProps) -> Option<f64> {
-    if !logs.is_open_ended || columns.newest_first != 1 {
-        return None;
+/// The result of the newest comparison, and the legend.
+fn footer(scene: &Scene) -> Html {
+    html! {
+        <p class="log-footer">
+            if let Some(comparison) = scene.comparisons.first() {
+                <b class={verdict_class(comparison)}>{ comparison.describe(scene) }</b>
+            }
+            if scene.shows_progress {
+                <span class="log-legend">
+                    <i class="next-mark" />{ "nextIndex" }<i class="match-mark" />{ "matchIndex" }
+                </span>
+            }
+        </p>
     }
-    let fits = |(zoom, rows_max): &(f64, usize)| {
-        panel.rows.len() <= *rows_max && (columns.width() + names) * zoom <= logs.width
-    };
-    ZOOMS.into_iter().find(fits).map(|(zoom, _)| zoom)
+}
+
+fn verdict_class(comparison: &LogComparison) -> &'static str {
+    if comparison.has_failed() { "is-mismatch" } else { "is-match" }
 }
 
 /// A slider for a log that is longer than its window. Its space is always reserved, so that the
@@ -137,11 +148,15 @@ fn scroll(columns: &Columns<'_>, logs: &LogsProps) -> Html {
 fn row(number: usize, panel: &LogPanel, columns: &Columns<'_>, scene: &Scene) -> Html {
     let row = &panel.rows[number];
     let slot = |column: &Column<'_>| match *column {
-        Column::Entries { panel, index } => html! {
-            <span class={classes!("log-slot", is_shared(panel, index).then_some("is-shared"))}>
-                { cell(index, &panel.rows[number], panel, scene) }
-            </span>
-        },
+        Column::Entries { panel, index } => {
+            let verdict = scene.comparison_at((row.actor, index)).map(verdict_class);
+            html! {
+                <span class={classes!("log-slot", verdict)}>
+                    { cell(index, &panel.rows[number], panel, scene) }
+                    { marks(index, row) }
+                </span>
+            }
+        }
         Column::Fold { first, count } => {
             let own = (row.length + 1).saturating_sub(first).min(count);
             html! {
@@ -208,7 +223,7 @@ fn role_icon(actor: &Actor) -> Html {
 fn cell(index: u64, row: &LogRow, panel: &LogPanel, scene: &Scene) -> Html {
     let discarded = row.discarded_cell(index).map(|cell| discarded_cell(cell, panel, scene));
     let current = match row.cell(index) {
-        None if discarded.is_some() => marks(index, row),
+        None if discarded.is_some() => Html::default(),
         None if index <= row.compacted => {
             let title = format!("Entries up to {} are compacted into a snapshot", row.compacted);
             let subject = Subject::Entry(panel.header(index));
@@ -217,14 +232,13 @@ fn cell(index: u64, row: &LogRow, panel: &LogPanel, scene: &Scene) -> Html {
             html! {
                 <span {class} {title} data-subject={subject.to_string()}>
                     { if index == row.compacted { "snap." } else { "" } }
-                    { marks(index, row) }
                 </span>
             }
         }
-        None => html! { <span class="cell is-none">{ marks(index, row) }</span> },
+        None => html! { <span class="cell is-none" /> },
         Some(cell) => entry_cell(cell, panel, row, scene),
     };
-    html! { <>{ discarded }{ current }</> }
+    html! { <>{ current }{ discarded }</> }
 }
 
 fn discarded_cell(cell: &LogCell, panel: &LogPanel, scene: &Scene) -> Html {
@@ -282,7 +296,6 @@ fn entry_cell(cell: &LogCell, panel: &LogPanel, row: &LogRow, scene: &Scene) -> 
             if announces_name { <span class="unseen">{ format!("{}: ", cell.name) }</span> }
             { term(cell, panel) }
             <span class="cell-text">{ text }</span>
-            { marks(cell.index, row) }
         </span>
     }
 }
@@ -298,6 +311,9 @@ fn marks(index: u64, row: &LogRow) -> Html {
     html! {
         <>
             if progress.matched == index { <span class="match-mark" title={matched} /> }
+            if progress.matched == 0 && index == 1 && progress.next.is_some() {
+                <span class="match-mark is-zero" title={matched} />
+            }
             if progress.next == Some(index) {
                 <span class="next-mark" title="nextIndex: the leader sends this entry next" />
             }

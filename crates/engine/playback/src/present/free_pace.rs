@@ -16,6 +16,7 @@ use crate::observe::replay::{Observation, Replay};
 use crate::observe::request::RequestFollower;
 use crate::simulation::Simulation;
 use crate::timeline::headlines::notes::{Identity, NoteEvent};
+use crate::views::mechanism::QUORUM_HOPS;
 
 /// How long a deciding message is shown in flight. One network latency is a *hop*.
 const HOP_MS: f64 = 650.0;
@@ -144,7 +145,12 @@ impl FreePace {
 
     fn pass_decision(&mut self, simulation: &Simulation) {
         let Some(passed) = self.next.take_if(|next| next.at_us <= self.at_us) else { return };
-        if !passed.follows_message {
+        let timeline = simulation.timeline();
+        let finding = timeline.history().evidence.recent(timeline.playhead().steps()).next();
+        if finding.is_some_and(|finding| to_float(finding.moment.at.0) >= passed.at_us) {
+            // The picture marks what was counted or compared, which takes a moment to see.
+            self.slow_until_us = self.at_us + f64::from(QUORUM_HOPS) * self.hop_us;
+        } else if !passed.follows_message {
             self.slow_until_us = self.at_us + self.hop_us;
         }
         let newest = simulation.headlines(simulation.timeline().playhead().steps(), 1);

@@ -94,7 +94,10 @@ impl Cue {
     /// The names in a `focus` that stand for nothing in this scene.
     pub fn unmatched(&self, scene: &Scene) -> Vec<&Focus> {
         let Self::Focus(focus) = self else { return Vec::new() };
-        focus.iter().filter(|it| lookup::focus(it, scene).is_empty()).collect()
+        focus
+            .iter()
+            .filter(|name| **name != Focus::NextIndex && lookup::focus(name, scene).is_empty())
+            .collect()
     }
 }
 
@@ -143,8 +146,8 @@ fn with_traffic(mut spotlight: Spotlight, scene: &Scene) -> Spotlight {
     spotlight
 }
 
-/// Adds to the context the ends of the links and messages that stand out, the [`holders`], and the
-/// Byzantine nodes, which would otherwise pass for honest ones.
+/// Adds to the context the ends of the links and messages that stand out, the [`holders`], a
+/// quorum that was just counted, and the Byzantine nodes, which would pass for honest ones.
 fn with_ends(mut spotlight: Spotlight, scene: &Scene) -> Spotlight {
     let mut context = Vec::new();
     for subject in &spotlight.subjects {
@@ -164,8 +167,11 @@ fn with_ends(mut spotlight: Spotlight, scene: &Scene) -> Spotlight {
     }
     if !spotlight.is_empty() {
         context.extend(holders(scene));
-        let liars = scene.actors.iter().filter(|actor| actor.shape == scene::Shape::Spiked);
-        context.extend(liars.map(|actor| Subject::Actor(actor.id)));
+        let marked = scene
+            .actors
+            .iter()
+            .filter(|actor| actor.is_counted || actor.shape == scene::Shape::Spiked);
+        context.extend(marked.map(|actor| Subject::Actor(actor.id)));
     }
     add_new(&mut spotlight.context, context);
     spotlight.context.retain(|it| !spotlight.subjects.contains(it));

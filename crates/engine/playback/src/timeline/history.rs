@@ -8,6 +8,7 @@ use view_model::MarkKind;
 
 use super::console_log::ConsoleLog;
 use super::discards::Discards;
+use super::evidence::EvidenceLog;
 use super::headlines::Headlines;
 use super::playhead::{Checkpoint, Playhead};
 use crate::observe::lanes::{LaneLog, LaneRecorder};
@@ -27,6 +28,7 @@ pub(crate) struct History {
     /// The pause points that the run has reached, in order.
     pub(crate) pause_points: Vec<Moment>,
     pub(crate) discards: Discards,
+    pub(crate) evidence: EvidenceLog,
     pub(crate) lanes: LaneLog,
     pub(crate) requests: RequestLog,
     /// Only a free run has them.
@@ -56,6 +58,7 @@ impl History {
             steps: StepLog::default(),
             pause_points: Vec::new(),
             discards: Discards::default(),
+            evidence: EvidenceLog::default(),
             lanes: LaneLog::default(),
             requests: RequestLog::default(),
             headlines: None,
@@ -111,6 +114,10 @@ impl History {
     ) {
         self.console_log.record(run, events);
         self.discards.record(run, events);
+        self.evidence.record(run.world(), events);
+        if mark.is_some() {
+            self.evidence.record_faults(run.world());
+        }
         self.steps.push(StepSummary::of(run.world().now(), mark.map_or(0, encode)));
         if matches!(mark, Some(MarkKind::Role | MarkKind::Fault | MarkKind::Healed)) {
             self.record_epoch(run);
@@ -159,6 +166,7 @@ impl History {
         self.steps.truncate(steps);
         self.console_log.truncate(steps);
         self.discards.truncate(steps);
+        self.evidence.truncate(steps);
         self.requests.truncate(steps);
         self.headlines.iter_mut().for_each(|headlines| headlines.truncate(steps));
         self.lanes.truncate(Moment { step: steps, at: tip });

@@ -56,6 +56,7 @@ fn hide_on_node(detail: &Detail, actor: &mut Actor) {
 fn hide_elsewhere(detail: &Detail, scene: &mut Scene) {
     match detail {
         Detail::Terms => {
+            scene.comparisons.clear();
             for panel in &mut scene.panels {
                 if let Panel::Log(log) = panel {
                     log.edit_rows(&|rows| {

@@ -1,13 +1,13 @@
 //! The scene of a run at one time: its nodes, links and messages.
 
 use protocol::{Micros, NodeId, NodeSet};
-use run_format::{ClockMode, Detail};
+use run_format::ClockMode;
 use scene::{Actor, Group, Lifecycle, Link, LinkState, Panel, Scene, TimerArc};
 use sim::{ActiveFaults, World};
 use system_api::{Cluster, Role, SystemRef};
 use verify::Run;
 
-use super::{bottleneck, hide, spares};
+use super::{bottleneck, spares};
 
 /// A run at the time of a picture.
 pub(crate) struct Picture<'a> {
@@ -25,13 +25,8 @@ impl<'a> Picture<'a> {
         Self { run, world: run.world(), system: run.world().config().system, at, clock }
     }
 
-    /// The scene with these panels and without these servers and details. It has no spotlight.
-    pub(crate) fn scene<'d>(
-        &self,
-        panels: Vec<Panel>,
-        spares: NodeSet,
-        hidden: impl Iterator<Item = &'d Detail>,
-    ) -> Scene {
+    /// The scene with these panels and without these servers. It has no spotlight.
+    pub(crate) fn scene(&self, panels: Vec<Panel>, spares: NodeSet) -> Scene {
         let world = self.world;
         let (packets, backlogs) = self.traffic();
         let bug = world.config().settings.bug();
@@ -53,9 +48,7 @@ impl<'a> Picture<'a> {
         };
         // This comes first, so that the spares are on no side of a partition.
         spares::remove(&mut scene, spares);
-        let mut scene = self.with_network(scene);
-        hidden.for_each(|detail| hide::hide(detail, &mut scene));
-        scene
+        self.with_network(scene)
     }
 
     fn actor(&self, node: NodeId) -> Actor {
@@ -96,6 +89,7 @@ impl<'a> Picture<'a> {
             state: view.state,
             tally: view.tally,
             in_quorum: view.in_quorum,
+            is_counted: false,
             is_leader: status.role == Role::Leader,
             epoch,
             headline: view.headline,

@@ -5,7 +5,7 @@ use protocol::{NodeId, NodeSet};
 use run_format::{Action, SavedRun};
 use scene::{LogPanel, LogRow, Panel, Scene, Window};
 
-use super::Picture;
+use super::{Picture, hide, mechanism};
 use crate::input::control::StopReason;
 use crate::story::pause_points::Navigator;
 use crate::story::script::ScriptProgress;
@@ -70,7 +70,12 @@ impl Tables {
         let playhead = timeline.playhead();
         let picture = Picture::new(&playhead.run, playhead.at, timeline.saved().clock);
         let panels = self.panels(timeline, window, spares);
-        picture.scene(panels, spares, ScriptProgress::of(timeline).hidden_details())
+        let mut scene = picture.scene(panels, spares);
+        mechanism::mark(&mut scene, timeline);
+        for detail in ScriptProgress::of(timeline).hidden_details() {
+            hide::hide(detail, &mut scene);
+        }
+        scene
     }
 
     fn panels(self, timeline: &Timeline, window: Window, spares: NodeSet) -> Vec<Panel> {
@@ -83,7 +88,7 @@ impl Tables {
         for panel in &mut panels {
             if let Panel::Log(log) = panel {
                 if window.log_first.is_none() {
-                    log.earlier = earlier_window(timeline, log, spares).map(Box::new);
+                    log.earlier = earlier_window(timeline, log, window, spares).map(Box::new);
                 }
                 shown_discards(timeline).for_each(|discard| strike_out(log, discard));
             }
@@ -94,7 +99,12 @@ impl Tables {
 
 /// The window in which the member that is furthest behind parts from the others, if that is before the
 /// window of the newest entries.
-fn earlier_window(timeline: &Timeline, newest: &LogPanel, spares: NodeSet) -> Option<LogPanel> {
+fn earlier_window(
+    timeline: &Timeline,
+    newest: &LogPanel,
+    window: Window,
+    spares: NodeSet,
+) -> Option<LogPanel> {
     // Logs agree on what is committed. A node that is down may not know how much that is.
     let agreed = |row: &LogRow| if row.commit == 0 { row.length } else { row.commit };
     let members = newest.rows.iter().filter(|row| !spares.contains(NodeId(row.actor)));
@@ -104,7 +114,7 @@ fn earlier_window(timeline: &Timeline, newest: &LogPanel, spares: NodeSet) -> Op
     }
     let run = &timeline.playhead().run;
     let log_first = Some(least.saturating_sub(LogPanel::COLUMNS_MAX / 2));
-    let window = Window { log_first, tree_of: None };
+    let window = Window { log_first, ..window };
     let panels = run.world().config().system.panels(run.world(), run.observed(), window);
     let log_of = |panel| if let Panel::Log(log) = panel { Some(log) } else { None };
     panels.into_iter().find_map(log_of)

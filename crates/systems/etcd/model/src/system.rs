@@ -8,10 +8,10 @@ use raft_view::HasRaft;
 use scene::{Panel, Window};
 use sim::{Link, Step, World};
 use system_api::{
-    AnyState, Cluster, CommandLine, Config, Data, Description, Epoch, Events, Fields, Fuzzing,
-    KeyNotes, LeaderElection, ModelChecking, NoteData, Observed, Predicate, Presentation, Protocol,
-    ReplicatedLog, Role, Roster, Rules, Sentences, SettingError, Settings, Spec, Status, SystemRef,
-    Texts, TimerSpec,
+    AnyState, Cluster, CommandLine, Config, Data, Description, Epoch, Events, Evidence, Fields,
+    Fuzzing, KeyNotes, LeaderElection, ModelChecking, NoteData, Observed, Predicate, Presentation,
+    Protocol, ReplicatedLog, Role, Roster, Rules, Sentences, SettingError, Settings, Spec, Status,
+    SystemRef, Texts, TimerSpec,
 };
 use verify::linearizability::HistoryEvent;
 use verify::{Monitor, NamedSystem};
@@ -318,6 +318,15 @@ impl Presentation for Etcd {
         raft_view::rule_values::<Self>(before, node, note)
     }
 
+    fn evidence(
+        &self,
+        world: &World<Cluster>,
+        node: NodeId,
+        note: &system_api::Note,
+    ) -> Option<Evidence> {
+        raft_view::evidence::<Self>(world, node, note)
+    }
+
     fn mark(&self, note: &system_api::Note) -> Option<MarkKind> {
         notes::mark(note.get())
     }
@@ -352,7 +361,7 @@ impl Presentation for Etcd {
         let consoles = world.etcd().client_ids().iter().map(|id| commands::console(world, id));
         let panels = [
             Panel::Tree(tree::panel(world, &Observations::get(observed), window.tree_of)),
-            Panel::Log(raft_view::log_panel::<Self>(world, window.log_first)),
+            Panel::Log(raft_view::log_panel::<Self>(world, window)),
             Panel::Quorum(raft_view::quorum_panel::<Self>(world)),
         ];
         panels.into_iter().chain(consoles.map(Panel::Console)).collect()

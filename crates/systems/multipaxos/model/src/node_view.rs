@@ -1,11 +1,11 @@
 //! The appearance of servers and clients. Colours represent ballots.
 
 use kv_store::{Answer, Client, Outcome, Phase, ReadMode};
-use multipaxos::{Acceptor, Config, Node, Role, Server, Slot};
+use multipaxos::{Acceptor, Config, Node, Note, Role, Server, Slot};
 use protocol::{NodeId, NodeSet};
 use scene::{Gauge, StateLine, Tally, Tone, VoteMark};
 use sim::{Reference, World, sentence};
-use system_api::{Cluster, Value, lease_gauge};
+use system_api::{Cluster, Evidence, Value, lease_gauge};
 use view_model::{Narration, NodeView};
 
 use crate::fuzz::quorums;
@@ -121,6 +121,20 @@ fn tally(config: &Config, server: &Server) -> Option<Tally> {
             tally("replies", pending.accepted, members, config.quorums.acceptances(members))
         }),
     }
+}
+
+/// The quorum that a note reports as complete.
+pub(crate) fn evidence(world: &World<Cluster>, node: NodeId, note: &Note) -> Option<Evidence> {
+    let (Note::BecameLeader { quorum, .. } | Note::FoundChosen { quorum, .. }) = note else {
+        return None;
+    };
+    let (quorums, members) = (&core_config(world.config()).quorums, server(world, node)?.members());
+    let (label, need) = if matches!(note, Note::BecameLeader { .. }) {
+        ("promises", quorums.promises(members))
+    } else {
+        ("replies", quorums.acceptances(members))
+    };
+    Some(Evidence::quorum(label, *quorum, members.count(), need))
 }
 
 fn client_view(world: &World<Cluster>, client: &Client) -> NodeView {

@@ -9,10 +9,10 @@ use protocol::{Micros, NodeId, NodeSet};
 use scene::{Panel, Shape, Window};
 use sim::{Step, World};
 use system_api::{
-    Cluster, CommandLine, Config, Data, Description, Electorate, Fields, Fuzzing, KeyNotes,
-    LeaderElection, ModelChecking, NodeConditions, NoteData, Observed, Presentation, Protocol,
-    ReplicatedLog, RoleAlias, Roster, RoundEvent, Rules, Sentences, SettingError, Settings, Spec,
-    Status, SystemRef, Texts, TimerSpec, Value, fields_to_data,
+    Cluster, CommandLine, Config, Data, Description, Electorate, Evidence, Fields, Fuzzing,
+    KeyNotes, LeaderElection, ModelChecking, NodeConditions, NoteData, Observed, Presentation,
+    Protocol, ReplicatedLog, RoleAlias, Roster, RoundEvent, Rules, Sentences, SettingError,
+    Settings, Spec, Status, SystemRef, Texts, TimerSpec, Value, fields_to_data,
 };
 use verify::linearizability::HistoryEvent;
 use verify::{Monitor, NamedSystem};
@@ -269,6 +269,15 @@ impl Presentation for MultiPaxos {
 
     fn rule_values(&self, before: &World<Cluster>, node: NodeId, _: &system_api::Note) -> Data {
         crate::rules::values(before, node)
+    }
+
+    fn evidence(
+        &self,
+        world: &World<Cluster>,
+        node: NodeId,
+        note: &system_api::Note,
+    ) -> Option<Evidence> {
+        node_view::evidence(world, node, note.get())
     }
 
     fn mark(&self, note: &system_api::Note) -> Option<MarkKind> {

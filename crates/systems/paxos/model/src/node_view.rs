@@ -4,12 +4,13 @@
 //! ballot to the next. A node takes a colour when it proposes, accepts or learns a value.
 
 use paxos::{
-    Acceptor, Client, Config, Learner, Learning, Node, Phase, Proposal, Proposer, Server, Value,
+    Acceptor, Client, Config, Learner, Learning, Node, Note, Phase, Proposal, Proposer, Server,
+    Value,
 };
 use protocol::{NodeId, NodeSet};
 use scene::{StateLine, Tally, Tone};
 use sim::World;
-use system_api::Cluster;
+use system_api::{Cluster, Evidence};
 use view_model::{Narration, NodeView};
 
 use crate::system::{core_config, disk};
@@ -142,6 +143,18 @@ fn tally(config: &Config, server: &Server) -> Option<Tally> {
         }
         Some(Phase::Proposing(_) | Phase::Idle | Phase::BackingOff) => None,
         None => best.map(acceptances),
+    }
+}
+
+/// The quorum that a note reports as complete.
+pub(crate) fn evidence(config: &Config, note: &Note) -> Option<Evidence> {
+    let all = config.acceptors.count();
+    if let Note::Proposed { quorum, .. } = note {
+        Some(Evidence::quorum("promises", *quorum, all, config.promises_needed()))
+    } else if let Note::FoundChosen { quorum, .. } = note {
+        Some(Evidence::quorum("accepted", *quorum, all, config.acceptances_needed()))
+    } else {
+        None
     }
 }
 

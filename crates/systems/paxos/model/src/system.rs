@@ -8,10 +8,10 @@ use protocol::{Micros, NodeId, NodeSet};
 use scene::{Panel, Shape, Window};
 use sim::{Event, Step, World};
 use system_api::{
-    AnyState, Cluster, CommandLine, Config, Data, Description, Electorate, Fields, Fuzzing,
-    KeyNotes, ModelChecking, NodeConditions, NoteData, Observed, Presentation, Protocol, RoleAlias,
-    Roster, RoundEvent, Rules, Sentences, SettingError, Settings, Spec, Status, SystemRef, Texts,
-    TimerSpec, fields_to_data,
+    AnyState, Cluster, CommandLine, Config, Data, Description, Electorate, Evidence, Fields,
+    Fuzzing, KeyNotes, ModelChecking, NodeConditions, NoteData, Observed, Presentation, Protocol,
+    RoleAlias, Roster, RoundEvent, Rules, Sentences, SettingError, Settings, Spec, Status,
+    SystemRef, Texts, TimerSpec, fields_to_data,
 };
 use verify::{Monitor, NamedSystem};
 use view_model::{FactGroup, MarkKind, MessageView, Narration, NodeView, RequestEvent};
@@ -214,6 +214,15 @@ impl Presentation for Paxos {
 
     fn rule_values(&self, before: &World<Cluster>, node: NodeId, _: &system_api::Note) -> Data {
         crate::rules::values(before, node)
+    }
+
+    fn evidence(
+        &self,
+        world: &World<Cluster>,
+        _: NodeId,
+        note: &system_api::Note,
+    ) -> Option<Evidence> {
+        node_view::evidence(core_config(world.config()), note.get())
     }
 
     fn mark(&self, note: &system_api::Note) -> Option<MarkKind> {

@@ -19,6 +19,7 @@ pub(crate) const PLAYGROUND: Playground = Playground {
     // The time to write on the other side of a partition and to heal it, before a client gives up.
     waits_ms: 30_000,
     switches: &[Switch::traffic("200ms")],
+    shows_progress: true,
     membership: Some(Membership {
         add: "member-add",
         remove: "member-remove",

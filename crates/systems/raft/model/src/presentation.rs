@@ -5,7 +5,7 @@ use protocol::NodeId;
 use raft_view::HasRaft;
 use scene::{Panel, Window};
 use sim::World;
-use system_api::{Cluster, Config, Data, Epoch, NoteData, Observed, Presentation};
+use system_api::{Cluster, Config, Data, Epoch, Evidence, NoteData, Observed, Presentation};
 use view_model::{Fact, FactGroup, MarkKind, MenuGroup, MessageView, Narration, NodeView};
 
 use crate::invariants::RaftObservations;
@@ -53,6 +53,15 @@ impl Presentation for RaftKv {
         raft_view::rule_values::<Self>(before, node, note)
     }
 
+    fn evidence(
+        &self,
+        world: &World<Cluster>,
+        node: NodeId,
+        note: &system_api::Note,
+    ) -> Option<Evidence> {
+        raft_view::evidence::<Self>(world, node, note)
+    }
+
     fn mark(&self, note: &system_api::Note) -> Option<MarkKind> {
         notes::mark(note.get())
     }
@@ -79,7 +88,7 @@ impl Presentation for RaftKv {
 
     fn panels(&self, world: &World<Cluster>, observed: &Observed, window: Window) -> Vec<Panel> {
         let observations = observed.custom.get::<RaftObservations>();
-        let mut logs = raft_view::log_panel::<Self>(world, window.log_first);
+        let mut logs = raft_view::log_panel::<Self>(world, window);
         for cell in logs.rows.iter_mut().flat_map(|row| &mut row.cells) {
             cell.is_skipped = cell.committed
                 && observations.is_some_and(|seen| seen.skipped.contains(&cell.index));

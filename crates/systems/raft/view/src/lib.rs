@@ -6,6 +6,7 @@
 mod admin;
 mod assumptions;
 mod conditions;
+mod evidence;
 mod facts;
 mod fuzzing;
 mod has_raft;
@@ -27,6 +28,7 @@ mod waits;
 pub use admin::{Admin, server_named};
 pub use assumptions::{ASSUMPTIONS, LOST_DISK, broken_assumption};
 pub use conditions::condition;
+pub use evidence::evidence;
 pub use facts::{facts, message_facts};
 pub use fuzzing::{
     conflicting_admin_commands, is_fault_trigger, is_quorum_in_all, possible_configurations,

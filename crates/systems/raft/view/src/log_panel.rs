@@ -2,19 +2,22 @@
 
 use protocol::NodeId;
 use raft::{Entry, Index, Raft, Role};
-use scene::{FollowerProgress, LogCell, LogPanel, LogRow};
+use scene::{FollowerProgress, LogCell, LogPanel, LogRow, Window};
 use sim::World;
 use system_api::Cluster;
 
 use crate::has_raft::{HasRaft, disk, leader, log_of, server};
 use crate::node_view::entry_cell;
 
-/// The log panel. `first` is its first column; none for the newest columns.
-pub fn log_panel<T: HasRaft>(world: &World<Cluster>, first: Option<u64>) -> LogPanel {
+/// The log panel.
+pub fn log_panel<T: HasRaft>(world: &World<Cluster>, window: Window) -> LogPanel {
     let nodes = || T::servers(world.config()).iter();
     let last = nodes().map(|node| log_of::<T>(world, node).len()).max().unwrap_or(0);
-    let first = LogPanel::first_column(first, last);
-    let rows = nodes().map(|node| row::<T>(world, node, first)).collect();
+    let first = LogPanel::first_column(window.log_first, last);
+    let selected = window.selected.and_then(|id| server::<T>(world, NodeId(id)));
+    let newest = || leader::<T>(world).map(|(_, raft)| raft);
+    let leader = selected.filter(|raft| raft.is_leader()).or_else(newest);
+    let rows = nodes().map(|node| row::<T>(world, node, first, leader)).collect();
     LogPanel {
         title: "Logs".to_owned(),
         first,
@@ -57,7 +60,12 @@ fn cell<T: HasRaft>(
     }
 }
 
-fn row<T: HasRaft>(world: &World<Cluster>, node: NodeId, first: u64) -> LogRow {
+fn row<T: HasRaft>(
+    world: &World<Cluster>,
+    node: NodeId,
+    first: u64,
+    leader: Option<&Raft<T::Op>>,
+) -> LogRow {
     let log = log_of::<T>(world, node);
     let server = server::<T>(world, node);
     let commit = server.map_or(Index(0), Raft::commit);
@@ -74,15 +82,18 @@ fn row<T: HasRaft>(world: &World<Cluster>, node: NodeId, first: u64) -> LogRow {
         applied,
         applied_name: applied.to_string(),
         durable: server.map_or(log.len(), |raft| raft.durable().0),
-        progress: progress::<T>(world, node),
+        progress: leader.and_then(|leader| progress::<T>(world, node, leader)),
         discarded: Vec::new(),
     }
 }
 
-fn progress<T: HasRaft>(world: &World<Cluster>, node: NodeId) -> Option<FollowerProgress> {
+fn progress<T: HasRaft>(
+    world: &World<Cluster>,
+    node: NodeId,
+    leader: &Raft<T::Op>,
+) -> Option<FollowerProgress> {
     // For a lost disk, the leader's progress is outdated.
     world.host(node).filter(|host| host.lost_disk.is_none())?;
-    let (_, leader) = leader::<T>(world)?;
     let Role::Leader { progress, .. } = leader.role() else { return None };
     let follower = progress.get(node)?;
     Some(FollowerProgress { matched: follower.matched().0, next: Some(follower.next().0) })

@@ -96,20 +96,27 @@ pub(crate) fn pending_index<T: HasRaft>(raft: &Raft<T::Op>) -> Option<u64> {
 }
 
 /// The quorum that a server is collecting: a candidate's votes, or the acknowledgements of a
-/// leader's [`pending_index`]. In a joint configuration, it is for the voter set that is further
-/// from its majority.
+/// leader's [`pending_index`].
 pub(crate) fn tally<T: HasRaft>(raft: &Raft<T::Op>) -> Option<Tally> {
-    let (configuration, rule) = (raft.configuration(), raft.quorum_rule());
-    let votes = |label, it: raft::Tally| (label, it.granted(), it.vote_count(configuration, rule));
-    let (label, agreed, (have, need)) = match raft.role() {
-        Role::Candidate { tally, .. } => votes("votes", *tally),
-        Role::PreCandidate { tally } => votes("pre-votes", *tally),
+    match raft.role() {
+        Role::Candidate { tally, .. } => tally_of::<T>(raft, "votes", tally.granted()),
+        Role::PreCandidate { tally } => tally_of::<T>(raft, "pre-votes", tally.granted()),
         Role::Leader { .. } => {
-            let replicas = replicas::<T>(raft, pending_index::<T>(raft)?);
-            ("acks", replicas, configuration.vote_count(rule, replicas))
+            tally_of::<T>(raft, "acks", replicas::<T>(raft, pending_index::<T>(raft)?))
         }
-        Role::Follower => return None,
-    };
+        Role::Follower => None,
+    }
+}
+
+/// The count of these servers. In a joint configuration, it is for the voter set that is further
+/// from its majority.
+pub(crate) fn tally_of<T: HasRaft>(
+    raft: &Raft<T::Op>,
+    label: &'static str,
+    agreed: NodeSet,
+) -> Option<Tally> {
+    let (configuration, rule) = (raft.configuration(), raft.quorum_rule());
+    let (have, need) = configuration.vote_count(rule, agreed);
     let missing =
         |(voters, need): &(NodeSet, u64)| need.saturating_sub(voters.intersection(agreed).count());
     let (voters, _) = configuration.majorities(rule).max_by_key(missing)?;

@@ -5,7 +5,7 @@
 use std::borrow::Cow;
 
 use scene::geometry::{Point, Rect, decimal};
-use scene::{ActorId, Connection, Group, LinkState, Scene, Tone, Usage};
+use scene::{ActorId, Connection, Cut, Group, LinkState, Scene, Tone, Usage};
 
 use super::{Layout, Route};
 use crate::measure::{self, Face};
@@ -99,6 +99,24 @@ pub fn fault_sign(link: &Connection, route: &Route) -> Option<String> {
         }
         LinkState::Slow => None,
     }
+}
+
+/// The cuts of a scene with the places of their signs. A route that meets a wall ends there anyway.
+pub(super) fn cuts(scene: &Scene, layout: &Layout) -> Vec<(Cut, f64)> {
+    if scene.cuts.is_empty() {
+        return Vec::new();
+    }
+    let mut placed = Vec::new();
+    for link in layout.connections(scene).iter().filter(|link| link.fault.is_some()) {
+        for cut in &scene.cuts {
+            if (cut.from, cut.to) == (link.from, link.to) {
+                placed.push((*cut, SIGN_AT));
+            } else if (cut.to, cut.from) == (link.from, link.to) {
+                placed.push((*cut, 1.0 - SIGN_AT));
+            }
+        }
+    }
+    placed
 }
 
 /// Positions the notes, those of faults first. One that fits nowhere on its link is omitted.

@@ -30,6 +30,8 @@ pub struct PacketPose {
 /// The fractions of its route at which a lost message disappears, and at which it starts to fade.
 const LOST_AT: f64 = 0.6;
 const FADES_AT: f64 = 0.4;
+/// How far before the sign of a cut a message stops, so that both can be seen.
+const CUT_GAP: f64 = DOT_RADIUS + 7.0;
 /// The length of a tail.
 const TAIL: f64 = 20.0;
 /// The sideways offset of messages from a straight link, so that opposing traffic does not overlap.
@@ -114,9 +116,19 @@ impl Layout {
         let [first, last] = [packet.from, packet.to].map(|id| self.inset(id).min(length * 0.4));
         let usable_length = length - first - last;
         let progress = elapsed(packet.sent_us, packet.due_us, at_us);
+        let mut reached = progress;
+        if let Some((cut, sign)) =
+            self.cuts.iter().find(|(cut, _)| (cut.from, cut.to) == (packet.from, packet.to))
+        {
+            let at_sign = (length * sign - first) / usable_length;
+            let when_cut = elapsed(packet.sent_us, packet.due_us, cut.since_us);
+            if when_cut <= at_sign {
+                reached = progress.min((at_sign - CUT_GAP / usable_length).max(when_cut));
+            }
+        }
         let (fraction, tail, opacity) = match packet.delivery {
-            Delivery::InFlight => (progress, TAIL, 1.0),
-            Delivery::Lost => (progress, TAIL, fading(progress)?),
+            Delivery::InFlight => (reached, TAIL, 1.0),
+            Delivery::Lost => (reached, TAIL, fading(progress)?),
             // It waits near its sender, so that it does not seem about to arrive.
             Delivery::Held => {
                 let (index, count) = self.queue(packet);

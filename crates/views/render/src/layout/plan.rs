@@ -89,7 +89,9 @@ impl LayoutPlan {
             tree: None,
             routes: Rc::clone(routes),
             queues: motion::queues(&scene.packets),
+            cuts: Vec::new(),
         };
+        layout.cuts = links::cuts(scene, &layout);
         layout.link_notes = links::notes(scene, &layout);
         layout.quorum = region::quorum(scene, &layout);
         sets::add(scene, &mut layout);

@@ -1,9 +1,9 @@
 //! Chooses the columns of a log table that fit a width: the newest ones, and the place where the logs
 //! diverge.
 
-use scene::{LogPanel, Subject};
+use scene::{LogPanel, Scene, Subject};
 
-use super::{GAP, column_width};
+use super::{GAP, WIDTH_MIN, column_width};
 
 /// The width of a fold, whose heading has up to four digits.
 const FOLD_WIDTH: f64 = 40.0;
@@ -36,6 +36,10 @@ impl Column<'_> {
         }
     }
 
+    const fn index(&self) -> Option<u64> {
+        if let Self::Entries { index, .. } = *self { Some(index) } else { None }
+    }
+
     /// The heading.
     pub fn header(&self) -> String {
         match *self {
@@ -56,6 +60,27 @@ pub struct Columns<'a> {
 }
 
 impl<'a> Columns<'a> {
+    /// The columns from the one that the user has scrolled to, or else those that the scene is about.
+    pub fn of(panel: &'a LogPanel, scene: &Scene, scrolled: Option<u64>, max_width: f64) -> Self {
+        let first = scrolled.or_else(|| first_referenced(panel, &scene.spotlight.subjects));
+        // nextIndex mostly points past the last entry.
+        let spare = if scene.shows_progress { WIDTH_MIN + GAP } else { 0.0 };
+        let mut columns = Self::new(panel, first, max_width - spare);
+        if let Some(comparison) = scene.comparisons.first().filter(|_| first.is_none()) {
+            let compared = comparison.own.1.min(comparison.other.1).max(1);
+            if !columns.shown.iter().any(|column| column.index() == Some(compared)) {
+                columns = Self::new(panel, Some(compared), max_width - spare);
+            }
+        }
+        while scene.shows_progress
+            && let Some(last) = columns.shown.last().and_then(Column::index)
+            && columns.width() + GAP + column_width(panel, last + 1) <= max_width
+        {
+            columns.shown.push(Column::Entries { panel, index: last + 1 });
+        }
+        columns
+    }
+
     /// The columns from `first` on. Without one they are the newest, after those at which the logs
     /// diverge.
     pub fn new(panel: &'a LogPanel, first: Option<u64>, max_width: f64) -> Self {
@@ -139,7 +164,7 @@ fn count_that_fit(panel: &LogPanel, indices: impl Iterator<Item = u64>, max_widt
 }
 
 /// The first column that a caption refers to, which must then be in view.
-pub fn first_referenced(panel: &LogPanel, subjects: &[Subject]) -> Option<u64> {
+fn first_referenced(panel: &LogPanel, subjects: &[Subject]) -> Option<u64> {
     let is_subject =
         |name| subjects.iter().any(|it| matches!(it, Subject::Entry(it) if it == name));
     let cells = panel.rows.iter().flat_map(|row| &row.cells).filter(|it| is_subject(&it.name));

@@ -1,28 +1,30 @@
-//! Renders logs below the stage, one row for each server. An entry shows its term as a badge and a
+//! Renders logs below the stage, one row for each server. An entry shows its term as a number and a
 //! colour. Committed entries are solid, and the others dashed. Discarded ones are struck out.
 
+mod marks;
+
 use scene::geometry::{Point, Rect, to_f64};
-use scene::{LogCell, LogPanel, LogRow, Prominence, Scene, Shape, Spotlight, Tone};
+use scene::{LogCell, LogPanel, LogRow, Prominence, Scene, Shape, Spotlight, Subject, Tone};
 
 use super::{TextStyle, Theme, push, write_box, write_circle, write_line, write_text};
 use crate::layout::Anchor;
-use crate::log_columns::{
-    Column, Columns, GAP, WIDTH_MIN, entry_width, first_referenced, is_shared, name_excess,
-    term_width,
-};
+use crate::log_columns::{Column, Columns, GAP, name_excess};
 use crate::measure::Face;
 use crate::shapes::{Outline, number, outline};
 
-const ROW: f64 = 27.0;
-const HEADER_HEIGHT: f64 = 36.0;
-const FOOTER_HEIGHT: f64 = 12.0;
-const CELL_HEIGHT: f64 = 22.0;
+const HEADER_HEIGHT: f64 = 32.0;
+const FOOTER_HEIGHT: f64 = 16.0;
+const ROW_GAP: f64 = 5.0;
 const NAMES_X: f64 = 12.0;
 const SIGN_WIDTH: f64 = 18.0;
 const CELLS_X: f64 = 64.0;
 
 pub(super) fn height(log: &LogPanel) -> f64 {
-    HEADER_HEIGHT + to_f64(log.rows.len()) * ROW + FOOTER_HEIGHT
+    HEADER_HEIGHT + to_f64(log.rows.len()) * (cell_height(log) + ROW_GAP) + FOOTER_HEIGHT
+}
+
+const fn cell_height(log: &LogPanel) -> f64 {
+    if log.has_terms() { 29.0 } else { 22.0 }
 }
 
 /// The logs on a panel of their own, below a stage.
@@ -48,29 +50,33 @@ pub(super) fn paint_table(
     let cells_x = CELLS_X + name_excess(log, scene);
     let header_style = |anchor| TextStyle::new(Face::Note, anchor, theme.soft);
     write_text(&mut out, at.offset(NAMES_X, 24.0), header_style(Anchor::Start), "Log");
-    let first = first_referenced(log, &scene.spotlight.subjects);
-    let columns = Columns::new(log, first, width - cells_x - 10.0);
-    let row_top = |index: usize| at.y + HEADER_HEIGHT + to_f64(index) * ROW;
+    let columns = Columns::of(log, scene, None, width - cells_x - 10.0);
+    let row_top =
+        |index: usize| at.y + HEADER_HEIGHT + to_f64(index) * (cell_height(log) + ROW_GAP);
     for (index, row) in log.rows.iter().enumerate() {
         let ink = theme.at(scene.spotlight.of_actor(row.actor)).ink;
         let style = TextStyle::new(Face::Role, Anchor::Start, ink);
-        let baseline = Point::new(at.x + NAMES_X + SIGN_WIDTH, row_top(index) + 16.0);
+        let baseline =
+            Point::new(at.x + NAMES_X + SIGN_WIDTH, row_top(index) + cell_height(log) / 2.0 + 5.0);
         if let Some(actor) = scene.actor(row.actor) {
             role_sign(&mut out, actor.shape, baseline.offset(6.0 - SIGN_WIDTH, -4.5), ink);
         }
         write_text(&mut out, baseline, style, scene.shown_name(row.actor));
     }
+    // Marks reach into the neighbours of their cells, so they are painted last.
+    let mut on_top = String::new();
     let mut x = at.x + cells_x;
     for column in &columns.shown {
         let width = column.width();
         let middle = Point::new(x + width / 2.0, at.y + 24.0);
         write_text(&mut out, middle, header_style(Anchor::Middle), &column.header());
         for (number, row) in log.rows.iter().enumerate() {
-            let area = Rect::new(x, row_top(number) + 1.0, width, CELL_HEIGHT);
+            let area = Rect::new(x, row_top(number) + 1.0, width, cell_height(log));
             match *column {
                 Column::Entries { panel, index } => {
                     let row = &panel.rows[number];
                     slot(&mut out, panel, row, index, area, &scene.spotlight, theme);
+                    marks::on_cell(&mut on_top, scene, row, index, area, theme);
                 }
                 Column::Fold { first, .. } if first <= row.length => {
                     let baseline = area.centre().offset(0.0, 2.0);
@@ -81,7 +87,9 @@ pub(super) fn paint_table(
         }
         x += width + GAP;
     }
-    out
+    let footer = Point::new(at.x + NAMES_X, row_top(log.rows.len()) + FOOTER_HEIGHT - 4.0);
+    marks::footer(&mut on_top, scene, footer, x - footer.x, theme);
+    out + &on_top
 }
 
 /// The outline of a server, in small. That of a leader is filled.
@@ -104,38 +112,31 @@ fn slot(
     spotlight: &Spotlight,
     theme: &Theme,
 ) {
-    let (current, mut rest) = (row.cell(index), area);
-    if is_shared(log, index) {
-        let width = current.map_or(WIDTH_MIN, |cell| entry_width(log, cell));
-        rest = Rect { x: area.right() - width, width, ..area };
-    }
-    if let Some(old) = row.discarded_cell(index) {
-        let width = if is_shared(log, index) { entry_width(log, old) } else { area.width };
-        let struck = Rect { width, ..area };
-        struck_entry(out, log, old, struck, theme);
-        if spotlight.prominence(&scene::Subject::Entry(old.text.clone())) == Prominence::Highlighted
-        {
-            super::spotlight::ring(out, struck, theme);
-        }
-    } else if current.is_none() {
-        let fill = if index <= row.compacted { theme.shade } else { "none" };
-        write_box(out, rest, 5.0, &format!("fill=\"{fill}\" stroke=\"{}\"", theme.shade));
-        let prominence = spotlight.prominence(&scene::Subject::Entry(log.header(index)));
-        if index <= row.compacted && prominence == Prominence::Highlighted {
-            super::spotlight::ring(out, rest, theme);
-        }
-    }
+    let is_highlighted =
+        |name: String| spotlight.prominence(&Subject::Entry(name)) == Prominence::Highlighted;
+    let (current, discarded) = (row.cell(index), row.discarded_cell(index));
     if let Some(cell) = current {
         let prominence = spotlight.of_cell(row.actor, cell);
         if cell.is_skipped {
-            struck_entry(out, log, cell, rest, theme);
+            struck_entry(out, log, cell, area, theme);
         } else {
-            entry(out, log, cell, rest, prominence, theme);
+            entry(out, log, cell, area, prominence, theme);
         }
         match prominence {
-            Prominence::Highlighted if cell.committed => super::spotlight::ring(out, rest, theme),
-            Prominence::Highlighted => super::spotlight::dashed_ring(out, rest, theme),
+            Prominence::Highlighted if cell.committed => super::spotlight::ring(out, area, theme),
+            Prominence::Highlighted => super::spotlight::dashed_ring(out, area, theme),
             Prominence::Normal | Prominence::Receded => {}
+        }
+    } else if let Some(old) = discarded {
+        struck_entry(out, log, old, area, theme);
+        if is_highlighted(old.text.clone()) {
+            super::spotlight::ring(out, area, theme);
+        }
+    } else {
+        let fill = if index <= row.compacted { theme.shade } else { "none" };
+        write_box(out, area, 5.0, &format!("fill=\"{fill}\" stroke=\"{}\"", theme.shade));
+        if index <= row.compacted && is_highlighted(log.header(index)) {
+            super::spotlight::ring(out, area, theme);
         }
     }
 }
@@ -143,7 +144,7 @@ fn slot(
 fn struck_entry(out: &mut String, log: &LogPanel, cell: &LogCell, area: Rect, theme: &Theme) {
     let pen = format!("stroke=\"{}\" stroke-width=\"1.5\"", theme.bad);
     write_box(out, area, 5.0, &format!("fill=\"none\" {pen}"));
-    text(out, log, cell, area, theme.ink, theme);
+    text(out, log, cell, area, theme.ink);
     let start = Point::new(area.x + 2.0, area.bottom() - 2.0);
     write_line(out, start, start.offset(area.width - 4.0, 4.0 - area.height), &pen);
 }
@@ -168,26 +169,17 @@ fn entry(
         (format!("{dashed} fill-opacity=\"{tint}\""), theme.ink)
     };
     write_box(out, area, 5.0, &style);
-    text(out, log, cell, area, ink, theme);
+    text(out, log, cell, area, ink);
 }
 
-/// Writes the badge of the term, and the content of an entry.
-fn text(
-    out: &mut String,
-    log: &LogPanel,
-    cell: &LogCell,
-    area: Rect,
-    colour: &'static str,
-    theme: &Theme,
-) {
-    let (at, term) = (Point::new(area.x + 6.0, area.y + 15.5), log.term_label(cell));
+/// Writes the term of an entry, and below it the command.
+fn text(out: &mut String, log: &LogPanel, cell: &LogCell, area: Rect, colour: &'static str) {
+    let style = |face| TextStyle::new(face, Anchor::Middle, colour);
+    let mut baseline = area.centre().offset(0.0, 4.5);
+    let term = log.term_label(cell);
     if !term.is_empty() {
-        let badge = Rect::new(area.x + 2.5, area.y + 3.0, term_width(log, cell) + 0.5, 16.0);
-        write_box(out, badge, 4.0, &format!("fill=\"{}\"", theme.soft));
-        let style =
-            TextStyle { size: 12.0, ..TextStyle::new(Face::Role, Anchor::Middle, theme.panel) };
-        write_text(out, badge.centre().offset(0.0, 4.2), style, term);
+        write_text(out, baseline.offset(0.0, -6.5), style(Face::Role), term);
+        baseline.y += 5.5;
     }
-    let style = TextStyle::new(Face::Text, Anchor::Start, colour);
-    write_text(out, at.offset(term_width(log, cell), 0.0), style, &log.text(cell));
+    write_text(out, baseline, style(Face::Text), &log.text(cell));
 }

@@ -1,7 +1,7 @@
 //! Renders a node: its frame, its body with its timer, and its label.
 
 use scene::geometry::{Point, Rect};
-use scene::{Actor, Lifecycle, Prominence, Scene, Shape, Subject, Tone};
+use scene::{Actor, Lifecycle, Prominence, Scene, Shape, Tone};
 
 use super::{
     TextStyle, Theme, escape, push, style, write_box, write_circle, write_line, write_text,
@@ -31,8 +31,7 @@ pub(super) fn paint(
     let Some(actor) = scene.actor(placement.id) else { return };
     push(out, format_args!("<g><title>{}</title>", escape(&title(actor))));
     let prominence = scene.spotlight.of_actor(actor.id);
-    if prominence == Prominence::Highlighted {
-        let tone = scene.tone_of(&Subject::Actor(actor.id)).unwrap_or_default();
+    if let Some(tone) = scene.halo_of(actor) {
         super::spotlight::halo(out, crate::spotlight::node_halo(layout, placement), tone, theme);
     }
     let theme = &theme.at(prominence);

@@ -65,9 +65,14 @@ impl LogPanel {
         })
     }
 
-    /// The term to write in a cell. It is empty if the names of entries contain their terms.
+    /// Whether a cell has a line for its term. It has none if the names of entries contain it.
+    pub const fn has_terms(&self) -> bool {
+        self.headers.is_empty()
+    }
+
+    /// The term to write in a cell.
     pub fn term_label<'a>(&self, cell: &'a LogCell) -> &'a str {
-        if self.headers.is_empty() { &cell.term_name } else { "" }
+        if self.has_terms() { &cell.term_name } else { "" }
     }
 
     /// The heading of the column at this log index.

@@ -191,7 +191,8 @@ impl<'a> Captions<'a> {
         let action = self.script.pause_point_here().filter(|_| self.stop_caption().is_none())?;
         let action = &self.script.actions()[action];
         let focus = action.presentation.focus.as_ref().or(self.focus);
-        Some(match focus {
+        // That word highlights nothing, so alone it leaves the choice to the caption.
+        Some(match focus.filter(|focus| **focus != [Focus::NextIndex]) {
             Some(focus) => Cue::Focus(focus.clone()),
             None if action.question.is_empty() => Cue::Caption(action.caption.clone()),
             None => Cue::Question(action.question.clone()),

@@ -1,0 +1,76 @@
+//! What nodes have compared and counted on the current branch, and when its links were cut. It is part
+//! of the history, so the picture marks the same however a position is reached.
+
+use std::collections::VecDeque;
+
+use protocol::{Micros, NodeId};
+use sim::{ActiveFaults, Event, World};
+use system_api::{Cluster, Evidence, Node};
+
+use crate::observe::replay::Moment;
+
+/// The number of findings that are kept. The oldest are dropped first.
+const FINDINGS_MAX: usize = 16_384;
+/// The number of latest records that a picture considers.
+const RECENT_MAX: usize = 64;
+
+#[derive(Default)]
+pub(crate) struct EvidenceLog {
+    findings: VecDeque<Finding>,
+    /// The faults after each change of them.
+    faults: Vec<(Moment, ActiveFaults)>,
+}
+
+/// The evidence of one note.
+pub(crate) struct Finding {
+    pub(crate) moment: Moment,
+    pub(crate) node: NodeId,
+    pub(crate) evidence: Evidence,
+}
+
+impl EvidenceLog {
+    /// Records a new step, which had these events.
+    pub(super) fn record(&mut self, world: &World<Cluster>, events: &[Event<Node>]) {
+        for event in events {
+            let Event::Note { node, note } = event else { continue };
+            let Some(evidence) = world.config().system.evidence(world, *node, note) else {
+                continue;
+            };
+            if self.findings.len() == FINDINGS_MAX {
+                self.findings.pop_front();
+            }
+            self.findings.push_back(Finding { moment: moment(world), node: *node, evidence });
+        }
+    }
+
+    /// Records a new step that may have changed the faults.
+    pub(super) fn record_faults(&mut self, world: &World<Cluster>) {
+        if self.faults.last().is_none_or(|(_, faults)| faults != world.active_faults()) {
+            self.faults.push((moment(world), world.active_faults().clone()));
+        }
+    }
+
+    /// Forgets all after this many steps.
+    pub(super) fn truncate(&mut self, steps: u64) {
+        self.findings.retain(|finding| finding.moment.step <= steps);
+        self.faults.retain(|(moment, _)| moment.step <= steps);
+    }
+
+    /// The latest findings within this many steps, newest first.
+    pub(crate) fn recent(&self, steps: u64) -> impl Iterator<Item = &Finding> {
+        let end = self.findings.partition_point(|finding| finding.moment.step <= steps);
+        self.findings.range(..end).rev().take(RECENT_MAX)
+    }
+
+    /// Since when a link has been cut, if it is at this moment.
+    pub(crate) fn cut_since(&self, from: NodeId, to: NodeId, now: Moment) -> Option<Micros> {
+        let end = self.faults.partition_point(|(moment, _)| moment.step <= now.step);
+        let recent = self.faults[..end].iter().rev().take(RECENT_MAX);
+        let (first, _) = recent.take_while(|(_, faults)| faults.blocks(from, to, now.at)).last()?;
+        Some(first.at)
+    }
+}
+
+fn moment(world: &World<Cluster>) -> Moment {
+    Moment { step: world.steps(), at: world.now() }
+}

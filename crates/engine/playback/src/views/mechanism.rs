@@ -1,0 +1,114 @@
+//! Marks in a scene what the rules have just compared or counted, and the cuts that stop messages.
+
+use protocol::{NodeId, NodeSet};
+use run_format::Focus;
+use scene::{Cut, LogComparison, Scene};
+use system_api::Evidence;
+
+use crate::story::script::ScriptProgress;
+use crate::timeline::Timeline;
+use crate::timeline::evidence::Finding;
+
+/// For how many network latencies a comparison stays. The next one of a repair comes after two.
+const COMPARISON_HOPS: u64 = 3;
+/// The same for a quorum that has a headline.
+pub(crate) const QUORUM_HOPS: u32 = 2;
+
+pub(super) fn mark(scene: &mut Scene, timeline: &Timeline) {
+    let playhead = timeline.playhead();
+    let hop_us = playhead.world().setup().network.delay.draw(u64::MAX / 2);
+    let recent: Vec<&Finding> = timeline.history().evidence.recent(playhead.steps()).collect();
+    scene.comparisons = comparisons(&recent, timeline, hop_us);
+    mark_quorum(scene, &recent, timeline, hop_us);
+    scene.cuts = cuts(scene, timeline);
+    scene.shows_progress = shows_progress(timeline);
+}
+
+fn age_us(finding: &Finding, timeline: &Timeline) -> u64 {
+    timeline.playhead().at.0.saturating_sub(finding.moment.at.0)
+}
+
+fn is_stepped_to(finding: &Finding, timeline: &Timeline) -> bool {
+    let playhead = timeline.playhead();
+    finding.moment.step == playhead.steps() && playhead.single_step().is_some()
+}
+
+/// The last comparison of each node. One that passes is routine, unless it ends a repair.
+fn comparisons(recent: &[&Finding], timeline: &Timeline, hop_us: u64) -> Vec<LogComparison> {
+    let comparison_of = |finding: &Finding| match finding.evidence {
+        Evidence::Comparison(comparison) => Some(comparison),
+        Evidence::Quorum(..) => None,
+    };
+    let (mut shown, mut nodes) = (Vec::new(), NodeSet::default());
+    for (index, finding) in recent.iter().enumerate() {
+        if age_us(finding, timeline) > COMPARISON_HOPS * hop_us {
+            break;
+        }
+        let Some(comparison) = comparison_of(finding) else { continue };
+        if nodes.contains(finding.node) {
+            continue;
+        }
+        nodes.insert(finding.node);
+        let ((_, own_index), (sender, _)) = (comparison.own, comparison.other);
+        let mut earlier = recent[index + 1..].iter().filter(|other| other.node == finding.node);
+        let previous = earlier.find_map(|other| comparison_of(other));
+        let ends_repair =
+            previous.is_some_and(|previous| previous.has_failed() && previous.other.0 == sender);
+        let is_notable_match = own_index > 0 && (ends_repair || is_stepped_to(finding, timeline));
+        if comparison.has_failed() || is_notable_match {
+            shown.push(comparison);
+        }
+    }
+    shown
+}
+
+/// Shows the quorum that the caption is about. Marking that of every commit would make nodes flash.
+fn mark_quorum(scene: &mut Scene, recent: &[&Finding], timeline: &Timeline, hop_us: u64) {
+    let is_at_stop = ScriptProgress::of(timeline).pause_point_here().is_some();
+    for finding in recent {
+        let Evidence::Quorum(counted, tally) = finding.evidence else { continue };
+        let (step, age_us) = (finding.moment.step, age_us(finding, timeline));
+        let is_told = match &timeline.history().headlines {
+            Some(headlines) => {
+                age_us <= u64::from(QUORUM_HOPS) * hop_us
+                    && headlines.at(step).is_some_and(|headline| headline.step == step)
+            }
+            None => is_at_stop && age_us < hop_us / 2,
+        };
+        // A change of the members in the same step can leave the count short of the new quorum.
+        if (is_told || is_stepped_to(finding, timeline)) && tally.have >= tally.need {
+            for actor in scene.actors.iter_mut().filter(|actor| !actor.lifecycle.is_down()) {
+                actor.is_counted = counted.contains(NodeId(actor.id));
+                if actor.id == finding.node.0 {
+                    actor.tally = Some(tally);
+                }
+            }
+            return;
+        }
+    }
+}
+
+fn cuts(scene: &Scene, timeline: &Timeline) -> Vec<Cut> {
+    let now = timeline.playhead().moment();
+    let mut cuts = Vec::new();
+    for packet in &scene.packets {
+        let (from, to) = (packet.from, packet.to);
+        if let Some(since) = timeline.history().evidence.cut_since(NodeId(from), NodeId(to), now) {
+            cuts.push(Cut { from, to, since_us: since.0 });
+        }
+    }
+    cuts.dedup();
+    cuts
+}
+
+/// Whether the playground shows nextIndex, or any `focus` of the run asks for it.
+fn shows_progress(timeline: &Timeline) -> bool {
+    let playground = timeline.playhead().world().config().system.playground();
+    if timeline.history().headlines.is_some() {
+        return playground.is_some_and(|playground| playground.shows_progress);
+    }
+    let saved = timeline.saved();
+    let all = saved.script.iter().map(|action| &action.presentation).chain([&saved.presentation]);
+    all.filter_map(|presentation| presentation.focus.as_ref())
+        .any(|focus| focus.contains(&Focus::NextIndex))
+}
