@@ -106,8 +106,28 @@ test("headlines stay in a row of one height, and Earlier pauses at one", async (
   assert.deepEqual([await page.locator(".earlier li").count(), await height()], [2, before]);
   await page.click("#do-earlier");
   assert.deepEqual(await axe(page), []);
-  await page.click(".all-headlines >> text=s5 crashes");
-  await reads(page, "s5 crashes");
+  await page.click(".all-headlines >> text=s1 crashes");
+  await reads(page, "s1 crashes");
   assert.equal((await api(page).state()).playing, false);
+  await page.done();
+});
+
+test("ten entries fit a low window, and a selection shows its state and moves nothing", async () => {
+  const page = await open({ size: { width: 1366, height: 650 } });
+  await api(page).pause();
+  await api(page).seek(300_000);
+  await eventually.equal(() => page.locator(".next-mark[title]:visible").count(), 4);
+  assert.equal(await page.locator(".log-index").count(), 10);
+  const boxes = () => Promise.all([".stage-room", ".log-table"].map((part) => page.locator(part).boundingBox()));
+  const before = await boxes();
+  await page.click(handle("s2"));
+  await page.waitForSelector(".selection-card >> text=votedFor");
+  assert.deepEqual(await boxes(), before);
+  await page.click("#split-vote");
+  await reads(page, "are forced to time out");
+  await page.click("#do-menu");
+  await page.click("dialog >> text=Details");
+  await page.waitForSelector("dialog >> text=Votes needed");
+  assert.deepEqual(await axe(page), []);
   await page.done();
 });

@@ -13,6 +13,7 @@ use crate::pane::Pane;
 use crate::pane::stage::{Picture, Stage};
 use crate::pane::table::grid::reserve_grid;
 use crate::pane::table::logs::{Logs, reserve_logs};
+use crate::pane::table::selection_card;
 use crate::pane::tree::candidate_buttons;
 use crate::session::open_runs::OpenRuns;
 use crate::tools::dialogs::Dialog;
@@ -76,6 +77,7 @@ fn pane(pane: &Pane, overlay: &Html, workspace: &Workspace, callbacks: &Callback
     let is_behind = *slot != session.runs.active.slot
         && !session.player.is_playing()
         && session.runs.is_out_of_sync();
+    let with_card = workspace.playground().filter(|playground| !playground.key_facts.is_empty());
     // Hidden nodes count, because they keep their places.
     let is_crowded = data.frame.scene.actors.len() >= CROWDED_NODES_MIN;
     html! {
@@ -108,6 +110,9 @@ fn pane(pane: &Pane, overlay: &Html, workspace: &Workspace, callbacks: &Callback
                 }
                 if !has_tree {
                     { logs(pane, &intent) }
+                }
+                if let Some(playground) = with_card {
+                    { selection_card::view(pane, playground) }
                 }
                 if let Some(grid) = &pane.table_room.grid {
                     { reserve_grid(grid, &data.panel_frame.scene) }

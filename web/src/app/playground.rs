@@ -6,7 +6,7 @@ use super::App;
 use crate::features::playground::row::{Row, tally};
 use crate::features::playground::{overlay, sizes};
 use crate::features::timeline::speeds;
-use crate::ui::intent::{FaultAction, PlaybackAction, ToolAction};
+use crate::ui::intent::{FaultAction, Intent, PlaybackAction, PlaygroundIntent, ToolAction};
 use crate::ui::widgets::{button, icon_button};
 
 impl App {
@@ -43,9 +43,13 @@ impl App {
                     } else {
                         { workspace.experiment(playground).view(intent) }
                     }
-                    <div class="playground-actions">{ self.playground_actions() }</div>
+                    <div class="playground-actions">
+                        { self.playground_actions() }
+                        if playground.election_timer.is_some() { { self.split_vote() } }
+                    </div>
                 </div>
                 <div class="playground-time">
+                    { step(PlaybackAction::GoToStart, "Rewind to time zero", "«") }
                     { step(PlaybackAction::StepBack, "Previous event", "‹") }
                     { icon_button(
                         PlaybackAction::PlayPause, label, class, html! { <i /> }, intent
@@ -74,6 +78,24 @@ impl App {
                 }
                 if workspace.is_making_talk() { { button(ToolAction::AddToDeck, "", intent) } }
             </>
+        }
+    }
+
+    /// It can be pressed while it is disabled, because a finger gets no tooltip that says why.
+    fn split_vote(&self) -> Html {
+        let obstacle = self.workspace.pane().run.simulation.faults().split_vote().err();
+        let pressed = |_| Intent::Playground(PlaygroundIntent::SplitVote);
+        html! {
+            <button
+                type="button"
+                id="split-vote"
+                class="button"
+                aria-disabled={obstacle.map(|_| "true")}
+                title={obstacle.unwrap_or("Times out all servers but the leader at once")}
+                onclick={self.callbacks.intent.reform(pressed)}
+            >
+                { "Split the vote" }
+            </button>
         }
     }
 

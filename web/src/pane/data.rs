@@ -203,7 +203,11 @@ impl PaneData {
         let target = selection.cloned().or_else(|| playground_leader(simulation));
         self.actions = ByAddress::new(simulation.faults().actions(target.as_ref()));
         if let Some(Selection::Actor(id)) = selection {
-            self.verbs = ByAddress::new(simulation.faults().verbs(*id));
+            let mut verbs = simulation.faults().verbs(*id);
+            if simulation.playground().is_some() {
+                verbs.actions.extend(simulation.faults().write_at(*id));
+            }
+            self.verbs = ByAddress::new(verbs);
         }
     }
 

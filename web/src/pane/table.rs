@@ -4,3 +4,4 @@ pub(crate) mod grid;
 pub(crate) mod logs;
 mod outcomes;
 pub(crate) mod room;
+pub(crate) mod selection_card;

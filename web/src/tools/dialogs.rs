@@ -349,7 +349,8 @@ impl Dialogs {
                 let (groups, frame) = (data.fault_menu.clone(), data.panel_frame.clone());
                 let title = data.inspection.as_ref().map_or("Cluster", |it| &it.title);
                 let is_node = context.workspace.pane().selected_actor().is_some();
-                (title, "menu", html! { <Menu {groups} {frame} {is_node} {intent} /> })
+                let inspection = data.inspection.clone();
+                (title, "menu", html! { <Menu {groups} {frame} {inspection} {is_node} {intent} /> })
             }
             Dialog::Earlier => {
                 ("What has happened", "", earlier::list(context.workspace.pane(), &intent))

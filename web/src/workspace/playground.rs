@@ -133,6 +133,14 @@ impl Workspace {
             }
             PlaygroundIntent::Network(command) => self.session.inject(&command, fx),
             PlaygroundIntent::AddCandidate => self.session.add_candidate(fx),
+            PlaygroundIntent::SplitVote => match self.pane().run.simulation.faults().split_vote() {
+                Ok(commands) => self.session.as_one_change(|session| {
+                    for command in &commands {
+                        session.inject(command, fx);
+                    }
+                }),
+                Err(reason) => fx.notify(reason),
+            },
             PlaygroundIntent::NextExperiment => {
                 let Pane { run, data, .. } = &self.session.runs.active;
                 *self.playground_runs.experiments.entry(run.system.name).or_default() += 1;

@@ -7,9 +7,11 @@ pub struct Playground {
     pub experiments: &'static [&'static str],
     /// The keys and values of the settings that it starts with.
     pub settings: &'static [(&'static str, &'static str)],
+    /// Its seed, if not that of the system's default run.
+    pub seed: Option<u64>,
     /// The command that every client runs before it opens. `{number}` is that of the client.
     pub first_command: Option<&'static str>,
-    /// The time at which it opens. By then a cluster of any size has started.
+    /// The time at which it opens. Unless that is 0, a cluster of any size has started by then.
     pub ready_us: u64,
     /// How many times slower than real time it runs while nothing new is about to happen.
     pub slowdown: u32,
@@ -29,6 +31,12 @@ pub struct Playground {
     pub join: Option<&'static str>,
     /// Whether its logs show nextIndex and matchIndex.
     pub shows_progress: bool,
+    /// The labels of the inspector's facts that a selected server shows below the logs.
+    pub key_facts: &'static [&'static str],
+    /// The command with which a client writes at the selected leader, which is `{node}`.
+    pub write_at_leader: Option<&'static str>,
+    /// The timer that makes a server vote for itself, if the user can split the vote.
+    pub election_timer: Option<&'static str>,
     /// How its servers join and leave while it runs, if they can.
     pub membership: Option<Membership>,
 }
@@ -38,6 +46,7 @@ impl Playground {
     pub const PLAIN: Self = Self {
         experiments: &[],
         settings: &[],
+        seed: None,
         first_command: None,
         ready_us: 10_000,
         slowdown: 60,
@@ -48,6 +57,9 @@ impl Playground {
         examples: &["x = 7", "x = 8", "x = 9"],
         join: None,
         shows_progress: false,
+        key_facts: &[],
+        write_at_leader: None,
+        election_timer: None,
         membership: None,
     };
 
@@ -70,13 +82,15 @@ pub struct Switch {
     pub help: &'static str,
     /// A deployment with which it has to be off.
     pub not_with: Option<&'static str>,
+    /// Another setting that follows it: the key, and the values while it is off and on.
+    pub coupled: Option<(&'static str, [&'static str; 2])>,
 }
 
 impl Switch {
     /// Lets the clients act by themselves, at this interval.
     pub const fn traffic(think: &'static str) -> Self {
         let help = "Lets the clients act by themselves";
-        Self { label: "Traffic", key: "think", on: think, help, not_with: None }
+        Self { label: "Traffic", key: "think", on: think, help, not_with: None, coupled: None }
     }
 
     /// Whether this is the switch of [`Self::traffic`].

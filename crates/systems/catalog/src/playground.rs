@@ -61,6 +61,7 @@ fn with_defaults(name: &str) -> Result<SavedRun, String> {
     let title = format!("{} playground", entry.title);
     let mut run = SavedRun { title, seed: (entry.default_run)().seed, ..SavedRun::new(entry.name) };
     let playground = playground_of(&run)?;
+    run.seed = playground.seed.unwrap_or(run.seed);
     for (key, value) in playground.settings {
         settings::set(&mut run, key, value);
     }
@@ -79,6 +80,9 @@ pub fn change_setting(run: &mut SavedRun, key: &str, value: &str) -> Result<(), 
         if playground.deployment == Some(key) && switch.not_with == Some(value) {
             crate::change_setting(run, switch.key, "off")?;
         }
+        if let Some((coupled, [off, on])) = switch.coupled.filter(|_| switch.key == key) {
+            crate::change_setting(run, coupled, if value == "off" { off } else { on })?;
+        }
     }
     if let Some(membership) = playground.membership
         && playground.sizes[0].0 == key
@@ -95,7 +99,7 @@ fn playground_of(run: &SavedRun) -> Result<&'static Playground, String> {
     system.playground().ok_or_else(|| "This system has no playground".to_owned())
 }
 
-/// A run without interventions, saved at the moment when its cluster has started.
+/// A run without interventions, saved at the moment at which its playground opens.
 pub fn restart(mut run: SavedRun) -> Result<SavedRun, String> {
     let playground = playground_of(&run)?;
     if let Some(command) = playground.first_command {

@@ -97,6 +97,7 @@ pub struct Tier {
 
 /// A node on the stage.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
+#[expect(clippy::struct_excessive_bools, reason = "each is drawn independently")]
 pub struct Actor {
     /// The id.
     pub id: ActorId,

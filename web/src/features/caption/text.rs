@@ -25,6 +25,11 @@ impl CaptionText {
         let has_traffic = playground.switches.iter().any(|it| it.is_traffic() && is_on(it.key));
         let is_untouched = !data.frame.can_undo && !has_traffic && data.frame.violation.is_none();
         if is_untouched && playground.ready_us <= session.at_us() {
+            let newest = run.simulation.headlines(data.frame.position.step, 1).pop();
+            // A playground that opens at time zero tells its first election.
+            if playground.ready_us == 0 && newest.is_some() {
+                return Self::Headline(Narration { detail: OPENING_CAPTION.into(), ..latest });
+            }
             return Self::Scripted(OPENING_CAPTION.into(), "".into());
         }
         let stall = diagnosis.clone().map(|text| Sentence::from(text).finished());

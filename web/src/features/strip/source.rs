@@ -58,7 +58,9 @@ impl<'a> Source<'a> {
         let playground =
             pane.run.simulation.playground().filter(|_| self.runs.other().is_none())?;
         let lanes = self.lanes(pane);
-        let start_us = if playground.ready_us <= lanes.end_us { playground.ready_us } else { 0 };
+        // The start of the cluster would take most of the axis, so only a rewind shows it.
+        let is_rewound = pane.position().at_us < playground.ready_us;
+        let start_us = if is_rewound { 0 } else { playground.ready_us };
         let end_us = lanes.end_us.max(start_us + TIMELINE_US_MIN / u64::from(playground.slowdown));
         Some(Strip::of_run(lanes, None, growing_axis(start_us, end_us)))
     }

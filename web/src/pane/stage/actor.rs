@@ -3,7 +3,7 @@
 use render::layout::{Body, Label, Placement};
 use render::shapes;
 use render::shapes::{Outline, number};
-use scene::{Actor, ActorId, Lifecycle, Point, Prominence, Rect, Scene, Shape, Subject, Tone};
+use scene::{Actor, ActorId, Lifecycle, Point, Rect, Scene, Shape, Subject, Tone};
 use view_model::Selection;
 use yew::{AttrValue, Callback, Classes, Html, Properties, classes, function_component, html};
 

@@ -13,6 +13,8 @@ pub(crate) enum PlaygroundIntent {
     AddCandidate,
     /// Shows the next thing to try.
     NextExperiment,
+    /// Times out all servers but the leader at once.
+    SplitVote,
     ToggleChaos,
     StartOver,
 }

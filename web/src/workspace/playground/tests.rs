@@ -5,6 +5,7 @@ mod experiments;
 mod going_back;
 mod headlines;
 mod lecture_events;
+mod raft;
 mod visitor;
 
 use std::cell::Cell;
@@ -23,6 +24,8 @@ use crate::ui::intent::{FaultAction, FaultIntent, PlaybackAction, PlaygroundInte
 use crate::workspace::Workspace;
 
 const FRAME_MS: f64 = 250.0;
+/// By this time the first leader of Raft has committed its no-op.
+const RAFT_STARTED_US: u64 = 240_000;
 
 thread_local!(static NOW_MS: Cell<f64> = const { Cell::new(0.0) });
 
@@ -36,8 +39,13 @@ impl User {
         user
     }
 
+    /// Opens a playground, and waits until its cluster has started.
     fn play(system: &str) -> Self {
-        Self::open(&catalog::playground::link(system))
+        let mut user = Self::open(&catalog::playground::link(system));
+        while system == "raft" && user.0.session.at_us() < RAFT_STARTED_US {
+            user.frame();
+        }
+        user
     }
 
     /// Handles one input, and returns its notice.
@@ -313,7 +321,7 @@ fn steps_tell_messages_and_votes() {
         user.0.caption().announcement()
     };
     let told: Vec<String> = (0..12).map(|_| step(PlaybackAction::StepForward)).collect();
-    assert!(told.iter().any(|text| text.contains("s1 votes for s2")), "{told:#?}");
+    assert!(told.iter().any(|text| text.contains("s5 votes for s2")), "{told:#?}");
     assert!(
         told.iter().all(|text| !text.contains("fsync") && !text.contains("timer")),
         "{told:#?}"
@@ -422,7 +430,10 @@ fn unknown_name_lists_the_playgrounds() {
 
 #[test]
 fn text_alternative_leaves_out_spares() {
-    let text = render::text::paint(&User::play("raft").0.pane().data.frame.scene);
+    let mut user = User::play("raft");
+    user.press("c1", "Write");
+    user.act(|page, fx| page.session.seek(playback::Seek::To(1_000_000), fx));
+    let text = render::text::paint(&user.0.pane().data.frame.scene);
     assert!(text.contains("on 5 of 5 servers"), "{text}");
     assert!(!text.contains("node 5") && !text.contains("Non-members"), "{text}");
 }

@@ -4,6 +4,7 @@
 mod actions;
 mod active;
 mod menu;
+mod shortcuts;
 mod verbs;
 
 use protocol::{Micros, NodeId, NodeSet};

@@ -278,9 +278,9 @@ impl Headlines {
             .filter(is_told)
             .max_by_key(|event| (!self.is_repeat(event), event.note.rank));
         let Some(event) = best else { return };
+        let (number, mut nodes) = self.headline_to_join(event).unzip();
         let is_new = self.remember(event, seen);
 
-        let (number, mut nodes) = self.headline_to_join(event).unzip();
         let nodes = nodes.get_or_insert_default();
         nodes.insert(event.node);
         let world = seen.run.world();
@@ -312,9 +312,11 @@ impl Headlines {
             if plural.is_some() && *plural == event.note.plural && !nodes.contains(event.node) {
                 return Some((headline.number, *nodes));
             }
-            // A server that campaigns again and again would push all else off the screen.
+            // A server that campaigns again and again would push all else off the screen. So would
+            // two that take turns, as in the repair of a log, once the first rounds are told.
             let is_next_round = identity.is_like(&event.identity) && *identity != event.identity;
-            if age == 0 && is_next_round && nodes.contains(event.node) {
+            let is_last_turn = age == 0 || age == 1 && self.is_repeat(event);
+            if is_last_turn && is_next_round && nodes.contains(event.node) {
                 return Some((headline.number, NodeSet::default()));
             }
         }

@@ -1,6 +1,6 @@
 //! Moves the playhead to a time, a step, a mark or an event.
 
-use protocol::Micros;
+use protocol::{Micros, NodeSet};
 use sim::{Choice, World};
 use system_api::Cluster;
 use verify::Advance;
@@ -27,24 +27,24 @@ impl Timeline {
     }
 
     /// Goes to the next step that [is notable](Self::is_notable).
-    pub(crate) fn seek_next_notable(&mut self, mut budget: Budget) -> StopReason {
+    pub(crate) fn seek_next_notable(&mut self, mut budget: Budget, hidden: NodeSet) -> StopReason {
         while budget.take_step() {
             let stop = self.step_and_name_message();
-            if stop != StopReason::Reached || self.is_notable() {
+            if stop != StopReason::Reached || self.is_notable(hidden) {
                 return stop;
             }
         }
         StopReason::StepLimit
     }
 
-    pub(crate) fn seek_previous_notable(&mut self) -> StopReason {
+    pub(crate) fn seek_previous_notable(&mut self, hidden: NodeSet) -> StopReason {
         for step in (1..self.playhead.steps()).rev() {
             // Only playing a step shows what it does.
             self.rewind(step - 1);
             while self.playhead.steps() < step {
                 self.step_and_name_message();
             }
-            if self.is_notable() {
+            if self.is_notable(hidden) {
                 return StopReason::Reached;
             }
         }
@@ -53,9 +53,16 @@ impl Timeline {
     }
 
     /// Whether the last step has delivered a message, or has anything to report. A timer or an fsync
-    /// without a consequence does neither.
-    fn is_notable(&self) -> bool {
-        matches!(self.playhead.single_step(), Some(Choice::Deliver(_)))
+    /// without a consequence does neither. What `hidden` nodes do is never notable.
+    fn is_notable(&self, hidden: NodeSet) -> bool {
+        let choice = self.playhead.single_step();
+        let is_from_hidden =
+            matches!(choice, Some(Choice::Deliver(id)) if hidden.contains(id.from()));
+        if is_from_hidden || choice.and_then(Choice::node).is_some_and(|node| hidden.contains(node))
+        {
+            return false;
+        }
+        matches!(choice, Some(Choice::Deliver(_)))
             || self.playhead.log.has_events(self.playhead.steps())
     }
 

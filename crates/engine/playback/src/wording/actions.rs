@@ -47,13 +47,19 @@ impl<'a> Sentences<'a> {
     fn request(self, node: NodeId, command: &str) -> Sentence {
         let world = self.world;
         let buttons = world.config().system.command_line().map(system_api::CommandLine::buttons);
+        let addressed = command
+            .rsplit_once(" to ")
+            .and_then(|(request, server)| Some((request, world.config().roster.node(server)?)));
+        let (request, server) = addressed.unzip();
         for button in buttons.into_iter().flatten() {
             if let Some(first) = button.first
-                && let Some(typed) = button.typed_for(command)
+                && let Some(typed) = button.typed_for(request.unwrap_or(command))
             {
                 let verb = first.label.to_lowercase();
                 return if typed.is_empty() {
                     sentence!(world, "{} is made to {verb}.", node)
+                } else if let Some(server) = server {
+                    sentence!(world, "{} asks {} to {verb} {typed}.", node, server)
                 } else {
                     sentence!(world, "{} asks to {verb} {typed}.", node)
                 };

@@ -10,10 +10,17 @@ pub(crate) const PLAYGROUND: Playground = Playground {
     ],
     // With a session, a client tries another server until its write has an answer.
     // The default timeout of a second would take twenty to watch.
-    settings: &[("clients", "2"), ("think", "off"), ("sessions", "on"), ("timeout", "300ms")],
-    // That opens its session and finds the leader, so the user's first write goes straight there.
+    settings: &[("clients", "2"), ("think", "off"), ("sessions", "implicit"), ("timeout", "300ms")],
+    // That finds the leader, so the user's first write goes straight there.
     first_command: Some("put x {number}"),
     ready_us: 3_000_000,
     switches: &[Switch::traffic("200ms")],
+    key_facts: &[
+        "Promised ballot",
+        "Accepted, not executed",
+        "Executed up to slot",
+        "Chosen, not executed",
+    ],
+    write_at_leader: Some("put {key} {value} to {node}"),
     ..Playground::PLAIN
 };

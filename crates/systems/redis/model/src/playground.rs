@@ -8,6 +8,7 @@ const FENCING: Switch = Switch {
     on: "on",
     help: "The storage rejects a write with an old token. Redlock supplies none",
     not_with: Some("redlock"),
+    coupled: None,
 };
 
 pub(crate) const PLAYGROUND: Playground = Playground {

@@ -186,6 +186,20 @@ fn messages_avoid_nodes_and_opposing_traffic() {
 }
 
 #[test]
+fn message_stops_at_a_cut_that_it_has_not_passed() {
+    for (from, to) in [(0, 1), (1, 0)] {
+        let progress = |since_us| {
+            let mut scene = scene(3, 0);
+            scene.links = vec![scene::Link { from: 0, to: 1, state: scene::LinkState::Cut }];
+            scene.cuts = vec![scene::Cut { from, to, since_us }];
+            desktop(&scene).packet(&packet(from, to, ""), 1_900).unwrap().progress
+        };
+        assert!((0.2..0.6).contains(&progress(1_100)), "{}", progress(1_100));
+        assert!(progress(1_800) > 0.89);
+    }
+}
+
+#[test]
 fn lost_message_fades_out() {
     let layout = desktop(&scene(3, 0));
     let lost = Packet { delivery: Delivery::Lost, ..packet(0, 1, "") };

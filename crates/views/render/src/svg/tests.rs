@@ -259,6 +259,24 @@ fn discarded_entry_is_struck_out() {
 }
 
 #[test]
+fn replaced_entry_widens_no_column() {
+    let mut log = logs(3);
+    log.rows[0].discarded = vec![log_cell(2, 1, "stock=1000")];
+    let widths = [1, 2, 3].map(|index| crate::log_columns::column_width(&log, index).to_string());
+    assert_eq!(widths, ["44"; 3]);
+}
+
+#[test]
+fn failed_check_is_marked_in_both_logs() {
+    let verdict = scene::LogVerdict::Conflict(2, 3);
+    let comparisons = vec![scene::LogComparison { own: (1, 2), other: (2, 2), verdict }];
+    let scene = Scene { comparisons, shows_progress: true, ..busy_scene(3, 0) };
+    let svg = super::logs::paint(&scene, &logs(3), scene::Point::default(), 900.0, &Theme::LIGHT);
+    assert_eq!(svg.matches(&format!("stroke=\"{}\"", Theme::LIGHT.bad)).count(), 2);
+    assert!(svg.contains("has term 2, not 3") && svg.contains(">nextIndex<"));
+}
+
+#[test]
 fn long_entry_is_not_clipped() {
     let (mut log, text) = (logs(3), "c1: stock=0 if mod=2");
     log.rows[1].cells[2].text = text.to_owned();

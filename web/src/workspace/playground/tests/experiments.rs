@@ -4,19 +4,22 @@
 use view_model::Topic;
 
 use super::visitor::{AFTERWARDS_S, Visitor, WAITS_S};
-use crate::ui::intent::FaultAction;
+use crate::ui::intent::{FaultAction, PlaygroundIntent};
 
 /// The longest time from the last action to the result, in the median of all experiments.
 const MEDIAN_S_MAX: f64 = 8.0;
 
 type Experiment = fn(&mut Visitor);
 
-/// The three of each system in their order. Each has some words of its sentence, so that whoever
+/// Those of each system in their order. Each has some words of its sentence, so that whoever
 /// rewords an experiment performs it again.
-const SUGGESTED: [(&str, &str, Experiment); 24] = [
+const SUGGESTED: [(&str, &str, Experiment); 27] = [
     ("raft", "Crash the leader", write_across_a_crash),
     ("raft", "Write on both sides", raft_minority_commits_nothing),
     ("raft", "Time out a follower", raft_follower_that_times_out_wins),
+    ("raft", "Split the vote", raft_timeout_ends_a_split_vote),
+    ("raft", "Can it win?", raft_stale_follower_loses),
+    ("raft", "watch nextIndex", raft_log_is_repaired),
     ("zookeeper", "Crash the leading candidate", zookeeper_notifies_only_the_next_candidate),
     ("zookeeper", "Crash a waiting candidate", zookeeper_candidate_watches_its_new_predecessor),
     ("zookeeper", "restart it at once", zookeeper_restarted_leader_waits_for_its_old_session),
@@ -49,10 +52,12 @@ const OTHERS: [(&str, Experiment); 3] = [
 
 #[test]
 fn every_suggestion_is_performed() {
-    for (index, (system, words, _)) in SUGGESTED.into_iter().enumerate() {
-        let suggestions = super::User::play(system).0.playground().unwrap().experiments;
-        assert_eq!(suggestions.len(), 3);
-        assert!(suggestions[index % 3].contains(words), "{system}: {words}");
+    for performed in SUGGESTED.chunk_by(|one, other| one.0 == other.0) {
+        let suggestions = super::User::play(performed[0].0).0.playground().unwrap().experiments;
+        assert_eq!(suggestions.len(), performed.len());
+        for (suggestion, (system, words, _)) in suggestions.iter().zip(performed) {
+            assert!(suggestion.contains(words), "{system}: {words}");
+        }
     }
 }
 
@@ -112,6 +117,40 @@ fn raft_follower_that_times_out_wins(visitor: &mut Visitor) {
     visitor.reads("wins term 2");
     visitor.ends_with(&format!("{follower} is the leader"));
     assert_eq!(visitor.leader(), follower);
+}
+
+fn raft_timeout_ends_a_split_vote(visitor: &mut Visitor) {
+    visitor.act(|user| assert_eq!(user.row(PlaygroundIntent::SplitVote), None));
+    visitor.reads("splits the vote of term 2");
+    visitor.ends_with("is the leader");
+    assert!(!visitor.has_seen("wins term 2"));
+}
+
+fn raft_stale_follower_loses(visitor: &mut Visitor) {
+    visitor.fault("s4", FaultAction::Crash);
+    visitor.press("s1", "Write");
+    visitor.reads("has written x = 7");
+    visitor.play_or_pause();
+    visitor.fault("s4", FaultAction::Crash);
+    visitor.press("s4", "Time out");
+    visitor.play_or_pause();
+    visitor.reads("whose log is behind");
+    visitor.reads("s4 loses the election");
+    visitor.watch(AFTERWARDS_S);
+    assert!(visitor.has_seen("is the leader") && !visitor.has_seen("s4 is the leader"));
+}
+
+fn raft_log_is_repaired(visitor: &mut Visitor) {
+    visitor.fault("s4", FaultAction::Crash);
+    visitor.press("s1", "Write");
+    visitor.press("s1", "Write");
+    visitor.reads("has written x = 8");
+    visitor.press("s2", "Time out");
+    visitor.reads("s2 is the leader");
+    visitor.fault("s4", FaultAction::Crash);
+    visitor.reads("lowers nextIndex for s4 to 3");
+    visitor.reads("lowers nextIndex for s4 to 2");
+    visitor.ends_with("s4 catches up");
 }
 
 fn zookeeper_notifies_only_the_next_candidate(visitor: &mut Visitor) {

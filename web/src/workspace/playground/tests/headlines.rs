@@ -14,9 +14,9 @@ impl Visitor {
         self.act(|user| user.inject(commands));
     }
 
-    /// Leaves s1 down, and three entries behind.
-    fn write_without_s1(&mut self) {
-        self.fault("s1", FaultAction::Crash);
+    /// Leaves s5 down, and three entries behind.
+    fn write_without_s5(&mut self) {
+        self.fault("s5", FaultAction::Crash);
         for value in 7..=9 {
             self.press("c1", "Write");
             self.reads(&format!("c1 has written x = {value}"));
@@ -28,7 +28,7 @@ impl Visitor {
 fn write_is_told_in_three_lines() {
     let mut visitor = visit("raft");
     visitor.press("c1", "Write");
-    visitor.ends_with("c1 asks to write x = 7. / s5 commits entry 6 as soon as 3 of 5 servers have it on disk. / c1 has written x = 7");
+    visitor.ends_with("c1 asks to write x = 7. / s1 commits entry 2 as soon as 3 of 5 servers have it on disk. / c1 has written x = 7");
 }
 
 #[test]
@@ -44,21 +44,21 @@ fn entry_survives_its_leader() {
     let mut visitor = visit("raft");
     visitor.press("c1", "Write");
     for _ in 0..20 {
-        if !visitor.user.0.caption().announcement().contains("s2 stores entry 6") {
+        if !visitor.user.0.caption().announcement().contains("s2 stores entry 2") {
             visitor.user.act(|page, fx| page.perform_playback(PlaybackAction::StepForward, fx));
         }
     }
-    visitor.fault("s5", FaultAction::Crash);
+    visitor.fault("s1", FaultAction::Crash);
     visitor.play_or_pause();
-    visitor.ends_with("entry 6 has survived its leader");
-    assert!(!visitor.screen().contains("entry 8"), "{}", visitor.screen());
+    visitor.ends_with("entry 2 has survived its leader");
+    assert!(!visitor.screen().contains("entry 4"), "{}", visitor.screen());
 }
 
 #[test]
 fn split_vote_is_named() {
     let mut visitor = visit("raft");
-    visitor.enter("crash s5; timeout s1 election; timeout s2 election; timeout s3 election");
-    visitor.reads("s1, s2 and s3 are forced to time out");
+    visitor.enter("crash s1; timeout s5 election; timeout s2 election; timeout s3 election");
+    visitor.reads("s2, s3 and s5 are forced to time out");
     visitor.reads("splits the vote of term 2");
     visitor.ends_with("is the leader");
 }
@@ -66,21 +66,21 @@ fn split_vote_is_named() {
 #[test]
 fn repair_tells_the_rejection_and_the_step_back() {
     let mut visitor = visit("raft");
-    visitor.write_without_s1();
+    visitor.write_without_s5();
     visitor.press("s2", "Time out");
     visitor.reads("s2 is the leader");
-    visitor.fault("s1", FaultAction::Crash);
-    visitor.reads("s1 catches up");
-    visitor.ends_with("because it has no entry 8. / s2 lowers nextIndex for s1 to 6");
+    visitor.fault("s5", FaultAction::Crash);
+    visitor.reads("s5 catches up");
+    visitor.ends_with("because it has no entry 2. / s2 lowers nextIndex for s5 to 2");
 }
 
 #[test]
 fn stale_candidate_loses() {
     let mut visitor = visit("raft");
-    visitor.write_without_s1();
-    visitor.enter("restart s1; timeout s1 election");
-    visitor.reads("refuse to vote for s1");
-    visitor.reads("s1 loses the election of term 2");
+    visitor.write_without_s5();
+    visitor.enter("restart s5; timeout s5 election");
+    visitor.reads("refuse to vote for s5");
+    visitor.reads("s5 loses the election of term 2");
     assert!(!visitor.has_seen("splits"));
 }
 
@@ -133,9 +133,9 @@ fn isolated_registry_moves_no_node() {
 #[test]
 fn endless_campaign_keeps_one_headline() {
     let mut visitor = visit("raft");
-    visitor.fault("s1", FaultAction::Isolate);
+    visitor.fault("s5", FaultAction::Isolate);
     visitor.reads("asks for votes in term 4");
-    visitor.ends_with("s1 is isolated");
+    visitor.ends_with("s5 is isolated");
 }
 
 #[test]
@@ -157,7 +157,7 @@ fn rewind_shows_the_wording_of_that_moment() {
 #[test]
 fn screen_reader_gets_each_headline_once() {
     let mut visitor = visit("raft");
-    visitor.fault("s5", FaultAction::Crash);
+    visitor.fault("s1", FaultAction::Crash);
     let mut announced = Vec::new();
     for frame in 0..80 {
         if frame == 70 {
@@ -167,7 +167,7 @@ fn screen_reader_gets_each_headline_once() {
         visitor.user.frame();
     }
     announced.dedup();
-    for words in ["s5 crashes", "for votes in term 2", "wins term 2", "is the leader"] {
+    for words in ["s1 crashes", "for votes in term 2", "wins term 2", "is the leader"] {
         assert_eq!(announced.concat().matches(words).count(), 1, "{words}: {announced:#?}");
     }
 }

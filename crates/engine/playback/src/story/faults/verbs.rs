@@ -3,7 +3,7 @@
 use protocol::{NodeId, NodeSet};
 use scene::ActorId;
 use sim::{Step, World};
-use system_api::{Cluster, Role, menu_action, plain_choice};
+use system_api::{Cluster, Playground, Role, menu_action, plain_choice};
 use view_model::{MenuAction, Verbs};
 
 use super::Faults;
@@ -26,9 +26,7 @@ impl Faults<'_> {
         else {
             return Verbs::default();
         };
-        // Each request gets another value, so that the picture can tell them apart.
-        let entered = self.requests.map_or(0, |requests| requests.count(self.world.steps()));
-        let example = playground.examples[entered % playground.examples.len()];
+        let example = self.example(playground);
         let is_leader = system.status(self.world, node).role == Role::Leader;
         let mut actions = Vec::new();
         for button in command_line.buttons() {
@@ -45,6 +43,12 @@ impl Faults<'_> {
         }
         let has_field = actions.iter().any(|action| action.command.contains('{'));
         Verbs { actions, example: has_field.then_some(example) }
+    }
+
+    /// Each request gets another value, so that the picture can tell them apart.
+    pub(super) fn example(&self, playground: &Playground) -> &'static str {
+        let entered = self.requests.map_or(0, |requests| requests.count(self.world.steps()));
+        playground.examples[entered % playground.examples.len()]
     }
 
     /// How many servers are members, and how many could be, if that can change during the run.
@@ -132,6 +136,6 @@ impl Faults<'_> {
     }
 }
 
-fn members(world: &World<Cluster>) -> NodeSet {
+pub(super) fn members(world: &World<Cluster>) -> NodeSet {
     world.config().system.quorums(world).first().map(|(voters, _)| *voters).unwrap_or_default()
 }

@@ -11,7 +11,7 @@ const RANK_MIN: u8 = 3;
 /// A note of this rank is a stage of a request, such as a commit. It is news only while the user
 /// waits for a reply.
 const STAGE_RANK: u8 = 2;
-/// How many terms or ballots are told with one kind of note, until the user acts again.
+/// How many terms, ballots or entries are told with one kind of note, until the user acts again.
 const ROUNDS_MAX: usize = 3;
 
 /// A key note, with what tells it from a repeat.
@@ -27,7 +27,7 @@ pub(crate) struct Identity {
     kind: String,
     /// The clients that the note names.
     pub(crate) clients: NodeSet,
-    /// Its term, ballot or view, and for a stage its entry.
+    /// Its term, ballot or view, and its entry.
     round: Vec<Reference>,
 }
 
@@ -40,10 +40,8 @@ impl NoteEvent {
         for event in events {
             let Event::Note { node, note } = event else { continue };
             let Some(note) = headline_note(world, run.observed(), *node, note) else { continue };
-            let is_round = |subject: &&Reference| {
-                matches!(subject, Reference::Epoch(_))
-                    || matches!(subject, Reference::Entry(_)) && note.rank == STAGE_RANK
-            };
+            let is_round =
+                |subject: &&Reference| matches!(subject, Reference::Epoch(_) | Reference::Entry(_));
             let identity = Identity {
                 kind: note.kind.clone(),
                 clients: note
