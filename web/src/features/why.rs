@@ -266,8 +266,9 @@ mod tests {
     fn playground_explains_the_conflict_that_its_headline_tells() {
         let (mut page, fx) = (workspace("play=raft"), &mut Effects::default());
         page.session.pause(fx);
-        page.session.inject("partition s5 s4 c1", fx);
-        page.session.inject("c1 put y 2 to s5", fx);
+        page.session.seek(Seek::To(300_000), fx);
+        page.session.inject("partition s1 s4 c1", fx);
+        page.session.inject("c1 put y 2 to s1", fx);
         page.session.seek(Seek::To(page.session.at_us() + 900_000), fx);
         page.session.inject("heal all", fx);
         let tells_conflict = (0..100).any(|_| {
@@ -280,7 +281,7 @@ mod tests {
         page.refresh(fx);
         let content = page.view.explanation.content.as_ref().unwrap();
         let last = &content.why.as_ref().unwrap().reasons.last().unwrap().text;
-        assert!(last.contains("has “y=2” as entry 6. That conflicts with the log"), "{last}");
+        assert!(last.contains("has “y=2” as entry 2. That conflicts with the log"), "{last}");
     }
 
     #[test]

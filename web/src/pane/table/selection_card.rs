@@ -53,7 +53,9 @@ fn list(facts: &[&Fact]) -> Html {
     html! {
         <dl>
             { for facts.iter().map(|Fact { label, value, .. }| html! {
-                <div title={value.clone()}><dt>{ label.clone() }</dt><dd>{ value.clone() }</dd></div>
+                <div title={value.clone()}>
+                    <dt>{ label.clone() }</dt><dd>{ value.clone() }</dd>
+                </div>
             }) }
         </dl>
     }

@@ -73,7 +73,10 @@ fn mark_quorum(scene: &mut Scene, recent: &[&Finding], timeline: &Timeline, hop_
                 age_us <= u64::from(QUORUM_HOPS) * hop_us
                     && headlines.at(step).is_some_and(|headline| headline.step == step)
             }
-            None => is_at_stop && age_us < hop_us / 2,
+            None => {
+                let is_latest = finding.moment.at == timeline.playhead().world().now();
+                is_at_stop && is_latest && age_us < hop_us / 2
+            }
         };
         // A change of the members in the same step can leave the count short of the new quorum.
         if (is_told || is_stepped_to(finding, timeline)) && tally.have >= tally.need {

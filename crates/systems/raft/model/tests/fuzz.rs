@@ -1,7 +1,7 @@
 //! Fuzz runs are reproducible, from their seed and from their link.
 
 use protocol::Micros;
-use run_format::{SavedRun, link};
+use run_format::{SavedRun, Setting, link};
 use synod_raft_model::{ClusterConfig, FUZZER, coverage, stall};
 use system_api::Cluster;
 use verify::Run;
@@ -32,6 +32,27 @@ fn fuzz_runs_replay_from_links() {
         assert_eq!(replayed.world().digest(), outcome.digest, "seed {seed}");
         assert_eq!(replayed.world().steps(), outcome.steps, "seed {seed}");
     }
+}
+
+/// No seed draws these settings, because recorded seeds must keep their runs.
+#[test]
+#[ignore = "slow: plays many seeds"]
+fn paper_rules_survive_the_faults_of_fuzz_runs() {
+    let seeds = test_tier::pick(200, 5_000);
+    let mut changed = 0;
+    for seed in 0..seeds {
+        let outcome = (FUZZER.run)(seed, None);
+        let mut saved = outcome.run;
+        for (key, value) in [("sessions", "implicit"), ("backtrack", "entry")] {
+            saved.config.retain(|setting| setting.key != key);
+            saved.config.push(Setting { key: key.to_owned(), value: value.to_owned() });
+        }
+        let replayed = replay(&saved);
+        let unexpected = replayed.violations().iter().find(|violation| !violation.is_expected());
+        assert_eq!(unexpected.map(|violation| violation.invariant.name), None, "seed {seed}");
+        changed += u64::from(replayed.world().digest() != outcome.digest);
+    }
+    assert!(changed > seeds / 2, "the settings have changed only {changed} runs");
 }
 
 /// The majority that phase 2 heals is no longer a quorum when the liveness check starts.

@@ -61,12 +61,6 @@ pub(crate) fn draw_optional(rng: &mut Rng, run: &mut SavedRun) {
             set(key, "on");
         }
     }
-    // The paper's own rules, which the playground uses.
-    for (key, value) in [("sessions", "implicit"), ("backtrack", "entry")] {
-        if rng.permille(100) {
-            set(key, value);
-        }
-    }
 }
 
 /// Whether a run uses any optional feature.

@@ -21,6 +21,10 @@ impl Tab {
     fn with_new_run(system: &str) -> Self {
         let mut tab = Self::in_playground(system);
         tab.add_to_talk();
+        if tab.page.session.at_us() == 0 {
+            // The author watches the first election.
+            tab.page.session.seek(Seek::To(3_000_000), &mut tab.fx);
+        }
         tab
     }
 
