@@ -105,6 +105,9 @@ test("headlines stay in a row of one height, and Earlier pauses at one", async (
   await reads(page, "is the leader");
   assert.deepEqual([await page.locator(".earlier li").count(), await height()], [2, before]);
   await page.click("#do-earlier");
+  await page.goBack();
+  await page.waitForSelector("dialog", { state: "detached" });
+  await page.click("#do-earlier");
   assert.deepEqual(await axe(page), []);
   await page.click(".all-headlines >> text=s1 crashes");
   await reads(page, "s1 crashes");
