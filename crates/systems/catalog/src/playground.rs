@@ -102,8 +102,8 @@ fn playground_of(run: &SavedRun) -> Result<&'static Playground, String> {
 /// A run without interventions, saved at the moment at which its playground opens.
 pub fn restart(mut run: SavedRun) -> Result<SavedRun, String> {
     let playground = playground_of(&run)?;
+    run.script.clear();
     if let Some(command) = playground.first_command {
-        run.script.clear();
         for (index, name) in (0..).zip(crate::open(&run)?.faults().client_names()) {
             let trigger = Trigger::At(FIRST_COMMAND_US + index * COMMAND_GAP_US);
             let command = command.replace("{number}", &(index + 1).to_string());

@@ -24,7 +24,7 @@ fn hide_on_node(detail: &Detail, actor: &mut Actor) {
                 (actor.value, actor.tone) = Default::default();
             }
         }
-        Detail::Tallies => (actor.tally, actor.votes) = Default::default(),
+        Detail::Tallies => (actor.tally, actor.votes, actor.is_counted) = Default::default(),
         Detail::Clients => actor.is_hidden |= !is_server,
         Detail::Node(name) => actor.is_hidden |= *name == actor.name,
         Detail::StateOf(name) if *name == actor.name => {

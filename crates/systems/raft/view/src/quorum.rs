@@ -98,9 +98,14 @@ pub(crate) fn pending_index<T: HasRaft>(raft: &Raft<T::Op>) -> Option<u64> {
 /// The quorum that a server is collecting: a candidate's votes, or the acknowledgements of a
 /// leader's [`pending_index`].
 pub(crate) fn tally<T: HasRaft>(raft: &Raft<T::Op>) -> Option<Tally> {
+    let votes = |label, votes: &raft::Tally| {
+        // With an injected bug, a candidate counts more votes than it has voters.
+        let (have, _) = votes.vote_count(raft.configuration(), raft.quorum_rule());
+        Some(Tally { have: have.try_into().ok()?, ..tally_of::<T>(raft, label, votes.granted())? })
+    };
     match raft.role() {
-        Role::Candidate { tally, .. } => tally_of::<T>(raft, "votes", tally.granted()),
-        Role::PreCandidate { tally } => tally_of::<T>(raft, "pre-votes", tally.granted()),
+        Role::Candidate { tally, .. } => votes("votes", tally),
+        Role::PreCandidate { tally } => votes("pre-votes", tally),
         Role::Leader { .. } => {
             tally_of::<T>(raft, "acks", replicas::<T>(raft, pending_index::<T>(raft)?))
         }

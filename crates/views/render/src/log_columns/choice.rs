@@ -68,7 +68,8 @@ impl<'a> Columns<'a> {
         let mut columns = Self::new(panel, first, max_width - spare);
         if let Some(comparison) = scene.comparisons.first().filter(|_| first.is_none()) {
             let compared = comparison.own.1.min(comparison.other.1).max(1);
-            if !columns.shown.iter().any(|column| column.index() == Some(compared)) {
+            let is_shown = columns.shown.iter().any(|column| column.index() == Some(compared));
+            if !is_shown && compared >= panel.first {
                 columns = Self::new(panel, Some(compared), max_width - spare);
             }
         }

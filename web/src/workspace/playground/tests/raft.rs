@@ -119,7 +119,7 @@ fn split_vote_is_one_undo_and_refused_where_it_would_fail() {
     user.act(|page, _| page.session.play());
     user.sees(|scene| scene.actors[0].is_leader);
     assert!(user.row(PlaygroundIntent::SplitVote).unwrap().contains("Crash the leader first"));
-    user.inject("crash s1");
+    user.inject("isolate s1");
     assert_eq!(user.row(PlaygroundIntent::SplitVote), None);
 }
 

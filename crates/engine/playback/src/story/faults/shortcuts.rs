@@ -40,8 +40,10 @@ impl Faults<'_> {
         let (leaders, candidates): (Vec<_>, Vec<_>) =
             running.partition(|node| system.status(world, *node).role == Role::Leader);
         let term = |node: &NodeId| system.status(world, *node).epoch.map(|epoch| epoch.number);
-        // Each candidate has its own vote, and may get those of the leaders.
-        let most_votes = 1 + leaders.len() as u64;
+        // Each candidate has its own vote, and may get those of the leaders in its reach.
+        let askers: NodeSet = candidates.iter().copied().collect();
+        let reached = leaders.iter().filter(|leader| outage(world, **leader, askers).is_none());
+        let most_votes = 1 + reached.count() as u64;
         if candidates.len() < 2 {
             Err("A split vote needs two running servers that do not lead")
         } else if most_votes >= majority(members.count()) {
