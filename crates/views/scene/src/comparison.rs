@@ -44,7 +44,7 @@ impl LogComparison {
         match self.verdict {
             LogVerdict::Match => format!("{node}: entry {index} matches"),
             LogVerdict::Missing => format!("{node} has no entry {index}"),
-            LogVerdict::Conflict(own, wanted) => format!("{node} has term {own}, not {wanted}"),
+            LogVerdict::Conflict(own, wanted) => format!("entry {index}: term {own}, not {wanted}"),
             LogVerdict::EarlierTerm(own, term) => format!("{other}: last term {term} < {own}"),
             LogVerdict::Shorter => format!("{other}: last index {other_index} < {index}"),
         }

@@ -59,6 +59,9 @@ fn comparisons(recent: &[&Finding], timeline: &Timeline, hop_us: u64) -> Vec<Log
             shown.push(comparison);
         }
     }
+    // Marks for the messages of two senders could not be told apart.
+    let newest_sender = shown.first().map(|newest| newest.other.0);
+    shown.retain(|comparison| Some(comparison.other.0) == newest_sender);
     shown
 }
 
@@ -68,15 +71,12 @@ fn mark_quorum(scene: &mut Scene, recent: &[&Finding], timeline: &Timeline, hop_
     for finding in recent {
         let Evidence::Quorum(counted, tally) = finding.evidence else { continue };
         let (step, age_us) = (finding.moment.step, age_us(finding, timeline));
-        let is_told = match &timeline.history().headlines {
-            Some(headlines) => {
-                age_us <= u64::from(QUORUM_HOPS) * hop_us
-                    && headlines.at(step).is_some_and(|headline| headline.step == step)
-            }
-            None => {
-                let is_latest = finding.moment.at == timeline.playhead().world().now();
-                is_at_stop && is_latest && age_us < hop_us / 2
-            }
+        let is_told = if let Some(headlines) = &timeline.history().headlines {
+            age_us <= u64::from(QUORUM_HOPS) * hop_us
+                && headlines.at(step).is_some_and(|headline| headline.step == step)
+        } else {
+            let is_latest = finding.moment.at == timeline.playhead().world().now();
+            is_at_stop && is_latest && age_us < hop_us / 2
         };
         // A change of the members in the same step can leave the count short of the new quorum.
         if (is_told || is_stepped_to(finding, timeline)) && tally.have >= tally.need {

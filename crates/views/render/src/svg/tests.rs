@@ -273,7 +273,7 @@ fn failed_check_is_marked_in_both_logs() {
     let scene = Scene { comparisons, shows_progress: true, ..busy_scene(3, 0) };
     let svg = super::logs::paint(&scene, &logs(3), scene::Point::default(), 900.0, &Theme::LIGHT);
     assert_eq!(svg.matches(&format!("stroke=\"{}\"", Theme::LIGHT.bad)).count(), 2);
-    assert!(svg.contains("has term 2, not 3") && svg.contains(">nextIndex<"));
+    assert!(svg.contains("entry 2: term 2, not 3") && svg.contains(">nextIndex<"));
 }
 
 #[test]
