@@ -100,8 +100,11 @@ test("headlines stay in a row of one height, and Earlier pauses at one", async (
   const page = await open();
   const height = async () => (await page.locator(".caption-row").boundingBox()).height;
   const before = await height();
+  await api(page).pause();
+  await api(page).seek(300_000);
   await page.keyboard.press("x");
   await api(page).seek(5_000_000);
+  await page.evaluate(() => window.synod.play());
   await reads(page, "is the leader");
   assert.deepEqual([await page.locator(".earlier li").count(), await height()], [2, before]);
   await page.click("#do-earlier");
