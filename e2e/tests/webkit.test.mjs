@@ -33,7 +33,11 @@ async function open(url = server.url) {
 
 /** A point of an element in the window. The page fills the window, whichever way this WebKit reports zoomed boxes. */
 function point(selector, across = 0.5) {
-  const locate = ([selector, across]) => {
+  const locate = async ([selector, across]) => {
+    // The picture learns a new size in one frame, and places its nodes for the next.
+    for (let frames = 0; frames < 3; frames += 1) {
+      await new Promise(requestAnimationFrame);
+    }
     const scale = innerWidth / document.querySelector(".page").getBoundingClientRect().width;
     const box = document.querySelector(selector).getBoundingClientRect();
     return { x: (box.left + box.width * across) * scale, y: (box.top + box.height / 2) * scale };
