@@ -26,10 +26,19 @@ pub struct Card {
     pub rows: Vec<Vec<String>>,
     /// The stop whose still picture stands beside the points. The deck may no longer have it.
     pub picture: Option<StopRef>,
+    /// Whether it goes without the picture that an opening card gets by itself: `picture = "none"`.
+    pub omits_cover: bool,
     /// The exercise or the step that a button opens; may be empty.
     pub exercise: String,
     /// The system whose playground a button opens; may be empty.
     pub playground: String,
+}
+
+impl Card {
+    /// Whether it has a figure, a table or a picture of its own.
+    pub const fn has_visual(&self) -> bool {
+        self.figure.is_some() || !self.rows.is_empty() || self.picture.is_some()
+    }
 }
 
 /// A stop of a slide in the same deck.

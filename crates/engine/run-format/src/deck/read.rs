@@ -253,10 +253,11 @@ fn read_card(slide: &Fields<'_>) -> Result<Card, FileError> {
     let figure = read_choice(slide, "figure", &figures, names)?;
     let subtitle = read_line(slide, "subtitle", TEXT_MAX)?;
     let rows = read_rows(slide)?;
-    let picture = read_picture(slide)?;
+    let omits_cover = slide.value("picture").and_then(DeValue::as_str) == Some("none");
+    let picture = if omits_cover { None } else { read_picture(slide)? };
     let exercise = read_line(slide, "exercise", TITLE_MAX)?;
     let playground = read_line(slide, "playground", TITLE_MAX)?;
-    Ok(Card { title, subtitle, points, figure, rows, picture, exercise, playground })
+    Ok(Card { title, subtitle, points, figure, rows, picture, omits_cover, exercise, playground })
 }
 
 /// Leaves out empty rows, and fills short ones with empty cells.
@@ -287,7 +288,7 @@ fn read_rows(slide: &Fields<'_>) -> Result<Vec<Vec<String>>, FileError> {
 
 /// A stop that the deck lacks is no error, so that removing a slide never makes a talk unreadable.
 fn read_picture(slide: &Fields<'_>) -> Result<Option<StopRef>, FileError> {
-    let example = "a table such as { slide = \"leader-crash\", stop = 2 }";
+    let example = "a table such as { slide = \"leader-crash\", stop = 2 }, or \"none\"";
     let table = slide.table("picture").map_err(|_| slide.wrong_type("picture", example))?;
     let Some(picture) = table else { return Ok(None) };
     picture.deny_unknown(&["slide", "stop"])?;

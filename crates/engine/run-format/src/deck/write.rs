@@ -64,6 +64,8 @@ fn write_card(card: &Card, text: &mut String) -> fmt::Result {
     write_optional("playground", &card.playground, text)?;
     if let Some(StopRef { slide, stop }) = &card.picture {
         writeln!(text, "picture = {{ slide = {}, stop = {stop} }}", Quoted(slide))?;
+    } else if card.omits_cover && !card.has_visual() {
+        writeln!(text, "picture = \"none\"")?;
     }
     write_list("points", &card.points, text)?;
     write_rows(&card.rows, text)
