@@ -29,6 +29,8 @@ pub use self::target::{Moment, Place, Target};
 pub struct BuiltIn {
     /// The name in links. A deck about one system has the name of that system.
     pub name: &'static str,
+    /// The heading under which it is listed. The lessons of a group follow each other.
+    pub group: &'static str,
     /// Whether it is one of the [lessons] in JavaScript.
     has_code: bool,
 }
@@ -84,36 +86,37 @@ fn deck_text(name: &str) -> Option<&'static str> {
     files?.iter().find(|(deck, _)| *deck == name).map(|(_, text)| *text)
 }
 
-const fn without_code(name: &'static str) -> BuiltIn {
-    BuiltIn { name, has_code: false }
+const fn without_code(name: &'static str, group: &'static str) -> BuiltIn {
+    BuiltIn { name, group, has_code: false }
 }
 
-const fn with_code(name: &'static str) -> BuiltIn {
-    BuiltIn { name, has_code: true }
+const fn with_code(name: &'static str, group: &'static str) -> BuiltIn {
+    BuiltIn { name, group, has_code: true }
 }
+
+const CORE: &str = "Start here";
+const FOUNDATIONS: &str = "Foundations";
+const PROTOCOLS: &str = "More on consensus";
+const PRACTICE: &str = "Systems in practice";
 
 /// The course, in order. No lesson assumes a later one.
 pub const COURSE: &[BuiltIn] = &[
-    // The problem, for a reader who knows nothing.
-    without_code("consensus"),
-    // The basics, which end with the need for consensus.
-    with_code("time-and-order"),
-    with_code("replication"),
-    with_code("gossip"),
-    with_code("atomic-commit"),
-    // Consensus protocols.
-    without_code("raft"),
-    without_code("raft-in-practice"),
-    without_code("paxos"),
-    without_code("multipaxos"),
-    without_code("pbft"),
-    // Systems in practice.
-    without_code("zookeeper"),
-    without_code("etcd"),
-    without_code("redis"),
-    without_code("registry"),
-    without_code("operations"),
-    without_code("outages"),
+    without_code("consensus", CORE),
+    without_code("raft", CORE),
+    without_code("paxos", CORE),
+    without_code("zookeeper", CORE),
+    with_code("time-and-order", FOUNDATIONS),
+    with_code("replication", FOUNDATIONS),
+    with_code("gossip", FOUNDATIONS),
+    with_code("atomic-commit", FOUNDATIONS),
+    without_code("raft-in-practice", PROTOCOLS),
+    without_code("multipaxos", PROTOCOLS),
+    without_code("pbft", PROTOCOLS),
+    without_code("etcd", PRACTICE),
+    without_code("redis", PRACTICE),
+    without_code("registry", PRACTICE),
+    without_code("operations", PRACTICE),
+    without_code("outages", PRACTICE),
 ];
 
 /// The deck of this name, or the deck about the system of this name.
@@ -283,10 +286,10 @@ pub fn cover(deck: &Deck) -> Option<&Slide> {
     runs.take(if is_lesson { 2 } else { 1 }).last()
 }
 
-/// The [`cover`], if the deck opens with a card that has no figure, table or picture of its own.
+/// The [`cover`], if the deck opens with a card that shows nothing else and has not declined it.
 pub fn cover_of_card(deck: &Deck) -> Option<&Slide> {
     let Content::Card(card) = &deck.slides.first()?.content else { return None };
-    cover(deck).filter(|_| card.figure.is_none() && card.rows.is_empty() && card.picture.is_none())
+    cover(deck).filter(|_| !card.has_visual() && !card.omits_cover)
 }
 
 /// Goes to the moment that a cover shows: the middle stop of its slide, or an earlier question. By
@@ -310,6 +313,16 @@ pub fn title(slide: &Slide) -> String {
 /// The sentence under the title of a slide; may be empty.
 pub fn subtitle(slide: &Slide) -> String {
     heading(slide).1
+}
+
+/// What the author says of a slide before it runs; may be empty. The description of a built-in
+/// scenario is not that, because it tells how the run ends.
+pub fn premise(slide: &Slide) -> &str {
+    match &slide.content {
+        Content::Card(card) => &card.subtitle,
+        Content::Run(runs) => &runs.0.about,
+        Content::Scenario(named) => &named.subtitle,
+    }
 }
 
 /// The title and the subtitle of a slide. Both may be empty.

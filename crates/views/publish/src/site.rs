@@ -181,16 +181,19 @@ fn index(decks: &[(&BuiltIn, Deck)], addresses: &Addresses) -> String {
         main {
             h1 { (INDEX_TITLE) }
             p.lead { (INDEX_DESCRIPTION) }
-            ol.course {
-                @for (BuiltIn { name, .. }, deck) in decks {
-                    @let title = article::title(deck);
-                    li {
-                        div aria-hidden="true" { (thumbnail(name, deck)) }
-                        h2 { (title) }
-                        p { (deck.about) }
-                        p.forms {
-                            a.read href={ (name) "/" } aria-label={ "Read: " (title) } { "Read" }
-                            a href={ (ROOT) "#deck=" (name) } aria-label={ "Slides: " (title) } { "Slides" }
+            @for group in decks.chunk_by(|(one, _), (next, _)| one.group == next.group) {
+                h2 { (group[0].0.group) }
+                ol.course {
+                    @for (BuiltIn { name, .. }, deck) in group {
+                        @let title = article::title(deck);
+                        li {
+                            div aria-hidden="true" { (thumbnail(name, deck)) }
+                            h3 { (title) }
+                            p { (deck.about) }
+                            p.forms {
+                                a.read href={ (name) "/" } aria-label={ "Read: " (title) } { "Read" }
+                                a href={ (ROOT) "#deck=" (name) } aria-label={ "Slides: " (title) } { "Slides" }
+                            }
                         }
                     }
                 }
