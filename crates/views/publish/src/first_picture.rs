@@ -132,9 +132,9 @@ pub fn steps_of_slide(name: &str, deck: &Deck, index: usize) -> Steps {
             Steps { steps: vec![Step { link, ..Step::default() }], ..Steps::default() },
             "Continue",
         ),
-        // The description of a built-in scenario tells how its run ends.
-        Content::Scenario(named) => (Steps::of_slide(slide, &link, &named.subtitle), "Next slide"),
-        Content::Run(_) => (Steps::of_slide(slide, &link, &decks::subtitle(slide)), "Next slide"),
+        Content::Scenario(_) | Content::Run(_) => {
+            (Steps::of_slide(slide, &link, decks::premise(slide)), "Next slide")
+        }
     };
     label_last_step(&mut steps, (index + 1 < deck.slides.len()).then_some(onward));
     steps

@@ -43,10 +43,10 @@ pub(super) fn footer(text: String) -> TextBox {
 /// Boxes of text that stand side by side, below the pictures.
 pub(super) type Row = Vec<(Role, Vec<Paragraph>)>;
 
-/// The runs at their playhead, between a title and a row.
-pub(super) fn stop(title: Paragraph, row: Row, player: &mut SlidePlayer) -> Page {
+/// The runs at their playhead, between a title and a row. Any premise stands above the title.
+pub(super) fn stop(premise: &str, title: Paragraph, row: Row, player: &mut SlidePlayer) -> Page {
     // A question must not rearrange the picture of its slide. So the pictures are laid out for the
-    // room that every page of the slide has, and choices or an answer only shrink them.
+    // room that every page of the slide has, and a premise or a row only shrinks them.
     let mut common = CONTENT_AREA;
     let code = row.iter().filter(|(role, _)| *role == Role::Code).cloned().collect();
     place_row(code, Direction::LeftToRight, &mut common);
@@ -54,6 +54,14 @@ pub(super) fn stop(title: Paragraph, row: Row, player: &mut SlidePlayer) -> Page
     let row = place_row(row, direction(&title.text), &mut free);
     let mut page = Page::default();
     page.texts.push(TextBox::fit(Role::Title, TITLE_AREA, 26, vec![title]));
+    if !premise.is_empty() {
+        let paragraphs = vec![Paragraph::new(premise, Style::Plain)];
+        let mut text = TextBox::fit(Role::Body, TITLE_AREA, 20, paragraphs);
+        text.area.height = text.needed_height();
+        page.texts[0].area.y += text.area.height;
+        free = below(free, text.area.height);
+        page.texts.push(text);
+    }
     add_pictures(&mut page, player, common, free);
     page.texts.extend(row);
     page

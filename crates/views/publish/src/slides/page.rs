@@ -63,7 +63,7 @@ pub struct TextBox {
 pub enum Role {
     /// The title of a card, or the caption or question of a stop.
     Title,
-    /// The subtitle and the points of a card.
+    /// The subtitle and the points of a card, or the premise of a run.
     Body,
     /// A cell in the first row of a table.
     Head,

@@ -120,7 +120,9 @@ impl RunPages {
     fn add_page(&mut self, title: Paragraph, row: Row) {
         let (stop, _) = self.counter.read(&self.player.walk.frame());
         let code = self.code().map(|lines| (Role::Code, lines));
-        let page = layout::stop(title, code.into_iter().chain(row).collect(), &mut self.player);
+        let row = code.into_iter().chain(row).collect();
+        let premise = if self.pages.is_empty() { decks::premise(&self.slide) } else { "" };
+        let page = layout::stop(premise, title, row, &mut self.player);
         let link = self.link.as_ref().map(|link| format!("{link}&stop={stop}"));
         self.pages.push((stop, Page { link, ..page }));
     }

@@ -19,6 +19,7 @@ notes = "Private.\nCollect votes."
 [slide.run]
 system = "raft"
 title = "First election"
+about = "All logs are empty."
 action = [
     { at = "10ms", say = "Nobody leads.", pause = true },
     { at = "20ms", ask = "Who wins?", choices = ["One", "Two"], correct = "Two", answer = "Because." },
@@ -70,6 +71,17 @@ fn answer_waits_for_the_reveal() {
         assert!(shown(last).contains(secret), "{secret}");
     }
     assert!(earlier[2].notes.starts_with("Answer: Two\nBecause."));
+}
+
+#[test]
+fn first_page_of_a_run_has_its_premise() {
+    let builder = build(QUIZ, SITE);
+    let page = &builder.pages()[1];
+    let (title, premise) = (&page.texts[0], &page.texts[1]);
+    assert_eq!((premise.paragraphs[0].text.as_str(), premise.size), ("All logs are empty.", 20));
+    assert!(premise.area.y + premise.area.height <= title.area.y);
+    assert!(title.area.y + title.area.height <= page.images[0].area.y);
+    assert!(!shown(&builder.pages()[2]).contains("All logs are empty."));
 }
 
 #[test]
@@ -135,7 +147,7 @@ fn longest_texts_fit_their_boxes() {
         let points = vec![&sentence; POINTS_MAX];
         let deck = format!(
             "deck = 1\n[[slide]]\ntitle = {title:?}\nsubtitle = {sentence:?}\npoints = {points:?}\n\
-             [[slide]]\n[slide.run]\nsystem = 'raft'\ntitle = {title:?}\n\
+             [[slide]]\n[slide.run]\nsystem = 'raft'\ntitle = {title:?}\nabout = {sentence:?}\n\
              [[slide.run.action]]\nat = '1ms'\nask = {sentence:?}\nchoices = {choices:?}\n\
              correct = {:?}\nanswer = {answer:?}\n\
              [[slide.run.action]]\nat = '2ms'\nsay = {sentence:?}\npause = true",
@@ -231,7 +243,8 @@ fn choices_are_lettered_and_larger_than_code() {
     let row =
         [Role::Code, Role::Choice].map(|role| (role, vec![Paragraph::new("50", Style::Plain)]));
     let mut player = SlidePlayer::open(&deck.slides[1]).unwrap();
-    let page = layout::stop(Paragraph::new("How much?", Style::Marked), row.into(), &mut player);
+    let page =
+        layout::stop("", Paragraph::new("How much?", Style::Marked), row.into(), &mut player);
     assert_eq!([page.texts[1].size, page.texts[2].size], [12, 20]);
 }
 
