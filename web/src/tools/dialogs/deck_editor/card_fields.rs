@@ -8,6 +8,9 @@ use yew::{Callback, Event, Html, Properties, function_component, html, use_memo}
 use super::Form;
 use crate::ui::intent::Field;
 
+/// The value of the choice "Automatic". No slide has it as its id.
+const COVER: &str = "*";
+
 impl Form<'_> {
     /// A card has only one of a figure, a table and a picture, so each hides the fields of the others.
     pub(super) fn card_fields(&self, index: usize, card: &Card) -> Html {
@@ -22,16 +25,21 @@ impl Form<'_> {
                     ) }
                 }
                 if card.figure.is_none() && card.rows.is_empty() {
-                    { self.picture_fields(index, card.picture.as_ref()) }
+                    { self.picture_fields(index, card) }
                 }
             </>
         }
     }
 
-    fn picture_fields(&self, index: usize, picture: Option<&StopRef>) -> Html {
+    fn picture_fields(&self, index: usize, card: &Card) -> Html {
+        let picture = card.picture.as_ref();
         let deck = self.draft.normalized();
         let source = deck.picture_source(index);
-        let chosen = picture.map_or("", |picture| &picture.slide);
+        let chosen = match picture {
+            Some(picture) => picture.slide.as_str(),
+            None if index == 0 && !card.omits_cover => COVER,
+            None => "",
+        };
         let mut options = Vec::new();
         for (other, (slide, id)) in deck.slides.iter().zip(deck.ids()).enumerate() {
             if !matches!(slide.content, Content::Card(_)) {
@@ -45,7 +53,9 @@ impl Form<'_> {
         if options.is_empty() {
             return Html::default();
         }
-        let none = if index == 0 { "Automatic" } else { "None" };
+        if index == 0 {
+            options.insert(0, option(COVER, "Automatic".to_owned(), chosen));
+        }
         html! {
             <>
                 <label class="form-field wide">
@@ -55,7 +65,7 @@ impl Form<'_> {
                         id="slide-picture"
                         onchange={self.on_change(Field::Picture(index))}
                     >
-                        { option("", none.to_owned(), chosen) }
+                        { option("", "None".to_owned(), chosen) }
                         { for options }
                     </select>
                 </label>
@@ -154,6 +164,7 @@ pub(super) fn set_text(
         card.rows = parse_rows(&text);
     } else if field == Field::Picture(index) {
         card.picture = chosen;
+        card.omits_cover = index == 0 && text.is_empty();
     } else if let Some((picture, stop)) = card.picture.as_mut().zip(text.parse().ok()) {
         picture.stop = stop;
     }
@@ -212,6 +223,25 @@ mod tests {
         }
         assert_eq!(parse_rows("a\\|b|c"), [["a|b", "c"]]);
         assert_eq!(show_rows(&parse_rows("\tRaft\n1\t2")), " | Raft\n1 | 2");
+    }
+
+    #[test]
+    fn first_card_respects_none() {
+        let mut draft = DeckDraft::new(MemoryStore::default(), MemoryStore::default());
+        let fx = &mut Effects::default();
+        draft.replace(deck::read("deck = 1\n[[slide]]\nscenario = 'duel'").unwrap(), fx);
+        draft.edit(Edit::AddCard, fx);
+        let choose = |text: &str| Edit::SetText(Field::Picture(0), text.to_owned());
+        for (edit, has_cover) in [
+            (Edit::Swap(1, 0), false),
+            (choose(COVER), true),
+            (choose(""), false),
+            (Edit::SetText(Field::Rows(0), "a".to_owned()), false),
+        ] {
+            draft.edit(edit.clone(), fx);
+            let deck = deck::read(&draft.copy.file()).unwrap();
+            assert_eq!(decks::cover_of_card(&deck).is_some(), has_cover, "{edit:?}");
+        }
     }
 
     #[test]

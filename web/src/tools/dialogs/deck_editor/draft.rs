@@ -130,6 +130,14 @@ impl<S: Store> DeckDraft<S> {
         self.play_expanded();
     }
 
+    /// Expands a slide, and returns the tile of the stop that has this number in its run.
+    pub(crate) fn expand_at_stop(&mut self, index: usize, number: usize) -> Option<usize> {
+        self.expanded = Some(index);
+        self.play_expanded();
+        let fates = self.row.as_ref()?.fates(&self.copy.stops[index], 0);
+        (0..fates.len()).filter(|tile| fates[*tile].is_kept()).nth(number.saturating_sub(1))
+    }
+
     fn play_expanded(&mut self) {
         let slide = self.expanded.and_then(|index| self.copy.with_all_stops(index));
         self.row = slide.as_ref().and_then(StopRow::of);

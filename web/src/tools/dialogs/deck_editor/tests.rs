@@ -137,8 +137,8 @@ fn pause_stays_before_the_fault_of_its_instant() {
 
 #[test]
 fn run_opens_at_its_first_stop() {
-    // The first stop is the pause before the fault, or else the fault itself.
-    for (has_pause, faults) in [(true, 0), (false, 1)] {
+    // The author's pause and the generated opening both come before the fault of their instant.
+    for has_pause in [true, false] {
         let mut tab = Tab::editing(&MemoryStore::default());
         tab.seek(400);
         if has_pause {
@@ -149,7 +149,7 @@ fn run_opens_at_its_first_stop() {
         tab.draft.open_run_at_first_stop(1, &mut tab.page, &mut tab.fx);
         tab.page.session.finish_seek(&mut tab.fx);
         let frame = &tab.page.pane().data.frame;
-        assert_eq!((frame.position.at_us / 1_000, frame.faults.len()), (400, faults));
+        assert_eq!((frame.position.at_us / 1_000, frame.faults.len()), (400, 0));
     }
 }
 

@@ -51,11 +51,24 @@ impl WorkingCopy {
     pub(super) fn swap(&mut self, a: usize, b: usize) {
         self.deck.slides.swap(a, b);
         self.stops.swap(a, b);
+        if a != b && a.min(b) == 0 {
+            self.omit_cover();
+        }
     }
 
     pub(super) fn remove(&mut self, index: usize) {
         self.deck.slides.remove(index);
         self.stops.remove(index);
+        if index == 0 {
+            self.omit_cover();
+        }
+    }
+
+    /// A card whose picture was "None" does not gain one by becoming the first.
+    fn omit_cover(&mut self) {
+        if let Some(Slide { content: Content::Card(card), .. }) = self.deck.slides.first_mut() {
+            card.omits_cover = true;
+        }
     }
 
     pub(super) fn replace(&mut self, index: usize, slide: Slide) {

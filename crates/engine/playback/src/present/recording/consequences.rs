@@ -3,6 +3,7 @@
 use run_format::check::{TEXT_MAX, clean_text};
 use run_format::{Action, Authorship, DisplayNames, Intervention, SavedRun, Suspension, Trigger};
 use system_api::SystemRef;
+use view_model::{Finding, Narration, NarrationKind, Outcome};
 
 use super::is_own_command;
 use crate::input::control::Seek;
@@ -45,16 +46,20 @@ pub(super) fn of_last_commands(
     while !simulation.plan_consequences(u32::MAX) {}
 
     let planned = simulation.consequences().stops().captions();
-    let mut stops: Vec<Action> =
-        planned.map(|(at, narration)| generated_stop(at.0, &narration.headline)).collect();
+    let outcome = simulation.consequences().outcome();
+    let mut stops: Vec<Action> = planned
+        .map(|(at, narration)| match outcome {
+            Some(outcome) if narration.kind == NarrationKind::Outcome => summary(at.0, outcome),
+            Some(_) | None => generated_stop(at.0, &narration.headline),
+        })
+        .collect();
     // The stop of the command itself follows it at once, before anything else at that time.
     if let Some(first) =
         stops.first_mut().filter(|first| first.at_us() == Some(Trigger::after_instant_us(at_us)))
     {
         first.trigger = Trigger::At(at_us);
     }
-    let changes_nothing =
-        simulation.consequences().outcome().is_some_and(|outcome| outcome.changes_nothing());
+    let changes_nothing = outcome.is_some_and(|outcome| outcome.changes_nothing());
     if let Some(reply) = reply(&mut simulation, at_us) {
         // That the cluster stays as it is, is no outcome of a request. Its reply is.
         if changes_nothing {
@@ -64,6 +69,14 @@ pub(super) fn of_last_commands(
         stops.insert(index, reply);
     }
     Ok(Some(stops))
+}
+
+/// The stop of an outcome. A key note has had a stop of its own, so it is not quoted again.
+fn summary(at_us: u64, outcome: &Outcome) -> Action {
+    let Narration { headline, detail, .. } = outcome.narration();
+    let mut notes = outcome.findings.iter().filter_map(Finding::note);
+    let is_repeated = notes.any(|note| note.past.clone().finished() == detail);
+    generated_stop(at_us, &if is_repeated { headline } else { outcome.text() })
 }
 
 /// The same run, in which the last commands of the script are a user's, with their time.

@@ -192,8 +192,10 @@ fn later_lines(
             action.trigger = Trigger::At(Trigger::after_instant_us(at.0));
         }
         let Some(role) = role_of(&run.script, index, at_cut, action.at_us()) else { continue };
+        // The stop that opens a slide has the time of the first command, but tells nothing of it.
+        let last_command = run.script[..index].iter().rposition(is_own_command).unwrap_or(0);
         let has_generated_twin = |action: &Action| {
-            run.script
+            run.script[last_command..]
                 .iter()
                 .any(|other| is_generated_stop(other) && other.trigger == action.trigger)
         };

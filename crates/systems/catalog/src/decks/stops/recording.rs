@@ -1,9 +1,11 @@
 //! Gives a slide the faults and requests of its author as lines of its script, with their stops.
 
 use run_format::deck::{Content, Slide, StripLane};
-use run_format::{Action, Detail, SavedRun, Suspension};
+use run_format::{Action, Detail, SavedRun, Suspension, Trigger};
 
 const SECOND_RUN: &str = "Second run: ";
+/// It is not written again after a change of the run, so it says nothing that could become false.
+const OPENING: &str = "This is the cluster before we do anything to it.";
 
 /// Writes the interventions of a slide's own runs into their scripts: see [`playback::record`].
 /// `before` are the runs that the slide had. The error is a message for the user.
@@ -22,8 +24,9 @@ pub fn record(
         repeat_stops(first, &old_first, &recorded, second);
         *second = recorded;
     }
-    // An outcome has a strip, which a stop of a script shows only if its slide asks for it.
     if old_first.suspension.is_some() && first.suspension.is_none() {
+        add_opening(first, &old_first, slide.start_us);
+        // An outcome has a strip, which a stop of a script shows only if its slide asks for it.
         slide.strip.get_or_insert(StripLane::Main);
     }
     Ok(())
@@ -55,6 +58,21 @@ pub fn record_free_run(slide: &mut Slide) -> Result<(), String> {
     let first_stop_us = stops_us.min().unwrap_or(u64::MAX);
     slide.start_us = ready_us.min(first_stop_us.saturating_sub(1));
     Ok(())
+}
+
+/// Adds a stop before the first new command, if the slide would otherwise open with that command.
+fn add_opening(run: &mut SavedRun, old: &SavedRun, start_us: u64) {
+    let is_new_command = |action: &Action| {
+        !action.command().is_empty() && !action.is_generated() && !old.script.contains(action)
+    };
+    let mut before_stops = run.script.iter().take_while(|action| !action.is_pause_point());
+    if let Some(index) = before_stops.position(is_new_command)
+        && let Some(at_us) = run.script[index].at_us()
+        && start_us < at_us
+    {
+        let stop = Action { trigger: Trigger::At(at_us), ..playback::generated_stop(0, OPENING) };
+        run.script.insert(index, stop);
+    }
 }
 
 fn record_run(run: &SavedRun, before: Option<&SavedRun>) -> Result<SavedRun, String> {

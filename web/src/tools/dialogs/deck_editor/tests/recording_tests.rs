@@ -182,6 +182,29 @@ fn playground_becomes_a_slide_with_every_action() {
 }
 
 #[test]
+fn slide_opens_before_its_first_fault() {
+    for mut tab in [Tab::in_playground("raft"), Tab::with_new_run("raft")] {
+        tab.inject(3_000, "crash leader");
+        if tab.page.edited_slide.is_none() {
+            tab.add_to_talk();
+        }
+        let tiles = StopRow::of(&tab.draft.normalized().slides[0]).unwrap().tiles;
+        let faults = tiles.iter().map(|tile| tile.frame.as_ref().unwrap().faults.len());
+        assert!(faults.take(2).eq([0, 1]));
+        let texts = tab.texts();
+        assert_eq!(texts.iter().filter(|text| text.contains("3 of 5")).count(), 1, "{texts:#?}");
+
+        // The opening stays, and the reworded stop of the fault is not written a second time.
+        tab.go_to_stop(2);
+        tab.say("Gone.");
+        tab.page.restart(&Restart::NextSeed, &mut tab.fx);
+        tab.sync();
+        assert_eq!(tab.texts()[..2], [&texts[0], "Gone."]);
+        assert!(tab.texts().iter().all(|text| !text.contains("crashes")), "{:#?}", tab.texts());
+    }
+}
+
+#[test]
 fn generated_stops_follow_a_renaming() {
     let mut tab = Tab::with_new_run("zookeeper");
     tab.say("c1 leads.");
@@ -242,7 +265,8 @@ fn moved_fault_takes_its_stops_along() {
     crash.trigger = Trigger::At(6_000_000);
     tab.page.open_in_place(run, &mut tab.fx).unwrap();
     tab.sync();
-    assert_eq!(tab.stops()[0].at_us(), Some(6_000_000));
+    // The first stop shows the cluster before it.
+    assert_eq!(tab.stops()[1].at_us(), Some(6_000_000));
 }
 
 #[test]
@@ -380,6 +404,7 @@ fn dropped_stop_keeps_its_number_and_comes_back() {
     tab.draft.toggle_expanded(0);
     tab.edit(Edit::ToggleStop(0, 1));
     assert_eq!(tab.texts().len(), all.len() - 1);
+    assert_eq!(tab.draft.expand_at_stop(0, 2), Some(2), "the second stop has the third tile");
     let row = tab.draft.row.as_ref().unwrap();
     assert!((0..all.len()).all(|tile| row.number(tile, 0) == tile + 1));
     tab.edit(Edit::ToggleStop(0, 1));
