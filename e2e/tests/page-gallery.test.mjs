@@ -42,8 +42,14 @@ test("the gallery is short, draws a thumbnail when it comes into view, keeps it,
   assert.equal(await section.getAttribute("open"), null);
   assert.notEqual(await section.locator("svg").count(), 0);
 
+  await page.press(".gallery-systems >> text=ZooKeeper", "Enter");
+  await eventually.match(() => page.locator(".gallery-heading").first().textContent(), /^ZooKeeper/);
+  assert.equal(await page.textContent(".gallery-systems [aria-pressed=true]:focus"), "ZooKeeper");
+
   await page.press("#shelf-lessons", "Enter");
   await eventually.equal(() => page.locator(".deck-tile").count(), 16);
+  const firstGroup = await page.locator(".course").first().locator(".lesson-slides").evaluateAll((all) => all.map(({ id }) => id));
+  assert.deepEqual(firstGroup, ["deck-consensus", "deck-raft", "deck-paxos", "deck-zookeeper"]);
   await page.getByRole("button", { name: "Slides: PBFT in" }).press("Enter");
   await page.waitForSelector("dialog", { state: "detached" });
   await eventually.match(() => page.title(), /^PBFT in 20 minutes/);

@@ -177,9 +177,8 @@ test("a link in the address bar and the gallery wait for their parts", async () 
   await page.evaluate(() => (location.hash = "scenario=first-put"));
   await eventually.equal(() => system(page).inputValue(), "etcd");
   await page.keyboard.press("g");
-  const comparisons = page.locator(".gallery-section", { hasText: "Side by side" });
-  await comparisons.locator("summary").click();
-  await comparisons.locator(".gallery-card").first().click();
+  await page.click(".gallery-systems >> text=Side by side");
+  await page.locator(".gallery-card").first().click();
   await eventually.ok(async () => (await api(page).state()).beside);
   await page.done();
 });

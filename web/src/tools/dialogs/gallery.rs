@@ -9,6 +9,7 @@ mod scenarios;
 mod search;
 
 use std::cell::OnceCell;
+use std::ops::Range;
 use std::rc::Rc;
 
 use yew::{
@@ -18,6 +19,7 @@ use yew::{
 
 use self::index::{Index, Results};
 pub(super) use self::lessons::Lesson;
+use self::scenarios::Scenarios;
 use super::frame::BODY_ID;
 use super::thumbnail::Card;
 use crate::base::ByAddress;
@@ -61,7 +63,7 @@ pub(super) struct GalleryProps {
     pub(super) lessons: ByAddress<Vec<Lesson>>,
     pub(super) cards: ByAddress<Vec<Card>>,
     pub(super) exercises: Vec<ExerciseSummary>,
-    /// The title of the current system, whose scenarios come first.
+    /// The title of the current system, whose scenarios are shown first.
     pub(super) system: &'static str,
     pub(super) notice: Option<AttrValue>,
     pub(super) intent: Callback<Intent>,
@@ -93,7 +95,9 @@ pub(super) fn Gallery(props: &GalleryProps) -> Html {
     let body = match (&results, shelf) {
         (Some(results), _) => results::view(results, props),
         (None, Shelf::Lessons) => lessons::course(lessons, intent),
-        (None, Shelf::Scenarios) => scenarios::shelf(cards, system, intent),
+        (None, Shelf::Scenarios) => html! {
+            <Scenarios cards={cards.clone()} system={*system} intent={intent.clone()} />
+        },
         (None, Shelf::Exercises) => exercises::shelf(exercises, intent),
     };
     let onkeydown = |event: KeyboardEvent| {
@@ -133,6 +137,17 @@ pub(super) fn Gallery(props: &GalleryProps) -> Html {
             </div>
         </div>
     }
+}
+
+/// The indices of the items under each heading.
+fn sections<T, H: PartialEq>(items: &[T], heading: impl Fn(&T) -> H) -> Vec<Range<usize>> {
+    let mut end = 0;
+    let indices = |section: &[T]| {
+        let start = end;
+        end += section.len();
+        start..end
+    };
+    items.chunk_by(|one, next| heading(one) == heading(next)).map(indices).collect()
 }
 
 fn open_best_on_submit(props: &GalleryProps, index: Rc<OnceCell<Index>>) -> Callback<SubmitEvent> {

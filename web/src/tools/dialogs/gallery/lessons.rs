@@ -1,9 +1,12 @@
-//! The built-in decks as a course: in their suggested order, with the reader's progress.
+//! The built-in decks as a course: in groups, in their suggested order, with the reader's progress.
+
+use std::ops::Range;
 
 use catalog::decks::{self, COURSE};
 use run_format::deck::Deck;
 use yew::{Callback, Html, classes, html};
 
+use super::sections;
 use crate::features::deck::progress::Progress;
 use crate::ports::shell;
 use crate::ports::storage::Store;
@@ -12,6 +15,7 @@ use crate::ui::intent::{DeckIntent, Intent};
 /// A deck of the course.
 pub(crate) struct Lesson {
     name: &'static str,
+    group: &'static str,
     pub(super) deck: Deck,
     progress: Progress,
 }
@@ -22,7 +26,7 @@ impl Lesson {
         let load = |built_in: &decks::BuiltIn| {
             let deck = built_in.outline();
             let progress = Progress::read(store, built_in.name, &deck.ids());
-            Self { name: built_in.name, deck, progress }
+            Self { name: built_in.name, group: built_in.group, deck, progress }
         };
         COURSE.iter().map(load).collect()
     }
@@ -42,14 +46,21 @@ pub(super) fn course(lessons: &[Lesson], intent: &Callback<Intent>) -> Html {
     let started = lessons.iter().position(|it| matches!(it.progress, Progress::Started { .. }));
     let next = started.or_else(|| lessons.iter().position(|it| it.progress != Progress::Finished));
     let summary = match finished {
-        0 => "Live runs with questions, basics first. Take them in order, or pick a topic."
-            .to_owned(),
+        0 => "Live runs with questions. Take them in order, or pick a topic.".to_owned(),
         _ => format!("You have finished {finished} of {} lessons.", lessons.len()),
+    };
+    let group = |indices: Range<usize>| {
+        html! {
+            <>
+                <h3 class="gallery-heading">{ lessons[indices.start].group }</h3>
+                { list(lessons, indices, next, intent) }
+            </>
+        }
     };
     html! {
         <>
             <p class="gallery-lead">{ summary }</p>
-            { list(lessons, 0..lessons.len(), next, intent) }
+            { for sections(lessons, |lesson| lesson.group).into_iter().map(group) }
         </>
     }
 }
@@ -83,7 +94,7 @@ pub(super) fn list(
     html! { <ol class="course">{ for indices.map(item) }</ol> }
 }
 
-fn status(Lesson { name, deck, progress }: &Lesson, intent: &Callback<Intent>) -> Html {
+fn status(Lesson { name, deck, progress, .. }: &Lesson, intent: &Callback<Intent>) -> Html {
     let name = *name;
     let slides = deck.slides.len();
     match *progress {

@@ -1,10 +1,10 @@
-//! The scenarios in the gallery: those of the current system, and all other sections collapsed.
+//! The scenarios in the gallery: a tab for each system, whose later sections are collapsed.
 
 use std::ops::Range;
 
-use scene::Order;
-use yew::{Callback, Html, html};
+use yew::{Callback, Html, Properties, function_component, html, use_state};
 
+use super::sections;
 use crate::base::ByAddress;
 use crate::tools::dialogs::thumbnail::{Card, Thumbnail};
 use crate::ui::intent::{DialogAction, Intent, PageAction, ToolIntent};
@@ -21,16 +21,57 @@ pub(super) enum Overline {
     System,
 }
 
-pub(super) fn shelf(cards: &ByAddress<Vec<Card>>, system: &str, intent: &Callback<Intent>) -> Html {
+#[derive(Properties, PartialEq)]
+pub(super) struct ScenariosProps {
+    pub(super) cards: ByAddress<Vec<Card>>,
+    /// The title of the system whose tab is chosen at first.
+    pub(super) system: &'static str,
+    pub(super) intent: Callback<Intent>,
+}
+
+#[function_component]
+pub(super) fn Scenarios(ScenariosProps { cards, system, intent }: &ScenariosProps) -> Html {
+    let mut tabs: Vec<&str> = cards.iter().map(tab_of).collect();
+    tabs.dedup();
+    // The user's own node has no scenarios.
+    let chosen = use_state(|| tabs.iter().position(|tab| tab == system).unwrap_or(0));
+    let tab = |(index, title): (usize, &&'static str)| {
+        let is_chosen = index == *chosen;
+        let chosen = chosen.clone();
+        let onclick = move |_| chosen.set(index);
+        html! {
+            <button type="button" class="button" aria-pressed={is_chosen.to_string()} {onclick}>
+                { *title }
+            </button>
+        }
+    };
+    html! {
+        <>
+            <div class="gallery-systems" role="group" aria-label="System">
+                { for tabs.iter().enumerate().map(tab) }
+            </div>
+            if let Some(tab) = tabs.get(*chosen) { { of_tab(cards, tab, intent) } }
+            <h3 class="gallery-heading">{ "Your own scenarios and decks" }</h3>
+            { import_controls(intent) }
+        </>
+    }
+}
+
+/// A comparison may have two systems, so comparisons have a tab of their own.
+const fn tab_of(Card { scenario, .. }: &Card) -> &'static str {
+    if scenario.second_run.is_some() { scenario.section } else { scenario.system }
+}
+
+fn of_tab(cards: &ByAddress<Vec<Card>>, tab: &str, intent: &Callback<Intent>) -> Html {
     let first = |section: &Range<usize>| &cards[section.start].scenario;
-    let mut sections = sections(cards);
-    sections.order_by_key(|it| first(it).system != system || first(it).second_run.is_some());
+    let mut sections = sections(cards, |card| card.scenario.heading());
+    sections.retain(|section| tab_of(&cards[section.start]) == tab);
     let Some((current, others)) = sections.split_first() else { return Html::default() };
     let collapsed = |section: &Range<usize>| {
         html! {
-            <details class="gallery-section">
+            <details key={section.start} class="gallery-section">
                 <summary>
-                    { first(section).heading() }
+                    { first(section).section }
                     { " " }
                     <span class="hint">{ count_label(section.len()) }</span>
                 </summary>
@@ -42,23 +83,9 @@ pub(super) fn shelf(cards: &ByAddress<Vec<Card>>, system: &str, intent: &Callbac
         <>
             <h3 class="gallery-heading">{ first(current).heading() }</h3>
             { grid(cards, current.clone(), Overline::None, intent) }
-            <h3 class="gallery-heading">{ "More scenarios" }</h3>
             <div class="gallery-sections">{ for others.iter().map(collapsed) }</div>
-            <h3 class="gallery-heading">{ "Your own scenarios and decks" }</h3>
-            { import_controls(intent) }
         </>
     }
-}
-
-/// The indices of the cards under each heading.
-fn sections(cards: &[Card]) -> Vec<Range<usize>> {
-    let mut end = 0;
-    let indices = |section: &[Card]| {
-        let start = end;
-        end += section.len();
-        start..end
-    };
-    cards.chunk_by(|a, b| a.scenario.heading() == b.scenario.heading()).map(indices).collect()
 }
 
 /// The cards with these indices.
