@@ -145,6 +145,23 @@ test("pauses go to the edited slide through a reload and Back, and move nothing"
   await page.done();
 });
 
+test("Present in a playground leads to the editor, and so does a click on a caption", async () => {
+  const page = await synod.openPage({ hash: "play=raft", isSimple: true });
+  await api(page).pause();
+  await api(page).seek(500_000);
+  await page.keyboard.press("x");
+  await page.click("#do-present");
+  await page.click("text=Make a talk");
+  await page.click("#deck-add-open");
+  await page.click(".slide-open");
+  await closed(page);
+  assert.deepEqual((await api(page).state()).frame.faults, []);
+  await forward(page);
+  await page.click(".headline");
+  assert.match(await page.inputValue("textarea:focus"), /crashes/);
+  await page.done();
+});
+
 test("a shared question stops the run by default", async () => {
   const page = await synod.openPage();
   await api(page).open('lab = "raft"\n[[action]]\nat = "5ms"\nask = "Who times out first?"\n');

@@ -97,7 +97,7 @@ test("Present fills the screen, keeps it awake, and lets the arrows turn slides"
   await page.done();
 });
 
-test("in the lecture view a drag leaves a trail that fades, and only Shift or the switch lets it cut", async () => {
+test("in the lecture view a drag leaves a trail that fades, and only Shift lets it cut", async () => {
   const page = await synod.openPage({ hash: "deck=consensus&slide=majority&lecture=on" });
   const faults = async () => (await api(page).state()).frame.faults.length;
   const { x, y, width, height } = await page.locator(".cluster").boundingBox();
@@ -111,9 +111,10 @@ test("in the lecture view a drag leaves a trail that fades, and only Shift or th
   await page.mouse.up();
   await page.waitForSelector(".trail.is-drawn", { state: "detached" });
   assert.equal(await faults(), 0);
-  await page.click("#swap-drag");
+  await page.keyboard.down("Shift");
   await drag();
   await page.mouse.up();
+  await page.keyboard.up("Shift");
   await eventually.equal(faults, 1);
   await page.done();
 });

@@ -81,6 +81,17 @@ test("a slide that starts in the middle of its scenario counts its own pause poi
   await page.done();
 });
 
+test("in a hall the choices and the premise are large, and with all controls Continue keeps its corner", async () => {
+  const page = await synod.openPage({ hash: "deck=raft&slide=leader-crash&stop=1&lecture=on", size: HALL });
+  const textSize = (selector) => page.$eval(selector, (text) => parseFloat(getComputedStyle(text).fontSize) * text.currentCSSZoom);
+  assert.ok(Math.min(await textSize(".choice"), await textSize(".premise")) >= HALL.height / 34);
+  const corner = await box(page, "#do-continue");
+  await page.keyboard.press("c");
+  const { x, y } = await box(page, ".footer #do-continue");
+  assert.ok(corner.x <= x && corner.y <= y);
+  await page.done();
+});
+
 test("no level of the context menu scrolls or leaves the window", async () => {
   const page = await synod.openPage({ hash: "deck=pbft&slide=3&pause=2", size: HALL });
   await page.click("#show-cluster");

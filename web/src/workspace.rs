@@ -56,6 +56,7 @@ use crate::features::strip::Strips;
 use crate::features::view_state::{Level, ViewState};
 use crate::features::why::ExplanationPanel;
 use crate::pane::Pane;
+use crate::pane::pointer::Drag;
 use crate::ports::address::Host;
 use crate::session::Session;
 use crate::session::player::Mode;
@@ -104,7 +105,8 @@ pub(crate) struct Workspace {
     pub(crate) autopilot: Autopilot,
     playground_runs: playground::PlaygroundRuns,
     pub(crate) view: ViewState,
-    drag_choices: drag::DragChoices,
+    /// What dragging does in a playground that is presented.
+    playground_drag: Drag,
     /// Whether the home page surrounds the run, in place of the player.
     pub(crate) is_home: bool,
     pub(crate) strips: Strips,
@@ -166,7 +168,7 @@ impl Workspace {
             && deck.moved_slider().is_none()
             && deck.is_at_first_stop(&self.session)
             && self.quiz().verdict().is_none();
-        is_shown.then(|| (deck.title(), deck.premise()))
+        is_shown.then(|| (deck.title(), catalog::decks::premise(deck.slide())))
     }
 
     /// Whether the current slide is a title card.

@@ -74,7 +74,7 @@ pub(crate) struct Browser {
     /// The cursor over the picture, and the outline of what a press would select, as last painted.
     pub(super) hover: (&'static str, String),
     hover_highlight: HoverHighlight,
-    editor_to_focus: Option<&'static str>,
+    editor_to_focus: Option<String>,
     jobs: Vec<(JobKind, Job)>,
     notice_timer: Option<Delayed>,
     long_press_timer: Option<Delayed>,
@@ -229,10 +229,14 @@ impl Browser {
             }
         }
         // A dialog moves the focus as it opens, and one that is closing still blocks the page.
-        if let Some(id) = self.editor_to_focus
-            && (text_area::focus_by_id(id) || dialog.is_none())
-        {
-            self.editor_to_focus = None;
+        if let Some(id) = &self.editor_to_focus {
+            // A dialog scrolls to its field, while the page stays where it is.
+            if dialog.is_some() {
+                document::focus(id);
+            }
+            if text_area::focus_by_id(id) || dialog.is_none() {
+                self.editor_to_focus = None;
+            }
         }
         if !workspace.session.player.is_playing() {
             self.scroll.follow_event_log(workspace);

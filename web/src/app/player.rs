@@ -8,13 +8,15 @@ use crate::features::caption::{Caption, diagnosis, why_button};
 use crate::features::deck::slide_counter;
 use crate::features::faults::selection;
 use crate::features::header::{Header, SimpleHeader, bug_badge};
-use crate::features::navigation::{Bar, Guide};
+use crate::features::navigation::{Bar, Guide, stop_buttons};
 use crate::features::timeline::{Footer, Playback};
 use crate::pane::diagram::view::switch;
 use crate::pane::pointer::Drag;
 use crate::pane::tree::candidate_button;
 use crate::ui::author_text::dir;
-use crate::ui::intent::{DeckIntent, Intent, PageAction, ViewAction, ViewIntent, action_info};
+use crate::ui::intent::{
+    DeckIntent, DialogAction, Intent, PageAction, ToolIntent, ViewAction, ViewIntent, action_info,
+};
 use crate::ui::widgets::{icon_button, on_action};
 use crate::workspace::Next;
 
@@ -148,7 +150,7 @@ impl App {
             !workspace.is_presented() && workspace.arrangement() != Arrangement::Sequence;
         html! {
             <>
-                { self.tree_button() }
+                if !workspace.is_presented() { { self.tree_button() } }
                 { self.code_button() }
                 if has_hint {
                     <p class="bar-hint">
@@ -166,13 +168,14 @@ impl App {
     fn in_place_of_header(&self) -> Html {
         let (workspace, intent) = (&self.workspace, &self.callbacks.intent);
         let frame = &workspace.pane().data.panel_frame;
+        let is_playground = workspace.playground().is_some();
         html! {
             <>
                 <h1 class="crumb-title" dir={dir(workspace.title())}>
                     { workspace.title().to_owned() }
                 </h1>
                 { bug_badge(frame, frame.told_bug()) }
-                if workspace.is_presented() && !workspace.is_card() { { self.drag_switch() } }
+                if workspace.is_presented() && is_playground { { self.drag_switch() } }
                 if workspace.environment.is_embedded() {
                     <a
                         id="open-page"
@@ -188,6 +191,14 @@ impl App {
                     <div class="lecture-buttons" role="group" aria-label="Lecture view">
                         if let Some(number) = self.slide_number() {
                             { slide_counter(&number, intent) }
+                        } else if is_playground {
+                            { icon_button(
+                                DialogAction::DeckEditor,
+                                "Make a talk",
+                                "small wide-only",
+                                html! { "Make a talk" },
+                                intent,
+                            ) }
                         }
                         { icon_button(
                             PageAction::Speaker,
@@ -217,14 +228,17 @@ impl App {
     }
 
     fn drag_switch(&self) -> Html {
-        let (label, title) = match self.workspace.drag() {
-            Drag::Points => ("Drag points", "Shift+drag cuts the network. Click to swap the two"),
-            Drag::Cuts => ("Drag cuts", "Shift+drag only points. Click to swap the two"),
-        };
         let onclick = self.callbacks.intent.reform(|_| Intent::View(ViewIntent::SwapDrag));
         html! {
-            <button type="button" id="swap-drag" class="button small" {title} {onclick}>
-                { label }
+            <button
+                type="button"
+                id="swap-drag"
+                class="button small"
+                aria-pressed={(self.workspace.drag() == Drag::Points).to_string()}
+                title="Dragging points at something, and only Shift+drag cuts the network"
+                {onclick}
+            >
+                { "Pointer" }
             </button>
         }
     }
@@ -235,8 +249,11 @@ impl App {
         let panes = workspace.session.runs.in_order();
         let frames: Vec<_> = panes.iter().map(|pane| pane.data.panel_frame.clone()).collect();
         let slot = row.violation.as_ref().map(|violation| violation.slot).unwrap_or_default();
+        let edit = |_| Intent::Tool(ToolIntent::EditCaption);
+        let on_edit = workspace.edited_index().map(|_| self.callbacks.intent.reform(edit));
         html! {
             <Caption
+                {on_edit}
                 {row}
                 {frames}
                 intent={self.callbacks.intent.clone()}
@@ -278,8 +295,15 @@ impl App {
                 shows_baseline={runs.changed_run().is_some()}
                 selected={inspection.map(|inspection| AttrValue::from(inspection.title.clone()))}
                 intent={self.callbacks.intent.clone()}
-            />
+            >
+                // The footer of a phone has no room for them.
+                if (workspace.view.is_narrow)() { { self.stop_buttons() } }
+            </Guide>
         }
+    }
+
+    fn stop_buttons(&self) -> Html {
+        stop_buttons(&self.workspace.navigation(), &self.callbacks.intent)
     }
 
     /// The footer of all controls.
@@ -310,7 +334,9 @@ impl App {
                 width={timeline.size.0}
                 track={timeline.node.clone()}
                 intent={self.callbacks.intent.clone()}
-            />
+            >
+                if !(workspace.view.is_narrow)() { { self.stop_buttons() } }
+            </Footer>
         }
     }
 }

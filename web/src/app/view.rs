@@ -23,6 +23,8 @@ impl App {
     pub(super) fn page(&self) -> Html {
         let (workspace, intent) = (&self.workspace, &self.callbacks.intent);
         let deck = workspace.deck.as_ref();
+        let script = &workspace.pane().run.saved.script;
+        let has_choices = script.iter().any(|action| !action.solution.choices.is_empty());
         let class = classes!(
             "page",
             workspace.is_home.then_some("is-home"),
@@ -31,7 +33,8 @@ impl App {
             workspace.view.is_lecture.then_some("is-lecture"),
             workspace.environment.is_embedded().then_some("is-embedded"),
             deck.and_then(OpenDeck::card).map(|_| "has-card"),
-            has_long_choices(&workspace.pane().run.saved.script).then_some("has-long-choices"),
+            has_choices.then_some("has-choices"),
+            has_long_choices(script).then_some("has-long-choices"),
         );
         html! {
             <>

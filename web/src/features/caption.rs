@@ -11,7 +11,7 @@ use publish::violation_heading;
 use run_format::{Action as ScriptAction, Solution};
 use scene::Scene;
 use view_model::{Frame, Narration, ViolationReport};
-use yew::{AttrValue, Callback, Html, Properties, classes, function_component, html};
+use yew::{AttrValue, Callback, Html, MouseEvent, Properties, classes, function_component, html};
 
 use super::questions::view::{Verdict, VerdictKind};
 use crate::base::ByAddress;
@@ -189,6 +189,8 @@ pub(crate) struct CaptionProps {
     pub(crate) frames: Vec<ByAddress<Frame>>,
     /// Sends intents to the run that has the violation.
     pub(crate) violation_intent: Callback<Intent>,
+    /// What a click on the text of a stop does, if the user can edit that.
+    pub(crate) on_edit: Option<Callback<MouseEvent>>,
     /// The controls beside it.
     pub(crate) children: Html,
     pub(crate) intent: Callback<Intent>,
@@ -225,7 +227,7 @@ pub(crate) fn Caption(props: &CaptionProps) -> Html {
                 if let Some((title, premise)) = row.premise.clone() {
                     <p class="premise"><b>{ isolated(&title) }</b>{ " " }{ isolated(&premise) }</p>
                 }
-                { content(&row.text, &scenes) }
+                { content(&row.text, &scenes, props.on_edit.clone()) }
                 { second_line(row, &props.intent) }
                 if let Some(text) = row.request.clone() { <p class="request">{ text }</p> }
                 if row.is_suspended { { suspension_badge() } }
@@ -296,10 +298,14 @@ pub(crate) fn diagnosis(text: &str, intent: &Callback<Intent>) -> Html {
     }
 }
 
-fn content(content: &CaptionText, scenes: &[&Scene]) -> Html {
+fn content(
+    content: &CaptionText,
+    scenes: &[&Scene],
+    on_edit: Option<Callback<MouseEvent>>,
+) -> Html {
     match content {
         CaptionText::Event(Narration { headline: text, .. }) => {
-            headline(text, spotlight::sentence(text, scenes[0]))
+            headline(text, spotlight::sentence(text, scenes[0]), None)
         }
         CaptionText::Outcome(Narration { headline: first, detail: second, .. })
         | CaptionText::Headline(Narration { headline: first, detail: second, .. }) => html! {
@@ -312,7 +318,7 @@ fn content(content: &CaptionText, scenes: &[&Scene]) -> Html {
             </p>
         },
         CaptionText::Scripted(text, _) | CaptionText::Question(text) => {
-            headline(text, spotlight::caption(text, scenes))
+            headline(text, spotlight::caption(text, scenes), on_edit)
         }
         CaptionText::SlideIntro(title, description) => html! {
             <div class="slide-intro">
@@ -361,9 +367,14 @@ fn second_line(
 }
 
 /// The main sentence.
-fn headline(text: &str, with_highlights: Html) -> Html {
-    let class = classes!("headline", is_long(text).then_some("is-long"));
-    html! { <p {class}>{ with_highlights }</p> }
+fn headline(text: &str, with_highlights: Html, on_edit: Option<Callback<MouseEvent>>) -> Html {
+    let title = on_edit.is_some().then_some("Click to edit this text");
+    let class = classes!(
+        "headline",
+        is_long(text).then_some("is-long"),
+        on_edit.is_some().then_some("is-editable"),
+    );
+    html! { <p {class} {title} onclick={on_edit}>{ with_highlights }</p> }
 }
 
 fn detail(reason: &str, source: &str, intent: &Callback<Intent>) -> Html {

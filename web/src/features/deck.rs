@@ -125,16 +125,6 @@ impl OpenDeck {
         if self.card().is_some() { &self.deck.title } else { &self.titles[self.index] }
     }
 
-    /// What the author says of the current slide before it runs. The description of a built-in
-    /// scenario is not that, because it tells how the run ends.
-    pub(crate) fn premise(&self) -> &str {
-        if let Content::Scenario(named) = &self.slide().content {
-            &named.subtitle
-        } else {
-            &self.subtitle
-        }
-    }
-
     /// The slide number, as in `3 of 7`.
     pub(crate) fn counter(&self) -> String {
         format!("{} of {}", self.index + 1, self.deck.slides.len())

@@ -1,7 +1,8 @@
 //! The way through a run: Back, Continue, and the buttons that belong to the current stop.
 //!
 //! [`Navigation`] says what they do, for both levels of the player. [`Bar`] arranges them below
-//! the picture of the simple player, and [`Guide`] beside the caption of all controls.
+//! the picture of the simple player. All controls have [`stop_buttons`] in the same corner, and
+//! [`Guide`] beside the caption.
 
 mod bar;
 mod guide;
@@ -13,7 +14,7 @@ use yew::{
 };
 
 pub(crate) use self::bar::Bar;
-pub(crate) use self::guide::Guide;
+pub(crate) use self::guide::{Guide, stop_buttons};
 use crate::base::ByAddress;
 use crate::ports::frames::now_ms;
 use crate::ui::intent::{Action, FaultIntent, Intent, RunIntent, action_info};

@@ -59,6 +59,8 @@ pub(crate) struct FooterProps {
     pub(crate) width: f64,
     /// The element around the timeline.
     pub(crate) track: NodeRef,
+    /// What stands in its corner.
+    pub(crate) children: Html,
     pub(crate) intent: Callback<Intent>,
 }
 
@@ -87,6 +89,7 @@ pub(crate) fn Footer(props: &FooterProps) -> Html {
             { speeds(props.playback.speed, &props.intent) }
             { fault_buttons(&props.actions, "verb", intent) }
             { menu.view("more", "verb has-arrow", html! { "More" }, || more::more(props)) }
+            { props.children.clone() }
         </footer>
     }
 }

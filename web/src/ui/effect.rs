@@ -23,7 +23,7 @@ pub(crate) enum Effect {
     /// Focuses the element with this id after the next render, which may create it.
     FocusAfterRender(&'static str),
     /// The same for the text of an editor, except on a touch screen, whose keyboard would cover it.
-    FocusEditor(&'static str),
+    FocusEditor(String),
     /// Moves the focus to the drawer's button if it is inside the drawer.
     BlurDrawer,
     /// Selects a line of a text area, counted from 1.

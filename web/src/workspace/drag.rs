@@ -4,18 +4,6 @@ use super::Workspace;
 use crate::pane::pointer::Drag;
 use crate::ports::address::Host;
 
-/// What the speaker has chosen. A talk that ends in a playground keeps both choices.
-pub(super) struct DragChoices {
-    in_talk: Drag,
-    in_playground: Drag,
-}
-
-impl Default for DragChoices {
-    fn default() -> Self {
-        Self { in_talk: Drag::Points, in_playground: Drag::Cuts }
-    }
-}
-
 impl Workspace {
     /// Whether an audience watches: in the lecture view, or on somebody's slides.
     pub(crate) fn is_presented(&self) -> bool {
@@ -27,16 +15,14 @@ impl Workspace {
         if !self.is_presented() {
             Drag::Cuts
         } else if self.session.is_free() {
-            self.drag_choices.in_playground
+            self.playground_drag
         } else {
-            self.drag_choices.in_talk
+            Drag::Points
         }
     }
 
     pub(super) fn swap_drag(&mut self) {
-        let DragChoices { in_talk, in_playground } = &mut self.drag_choices;
-        let choice = if self.session.is_free() { in_playground } else { in_talk };
-        *choice = choice.other();
+        self.playground_drag = self.playground_drag.other();
     }
 }
 
@@ -55,7 +41,7 @@ mod tests {
             let mut page = workspace(link);
             assert_eq!(page.drag(), expected, "{link}");
             page.swap_drag();
-            assert_eq!(page.drag() != expected, page.is_presented(), "{link}");
+            assert_eq!(page.drag() != expected, page.session.is_free(), "{link}");
         }
     }
 }

@@ -83,7 +83,7 @@ impl Workspace {
             // On a phone the stage is below the code, and its focus would scroll the lines away.
             let is_narrow = (self.environment.is_narrow)();
             fx.push(Effect::FocusAfterRender(if is_narrow { "back-to-talk" } else { "stage" }));
-            fx.push(Effect::FocusEditor("code-text"));
+            fx.push(Effect::FocusEditor("code-text".to_owned()));
         }
     }
 

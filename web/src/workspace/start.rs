@@ -138,7 +138,7 @@ impl Workspace {
             restarts: Vec::new(),
             autopilot: Autopilot::default(),
             playground_runs: super::playground::PlaygroundRuns::default(),
-            drag_choices: super::drag::DragChoices::default(),
+            playground_drag: crate::pane::pointer::Drag::Cuts,
             view,
             is_home: launch.is_plain() && !environment.is_embedded(),
             strips: Strips::default(),

@@ -1,4 +1,4 @@
-//! The navigation of all controls, which stands beside the caption.
+//! The navigation of all controls: Back and Continue, and the buttons beside the caption.
 
 use view_model::Repair;
 use yew::{AttrValue, Callback, Html, Properties, function_component, html};
@@ -17,6 +17,8 @@ pub(crate) struct GuideProps {
     pub(crate) shows_baseline: bool,
     /// The name of the selection, while the inspector is closed.
     pub(crate) selected: Option<AttrValue>,
+    /// What follows its buttons.
+    pub(crate) children: Html,
     pub(crate) intent: Callback<Intent>,
 }
 
@@ -27,7 +29,7 @@ pub(crate) fn Guide(props: &GuideProps) -> Html {
         return html! {
             <div class="guide what-if">
                 { what_if_buttons(props) }
-                { stops(navigation, "Consequences", intent) }
+                { props.children.clone() }
             </div>
         };
     }
@@ -56,12 +58,7 @@ pub(crate) fn Guide(props: &GuideProps) -> Html {
             }
             { for navigation.side_actions.iter().map(side_button) }
             if can_undo && !has_stops && !is_card { { button(FaultAction::Undo, "", intent) } }
-            if is_card { { previous_button("Previous slide", intent) } }
-            if has_stops {
-                { stops(navigation, "Stops", intent) }
-            } else if let Some(main) = navigation.main {
-                { navigation.main_button(main, intent) }
-            }
+            { props.children.clone() }
         </div>
     }
 }
@@ -104,8 +101,19 @@ fn what_if_buttons(GuideProps { navigation, shows_baseline, intent, .. }: &Guide
     }
 }
 
-/// The main button with the number of the stop. `name` is for screen readers.
-fn stops(navigation: &Navigation, name: &'static str, intent: &Callback<Intent>) -> Html {
+/// Back, the number of the stop, and the main button. A run without stops has none of them.
+pub(crate) fn stop_buttons(navigation: &Navigation, intent: &Callback<Intent>) -> Html {
+    if navigation.progress == Progress::NoStops && navigation.what_if.is_none() {
+        let Some(main) = navigation.main else { return Html::default() };
+        let is_card = navigation.context == Context::Card;
+        return html! {
+            <div class="pause-points">
+                if is_card { { previous_button("Previous slide", intent) } }
+                { navigation.main_button(main, intent) }
+            </div>
+        };
+    }
+    let name = if navigation.what_if.is_some() { "Consequences" } else { "Stops" };
     let number = match navigation.progress {
         Progress::At { reached, count } => format!("{reached}/{count}"),
         Progress::NoStops => "0/0".to_owned(),

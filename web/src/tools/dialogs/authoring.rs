@@ -58,9 +58,19 @@ impl Dialogs {
     /// Opens the editor of the user's talk, which ends its presentation.
     pub(super) fn open_talk(&mut self, workspace: &mut Workspace, fx: &mut Effects) {
         self.open_deck_editor(fx);
-        fx.push(Effect::FocusEditor("deck-title"));
+        fx.push(Effect::FocusEditor("deck-title".to_owned()));
         if workspace.presents_own_talk() && workspace.view.is_lecture {
             workspace.view.toggle_lecture(&mut workspace.session.runs.active, fx);
+        }
+    }
+
+    /// Opens the editor at the text of the last stop that the edited slide has reached.
+    pub(super) fn edit_caption(&mut self, workspace: &mut Workspace, fx: &mut Effects) {
+        let Some(index) = workspace.edited_index() else { return };
+        workspace.session.pause(fx);
+        self.open_deck_editor(fx);
+        if let Some(tile) = self.deck.expand_at_stop(index, workspace.stops().progress().reached) {
+            fx.push(Effect::FocusEditor(format!("slide-stop-{tile}")));
         }
     }
 

@@ -242,6 +242,7 @@ impl Dialogs {
                 workspace.session.pause(fx);
                 self.deck.toggle_expanded(index);
             }
+            ToolIntent::EditCaption => self.edit_caption(workspace, fx),
             ToolIntent::OpenSlideRun(index) => self.edit_run(index, workspace, fx),
             ToolIntent::KeepChange => self.deck.keep_change(workspace, fx),
             ToolIntent::AddNewRun => {

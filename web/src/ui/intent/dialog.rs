@@ -94,6 +94,8 @@ pub(crate) enum ToolIntent {
     DeckVersion(VersionIntent),
     /// Shows or hides the fields of a slide of the user's deck.
     ExpandSlide(usize),
+    /// Opens the editor at the text of the stop on screen.
+    EditCaption,
     /// Opens the run of a slide of the user's deck.
     OpenSlideRun(usize),
     /// Appends a new run to the user's deck, and opens it.

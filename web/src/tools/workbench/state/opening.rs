@@ -61,7 +61,7 @@ impl<S: Store> State<S> {
         if is_next && !program.step.is_empty() {
             fx.push(Effect::FocusAfterRender(TASK_ID));
         } else {
-            fx.push(Effect::FocusEditor("code-text"));
+            fx.push(Effect::FocusEditor("code-text".to_owned()));
         }
         fx.push(Effect::CloseDialog);
         workspace.session.runs.active.run.edit_code(&program, fx);
