@@ -15,6 +15,7 @@ mod determinism;
 mod docs;
 mod export;
 mod fuzz;
+mod given_state;
 mod golden;
 mod grade;
 mod history;

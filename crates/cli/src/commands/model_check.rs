@@ -104,6 +104,12 @@ impl Options {
         let bug = bug.map(|name| values::find_bug(entry, name)).transpose().map_err(invalid)?;
         let (default_run, defaults) = (checker.defaults)(bug.map(|bug| bug.name));
         let mut run = start.unwrap_or(default_run);
+        // A given state sets the size, in place of the default check.
+        if let Some(given) = entry.system.given_state()
+            && self.settings.iter().any(|setting| setting.key == given.key)
+        {
+            run.config.retain(|setting| setting.key != "servers");
+        }
         for mut setting in self.settings {
             if setting.key == "servers" {
                 setting.key = catalog::size_key(entry);

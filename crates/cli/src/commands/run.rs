@@ -196,6 +196,7 @@ fn play_one(mut saved: SavedRun, options: &Run) -> Result<RunResult, Failure> {
         title: saved.title.clone(),
         system: entry.title,
         seed: saved.seed,
+        config: sim.setup().config().clone(),
         frame: sim.frame(scene::Window::default()),
         lanes: sim.timeline().lanes(),
         summary: if stopped_at.is_none() { summary(&mut sim) } else { String::new() },

@@ -5,8 +5,8 @@ use view_model::{InvariantState, InvariantStatus, Transcript, ViolationReport};
 
 use crate::input::source;
 use crate::reports::code::source_json;
-use crate::reports::lanes_json;
 use crate::reports::run_result::RunResult;
+use crate::reports::{lanes_json, prediction};
 
 /// The report of a run or a comparison.
 pub(crate) fn report(result: &RunResult, second: Option<&RunResult>) -> Value {
@@ -26,6 +26,7 @@ fn run_json(result: &RunResult) -> Value {
         "title": result.title,
         "system": result.saved.system,
         "seed": result.seed,
+        "prediction": prediction::to_json(&result.config),
         "summary": result.summary,
         "bug": frame.bug.map(|bug| bug.name),
         "at_us": frame.position.at_us,

@@ -15,6 +15,8 @@ pub(crate) struct RunResult {
     pub(crate) system: &'static str,
     /// The effective seed.
     pub(crate) seed: u64,
+    /// Its settings and its nodes.
+    pub(crate) config: system_api::Config,
     /// The final state, as the page shows it.
     pub(crate) frame: Frame,
     /// What the service did for its users.

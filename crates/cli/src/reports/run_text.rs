@@ -13,8 +13,8 @@ use view_model::{
 use crate::input::source;
 use crate::output::{self, write_columns};
 use crate::reports::code::write_cause;
-use crate::reports::lanes_text;
 use crate::reports::run_result::RunResult;
+use crate::reports::{lanes_text, prediction};
 
 /// Writes the report of a run or a comparison.
 pub(crate) fn write_all(
@@ -54,6 +54,7 @@ fn report(result: &RunResult, out: &mut dyn Write) -> io::Result<()> {
     let position = &result.frame.position;
     let title = if result.title.is_empty() { "Untitled run" } else { &result.title };
     writeln!(out, "{title} ({}, seed {})", result.system, result.seed)?;
+    prediction::write(&result.config, out)?;
     if !result.summary.is_empty() {
         writeln!(out, "{}", result.summary)?;
     }

@@ -8,10 +8,15 @@ use super::text::normalize_newlines;
 use super::{SavedRun, Trigger};
 
 /// The settings whose values are case-sensitive user data.
-const TEXT_SETTINGS: [&str; 3] = ["services", "metadata", "parameters"];
+const TEXT_SETTINGS: &[&str] = &["accepted", "services", "metadata", "parameters"];
 
 /// Represents a line break in an action, because links and input fields hold a single line.
 pub const LINE_BREAK: char = '⏎';
+
+/// The value of a setting in lower case, unless it holds the user's own text.
+pub fn setting_value(key: &str, value: &str) -> String {
+    if TEXT_SETTINGS.contains(&key) { value.to_owned() } else { value.to_lowercase() }
+}
 
 /// Normalises the system name, settings, conditions and commands of a run, and the line endings of
 /// its code. Prose is unchanged.
@@ -20,9 +25,7 @@ pub fn run(input: &SavedRun) -> SavedRun {
     run.system = run.system.to_lowercase();
     for setting in &mut run.config {
         setting.key = setting.key.to_lowercase();
-        if !TEXT_SETTINGS.contains(&setting.key.as_str()) {
-            setting.value = setting.value.to_lowercase();
-        }
+        setting.value = setting_value(&setting.key, &setting.value);
     }
     for scripted in &mut run.script {
         scripted.statement = action(&scripted.statement);

@@ -92,7 +92,7 @@ impl<S: System> World<S> {
                 if groups.len() > Fault::GROUPS_MAX { Err(StepError::OutOfRange) } else { Ok(()) }
             }
             Fault::StopClock => Ok(()),
-            Fault::RunClock => require!(self.active_faults.is_clock_stopped, NothingToHeal),
+            Fault::RunClock => require!(self.active_faults.is_clock_stopped, ClockNotStopped),
             Fault::EndPartition => {
                 require!(!self.active_faults.partition.is_empty(), NothingToHeal)
             }

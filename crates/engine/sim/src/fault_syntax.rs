@@ -42,9 +42,9 @@ pub fn parse(text: &str, node: Lookup<'_>) -> Result<Fault, ParseFaultError> {
         [name] => parse_node(name, node).map(make),
         _ => Err(ParseFaultError::Usage("crash s1")),
     };
-    let message = |make: fn(PacketId) -> Fault| match rest {
+    let message = |make: fn(PacketId) -> Fault, usage| match rest {
         [id] => packet(id, node).map(make),
-        _ => Err(ParseFaultError::Usage("drop s1>s2#3")),
+        _ => Err(ParseFaultError::Usage(usage)),
     };
     match *verb {
         "crash" => node_fault(Fault::Crash),
@@ -56,13 +56,13 @@ pub fn parse(text: &str, node: Lookup<'_>) -> Result<Fault, ParseFaultError> {
         "resume" => node_fault(Fault::Resume),
         "isolate" => node_fault(Fault::Isolate),
         "normal" => node_fault(Fault::NormalSpeed),
-        "drop" => message(Fault::Drop),
+        "drop" => message(Fault::Drop, "drop s1>s2#3, drop s1>s2 TYPE"),
         "duplicate" => network::duplicate(rest, node),
         "replay" => network::replay(rest, node),
         "swap" => network::swap(rest, node),
-        "hold" => message(Fault::Hold),
-        "release" => message(Fault::Release),
-        "deliver" => message(Fault::DeliverNow),
+        "hold" => message(Fault::Hold, "hold s1>s2#3"),
+        "release" => message(Fault::Release, "release s1>s2#3"),
+        "deliver" => message(Fault::DeliverNow, "deliver s1>s2#3, deliver s1>s2 TYPE"),
         "heal" => heal(rest, node),
         "cut" => cut(rest, node),
         "partition" => partition(rest, node),

@@ -33,12 +33,11 @@ impl<P: Process> Clone for Hosts<P> {
 }
 
 impl<P: Process> Hosts<P> {
-    pub(crate) fn new(count: usize) -> Self {
-        // All disks are clones of one, so that equal logs can share their entries.
-        let disk = P::Disk::default();
-        let shared =
-            |_| Shared { host: Rc::new(Host::new(disk.clone())), fingerprint: Cell::new(None) };
-        Self { hosts: (0..count).map(shared).collect() }
+    pub(crate) fn new(count: usize, mut disks: Vec<P::Disk>) -> Self {
+        // All empty disks are clones of one, so that equal logs can share their entries.
+        disks.resize(count, P::Disk::default());
+        let shared = |disk| Shared { host: Rc::new(Host::new(disk)), fingerprint: Cell::new(None) };
+        Self { hosts: disks.into_iter().map(shared).collect() }
     }
 
     pub(crate) const fn len(&self) -> usize {

@@ -43,6 +43,8 @@ pub enum StepError {
     OutOfRange,
     /// There is nothing to heal.
     NothingToHeal,
+    /// No command has stopped the clock.
+    ClockNotStopped,
     /// The link is clogged.
     Clogged,
     /// The node has no disk.
@@ -89,6 +91,10 @@ impl fmt::Display for StepError {
             Self::TooManyCopies => "A message has at most 15 duplicates",
             Self::SameNode => "Choose two different nodes",
             Self::OutOfRange => "The number is out of range",
+            Self::ClockNotStopped => {
+                "No command has stopped the clock. If the field clock = \"stopped\" has, remove \
+                 it, and begin with the command “clock stopped”"
+            }
             Self::NothingToHeal => "There is nothing to heal",
             Self::Clogged => "The link is clogged",
             Self::NoDisk => "The node has no disk",

@@ -23,6 +23,10 @@ pub trait System: Clone + Debug + 'static {
     fn display_name(config: &Self::Config, node: NodeId) -> String {
         Self::name(config, node)
     }
+    /// What the first nodes have on disk when the run begins. The other disks are empty.
+    fn initial_disks(_config: &Self::Config) -> Vec<<Self::Node as Process>::Disk> {
+        Vec::new()
+    }
     /// Boots a node from its disk. `incarnation` counts its boots from 0.
     fn boot(
         config: &Self::Config,

@@ -142,6 +142,7 @@ impl<S: System> World<S> {
         let has_streams = pairs.any(|(one, other)| {
             one != other && S::link(&config, NodeId(one), NodeId(other)) == Link::Stream
         });
+        let hosts = Hosts::new(count, S::initial_disks(&config));
         Self {
             config: Rc::new(config),
             has_streams,
@@ -150,7 +151,7 @@ impl<S: System> World<S> {
             nth: 0,
             steps: 0,
             digest: Digest::default(),
-            hosts: Hosts::new(count),
+            hosts,
             packets: Packets::default(),
             sent: vec![0; count * count],
             active_faults: ActiveFaults::default(),
@@ -254,6 +255,14 @@ impl<S: System> World<S> {
     /// The message with this ID, if it is in flight.
     pub fn packet(&self, id: PacketId) -> Option<&Packet<MessageOf<S>>> {
         self.packets.get(id)
+    }
+
+    /// Whether the message that will get this ID still waits for its sender's disk.
+    pub fn is_awaiting_sync(&self, id: PacketId) -> bool {
+        let Some(sender) = self.host(id.from()) else { return false };
+        let link = usize::from(id.from().0) * self.hosts.len() + usize::from(id.to().0);
+        let waiting = sender.pending_sends().filter(|(to, ..)| *to == id.to());
+        waiting.zip(1..).any(|(_, place)| self.sent[link] + place == id.nth())
     }
 
     /// The message that the last step delivered.

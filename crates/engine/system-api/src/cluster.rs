@@ -12,8 +12,8 @@ use verify::{ActionError, ChangeSet, Monitor, SystemUnderTest};
 
 use super::value::Encoded;
 use crate::{
-    AnyState, Condition, Disk, LeaderElection, Message, Node, Note, ParsedCommand, Roster,
-    RoundEvent, Rounds, SettingError, Settings, SystemRef, condition_warning,
+    AnyState, Condition, Disk, GivenState, LeaderElection, Message, Node, Note, ParsedCommand,
+    Roster, RoundEvent, Rounds, SettingError, Settings, SystemRef, condition_warning,
 };
 
 /// A cluster of any system.
@@ -56,11 +56,18 @@ impl Config {
             let reason = format!(
                 "{title} is built in, and runs no code. Remove the program, or change the system"
             );
-            return Err(SettingError { key: None, reason });
+            return Err(SettingError::general(reason));
         }
         let mut settings = system.read_settings(&run.config)?.of_run(run);
         let (roster, nodes) = system.build_nodes(&mut settings)?;
         Ok(Self { settings, roster, nodes, system })
+    }
+
+    /// The system's hooks for a given state, if this run starts from one.
+    pub fn given_state(&self) -> Option<&'static GivenState> {
+        let is_set =
+            |given: &&GivenState| !GivenState::rows(self.settings.text(given.key)).is_empty();
+        self.system.given_state().filter(is_set)
     }
 
     /// Erases the type of a command.
@@ -101,6 +108,10 @@ impl System for Cluster {
 
     fn display_name(config: &Config, node: NodeId) -> String {
         config.roster.display_name(node)
+    }
+
+    fn initial_disks(config: &Config) -> Vec<Disk> {
+        config.given_state().map(|given| (given.disks)(config)).unwrap_or_default()
     }
 
     fn boot(config: &Config, node: NodeId, disk: &Disk, incarnation: u32) -> Node {

@@ -14,9 +14,9 @@ use view_model::{Counter, RequestEvent};
 
 use super::adapter::Adapter;
 use crate::{
-    AnyState, Cluster, CommandLine, Config, Fields, Fuzzing, Message, ModelChecking, Node, Note,
-    Observed, Playground, Predicate, Presentation, Reading, SettingError, Settings, Spec, Status,
-    Texts,
+    AnyState, Cluster, CommandLine, Config, Fields, Fuzzing, GivenState, Message, ModelChecking,
+    Node, Note, Observed, Playground, Predicate, Presentation, Reading, SettingError, Settings,
+    Spec, Status, Texts,
 };
 
 /// A system, with its type erased.
@@ -220,6 +220,10 @@ pub trait Description: Adapter + Presentation + Debug + Sync {
     }
     /// Its playground, if it has one.
     fn playground(&self) -> Option<&'static Playground> {
+        None
+    }
+    /// How its runs start from given disks, if they can.
+    fn given_state(&self) -> Option<&'static GivenState> {
         None
     }
     /// `Some(self)` if its nodes accept commands.

@@ -4,18 +4,18 @@
 //! `crash leader`, is completed when it is due.
 
 use run_format::normalize::LINE_BREAK;
-use sim::{Choice, World};
+use sim::{Choice, Fault, World};
 use verify::ActionError;
 
-use crate::{Cluster, Node, paste, roles, script};
+use crate::{Cluster, Node, named_message, paste, roles, script};
 
 /// A command, ready to be applied at any moment of its run.
 #[derive(Clone, Debug)]
 pub enum ParsedCommand {
     /// It means the same in every state: `crash s1`.
     Choice(Choice<Node>),
-    /// It names a role, a node's next timer, a timer of a user's program, or no receiver, so only
-    /// the state completes it.
+    /// It names a role, a type of message, a node's next timer, a timer of a user's program, or no
+    /// receiver, so only the state completes it.
     Deferred {
         /// The command in its plain form, which needs no more repair.
         line: String,
@@ -77,7 +77,7 @@ pub fn requote(world: &World<Cluster>, recorded: &str) -> Option<String> {
     Some(script::command_text(world.config(), &choice))
 }
 
-/// Makes a command wait while its node cannot run it.
+/// Makes a command wait while its node cannot run it, and refuses one on an unsent message.
 fn require_ready(
     world: &World<Cluster>,
     choice: Choice<Node>,
@@ -88,6 +88,12 @@ fn require_ready(
     {
         return Err(ActionError::NotYet(reason));
     }
+    if let Choice::Fault(fault) = &choice
+        && let Fault::DeliverNow(id) | Fault::Drop(id) = **fault
+        && let Some(reason) = named_message::obstacle(world, id)
+    {
+        return Err(ActionError::Invalid(reason));
+    }
     Ok(choice)
 }
 
@@ -97,6 +103,8 @@ fn depends_on_state(world: &World<Cluster>, line: &str) -> bool {
     let command_line = config.system.command_line();
     roles::names_role(config, line)
         || line.starts_with("wake ")
+        || line == "resume paused"
+        || (line.starts_with("deliver ") || line.starts_with("drop ")) && !line.contains('#')
         || config.system.runs_program() && line.starts_with("timeout ")
         || command_line.is_some_and(|it| it.action(world, line).is_some())
 }

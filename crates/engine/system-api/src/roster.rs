@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use protocol::NodeId;
+use protocol::{NodeId, NodeSet};
 use run_format::DisplayNames;
 use scene::Tier;
 use sim::{Phrase, Sentence, sentence};
@@ -186,6 +186,11 @@ impl Roster {
 
     fn select(&self, wanted: fn(&NodeGroup) -> bool) -> impl Iterator<Item = NodeId> {
         (0..self.count()).map(NodeId).filter(move |node| self.group(*node).is_some_and(wanted))
+    }
+
+    /// The ids of these nodes, as commands have them.
+    pub fn ids(&self, nodes: NodeSet) -> Vec<String> {
+        nodes.iter().map(|node| self.name(node)).collect()
     }
 
     /// `s1, s2 and s3`; `nobody` for no node.

@@ -8,7 +8,7 @@ use sim::{Bridge, Choice, Event, Fault, Step, World, fault_syntax};
 use verify::ActionError;
 use view_model::{MenuAction, MenuGroup};
 
-use super::{node_conditions, roles};
+use super::{named_message, node_conditions, roles};
 use crate::{Button, Cluster, CommandLine, Config, LeaderElection, Node, plain_choice};
 
 /// Tests whether a condition holds after a step with these events.
@@ -36,6 +36,27 @@ impl fmt::Debug for Condition {
 impl Condition {
     /// Parses a condition such as `s1 accepted x`. It must have the shape of a known example.
     pub(super) fn parse(config: &Config, text: &str) -> Result<Self, String> {
+        Self::parse_plain(config, text).or_else(|error| Self::of_leader(config, text).ok_or(error))
+    }
+
+    /// A condition on whichever server leads: `leader entries 2`.
+    fn of_leader(config: &Config, text: &str) -> Option<Self> {
+        let (role @ ("leader" | "primary"), state) = first_word(text) else { return None };
+        let mut by_server = Vec::new();
+        for name in config.roster.voters().map(|server| config.roster.name(server)) {
+            let condition = Self::parse_plain(config, &format!("{name} {state}")).ok()?;
+            by_server.push((name, condition));
+        }
+        let role = role.to_owned();
+        Some(Self::Custom(Rc::new(move |world, events| {
+            let Ok(leader) = roles::resolve(world, &role) else { return false };
+            by_server
+                .iter()
+                .any(|(name, condition)| *name == leader && condition.holds(world, events))
+        })))
+    }
+
+    fn parse_plain(config: &Config, text: &str) -> Result<Self, String> {
         match text {
             "leader elected" => return Ok(Self::LeaderElected),
             "no leader" => return Ok(Self::NoLeader),
@@ -91,6 +112,17 @@ fn parse_common(world: &World<Cluster>, text: &str) -> Result<Choice<Node>, Acti
         ["start", name] => Ok(Choice::Start(node(name)?)),
         ["sync", name] => Ok(Choice::Sync(node(name)?)),
         ["wake", name] => first_expiry(world, node(name)?),
+        ["resume", "paused"] => match world.hosts().find(|(_, host)| host.paused) {
+            Some((paused, _)) => fault(Fault::Resume(paused)),
+            None => Err(ActionError::NotYet("waits for a node that is paused".to_owned())),
+        },
+        [verb @ ("deliver" | "drop"), link, kind]
+            if !link.contains('#')
+                && let Some((from, to)) = link.split_once('>') =>
+        {
+            let id = named_message::oldest(world, node(from)?, node(to)?, kind)?;
+            fault(if verb == "drop" { Fault::Drop(id) } else { Fault::DeliverNow(id) })
+        }
         ["close", endpoint, peer] => Ok(Choice::DetectDisconnect(node(endpoint)?, node(peer)?)),
         ["bridge", over] => fault(Fault::Bridge(Bridge::between_halves(&servers(), node(over)?))),
         ["ring"] => fault(Fault::Ring(servers())),

@@ -13,6 +13,8 @@ use view_model::{Bug, SettingForm, SettingKind, format_duration};
 pub struct SettingError {
     /// The standard key of the setting. `None` if the reason itself names several.
     pub key: Option<String>,
+    /// The index of the wrong item, if the setting is a list.
+    pub row: Option<usize>,
     /// What is wrong, and what to enter.
     pub reason: String,
 }
@@ -20,7 +22,12 @@ pub struct SettingError {
 impl SettingError {
     /// An error in one setting.
     pub fn new(key: &str, reason: impl Into<String>) -> Self {
-        Self { key: Some(key.to_owned()), reason: reason.into() }
+        Self { key: Some(key.to_owned()), ..Self::general(reason.into()) }
+    }
+
+    /// An error that is not in one setting.
+    pub const fn general(reason: String) -> Self {
+        Self { key: None, row: None, reason }
     }
 }
 
@@ -271,17 +278,16 @@ impl Settings {
 
     /// A message for each setting that the run sets, and for which the servers grant another value.
     pub fn changed(&self) -> Vec<String> {
-        let is_set = |grant: &&Grant| {
-            self.specs
-                .iter()
-                .zip(&self.is_set)
-                .any(|(spec, is_set)| spec.key == grant.key && *is_set)
-        };
         let message = |Grant { key, value, rule }: &Grant| {
             let (name, asked) = (standard_key(key), self.text(key));
             format!("Setting “{name}” asks for {asked}, but the servers grant {value}: {rule}")
         };
-        self.grants.iter().filter(is_set).map(message).collect()
+        self.grants.iter().filter(|grant| self.is_set(grant.key)).map(message).collect()
+    }
+
+    /// Whether the run sets this setting.
+    pub(crate) fn is_set(&self, key: &str) -> bool {
+        self.specs.iter().zip(&self.is_set).any(|(spec, is_set)| spec.key == key && *is_set)
     }
 
     /// The value of a setting as text.

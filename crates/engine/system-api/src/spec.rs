@@ -48,6 +48,8 @@ pub struct Texts {
     pub depends_on_wall_clock: bool,
     /// What a slow disk does not slow down: a half sentence, with its source.
     pub slow_disk: &'static str,
+    /// Why a message from a node to itself cannot be delivered or dropped, and what to do instead.
+    pub own_messages: Option<&'static str>,
     /// The assumptions of all its invariants, which [`crate::Description::broken_assumption`] checks.
     pub assumptions: &'static [&'static str],
     /// Its system-specific metrics: see [`crate::Description::update_counters`].
@@ -82,6 +84,7 @@ impl Texts {
         wall_clock: "The protocol does not read the wall clock",
         depends_on_wall_clock: false,
         slow_disk: "Messages that wait for an fsync are delayed",
+        own_messages: None,
         assumptions: &[Self::STABLE_STORAGE],
         counters: &[],
     };

@@ -207,6 +207,11 @@ pub fn outputs<T: 'static>(events: &[Event<Node>]) -> impl Iterator<Item = (Node
 }
 
 impl Disk {
+    /// A disk with this content, which must have the type of its protocol's disks.
+    pub fn new(system: SystemRef, content: impl Hashed) -> Self {
+        Self(Some(Value::hashed(system, content)))
+    }
+
     /// The content in its concrete type. None before the first write.
     pub fn content<T: 'static>(&self) -> Option<&T> {
         self.0.as_ref().map(Value::get)

@@ -1,6 +1,7 @@
 //! The free runs with which the playgrounds open.
 
 mod chaos;
+pub mod given;
 
 use playback::OpensAt;
 use run_format::{Action, SavedRun, Trigger};
@@ -84,12 +85,15 @@ pub fn change_setting(run: &mut SavedRun, key: &str, value: &str) -> Result<(), 
             crate::change_setting(run, coupled, if value == "off" { off } else { on })?;
         }
     }
-    if let Some(membership) = playground.membership
-        && playground.sizes[0].0 == key
-        && let Ok(members) = value.parse::<u64>()
+    if playground.sizes[0].0 == key
+        && let Ok(members) = value.parse::<u8>()
     {
-        let spares = membership.spares.min(membership.servers_max.saturating_sub(members));
-        crate::change_setting(run, membership.spares_key, &spares.to_string())?;
+        given::resize(run, members.into());
+        if let Some(membership) = playground.membership {
+            let spares =
+                membership.spares.min(membership.servers_max.saturating_sub(members.into()));
+            crate::change_setting(run, membership.spares_key, &spares.to_string())?;
+        }
     }
     Ok(())
 }

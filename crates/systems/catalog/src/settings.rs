@@ -1,5 +1,6 @@
 //! Finds equivalent settings across systems, and reads and changes the settings of a run.
 
+use run_format::normalize::setting_value;
 use run_format::{SavedRun, Setting};
 use system_api::SystemEntry;
 use view_model::SettingForm;
@@ -52,8 +53,10 @@ pub fn change_setting(run: &mut SavedRun, key: &str, value: &str) -> Result<(), 
             run.network.loss_permille = loss.ok_or("enter a whole number from 0 to 1000")?;
         }
         _ => match run.config.iter_mut().find(|setting| setting.key == key) {
-            Some(setting) => setting.value = value.to_lowercase(),
-            None => run.config.push(Setting { key: key.to_owned(), value: value.to_lowercase() }),
+            Some(setting) => setting.value = setting_value(key, value),
+            None => {
+                run.config.push(Setting { key: key.to_owned(), value: setting_value(key, value) });
+            }
         },
     }
     Ok(())

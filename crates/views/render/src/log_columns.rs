@@ -1,14 +1,17 @@
-//! The widths of the columns of a log table. All have one width, unless a command needs more.
+//! The widths of the columns of a log table. All have one width, unless a command needs more, or
+//! there is none.
 
 mod choice;
 
 pub use choice::{Column, Columns};
-use scene::{LogPanel, Panel, Scene};
+use scene::{LogCell, LogPanel, Panel, Scene};
 
 use crate::measure::{Face, width};
 
 /// The width of a column, which fits `no-op` and `x=10`.
 const WIDTH_MIN: f64 = 44.0;
+/// The width of a column without commands, as in `tables.css`.
+const TERM_WIDTH: f64 = 26.0;
 /// The border and the padding of an entry, on both sides together.
 const PADDING: f64 = 6.0;
 /// The gap between two entries.
@@ -17,11 +20,22 @@ pub const GAP: f64 = 3.0;
 /// The width of the column at a log index, in CSS pixels. An entry that was replaced takes no room,
 /// because the other logs would seem to have a hole.
 pub fn column_width(panel: &LogPanel, index: u64) -> f64 {
-    let cells =
-        panel.rows.iter().filter_map(|row| row.cell(index).or_else(|| row.discarded_cell(index)));
-    cells
+    if has_only_terms(panel, index) {
+        return TERM_WIDTH;
+    }
+    cells(panel, index)
         .map(|cell| (width(&panel.text(cell), Face::Text) + PADDING).ceil())
         .fold(WIDTH_MIN, f64::max)
+}
+
+/// Whether a column has entries, but none with a command, as in given logs.
+pub fn has_only_terms(panel: &LogPanel, index: u64) -> bool {
+    let mut cells = cells(panel, index).peekable();
+    panel.has_terms() && cells.peek().is_some() && cells.all(|cell| cell.text.is_empty())
+}
+
+fn cells(panel: &LogPanel, index: u64) -> impl Iterator<Item = &LogCell> {
+    panel.rows.iter().filter_map(move |row| row.cell(index).or_else(|| row.discarded_cell(index)))
 }
 
 /// The width of an id and the padding beside the page's columns, as in `tables.css`.

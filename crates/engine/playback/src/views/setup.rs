@@ -24,6 +24,11 @@ impl<'a> RunSetup<'a> {
         Self { saved: timeline.saved(), start: timeline.history().checkpoint(0).run.world() }
     }
 
+    /// The settings of this run and its nodes.
+    pub fn config(&self) -> &'a system_api::Config {
+        self.start.config()
+    }
+
     /// The settings of this run, as a form.
     pub fn settings(&self) -> Vec<SettingForm> {
         let mut all = self.start.config().settings.form();

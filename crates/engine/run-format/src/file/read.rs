@@ -223,7 +223,10 @@ fn read_config(root: &Fields<'_>) -> Result<Vec<Setting>, FileError> {
     };
     let setting = |(key, value): (&str, &DeValue<'_>)| {
         let value = setting_text(value).ok_or_else(|| {
-            config.wrong_type(key, "a number, a quoted string, a list of names, true or false")
+            config.wrong_type(
+                key,
+                "a number, a quoted string, a list of quoted strings without commas, true or false",
+            )
         })?;
         let key = stored_key(&collapse_spaces(key)).to_owned();
         Ok(Setting { key, value: collapse_spaces(&value) })

@@ -257,7 +257,7 @@ fn member_config(settings: &Settings) -> Result<MemberConfig, SettingError> {
     if MEMBERS_MAX < u64::from(members + spare) {
         let reason =
             format!("Settings “servers” and “spare”: enter at most {MEMBERS_MAX} servers in all");
-        return Err(SettingError { key: None, reason });
+        return Err(SettingError::general(reason));
     }
     let heartbeat = duration(settings, "heartbeat-interval");
     let election = duration(settings, "election-timeout");

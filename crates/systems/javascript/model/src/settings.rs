@@ -78,7 +78,7 @@ pub(crate) fn build(settings: &Settings) -> Result<(Roster, Config), SettingErro
     let servers = u8::try_from(settings.number("servers")).expect("there are at most 25");
     let (files, seed) = settings.program().map_or((&[][..], 0), |(it, seed)| (&it.files, seed));
     let files = files.iter().map(|file| (file.name.clone(), file.text.clone())).collect();
-    let no_engine = |error: NoEngine| SettingError { key: None, reason: error.to_string() };
+    let no_engine = |error: NoEngine| SettingError::general(error.to_string());
     let mut source = Source::new(files, seed).map_err(no_engine)?;
     if let Some(parameters) = parameters(settings.text(PARAMETERS.key))? {
         source = source.with_parameters(parameters);
@@ -91,7 +91,7 @@ pub(crate) fn build(settings: &Settings) -> Result<(Roster, Config), SettingErro
     let clients = clients::config(settings, workload, servers);
     if clients.clients == 0 && !matches!(workload, Workload::Election | Workload::Custom) {
         let reason = format!("The workload {} needs 1 to 4 clients", workload.name());
-        return Err(SettingError { key: Some(clients::CLIENTS.key.into()), reason });
+        return Err(SettingError::new(clients::CLIENTS.key, reason));
     }
     let mut config = Config::new(source, clients, election_timer);
     if let Some(problem) = settings.program().and_then(|(it, _)| it.problem.as_deref()) {
@@ -106,6 +106,7 @@ pub(crate) fn build(settings: &Settings) -> Result<(Roster, Config), SettingErro
 fn parameters(text: &str) -> Result<Option<String>, SettingError> {
     let words: Vec<&str> = text.split([' ', ',']).filter(|word| !word.is_empty()).collect();
     let fields = commands::named_values(&words).ok_or_else(|| SettingError {
+        row: None,
         key: Some(PARAMETERS.key.into()),
         reason: "Enter parameters as names with values, without spaces around =: r=2 w=2"
             .to_owned(),

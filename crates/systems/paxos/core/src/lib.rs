@@ -38,7 +38,7 @@ pub use learner::Learner;
 pub use message::Message;
 pub use node::{Command, Disk, Node, Output, Record, Timer};
 pub use note::{BallotReason, IgnoreReason, Note, ValueSource};
-pub use proposer::{Phase, Proposer};
+pub use proposer::{Phase, Proposer, outranks};
 pub use quorums::Quorums;
 pub use server::Server;
 pub use value::{Value, ValueError};

@@ -219,7 +219,7 @@ impl Proposer {
 }
 
 /// Whether a report supersedes the best one so far. The higher ballot wins (P2c).
-fn outranks(report: Proposal, best: Proposal, config: &Config) -> bool {
+pub fn outranks(report: Proposal, best: Proposal, config: &Config) -> bool {
     if config.has_bug(Bug::LowestReport) {
         report.ballot < best.ballot
     } else {

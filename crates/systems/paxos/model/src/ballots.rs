@@ -1,9 +1,11 @@
 //! The panels: the table of the latest ballots, and the quorums of the highest one.
 
 use paxos::{Note, Proposal, Value, ValueSource};
-use scene::{GridCell, Panel, Tone};
+use protocol::NodeSet;
+use scene::{GridCell, GridRow, Panel, Subject, Tone};
 use system_api::{Config, Observed, RoundEvent, RoundEventKind};
 
+use crate::given::Acceptances;
 use crate::invariants::History;
 use crate::node_view::tone;
 use crate::system::core_config;
@@ -54,6 +56,12 @@ pub(crate) fn panels(config: &Config, Observed { rounds, custom }: &Observed) ->
             row.cells[0] = cell;
         }
     }
+    if let Some(History { given, .. }) = history
+        && !given.is_empty()
+    {
+        table.rows.insert(0, given_row(given, acceptors));
+        table.rows_max += 1;
+    }
     // The ballot that chose a value may have left the table.
     if let Some(cell) = chosen_cell(chosen()) {
         table.title = format!("Ballots: {}", cell.text);
@@ -64,6 +72,25 @@ pub(crate) fn panels(config: &Config, Observed { rounds, custom }: &Observed) ->
         [("Promises", sizes.promises(acceptors)), ("Acceptances", sizes.acceptances(acceptors))];
     let quorums = rounds.quorums(summary, phases, acceptors);
     vec![Panel::Grid(table), Panel::Quorum(quorums)]
+}
+
+/// The acceptances that the run began with. They share a row, so that no new ballot displaces them.
+fn given_row(given: &Acceptances, acceptors: NodeSet) -> GridRow {
+    let cell = |acceptor| match given.get(acceptor) {
+        Some(&Proposal { ballot, value }) => GridCell {
+            text: format!("{value} in {ballot}"),
+            tone: tone(value),
+            is_solid: true,
+            ..GridCell::default()
+        },
+        None => GridCell::default(),
+    };
+    GridRow {
+        name: "Given".to_owned(),
+        subject: Subject::Round("given".to_owned()),
+        tone: Tone::Plain,
+        cells: std::iter::once(GridCell::default()).chain(acceptors.iter().map(cell)).collect(),
+    }
 }
 
 /// A cell that names the values of these chosen proposals, if there are any.

@@ -9,6 +9,7 @@ use rpds::{RedBlackTreeMap, RedBlackTreeSet};
 use sim::{Event, Reference, Sentence, World, executing_node, sentence};
 use system_api::{Cluster, Events, Finding, Invariant, Node, invariant};
 
+use crate::given::Acceptances;
 use crate::quorums;
 use crate::system::core_config;
 
@@ -62,7 +63,9 @@ fn describe(world: &World<Cluster>, Proposal { ballot, value }: Proposal) -> Sen
 /// The history that the invariants need.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(crate) struct History {
-    /// The values that clients have proposed.
+    /// The acceptances that the run began with. What led to them is unknown.
+    pub(crate) given: Acceptances,
+    /// The values that clients have proposed, and the given ones.
     proposed: SortedSet<Value>,
     /// The acceptors that have accepted each proposal.
     accepted: RedBlackTreeMap<Proposal, NodeSet>,
@@ -117,6 +120,13 @@ impl History {
     pub(crate) fn observe(&mut self, world: &World<Cluster>, events: &Events) {
         let Some(node) = executing_node(events) else { return };
         let on_disk = world.host(node).and_then(|host| host.disk.get::<Disk>().acceptor.accepted());
+        if let Some(proposal) = on_disk
+            && events.contains(&Event::Started(node))
+            && world.host(node).is_some_and(|host| host.boots == 1)
+        {
+            self.given.insert(node, proposal);
+            self.proposed.insert(proposal.value, ());
+        }
         let sent = events.iter().filter_map(|event| accepted(world, event));
         for (acceptor, proposal) in on_disk.map(|proposal| (node, proposal)).into_iter().chain(sent)
         {
@@ -198,6 +208,10 @@ impl History {
     /// P2c: there is a quorum that either has accepted nothing below this ballot, or whose highest
     /// acceptance below it has this value.
     fn is_safe(&self, proposal: Proposal, config: &Config) -> bool {
+        // The acceptances that made a given proposal safe may have been overwritten.
+        if self.given.values().any(|given| *given == proposal) {
+            return true;
+        }
         let before = |acceptor: NodeId| {
             let lower = self.by_acceptor.range(..(acceptor, proposal)).rev();
             let mut accepted = lower.take_while(|(node, _)| *node == acceptor).map(|(_, it)| *it);

@@ -22,7 +22,9 @@ pub(crate) fn read(world: &World<Cluster>, observed: &Observed) -> Vec<Reading> 
 
 fn chosen(history: &History) -> LaneValue {
     let values: Vec<String> = history.chosen_values().map(|value| value.to_string()).collect();
-    match (values.is_empty(), history.has_proposal()) {
+    // Given acceptances may have overwritten those that chose a value.
+    let is_undecided = history.has_proposal() && history.given.is_empty();
+    match (values.is_empty(), is_undecided) {
         (false, _) => LaneValue::Chosen(values.into()),
         (true, true) => LaneValue::Nobody,
         (true, false) => LaneValue::Idle,

@@ -5,6 +5,7 @@ mod bugs;
 mod commands;
 mod facts;
 mod fuzz;
+mod given;
 mod invariants;
 mod lanes;
 mod messages;

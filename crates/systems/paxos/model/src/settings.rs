@@ -4,17 +4,21 @@ use std::rc::Rc;
 
 use paxos::{Config, Learning};
 use protocol::{Micros, NodeId, NodeSet, Span};
-use system_api::{NodeGroup, Roster, SettingError, SettingSpec, SettingValues, Settings, Zone};
+use system_api::{
+    GivenState, NodeGroup, Roster, SettingError, SettingSpec, SettingValues, Settings, Zone,
+};
 
 use crate::bugs::{BUGS, core_bug};
-use crate::quorums;
+use crate::{given, quorums};
+
+const ACCEPTORS_MAX: u8 = 7;
 
 /// All settings, in the order of the form.
 pub(crate) const SETTINGS: &[SettingSpec] = &[
     SettingSpec::new(
         "servers",
         "Acceptors",
-        SettingValues::Number(1, 7),
+        SettingValues::Number(1, ACCEPTORS_MAX as u64),
         "3",
         "By default a majority of them is a quorum (Paxos Made Simple §2.2)",
     ),
@@ -84,6 +88,13 @@ pub(crate) const SETTINGS: &[SettingSpec] = &[
     quorums::PHASE_1,
     quorums::PHASE_2,
     SettingSpec::new(
+        "accepted",
+        "Given acceptances",
+        GivenState::VALUES,
+        "off",
+        "The ballot and the value that each acceptor starts with: “1.1 x, 2.2 y, -”. They set the number of acceptors",
+    ),
+    SettingSpec::new(
         run_format::BUG_KEY,
         "Injected bug",
         SettingValues::Bug(BUGS),
@@ -93,7 +104,8 @@ pub(crate) const SETTINGS: &[SettingSpec] = &[
 ];
 
 /// The nodes of a run and their configuration.
-pub(crate) fn build(settings: &Settings) -> Result<(Roster, Rc<Config>), SettingError> {
+pub(crate) fn build(settings: &mut Settings) -> Result<(Roster, Rc<Config>), SettingError> {
+    given::GIVEN.set_size(settings, ACCEPTORS_MAX)?;
     let number =
         |key| u8::try_from(settings.number(key)).expect("the setting's limit fits in a byte");
     let acceptors = number("servers");
@@ -139,5 +151,7 @@ pub(crate) fn build(settings: &Settings) -> Result<(Roster, Rc<Config>), Setting
         client_timeout: duration("timeout").expect("the timeout cannot be off"),
         bug: settings.bug().map(core_bug),
     };
-    Ok((Roster::new(groups), Rc::new(config)))
+    let roster = Roster::new(groups);
+    given::read(settings, &roster, &config)?;
+    Ok((roster, Rc::new(config)))
 }

@@ -51,6 +51,9 @@ pub(crate) const SPEC: Spec = Spec {
         ],
         wall_clock: "Paxos does not use the wall clock, so this has no effect (Paxos Made Simple §2.1)",
         slow_disk: "A proposer stores its ballot before it sends Prepare, and a value is chosen once a quorum of acceptors has it on disk (Paxos Made Simple §2.2, §2.5)",
+        own_messages: Some(
+            "A server's messages to itself bypass the network. Set roles = \"apart\" to deliver or drop them",
+        ),
         ..Texts::DEFAULT
     },
     lost_disk: "A server that lost its disk must not rejoin under the same identity: it \
@@ -172,6 +175,10 @@ impl Description for Paxos {
 
     fn playground(&self) -> Option<&'static system_api::Playground> {
         Some(&crate::playground::PLAYGROUND)
+    }
+
+    fn given_state(&self) -> Option<&'static system_api::GivenState> {
+        Some(&crate::given::GIVEN)
     }
 
     fn command_line(&self) -> Option<&dyn CommandLine> {

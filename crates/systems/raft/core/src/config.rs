@@ -3,8 +3,9 @@
 use protocol::{Micros, NodeId, Span};
 
 use crate::bug::Bug;
-use crate::configuration::Configuration;
+use crate::configuration::{Configuration, QuorumRule};
 use crate::membership::Activation;
+use crate::numbers::Position;
 
 /// The settings that a server starts with.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -71,6 +72,27 @@ impl Config {
     /// Whether this bug is injected.
     pub fn has_bug(&self, bug: Bug) -> bool {
         self.bug == Some(bug)
+    }
+
+    /// How quorums are counted, which an injected bug can change.
+    pub fn quorum_rule(&self) -> QuorumRule {
+        if self.has_bug(Bug::HalfQuorum) {
+            QuorumRule::Half
+        } else if self.has_bug(Bug::UnionMajority) {
+            QuorumRule::Union
+        } else {
+            QuorumRule::Majorities
+        }
+    }
+
+    /// Whether a candidate's log is less up to date than a voter's: its last term is lower, or
+    /// the same in a shorter log (§5.4.1).
+    pub fn is_log_behind(&self, candidate_last: Position, voter_last: Position) -> bool {
+        if self.has_bug(Bug::LongerLogOnly) {
+            candidate_last.index < voter_last.index
+        } else {
+            candidate_last < voter_last
+        }
     }
 
     /// The configuration that a server starts with, which is empty if it is not a member.

@@ -218,11 +218,7 @@ impl<O: Payload> Raft<O> {
     /// Refuses a candidate whose log is less up to date than this server's (§5.4.1).
     pub(crate) fn check_log_up_to_date(&self, request: RequestVote) -> Option<VoteRefusal> {
         let (voter_last, candidate_last) = (log::last(&self.log), request.last);
-        let behind = if self.has_bug(Bug::LongerLogOnly) {
-            candidate_last.index < voter_last.index
-        } else {
-            candidate_last < voter_last
-        };
+        let behind = self.config.is_log_behind(candidate_last, voter_last);
         behind.then_some(VoteRefusal::LogBehind { voter_last, candidate_last })
     }
 

@@ -241,13 +241,7 @@ impl<O: Payload> Raft<O> {
 
     /// How this server counts quorums.
     pub fn quorum_rule(&self) -> QuorumRule {
-        if self.has_bug(Bug::HalfQuorum) {
-            QuorumRule::Half
-        } else if self.has_bug(Bug::UnionMajority) {
-            QuorumRule::Union
-        } else {
-            QuorumRule::Majorities
-        }
+        self.config.quorum_rule()
     }
 
     /// The number of voters and the quorum size. In a joint configuration, these are all voters

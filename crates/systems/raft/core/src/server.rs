@@ -38,12 +38,15 @@ pub struct Entry<O> {
     pub op: Option<O>,
     /// The configuration from this entry on (§6). Such an entry has no operation.
     pub configuration: Option<Rc<Configuration>>,
+    /// Whether it stands for an unknown command in a log that the run began with. Servers treat it
+    /// as a no-op.
+    pub is_given: bool,
 }
 
 impl<O> Entry<O> {
     /// An entry that does nothing.
     pub const fn noop(term: Term) -> Self {
-        Self { term, op: None, configuration: None }
+        Self { term, op: None, configuration: None, is_given: false }
     }
 }
 

@@ -10,6 +10,7 @@ use system_api::{Config, NodeGroup, Roster, SettingError, Settings};
 use verify::NamedSystem;
 
 use crate::bugs::{BUGS, CORE_BUGS};
+use crate::given;
 use crate::settings::{SERVERS_MAX, SETTINGS};
 use crate::system::RaftKv;
 
@@ -70,6 +71,9 @@ impl ClusterConfig {
 
     /// Builds the configuration, and rejects conflicting settings.
     pub(crate) fn from_settings(settings: &mut Settings) -> Result<Self, SettingError> {
+        let byte = |number: u64| u8::try_from(number).expect("node numbers fit in a byte");
+        given::GIVEN.set_size(settings, byte(SERVERS_MAX))?;
+        given::read(settings)?;
         let [servers, spare, clients] =
             ["servers", "spare", "clients"].map(|key| settings.number(key));
         if servers + spare > SERVERS_MAX {
@@ -94,7 +98,6 @@ impl ClusterConfig {
             let reason = "leases need “ignore-candidates” to be on (Raft thesis §6.4.1)";
             return Err(SettingError::new("reads", reason));
         }
-        let byte = |number: u64| u8::try_from(number).expect("node numbers fit in a byte");
         Ok(Self::build(settings, (byte(servers), byte(spare), byte(clients))))
     }
 

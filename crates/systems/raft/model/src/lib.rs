@@ -7,6 +7,7 @@ mod config;
 pub mod coverage;
 mod facts;
 mod fuzz;
+mod given;
 mod invariants;
 mod kinds;
 mod message_view;

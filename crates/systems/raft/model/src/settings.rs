@@ -1,8 +1,9 @@
 //! All settings, in the order of the form. Keys and values are stored in saved runs.
 
-use system_api::{SettingSpec, SettingValues};
+use system_api::{GivenState, SettingSpec, SettingValues};
 
 use crate::bugs::BUGS;
+use crate::given::TERM_MAX;
 
 /// The maximum number of servers in a saved run.
 pub(crate) const SERVERS_MAX: u64 = 9;
@@ -165,6 +166,20 @@ pub(crate) const SETTINGS: &[SettingSpec] = &[
         "off",
         "With a session, a client retries after a timeout and the servers discard duplicates (Raft thesis §6.3). Without one, it gives up on the write",
     ),
+    SettingSpec::new(
+        "logs",
+        "Given logs",
+        GivenState::VALUES,
+        "off",
+        "The logs that the servers start with, as the term of each entry: “1 1 2, 1 1, -”. They set the number of servers",
+    ),
+    SettingSpec::new(
+        "term",
+        "Given term",
+        SettingValues::NumberOrOff(1, TERM_MAX),
+        "off",
+        "The term that servers with given logs start in. If off, it is the highest in the logs",
+    ).unless_off("logs"),
     SettingSpec::new(
         run_format::BUG_KEY,
         "Injected bug",

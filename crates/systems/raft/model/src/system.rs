@@ -270,6 +270,10 @@ impl Description for RaftKv {
         Some(&crate::playground::PLAYGROUND)
     }
 
+    fn given_state(&self) -> Option<&'static system_api::GivenState> {
+        Some(&crate::given::GIVEN)
+    }
+
     fn command_line(&self) -> Option<&dyn CommandLine> {
         Some(self)
     }

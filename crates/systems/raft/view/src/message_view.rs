@@ -46,8 +46,14 @@ fn append_tag<T: HasRaft>(append: &Append<T::Op>) -> Tag {
     match append.entries.len() {
         0 => Tag::default(),
         1 => {
-            let content = tag(append.entries.iter().map(|it| entry_cell::<T>(&it)).collect());
-            if content.fits() { content } else { tag(format!("entry {}", previous + 1)) }
+            let command: String = append.entries.iter().map(|it| entry_cell::<T>(&it)).collect();
+            let has_command = !command.is_empty();
+            let content = tag(command);
+            if has_command && content.fits() {
+                content
+            } else {
+                tag(format!("entry {}", previous + 1))
+            }
         }
         count => tag(format!("{}–{}", previous + 1, previous + count)),
     }

@@ -105,6 +105,9 @@ fn line(text: String) -> StateLine {
 
 /// An entry in a cell of the log.
 pub fn entry_cell<T: HasRaft>(entry: &Entry<T::Op>) -> String {
+    if entry.is_given {
+        return String::new();
+    }
     entry.op.as_ref().map_or_else(|| without_operation(entry), T::op_cell)
 }
 
@@ -115,6 +118,7 @@ pub fn entry_text<T: HasRaft>(entry: &Entry<T::Op>) -> String {
 
 fn without_operation<O>(entry: &Entry<O>) -> String {
     let label = match &entry.configuration {
+        None if entry.is_given => "given",
         None => "no-op",
         Some(members) if members.is_joint() => "joint",
         Some(_) => "conf",

@@ -44,6 +44,7 @@ pub(crate) const SPEC: Spec = Spec {
         depends_on_wall_clock: true,
         wall_clock: "Redis expires keys by its wall clock, so a forward jump can free the lock early. \
             Other nodes use only monotonic time here (Redis documentation, EXPIRE)",
+        own_messages: None,
         slow_disk: "Redis replies without waiting for the disk, unless persistence is set to “always” \
             (Redis persistence)",
         assumptions: &[],

@@ -50,6 +50,7 @@ pub(crate) const SPEC: Spec = Spec {
         depends_on_wall_clock: false,
         wall_clock: "Leases and caches use monotonic time here, so the wall clock has no effect \
             unless that bug is injected (Eureka's Lease reads the wall clock)",
+        own_messages: None,
         slow_disk: "Requests to instances do not wait for the registry's disks (etcd documentation, tuning)",
         assumptions: &["No etcd member rejoins with an empty disk"],
         counters: metrics::COUNTERS,

@@ -177,6 +177,9 @@ fn text(out: &mut String, log: &LogPanel, cell: &LogCell, area: Rect, colour: &'
     let style = |face| TextStyle::new(face, Anchor::Middle, colour);
     let mut baseline = area.centre().offset(0.0, 4.5);
     let term = log.term_label(cell);
+    if cell.text.is_empty() && !term.is_empty() {
+        return write_text(out, baseline, style(Face::Role), term);
+    }
     if !term.is_empty() {
         write_text(out, baseline.offset(0.0, -6.5), style(Face::Role), term);
         baseline.y += 5.5;

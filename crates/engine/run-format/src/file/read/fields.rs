@@ -38,6 +38,10 @@ impl<'t> Fields<'t> {
             let name = names.iter().find(|name| name.eq_ignore_ascii_case(key.get_ref()));
             let input = abbreviate(key.get_ref());
             let name = name.ok_or_else(|| {
+                if names.contains(&"config") && ["state", "logs", "accepted"].contains(&&*input) {
+                    let advice = "to start from a state, put `logs` (Raft) or `accepted` (Paxos) in `[config]`";
+                    return invalid(line(), format!("unknown field `{input}`; {advice}"));
+                }
                 let closest =
                     crate::closest_match(&input, names.iter().copied()).unwrap_or_default();
                 invalid(line(), format!("unknown field `{input}`; did you mean `{closest}`?"))

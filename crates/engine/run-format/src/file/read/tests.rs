@@ -178,6 +178,10 @@ fn error_message(rest: &str) -> String {
 #[test]
 fn field_errors_have_line_numbers() {
     for (rest, expected) in [
+        (
+            "[state]",
+            "Line 2: unknown field `state`; to start from a state, put `logs` (Raft) or `accepted` (Paxos) in `[config]`",
+        ),
         ("Titel = 1", "Line 2: unknown field `Titel`; did you mean `title`?"),
         ("\nseed = 1\nlap = 1\n[zzz]\na = 1", "Line 4: unknown field `lap`; did you mean `lab`?"),
         ("[network]\nlost = 1", "Line 3: unknown field `lost`; did you mean `loss`?"),
@@ -211,7 +215,7 @@ fn field_errors_have_line_numbers() {
         ("[network]\n\nloss = 70000", "Line 4: `loss` must be a smaller whole number"),
         (
             "[config]\n\nservices = [\"a,b\"]",
-            "Line 4: `services` must be a number, a quoted string, a list of names, true or false",
+            "Line 4: `services` must be a number, a quoted string, a list of quoted strings without commas, true or false",
         ),
         ("action = 3", "Line 2: `action` must be an array of tables"),
         ("action = [3]", "Line 2: `action` must be an array of tables"),

@@ -25,7 +25,7 @@ pub(super) fn on_cell(
         write_box(out, area, 5.0, &style("none", colour(comparison, theme), 3.0, dashes));
     }
     if let Some(old) = row.cell(index).and(row.discarded_cell(index)) {
-        replaced(out, &old.text, area, theme);
+        replaced(out, if old.text.is_empty() { &old.term_name } else { &old.text }, area, theme);
     }
     if let Some(progress) = row.progress.filter(|_| scene.shows_progress) {
         let y = area.bottom() + 2.0;

@@ -1,0 +1,55 @@
+//! The given state of a playground's run: see [`GivenState`].
+
+use run_format::SavedRun;
+use system_api::GivenState;
+
+use crate::settings;
+
+/// The hooks of the run's system, if it can start from a given state.
+pub fn hooks(run: &SavedRun) -> Option<&'static GivenState> {
+    crate::require_system(&run.system).ok()?.system.given_state()
+}
+
+/// The rows of the given state. There are none if the run starts from empty disks.
+pub fn rows(run: &SavedRun) -> Vec<&str> {
+    let Some(given) = hooks(run) else { return Vec::new() };
+    let setting = run.config.iter().find(|setting| setting.key == given.key);
+    setting.map(|setting| GivenState::rows(&setting.value)).unwrap_or_default()
+}
+
+/// Replaces the given state and the size by these rows. Without any, it removes the state. The
+/// error is a message for the user.
+pub fn replace(run: &mut SavedRun, rows: &[&str]) -> Result<(), String> {
+    let Some(given) = hooks(run) else { return Ok(()) };
+    run.config
+        .retain(|setting| setting.key != given.key && !given.other_keys.contains(&&*setting.key));
+    if !rows.is_empty() {
+        super::change_setting(run, "servers", &rows.len().to_string())?;
+        // The rows set the size, so that whoever edits the run need not keep both equal.
+        run.config.retain(|setting| setting.key != "servers");
+        settings::set(run, given.key, &rows.join(", "));
+        crate::drop_unused_names(run);
+    }
+    Ok(())
+}
+
+/// Gives a run the state that another one starts from. The error is a message for the user.
+pub fn copy(from: &SavedRun, to: &mut SavedRun) -> Result<(), String> {
+    let Some(given) = hooks(from) else { return Ok(()) };
+    replace(to, &rows(from))?;
+    let others = from.config.iter().filter(|setting| given.other_keys.contains(&&*setting.key));
+    to.config.extend(others.cloned());
+    Ok(())
+}
+
+/// Adds empty rows or drops the last ones, if the run has a given state.
+pub(super) fn resize(run: &mut SavedRun, count: usize) {
+    let mut rows = rows(run);
+    if let Some(given) = hooks(run)
+        && !rows.is_empty()
+    {
+        rows.resize(count, GivenState::EMPTY_ROW);
+        let value = rows.join(", ");
+        settings::set(run, given.key, &value);
+    }
+}

@@ -1,0 +1,125 @@
+//! Runs that start from given logs or acceptors.
+
+mod properties;
+
+use protocol::{Micros, NodeId};
+use run_format::SavedRun;
+use sim::Event;
+use system_api::{Cluster, Config, Node, Prediction, SettingError};
+use verify::{Run, Script};
+
+use crate::harness::{MS, scripted};
+
+const FIVE_LOGS: &str = "1 1 2 2 2 2 4, 1 1 1 3, 1 1 2 2 2, 1, 1 1 2 2 2 2";
+
+/// A run with the settings of an inline table, and commands at times in milliseconds.
+pub(crate) fn saved(system: &str, settings: &str, commands: &[(u64, &str)]) -> SavedRun {
+    scripted(&format!("system = '{system}'\nconfig = {{ {settings} }}"), commands)
+}
+
+fn config(run: &SavedRun) -> Result<Config, SettingError> {
+    Config::read(synod_catalog::find(&run.system).unwrap().system, run)
+}
+
+fn open(saved: &SavedRun) -> (Run<Cluster>, Script<Cluster>) {
+    Run::open(synod_catalog::find(&saved.system).unwrap().system, saved).unwrap()
+}
+
+/// The run at this time, and all its events.
+pub(crate) fn play(saved: &SavedRun, until_ms: u64) -> (Run<Cluster>, Vec<Event<Node>>) {
+    let (mut run, script) = open(saved);
+    let mut events = Vec::new();
+    while run.advance(&script, Micros(until_ms * MS), &mut events).is_some() {}
+    assert_eq!(run.violations(), []);
+    (run, events)
+}
+
+/// What each server has on disk, as a row of its system's setting.
+fn rows_on_disk(run: &Run<Cluster>) -> Vec<String> {
+    let config = run.world().config();
+    let row = |server: NodeId| {
+        let disk = &run.world().host(server).unwrap().disk;
+        let words: Vec<String> = if config.system.spec().name == "raft" {
+            let log = disk.get::<kv_server::Disk>().log;
+            log.range(1, log.len()).iter().map(|entry| entry.term.0.to_string()).collect()
+        } else {
+            let accepted = disk.get::<paxos::Disk>().acceptor.accepted();
+            accepted.iter().map(|held| format!("{} {}", held.ballot, held.value)).collect()
+        };
+        if words.is_empty() { "-".to_owned() } else { words.join(" ") }
+    };
+    config.roster.voters().map(row).collect()
+}
+
+#[test]
+fn figure_7_is_predicted_and_repaired() {
+    let (_, rows) = synod_catalog::find("raft").unwrap().system.given_state().unwrap().examples[0];
+    let run =
+        saved("raft", &format!("clients = 0, logs = {rows:?}"), &[(0, "timeout s1 election")]);
+    let config = config(&run).unwrap();
+    let prediction = Prediction::of(&config).unwrap();
+    assert_eq!(prediction.summary(&config.roster), "s1, s2, s4 and s5 can win the next election.");
+    let Prediction::Election(candidacies) = prediction else { panic!("Raft has elections") };
+    assert_eq!(config.roster.ids(candidacies[1].voters), ["s2", "s3", "s6", "s7"]);
+    assert_eq!(rows_on_disk(&play(&run, 500).0), ["1 1 1 4 4 5 5 6 6 6 8"; 7]);
+}
+
+#[test]
+fn entry_on_a_majority_is_overwritten_with_any_seed() {
+    let run =
+        saved("raft", &format!("clients = 0, logs = '{FIVE_LOGS}'"), &[(0, "timeout s2 election")]);
+    for seed in 0..test_tier::pick(20, 1_000) {
+        let (ended, _) = play(&SavedRun { seed, ..run.clone() }, 500);
+        assert_eq!(rows_on_disk(&ended), ["1 1 1 3 5"; 5], "seed {seed}");
+    }
+}
+
+#[test]
+fn term_is_given_and_spares_start_empty() {
+    let run = saved(
+        "raft",
+        "clients = 0, logs = '1, -', term = 6, spare = 1",
+        &[(0, "timeout s1 election")],
+    );
+    assert_eq!(rows_on_disk(&play(&run, 500).0), ["1 7", "1 7", "-"]);
+}
+
+#[test]
+fn one_acceptance_leaves_both_values_possible() {
+    let config = config(&saved("paxos", "accepted = ['-', '-', '1.1 x']", &[])).unwrap();
+    assert_eq!(
+        Prediction::of(&config).unwrap().summary(&config.roster),
+        "The next proposer proposes its own value or x, depending on which quorum promises."
+    );
+}
+
+#[test]
+fn refusals_name_the_rule_and_the_place() {
+    #[rustfmt::skip]
+    let cases = [
+        ("raft", "logs = '1 1 3 3 2 2'", "s1 has term 2 at index 5, after term 3 (terms never fall)"),
+        ("raft", "logs = '1 1 2 2 3, 1 1 3 3 3 5'", "s1 and s2 both have term 3 at index 5, but differ at index 3 (Log Matching)"),
+        ("raft", "logs = '1 2, 1 1 2'", "s1 and s2 begin term 2 at index 2 and at index 3"),
+        ("raft", "logs = '1, 0'", "s2 has “0” at index 1"),
+        ("raft", "logs = '1112'", "put spaces"),
+        ("raft", "logs = '1 3', term = 2", "enter at least 3"),
+        ("raft", "logs = '1, 1', servers = 5", "“logs” lists 2"),
+        ("paxos", "accepted = '1.1 x, 1.1 y, -'", "s2 has y in ballot 1.1, but s1 accepted x"),
+        ("paxos", "accepted = '2.1 y, 1.1 x, 1.1 x'", "s1 has y in ballot 2.1, but s2 and s3 accepted x"),
+        ("paxos", "accepted = '1.1 x, 2.1 y, -', phase2-quorum = 1", "once a quorum has chosen"),
+        ("paxos", "accepted = '0.1 x'", "the ballot “0.1”"),
+        ("paxos", "accepted = '1.10 x'", "the ballot “1.10”"),
+        ("paxos", "accepted = '-, -, -, -, -, -, -, -'", "at most 7"),
+    ];
+    for (system, settings, cause) in cases {
+        let reason = config(&saved(system, settings, &[])).unwrap_err().reason;
+        assert!(reason.contains(cause), "{settings}: {reason}");
+    }
+}
+
+#[test]
+fn surprising_states_break_no_rule() {
+    play(&saved("raft", "logs = '1 1 1 1 1 1, 1 1 3 3 3 5'", &[]), 1_000);
+    // The acceptance of y in 2.2, which justified 4.2, is overwritten.
+    play(&saved("paxos", "accepted = '1.1 x, 4.2 y, 3.1 x'", &[]), 1_000);
+}
