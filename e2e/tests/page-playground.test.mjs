@@ -137,3 +137,31 @@ test("ten entries fit a low window, and a selection shows its state and moves no
   assert.deepEqual(await axe(page), []);
   await page.done();
 });
+
+test("Figure 7 goes from the dialog to a link, and fits whole", async () => {
+  const page = await open({ size: { width: 1366, height: 650 } });
+  await page.click("#do-given");
+  await page.waitForSelector("#given-text:focus");
+  await page.keyboard.type("S1: 1 1\n1112");
+  await page.waitForSelector('#given-result:has-text("Line 2")');
+  assert.equal(await page.inputValue("#given-text"), "S1: 1 1\n1112");
+  await page.click('button:text("Figure 7")');
+  await page.waitForSelector('#given-result:has-text("s1, s2, s4 and s5 can win")');
+  assert.deepEqual(await axe(page), []);
+  await page.click("#given-hide");
+  await page.click('button:text("Start, paused")');
+  await reads(page, "time it out");
+
+  await page.goto(await api(page).link());
+  await page.reload();
+  await isReady(page);
+  assert.equal((await api(page).state()).at_us, 0);
+  await eventually.equal(() => page.locator(".logs .cell.is-open").count(), 64);
+  assert.equal(await page.locator(".log-index").nth(12).textContent(), "13");
+  const overflow = (logs) => [logs.scrollWidth - logs.clientWidth, logs.scrollHeight - logs.clientHeight];
+  assert.deepEqual(await page.$eval(".logs", overflow), [0, 0]);
+  await page.click("#do-given");
+  await page.waitForSelector(".given-preview");
+  assert.equal(await page.locator(".given-answers").count(), 0, "the answer is still hidden");
+  await page.done();
+});

@@ -10,6 +10,7 @@ mod editor;
 mod experiments;
 mod frame;
 mod gallery;
+mod given_state;
 mod glossary;
 mod help;
 mod input;
@@ -83,6 +84,8 @@ pub(crate) enum Dialog {
         shelf: Shelf,
         query: String,
     },
+    /// "Set logs…" or "Set acceptors…".
+    GivenState,
     Glossary {
         query: String,
     },
@@ -150,6 +153,7 @@ impl Dialog {
             DialogAction::Gallery => Self::gallery(Shelf::Scenarios),
             DialogAction::Exercises => Self::gallery(Shelf::Exercises),
             DialogAction::Glossary => Self::glossary(""),
+            DialogAction::GivenState => Self::GivenState,
             DialogAction::Help => Self::Help,
             DialogAction::ModelCheck => Self::ModelCheck,
             DialogAction::Overview if workspace.deck.is_some() => Self::Overview,
@@ -166,6 +170,7 @@ impl Dialog {
         match self {
             Self::Earlier | Self::Menu { .. } | Self::Partition | Self::Share => Needs::Nothing,
             Self::Compare
+            | Self::GivenState
             | Self::Glossary { .. }
             | Self::Help
             | Self::ModelCheck
@@ -369,9 +374,10 @@ impl Dialogs {
     /// The content of the other dialogs, which are in the part `tools`.
     fn tool_content(&self, context: DialogContext<'_>) -> Option<Content> {
         let DialogContext { workspace, notice, single_keys, intent } = context;
-        let (run, data) = (&workspace.pane().run, &workspace.pane().data);
+        let pane = workspace.pane();
+        let (run, data) = (&pane.run, &pane.data);
         let (system, injected) = (run.system, data.frame.bug);
-        let has_code = workspace.pane().run.program().is_some();
+        let has_code = run.program().is_some();
         let arrows = workspace.environment.arrows;
         let (title, class, body): (&str, _, Html) = match self.open.as_ref()? {
             Dialog::Bugs if has_code => ("Inject a bug", "", remark(NO_BUGS)),
@@ -404,6 +410,7 @@ impl Dialogs {
                 };
                 ("Learn", "wide", body)
             }
+            Dialog::GivenState => return given_state::content(run, notice, intent),
             Dialog::Glossary { query } => {
                 ("Glossary", "", html! { <Glossary query={query.clone()} {intent} /> })
             }
@@ -413,9 +420,7 @@ impl Dialogs {
             Dialog::ModelCheck => {
                 ("Model check", "", self.model_check.view(system, &data.frame, &intent))
             }
-            Dialog::NewPausePoint => {
-                ("Add a stop here", "", self.pause.view(workspace.pane(), notice, intent))
-            }
+            Dialog::NewPausePoint => ("Add a stop here", "", self.pause.view(pane, notice, intent)),
             Dialog::Overview => {
                 let open = workspace.deck.as_ref()?;
                 let (deck, titles, index) = (open.deck.clone(), open.titles.clone(), open.index);
@@ -430,9 +435,7 @@ impl Dialogs {
                 ("Play until", "", html! { <PlaybackOptions {is_manual} {has_leader} {intent} /> })
             }
             Dialog::Qr { url } => ("Continue on your phone", "qr", qr::qr_code(url.as_deref())),
-            Dialog::Rename => {
-                ("Rename nodes", "small", rename::view(workspace.pane(), notice, intent))
-            }
+            Dialog::Rename => ("Rename nodes", "small", rename::view(pane, notice, intent)),
             Dialog::Earlier | Dialog::Menu { .. } | Dialog::Partition | Dialog::Share => {
                 return None;
             }

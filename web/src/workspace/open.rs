@@ -72,7 +72,9 @@ impl Workspace {
         self.view.adapt_to(&run);
         self.session.replace_active(run, fx);
         self.session.player.stops_at_pause_points |= self.deck.is_some();
-        if self.session.is_free() && !self.pane().run.is_manual() {
+        if self.session.is_free() && self.awaits_first_move() {
+            self.session.pause(fx);
+        } else if self.session.is_free() && !self.pane().run.is_manual() {
             self.session.play_on_arrival();
         }
         true

@@ -6,7 +6,7 @@ mod tests;
 use std::collections::BTreeMap;
 
 use catalog::decks::Runs;
-use catalog::playground;
+use catalog::playground::{self, given};
 use playback::OpensAt;
 use run_format::SavedRun;
 use run_format::deck::Deck;
@@ -66,7 +66,7 @@ impl Workspace {
         self.open(saved, Origin::Playground, fx)?;
         self.session.runs.suggest_main_view(Some(MainView::Tree));
         fx.push(Effect::CloseDialog);
-        if !self.environment.is_embedded() {
+        if !self.environment.is_embedded() && !self.awaits_first_move() {
             self.session.play_on_arrival();
         }
         Ok(())
@@ -128,8 +128,8 @@ impl Workspace {
                 }
             }
             PlaygroundIntent::StartOver => {
-                let start = self.as_it_stands().and_then(|run| playground::start_like(&run));
-                self.start_again(start, fx);
+                let saved = &self.pane().run.saved;
+                self.start_again(self.new_start(|run| given::copy(saved, run)), fx);
             }
             PlaygroundIntent::Network(command) => self.session.inject(&command, fx),
             PlaygroundIntent::AddCandidate => self.session.add_candidate(fx),
@@ -147,6 +147,31 @@ impl Workspace {
                 self.playground_runs.used_run = data.frame.can_undo.then(|| run.saved.clone());
             }
         }
+    }
+
+    /// Starts again from these rows of a given state, or from empty disks if there are none.
+    pub(crate) fn start_from(&mut self, rows: &[String], fx: &mut Effects) {
+        let rows: Vec<&str> = rows.iter().map(String::as_str).collect();
+        if self.start_again(self.new_start(|run| given::replace(run, &rows)), fx) {
+            fx.push(Effect::CloseDialog);
+        }
+    }
+
+    /// The start of this playground with the sizes that the row shows, and a state to begin in.
+    fn new_start(
+        &self,
+        set_state: impl FnOnce(&mut SavedRun) -> Result<(), String>,
+    ) -> Result<SavedRun, String> {
+        let mut run = playground::start_like(&self.as_it_stands()?)?;
+        run.position = None;
+        set_state(&mut run)?;
+        playground::restart(run)
+    }
+
+    /// Whether the playground shows a given state, in which the first move is the user's.
+    pub(super) fn awaits_first_move(&self) -> bool {
+        let saved = &self.pane().run.saved;
+        saved.interventions.is_empty() && !given::rows(saved).is_empty()
     }
 
     /// The start of this playground with one setting changed.

@@ -30,7 +30,9 @@ impl CaptionText {
             if playground.ready_us == 0 && newest.is_some() {
                 return Self::Headline(Narration { detail: OPENING_CAPTION.into(), ..latest });
             }
-            return Self::Scripted(OPENING_CAPTION.into(), "".into());
+            let given = run.simulation.setup().config().given_state();
+            let invitation = given.map_or(OPENING_CAPTION, |given| given.invitation);
+            return Self::Scripted(invitation.into(), "".into());
         }
         let stall = diagnosis.clone().map(|text| Sentence::from(text).finished());
         let detail = run.simulation.pending_request().or(stall).unwrap_or(latest.detail.clone());

@@ -7,7 +7,7 @@ use yew::{Callback, Event, Html, InputEvent, Properties, function_component, htm
 use super::sizes::Size;
 use crate::base::ByAddress;
 use crate::ports::events;
-use crate::ui::intent::{FaultAction, Intent, PlaygroundIntent};
+use crate::ui::intent::{DialogAction, FaultAction, Intent, PlaygroundIntent};
 use crate::ui::widgets::{button, forward};
 
 /// The values of the two sliders.
@@ -17,6 +17,8 @@ const LOSSES_PERCENT: &[u64] = &[0, 1, 5, 10, 20, 30, 40, 50, 75, 100];
 #[derive(Properties, PartialEq)]
 pub(crate) struct RowProps {
     pub(crate) playground: &'static Playground,
+    /// What a run can be given to start from: `logs`.
+    pub(crate) given_noun: Option<&'static str>,
     pub(crate) sizes: Vec<Size>,
     pub(crate) settings: ByAddress<Vec<SettingForm>>,
     pub(crate) network: run_format::Network,
@@ -74,6 +76,16 @@ pub(crate) fn Row(props: &RowProps) -> Html {
                     on_set={set_loss}
                 />
                 { for switches }
+                if let Some(noun) = props.given_noun {
+                    <button
+                        type="button"
+                        id="do-given"
+                        class="button"
+                        onclick={intent.reform(|_| Intent::of(DialogAction::GivenState))}
+                    >
+                        { format!("Set {noun}…") }
+                    </button>
+                }
                 if *is_folded { { run_buttons(props, &send) } }
             </div>
             if !is_folded { { run_buttons(props, &send) } }

@@ -1,7 +1,7 @@
 //! Logs side by side. An entry shows its term as a colour and a number, and is dashed until
 //! committed. A discarded one is struck out. Marks show the leader's replication progress.
 
-use render::log_columns::{Column, Columns, non_column_width};
+use render::log_columns::{Column, Columns, has_only_terms, non_column_width};
 use scene::{
     Actor, Group, LogCell, LogComparison, LogPanel, LogRow, Panel, Prominence, Scene, Shape,
     Subject,
@@ -150,8 +150,9 @@ fn row(number: usize, panel: &LogPanel, columns: &Columns<'_>, scene: &Scene) ->
     let slot = |column: &Column<'_>| match *column {
         Column::Entries { panel, index } => {
             let verdict = scene.comparison_at((row.actor, index)).map(verdict_class);
+            let narrow = has_only_terms(panel, index).then_some("is-narrow");
             html! {
-                <span class={classes!("log-slot", verdict)}>
+                <span class={classes!("log-slot", narrow, verdict)}>
                     { cell(index, &panel.rows[number], panel, scene) }
                     { marks(index, row) }
                 </span>
@@ -244,8 +245,7 @@ fn cell(index: u64, row: &LogRow, panel: &LogPanel, scene: &Scene) -> Html {
 fn discarded_cell(cell: &LogCell, panel: &LogPanel, scene: &Scene) -> Html {
     let (subject, epoch_name) = (Subject::Entry(cell.text.clone()), scene.epoch_name);
     let is_subject = scene.spotlight.prominence(&subject) == Prominence::Highlighted;
-    let title =
-        format!("{}: {} in {epoch_name} {}: discarded", cell.name, cell.text, cell.term_name);
+    let title = format!("{}: discarded", describe(cell, epoch_name));
     html! {
         <del
             class={classes!(
@@ -262,6 +262,11 @@ fn discarded_cell(cell: &LogCell, panel: &LogPanel, scene: &Scene) -> Html {
             <span class="cell-text">{ panel.text(cell) }</span>
         </del>
     }
+}
+
+fn describe(cell: &LogCell, epoch_name: &str) -> String {
+    let content = if cell.text.is_empty() { "an entry" } else { &cell.text };
+    format!("{}: {content} in {epoch_name} {}", cell.name, cell.term_name)
 }
 
 fn term(cell: &LogCell, panel: &LogPanel) -> Option<Html> {
@@ -284,10 +289,8 @@ fn entry_cell(cell: &LogCell, panel: &LogPanel, row: &LogRow, scene: &Scene) -> 
         prominence_class(scene.spotlight.of_cell(row.actor, cell)),
     );
     let title = format!(
-        "{}: {} in {epoch_name} {}: {}, {}",
-        cell.name,
-        cell.text,
-        cell.term_name,
+        "{}: {}, {}",
+        describe(cell, epoch_name),
         if cell.committed { "committed" } else { "not committed" },
         if durable { "on disk" } else { "not yet on disk" },
     );

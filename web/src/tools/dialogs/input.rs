@@ -75,6 +75,10 @@ impl Dialogs {
                 fx.push(Effect::FocusAfterRender(super::rename::FOCUSED_FIELD));
                 self.open = Some(Dialog::Rename);
             }
+            DialogAction::GivenState => {
+                fx.push(Effect::Notify(None));
+                self.open = Some(Dialog::GivenState);
+            }
             DialogAction::Share => self.open_share(workspace, fx),
             DialogAction::QrCode => self.open_qr_code(workspace, fx),
             DialogAction::AddPause => self.open_pause_point_form(&mut workspace.session, fx),
@@ -228,6 +232,7 @@ impl Dialogs {
                 }
                 Err(error) => fx.notify(error),
             },
+            ToolIntent::StartFrom(rows) => workspace.start_from(&rows, fx),
             ToolIntent::Scenario(index) => self.open_scenario(index, workspace, fx),
             ToolIntent::ModelCheck(request) => self.model_check.start(*request, fx),
             ToolIntent::Experiment(request) => self.experiment.start(*request, fx),

@@ -27,6 +27,7 @@ pub(crate) enum DialogAction {
     AddPause,
     Partition,
     Rename,
+    GivenState,
 }
 
 /// An input in the glossary, the gallery, Share or the deck editor.
@@ -80,6 +81,8 @@ pub(crate) enum ToolIntent {
     SaveStrip(Image),
     /// Replaces the display names by these, each with the id of its node.
     Rename(Vec<(String, String)>),
+    /// Starts the playground again from these rows of a given state, or without one.
+    StartFrom(Vec<String>),
     /// Opens a scenario by its index in the gallery.
     Scenario(usize),
     ModelCheck(Box<ModelCheckRequest>),

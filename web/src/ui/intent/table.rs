@@ -85,7 +85,7 @@ impl ActionInfo {
 
 /// All actions, in the order of the help.
 #[rustfmt::skip]
-pub(crate) static ACTIONS: [ActionInfo; 89] = [
+pub(crate) static ACTIONS: [ActionInfo; 90] = [
     row(Action::Playback(PlaybackAction::PlayPause), "play", "Play", "Play or pause", &[key(" ")]).in_section(HelpSection::Playback),
     row(Action::Playback(PlaybackAction::StepForward), "forward", "Step forward", "Step one event forward", &[key("ArrowRight")]).in_section(HelpSection::Playback).repeating(),
     row(Action::Playback(PlaybackAction::StepBack), "back", "Step back", "Step one event back", &[key("ArrowLeft")]).in_section(HelpSection::Playback).repeating(),
@@ -133,6 +133,7 @@ pub(crate) static ACTIONS: [ActionInfo; 89] = [
     row(Action::Tool(ToolAction::OpenCounterexample), "open-found", "Open the counterexample", "Step through the counterexample, with captions", &[]).in_section(HelpSection::Run),
     row(Action::View(ViewAction::Settings), "settings", "Settings", "Change cluster size, timeouts, network and seed", &[key(",")]).in_section(HelpSection::Run),
     row(Action::Dialog(DialogAction::Rename), "rename", "Rename…", "Give the nodes names, such as “Frankfurt”", &[key("F2")]).in_section(HelpSection::Run),
+    row(Action::Dialog(DialogAction::GivenState), "given", "Set state…", "Start the playground from given logs or acceptors", &[]).in_section(HelpSection::Run),
     row(Action::Dialog(DialogAction::Compare), "compare", "Compare", "Vary this run: another system, a setting, no fault, or many seeds", &[key("o")]).in_section(HelpSection::Run),
     row(Action::Dialog(DialogAction::Experiments), "experiments", "Experiments", "Measure cluster sizes or timeouts over many runs", &[key("q")]).in_section(HelpSection::Run),
     row(Action::Tool(ToolAction::StopExperiment), "stop-trying", "Stop", "Stop the experiment and keep its results", &[]).in_section(HelpSection::Run),

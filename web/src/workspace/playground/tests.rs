@@ -2,6 +2,7 @@
 
 mod compatibility;
 mod experiments;
+mod given;
 mod going_back;
 mod headlines;
 mod lecture_events;

@@ -1,0 +1,192 @@
+//! The dialog that starts a playground from given logs or acceptors.
+
+mod draft;
+
+use catalog::playground::given;
+use run_format::SavedRun;
+use system_api::{Candidacy, Config, ForcedValue, GivenState, Prediction};
+use yew::{
+    AttrValue, Callback, Html, InputEvent, Properties, SubmitEvent, classes, function_component,
+    html, use_memo, use_state,
+};
+
+use self::draft::{Draft, Preview};
+use super::frame::Content;
+use crate::base::ByAddress;
+use crate::pane::run::Run;
+use crate::pane::table::logs::Logs;
+use crate::ports::events;
+use crate::ports::storage::StorageArea;
+use crate::ui::intent::{Intent, ToolIntent};
+use crate::ui::slot::Slot;
+
+const HIDES_ANSWER_KEY: &str = "synod.hides-prediction";
+
+pub(super) fn content(
+    run: &Run,
+    notice: Option<AttrValue>,
+    intent: Callback<Intent>,
+) -> Option<Content> {
+    let noun = run.system.system.given_state()?.noun;
+    let body = html! { <Form run={run.saved.clone()} {notice} {intent} /> };
+    Some(Content { title: format!("Start from these {noun}"), class: "given", body })
+}
+
+#[derive(Properties, PartialEq)]
+struct FormProps {
+    run: ByAddress<SavedRun>,
+    notice: Option<AttrValue>,
+    intent: Callback<Intent>,
+}
+
+#[function_component]
+fn Form(FormProps { run, notice, intent }: &FormProps) -> Html {
+    let text = use_state(|| given::rows(run).join("\n"));
+    let draft = use_memo(String::clone(&text), |text| Draft::read(&run.system, text));
+    let is_hidden = use_state(|| StorageArea::Local.read_json(HIDES_ANSWER_KEY) == Some(true));
+    let Some(hooks) = given::hooks(run) else { return Html::default() };
+
+    let set_text = {
+        let text = text.clone();
+        Callback::from(move |typed| text.set(typed))
+    };
+    let toggle_answer = {
+        let is_hidden = is_hidden.clone();
+        move |_| {
+            StorageArea::Local.write_json(HIDES_ANSWER_KEY, &!*is_hidden);
+            is_hidden.set(!*is_hidden);
+        }
+    };
+    let start = intent.reform(|rows| Intent::Tool(ToolIntent::StartFrom(rows)));
+    let rows = draft.preview().map(|preview| preview.rows.clone()).unwrap_or_default();
+    let onsubmit = start.reform(move |event: SubmitEvent| {
+        event.prevent_default();
+        rows.clone()
+    });
+    let answered = draft.preview().filter(|_| !*is_hidden).map(|preview| &preview.config);
+    html! {
+        <form {onsubmit}>
+            { heading(hooks, &set_text) }
+            <div class="given-state">
+                { text_field(&text, &draft, hooks, &set_text) }
+                { draft.preview().map(|preview| table(preview, answered)) }
+            </div>
+            <div id="given-result" class="given-result" role="status">
+                if let Draft::Refused { reason, .. } = &*draft {
+                    <p class="dialog-notice">{ reason.clone() }</p>
+                } else if let Some(notice) = notice {
+                    <p class="dialog-notice">{ notice.clone() }</p>
+                } else {
+                    { answered.and_then(summary) }
+                }
+            </div>
+            <div class="button-row rename-end">
+                <button type="button" id="given-hide" class="button" onclick={toggle_answer}>
+                    { format!("{} {}", if *is_hidden { "Show" } else { "Hide" }, hooks.question) }
+                </button>
+                if !given::rows(run).is_empty() {
+                    <button type="button" class="button" onclick={start.reform(|_| Vec::new())}>
+                        { "Start empty" }
+                    </button>
+                }
+                <button type="submit" class="button primary" disabled={draft.preview().is_none()}>
+                    { "Start, paused" }
+                </button>
+            </div>
+        </form>
+    }
+}
+
+fn heading(hooks: &GivenState, set_text: &Callback<String>) -> Html {
+    let example = |&(title, rows): &(&'static str, &'static [&str])| {
+        let onclick = set_text.reform(move |_| rows.join("\n"));
+        html! { <button type="button" class="button" {onclick}>{ title }</button> }
+    };
+    html! {
+        <div class="given-heading">
+            <label for="given-text">{ hooks.instruction }</label>
+            <span>{ "Examples:" }{ for hooks.examples.iter().map(example) }</span>
+        </div>
+    }
+}
+
+fn text_field(text: &str, draft: &Draft, hooks: &GivenState, set_text: &Callback<String>) -> Html {
+    let wrong_line = if let Draft::Refused { line, .. } = draft { *line } else { None };
+    // The field grows with its text and never scrolls down, so the mark stays behind its line.
+    let line_count = text.split('\n').count().max(7);
+    html! {
+        <div class="given-field">
+            <pre aria-hidden="true">
+                if let Some(line) = wrong_line {
+                    <span>{ str::repeat("\n", line) }</span><mark />
+                }
+            </pre>
+            <textarea
+                id="given-text"
+                rows={line_count.to_string()}
+                wrap="off"
+                autofocus=true
+                autocapitalize="off"
+                spellcheck="false"
+                placeholder={format!("Such as {}", hooks.examples[1].1[0])}
+                aria-describedby="given-result"
+                aria-invalid={matches!(draft, Draft::Refused { .. }).to_string()}
+                value={text.to_owned()}
+                oninput={set_text.reform(|event: InputEvent| events::input_value(&event))}
+            />
+        </div>
+    }
+}
+
+/// The system's own table, and what follows from it unless that is hidden.
+fn table(preview: &Preview, answered: Option<&Config>) -> Html {
+    html! {
+        <div class="given-preview">
+            <Logs
+                slot={Slot::First}
+                frame={preview.frame.clone()}
+                width={f64::MAX}
+                first={Some(1)}
+                intent={Callback::noop()}
+            />
+            { answered.and_then(answers) }
+        </div>
+    }
+}
+
+fn summary(config: &Config) -> Option<String> {
+    Some(Prediction::of(config)?.summary(&config.roster))
+}
+
+fn answers(config: &Config) -> Option<Html> {
+    let roster = &config.roster;
+    let candidate = |Candidacy { server, voters, can_win }| {
+        html! {
+            <tr>
+                <td>{ roster.ids(voters).join(" ") }</td>
+                <th scope="row" class={classes!(can_win.then_some("can-win"))}>
+                    { roster.name(server) }{ if can_win { " can win" } else { " cannot" } }
+                </th>
+            </tr>
+        }
+    };
+    let value = |forced: ForcedValue| {
+        html! {
+            <tr>
+                <td>{ forced.quorum_list(roster) }</td>
+                <th scope="row">{ format!("proposes {}", forced.label()) }</th>
+            </tr>
+        }
+    };
+    let (caption, rows): (_, Html) = match Prediction::of(config)? {
+        Prediction::Election(all) => {
+            ("Could get the votes of", all.into_iter().map(candidate).collect())
+        }
+        Prediction::Proposal(all) => {
+            ("A proposer with the promises of", all.into_iter().map(value).collect())
+        }
+    };
+    Some(html! {
+        <table class="given-answers"><caption>{ caption }</caption><tbody>{ rows }</tbody></table>
+    })
+}

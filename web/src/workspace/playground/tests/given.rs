@@ -1,0 +1,59 @@
+//! A playground that starts from a given state.
+
+use catalog::playground::given;
+
+use super::User;
+use crate::ui::intent::PlaygroundIntent;
+use crate::workspace::Workspace;
+
+impl User {
+    fn start_from(&mut self, rows: &[&str]) {
+        let rows: Vec<String> = rows.iter().map(ToString::to_string).collect();
+        assert_eq!(self.act(|page, fx| page.start_from(&rows, fx)), None);
+    }
+
+    #[track_caller]
+    fn assert_waits_in(&mut self, rows: &[&str]) {
+        self.frame();
+        assert_eq!(given::rows(&self.0.pane().run.saved), rows);
+        assert!(!self.0.session.player.will_play());
+        assert_eq!(self.interventions(), 0);
+    }
+}
+
+#[test]
+fn examples_start_paused_and_survive_start_over() {
+    for (system, node, verb) in [("raft", "s1", "Time out"), ("paxos", "c1", "Propose")] {
+        for (_, rows) in catalog::find(system).unwrap().system.given_state().unwrap().examples {
+            let mut user = User::play(system);
+            user.start_from(rows);
+            user.assert_waits_in(rows);
+            user.assert_link_replays();
+            user.press(node, verb);
+            assert!(user.0.session.player.will_play());
+            user.row(PlaygroundIntent::StartOver);
+            user.assert_waits_in(rows);
+        }
+    }
+}
+
+#[test]
+fn undo_returns_to_the_run_before() {
+    let mut user = User::play("raft");
+    user.inject("crash s2");
+    user.start_from(&["1"; 9]);
+    user.start_from(&[]);
+    assert!(given::rows(&user.0.pane().run.saved).is_empty());
+    user.act(Workspace::undo);
+    user.assert_waits_in(&["1"; 9]);
+    user.act(Workspace::undo);
+    assert_eq!((user.sizes()[0].label.as_str(), user.interventions()), ("5 servers", 1));
+}
+
+#[test]
+fn added_acceptor_starts_empty() {
+    let mut user = User::play("paxos");
+    user.start_from(&["1.1 x", "-"]);
+    user.row(PlaygroundIntent::Setting("servers", "3".to_owned()));
+    user.assert_waits_in(&["1.1 x", "-", "-"]);
+}
