@@ -44,6 +44,10 @@ const LIST_WORDS_MAX: usize = 256;
 pub struct Recognised {
     /// Its description, unless it is a Compose file: `a configuration file of etcd`.
     pub description: &'static str,
+    /// The images that run the system.
+    pub images: &'static [&'static str],
+    /// The prefix of the keys that count in any service of a Compose file, because clients have them.
+    pub client_prefix: Option<&'static str>,
     /// The matching settings, by key. A value is `None` if the file has none.
     pub settings: Vec<(&'static str, Option<Found>)>,
     /// The real server's default for each of those settings whose default in the model differs.
@@ -187,7 +191,25 @@ impl<'a> ConfigFile<'a> {
     /// Whether it is a Compose file.
     pub fn is_compose(&self) -> bool {
         let has_key = |key| self.first_words().any(|word| word == key);
-        has_key("services") && (has_key("image") || has_key("build"))
+        has_key("services") && (self.has_any(&["image"]) || has_key("build"))
+    }
+
+    /// The lines of a Compose file that configure a system. None if it cannot tell which do.
+    pub fn services_of(&self, system: &Recognised) -> Option<Self> {
+        let in_services = self.lines.chunk_by(|one, next| one.service == next.service);
+        let services: Vec<_> = in_services.filter(|lines| lines[0].service.is_some()).collect();
+        let is_of_client = |line: &Line<'_>| {
+            system.client_prefix.is_some_and(|prefix| letters(line.words[0]).starts_with(prefix))
+        };
+        let mut lines = Vec::new();
+        for service in &services {
+            let mut own = Self { lines: service.to_vec() };
+            if services.len() > 1 && !own.has_image(system.images) {
+                own.lines.retain(is_of_client);
+            }
+            lines.append(&mut own.lines);
+        }
+        (!lines.is_empty()).then_some(Self { lines })
     }
 
     /// Whether it names one of these images, from any registry and with any tag.

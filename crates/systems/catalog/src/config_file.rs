@@ -45,14 +45,27 @@ pub(crate) fn explain(text: &str) -> Option<ReadError> {
         return None;
     }
     let file = ConfigFile::new(text);
-    let found = loaded_systems().find_map(|entry| Some((entry, (entry.config_file?)(&file)?)));
-    let Some((entry, Recognised { description, settings, defaults })) = found else {
+    let candidates =
+        loaded_systems().filter_map(|entry| Some((entry, (entry.config_file?)(&file)?)));
+    // An image is better evidence than a key, which any application may have.
+    let found = candidates.min_by_key(|(_, recognised)| !file.has_image(recognised.images));
+    let Some((entry, mut recognised)) = found else {
         let message = "This is a Compose file, not a scenario, and Synod simulates none of its \
                        images. A scenario begins like this:";
         let suggestion = Some(format!("system = \"{}\"", DEFAULT_SYSTEM.name));
         return file.is_compose().then(|| ReadError { message: message.to_owned(), suggestion });
     };
-    let description = if file.is_compose() { "a Compose file" } else { description };
+    if file.is_compose() {
+        let services = file.services_of(&recognised);
+        let Some(own) = services.and_then(|services| (entry.config_file?)(&services)) else {
+            return Some(ReadError::from(format!(
+                "This is a Compose file, not a scenario, and Synod cannot tell which of its services run {}. Open the configuration of one server instead",
+                recognised.images[0]
+            )));
+        };
+        recognised = Recognised { description: "a Compose file", ..own };
+    }
+    let Recognised { description, settings, defaults, .. } = recognised;
     let mut found = Vec::new();
     let mut comments = Vec::new();
     for (key, value) in settings {

@@ -359,3 +359,19 @@ fn broken_scenarios_keep_their_errors() {
         assert_eq!(read_run(text), run_format::read(text).map_err(Into::into));
     }
 }
+
+#[test]
+fn only_matching_services_give_settings() {
+    let app = "  app:\n    image: shop\n    environment:\n      APP_ELECTION_TIMEOUT: 5000\n      APP_HEARTBEAT_INTERVAL: 9\n";
+    let etcd = scenario(&format!("{ETCD_COMPOSE}{app}"));
+    assert!(etcd.contains("election-timeout = \"2500ms\""), "{etcd}");
+
+    let inline =
+        "  zk:\n    image: zookeeper\n    environment: {ZOO_TICK_TIME: 500, ZOO_INIT_LIMIT: 20}\n";
+    let zookeeper = scenario(&format!("services:\n{app}{inline}"));
+    assert!(zookeeper.contains("init-limit = 20"), "{zookeeper}");
+
+    let unclear = read_run(&format!("services:\n{app}  store:\n    build: .\n")).unwrap_err();
+    assert!(unclear.message.contains("cannot tell"), "{unclear}");
+    assert_eq!(unclear.suggestion, None);
+}

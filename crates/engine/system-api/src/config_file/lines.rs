@@ -58,7 +58,7 @@ fn split(text: &str) -> Vec<Line<'_>> {
     let texts = text.lines().flat_map(|line| line.split('\r'));
     let lines = (1..).zip(texts).map(|(number, text)| {
         let words = text.split(|it: char| it.is_whitespace() || "=,\"'[]".contains(it));
-        let words = words.map(|word| word.trim_end_matches(':'));
+        let words = words.map(|word| without_braces(word).trim_end_matches(':'));
         let words = words.filter(|word| !matches!(*word, "" | "-" | "\\"));
         Line {
             number,
@@ -69,6 +69,11 @@ fn split(text: &str) -> Vec<Line<'_>> {
         }
     });
     lines.filter(|line| !line.words.is_empty()).collect()
+}
+
+/// Takes off the braces of `{key: value}`, but not that of `${VARIABLE}`.
+fn without_braces(word: &str) -> &str {
+    if word.contains('$') { word } else { word.trim_matches(['{', '}']) }
 }
 
 /// Joins a value to the line of its key: the lines after `key: >`, and the item after a lone flag.

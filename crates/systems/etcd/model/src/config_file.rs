@@ -30,6 +30,8 @@ pub(crate) fn recognise(file: &ConfigFile<'_>) -> Option<Recognised> {
     let may_have_peers =
         has_image || file.has_any(&["initial-cluster", "discovery", "discovery-srv"]);
     Some(Recognised {
+        images: IMAGES,
+        client_prefix: None,
         description: "a configuration file of etcd",
         settings: vec![
             ("servers", initial_members(file).or_else(|| file.containers(IMAGES, |_| true))),

@@ -64,7 +64,7 @@ pub(crate) fn recognise(file: &ConfigFile<'_>) -> Option<Recognised> {
     }
     let defaults =
         vec![("persistence", "off"), ("down-after", "30s"), ("failover-timeout", "3min")];
-    Some(Recognised { description, settings, defaults })
+    Some(Recognised { images: IMAGES, client_prefix: None, description, settings, defaults })
 }
 
 /// A number under its current name or its deprecated one.

@@ -19,6 +19,8 @@ pub(crate) fn recognise(file: &ConfigFile<'_>) -> Option<Recognised> {
         _ => file.number("response-cache-update-interval-ms", "ms"),
     };
     Some(Recognised {
+        images: IMAGES,
+        client_prefix: Some("eureka"),
         description: "a configuration file of Eureka",
         settings: vec![
             ("backend", Some(Found::implied("available", "as Eureka is"))),

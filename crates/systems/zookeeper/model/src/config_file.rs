@@ -25,6 +25,8 @@ pub(crate) fn recognise(file: &ConfigFile<'_>) -> Option<Recognised> {
     let observers = addresses.iter().filter(|address| address.contains(":observer")).count();
     let voters = Found::count(addresses.len() - observers, entries.clone());
     Some(Recognised {
+        images: IMAGES,
+        client_prefix: None,
         description: "a configuration file of ZooKeeper",
         settings: vec![
             ("servers", voters.or_else(|| file.containers(IMAGES, |_| true))),
