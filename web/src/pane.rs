@@ -115,6 +115,13 @@ impl Pane {
         }
     }
 
+    /// The frame as programs get it. They index it by node, so it includes the hidden spares.
+    pub(crate) fn frame_with_spares(&self) -> view_model::Frame {
+        let mut frame = view_model::Frame::clone(&self.data.frame);
+        self.run.simulation.restore_spares(&mut frame.scene, self.window);
+        frame
+    }
+
     pub(crate) fn position(&self) -> Position {
         self.run.simulation.position()
     }

@@ -61,10 +61,10 @@ impl State {
                 .iter()
                 .map(ToString::to_string)
                 .collect(),
-            frame: Frame::clone(&session.runs.active.data.frame),
+            frame: session.runs.active.frame_with_spares(),
             // During playback the position of a frame lags slightly.
             other_frame: (session.runs.other())
-                .map(|it| Frame { position: it.position(), ..Frame::clone(&it.data.frame) }),
+                .map(|it| Frame { position: it.position(), ..it.frame_with_spares() }),
         }
     }
 }

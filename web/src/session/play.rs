@@ -55,12 +55,15 @@ impl Session {
         if self.runs.active.run.simulation.is_held() {
             return fx.notify("The code has not run yet. Press Run first");
         }
-        if self.player.is_playing() { self.pause_by_user(fx) } else { self.play() }
+        if self.player.will_play() { self.pause_by_user(fx) } else { self.play() }
     }
 
     /// Pauses, so that in a playground the next action does not resume.
     pub(crate) fn pause_by_user(&mut self, fx: &mut Effects) {
         self.player.is_paused_by_user = true;
+        if let Some(seek) = &mut self.player.pending_seek {
+            seek.resumes = false;
+        }
         self.pause(fx);
     }
 

@@ -567,6 +567,16 @@ impl Simulation {
         }
     }
 
+    /// Puts the spare servers back into a scene of the playhead, for programs that index it by node.
+    pub fn restore_spares(&self, scene: &mut Scene, window: Window) {
+        if !scene.spares.is_empty() {
+            let Scene { actors, spares, channels, links, packets, backlogs, panels, .. } =
+                self.tables.scene(&self.timeline, window, NodeSet::default());
+            let rest = std::mem::take(scene);
+            *scene = Scene { actors, spares, channels, links, packets, backlogs, panels, ..rest };
+        }
+    }
+
     /// The scene at the playhead, without the texts and the spotlight of a frame.
     pub fn scene(&self, window: Window) -> Scene {
         self.tables.scene(&self.timeline, window, self.spares())

@@ -30,5 +30,21 @@ fn released_playgrounds_open_as_they_were_shared() {
         let opened = &page.pane().run.simulation;
         assert_eq!(opened.setup().settings(), expected.setup().settings(), "{link}");
         assert_eq!(opened.position().digest, expected.position().digest, "{link}");
+
+        // In 1.2, `state()` had every node at the index of its id, also the spares.
+        let scene = page.pane().frame_with_spares().scene;
+        let ids = scene.actors.iter().map(|actor| actor.id);
+        assert!(ids.eq(0..expected.setup().config().roster.count()), "{link}");
     }
+}
+
+#[test]
+fn pause_holds_while_a_playground_opens() {
+    let mut page = workspace("");
+    let fx = &mut Effects::default();
+    page.open_playground("zookeeper", fx).unwrap();
+    assert!(page.session.player.pending_seek.as_ref().is_some_and(|seek| seek.resumes));
+    page.session.pause_by_user(fx);
+    page.session.finish_seek(fx);
+    assert!(!page.session.player.will_play());
 }
