@@ -59,3 +59,11 @@ fn rejects_deck_and_invalid_time() {
     synod(&["why", "raft"], "").assert_status(2).assert_stderr("is a deck");
     synod(&["why", "duel", "--at", "soon"], "").assert_status(2).assert_stderr("--at");
 }
+
+#[test]
+fn json_links_keep_display_names() {
+    let named = synod(&["show", "paused-holder"], "").stdout + "\n[names]\nc1 = \"Alice\"\n";
+    let answer = synod(&["why", "-", "--json"], &named).json();
+    let link = answer["tested"]["findings"][0]["link_without"].as_str().unwrap();
+    synod(&["show", link], "").assert_prints("c1 = \"Alice\"");
+}

@@ -109,9 +109,10 @@ impl ExplanationPanel {
         session: &mut Session,
         fx: &mut Effects,
     ) -> bool {
+        let names = session.runs.active.run.simulation.names();
         let replay = self
             .test()
-            .and_then(|test| Some(test.run_without(test.causes()?.findings.get(index)?)));
+            .and_then(|test| Some(test.run_without(test.causes()?.findings.get(index)?, names)));
         let has_opened = replay.is_some_and(|saved| session.compare_with_replay(saved, fx));
         if has_opened {
             self.content = None;

@@ -6,6 +6,7 @@ use playback::{
     CauseKind, CauseSet, CauseTest, Causes, Necessity, Period, Seek, Simulation, StopReason,
     Subject,
 };
+use run_format::DisplayNames;
 use run_format::duration::show_us;
 use sequence_diagram::{Diagram, Explanation, Inquiry, Question, Reason};
 use serde_json::{Value, json};
@@ -99,7 +100,7 @@ pub(crate) fn why(options: &Options, out: &mut dyn Write) -> Result<u8, Failure>
         return Err(Failure::Input(format!("--about: {reason}")));
     }
     if options.json {
-        output::json(&answer.json(), out)?;
+        output::json(&answer.json(&saved.names), out)?;
     } else {
         output::write_printable(out, |out| answer.write(out))?;
     }
@@ -253,9 +254,9 @@ impl Answer {
         self.others.iter().try_for_each(|it| writeln!(out, "  {}: {}", it.when, it.title))
     }
 
-    fn json(&self) -> Value {
+    fn json(&self, names: &DisplayNames) -> Value {
         let tested = self.inquiry.test().zip(self.causes.as_ref()).map(|(test, causes)| {
-            let findings: Vec<_> = causes.findings.iter().map(|it| finding_json(test, it)).collect();
+            let findings: Vec<_> = causes.findings.iter().map(|it| finding_json(test, it, names)).collect();
             json!({ "complete": causes.is_complete, "replays": causes.replays, "summary": causes.summary, "findings": findings })
         });
         let steps = self.steps.reasons.iter().map(Reason::to_json);
@@ -292,7 +293,7 @@ fn write_finding(finding: &CauseSet, out: &mut dyn Write) -> io::Result<()> {
     Ok(())
 }
 
-fn finding_json(test: &CauseTest, finding: &CauseSet) -> Value {
+fn finding_json(test: &CauseTest, finding: &CauseSet, names: &DisplayNames) -> Value {
     let causes = finding.causes.iter().map(|cause| {
         let kind = match cause.kind {
             CauseKind::Bug => "bug",
@@ -308,6 +309,6 @@ fn finding_json(test: &CauseTest, finding: &CauseSet) -> Value {
         Necessity::AnyOne => "any_one",
         Necessity::Several => "several",
     };
-    let link = source::link(&test.run_without(finding));
+    let link = source::link(&test.run_without(finding, names));
     json!({ "needs": needs, "causes": causes.collect::<Vec<_>>(), "link_without": link })
 }

@@ -85,7 +85,7 @@ impl Wait {
         Self { question, requirements: vec![requirement], depends_on: NodeSet::default() }
     }
 
-    /// A wait for one message from a server, which may in turn depend on the leader.
+    /// A wait for one message from a server, which may in turn depend on its leader.
     pub fn on(
         world: &World<Cluster>,
         question: String,
@@ -93,8 +93,13 @@ impl Wait {
         exchange: Exchange,
     ) -> Self {
         let label = format!("The {} from {}", exchange.reply.0, world.display_name(server));
-        let mut depends_on = leaders(world);
-        depends_on.insert(server);
+        let status = |node| world.config().system.status(world, node);
+        let mut depends_on: NodeSet = [server].into_iter().collect();
+        // A server that leads or is down waits for no leader, and none waits for that of another epoch.
+        if !matches!(status(server).role, Role::Leader | Role::Down) {
+            let is_followed = |leader: &NodeId| status(*leader).epoch == status(server).epoch;
+            depends_on = depends_on.union(leaders(world).iter().filter(is_followed).collect());
+        }
         Self { depends_on, ..Self::new(question, Requirement::any(&label, [server], exchange)) }
     }
 

@@ -77,7 +77,8 @@ fn removing_any_finding_removes_violation() {
         if frame.bug.is_some() && !names_bug && !violates(&correct) {
             failures.push("the bug is not named".to_owned());
         }
-        let false_causes = causes.findings.iter().filter(|it| violates(&test.run_without(it)));
+        let false_causes =
+            causes.findings.iter().filter(|it| violates(&test.run_without(it, &run.names)));
         failures.extend(false_causes.map(|it| format!("{} fails too", it.replay_title())));
         failures
     });

@@ -21,7 +21,7 @@ fn config(run: &SavedRun) -> Result<Config, SettingError> {
     Config::read(synod_catalog::find(&run.system).unwrap().system, run)
 }
 
-fn open(saved: &SavedRun) -> (Run<Cluster>, Script<Cluster>) {
+pub(crate) fn open(saved: &SavedRun) -> (Run<Cluster>, Script<Cluster>) {
     Run::open(synod_catalog::find(&saved.system).unwrap().system, saved).unwrap()
 }
 

@@ -23,7 +23,7 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use protocol::Micros;
-use run_format::SavedRun;
+use run_format::{DisplayNames, SavedRun};
 use system_api::{Cluster, SystemRef};
 use verify::Run;
 
@@ -174,10 +174,17 @@ impl CauseTest {
 
     /// The run without a finding, as it was tested: every other action up to the event happens at
     /// its recorded time.
-    pub fn run_without(&self, finding: &CauseSet) -> SavedRun {
+    pub fn run_without(&self, finding: &CauseSet, names: &DisplayNames) -> SavedRun {
         let removed = finding.causes.iter().map(|cause| cause.candidate).collect();
         let trial = Trial { removed, timing: Timing::Recorded, seed_offset: 0 };
-        SavedRun { title: finding.replay_title(), ..self.variant(&trial) }
+        let mut run = SavedRun {
+            title: finding.replay_title(),
+            names: names.clone(),
+            ..self.variant(&trial)
+        };
+        // Without a setting, the run may have fewer nodes.
+        crate::drop_unused_names(self.system, &mut run);
+        run
     }
 
     fn variant(&self, trial: &Trial) -> SavedRun {

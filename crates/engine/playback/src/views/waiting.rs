@@ -22,6 +22,8 @@ enum Obstacle {
     Text(String),
     /// The node has not sent the reply.
     NoReply,
+    /// The node has sent no reply in the steps that were searched.
+    NoRecentReply,
     /// The request or the reply is in this state: `in flight`.
     Pending(Direction, &'static str),
     /// The request or the reply was lost.
@@ -136,6 +138,7 @@ impl Obstacle {
                 let has = if is_one { "has" } else { "have" };
                 format!("{names} {has} not sent the {} yet.", exchange.reply.0)
             }
+            Self::NoRecentReply => format!("No {} has come from {names} lately.", exchange.reply.0),
             Self::Text(text) => format!("{names} {text}."),
             Self::Pending(direction, state) => format!("{} {is} {state}.", subject(direction)),
             Self::Lost(direction, loss) => {
@@ -161,6 +164,7 @@ impl<'a> PeerExchange<'a> {
         if let Some(obstacle) = present.or_else(|| self.pending()) {
             return obstacle;
         }
+        let has_request = !self.exchange.request.1.is_empty();
         match self.outcomes().next() {
             Some(MessageOutcome { direction, loss: Some(loss), .. }) => {
                 Obstacle::Lost(direction, loss)
@@ -169,9 +173,13 @@ impl<'a> PeerExchange<'a> {
             Some(MessageOutcome { direction: Direction::Request, .. }) => {
                 Obstacle::Text(format!("has received the {request}, and has sent no {reply} since"))
             }
-            Some(MessageOutcome { message, .. }) if message.view.kind == PacketKind::Refused => {
+            Some(MessageOutcome { message, .. })
+                if has_request || message.view.kind == PacketKind::Refused =>
+            {
                 Obstacle::Text(format!("last answered “{}”", message.view.label))
             }
+            None if self.world.steps() > LOOK_BACK => Obstacle::NoRecentReply,
+            // An earlier message without a request, such as a heartbeat, is not the awaited one.
             Some(_) | None => Obstacle::NoReply,
         }
     }

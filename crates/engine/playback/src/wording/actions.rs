@@ -46,6 +46,8 @@ impl<'a> Sentences<'a> {
     /// A command in the words of its button and its field, or else as the user has typed it.
     fn request(self, node: NodeId, command: &str) -> Sentence {
         let world = self.world;
+        // The mark only keeps the commands of one line in order. The user has not typed it.
+        let command = command.strip_prefix(system_api::QUEUED).unwrap_or(command);
         let buttons = world.config().system.command_line().map(system_api::CommandLine::buttons);
         let addressed = command
             .rsplit_once(" to ")

@@ -1,7 +1,7 @@
 //! What a Raft server waits for.
 
 use protocol::{NodeId, NodeSet};
-use raft::{Raft, Role, Tally};
+use raft::{Bug, Raft, Role, Tally};
 use sim::World;
 use system_api::{Cluster, Exchange, Requirement, Wait};
 
@@ -37,12 +37,7 @@ pub fn wait<T: HasRaft>(world: &World<Cluster>, node: NodeId) -> Option<Wait> {
         Role::Candidate { tally, .. } => election(format!("Votes in term {term}"), tally, VOTE),
         Role::PreCandidate { tally } => election("Pre-votes".to_owned(), tally, PRE_VOTE),
         Role::Leader { .. } if is_pending => {
-            // Only an entry of its own term is committed by counting replicas (Raft §5.4.2).
-            let is_current_term =
-                |it: &u64| raft.log().get(*it).is_some_and(|it| it.term == raft.term());
-            let target = (index..=raft.log().len()).find(is_current_term).unwrap_or(index);
-            let label = format!("Acknowledged copies of entry {target}");
-            (uncommitted, quorums::<T>(raft, &label, replicas::<T>(raft, target), APPEND))
+            (uncommitted, commit_requirements::<T>(raft, T::raft_config(world.config()), index))
         }
         Role::Leader { .. } => return None,
         Role::Follower if !raft.configuration().members().contains(node) => return None,
@@ -54,6 +49,38 @@ pub fn wait<T: HasRaft>(world: &World<Cluster>, node: NodeId) -> Option<Wait> {
         }
     };
     Some(Wait { question, requirements, depends_on: NodeSet::default() })
+}
+
+/// What a leader needs to commit the entry at `index`.
+fn commit_requirements<T: HasRaft>(
+    raft: &Raft<T::Op>,
+    config: &raft::Config,
+    index: u64,
+) -> Vec<Requirement> {
+    let term = raft.term().0;
+    let is_counted = |index: &u64| {
+        config.has_bug(Bug::OldTermCommit)
+            || raft.log().get(*index).is_some_and(|entry| entry.term == raft.term())
+    };
+    let rule = format!(
+        "Entries of earlier terms are committed only with one of term {term}, even if a majority has them (Raft §5.4.2)."
+    );
+    let Some(target) = (index..=raft.log().len()).find(is_counted) else {
+        let own_entry =
+            Requirement::any(&format!("An entry of term {term} on a majority"), [], APPEND);
+        return vec![Requirement {
+            hint: Some(format!("The leader has none yet. {rule}")),
+            ..own_entry
+        }];
+    };
+    let label = format!("Acknowledged copies of entry {target}");
+    let mut requirements = quorums::<T>(raft, &label, replicas::<T>(raft, target), APPEND);
+    if target != index {
+        for requirement in &mut requirements {
+            requirement.hint = Some(rule.clone());
+        }
+    }
+    requirements
 }
 
 /// One requirement for each majority of the configuration.

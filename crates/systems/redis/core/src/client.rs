@@ -11,7 +11,7 @@ use std::rc::Rc;
 
 pub use console::Exchange;
 use fenced_storage::{Outcome, Write};
-use protocol::{Effects, Input, Micros, NodeId, Span};
+use protocol::{Effects, Input, Micros, NodeId, NodeSet, Span};
 pub use state::{Action, Attempt, EndReason, Output, Phase};
 
 use crate::config::{Bug, Config};
@@ -33,6 +33,8 @@ pub struct Client {
     call: Option<(u64, bool)>,
     attempt: Option<Attempt>,
     end_reason: Option<EndReason>,
+    /// The masters that granted the last attempt. Only explanations read it.
+    last_granted: NodeSet,
     /// The server that the client believes to be the master.
     master: NodeId,
     /// The index of the Sentinel to query next.
@@ -52,6 +54,7 @@ impl Client {
             call: None,
             attempt: None,
             end_reason: None,
+            last_granted: NodeSet::default(),
             master: Config::FIRST_MASTER,
             next_sentinel: 0,
             pending: Pending::default(),
@@ -68,6 +71,11 @@ impl Client {
     /// The current attempt, or the lock that the client holds.
     pub const fn attempt(&self) -> Option<&Attempt> {
         self.attempt.as_ref()
+    }
+
+    /// The masters that had granted the last attempt when it ended.
+    pub const fn last_granted(&self) -> NodeSet {
+        self.last_granted
     }
 
     /// How the last attempt ended.

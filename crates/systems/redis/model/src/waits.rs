@@ -36,14 +36,14 @@ pub(crate) fn node_wait(world: &World<Cluster>, id: NodeId) -> Option<Wait> {
 
 fn client_wait(world: &World<Cluster>, id: NodeId, client: &Client) -> Option<Wait> {
     let config = world.redis();
-    let hint = match client.phase() {
-        Phase::Acquiring => None,
-        Phase::Waiting => Some("Its last attempt failed, and it waits to retry.".to_owned()),
+    let is_waiting = match client.phase() {
+        Phase::Acquiring => false,
+        Phase::Waiting => true,
         Phase::Writing { .. } => return Some(Wait::reply(world, id, config.storage_id(), WRITE)),
         Phase::Idle | Phase::Holding | Phase::Orphaned => return None,
     };
     let requirement = if config.deployment == Deployment::Redlock {
-        let have = client.attempt().map(|it| it.granted).unwrap_or_default();
+        let have = client.attempt().map_or(client.last_granted(), |attempt| attempt.granted);
         Requirement::quorum("Masters that granted it".to_owned(), masters(world), have, COMMAND)
     } else {
         Requirement::any("The lock on the master", [client.master()], COMMAND)
@@ -52,11 +52,25 @@ fn client_wait(world: &World<Cluster>, id: NodeId, client: &Client) -> Option<Wa
         if world.server(server)?.is_in_restart_delay() {
             return Some("waits out its restart delay".to_owned());
         }
-        let holder = world.lock(server).filter(|lock| lock.writer != id)?.writer;
-        Some(format!("has granted the lock to {}", world.display_name(holder)))
+        let key = world.lock(server)?;
+        let writer = world.display_name(key.writer);
+        if key.expires_ms.is_none() {
+            return Some(format!("has a key from {writer} with no TTL, so it never expires"));
+        }
+        (key.writer != id).then(|| format!("has granted the lock to {writer}"))
     };
     let question = format!("Why does {} not hold the lock?", world.display_name(id));
-    Some(Wait::new(question, Requirement { hint, ..requirement.with_obstacles(&obstacle) }))
+    let mut wait = Wait::new(question, requirement.with_obstacles(&obstacle));
+    if is_waiting {
+        let hint = if client.last_granted().is_empty() {
+            "Its last attempt failed, and it waits to retry."
+        } else {
+            "Its last attempt failed, so it released what it was granted, and waits to retry."
+        };
+        let retry = Requirement::any("Another attempt", [], COMMAND);
+        wait.requirements.push(Requirement { hint: Some(hint.to_owned()), ..retry });
+    }
+    Some(wait)
 }
 
 fn sentinel_wait(world: &World<Cluster>, id: NodeId, sentinel: &Sentinel) -> Option<Wait> {

@@ -156,6 +156,15 @@ impl<'a> History<'a> {
         std::iter::successors(self.origin(record), |it| self.origin(it)).take(hops).collect()
     }
 
+    /// The receiver of the message through which one step has led to a later one, if it has.
+    pub(super) fn receiver(self, sender: &StepRecord, later: &'a StepRecord) -> Option<NodeId> {
+        let chain = std::iter::successors(Some(later), |record| self.producer(record));
+        let mut messages = chain.take(EXCHANGE_MAX).filter_map(|record| record.delivered());
+        messages
+            .find(|message| message.produced_in == Some(sender.step))
+            .map(|message| NodeId(message.to))
+    }
+
     /// Adds a step to `steps`, with its quorum and the origins of both.
     pub(super) fn trace(self, record: &'a StepRecord, hops: usize, steps: &mut BTreeSet<u64>) {
         let mut front = vec![record];

@@ -6,7 +6,7 @@ use view_model::{Health, Interval, Lanes, Topic};
 
 use super::causes::History;
 use super::story::Story;
-use super::{Explanation, is_fault, why};
+use super::{Explanation, Reason, is_fault, why};
 use crate::diagram::Diagram;
 
 /// What the reader asks about.
@@ -169,10 +169,11 @@ impl Inquiry {
     pub fn explanation(&self, simulation: &Simulation) -> Explanation {
         let Some(subject) = self.subjects.get(self.chosen) else { return Explanation::default() };
         let diagram = self.earlier.as_ref().unwrap_or(&self.recent);
-        let tested = self.test().and_then(CauseTest::causes).and_then(|it| it.step_numbers());
+        let causes = self.test().and_then(CauseTest::causes);
+        let tested = causes.as_ref().and_then(Causes::step_numbers);
         let timeouts = self.test().into_iter().flat_map(CauseTest::timeouts).collect();
         let story = Story { diagram, tested: tested.as_deref(), timeouts, simulation };
-        let explanation = match subject {
+        let mut explanation = match subject {
             Subject::Violation(step) => story.of_violation(*step),
             Subject::Event(step) => match History(diagram).get(*step) {
                 Some(record) => story.of_step(record),
@@ -182,7 +183,30 @@ impl Inquiry {
             Subject::Diagnosis(diagnosis) => story.of_stall(diagnosis),
             Subject::Outcome(outcome) => story.of_outcome(outcome),
         };
+        if let Some(causes) = causes.filter(|causes| causes.is_complete) {
+            add_missing_causes(&mut explanation, &causes);
+        }
         explanation.with_rules(simulation)
+    }
+}
+
+/// Puts each tested cause among the steps. Without it, the steps on either side may make no sense.
+fn add_missing_causes(explanation: &mut Explanation, causes: &Causes) {
+    for cause in causes.findings.iter().flat_map(|finding| &finding.causes) {
+        // A bug or a setting happens at no moment.
+        let (Some(step), Some(at_us)) = (cause.step, cause.at_us) else { continue };
+        let reasons = &mut explanation.reasons;
+        if reasons.iter().all(|reason| reason.step != step) {
+            let reason = Reason {
+                step,
+                at_us,
+                text: cause.text.clone(),
+                is_cause: true,
+                ..Reason::default()
+            };
+            reasons.insert(reasons.partition_point(|earlier| earlier.step < step), reason);
+            explanation.steps.insert(step);
+        }
     }
 }
 

@@ -109,6 +109,13 @@ impl<'a> StepPart<'a> {
         (0..record.notes.len()).map(move |index| Self { record, kind: PartKind::Note(index) })
     }
 
+    /// The notes of its step that have the same code, including itself.
+    pub(super) fn siblings(self) -> impl Iterator<Item = Self> {
+        let kind =
+            |part: Self| part.note().map(|note| (note.pattern.split(' ').next(), note.shows_bug));
+        Self::notes(self.record).filter(move |other| kind(*other) == kind(self))
+    }
+
     pub(super) fn note(self) -> Option<&'a NoteText> {
         let PartKind::Note(index) = self.kind else { return None };
         Some(&self.record.notes[index].0)

@@ -1,6 +1,7 @@
 //! Chooses the few steps that an explanation lists.
 
-use sim::Sentence;
+use scene::Order;
+use sim::{Reference, Sentence};
 use view_model::{StepRecord, Weight};
 
 use super::causal_past::{CausalPast, NEAR};
@@ -70,6 +71,7 @@ pub(super) fn steps<'a>(
     selection.add_consequences(&found);
     selection.fill_with_last_messages(&found);
     selection.add_side_effects(&found, tested.unwrap_or_default());
+    selection.follow_chain(&found);
     selection
 }
 
@@ -215,6 +217,34 @@ impl<'a> Selection<'a> {
         let Some(evidence) = evidence else { return };
         self.extend(side_effects::expiry(history, event, evidence), STEPS_MAX);
         self.extend(found.parts(side_effects::writes(history, event, tested)), STEPS_MAX);
+    }
+
+    /// A step can do one thing several times, such as sending an entry to each follower. Of those
+    /// notes, this keeps the one that the later steps continue.
+    fn follow_chain(&mut self, found: &Found<'a>) {
+        let mut listed: Vec<_> = self.all().map(|part| part.record).collect();
+        listed.order_by_key(|record| record.step);
+        // For a violation, the evidence has already chosen among ballots and entries.
+        let event_note = self.last.and_then(StepPart::note).filter(|_| found.evidence.is_none());
+        let is_about_event = |subject: &Reference| {
+            matches!(subject, Reference::Entry(_) | Reference::Epoch(_))
+                && event_note.is_some_and(|note| note.text.subjects().any(|other| other == subject))
+        };
+        for index in 0..self.steps.len() {
+            let part = self.steps[index];
+            let receiver =
+                listed.iter().find_map(|later| found.history.receiver(part.record, later));
+            let fit = |candidate: StepPart<'a>| {
+                let text = &candidate.note()?.text;
+                let names_receiver = receiver.is_some_and(|node| text.nodes().contains(node));
+                Some((names_receiver, text.subjects().any(is_about_event)))
+            };
+            for sibling in part.siblings() {
+                if fit(sibling) > fit(self.steps[index]) && !self.contains(sibling) {
+                    self.steps[index] = sibling;
+                }
+            }
+        }
     }
 
     fn all(&self) -> impl Iterator<Item = StepPart<'a>> {

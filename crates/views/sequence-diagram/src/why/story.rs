@@ -142,7 +142,7 @@ impl Story<'_> {
     pub(super) fn of_violation(&self, step: u64) -> Explanation {
         let mut explanation = why(self.diagram, step, self.tested);
         let Some(tested) = self.tested else { return explanation };
-        // The tested causes are listed above the steps.
+        // The inquiry adds all tested causes, also those from before the diagram.
         explanation.reasons.retain(|it| !it.is_cause);
         // The message that a fault has cost may be far from the step at which its lack shows.
         let history = History(self.diagram);

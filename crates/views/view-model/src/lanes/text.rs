@@ -285,7 +285,7 @@ impl Lanes {
         let wait = self.subject_and_verb(waiting, ["waits", "wait"]);
         match kind {
             ResourceKind::Election => sentence!(self, "{}, and nobody leads", wait),
-            ResourceKind::Lock => sentence!(self, "{} for the lock, which nobody holds", wait),
+            ResourceKind::Lock => sentence!(self, "{} for the lock", wait),
         }
     }
 

@@ -64,6 +64,7 @@ impl Client {
     /// Releases on all masters, since one that seemed to fail may have set the key.
     pub(super) fn unlock(&mut self, reason: EndReason, out: &mut impl Effects<Node>) {
         let Some(attempt) = self.attempt.take() else { return };
+        self.last_granted = attempt.granted;
         for timer in [Timer::Reply, Timer::Validity, Timer::Watchdog] {
             out.cancel_timer(timer);
         }
