@@ -108,6 +108,31 @@ fn run_cost_grows_linearly() {
     });
 }
 
+/// A restarted server replays what it has on disk, which may cost as much as that is long.
+#[test]
+#[ignore = "slow: plays long runs"]
+fn restart_cost_grows_linearly() {
+    assert_all_systems(|entry| {
+        let restart_after = |steps| {
+            let mut sim = Deployment::baseline(entry).warm_up();
+            sim.play(steps, 10 * SHORT_US);
+            let server = sim.nodes(scene::Group::Server).pop().expect("a system has a server").name;
+            sim.intervene(&format!("crash {server}"));
+            let before = sim.steps();
+            let bytes = measure(|| {
+                sim.intervene(&format!("restart {server}"));
+                sim.run_for(2 * SECOND);
+            });
+            Cost::of(sim.steps() - before, bytes)
+        };
+        let [early, late] = [SHORT_STEPS, 10 * SHORT_STEPS].map(restart_after);
+        if late.is_within(12, early) {
+            return Vec::new();
+        }
+        vec![format!("{}: {early}; ten times later: {late}", entry.name)]
+    });
+}
+
 /// Self-preservation keeps requests flowing to a paused instance, and a flapping one adds to the
 /// history of etcd's store.
 #[test]

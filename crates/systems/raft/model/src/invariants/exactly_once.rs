@@ -2,7 +2,7 @@
 //! index of the log, however often it was sent or appended.
 
 use kv_server::{Command, Note, Serial, ServerNote};
-use protocol::NodeId;
+use protocol::{NodeId, SortedSet};
 use raft::Index;
 use raft_view::HasRaft;
 use rpds::RedBlackTreeMap;
@@ -19,9 +19,11 @@ pub(super) struct ExactlyOnce {
 
 impl ExactlyOnce {
     pub(super) fn check(&mut self, world: &World<Cluster>, events: &Events) -> Option<Sentence> {
+        // Collected once, because a restarted server applies its whole log in one step.
+        let executed = executed(events);
         outputs(events).find_map(|(node, output)| {
             let (index, entry) = RaftKv::applied(output)?;
-            let command = entry.op.as_ref().filter(|_| was_executed(events, index))?;
+            let command = entry.op.as_ref().filter(|_| executed.contains(index))?;
             let first = self.applied(index, command)?;
             let (operation, client) = (command.operation, command.client);
             let [index, first] = [index.0, first.0].map(Reference::entry);
@@ -45,11 +47,15 @@ impl ExactlyOnce {
     }
 }
 
-/// True if the server applied the entry at this index, instead of skipping it as a duplicate.
-fn was_executed(events: &Events, at: Index) -> bool {
-    notes(events).any(
-        |(_, note)| matches!(note, Note::Server(ServerNote::Applied { index, .. }) if *index == at),
-    )
+/// The entries that the server applied in a step, instead of skipping them as duplicates.
+fn executed(events: &Events) -> SortedSet<Index> {
+    let mut indices = SortedSet::default();
+    for (_, note) in notes(events) {
+        if let Note::Server(ServerNote::Applied { index, .. }) = note {
+            indices.insert(*index, ());
+        }
+    }
+    indices
 }
 
 #[cfg(test)]

@@ -43,6 +43,9 @@ enum ApplyViolation<O> {
 
 impl<T: HasRaft> StateMachineSafety<T> {
     pub(super) fn check(&mut self, world: &World<Cluster>, events: &Events) -> Option<Sentence> {
+        // Collected once, because a restarted server applies its whole log in one step.
+        let skipped: SortedSet<Index> =
+            notes(events).filter_map(|(_, note)| Some((T::skipped(note)?, ()))).collect();
         outputs(events).find_map(|(node, output)| {
             let (index, entry) = T::applied(output)?;
             if self.first.is_empty()
@@ -50,7 +53,7 @@ impl<T: HasRaft> StateMachineSafety<T> {
             {
                 self.share_storage(&raft.log().uncompacted());
             }
-            let is_duplicate = notes(events).any(|(_, note)| T::skipped(note) == Some(index));
+            let is_duplicate = skipped.contains(index);
             let effect = if is_duplicate { Effect::Deduplicated } else { Effect::Applied };
             let violation = self.check_applied(index, entry, effect)?;
             let (new, at) = (describe::<T>(entry), Reference::entry(index.0));
