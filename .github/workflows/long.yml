@@ -17,17 +17,46 @@ env:
   RUSTUP_TOOLCHAIN: 1.95.0
 
 jobs:
-  # The checks optimise their tests. This is the unoptimised build that the README's readers get.
-  cargo-test:
-    runs-on: ubuntu-24.04
-    timeout-minutes: 30
+  # The README's two commands, as a newcomer runs them: unoptimised, and with the stable release.
+  readme:
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [ubuntu-24.04, macos-latest, windows-latest]
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 90
+    env:
+      RUSTUP_TOOLCHAIN: stable
     steps:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
         with:
           node-version: 22
-      - run: rustup toolchain install "$RUSTUP_TOOLCHAIN" --profile minimal
+      - run: rustup toolchain install stable --profile minimal
       - run: cargo test
+      - name: cargo xtask serve
+        shell: bash
+        run: |
+          cargo xtask serve --port 8080 > serve.log 2>&1 &
+          server=$!
+          trap 'cat serve.log; kill "$server" || true' EXIT
+          until grep -q "engine is ready" serve.log; do
+            kill -0 "$server"
+            sleep 5
+          done
+          curl --fail --silent --show-error --output page.html http://127.0.0.1:8080/
+          grep -q Synod page.html
+
+  audit:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    env:
+      RUSTUP_TOOLCHAIN: stable
+    steps:
+      - uses: actions/checkout@v6
+      - run: rustup toolchain install stable --profile minimal
+      - run: cargo install --locked cargo-deny
+      - run: cargo deny --workspace check advisories licenses sources
 
   # `rust-toolchain.toml` gives users the stable release, which may be newer than the pinned one.
   stable:

@@ -1,6 +1,5 @@
-# Publishes a commit that has passed `check`. It is built again, because previews, the sitemap and the
-# link to the source need addresses. In the repository's settings, the source of Pages must be
-# "GitHub Actions".
+# Publishes a commit that has passed `check`, or, started by hand, the head of a branch. It is built
+# again, because previews, the sitemap and the link to the source need addresses.
 name: pages
 
 on:
@@ -8,6 +7,7 @@ on:
     workflows: [check]
     types: [completed]
     branches: [main]
+  workflow_dispatch:
 
 permissions: {}
 
@@ -15,12 +15,14 @@ env:
   # As in check.yml and .ci/run, so that their cache fits.
   RUSTUP_TOOLCHAIN: 1.95.0
   CARGO_INCREMENTAL: 0
-  CARGO_PROFILE_TEST_CODEGEN_UNITS: 1
+  CARGO_PROFILE_FULL_CODEGEN_UNITS: 1
 
 jobs:
   build:
     # A pull request can come from a fork's branch named main, so the event is checked too.
-    if: github.event.workflow_run.conclusion == 'success' && github.event.workflow_run.event == 'push'
+    if: >-
+      github.event_name == 'workflow_dispatch' ||
+      (github.event.workflow_run.conclusion == 'success' && github.event.workflow_run.event == 'push')
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     concurrency: pages-build
@@ -32,11 +34,14 @@ jobs:
         env:
           GH_TOKEN: ${{ github.token }}
         run: |
-          address=$(gh api "repos/$GITHUB_REPOSITORY/pages" --jq .html_url)
+          if ! address=$(gh api "repos/$GITHUB_REPOSITORY/pages" --jq .html_url); then
+            echo "::error::Pages is not enabled. Set Settings > Pages > Source to GitHub Actions, and run this workflow again."
+            exit 1
+          fi
           echo "SITE_URL=$address" >> "$GITHUB_ENV"
       - uses: actions/checkout@v6
         with:
-          ref: ${{ github.event.workflow_run.head_sha }}
+          ref: ${{ github.event.workflow_run.head_sha || github.sha }}
           persist-credentials: false
       - uses: actions/cache/restore@v5
         with:

@@ -53,9 +53,8 @@ fn serves_page_with_run() {
 
 #[test]
 fn prints_deck_link() {
-    let decks = std::fs::read_dir("../systems/catalog/decks").unwrap();
-    let deck = decks.map(|entry| entry.unwrap().path()).min().unwrap();
-    let (mut server, line) = start(Path::new("../../index.html"), &deck);
+    let deck = Path::new("../systems/catalog/decks/consensus.toml");
+    let (mut server, line) = start(Path::new("../../index.html"), deck);
     server.kill().unwrap();
     server.wait().unwrap();
     let link = synod(&["link", deck.to_str().unwrap()], "").stdout;
