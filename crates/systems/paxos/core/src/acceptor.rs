@@ -45,6 +45,8 @@ impl Acceptor {
             out.note(Note::IgnoredPrepare { ballot });
             return None;
         }
+        // The proposer picks its value from what is reported here. The promise keeps that report
+        // true, by ruling out any later acceptance of a lower ballot (P2c).
         if !config.has_bug(Bug::PrepareNotPromised) {
             self.save(Record::Promised(ballot), config, out);
         }
@@ -62,6 +64,7 @@ impl Acceptor {
         out: &mut impl Effects<Node>,
     ) -> (Message, NodeSet) {
         let ballot = proposal.ballot;
+        // The higher ballot has not heard of this value, and may choose another one (P1a).
         if let Some(promised) = self.promised.filter(|promised| ballot < *promised) {
             out.note(Note::RefusedAccept { proposal, promised });
             return (Message::Refused { ballot, promised }, [from].into_iter().collect());
@@ -78,7 +81,8 @@ impl Acceptor {
         (Message::Accepted(proposal), config.accepted_recipients(from))
     }
 
-    /// Updates the state and persists the change. The reply waits for the write (§2.5).
+    /// Updates the state and persists the change. The reply waits for the write, because an acceptor
+    /// that forgot what it has said could be part of two quorums for different values (§2.5).
     fn save(&mut self, record: Record, config: &Config, out: &mut impl Effects<Node>) {
         self.write(record);
         if !config.has_bug(Bug::AcceptorForgets) {
@@ -91,7 +95,8 @@ impl Acceptor {
         match record {
             Record::Promised(ballot) => self.promised = Some(ballot),
             Record::Accepted(proposal) => {
-                // Accepting a ballot implies promising it.
+                // Accepting a ballot implies promising it. Otherwise a lower one could replace it
+                // here, and hide a chosen value from the next proposer.
                 self.promised = Some(proposal.ballot);
                 self.accepted = Some(proposal);
             }

@@ -99,6 +99,7 @@ impl Proposer {
         self.ballots += 1;
         let ballot = config.ballot(self.round, self.id);
         out.note(Note::Prepared { ballot, reason });
+        // After a restart, the same ballot could otherwise be sent with a second value.
         out.persist(Record::Round(self.round));
         out.set_timer(Timer::Ballot, config.ballot_span(self.ballots));
         self.phase = Phase::Preparing { ballot, promises: NodeSet::default(), reported: None };
@@ -129,6 +130,7 @@ impl Proposer {
         let (quorum, reported) = (*promises, *reported);
         let (have, need) = (quorum.count(), config.promises_needed());
         out.note(Note::CountedPromise { acceptor, ballot, accepted, have, need });
+        // Only a full quorum is sure to include an acceptor of any value that was chosen (§2.2).
         if have < need {
             return None;
         }
@@ -218,7 +220,8 @@ impl Proposer {
     }
 }
 
-/// Whether a report supersedes the best one so far. The higher ballot wins (P2c).
+/// Whether a report supersedes the best one so far. The higher ballot wins: once a value is chosen
+/// all higher ballots have it, while a lower one may have a value that lost (P2c).
 pub fn outranks(report: Proposal, best: Proposal, config: &Config) -> bool {
     if config.has_bug(Bug::LowestReport) {
         report.ballot < best.ballot

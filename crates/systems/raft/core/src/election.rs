@@ -164,7 +164,8 @@ impl<O: Payload> Raft<O> {
         }
     }
 
-    /// Sends a message about a term or a vote once both are on disk (figure 2).
+    /// Sends a message about a term or a vote once both are on disk (figure 2). A server that forgot
+    /// its vote in a crash could vote again in that term, and help to elect a second leader.
     fn send_vote(&self, to: NodeId, message: Message<O>, out: &mut impl Effects<Self>) {
         if self.has_bug(Bug::VoteNotDurable) {
             out.send_immediately(to, message);
@@ -209,13 +210,16 @@ impl<O: Payload> Raft<O> {
         {
             return Some(VoteRefusal::Learner);
         }
+        // Any two majorities share a server, so one vote each means one leader in a term (§5.2).
         if let Some(other) = self.voted_for.filter(|other| *other != candidate) {
             return Some(VoteRefusal::VotedFor(other));
         }
         self.check_log_up_to_date(request)
     }
 
-    /// Refuses a candidate whose log is less up to date than this server's (§5.4.1).
+    /// Refuses a candidate whose log is less up to date than this server's (§5.4.1). A committed
+    /// entry is on a majority, which shares a server with the voters of any winner. So this keeps a
+    /// candidate that lacks the entry from leading, and from overwriting it.
     pub(crate) fn check_log_up_to_date(&self, request: RequestVote) -> Option<VoteRefusal> {
         let (voter_last, candidate_last) = (log::last(&self.log), request.last);
         let behind = self.config.is_log_behind(candidate_last, voter_last);

@@ -7,7 +7,7 @@ use crate::log;
 use crate::message::{Append, AppendReply, AppendResult, Message};
 use crate::note::{AppendRefusal, IgnoreReason, Note};
 use crate::numbers::{Index, Position};
-use crate::progress::Flow;
+use crate::progress::{Flow, Progress};
 use crate::server::{Entry, Payload, Raft, Role, Timer};
 
 impl<O: Payload> Raft<O> {
@@ -122,6 +122,8 @@ impl<O: Payload> Raft<O> {
         append: &Append<O>,
         out: &mut impl Effects<Self>,
     ) {
+        // A deposed leader must not reach a majority: the new one was elected without these entries,
+        // and would overwrite them after they were committed (§5.1).
         if append.term < self.term || self.is_leader() {
             self.reject_leader(leader, append.previous.index, out);
             return;
@@ -131,6 +133,8 @@ impl<O: Payload> Raft<O> {
         let append = trimmed.as_ref().unwrap_or(append);
         let previous = append.previous;
         let local = log::position(&self.log, previous.index);
+        // A leader writes each index once in its term. So if the previous entry matches, by induction
+        // the whole log before it does, and no entry lands on top of a different history (§5.3).
         if local == Some(previous) {
             self.store(leader, append, out);
         } else {
@@ -208,6 +212,7 @@ impl<O: Payload> Raft<O> {
         if self.has_bug(Bug::AckBeforeDisk) {
             out.send_immediately(leader, reply);
         } else {
+            // The leader may commit on this reply, so a crash must not take the entries back (figure 2).
             out.send(leader, reply);
         }
     }
@@ -219,6 +224,7 @@ impl<O: Payload> Raft<O> {
         out: &mut impl Effects<Self>,
     ) {
         let leader_log = &self.log;
+        // A reply from an earlier term is about entries that may have been replaced since (§5.1).
         let is_stale = reply.term < self.term && !self.config.has_bug(Bug::OldAppendReply);
         let Role::Leader { progress, active, .. } = &mut self.role else {
             out.note(Note::IgnoredReply { from, reason: IgnoreReason::OldTerm });
@@ -233,42 +239,27 @@ impl<O: Payload> Raft<O> {
             out.note(Note::IgnoredReply { from, reason: IgnoreReason::NotMember });
             return;
         };
-        let (note, changed) = match reply.result {
+        // With one message at a time, any reply makes room for the next.
+        if self.config.inflight.is_none() {
+            follower.waiting = false;
+        }
+        let changed = match reply.result {
             // Possible only if this server has lost entries since it sent them as leader.
             AppendResult::Matched(matched) if matched.0 > leader_log.len() => {
-                (Some(Note::IgnoredReply { from, reason: IgnoreReason::BeyondLog }), false)
+                out.note(Note::IgnoredReply { from, reason: IgnoreReason::BeyondLog });
+                false
             }
-            AppendResult::Matched(matched) => {
-                let changed = follower.update_match(matched);
-                (changed.then_some(Note::Matched { follower: from, matched }), changed)
-            }
+            AppendResult::Matched(matched) => Self::on_matched(from, follower, matched, out),
             AppendResult::Refused { probed, hint } => {
                 let hint_index = if self.config.skips_terms {
                     log::last_at_most(leader_log, hint.index, hint.term).index
                 } else {
                     probed
                 };
-                if follower.on_reject(probed, hint_index) {
-                    let next = follower.next();
-                    (Some(Note::LoweredNextIndex { follower: from, probed, next }), true)
-                } else {
-                    (Some(Note::IgnoredReply { from, reason: IgnoreReason::Stale }), false)
-                }
+                Self::on_refused(from, follower, probed, hint_index, out)
             }
         };
-        let matched = matches!(reply.result, AppendResult::Matched(at) if at.0 <= leader_log.len());
-        let started_pipelining = matched && follower.on_ack();
-        // Late rejections of earlier probes must not each trigger another probe.
-        if self.config.inflight.is_none() || matched || changed {
-            follower.waiting = false;
-        }
         let has_more = follower.next().0 <= leader_log.len();
-        if let Some(note) = note {
-            out.note(note);
-        }
-        if started_pipelining {
-            out.note(Note::Pipelined { follower: from });
-        }
         if changed {
             self.maybe_commit(out);
             self.maybe_send_timeout_now(out);
@@ -280,6 +271,42 @@ impl<O: Payload> Raft<O> {
                 self.send_window(from, inflight, out);
             }
         }
+    }
+
+    /// Records how far a follower's log matches. Returns whether that is news.
+    fn on_matched(
+        from: NodeId,
+        follower: &mut Progress,
+        matched: Index,
+        out: &mut impl Effects<Self>,
+    ) -> bool {
+        let has_advanced = follower.update_match(matched);
+        if has_advanced {
+            out.note(Note::Matched { follower: from, matched });
+        }
+        if follower.on_ack() {
+            out.note(Note::Pipelined { follower: from });
+        }
+        follower.waiting = false;
+        has_advanced
+    }
+
+    /// Lowers a follower's next index after a failed consistency check. Returns whether it did.
+    fn on_refused(
+        from: NodeId,
+        follower: &mut Progress,
+        probed: Index,
+        hint: Index,
+        out: &mut impl Effects<Self>,
+    ) -> bool {
+        // Late rejections of earlier probes must not each trigger another probe.
+        if !follower.on_reject(probed, hint) {
+            out.note(Note::IgnoredReply { from, reason: IgnoreReason::Stale });
+            return false;
+        }
+        follower.waiting = false;
+        out.note(Note::LoweredNextIndex { follower: from, probed, next: follower.next() });
+        true
     }
 
     /// Commits the last entry that a majority has on disk, if it is of the leader's own term; the
@@ -305,6 +332,8 @@ impl<O: Payload> Raft<O> {
         let at = log::position(&self.log, index).expect("matched entries are in the leader's log");
         let voters = configuration.all_voters();
         let replicas = voters.iter().filter(|node| match_index(*node) >= index.0).count() as u64;
+        // An older entry is not safe even on a majority: a server without it, whose log ends in a
+        // later term, can still win and overwrite it. An entry of this term outranks all such logs.
         if at.term == self.term || self.has_bug(Bug::OldTermCommit) {
             out.note(Note::Committed { at, replicas, servers: voters.count() });
             self.advance_commit(index, out);
