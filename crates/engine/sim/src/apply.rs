@@ -9,6 +9,15 @@ use crate::step_error::StepError;
 use crate::system::{Choice, CommandOf, Event, LossReason, System, TimerOf};
 use crate::world::World;
 
+// The code of each kind of choice in the digest. Links store digests, so these never change.
+const START: u64 = 1;
+const DELIVER: u64 = 2;
+const SYNC: u64 = 3;
+const EXPIRE: u64 = 4;
+const COMMAND: u64 = 5;
+const FAULT: u64 = 6;
+const DETECT_DISCONNECT: u64 = 7;
+
 /// Identifies the cause of an input. The value is stable when unrelated parts of the run change.
 fn cause(kind: u64, parts: &[u64]) -> u64 {
     Digest::of([kind].into_iter().chain(parts.iter().copied())).value()
@@ -68,31 +77,31 @@ impl<S: System> World<S> {
     pub(crate) fn perform(&mut self, choice: &Choice<S::Node>, events: &mut Vec<Event<S::Node>>) {
         match choice {
             Choice::Start(node) => {
-                self.digest.variant(1, node);
+                self.digest.variant(START, node);
                 self.boot(*node, events);
             }
             Choice::Deliver(id) => {
-                self.digest.variant(2, &id.packed());
+                self.digest.variant(DELIVER, &id.packed());
                 self.deliver(*id, events);
             }
             Choice::Sync(node) => {
-                self.digest.variant(3, node);
+                self.digest.variant(SYNC, node);
                 self.sync(*node, events);
             }
             Choice::Expire(node, timer) => {
-                self.digest.variant(4, &(node, timer));
+                self.digest.variant(EXPIRE, &(node, timer));
                 self.expire(*node, *timer, events);
             }
             Choice::Command(node, command) => {
-                self.digest.variant(5, &(node, &**command));
+                self.digest.variant(COMMAND, &(node, &**command));
                 self.command(*node, command, events);
             }
             Choice::DetectDisconnect(endpoint, peer) => {
-                self.digest.variant(7, &(endpoint, peer));
+                self.digest.variant(DETECT_DISCONNECT, &(endpoint, peer));
                 self.notify_disconnect(*endpoint, *peer, events);
             }
             Choice::Fault(fault) => {
-                self.digest.variant(6, &**fault);
+                self.digest.variant(FAULT, &**fault);
                 match self.apply_fault(fault, events) {
                     FollowUp::Done => {}
                     FollowUp::Boot(node) => self.boot(node, events),

@@ -1,4 +1,4 @@
-//! A world: the state of a simulated cluster, and its only transition, [`World::apply`].
+//! A world: the state of a simulated cluster, which [`World::apply`] changes one step at a time.
 //!
 //! Invariant: the result of a step depends only on the world and the step, never on real time,
 //! playback speed or rendering.
@@ -69,62 +69,6 @@ pub struct World<S: System> {
     pub(crate) reads: ReadLog,
 }
 
-/// Written by hand, so that `clone_from` reuses the memory of the old copy.
-impl<S: System> Clone for World<S> {
-    fn clone(&self) -> Self {
-        Self {
-            config: Rc::clone(&self.config),
-            has_streams: self.has_streams,
-            setup: self.setup,
-            now: self.now,
-            nth: self.nth,
-            steps: self.steps,
-            digest: self.digest,
-            hosts: self.hosts.clone(),
-            packets: self.packets.clone(),
-            sent: self.sent.clone(),
-            active_faults: self.active_faults.clone(),
-            fault_free: self.fault_free,
-            queue: self.queue.clone(),
-            streams: self.streams.clone(),
-            clogged: self.clogged.clone(),
-            held: self.held.clone(),
-            last_delivery: self.last_delivery,
-            last_drop: self.last_drop,
-            reads: ReadLog::default(),
-        }
-    }
-
-    fn clone_from(&mut self, from: &Self) {
-        // Destructuring makes the compiler report a forgotten field.
-        #[rustfmt::skip]
-        let Self {
-            config, has_streams, setup, now, nth, steps, digest, hosts, packets, sent,
-            active_faults, fault_free, queue, streams, clogged, held, last_delivery, last_drop,
-            reads: _,
-        } = from;
-        self.config.clone_from(config);
-        if self.has_streams || *has_streams {
-            self.streams.clone_from(streams);
-        }
-        self.has_streams = *has_streams;
-        (self.setup, self.now, self.nth, self.steps, self.digest) =
-            (*setup, *now, *nth, *steps, *digest);
-        self.hosts.clone_from(hosts);
-        self.packets.clone_from(packets);
-        self.sent.clone_from(sent);
-        if !self.fault_free || !fault_free {
-            self.active_faults.clone_from(active_faults);
-        }
-        self.fault_free = *fault_free;
-        self.queue.clone_from(queue);
-        self.clogged.clone_from(clogged);
-        self.held.clone_from(held);
-        self.last_delivery = *last_delivery;
-        self.last_drop = *last_drop;
-    }
-}
-
 impl<S: System> World<S> {
     /// With this many messages in flight, further ones are lost if their link has a backlog, as at
     /// a full socket buffer.
@@ -164,6 +108,29 @@ impl<S: System> World<S> {
             last_drop: None,
             reads: ReadLog::default(),
         }
+    }
+
+    /// Applies one step, and appends its events. An impossible step changes nothing.
+    pub fn apply(
+        &mut self,
+        step: &Step<S::Node>,
+        events: &mut Vec<Event<S::Node>>,
+    ) -> Result<(), StepError> {
+        self.check_step(step)?;
+        // Messages that arrive by then are deferred where necessary, and later ones are put back in
+        // flight.
+        self.next_due();
+        self.undo_lookahead(step.at);
+        self.check_in_flight(&step.choice)?;
+        self.execute(step, events);
+        Ok(())
+    }
+
+    /// Applies the step that [`Self::next_due`] has just returned. A due step is always possible,
+    /// so nothing is checked.
+    pub fn apply_due(&mut self, step: &Step<S::Node>, events: &mut Vec<Event<S::Node>>) {
+        debug_assert!(self.now <= step.at && self.check(&step.choice).is_ok(), "{step:?}");
+        self.execute(step, events);
     }
 
     /// The network, the disks and the seed.
@@ -279,27 +246,60 @@ impl<S: System> World<S> {
     pub const fn last_drop(&self) -> Option<DroppedPacket> {
         self.last_drop
     }
+}
 
-    /// Applies one step, and appends its events. An impossible step changes nothing.
-    pub fn apply(
-        &mut self,
-        step: &Step<S::Node>,
-        events: &mut Vec<Event<S::Node>>,
-    ) -> Result<(), StepError> {
-        self.check_step(step)?;
-        // Messages that arrive by then are deferred where necessary, and later ones are put back in
-        // flight.
-        self.next_due();
-        self.undo_lookahead(step.at);
-        self.check_in_flight(&step.choice)?;
-        self.execute(step, events);
-        Ok(())
+/// Written by hand, so that `clone_from` reuses the memory of the old copy.
+impl<S: System> Clone for World<S> {
+    fn clone(&self) -> Self {
+        Self {
+            config: Rc::clone(&self.config),
+            has_streams: self.has_streams,
+            setup: self.setup,
+            now: self.now,
+            nth: self.nth,
+            steps: self.steps,
+            digest: self.digest,
+            hosts: self.hosts.clone(),
+            packets: self.packets.clone(),
+            sent: self.sent.clone(),
+            active_faults: self.active_faults.clone(),
+            fault_free: self.fault_free,
+            queue: self.queue.clone(),
+            streams: self.streams.clone(),
+            clogged: self.clogged.clone(),
+            held: self.held.clone(),
+            last_delivery: self.last_delivery,
+            last_drop: self.last_drop,
+            reads: ReadLog::default(),
+        }
     }
 
-    /// Applies the step that [`Self::next_due`] has just returned. A due step is always possible,
-    /// so nothing is checked.
-    pub fn apply_due(&mut self, step: &Step<S::Node>, events: &mut Vec<Event<S::Node>>) {
-        debug_assert!(self.now <= step.at && self.check(&step.choice).is_ok(), "{step:?}");
-        self.execute(step, events);
+    fn clone_from(&mut self, from: &Self) {
+        // Destructuring makes the compiler report a forgotten field.
+        #[rustfmt::skip]
+        let Self {
+            config, has_streams, setup, now, nth, steps, digest, hosts, packets, sent,
+            active_faults, fault_free, queue, streams, clogged, held, last_delivery, last_drop,
+            reads: _,
+        } = from;
+        self.config.clone_from(config);
+        if self.has_streams || *has_streams {
+            self.streams.clone_from(streams);
+        }
+        self.has_streams = *has_streams;
+        (self.setup, self.now, self.nth, self.steps, self.digest) =
+            (*setup, *now, *nth, *steps, *digest);
+        self.hosts.clone_from(hosts);
+        self.packets.clone_from(packets);
+        self.sent.clone_from(sent);
+        if !self.fault_free || !fault_free {
+            self.active_faults.clone_from(active_faults);
+        }
+        self.fault_free = *fault_free;
+        self.queue.clone_from(queue);
+        self.clogged.clone_from(clogged);
+        self.held.clone_from(held);
+        self.last_delivery = *last_delivery;
+        self.last_drop = *last_drop;
     }
 }
