@@ -208,6 +208,27 @@ impl Workspace {
 
     /// Recomputes the stale data that the components show.
     pub(crate) fn refresh(&mut self, fx: &mut Effects) {
+        self.follow_mode(fx);
+        self.answers.refresh(&self.session, self.deck.as_ref(), fx);
+        if !self.is_off_script() {
+            self.answers_on_script = self.answers;
+        }
+        self.session.refresh_main_pictures(fx);
+        let is_paused = fx.take_stale(Derived::PauseSummary) || !self.session.player.is_playing();
+        if fx.take_stale(Derived::Panels) || spotlight::is_stale(&self.session) {
+            self.refresh_panels();
+            // The spotlight can choose the server whose tree is shown.
+            self.session.refresh_main_pictures(fx);
+            self.refresh_texts(if is_paused { Mode::Paused } else { Mode::Playing }, fx);
+        }
+        if fx.take_stale(Derived::AltText) {
+            self.session.runs.iter_mut().for_each(|pane| pane.data.refresh_alt_text());
+        }
+        self.refresh_workbench();
+    }
+
+    /// Adapts the view and the player to what is open: the home page, a lecture or a playground.
+    fn follow_mode(&mut self, fx: &mut Effects) {
         if self.replaced.as_ref().is_some_and(|entry| entry.is_home) {
             self.leave_home(fx);
         }
@@ -223,34 +244,23 @@ impl Workspace {
         if self.playground().is_some() && self.session.player.is_playing() {
             self.view.explanation.content = None;
         }
-        self.answers.refresh(&self.session, self.deck.as_ref(), fx);
-        if !self.is_off_script() {
-            self.answers_on_script = self.answers;
+    }
+
+    /// Refreshes the event log, the link of an embed, and what a screen reader hears.
+    fn refresh_texts(&mut self, mode: Mode, fx: &mut Effects) {
+        let is_paused = mode == Mode::Paused;
+        // The announcement of a pause includes the events that led to it.
+        if is_paused || self.view.shows(Tab::Events) {
+            self.session.runs.active.refresh_event_log();
         }
-        self.session.refresh_main_pictures(fx);
-        let is_paused = fx.take_stale(Derived::PauseSummary) || !self.session.player.is_playing();
-        if fx.take_stale(Derived::Panels) || spotlight::is_stale(&self.session) {
-            self.refresh_panels();
-            // The spotlight can choose the server whose tree is shown.
-            self.session.refresh_main_pictures(fx);
-            // The announcement of a pause includes the events that led to it.
-            if is_paused || self.view.shows(Tab::Events) {
-                self.session.runs.active.refresh_event_log();
-            }
-            if is_paused && self.environment.is_embedded() {
-                self.refresh_full_page_url();
-            }
-            let now_ms = (self.session.player.clock)();
-            self.session.panels_refreshed_ms = now_ms;
-            let mode = if is_paused { Mode::Paused } else { Mode::Playing };
-            if (is_paused || self.announcer.is_due(now_ms)) && self.announce(mode, now_ms) {
-                fx.invalidate(Derived::AltText);
-            }
+        if is_paused && self.environment.is_embedded() {
+            self.refresh_full_page_url();
         }
-        if fx.take_stale(Derived::AltText) {
-            self.session.runs.iter_mut().for_each(|pane| pane.data.refresh_alt_text());
+        let now_ms = (self.session.player.clock)();
+        self.session.panels_refreshed_ms = now_ms;
+        if (is_paused || self.announcer.is_due(now_ms)) && self.announce(mode, now_ms) {
+            fx.invalidate(Derived::AltText);
         }
-        self.refresh_workbench();
     }
 
     fn refresh_panels(&mut self) {
