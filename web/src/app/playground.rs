@@ -41,6 +41,9 @@ impl App {
                         <p id="chaos-tally">
                             { tally(autopilot.fault_count(), &pane.data.panel_frame) }
                         </p>
+                    } else if pane.run.simulation.setup().config().given_state().is_some() {
+                        // The experiments begin from empty disks.
+                        <p />
                     } else {
                         { workspace.experiment(playground).view(intent) }
                     }

@@ -11,7 +11,7 @@ use crate::measure::{Face, width};
 /// The width of a column, which fits `no-op` and `x=10`.
 const WIDTH_MIN: f64 = 44.0;
 /// The width of a column without commands, as in `tables.css`.
-const TERM_WIDTH: f64 = 26.0;
+const TERM_WIDTH: f64 = 22.0;
 /// The border and the padding of an entry, on both sides together.
 const PADDING: f64 = 6.0;
 /// The gap between two entries.

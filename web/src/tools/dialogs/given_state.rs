@@ -69,7 +69,10 @@ fn Form(FormProps { run, notice, intent }: &FormProps) -> Html {
             { heading(hooks, &set_text) }
             <div class="given-state">
                 { text_field(&text, &draft, hooks, &set_text) }
-                { draft.preview().map(|preview| table(preview, answered)) }
+                // It is always there, because a new sibling would replace the field and its focus.
+                <div class="given-preview">
+                    { draft.preview().map(|preview| table(preview, answered)) }
+                </div>
             </div>
             <div id="given-result" class="given-result" role="status">
                 if let Draft::Refused { reason, .. } = &*draft {
@@ -141,7 +144,7 @@ fn text_field(text: &str, draft: &Draft, hooks: &GivenState, set_text: &Callback
 /// The system's own table, and what follows from it unless that is hidden.
 fn table(preview: &Preview, answered: Option<&Config>) -> Html {
     html! {
-        <div class="given-preview">
+        <>
             <Logs
                 slot={Slot::First}
                 frame={preview.frame.clone()}
@@ -150,7 +153,7 @@ fn table(preview: &Preview, answered: Option<&Config>) -> Html {
                 intent={Callback::noop()}
             />
             { answered.and_then(answers) }
-        </div>
+        </>
     }
 }
 

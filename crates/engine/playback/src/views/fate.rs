@@ -66,8 +66,14 @@ impl Inspector<'_> {
     pub fn discard_sentence(&self, step: u64, leader: Option<NodeId>) -> Option<Sentence> {
         let discard = self.timeline.history().discards.at(step)?;
         let cell = discard.cells.first()?;
-        let (name, content) = (&cell.name, &cell.text);
-        let had = sentence!(self.world, "{} has “{content}” as entry {name}", discard.node);
+        let name = &cell.name;
+        // A given entry has no command.
+        let content = if cell.text.is_empty() {
+            format!("one of term {}", cell.term_name)
+        } else {
+            format!("“{}”", cell.text)
+        };
+        let had = sentence!(self.world, "{} has {content} as entry {name}", discard.node);
         Some(match leader {
             Some(leader) => sentence!(
                 self.world,

@@ -210,11 +210,16 @@ impl Presentation for Paxos {
 
     fn key_note_values(
         &self,
-        _: &World<Cluster>,
+        world: &World<Cluster>,
         _: &Observed,
-        _: NodeId,
+        node: NodeId,
         note: &system_api::Note,
     ) -> Data {
+        // With a given state, a disk has content at its first start too.
+        if let paxos::Note::Started { .. } = note.get() {
+            let is_back = world.host(node).is_some_and(|host| host.boots > 1);
+            return system_api::data! { is_back: is_back };
+        }
         let paxos::Note::Proposed { proposal, .. } = note.get() else { return Data::new() };
         system_api::data! { proposal: proposal.value.to_string() }
     }

@@ -164,7 +164,8 @@ fn entry(
         (style, theme.text_on(Tone::Term(cell.term)))
     } else {
         // A tint keeps the term visible, also under the ring of the spotlight.
-        let tint = if prominence == Prominence::Highlighted { 0.28 } else { 0.09 };
+        let stands_out = prominence == Prominence::Highlighted || cell.text.is_empty();
+        let tint = if stands_out { 0.28 } else { 0.09 };
         let dashed = super::style(colour, colour, 1.6, "4 3");
         (format!("{dashed} fill-opacity=\"{tint}\""), theme.ink)
     };
