@@ -215,7 +215,8 @@ fn two_holders_follow_from_pause_and_expiry() {
 fn default_setting_can_be_cause() {
     let answer = Answer::at(&registry("instances = 3", &[(70_000, "crash i3")]), 300_000);
     assert!(answer.causes().contains(&"Self-preservation is on, as it is by default."));
-    assert!(answer.steps()[0].starts_with("r1 evicts nothing"), "{:?}", answer.steps());
+    assert_eq!(answer.steps()[0], "i3 crashes.");
+    assert!(answer.steps()[1].starts_with("r1 evicts nothing"), "{:?}", answer.steps());
 }
 
 #[test]

@@ -72,7 +72,9 @@ action = [
   { at = "500ms", do = "unclog s4 s5" },
 ]
 "#;
-    assert_in_order(&steps(several_ballots), &["s4 starts ballot 3.4", "s4 promises ballot 3.4"]);
+    let told = steps(several_ballots);
+    assert_in_order(&told, &["s4 starts ballot 3.4", "promises ballot 3.4"]);
+    assert!(!told.contains("ballot 1.4"), "{told}");
 }
 
 #[test]
@@ -194,10 +196,12 @@ fn receiver_of_a_step_takes_the_next() {
     assert_at_random_moments(|sim, verdicts| {
         let scene = sim.0.scene(scene::Window::default());
         let diagram = Diagram::of_last_steps(&mut sim.0, &scene, Diagram::EXPLAINED_STEPS);
-        let explanation = why(&diagram, sim.steps(), None);
-        let reasons: Vec<_> = explanation.reasons.iter().chain(&explanation.event).collect();
+        let recent = diagram.steps.iter().rev().filter(|record| !record.notes.is_empty()).take(10);
+        let explanations = recent.map(|record| why(&diagram, record.step, None));
+        let lists: Vec<Vec<_>> =
+            explanations.map(|told| told.reasons.into_iter().chain(told.event).collect()).collect();
         let record = |step| diagram.steps.iter().find(|record| record.step == step).unwrap();
-        for pair in reasons.windows(2) {
+        for pair in lists.iter().flat_map(|reasons| reasons.windows(2)) {
             let sender: &StepRecord = record(pair[0].step);
             let (Some(note), Some(message)) = (pair[0].note, record(pair[1].step).delivered())
             else {

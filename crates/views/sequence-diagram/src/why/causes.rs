@@ -79,7 +79,9 @@ impl<'a> History<'a> {
         if let StepInput::Message(message) = &record.input {
             return self.get(message.produced_in?);
         }
-        self.get(record.parent.filter(|_| matches!(record.input, StepInput::Synced(_)))?)
+        let StepInput::Synced(_) = record.input else { return None };
+        // One fsync covers many writes, and the last one may belong to another ballot or term.
+        self.get(record.parent?).filter(|writer| !has_other_epoch(writer, record))
     }
 
     /// The decision that set the timer of this step.
@@ -434,6 +436,14 @@ pub(super) fn note_about_key<'a>(
     let decisions = StepPart::notes(record).filter(|it| it.is_key_event());
     let about_key = decisions.filter(|it| shared(it).any(|it| matches!(it, Reference::Key(_))));
     about_key.min_by_key(|it| Reverse(shared(it).count()))
+}
+
+/// Whether the outcomes of two steps each name an epoch, and not the same one.
+fn has_other_epoch(one: &StepRecord, other: &StepRecord) -> bool {
+    let epoch = |record| {
+        main_note(record)?.text.subjects().find(|subject| matches!(subject, Reference::Epoch(_)))
+    };
+    matches!((epoch(one), epoch(other)), (Some(first), Some(second)) if first != second)
 }
 
 fn main_note(record: &StepRecord) -> Option<&NoteText> {

@@ -1,7 +1,7 @@
 //! Chooses the few steps that an explanation lists.
 
 use scene::Order;
-use sim::{Reference, Sentence};
+use sim::Sentence;
 use view_model::{StepRecord, Weight};
 
 use super::causal_past::{CausalPast, NEAR};
@@ -71,7 +71,7 @@ pub(super) fn steps<'a>(
     selection.add_consequences(&found);
     selection.fill_with_last_messages(&found);
     selection.add_side_effects(&found, tested.unwrap_or_default());
-    selection.follow_chain(&found);
+    selection.follow_chain(history);
     selection
 }
 
@@ -221,28 +221,23 @@ impl<'a> Selection<'a> {
 
     /// A step can do one thing several times, such as sending an entry to each follower. Of those
     /// notes, this keeps the one that the later steps continue.
-    fn follow_chain(&mut self, found: &Found<'a>) {
+    fn follow_chain(&mut self, history: History<'a>) {
         let mut listed: Vec<_> = self.all().map(|part| part.record).collect();
         listed.order_by_key(|record| record.step);
-        // For a violation, the evidence has already chosen among ballots and entries.
-        let event_note = self.last.and_then(StepPart::note).filter(|_| found.evidence.is_none());
-        let is_about_event = |subject: &Reference| {
-            matches!(subject, Reference::Entry(_) | Reference::Epoch(_))
-                && event_note.is_some_and(|note| note.text.subjects().any(|other| other == subject))
-        };
         for index in 0..self.steps.len() {
             let part = self.steps[index];
-            let receiver =
-                listed.iter().find_map(|later| found.history.receiver(part.record, later));
-            let fit = |candidate: StepPart<'a>| {
-                let text = &candidate.note()?.text;
-                let names_receiver = receiver.is_some_and(|node| text.nodes().contains(node));
-                Some((names_receiver, text.subjects().any(is_about_event)))
+            let mut later = listed.iter();
+            let Some(receiver) = later.find_map(|next| history.receiver(part.record, next)) else {
+                continue;
             };
-            for sibling in part.siblings() {
-                if fit(sibling) > fit(self.steps[index]) && !self.contains(sibling) {
-                    self.steps[index] = sibling;
-                }
+            let names_receiver = |candidate: &StepPart<'a>| {
+                candidate.note().is_some_and(|note| note.text.nodes().contains(receiver))
+            };
+            if !names_receiver(&part)
+                && let Some(sibling) = part.siblings().find(names_receiver)
+                && !self.contains(sibling)
+            {
+                self.steps[index] = sibling;
             }
         }
     }
