@@ -541,7 +541,11 @@ impl Simulation {
         let captions = self.captions();
         let stops = self.stops();
         let mut scene = self.scene(window);
-        scene.spotlight = captions.spotlight(captions.cue().as_ref(), &scene);
+        let cue = captions.cue();
+        if let Some(cue) = &cue {
+            cue.label_heartbeats(&mut scene);
+        }
+        scene.spotlight = captions.spotlight(cue.as_ref(), &scene);
         Frame {
             scene,
             position: timeline.position(),

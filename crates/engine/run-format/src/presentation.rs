@@ -158,6 +158,8 @@ pub enum Detail {
     Clients,
     /// Heartbeats and other background messages.
     Heartbeats,
+    /// The protocol's names on messages, which then read “message” or “reply”.
+    Labels,
     /// The tree of keys or znodes. The cluster and its logs take its place.
     Tree,
     /// The name of the injected bug.
@@ -168,7 +170,7 @@ pub enum Detail {
 
 impl Detail {
     /// Every variant that names no node.
-    pub const ALL: [Self; 11] = [
+    pub const ALL: [Self; 12] = [
         Self::Terms,
         Self::Timers,
         Self::Commits,
@@ -177,6 +179,7 @@ impl Detail {
         Self::Logs,
         Self::Clients,
         Self::Heartbeats,
+        Self::Labels,
         Self::Tree,
         Self::Bug,
         Self::Spares,
@@ -199,6 +202,7 @@ impl Detail {
             Self::Logs => "logs",
             Self::Clients => "clients",
             Self::Heartbeats => "heartbeats",
+            Self::Labels => "labels",
             Self::Tree => "tree",
             Self::Bug => "bug",
             Self::Spares => "spares",

@@ -91,6 +91,17 @@ impl Cue {
         }
     }
 
+    /// Labels the heartbeats that a `focus` names. Without a label they are too faint to point at.
+    pub(crate) fn label_heartbeats(&self, scene: &mut Scene) {
+        let Self::Focus(_) = self else { return };
+        let subjects = self.spotlight(scene).subjects;
+        for packet in &mut scene.packets {
+            if packet.tag.is_empty() && subjects.contains(&messages::subject(packet)) {
+                "heartbeat".clone_into(&mut packet.tag);
+            }
+        }
+    }
+
     /// The names in a `focus` that stand for nothing in this scene.
     pub fn unmatched(&self, scene: &Scene) -> Vec<&Focus> {
         let Self::Focus(focus) = self else { return Vec::new() };

@@ -1,7 +1,7 @@
 //! Leaves out of a scene the details that a lesson has not introduced yet, or asks about.
 
 use run_format::Detail;
-use scene::{Actor, GridCell, Group, Panel, Scene, StateLine, Subject, Tone};
+use scene::{Actor, GridCell, Group, PacketKind, Panel, Scene, StateLine, Subject, Tone};
 
 pub(super) fn hide(detail: &Detail, scene: &mut Scene) {
     scene.actors.iter_mut().for_each(|actor| hide_on_node(detail, actor));
@@ -48,6 +48,7 @@ fn hide_on_node(detail: &Detail, actor: &mut Actor) {
         | Detail::Bug
         | Detail::Logs
         | Detail::Heartbeats
+        | Detail::Labels
         | Detail::Spares
         | Detail::Tree => {}
     }
@@ -75,6 +76,12 @@ fn hide_elsewhere(detail: &Detail, scene: &mut Scene) {
             scene.backlogs.retain(|it| !is_hidden(it.from) && !is_hidden(it.to));
         }
         Detail::Heartbeats => scene.packets.retain(|packet| !packet.tag.is_empty()),
+        Detail::Labels => {
+            for packet in scene.packets.iter_mut().filter(|packet| !packet.tag.is_empty()) {
+                let word = if packet.kind == PacketKind::Request { "message" } else { "reply" };
+                word.clone_into(&mut packet.tag);
+            }
+        }
         Detail::Tree => scene.panels.retain(|it| !matches!(it, Panel::Tree(_))),
         Detail::Timers => {
             for panel in &mut scene.panels {
