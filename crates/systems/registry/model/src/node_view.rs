@@ -118,7 +118,7 @@ fn instance_view(world: &World<Cluster>, id: NodeId, instance: &Instance) -> Nod
         (InstancePhase::Serving, Behaviour::Slow) => ("slow", Tone::Warning),
         (InstancePhase::Serving, Behaviour::Healthy) if is_paused => ("", Tone::Plain),
         (InstancePhase::Serving, Behaviour::Healthy) if !instance.is_registered() => {
-            ("unregistered", Tone::Good)
+            ("registering", Tone::Good)
         }
         (InstancePhase::Serving, Behaviour::Healthy) => ("", Tone::Good),
     };

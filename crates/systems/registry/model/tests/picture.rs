@@ -89,3 +89,10 @@ fn auto_speed_fast_forwards_through_ttl() {
     }
     assert!(now_ms < 7_000.0, "22 simulated seconds take {now_ms} ms");
 }
+
+#[test]
+fn instance_is_registering_until_the_reply() {
+    let mut run = TestSimulation::scenario("register-and-discover");
+    assert!(run.seek(15_000).line("i1").contains("registering"));
+    assert!(!run.seek(25_000).line("i1").contains("registering"));
+}

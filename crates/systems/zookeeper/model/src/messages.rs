@@ -166,7 +166,8 @@ fn reply_view(packet: &ToClient) -> MessageView {
         ToClient::Reply { outcome, zxid, .. } => {
             let label =
                 format!("Reply at zxid {}: {}", short_zxid(*zxid), format::outcome(outcome));
-            ('R', Granted, Tone::Plain, label)
+            let kind = if tags::is_failure(outcome) { Refused } else { Granted };
+            ('R', kind, Tone::Plain, label)
         }
         ToClient::Notify(event) => {
             ('!', Request, Tone::Warning, format!("Watch notification: {}", format::event(event)))

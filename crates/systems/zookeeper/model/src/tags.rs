@@ -96,7 +96,10 @@ pub(crate) fn request(op: &Op) -> Tag {
             ("create", options, path)
         }
         Op::Delete { path, .. } => ("delete", watch, path),
-        Op::Set { path, data, .. } => return Tag::spaced("set", format!("{} {data}", znode(path))),
+        Op::Set { path, data, version } => {
+            let condition = version.map_or(String::new(), |version| format!("-v {version} "));
+            return Tag::spaced("set", format!("{condition}{} {data}", znode(path)));
+        }
         Op::Check { path, .. } => ("check", watch, path),
         Op::Get { path, .. } => ("get", watch, path),
         Op::Exists { path, .. } => ("stat", watch, path),
@@ -122,11 +125,17 @@ pub(crate) fn reply(outcome: &Outcome) -> Tag {
             let names: Vec<String> = names.iter().map(|name| short_name(name)).collect();
             Tag::new(&format!("[{}]", names.join(", ")))
         }
-        Ok(Response::Multi(results)) if results.iter().any(Result::is_err) => {
-            Tag::new("multi failed")
-        }
+        Ok(_) if is_failure(outcome) => Tag::new("multi failed"),
         Ok(_) => Tag::new("OK"),
     }
+}
+
+/// Whether a request was refused. A multi reports that in the results of its operations.
+pub(crate) fn is_failure(outcome: &Outcome) -> bool {
+    if let Ok(Response::Multi(results)) = outcome {
+        return results.iter().any(Result::is_err);
+    }
+    outcome.is_err()
 }
 
 /// The type of a watch notification, and its znode if both fit in `max` characters.

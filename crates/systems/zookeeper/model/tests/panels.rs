@@ -38,7 +38,7 @@ fn marks_differences_between_trees() {
     let [behind, ahead] = [1, 2].map(|server| differing(&tree(&mut simulation, server)));
     assert!(behind.contains(&entry("/new", "s1 has it already, s3 has it already")), "{behind:?}");
     assert!(behind.contains(&entry("/old", "deleted on s1, deleted on s3")), "{behind:?}");
-    assert!(ahead.contains(&entry("/new", "not on s2 yet")), "{ahead:?}");
+    assert!(ahead.contains(&entry("/new", "not applied on s2")), "{ahead:?}");
     assert!(ahead.contains(&entry("/old", "s2 still has it")), "{ahead:?}");
     assert!(![&behind, &ahead].iter().any(|marks| marks.iter().any(|(path, _)| path == "/both")));
 }

@@ -1,6 +1,6 @@
 //! The card of each row of the key tree.
 
-use etcd::Member;
+use etcd::{ClientNote, Member, Response};
 use mvcc::{Bytes, Event, KeyRange, KeyValue, LeaseId, Store};
 use protocol::{Digest, NodeId};
 use scene::{Gauge, OldSession, Tone, TreeChange, TreeNode, TreeShape};
@@ -100,13 +100,20 @@ impl<'a> CardBuilder<'a> {
             it.phase().is_holder()
                 && (it.key(), it.revision()) == (Some(&kv.key), Some(kv.create_revision))
         });
+        let note = match self.version_read_from_history(kv) {
+            Some(old) => {
+                let value = display::text(&old.value);
+                format!("rev {} · was {value} at rev {}", kv.mod_revision, old.mod_revision)
+            }
+            None => format!("rev {}", kv.mod_revision),
+        };
         let card = TreeNode {
             highlighted: is_held,
             tone: if is_held { Tone::Good } else { Tone::Plain },
             name: display::key_value(&kv.key, &kv.value),
             short_name: display::text(&kv.key),
             value: value_text(&kv.value),
-            note: format!("rev {}", kv.mod_revision),
+            note,
             badge: format!("rev {}", kv.mod_revision),
             description: [
                 format!("version {}", kv.version),
@@ -152,6 +159,21 @@ impl<'a> CardBuilder<'a> {
             old_session: self.old_lease(lease, Some(&kv.key)),
             ..self.with_lease(lease, card)
         }
+    }
+
+    /// The earlier version of a key that a client has just got by naming a past revision.
+    fn version_read_from_history(&self, current: &KeyValue) -> Option<&'a KeyValue> {
+        self.world.etcd().client_ids().iter().find_map(|client| {
+            if let ClientNote::Completed { result: Ok(reply), .. } =
+                self.observed.received(client)?
+                && let Response::Store(mvcc::Response::Range(range)) = &reply.response
+                && current.mod_revision <= range.revision
+            {
+                let read = range.kvs.iter().find(|read| read.key == current.key)?;
+                return (read.mod_revision < current.mod_revision).then_some(read);
+            }
+            None
+        })
     }
 
     /// The age and the TTL, in seconds, of a lease that nobody renews and that only deletes its keys.

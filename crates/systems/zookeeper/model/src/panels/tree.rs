@@ -136,7 +136,13 @@ impl TreeBuilder<'_> {
     /// Siblings are in creation order, so that new ones come last.
     fn add_subtree(&mut self, path: &Path, parent: Option<u32>, deleted: &[Tombstone]) {
         let Some(znode) = self.shown.tree().get(path) else { return };
-        let node_index = self.push(path, self.node(path, parent, znode));
+        let mut node = self.node(path, parent, znode);
+        // ZooKeeper accepts such a write, but it is the one that fencing has to prevent.
+        if let Some(lost) = deleted::lost_before(znode.mzxid, deleted, self.shown, self.clients) {
+            node.note = format!("set without {}", tags::znode(&lost.path));
+            node.tone = Tone::Bad;
+        }
+        let node_index = self.push(path, node);
         let child = |name: &Rc<str>| {
             let path = path.child(name);
             let created = self.shown.tree().get(&path).map(|znode| znode.czxid)?;
@@ -257,7 +263,7 @@ impl TreeBuilder<'_> {
             let name = self.world.display_name(*node);
             match other.tree().get(path) {
                 None if other.applied() < self.shown.applied() => {
-                    Some(format!("not on {name} yet"))
+                    Some(format!("not applied on {name}"))
                 }
                 None => Some(format!("deleted on {name}")),
                 Some(other_znode) if other_znode.mzxid != znode.mzxid => {
@@ -292,6 +298,9 @@ impl TreeBuilder<'_> {
 
     /// A deleted znode. `held_by` describes the servers that still have it.
     fn deleted_node(&self, znode: &Tombstone, parent: u32, held_by: String) -> TreeNode {
+        // A client that has resigned needs no new column, so it stays below its deleted znode.
+        let has_resigned = self.clients.resigned_owner_of(znode.lifetime).is_some();
+        let old_session = self.clients.old_session(self.world, znode.lifetime);
         TreeNode {
             id: id(znode.created, &znode.path),
             path: znode.path.as_str().to_owned(),
@@ -306,7 +315,7 @@ impl TreeBuilder<'_> {
                 .into(),
             tone: Tone::Bad,
             owner: self.clients.owner_of(znode.lifetime),
-            old_session: self.clients.old_session(self.world, znode.lifetime),
+            old_session: old_session.filter(|_| !has_resigned),
             change: TreeChange::Deleted,
             differs: held_by,
             facts: vec![("czxid".to_owned(), znode.created.to_string())],

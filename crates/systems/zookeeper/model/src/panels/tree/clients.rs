@@ -78,6 +78,12 @@ impl Clients {
         }
     }
 
+    /// Like [`Self::owner_of`], but only if that client has given up its election or lock.
+    pub(super) fn resigned_owner_of(&self, lifetime: Lifetime) -> Option<u32> {
+        let owner = self.owner_of(lifetime)?;
+        self.all[owner as usize].contender.as_ref()?.is_over().then_some(owner)
+    }
+
     fn index_of(&self, client: NodeId) -> Option<u32> {
         let index = self.all.iter().position(|info| info.node == client)?;
         u32::try_from(index).ok()
@@ -108,11 +114,14 @@ impl Clients {
         self.all.iter().filter_map(|info| info.woken_by.as_ref())
     }
 
-    /// Notes on the first znode of each election or lock that it is the lowest.
+    /// Notes on the first znode of each election or lock that it is the lowest, once that matters:
+    /// when it has made its owner the holder, or another znode follows it.
     pub(super) fn mark_lowest(&self, nodes: &mut [TreeNode], indices: &BTreeMap<Path, u32>) {
         for root in self.contenders().filter_map(|(_, it)| indices.get(&it.root)) {
             let mut queue = nodes.iter_mut().filter(|it| it.parent == Some(*root) && it.sequential);
-            if let Some(lowest) = queue.find(|it| it.change != TreeChange::Deleted) {
+            if let Some(lowest) = queue.find(|it| it.change != TreeChange::Deleted)
+                && (lowest.highlighted || queue.next().is_some())
+            {
                 "lowest".clone_into(&mut lowest.note);
             }
         }

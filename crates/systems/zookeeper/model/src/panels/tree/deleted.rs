@@ -1,6 +1,6 @@
 //! Deleted znodes that the tree still shows: those that the last transaction deleted, those whose
 //! deletion a client is being notified of or is reacting to, and the last one of each client that
-//! has left a queue, while it has the same session.
+//! has left a queue, while it has the same session or has resigned.
 
 use std::collections::BTreeSet;
 
@@ -10,6 +10,7 @@ use zab::{Entry, Zxid};
 use zookeeper::{Change, EventKind, Lifetime, Message, Path, Server, ToClient, TxnBody};
 
 use super::clients::Clients;
+use crate::log_lookup::txn_at;
 
 /// How far back in the log to search for the creation of a znode.
 const ENTRIES_MAX: u64 = 2_000;
@@ -38,8 +39,9 @@ pub(super) fn to_show(world: &World<Cluster>, shown: &Server, clients: &Clients)
     let mut paths = BTreeSet::new();
     let mut seen_owners = BTreeSet::new();
     let is_shown = |znode: &Tombstone| {
-        let is_last_of_owner =
-            clients.current_owner_of(znode.lifetime).is_some_and(|owner| seen_owners.insert(owner));
+        let owner = clients.current_owner_of(znode.lifetime);
+        let owner = owner.or_else(|| clients.resigned_owner_of(znode.lifetime));
+        let is_last_of_owner = owner.is_some_and(|owner| seen_owners.insert(owner));
         let is_news = znode.deleted_at == Some(shown.applied()) || notified.contains(&znode.path);
         // If a path was created and deleted several times, only the last znode is shown.
         (is_news || (is_last_of_owner && keeps_place(znode, shown, clients)))
@@ -47,6 +49,23 @@ pub(super) fn to_show(world: &World<Cluster>, shown: &Server, clients: &Clients)
             && paths.insert(znode.path.clone())
     };
     deleted_in_log(shown).into_iter().rev().filter(is_shown).collect()
+}
+
+/// The place in a queue that the author of a write had lost before it, because its session ended.
+pub(super) fn lost_before<'a>(
+    write: Zxid,
+    deleted: &'a [Tombstone],
+    shown: &Server,
+    clients: &Clients,
+) -> Option<&'a Tombstone> {
+    deleted.iter().find(|znode| {
+        let Some(owner) = clients.resigned_owner_of(znode.lifetime) else { return false };
+        let Some(deletion) = znode.deleted_at.filter(|zxid| *zxid < write) else { return false };
+        let author =
+            txn_at(shown, write).and_then(|txn| clients.owner_of(Lifetime::Ephemeral(txn.session)));
+        author == Some(owner)
+            && txn_at(shown, deletion).is_some_and(|txn| txn.body == TxnBody::CloseSession)
+    })
 }
 
 /// Whether the znode was in a queue that its owner has not joined again. Without it, the owner and
