@@ -8,10 +8,11 @@ use render::layout::tree::{LineKind, TreeCard, TreeLayout, TreeText, arrange};
 use render::layout::{Layout, Route, Transition};
 use render::svg::{self, Theme};
 use run_format::SavedRun;
-use scene::{Prominence, Rect, Scene, Subject, TreeChange, TreePanel};
+use scene::{PacketKind, Prominence, Rect, Scene, Subject, Tone, TreeChange, TreeNode, TreePanel};
 use synod_catalog::{SYSTEMS, gallery};
 
 use crate::harness::{Sim, scenario};
+use crate::what_if::slide;
 
 /// A desktop, the lecture view and a phone.
 const STAGES: [(f64, f64); 3] = [(1280.0, 610.0), (960.0, 400.0), (360.0, 520.0)];
@@ -303,4 +304,57 @@ fn svg_title_names_role_once() {
     let scene = scene_after("election", &[], 1_000);
     let picture = svg::paint(&scene, &arrange(&scene, 840.0, 460.0), &Theme::LIGHT);
     assert!(picture.contains("<title>c1 Leading</title>"));
+}
+
+fn at_stop(deck: &str, id: &str, stop: usize) -> Scene {
+    slide(deck, id, stop).frame().scene
+}
+
+fn node<'a>(scene: &'a Scene, name: &str) -> &'a TreeNode {
+    panel(scene).nodes.iter().find(|node| node.short_name == name).expect("the tree has it")
+}
+
+fn tags(scene: &Scene) -> Vec<&str> {
+    scene.packets.iter().map(|packet| packet.tag.as_str()).collect()
+}
+
+#[test]
+fn only_candidate_reads_ephemeral_until_it_leads() {
+    assert_eq!(node(&at_stop("zookeeper", "candidates", 1), "n-0").note, "ephemeral");
+    assert_eq!(node(&at_stop("zookeeper", "candidates", 2), "n-0").note, "lowest");
+}
+
+#[test]
+fn heartbeat_in_focus_has_a_label() {
+    assert_eq!(tags(&at_stop("zookeeper", "candidates", 5)), ["heartbeat"]);
+}
+
+#[test]
+fn conditional_write_shows_its_version() {
+    assert_eq!(tags(&at_stop("zookeeper", "conditional-write", 2)), ["set -v 0 /count 11"; 2]);
+}
+
+#[test]
+fn resigned_client_keeps_its_column_in_a_new_session() {
+    let columns = |stop| {
+        let layout = arrange(&at_stop("zookeeper", "lock", stop), 1280.0, 610.0);
+        let mut cards: Vec<&TreeCard> = tree(&layout).all_cards().collect();
+        cards.sort_by(|a, b| a.bounds.x.total_cmp(&b.bounds.x));
+        cards.iter().map(|card| card.path.clone()).collect::<Vec<_>>()
+    };
+    assert_eq!(columns(5), columns(6));
+}
+
+#[test]
+fn write_of_former_holder_and_its_refusal_are_marked() {
+    let scenes = [5, 6, 8].map(|stop| at_stop("zookeeper", "lock", stop));
+    let tones = scenes.each_ref().map(|scene| node(scene, "data").tone);
+    assert_eq!(tones, [Tone::Plain, Tone::Bad, Tone::Plain]);
+    assert!(scenes[2].packets.iter().any(|packet| packet.kind == PacketKind::Refused));
+}
+
+#[test]
+fn read_at_past_revision_shows_that_version() {
+    assert_eq!(node(&at_stop("etcd", "revisions", 3), "mode").note, "rev 4");
+    assert_eq!(node(&at_stop("etcd", "revisions", 4), "mode").note, "rev 4 · was fast at rev 2");
 }
