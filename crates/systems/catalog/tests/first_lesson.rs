@@ -42,3 +42,13 @@ fn cities_stay_when_the_network_splits() {
         assert_eq!(places(1), places(2), "on {width}x{height}");
     }
 }
+
+#[test]
+fn messages_have_plain_labels() {
+    let tags = |stop| -> Vec<String> {
+        let packets = at_stop("slow-or-dead", stop).frame().scene.packets;
+        packets.into_iter().map(|packet| packet.tag).collect()
+    };
+    assert_eq!(tags(1), ["message"; 2]);
+    assert!(tags(3).contains(&"reply".to_owned()));
+}
