@@ -70,7 +70,10 @@ fn add_opening(run: &mut SavedRun, old: &SavedRun, start_us: u64) {
         && let Some(at_us) = run.script[index].at_us()
         && start_us < at_us
     {
-        let stop = Action { trigger: Trigger::At(at_us), ..playback::generated_stop(0, OPENING) };
+        let mut stop = playback::generated_stop(at_us, OPENING);
+        stop.trigger = Trigger::At(at_us);
+        // It is about all nodes, so none is dimmed.
+        stop.presentation.focus = Some(Vec::new());
         run.script.insert(index, stop);
     }
 }

@@ -191,6 +191,7 @@ fn slide_opens_before_its_first_fault() {
         let tiles = StopRow::of(&tab.draft.normalized().slides[0]).unwrap().tiles;
         let faults = tiles.iter().map(|tile| tile.frame.as_ref().unwrap().faults.len());
         assert!(faults.take(2).eq([0, 1]));
+        assert_eq!(tiles[0].action.presentation.focus, Some(Vec::new()));
         let texts = tab.texts();
         assert_eq!(texts.iter().filter(|text| text.contains("3 of 5")).count(), 1, "{texts:#?}");
 
