@@ -151,7 +151,7 @@ test("Present in a playground leads to the editor, and so does a click on a capt
   await api(page).seek(500_000);
   await page.keyboard.press("x");
   await page.click("#do-present");
-  await page.click("text=Make a talk");
+  await page.click(".lecture-buttons #do-deck-editor");
   await page.click("#deck-add-open");
   await page.click(".slide-open");
   await closed(page);

@@ -82,7 +82,7 @@ test("a slide that starts in the middle of its scenario counts its own pause poi
 });
 
 test("in a hall the choices and the premise are large, and with all controls Continue keeps its corner", async () => {
-  const page = await synod.openPage({ hash: "deck=raft&slide=leader-crash&stop=1&lecture=on", size: HALL });
+  const page = await synod.openPage({ hash: "deck=zookeeper&slide=election&stop=1&lecture=on", size: HALL });
   const textSize = (selector) => page.$eval(selector, (text) => parseFloat(getComputedStyle(text).fontSize) * text.currentCSSZoom);
   assert.ok(Math.min(await textSize(".choice"), await textSize(".premise")) >= HALL.height / 34);
   const corner = await box(page, "#do-continue");

@@ -17,7 +17,7 @@ use crate::ui::author_text::dir;
 use crate::ui::intent::{
     DeckIntent, DialogAction, Intent, PageAction, ToolIntent, ViewAction, ViewIntent, action_info,
 };
-use crate::ui::widgets::{icon_button, on_action};
+use crate::ui::widgets::{button, icon_button, on_action};
 use crate::workspace::Next;
 
 impl App {
@@ -192,13 +192,7 @@ impl App {
                         if let Some(number) = self.slide_number() {
                             { slide_counter(&number, intent) }
                         } else if is_playground {
-                            { icon_button(
-                                DialogAction::DeckEditor,
-                                "Make a talk",
-                                "small wide-only",
-                                html! { "Make a talk" },
-                                intent,
-                            ) }
+                            { button(DialogAction::DeckEditor, "small", intent) }
                         }
                         { icon_button(
                             PageAction::Speaker,
