@@ -25,13 +25,15 @@ test("a lesson opens with a picture, has no empty stop, and keeps Continue in on
   const page = await open({ hash: "deck=raft" });
   await page.waitForSelector(".slide .still:visible");
   const box = await page.locator("#do-continue").boundingBox();
+  // A short run with a question follows this card.
+  await api(page).open("#deck=raft&slide=roles");
   const stops = [];
   while (stops.length < 6) {
     stops.push((await forward(page)).pause);
     assert.deepEqual(await page.locator("#do-continue").boundingBox(), box);
     assert.ok((await controls(page)) <= 9, `${await controls(page)} controls at ${stops.at(-1)}`);
   }
-  assert.deepEqual(stops, ["1/4", "2/4", "3/4", "4/4", "4/4", ""]);
+  assert.deepEqual(stops, ["1/4", "2/4", "3/4", "4/4", "4/4", "1/7"]);
   await page.done();
 });
 

@@ -73,6 +73,13 @@ impl BuiltIn {
         }
         deck
     }
+
+    /// The deck with every slide that a link can name, also those that have left the lesson.
+    pub fn deck_with_retired(&self) -> Deck {
+        let mut deck = self.deck();
+        retired::restore_all(&mut deck);
+        deck
+    }
 }
 
 /// The file of a deck without code, if it has loaded.

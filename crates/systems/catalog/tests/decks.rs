@@ -146,36 +146,69 @@ fn decks_round_trip() {
     }
 }
 
+/// The deck that a link opens, and the index of the slide that it names.
+fn follow(deck: &str, slide: &str) -> (deck::Deck, usize) {
+    let link = Link::parse(&format!("#deck={deck}&slide={slide}"));
+    let LinkContent::Deck(linked) = link.content else { panic!("{deck}/{slide}") };
+    let deck = linked.checked().unwrap();
+    let index = decks::Target::find(&deck, &linked.place).unwrap().slide;
+    (deck, index)
+}
+
+/// The deck, the number and the id of each slide that has a fixed number.
+fn fixed_numbers() -> impl Iterator<Item = [&'static str; 3]> {
+    let lines = include_str!("../src/decks/slide_numbers.txt").lines();
+    let lines = lines.filter(|line| !line.is_empty());
+    lines.map(|line| line.split(' ').collect::<Vec<_>>().try_into().unwrap())
+}
+
 #[test]
-fn link_puts_retired_slide_back() {
-    let current = decks::built_in("pbft").unwrap().deck();
-    assert!(current.slides.iter().all(|it| it.id != "two-stories"));
-    for slide in ["two-stories", "Two-Stories", "5"] {
-        let link = Link::parse(&format!("#deck=pbft&slide={slide}"));
-        let LinkContent::Deck(linked) = link.content else { panic!("{slide}") };
-        let mut deck = linked.checked().unwrap();
-        let target = decks::Target::find(&deck, &linked.place).unwrap();
-        // The address stays short, and a reload finds the slide again.
-        assert_eq!(decks::name(&deck), Some("pbft"));
-        assert_eq!(deck.slides.remove(target.slide).id, "two-stories");
-        assert_eq!(deck, current);
+#[ignore = "slow: goes through the built-in decks"]
+fn every_deck_keeps_its_numbered_slides() {
+    for lesson in course() {
+        let ids = lesson.deck_with_retired().ids();
+        let lines: Vec<_> = fixed_numbers().filter(|[deck, ..]| *deck == lesson.name).collect();
+        assert!(!lines.is_empty(), "add {} to slide_numbers.txt", lesson.name);
+        for [deck, _, id] in lines {
+            assert!(ids.iter().any(|other| other == id), "{deck}/{id} must be retired");
+        }
     }
 }
 
 #[test]
 #[ignore = "slow: goes through the built-in decks"]
-fn retired_slide_belongs_to_one_deck() {
-    let retired = run_format::deck::read(include_str!("../src/decks/retired_slides.toml")).unwrap();
-    assert!(!retired.slides.is_empty());
-    for slide in retired.slides {
-        let owners = decks::COURSE.iter().filter(|it| it.deck_with(Some(&slide.id)) != it.deck());
-        assert_eq!(owners.count(), 1, "{}", slide.id);
+fn retired_slides_keep_their_links_and_posters() {
+    let retired = deck::read(include_str!("../src/decks/retired_slides.toml")).unwrap().slides;
+    let mut restored = Vec::new();
+    for lesson in course() {
+        let current = lesson.deck();
+        // The site has a poster for each of these slides, under its id.
+        let with_posters = lesson.deck_with_retired().slides;
+        for slide in with_posters.into_iter().filter(|slide| !current.slides.contains(slide)) {
+            assert!(!current.ids().contains(&slide.id), "{} names two slides", slide.id);
+            let line =
+                fixed_numbers().find(|[deck, _, id]| *deck == lesson.name && *id == slide.id);
+            let id = slide.id.to_uppercase();
+            for name in line.map(|[_, number, _]| number).into_iter().chain([id.as_str()]) {
+                let (mut deck, index) = follow(lesson.name, name);
+                // The address stays short, and a reload finds the slide again.
+                assert_eq!(decks::name(&deck), Some(lesson.name));
+                assert_eq!(deck.slides.remove(index), slide);
+                assert_eq!(deck, current);
+            }
+            restored.push(slide);
+        }
+    }
+    assert!(!retired.is_empty());
+    for slide in retired {
+        let owners = restored.iter().filter(|other| **other == slide).count();
+        assert_eq!(owners, 1, "{} must belong to one deck", slide.id);
     }
 }
 
 /// The run of a built-in slide at a pause point.
 fn slide_at(deck: &str, id: &str, pause_point: usize) -> Simulation {
-    let slides = decks::built_in(deck).unwrap().deck().slides;
+    let slides = decks::built_in(deck).unwrap().deck_with(Some(id)).slides;
     let slide = slides.iter().find(|it| it.id == id).unwrap();
     let (mut sim, _) = Runs::of(slide).unwrap().unwrap().open().unwrap();
     decks::seek_pause_point(&mut sim, pause_point);

@@ -123,9 +123,9 @@ fn link_opens_the_stop_without_the_notes() {
 fn built_in_deck_is_linked_by_name() {
     let deck = decks::built_in("raft").unwrap().deck();
     let mut builder = Builder::new(deck, &format!("{SITE}#deck=raft")).unwrap();
-    while builder.pages().len() < 2 && builder.step() {}
-    let expected = format!("{SITE}#deck=raft&slide=one-server&stop=1");
-    assert_eq!(builder.pages()[1].link, Some(expected));
+    while builder.pages().len() < 4 && builder.step() {}
+    let expected = format!("{SITE}#deck=raft&slide=introduction&stop=1");
+    assert_eq!(builder.pages()[3].link, Some(expected));
 }
 
 #[test]
