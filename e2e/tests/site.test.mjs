@@ -80,7 +80,7 @@ test("an article steps through a figure and judges a choice without JavaScript",
   assert.equal(await caption(), first);
   assert.equal(await figure.locator(".narrow svg:visible").count(), 1);
 
-  const section = page.locator("#split-vote");
+  const section = page.locator("#tied-vote");
   assert.equal(await section.locator(".answer p:visible").count(), 0);
   const conclusion = section.locator(".after-answer > p").last();
   assert.ok(await conclusion.isHidden(), "the conclusion would give the answer away");
@@ -163,8 +163,8 @@ test("a figure steps at once, and then comes alive at its size and its stop, one
   await live.locator("#actor-1").tap();
   await live.getByRole("button", { name: "Crash s2" }).tap();
   await live.getByRole("button", { name: "Restart s2" }).waitFor();
-  await page.locator("#split-vote .run").first().tap();
-  await page.waitForSelector("#split-vote .is-live");
+  await page.locator("#tied-vote .run").first().tap();
+  await page.waitForSelector("#tied-vote .is-live");
   assert.equal(await page.locator("iframe").count(), 1);
 });
 
@@ -413,13 +413,14 @@ test("the arrows pass an embed whose link does not ask for them", async (t) => {
   await eventually.equal(slide, 2);
 });
 
-test("a poster shows the stop of its link, for a phone and in the dark, or else the cover", async (t) => {
-  const embeds = embed("deck=zookeeper&slide=election&stop=2") + embed("deck=zookeeper&slide=3");
+test("a poster shows the stop of its link, for a phone and in the dark, and never another slide", async (t) => {
+  // The first slide has left its lesson, and a number has no poster.
+  const embeds = embed("deck=consensus&slide=duel&stop=2") + embed("deck=zookeeper&slide=3");
   const blog = await host(t, `<!DOCTYPE html><title>Blog</title><script src="${synod.server.url}embed.js"></script>${embeds}`);
   const page = await visit(t, blog, { viewport: SIZES.phone, colorScheme: "dark" });
-  const source = (index) => page.locator("synod-run img").nth(index).getAttribute("src");
-  await eventually.match(() => source(1), /deck\.zookeeper\.svg$/);
-  await page.goto(await source(0));
+  const posters = page.locator("synod-run img");
+  await eventually.equal(() => posters.count(), 1);
+  await page.goto(await posters.getAttribute("src"));
   const stop = page.locator("#stop-2 ~ section");
   assert.deepEqual([await stop.locator(".narrow").isVisible(), await stop.locator(".wide").isVisible()], [true, false]);
   assert.equal(await page.locator("a ~ section:visible").count(), 1);

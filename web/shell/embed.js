@@ -55,18 +55,18 @@
   };
 
   /**
-   * The addresses of the site's posters for a link, best first. An old link may name a slide that has none.
+   * The address of the site's poster for a built-in link. No file is there if the link names its slide by number.
    * @param {URL} url
    */
-  const posterUrls = (url) => {
+  const posterUrl = (url) => {
     const [, kind, name] = /[#&](deck|scenario)=([\w-]+)/.exec(url.hash) ?? [];
     const [, slide] = /&slide=([\w-]+)/.exec(url.hash) ?? [];
     const [, counter = "stop", number = 0] = /&(stop|pause)=(\d+)/.exec(url.hash) ?? [];
     if (!name) {
-      return [];
+      return undefined;
     }
-    const endings = slide ? [`${slide}.svg#${counter}-${number}`, "svg"] : ["svg"];
-    return endings.map((ending) => new URL(`embed-posters/${kind}.${name}.${ending}`, url).href);
+    const ending = slide ? `${slide}.svg#${counter}-${number}` : "svg";
+    return new URL(`embed-posters/${kind}.${name}.${ending}`, url).href;
   };
 
   class SynodRun extends HTMLElement {
@@ -120,19 +120,12 @@
         return "This synod-run needs the link of a run as its src.";
       }
       const slot = document.createElement("slot");
-      const image = Object.assign(document.createElement("img"), { alt: "", loading: "lazy" });
-      const sources = posterUrls(url);
-      const tryNextSource = () => {
-        const source = sources.shift();
-        if (source) {
-          image.src = source;
-        } else {
-          image.remove();
-        }
-      };
-      image.addEventListener("error", tryNextSource);
-      slot.append(image);
-      tryNextSource();
+      const src = posterUrl(url);
+      if (src) {
+        const image = Object.assign(document.createElement("img"), { alt: "", loading: "lazy", src });
+        image.addEventListener("error", () => image.remove());
+        slot.append(image);
+      }
       const button = Object.assign(document.createElement("button"), { type: "button" });
       button.append(slot, Object.assign(document.createElement("span"), { textContent: "Run it here" }));
       button.addEventListener("click", () => this.#start().focus());

@@ -111,12 +111,15 @@ pub fn course(addresses: &Addresses) -> Vec<File> {
     add(format!("{TEACHERS}index.html"), teachers::page(addresses));
     add(format!("{ARTICLES}index.html"), index(&decks, addresses));
     let mut firsts = vec![("home".to_owned(), first_picture::of_home())];
-    for (index, (BuiltIn { name, .. }, deck)) in decks.iter().enumerate() {
+    for (index, (built_in, deck)) in decks.iter().enumerate() {
+        let name = built_in.name;
         let next = decks.get(index + 1).map(|(it, deck)| (it.name, article::title(deck)));
         add(format!("{ARTICLES}{name}/index.html"), lesson(name, deck, next, addresses));
-        for (position, id) in deck.ids().into_iter().enumerate() {
-            let poster = embed_poster::of_card(deck, position)
-                .unwrap_or_else(|| embed_poster::of_stops(&deck.slides[position]));
+        // An embed may be older than the lesson.
+        let linked = built_in.deck_with_retired();
+        for (position, id) in linked.ids().into_iter().enumerate() {
+            let poster = embed_poster::of_card(&linked, position)
+                .unwrap_or_else(|| embed_poster::of_stops(&linked.slides[position]));
             if position == 0 {
                 add(format!("{EMBED_POSTERS}deck.{name}.svg"), poster.clone());
             }
