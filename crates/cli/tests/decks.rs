@@ -179,6 +179,15 @@ fn diagram_names_latencies_in_words() {
 }
 
 #[test]
+fn diagram_names_accepted_values_and_no_message_ids() {
+    let link = "#deck=paxos&slide=already-chosen&stop=3";
+    let diagram = synod(&["draw", link, "--view", "sequence", "--size", "1600x600"], "").stdout;
+    for label in [">accepted x in 1.1<", ">proposes x<", ">drop<"] {
+        assert!(diagram.contains(label), "{label}: {diagram}");
+    }
+}
+
+#[test]
 fn run_warns_of_a_missing_picture() {
     let deck = "deck = 1\n[[slide]]\npicture = { slide = 'gone', stop = 1 }";
     let output = synod(&["run", "-", "--json"], deck).assert_status(0);

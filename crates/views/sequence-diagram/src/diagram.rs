@@ -360,6 +360,9 @@ impl Diagram {
                 // The arrow shows which message it is, so its id would only puzzle.
                 Some(HoldChange::Held(_)) => "hold".to_owned(),
                 Some(HoldChange::Released(..)) => "release".to_owned(),
+                None if matches!(record.losses[..], [(_, LossReason::Dropped)]) => {
+                    "drop".to_owned()
+                }
                 None => command.clone(),
             };
             marks.push((None, shape, label, sentence.to_string()));

@@ -386,12 +386,19 @@ fn lane(world: &World<Cluster>, node: NodeId, view: &NodeView) -> LaneState {
         let label = if view.headline.is_empty() { &view.role } else { &view.headline };
         LaneBar { label: label.clone(), tone: gauge.tone, is_strong: true }
     });
-    // Without leaders a colour stands for a value.
+    // Without leaders a colour stands for a value, which the bar then names.
     let has_leader = world.config().election().is_some();
+    let value = view
+        .state
+        .iter()
+        .find(|line| !has_leader && line.is_strong && Some(line.tone) == view.tone);
     let role = || {
         let (name, epoch) = (world.config().system.spec().texts.epoch_name, status.epoch?);
         Some(LaneBar {
-            label: format!("{}, {name} {epoch}", view.role),
+            label: match value {
+                Some(line) => line.text.clone(),
+                None => format!("{}, {name} {epoch}", view.role),
+            },
             tone: if has_leader { status.tone() } else { view.tone.unwrap_or_default() },
             is_strong: matches!(status.role, Role::Leader | Role::LeaderElect),
         })

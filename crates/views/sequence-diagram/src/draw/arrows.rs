@@ -7,8 +7,9 @@ use crate::axis::ratio;
 use crate::diagram::{Arrow, Hold};
 use crate::drawing::{Hit, Item, Pen, Target};
 
-/// A lost message ends at this share of the way to its receiver's lane.
-const LOST_AT: f64 = 0.8;
+/// A lost message ends this share of the distance between two lanes before its receiver's lane, so
+/// that its cross is never nearer to another node.
+const LOST_AT: f64 = 0.2;
 /// A held message stays this share of the distance between two lanes from its sender's lane.
 const HELD_AT: f64 = 0.2;
 
@@ -48,7 +49,10 @@ impl<'a> Painter<'a> {
             (start_us, end_us) = (at_us, due_us);
         }
         let share = match arrow.end {
-            Some(end) if end.loss.is_some() => LOST_AT,
+            Some(end) if end.loss.is_some() => {
+                let height = (receiver_y - placed.from.y).abs().max(self.pitch());
+                1.0 - LOST_AT * self.pitch() / height
+            }
             Some(_) => 1.0,
             // An overdue message waits just before its receiver.
             None => ratio(now_us.saturating_sub(start_us), (end_us - start_us).max(1)).min(0.95),

@@ -11,7 +11,7 @@ use view_model::{MessageView, Tag, Transmission};
 use super::{View, draw};
 use crate::axis::Scale;
 use crate::diagram::{Arrow, Diagram, End, Hold, Span, SpanKind};
-use crate::drawing::Item;
+use crate::drawing::{Item, Target};
 
 const MS: u64 = 1_000;
 
@@ -117,4 +117,16 @@ fn held_copy_has_its_own_label_until_released() {
         assert!(texts.contains(&"Post".to_owned()), "{texts:?}");
         assert_eq!(texts.contains(&"Post · held".to_owned()), is_labelled_held, "{texts:?}");
     }
+}
+
+#[test]
+fn lost_message_ends_equally_near_any_receiver() {
+    let end_y = |to, loss| {
+        let diagram = diagram([arrow(to, 0, Tag::new("Post"), loss)]);
+        let view = View::new((800.0, 200.0), 20 * MS, &SavedRun::new("any"));
+        let hits = draw(&diagram, &view, &Theme::LIGHT).hits;
+        hits.iter().find(|hit| hit.target == Target::Arrow(0)).unwrap().ends.1.y
+    };
+    let [near, far] = [1, 2].map(|to| end_y(to, None) - end_y(to, Some(LossReason::Random)));
+    assert!(0.0 < near && (near - far).abs() < 0.01, "{near} and {far}");
 }
