@@ -173,7 +173,7 @@ fn assert_at_random_moments(judge: fn(&mut Sim, &mut Verdicts)) {
                 let mut sim = Sim::open(&SavedRun { seed, ..deployment.run.clone() });
                 let roster = sim.0.setup().config().roster.clone();
                 for _ in 0..20 {
-                    sim.play(rng.between(5, 80), sim.now() + 5_000 * MS);
+                    sim.play(sim.steps() + rng.between(5, 120), sim.now() + 5_000 * MS);
                     judge(&mut sim, &mut verdicts);
                     let node = NodeId(rng.below(roster.count().into()).try_into().unwrap());
                     let verb =
