@@ -98,7 +98,7 @@ test("Present fills the screen, keeps it awake, and lets the arrows turn slides"
 });
 
 test("in the lecture view a drag leaves a trail that fades, and only Shift lets it cut", async () => {
-  const page = await synod.openPage({ hash: "deck=consensus&slide=majority&lecture=on" });
+  const page = await synod.openPage({ hash: "deck=consensus&slide=same-split&lecture=on" });
   const faults = async () => (await api(page).state()).frame.faults.length;
   const { x, y, width, height } = await page.locator(".cluster").boundingBox();
   const drag = async () => {

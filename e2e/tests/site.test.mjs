@@ -201,7 +201,7 @@ for (const [hash, text] of [
 }
 
 test("a lesson steps through two slides and a question before the program, which takes over at that stop", async () => {
-  const page = await openHeld({ hash: "deck=zookeeper&slide=queue" });
+  const page = await openHeld({ hash: "deck=zookeeper&slide=candidates" });
   const first = page.locator(".first-page");
   await first.waitFor();
   // The parts are requested while the main module is still held back.
