@@ -208,7 +208,7 @@ test("in the lecture view a scenario continues in its deck", async () => {
     await forward(page);
   }
   await page.keyboard.press("PageDown");
-  await eventually.match(() => page.evaluate(() => location.hash), /^#deck=paxos&slide=[a-z][\w-]*&pause=0/);
+  await eventually.match(() => page.evaluate(() => location.hash), /^#deck=paxos&slide=acceptor-forgets&pause=1/);
   await page.done();
 });
 
