@@ -57,6 +57,14 @@ fn user_names_a_node_or_a_lane() {
 }
 
 #[test]
+fn lane_has_the_name_that_the_strip_shows() {
+    let about =
+        |name| synod(&["why", "task-third-in-line", "--about", name], "").assert_status(0).stdout;
+    assert_eq!(about("leading client"), about("leader"));
+    assert_ne!(about("leading server"), about("leader"));
+}
+
+#[test]
 fn explains_slow_requests_by_their_fault() {
     let file =
         "system = 'pbft'\nuntil = '10s'\naction = [{ at = '2s', do = 's1 byzantine delay' }]";

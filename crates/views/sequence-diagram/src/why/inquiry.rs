@@ -26,8 +26,8 @@ pub enum Question {
 }
 
 impl Question {
-    /// The question about the node with this name, or the lane with this title: its latest trouble, or
-    /// else its latest value.
+    /// The question about the node with this name, or the lane with this title or heading: its latest
+    /// trouble, or else its latest value.
     ///
     /// # Errors
     /// A message for the user, if the run has no such node or lane.
@@ -36,7 +36,11 @@ impl Question {
         if let Some((node, _)) = (0..).zip(&lanes.names).find(|(_, node)| is_named(node)) {
             return Ok(Self::Node(NodeId(node)));
         }
-        let Some(lane) = lanes.lanes.iter().find(|lane| is_named(&lanes.title(&lane.topic))) else {
+        let has_name = |topic: &Topic| {
+            is_named(&lanes.title(topic))
+                || lanes.headings(topic).iter().any(|heading| is_named(heading))
+        };
+        let Some(lane) = lanes.lanes.iter().find(|lane| has_name(&lane.topic)) else {
             let titles = lanes.lanes.iter().map(|lane| format!("“{}”", lanes.title(&lane.topic)));
             let known: Vec<String> = lanes.names.iter().cloned().chain(titles).collect();
             return Err(format!(
