@@ -130,10 +130,8 @@ fn summary_counts_repeats() {
 }
 
 #[test]
-fn summary_names_the_outage_of_the_servers() {
-    let report = run(SLOW_DISKS);
-    assert_has(summary(&report), "The servers had no working leader for 17.8 s.");
-    assert!(!report.contains("has not expired yet"), "{report}");
+fn summary_names_what_is_in_the_way_now() {
+    assert_has(summary(&run(SLOW_DISKS)), "c2 waits for the abandoned key");
 }
 
 #[test]

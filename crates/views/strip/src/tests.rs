@@ -36,7 +36,6 @@ fn lanes(lanes: Vec<Lane>, faults: &[(u64, &str)]) -> Lanes {
         step: 0,
         label: label.to_owned().into(),
         is_repair: false,
-        paused: None,
     };
     Lanes {
         end_us: lanes[0].last().to_us,
@@ -81,6 +80,7 @@ fn failover() -> Outcome {
         }),
         topic: Some(lock()),
         effect: Effect::Incident(1),
+        lasting: None,
         own_sentence: None,
         from_us: 10_000 * MS,
         from_step: 0,

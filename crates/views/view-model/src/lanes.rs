@@ -2,8 +2,9 @@
 //!
 //! A *lane* follows one [`Topic`], such as who holds a lock, as a list of intervals that each have
 //! one [`LaneValue`]. The strip draws lanes, and outcomes, "Why?" and the metrics of outages are
-//! derived from them. `text` and `reading` have the words for them.
+//! derived from them. `claim` says what is true of one, and `text` and `reading` have the words.
 
+mod claim;
 mod reading;
 mod text;
 mod value;
@@ -14,12 +15,13 @@ use protocol::NodeId;
 use run_format::DisplayNames;
 use sim::Sentence;
 
+pub use self::claim::{LaneClaim, Recovery};
 pub use self::reading::held;
 pub use self::text::rounded_duration;
 pub use self::value::{Health, LaneValue, Resource, ResourceKind, SessionKind, Topic, Waiter};
 
-/// The longest ordinary wait for a lock or an election that nobody has held yet.
-const FIRST_GRANT_US_MAX: u64 = 1_000_000;
+/// The longest ordinary wait for a lock or an election that nobody holds.
+const GRANT_US_MAX: u64 = 1_000_000;
 
 /// The lanes of a run up to some time.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -91,8 +93,6 @@ pub struct Injection {
     pub label: Sentence,
     /// Whether it ends a fault.
     pub is_repair: bool,
-    /// The node that it pauses, if it is a pause.
-    pub paused: Option<NodeId>,
 }
 
 /// What a system calls the things that its lanes are about.
@@ -139,18 +139,18 @@ impl Lanes {
         if first <= index || lane.health(index) == Health::Unsafe {
             return false;
         }
-        let end_us = lane.intervals[first].from_us;
         if let Topic::Holder(_) = lane.topic {
             // A client may ask at any time, and is served at once if the servers are up.
             let servers_us = self.get(&Topic::Leader).map_or(0, Lane::ready_us);
-            return end_us <= lane.intervals[index].from_us.max(servers_us) + FIRST_GRANT_US_MAX;
+            let wait = &lane.intervals[index];
+            return wait.to_us <= wait.from_us.max(servers_us) + GRANT_US_MAX;
         }
         // The first value is all that Paxos is about, and only a problem knows what its lane means.
         if matches!(lane.topic, Topic::Chosen | Topic::Custom(..)) {
             return false;
         }
         // What is injected at time zero sets the run up.
-        !self.injections.iter().any(|injection| (1..end_us).contains(&injection.at_us))
+        !self.injections.iter().any(|injection| (1..lane.ready_us()).contains(&injection.at_us))
     }
 
     /// The lane of this topic.
@@ -242,6 +242,13 @@ impl Lane {
         matches!(self.topic, Topic::Holder(_))
             && self.last().value == LaneValue::Idle
             && self.intervals[index..].iter().all(|later| later.value.nodes().is_empty())
+    }
+
+    /// Whether it ends in what may be the ordinary wait between two holders of a lock.
+    pub fn ends_in_handover(&self) -> bool {
+        matches!(&self.topic, Topic::Holder(resource) if resource.kind == ResourceKind::Lock)
+            && self.last().value == LaneValue::Nobody
+            && self.last().duration_us() <= GRANT_US_MAX
     }
 
     /// The index of the interval with which the trouble in this one began.

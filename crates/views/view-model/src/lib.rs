@@ -38,8 +38,8 @@ pub use inspector::{
     SettingKind,
 };
 pub use lanes::{
-    Health, Injection, Interval, Lane, LaneTerms, LaneValue, Lanes, RequestTally, Resource,
-    ResourceKind, SessionKind, Topic, Waiter, held, rounded_duration,
+    Health, Injection, Interval, Lane, LaneClaim, LaneTerms, LaneValue, Lanes, Recovery,
+    RequestTally, Resource, ResourceKind, SessionKind, Topic, Waiter, held, rounded_duration,
 };
 pub use metrics::{
     Alert, Counter, Csv, Durations, Histogram, Leadership, LongestStalls, MetricRow, MetricTable,

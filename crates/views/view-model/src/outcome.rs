@@ -3,6 +3,7 @@
 //! The stops of what-if mode, the outcome, "Why?", the line of a slider and the command line are all
 //! views of an [`Outcome`]. `text` is their only writer.
 
+mod claims;
 mod reason;
 mod text;
 
@@ -26,6 +27,8 @@ pub struct Outcome {
     pub topic: Option<Topic>,
     /// What is news in that lane.
     pub effect: Effect,
+    /// A lane with trouble that goes on. It is told before an incident that has ended.
+    pub lasting: Option<Topic>,
     /// What the run's problem says in place of that lane.
     pub own_sentence: Option<Sentence>,
     /// The time of the intervention, or from which a run without one is told, in microseconds.

@@ -1,10 +1,7 @@
-//! What stops and summaries claim, beyond the truth of each word: that nothing which the audience
-//! sees is left out, and that a duration is the whole time.
+//! What stops and summaries owe beyond the truth: nothing that the audience sees is left out.
 
 use protocol::NodeSet;
-use view_model::{
-    Finding, FindingKind, KeyNote, Lane, LaneValue, Outcome, Topic, rounded_duration,
-};
+use view_model::{Finding, FindingKind, KeyNote, LaneValue, Outcome, Topic};
 
 use super::truth::Replayed;
 use super::{Stop, slide};
@@ -13,7 +10,6 @@ use crate::harness::{Sim, assert_all_systems, scenario, share};
 /// What is misleading in the stops of an outcome.
 pub(super) fn misleading(stops: &[Stop], outcome: &Outcome, run: &Replayed) -> Option<String> {
     late_routine_note(outcome, &run.notes)
-        .or_else(|| stops.iter().find_map(|stop| wrong_vacancy(&stop.caption, outcome)))
         .or_else(|| unnamed_node(stops, outcome))
         .or_else(|| untold_finding(stops, outcome))
 }
@@ -30,42 +26,6 @@ fn late_routine_note(outcome: &Outcome, notes: &[(u64, KeyNote)]) -> Option<Stri
     };
     let late = outcome.findings.iter().find(is_late)?;
     Some(format!("“{}” is not the first of its kind", outcome.clause(late)))
-}
-
-/// "Nobody led for X" is a whole time without a holder, and in the past tense only if one follows.
-fn wrong_vacancy(text: &str, outcome: &Outcome) -> Option<String> {
-    let text = text.to_lowercase();
-    let verbs =
-        [("led", true), ("held the lock", true), ("has led", false), ("has held the lock", false)];
-    for (verb, has_ended) in verbs {
-        let Some((_, rest)) = text.split_once(&format!("nobody {verb} for ")) else { continue };
-        let holders =
-            outcome.lanes.lanes.iter().filter(|lane| matches!(lane.topic, Topic::Holder(_)));
-        let is_meant = |(length_us, has_successor): (u64, bool)| {
-            let length =
-                if length_us < 1_000 { "a moment".to_owned() } else { rounded_duration(length_us) };
-            has_successor == has_ended && rest.starts_with(&length)
-        };
-        if !holders.flat_map(vacancies).any(is_meant) {
-            return Some(format!("no time without a holder fits “nobody {verb} for {rest}”"));
-        }
-    }
-    None
-}
-
-/// The length of each time without a holder, and whether one follows.
-fn vacancies(lane: &Lane) -> Vec<(u64, bool)> {
-    let mut found = Vec::new();
-    let mut vacant_us = None;
-    for interval in &lane.intervals {
-        if interval.value.nodes().is_empty() {
-            *vacant_us.get_or_insert(0) += interval.duration_us();
-        } else if let Some(length_us) = vacant_us.take() {
-            found.push((length_us, true));
-        }
-    }
-    found.extend(vacant_us.map(|length_us| (length_us, false)));
-    found
 }
 
 /// Whoever loses or gains the main lane is named in a stop at such a step.
@@ -125,8 +85,7 @@ fn summaries_of_all_scenarios_are_true() {
             let summary = Sim::played(&saved).0.summary();
             let text = summary.text().to_string();
             let run = Replayed::of(&saved, 1, summary.lanes.end_us);
-            let problem = super::truth::falsehood(&text, &summary, [&run, &run])
-                .or_else(|| wrong_vacancy(&text, &summary))
+            let problem = super::truth::falsehood(&summary, [&run, &run])
                 .or_else(|| late_routine_reason(&summary, &run.notes))
                 .or_else(|| start_up(&summary));
             failures.extend(problem.map(|problem| format!("{slug}: {problem} in: {text}")));
@@ -162,9 +121,6 @@ fn misleading_stops_are_detected() {
     sim.what_if("crash c1");
     let stops = sim.page_down();
     let outcome = sim.0.outcome().unwrap();
-    assert_eq!(wrong_vacancy("Nobody held the lock for 9.6 s.", outcome), None);
-    assert!(wrong_vacancy("Nobody held the lock for 6.6 s.", outcome).is_some());
-    assert!(wrong_vacancy("Nobody has held the lock for 9.6 s.", outcome).is_some());
     assert!(unnamed_node(&stops[..1], outcome).is_some());
     assert!(untold_finding(&stops[..1], outcome).is_some());
 

@@ -3,6 +3,8 @@
 mod claims;
 mod examples;
 mod findings;
+mod lane_claims;
+mod summaries;
 mod truth;
 
 use std::rc::Rc;

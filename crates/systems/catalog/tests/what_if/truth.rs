@@ -3,25 +3,23 @@
 
 use playback::{OpensAt, Seek, StopReason};
 use protocol::Micros;
-use run_format::duration::parse_us;
 use run_format::{Action, ClockMode, SavedRun};
 use scene::Group;
 use synod_catalog::decks::{BuiltIn, Runs};
 use system_api::{Cluster, Config, key_note};
 use verify::{Rng, Run, Script};
-use view_model::{
-    FindingKind, Health, Interval, KeyNote, Lane, LaneValue, Lanes, Outcome, Selection, Topic,
-};
+use view_model::{FindingKind, KeyNote, Lanes, Outcome, Selection, Topic};
 
 use super::claims::misleading;
+use super::lane_claims::Judge;
 use super::{STOPS_MAX, slide};
-use crate::harness::{Sim, course, scenario};
+use crate::harness::{Sim, course};
 
 /// A run up to the time of an outcome.
 pub(super) struct Replayed {
-    lanes: Lanes,
+    pub(super) lanes: Lanes,
     /// Its lanes just before the intervention.
-    before: Lanes,
+    pub(super) before: Lanes,
     /// Every key note, with its step.
     pub(super) notes: Vec<(u64, KeyNote)>,
     /// What the system says at the end: its diagnosis, the evidence of its violations, and so on.
@@ -49,7 +47,7 @@ impl Replayed {
         statements.extend(system.impairment(world).map(String::from));
         statements.extend(system.outcome(world.config(), run.observed()).map(String::from));
         for violation in run.violations() {
-            statements.extend([violation.message.to_string(), violation.invariant.name.to_owned()]);
+            statements.push(format!("{}: {}", violation.invariant.name, violation.message));
         }
         let mut sim = Sim::open(saved);
         while sim.0.seek(Seek::AfterStep(from_step - 1), u32::MAX).stop == StopReason::Violation {}
@@ -59,14 +57,16 @@ impl Replayed {
     }
 }
 
-/// What is false in a text about an outcome, or in its key notes.
-pub(super) fn falsehood(
-    text: &str,
-    outcome: &Outcome,
-    [run, baseline]: [&Replayed; 2],
-) -> Option<String> {
-    let mut quotations = run.statements.clone();
+/// What is false in the claims of an outcome, or in what it quotes.
+pub(super) fn falsehood(outcome: &Outcome, [run, baseline]: [&Replayed; 2]) -> Option<String> {
+    let mut quotations: Vec<String> =
+        outcome.own_sentence.iter().map(ToString::to_string).collect();
     for finding in &outcome.findings {
+        if let FindingKind::Diagnosis(diagnosis) = &finding.kind {
+            quotations.push(diagnosis.to_string());
+        } else if let FindingKind::Violation { invariant, evidence } = &finding.kind {
+            quotations.push(format!("{invariant}: {evidence}"));
+        }
         let FindingKind::Note(note, _) = &finding.kind else { continue };
         if !run.notes.contains(&(finding.step, note.clone())) {
             return Some(format!("no node notes “{}”", note.present));
@@ -78,137 +78,29 @@ pub(super) fn falsehood(
         if note.past.contains("0x") || note.past.contains('{') && !note.kind.contains(".js") {
             return Some(format!("a lecturer would not say “{}”", note.past));
         }
-        quotations.push(note.past.to_string());
     }
-    // An outcome about another lane also says how the main one ends, and the reason may be an outage
-    // of the servers.
-    let read = outcome.topic.as_ref().and_then(|topic| run.lanes.get(topic));
-    let servers = run.lanes.get(&Topic::Leader).filter(|_| text.contains("The servers ha"));
-    let lanes: Vec<&Lane> =
-        read.into_iter().chain(run.lanes.main_in_use()).chain(servers).collect();
-    for waiter in run.lanes.lanes.iter().flat_map(|lane| lane.last().value.waiters()) {
-        let name = run.lanes.display_name(waiter.node);
-        quotations
-            .extend(waiter.watches.iter().map(|watched| format!("{name} now watches {watched}")));
+    if let Some(quotation) = quotations.iter().find(|text| !run.statements.contains(text)) {
+        return Some(format!("the system does not say “{quotation}”"));
     }
-    for interval in lanes.iter().flat_map(|lane| &lane.intervals) {
-        if let LaneValue::Custom(clause, _) = &interval.value {
-            quotations.push(clause.to_string());
-        } else if let LaneValue::Chosen(values) = &interval.value {
-            quotations.extend(values.iter().map(|value| format!(" {value}")));
-        }
-    }
-    quotations.sort_by_key(|quotation| std::cmp::Reverse(quotation.len()));
-    let mut rest = text.to_lowercase();
-    for quotation in quotations {
-        rest = rest.replace(quotation.to_lowercase().trim_end_matches('.'), " ");
-    }
-
-    let words: Vec<&str> =
-        rest.split(' ').map(|word| word.trim_end_matches([',', '.', ':'])).collect();
-    let has_digit = |index: &usize| words[*index].contains(|letter: char| letter.is_ascii_digit());
-    let unknown = (0..words.len()).filter(has_digit).find(|index| {
-        lanes.iter().all(|lane| match words.get(index + 1) {
-            Some(unit @ &("s" | "ms")) => {
-                let mut known_us = durations_us(lane, outcome.from_us);
-                known_us.extend(latencies_us(&run.lanes, &run.before));
-                known_us.extend(latencies_us(&baseline.lanes, &baseline.before));
-                !known_us.iter().any(|us| is_about(words[*index], unit, *us))
-            }
-            _ => !names_and_counts(&run.lanes, lane, outcome.from_us)
-                .contains(&words[*index].to_owned()),
-        })
-    })?;
-    Some(format!("“{}” is not in the lane", words[unknown]))
-}
-
-/// The mean latencies of a lane, also without the requests that the earlier lanes have.
-fn latencies_us(lanes: &Lanes, earlier: &Lanes) -> Vec<u64> {
-    let [all, earlier] = [lanes, earlier]
-        .map(|lanes| lanes.get(&Topic::Requests(None)).map_or(&[][..], |lane| &lane.intervals));
-    let since = all.iter().filter_map(|whole| {
-        let part = earlier.iter().find(|part| part.step == whole.step)?.requests;
-        let count = whole.requests.timed.checked_sub(part.timed)?;
-        whole.requests.latency_sum_us.checked_sub(part.latency_sum_us)?.checked_div(count.into())
-    });
-    since.chain(all.iter().filter_map(|interval| interval.requests.latency_us())).collect()
-}
-
-/// The latencies of a lane, the length of each time of trouble, and their total since a time.
-fn durations_us(lane: &Lane, from_us: u64) -> Vec<u64> {
-    let is_trouble = |interval: &&Interval| {
-        let is_vacant = matches!(lane.topic, Topic::Holder(_)) && interval.value == LaneValue::Idle;
-        is_vacant || Health::Normal < lane.topic.health(&interval.value)
-    };
-    let mut durations: Vec<u64> =
-        lane.intervals.iter().filter_map(|interval| interval.requests.latency_us()).collect();
-    for (index, first) in lane.intervals.iter().enumerate() {
-        let later = lane.intervals[index..].iter().take_while(is_trouble);
-        durations.extend(
-            later.filter(|last| from_us <= last.to_us).map(|last| last.to_us - first.from_us),
-        );
-    }
-    for since_us in [from_us, from_us.max(lane.ready_us())] {
-        let outages = lane.outages().into_iter().filter(|outage| since_us < outage.end);
-        durations.push(outages.map(|outage| outage.end - outage.start).sum());
-    }
-    durations.push(repeated_outages_us(lane, from_us).iter().sum());
-    durations.push(lane.last().to_us - from_us);
-    durations
-}
-
-/// The lengths of the outages, without those under a quarter of the longest: a lock has no holder
-/// for a moment whenever it is handed over.
-fn repeated_outages_us(lane: &Lane, from_us: u64) -> Vec<u64> {
-    let since_us = from_us.max(lane.ready_us());
-    let outages = lane.outages().into_iter().filter(|outage| since_us < outage.end);
-    let mut lengths: Vec<u64> = outages.map(|outage| outage.end - outage.start).collect();
-    let longest = lengths.iter().copied().max().unwrap_or(0);
-    lengths.retain(|length| longest <= 4 * length);
-    lengths
-}
-
-/// The nodes that a lane names from a time on, its numbers of failures, and that of its outages.
-fn names_and_counts(lanes: &Lanes, lane: &Lane, from_us: u64) -> Vec<String> {
-    let mut known = Vec::new();
-    if let Topic::List(client) | Topic::Requests(Some(client)) = lane.topic {
-        known.push(lanes.name(client));
-    }
-    for interval in lane.intervals.iter().filter(|interval| from_us <= interval.to_us) {
-        let mut nodes = interval.value.nodes();
-        if let LaneValue::List { dead, missing } = interval.value {
-            nodes = dead.union(missing);
-        }
-        known.extend(nodes.iter().map(|node| lanes.name(node)));
-        known.push(interval.requests.failed().to_string());
-    }
-    // The last state of a lock or an election may be told by who has left it, even before the fault.
-    if let (Topic::Holder(_), [.., previous, _]) = (&lane.topic, &lane.intervals[..]) {
-        known.extend(previous.value.nodes().iter().map(|node| lanes.name(node)));
-    }
-    if let Topic::Holder(resource) = &lane.topic
-        && let Some(queue) = lanes.get(&Topic::Queue(resource.clone()))
+    if let Some(outage) = outcome.outage_of_servers()
+        && !run.lanes.get(&Topic::Leader).unwrap().outages().contains(&outage)
     {
-        known.extend(names_and_counts(lanes, queue, from_us));
+        return Some(format!("the servers have no outage in {outage:?}"));
     }
-    // The wait for the first leader may or may not count.
-    for since_us in [from_us, from_us.max(lane.ready_us())] {
-        known
-            .push(lane.outages().iter().filter(|outage| since_us < outage.end).count().to_string());
+    let claims = outcome.claims();
+    let mut previous = None;
+    for (lane, claim) in &claims {
+        if !Judge::new(outcome, &lane.topic, [run, baseline]).accepts(claim, previous) {
+            return Some(format!("{claim:?} is false"));
+        }
+        previous = Some(claim);
     }
-    known.push(repeated_outages_us(lane, from_us).len().to_string());
-    known
-}
-
-/// Whether a spoken duration is this one, rounded.
-fn is_about(number: &str, unit: &str, us: u64) -> bool {
-    let rounding_us = if unit == "ms" { 500 } else { 50_000 };
-    parse_us(&format!("{number}{unit}")).is_ok_and(|said_us| said_us.abs_diff(us) <= rounding_us)
+    None
 }
 
 impl Sim {
     /// A fault or a repair that the page offers for a random node.
-    fn random_fault(&mut self, rng: &mut Rng) -> String {
+    pub(super) fn random_fault(&mut self, rng: &mut Rng) -> String {
         let group = if rng.permille(200) { Group::Client } else { Group::Server };
         let nodes: Vec<u8> = self.nodes(group).iter().map(|node| node.id).collect();
         let selection = Selection::Actor(rng.pick(&nodes).unwrap_or(0));
@@ -260,10 +152,12 @@ fn try_random_faults(deck: &BuiltIn, seed: u64) -> Option<String> {
         Some(_) if stops.iter().any(|stop| stop.is_scripted) => {
             Some("the script goes on".to_owned())
         }
+        Some(outcome) if outcome.text().as_str() != text => {
+            Some("the last stop is not the outcome".to_owned())
+        }
         Some(outcome) => {
             let runs = sim.replayed();
-            falsehood(text, outcome, runs.each_ref())
-                .or_else(|| misleading(&stops, outcome, &runs[0]))
+            falsehood(outcome, runs.each_ref()).or_else(|| misleading(&stops, outcome, &runs[0]))
         }
     };
     Some(format!("{} {id} {stop}, {faults:?}: {} in: {text}", deck.name, problem?))
@@ -305,27 +199,17 @@ fn earlier_outage_does_not_hide_the_diagnosis() {
 fn falsified_outcome_is_detected() {
     let mut sim = slide("raft", "introduction", 9);
     let outcome = sim.outcome_of(&["crash leader"]);
-    let (text, runs) = (outcome.text().to_string(), sim.replayed());
-    assert_eq!(falsehood(&text, &outcome, runs.each_ref()), None);
-    for (at, digit) in text.match_indices(|letter: char| letter.is_ascii_digit()) {
-        let mut falsified = text.clone();
-        falsified.replace_range(at..=at, if digit == "9" { "5" } else { "9" });
-        assert!(falsehood(&falsified, &outcome, runs.each_ref()).is_some(), "{falsified}");
-    }
-    assert!(falsehood(&text, &outcome, [&runs[0]; 2]).unwrap().starts_with("the baseline has"));
-}
+    let runs = sim.replayed();
+    assert_eq!(falsehood(&outcome, runs.each_ref()), None);
+    assert!(falsehood(&outcome, [&runs[0]; 2]).unwrap().starts_with("the baseline has"));
 
-/// The lock is free for 358, 369, 156 and 31 ms. Only the last of them may be left out.
-#[test]
-fn miscounted_repeats_are_detected() {
-    let saved = scenario("five-workers");
-    let summary = Sim::played(&saved).0.summary();
-    let run = Replayed::of(&saved, 1, summary.lanes.end_us);
-    let is_true = |count: usize, total_ms: u64| {
-        let text = format!("{count} times, nobody held the lock, for {total_ms} ms in all.");
-        falsehood(&text, &summary, [&run, &run]).is_none()
-    };
-    assert!(is_true(3, 883));
-    assert!(!is_true(2, 883));
-    assert!(!is_true(3, 727));
+    let index = outcome.incident().unwrap();
+    let [mut shorter, mut same_leader, mut misquoted] = [(); 3].map(|()| (*outcome).clone());
+    shorter.lanes.lanes[0].intervals[index].from_us += 1;
+    let intervals = &mut same_leader.lanes.lanes[0].intervals;
+    intervals.last_mut().unwrap().value = intervals[index - 1].value.clone();
+    misquoted.findings[0].kind = FindingKind::Diagnosis("No quorum".into());
+    for falsified in [shorter, same_leader, misquoted] {
+        assert!(falsehood(&falsified, runs.each_ref()).is_some(), "{}", falsified.text());
+    }
 }

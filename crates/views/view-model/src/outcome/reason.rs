@@ -2,8 +2,9 @@
 //!
 //! Invariant: a reason is about the event of the first sentence. Otherwise there is none.
 
+use std::ops::Range;
+
 use protocol::NodeSet;
-use sim::Sentence;
 
 use super::{Finding, FindingKind, NoteSource, Outcome};
 use crate::{Health, Lane, LaneValue, Lanes, Topic};
@@ -11,19 +12,21 @@ use crate::{Health, Lane, LaneValue, Lanes, Topic};
 impl Outcome {
     /// The finding that the second sentence quotes: the diagnosis, or else the best key note.
     pub fn reason(&self) -> Option<&Finding> {
-        let mut findings = self.findings.iter();
-        let diagnosis = findings.find(|finding| matches!(finding.kind, FindingKind::Diagnosis(_)));
-        diagnosis.or_else(|| self.best_note())
+        self.diagnosis().or_else(|| self.best_note())
     }
 
-    /// The servers' lane read aloud, if their outage is the reason for the trouble of their clients.
-    pub(super) fn outage_of_servers(&self) -> Option<Sentence> {
+    pub(super) fn diagnosis(&self) -> Option<&Finding> {
+        self.findings.iter().find(|finding| matches!(finding.kind, FindingKind::Diagnosis(_)))
+    }
+
+    /// The outage of the servers that the second sentence gives as the reason for the trouble of
+    /// their clients, in microseconds. A diagnosis goes first, because it is about the present.
+    pub fn outage_of_servers(&self) -> Option<Range<u64>> {
+        if self.diagnosis().is_some() {
+            return None;
+        }
         let (lane, index) = self.told_incident()?;
-        let (outage, has_ended) = self.lanes.outage_below(lane, index, self.from_us)?;
-        // While it lasts, a diagnosis also says why it does.
-        let is_diagnosed =
-            self.findings.iter().any(|finding| matches!(finding.kind, FindingKind::Diagnosis(_)));
-        (has_ended || !is_diagnosed).then_some(outage)
+        self.lanes.outage_below(lane, index, self.from_us)
     }
 
     /// The note of the step that began the trouble, or else the highest one that is about it.
@@ -51,12 +54,9 @@ impl Outcome {
                 .is_some_and(|lane| Health::Normal < lane.health(lane.intervals.len() - 1))
     }
 
-    /// The incident of the first sentence, unless that tells a violation or is the problem's own.
+    /// The incident of the first sentence.
     fn told_incident(&self) -> Option<(&Lane, usize)> {
-        if self.told_violation().is_some() || self.own_sentence.is_some() {
-            return None;
-        }
-        self.lane().zip(self.incident())
+        self.told_lane().zip(self.incident())
     }
 
     fn can_explain(&self, finding: &Finding) -> bool {
@@ -107,7 +107,8 @@ fn is_about(
     if finding.is_routine() {
         let is_by_other = !successors.is_empty() && !successors.contains(source.node);
         let is_of_requests = matches!(lane.topic, Topic::Requests(_));
-        if is_conflict || recovery.is_none() || is_by_other || is_of_requests {
+        let is_back = recovery.is_some_and(|recovery| recovery.value != LaneValue::Idle);
+        if is_conflict || !is_back || is_by_other || is_of_requests {
             return false;
         }
     }

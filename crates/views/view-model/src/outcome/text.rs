@@ -6,7 +6,7 @@ use sim::{Sentence, sentence};
 
 use super::{Effect, Finding, FindingKind, Outcome};
 use crate::NarrationKind;
-use crate::{Health, Lane, Narration, rounded_duration};
+use crate::{Health, Narration, rounded_duration};
 
 /// Two findings that are less far apart happen at once.
 const INSTANT_US: u64 = 50;
@@ -20,7 +20,7 @@ impl Outcome {
             headline.push_str(&format!(" The look-ahead ends after {length}."));
         }
         let detail = match self.reason().map(|finding| &finding.kind) {
-            _ if let Some(outage) = self.outage_of_servers() => outage,
+            _ if let Some(outage) = self.outage_of_servers() => self.lanes.outage_sentence(&outage),
             Some(FindingKind::Note(note, _)) => note.past.clone().finished(),
             Some(FindingKind::Diagnosis(diagnosis)) => diagnosis.clone().finished(),
             _ => Sentence::default(),
@@ -165,37 +165,14 @@ impl Outcome {
         if let Some(sentence) = &self.own_sentence {
             return sentence.clone();
         }
-        let Some(lane) = self.lane() else { return "no client has made a request".into() };
-        let reading = match self.incident().map_or(self.effect, Effect::Incident) {
-            Effect::Incident(index) => self.incident_clause(lane, index),
-            Effect::Latency { mean_us, usual_us } => {
-                let [mean, usual] = [mean_us, usual_us].map(rounded_duration);
-                format!("a {} takes {mean} instead of {usual}", self.lanes.terms.request).into()
-            }
-            Effect::Ending | Effect::None => self.lanes.ending(lane, self.from_step),
+        let mut clauses =
+            self.claims().into_iter().map(|(lane, claim)| self.lanes.clause(lane, &claim));
+        let Some(mut reading) = clauses.next() else {
+            return "no client has made a request".into();
         };
-        // The stops have followed the main lane, so the audience has to hear how it ends.
-        let other_changed = self.findings.iter().find_map(|finding| {
-            let FindingKind::Change(topic, _) = &finding.kind else { return None };
-            if topic.is_like(&lane.topic) { None } else { self.lanes.get(topic) }
-        });
-        match other_changed {
-            Some(main) => {
-                let ending = self.lanes.ending(main, self.from_step);
-                sentence!(self.lanes, "{}. {}", ending, reading.capitalised())
-            }
-            None => reading,
+        for clause in clauses {
+            reading = sentence!(self.lanes, "{}. {}", reading, clause.capitalised());
         }
-    }
-
-    fn incident_clause(&self, lane: &Lane, index: usize) -> Sentence {
-        if let Some(clause) = self.lanes.repeated_trouble(lane, index, self.from_us) {
-            return clause;
-        }
-        let clause = self.lanes.duration_clause(lane, index);
-        match self.lanes.sequel(lane, index) {
-            Some(sequel) => sentence!(self.lanes, "{}. {}", clause, sequel.capitalised()),
-            None => clause,
-        }
+        reading
     }
 }

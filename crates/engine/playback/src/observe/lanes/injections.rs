@@ -27,13 +27,7 @@ pub(super) fn of_step(run: &Run<Cluster>, step: &Step<Node>, earlier: usize) -> 
         step: world.steps(),
         label: label(world, &step.choice),
         is_repair: matches!(&step.choice, Choice::Fault(fault) if fault.is_repair()),
-        paused: paused_node(&step.choice),
     })
-}
-
-fn paused_node(choice: &Choice<Node>) -> Option<NodeId> {
-    let Choice::Fault(fault) = choice else { return None };
-    if let Fault::Pause(node) = **fault { Some(node) } else { None }
 }
 
 #[expect(clippy::wildcard_enum_match_arm, reason = "the other faults are in `summary`")]

@@ -104,6 +104,18 @@ impl<'a> Comparison<'a> {
         Some((lane, Effect::Incident(index)))
     }
 
+    /// Whether this lane ends in a new incident.
+    pub(super) fn ends_in_trouble(self, lane: &'a Lane) -> bool {
+        !lane.ends_in_handover()
+            && self.new_incidents(lane).last() == Some(&(lane.intervals.len() - 1))
+    }
+
+    /// The topic of the reported lane, if it does.
+    pub(super) fn lasting(self, reported: Option<(&'a Lane, Effect)>) -> Option<Topic> {
+        let (lane, _) = reported?;
+        self.ends_in_trouble(lane).then(|| lane.topic.clone())
+    }
+
     /// Whether the lane ends with another value, or had another before it fell idle.
     fn ends_otherwise(self, lane: &Lane) -> bool {
         let Some(other) = self.baseline.get(&lane.topic) else {

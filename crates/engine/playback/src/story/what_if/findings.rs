@@ -117,6 +117,7 @@ impl<'a> Runs<'a> {
             }),
             topic: reported.map(|(lane, _)| lane.topic.clone()),
             effect,
+            lasting: comparison.lasting(reported),
             own_sentence,
             from_us,
             from_step,

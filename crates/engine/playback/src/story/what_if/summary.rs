@@ -5,7 +5,7 @@ use std::ops::RangeInclusive;
 use scene::Order;
 use view_model::{Effect, Finding, Health, Lane, Lanes, Outcome, Topic};
 
-use super::comparison::Comparison;
+use super::comparison::{Comparison, concerns_users};
 use super::findings::{diagnosis, of_violation, own_sentence};
 use super::record::{Goal, Recorder};
 use super::{round_trips_us, steps_max};
@@ -45,7 +45,15 @@ pub(crate) fn summary_of_lanes(timeline: &Timeline) -> Outcome {
     let lanes = timeline.lanes();
     let no_baseline = Lanes::default();
     let comparison = Comparison { skips_start_up: true, ..alone(timeline, &lanes, &no_baseline) };
-    outcome(timeline, &lanes, subject(comparison))
+    let reported = subject(comparison);
+    // A summary is about the whole run, so it tells a lasting outage in any lane.
+    let down = lanes.lanes.iter().find(|lane| {
+        concerns_users(lane)
+            && Health::Outage <= lane.topic.health(&lane.last().value)
+            && comparison.ends_in_trouble(lane)
+    });
+    let lasting = down.map(|lane| lane.topic.clone()).or_else(|| comparison.lasting(reported));
+    Outcome { lasting, ..outcome(timeline, &lanes, reported) }
 }
 
 /// One lane, or else the main one, from this time up to the playhead. It gives no reason.
@@ -69,7 +77,8 @@ pub(crate) fn reading(timeline: &Timeline, from_us: u64, topic: Option<&Topic>) 
     {
         reported = Some((lane, Effect::None));
     }
-    Outcome { from_us: comparison.from_us, ..outcome(timeline, &lanes, reported) }
+    let lasting = comparison.lasting(reported);
+    Outcome { from_us: comparison.from_us, lasting, ..outcome(timeline, &lanes, reported) }
 }
 
 /// The key note with which the trouble in this interval began.
@@ -134,6 +143,7 @@ fn outcome(timeline: &Timeline, lanes: &Lanes, reported: Option<(&Lane, Effect)>
         baseline: None,
         topic: reported.map(|(lane, _)| lane.topic.clone()),
         effect: reported.map_or(Effect::None, |(_, effect)| effect),
+        lasting: None,
         own_sentence: own_sentence(run),
         from_us: 0,
         from_step: 0,
