@@ -116,6 +116,14 @@ impl<'a> StepPart<'a> {
         Self::notes(self.record).filter(move |other| kind(*other) == kind(self))
     }
 
+    /// Whether it names only one node, to which its step sends something other than a direct reply.
+    pub(super) fn tells_third_party(self) -> bool {
+        let named = self.note().map(|note| note.text.nodes()).unwrap_or_default();
+        let sender = self.record.delivered().map(|message| message.from);
+        let mut receivers = self.record.sends.iter().map(|message| message.to);
+        named.count() == 1 && receivers.any(|to| named.contains(NodeId(to)) && Some(to) != sender)
+    }
+
     pub(super) fn note(self) -> Option<&'a NoteText> {
         let PartKind::Note(index) = self.kind else { return None };
         Some(&self.record.notes[index].0)

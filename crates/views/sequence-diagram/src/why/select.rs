@@ -71,7 +71,7 @@ pub(super) fn steps<'a>(
     selection.add_consequences(&found);
     selection.fill_with_last_messages(&found);
     selection.add_side_effects(&found, tested.unwrap_or_default());
-    selection.follow_chain(history);
+    selection.follow_chain(&found);
     selection
 }
 
@@ -221,20 +221,26 @@ impl<'a> Selection<'a> {
 
     /// A step can do one thing several times, such as sending an entry to each follower. Of those
     /// notes, this keeps the one that the later steps continue.
-    fn follow_chain(&mut self, history: History<'a>) {
+    fn follow_chain(&mut self, found: &Found<'a>) {
         let mut listed: Vec<_> = self.all().map(|part| part.record).collect();
         listed.order_by_key(|record| record.step);
         for index in 0..self.steps.len() {
             let part = self.steps[index];
             let mut later = listed.iter();
-            let Some(receiver) = later.find_map(|next| history.receiver(part.record, next)) else {
+            let Some(receiver) = later.find_map(|next| found.history.receiver(part.record, next))
+            else {
                 continue;
             };
             let names_receiver = |candidate: &StepPart<'a>| {
                 candidate.note().is_some_and(|note| note.text.nodes().contains(receiver))
             };
+            let mut continued = part.siblings().find(names_receiver);
+            // A message to someone else is beside the point, unless a violation is made of it.
+            if continued.is_none() && part.tells_third_party() && found.evidence.is_none() {
+                continued = StepPart::notes(part.record).filter(names_receiver).last();
+            }
             if !names_receiver(&part)
-                && let Some(sibling) = part.siblings().find(names_receiver)
+                && let Some(sibling) = continued
                 && !self.contains(sibling)
             {
                 self.steps[index] = sibling;
