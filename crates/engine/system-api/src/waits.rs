@@ -95,8 +95,9 @@ impl Wait {
         let label = format!("The {} from {}", exchange.reply.0, world.display_name(server));
         let status = |node| world.config().system.status(world, node);
         let mut depends_on: NodeSet = [server].into_iter().collect();
-        // A server that leads or is down waits for no leader, and none waits for that of another epoch.
-        if !matches!(status(server).role, Role::Leader | Role::Down) {
+        // Only a running follower waits for a leader, and never for that of another epoch.
+        let is_running = world.host(server).is_some_and(|host| host.is_up() && !host.paused);
+        if is_running && status(server).role != Role::Leader {
             let is_followed = |leader: &NodeId| status(*leader).epoch == status(server).epoch;
             depends_on = depends_on.union(leaders(world).iter().filter(is_followed).collect());
         }

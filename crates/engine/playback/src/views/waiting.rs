@@ -22,8 +22,6 @@ enum Obstacle {
     Text(String),
     /// The node has not sent the reply.
     NoReply,
-    /// The node has sent no reply in the steps that were searched.
-    NoRecentReply,
     /// The request or the reply is in this state: `in flight`.
     Pending(Direction, &'static str),
     /// The request or the reply was lost.
@@ -138,7 +136,6 @@ impl Obstacle {
                 let has = if is_one { "has" } else { "have" };
                 format!("{names} {has} not sent the {} yet.", exchange.reply.0)
             }
-            Self::NoRecentReply => format!("No {} has come from {names} lately.", exchange.reply.0),
             Self::Text(text) => format!("{names} {text}."),
             Self::Pending(direction, state) => format!("{} {is} {state}.", subject(direction)),
             Self::Lost(direction, loss) => {
@@ -178,9 +175,10 @@ impl<'a> PeerExchange<'a> {
             {
                 Obstacle::Text(format!("last answered “{}”", message.view.label))
             }
-            None if self.world.steps() > LOOK_BACK => Obstacle::NoRecentReply,
-            // An earlier message without a request, such as a heartbeat, is not the awaited one.
-            Some(_) | None => Obstacle::NoReply,
+            None if self.world.steps() <= LOOK_BACK => Obstacle::NoReply,
+            // The awaited message may have been lost before another of its kind arrived, or before
+            // the steps that were searched.
+            Some(_) | None => Obstacle::Pending(Direction::Reply, "still missing"),
         }
     }
 

@@ -239,8 +239,7 @@ fn silent_node_has_sent_no_reply() {
             for (requirement, need) in requirements.iter().zip(&waiting.needs) {
                 let (requests, replies) =
                     (requirement.exchange.request.1, requirement.exchange.reply.1);
-                // A message without a request is no reply.
-                if need.is_met || requests.is_empty() {
+                if need.is_met {
                     continue;
                 }
                 for peer in requirement.from.without(requirement.have).iter() {
