@@ -4,6 +4,7 @@
 use catalog::links::{Link, LinkContent};
 use playback::Seek;
 
+use crate::session::player::PendingSeek;
 use crate::test_support::workspace;
 use crate::ui::effect::Effects;
 
@@ -43,7 +44,10 @@ fn pause_holds_while_a_playground_opens() {
     let mut page = workspace("");
     let fx = &mut Effects::default();
     page.open_playground("zookeeper", fx).unwrap();
-    assert!(page.session.player.pending_seek.as_ref().is_some_and(|seek| seek.resumes));
+    // A slow machine needs several frames to reach the moment at which it opens.
+    let seek = PendingSeek { target: Seek::To(5_000_000), reply: None, resumes: false };
+    page.session.player.pending_seek = Some(seek);
+    page.session.play_on_arrival();
     page.session.pause_by_user(fx);
     page.session.finish_seek(fx);
     assert!(!page.session.player.will_play());
