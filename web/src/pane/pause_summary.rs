@@ -21,7 +21,8 @@ impl PauseSummary {
             return;
         }
         let lines = event_log.lines.iter().filter(|line| line.is_key_event && previous < line.step);
-        let sentences = lines.map(|line| format!("{} {}", line.node, line.text).trim().to_owned());
+        let sentences =
+            lines.map(|line| format!("{} {}", line.display_name, line.text).trim().to_owned());
         let caption = [frame.narration.headline.as_str(), frame.narration.detail.as_str()];
         let sentences: Vec<String> =
             sentences.filter(|text| !caption.contains(&text.as_str())).collect();
