@@ -183,7 +183,8 @@ fn playground_becomes_a_slide_with_every_action() {
 
 #[test]
 fn slide_opens_before_its_first_fault() {
-    for mut tab in [Tab::in_playground("raft"), Tab::with_new_run("raft")] {
+    for open in [Tab::in_playground, Tab::with_new_run] {
+        let mut tab = open("raft");
         tab.inject(3_000, "crash leader");
         if tab.page.edited_slide.is_none() {
             tab.add_to_talk();
