@@ -20,7 +20,9 @@ fn text(path: &str) -> String {
 
 /// The documentation of Raft's script language: the shared part, and its own.
 fn raft_scripts() -> String {
-    text("docs/reference/scenario.md") + &text("docs/systems/raft.md")
+    let shared = ["scenario", "faults", "spotlight", "pasting"];
+    shared.map(|page| text(&format!("docs/reference/{page}.md"))).concat()
+        + &text("docs/systems/raft.md")
 }
 
 /// The text of each fenced block of this language.
@@ -91,7 +93,9 @@ fn documented_conditions_parse() {
 
 #[test]
 fn documented_files_run() {
-    for document in ["docs/reference/scenario.md", "docs/reference/trace.md"] {
+    for document in
+        ["docs/reference/scenario.md", "docs/reference/pasting.md", "docs/reference/trace.md"]
+    {
         let files = blocks(&text(document), "toml");
         assert!(!files.is_empty(), "{document} shows no file");
         for toml in files {

@@ -183,7 +183,7 @@ fn network_commands_resolve_roles() {
 #[ignore = "slow: plays long or many runs"]
 fn documented_commands_appear_in_event_log() {
     let document = concat!(
-        include_str!("../../../../../docs/reference/scenario.md"),
+        include_str!("../../../../../docs/reference/faults.md"),
         include_str!("../../../../../docs/systems/raft.md")
     );
     let blocks = document.split("\n```").skip(1).step_by(2);
