@@ -679,7 +679,7 @@ fn no_large_files() {
 }
 
 #[test]
-fn publishing_requires_passed_checks() {
+fn automatic_publishing_requires_passed_checks() {
     let workflow = |name: &str| {
         let text = fs::read_to_string(root().join(".github/workflows").join(name)).unwrap();
         let lines = text.lines().filter(|line| !line.trim_start().starts_with('#'));
@@ -689,10 +689,11 @@ fn publishing_requires_passed_checks() {
     assert!(check.starts_with("name: check "));
     assert!(check.contains("run: .ci/run "));
     for needed in [
-        "on: workflow_run: workflows: [check] types: [completed] branches: [main] permissions:",
-        "build: if: github.event.workflow_run.conclusion == 'success' \
-         && github.event.workflow_run.event == 'push' runs-on:",
-        "ref: ${{ github.event.workflow_run.head_sha }}",
+        "on: workflow_run: workflows: [check] types: [completed] branches: [main] workflow_dispatch: permissions:",
+        "build: if: >- github.event_name == 'workflow_dispatch' \
+         || (github.event.workflow_run.conclusion == 'success' \
+         && github.event.workflow_run.event == 'push') runs-on:",
+        "ref: ${{ github.event.workflow_run.head_sha || github.sha }}",
         r#"cargo xtask build --base "$SITE_URL" --source "#,
         "publish: needs: build",
     ] {
