@@ -44,7 +44,7 @@ fn Form(FormProps { run, notice, intent }: &FormProps) -> Html {
     let text = use_state(|| given::rows(run).join("\n"));
     let draft = use_memo(String::clone(&text), |text| Draft::read(&run.system, text));
     let is_hidden = use_state(|| StorageArea::Local.read_json(HIDES_ANSWER_KEY) == Some(true));
-    let Some(hooks) = given::hooks(run) else { return Html::default() };
+    let hooks = given::hooks(run).expect("only such a system has this dialog");
 
     let set_text = {
         let text = text.clone();

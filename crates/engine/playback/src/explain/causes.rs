@@ -183,7 +183,7 @@ impl CauseTest {
             ..self.variant(&trial)
         };
         // Without a setting, the run may have fewer nodes.
-        crate::drop_unused_names(self.system, &mut run);
+        crate::input::names::drop_unused_names(self.system, &mut run);
         run
     }
 
