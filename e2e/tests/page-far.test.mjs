@@ -58,10 +58,10 @@ test("the gallery shows the scenarios of all systems, those of this one first, a
   await page.keyboard.press("g");
   const sections = () => page.locator("dialog :is(h3, summary)").allTextContents();
   await page.waitForSelector("dialog[open] h3");
-  const all = await sections();
-  assert.ok(all[0].startsWith("Raft"));
+  assert.ok((await sections())[0].startsWith("Raft"));
   for (const system of ["ZooKeeper", "Paxos", "Multi-Paxos", "PBFT"]) {
-    assert.ok(all.some((section) => section.startsWith(system)), system);
+    await page.locator(".gallery-systems").getByRole("button", { name: system, exact: true }).click();
+    await eventually.ok(async () => (await sections())[0].startsWith(system), system);
   }
   const title = ELECTION.text.match(/^title = "(.*)"$/m)[1];
   const choose = async (title) => {
