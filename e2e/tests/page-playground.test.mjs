@@ -152,7 +152,7 @@ test("Figure 7 goes from the dialog to a link, and fits whole", async () => {
   await page.click('button:text("Start, paused")');
   await reads(page, "time it out");
 
-  await page.goto(synod.server.url + (await api(page).link()));
+  await page.goto(synod.server.url + (await api(page).link(true)));
   await page.reload();
   await isReady(page);
   assert.equal((await api(page).state()).at_us, 0);
