@@ -79,8 +79,10 @@ impl From<std::process::Output> for Output {
 pub(crate) struct Folder(pub(crate) PathBuf);
 
 impl Folder {
-    pub(crate) fn new(test: &str, files: &[(&str, &str)]) -> Self {
-        let folder = Self(Path::new(env!("CARGO_TARGET_TMPDIR")).join("node").join(test));
+    pub(crate) fn new(name: &str, files: &[(&str, &str)]) -> Self {
+        // Tests run at the same time, and two may choose one name. Each has a thread named after it.
+        let test = std::thread::current().name().unwrap_or("unnamed").replace("::", "-");
+        let folder = Self(Path::new(env!("CARGO_TARGET_TMPDIR")).join(test).join(name));
         if folder.0.exists() {
             fs::remove_dir_all(&folder.0).unwrap();
         }
