@@ -22,9 +22,19 @@ const timed = (page) =>
   page.addInitScript((frameMs) => {
     let now = 0;
     performance.now = () => now;
-    // The time that a reader spends at a pause point.
+    const noteSentence = (ms) => {
+      const line = document.querySelector(".headline");
+      const last = window.sentences.at(-1);
+      if (line && last?.text === line.textContent) {
+        last.ms += ms;
+      } else if (line) {
+        window.sentences.push({ text: line.textContent, ms: 0, whole: line.scrollHeight <= line.clientHeight + 1 });
+      }
+    };
+    // The time that a reader spends at a pause point. Its sentence is rendered after the last frame.
     window.pass = (ms) => {
       now += ms;
+      noteSentence(0);
       window.sentences.at(-1).ms += ms;
     };
     const tasks = new MessageChannel();
@@ -32,13 +42,7 @@ const timed = (page) =>
     tasks.port1.onmessage = () => {
       now += frameMs;
       due.splice(0).forEach(([, callback]) => callback(now));
-      const line = document.querySelector(".headline");
-      const last = window.sentences.at(-1);
-      if (line && last?.text === line.textContent) {
-        last.ms += frameMs;
-      } else if (line) {
-        window.sentences.push({ text: line.textContent, ms: 0, whole: line.scrollHeight <= line.clientHeight + 1 });
-      }
+      noteSentence(frameMs);
     };
     window.sentences = [];
     let frames = 0;
