@@ -208,6 +208,7 @@ impl Workspace {
 
     /// Recomputes the stale data that the components show.
     pub(crate) fn refresh(&mut self, fx: &mut Effects) {
+        self.session.show_abandoned_seek(fx);
         self.follow_mode(fx);
         self.answers.refresh(&self.session, self.deck.as_ref(), fx);
         if !self.is_off_script() {

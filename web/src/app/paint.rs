@@ -6,9 +6,11 @@ use scene::Point;
 
 use super::controls;
 use crate::features::timeline::{CLOCK_ID, PLAYHEAD_ID, Scale};
+use crate::pane::Pane;
 use crate::pane::paint::{paint_gauges, paint_message_halos, paint_messages};
 use crate::pane::surface::Surface;
 use crate::ports::{frames, gauges};
+use crate::session::player::Player;
 use crate::ui::spotlight::Layer;
 use crate::ui::widgets::seconds;
 use crate::workspace::Workspace;
@@ -21,7 +23,7 @@ pub(super) fn paint_canvases(workspace: &mut Workspace, theme: &Theme) {
     let (motion, arrangement) = (workspace.session.player.motion, workspace.arrangement());
     let is_playing = workspace.session.player.is_playing();
     for pane in workspace.session.runs.iter_mut() {
-        let at_us = pane.position().at_us;
+        let at_us = shown_us(pane, &workspace.session.player);
         pane.data.motion = motion;
         if arrangement != Arrangement::Sequence {
             paint_messages(pane, at_us, motion);
@@ -42,7 +44,7 @@ pub(super) fn paint_elements(workspace: &Workspace, timeline_width: f64) {
     for pane in workspace.session.runs.in_order() {
         if arrangement != Arrangement::Sequence {
             paint_message_halos(pane);
-            paint_gauges(pane, pane.position().at_us);
+            paint_gauges(pane, shown_us(pane, &workspace.session.player));
         }
         if arrangement != Arrangement::Cluster {
             for (subject, id) in Layer::Sequence.halos(pane.slot, &pane.data.frame.scene) {
@@ -52,8 +54,16 @@ pub(super) fn paint_elements(workspace: &Workspace, timeline_width: f64) {
         }
     }
     let pane = workspace.pane();
-    let at_us = pane.position().at_us;
+    let at_us = shown_us(pane, &workspace.session.player);
     let scale = Scale::new(pane.data.timeline.tip_us, &pane.data.pause_points_us);
     gauges::text(CLOCK_ID, &seconds(at_us));
     gauges::translate(PLAYHEAD_ID, Point::new(scale.fraction(at_us) * timeline_width, 0.0));
+}
+
+/// The time of a pane's picture, which stays behind during a seek.
+fn shown_us(pane: &Pane, player: &Player) -> u64 {
+    match player.pending_seek {
+        Some(_) => pane.data.frame.position.at_us,
+        None => pane.position().at_us,
+    }
 }

@@ -155,6 +155,7 @@ impl App {
                 {divergence}
                 {warnings}
                 {wait}
+                progress={session.seek_progress()}
                 intent={self.callbacks.intent.clone()}
             />
         }

@@ -5,6 +5,7 @@ use view_model::{Selection, TaskState};
 
 use super::Session;
 use super::player::{Mode, PendingSeek, SEEK_BUDGET_MS};
+use crate::base::to_f64;
 use crate::ports::api::Reply;
 use crate::ports::frames::AnimationFrame;
 use crate::ui::effect::{Derived, Effect, Effects};
@@ -13,6 +14,8 @@ use crate::ui::effect::{Derived, Effect, Effects};
 const PANEL_REFRESH_MS: f64 = 125.0;
 /// The same while every frame has a step. Until then the panels wait for one that has less to do.
 const BUSY_PANEL_REFRESH_MS: f64 = 300.0;
+/// How long a seek works in each further frame. Only its progress is drawn, and Esc can wait that long.
+const LONG_SEEK_BUDGET_MS: f64 = 30.0;
 /// The longest simulated time to wait for an event: ten minutes.
 const UNTIL_US_MAX: u64 = 600_000_000;
 /// The memory limit. WebAssembly has at most 4 GB, and a growing vector briefly needs two copies.
@@ -104,7 +107,11 @@ impl Session {
         (self.player.mode, self.player.suspended) = (Mode::Paused, Mode::Paused);
         self.player.reset(self.at_us());
         self.player.pending_seek = Some(PendingSeek { target, reply, resumes });
-        self.continue_seek(fx);
+        self.continue_seek(SEEK_BUDGET_MS, fx);
+        // A drag of the playhead may replace each seek before it arrives, and the picture must follow.
+        if self.player.pending_seek.is_some() {
+            self.refresh(fx);
+        }
     }
 
     pub(crate) fn seek_until(&mut self, target: TargetEvent, fx: &mut Effects) {
@@ -120,20 +127,44 @@ impl Session {
     /// Completes the pending seek at once, for a caller that goes on from its target.
     pub(crate) fn finish_seek(&mut self, fx: &mut Effects) {
         while self.player.pending_seek.is_some() {
-            self.continue_seek(fx);
+            self.continue_seek(f64::INFINITY, fx);
         }
     }
 
-    pub(crate) fn continue_seek(&mut self, fx: &mut Effects) {
-        let finished = self.player.continue_seek(&mut self.runs.active.run.simulation);
-        self.refresh(fx);
+    /// The playhead's time as a share of the pending seek's target, if that time is known.
+    pub(crate) fn seek_progress(&self) -> Option<f64> {
+        let target = self.player.pending_seek.as_ref()?.target;
+        let target_us = if let Seek::To(at_us) = target {
+            at_us
+        } else if target == Seek::SavedPosition {
+            self.runs.active.run.saved.position?.at_us
+        } else {
+            return None;
+        };
+        Some(to_f64(self.at_us()) / to_f64(target_us.max(1)))
+    }
+
+    /// Brings the picture to the playhead, if a seek was given up on its way.
+    pub(crate) fn show_abandoned_seek(&mut self, fx: &mut Effects) {
+        let pane = &self.runs.active;
+        let is_behind = pane.data.frame.position.step != pane.position().step;
+        if is_behind && self.player.pending_seek.is_none() {
+            self.refresh(fx);
+        }
+    }
+
+    /// The picture stays until the seek arrives. Drawing the states on the way would take several
+    /// times as long as reaching them.
+    fn continue_seek(&mut self, budget_ms: f64, fx: &mut Effects) {
+        let finished = self.player.continue_seek(&mut self.runs.active.run.simulation, budget_ms);
         let Some((seek, stop)) = finished else { return };
+        self.refresh(fx);
         if seek.target == Seek::NextPausePoint
             && stop == StopReason::Violation
             && self.is_violation_scripted()
         {
             self.player.pending_seek = Some(seek);
-            return self.continue_seek(fx);
+            return self.continue_seek(budget_ms, fx);
         }
         let PendingSeek { reply, resumes, .. } = seek;
         if stop == StopReason::TimedOut && self.runs.stops().task_state() != Some(TaskState::Failed)
@@ -151,7 +182,7 @@ impl Session {
     /// Advances by one animation frame. Returns whether the virtual DOM must be rendered.
     pub(crate) fn tick(&mut self, frame: AnimationFrame, fx: &mut Effects) -> bool {
         if self.player.pending_seek.is_some() {
-            self.continue_seek(fx);
+            self.continue_seek(LONG_SEEK_BUDGET_MS, fx);
             return true;
         }
         if self.runs.is_out_of_sync() {

@@ -367,13 +367,14 @@ impl Player {
         }
     }
 
-    /// Continues the pending seek for one frame. If it ends, returns it with the reason.
+    /// Continues the pending seek for this long. If it ends, returns it with the reason.
     pub(super) fn continue_seek(
         &mut self,
         run: &mut Simulation,
+        budget_ms: f64,
     ) -> Option<(PendingSeek, StopReason)> {
         let target = self.pending_seek.as_ref()?.target;
-        let deadline_ms = (self.clock)() + SEEK_BUDGET_MS;
+        let deadline_ms = (self.clock)() + budget_ms;
         loop {
             let progress = run.seek(target, run.steps_per_slice());
             if progress.stop != StopReason::StepLimit {

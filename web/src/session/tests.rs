@@ -1,5 +1,7 @@
 //! Tests of playback, interventions and comparisons.
 
+use std::cell::Cell;
+
 use catalog::links::Link;
 use playback::{OpensAt, RunEdit, Seek};
 
@@ -51,6 +53,33 @@ fn scrubbing_resumes_but_stepping_pauses() {
     assert_eq!((session.at_us(), session.player.mode), (400_000, Mode::Playing));
     session.seek(Seek::Step, fx);
     assert_eq!(session.player.mode, Mode::Paused);
+}
+
+#[test]
+fn long_seek_draws_only_where_it_ends() {
+    /// A clock by which one slice uses up a frame.
+    fn slow_clock() -> f64 {
+        thread_local!(static NOW_MS: Cell<f64> = const { Cell::new(0.0) });
+        NOW_MS.replace(NOW_MS.get() + 100.0)
+    }
+    let (mut page, fx) = (workspace(""), &mut Effects::default());
+    page.session.player.clock = slow_clock;
+    page.session.seek(Seek::To(10_000_000), fx);
+    let drawn_step = page.pane().data.frame.position.step;
+    let progress = page.session.seek_progress().unwrap();
+
+    page.session.tick(AnimationFrame { elapsed_ms: 16.0, started_ms: 0.0, budget_ms: None }, fx);
+    page.refresh(fx);
+    assert_eq!(page.pane().data.frame.position.step, drawn_step);
+    assert!(progress < page.session.seek_progress().unwrap());
+
+    assert!(page.session.cancel_seek(fx));
+    page.refresh(fx);
+    assert!(!page.pane().is_frame_stale());
+
+    page.session.seek(Seek::To(10_000_000), fx);
+    page.session.finish_seek(fx);
+    assert_eq!(page.pane().data.frame.position.at_us, 10_000_000);
 }
 
 #[test]

@@ -19,6 +19,8 @@ pub(crate) struct NoticesProps {
     pub(crate) warnings: Html,
     /// What the user is waiting for, if anything.
     pub(crate) wait: Option<&'static str>,
+    /// How much of that wait is over, from 0 to 1, if that is known.
+    pub(crate) progress: Option<f64>,
     pub(crate) intent: Callback<Intent>,
 }
 
@@ -27,7 +29,15 @@ pub(crate) fn Notices(props: &NoticesProps) -> Html {
     let intent = &props.intent;
     html! {
         <div class="notices" role="region" aria-label="Notices" aria-live="polite">
-            if let Some(wait) = props.wait { <p class="notice toast">{ wait }</p> }
+            if let Some(wait) = props.wait {
+                <p class="notice toast">
+                    { wait }
+                    if let Some(share) = props.progress {
+                        // A screen reader would announce each change in this live region.
+                        <progress aria-hidden="true" value={format!("{share:.2}")} />
+                    }
+                </p>
+            }
             if let Some(divergence) = &props.divergence {
                 <p class="notice is-doubt">
                     <b>{ "This version replays the run differently. " }</b>
