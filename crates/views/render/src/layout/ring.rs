@@ -37,7 +37,7 @@ struct Detail {
 }
 
 /// From the most detailed level down.
-const DETAILS: [Detail; 12] = [
+const DETAILS: [Detail; 13] = [
     Detail::new(192.0, LABEL_HEIGHT, RADIUS_MAX, 1.0),
     Detail::new(168.0, LABEL_HEIGHT, RADIUS_MAX, 0.98),
     Detail::new(LABEL_WIDTH, LABEL_HEIGHT, 30.0, 0.96),
@@ -50,6 +50,8 @@ const DETAILS: [Detail; 12] = [
     Detail::new(92.0, 35.0, 14.0, 0.34),
     Detail::new(114.0, 17.0, 14.0, 0.18),
     Detail::new(109.0, 17.0, 12.0, 0.14),
+    // Seven peers across a phone, where all wider labels would be too small to read.
+    Detail::new(80.0, 51.0, 14.0, 0.13),
 ];
 
 impl Detail {
