@@ -5,7 +5,7 @@ use sim::{Names, World};
 use view_model::KeyNote;
 
 use crate::presentation::note_data;
-use crate::templates::{code, covers, is_template};
+use crate::templates::{code, covers, is_template, lines_of};
 use crate::{Cluster, Datum, Note, NoteData, Observed, Sentences};
 
 /// The key notes of a system: text files with a line for each kind. Tabs separate four parts:
@@ -130,9 +130,8 @@ impl KeyNotes {
 
     /// The lines for the notes with this code, in the order in which they are tried. Every replayed
     /// note asks, so this parses few lines.
-    fn lines_for(self, wanted: &str, purpose: Purpose) -> Vec<Line> {
-        let texts = self.0.iter().flat_map(|file| file.lines());
-        let candidates = texts.filter(|text| text.starts_with(wanted)).filter_map(Line::parse);
+    fn lines_for(self, wanted: &'static str, purpose: Purpose) -> Vec<Line> {
+        let candidates = lines_of(self.0, wanted).iter().copied().filter_map(Line::parse);
         let (mut headlines, others): (Vec<Line>, Vec<Line>) = candidates
             .filter(|line| code(line.pattern) == wanted)
             .partition(|line| line.purpose() == Purpose::Headline);

@@ -42,6 +42,27 @@ pub struct Sentences {
     pub bug_notes: &'static [(&'static str, &'static [&'static str])],
 }
 
+type Texts = &'static [&'static str];
+
+/// The lines of these files that begin with this code. They are kept, because a search of the files
+/// takes as long as all the rest of a sentence.
+pub(crate) fn lines_of(files: Texts, code: &'static str) -> Texts {
+    thread_local! {
+        static FOUND: RefCell<Vec<(Texts, &'static str, Texts)>> =
+            const { RefCell::new(Vec::new()) };
+    }
+    FOUND.with_borrow_mut(|found| {
+        let known = found.iter().find(|(table, it, _)| std::ptr::eq(*table, files) && *it == code);
+        if let Some((_, _, lines)) = known {
+            return *lines;
+        }
+        let all = files.iter().flat_map(|file| file.lines());
+        let lines: Texts = all.filter(|line| line.starts_with(code)).collect::<Vec<_>>().leak();
+        found.push((files, code, lines));
+        lines
+    })
+}
+
 impl Sentences {
     /// The codes and conditions of all lines, in order.
     pub fn notes(self) -> impl Iterator<Item = &'static str> {
@@ -57,33 +78,12 @@ impl Sentences {
     /// Whether a note with this code can be a key event.
     pub fn can_be_key_event(self, note_code: &'static str) -> bool {
         let weight = |line: &str| line.split('\t').nth(1).and_then(parse_weight);
-        let mut lines = self.lines_of(note_code).iter();
+        let mut lines = lines_of(self.files, note_code).iter();
         lines.any(|line| code(pattern(line)) == note_code && weight(line) == Some(Weight::KeyEvent))
     }
 
     fn lines(self) -> impl Iterator<Item = &'static str> {
         self.files.iter().flat_map(|file| file.lines())
-    }
-
-    /// The lines that begin with this code. They are kept, because a search of the files takes as
-    /// long as all the rest of a sentence.
-    fn lines_of(self, code: &'static str) -> &'static [&'static str] {
-        type Lines = &'static [&'static str];
-        thread_local! {
-            static FOUND: RefCell<Vec<(Lines, &'static str, Lines)>> =
-                const { RefCell::new(Vec::new()) };
-        }
-        FOUND.with_borrow_mut(|found| {
-            let known =
-                found.iter().find(|(files, it, _)| std::ptr::eq(*files, self.files) && *it == code);
-            if let Some((_, _, lines)) = known {
-                return *lines;
-            }
-            let lines: Vec<&str> = self.lines().filter(|line| line.starts_with(code)).collect();
-            let lines: Lines = lines.leak();
-            found.push((self.files, code, lines));
-            lines
-        })
     }
 
     /// The errors that can be found in the table without running a system with these bugs.
@@ -101,7 +101,8 @@ impl Sentences {
 
     /// The four parts of the line of a note. It panics if there is none, or if it is malformed.
     fn parts_for(self, note: &NoteData, names: Names<'_>) -> [&'static str; 4] {
-        let line = self.lines_of(note.code).iter().find(|line| note.matches(pattern(line), names));
+        let line =
+            lines_of(self.files, note.code).iter().find(|line| note.matches(pattern(line), names));
         let line = line.unwrap_or_else(|| panic!("{} has no sentence", note.code));
         let mut parts = line.split('\t');
         std::array::from_fn(|_| parts.next().expect("a line has four parts"))
