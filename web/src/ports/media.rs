@@ -51,9 +51,7 @@ pub(crate) fn is_touch_screen() -> bool {
 
 /// Whether the page uses the phone layout.
 pub(crate) fn is_narrow() -> bool {
-    // Every render asks, and the browser parses a query each time that it is made.
-    thread_local!(static QUERY: Option<MediaQueryList> = query(NARROW));
-    QUERY.with(|query| query.as_ref().is_some_and(MediaQueryList::matches))
+    matches(NARROW)
 }
 
 /// The theme that the system prefers.

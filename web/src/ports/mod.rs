@@ -36,21 +36,7 @@ pub(crate) mod text_area;
 pub(crate) mod visibility;
 mod worker;
 
-use web_sys::{Document, Window};
-
-thread_local! {
-    // Finding them takes several calls to the browser, and a frame needs them for every gauge.
-    static WINDOW: Window = gloo_utils::window();
-    static PAGE: Document = gloo_utils::document();
-}
-
-fn window() -> Window {
-    WINDOW.with(Clone::clone)
-}
-
-fn page() -> Document {
-    PAGE.with(Clone::clone)
-}
+use gloo_utils::{document as page, window};
 
 /// Whether this module runs in a page rather than in a worker.
 pub(crate) fn is_page() -> bool {

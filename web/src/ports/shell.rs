@@ -25,13 +25,7 @@ pub(crate) fn run(fragment: &str) {
 
 /// Passes the playhead's time to the shell.
 pub(crate) fn position(at_us: u64) {
-    // Every frame calls this, and finding the function takes longer than calling it.
-    thread_local!(static POSITION: Option<(JsValue, Function)> = find("position"));
-    POSITION.with(|found| {
-        if let Some((shell, function)) = found {
-            drop(function.call1(shell, &JsValue::from_f64(to_f64(at_us))));
-        }
-    });
+    call("position", &JsValue::from_f64(to_f64(at_us)));
 }
 
 /// Gives a key to the page that embeds this one, such as `PageDown` after the last stop.
