@@ -40,7 +40,8 @@ function deployment(version) {
   const names = ["files.json", "offline.js", "boot.js", "learn/article.css"];
   const [list, offline, boot, style] = names.map((name) => hashed(name, version));
   // The parts share another file in each version.
-  const unused = ["part.etcd.wasm", `part.etcd.${version}.wasm`, "engine.bin"].map((name) => hashed(name, version));
+  const shared = [`part.etcd.${version}.wasm`, `part.player.${version}.wasm`];
+  const unused = ["part.etcd.wasm", ...shared, "engine.bin"].map((name) => hashed(name, version));
   return {
     ...Object.fromEntries([style, ...unused].map((path) => [path, version])),
     [list]: JSON.stringify([offline, boot, style, "learn/raft/", ...unused]),
@@ -161,7 +162,7 @@ test("a copy of the used files is replaced only by one that can do as much", asy
   await visit(site);
   assert.equal(await offlineVersion(site), "two");
   site.isOnline = false;
-  for (const name of ["part.etcd.wasm", "part.etcd.two.wasm", "engine.bin"]) {
+  for (const name of ["part.etcd.wasm", "part.etcd.two.wasm", "part.player.two.wasm", "engine.bin"]) {
     assert.equal(await download(site.page, hashed(name, "two")), "two");
   }
   await assert.rejects(download(site.page, hashed("learn/article.css", "two")), /Failed to fetch/);

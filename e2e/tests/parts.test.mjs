@@ -9,6 +9,8 @@ import { eventually, trackDownloads } from "../lib/wait.mjs";
 /** The files of the parts, without those that the controls need, which every page fetches. */
 const PART_FILES = /\/part\.(?![a-z.]*controls)[^/]*\.wasm$/;
 const CONTROLS_FILES = /\/part\.[a-z.]*controls[^/]*\.wasm$/;
+/** The one of them that does not have the player. */
+const CONTROLS_OWN_FILE = "**/part.controls.*";
 const SYSTEMS = ["zookeeper", "etcd", "paxos", "multipaxos", "pbft", "redis", "registry"];
 
 let synod;
@@ -55,9 +57,9 @@ test("with Save-Data, the home page fetches only the controls, and a link also i
   await page.done();
 });
 
-/** Opens the page with the largest file of the controls held back until `page.release()`. */
-async function openWithoutControls(hash) {
-  const prepare = async (page) => (page.release = await hold(page, "**/part.controls.*"));
+/** Opens the page with these files held back until `page.release()`. */
+async function openWithoutControls(hash, files = CONTROLS_OWN_FILE) {
+  const prepare = async (page) => (page.release = await hold(page, files));
   const page = await openSaving({ hash, ready: false, prepare });
   await page.waitForFunction(() => window.synod !== undefined);
   return page;
@@ -74,10 +76,12 @@ function pressAtOnce(page, keys) {
   }, keys);
 }
 
-test("the home page moves without the controls, and its button waits for them", async () => {
-  const page = await openWithoutControls("");
+test("the home page moves and pauses without any part, and its button waits for them", async () => {
+  const page = await openWithoutControls("", CONTROLS_FILES);
   const { at_us: startUs } = await state(page);
   await eventually.ok(async () => (await state(page)).at_us > startUs);
+  await page.click("#home-pause");
+  await eventually.equal(async () => (await state(page)).playing, false);
   await page.click("#home-crash");
   await eventually.match(() => dialog(page).innerText(), /Loading the controls/);
   assert.deepEqual((await state(page)).frame.faults, []);
@@ -85,6 +89,18 @@ test("the home page moves without the controls, and its button waits for them", 
   await page.waitForSelector(".guide.what-if");
   assert.equal((await state(page)).frame.faults.length, 1);
   await page.done();
+});
+
+test("a script and a link wait for the player of the home page, and then for their system", async () => {
+  const ways = [(link) => void window.synod.open(link), (link) => (location.hash = link)];
+  for (const follow of ways) {
+    const page = await openWithoutControls("", CONTROLS_FILES);
+    await page.evaluate(follow, "#scenario=first-put");
+    assert.equal(await page.locator(".page.is-home").count(), 1);
+    page.release();
+    await eventually.equal(() => system(page).inputValue(), "etcd");
+    await page.done();
+  }
 });
 
 test("a scenario plays without the controls, and other inputs wait for them in their order", async () => {
@@ -134,10 +150,10 @@ test("a link with a fault waits for the controls, and opens with its caption", a
 });
 
 test("controls that failed to download are tried again at the first input", async () => {
-  const page = await openSaving({ prepare: (page) => page.route(CONTROLS_FILES, (route) => route.abort()) });
+  const page = await openSaving({ prepare: (page) => page.route(CONTROLS_OWN_FILE, (route) => route.abort()) });
   await page.keyboard.press("x");
   await eventually.match(() => dialog(page).innerText(), /Could not load the controls/);
-  await page.unroute(CONTROLS_FILES);
+  await page.unroute(CONTROLS_OWN_FILE);
   await page.keyboard.press("Enter");
   await eventually.equal(async () => (await state(page)).frame.faults.length, 1);
   await page.abandon();
@@ -195,6 +211,13 @@ test("a dialog waits for the tools, but Share needs no download", async () => {
     }
     await page.done();
   }
+});
+
+test("a configuration file waits for the tools, which recognise it", async () => {
+  const page = await openSaving();
+  const { error } = await api(page).open("tickTime=2000\ninitLimit=10\nsyncLimit=5\ndataDir=/data\nclientPort=2181\n");
+  assert.match(error, /ZooKeeper/);
+  await page.done();
 });
 
 test("a link may name a scenario of another part by its title", async () => {

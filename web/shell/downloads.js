@@ -51,13 +51,13 @@ export class Downloads {
   }
 
   /**
-   * Fetches the controls at once, because nearly any input needs them. The other parts follow when the page is idle, so
-   * that it works offline, unless the user has asked to save data. The engine and the code of the lessons wait until
-   * they are needed.
+   * Fetches the player and the controls at once, because nearly any input needs them. The other parts follow when the
+   * page is idle, so that it works offline, unless the user has asked to save data. The engine and the code of the
+   * lessons wait until they are needed.
    */
   async prefetch() {
     // A failure is reported at the first input.
-    await this.#loadPart("controls").catch(() => {});
+    await Promise.allSettled([this.#loadPart("player"), this.#loadPart("controls")]);
     const parts = new Set(this.#files.flatMap((file) => file.parts).filter((part) => part !== "engine" && part !== "lessons"));
     const hasAll = () => [...parts].every((part) => this.ready.has(part));
     const loadAll = async () => {

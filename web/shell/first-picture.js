@@ -288,7 +288,7 @@
       }
     }
     // This comes last, so that the pictures of the next slides are requested before the parts.
-    root.dataset.needs = file?.parts?.join(" ") ?? "";
+    root.dataset.needs = name === "home" ? "" : ["player", ...(file?.parts ?? [])].join(" ");
     dispatchEvent(new Event("synod-first-picture"));
   };
 

@@ -92,7 +92,8 @@ async function successors(cacheName, files) {
     const name = withoutHash(url);
     // Each build decides anew which parts share a file, such as `part.etcd.redis.wasm`.
     const parts = name.startsWith("part.") ? name.split(".").slice(1, -1) : [];
-    return kept.has(name) || parts.some((part) => kept.has(`part.${part}.wasm`));
+    // No link opens without the player, which has no file of its own.
+    return kept.has(name) || parts.includes("player") || parts.some((part) => kept.has(`part.${part}.wasm`));
   });
 }
 

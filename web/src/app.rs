@@ -36,6 +36,7 @@ mod page_actions;
 mod paint;
 mod picture;
 mod player;
+mod player_part;
 mod playground;
 mod pointing;
 mod preferences;
@@ -43,7 +44,6 @@ mod stress_scene;
 mod view;
 
 use catalog::job::JobProgress;
-use catalog::links::Link;
 use run_format::SourceFile;
 use scene::ActorId;
 use yew::{Component, Context, Html};
@@ -103,7 +103,8 @@ pub(crate) enum Msg {
     Copied(CopyResult),
     FullScreenDenied,
     FileChosen,
-    FileRead(Result<Link, String>),
+    /// The text of a file, or why it cannot be read.
+    FileRead(Result<String, String>),
     NoticeExpired,
     DialogClosed,
     /// The browser starts (true) or has finished (false) printing.
@@ -124,7 +125,7 @@ impl Msg {
                 Self::Intent(WorkbenchIntent::OpenFiles(files).into())
             }
             // The line break keeps a file of one line from being taken for a link.
-            _ => Self::FileRead(files.map(|files| Link::parse(&format!("{}\n", files[0].text)))),
+            _ => Self::FileRead(files.map(|files| format!("{}\n", files[0].text))),
         }
     }
 }
@@ -262,7 +263,7 @@ impl App {
             Msg::Gesture(gesture) => (controls::loaded().route_gesture)(self, gesture, fx),
             Msg::ApiCall(request, reply) => {
                 workspace.leave_home(fx);
-                self.handle_api_call(request, reply, fx);
+                (player_part::loaded().handle_api_call)(self, request, reply, fx);
                 // A script may open any number of runs, which must not fill the user's history.
                 self.workspace.replaced = None;
             }
@@ -286,7 +287,7 @@ impl App {
             }
             Msg::MediaChanged => self.follow_media(),
             Msg::Resized(region, size) => return browser.resize(region, size, workspace, fx),
-            Msg::Navigated => return history.navigate(workspace, dialogs.open.as_ref(), fx),
+            Msg::Navigated => return (player_part::loaded().navigate)(self, fx),
             Msg::StorageChanged => {
                 workspace.workbench.iter_mut().for_each(|it| it.reload_storage());
                 return dialogs.reload_drafts(fx)
@@ -303,14 +304,14 @@ impl App {
                 browser.read_chosen_file();
                 return false;
             }
-            Msg::FileRead(Ok(link)) => workspace.open_from_dialog(&link, fx),
+            Msg::FileRead(Ok(text)) => (player_part::loaded().open_text)(workspace, &text, fx),
             Msg::FileRead(Err(error)) => fx.notify(error),
             Msg::NoticeExpired => return self.notice.take_if(|it| it.expires()).is_some(),
             Msg::DialogClosed => {
                 (dialogs.open, browser.modal) = (None, None);
                 workspace.session.resume();
             }
-            Msg::Printing(true) => self.prepare_print(fx),
+            Msg::Printing(true) => self.start_printing(fx),
             Msg::Printing(false) => presenter.handout = None,
             Msg::PartsLoaded(true) => browser.link.send_message_batch(self.loading.resume()),
             Msg::PartsLoaded(false) => {
@@ -344,6 +345,17 @@ impl App {
         session.player.set_motion(browser::motion(), session.at_us());
         if self.preferences.follow_system_theme(media::theme()) {
             browser::apply_theme(self.preferences.theme, &mut self.workspace);
+        }
+    }
+
+    fn navigate(&mut self, fx: &mut Effects) -> bool {
+        self.history.navigate(&mut self.workspace, self.dialogs.open.as_ref(), fx)
+    }
+
+    /// Printing cannot wait for a download. The home page is then printed as it is.
+    fn start_printing(&mut self, fx: &mut Effects) {
+        if let Some(part) = player_part::entries() {
+            (part.prepare_print)(self, fx);
         }
     }
 

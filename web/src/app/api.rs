@@ -90,8 +90,8 @@ impl App {
         let workspace = &mut self.workspace;
         let session = &mut workspace.session;
         match request {
-            Request::Open(link) => open(workspace, &link, reply, fx),
-            Request::Load(link) => resolve(&reply, workspace.load_code(&link, fx)),
+            Request::Open(text) => open(workspace, &Link::parse(&text), reply, fx),
+            Request::Load(text) => resolve(&reply, workspace.load_code(&Link::parse(&text), fx)),
             Request::Settled => {
                 if !session.player.is_busy() {
                     session.sync_fully(fx);

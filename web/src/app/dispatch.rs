@@ -2,7 +2,7 @@
 
 use catalog::job::JobProgress;
 
-use super::{App, controls};
+use super::{App, controls, player_part};
 use crate::ports::document;
 use crate::tools::dialogs::Dialog;
 use crate::ui::effect::{Effect, Effects, JobKind};
@@ -114,9 +114,13 @@ impl App {
             self.workspace.environment.arrows = Some(Arrows::Events);
             fx.show(Notice::ArrowChoice);
         }
-        // Playback needs no download, so that a link can be followed as soon as it is on screen.
+        // Playback needs no controls, so that a link can be followed as soon as it is on screen.
         if let Action::Playback(action) = action {
-            self.workspace.perform_playback(action, fx);
+            match player_part::entries() {
+                Some(part) => (part.perform_playback)(&mut self.workspace, action, fx),
+                // The run of the home page has no stops or slides to page through.
+                None => self.workspace.session.perform(action, fx),
+            }
         } else {
             (controls::loaded().route_action)(self, action, fx);
         }

@@ -23,6 +23,7 @@ use crate::tools::dialogs::Dialog;
 use crate::ui::effect::{Effect, Effects};
 use crate::workspace::{Destination, HistoryEntry, Launch, RUN_IN_STORAGE, Workspace};
 
+const LECTURE: &str = "lecture=on";
 const KEY_PREFIX: &str = "synod.visit.";
 /// The key of the current entry's id, because `WebKit` drops the history state on a reload. The
 /// shell removes this key when it reloads the page with another run.
@@ -219,16 +220,28 @@ fn new_id() -> String {
     address::new_entry_id()
 }
 
+/// Whether the page is sure to start as the home page. This reads no link.
+pub(super) fn starts_at_home() -> bool {
+    entry_at_launch().is_none_or(|entry| entry.is_home)
+        && address::shared_run().is_none()
+        && !address::has(LECTURE)
+        && !address::has(RUN_IN_STORAGE)
+        && !address::is_embedded()
+}
+
+fn entry_at_launch() -> Option<HistoryEntry> {
+    stored_entry(address::entry_id().or_else(id_before_reload)).or_else(legacy_entry)
+}
+
 /// What the page has to open when it starts.
 pub(super) fn launch() -> Launch {
     let reopen_at_us = shell::reopen_at_us();
-    let entry = stored_entry(address::entry_id().or_else(id_before_reload)).or_else(legacy_entry);
     // After a crash, the shell's link and time take precedence.
-    let entry = entry.filter(|_| reopen_at_us.is_none());
+    let entry = entry_at_launch().filter(|_| reopen_at_us.is_none());
     Launch {
         destination: parse(entry, address::shared_run()),
         reopen_at_us,
-        is_lecture: address::has("lecture=on"),
+        is_lecture: address::has(LECTURE),
         needs_stored_entry: address::has(RUN_IN_STORAGE),
     }
 }

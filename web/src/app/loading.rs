@@ -1,17 +1,18 @@
-//! Holds a message back until the code for it has loaded: the controls, the tools, the systems that
-//! it may open, and the JavaScript engine if it may run code.
+//! Holds a message back until the code for it has loaded: the player, the controls, the tools, the
+//! systems that it may open, and the JavaScript engine if it may run code.
 //!
 //! The release page fetches all of those after it has started: see [`catalog::Listing`].
 //!
 //! Invariant: the systems of the open runs and of the open deck have loaded. Only a message that
-//! leads to other runs has to wait for a system, and [`needed_systems`] lists those.
+//! leads to other runs has to wait for a system, and [`missing`] lists those.
+//!
+//! Invariant: until the player has loaded, the page is the home page, which can only be paused.
 //!
 //! Invariant: until the controls have loaded, the page shows one run that follows its script, without
 //! a panel or a dialog, and that run can only be played.
 
 use catalog::lessons;
-use catalog::links::systems_of_deck;
-use catalog::links::systems_of_lessons;
+use catalog::links::{Link, systems_of_deck, systems_of_lessons};
 use catalog::{LISTINGS, Listing, user_node};
 use yew::html::Scope;
 
@@ -29,15 +30,29 @@ use crate::workspace::{Destination, Launch, Next, Previous, Workspace};
 
 type Systems = Vec<&'static Listing>;
 
+/// These parse links, with code of the part `player`.
+struct LinkReaders {
+    plan_launch: fn() -> (Launch, Vec<Download>),
+    missing: fn(&Msg, &Workspace) -> Vec<Download>,
+}
+
+/// `None` until that part has loaded.
+fn link_readers() -> Option<LinkReaders> {
+    system_api::in_part!(
+        player,
+        fn loading_readers() -> LinkReaders {
+            LinkReaders { plan_launch, missing: missing_after_player }
+        }
+    )
+}
+
 /// Calls `start` once all that the page's address and history entry need has loaded.
 pub(crate) fn when_ready(start: fn(Launch)) {
-    let launch = history::launch();
-    let mut missing =
-        missing_systems(launch.destination.iter().flat_map(Destination::systems).collect());
-    if launch.needs_controls() && !has_loaded(Download::Controls) {
-        missing.push(Download::Controls);
-    }
-    missing.extend(missing_for_talk(launch.destination.as_ref()));
+    let (launch, missing) = match link_readers() {
+        Some(part) => (part.plan_launch)(),
+        None if history::starts_at_home() => (Launch::default(), Vec::new()),
+        None => (Launch::default(), vec![Download::Player]),
+    };
     if missing.is_empty() {
         start(launch);
     } else {
@@ -49,6 +64,18 @@ pub(crate) fn when_ready(start: fn(Launch)) {
         };
         parts::load(&missing, Requester::Launch, &on_done.into());
     }
+}
+
+/// What the page has to open when it starts, and what that still needs.
+fn plan_launch() -> (Launch, Vec<Download>) {
+    let launch = history::launch();
+    let mut missing =
+        missing_systems(launch.destination.iter().flat_map(Destination::systems).collect());
+    if launch.needs_controls() && !has_loaded(Download::Controls) {
+        missing.push(Download::Controls);
+    }
+    missing.extend(missing_for_talk(launch.destination.as_ref()));
+    (launch, missing)
 }
 
 /// The messages that wait for a download.
@@ -133,6 +160,7 @@ fn is_repetition(earlier: &Msg, msg: &Msg) -> bool {
 fn has_loaded(download: Download) -> bool {
     match download {
         Download::System(listing) => listing.entry().is_some(),
+        Download::Player => link_readers().is_some(),
         Download::Controls => controls::entries().is_some(),
         Download::Tools => has_tools(),
         Download::Engine => engine::is_ready(),
@@ -141,7 +169,25 @@ fn has_loaded(download: Download) -> bool {
 
 /// What a message has to wait for.
 fn missing(msg: &Msg, workspace: &Workspace) -> Vec<Download> {
-    let mut missing = missing_systems(needed_systems(msg, workspace));
+    let is_pause = matches!(msg, Msg::Intent(it) if *it == Intent::of(PlaybackAction::PlayPause));
+    // Only the player can read which systems a link needs, so a message may have to wait twice.
+    match link_readers() {
+        Some(part) => (part.missing)(msg, workspace),
+        None if needs_controls(msg) => vec![Download::Player, Download::Controls],
+        None if keeps_order(msg) && !is_pause => vec![Download::Player],
+        None => Vec::new(),
+    }
+}
+
+fn missing_after_player(msg: &Msg, workspace: &Workspace) -> Vec<Download> {
+    let link = text_to_open(msg).map(Link::parse);
+    let mut missing = missing_systems(match &link {
+        Some(link) => link.systems(),
+        None => needed_systems(msg, workspace),
+    });
+    if link.as_ref().is_some_and(Link::needs_tools) && !has_loaded(Download::Tools) {
+        missing.push(Download::Tools);
+    }
     if needs_controls(msg) && !has_loaded(Download::Controls) {
         missing.push(Download::Controls);
     }
@@ -233,14 +279,23 @@ const fn needs_engine(intent: &Intent) -> bool {
         || matches!(intent, Intent::Workbench(it) if it.needs_engine())
 }
 
-/// The systems that handling a message may open.
+/// The link or the file that a message carries.
+fn text_to_open(msg: &Msg) -> Option<&str> {
+    if let Msg::Intent(Intent::Run(RunIntent::Open(text)))
+    | Msg::PaneIntent(_, Intent::Run(RunIntent::Open(text)))
+    | Msg::ApiCall(Request::Open(text) | Request::Load(text), _)
+    | Msg::FileRead(Ok(text)) = msg
+    {
+        Some(text)
+    } else {
+        None
+    }
+}
+
+/// The systems that any other message may open.
 fn needed_systems(msg: &Msg, workspace: &Workspace) -> Systems {
     if let Msg::Intent(intent) | Msg::PaneIntent(_, intent) = msg {
         systems_of_intent(intent, workspace)
-    } else if let Msg::ApiCall(Request::Open(link) | Request::Load(link), _)
-    | Msg::FileRead(Ok(link)) = msg
-    {
-        link.systems()
     } else if matches!(msg, Msg::Navigated) {
         // The message carries no link, because the user may navigate again while it waits.
         history::destination().iter().flat_map(Destination::systems).collect()
@@ -254,8 +309,6 @@ fn systems_of_intent(intent: &Intent, workspace: &Workspace) -> Systems {
     | Intent::Comparison(ComparisonIntent::Compare(Variation::System(name))) = intent
     {
         catalog::listing(name).into_iter().collect()
-    } else if let Intent::Run(RunIntent::Open(link)) = intent {
-        link.systems()
     } else if opens_lesson(intent) {
         systems_of_lessons()
     } else if matches!(intent, Intent::Workbench(_)) {

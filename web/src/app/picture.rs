@@ -108,7 +108,7 @@ fn pane(pane: &Pane, overlay: &Html, workspace: &Workspace, callbacks: &Callback
                 if let Some(view) = main_view.filter(|_| !has_tree && has_all_controls) {
                     { main_view_switch(view, &intent) }
                 }
-                if !has_tree {
+                if !has_tree && !workspace.is_home {
                     { logs(pane, &intent) }
                 }
                 if let Some(playground) = with_card {
@@ -148,8 +148,18 @@ fn picture(pane: &Pane) -> Picture {
     }
 }
 
-/// The logs, with the room that they will need.
 fn logs(pane: &Pane, intent: &Callback<Intent>) -> Html {
+    let view = system_api::in_part!(
+        player,
+        fn logs_view() -> fn(&Pane, &Callback<Intent>) -> Html {
+            logs_with_room
+        }
+    );
+    view.expect("the home page shows no logs")(pane, intent)
+}
+
+/// The logs, with the room that they will need.
+fn logs_with_room(pane: &Pane, intent: &Callback<Intent>) -> Html {
     let frame = &pane.data.panel_frame;
     html! {
         <>

@@ -65,8 +65,12 @@ impl App {
         self.workspace.deck.as_ref().map(|deck| deck.counter().into())
     }
 
+    pub(super) fn bar_or_footer(&self) -> Html {
+        if self.workspace.view.is_simple() { self.bar() } else { self.footer() }
+    }
+
     /// The bar of the simple player.
-    pub(super) fn bar(&self) -> Html {
+    fn bar(&self) -> Html {
         let (workspace, intent) = (&self.workspace, &self.callbacks.intent);
         if workspace.playground().is_some() {
             return (controls::loaded().playground_bar)(self);
@@ -301,7 +305,7 @@ impl App {
     }
 
     /// The footer of all controls.
-    pub(super) fn footer(&self) -> Html {
+    fn footer(&self) -> Html {
         let (workspace, timeline) = (&self.workspace, &self.browser.timeline);
         let (player, data) = (&workspace.session.player, &workspace.pane().data);
         let playback = Playback {

@@ -4,7 +4,7 @@ use strip::Density;
 use yew::{AttrValue, Event, Html, classes, html};
 
 use super::browser::FILE_FIELD;
-use super::{App, Msg, controls, picture};
+use super::{App, Msg, controls, picture, player_part};
 use crate::features::deck::{OpenDeck, card, slider};
 use crate::features::drawer::Drawer;
 use crate::features::home::{Cards, Introduction, SiteFooter};
@@ -43,7 +43,7 @@ impl App {
                     { self.header() }
                     { self.notices() }
                     { self.main() }
-                    if workspace.view.is_simple() { { self.bar() } } else { { self.footer() } }
+                    if !workspace.is_home { { (player_part::loaded().bar_or_footer)(self) } }
                     if workspace.view.shows_drawer() { { (controls::loaded().drawer)(self) } }
                     if self.dialogs.open.is_some() { { (controls::loaded().dialog)(self) } }
                     <input
@@ -108,7 +108,7 @@ impl App {
                 } else if is_card {
                     { (controls::loaded().card)(self) }
                 } else {
-                    { self.caption() }
+                    { (player_part::loaded().caption)(self) }
                 }
                 { view(editor) }
                 { picture::view(workspace, self.dialogs.open.as_ref(), &overlay, &self.callbacks) }

@@ -2,7 +2,6 @@
 
 use catalog::DEFAULT_SYSTEM;
 use catalog::home::{CARDS, Card, HEADING, Preview, SUMMARY, lesson_link};
-use catalog::links::Link;
 use yew::{Callback, Html, MouseEvent, Properties, function_component, html};
 
 use crate::ports::media::Theme;
@@ -102,7 +101,7 @@ pub(crate) fn SiteFooter() -> Html {
 
 fn on_follow(link: &str, intent: &Callback<Intent>) -> Callback<MouseEvent> {
     let link = link.to_owned();
-    on_link(intent, move || Intent::Run(RunIntent::Open(Link::parse(&link))))
+    on_link(intent, move || Intent::Run(RunIntent::Open(link.clone())))
 }
 
 fn preview(preview: &Preview, theme: Theme) -> Html {

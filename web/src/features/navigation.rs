@@ -7,7 +7,6 @@
 mod bar;
 mod guide;
 
-use catalog::links::Link;
 use view_model::{Frame, Repair, WhatIf};
 use yew::{
     Callback, Classes, Html, MouseEvent, Properties, classes, function_component, html, use_mut_ref,
@@ -77,7 +76,7 @@ impl Navigation {
     ) -> Html {
         let sequel = self.sequel.filter(|_| self.is_after_outcome());
         let (label, title, onclick) = if let Some(link) = sequel {
-            let open = intent.reform(move |_| Intent::Run(RunIntent::Open(Link::parse(link))));
+            let open = intent.reform(move |_| Intent::Run(RunIntent::Open(link.to_owned())));
             ("Next: cut the network", None, open)
         } else {
             (label, Some(action_info(action).title()), on_action(action, intent))

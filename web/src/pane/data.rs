@@ -3,7 +3,7 @@
 use playback::Simulation;
 use render::layout::{Layout, LayoutPlan, Transition, tree};
 use run_format::Detail;
-use scene::{ActorId, Window};
+use scene::{ActorId, Scene, Window};
 use view_model::{
     ActionStatus, EventLog, Frame, Inspection, MenuAction, MenuGroup, Selection, Series,
     SettingForm, Timeline,
@@ -85,6 +85,16 @@ pub(crate) fn playground_leader(simulation: &Simulation) -> Option<Selection> {
     Some(Selection::Actor(node.0))
 }
 
+fn arrange_tree(scene: &Scene, (width, height): Size, selected: Option<u64>) -> Layout {
+    let arrange = system_api::in_part!(
+        player,
+        fn tree_layout() -> fn(&Scene, f64, f64, Option<u64>) -> Layout {
+            tree::arrange_with_selection
+        }
+    );
+    arrange.expect("the home page has no tree")(scene, width, height, selected)
+}
+
 impl PaneData {
     /// Reads the data of a run that was just opened.
     pub(crate) fn new(simulation: &mut Simulation, size: Size) -> Self {
@@ -129,7 +139,7 @@ impl PaneData {
             self.start_moving();
         }
         if let MainPicture::Tree(selected) = picture {
-            let layout = tree::arrange_with_selection(&frame.scene, size.0, size.1, selected);
+            let layout = arrange_tree(&frame.scene, size, selected);
             let trees = self.layout.tree.as_ref().zip(layout.tree.as_ref());
             // The nodes follow the edges of the stage at once, as all else on the page does.
             if !is_resized && trees.is_some_and(|(shown, next)| !next.has_places_of(shown)) {

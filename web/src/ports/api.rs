@@ -3,7 +3,6 @@
 //! `state()` and `digest()` return at once; every other function returns a promise. That of
 //! `settled()` resolves after all earlier keys and clicks have had their effect.
 
-use catalog::links::Link;
 use js_sys::{Function, Object, Promise, Reflect};
 use scene::clamp;
 use serde::Serialize;
@@ -17,9 +16,9 @@ use super::window;
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Request {
     /// Opens a link or a file.
-    Open(Link),
+    Open(String),
     /// Opens a run with a program. From then on, takes only the code of such runs.
-    Load(Link),
+    Load(String),
     /// Resolves once all earlier input has been handled.
     Settled,
     Play,
@@ -121,8 +120,8 @@ type ParseArgs = fn(&JsValue, &JsValue, &JsValue) -> Request;
 /// The name of each asynchronous method, and the parser of its arguments.
 const REQUESTS: [(&str, ParseArgs); 12] = [
     ("settled", |_, _, _| Request::Settled),
-    ("open", |text, _, _| Request::Open(Link::parse(&text.as_string().unwrap_or_default()))),
-    ("load", |text, _, _| Request::Load(Link::parse(&text.as_string().unwrap_or_default()))),
+    ("open", |text, _, _| Request::Open(text.as_string().unwrap_or_default())),
+    ("load", |text, _, _| Request::Load(text.as_string().unwrap_or_default())),
     ("play", |_, _, _| Request::Play),
     ("pause", |_, _, _| Request::Pause),
     ("step", |_, _, _| Request::Step),

@@ -12,6 +12,8 @@ use super::{engine, promise, shell};
 #[derive(Clone, Copy)]
 pub(crate) enum Download {
     System(&'static Listing),
+    /// What any link needs, and the home page does not.
+    Player,
     /// All that a run does not need in order to play, except the tools.
     Controls,
     /// Most dialogs, the model checker and the experiments.
@@ -23,7 +25,7 @@ impl Download {
     pub(crate) const fn title(self) -> &'static str {
         match self {
             Self::System(listing) => listing.title,
-            Self::Controls => "the controls",
+            Self::Player | Self::Controls => "the controls",
             Self::Tools => "the tools",
             Self::Engine => "the JavaScript engine",
         }
@@ -32,6 +34,7 @@ impl Download {
     const fn part(self) -> Option<&'static str> {
         match self {
             Self::System(listing) => listing.part,
+            Self::Player => Some("player"),
             Self::Controls => Some("controls"),
             Self::Tools => Some("tools"),
             Self::Engine => Some(engine::PART),

@@ -107,7 +107,7 @@ impl OpenRuns {
     /// The name of the built-in scenario that the runs started as.
     pub(crate) fn scenario_name(&self) -> Option<&'static str> {
         let mut runs = self.in_order().into_iter().map(|pane| pane.run.without_interventions());
-        catalog::scenario_of(&runs.next()?, runs.next().as_ref()).map(|scenario| scenario.slug)
+        scenario::find_exact(&runs.next()?, runs.next().as_ref()).map(|scenario| scenario.slug)
     }
 
     /// Names a compared run by what distinguishes it: its system, else its settings, else the

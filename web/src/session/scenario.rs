@@ -9,6 +9,31 @@ use crate::pane::run::{Run, System};
 /// Finds the scenario that this run plays. The user may have changed its settings, and a link may
 /// have older captions, so only the title and the commands have to agree.
 pub(super) fn find(run: &Run) -> Option<&'static Scenario> {
+    (searches()?.by_commands)(run)
+}
+
+/// Finds the scenario or comparison that has exactly these runs.
+pub(super) fn find_exact(first: &SavedRun, second: Option<&SavedRun>) -> Option<&'static Scenario> {
+    (searches()?.exact)(first, second)
+}
+
+/// Both parse the files of the scenarios, with code of the part `player`.
+struct Searches {
+    by_commands: fn(&Run) -> Option<&'static Scenario>,
+    exact: fn(&SavedRun, Option<&SavedRun>) -> Option<&'static Scenario>,
+}
+
+/// `None` until that part has loaded. The run of the home page is no scenario.
+fn searches() -> Option<Searches> {
+    system_api::in_part!(
+        player,
+        fn scenario_searches() -> Searches {
+            Searches { by_commands, exact: catalog::scenario_of }
+        }
+    )
+}
+
+fn by_commands(run: &Run) -> Option<&'static Scenario> {
     run.system.scenarios.iter().find(|scenario| {
         // The substring test avoids parsing every file.
         scenario.toml.contains(run.title())

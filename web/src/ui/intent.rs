@@ -72,7 +72,7 @@ impl Intent {
 
     /// The input that opens the playground of a system.
     pub(crate) fn open_playground(system: &str) -> Self {
-        Self::Run(RunIntent::Open(catalog::links::Link::parse(&catalog::playground::link(system))))
+        Self::Run(RunIntent::Open(catalog::playground::link(system)))
     }
 
     /// Whether this needs none of the player's controls, so that the home page stays.

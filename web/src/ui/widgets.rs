@@ -2,7 +2,6 @@
 //! the intent table.
 
 use catalog::glossary;
-use catalog::links::Link;
 use scene::Tone;
 use view_model::MarkKind;
 use yew::{Callback, Html, KeyboardEvent, MouseEvent, SubmitEvent, classes, html};
@@ -207,7 +206,7 @@ pub(crate) fn open_link_on_submit(
 ) -> Callback<SubmitEvent> {
     intent.reform(move |event: SubmitEvent| {
         event.prevent_default();
-        Intent::Run(RunIntent::Open(Link::parse(&events::value_of(id))))
+        Intent::Run(RunIntent::Open(events::value_of(id)))
     })
 }
 

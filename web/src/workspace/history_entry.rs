@@ -27,7 +27,7 @@ pub(crate) struct HistoryEntry {
     has_invalid_code: bool,
     /// Whether this is the home page, whose run is not kept.
     #[serde(default)]
-    pub(super) is_home: bool,
+    pub(crate) is_home: bool,
     /// `None` in an entry of a release that had one level.
     #[serde(default)]
     level: Option<Level>,

@@ -57,7 +57,7 @@ impl Workspace {
             RunIntent::System(name) => self.open_system(&name, fx),
             RunIntent::Settings(values) => self.restart(&Restart::Settings(values), fx),
             RunIntent::InjectBug(bug) => self.restart(&Restart::Bug(bug), fx),
-            RunIntent::Open(link) => self.open_from_dialog(&link, fx),
+            RunIntent::Open(text) => self.open_text(&text, fx),
             RunIntent::RunCode => self.run_code(fx),
         }
     }

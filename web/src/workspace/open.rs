@@ -178,8 +178,8 @@ impl Workspace {
     }
 
     /// Opens a link or file, and closes the dialog on success.
-    pub(crate) fn open_from_dialog(&mut self, link: &Link, fx: &mut Effects) {
-        if self.follow_link(link, fx).is_ok() {
+    pub(crate) fn open_text(&mut self, text: &str, fx: &mut Effects) {
+        if self.follow_link(&Link::parse(text), fx).is_ok() {
             fx.push(Effect::CloseDialog);
         }
     }

@@ -104,7 +104,7 @@ impl Workspace {
             Some(Destination::Home | Destination::Entry(_)) | None => None,
         };
         let options = link.map_or_else(LinkOptions::default, |link| link.options);
-        let linked = link.and_then(|link| linked_run(link, fx));
+        let linked = link.and_then(|link| (openers().linked_run)(link, fx));
         let has_linked_run = linked.is_some();
         let position = linked.as_ref().and_then(|run| {
             launch.reopen_at_us.map(Seek::To).or(run.saved.position.map(|_| Seek::SavedPosition))
@@ -151,18 +151,11 @@ impl Workspace {
         };
         fx.invalidate(Derived::Level);
         match &launch.destination {
-            Some(Destination::Entry(entry)) => workspace.restore(entry, fx),
-            Some(Destination::Link(link)) => {
-                // After an error, which is shown as a notice, the default run stays.
-                if let LinkContent::Runs(runs) = &link.content {
-                    if has_linked_run {
-                        workspace.session.open_second_run(runs, fx);
-                        workspace.links.report_divergence(link, fx);
-                    }
-                } else {
-                    _ = workspace.follow_link(link, fx);
-                }
-            }
+            Some(Destination::Entry(entry)) => (openers().restore)(&mut workspace, entry, fx),
+            // After an error, which is shown as a notice, the default run stays.
+            Some(Destination::Link(Link { content: LinkContent::Runs(_), .. }))
+                if !has_linked_run => {}
+            Some(Destination::Link(link)) => (openers().open_rest)(&mut workspace, link, fx),
             None if launch.needs_stored_entry => {
                 fx.notify("This run is too long for a link. Open its file instead");
             }
@@ -172,6 +165,34 @@ impl Workspace {
         fx.invalidate(Derived::Title);
         fx.invalidate(Derived::SavedRun);
         workspace
+    }
+}
+
+/// What opens any destination but the home page. Its code is in the part `player`.
+struct Openers {
+    linked_run: fn(&Link, &mut Effects) -> Option<Run>,
+    open_rest: fn(&mut Workspace, &Link, &mut Effects),
+    restore: fn(&mut Workspace, &ParsedEntry, &mut Effects),
+}
+
+fn openers() -> Openers {
+    let openers = system_api::in_part!(
+        player,
+        fn launch_openers() -> Openers {
+            Openers { linked_run, open_rest, restore: Workspace::restore }
+        }
+    );
+    openers.expect("the player has parsed the destination")
+}
+
+/// Opens all of a link that [`linked_run`] has not.
+fn open_rest(workspace: &mut Workspace, link: &Link, fx: &mut Effects) {
+    if let LinkContent::Runs(runs) = &link.content {
+        workspace.session.open_second_run(runs, fx);
+        workspace.links.report_divergence(link, fx);
+    } else {
+        // An error is shown as a notice.
+        _ = workspace.follow_link(link, fx);
     }
 }
 

@@ -1,6 +1,5 @@
 //! Tests of opening, saving and viewing a workspace.
 
-use catalog::links::Link;
 use playback::{OpensAt, Seek};
 use view_model::Selection;
 
@@ -28,9 +27,9 @@ fn history_entry_restores_interventions() {
 fn replaced_runs_can_be_restored() {
     let replacements: [fn(&mut Workspace, &mut Effects); 7] = [
         |it, fx| it.open_system("paxos", fx),
-        |it, fx| it.open_from_dialog(&Link::parse("#scenario=introduction"), fx),
+        |it, fx| it.open_text("#scenario=introduction", fx),
         |it, fx| it.open_built_in_deck("raft", fx),
-        |it, fx| it.open_from_dialog(&Link::parse("system = \"raft\"\n"), fx),
+        |it, fx| it.open_text("system = \"raft\"\n", fx),
         |it, fx| it.restart(&Restart::Settings(vec![("seed".to_owned(), "77".to_owned())]), fx),
         |it, fx| it.restart(&Restart::Same, fx),
         Workspace::reopen_previous,
@@ -57,7 +56,7 @@ fn slides_and_errors_replace_nothing() {
     workspace.replaced = None;
     workspace.go_to_slide(2, fx);
     workspace.restart(&Restart::Settings(vec![("servers".to_owned(), "99".to_owned())]), fx);
-    workspace.open_from_dialog(&Link::parse("#scenario=unknown"), fx);
+    workspace.open_text("#scenario=unknown", fx);
     assert!(workspace.replaced.is_none());
 }
 

@@ -36,7 +36,13 @@ pub fn read_commands(world: &World<Cluster>, text: &str) -> Result<Vec<String>, 
         debug_assert_eq!(read_pasted(world, text).ok(), Some(vec![text.to_owned()]));
         return Ok(vec![text.to_owned()]);
     }
-    read_pasted(world, text)
+    let read = crate::in_part!(
+        player,
+        fn paste_reader() -> fn(&World<Cluster>, &str) -> Result<Vec<String>, ActionError> {
+            read_pasted
+        }
+    );
+    read.expect("the run of the home page has no commands")(world, text)
 }
 
 /// Whether this is a request such as `c1 put x 7`, which needs no repair. A run may hold a thousand

@@ -20,14 +20,16 @@ use wasm_split_cli_support::{Options, transform};
 
 /// A smaller module is not worth a request of its own.
 const SMALL_BYTES_MAX: usize = 50_000;
-/// The part that the page fetches first, and without which the tools and the workbench do not open.
+/// The part that every link and every other part needs.
+const PLAYER: &str = "player";
+/// The part that any input needs, and without which the tools and the workbench do not open.
 const CONTROLS: &str = "controls";
 
 /// The modules that become one file.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 enum Group<'a> {
-    /// All small ones that several parts share.
-    Small,
+    /// Those of the player, and all small ones that several parts share.
+    Common,
     /// All others that the controls need.
     Controls,
     /// The one that these parts need.
@@ -36,8 +38,8 @@ enum Group<'a> {
 
 impl<'a> Group<'a> {
     fn of(parts: &BTreeSet<&'a str>, bytes: usize) -> Self {
-        if 1 < parts.len() && bytes <= SMALL_BYTES_MAX {
-            Self::Small
+        if parts.contains(PLAYER) || 1 < parts.len() && bytes <= SMALL_BYTES_MAX {
+            Self::Common
         } else if parts.contains(CONTROLS) {
             Self::Controls
         } else {

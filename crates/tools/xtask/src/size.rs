@@ -10,7 +10,7 @@ use crate::site::{SINGLE_FILE, parts_of};
 use crate::{engine, tools};
 
 /// The budget for the download before the home page moves, in bytes.
-const HOME_MAX: usize = 1_350_000;
+const HOME_MAX: usize = 1_150_000;
 /// The same for a link to a run of any system that is written in Rust.
 const SYSTEM_MAX: usize = 1_900_000;
 /// The same for a link that also waits for the controls, such as one with a fault or with code.

@@ -1,6 +1,6 @@
 //! The label of a node: its role, its list, its state, its vote count and its TTL gauge.
 
-use catalog::glossary;
+use catalog::glossary::{self, GlossaryEntry};
 use render::layout::{Emphasis, EntryBar, GaugeBar, Label, LabelLine, Pip};
 use render::measure::Face;
 use render::shapes::number;
@@ -31,12 +31,23 @@ pub(super) fn view(
     }
 }
 
+/// `None` also while the home page still downloads the glossary.
+fn explain(label: &str) -> Option<GlossaryEntry> {
+    let look_up = system_api::in_part!(
+        player,
+        fn glossary_lookup() -> fn(&str) -> Option<GlossaryEntry> {
+            glossary::explain
+        }
+    )?;
+    look_up(label)
+}
+
 /// A line that has a tooltip if it is a role from the glossary.
 pub(super) fn explained_line(label_line: &LabelLine) -> Html {
     if label_line.face != Face::Role {
         return line(label_line);
     }
-    let Some(entry) = glossary::explain(&label_line.text) else { return line(label_line) };
+    let Some(entry) = explain(&label_line.text) else { return line(label_line) };
     html! {
         <g class="explained">
             <title>{ format!("{}: {}", entry.term, entry.definition) }</title>

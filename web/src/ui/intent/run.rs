@@ -1,6 +1,5 @@
 //! User input that replaces the open run.
 
-use catalog::links::Link;
 use view_model::Bug;
 
 /// An action that opens another run, or starts this one again.
@@ -29,7 +28,7 @@ pub(crate) enum RunIntent {
     /// Restarts the script with this bug, or without any.
     InjectBug(Option<&'static Bug>),
     /// Opens a link or a file.
-    Open(Link),
+    Open(String),
     /// Allows the code of the held runs, and starts them.
     RunCode,
 }

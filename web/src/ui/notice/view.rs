@@ -1,7 +1,7 @@
 //! Notices. Toasts float above the player, so that the picture keeps its size. A link that fails to
 //! open or replays differently gets a banner, as does a run with warnings.
 
-use catalog::links::{Form, Link};
+use catalog::links::Form;
 use run_format::SavedRun;
 use yew::{AttrValue, Callback, Html, Properties, function_component, html, use_state};
 
@@ -145,7 +145,7 @@ fn open_error(error: &LoadError, intent: &Callback<Intent>) -> Html {
     let cause = &error.cause.message;
     if let Some(scenario) = &error.cause.suggestion {
         let file = format!("{scenario}\n");
-        let onclick = intent.reform(move |_| Intent::Run(RunIntent::Open(Link::parse(&file))));
+        let onclick = intent.reform(move |_| Intent::Run(RunIntent::Open(file.clone())));
         return html! {
             <div class="notice is-bad bad-link" role="alert">
                 <p>{ cause.clone() }</p>

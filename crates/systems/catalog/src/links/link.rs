@@ -265,10 +265,10 @@ impl Unreadable {
     }
 }
 
-/// Its code is not needed to play a run, so the page fetches it with the controls.
+/// Few visitors need its code, so the page fetches it with the tools.
 fn config_explainer() -> Option<fn(&str) -> Option<ReadError>> {
     system_api::in_part!(
-        controls,
+        tools,
         fn explain_config_file() -> fn(&str) -> Option<ReadError> {
             config_file::explain
         }

@@ -41,6 +41,11 @@ impl Link {
         }
     }
 
+    /// Whether the page needs its part `tools`, which recognises the configuration file of a server.
+    pub const fn needs_tools(&self) -> bool {
+        matches!(&self.content, LinkContent::Unreadable(text) if text.file.is_some())
+    }
+
     /// Whether the page needs its part `controls` to show this. Only a single run that follows its
     /// script, in the picture of the cluster, does without.
     pub fn needs_controls(&self) -> bool {

@@ -5,7 +5,6 @@ use std::rc::Rc;
 
 use catalog::batch::Spread;
 use catalog::experiment::{Annotation, Experiment, Measure, Row};
-use catalog::links::Link;
 use render::shapes::number;
 use run_format::file;
 use yew::{Callback, Html, MouseEvent, classes, html};
@@ -188,8 +187,7 @@ impl Tables<'_> {
     /// Opens the run that produced the median.
     fn on_open(&self, spread: &Spread) -> Callback<MouseEvent> {
         let (experiment, index) = (Rc::clone(self.experiment), spread.median_run);
-        self.intent.reform(move |_| {
-            Intent::Run(RunIntent::Open(Link::parse(&file::write(&experiment.run(index)))))
-        })
+        self.intent
+            .reform(move |_| Intent::Run(RunIntent::Open(file::write(&experiment.run(index)))))
     }
 }
