@@ -18,6 +18,7 @@ pub(super) enum Figure {
 }
 
 const FIRST_PICTURE: &[&str] = &["first-picture.mjs"];
+const FIRST_USE: &[&str] = &["first-use.mjs"];
 const USER_NODE: &[&str] = &["user-node.mjs"];
 
 pub(super) const ROWS: &[Row] = &[
@@ -36,6 +37,9 @@ pub(super) const ROWS: &[Row] = &[
     ),
     time("start of the home page: first visit", &["start.mjs"], "first_ms"),
     time("start of the home page: second visit", &["start.mjs"], "second_ms"),
+    time("first use: a link to a lesson", FIRST_USE, "lesson_ms"),
+    time("first use: Crash the leader", FIRST_USE, "crash_ms"),
+    time("first use: Start the first lesson", FIRST_USE, "first_lesson_ms"),
     time("long link: until it is open", &["long-link.mjs"], "open_ms"),
     time("long link: the longest wait for a response", &["long-link.mjs"], "longest_ms"),
     time("restart of a Raft server after an hour with traffic", &["restart.mjs"], "restart_ms"),
