@@ -24,6 +24,9 @@ try {
       results.push({ name, ...result });
     }
   }
+  if (results.length === 0) {
+    throw new Error("No crash has shown the counter of its consequences");
+  }
   console.log(`faults ${results.length}`);
   for (const figure of ["caption_ms", "frame_ms", "plan_ms"]) {
     const sorted = results.toSorted((a, b) => a[figure] - b[figure]);
@@ -47,7 +50,7 @@ async function crashLeader(name) {
   const nextFrame = () => new Promise((done) => requestAnimationFrame(done));
   /** @param {string} key */
   const press = (key) => document.body.dispatchEvent(new KeyboardEvent("keydown", { key, bubbles: true }));
-  const counter = () => document.querySelector(".what-if .pause-number")?.textContent;
+  const counter = () => document.querySelector('[aria-label="Consequences"] .pause-number')?.textContent;
   // Yew spreads a long render over tasks. A key that came before their end would also wait for them.
   const painted = async () => {
     for (let frames = 0; frames < 4; frames += 1) {
