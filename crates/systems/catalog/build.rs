@@ -6,17 +6,16 @@ use std::path::{Path, PathBuf};
 use std::{env, fs, io};
 
 const DECKS: &str = "decks";
+const RETIRED: &str = "retired";
 const LESSONS: &str = "../javascript/lessons";
 
 fn main() -> io::Result<()> {
-    println!("cargo::rerun-if-changed={DECKS}\ncargo::rerun-if-changed={LESSONS}");
-    let out = PathBuf::from(env::var_os("OUT_DIR").expect("cargo sets it"));
-    let mut plain = String::new();
-    for deck in entries(Path::new(DECKS))? {
-        writeln!(plain, "({:?}, {:?}),", name(&deck.with_extension("")), deck_text(&deck)?)
-            .expect("a string can grow");
+    for folder in [DECKS, RETIRED, LESSONS] {
+        println!("cargo::rerun-if-changed={folder}");
     }
-    fs::write(out.join("decks.rs"), format!("&[{plain}]"))?;
+    let out = PathBuf::from(env::var_os("OUT_DIR").expect("cargo sets it"));
+    fs::write(out.join("decks.rs"), deck_list(DECKS)?)?;
+    fs::write(out.join("retired.rs"), deck_list(RETIRED)?)?;
     let (mut decks, mut others) = (String::new(), String::new());
     for lesson in entries(Path::new(LESSONS))?.iter().filter(|path| path.is_dir()) {
         for file in entries(lesson)? {
@@ -30,6 +29,16 @@ fn main() -> io::Result<()> {
     }
     fs::write(out.join("lesson_decks.rs"), format!("&[{decks}]"))?;
     fs::write(out.join("lesson_code.rs"), format!("&[{others}]"))
+}
+
+/// The name and the text of each deck in a folder, as a Rust expression.
+fn deck_list(folder: &str) -> io::Result<String> {
+    let mut list = String::new();
+    for deck in entries(Path::new(folder))? {
+        writeln!(list, "({:?}, {:?}),", name(&deck.with_extension("")), deck_text(&deck)?)
+            .expect("a string can grow");
+    }
+    Ok(format!("&[{list}]"))
 }
 
 /// The file of a deck. The built-in decks write their prose between triple quotes, from a new line on.

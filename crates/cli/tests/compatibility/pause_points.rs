@@ -2,7 +2,7 @@
 //! was corrected. `c90ad958` named a slide by its number, and later releases by its id. If a test of
 //! the numbers fails after a change to a lesson's pause points, add their recorded times to
 //! `PAUSE_POINTS` in the catalog. If a test of the ids fails, give the changed slide a new id, and
-//! move the old one to the catalog's `retired_slides.toml`.
+//! move the old one to its deck's file in the catalog's `retired/`.
 //!
 //! A line of a fixture has the final `digest` of a run. For a `slide` of a `deck`, `moments` has
 //! the time and the digest that the page showed for `&pause=0`, `&pause=1` and so on. `values`

@@ -69,7 +69,7 @@ impl BuiltIn {
     pub fn deck_with(&self, id: Option<&str>) -> Deck {
         let mut deck = self.deck();
         if let Some(id) = id {
-            retired::restore(id, &mut deck);
+            retired::restore(self.name, id, &mut deck);
         }
         deck
     }
@@ -77,8 +77,18 @@ impl BuiltIn {
     /// The deck with every slide that a link can name, also those that have left the lesson.
     pub fn deck_with_retired(&self) -> Deck {
         let mut deck = self.deck();
-        retired::restore_all(&mut deck);
+        retired::restore_all(self.name, &mut deck);
         deck
+    }
+
+    /// Whether a link to one of its slides opens exactly this deck.
+    fn opens_as(&self, deck: &Deck) -> bool {
+        let mut own = self.deck();
+        let ids = own.ids();
+        if let Some(extra) = deck.slides.iter().find(|slide| !ids.contains(&slide.id)) {
+            retired::restore(self.name, &extra.id, &mut own);
+        }
+        own == *deck
     }
 }
 
@@ -149,7 +159,7 @@ pub fn name(deck: &Deck) -> Option<&'static str> {
     }
     let mut candidates =
         COURSE.iter().filter(|it| it.has_loaded() && it.toml().contains(&deck.title));
-    candidates.find(|it| it.deck_with(retired::restored_id(&deck)) == deck).map(|it| it.name)
+    candidates.find(|lesson| lesson.opens_as(&deck)).map(|lesson| lesson.name)
 }
 
 /// Whether a link to this deck would hold speaker notes. That of a built-in deck has only its name.

@@ -178,8 +178,7 @@ fn every_deck_keeps_its_numbered_slides() {
 #[test]
 #[ignore = "slow: goes through the built-in decks"]
 fn retired_slides_keep_their_links_and_posters() {
-    let retired = deck::read(include_str!("../src/decks/retired_slides.toml")).unwrap().slides;
-    let mut restored = Vec::new();
+    let mut restored = 0;
     for lesson in course() {
         let current = lesson.deck();
         // The site has a poster for each of these slides, under its id.
@@ -196,14 +195,13 @@ fn retired_slides_keep_their_links_and_posters() {
                 assert_eq!(deck.slides.remove(index), slide);
                 assert_eq!(deck, current);
             }
-            restored.push(slide);
+            restored += 1;
         }
     }
-    assert!(!retired.is_empty());
-    for slide in retired {
-        let owners = restored.iter().filter(|other| **other == slide).count();
-        assert_eq!(owners, 1, "{} must belong to one deck", slide.id);
-    }
+    // A file whose name is not that of a deck would be left out without a word.
+    let files = std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/retired")).unwrap();
+    let texts = files.map(|file| std::fs::read_to_string(file.unwrap().path()).unwrap());
+    assert_eq!(restored, texts.map(|text| text.matches("[[slide]]").count()).sum::<usize>());
 }
 
 /// The run of a built-in slide at a pause point.
