@@ -1,4 +1,5 @@
 //! Links are short, corruption is detected, and old links keep working.
+//! For that, words are only ever appended to the dictionary that compresses them.
 
 use std::fs;
 use std::path::Path;

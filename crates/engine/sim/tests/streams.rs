@@ -1,5 +1,6 @@
 //! Streams deliver in order and once, or break. Each endpoint detects a break before it receives
 //! more.
+//! The effect of a step never depends on how far the simulator has looked ahead before it.
 
 use std::collections::BTreeMap;
 

@@ -1,4 +1,5 @@
 //! The tested causes of violations, stalls and changes of leader.
+//! Removing any cause that is named removes the violation, and a harmless fault is not named.
 
 use playback::{
     CauseKind, CauseTest, Causes, LastEvent, Necessity, Refused, Seek, Simulation, StopReason,

@@ -19,8 +19,8 @@ use crate::wasm_host::{WasmHost, number, write_digests};
 /// All measurements are of runs with this seed.
 pub(crate) const SEED: u64 = 1;
 
-/// The least speed of job A against the `raft` crate: the simulator alone, whose ratio varies from
-/// 0.93 to 1.47, and the full stack in Wasm, from 0.09 to 0.15.
+/// The least speed of job A against the `raft` crate: the simulator alone, and the full stack in
+/// Wasm. `docs/results/budgets.md` has the measured ranges.
 const SIMULATOR_RATIO_MIN: f64 = 0.85;
 const WASM_RATIO_MIN: f64 = 0.09;
 /// The least speed of a model check against the `stateright` crate: of a small Raft, whose ratio

@@ -1,9 +1,12 @@
 //! What-if mode: a fault suspends the script, and its consequences are narrated truthfully.
+//! Every name, number and note of an outcome occurs in a replay, and a note that is told as new is
+//! absent from the baseline.
 
 mod claims;
 mod examples;
 mod findings;
 mod lane_claims;
+mod probe;
 mod summaries;
 mod truth;
 

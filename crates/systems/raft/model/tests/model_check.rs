@@ -1,5 +1,6 @@
 //! Model checking: state counts are pinned, the correct system has no violation, and each bug's
 //! counterexample is found, shrunk, and replayed from its link.
+//! The counts and findings depend on the run and its bounds alone.
 
 #![expect(clippy::unwrap_used, reason = "a test fails by panicking")]
 

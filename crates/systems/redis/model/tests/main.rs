@@ -1,4 +1,5 @@
 //! Tests of Redis locks, through the interface that the page uses.
+//! A correct lock fails only if an assumption has failed for one of its two holders.
 
 mod console;
 mod growth;

@@ -1,4 +1,7 @@
 //! Tests of the rules of ZooKeeper and its recipes, on an in-memory network.
+//! A client is notified of a change before it can read it, never reads an older state within one
+//! session, and no session ends early. A recipe reacts only to its own requests, and leaves no
+//! znode behind.
 
 #![expect(clippy::wildcard_enum_match_arm, reason = "tests match only a few of many variants")]
 
