@@ -42,6 +42,8 @@ jobs:
           trap 'cat serve.log; kill "$server" || true' EXIT
           until grep -q "engine is ready" serve.log; do
             kill -0 "$server"
+            # The server outlives a build that has failed.
+            if grep -q "Still serving" serve.log; then exit 1; fi
             sleep 5
           done
           curl --fail --silent --show-error --output page.html http://127.0.0.1:8080/

@@ -17,7 +17,10 @@ export function withoutWebKit() {
 export async function launchWebKit() {
   const port = await freePort();
   const display = ["--auto-servernum", "--server-args=-screen 0 1600x1000x24"];
-  const driver = spawn("xvfb-run", [...display, "WebKitWebDriver", `--port=${port}`], { stdio: "ignore", detached: true });
+  // On x86-64 Linux, the signal that ends a compilation in the background can overwrite the locals of Wasm code from
+  // WebKit's baseline compiler. With this option the page waits for each compilation.
+  const env = { ...process.env, JSC_useConcurrentJIT: "false" };
+  const driver = spawn("xvfb-run", [...display, "WebKitWebDriver", `--port=${port}`], { stdio: "ignore", detached: true, env });
   const send = async (method, path, body) => {
     const response = await fetch(`http://127.0.0.1:${port}${path}`, { method, body: body && JSON.stringify(body) });
     const { value } = await response.json();

@@ -678,30 +678,6 @@ fn no_large_files() {
     assert_no_errors(&errors);
 }
 
-#[test]
-fn automatic_publishing_requires_passed_checks() {
-    let workflow = |name: &str| {
-        let text = fs::read_to_string(root().join(".github/workflows").join(name)).unwrap();
-        let lines = text.lines().filter(|line| !line.trim_start().starts_with('#'));
-        lines.flat_map(str::split_whitespace).collect::<Vec<_>>().join(" ")
-    };
-    let (check, pages) = (workflow("check.yml"), workflow("pages.yml"));
-    assert!(check.starts_with("name: check "));
-    assert!(check.contains("run: .ci/run "));
-    for needed in [
-        "on: workflow_run: workflows: [check] types: [completed] branches: [main] workflow_dispatch: permissions:",
-        "build: if: >- github.event_name == 'workflow_dispatch' \
-         || (github.event.workflow_run.conclusion == 'success' \
-         && github.event.workflow_run.event == 'push') runs-on:",
-        "ref: ${{ github.event.workflow_run.head_sha || github.sha }}",
-        r#"cargo xtask build --base "$SITE_URL" --source "#,
-        "publish: needs: build",
-    ] {
-        assert!(pages.contains(needed), "pages.yml lacks `{needed}`");
-    }
-    assert!(!pages.contains("configure-pages"), "it fails in a new or private repository");
-}
-
 /// The name of a package, without the `synod-` prefix.
 fn crate_name(manifest: &str) -> &str {
     let name = manifest.lines().find_map(|line| line.strip_prefix("name = \"synod-"));

@@ -162,9 +162,8 @@ impl<'a> Router<'a> {
 
 /// Dijkstra's algorithm, starting from the paths that have one leg.
 ///
-/// It takes slices on purpose. In a build for size, indexing a `Vec` is a call, and `WebKit` 2.50
-/// now and then trapped in that call although the index was valid. Its optimising compiler is the
-/// likely cause.
+/// It takes slices on purpose. In a build for size, indexing a `Vec` is a call. On x86-64 Linux, the
+/// baseline compiler of `WebKit` 2.50 lets a signal overwrite locals right after a call.
 fn shorten(paths: &mut [(f64, Option<usize>)], points: &[(Point, f64)], neighbours: &[Vec<usize>]) {
     let mut open: Vec<usize> = (0..paths.len()).collect();
     while !open.is_empty() {
