@@ -56,6 +56,6 @@ function keepLatest(node, update) {
 /** @param {SynodNode} node */
 function report(node) {
   node.showValue(latest.by === "" ? null : String(latest.value));
-  node.show({ timestamp: latest.time });
+  node.show({ timestamp: latest.by === "" ? null : latest.time });
   return { value: latest.value, time: latest.time };
 }
