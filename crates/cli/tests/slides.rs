@@ -29,15 +29,15 @@ fn link_with_faults_is_its_run() {
     let crash = "system = 'raft'\n[[intervention]]\nat = '1ms'\ndo = 'crash s4'";
     let run = synod(&["link", "-"], crash).assert_status(0).stdout;
     let (_, changes) = run.trim().split('&').next().unwrap().split_once("#s=").unwrap();
-    let link = format!("#deck=raft&slide=leader-crash&then={changes}");
+    let link = format!("#deck=raft&slide=old-leader&then={changes}");
     let file = synod(&["show", &link], "").assert_status(0).stdout;
     assert!(file.contains("crash s4") && !file.starts_with("deck"), "{file}");
 }
 
 #[test]
 fn slide_has_the_value_of_its_slider() {
-    let link = "#deck=gossip&slide=fan-out&value=fanout_4";
-    synod(&["show", link, "--slide"], "").assert_prints("fanout=4");
+    let link = "#deck=atomic-commit&slide=ask-a-peer&value=cooperative_false";
+    synod(&["show", link, "--slide"], "").assert_prints("cooperative=false");
 }
 
 #[test]

@@ -69,6 +69,6 @@ function save(node) {
 /** @param {SynodNode} node */
 function report(node) {
   node.showValue(value());
-  node.show({ entries: Object.values(counts) });
+  node.show({ entries: Object.values(counts), sum: value() });
   return { value: value(), counts };
 }

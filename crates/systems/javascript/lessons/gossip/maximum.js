@@ -15,7 +15,9 @@ function onStart(node) {
 /** @type {OnRequest} */
 function onRequest(node, request) {
   if (request.type === "add") {
-    count += Math.max(0, Number(request.delta ?? 1) || 0);
+    const delta = Math.max(0, Number(request.delta ?? 1) || 0);
+    node.label(`${count} + ${delta} = ${count + delta}`);
+    count += delta;
     save(node);
     node.say(`counts up to ${count}`);
   }
@@ -37,6 +39,7 @@ function onTimer(node) {
 /** @type {OnMessage} */
 function onMessage(node, from, msg) {
   if (msg.count > count) {
+    node.label(`max(${count}, ${msg.count}) = ${msg.count}`);
     count = msg.count;
     save(node);
     node.say(`takes ${count} from ${from}`);
@@ -47,7 +50,6 @@ function onMessage(node, from, msg) {
 function save(node) {
   node.disk.write("count", count);
   node.disk.sync();
-  node.label(`value ${count}`);
 }
 
 /** @param {SynodNode} node */
