@@ -153,7 +153,8 @@ function log(node, next) {
 function report(node) {
   const done = state === "committed";
   const balance = node.id === "s1" ? null : 100 + (done ? change : 0);
-  node.show({ balance, "told by": toldBy || null }, HUE[state]);
+  const text = state === "uncertain" ? `${balance}, locked` : balance;
+  node.show({ balance: text, "told by": toldBy || null }, HUE[state]);
   const role = node.id === "s1" ? "coordinator" : state;
   return { role, state, balance };
 }
