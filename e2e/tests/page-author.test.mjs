@@ -202,7 +202,7 @@ test("a damaged deck names its slide, and the draft is kept", async () => {
 });
 
 test("a copy of a built-in deck keeps the deck that it replaces, also after a reload", async () => {
-  const page = await synod.openPage({ hash: "deck=paxos&slide=3" });
+  const page = await synod.openPage({ hash: "deck=paxos&slide=one-ballot" });
   await page.keyboard.press("Shift+A");
   await page.click("#dialog-close");
   await closed(page);

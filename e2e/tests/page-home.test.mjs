@@ -120,7 +120,7 @@ test("the home page stays behind the lessons and after a reload, and its cluster
 
 for (const [size, isSimple] of pick([["phone", true]], [["phone", true], ["desktop", false]])) {
   test(`the logo leads home, and Back returns to the slide and its fault, ${size}`, async () => {
-    const page = await synod.openPage({ hash: "deck=raft&slide=split-vote&stop=1", size: SIZES[size], isSimple });
+    const page = await synod.openPage({ hash: "deck=raft&slide=tied-vote&stop=1", size: SIZES[size], isSimple });
     await api(page).inject("crash s2");
     const digest = await api(page).digest();
     await page.press("#go-home", "Enter");
@@ -129,7 +129,7 @@ for (const [size, isSimple] of pick([["phone", true]], [["phone", true], ["deskt
     assert.deepEqual((await state(page)).frame.faults, []);
     await page.goBack();
     await eventually.equal(() => api(page).digest(), digest);
-    assert.match(page.url(), /slide=split-vote/);
+    assert.match(page.url(), /slide=tied-vote/);
     await page.goForward();
     await page.waitForSelector("#home-crash");
     await page.done();

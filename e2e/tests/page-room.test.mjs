@@ -93,7 +93,7 @@ test("in a hall the choices and the premise are large, and with all controls Con
 });
 
 test("no level of the context menu scrolls or leaves the window", async () => {
-  const page = await synod.openPage({ hash: "deck=pbft&slide=3&pause=2", size: HALL });
+  const page = await synod.openPage({ hash: "deck=pbft&slide=three-phases&pause=2", size: HALL });
   await page.click("#show-cluster");
   await page.click("#do-present");
   await page.click("#actor-2", { button: "right" });

@@ -188,7 +188,7 @@ for (const [theme, size] of variants()) {
 }
 
 test("a name or a lifeline selects its node, and has its menu", async () => {
-  const page = await synod.openPage({ hash: "deck=pbft&slide=normal-case&stop=3" });
+  const page = await synod.openPage({ hash: "deck=pbft&slide=three-phases&stop=3" });
   const canvas = page.locator(".sequence canvas");
   const picked = page.locator(".sequence-picked");
   await eventually.ok(async () => 0 < (await events(page)).length);

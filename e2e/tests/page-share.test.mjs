@@ -9,7 +9,7 @@ let synod;
 before(async () => (synod = await start()));
 after(() => synod.stop());
 
-const STOP = "deck=raft&slide=split-vote&stop=2";
+const STOP = "deck=raft&slide=tied-vote&stop=3";
 const clipboard = (page) => page.evaluate(() => navigator.clipboard.readText());
 
 test("a slide with a fault is copied by keyboard, and opens in a fresh profile", async () => {
@@ -20,7 +20,7 @@ test("a slide with a fault is copied by keyboard, and opens in a fresh profile",
   }
   await page.waitForSelector("#do-copy:has-text('Copied')");
   const link = await clipboard(page);
-  assert.match(link, /#deck=raft&slide=split-vote&pause=\d&then=[\w.-]{1,80}$/);
+  assert.match(link, /#deck=raft&slide=tied-vote&pause=\d&then=[\w.-]{1,80}$/);
 
   // A page that is prepared has a browser context of its own.
   const reader = await synod.openPage({ hash: new URL(link).hash, isSimple: true, prepare });

@@ -18,11 +18,11 @@ const subjects = (page, selector) =>
 const pointedNames = (page) => page.locator(".mention[data-pointed]").allTextContents();
 
 test("subjects stand out until the run plays", async () => {
-  const page = await synod.openPage({ hash: "deck=raft&slide=7&pause=2" });
+  const page = await synod.openPage({ hash: "deck=raft&slide=old-leader&pause=2" });
   const highlighted = await spotlight(page);
-  assert.deepEqual(highlighted.slice(0, 3), ["node:4", "entry:4", "node:6"]);
+  assert.deepEqual(highlighted, ["node:3", "node:4", "entry:2"]);
   assert.deepEqual(await subjects(page, ".is-subject"), highlighted.toSorted());
-  assert.deepEqual(await subjects(page, ".actor.is-receded"), ["node:1", "node:2", "node:3", "node:5"]);
+  assert.deepEqual(await subjects(page, ".actor.is-receded"), ["node:0", "node:1", "node:2"]);
   assert.deepEqual(await axe(page), []);
   await api(page).play();
   // On a busy machine, Yew renders only after the call has returned.
@@ -36,22 +36,22 @@ test("subjects stand out until the run plays", async () => {
 });
 
 test("a name and its object point at each other", async () => {
-  const page = await synod.openPage({ hash: "deck=raft&slide=7&pause=2" });
-  await page.hover(".mention >> text=y=2");
-  await eventually.deepEqual(() => subjects(page, "[data-subject][data-pointed]"), ["entry:4"]);
-  await page.hover("#actor-4");
-  await eventually.deepEqual(() => pointedNames(page), ["s5"]);
+  const page = await synod.openPage({ hash: "deck=raft&slide=old-leader&pause=7" });
+  await page.hover(".mention >> text=x=3");
+  await eventually.deepEqual(() => subjects(page, "[data-subject][data-pointed]"), ["entry:2"]);
+  await page.hover("#actor-3");
+  await eventually.deepEqual(() => pointedNames(page), ["s4"]);
   assert.equal(await page.locator('.mention[tabindex="0"]').count(), 1);
   await page.focus('.mention[tabindex="0"]');
   await page.keyboard.press("ArrowDown");
-  await eventually.deepEqual(() => pointedNames(page), ["y=2"]);
-  await page.focus("#actor-0");
-  await eventually.deepEqual(() => pointedNames(page), ["s1"]);
+  await eventually.deepEqual(() => pointedNames(page), ["s5"]);
+  await page.focus("#actor-3");
+  await eventually.deepEqual(() => pointedNames(page), ["s4"]);
   await page.done();
 });
 
 test("Why? moves the spotlight to its event", async () => {
-  const page = await synod.openPage({ hash: "deck=raft&slide=3&pause=1" });
+  const page = await synod.openPage({ hash: "deck=raft&slide=introduction&pause=1" });
   await api(page).seek(215_000);
   assert.deepEqual(await spotlight(page), []);
   await page.click("#do-why");
@@ -63,23 +63,24 @@ test("Why? moves the spotlight to its event", async () => {
 });
 
 test("only what the view draws is a subject", async () => {
-  const page = await synod.openPage({ hash: "deck=raft&slide=7&pause=6" });
+  // The lessons choose their subjects by hand, and this scenario leaves them to its captions.
+  const page = await synod.openPage({ hash: "scenario=log-repair&stop=6" });
   assert.equal(await page.locator(".is-discarded.is-subject").count(), 2);
   assert.deepEqual(await spotlight(page), ["entry:y=2"]);
-  await api(page).open("#deck=raft&slide=7&pause=4");
+  await api(page).open("#deck=raft&slide=old-leader&pause=3");
   await page.check("#show-sequence", { force: true });
-  await eventually.deepEqual(() => spotlight(page), ["node:4", "node:0"]);
+  await eventually.deepEqual(() => spotlight(page), ["node:1", "node:4"]);
   await page.hover(".mention >> text=s5");
   await eventually.deepEqual(() => subjects(page, ".sequence-halos [data-pointed]"), ["node:4"]);
   await page.done();
 });
 
 test("the introduction adds details one at a time", async () => {
-  const page = await synod.openPage({ hash: "deck=raft&slide=3&pause=1" });
+  const page = await synod.openPage({ hash: "deck=raft&slide=introduction&pause=1" });
   const shown = () => page.evaluate(() => [".dial", ".actor.is-client", ".cell"].map((it) => document.querySelector(it) !== null));
   assert.deepEqual(await shown(), [false, false, false]);
   const before = await page.locator("#actor-0 .touch").boundingBox();
-  await api(page).open("#deck=raft&slide=3&pause=9");
+  await api(page).open("#deck=raft&slide=introduction&pause=9");
   await eventually.deepEqual(shown, [true, true, true]);
   assert.deepEqual(await page.locator("#actor-0 .touch").boundingBox(), before, "the logs had their room");
   await page.done();

@@ -254,7 +254,7 @@ test("a dialog that a menu opens after a download gives the focus back to the me
 });
 
 test("the speaker window loads what draws its picture", async () => {
-  const page = await openSaving({ hash: "deck=raft&slide=7" });
+  const page = await openSaving({ hash: "deck=raft&slide=old-leader" });
   const [speaker] = await Promise.all([page.waitForEvent("popup"), page.keyboard.press("Shift+S")]);
   await speaker.waitForSelector("#speaker-preview img");
   await page.done();

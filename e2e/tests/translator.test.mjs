@@ -14,11 +14,11 @@ before(async () => {
 after(() => synod.stop());
 
 const PLACES = [
-  "#deck=raft&slide=1",
-  "#deck=raft&slide=2",
-  "#deck=raft&slide=3&pause=1",
-  "#deck=raft&slide=3&pause=2",
-  "#deck=raft&slide=4&pause=1",
+  "#deck=raft&slide=raft",
+  "#deck=raft&slide=replicated-state-machines",
+  "#deck=raft&slide=introduction&pause=1",
+  "#deck=raft&slide=introduction&pause=2",
+  "#deck=raft&slide=tied-vote&pause=1",
 ];
 const text = (page) => page.evaluate(() => document.querySelector(".main").textContent.toUpperCase());
 

@@ -73,7 +73,7 @@ test("a click on the timeline seeks to the same time with and without the projec
 });
 
 test("a fault in a slide, which the address does not hold, survives a reload", { skip }, async () => {
-  await open(`${server.url}#deck=raft&slide=4&pause=1`);
+  await open(`${server.url}#deck=raft&slide=tied-vote&pause=1`);
   await api(page).inject("crash s3");
   const digest = await api(page).digest();
   await page.reload();
