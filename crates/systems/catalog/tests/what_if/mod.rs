@@ -6,7 +6,6 @@ mod claims;
 mod examples;
 mod findings;
 mod lane_claims;
-mod probe;
 mod summaries;
 mod truth;
 
