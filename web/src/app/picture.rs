@@ -2,9 +2,10 @@
 //! run's label and metrics.
 
 use publish::violation_heading;
+use render::table_alone::Fit;
 use run_format::Arrangement;
 use run_format::deck::StripLane;
-use yew::{Callback, Html, TouchEvent, classes, html};
+use yew::{Callback, Classes, Html, TouchEvent, classes, html};
 
 use super::callbacks::Callbacks;
 use super::{controls, key_metrics};
@@ -74,23 +75,11 @@ fn pane(pane: &Pane, overlay: &Html, workspace: &Workspace, callbacks: &Callback
     let arrangement = workspace.arrangement();
     let (has_tree, is_comparison) =
         (main_view == Some(MainView::Tree), session.runs.comparison.is_some());
-    let is_behind = *slot != session.runs.active.slot
-        && !session.player.is_playing()
-        && session.runs.is_out_of_sync();
     let with_card = workspace.playground().filter(|playground| !playground.key_facts.is_empty());
-    // Hidden nodes count, because they keep their places.
-    let is_crowded = data.frame.scene.actors.len() >= CROWDED_NODES_MIN;
     html! {
         <div
             key={slot.id("pane")}
-            class={classes!(
-                "pane",
-                has_tree.then_some("has-tree"),
-                is_behind.then_some("is-behind"),
-                is_crowded.then_some("is-crowded"),
-                data.is_moving().then_some("is-moving"),
-                format!("shows-{}", arrangement.name()),
-            )}
+            class={classes!(pane_classes(pane, workspace), has_tree.then_some("has-tree"))}
             data-log-room={pane.table_room.log_width.map(|it| it.to_string())}
         >
             if is_comparison { { title(pane, &session.runs, callbacks) } }
@@ -137,6 +126,26 @@ fn pane(pane: &Pane, overlay: &Html, workspace: &Workspace, callbacks: &Callback
     }
 }
 
+fn pane_classes(pane: &Pane, workspace: &Workspace) -> Classes {
+    let session = &workspace.session;
+    let scene = &pane.data.frame.scene;
+    let arrangement = workspace.arrangement();
+    let is_behind = pane.slot != session.runs.active.slot
+        && !session.player.is_playing()
+        && session.runs.is_out_of_sync();
+    // Hidden nodes count, because they keep their places.
+    let is_crowded = scene.actors.len() >= CROWDED_NODES_MIN;
+    let shows_table = arrangement == Arrangement::Cluster && scene.table_alone().is_some();
+    classes!(
+        "pane",
+        shows_table.then_some("shows-table"),
+        is_behind.then_some("is-behind"),
+        is_crowded.then_some("is-crowded"),
+        pane.data.is_moving().then_some("is-moving"),
+        format!("shows-{}", arrangement.name()),
+    )
+}
+
 fn picture(pane: &Pane) -> Picture {
     Picture {
         slot: pane.slot,
@@ -161,15 +170,27 @@ fn logs(pane: &Pane, intent: &Callback<Intent>) -> Html {
 /// The logs, with the room that they will need.
 fn logs_with_room(pane: &Pane, intent: &Callback<Intent>) -> Html {
     let frame = &pane.data.panel_frame;
+    let size = pane.surface.table.size;
+    let fit = frame
+        .scene
+        .table_alone()
+        .map(|table| Fit::new(table, &pane.table_room.panels, &frame.scene, size));
+    let logs = html! {
+        <Logs
+            slot={pane.slot}
+            frame={frame.clone()}
+            width={size.0}
+            {fit}
+            first={pane.window.log_first}
+            intent={intent.clone()}
+        />
+    };
+    if let Some(fit) = fit {
+        return html! { <div class="table-alone" data-zoom={fit.percent.to_string()}>{ logs }</div> };
+    }
     html! {
         <>
-            <Logs
-                slot={pane.slot}
-                frame={frame.clone()}
-                width={pane.surface.table.size.0}
-                first={pane.window.log_first}
-                intent={intent.clone()}
-            />
+            { logs }
             if pane.table_room.log_width.is_some() {
                 { reserve_logs(&frame.scene) }
             }

@@ -42,6 +42,7 @@ fn scene(template: &Actor, servers: u8, packets: u32, at_us: u64) -> Scene {
             kind: if index.is_multiple_of(2) { PacketKind::Request } else { PacketKind::Granted },
             tone: Tone::Term(u64::from(index % 6)),
             label: String::new(),
+            detail: String::new(),
             tag: if index.is_multiple_of(3) { "Request".to_owned() } else { String::new() },
             delivery: Delivery::InFlight,
         }

@@ -38,8 +38,12 @@ pub(crate) fn refresh(session: &mut Session, view: &ViewState) {
 
 /// Whether the current view draws a subject. If it draws none, nothing must recede.
 fn is_drawn(subject: &Subject, scene: &Scene, layout: &Layout, arrangement: Arrangement) -> bool {
-    let (has_stage, has_diagram) =
-        (arrangement != Arrangement::Sequence, arrangement != Arrangement::Cluster);
+    let has_diagram = arrangement != Arrangement::Cluster;
+    let has_stage = match arrangement {
+        Arrangement::Cluster => scene.table_alone().is_none(),
+        Arrangement::Both => true,
+        Arrangement::Sequence => false,
+    };
     match subject {
         Subject::Actor(_) => true,
         Subject::Key(_) => has_stage && layout.tree.is_some(),

@@ -64,7 +64,8 @@ impl Strips {
         update(
             &mut self.main,
             if view.is_simple() {
-                source.timeline().or(main.map(Strip::without_baseline))
+                let scenes = panes.iter().map(|pane| &pane.data.frame.scene);
+                source.timeline().or(main.map(|strip| strip.without_baseline().with_charts(scenes)))
             } else {
                 main
             },

@@ -2,6 +2,6 @@
 
 pub(crate) mod grid;
 pub(crate) mod logs;
-mod outcomes;
+pub(crate) mod outcomes;
 pub(crate) mod room;
 pub(crate) mod selection_card;

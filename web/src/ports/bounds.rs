@@ -30,7 +30,7 @@ pub(super) fn zoom(element: &Element) -> f64 {
 
 /// The nearest of the elements to which the style sheet may give a zoom.
 fn enclosing_zoomed(element: &Element) -> Option<HtmlElement> {
-    element.closest(".page, .stage-room, .key-table").ok()??.dyn_into().ok()
+    element.closest(".page, .stage-room, .key-table, .table-alone").ok()??.dyn_into().ok()
 }
 
 fn zoom_of(element: &HtmlElement) -> f64 {

@@ -29,7 +29,7 @@ const SIMPLIFY_FROM: usize = 1_500;
 /// The colours of the current theme, read from its CSS variables.
 #[derive(Default)]
 struct Palette {
-    terms: [String; 6],
+    terms: [String; Tone::COLOURS],
     ink: String,
     on_tone: String,
     panel: String,
@@ -184,7 +184,13 @@ impl Canvas {
             (PacketKind::Request, _) => &palette.panel,
         });
         let at = pill.baseline();
-        context.fill_text(&pill.text, at.x, at.y).expect("drawing text cannot fail");
+        // Scaling the text spares us a change of the font, which recalculates all styles.
+        context.save();
+        context.scale(pill.scale, pill.scale).expect("scaling cannot fail");
+        context
+            .fill_text(&pill.text, at.x / pill.scale, at.y / pill.scale)
+            .expect("drawing text cannot fail");
+        context.restore();
         self.path(&pill.arrow());
         context.fill();
     }
@@ -259,7 +265,7 @@ impl Palette {
             value.map(|value| intern(value.trim()).to_owned()).unwrap_or_default()
         };
         Self {
-            terms: ["--t1", "--t2", "--t3", "--t4", "--t5", "--t6"].map(css_variable),
+            terms: std::array::from_fn(|index| css_variable(&format!("--t{}", index + 1))),
             ink: css_variable("--ink"),
             on_tone: css_variable("--on-tone"),
             panel: css_variable("--panel"),
@@ -276,11 +282,7 @@ impl Palette {
 
     fn tone(&self, tone: Tone) -> &str {
         match tone {
-            Tone::Value(value) => self.tone(Tone::Term(value + 1)),
-            Tone::Term(term) => {
-                let index = term.saturating_sub(1) % 6;
-                &self.terms[usize::try_from(index).expect("less than six")]
-            }
+            Tone::Term(_) | Tone::Value(_) => &self.terms[tone.colour().unwrap_or(0)],
             Tone::Plain => &self.soft,
             Tone::Good => &self.tones[0],
             Tone::Warning => &self.tones[1],

@@ -18,7 +18,7 @@ pub(crate) struct DiagramCanvas {
     viewport: ((f64, f64), f64),
     font: String,
     /// The cached state of the context, because each change is a call into the browser.
-    face: Option<Face>,
+    face: Option<(Face, f64)>,
     stroke: Option<Pen>,
 }
 
@@ -58,7 +58,7 @@ impl DiagramCanvas {
                     edge.iter().for_each(|pen| self.stroke(pen));
                 }
                 Item::Text { at, anchor, face, colour, text } => {
-                    self.text(*at, *anchor, *face, colour, text);
+                    self.text(*at, *anchor, (*face, drawing.text_scale), colour, text);
                 }
             }
         }
@@ -101,10 +101,11 @@ impl DiagramCanvas {
         self.context.stroke();
     }
 
-    fn text(&mut self, at: Point, anchor: Anchor, face: Face, colour: &str, text: &str) {
-        if self.face.replace(face) != Some(face) {
+    fn text(&mut self, at: Point, anchor: Anchor, font: (Face, f64), colour: &str, text: &str) {
+        if self.face.replace(font) != Some(font) {
+            let (face, scale) = font;
             let weight = if matches!(face, Face::Role | Face::Tag) { 600 } else { face.weight() };
-            let size = render::shapes::number(face.size());
+            let size = render::shapes::number(face.size() * scale);
             self.context.set_font(&format!("{weight} {size}px {}", self.font));
         }
         self.context.set_text_align(intern(match anchor {

@@ -19,12 +19,14 @@ pub(crate) fn never_empty(content: Html) -> Html {
     html! { <>{ "" }{ content }</> }
 }
 
-/// The class that sets the CSS variable `--tone`. Six colours repeat, so callers also show the
-/// number.
+/// The class that sets the CSS variable `--tone`. Colours repeat, so callers also show the number.
 pub(crate) fn tone_class(tone: Tone) -> &'static str {
+    const CLASSES: [&str; Tone::COLOURS] = [
+        "tone-1", "tone-2", "tone-3", "tone-4", "tone-5", "tone-6", "tone-7", "tone-8", "tone-9",
+        "tone-10", "tone-11", "tone-12",
+    ];
     match tone {
-        Tone::Value(value) => term_class(value + 1),
-        Tone::Term(term) => term_class(term),
+        Tone::Term(_) | Tone::Value(_) => CLASSES[tone.colour().unwrap_or(0)],
         Tone::Plain => "tone-plain",
         Tone::Good => "tone-good",
         Tone::Warning => "tone-doubt",
@@ -34,8 +36,7 @@ pub(crate) fn tone_class(tone: Tone) -> &'static str {
 
 /// The class of a term's colour.
 pub(crate) fn term_class(term: u64) -> &'static str {
-    let classes = ["tone-1", "tone-2", "tone-3", "tone-4", "tone-5", "tone-6"];
-    classes[(term.saturating_sub(1) % 6) as usize]
+    tone_class(Tone::Term(term))
 }
 
 /// The symbol and the label of a mark on the timeline.

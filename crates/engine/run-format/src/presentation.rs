@@ -154,6 +154,8 @@ pub enum Detail {
     Tallies,
     /// The logs, or the table of rounds.
     Logs,
+    /// The nodes and their messages. The logs or the table take their room.
+    Cluster,
     /// The clients, with their links and messages.
     Clients,
     /// Heartbeats and other background messages.
@@ -170,13 +172,14 @@ pub enum Detail {
 
 impl Detail {
     /// Every variant that names no node.
-    pub const ALL: [Self; 12] = [
+    pub const ALL: [Self; 13] = [
         Self::Terms,
         Self::Timers,
         Self::Commits,
         Self::State,
         Self::Tallies,
         Self::Logs,
+        Self::Cluster,
         Self::Clients,
         Self::Heartbeats,
         Self::Labels,
@@ -200,6 +203,7 @@ impl Detail {
             Self::Node(_) => "node",
             Self::Tallies => "tallies",
             Self::Logs => "logs",
+            Self::Cluster => "cluster",
             Self::Clients => "clients",
             Self::Heartbeats => "heartbeats",
             Self::Labels => "labels",

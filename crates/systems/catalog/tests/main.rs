@@ -12,6 +12,7 @@ mod config_files;
 mod conformance;
 mod course;
 mod decks;
+mod emphasis;
 mod event_log;
 mod experiment;
 mod figures;

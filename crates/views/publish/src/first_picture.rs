@@ -202,5 +202,5 @@ pub(crate) fn stop_text(action: &Action) -> &str {
 
 /// The playhead, in the room of a wide window and in that of a narrow one.
 fn still(player: &mut SlidePlayer, rooms: [(f64, f64); 2]) -> Moment {
-    Moment::of_pictures(json!(rooms.map(|room| json!({ "runs": player.stages(room, 0.0) }))))
+    Moment::of_pictures(json!(rooms.map(|room| json!({ "runs": player.stages(room, 0.0, None) }))))
 }

@@ -7,7 +7,7 @@ use catalog::decks::stops::{Counter, Stop, Walk};
 use catalog::decks::{Runs, pause_points_reached, seek_cover, seek_time, topic};
 use playback::Simulation;
 use render::layout;
-use render::svg::{Theme, paint, paint_figure, paint_screen};
+use render::svg::{Theme, paint, paint_figure, paint_screen, paint_table_alone};
 use run_format::deck::{Slide, StripLane};
 use run_format::{Arrangement, Detail, Overlay, SavedRun, Trigger};
 use scene::geometry::to_f64;
@@ -105,6 +105,8 @@ pub struct Picture {
 struct ViewChoice {
     arrangement: Arrangement,
     main_view: ThumbnailView,
+    /// Whether a strip follows, which takes over the chart.
+    has_strip: bool,
 }
 
 impl SlidePlayer {
@@ -210,10 +212,11 @@ impl SlidePlayer {
     pub fn pictures(&mut self, room: Room) -> Vec<Picture> {
         let arrangement = self.arrangement();
         let Self { runs, strip, walk: Walk { first, second, .. }, .. } = self;
-        let shown = ViewChoice { arrangement, main_view: runs.view };
         let draw = |simulation: &mut Simulation, run: &SavedRun, room: Room| {
-            let mut images = images(simulation, run, shown, room);
             let strip = outcome_strip(simulation).or_else(|| strip.as_ref()?.read(simulation));
+            let shown =
+                ViewChoice { arrangement, main_view: runs.view, has_strip: strip.is_some() };
+            let mut images = images(simulation, run, shown, room);
             images.extend(strip.map(|strip| draw_strip(strip, simulation, room)));
             images
         };
@@ -256,6 +259,7 @@ fn outcome_strip(simulation: &Simulation) -> Option<Strip> {
 fn draw_strip(mut strip: Strip, simulation: &Simulation, room: Room) -> String {
     let hidden: Vec<&str> = simulation.script().hidden_details().filter_map(Detail::node).collect();
     strip.conceal(&hidden);
+    let strip = strip.with_charts([&told_scene(simulation)]);
     strip::svg(&strip, room.width, Density::Compact, room.theme)
 }
 
@@ -287,12 +291,20 @@ fn images(
     shown: ViewChoice,
     room: Room,
 ) -> Vec<String> {
-    let (scene, Room { width, height, theme }) = (told_scene(simulation), room);
+    let Room { width, height, theme } = room;
+    let mut scene = told_scene(simulation);
+    if shown.has_strip {
+        scene.panels.retain(|panel| !matches!(panel, Panel::Chart(_)));
+    }
     let shows_tree = shows_tree(&scene, shown.main_view);
     let arrange = if shows_tree { layout::tree::arrange } else { layout::arrange };
     let stage = |height| paint(&scene, &arrange(&scene, width, height), theme);
     let half = Room { height: height.map(|it| it / 2.0), ..room };
     match (shown.arrangement, height) {
+        (Arrangement::Cluster, _) if scene.table_alone().is_some() => {
+            let planned = simulation.plan_tables().unwrap_or_default();
+            paint_table_alone(&scene, (width, height), &planned, theme).into_iter().collect()
+        }
         (Arrangement::Cluster, _) if shows_tree => {
             let own = if WIDE <= width { THIRD_PAGE_HEIGHT } else { HALF_PAGE_HEIGHT };
             vec![stage(height.unwrap_or(own))]

@@ -35,7 +35,7 @@
 //! | | `homes.rs` | the order of the sides, and of the nodes in a ring, so that a partition moves them little |
 //! | | `sides.rs` | tiers or a directory within those areas; a ring does that itself |
 //! | | `route.rs`, `detour.rs` | a link's path; the shortest one around obstacles, for links that the `wiring.rs` of tiers or a directory has not routed |
-//! | fill | `label.rs`, `name.rs`, `links.rs`, `region.rs`, `sets.rs`, `counter.rs` | labels, display names, notes on links, the quorum, named sets, counts of hidden messages |
+//! | fill | `label.rs`, `name.rs`, `links.rs`, `region.rs`, `sets.rs`, `counter.rs`, `enlarge.rs` | labels, display names, notes on links, the quorum, named sets, counts of hidden messages, larger labels for subjects |
 //! | animate | `motion.rs`, `traffic.rs`, `transition.rs` | the position of a message, the pills, moving nodes |
 //!
 //! # Choosing among candidates
@@ -102,6 +102,7 @@ mod cell;
 mod counter;
 mod detour;
 mod directory;
+mod enlarge;
 mod homes;
 mod in_place;
 mod label;

@@ -25,6 +25,7 @@ pub mod measure;
 pub mod shapes;
 pub mod spotlight;
 pub mod svg;
+pub mod table_alone;
 pub mod text;
 pub mod tree;
 pub mod wrap;

@@ -20,7 +20,8 @@ mod tree;
 
 use std::fmt::Write as _;
 
-pub use figure::{paint_figure, paint_screen, room_of_hidden_logs};
+pub use chart::chart_bars;
+pub use figure::{paint_figure, paint_screen, paint_table_alone, room_of_hidden_logs};
 use scene::geometry::{Point, Rect};
 use scene::{Panel, Scene, Tone};
 
@@ -60,10 +61,10 @@ pub struct Theme {
     /// Text on the colour of a term.
     pub on_term: &'static str,
     /// The colours that terms cycle through.
-    pub terms: [&'static str; 6],
+    pub terms: [&'static str; Tone::COLOURS],
     /// The same colours outside the spotlight.
-    pub pale_terms: [&'static str; 6],
-    /// The halo of a subject that has no colour of its own.
+    pub pale_terms: [&'static str; Tone::COLOURS],
+    /// The halo of a subject that has no colour of its own, and the fill of a warning.
     pub plain_halo: &'static str,
     /// The tints of a partition's sides: a plain one, one with a quorum, and one without.
     pub washes: [&'static str; 3],
@@ -71,8 +72,14 @@ pub struct Theme {
     pub scale: u8,
 }
 
-const TERMS: [&str; 6] = ["#56B4E9", "#E69F00", "#009E73", "#CC79A7", "#F0E442", "#D55E00"];
-const PALE_TERMS: [&str; 6] = ["#d7ebf3", "#f6e6c0", "#c4e6d9", "#f1dee5", "#f9f5ce", "#f3d8c0"];
+const TERMS: [&str; Tone::COLOURS] = [
+    "#56B4E9", "#E69F00", "#009E73", "#CC79A7", "#F0E442", "#D55E00", "#A78BFA", "#A6D854",
+    "#C9A27E", "#FF9EB5", "#5FD0C5", "#9FB1C9",
+];
+const PALE_TERMS: [&str; Tone::COLOURS] = [
+    "#d7ebf3", "#f6e6c0", "#c4e6d9", "#f1dee5", "#f9f5ce", "#f3d8c0", "#e9e2f7", "#e8f3d2",
+    "#f0e7dc", "#fce6e8", "#d9f1eb", "#e7eaec",
+];
 const PLAIN_HALO: &str = "#f0b429";
 
 impl Theme {
@@ -114,7 +121,10 @@ impl Theme {
         bad: "#ff8a80",
         on_term: "#15181d",
         terms: TERMS,
-        pale_terms: ["#1f3647", "#3f3214", "#0c322d", "#392938", "#414122", "#3b2414"],
+        pale_terms: [
+            "#1f3647", "#3f3214", "#0c322d", "#392938", "#414122", "#3b2414", "#312d4a", "#313e26",
+            "#39322f", "#45323b", "#213d3f", "#2f3640",
+        ],
         plain_halo: PLAIN_HALO,
         washes: ["#1f2a38", "#14302a", "#33261a"],
         scale: 1,
@@ -156,25 +166,29 @@ impl Theme {
     pub fn fill(&self, tone: Tone) -> &'static str {
         match tone {
             Tone::Term(0) | Tone::Plain => self.panel,
-            Tone::Value(value) => self.fill(Tone::Term(value + 1)),
-            Tone::Term(term) => self.terms[usize::try_from((term - 1) % 6).unwrap_or(0)],
+            Tone::Term(_) | Tone::Value(_) => self.terms[tone.colour().unwrap_or(0)],
             Tone::Good => self.good,
-            Tone::Warning => self.warn,
+            // The brown of a warning's text would pass for red in a body.
+            Tone::Warning => self.plain_halo,
             Tone::Bad => self.bad,
         }
     }
 
     /// The colour of a line or a message of this tone.
     pub fn stroke(&self, tone: Tone) -> &'static str {
-        if self.fill(tone) == self.panel { self.soft } else { self.fill(tone) }
+        match tone {
+            Tone::Term(0) | Tone::Plain => self.soft,
+            Tone::Warning => self.warn,
+            Tone::Term(_) | Tone::Value(_) | Tone::Good | Tone::Bad => self.fill(tone),
+        }
     }
 
     /// The colour of text on a body of this tone.
     pub fn text_on(&self, tone: Tone) -> &'static str {
         match tone {
             Tone::Term(0) | Tone::Plain => self.ink,
-            Tone::Term(_) | Tone::Value(_) => self.on_term,
-            Tone::Good | Tone::Warning | Tone::Bad => self.panel,
+            Tone::Term(_) | Tone::Value(_) | Tone::Warning => self.on_term,
+            Tone::Good | Tone::Bad => self.panel,
         }
     }
 

@@ -1,10 +1,11 @@
 //! A bar chart of successes and failures over time, and its geometry.
 
 use std::fmt::Write as _;
+use std::ops::Range;
 
 use serde::Serialize;
 
-use crate::geometry::{Rect, number, to_f64};
+use crate::geometry::{Rect, elapsed, number};
 
 /// The width of a bar as a fraction of its slot.
 const BAR_WIDTH: f64 = 0.8;
@@ -76,12 +77,22 @@ impl ChartPanel {
 
     /// The SVG paths of the fast successes, the slow ones and the failures, stacked in this order.
     pub fn paths(&self, area: Rect) -> [String; 3] {
-        let (slot_width, unit) =
-            (area.width / to_f64(self.slots), area.height / f64::from(self.peak()));
-        let width = number(slot_width * BAR_WIDTH);
+        self.paths_within(area, &(self.start_us(0)..self.start_us(self.slots)))
+    }
+
+    /// The same on the time axis of another view. Bars outside its range are left out.
+    pub fn paths_within(&self, area: Rect, range_us: &Range<u64>) -> [String; 3] {
+        let x_of =
+            |slot| area.x + area.width * elapsed(range_us.start, range_us.end, self.start_us(slot));
+        let unit = area.height / f64::from(self.peak());
         let mut paths = <[String; 3]>::default();
         for (slot, bar) in self.bars.iter().enumerate() {
-            let (x, mut y) = (number(area.x + to_f64(slot) * slot_width), area.bottom());
+            let (left, right) = (x_of(slot), x_of(slot + 1));
+            if right <= left {
+                continue;
+            }
+            let [x, width] = [left, (right - left) * BAR_WIDTH].map(number);
+            let mut y = area.bottom();
             let parts = paths.iter_mut().zip([bar.succeeded - bar.slow, bar.slow, bar.failed]);
             for (path, count) in parts.filter(|(_, count)| 0 < *count) {
                 let [base, top] = [y, y - f64::from(count) * unit].map(number);
@@ -101,6 +112,10 @@ impl ChartPanel {
         });
         let totals: Vec<String> = self.legend().into_iter().flatten().collect();
         format!("{}: {}{}", self.subject, totals.join(", "), span.unwrap_or_default())
+    }
+
+    const fn start_us(&self, slot: usize) -> u64 {
+        self.start_s(slot) * 1_000_000
     }
 
     const fn start_s(&self, slot: usize) -> u64 {
@@ -131,6 +146,9 @@ mod tests {
             chart.paths(Rect::new(0.0, 0.0, 40.0, 8.0)),
             ["M0 8V2h8V8zM10 8V6h8V8z", "M0 2V0h8V2z", "M10 6V0h8V6z"]
         );
+        let [_, _, failed] =
+            chart.paths_within(Rect::new(0.0, 0.0, 40.0, 8.0), &(12_000_000..16_000_000));
+        assert_eq!(failed, "M0 6V0h16V6z");
         assert_eq!(chart.ticks(), ["10 s", "14 s", "18 s"]);
         assert_eq!(
             chart.describe(),

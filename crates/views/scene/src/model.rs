@@ -81,6 +81,9 @@ pub struct Scene {
     /// Whether the labels leave out what is implied, so that the nodes can be larger.
     #[serde(skip)]
     pub is_terse: bool,
+    /// Whether a lesson wants the logs or the table without the nodes: see [`Self::table_alone`].
+    #[serde(skip)]
+    pub hides_cluster: bool,
     /// What the current sentence is about.
     #[serde(skip)]
     pub spotlight: Spotlight,
@@ -309,7 +312,7 @@ pub enum Shape {
 /// A semantic colour, which a theme maps to an actual colour.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 pub enum Tone {
-    /// The colour of a term (epoch, view). Themes cycle through six colours.
+    /// The colour of a term (epoch, view). Terms cycle through [`Tone::COLOURS`] colours.
     Term(u64),
     /// The colour of one of several competing values, counted from 0.
     Value(u64),
@@ -323,6 +326,22 @@ pub enum Tone {
     Warning,
     /// Failed or broken.
     Bad,
+}
+
+impl Tone {
+    /// The number of colours for terms and values. It is enough for the nine terms of Raft's
+    /// Figure 7, and for four rounds of three proposers.
+    pub const COLOURS: usize = 12;
+
+    /// Which of those colours a term or a value has, counted from 0.
+    pub fn colour(self) -> Option<usize> {
+        let number = match self {
+            Self::Term(term) => term.saturating_sub(1),
+            Self::Value(value) => value,
+            Self::Plain | Self::Good | Self::Warning | Self::Bad => return None,
+        };
+        usize::try_from(number % Self::COLOURS as u64).ok()
+    }
 }
 
 /// The lifecycle state of a node.
@@ -398,6 +417,9 @@ pub struct Packet {
     /// The text drawn on the message, at most 24 characters: `Accept(1.1, x)`. Empty for background
     /// traffic such as heartbeats, which is drawn faint.
     pub tag: String,
+    /// What follows the tag while a caption is about the message: `prev 3, term 1`. Mostly empty.
+    #[serde(skip)]
+    pub detail: String,
     /// The delivery state.
     #[serde(rename = "fate")]
     pub delivery: Delivery,
@@ -439,6 +461,21 @@ pub struct Backlog {
 }
 
 impl Scene {
+    /// The chart of successes and failures, if the system has one.
+    pub fn chart(&self) -> Option<&ChartPanel> {
+        self.panels
+            .iter()
+            .find_map(|panel| if let Panel::Chart(chart) = panel { Some(chart) } else { None })
+    }
+
+    /// The logs, or else the table, if they take the place of the cluster. Without either, the
+    /// cluster stays.
+    pub fn table_alone(&self) -> Option<&Panel> {
+        let logs = self.panels.iter().find(|panel| matches!(panel, Panel::Log(_)));
+        let grid = || self.panels.iter().find(|panel| matches!(panel, Panel::Grid(_)));
+        logs.or_else(grid).filter(|_| self.hides_cluster)
+    }
+
     /// The number of all messages, listed or not.
     pub fn message_count(&self) -> usize {
         self.packets.len() + self.backlogs.iter().map(|backlog| backlog.count).sum::<usize>()

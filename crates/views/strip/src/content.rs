@@ -4,6 +4,7 @@ use std::ops::Range;
 use std::rc::Rc;
 
 use protocol::NodeSet;
+use scene::{ChartPanel, Scene};
 use view_model::{Health, Lane, Lanes, Outcome, Topic};
 
 use crate::marks::{self, Mark};
@@ -18,6 +19,8 @@ const AXIS_US_MIN: u64 = 20_000;
 pub struct Strip {
     pub(crate) rows: Vec<Row>,
     pub(crate) marks: Vec<Mark>,
+    /// The chart of each run that has one, with the position of that run.
+    pub(crate) charts: Vec<(usize, ChartPanel)>,
     /// The range of the axis, in microseconds. The lanes may end before it does.
     pub(crate) range_us: Range<u64>,
     /// How many lanes there was no room for.
@@ -116,6 +119,17 @@ impl Strip {
         Self::new(self.rows, self.range_us)
     }
 
+    /// Takes over the charts of its runs, whose scenes these are. Above the strip, a chart would have
+    /// an axis of its own, and one moment would be in two places.
+    #[must_use]
+    pub fn with_charts<'a>(self, scenes: impl IntoIterator<Item = &'a Scene>) -> Self {
+        let charts = scenes
+            .into_iter()
+            .enumerate()
+            .filter_map(|(run, scene)| Some((run, scene.chart()?.clone())));
+        Self { charts: charts.collect(), ..self }
+    }
+
     /// Whether it has no row.
     pub const fn is_empty(&self) -> bool {
         self.rows.is_empty()
@@ -145,7 +159,13 @@ impl Strip {
 
     fn new(rows: Vec<Row>, range_us: Range<u64>) -> Self {
         let range_us = range_us.start..range_us.end.max(range_us.start + 1);
-        Self { marks: marks::of_rows(&rows, &range_us), rows, range_us, omitted: 0 }
+        Self {
+            marks: marks::of_rows(&rows, &range_us),
+            charts: Vec::new(),
+            rows,
+            range_us,
+            omitted: 0,
+        }
     }
 }
 

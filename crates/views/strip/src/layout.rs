@@ -7,6 +7,7 @@ use std::ops::Range;
 
 use render::layout::Anchor;
 use render::measure::{self, Face};
+use scene::ChartPanel;
 use scene::geometry::{Point, Rect, elapsed};
 
 pub use self::axis::Pointer;
@@ -20,6 +21,8 @@ const TITLE_WIDTH_MIN: f64 = 56.0;
 const TITLE_GAP: f64 = 10.0;
 /// The height of a line of text: a title above its bars, or the marks.
 const LINE_HEIGHT: f64 = 17.0;
+/// The height of the bars of a chart, relative to that of a row.
+const CHART_RATIO: f64 = 1.3;
 /// The room after the axis for a value that has only just begun.
 const TAIL_WIDTH: f64 = 34.0;
 
@@ -43,6 +46,8 @@ pub struct Layout {
     pub height: f64,
     /// The rows, from the top.
     pub rows: Vec<RowLayout>,
+    /// The charts, each above the row of its run.
+    pub charts: Vec<ChartLayout>,
     /// The marks below the rows.
     pub pointers: Vec<Pointer>,
     /// The texts below the rows: those of marks, the times at both ends, and a count of missing lanes.
@@ -65,6 +70,17 @@ pub struct RowLayout {
     pub bars: Vec<Bar>,
     /// The position of its run in a comparison, or 0. None for a baseline.
     pub run: Option<usize>,
+}
+
+/// The successes and failures of one run.
+#[derive(Clone, Debug, PartialEq)]
+pub struct ChartLayout {
+    /// What is counted.
+    pub title: Label,
+    /// The totals, above the bars.
+    pub legend: Label,
+    /// See [`ChartPanel::paths`].
+    pub paths: [String; 3],
 }
 
 /// A line of text.
@@ -101,10 +117,17 @@ impl Layout {
         let scale = Scale::new(strip, left, width);
 
         let mut rows = Vec::new();
+        let mut charts = Vec::new();
         let mut bottom = 0.0;
         for (row, title) in strip.rows.iter().zip(titles) {
             let (gap, height) = density.gap_and_height(row);
-            let top = if rows.is_empty() && !is_stacked { 2.0 } else { bottom + gap };
+            if let Some((_, chart)) = strip.charts.iter().find(|(run, _)| row.run == Some(*run)) {
+                let area =
+                    Rect::new(left, bottom + LINE_HEIGHT, scale.right - left, CHART_RATIO * height);
+                charts.push(ChartLayout::new(chart, area, &scale));
+                bottom = area.bottom();
+            }
+            let top = if bottom <= 0.0 && !is_stacked { 2.0 } else { bottom + gap };
             let track = Rect::new(left, top, width - left, height);
             let middle = if is_stacked { top - LINE_HEIGHT / 2.0 } else { track.centre().y };
             rows.push(RowLayout {
@@ -124,7 +147,7 @@ impl Layout {
             bottom += LINE_HEIGHT;
         }
         let description = axis::describe(strip);
-        Self { width, height: bottom + 1.0, rows, pointers, notes, description, scale }
+        Self { width, height: bottom + 1.0, rows, charts, pointers, notes, description, scale }
     }
 
     /// The horizontal position of a time, unless it is outside the axis.
@@ -135,6 +158,19 @@ impl Layout {
     /// The times at the two ends of a track, in microseconds.
     pub fn range_us(&self) -> Range<u64> {
         self.scale.range_us.clone()
+    }
+}
+
+impl ChartLayout {
+    fn new(chart: &ChartPanel, area: Rect, scale: &Scale) -> Self {
+        let title = measure::fit(chart.subject, Face::Role, area.x);
+        let totals: Vec<String> = chart.legend().into_iter().flatten().collect();
+        let above = Point::new(area.x, area.y - LINE_HEIGHT / 2.0);
+        Self {
+            title: Label::new(title, Point::new(0.0, area.centre().y), Anchor::Start, Face::Role),
+            legend: Label::new(totals.join(", "), above, Anchor::Start, Face::Role),
+            paths: chart.paths_within(area, &scale.range_us),
+        }
     }
 }
 

@@ -18,6 +18,6 @@ mod svg;
 mod tests;
 
 pub use self::content::{ComparedRun, Strip, growing_axis, lead_in_us};
-pub use self::layout::{Bar, Density, Fill, Label, Layout, Pointer, RowLayout};
+pub use self::layout::{Bar, ChartLayout, Density, Fill, Label, Layout, Pointer, RowLayout};
 pub use self::marks::MarkKind;
 pub use self::svg::{bare_svg, svg};

@@ -29,6 +29,10 @@ fn document(layout: &Layout, width: f64, margin: f64, theme: &Theme) -> String {
         parts.push(rect(row.track, &format!("fill=\"{}\" opacity=\"0.6\"", theme.shade)));
         parts.extend(row.bars.iter().map(|it| bar(it, row, theme)));
     }
+    for chart in &layout.charts {
+        parts.push(svg::chart_bars(&chart.paths, theme));
+        parts.extend([&chart.title, &chart.legend].map(|label| text(label, theme.ink)));
+    }
     for pointer in &layout.pointers {
         let fill = if pointer.kind == MarkKind::Fault { theme.ink } else { theme.paper };
         let corners = points(&pointer.corners);

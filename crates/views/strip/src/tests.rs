@@ -242,3 +242,27 @@ fn clipped_outage_says_that_it_is_longer() {
     let layout = Layout::new(&strip, 900.0, Density::Roomy);
     assert_eq!(labels(&layout.rows[0]), ["nobody, 3 s in all", "c1"]);
 }
+
+#[test]
+fn chart_shares_the_axis_of_the_strip() {
+    let second_us = 1_000 * MS;
+    let held = lanes(vec![lane(lock(), [(LaneValue::Holder(C1), 8 * second_us)])], &[]);
+    let mut bars = vec![scene::Outcomes::default(); 8];
+    bars[6].failed = 1;
+    let chart = scene::ChartPanel {
+        subject: "Requests",
+        from_s: 0,
+        interval_s: 1,
+        slots: 50,
+        total: bars[6],
+        bars,
+    };
+    let scene =
+        scene::Scene { panels: vec![scene::Panel::Chart(chart)], ..scene::Scene::default() };
+    let strip = Strip::of_run(held, None, 4 * second_us..8 * second_us).with_charts([&scene]);
+
+    let layout = Layout::new(&strip, 600.0, Density::Roomy);
+    let x = render::shapes::number(layout.x_of(6 * second_us).unwrap());
+    let [_, _, failed] = &layout.charts[0].paths;
+    assert!(failed.starts_with(&format!("M{x} ")), "{failed} does not begin at {x}");
+}

@@ -13,6 +13,7 @@ pub struct Tag {
     /// The byte range of the arguments in `text`.
     arguments: Range<usize>,
     is_phrase: bool,
+    detail: String,
 }
 
 impl Tag {
@@ -54,7 +55,19 @@ impl Tag {
             name_len: name.len(),
             arguments: start..start + arguments.len(),
             is_phrase: false,
+            detail: String::new(),
         }
+    }
+
+    /// This tag with a [detail](scene::Packet::detail).
+    #[must_use]
+    pub fn with_detail(self, detail: String) -> Self {
+        Self { detail, ..self }
+    }
+
+    /// See [`scene::Packet::detail`].
+    pub fn detail(&self) -> &str {
+        &self.detail
     }
 
     /// The name of the message: `Accept`.

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use render::shapes::{number, points};
 use scene::Rect;
-use strip::{Bar, Density, Fill, Label, Layout, MarkKind, RowLayout, Strip};
+use strip::{Bar, ChartLayout, Density, Fill, Label, Layout, MarkKind, RowLayout, Strip};
 use view_model::Interval;
 use yew::{
     Callback, Html, KeyboardEvent, PointerEvent, Properties, classes, function_component, html,
@@ -12,6 +12,7 @@ use yew::{
 };
 
 use crate::base::{ByAddress, round_to_u64, to_f64};
+use crate::pane::table::outcomes;
 use crate::ports::events;
 use crate::ports::size::SizeObserver;
 use crate::ui::intent::{Intent, LaneInterval, PlaybackIntent, ViewIntent, WhyIntent};
@@ -92,6 +93,7 @@ pub(crate) fn StripView(props: &StripProps) -> Html {
                 >
                     { patterns(id) }
                     { for rows }
+                    { for layout.charts.iter().map(chart) }
                     { axis(&layout, playhead) }
                     { for props.drag_until_us.map(|tip_us| handle(&layout, tip_us, &props.intent)) }
                 </svg>
@@ -258,6 +260,17 @@ fn row(id: &str, index: usize, row: &RowLayout, selected: Option<Place>, picker:
             { rect(row.track, "strip-track", None) }
             { for row.bars.iter().enumerate().map(bar) }
             { for selected.map(|area| rect(area.inflated(1.0), "strip-ring", None)) }
+        </g>
+    }
+}
+
+/// Successes and failures. The description of the strip has them as text.
+fn chart(chart: &ChartLayout) -> Html {
+    html! {
+        <g class="strip-chart" aria-hidden="true">
+            { outcomes::bars(chart.paths.clone()) }
+            { text(&chart.title, "strip-title") }
+            { text(&chart.legend, "strip-title") }
         </g>
     }
 }

@@ -52,7 +52,9 @@ fn pill(pill: &Pill, class: Classes) -> Html {
     html! {
         <g {class}>
             { rounded(Classes::new(), pill.area, pill.area.height, None) }
-            <text x={number(at.x)} y={number(at.y)}>{ pill.text.clone() }</text>
+            <text x={number(at.x)} y={number(at.y)} font-size={number(pill.size())}>
+                { pill.text.clone() }
+            </text>
             <polygon points={points(&pill.arrow())} />
         </g>
     }

@@ -2,6 +2,7 @@
 //! committed. A discarded one is struck out. Marks show the leader's replication progress.
 
 use render::log_columns::{Column, Columns, has_only_terms, non_column_width};
+use render::table_alone::{self, Fit};
 use scene::{
     Actor, Group, LogCell, LogComparison, LogPanel, LogRow, Panel, Prominence, Scene, Shape,
     Subject,
@@ -25,6 +26,8 @@ pub(crate) struct LogsProps {
     pub(crate) frame: ByAddress<Frame>,
     /// The available width, in CSS pixels.
     pub(crate) width: f64,
+    /// How they fill the room, if they take the place of the cluster.
+    pub(crate) fit: Option<Fit>,
     /// The first column if the user chose one, or `None` to show the newest entries.
     pub(crate) first: Option<u64>,
     pub(crate) intent: Callback<Intent>,
@@ -74,8 +77,10 @@ pub(crate) fn has_logs(scene: &Scene) -> bool {
 }
 
 fn log(panel: &LogPanel, scene: &Scene, logs: &LogsProps) -> Html {
-    let columns =
-        Columns::of(panel, scene, logs.first, logs.width - non_column_width(panel, scene));
+    let width = logs.fit.map_or(logs.width, |fit| logs.width / fit.zoom() - fit.state_width());
+    let columns = Columns::of(panel, scene, logs.first, width - non_column_width(panel, scene));
+    let has_states = logs.fit.is_some_and(|fit| fit.has_states);
+    let rows = (0..panel.rows.len()).map(|number| row(number, panel, &columns, scene, logs.fit));
     let class = classes!(
         "logs",
         panel.has_terms().then_some("has-terms"),
@@ -86,13 +91,14 @@ fn log(panel: &LogPanel, scene: &Scene, logs: &LogsProps) -> Html {
             <div class="log-table">
                 <div class="log-row log-head">
                     <span class="log-title">{ "Log" }</span>
+                    if has_states { <span class="log-state" /> }
                     <span class="log-cells" aria-hidden="true">
                         { for columns.shown.iter().map(|column| html! {
                             <span class="log-index">{ column.header() }</span>
                         }) }
                     </span>
                 </div>
-                { for (0..panel.rows.len()).map(|number| row(number, panel, &columns, scene)) }
+                { for rows }
             </div>
             if panel.has_terms() { { footer(scene) } }
             { scroll(&columns, logs) }
@@ -145,8 +151,15 @@ fn scroll(columns: &Columns<'_>, logs: &LogsProps) -> Html {
     }
 }
 
-fn row(number: usize, panel: &LogPanel, columns: &Columns<'_>, scene: &Scene) -> Html {
+fn row(
+    number: usize,
+    panel: &LogPanel,
+    columns: &Columns<'_>,
+    scene: &Scene,
+    fit: Option<Fit>,
+) -> Html {
     let row = &panel.rows[number];
+    let has_state = fit.is_some_and(|fit| fit.has_states);
     let slot = |column: &Column<'_>| match *column {
         Column::Entries { panel, index } => {
             let verdict = scene.comparison_at((row.actor, index)).map(verdict_class);
@@ -183,10 +196,22 @@ fn row(number: usize, panel: &LogPanel, columns: &Columns<'_>, scene: &Scene) ->
                 { actor.map(role_icon) }
                 <b translate="no">{ actor.map(|actor| actor.shown_name().to_owned()) }</b>
             </span>
+            if let Some(actor) = actor.filter(|_| has_state) { { state(actor, scene) } }
             <span class="log-cells">
                 { for columns.shown.iter().map(|column| html! { <span>{ slot(column) }</span> }) }
             </span>
         </div>
+    }
+}
+
+/// What the cluster would show of a node.
+fn state(actor: &Actor, scene: &Scene) -> Html {
+    let [heading, line] = table_alone::state(actor);
+    html! {
+        <span class={classes!("log-state", prominence_class(scene.spotlight.of_actor(actor.id)))}>
+            <b class={classes!(actor.is_leader.then_some("is-leader"))}>{ heading }</b>
+            { line }
+        </span>
     }
 }
 

@@ -8,7 +8,6 @@ const CLASSES: [&str; 3] = ["is-succeeded", "is-slow", "is-failed"];
 
 /// Renders the chart. Its bars stretch to any size, so its text is outside the SVG.
 pub(crate) fn outcomes(chart: &ChartPanel, label: String) -> Html {
-    let paths = CLASSES.into_iter().zip(chart.paths(Rect::new(0.0, 0.0, 1000.0, 100.0)));
     let keys =
         CLASSES.into_iter().zip(chart.legend()).filter_map(|(class, text)| Some((class, text?)));
     html! {
@@ -26,11 +25,16 @@ pub(crate) fn outcomes(chart: &ChartPanel, label: String) -> Html {
                 role="img"
                 aria-label={chart.describe()}
             >
-                { for paths.map(|(class, d)| html! { <path {class} {d} /> }) }
+                { bars(chart.paths(Rect::new(0.0, 0.0, 1000.0, 100.0))) }
             </svg>
             <div class="outcomes-ticks" aria-hidden="true">
                 { for chart.ticks().map(|tick| html! { <span>{ tick }</span> }) }
             </div>
         </section>
     }
+}
+
+/// The [paths](ChartPanel::paths) of a chart.
+pub(crate) fn bars(paths: [String; 3]) -> Html {
+    CLASSES.into_iter().zip(paths).map(|(class, d)| html! { <path {class} {d} /> }).collect()
 }

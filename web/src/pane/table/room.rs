@@ -14,6 +14,8 @@ pub(crate) struct TableRoom {
     pub(crate) grid: Option<GridPanel>,
     /// Whether it fits the pause points of a script. Otherwise it has room for whatever may come.
     pub(crate) is_planned: bool,
+    /// The tables at those pause points.
+    pub(crate) panels: Vec<Panel>,
 }
 
 impl TableRoom {
@@ -22,14 +24,15 @@ impl TableRoom {
         let Some(panels) = simulation.plan_tables() else {
             let has_logs = super::logs::has_logs(&simulation.scene(Window::default()));
             let log_width = has_logs.then_some(OPEN_ENDED_ROOM);
-            return Self { log_width, grid: None, is_planned: false };
+            return Self { log_width, grid: None, is_planned: false, panels: Vec::new() };
         };
         if panels.iter().any(|panel| matches!(panel, Panel::Log(_))) {
             let log_width = room(&panels, &simulation.scene(Window::default()));
-            return Self { log_width, grid: None, is_planned: true };
+            return Self { log_width, grid: None, is_planned: true, panels };
         }
-        let grid = |panel| if let Panel::Grid(grid) = panel { Some(grid) } else { None };
-        Self { log_width: None, grid: panels.into_iter().rev().find_map(grid), is_planned: true }
+        let grid =
+            |panel: &Panel| if let Panel::Grid(grid) = panel { Some(grid.clone()) } else { None };
+        Self { log_width: None, grid: panels.iter().rev().find_map(grid), is_planned: true, panels }
     }
 }
 
@@ -41,9 +44,10 @@ mod tests {
     #[test]
     fn log_panel_width_follows_longest_log() {
         let room = |link| workspace(link).pane().table_room.log_width;
-        let [election, partition] = ["#deck=raft&slide=3", "#deck=raft&slide=7"].map(room);
-        assert!(election.unwrap() < partition.unwrap(), "{election:?} {partition:?}");
+        let [short, long] =
+            ["#deck=raft&slide=introduction", "#deck=raft&slide=figure-7"].map(room);
+        assert!(short.unwrap() < long.unwrap(), "{short:?} {long:?}");
         assert_eq!(room(""), Some(OPEN_ENDED_ROOM), "a run without a script");
-        assert_eq!(room("#deck=raft&slide=8"), Some(OPEN_ENDED_ROOM), "a task");
+        assert_eq!(room("#deck=raft&slide=task-leader-returns"), Some(OPEN_ENDED_ROOM), "a task");
     }
 }

@@ -187,6 +187,7 @@ fn table(preview: &Preview, answered: Option<&Config>) -> Html {
     html! {
         <>
             <Logs
+                fit={None}
                 slot={Slot::First}
                 frame={preview.frame.clone()}
                 width={f64::MAX}

@@ -69,10 +69,16 @@ impl<'a> ScriptProgress<'a> {
         self.run.pause_points().last().copied().filter(|_| self.passed.last() == Some(&here))
     }
 
+    /// At a pause point, the one before it.
+    pub(crate) fn previous_pause_point(self) -> Option<Moment> {
+        self.pause_point_here()?;
+        self.passed.iter().nth_back(1).copied()
+    }
+
     /// At a pause point, the time of the one before it, or of the start.
     pub(crate) fn previous_pause_time(self) -> Option<Micros> {
         self.pause_point_here()?;
-        Some(self.passed.iter().nth_back(1).map_or(Micros(0), |previous| previous.at))
+        Some(self.previous_pause_point().map_or(Micros(0), |previous| previous.at))
     }
 
     /// Whether the author has a pause point behind the playhead and one ahead, and no task is open.

@@ -1,11 +1,12 @@
-//! What nodes have compared and counted on the current branch, and when its links were cut. It is part
-//! of the history, so the picture marks the same however a position is reached.
+//! What nodes have compared and counted on the current branch, when its clients were answered, and when
+//! its links were cut. It is part of the history, so the picture marks the same however a position is reached.
 
 use std::collections::VecDeque;
 
 use protocol::{Micros, NodeId};
 use sim::{ActiveFaults, Event, World};
-use system_api::{Cluster, Evidence, Node};
+use system_api::{Cluster, Evidence, Message, Node};
+use verify::linearizability::{HasHistory, HistoryEvent};
 
 use crate::observe::replay::Moment;
 
@@ -17,6 +18,8 @@ const RECENT_MAX: usize = 64;
 #[derive(Default)]
 pub(crate) struct EvidenceLog {
     findings: VecDeque<Finding>,
+    /// The requests and replies of the clients.
+    calls: VecDeque<CallEvent>,
     /// The faults after each change of them.
     faults: Vec<(Moment, ActiveFaults)>,
 }
@@ -28,10 +31,20 @@ pub(crate) struct Finding {
     pub(crate) evidence: Evidence,
 }
 
+/// The start or the end of a client's operation.
+struct CallEvent {
+    step: u64,
+    client: NodeId,
+    is_reply: bool,
+}
+
 impl EvidenceLog {
     /// Records a new step, which had these events.
     pub(super) fn record(&mut self, world: &World<Cluster>, events: &[Event<Node>]) {
         for event in events {
+            if let Event::Output { node, output } = event {
+                self.record_call(world, *node, output);
+            }
             let Event::Note { node, note } = event else { continue };
             let Some(evidence) = world.config().system.evidence(world, *node, note) else {
                 continue;
@@ -41,6 +54,26 @@ impl EvidenceLog {
             }
             self.findings.push_back(Finding { moment: moment(world), node: *node, evidence });
         }
+    }
+
+    fn record_call(&mut self, world: &World<Cluster>, client: NodeId, output: &Message) {
+        let Some(mut event) = Cluster::history_event(output) else { return };
+        if let HistoryEvent::Concurrent(_, inner) = event {
+            event = *inner;
+        }
+        if self.calls.len() == FINDINGS_MAX {
+            self.calls.pop_front();
+        }
+        let is_reply = matches!(event, HistoryEvent::Complete(_));
+        self.calls.push_back(CallEvent { step: world.steps(), client, is_reply });
+    }
+
+    /// The client that got a reply in this step, unless it has made another call within `steps`.
+    pub(crate) fn answered_in(&self, step: u64, steps: u64) -> Option<NodeId> {
+        let start = self.calls.partition_point(|call| call.step < step);
+        let mut since = self.calls.range(start..).take_while(|call| call.step <= steps);
+        let reply = since.next().filter(|call| call.step == step && call.is_reply)?;
+        since.all(|call| call.client != reply.client).then_some(reply.client)
     }
 
     /// Records a new step that may have changed the faults.
@@ -53,6 +86,7 @@ impl EvidenceLog {
     /// Forgets all after this many steps.
     pub(super) fn truncate(&mut self, steps: u64) {
         self.findings.retain(|finding| finding.moment.step <= steps);
+        self.calls.retain(|call| call.step <= steps);
         self.faults.retain(|(moment, _)| moment.step <= steps);
     }
 

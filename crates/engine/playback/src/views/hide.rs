@@ -58,6 +58,7 @@ fn hide_on_node(detail: &Detail, actor: &mut Actor) {
         | Detail::StateOf(_)
         | Detail::Bug
         | Detail::Logs
+        | Detail::Cluster
         | Detail::Heartbeats
         | Detail::Labels
         | Detail::Spares
@@ -69,6 +70,7 @@ fn hide_elsewhere(detail: &Detail, scene: &mut Scene) {
     match detail {
         Detail::Terms => {
             scene.comparisons.clear();
+            scene.packets.iter_mut().for_each(|packet| packet.detail.clear());
             for panel in &mut scene.panels {
                 if let Panel::Log(log) = panel {
                     log.edit_rows(&|rows| {
@@ -91,7 +93,12 @@ fn hide_elsewhere(detail: &Detail, scene: &mut Scene) {
             for packet in scene.packets.iter_mut().filter(|packet| !packet.tag.is_empty()) {
                 let word = if packet.kind == PacketKind::Request { "message" } else { "reply" };
                 word.clone_into(&mut packet.tag);
+                packet.detail.clear();
             }
+        }
+        Detail::Cluster => {
+            scene.hides_cluster = true;
+            scene.panels.retain(|panel| !matches!(panel, Panel::Tree(_)));
         }
         Detail::Tree => scene.panels.retain(|it| !matches!(it, Panel::Tree(_))),
         Detail::Timers => {

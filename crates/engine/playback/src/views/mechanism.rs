@@ -1,8 +1,9 @@
-//! Marks in a scene what the rules have just compared or counted, and the cuts that stop messages.
+//! Marks in a scene what the rules have just compared or counted, the results that are wrong, and
+//! the cuts that stop messages.
 
 use protocol::{NodeId, NodeSet};
 use run_format::Focus;
-use scene::{Cut, LogComparison, Scene};
+use scene::{Cut, LogComparison, LogVerdict, Scene, StateLine, Tone};
 use system_api::Evidence;
 
 use crate::story::script::ScriptProgress;
@@ -20,6 +21,7 @@ pub(super) fn mark(scene: &mut Scene, timeline: &Timeline) {
     let recent: Vec<&Finding> = timeline.history().evidence.recent(playhead.steps()).collect();
     scene.comparisons = comparisons(&recent, timeline, hop_us);
     mark_quorum(scene, &recent, timeline, hop_us);
+    mark_wrong_results(scene, timeline);
     scene.cuts = cuts(scene, timeline);
     scene.shows_progress = shows_progress(timeline);
     if timeline.history().headlines.is_some() {
@@ -43,12 +45,22 @@ fn comparisons(recent: &[&Finding], timeline: &Timeline, hop_us: u64) -> Vec<Log
         Evidence::Quorum(..) => None,
     };
     let (mut shown, mut nodes) = (Vec::new(), NodeSet::default());
+    let mut winners = NodeSet::default();
+    let earlier_step = earlier_step(timeline);
     for (index, finding) in recent.iter().enumerate() {
-        if age_us(finding, timeline) > COMPARISON_HOPS * hop_us {
+        let is_earlier = earlier_step.is_some_and(|step| finding.moment.step <= step);
+        if is_earlier || age_us(finding, timeline) > COMPARISON_HOPS * hop_us {
             break;
         }
-        let Some(comparison) = comparison_of(finding) else { continue };
-        if nodes.contains(finding.node) {
+        let Some(comparison) = comparison_of(finding) else {
+            winners.insert(finding.node);
+            continue;
+        };
+        // A refused vote says nothing about a candidate that has won without it.
+        let is_overruled =
+            matches!(comparison.verdict, LogVerdict::EarlierTerm(..) | LogVerdict::Shorter)
+                && winners.contains(NodeId(comparison.other.0));
+        if is_overruled || nodes.contains(finding.node) {
             continue;
         }
         nodes.insert(finding.node);
@@ -66,6 +78,40 @@ fn comparisons(recent: &[&Finding], timeline: &Timeline, hop_us: u64) -> Vec<Log
     let newest_sender = shown.first().map(|newest| newest.other.0);
     shown.retain(|comparison| Some(comparison.other.0) == newest_sender);
     shown
+}
+
+/// At a stop, the step of the stop before it, if the run has moved on since. What was compared until
+/// then belongs to that caption.
+fn earlier_step(timeline: &Timeline) -> Option<u64> {
+    let previous = ScriptProgress::of(timeline).previous_pause_point()?;
+    (previous.step < timeline.playhead().steps()).then_some(previous.step)
+}
+
+/// Turns the result of a client red, if that reply has violated an invariant.
+fn mark_wrong_results(scene: &mut Scene, timeline: &Timeline) {
+    if ScriptProgress::of(timeline).withholds_diagnosis() {
+        return;
+    }
+    let playhead = timeline.playhead();
+    for violation in playhead.run.violations() {
+        let evidence = &timeline.history().evidence;
+        let Some(client) = evidence.answered_in(violation.step, playhead.steps()) else { continue };
+        let Some(actor) = scene.actors.iter_mut().find(|actor| actor.id == client.0) else {
+            continue;
+        };
+        // The system has marked it already, or the client has forgotten the reply.
+        if !actor.alert.is_empty() || actor.lifecycle.is_down() {
+            continue;
+        }
+        let last_line = actor.state.pop().map(|line| line.text);
+        let Some(result) = last_line.or_else(|| actor.caption.iter().last().map(str::to_owned))
+        else {
+            continue;
+        };
+        let result = result.trim_start_matches("✕ ");
+        actor.state.push(StateLine::strong(format!("✕ {result}"), Tone::Bad));
+        actor.tone = Tone::Bad;
+    }
 }
 
 /// Shows the quorum that the caption is about. Marking that of every commit would make nodes flash.

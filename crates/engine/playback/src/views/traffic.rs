@@ -92,6 +92,7 @@ impl Picture<'_> {
             kind: view.kind,
             tone: view.tone,
             label: view.label,
+            detail: view.tag.detail().to_owned(),
             tag: view.tag.into(),
             delivery,
         }

@@ -94,7 +94,7 @@ const fn tone(chosen: javascript::Tone) -> Tone {
 /// Equal values have one colour on all servers, and consecutive letters or digits differ.
 fn value_tone(value: &str) -> Option<Tone> {
     // With this offset, "A" has the first colour.
-    let offset = 1;
+    let offset = 7;
     (!value.is_empty()).then(|| Tone::Value(offset + value.bytes().map(u64::from).sum::<u64>()))
 }
 

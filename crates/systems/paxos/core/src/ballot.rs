@@ -16,8 +16,8 @@ pub struct Ballot {
 }
 
 impl Ballot {
-    /// The ballot's 1-based rank, assuming nine proposers. Nine is not a multiple of the six ballot
-    /// colours, so consecutive rounds start with different colours.
+    /// The ballot's 1-based rank, assuming nine proposers. With twelve colours, the ballots of three
+    /// proposers then differ in colour for four rounds.
     pub fn rank(self) -> u64 {
         9 * u64::from(self.round - 1) + u64::from(self.proposer.0) + 1
     }

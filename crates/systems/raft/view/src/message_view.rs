@@ -24,7 +24,7 @@ fn tag<T: HasRaft>(message: &Message<T::Op>) -> Tag {
         Message::VoteReply(reply) => result("Vote", reply.granted),
         Message::PreVote(_) => with_term("PreVote"),
         Message::PreVoteReply(reply) => result("PreVote", reply.granted),
-        Message::Append(append) => append_tag::<T>(append),
+        Message::Append(append) => append_tag::<T>(append).with_detail(previous_entry(append)),
         Message::AppendReply(reply) => match reply.result {
             AppendResult::Matched(_) if reply.to_heartbeat => Tag::default(),
             AppendResult::Matched(index) => Tag::spaced("Ack", format!("entry {}", index.0)),
@@ -57,6 +57,16 @@ fn append_tag<T: HasRaft>(append: &Append<T::Op>) -> Tag {
         }
         count => tag(format!("{}–{}", previous + 1, previous + count)),
     }
+}
+
+/// The entry that the follower must have (Raft §5.3). Every log has the start, and a heartbeat is
+/// not about its entry.
+fn previous_entry<O: Clone + Eq>(append: &Append<O>) -> String {
+    let (index, term) = (append.previous.index.0, append.previous.term.0);
+    if index == 0 || append.entries.is_empty() {
+        return String::new();
+    }
+    format!("prev {index}, term {term}")
 }
 
 fn describe<O: Clone + Eq>(message: &Message<O>) -> (char, PacketKind, String) {

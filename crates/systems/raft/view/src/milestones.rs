@@ -17,7 +17,8 @@ pub fn milestone<T: HasRaft>(
     node: NodeId,
     note: &system_api::Note,
 ) -> Option<Milestone> {
-    let tone = Tone::Term(server::<T>(world, node)?.term().0);
+    let present_term = server::<T>(world, node)?.term();
+    let tone = Tone::Term(present_term.0);
     let in_term = |text: &str, term: raft::Term| Milestone {
         epoch: Some(format!("term {}", term.0)),
         ..Milestone::new(text, tone)
@@ -39,7 +40,8 @@ pub fn milestone<T: HasRaft>(
         Note::WonElection { term, voters, .. } => {
             Milestone::new("elected", tone).deciding("vote", term.0, voters)
         }
-        Note::SteppedDown { term, .. } | Note::LostQuorum { term, .. } => in_term("follower", term),
+        // These notes name the term that has ended.
+        Note::SteppedDown { .. } | Note::LostQuorum { .. } => in_term("follower", present_term),
         Note::Appended { at, .. } | Note::AppendedConfiguration { at, .. } => {
             stored(at.index.0, at.index.0)
         }

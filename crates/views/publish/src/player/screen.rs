@@ -10,7 +10,7 @@ use run_format::{Arrangement, Detail};
 use scene::geometry::to_f64;
 use strip::{ComparedRun, Density, Strip};
 
-use super::{Picture, Room, SlidePlayer, ViewChoice, images, shows_tree};
+use super::{Picture, Room, SlidePlayer, ViewChoice, images, shows_tree, told_scene};
 use crate::listing::Excerpt;
 use crate::run_label;
 
@@ -90,9 +90,10 @@ impl SlidePlayer {
             height -= window.slider_height;
         }
         let mut strip_image = None;
-        if let Some(strip) = self.page_strip(slide) {
+        let strip = self.page_strip(slide);
+        if let Some(strip) = &strip {
             let (beside, above) = window.strip_margins;
-            let layout = strip::Layout::new(&strip, width - 2.0 * beside, window.strip_density);
+            let layout = strip::Layout::new(strip, width - 2.0 * beside, window.strip_density);
             height -= above + layout.height;
             strip_image = Some(strip::bare_svg(&layout, width - 2.0 * beside, &Theme::LIGHT));
         }
@@ -101,7 +102,11 @@ impl SlidePlayer {
         } else {
             self.room_of_hidden_logs(width)
         };
-        let runs = self.stages((width - reserved.0, height - reserved.1), window.label_height);
+        let runs = self.stages(
+            (width - reserved.0, height - reserved.1),
+            window.label_height,
+            strip.as_ref(),
+        );
         Screen { runs, strip: strip_image, reserved }
     }
 
@@ -123,13 +128,18 @@ impl SlidePlayer {
         self.runs.second.is_some() && !names_lane && !has_problem && !self.scene().is_directory()
     }
 
-    /// The picture of each run, without any strip.
+    /// The picture of each run, without the strip that follows it.
     pub(crate) fn stages(
         &mut self,
         (width, height): (f64, f64),
         label_height: f64,
+        strip: Option<&Strip>,
     ) -> Vec<Picture> {
-        let shown = ViewChoice { arrangement: self.arrangement(), main_view: self.runs.view };
+        let shown = ViewChoice {
+            arrangement: self.arrangement(),
+            main_view: self.runs.view,
+            has_strip: strip.is_some(),
+        };
         let mut room = Room { width, height: Some(height), theme: &Theme::LIGHT };
         let labels = self.labels();
         if self.runs.second.is_some() {
@@ -185,7 +195,9 @@ impl SlidePlayer {
         for simulation in std::iter::once(first).chain(&self.walk.second) {
             strip.conceal(&hidden_nodes(simulation));
         }
-        Some(strip).filter(|strip| !strip.is_empty())
+        let scenes: Vec<_> =
+            std::iter::once(first).chain(&self.walk.second).map(told_scene).collect();
+        Some(strip.with_charts(&scenes)).filter(|strip| !strip.is_empty())
     }
 }
 

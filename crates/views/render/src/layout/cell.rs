@@ -99,9 +99,10 @@ impl Axis {
     }
 }
 
-/// The maximum zoom for a stage: 1.2 at 1280 by 450 pixels. Text grows more slowly than the stage.
+/// The maximum zoom for a stage: 1.3 on a slide, which has about 950 by 430 pixels. Only a picture with few
+/// nodes has the space for it. Text grows more slowly than the stage.
 pub(super) fn zoom_max(stage: Point) -> f64 {
-    (0.6 + 0.5 * (stage.x * stage.y / 400_000.0).sqrt()).max(1.0)
+    (0.6 + 0.7 * (stage.x * stage.y / 400_000.0).sqrt()).max(1.0)
 }
 
 /// The largest radius of a node that fits into a square, with its timer.

@@ -10,7 +10,8 @@ use super::partition::PartitionLayout;
 use super::route::Routes;
 use super::tiling::Part;
 use super::{
-    Layout, Placement, Title, counter, in_place, label, links, motion, region, ring, sets, sides,
+    Layout, Placement, Title, counter, enlarge, in_place, label, links, motion, region, ring, sets,
+    sides,
 };
 
 /// The positions of the nodes of a cluster on a stage of a given size.
@@ -99,6 +100,7 @@ impl LayoutPlan {
         layout.quorum = region::quorum(scene, &layout);
         sets::add(scene, &mut layout);
         layout.counters = counter::lay_out(scene, &layout);
+        enlarge::subjects(scene, &mut layout);
         layout
     }
 }

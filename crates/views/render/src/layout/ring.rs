@@ -28,6 +28,9 @@ const ZOOM_STEP: f64 = 0.98;
 /// Below this zoom, the smallest text has less than 11 pixels.
 const ZOOM_LEGIBLE: f64 = 0.92;
 
+/// From this zoom on, larger text is seldom worth a line of a label.
+const ZOOM_AMPLE: f64 = 1.15;
+
 /// A level of detail: the sizes of a node and of its label.
 struct Detail {
     label: Point,
@@ -168,7 +171,8 @@ pub(super) fn legibility(zoom: f64) -> f64 {
     match zoom {
         ..ZOOM_LEGIBLE => 0.25 * zoom * zoom * zoom,
         ..1.0 => 0.8 * zoom * zoom * zoom,
-        _ => 0.4 + 0.6 * zoom,
+        ..ZOOM_AMPLE => 0.4 + 0.6 * zoom,
+        _ => 0.4 + 0.6 * ZOOM_AMPLE + 0.3 * (zoom - ZOOM_AMPLE),
     }
 }
 

@@ -56,6 +56,7 @@ pub(crate) fn packet(from: ActorId, to: ActorId, tag: &str) -> Packet {
         tone: Tone::Term(1),
         label: String::new(),
         tag: tag.into(),
+        detail: String::new(),
         delivery: Delivery::InFlight,
     }
 }

@@ -8,7 +8,7 @@
 mod tests;
 
 use scene::geometry::{Point, Rect, clamp, to_f64};
-use scene::{ActorId, Delivery, LinkState, Packet, PacketKind, Scene};
+use scene::{ActorId, Delivery, LinkState, Packet, PacketKind, Prominence, Scene};
 
 use super::motion::QUEUE_PITCH;
 use super::{Layout, PacketPose};
@@ -34,6 +34,8 @@ const DOTS_MAX: usize = 40;
 /// If at least this many messages are sent together on one link, only the first gets a pill.
 const BURST: usize = 4;
 const HEIGHT: f64 = 22.0;
+/// How much larger the pill of a subject is, if it has the room.
+const SUBJECT_SCALE: f64 = 1.3;
 /// The padding at the ends of a pill: before the text, and for the arrow.
 const ENDS: (f64, f64) = (9.0, 20.0);
 /// The distance that a pill keeps from everything else.
@@ -119,10 +121,13 @@ pub struct Pill {
     pub text: String,
     /// The bounding box.
     pub area: Rect,
+    /// The size of its text, relative to [`Self::FACE`].
+    pub scale: f64,
     /// The sender, receiver and send time, which identify the copy in the next frame.
     key: (ActorId, ActorId, u64),
     tag: String,
     is_held: bool,
+    is_subject: bool,
 }
 
 impl Pill {
@@ -131,7 +136,12 @@ impl Pill {
 
     /// The midpoint of the text's baseline.
     pub fn baseline(&self) -> Point {
-        self.area.centre().offset(self.side() * (ENDS.0 - ENDS.1) / 2.0, Self::FACE.size() * 0.35)
+        self.area.centre().offset(self.side() * (ENDS.0 - ENDS.1) / 2.0, self.size() * 0.35)
+    }
+
+    /// The font size.
+    pub fn size(&self) -> f64 {
+        Self::FACE.size() * self.scale
     }
 
     /// The corners of the arrowhead that shows the direction of travel.
@@ -287,6 +297,7 @@ impl Traffic {
             (key(packet), marker.label_count) == (pill.key, pill.marker.label_count)
                 && packet.tag == pill.tag
                 && pill.is_held == (packet.delivery == Delivery::Held)
+                && pill.is_subject == is_subject(packet, scene)
         })?;
         let (from, to) = (pill.area.centre(), marker.pose.point);
         let (travelled, behind) = (pill.marker.pose.point.distance(to), from.distance(to));
@@ -361,8 +372,14 @@ impl Traffic {
                 0 => copies.iter().all(|it| it.is_vanishing()).then(|| format!("{short} · lost")),
                 others => Some(format!("{short} and {others} more")),
             };
-            let mut texts = long.into_iter().chain([short]);
-            match texts.find_map(|text| self.pill(text, &copies, scene, stage)) {
+            let is_subject = is_subject(packet, scene);
+            let detailed = (is_subject && !packet.detail.is_empty())
+                .then(|| format!("{} · {}", long.as_ref().unwrap_or(&short), packet.detail));
+            let scales: &[f64] = if is_subject { &[SUBJECT_SCALE, 1.0] } else { &[1.0] };
+            let texts = [detailed, long, Some(short)].into_iter().flatten();
+            let mut choices =
+                texts.flat_map(|text| scales.iter().map(move |scale| (text.clone(), *scale)));
+            match choices.find_map(|(text, scale)| self.pill(text, scale, &copies, scene, stage)) {
                 Some(pill) => self.pills.push(pill),
                 None => failures += 1,
             }
@@ -378,9 +395,16 @@ impl Traffic {
     }
 
     /// Finds the best position for a pill on one of these copies.
-    fn pill(&self, text: String, copies: &[&Marker], scene: &Scene, stage: Rect) -> Option<Pill> {
-        let width = measure::width(&text, Pill::FACE) + ENDS.0 + ENDS.1;
-        let half = Point::new(width / 2.0, HEIGHT / 2.0);
+    fn pill(
+        &self,
+        text: String,
+        scale: f64,
+        copies: &[&Marker],
+        scene: &Scene,
+        stage: Rect,
+    ) -> Option<Pill> {
+        let width = scale * measure::width(&text, Pill::FACE) + ENDS.0 + ENDS.1;
+        let half = Point::new(width / 2.0, scale * HEIGHT / 2.0);
         let packet_of = |marker: &Marker| &scene.packets[marker.packet];
         let hides_dot = |area: &Rect, exempt: &Marker| {
             let mut dots = self.markers.iter().filter(|it| FAINT_RADIUS < it.radius);
@@ -407,8 +431,16 @@ impl Traffic {
         let open = free.find(|(marker, area)| is_crowded || !hides_dot(area, marker));
         let (marker, area) = open.unwrap_or(first);
         let packet = packet_of(&marker);
-        let is_held = packet.delivery == Delivery::Held;
-        Some(Pill { marker, text, area, key: key(packet), tag: packet.tag.clone(), is_held })
+        Some(Pill {
+            marker,
+            text,
+            area,
+            scale,
+            key: key(packet),
+            tag: packet.tag.clone(),
+            is_held: packet.delivery == Delivery::Held,
+            is_subject: is_subject(packet, scene),
+        })
     }
 
     /// Whether a pill of this marker at `area` is ahead of the pills of later messages on its link,
@@ -457,6 +489,10 @@ fn will_arrive(packet: &Packet, scene: &Scene) -> bool {
     });
     let is_down = scene.actor(packet.to).is_some_and(|it| it.lifecycle.is_down());
     packet.delivery != Delivery::Lost && !is_blocked && !is_down
+}
+
+fn is_subject(packet: &Packet, scene: &Scene) -> bool {
+    scene.spotlight.of_packet(packet) == Prominence::Highlighted
 }
 
 const fn radius(packet: &Packet) -> f64 {

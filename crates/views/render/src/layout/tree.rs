@@ -374,5 +374,6 @@ pub fn arrange_with_selection(
         ..Layout::default()
     };
     layout.counters = counter::lay_out(scene, &layout);
+    super::enlarge::subjects(scene, &mut layout);
     layout
 }

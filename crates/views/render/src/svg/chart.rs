@@ -3,7 +3,7 @@
 use scene::geometry::{Point, Rect};
 use scene::{ChartPanel, Tone};
 
-use super::{TextStyle, Theme, push, write_line, write_text};
+use super::{TextStyle, Theme, write_line, write_text};
 use crate::layout::Anchor;
 use crate::measure::{self, Face};
 
@@ -15,12 +15,7 @@ pub(super) fn paint(chart: &ChartPanel, top: f64, width: f64, theme: &Theme) -> 
     let border = format!("stroke=\"{}\"", theme.line);
     write_line(&mut out, Point::new(0.0, top), Point::new(width, top), &border);
     let area = Rect::new(42.0, top + 30.0, width - 60.0, HEIGHT - 52.0);
-    let [succeeded, slow, failed] = chart.paths(area);
-    let Theme { good, bad, .. } = theme;
-    let amber = theme.fill(Tone::Term(2));
-    push(&mut out, format_args!("<path d=\"{succeeded}\" fill=\"{good}\" opacity=\"0.4\"/>"));
-    push(&mut out, format_args!("<path d=\"{slow}\" fill=\"{amber}\"/>"));
-    push(&mut out, format_args!("<path d=\"{failed}\" fill=\"{bad}\"/>"));
+    out += &chart_bars(&chart.paths(area), theme);
     let totals: Vec<String> = chart.legend().into_iter().flatten().collect();
     let mut label = |x, y, anchor, text: &str| {
         let style = TextStyle::new(Face::Note, anchor, theme.soft);
@@ -39,4 +34,15 @@ pub(super) fn paint(chart: &ChartPanel, top: f64, width: f64, theme: &Theme) -> 
         label(x, area.bottom() + 15.0, anchor, &text);
     }
     out
+}
+
+/// The [paths](ChartPanel::paths) of a chart, as SVG elements.
+pub fn chart_bars([succeeded, slow, failed]: &[String; 3], theme: &Theme) -> String {
+    let Theme { good, bad, .. } = theme;
+    let amber = theme.fill(Tone::Term(2));
+    format!(
+        "<path d=\"{succeeded}\" fill=\"{good}\" opacity=\"0.4\"/>\n\
+         <path d=\"{slow}\" fill=\"{amber}\"/>\n\
+         <path d=\"{failed}\" fill=\"{bad}\"/>\n"
+    )
 }

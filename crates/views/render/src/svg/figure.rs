@@ -4,10 +4,13 @@ use scene::geometry::Point;
 use scene::{LogPanel, Panel, Scene};
 
 use super::{
-    Theme, describe_actors, document, logs, paint_with_logs, stage, stage_and_logs, stage_height,
+    Theme, describe_actors, document, grid, logs, paint_with_logs, stage, stage_and_logs,
+    stage_height,
 };
 use crate::layout::{Layout, arrange};
 use crate::log_columns::{self, OPEN_ENDED_ROOM};
+use crate::shapes::number;
+use crate::table_alone::{Fit, width_of_logs};
 
 /// The heights that are tried for a stage. With its caption, a wide figure then takes between a
 /// quarter and a third of a page.
@@ -67,6 +70,40 @@ pub fn paint_screen(
     )
 }
 
+/// The logs or the table, if they take the place of the cluster. Without a height, the picture is
+/// as high as they need.
+pub fn paint_table_alone(
+    scene: &Scene,
+    (width, height): (f64, Option<f64>),
+    planned: &[Panel],
+    theme: &Theme,
+) -> Option<String> {
+    let table = scene.table_alone()?;
+    let fit = Fit::new(table, planned, scene, (width, height.unwrap_or(HEIGHTS[2])));
+    let zoom = fit.zoom();
+    let room = width / zoom;
+    let (body, own_height) = match table {
+        Panel::Log(log) => {
+            let planned = planned.iter().filter_map(|panel| log_of(std::slice::from_ref(panel)));
+            let widest =
+                planned.chain([log]).map(|log| width_of_logs(log, scene)).fold(0.0, f64::max);
+            let left = ((room - widest - fit.state_width()) / 2.0).max(0.0);
+            let widths = (room - left, fit.state_width());
+            (logs::paint_table(scene, log, Point::new(left, 0.0), widths, theme), logs::height(log))
+        }
+        Panel::Grid(table) => grid::paint(table, &scene.spotlight, 0.0, room, theme),
+        Panel::Table(_)
+        | Panel::Quorum(_)
+        | Panel::Tree(_)
+        | Panel::Console(_)
+        | Panel::Chart(_) => return None,
+    };
+    let height = height.unwrap_or(0.0).max(zoom * own_height);
+    let top = number((height - zoom * own_height) / 2.0);
+    let body = format!("<g transform=\"translate(0 {top}) scale({zoom})\">\n{body}</g>\n");
+    Some(document((width, height), theme, &describe_actors(scene), &body))
+}
+
 /// The width beside the stage, and the height below it, that the page keeps free for logs which a
 /// script hides until later.
 pub fn room_of_hidden_logs(scene: &Scene, width: f64, planned: &[Panel]) -> (f64, f64) {
@@ -113,7 +150,7 @@ fn beside(
 ) -> String {
     let height = stage_height(scene, layout).max(zoom * logs::height(log));
     let corner = Point::new(layout.width / zoom, (height / zoom - logs::height(log)) / 2.0);
-    let mut logs = logs::paint_table(scene, log, corner, side / zoom, theme);
+    let mut logs = logs::paint_table(scene, log, corner, (side / zoom, 0.0), theme);
     if 1.0 < zoom {
         logs = format!("<g transform=\"scale({zoom})\">\n{logs}</g>\n");
     }

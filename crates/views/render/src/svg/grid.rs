@@ -152,7 +152,7 @@ fn cell(
     theme: &Theme,
 ) -> f64 {
     let colour = theme.fill(cell.tone);
-    let edge = if colour == theme.panel { theme.faint } else { colour };
+    let edge = if colour == theme.panel { theme.faint } else { theme.stroke(cell.tone) };
     let (style, ink) = if cell.is_solid {
         (format!("fill=\"{colour}\" stroke=\"{edge}\""), theme.text_on(cell.tone))
     } else {

@@ -4,13 +4,14 @@
 mod marks;
 
 use scene::geometry::{Point, Rect, to_f64};
-use scene::{LogCell, LogPanel, LogRow, Prominence, Scene, Shape, Spotlight, Subject, Tone};
+use scene::{Actor, LogCell, LogPanel, LogRow, Prominence, Scene, Shape, Spotlight, Subject, Tone};
 
 use super::{TextStyle, Theme, push, write_box, write_circle, write_line, write_text};
 use crate::layout::Anchor;
 use crate::log_columns::{Column, Columns, GAP, name_excess};
 use crate::measure::Face;
 use crate::shapes::{Outline, number, outline};
+use crate::table_alone;
 
 const HEADER_HEIGHT: f64 = 32.0;
 const FOOTER_HEIGHT: f64 = 16.0;
@@ -35,19 +36,20 @@ pub(super) fn paint(scene: &Scene, log: &LogPanel, at: Point, width: f64, theme:
     push(&mut out, format_args!("<rect {area} fill=\"{}\"/>", theme.panel));
     let border = format!("stroke=\"{}\"", theme.line);
     write_line(&mut out, at, at.offset(width, 0.0), &border);
-    out + &paint_table(scene, log, at, width, theme)
+    out + &paint_table(scene, log, at, (width, 0.0), theme)
 }
 
-/// The logs without a background.
+/// The logs without a background. Of their width, `state_width` is for the state of each node.
 pub(super) fn paint_table(
     scene: &Scene,
     log: &LogPanel,
     at: Point,
-    width: f64,
+    (width, state_width): (f64, f64),
     theme: &Theme,
 ) -> String {
     let mut out = String::new();
-    let cells_x = CELLS_X + name_excess(log, scene);
+    let state_x = CELLS_X + name_excess(log, scene);
+    let cells_x = state_x + state_width;
     let header_style = |anchor| TextStyle::new(Face::Note, anchor, theme.soft);
     write_text(&mut out, at.offset(NAMES_X, 24.0), header_style(Anchor::Start), "Log");
     let columns = Columns::of(log, scene, None, width - cells_x - 10.0);
@@ -60,6 +62,9 @@ pub(super) fn paint_table(
             Point::new(at.x + NAMES_X + SIGN_WIDTH, row_top(index) + cell_height(log) / 2.0 + 5.0);
         if let Some(actor) = scene.actor(row.actor) {
             role_sign(&mut out, actor.shape, baseline.offset(6.0 - SIGN_WIDTH, -4.5), ink);
+            if 0.0 < state_width {
+                state(&mut out, actor, Point::new(at.x + state_x, baseline.y), ink);
+            }
         }
         write_text(&mut out, baseline, style, scene.shown_name(row.actor));
     }
@@ -90,6 +95,18 @@ pub(super) fn paint_table(
     let footer = Point::new(at.x + NAMES_X, row_top(log.rows.len()) + FOOTER_HEIGHT - 4.0);
     marks::footer(&mut on_top, scene, footer, x - footer.x, theme);
     out + &on_top
+}
+
+/// The state of a node, in one line on this baseline, or in two around it.
+fn state(out: &mut String, actor: &Actor, baseline: Point, ink: &'static str) {
+    let [heading, line] = table_alone::state(actor);
+    let style = |face| TextStyle::new(face, Anchor::Start, ink);
+    if line.is_empty() {
+        write_text(out, baseline, style(Face::Role), &heading);
+    } else {
+        write_text(out, baseline.offset(0.0, -7.0), style(Face::Role), &heading);
+        write_text(out, baseline.offset(0.0, 7.0), style(Face::Text), &line);
+    }
 }
 
 /// The outline of a server, in small. That of a leader is filled.

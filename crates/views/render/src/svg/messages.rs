@@ -99,7 +99,8 @@ fn pill(
     }
     let (style, ink) = colours;
     write_box(out, pill.area, pill.area.height, &style);
-    write_text(out, pill.baseline(), TextStyle::new(Pill::FACE, Anchor::Middle, ink), &pill.text);
+    let font = TextStyle { size: pill.size(), ..TextStyle::new(Pill::FACE, Anchor::Middle, ink) };
+    write_text(out, pill.baseline(), font, &pill.text);
     let arrow = shapes::points(&pill.arrow());
     push(out, format_args!("<polygon points=\"{arrow}\" fill=\"{ink}\"/></g>"));
 }

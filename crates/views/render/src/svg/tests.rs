@@ -45,6 +45,7 @@ fn packet(ends: (u8, u8), at: u64, kind: PacketKind, delivery: Delivery) -> Pack
         tone: Tone::Term(4),
         label: "append 2@2".into(),
         tag: format!("Append {at}"),
+        detail: String::new(),
         delivery,
     }
 }

@@ -60,7 +60,8 @@ fn themes_match_the_style_sheet() {
             ("--on-tone", on_term),
             ("--halo", plain_halo),
         ];
-        let terms = ["--t1", "--t2", "--t3", "--t4", "--t5", "--t6"].into_iter().zip(terms);
+        let tokens: Vec<String> = (1..=terms.len()).map(|number| format!("--t{number}")).collect();
+        let terms = tokens.iter().map(String::as_str).zip(terms);
         let washes = ["--now", "--good-wash", "--warn-wash"].into_iter().zip(washes);
         for (token, colour) in colours.into_iter().chain(terms).chain(washes) {
             assert_eq!(colour.to_lowercase(), page[token], "{token} of {selector}");

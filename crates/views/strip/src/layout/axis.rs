@@ -154,6 +154,7 @@ pub(super) fn describe(strip: &Strip) -> String {
     if !strip.marks.is_empty() {
         sentences.push(format!("Marked: {}.", list(&strip.marks, range_us)));
     }
+    sentences.extend(strip.charts.iter().map(|(_, chart)| format!("{}.", chart.describe())));
     sentences.extend(strip.omission());
     sentences.join(" ")
 }

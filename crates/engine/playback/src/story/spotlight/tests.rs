@@ -18,6 +18,7 @@ fn packet(from: u8, to: u8, tag: &str) -> Packet {
         tone: Tone::Plain,
         label: String::new(),
         tag: tag.to_owned(),
+        detail: String::new(),
         delivery: Delivery::InFlight,
     }
 }

@@ -46,6 +46,7 @@ fn message(from: u8, to: u8, tag: &str) -> Packet {
         tone: Tone::Warning,
         label: String::new(),
         tag: tag.to_owned(),
+        detail: String::new(),
         delivery: Delivery::InFlight,
     }
 }
