@@ -203,7 +203,7 @@ fn storage_view(world: &World<Cluster>, locks: &LockHistory, fencing: Fencing) -
     let last = world.storage().last();
     let rejected = locks.writes.rejected.and_then(|write| write.fence);
     let caption = match (fencing, last.and_then(|write| write.fence), rejected) {
-        (Fencing::Off, None, _) => "fencing off".to_owned(),
+        (Fencing::Off, None, _) => String::new(),
         (Fencing::Off, Some(fence), _) => format!("token {fence}, unchecked"),
         (Fencing::On, None, _) => "fencing on".to_owned(),
         (Fencing::On, Some(fence), None) => format!("fencing: token ≥ {fence}"),

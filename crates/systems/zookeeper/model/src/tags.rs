@@ -108,11 +108,21 @@ pub(crate) fn request(op: &Op) -> Tag {
         Op::AddWatch { path, .. } => return Tag::spaced("addWatch", znode(path)),
         Op::Ephemerals { path } => ("getEphemerals", watch, path),
         Op::RemoveWatches { path } => ("removewatches", watch, path),
-        Op::Multi(_) => return Tag::new("multi"),
+        Op::Multi(ops) => return multi(ops),
         Op::SetWatches(_) => return Tag::new("setWatches"),
         Op::Close => return Tag::new("closeSession"),
     };
     Tag::spaced(command, format!("{options}{}", znode(path)))
+}
+
+/// The operations of a multi. A tag has room for few paths, and those of the checks decide.
+fn multi(ops: &[Op]) -> Tag {
+    let summary = |op: &Op| {
+        let tag = request(op);
+        if matches!(op, Op::Check { .. }) { tag.into() } else { tag.name().to_owned() }
+    };
+    let summaries: Vec<String> = ops.iter().map(summary).collect();
+    Tag::call("multi", summaries.join(", "))
 }
 
 /// The result of a request.

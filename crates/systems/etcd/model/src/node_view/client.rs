@@ -151,11 +151,11 @@ fn request_activity(app: &App, received: Option<&ClientNote>) -> Activity {
         (Some(EndReason::Released), None) => Activity::plain(role, "released".to_owned()),
         (Some(reason), None) => failed(display::end_reason(reason).1),
         (_, Some(ClientNote::Completed { call, result: Ok(reply), .. })) => {
-            let verdict = comparison_result(&call.request, &reply.response);
-            Activity::plain(
-                role,
-                verdict.unwrap_or_else(|| display::response(&reply.response).into()),
-            )
+            match comparison_result(&call.request, &reply.response) {
+                Some(verdict) if role == IDLE => verdict,
+                Some(verdict) => Activity { role, ..verdict },
+                None => Activity::plain(role, display::response(&reply.response).into()),
+            }
         }
         (_, Some(ClientNote::Completed { result: Err(failure), .. })) => {
             failed(display::short_call_error(*failure))
@@ -172,10 +172,12 @@ fn request_activity(app: &App, received: Option<&ClientNote>) -> Activity {
 }
 
 /// The comparison of a transaction with its result, if that is short: `mod(stock)=2: false`.
-fn comparison_result(request: &Request, response: &etcd::Response) -> Option<String> {
+fn comparison_result(request: &Request, response: &etcd::Response) -> Option<Activity> {
     let etcd::Response::Store(mvcc::Response::Txn(txn)) = response else { return None };
-    let text = format!("{}: {}", display::only_comparison(request)?, txn.succeeded);
-    fits(&text).then_some(text)
+    let detail = format!("{}: {}", display::only_comparison(request)?, txn.succeeded);
+    let (role, tone) =
+        if txn.succeeded { ("Succeeded", Tone::Good) } else { ("Failed", Tone::Bad) };
+    fits(&detail).then_some(Activity { role, tone, detail })
 }
 
 fn fits(detail: &str) -> bool {
