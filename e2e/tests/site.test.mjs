@@ -81,12 +81,27 @@ test("an article steps through a figure and judges a choice without JavaScript",
   assert.equal(await figure.locator(".narrow svg:visible").count(), 1);
 
   const section = page.locator("#tied-vote");
-  assert.equal(await section.locator(".answer p:visible").count(), 0);
-  const conclusion = section.locator(".after-answer > p").last();
-  assert.ok(await conclusion.isHidden(), "the conclusion would give the answer away");
+  const verdict = section.locator(".verdict p:visible");
+  await section.locator("label:visible", { hasText: "Continue" }).click();
+  const box = await section.boundingBox();
+  assert.equal(await verdict.count(), 0);
   await section.locator(".is-wrong:visible").first().click();
-  assert.match(await section.locator(".answer").first().innerText(), /^✕ Not quite\./);
-  assert.ok(await conclusion.isVisible());
+  assert.match(await verdict.innerText(), /^✕ Not quite\./);
+  await section.locator(".is-correct:visible").click();
+  assert.match(await verdict.innerText(), /^✓ Correct\. [^✕]*$/);
+  assert.equal((await section.boundingBox()).height, box.height);
+});
+
+test("an article folds only its answers, and prints every stop and answer", async (t) => {
+  const page = await visit(t, `${synod.server.url}learn/raft/`, { javaScriptEnabled: false });
+  const count = (selector) => page.locator(selector).count();
+  assert.equal(await count("section > :not(:visible)"), 0);
+  assert.match(await page.innerText("#commit-survives"), /The election restriction says/);
+  assert.equal(await count(".stops > input:not(:first-child):checked"), 0);
+  assert.equal(await count(".answer details p:visible, .verdict p:visible"), 0);
+  await page.emulateMedia({ media: "print" });
+  assert.equal(await count(".stop:not(:visible), .ending:visible"), 0);
+  assert.match(await page.innerText("#tied-vote .answer"), /Nobody\./);
 });
 
 const validator = new HtmlValidate({ extends: ["html-validate:standard"] });
@@ -98,6 +113,8 @@ for (const [index, path] of ARTICLES.entries()) {
     const page = await visit(t, synod.server.url + path, { viewport: SIZES.phone, colorScheme, savesData: false });
     await page.evaluate(() => document.querySelectorAll("details").forEach((it) => (it.open = true)));
     assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), SIZES.phone.width, path);
+    const overflowing = (all) => all.filter((box) => box.clientWidth < box.scrollWidth).map((box) => box.textContent);
+    assert.deepEqual(await page.$$eval(".card-table, .button, .choices label", overflowing), [], path);
     const links = await page.evaluate(() => [...document.querySelectorAll("a:not(.web-link), link[rel=stylesheet], script")].map((it) => it.href ?? it.src));
     const ids = await page.evaluate(() => [...document.querySelectorAll("section, figure")].map((it) => `#${it.id}`));
     for (const { pathname, hash } of links.map((link) => new URL(link))) {
@@ -151,7 +168,7 @@ test("a figure steps at once, and then comes alive at its size and its stop, one
   const figure = page.locator("#introduction .stops").first();
   await figure.locator("label:visible", { hasText: "Continue" }).tap();
   const step = figure.locator("> input:checked + .stop");
-  const [caption, place] = [await step.locator(".caption").textContent(), await step.locator(".place").textContent()];
+  const [caption, place] = [await step.locator("> .caption").textContent(), await step.locator(".place").textContent()];
   const box = await figure.boundingBox();
   await page.waitForSelector("#introduction .is-live");
   const live = figure.frameLocator("iframe");

@@ -51,19 +51,20 @@ fn text_stays_text() {
 
 #[test]
 #[ignore = "slow: exports or plays whole decks"]
-fn figure_rests_at_its_question_and_what_follows_waits_for_the_answer() {
+fn figure_starts_at_its_first_stop_and_only_the_answer_is_folded() {
     let (_, page) = exported("export-answer", "plain");
     assert!(page.contains("<p>First plain</p><p>Second</p>"));
     assert!(page.contains(r#"<link rel="canonical" href="https://example.org/talk/">"#));
     let parts: Vec<&str> = page.split(r#"<figure class="stops""#).collect();
     let [before, rest] = parts[..] else { panic!("{} figures", parts.len() - 1) };
-    assert!(before.contains("Before plain") && !before.contains("The outcome."));
+    assert!(!before.contains("Before plain"));
 
-    let (figure, rest) = rest.split_once(r#"<div class="answer">"#).unwrap();
-    assert!(figure.contains(r#"aria-label="Stop 2 of 3: Which?" checked"#), "{figure}");
-    assert!(figure.contains("The outcome."));
-    let (answer, after) = rest.split_once(r#"<div class="after-answer">"#).unwrap();
-    assert!(answer.contains("The reason.") && !figure.contains("The reason."));
+    let (figure, rest) = rest.split_once("</figure>").unwrap();
+    assert!(figure.contains(r#"aria-label="Stop 1 of 3: Before plain" checked"#), "{figure}");
+    let (question, rest) = rest.split_once("<details>").unwrap();
+    let (answer, after) = rest.split_once("</details>").unwrap();
+    assert!(question.contains("Which?") && !question.contains("The reason."));
+    assert!(answer.contains("The reason.") && !after.contains("The reason."));
     for text in ["The outcome.", "<svg", "The conclusion."] {
         assert!(after.contains(text) && !answer.contains(text), "{text}");
     }
@@ -71,17 +72,14 @@ fn figure_rests_at_its_question_and_what_follows_waits_for_the_answer() {
 
 #[test]
 #[ignore = "slow: exports or plays whole decks"]
-fn question_folds_the_outcomes_of_a_slider() {
+fn outcomes_of_a_slider_follow_the_folded_answer() {
     let slider = "slider = { setting = 'servers', values = ['3', '5'] }\nconclusion =";
-    let asking = DECK.replace("conclusion =", slider);
-    let telling: Vec<&str> = asking.lines().filter(|line| !line.contains("ask =")).collect();
-    for (deck, is_folded) in [(&asking, true), (&telling.join("\n"), false)] {
-        let folder = Folder::new("export-slider", &[("talk.toml", deck)]);
-        folder.synod("export talk.toml -o site").assert_status(0);
-        let page = fs::read_to_string(folder.0.join("site/index.html")).unwrap();
-        let (before, _) = page.split_once(r#"<dl class="outcomes">"#).unwrap();
-        assert_eq!(before.contains(r#"<div class="after-answer">"#), is_folded);
-    }
+    let deck = DECK.replace("conclusion =", slider);
+    let folder = Folder::new("export-slider", &[("talk.toml", &deck)]);
+    folder.synod("export talk.toml -o site").assert_status(0);
+    let page = fs::read_to_string(folder.0.join("site/index.html")).unwrap();
+    let (_, after_answer) = page.rsplit_once("</details>").unwrap();
+    assert!(after_answer.contains(r#"<dl class="outcomes">"#));
 }
 
 #[test]

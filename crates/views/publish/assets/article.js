@@ -26,8 +26,8 @@ function linkOf(figure) {
  * @param {HTMLElement} figure
  */
 function showsVerdict(figure) {
-  const picked = figure.querySelector(".choices :checked");
-  return picked !== null && getComputedStyle(picked).visibility === "visible" && !linkOf(figure)?.hasAttribute("aria-busy");
+  const picked = [...figure.querySelectorAll(".choices :checked")];
+  return picked.some((choice) => getComputedStyle(choice).visibility === "visible") && !linkOf(figure)?.hasAttribute("aria-busy");
 }
 
 /** @param {HTMLElement} figure */
@@ -104,6 +104,9 @@ addEventListener("message", ({ source, data }) => {
     reveal(live);
   }
 });
+
+// Before iOS 18.3, a tap outside a definition closes it only if the page listens for pointers (WebKit bug 267688).
+document.body.addEventListener("pointerdown", () => {});
 
 // Older browsers cannot open the answers by a print style.
 addEventListener("beforeprint", () => {

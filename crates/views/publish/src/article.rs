@@ -4,6 +4,7 @@
 
 mod prose;
 mod stops;
+mod table;
 mod terms;
 
 use std::cell::Cell;
@@ -15,7 +16,7 @@ use run_format::deck::{Card, Content, Deck, Figure, ShownCode, Slide};
 use self::prose::Prose;
 pub use self::stops::DOTS_MAX;
 use self::stops::{Drawn, LiveLink};
-use crate::card::{Still, table_markup};
+use crate::card::Still;
 use crate::html::{dir, inline_svg, isolated};
 use crate::listing::whole_function;
 use crate::player::{Picture, Room, SlidePlayer};
@@ -128,8 +129,7 @@ impl Writer<'_> {
             @if has_subtitle { p.subtitle dir=[dir(&card.subtitle)] { (card.subtitle) } }
             (self.prose.points(&card.points))
             (picture)
-            // A wide table scrolls, which a keyboard can do only with the focus.
-            @if !card.rows.is_empty() { div.card-table tabindex="0" { (table_markup(card)) } }
+            (table::table(card))
             @if let Some(figure) = card.figure { (self.cases(figure)) }
             @if let Some(page) = exercise {
                 p { a.button href={ (page) "#exercise=" (card.exercise) } { "Open the exercise" } }
@@ -176,14 +176,13 @@ impl Writer<'_> {
         });
         let introduction =
             if slide.prose.is_empty() { &decks::subtitle(slide) } else { &slide.prose };
-        // The first use of a term is explained, so the texts are written in their order.
-        let introduction = self.prose.paragraphs(introduction);
-        let ending = html! { (outcomes(slide)) (self.prose.paragraphs(&slide.conclusion)) };
         html! {
-            (introduction)
+            (self.prose.paragraphs(introduction))
             (code(slide))
             @if let Some(start) = start { (stops::still(&start, live.as_ref())) }
-            (stops::figures(&stops, id, live.as_ref(), &ending))
+            (stops::figure(&stops, id, live.as_ref()))
+            (outcomes(slide))
+            (self.prose.paragraphs(&slide.conclusion))
         }
     }
 

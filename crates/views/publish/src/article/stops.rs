@@ -1,9 +1,8 @@
 //! The figure of a slide. It looks like the simple player, which can take its place.
 //!
-//! A figure rests at its question, or else at its last stop, and the captions before that stand above
-//! it. So a reader who only scrolls follows the run. All that could answer a question waits until the
-//! reader has chosen, or has asked for the answer. The steps and the choices are radio buttons, so
-//! they work without a script.
+//! A figure starts at its first stop. Its steps and choices are radio buttons, so they work without a
+//! script. For a reader who only scrolls, its questions and a still of its last stop follow it. The
+//! stops in between are not listed, because their captions need their pictures.
 
 use maud::{Markup, html};
 use playback::spotlight::highlighted_names;
@@ -32,48 +31,22 @@ pub(super) struct LiveLink<'a> {
     pub(super) player: Option<&'a str>,
 }
 
-/// The figure of the slide with this id, and then `ending`. A second question begins a second figure.
-pub(super) fn figures(
-    stops: &[Stop],
-    id: &str,
-    live: Option<&LiveLink<'_>>,
-    ending: &Markup,
-) -> Markup {
+/// The figure of the slide with this id, its questions with their folded answers, and how it ends.
+pub(super) fn figure(stops: &[Stop], slide_id: &str, live: Option<&LiveLink<'_>>) -> Markup {
     if stops.is_empty() {
-        return ending.clone();
+        return html! {};
     }
-    let mut questions = (0..stops.len()).filter(|index| is_question(&stops[*index]));
-    let resting = questions.next().unwrap_or(stops.len() - 1);
-    let (own, later) = stops.split_at(questions.next().unwrap_or(stops.len()));
-    let figure = Figure { slide_id: id, stops: own, resting };
-    let is_open = own[resting].stop.action.solution.explanation().is_some();
     html! {
-        (captions(&own[..resting]))
-        (figure.write(live))
-        (answer(&own[resting]))
-        div.after-answer[is_open] {
-            (figure.outcome())
-            (figures(later, id, live, ending))
+        (Figure { slide_id, stops }.write(live))
+        @for (index, stop) in stops.iter().enumerate() {
+            // The figure shows the text of its first stop already.
+            @if is_question(stop) { (question(stop, index != 0)) }
         }
+        @if let [_, .., last] = stops { (ending(last)) }
     }
 }
 
-/// The captions of these stops, by their numbers.
-fn captions(stops: &[Stop]) -> Markup {
-    let captioned = || stops.iter().filter(|stop| !stop.stop.action.caption.is_empty());
-    let texts: Vec<&str> = captioned().map(|stop| stop.stop.action.caption.as_str()).collect();
-    html! {
-        @if !texts.is_empty() {
-            ol.captions dir=[dir(&texts.join(" "))] {
-                @for (stop, text) in captioned().zip(&texts) {
-                    li value=(stop.number) { (isolated(text, text)) }
-                }
-            }
-        }
-    }
-}
-
-pub(super) const fn is_question(stop: &Stop) -> bool {
+const fn is_question(stop: &Stop) -> bool {
     !stop.stop.action.question.is_empty()
 }
 
@@ -85,8 +58,6 @@ pub(super) fn still(pictures: &Markup, live: Option<&LiveLink<'_>>) -> Markup {
 struct Figure<'a> {
     slide_id: &'a str,
     stops: &'a [Stop],
-    /// The index of the stop that it shows at first.
-    resting: usize,
 }
 
 impl Figure<'_> {
@@ -95,33 +66,20 @@ impl Figure<'_> {
         html! {
             figure.stops {
                 @for (index, stop) in self.stops.iter().enumerate() {
-                    @let text = self.caption(stop);
+                    @let text = self.caption(index);
                     @if 1 < self.stops.len() {
                         input type="radio" id=(self.id(stop)) name=(self.id(first)) value=(stop.number)
-                            aria-label={ "Stop " (stop.number) " of " (stop.count) ": " (text) } checked[index == self.resting];
+                            aria-label={ "Stop " (stop.number) " of " (stop.count) ": " (text) } checked[index == 0];
                     }
                     div.stop {
                         p.caption.question[is_question(stop)] dir=[dir(text)] { span { (with_coloured_names(text, &stop.pictures.scene)) } }
                         div.picture { (stop.pictures.pictures) }
                         (self.choices(stop))
+                        (verdict(&stop.stop.action.solution))
                         (self.steps(index))
                     }
                 }
-                (run_link(live, self.stops[self.resting].number))
-            }
-        }
-    }
-
-    /// The captions after a question, and the last picture.
-    fn outcome(&self) -> Markup {
-        let rest = &self.stops[self.resting + 1..];
-        let Some(last) = rest.last() else { return html! {} };
-        html! {
-            div.outcome {
-                p.outcome-label { "How it ends" }
-                (captions(rest))
-                // The figure has this picture too, so its ids need another prefix.
-                div.picture { (inline_svg(&last.pictures.pictures.0, "end")) }
+                (run_link(live, first.number))
             }
         }
     }
@@ -131,21 +89,15 @@ impl Figure<'_> {
         format!("{}_{}", self.slide_id, stop.number)
     }
 
-    /// A stop without a text of its own shows the answer, as it does in the page.
-    fn caption<'s>(&'s self, stop: &'s Stop) -> &'s str {
-        let action = &stop.stop.action;
-        if !action.question.is_empty() {
-            &action.question
-        } else if !action.caption.is_empty() {
-            &action.caption
-        } else {
-            self.stops[self.resting]
-                .stop
-                .action
-                .solution
-                .explanation()
-                .unwrap_or("The run has come this far.")
+    /// A stop without a text of its own shows the answer to the latest question, as it does in the page.
+    fn caption(&self, index: usize) -> &str {
+        let text = own_text(&self.stops[index]);
+        if !text.is_empty() {
+            return text;
         }
+        let asked = self.stops[..index].iter().rfind(|stop| is_question(stop));
+        let answer = asked.and_then(|stop| stop.stop.action.solution.explanation());
+        answer.unwrap_or("The run has come this far.")
     }
 
     fn choices(&self, stop: &Stop) -> Markup {
@@ -181,11 +133,17 @@ impl Figure<'_> {
                 @if let Some(stop) = self.stops.get(index + 1) {
                     label.button for=(self.id(stop)) aria-hidden="true" { "Continue" }
                 } @else if 0 < index {
-                    label.button for=(self.id(&self.stops[0])) aria-hidden="true" { "From the start" }
+                    label.button for=(self.id(&self.stops[0])) aria-hidden="true" { "Start over" }
                 }
             }
         }
     }
+}
+
+/// The question or the caption of a stop. It may have neither.
+fn own_text(stop: &Stop) -> &str {
+    let action = &stop.stop.action;
+    if is_question(stop) { &action.question } else { &action.caption }
 }
 
 fn with_coloured_names(text: &str, scene: &Scene) -> Markup {
@@ -209,26 +167,52 @@ fn run_link(live: Option<&LiveLink<'_>>, stop: usize) -> Markup {
     }
 }
 
-/// The answer to the question at a stop: folded, and as the verdict that a picked choice shows.
-fn answer(stop: &Stop) -> Markup {
+/// What takes the place of a question once the reader has picked a choice.
+fn verdict(solution: &Solution) -> Markup {
+    html! {
+        @if solution.correct.is_some() {
+            div.verdict role="status" {
+                p.caption dir=[dir(&solution.answer)] {
+                    span { b.if-correct { "✓ Correct. " } b.if-wrong { "✕ Not quite. " } (solution.answer) }
+                }
+            }
+        }
+    }
+}
+
+/// The question at a stop, with its answer folded.
+fn question(stop: &Stop, repeats_text: bool) -> Markup {
     let action = &stop.stop.action;
     let solution = &action.solution;
-    let text = html! {
-        @if let Some(choice) = solution.correct_choice() { b { (choice.trim_end_matches('.')) "." } " " }
-        (solution.answer)
-    };
     html! {
-        @if solution.explanation().is_some() {
-            div.answer {
-                @if solution.correct.is_some() {
-                    div role="status" {
-                        p.verdict dir=[dir(&solution.answer)] { b.if-correct { "✓ Correct. " } b.if-wrong { "✕ Not quite. " } (solution.answer) }
-                    }
-                }
+        div.answer {
+            @if repeats_text {
+                p.stop-label { "Question at stop " (stop.number) }
+                p dir=[dir(&action.question)] { (action.question) }
+            }
+            @if let Some(explanation) = solution.explanation() {
                 details {
                     summary { @if action.is_task() { "Show a solution" } @else { "Show the answer" } }
-                    p.solution dir=[solution.explanation().and_then(dir)] { (text) }
+                    p dir=[dir(explanation)] {
+                        @if let Some(choice) = solution.correct_choice() { b { (choice.trim_end_matches('.')) "." } " " }
+                        (solution.answer)
+                    }
                 }
+            }
+        }
+    }
+}
+
+/// The last stop as a still. Its caption comes last, far from a reader who is still at the question.
+fn ending(last: &Stop) -> Markup {
+    let text = own_text(last);
+    html! {
+        figure.ending {
+            p.stop-label { "How it ends" }
+            // The figure has this picture too, so its ids need another prefix.
+            div.picture { (inline_svg(&last.pictures.pictures.0, "end")) }
+            @if !text.is_empty() {
+                figcaption dir=[dir(text)] { (with_coloured_names(text, &last.pictures.scene)) }
             }
         }
     }
