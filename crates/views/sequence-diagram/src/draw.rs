@@ -22,7 +22,8 @@ use protocol::NodeId;
 use render::layout::Anchor;
 use render::measure::{Face, width};
 use render::svg::Theme;
-use run_format::{Detail, Overlay, SavedRun, Trigger};
+use run_format::{Arrangement, Detail, Overlay, SavedRun, Trigger};
+use scene::geometry::to_f64;
 use scene::{ActorId, Order, Point, Rect, Spotlight, clamp};
 use sim::{Fault, fault_syntax};
 use view_model::{ActionStatus, Frame};
@@ -51,6 +52,10 @@ const BOTTOM: f64 = 23.0;
 const STRETCH_MAX: f64 = 3.0;
 /// A figure whose end is unknown is stretched as if it were at least this long.
 const OPEN_LENGTH: f64 = 720.0;
+/// The most that a figure with room to spare is enlarged, type and all.
+const GROWTH_MAX: f64 = 1.5;
+/// The distance that its rows need: for a chip, and for a label between two chips.
+const ROOMY_PITCH: f64 = 58.0;
 /// The room that a scrolling figure keeps after the playhead.
 const LEAD: f64 = 70.0;
 
@@ -75,6 +80,8 @@ pub struct View {
     pub size: (f64, f64),
     /// The playhead, at or after the last step of the diagram.
     pub now_us: u64,
+    /// A figure leaves out the events before this time, once the playhead has reached it.
+    pub fresh_start_us: u64,
     /// A typical network latency, which is the unit of the time axis.
     pub latency_us: u64,
     /// Whether the run begins by making some links slow. Their latency is then the unit.
@@ -119,6 +126,7 @@ impl View {
             hidden: Vec::new(),
             size,
             now_us,
+            fresh_start_us: fresh_start_us(saved),
             latency_us,
             is_about_latency,
             scale,
@@ -148,6 +156,11 @@ impl View {
         self.level == Level::Figure
             && self.scale == Scale::Compressed
             && self.overlay != Overlay::Operations
+    }
+
+    /// The time of the first event that a figure may show.
+    pub(crate) const fn start_us(&self) -> u64 {
+        if self.fresh_start_us <= self.now_us { self.fresh_start_us } else { 0 }
     }
 
     /// The font that takes the place of this one at the view's level.
@@ -192,6 +205,21 @@ impl View {
         let times = times.filter(|at_us| from_us < *at_us).chain([from_us, self.now_us]);
         Axis::new(times.collect(), self.latency_us, self.scale)
     }
+}
+
+/// The time at which the script chooses the sequence diagram although it is already shown, or 0.
+fn fresh_start_us(saved: &SavedRun) -> u64 {
+    let mut shown = None;
+    for action in &saved.script {
+        let Some(chosen) = action.view() else { continue };
+        if let Trigger::At(at_us) = action.trigger
+            && (shown, chosen) == (Some(Arrangement::Sequence), Arrangement::Sequence)
+        {
+            return at_us;
+        }
+        shown = Some(chosen);
+    }
+    0
 }
 
 /// The typical delays that the script gives to single links at its start.
@@ -254,14 +282,36 @@ struct Painter<'a> {
 
 /// Lays the diagram out.
 pub fn draw(diagram: &Diagram, view: &View, theme: &Theme) -> Drawing {
+    let has_figure = view.level == Level::Figure && view.overlay != Overlay::Operations;
+    let figure = has_figure.then(|| Figure::new(diagram, view));
+    let growth = figure.as_ref().map_or(1.0, |figure| growth(figure, diagram, view));
+    let size = (view.size.0 / growth, view.size.1 / growth);
+    let reduced = View { size, pan: view.pan / growth, ..view.clone() };
+    let mut drawing = paint(diagram, figure.as_ref(), &reduced, theme);
+    drawing.enlarge(growth);
+    Drawing { size: view.size, ..drawing }
+}
+
+/// By how much a figure can be enlarged, so that its whole story still fits.
+fn growth(figure: &Figure<'_>, diagram: &Diagram, view: &View) -> f64 {
+    // Without a known end, the type would change its size as the run goes on.
+    if diagram.story.is_none() || !view.is_spaced() {
+        return 1.0;
+    }
+    // The spare pixel keeps rounding from making the story too long for its labels.
+    let length = Spacing::new(figure, view, Density::Roomy).length() + 1.0;
+    let width = left(diagram, view) + length + RIGHT;
+    let height = TOP + to_f64(figure.rows.len()) * ROOMY_PITCH + BOTTOM;
+    clamp((view.size.0 / width).min(view.size.1 / height), 1.0, GROWTH_MAX)
+}
+
+fn paint(diagram: &Diagram, figure: Option<&Figure<'_>>, view: &View, theme: &Theme) -> Drawing {
     let left = left(diagram, view);
     let (full_width, full_height) = (view.size.0 - left - RIGHT, view.size.1 - TOP - BOTTOM);
     let area = Rect::new(left, TOP, full_width.max(1.0), full_height.max(1.0));
-    let has_figure = view.level == Level::Figure && view.overlay != Overlay::Operations;
-    let figure = has_figure.then(|| Figure::new(diagram, view));
-    let spaced = figure.as_ref().filter(|_| view.is_spaced());
+    let spaced = figure.filter(|_| view.is_spaced());
     let spacing = spaced.map(|figure| spacing(figure, diagram, view, area.width));
-    let (axis, unit, front) = match (&spacing, &figure) {
+    let (axis, unit, front) = match (&spacing, figure) {
         (Some(spacing), _) => spaced_axis(spacing, diagram, view, area.width),
         (None, Some(_)) => timed_axis(diagram, view, area.width, LEAD),
         (None, None) => timed_axis(diagram, view, area.width, 0.0),
@@ -273,16 +323,16 @@ pub fn draw(diagram: &Diagram, view: &View, theme: &Theme) -> Drawing {
         theme,
         axis,
         spacing: spacing.as_ref(),
-        chips: figure.as_ref().map_or(&[], |figure| &figure.chips),
+        chips: figure.map_or(&[], |figure| &figure.chips),
         origin: area.x - hidden_left,
         unit,
         area,
-        lanes: figure.as_ref().map_or_else(|| lanes(diagram, view), |figure| figure.rows.clone()),
+        lanes: figure.map_or_else(|| lanes(diagram, view), |figure| figure.rows.clone()),
         occupied: Vec::new(),
         labels: Vec::new(),
         drawing: Drawing { size: view.size, hidden_left, ..Drawing::default() },
     };
-    match &figure {
+    match figure {
         Some(figure) => painter.figure(figure),
         None if view.overlay == Overlay::Operations => painter.operations(),
         None => painter.messages(),

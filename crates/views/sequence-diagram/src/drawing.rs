@@ -9,12 +9,14 @@ use render::svg::{Theme, document, text};
 use scene::{ActorId, Point, Rect, Subject};
 
 /// The result of [`draw`](crate::draw()).
-#[derive(Clone, Debug, Default, PartialEq)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct Drawing {
     /// Width and height, in CSS pixels.
     pub size: (f64, f64),
     /// The shapes, from back to front.
     pub items: Vec<Item>,
+    /// The factor by which each text is larger than its face.
+    pub text_scale: f64,
     /// The arrows and marks that are visible, in order of time.
     pub hits: Vec<Hit>,
     /// The boxes of those marks that are hit anywhere inside.
@@ -105,7 +107,61 @@ pub enum Target {
     Mark(usize),
 }
 
+impl Default for Drawing {
+    fn default() -> Self {
+        Self {
+            size: (0.0, 0.0),
+            items: Vec::new(),
+            text_scale: 1.0,
+            hits: Vec::new(),
+            boxes: Vec::new(),
+            subject_areas: Vec::new(),
+            hidden_left: 0.0,
+            from_us: None,
+        }
+    }
+}
+
 impl Drawing {
+    /// Scales all of its content from the top left corner.
+    pub(crate) fn enlarge(&mut self, factor: f64) {
+        let scale_point = |at: &mut Point| *at = Point::new(at.x * factor, at.y * factor);
+        let scale_area = |area: &mut Rect| {
+            let Rect { x, y, width, height } = *area;
+            *area = Rect::new(x * factor, y * factor, width * factor, height * factor);
+        };
+        for item in &mut self.items {
+            match item {
+                Item::Line(from, to, pen) => {
+                    scale_point(from);
+                    scale_point(to);
+                    pen.width *= factor;
+                }
+                Item::Polygon(corners, _) => corners.iter_mut().for_each(scale_point),
+                Item::Box { area, radius, edge, .. } => {
+                    scale_area(area);
+                    *radius *= factor;
+                    if let Some(pen) = edge {
+                        pen.width *= factor;
+                    }
+                }
+                Item::Text { at, .. } => scale_point(at),
+            }
+        }
+        for hit in &mut self.hits {
+            scale_point(&mut hit.ends.0);
+            scale_point(&mut hit.ends.1);
+        }
+        for (_, area) in &mut self.boxes {
+            scale_area(area);
+        }
+        for (_, area) in &mut self.subject_areas {
+            scale_area(area);
+        }
+        self.text_scale *= factor;
+        self.hidden_left *= factor;
+    }
+
     /// The node whose name or lifeline is at this point, and whether it is the name.
     pub fn node_at(&self, at: Point) -> Option<(ActorId, bool)> {
         let distance = |name: &Rect| (name.centre().y - at.y).abs();
@@ -164,6 +220,12 @@ pub fn svg(drawing: &Drawing, theme: &Theme, title: &str) -> String {
                     body,
                     "<rect x=\"{x}\" y=\"{y}\" width=\"{width}\" height=\"{height}\" rx=\"{radius}\" {inside} {edge}/>"
                 )
+            }
+            Item::Text { at, anchor, face, colour, text: content } if 1.0 < drawing.text_scale => {
+                let (x, y) = (number(at.x), number(at.y));
+                let scale = render::shapes::decimal(drawing.text_scale, 3);
+                let element = text(Point::new(0.0, 0.0), *face, *anchor, colour, content);
+                writeln!(body, "<g transform=\"translate({x} {y}) scale({scale})\">{element}</g>")
             }
             Item::Text { at, anchor, face, colour, text: content } => {
                 body.write_str(&text(*at, *face, *anchor, colour, content))

@@ -2,6 +2,7 @@
 //! quorums. It covers the whole story, also after the playhead, so that nothing moves later.
 
 pub(crate) mod quorums;
+mod retries;
 pub(crate) mod spacing;
 pub(crate) mod waves;
 
@@ -55,6 +56,8 @@ pub(crate) struct Bar {
     pub(crate) to: Option<u64>,
     pub(crate) label: Label,
     pub(crate) is_stopped: bool,
+    /// Whether it is a role in some term or view.
+    pub(crate) is_role: bool,
 }
 
 impl Label {
@@ -114,8 +117,8 @@ impl<'a> Figure<'a> {
         let story = foreseen.unwrap_or(diagram);
         let mut lanes: Vec<&Lane> =
             story.lanes.iter().filter(|lane| view.filter.has_lane(Some(lane.node))).collect();
-        let chips: Vec<Chip> =
-            story.steps.iter().filter_map(|record| chip(record, &lanes, view)).collect();
+        let told = story.steps.iter().filter(|record| view.start_us() <= record.at_us);
+        let chips: Vec<Chip> = told.filter_map(|record| chip(record, &lanes, view)).collect();
         let mut bars: Vec<Bar> = lanes.iter().flat_map(|lane| bars(story, lane, view)).collect();
         let takes_part = |lane: &&Lane| {
             let mut arrows = story.arrows.iter().filter(|arrow| view.filter.shows(arrow));
@@ -142,9 +145,14 @@ impl<'a> Figure<'a> {
         Some(&self.chips[index])
     }
 
-    /// Whether a chip tells the start of this bar, whose own label then needs no room.
-    pub(crate) fn is_announced(&self, bar: &Bar) -> bool {
-        self.chip(bar.from).is_some_and(|chip| chip.node == bar.node)
+    /// How far the label of a bar reaches from its start, behind any chip there. None if it needs
+    /// no room, because that chip says the same, as “elected” does of a leader.
+    pub(crate) fn label_reach(&self, bar: &Bar) -> Option<f64> {
+        match self.chip(bar.from).filter(|chip| chip.node == bar.node) {
+            None => Some(bar.label.width + 1.0),
+            Some(chip) if bar.is_role || chip.label.text.contains(&bar.label.text) => None,
+            Some(chip) => Some(chip.label.width / 2.0 + bar.label.width + 2.0),
+        }
     }
 }
 
@@ -172,7 +180,10 @@ fn chip(record: &StepRecord, lanes: &[&Lane], view: &View) -> Option<Chip> {
     let main = worded
         .max_by_key(|state| (state.is_phase, state.decision.is_some(), state.supports.is_none()))?;
     let lane = lanes.iter().find(|lane| Some(lane.node) == record.node)?;
-    let label = Label::of_state(main, lane, &view.hidden)?;
+    let mut label = Label::of_state(main, lane, &view.hidden)?;
+    if !record.violations.is_empty() && !is_asked_about(lane, &view.hidden) {
+        label.tone = Tone::Bad;
+    }
     Some(Chip { node: lane.node, step: record.step, label })
 }
 
@@ -192,8 +203,14 @@ fn bars(story: &Diagram, lane: &Lane, view: &View) -> Vec<Bar> {
             Lifecycle::Wiped => Label::new("disk lost", Tone::Plain),
         };
         let from = steps[0].step;
-        let to = story.step(from + steps.len() as u64).map(|next| next.step);
-        Some(Bar { node: lane.node, from, to, label, is_stopped: *lifecycle != Lifecycle::Up })
+        let next = story.step(from + steps.len() as u64);
+        if next.is_some_and(|next| next.at_us < view.start_us()) {
+            return None;
+        }
+        let to = next.map(|next| next.step);
+        let is_stopped = *lifecycle != Lifecycle::Up;
+        let is_role = state.as_ref().is_some_and(|state| state.epoch.is_some());
+        Some(Bar { node: lane.node, from, to, label, is_stopped, is_role })
     };
     story.steps.chunk_by(is_same).filter_map(bar).collect()
 }

@@ -25,15 +25,13 @@ impl<'a> Painter<'a> {
         self.overlay(&arrows);
         self.brackets();
         self.lines();
-        self.partitions();
-        let chips = self.chips(figure);
         // All states that still last end together, or one would seem to outlast the others.
-        let lasting = figure
-            .bars
-            .iter()
-            .filter(|bar| self.has_happened(bar.from) && !figure.is_announced(bar));
-        let label_ends = lasting.map(|bar| self.x_of_step(bar.from) + bar.label.width + 1.0);
+        let begun = figure.bars.iter().filter(|bar| self.has_happened(bar.from));
+        let label_ends =
+            begun.filter_map(|bar| Some(self.x_of_step(bar.from) + figure.label_reach(bar)?));
         let front = label_ends.fold(self.now_x() + 10.0, f64::max);
+        self.partitions(front);
+        let chips = self.chips(figure);
         let bars = figure.bars.iter().filter_map(|bar| self.state_bar(bar, front));
         let bars: Vec<Rect> = bars.collect();
         self.outer_labels(figure);
@@ -41,8 +39,11 @@ impl<'a> Painter<'a> {
         for quorum in quorums::of(figure.story, &self.view.hidden) {
             self.quorum(&quorum, figure);
         }
+        let travelling = arrows.iter().filter(|placed| placed.arrow.end.is_none());
+        let heads: Vec<(usize, Point)> =
+            travelling.map(|placed| (placed.index, placed.to)).collect();
         self.flights(figure, arrows, &chips, &bars);
-        self.inner_labels(figure);
+        self.inner_labels(figure, &heads);
         self.waits();
         self.events(figure);
     }
@@ -146,6 +147,12 @@ impl<'a> Painter<'a> {
     }
 
     fn quorum(&mut self, quorum: &Quorum<'_>, figure: &Figure<'_>) {
+        let is_left_out = |(_, step): &(ActorId, u64)| {
+            figure.story.step(*step).is_some_and(|record| record.at_us < self.view.start_us())
+        };
+        if quorum.members.iter().any(is_left_out) {
+            return;
+        }
         let mut members = quorum.members.clone();
         members.retain(|(node, _)| self.lanes.contains(node));
         members.order_by_key(|(node, _)| figure.row(*node));
@@ -196,11 +203,11 @@ impl<'a> Painter<'a> {
         self.write(area, face, ink, text);
     }
 
-    fn partitions(&mut self) {
+    fn partitions(&mut self, front: f64) {
         for span in &self.diagram.spans {
             if let SpanKind::Partition(cuts) = &span.kind {
                 let left = self.x_of_step(span.step).max(self.area.x);
-                let right = span.to_us.map_or(self.now_x() + 20.0, |to_us| self.x(to_us));
+                let right = span.to_us.map_or(front + 10.0, |to_us| self.x(to_us));
                 if left < right {
                     self.partition(cuts, left, right);
                 }

@@ -54,15 +54,23 @@ impl<'a> Painter<'a> {
             let arrow = self.diagram.arrows.get(flight.arrow)?;
             let (from, end) = self.route(*flight, figure);
             let short = self.share_until_lost(from, end);
+            let timed = || elapsed(arrow.message.sent_us, arrow.message.due_us, self.view.now_us);
             let share = match arrow.end {
                 Some(_) if arrow.is_lost() => short,
                 Some(_) => 1.0,
                 // Its end is only a guess, which changes with every step.
                 None if figure.story.last_step() < flight.to && arrow.hold.is_none() => {
-                    elapsed(arrow.message.sent_us, arrow.message.due_us, self.view.now_us)
-                        .min(short)
+                    timed().min(short)
                 }
-                None => clamp((self.now_x() - from.x) / (end.x - from.x).max(1.0), 0.0, short),
+                None => {
+                    let passed = (self.now_x() - from.x) / (end.x - from.x).max(1.0);
+                    // Other events can leave the playhead at the sender for most of the flight.
+                    let least = match arrow.hold {
+                        None => timed() / 2.0,
+                        Some(_) => 0.0,
+                    };
+                    clamp(passed.max(least), 0.0, short)
+                }
             };
             let (index, to) = (flight.arrow, from.lerp(end, share));
             let placed = PlacedArrow { index, arrow, from, to, held_from: None };
@@ -170,21 +178,40 @@ impl<'a> Painter<'a> {
         }
     }
 
-    /// A label that only a subject has comes last, since it must not move the others.
-    pub(super) fn inner_labels(&mut self, figure: &Figure<'_>) {
-        for wave in &figure.waves {
-            if wave.place != Place::Implied && !self.is_outside(wave) {
-                self.inner_label(wave, figure);
-            }
-        }
-        for wave in &figure.waves {
-            if wave.place == Place::Implied && self.is_subject(wave) {
-                self.inner_label(wave, figure);
-            }
+    /// `heads` has the index and the head of each arrow that is still on its way.
+    pub(super) fn inner_labels(&mut self, figure: &Figure<'_>, heads: &[(usize, Point)]) {
+        let all = figure.waves.iter();
+        let own = all.clone().filter(|wave| wave.place != Place::Implied && !self.is_outside(wave));
+        // A label that only a subject has comes last, since it must not move the others.
+        let implied = all.filter(|wave| wave.place == Place::Implied && self.is_subject(wave));
+        let waves: Vec<&Wave> = own.chain(implied).collect();
+        let places: Vec<Option<Rect>> =
+            waves.iter().map(|wave| self.reserve_label(wave, figure)).collect();
+        for (wave, place) in waves.into_iter().zip(places) {
+            let Some(place) = place.filter(|_| self.has_begun(wave)) else { continue };
+            let area = self.reserve_at_head(wave, place, heads).unwrap_or(place);
+            let (face, ink) = self.style(wave);
+            self.write_on_paper(area, face, ink, &wave.label.text);
         }
     }
 
-    fn inner_label(&mut self, wave: &Wave, figure: &Figure<'_>) {
+    /// A label travels with its arrow until that is near its place, where it would float alone.
+    fn reserve_at_head(
+        &mut self,
+        wave: &Wave,
+        place: Rect,
+        heads: &[(usize, Point)],
+    ) -> Option<Rect> {
+        let (_, head) = *heads.iter().find(|(arrow, _)| *arrow == wave.flights[0].arrow)?;
+        if place.centre().x <= head.x || place.distance(head) < LINE {
+            return None;
+        }
+        let beside = [-0.5, -1.0, 0.0].map(|lines| head.offset(8.0, lines * LINE));
+        let areas = beside.map(|corner| Rect::new(corner.x, corner.y, place.width, LINE));
+        areas.into_iter().find(|area| self.reserve(*area))
+    }
+
+    fn reserve_label(&mut self, wave: &Wave, figure: &Figure<'_>) -> Option<Rect> {
         let half = Point::new(wave.label.width / 2.0, LINE / 2.0);
         let routes = wave.flights.iter().take(4).map(|flight| self.route(*flight, figure));
         let routes: Vec<_> = routes.filter(|(from, to)| self.is_visible(from.x, to.x)).collect();
@@ -201,10 +228,6 @@ impl<'a> Painter<'a> {
                 }
             }
         }
-        let Some(area) = places.into_iter().find(|place| self.reserve(*place)) else { return };
-        if self.has_begun(wave) {
-            let (face, ink) = self.style(wave);
-            self.write_on_paper(area, face, ink, &wave.label.text);
-        }
+        places.into_iter().find(|place| self.reserve(*place))
     }
 }

@@ -74,17 +74,20 @@ impl Spacing {
         let now_us = story.steps.last().map_or(0, |last| last.at_us).max(view.now_us);
         let due = ahead.filter(|arrow| view.filter.shows(arrow)).map(|arrow| arrow.message.due_us);
         let due_us = due.filter(|us| now_us <= *us).max().unwrap_or(now_us + view.latency_us);
-        let duration_us = story.steps.last().map_or(0, |last| last.at_us) - story.from_us();
+        let end_us = story.steps.last().map_or(0, |last| last.at_us);
+        let duration_us = end_us.saturating_sub(story.from_us().max(view.start_us()));
         let long_wait_us = (LONG_WAIT * view.latency_us).max(duration_us / 10);
+        // What precedes the first event is no wait.
+        let waits_from_us = (story.from_us() + 1).max(view.start_us());
         for own in distances.chunk_by(|a, b| a.to == b.to) {
             let at_us = story.step(own[0].to).map_or(due_us, |record| record.at_us);
-            spacing.push(own, at_us, long_wait_us);
+            spacing.push(own, at_us, long_wait_us, waits_from_us);
         }
         spacing
     }
 
     /// Places the step at which all these distances end.
-    fn push(&mut self, distances: &[Distance], at_us: u64, long_wait_us: u64) {
+    fn push(&mut self, distances: &[Distance], at_us: u64, long_wait_us: u64, waits_from_us: u64) {
         let step = distances[0].to;
         let last = self.columns.last().expect("the start has a column");
         let least = distances.iter().map(|own| self.x(own.from).unwrap_or(0.0) + own.pixels);
@@ -94,7 +97,7 @@ impl Spacing {
             self.columns.last_mut().expect("the start has a column").x = x;
         } else {
             let idle_us = at_us - last.at_us;
-            let is_long = long_wait_us < idle_us && self.columns[0].at_us < last.at_us;
+            let is_long = long_wait_us < idle_us && waits_from_us <= last.at_us;
             let wait = is_long.then(|| Label::new(&rounded_duration(idle_us), Tone::Plain));
             let x = x.max(last.x + wait.as_ref().map_or(TICK, |label| label.width));
             self.columns.push(Column { first_step: step, at_us, x, wait });
@@ -141,8 +144,10 @@ fn claims(figure: &Figure<'_>, density: Density) -> Vec<Claim> {
     for chip in &figure.chips {
         claims.push(centred(track_of(chip.node), chip.step, chip.label.width));
     }
-    for bar in figure.bars.iter().filter(|bar| !figure.is_announced(bar)) {
-        claims.push(starting(track_of(bar.node), bar.from, bar.label.width - GAP + 1.0));
+    // After the chips, so that what follows keeps its distance from a bar that begins at one.
+    for bar in &figure.bars {
+        let reach = figure.label_reach(bar);
+        claims.extend(reach.map(|reach| starting(track_of(bar.node), bar.from, reach - GAP)));
     }
     for wave in &figure.waves {
         let (step, width) = (wave.flights[0].from, wave.label.width);
@@ -169,8 +174,7 @@ fn distances(figure: &Figure<'_>, claims: &[Claim]) -> Vec<Distance> {
         keep_apart(pair[0].step, pair[1].step, pair[0].right + GAP + pair[1].left);
     }
     for bar in &figure.bars {
-        let room = if figure.is_announced(bar) { 0.0 } else { bar.label.width + 1.0 };
-        keep_apart(bar.from, bar.to.unwrap_or(0), room);
+        keep_apart(bar.from, bar.to.unwrap_or(0), figure.label_reach(bar).unwrap_or(0.0));
     }
     for wave in &figure.waves {
         for flight in &wave.flights {

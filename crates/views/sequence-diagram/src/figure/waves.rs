@@ -1,13 +1,16 @@
 //! Equal messages that travel together are a wave, which has one label.
 
+use std::collections::BTreeSet;
+
 use protocol::NodeId;
 use run_format::Detail;
 use scene::{PacketKind, Tone};
 use view_model::{StepRecord, Transmission};
 
-use super::{Figure, Label};
+use super::{Figure, Label, retries};
 use crate::diagram::{Diagram, Lane};
 use crate::draw::View;
+use crate::filter::Heartbeats;
 
 /// Among how many of the latest waves a message looks for its own.
 const LOOK_BACK: usize = 8;
@@ -85,9 +88,17 @@ impl Wave {
 }
 
 fn flights(story: &Diagram, view: &View) -> Vec<Flight> {
-    let shown = story.arrows.iter().enumerate().filter(|(_, arrow)| view.filter.shows(arrow));
+    let folded = match view.filter.heartbeats {
+        Heartbeats::Folded => retries::idle(story, &view.filter),
+        Heartbeats::Shown => BTreeSet::new(),
+    };
+    let arrows = story.arrows.iter().enumerate();
+    let shown = arrows.filter(|(index, arrow)| view.filter.shows(arrow) && !folded.contains(index));
     let flights = shown.filter_map(|(index, arrow)| {
         let message = &arrow.message;
+        if message.sent_us < view.start_us() {
+            return None;
+        }
         // A short wait for the disk is no part of the story.
         let produced = message.produced_in.and_then(|step| story.step(step)).filter(|record| {
             !view.is_about_latency && message.sent_us < record.at_us + view.latency_us
