@@ -81,7 +81,11 @@ pub(crate) fn leads_without_lease(world: &World<Cluster>, node: NodeId) -> bool 
 }
 
 /// The lease that a leader holds or a follower has granted, while it lasts.
-fn lease(world: &World<Cluster>, node: NodeId, server: &Server) -> Option<(StateLine, Gauge)> {
+pub(crate) fn lease(
+    world: &World<Cluster>,
+    node: NodeId,
+    server: &Server,
+) -> Option<(StateLine, Gauge)> {
     let config = core_config(world.config()).lease?;
     if let Some(until) = server.lease_until() {
         let gauge = lease_gauge(world, node, config.usable(), until)?;

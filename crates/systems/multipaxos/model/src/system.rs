@@ -289,10 +289,19 @@ impl Presentation for MultiPaxos {
     fn milestone(
         &self,
         _: &World<Cluster>,
-        _: NodeId,
+        node: NodeId,
         note: &system_api::Note,
     ) -> Option<Milestone> {
-        milestones::of(note.get())
+        milestones::of(node, note.get())
+    }
+
+    fn lasting_state(
+        &self,
+        world: &World<Cluster>,
+        node: NodeId,
+        _: &NodeView,
+    ) -> Option<Milestone> {
+        milestones::lasting(world, node)
     }
 
     fn mark(&self, note: &system_api::Note) -> Option<MarkKind> {

@@ -88,7 +88,8 @@ fn tag(message: &Message) -> Tag {
             first_that_fits(message, tags.map(|it| spaced(format!("{view}: {it}"))))
                 .unwrap_or_else(|| spaced(view))
         }
-        Message::Status(_) => Tag::new(&name),
+        // Like a heartbeat, it is background traffic that no story is about.
+        Message::Status(_) => Tag::default(),
         Message::State(stable, _) => spaced(format!("#{}", stable.number.0)),
     }
 }

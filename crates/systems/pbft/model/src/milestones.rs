@@ -4,8 +4,9 @@ use pbft::Proposal;
 use scene::Tone;
 use view_model::Milestone;
 
-use crate::labels::{digest_tone, request_label};
-use crate::system::Note;
+use crate::labels::{digest_tone, request_label, request_name};
+use crate::panels::last_executed;
+use crate::system::{Note, Replica};
 
 #[expect(clippy::wildcard_enum_match_arm, reason = "few notes change what a figure shows")]
 pub(crate) fn of(note: &Note) -> Option<Milestone> {
@@ -16,6 +17,10 @@ pub(crate) fn of(note: &Note) -> Option<Milestone> {
         )
     };
     Some(match note {
+        Note::Accepted { proposal: Proposal { digest, number, .. } } => {
+            let text = format!("#{} is {}", number.0, request_name(*digest));
+            Milestone::new(text, digest_tone(*digest))
+        }
         Note::Prepared { proposal, .. } => {
             phase(proposal, "prepared", Tone::Plain).supporting("number", proposal.number.0)
         }
@@ -32,4 +37,15 @@ pub(crate) fn of(note: &Note) -> Option<Milestone> {
         Note::AcceptedResult { .. } => Milestone::new("done", Tone::Good),
         _ => return None,
     })
+}
+
+/// What a replica has executed last, which a view change must preserve.
+pub(crate) fn lasting(replica: &Replica) -> Option<Milestone> {
+    let (number, digest) = last_executed(replica).pop()?;
+    let text = if replica.is_primary() && replica.is_active() {
+        format!("primary, executed {}", request_label(digest, number))
+    } else {
+        format!("executed {} as #{}", request_name(digest), number.0)
+    };
+    Some(Milestone::new(text, digest_tone(digest)))
 }

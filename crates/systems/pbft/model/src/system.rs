@@ -301,6 +301,15 @@ impl Presentation for Pbft {
         milestones::of(note.get())
     }
 
+    fn lasting_state(
+        &self,
+        world: &World<Cluster>,
+        node: NodeId,
+        _: &NodeView,
+    ) -> Option<Milestone> {
+        milestones::lasting(replica(world, node)?)
+    }
+
     fn deceived(&self, note: &system_api::Note) -> Option<NodeId> {
         if let Note::Deviated { to, sent: Some(_), .. } = note.get() { Some(*to) } else { None }
     }
