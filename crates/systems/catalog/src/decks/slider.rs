@@ -129,6 +129,10 @@ impl Value {
             SettingKind::Choice(all) => {
                 all.into_iter().find(|(value, _)| *value == effective).map(|(_, label)| label)
             }
+            // Every system counts this setting in thousandths, and every audience in percent.
+            SettingKind::Number(..) if key == "clock-drift" => {
+                effective.parse::<f64>().ok().map(|permille| format!("{} %", permille / 10.0))
+            }
             SettingKind::Number(..) => None,
             SettingKind::Text => {
                 parse_us(effective.trim_start_matches("constant ")).ok().map(format_duration)
