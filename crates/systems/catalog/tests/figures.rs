@@ -6,7 +6,7 @@ use render::measure::{FIGURE_SIZE, width};
 use render::svg::Theme;
 use run_format::{Action, Arrangement, Detail};
 use scene::{Rect, Window};
-use sequence_diagram::{Diagram, Drawing, Item, View, draw};
+use sequence_diagram::{Diagram, Drawing, Heartbeats, Item, Target, View, draw};
 use synod_catalog::decks::Runs;
 use synod_catalog::decks::stops::Walk;
 use view_model::StepInput;
@@ -34,18 +34,20 @@ impl Figure {
     }
 
     fn labels(&self, size: (f64, f64)) -> Vec<(String, Rect)> {
+        let drawing = self.draw(size);
+        let scale = drawing.text_scale;
         let label = |item| {
             let Item::Text { at, anchor, face, text, .. } = item else { return None };
             assert!(FIGURE_SIZE <= face.size(), "{text}");
-            let width = width(&text, face);
+            let (width, height) = (width(&text, face) * scale, face.size() * scale);
             let left = match anchor {
                 Anchor::Start => at.x,
                 Anchor::Middle => at.x - width / 2.0,
                 Anchor::End => at.x - width,
             };
-            Some((text, Rect::new(left, at.y - 0.8 * face.size(), width, face.size())))
+            Some((text, Rect::new(left, at.y - 0.8 * height, width, height)))
         };
-        self.draw(size).items.into_iter().filter_map(label).collect()
+        drawing.items.into_iter().filter_map(label).collect()
     }
 
     fn count(&self, text: &str) -> usize {
@@ -94,9 +96,13 @@ fn stops(runs: &Runs) -> Vec<Figure> {
     std::iter::from_fn(|| walk.next_stop().map(|_| Figure::of(&mut walk.first))).collect()
 }
 
-fn stops_of(deck: &str, id: &str) -> Vec<Figure> {
+fn runs_of(deck: &str, id: &str) -> Runs {
     let deck = course().iter().find(|own| own.name == deck).unwrap().deck();
-    stops(&Runs::of(deck.slides.iter().find(|slide| slide.id == id).unwrap()).unwrap().unwrap())
+    Runs::of(deck.slides.iter().find(|slide| slide.id == id).unwrap()).unwrap().unwrap()
+}
+
+fn stops_of(deck: &str, id: &str) -> Vec<Figure> {
+    stops(&runs_of(deck, id))
 }
 
 #[test]
@@ -207,4 +213,46 @@ fn only_the_replies_of_a_liar_are_red() {
             |item: &&Item| matches!(item, Item::Polygon(_, pen) if pen.colour == Theme::LIGHT.bad);
         assert_eq!(items.iter().filter(is_red_head).count(), red_arrows);
     }
+}
+
+#[test]
+fn stable_leader_saves_a_round_trip() {
+    let runs = runs_of("multipaxos", "saved-round-trip");
+    let mut walk = Walk::open(&runs).unwrap();
+    while walk.next_stop().is_some() {}
+    let (mut basic, mut stable) = (walk.first, walk.second.unwrap());
+    assert_eq!(Figure::of(&mut basic).count("93 ms"), 1);
+    assert_eq!(Figure::of(&mut stable).count("51 ms"), 1);
+}
+
+#[test]
+fn retries_after_the_first_are_folded() {
+    let mut figure = stops_of("pbft", "silent-primary").swap_remove(3);
+    let arrows = |figure: &Figure| {
+        let hits = figure.draw((4000.0, 400.0)).hits;
+        hits.iter().filter(|hit| matches!(hit.target, Target::Arrow(_))).count()
+    };
+    // The request, its broadcast to four replicas, and what three backups forward.
+    assert_eq!(arrows(&figure), 1 + 4 + 3);
+    figure.view.filter.heartbeats = Heartbeats::Shown;
+    assert!(1 + 2 * (4 + 3) <= arrows(&figure));
+}
+
+#[test]
+fn figure_grows_only_if_its_story_still_fits() {
+    let figure = stops_of("paxos", "already-chosen").pop().unwrap();
+    let [large, phone] = [(2400.0, 900.0), SIZES[2]].map(|size| figure.draw(size));
+    assert!(1.4 < large.text_scale && large.hidden_left < 0.01);
+    assert!(phone.text_scale < 1.01);
+}
+
+#[test]
+fn fresh_start_keeps_only_the_bars() {
+    let mut figure = stops_of("multipaxos", "lease-and-clocks").swap_remove(0);
+    let has = |figure: &Figure, text: &str| {
+        figure.labels((4000.0, 400.0)).iter().any(|(own, _)| own == text)
+    };
+    assert!(has(&figure, "holds a lease, slow clock") && !has(&figure, "elected"));
+    figure.view.fresh_start_us = 0;
+    assert!(has(&figure, "elected"));
 }
