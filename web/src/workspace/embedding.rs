@@ -45,7 +45,7 @@ mod tests {
     fn host_gets_keys_only_beyond_either_end() {
         for (link, expected) in [
             ("#deck=raft", [Some("PageUp"), None]),
-            ("#deck=raft&slide=split-vote&stop=1", [None, None]),
+            ("#deck=raft&slide=tied-vote&stop=1", [None, None]),
             ("#deck=raft&slide=playground", [None, Some("PageDown")]),
             ("#scenario=minority-leader", [None, None]),
         ] {

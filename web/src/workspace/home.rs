@@ -140,7 +140,7 @@ mod tests {
 
     #[test]
     fn logo_leaves_the_slide_and_its_fault_in_history() {
-        let mut workspace = workspace("#deck=raft&slide=split-vote&stop=1");
+        let mut workspace = workspace("#deck=raft&slide=tied-vote&stop=1");
         let fx = &mut Effects::default();
         FaultIntent::Intervene("crash s2".to_owned()).apply(&mut workspace.session, fx);
         workspace.refresh(fx);

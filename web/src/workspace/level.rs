@@ -109,7 +109,7 @@ mod tests {
         let fx = &mut Effects::default();
         let mut page = workspace("");
         page.environment.preferred_level = Level::Simple;
-        open(&mut page, "#deck=raft&slide=split-vote");
+        open(&mut page, "#deck=raft&slide=tied-vote");
         page.perform_view_action(ViewAction::Metrics, fx);
         assert!(page.view.shows_drawer());
 

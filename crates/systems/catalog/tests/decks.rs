@@ -232,30 +232,3 @@ fn tree_shows_comparison_of_transaction() {
     let results = ["mod(stock)=2: true", "mod(stock)=2: false"];
     assert_eq!(client_lines(&slide_at("etcd", "transactions", 5)), results);
 }
-
-#[test]
-fn repaired_logs_look_identical() {
-    let struck_out = |pause_point| {
-        let panels =
-            slide_at("raft", "log-repair", pause_point).frame(Window::default()).scene.panels;
-        let log =
-            panels.iter().find_map(|it| if let Panel::Log(it) = it { Some(it) } else { None });
-        log.unwrap().rows.iter().map(|row| row.discarded.len()).sum::<usize>()
-    };
-    assert_eq!([6, 7].map(struck_out), [2, 0]);
-}
-
-#[test]
-fn captions_count_saved_messages() {
-    let slides = decks::built_in("multipaxos").unwrap().deck().slides;
-    let slide = slides.iter().find(|it| it.id == "saved-messages").unwrap();
-    let (mut first, second) = Runs::of(slide).unwrap().unwrap().open().unwrap();
-    let mut second = second.unwrap();
-    for (at_us, expected) in [(95_000, [14, 14]), (195_000, [28, 22]), (295_000, [42, 30])] {
-        let sent = [&mut first, &mut second].map(|sim| {
-            decks::seek_time(sim, at_us);
-            sim.frame(Window::default()).metrics.messages()
-        });
-        assert_eq!(sent, expected);
-    }
-}

@@ -67,6 +67,12 @@ fn overwritten_entry_is_struck_out_for_a_while() {
 }
 
 #[test]
+fn repaired_logs_look_identical() {
+    let struck_out = |number| discarded(&mut at_pause_point("log-repair", number)).concat().len();
+    assert_eq!([6, 7].map(struck_out), [2, 0]);
+}
+
+#[test]
 fn new_branch_shows_no_later_truncations() {
     let mut sim = at_pause_point("log-repair", 6);
     let at_us = sim.now();

@@ -128,7 +128,7 @@ fn outcome_does_not_answer_question() {
 
 #[test]
 fn stop_beyond_the_last_opens_the_outcome() {
-    let mut page = workspace("#deck=raft&slide=leader-crash&stop=1");
+    let mut page = workspace("#deck=raft&slide=old-leader&stop=1");
     let fx = &mut Effects::default();
     page.session.inject("crash s2", fx);
     let mut talk = deck::read(DECK).unwrap();

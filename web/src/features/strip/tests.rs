@@ -136,10 +136,10 @@ fn answer_stays_hidden_before_its_question() {
 #[test]
 fn only_some_slides_have_a_strip() {
     for (slide, rows) in [
-        ("raft&slide=split-vote", None),
+        ("raft&slide=tied-vote", None),
         ("raft&slide=majorities", None),
-        ("raft&slide=leader-crash", Some(1)),
-        ("raft&slide=election-timeout", Some(1)),
+        ("operations&slide=stalled-leader", Some(1)),
+        ("zookeeper&slide=election", Some(1)),
         ("operations&slide=short-vs-long-election-timeouts", Some(2)),
     ] {
         let shown = layout(&mut workspace(&format!("#deck={slide}")));

@@ -53,7 +53,7 @@ mod tests {
             repeat: false,
             focus: Focus::Button,
         };
-        let mut page = workspace("#deck=raft&slide=split-vote&stop=1");
+        let mut page = workspace("#deck=raft&slide=tied-vote&stop=1");
         for (level, arrows, expected, is_offered) in [
             (Level::AllControls, None, None, false),
             (Level::AllControls, Some(Arrows::Stops), None, false),

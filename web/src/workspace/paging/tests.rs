@@ -247,7 +247,7 @@ fn reload_after_a_fault_keeps_the_way_back() {
 
 #[test]
 fn undo_takes_back_a_new_seed() {
-    for link in ["#deck=raft&slide=leader-crash&stop=2", "#scenario=leader-crash&stop=2"] {
+    for link in ["#deck=raft&slide=old-leader&stop=2", "#scenario=leader-crash&stop=2"] {
         let mut talk = Talk::open(link);
         let expected = (talk.screen(), talk.run());
         for _ in 0..2 {
@@ -274,7 +274,7 @@ fn undo_returns_to_the_faults_between_two_seeds() {
 
 #[test]
 fn way_back_follows_an_earlier_fault() {
-    let mut talk = Talk::open("#deck=raft&slide=leader-crash&stop=4");
+    let mut talk = Talk::open("#deck=raft&slide=old-leader&stop=4");
     talk.inject("crash s1");
     for _ in 0..3 {
         talk.press(PlaybackAction::PreviousPausePoint);
@@ -319,10 +319,10 @@ fn caption_never_returns_after_a_later_one() {
 
 #[test]
 fn first_stop_has_the_premise() {
-    let mut talk = Talk::open("#deck=raft&slide=leader-crash&stop=1");
-    assert!(
-        talk.0.premise().is_some_and(|(title, text)| title == "Leader crash" && !text.is_empty())
-    );
+    let mut talk = Talk::open("#deck=raft&slide=old-leader&stop=1");
+    let (title, text) = talk.0.premise().unwrap();
+    assert_eq!(title, "A leader is cut off");
+    assert!(!text.is_empty());
     talk.forward();
     assert_eq!(talk.0.premise(), None);
 }

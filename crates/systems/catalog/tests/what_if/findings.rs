@@ -23,7 +23,7 @@ fn incident(outcome: &Outcome) -> Option<&LaneValue> {
 #[test]
 #[ignore = "slow: replays runs to test their causes"]
 fn outcome_is_about_the_last_intervention() {
-    let mut sim = slide("raft", "leader-crash", 1);
+    let mut sim = slide("raft", "introduction", 13);
     assert_eq!(incident(&sim.outcome_of(&["crash s1"])), Some(&LaneValue::Nobody));
     let restarted_us = sim.now();
     let outcome = sim.outcome_of(&["restart s1"]);
@@ -58,7 +58,7 @@ fn outcome_of_a_partition_follows_soon_after_the_election() {
 #[test]
 #[ignore = "slow: replays runs to test their causes"]
 fn baseline_keeps_reads_and_lacks_one_instant() {
-    let mut sim = slide("raft", "leader-crash", 1);
+    let mut sim = slide("raft", "introduction", 13);
     sim.what_if("crash s2");
     sim.what_if("crash s3");
     sim.run_for(10 * MS);
@@ -86,12 +86,12 @@ fn scripted_command_that_changes_a_lane_is_a_finding() {
 #[test]
 #[ignore = "slow: replays runs to test their causes"]
 fn cancelled_repair_is_offered_until_it_is_made() {
-    let mut sim = slide("redis", "fencing-token", 2);
+    let mut sim = slide("redis", "fenced-write", 3);
     let outcome = sim.outcome_of(&["crash s1", "restart s1"]);
     assert_eq!(outcome.cancelled_repair.as_ref().unwrap().command, "resume c1");
     assert_eq!(sim.outcome_of(&["resume c1"]).cancelled_repair, None);
     // The script's restart belongs to a crash that is cancelled too.
-    assert_eq!(slide("raft", "leader-crash", 1).outcome_of(&["crash s2"]).cancelled_repair, None);
+    assert_eq!(slide("raft", "forgotten-vote", 1).outcome_of(&["crash s3"]).cancelled_repair, None);
 }
 
 #[test]
@@ -99,21 +99,21 @@ fn difference_in_duration_alone_is_chance() {
     let outcome = slide("redis", "clock-jump", 1).outcome_of(&["crash s2"]);
     assert!(outcome.changes_nothing(), "{}", outcome.text());
     // Here the longer outage has a new note.
-    let outcome = slide("raft", "split-vote", 4).outcome_of(&["crash s2"]);
+    let outcome = slide("raft", "tied-vote", 2).outcome_of(&["crash s2"]);
     assert_eq!(incident(&outcome), Some(&LaneValue::Nobody));
-    assert_eq!(reason(&outcome), Some(("refused_vote why.voted_for", true)));
+    assert_eq!(reason(&outcome), Some(("campaigned", true)));
 }
 
 #[test]
 #[ignore = "slow: replays runs to test their causes"]
 fn reason_is_a_note_of_the_run() {
     for (deck, id, stop, fault, expected) in [
-        ("paxos", "two-phases", 7, "drop p1>a1#2", Some(("found-chosen", false))),
-        ("pbft", "normal-case", 6, "s3 byzantine wrong-reply", Some(("accepted-answer", false))),
+        ("paxos", "one-ballot", 5, "drop p1>a1#2", Some(("found-chosen", false))),
+        ("pbft", "three-phases", 6, "s3 byzantine wrong-reply", Some(("accepted-answer", false))),
         ("redis", "first-lock", 4, "jump s1 10s", Some(("expired early=true", true))),
         ("multipaxos", "lease-read", 2, "isolate s1", Some(("leads former", true))),
-        ("raft", "log-repair", 4, "crash s2", Some(("diagnosis", true))),
-        ("zookeeper", "queue", 6, "slow c1 10", None),
+        ("raft", "old-leader", 4, "crash s2", Some(("diagnosis", true))),
+        ("zookeeper", "candidates", 4, "slow c1 10", None),
     ] {
         assert_eq!(reason(&slide(deck, id, stop).outcome_of(&[fault])), expected, "{id}");
     }
@@ -147,7 +147,7 @@ fn limit_on_steps_is_told() {
     let mut sim = Sim::open(&scripted(busy, &[(50, "timeout s1 election")]));
     sim.seek(Seek::To(200 * MS));
     assert!(sim.outcome_of(&["crash s2"]).is_cut_short);
-    assert!(!slide("raft", "leader-crash", 1).outcome_of(&["crash s2"]).is_cut_short);
+    assert!(!slide("raft", "introduction", 13).outcome_of(&["crash s2"]).is_cut_short);
 }
 
 #[test]

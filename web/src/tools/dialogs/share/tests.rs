@@ -184,16 +184,16 @@ fn assert_links(cases: &[(&str, &[Act], &str)]) {
 #[test]
 fn lesson_is_shared_by_name() {
     use Act::{Crash, Diagram, NewSeed, NextStop, Outcome, Play, Reload};
-    const SLIDE: &str = "#deck=raft&slide=split-vote";
+    const SLIDE: &str = "#deck=raft&slide=tied-vote";
     assert_links(&[
         ("#deck=raft", &[], "#deck=raft"),
         ("#deck=raft&slide=sources", &[], "#deck=raft&slide=sources"),
         (SLIDE, &[], SLIDE),
-        (SLIDE, &[NextStop, NextStop], "#deck=raft&slide=split-vote&stop=2"),
-        (SLIDE, &[NextStop, Diagram], "#deck=raft&slide=split-vote&stop=1&show=sequence"),
-        (SLIDE, &[NextStop, Play], "#deck=raft&slide=split-vote&then=*"),
-        (SLIDE, &[NextStop, Crash], "#deck=raft&slide=split-vote&pause=1&then=*"),
-        (SLIDE, &[NextStop, Crash, Outcome, Reload], "#deck=raft&slide=split-vote&pause=1&then=*"),
+        (SLIDE, &[NextStop, NextStop], "#deck=raft&slide=tied-vote&stop=2"),
+        (SLIDE, &[NextStop, Diagram], "#deck=raft&slide=tied-vote&stop=1&show=sequence"),
+        (SLIDE, &[NextStop, Play], "#deck=raft&slide=tied-vote&then=*"),
+        (SLIDE, &[NextStop, Crash], "#deck=raft&slide=tied-vote&pause=1&then=*"),
+        (SLIDE, &[NextStop, Crash, Outcome, Reload], "#deck=raft&slide=tied-vote&pause=1&then=*"),
         (SLIDE, &[NewSeed, Play], "#s=*&digest=*&pauses=on"),
     ]);
 }
@@ -312,7 +312,7 @@ fn home_page_is_shared_by_its_address() {
 
 #[test]
 fn recipient_can_return_to_the_script() {
-    let mut page = open("#deck=raft&slide=split-vote&stop=2");
+    let mut page = open("#deck=raft&slide=tied-vote&stop=2");
     let at_stop = screen(&page);
     perform(Act::Crash, &mut page, &mut Rng::new(1));
     let mut recipient = open(&copied(&mut share(&mut page, [])));
@@ -324,7 +324,7 @@ fn recipient_can_return_to_the_script() {
 
 #[test]
 fn command_line_reads_the_changes_of_a_slide() {
-    let mut page = open("#deck=raft&slide=split-vote&stop=2");
+    let mut page = open("#deck=raft&slide=tied-vote&stop=2");
     perform(Act::Crash, &mut page, &mut Rng::new(1));
     let link = Link::parse_file(&copied(&mut share(&mut page, [])));
     let LinkContent::Deck(linked) = link.content else { panic!("it is a link to a slide") };
@@ -336,17 +336,17 @@ fn command_line_reads_the_changes_of_a_slide() {
 #[test]
 fn damaged_changes_leave_the_slide_open() {
     let (mut page, fx) = (workspace(""), &mut Effects::default());
-    page.follow_link(&Link::parse("#deck=raft&slide=split-vote&then=3.AAAA"), fx).unwrap();
-    assert_eq!(page.deck.unwrap().slide_id(), "split-vote");
+    page.follow_link(&Link::parse("#deck=raft&slide=tied-vote&then=3.AAAA"), fx).unwrap();
+    assert_eq!(page.deck.unwrap().slide_id(), "tied-vote");
     assert!(last_notice(fx).is_some());
 }
 
 #[test]
 fn link_code_and_slides_follow_the_scope() {
-    let page = &mut open("#deck=raft&slide=split-vote&stop=2");
+    let page = &mut open("#deck=raft&slide=tied-vote&stop=2");
     let count = page.deck.as_ref().unwrap().deck.slides.len();
     for (scope, link, slides) in [
-        (ShareScope::Moment, "#deck=raft&slide=split-vote&stop=2", 1),
+        (ShareScope::Moment, "#deck=raft&slide=tied-vote&stop=2", 1),
         (ShareScope::WholeDeck, "#deck=raft", count),
     ] {
         let mut state =
@@ -378,7 +378,7 @@ fn edited_slide_offers_its_whole_talk() {
 
 #[test]
 fn slides_of_a_moment_have_its_faults() {
-    let page = &mut open("#deck=raft&slide=split-vote&stop=2");
+    let page = &mut open("#deck=raft&slide=tied-vote&stop=2");
     perform(Act::Crash, page, &mut Rng::new(1));
     let state = share(page, [ShareIntent::Toggle(SharePanel::Slides)]);
     let Some(Panel::Slides { deck, .. }) = state.panel else { panic!("Slides is closed") };
@@ -394,7 +394,7 @@ fn slides_of_a_moment_have_its_faults() {
 
 #[test]
 fn full_link_holds_the_run_and_its_digest() {
-    let page = &mut open("#deck=raft&slide=split-vote&stop=1");
+    let page = &mut open("#deck=raft&slide=tied-vote&stop=1");
     let state = share(page, [ShareIntent::Toggle(SharePanel::More)]);
     let Some(Panel::More { full_link: Some(link) }) = state.panel else { panic!("no full link") };
     assert!(matches!(Link::parse(&link).content, LinkContent::Runs(_)));
@@ -404,7 +404,7 @@ fn full_link_holds_the_run_and_its_digest() {
 
 #[test]
 fn link_carries_typed_title() {
-    for start in ["", "#scenario=election", "#deck=raft&slide=split-vote"] {
+    for start in ["", "#scenario=election", "#deck=raft&slide=tied-vote"] {
         let mut state = share(&mut open(start), [ShareIntent::Title(" Mine ".to_owned())]);
         assert_eq!(open(&copied(&mut state)).title(), "Mine", "{start}");
     }
@@ -441,7 +441,7 @@ fn long_deck_gives_way_to_its_slide() {
 
 #[test]
 fn slide_file_keeps_the_notes_after_a_fault() {
-    let mut page = open("#deck=raft&slide=split-vote&stop=2");
+    let mut page = open("#deck=raft&slide=tied-vote&stop=2");
     let notes = page.deck.as_ref().unwrap().slide().notes.clone();
     assert!(!notes.is_empty());
     perform(Act::Crash, &mut page, &mut Rng::new(1));
@@ -484,8 +484,8 @@ fn link_and_code_hold_notes_only_on_request() {
 fn snippet_brings_the_picture_that_the_site_lacks() {
     use ShareScope::{Moment, WholeDeck};
     for (start, acts, scope, expected) in [
-        ("#deck=raft&slide=split-vote&stop=2", &[][..], Moment, false),
-        ("#deck=raft&slide=split-vote&stop=2", &[Act::Crash], Moment, true),
+        ("#deck=raft&slide=tied-vote&stop=2", &[][..], Moment, false),
+        ("#deck=raft&slide=tied-vote&stop=2", &[Act::Crash], Moment, true),
         ("#scenario=election", &[], Moment, false),
         ("#scenario=election", &[Act::NextStop], Moment, true),
         (OWN_DECK, &[], Moment, true),
