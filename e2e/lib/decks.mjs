@@ -1,7 +1,17 @@
 // Reading and moving through an open deck.
 
+import { readdirSync } from "node:fs";
 import { eventually } from "./wait.mjs";
 import { jumpToPausePoint, showAnswer } from "./playback.mjs";
+
+const DECKS = new URL("../../crates/systems/catalog/decks/", import.meta.url);
+const LESSONS = new URL("../../crates/systems/javascript/lessons/", import.meta.url);
+const lessons = readdirSync(LESSONS, { withFileTypes: true }).filter((entry) => entry.isDirectory());
+/** The file of each built-in deck, by the deck's name. */
+export const FILES = new Map([
+  ...readdirSync(DECKS).map((file) => [file.replace(".toml", ""), new URL(file, DECKS)]),
+  ...lessons.map(({ name }) => [name, new URL(`${name}/deck.toml`, LESSONS)]),
+]);
 
 /** The slide counter, the pause point counter and the text on screen. */
 export const place = (page) =>

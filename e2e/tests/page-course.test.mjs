@@ -1,21 +1,13 @@
 // The built-in decks, presented with the two keys of a remote, and legible at every pause point.
 
 import assert from "node:assert/strict";
-import { readFileSync, readdirSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
-import { place, walk } from "../lib/decks.mjs";
+import { FILES, place, walk } from "../lib/decks.mjs";
 import { illegibleTexts, recordCanvasText, unseenSubjects } from "../lib/legibility.mjs";
 import { stopped } from "../lib/playback.mjs";
 import { SIZES, api, start } from "../lib/synod.mjs";
 import { pick } from "../lib/tier.mjs";
-
-const DECKS = new URL("../../crates/systems/catalog/decks/", import.meta.url);
-const LESSONS = new URL("../../crates/systems/javascript/lessons/", import.meta.url);
-const lessons = readdirSync(LESSONS, { withFileTypes: true }).filter((entry) => entry.isDirectory());
-const FILES = new Map([
-  ...readdirSync(DECKS).map((file) => [file.replace(".toml", ""), new URL(file, DECKS)]),
-  ...lessons.map(({ name }) => [name, new URL(`${name}/deck.toml`, LESSONS)]),
-]);
 
 const HALL = { width: 1920, height: 1080 };
 const IN_HALL = { where: "in a hall", options: "&lecture=on", size: HALL, sizesMin: { single: 24, comparison: 18 } };
@@ -79,7 +71,7 @@ test("compared clusters with hidden clients are legible on a phone", async () =>
 });
 
 test("the legibility check finds small, clipped and overlapping text, and a covered subject", async () => {
-  const page = await synod.openPage({ hash: "deck=raft&slide=7&pause=2&lecture=on", size: HALL });
+  const page = await synod.openPage({ hash: "deck=raft&slide=old-leader&pause=2&lecture=on", size: HALL });
   await page.evaluate(() => {
     const [first, second, third] = document.querySelectorAll(".actor .name");
     first.setAttribute("font-size", "5");

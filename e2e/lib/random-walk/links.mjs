@@ -1,15 +1,13 @@
 // The fragments that the random walk opens.
 
 import { readFileSync } from "node:fs";
+import { FILES } from "../decks.mjs";
 
-const NUMBERED_SLIDES = new URL("../../../crates/systems/catalog/src/decks/slide_numbers.txt", import.meta.url);
-
-/** Slides of every built-in deck, at their start and at some pause points. */
-export const SLIDES = readFileSync(NUMBERED_SLIDES, "utf8")
-  .trim()
-  .split("\n")
-  .map((line) => line.split(" "))
-  .flatMap(([deck, , id]) => [0, 1, 3].map((pause) => `deck=${deck}&slide=${id}&pause=${pause}`));
+/** The slides of every built-in deck, at their start and at some pause points. */
+export const SLIDES = [...FILES].flatMap(([deck, file]) => {
+  const ids = [...readFileSync(file, "utf8").matchAll(/^id = "(.*)"/gm)].map(([, id]) => id);
+  return ids.flatMap((id) => [0, 1, 3].map((pause) => `deck=${deck}&slide=${id}&pause=${pause}`));
+});
 
 const scenarios = (names) => names.map((name) => `scenario=${name}`);
 /** Scenarios whose main picture is the tree. */
