@@ -296,14 +296,15 @@ fn crashed_server_keeps_its_add() {
 #[test]
 #[ignore = "slow: plays a lesson in JavaScript"]
 fn distant_quorum_is_only_slower() {
-    let sim = played_with(&slide_run("replication", "r-and-w"), &[(192, "crash s2")], 1_000);
+    let run = slide_run("replication", "choosing-r-and-w");
+    let sim = played_with(&run, &[(192, "crash s2")], 1_000);
     assert_eq!(own_sentence(&sim), "c1 writes B in 422 ms; c2 reads B in 321 ms");
 }
 
 #[test]
 #[ignore = "slow: plays a lesson in JavaScript"]
 fn read_during_slow_write_is_not_stale() {
-    let mut run = slide_run("replication", "r-and-w");
+    let mut run = slide_run("replication", "choosing-r-and-w");
     run.script.retain(|action| matches!(action.trigger, Trigger::At(_)));
     let sim = played_with(&run, &[(192, "cut s1 s2"), (302, "c2 read x to s3")], 1_000);
     let expected =
