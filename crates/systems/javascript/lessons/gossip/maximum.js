@@ -15,9 +15,7 @@ function onStart(node) {
 /** @type {OnRequest} */
 function onRequest(node, request) {
   if (request.type === "add") {
-    const delta = Math.max(0, Number(request.delta ?? 1) || 0);
-    node.label(`${count} + ${delta} = ${count + delta}`);
-    count += delta;
+    count += Math.max(0, Number(request.delta ?? 1) || 0);
     save(node);
     node.say(`counts up to ${count}`);
   }
@@ -39,7 +37,6 @@ function onTimer(node) {
 /** @type {OnMessage} */
 function onMessage(node, from, msg) {
   if (msg.count > count) {
-    node.label(`max(${count}, ${msg.count}) = ${msg.count}`);
     count = msg.count;
     save(node);
     node.say(`takes ${count} from ${from}`);
@@ -50,6 +47,7 @@ function onMessage(node, from, msg) {
 function save(node) {
   node.disk.write("count", count);
   node.disk.sync();
+  node.label(`value ${count}`);
 }
 
 /** @param {SynodNode} node */

@@ -31,7 +31,7 @@ function onTimer(node, name) {
   } else {
     suspects.add(target);
     node.say(`suspects ${target}, whose Ack is overdue`, { rank: 6 });
-    node.label(`timeout: suspects ${target}`);
+    node.label("timeout");
   }
 }
 
@@ -43,7 +43,6 @@ function onMessage(node, from, msg) {
     node.clearTimer("timeout");
     suspects.delete(target);
     node.say(`hears from ${target}`);
-    node.label(`${target} is alive`);
   }
 }
 
