@@ -62,7 +62,7 @@ function onMessage(node, from, { text, clock }) {
   } else if (clock[by] > seen[by]) {
     const why = `its vector [${clock}] is ahead of [${seen}]`;
     node.say(`holds ${text} back: ${why}`, { rank: 5 });
-    node.label(`has [${seen}]: holds ${text} back`);
+    node.label(`has only [${seen}]`);
   }
 }
 
@@ -82,8 +82,9 @@ function deliverReady() {
 function report(node) {
   const waiting = held.map((post) => post.text);
   const row = {
-    has: delivered.join(", ") || "nothing",
     "holds back": waiting.join(", ") || null,
+    // So long a name keeps this in the table, and off the figure.
+    "delivered so far": delivered.join(", ") || "nothing",
   };
   node.show(row, held.length > 0 ? "warning" : undefined);
   return { delivered, held: waiting, seen };

@@ -12,11 +12,6 @@ let balance = 100;
 /** @type {Record<string, Snapshot>} */
 const snapshots = Object.create(null);
 
-/** @type {OnStart} */
-function onStart(node) {
-  node.label(`has ${balance}`);
-}
-
 /** @type {OnRequest} */
 function onRequest(node, request) {
   const { type, peer, amount } = request;
@@ -39,7 +34,7 @@ function pay(node, peer, amount) {
   balance -= amount;
   node.send(peer, { type: "Transfer", amount }, `Transfer ${amount}`);
   node.say(`pays ${amount} to ${peer}`);
-  node.label(`pays ${amount}, keeps ${balance}`);
+  node.label(`pays ${amount}`);
 }
 
 /** @type {OnMessage} */
@@ -107,11 +102,11 @@ function report(node) {
   const part = Object.values(snapshots).pop();
   const amounts = Object.values(part?.channels ?? {}).flat();
   const row = {
-    balance,
     recorded: part?.balance ?? null,
     "in flight": amounts.join(" + ") || null,
   };
   const colour = part?.waiting.length ? "warning" : "good";
+  node.showValue(balance);
   node.show(row, part && colour);
   return { balance, snapshots: { ...snapshots } };
 }

@@ -49,8 +49,6 @@ function schedule(node, timer) {
   node.setTimer(timer, idle, 5 * idle);
 }
 
-/** @param {SynodNode} node */
-function report(node) {
-  node.show({ clock });
+function report() {
   return { clock };
 }
