@@ -14,8 +14,8 @@ pub const STATE_WIDTH: f64 = 150.0;
 const LOG_HEIGHTS: (f64, f64) = (35.0, 66.0);
 /// The same for a table of rounds.
 const GRID_HEIGHTS: (f64, f64) = (30.0, 56.0);
-/// In less than this width, the page sets a table of rounds in small type.
-const GRID_WIDTH: f64 = 800.0;
+/// The width of a column of a table, and the least and the most that all of them need.
+const GRID_WIDTHS: (f64, f64, f64) = (150.0, 400.0, 800.0);
 
 /// How a table fills the room of the cluster.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -65,7 +65,11 @@ fn size(panel: &Panel, scene: &Scene) -> (f64, f64) {
     let height = |rows: usize, (row, rest): (f64, f64)| to_f64(rows) * row + rest;
     match panel {
         Panel::Log(log) => (width_of_logs(log, scene), height(log.rows.len(), LOG_HEIGHTS)),
-        Panel::Grid(grid) => (GRID_WIDTH, height(grid.rows_max, GRID_HEIGHTS)),
+        Panel::Grid(grid) => {
+            let (column, least, most) = GRID_WIDTHS;
+            let width = (to_f64(grid.columns.len() + 1) * column).clamp(least, most);
+            (width, height(grid.rows_max, GRID_HEIGHTS))
+        }
         Panel::Table(_)
         | Panel::Quorum(_)
         | Panel::Tree(_)

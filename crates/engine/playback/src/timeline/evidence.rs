@@ -68,12 +68,11 @@ impl EvidenceLog {
         self.calls.push_back(CallEvent { step: world.steps(), client, is_reply });
     }
 
-    /// The client that got a reply in this step, unless it has made another call within `steps`.
-    pub(crate) fn answered_in(&self, step: u64, steps: u64) -> Option<NodeId> {
-        let start = self.calls.partition_point(|call| call.step < step);
-        let mut since = self.calls.range(start..).take_while(|call| call.step <= steps);
-        let reply = since.next().filter(|call| call.step == step && call.is_reply)?;
-        since.all(|call| call.client != reply.client).then_some(reply.client)
+    /// The step of a client's last reply within this many steps, unless it has made a request since.
+    pub(crate) fn last_reply(&self, client: NodeId, steps: u64) -> Option<u64> {
+        let end = self.calls.partition_point(|call| call.step <= steps);
+        let mut recent = self.calls.range(..end).rev().take(RECENT_MAX);
+        recent.find(|call| call.client == client).filter(|call| call.is_reply).map(|call| call.step)
     }
 
     /// Records a new step that may have changed the faults.

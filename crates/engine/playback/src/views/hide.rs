@@ -87,6 +87,7 @@ fn hide_elsewhere(detail: &Detail, scene: &mut Scene) {
             let is_hidden = |id| scene.actors.iter().any(|it| it.id == id && it.is_hidden);
             scene.packets.retain(|it| !is_hidden(it.from) && !is_hidden(it.to));
             scene.backlogs.retain(|it| !is_hidden(it.from) && !is_hidden(it.to));
+            scene.latencies.retain(|link| !is_hidden(link.from) && !is_hidden(link.to));
         }
         Detail::Heartbeats => scene.packets.retain(|packet| !packet.tag.is_empty()),
         Detail::Labels => {

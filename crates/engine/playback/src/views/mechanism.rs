@@ -3,7 +3,7 @@
 
 use protocol::{NodeId, NodeSet};
 use run_format::Focus;
-use scene::{Cut, LogComparison, LogVerdict, Scene, StateLine, Tone};
+use scene::{Actor, Cut, LogComparison, LogVerdict, Scene, StateLine, Tone};
 use system_api::Evidence;
 
 use crate::story::script::ScriptProgress;
@@ -87,30 +87,33 @@ fn earlier_step(timeline: &Timeline) -> Option<u64> {
     (previous.step < timeline.playhead().steps()).then_some(previous.step)
 }
 
-/// Turns the result of a client red, if that reply has violated an invariant.
+/// Turns the result of a client red, if that reply has violated an invariant. A later reply may rest
+/// on the violation, so it loses its green.
 fn mark_wrong_results(scene: &mut Scene, timeline: &Timeline) {
+    let playhead = timeline.playhead();
+    let violations = playhead.run.violations();
+    let Some(first) = violations.first() else { return };
     if ScriptProgress::of(timeline).withholds_diagnosis() {
         return;
     }
-    let playhead = timeline.playhead();
-    for violation in playhead.run.violations() {
+    // The system may have marked a client already, and one that is down has forgotten its reply.
+    let is_unmarked = |actor: &&mut Actor| actor.alert.is_empty() && !actor.lifecycle.is_down();
+    for actor in scene.actors.iter_mut().filter(is_unmarked) {
         let evidence = &timeline.history().evidence;
-        let Some(client) = evidence.answered_in(violation.step, playhead.steps()) else { continue };
-        let Some(actor) = scene.actors.iter_mut().find(|actor| actor.id == client.0) else {
-            continue;
-        };
-        // The system has marked it already, or the client has forgotten the reply.
-        if !actor.alert.is_empty() || actor.lifecycle.is_down() {
-            continue;
+        let Some(step) = evidence.last_reply(NodeId(actor.id), playhead.steps()) else { continue };
+        if violations.iter().any(|violation| violation.step == step) {
+            let last_line = actor.state.pop().map(|line| line.text);
+            let result = last_line.or_else(|| actor.caption.iter().last().map(str::to_owned));
+            actor
+                .state
+                .extend(result.map(|text| StateLine::strong(format!("✕ {text}"), Tone::Bad)));
+            actor.tone = Tone::Bad;
+        } else if first.step < step && actor.tone == Tone::Good {
+            actor.tone = Tone::Plain;
+            if let Some(result) = actor.state.last_mut() {
+                result.tone = Tone::Plain;
+            }
         }
-        let last_line = actor.state.pop().map(|line| line.text);
-        let Some(result) = last_line.or_else(|| actor.caption.iter().last().map(str::to_owned))
-        else {
-            continue;
-        };
-        let result = result.trim_start_matches("✕ ");
-        actor.state.push(StateLine::strong(format!("✕ {result}"), Tone::Bad));
-        actor.tone = Tone::Bad;
     }
 }
 
