@@ -182,7 +182,10 @@ impl View {
     }
 
     fn axis(&self, diagram: &Diagram) -> Axis {
-        let from_us = diagram.from_us();
+        let from_us = match self.level {
+            Level::Detailed => diagram.from_us(),
+            Level::Figure => diagram.from_us().max(self.start_us()),
+        };
         if self.overlay == Overlay::Operations {
             let ends = diagram
                 .operations

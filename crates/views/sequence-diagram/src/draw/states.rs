@@ -42,6 +42,7 @@ impl<'a> Painter<'a> {
         let travelling = arrows.iter().filter(|placed| placed.arrow.end.is_none());
         let heads: Vec<(usize, Point)> =
             travelling.map(|placed| (placed.index, placed.to)).collect();
+        self.remaining_routes(figure, &heads);
         self.flights(figure, arrows, &chips, &bars);
         self.inner_labels(figure, &heads);
         self.waits();

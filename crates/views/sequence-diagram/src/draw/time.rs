@@ -54,7 +54,8 @@ impl Painter<'_> {
         let steps = (0..15).flat_map(|power| [1, 2, 5].map(|digit| digit * 10_u64.pow(power)));
         let is_wide = |us: &u64| TICK_GAP <= ratio(*us, self.view.latency_us.max(1)) * self.unit;
         let Some(step_us) = steps.into_iter().find(is_wide) else { return Vec::new() };
-        let indexes = self.diagram.from_us().div_ceil(step_us)..=self.view.now_us / step_us;
+        let (from_us, _) = self.axis.points()[0];
+        let indexes = from_us.div_ceil(step_us)..=self.view.now_us / step_us;
         // The first visible tick is found by bisection, since a zoomed axis can have millions.
         let (mut low, mut high) = (*indexes.start(), *indexes.end());
         while low < high {

@@ -79,6 +79,20 @@ impl<'a> Painter<'a> {
         figure.waves.iter().flat_map(|wave| &wave.flights).filter_map(place).collect()
     }
 
+    /// Continues a lone arrow faintly to its receiver, or it would seem to end at a row on its way.
+    pub(super) fn remaining_routes(&mut self, figure: &Figure<'_>, heads: &[(usize, Point)]) {
+        for wave in &figure.waves {
+            let [flight] = wave.flights[..] else { continue };
+            let Some((_, head)) = heads.iter().find(|(arrow, _)| *arrow == flight.arrow) else {
+                continue;
+            };
+            let (from, end) = self.route(flight, figure);
+            if 1.5 * self.pitch() < (end.y - from.y).abs() {
+                self.line(*head, end, Pen::new(self.theme.faint, 1.2).dashed());
+            }
+        }
+    }
+
     /// Draws the arrows, which end at the edges of chips and bars.
     pub(super) fn flights(
         &mut self,
