@@ -75,6 +75,12 @@ impl ReportedKeys {
     }
 }
 
+impl FromIterator<String> for ReportedKeys {
+    fn from_iter<I: IntoIterator<Item = String>>(keys: I) -> Self {
+        Self(keys.into_iter().collect())
+    }
+}
+
 pub(super) fn complete() -> Invariant {
     let statement = "report() returns the keys that the task asks for";
     let declaration = invariant(COMPLETE_REPORT, statement, "Synod's interface for nodes");
