@@ -10,6 +10,7 @@ mod conditions;
 mod facts;
 mod failure;
 mod invariants;
+mod log;
 mod maelstrom;
 mod messages;
 mod milestones;
@@ -26,6 +27,7 @@ mod sets;
 mod settings;
 mod system;
 mod trace;
+mod votes;
 
 pub use clients::WITH_VALUES;
 pub use conditions::condition_keys;
@@ -39,9 +41,11 @@ pub use javascript::{
     Json, Location, Message, Node, Note, Report, ServerNote, Verdict, Workload, essence,
     install_engine, printable,
 };
+pub use log::Log;
 pub use maelstrom::{has_maelstrom_rules, has_services, initialising_until_us, with_program};
 pub use nodes::{
     answered_requests, follows_a_leader, has_decided, is_busy, open_requests, uses_maelstrom,
 };
 pub use problem::{VALID_PROBLEM, with_problem};
 pub use scenarios::{ENTRY, run};
+pub use votes::{Vote, VoteWatch};

@@ -2,7 +2,6 @@
 
 use javascript::{Json, Report, Server, Value, printable};
 use protocol::NodeId;
-use rpds::Vector;
 use scene::{
     FollowerProgress, GridCell, GridColumn, GridPanel, GridRow, LogCell, LogPanel, LogRow, Subject,
     Tone,
@@ -10,6 +9,7 @@ use scene::{
 use sim::World;
 use system_api::Cluster;
 
+use crate::log::Log;
 use crate::node_view::{brief, is_beside_node};
 use crate::nodes::{core_config, disk, report, reports, server};
 
@@ -44,17 +44,22 @@ pub(crate) fn logs(world: &World<Cluster>, first: Option<u64>) -> Option<LogPane
 }
 
 /// The log that a server reports or, while it is down, has stored under that name.
-fn log(world: &World<Cluster>, node: NodeId) -> Option<&Vector<Json>> {
-    report(world, node).map_or_else(|| disk(world, node)?.list("log"), Report::log)
+fn log(world: &World<Cluster>, node: NodeId) -> Option<Log> {
+    report(world, node).map_or_else(|| stored_log(world, node), Log::of)
+}
+
+fn stored_log(world: &World<Cluster>, node: NodeId) -> Option<Log> {
+    disk(world, node)?.list("log").map(Log::new)
 }
 
 fn log_row(world: &World<Cluster>, node: NodeId, first: u64) -> LogRow {
     let log = log(world, node);
+    let log = log.as_ref();
     let length = log.map_or(0, |log| log.len() as u64);
     let commit = report(world, node).and_then(Report::commit_index).unwrap_or(0).min(length);
     let cell =
         |index: u64| Some(log_cell(index, log?.get(usize::try_from(index - 1).ok()?)?, commit));
-    let stored = disk(world, node).and_then(|disk| disk.list("log"));
+    let stored = stored_log(world, node);
     LogRow {
         actor: node.0,
         cells: (first..first + LogPanel::COLUMNS_MAX).map_while(cell).collect(),
@@ -73,7 +78,7 @@ fn log_row(world: &World<Cluster>, node: NodeId, first: u64) -> LogRow {
 fn progress(world: &World<Cluster>, node: NodeId) -> Option<FollowerProgress> {
     let leaders = reports(world).filter(|(_, report)| report.is_leader());
     let (_, leader) = leaders.max_by_key(|(_, it)| it.term()).filter(|(it, _)| *it != node)?;
-    let end = leader.log()?.len() as u64 + 1;
+    let end = Log::of(leader)?.len() as u64 + 1;
     let index = |key| Some(leader.json(key)?.field(&world.name(node))?.as_u64()?.min(end));
     Some(FollowerProgress { matched: index("matchIndex")?, next: index("nextIndex") })
 }

@@ -15,6 +15,7 @@ use system_api::{
 use verify::linearizability::HistoryEvent;
 use view_model::RequestEvent;
 
+use crate::log::Log;
 use crate::nodes::{self, core_config};
 use crate::observations::Observations;
 use crate::{clients, conditions, invariants, maelstrom, messages, notes, panels, settings};
@@ -183,12 +184,14 @@ impl ReplicatedLog for UserNode {
 
     fn has_uncommitted(&self, node: &system_api::Node) -> bool {
         let report = node.get::<Node>().server().map(Server::report);
-        let counts = report.and_then(|it| it.commit_index().zip(it.log()));
+        let counts = report.and_then(|report| report.commit_index().zip(Log::of(report)));
         counts.is_some_and(|(committed, log)| committed < log.len() as u64)
     }
 
     fn discarded(&self, world: &World<Cluster>, node: NodeId) -> Vec<LogCell> {
         let entries = nodes::server(world, node).into_iter().flat_map(Server::discarded);
-        entries.map(|(index, entry)| panels::log_cell(index, entry, 0)).collect()
+        let log = nodes::report(world, node).and_then(Log::of).unwrap_or_default();
+        let cell = |(items, entry)| panels::log_cell(log.entries_among(items) as u64, entry, 0);
+        entries.map(cell).collect()
     }
 }

@@ -150,6 +150,16 @@ fn overwritten_entries_are_struck_out() {
 }
 
 #[test]
+fn dummy_entry_has_no_column() {
+    let code =
+        "const report = () => ({ log: [{ term: 0 }, { term: 1, value: 'a' }], commitIndex: 1 });";
+    let shown = frame(&mut played(&bare(code, &[]), 1));
+    let Panel::Log(logs) = &shown.scene.panels[0] else { panic!("the logs come first") };
+    let [cell] = &logs.rows[0].cells[..] else { panic!("the log has one entry") };
+    assert_eq!((cell.index, cell.text.as_str(), cell.committed), (1, "a", true));
+}
+
+#[test]
 #[ignore = "slow: plays runs in JavaScript"]
 fn every_offered_fault_can_be_played() {
     let raft = run(RAFT, Workload::LinKv, &[("requests", "2")]);

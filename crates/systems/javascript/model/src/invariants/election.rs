@@ -1,4 +1,4 @@
-//! Election Safety, with the cause of a violation as far as the reported votes show it.
+//! Election Safety, with the cause of a violation as far as the votes show it.
 
 use javascript::{ServerNote, Workload};
 use protocol::{NodeId, NodeSet, majority};
@@ -9,15 +9,19 @@ use system_api::{Cluster, Events, Invariant, invariant};
 use super::monitor;
 use crate::clients::config_of;
 use crate::nodes::{report, server_notes};
+use crate::votes::VoteWatch;
 
 pub(super) fn safety() -> Invariant {
     let declaration = invariant("Election Safety", "At most one leader per term", "Raft figure 3");
     monitor(declaration, Terms::check)
 }
 
-/// What is known of each term. Servers that report no term share one.
 #[derive(Clone, Default)]
-struct Terms(RedBlackTreeMap<Option<u64>, Term>);
+struct Terms {
+    /// What is known of each term. Servers that report no term share one.
+    by_number: RedBlackTreeMap<Option<u64>, Term>,
+    watch: VoteWatch,
+}
 
 #[derive(Clone, Default)]
 struct Term {
@@ -32,36 +36,46 @@ struct Vote {
     candidate: NodeId,
     /// How often the voter had started.
     boots: u32,
+    is_certain: bool,
 }
 
 impl Terms {
     fn check(&mut self, world: &World<Cluster>, events: &Events) -> Option<Sentence> {
+        self.record_vote(world, events);
         let is_relevant =
             |note: &ServerNote| matches!(note, ServerNote::Role(_) | ServerNote::Changed { .. });
         let (server, _) = server_notes(events).find(|(_, note)| is_relevant(note))?;
-        let report = report(world, server)?;
+        let report = report(world, server).filter(|report| report.is_leader())?;
         let number = report.term();
         if number.is_none() && config_of(world.config()).workload != Workload::Election {
             return None;
         }
-        let mut term = self.0.get(&number).cloned().unwrap_or_default();
-        if let Some(candidate) = report.voted_for().and_then(|it| world.config().roster.node(&it))
-            && !term.voters(candidate).contains(server)
-        {
-            term.votes.push(Vote { voter: server, candidate, boots: world.host(server)?.boots });
+        let mut term = self.by_number.get(&number).cloned().unwrap_or_default();
+        let first = *term.leader.get_or_insert(server);
+        if first != server {
+            return Some(term.explain(world, number, [first, server]));
         }
-        if report.is_leader() {
-            let first = *term.leader.get_or_insert(server);
-            if first != server {
-                return Some(term.explain(world, number, [first, server]));
-            }
-        }
-        self.0.insert_mut(number, term);
+        self.by_number.insert_mut(number, term);
         None
+    }
+
+    fn record_vote(&mut self, world: &World<Cluster>, events: &Events) {
+        let Some(crate::Vote { voter, candidate, term: number, is_certain }) =
+            self.watch.observe(world, events)
+        else {
+            return;
+        };
+        let mut term = self.by_number.get(&Some(number)).cloned().unwrap_or_default();
+        if !term.voters(candidate).contains(voter) {
+            let boots = world.host(voter).expect("every server has a host").boots;
+            term.votes.push(Vote { voter, candidate, boots, is_certain });
+            self.by_number.insert_mut(Some(number), term);
+        }
     }
 }
 
 impl Term {
+    /// The servers that may have voted for a candidate.
     fn voters(&self, candidate: NodeId) -> NodeSet {
         self.votes.iter().filter(|vote| vote.candidate == candidate).map(|it| it.voter).collect()
     }
@@ -91,9 +105,10 @@ impl Term {
 
     /// The votes of a server that voted for both leaders.
     fn double_vote(&self, [one, other]: [NodeId; 2]) -> Option<[Vote; 2]> {
-        let voter = self.voters(one).intersection(self.voters(other)).first()?;
-        let is_it = |vote: &&Vote| vote.voter == voter && [one, other].contains(&vote.candidate);
-        let mut votes = self.votes.iter().filter(is_it).copied();
-        Some([votes.next()?, votes.next()?])
+        self.voters(one).intersection(self.voters(other)).iter().find_map(|voter| {
+            let own = self.votes.iter().filter(|vote| vote.voter == voter && vote.is_certain);
+            let mut votes = own.filter(|vote| [one, other].contains(&vote.candidate)).copied();
+            Some([votes.next()?, votes.next()?])
+        })
     }
 }

@@ -16,6 +16,7 @@ use super::calls::{OpenCalls, Record};
 use super::logs::term_of;
 use super::monitor;
 use crate::clients::{completion, error_text, history_value, invocation, quote};
+use crate::log::Log;
 use crate::nodes::report;
 
 pub(super) fn linearizability() -> Invariant {
@@ -283,7 +284,7 @@ fn why_out_of_date(world: &World<Cluster>, server: NodeId) -> Option<Sentence> {
         return Some(sentence!(world, "{} still acts as the leader of term {}", server, epoch));
     }
     let committed = usize::try_from(own.commit_index()?).ok()?;
-    let (log, last) = (own.log()?, committed.checked_sub(1));
+    let (log, last) = (Log::of(own)?, committed.checked_sub(1));
     let is_behind = committed < log.len() && last.and_then(|it| term_of(&log[it])) != Some(term);
     is_behind
         .then(|| sentence!(world, "{} has not yet committed an entry of term {}", server, epoch))

@@ -11,6 +11,7 @@ use sim::{Event, Reference, Sentence, World, sentence};
 use system_api::{Cluster, Events, Invariant, InvariantBuilder, invariant};
 
 use crate::clients::config_of;
+use crate::log::Log;
 use crate::nodes::{report, server_notes};
 
 const FIGURE_3: &str = "Raft figure 3";
@@ -49,14 +50,15 @@ fn takes_snapshot(world: &World<Cluster>, events: &Events) -> bool {
         let Some(report) = report(world, server) else { return false };
         let is_declared = Some(0) < report.json("snapshotIndex").and_then(Json::as_u64);
         let is_own_accord = report.is_leader() || world.arrived().is_none();
-        is_declared || is_own_accord && added < removed && Some(*kept) < report.commit_index()
+        let kept = Log::of(report).unwrap_or_default().entries_among(*kept) as u64;
+        is_declared || is_own_accord && added < removed && Some(kept) < report.commit_index()
     })
 }
 
 /// The latest log of each server, running or not, and the entries that have been committed.
 #[derive(Clone, Default)]
 struct Logs {
-    logs: SortedMap<NodeId, Vector<Json>>,
+    logs: SortedMap<NodeId, Log>,
     committed: Vector<Committed>,
 }
 
@@ -74,8 +76,8 @@ struct Committed {
 /// What one step did to the log of a server. Positions count from 0.
 struct Change {
     server: NodeId,
-    before: Vector<Json>,
-    log: Vector<Json>,
+    before: Log,
+    log: Log,
     /// The number of entries that certainly did not change.
     kept: usize,
     /// The commit index before and after the step.
@@ -101,14 +103,14 @@ fn describe(world: &World<Cluster>, position: usize, entry: &Json) -> Sentence {
     sentence!(world, "entry {}{}", index, term.unwrap_or_default())
 }
 
-fn has(log: &Vector<Json>, position: usize, entry: &Json) -> bool {
+fn has(log: &Log, position: usize, entry: &Json) -> bool {
     log.get(position).is_some_and(|own| own.is_same(entry))
 }
 
-/// The server and the position of the first entry that it changed in this step.
-fn changed_from(events: &Events) -> Option<(NodeId, usize)> {
+/// The server that changed its log in this step, and how many items of the array it kept.
+fn changed_from(events: &Events) -> Option<(NodeId, u64)> {
     server_notes(events).find_map(|(server, note)| {
-        if let ServerNote::Log { kept, .. } = note { Some((server, position(*kept))) } else { None }
+        if let ServerNote::Log { kept, .. } = note { Some((server, *kept)) } else { None }
     })
 }
 
@@ -130,7 +132,7 @@ impl Logs {
         }
         let (server, is_start) = (server?, started.is_some());
         let report = report(world, server)?;
-        let log = report.log()?.clone();
+        let log = Log::of(report)?;
         let before = self.logs.insert(server, log.clone()).unwrap_or_default();
         let (commit, known) = (position(report.commit_index().unwrap_or(0)), self.committed.len());
         let end = commit.min(log.len());
@@ -139,7 +141,7 @@ impl Logs {
             let new = |at: usize| Committed { entry: log[at].clone(), server, term, last_term };
             self.committed.extend((known..end).map(new));
         }
-        let kept = changed_from(events).map_or(log.len(), |(_, kept)| kept);
+        let kept = changed_from(events).map_or(log.len(), |(_, kept)| log.entries_among(kept));
         let (kept, from) = if is_start { (0, 0) } else { (kept, committed_from.unwrap_or(commit)) };
         let is_elected = has_new_role && report.is_leader();
         Some(Change {
@@ -184,8 +186,8 @@ fn log_matching(
     events: &Events,
 ) -> Option<Sentence> {
     let (server, kept) = changed_from(events)?;
-    let log = report(world, server)?.log()?;
-    for at in kept..log.len() {
+    let log = Log::of(report(world, server)?)?;
+    for at in log.entries_among(kept)..log.len() {
         let Some(term) = term_of(&log[at]) else { continue };
         let previous = at.checked_sub(1).and_then(|at| term_of(&log[at]));
         let Some((other, entry, other_previous)) = entries.get(&(at, term)) else {
@@ -228,7 +230,7 @@ fn log_matching(
 #[derive(Clone, Default)]
 struct Removals {
     logs: Logs,
-    latest: SortedMap<NodeId, (Vector<Json>, &'static str)>,
+    latest: SortedMap<NodeId, (Log, &'static str)>,
 }
 
 fn majority_commit(

@@ -119,10 +119,14 @@ impl Completeness {
         if !is_due {
             return None;
         }
-        let missing = required_keys(config).find(|key| !self.reported.contains(key));
-        self.has_all = missing.is_none();
-        let key = missing?;
-        Some(format!("The task asks report() for “{key}”, but no server has returned it").into())
+        let missing = required_keys(config).filter(|key| !self.reported.contains(key));
+        let missing: Vec<String> = missing.map(|key| format!("“{key}”")).collect();
+        self.has_all = missing.is_empty();
+        if self.has_all {
+            return None;
+        }
+        let (keys, them) = (missing.join(" and "), if missing.len() == 1 { "it" } else { "them" });
+        Some(format!("The task asks report() for {keys}, but no server has returned {them}").into())
     }
 }
 
