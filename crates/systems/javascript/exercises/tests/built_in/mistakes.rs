@@ -133,6 +133,13 @@ pub(super) const MISTAKES: &[Mistake] = &[
         violates: Some("Agreement"),
     },
     Mistake {
+        name: "counts acceptances instead of acceptors",
+        step: "paxos/paxos",
+        edits: &[("acceptances.add(from);", "acceptances.add(acceptances.size);")],
+        schedule: "An Accepted arrives twice",
+        violates: Some("Agreement"),
+    },
+    Mistake {
         name: "sends only one heartbeat",
         step: "raft/heartbeats",
         edits: &[(r#"node.setTimer("heartbeat", HEARTBEAT_MS);"#, "")],
@@ -291,6 +298,13 @@ pub(super) const MISTAKES: &[Mistake] = &[
         edits: &[("termAt(n) === currentTerm", "true")],
         schedule: "Figure 8",
         violates: Some("Leader Completeness"),
+    },
+    Mistake {
+        name: "restarts its timer when it refuses a vote",
+        step: "raft/commit",
+        edits: &[("&& isUpToDate(msg);", "&& isUpToDate(msg);\n  resetElectionTimer(node);")],
+        schedule: "A refused candidate keeps asking",
+        violates: None,
     },
     Mistake {
         name: "reads locally",
